@@ -19,6 +19,8 @@ export interface SpecInput {
   readonly files?: Readonly<Record<string, string>> | undefined;
   /** Maps each further path of a file, as a symbolic link gives it, to its path in `files`. */
   readonly sameFiles?: Readonly<Record<string, string>> | undefined;
+  /** The value of `--pluscal`. */
+  readonly pluscal?: "algorithm" | "file" | undefined;
 }
 
 /** An initial state and the steps that were taken from it. */

@@ -142,7 +142,8 @@ function faults({ faults: all }: CheckResult, table?: Source): readonly Outcome[
 }
 
 /** Names the file and line of a span that is not in the text of the editor. */
-function placeInImport({ start }: Span, table: Source | undefined): readonly string[] {
+function placeInImport(span: Span, table: Source | undefined): readonly string[] {
+  const { start } = table?.origin(span) ?? span;
   const file = table?.fileAt(start);
   return file?.path === undefined ? [] : [`the error is in ${quote(file.source.name)}, line ${table?.lineOf(start)}`];
 }

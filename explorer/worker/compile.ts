@@ -18,7 +18,15 @@ const cache = new Map<string, { readonly compilation: Compilation; stepper?: Ste
 const CACHE_SIZE = 4;
 
 async function entryOf(spec: SpecInput): Promise<{ readonly compilation: Compilation; stepper?: Stepper }> {
-  const key = JSON.stringify([spec.file, spec.text, spec.model, spec.constants, spec.files, spec.sameFiles]);
+  const key = JSON.stringify([
+    spec.file,
+    spec.text,
+    spec.model,
+    spec.constants,
+    spec.files,
+    spec.sameFiles,
+    spec.pluscal,
+  ]);
   const entry = cache.get(key) ?? { compilation: await compileAnew(spec) };
   useLanguage(languageOfFile(spec.file));
   cache.set(key, entry);

@@ -72,10 +72,11 @@ export async function describeState({ spec, state, before, step }: StateRequest)
   const { source } = stepper.model;
   const executed = step && before ? executedText(stepper.model, before, step) : [];
   const taken = isTla(spec) ? executed[0] : step && statementsOf(stepper, step);
-  const file = source.fileAt(taken?.start ?? (isTla(spec) ? markers[0]?.start : undefined) ?? 0);
+  const shown = taken ?? (isTla(spec) ? markers[0] : undefined);
+  const file = source.fileAt(shown === undefined ? 0 : source.origin(shown).start);
   const inFile = (range: Range): Range => source.locate(range).span;
   // The statements of an imported macro are in another file.
-  const isInFile = ({ start }: Range): boolean => source.fileAt(start).start === file.start;
+  const isInFile = (range: Range): boolean => source.fileAt(source.origin(range).start).start === file.start;
   return {
     variables: stepper.variables,
     steps,

@@ -18,6 +18,7 @@ export async function compileModule(spec: SpecInput): Promise<Compilation> {
     config: fileOf(configOf(spec)),
     constants,
     findModule,
+    pluscal: spec.pluscal,
   });
   const configs = configsOf(spec);
   return { model, diagnostics, source, models: configs.length > 1 ? configs : [] };

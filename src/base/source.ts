@@ -10,6 +10,13 @@ export interface Position {
   readonly column: number;
 }
 
+/** A range of generated text, and the text that it stands for. */
+export interface Origin extends Span {
+  readonly source: Span;
+  /** True if both have the same characters. */
+  readonly isCopy?: boolean | undefined;
+}
+
 /** A text in the file table of a source. */
 export interface SourceFile {
   /** Its name in messages, and its text. Its own offsets begin at 0. */
@@ -34,6 +41,8 @@ export class Source {
     readonly text: string,
     /** Imported files, values of `--const` and queries, by ascending offsets. */
     readonly others: readonly SourceFile[] = [],
+    /** Places in generated text are reported at their origins. `slice` and `fileAt` take them as they are. */
+    readonly origins: readonly Origin[] = [],
   ) {
     const starts = [0];
     for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) starts.push(at + 1);
@@ -48,7 +57,7 @@ export class Source {
 
   /** Returns the table with one more file, at `nextStart`. */
   withFile(source: Source, path?: string): Source {
-    return new Source(this.name, this.text, [...this.others, { source, start: this.nextStart, path }]);
+    return new Source(this.name, this.text, [...this.others, { source, start: this.nextStart, path }], this.origins);
   }
 
   /** Returns the file of an offset. That of the main text has `start` 0. */
@@ -56,8 +65,14 @@ export class Source {
     return this.others.findLast(({ start }) => start <= offset) ?? { source: this, start: 0 };
   }
 
-  /** Returns the file in which a span starts, and the span in the offsets of that file. */
-  locate(span: Span): { readonly source: Source; readonly span: Span } {
+  /** Returns the text from which a span was generated, or else the span. */
+  origin(span: Span): Span {
+    return originOf(this.origins, span);
+  }
+
+  /** Returns the file in which the origin of a span starts, and the origin in the offsets of that file. */
+  locate(inTable: Span): { readonly source: Source; readonly span: Span } {
+    const span = this.origin(inTable);
     const { source, start } = this.fileAt(span.start);
     if (start === 0) return { source, span };
     const local = (offset: number): number => Math.min(offset - start, source.text.length);
@@ -82,7 +97,8 @@ export class Source {
   }
 
   /** Returns the line of an offset, counted from 1 in its file. */
-  lineOf(offset: number): number {
+  lineOf(inTable: number): number {
+    const offset = this.origin(characterAt(inTable)).start;
     const { source, start } = this.fileAt(offset);
     if (start > 0) return source.lineOf(offset - start);
     let low = 0;
@@ -95,7 +111,8 @@ export class Source {
     return low + 1;
   }
 
-  position(offset: number): Position {
+  position(inTable: number): Position {
+    const offset = this.origin(characterAt(inTable)).start;
     const { source, start } = this.fileAt(offset);
     if (start > 0) return source.position(offset - start);
     const line = this.lineOf(offset);
@@ -106,6 +123,27 @@ export class Source {
     const { source, start } = this.fileAt(span.start);
     return source.text.slice(span.start - start, span.end - start);
   }
+}
+
+function originOf(origins: readonly Origin[], span: Span): Span {
+  const around = smallest(origins, ({ start, end }) => start <= span.start && span.end <= end);
+  if (around === undefined) return span;
+  const { source } = around;
+  const shift = source.start - around.start;
+  if (around.isCopy) return { start: span.start + shift, end: span.end + shift };
+  if (around.start === span.start && around.end === span.end) return source;
+  // An expression has no origin of its own, but its words have.
+  const parts = origins.filter(({ start, end }) => span.start <= start && end <= span.end).map((each) => each.source);
+  const [first, ...others] = parts.filter(({ start, end }) => source.start <= start && end <= source.end);
+  if (first === undefined) return parts[0] ?? source;
+  return others.reduce(cover, first);
+}
+
+function smallest(origins: readonly Origin[], isWanted: (origin: Origin) => boolean): Origin | undefined {
+  let found: Origin | undefined;
+  for (const each of origins)
+    if (isWanted(each) && (found === undefined || each.end - each.start <= found.end - found.start)) found = each;
+  return found;
 }
 
 export function cover(first: Span, last: Span): Span {

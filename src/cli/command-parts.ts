@@ -38,6 +38,9 @@ export function addTlaOptions(command: Command): Command {
   return command
     .option("--config <file>", "use this TLA+ configuration (default: the module's .cfg)")
     .option("--library <folder>", "look for TLA+ modules here, too; can be repeated", collect)
+    .addOption(
+      new Option("--pluscal <what>", "check the algorithm, or the file's translation").choices(["algorithm", "file"]),
+    )
     .option("--allow-read <folder>", "let TLA+ read data here, too; can be repeated", collect)
     .option("--allow-write <folder>", "let TLA+ write files here; can be repeated", collect)
     .option("--env <name>", "let TLA+ read this variable; can be repeated", collect);

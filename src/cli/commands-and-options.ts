@@ -30,6 +30,7 @@ import {
   parseShard,
   parseWorkers,
 } from "./option-values.js";
+import { pcal } from "./pcal/command.js";
 import { grade } from "./pool/grade-command.js";
 import { mutate } from "./pool/mutate-command.js";
 import { POOL_PROCESS } from "./pool/pool-protocol.js";
@@ -82,6 +83,7 @@ const COMMANDS: Readonly<Record<string, Readonly<Record<string, readonly [() => 
     fmt: [fmt, "format specs"],
     explain: [explain, "explain an error code"],
     tlc: [tlc, "check TLA+ with the options and the output of TLC"],
+    pcal: [pcal, "write the translation of PlusCal into its module"],
     lsp: [lsp, "start the language server for an editor"],
   },
 };

@@ -17,6 +17,7 @@ import { type NamedFiles, otherFiles, withShortNames } from "../steps/syntax/spe
 export interface ExplorerSpec extends NamedFiles {
   readonly text: string;
   readonly model: string | undefined;
+  readonly pluscal?: "algorithm" | "file";
   readonly constants: Readonly<Record<string, string>>;
 }
 
@@ -33,10 +34,18 @@ function moduleSpec({
   config,
   constants = {},
   modules,
+  pluscal = "file",
 }: NonNullable<FileCompilation["input"]>): ExplorerSpec {
   const others = modules.map((each) => [`${each.module}.tla`, each.text]);
   const files = Object.fromEntries([[`${basename(config.name, ".cfg")}.cfg`, config.text], ...others]);
-  return { file: basename(name), text, files, model: undefined, constants };
+  return {
+    file: basename(name),
+    text,
+    files,
+    model: undefined,
+    constants,
+    ...((pluscal === "algorithm" || pluscal === "file") && { pluscal }),
+  };
 }
 
 function withFiles(

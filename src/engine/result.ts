@@ -1,4 +1,5 @@
 import type { ClaimKind } from "../base/claims.js";
+import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Span } from "../base/source.js";
 import type { Count, Datum } from "./datum.js";
 import type { Finding, UnplacedFinding } from "./finding.js";
@@ -77,6 +78,8 @@ export interface CheckResult {
   /** Errors of the spec, the first one for each position in the text. */
   readonly faults: readonly FaultResult[];
   readonly findings: readonly Finding[];
+  /** The TLA+ files whose translation of PlusCal is not current, and what was checked of them. */
+  readonly pluscal?: readonly PlusCalUsed[] | undefined;
   /** Constraints that exclude states, with the number of these states and one example. */
   readonly constraints: readonly {
     readonly name: string;

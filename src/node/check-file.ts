@@ -91,6 +91,7 @@ export const SPEC_RULES = {
   root: COMPILE_RULES.root,
   config: STRING,
   library: FOLDERS,
+  pluscal: ['"algorithm" or "file"', (value) => value === "algorithm" || value === "file" || value === "auto"],
   allowRead: FOLDERS,
   allowWrite: FOLDERS,
   env: NAMES,

@@ -1,3 +1,4 @@
+import type { PlusCalChoice } from "../base/pluscal.js";
 import type { Source } from "../base/source.js";
 import { type StoredFile, storedReader } from "../base/sources/read-log.js";
 import { Unsupported } from "../engine/abi/unsupported.js";
@@ -29,6 +30,8 @@ export interface SpecOptions extends DataOptions {
   /** The configuration of a TLA+ module, and the folders with further modules. */
   readonly config?: string | undefined;
   readonly library?: readonly string[] | undefined;
+  /** What to check of a module with PlusCal. */
+  readonly pluscal?: PlusCalChoice | undefined;
   /** Receives each line that `Print` of TLA+ writes. */
   readonly onPrint?: ((text: string) => void) | undefined;
   /** The seed, if the model is simulated. A TLA+ module can read the mode, and draw random values. */
@@ -84,7 +87,8 @@ export function compileFile(path: string, options: SpecOptions, readText = readS
 }
 
 /** @throws CallError if an option is only for TLA+ */
-export function refuseTlaOptions({ allowRead, allowWrite, env, config, library }: SpecOptions): void {
+export function refuseTlaOptions({ allowRead, allowWrite, env, config, library, pluscal }: SpecOptions): void {
+  if (pluscal !== undefined) throw optionOfOtherLanguage("--pluscal", "tla");
   if (config !== undefined) throw optionOfOtherLanguage("--config", "tla", "`--model NAME` chooses a model");
   const lists = { "--library": library, "--allow-read": allowRead, "--allow-write": allowWrite, "--env": env };
   for (const [name, list] of Object.entries(lists)) if (list?.length) throw optionOfOtherLanguage(name, "tla");

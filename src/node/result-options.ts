@@ -1,4 +1,5 @@
 import { resolve } from "node:path";
+import { languageOfFile } from "../engine/language.js";
 import type { OpenCheckpoint } from "./checkpoint-file.js";
 import type { SpecOptions } from "./compile-file.js";
 import { differentOptions } from "./errors.js";
@@ -22,6 +23,7 @@ export function settingsOf(file: string, digest: string, flags: CheckFlags): Che
     model: flags.model,
     ...(flags.config !== undefined && { config: flags.config }),
     ...(flags.library !== undefined && { library: flags.library }),
+    ...(languageOfFile(file) === "tla" && { pluscal: flags.pluscal ?? "auto" }),
     constants: Object.entries(flags.constants ?? {}),
     claims: flags.claims,
     continue: flags.continue ?? false,
@@ -61,6 +63,7 @@ export function restoreFlags({ path, fileHead: { asked: settings } }: OpenCheckp
     model,
     config,
     library,
+    pluscal: settings.pluscal,
     constants,
     claims,
     continue: settings.continue,
@@ -96,6 +99,7 @@ function optionsOf(settings: CheckSettings): ReadonlyMap<string, string | undefi
     option("--model", settings.model),
     option("--config", settings.config),
     option("--library", ...(settings.library ?? [])),
+    option("--pluscal", settings.pluscal === "auto" ? undefined : settings.pluscal),
     option("--const", ...constants.map(([name, value]) => `${name}=${value}`)),
     // An empty list selects only deadlock. No list selects the claims of the model.
     option("--claim", ...(settings.claims?.length === 0 ? ["deadlock"] : (settings.claims ?? []))),

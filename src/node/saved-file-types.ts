@@ -1,4 +1,6 @@
 import { createRequire } from "node:module";
+import type { PlusCalChoice } from "../base/pluscal.js";
+import type { Origin } from "../base/source.js";
 import type { StoredFile } from "../base/sources/read-log.js";
 import type { Count } from "../engine/datum.js";
 import type { CheckResult } from "../engine/result.js";
@@ -16,6 +18,7 @@ export interface SavedRun {
   readonly source: { readonly name: string; readonly text: string };
   /** The other texts of the file table, in order. Before format 3, values of `--const` are at the end of `source`. */
   readonly others?: readonly { readonly name: string; readonly text: string; readonly path?: string | undefined }[];
+  readonly origins?: readonly Origin[] | undefined;
   /** The files that the spec imports or refines. Runs of 0.2.0 have none. */
   readonly files?: readonly StoredFile[] | undefined;
   /** The modules and the configuration of a TLA+ model. */
@@ -44,6 +47,8 @@ export interface CheckSettings {
   readonly model: string | undefined;
   readonly config?: string | undefined;
   readonly library?: readonly string[] | undefined;
+  /** Absent for `.steps`, and in the checkpoints of 0.3.0, which checked the file. */
+  readonly pluscal?: PlusCalChoice | undefined;
   readonly constants: readonly (readonly [name: string, value: string])[];
   readonly claims: readonly string[] | undefined;
   readonly continue: boolean;

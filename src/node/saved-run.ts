@@ -42,6 +42,7 @@ export function saveRun(path: string, { result, source, files, input }: Run): vo
     result,
     source: { name: source.name, text: source.text },
     others,
+    ...(source.origins.length > 0 && { origins: source.origins }),
     files,
     ...(input && { input }),
   };
@@ -71,7 +72,7 @@ export function loadRun(path: string): Run {
   });
   return {
     result,
-    source: new Source(source.name, source.text, table),
+    source: new Source(source.name, source.text, table, content.origins),
     ...(files && { files }),
     ...(input && { input }),
   };

@@ -34,11 +34,11 @@ export async function compileTlaFile(
     return found === undefined ? undefined : { name: found, text: readText(found) };
   };
   const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
-  const { constants = {}, onPrint, simulationSeed: seed } = options;
+  const { constants = {}, pluscal = "auto", onPrint, simulationSeed: seed } = options;
   const mode = seed === undefined ? "bfs" : "simulate";
   const host = confinedHost(name, options);
   const others = { host, folders, findJavaClass: javaClassFinder(folders), onPrint, seed, mode } as const;
-  return compileModules({ name, text, config, constants, claims }, findModule, others);
+  return compileModules({ name, text, config, constants, claims, pluscal }, findModule, others);
 }
 
 /** Returns a function that finds the compiled class, or else the Java source, with the name of a module. */
@@ -58,7 +58,7 @@ async function compileModules(
   others: Pick<CompileTlaOptions, "host" | "data" | "folders" | "findJavaClass" | "onPrint" | "seed" | "mode"> = {},
 ): Promise<FileCompilation<Outline>> {
   const { compileTla } = await loadTla();
-  const { name, text, config, constants, claims } = root;
+  const { name, text, config, constants, claims, pluscal = "file" } = root;
   const found = new Map<string, SpecInput["modules"][number]>();
   const findModule = (module: string) => {
     const file = find(module);
@@ -70,10 +70,11 @@ async function compileModules(
     config,
     constants,
     claims,
+    pluscal,
     findModule,
     ...others,
   });
-  const input = { name, text, config, constants, claims, modules: [...found.values()], ...(data && { data }) };
+  const input = { name, text, config, constants, claims, pluscal, modules: [...found.values()], ...(data && { data }) };
   const files = [input, config, ...input.modules, ...textsOf(data)];
   const [texts, paths] = [files.map((each) => each.text), files.map((each) => each.name)];
   return { model, models: [], diagnostics, source, texts, paths, input };

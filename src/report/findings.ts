@@ -10,7 +10,8 @@ import type { Style } from "./style.js";
 /** Formats the findings of a run. A finding about a constraint includes one state outside it. */
 export function formatFindingLines(result: CheckResult, source: Source | undefined, style: Style): string[] {
   return result.findings.flatMap((finding) => {
-    const place = source === undefined ? "" : style.faint(`  (${formatPosition(source, finding.span.start)})`);
+    const place =
+      source === undefined ? "" : style.faint(`  (${formatPosition(source, source.origin(finding.span).start)})`);
     const line = `  ${style.caution("!")} ${formatFinding(finding)}${place}`;
     return finding.kind === "cut off by a constraint" ? [line, ...formatExampleLines(result, finding.name)] : [line];
   });

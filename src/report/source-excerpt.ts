@@ -30,7 +30,8 @@ export function formatPosition(source: Source, offset: number): string {
 }
 
 /** Returns the number of digits of the last line number. */
-export function marginOf(source: Source, span: Span): number {
+export function marginOf(table: Source, inTable: Span): number {
+  const { source, span } = table.locate(inTable);
   return String(source.position(Math.max(span.start, span.end)).line).length;
 }
 
@@ -129,7 +130,7 @@ export function formatLocatedLines(
   if (source === undefined) return [];
   const arrow = `${" ".repeat(options.margin)}${options.style.place("-->")} `;
   if (span === undefined) return [`${arrow}${sanitize(source.name)}`];
-  return [`${arrow}${formatPosition(source, span.start)}`, ...formatExcerpt(source, span, options)];
+  return [`${arrow}${formatPosition(source, source.origin(span).start)}`, ...formatExcerpt(source, span, options)];
 }
 
 /** `line 12`, or `line 12 of quorums.steps` */

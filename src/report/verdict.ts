@@ -1,3 +1,4 @@
+import type { PlusCalUsed } from "../base/pluscal.js";
 import type { CheckResult, ClaimResult, Cut, SymmetryUsed } from "../engine/result.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines } from "./blocked-steps.js";
@@ -66,7 +67,7 @@ export function formatHeadline(result: CheckResult, style: Style, isExpected = f
 }
 
 /** Returns sentences about what limits the worth of a verdict. */
-export function listCaveats({ findings, claims }: CheckResult): string[] {
+export function listCaveats({ findings, claims, pluscal = [] }: CheckResult): string[] {
   const isUnfair = findings.some(({ kind }) => kind === "no fair behaviour");
   const holding = claims.filter(({ kind, status }) => kind === "property" && status.startsWith("holds"));
   const vacuous = isUnfair ? holding.map(formatClaimName) : [];
@@ -76,7 +77,14 @@ export function listCaveats({ findings, claims }: CheckResult): string[] {
   return [
     ...sentence(vacuous, "holds", "hold", "vacuously: no behaviour is fair"),
     ...sentence(classes, "was", "were", "not used: Everystep runs no Java"),
+    ...pluscal.filter(({ checked }) => checked === "file").map(formatUncheckedAlgorithm),
   ];
+}
+
+function formatUncheckedAlgorithm({ file, translation }: PlusCalUsed): string {
+  if (translation === "missing") return `The algorithm in ${sanitize(file)} was not checked.`;
+  const differs = translation === "not compared" ? "may differ" : "differs";
+  return `Checked the translation in ${sanitize(file)}, which ${differs} from the algorithm.`;
 }
 
 function formatStatus(result: CheckResult, style: Style, isExpected: boolean): string {

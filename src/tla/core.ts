@@ -1,3 +1,4 @@
+import type { PlusCalChoice, PlusCalUsed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
 
 /*
@@ -170,6 +171,8 @@ export interface SpecInput {
   readonly constants: Readonly<Record<string, string>>;
   /** Definitions that are checked in addition to the claims of the configuration. */
   readonly claims: readonly string[];
+  /** Absent in the runs of 0.3.0, which checked the file. */
+  readonly pluscal?: PlusCalChoice | undefined;
   /** Missing if the spec uses neither files nor the environment. */
   readonly data?: SpecData | undefined;
 }
@@ -178,6 +181,7 @@ export interface Spec {
   readonly name: string;
   readonly doc: string | undefined;
   readonly input: SpecInput;
+  readonly pluscal: readonly PlusCalUsed[];
   /** The file table: the root module first, then the configuration and all other modules, also the built-in ones. */
   readonly source: Source;
   /** Identifiers and strings in the order in which TLC first meets them. Strings and model values sort by it. */

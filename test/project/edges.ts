@@ -184,7 +184,7 @@ export const rows: Readonly<Record<string, Row>> = {
   /** What `everystep tlc` needs to know of a model. */
   "tla/tlc": { folders: [...tla, "search", "tla/engine", "tla/temporal"] },
   /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
-  tla: { folders: [...tla, "engine/abi", "tla/engine", "tla/packed", "tla/tlc", "tla/temporal"] },
+  tla: { folders: [...tla, "engine/abi", "tla/syntax", "tla/engine", "tla/packed", "tla/tlc", "tla/temporal"] },
 
   /** The only way from the shared folders to a front end. */
   languages: { folders: ["engine", "steps", "steps/model", "tla"] },

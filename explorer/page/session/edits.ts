@@ -94,6 +94,7 @@ export function mergeFile(
     ...page,
     ...lab,
     ...same,
+    ...(page.pluscal !== file.pluscal && { pluscal: file.pluscal }),
     file: file.file,
     text: file.text,
     model,

@@ -56,14 +56,24 @@ export async function readLink(hash: string): Promise<string | Snapshot | undefi
   const [version, packed] = text.split(".");
   if (version !== VERSION || packed === undefined) throw new Error("This version of Everystep cannot open this link.");
   try {
-    return parseSnapshot(JSON.parse(await unpack(packed)));
+    const data: unknown = JSON.parse(await unpack(packed));
+    const snapshot = parseSnapshot(data);
+    // A link of 0.3.0 was made from the translation in the file, even from a stale one.
+    const isOfFile = hasTranslation(snapshot.spec) && record(record(data).spec).pluscal === undefined;
+    return isOfFile ? { ...snapshot, spec: { ...snapshot.spec, pluscal: "file" } } : snapshot;
   } catch {
     throw new Error("This link is damaged. A part of it may be missing.");
   }
 }
 
+function hasTranslation({ text, files = {} }: SpecInput): boolean {
+  return [text, ...Object.values(files)].some((each) => /BEGIN +TRANSLATION/.test(each));
+}
+
 async function pack(snapshot: Snapshot): Promise<string> {
-  const stream = new Blob([JSON.stringify(snapshot)]).stream().pipeThrough(new CompressionStream("deflate-raw"));
+  const { spec } = snapshot;
+  const data = hasTranslation(spec) ? { ...snapshot, spec: { ...spec, pluscal: spec.pluscal ?? "auto" } } : snapshot;
+  const stream = new Blob([JSON.stringify(data)]).stream().pipeThrough(new CompressionStream("deflate-raw"));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
   const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
   return `${VERSION}.${btoa(text).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
@@ -99,7 +109,7 @@ export function parseSnapshot(data: unknown): Snapshot {
 
 /** @throws TypeError if the data is not a spec */
 export function parseSpec(data: unknown): SpecInput {
-  const { file, text, lab, model, constants = {}, allClaims, files, sameFiles } = record(data);
+  const { file, text, lab, model, constants = {}, allClaims, files, sameFiles, pluscal } = record(data);
   return {
     file: string(file),
     text: string(text),
@@ -109,6 +119,7 @@ export function parseSpec(data: unknown): SpecInput {
     allClaims: allClaims === true,
     files: optional(files, stringsByName),
     ...(sameFiles === undefined ? {} : { sameFiles: stringsByName(sameFiles) }),
+    ...((pluscal === "algorithm" || pluscal === "file") && { pluscal }),
   };
 }
 

@@ -1,5 +1,5 @@
 import type { Diagnostic, Note } from "../diagnostic.js";
-import type { Source } from "../source.js";
+import { characterAt, type Source } from "../source.js";
 
 /**
  * Moves the spans of a diagnostic from the offsets of a file table to those of their files. The diagnostic gets a
@@ -25,6 +25,6 @@ export interface Line {
 }
 
 export function lineAt(table: Source, offset: number): Line {
-  const { source, start } = table.fileAt(offset);
+  const { source, start } = table.fileAt(table.origin(characterAt(offset)).start);
   return { line: table.lineOf(offset), ...(start > 0 && { file: source.name }) };
 }

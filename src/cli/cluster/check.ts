@@ -107,6 +107,7 @@ function differenceOf(stored: Run, wanted: Run): string | undefined {
   const constants = ({ spec }: Run) => Object.entries(("tla" in spec ? spec.tla : spec.steps).constants ?? {}).sort();
   if (differs(texts)) return "of another spec";
   if (differs((run) => [constants(run), "steps" in run.spec && run.spec.steps.model])) return "of another model";
+  if (differs(({ spec }) => "tla" in spec && spec.tla.pluscal)) return "with another `--pluscal`";
   if (differs(({ claims }) => claims && [...new Set(claims)].sort())) return "for other claims";
   const hasOtherOptions = differs((run) => [run.symmetry, run.continue, run.maxDepth]);
   return hasOtherOptions ? "with another `--continue`, `--max-depth` or `--no-symmetry`" : undefined;

@@ -78,6 +78,7 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
       countsWitnesses: true,
       staysInConstraints: true,
       symmetry: "trusted",
+      pluscal: "tlc",
     });
   if (!out.isFramed) start();
   let compilation = compile(config);

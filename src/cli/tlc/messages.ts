@@ -98,7 +98,8 @@ function printable(text: string): string {
   return text.split("\n").map(sanitize).join("\n").replaceAll("@!@!@", "@!@ !@");
 }
 
-export function locationOf(source: Source, span: Span) {
+export function locationOf(source: Source, inTable: Span) {
+  const span = source.origin(inTable);
   const [begin, end] = [source.position(span.start), source.position(Math.max(span.start, span.end - 1))];
   const module = basename(source.fileAt(span.start).source.name).replace(/\.tla$/, "");
   return { beginLine: begin.line, beginColumn: begin.column, endLine: end.line, endColumn: end.column, module };

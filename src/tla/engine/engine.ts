@@ -103,5 +103,6 @@ function conclude({ machine, fileFindings }: TlaModel, result: CheckResult): Che
     faults: [...result.faults, ...faults],
     findings: [...fileFindings, ...findingsOf(machine, result.findings), ...reductionFindings(machine.spec, result)],
     noStart: machine.behaviour && result.noStart,
+    ...(machine.spec.pluscal.length > 0 && { pluscal: machine.spec.pluscal }),
   };
 }

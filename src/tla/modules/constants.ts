@@ -104,7 +104,7 @@ export class Constants {
   #reportUnknown(code: string, { text, span }: ast.Name, owner: string, names: ReadonlyMap<string, Entry>): void {
     const { loader, problems, module } = this.context;
     const untranslated = code === codes.constant ? loader.untranslatedIn(module) : undefined;
-    if (untranslated !== undefined) problems.add(untranslated);
+    if (untranslated !== undefined) problems.addAll(untranslated);
     else {
       problems.report(code, span, `\`${owner}\` has no constant or definition ${quote(text)}`, () => {
         const home = loader.modules.find((each) => each.names.get(text)?.kind === "definition");

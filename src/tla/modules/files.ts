@@ -1,4 +1,4 @@
-import { Source, type SourceFile } from "../../base/source.js";
+import { type Origin, Source, type SourceFile } from "../../base/source.js";
 import { normalizePath, relativePath } from "../../base/sources/paths.js";
 
 export interface TextFile {
@@ -10,6 +10,7 @@ export interface TextFile {
 /** The file table while it grows. */
 export class FileTable {
   readonly #others: SourceFile[] = [];
+  #origins: readonly Origin[] = [];
   #nextStart: number;
 
   constructor(readonly root: TextFile) {
@@ -17,7 +18,15 @@ export class FileTable {
   }
 
   get source(): Source {
-    return new Source(this.root.name, this.root.text, [...this.#others]);
+    return new Source(this.root.name, this.root.text, [...this.#others], this.#origins);
+  }
+
+  get nextStart(): number {
+    return this.#nextStart;
+  }
+
+  addOrigins(origins: readonly Origin[]): void {
+    this.#origins = this.#origins.concat(origins);
   }
 
   /** Returns the first offset of the text. */

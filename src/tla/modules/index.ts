@@ -1,7 +1,9 @@
 import { type Diagnostic, inTextOrder } from "../../base/diagnostic.js";
 import { isStackOverflow } from "../../base/limits.js";
+import type { PlusCalUsed } from "../../base/pluscal.js";
 import { Source } from "../../base/source.js";
 import type { Declaration, Definition, Expr, Name, Spec, SpecData, SpecInput } from "../core.js";
+import { NO_TRANSLATION } from "../pluscal/algorithm.js";
 import type * as ast from "../syntax/ast.js";
 import { parseConfig } from "../syntax/config.js";
 import { parseExpression } from "../syntax/parse.js";
@@ -30,15 +32,30 @@ export interface Loaded {
   readonly spec: Spec | undefined;
   readonly diagnostics: readonly Diagnostic[];
   readonly source: Source;
+  readonly pluscal: readonly PlusCalUsed[];
 }
 
 /** What a query needs besides its `Spec`. */
 const sessions = new WeakMap<Spec, { loader: Loader; root: Module; levels: Levels; modelValues: Set<string> }>();
 
 export function loadSpec(options: LoadOptions): Loaded {
+  const loaded = loadOnce(options);
+  const translated = loaded.pluscal.filter(({ checked }) => checked === "algorithm");
+  if (loaded.spec !== undefined || options.pluscal === "algorithm" || translated.length === 0) return loaded;
+  if (translated.some(({ translation }) => translation !== "missing")) return loaded;
+  // The algorithm may only illustrate a spec that is written by hand, with the same names.
+  const asWritten = loadOnce({ ...options, pluscal: "file" });
+  return asWritten.diagnostics.some(({ code }) => code === NO_TRANSLATION) ? loaded : asWritten;
+}
+
+function loadOnce(options: LoadOptions): Loaded {
   const loader = new Loader({ name: options.name, text: options.text }, options);
   const spec = guarded(loader.problems, 0, () => load(loader, options));
-  return { spec, diagnostics: inTextOrder(loader.problems.list), source: spec?.source ?? loader.files.source };
+  const source = spec?.source ?? loader.files.source;
+  // A translation can repeat an expression of its algorithm.
+  const problems = new Problems();
+  problems.addAll(loader.problems.list.map((each) => (each.span ? { ...each, span: source.origin(each.span) } : each)));
+  return { spec, diagnostics: inTextOrder(problems.list), source, pluscal: loader.pluscal };
 }
 
 /** Makes a `Spec` again from its `input`, as another thread does. */
@@ -122,8 +139,17 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
   const spec: Spec = {
     name: root.name,
     doc: undefined,
-    input: { name, text, config: configFile, modules: loader.read, constants: { ...constants }, claims: [...claims] },
+    input: {
+      name,
+      text,
+      config: configFile,
+      modules: loader.read,
+      constants: { ...constants },
+      claims: [...claims],
+      pluscal: options.pluscal ?? "auto",
+    },
     source: files.source,
+    pluscal: loader.pluscal,
     order: internOrder(loader, root, [interned, ...given.map((each) => each.interned)]),
     constants: root.declarations.filter(({ kind }) => kind === "constant"),
     variables: root.declarations.filter(({ kind }) => kind === "variable"),

@@ -1,9 +1,11 @@
 import { type Diagnostic, isError, joinCode, suggestionHint } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
-import { isInside, type Span } from "../../base/source.js";
+import type { PlusCalChoice, PlusCalUsed } from "../../base/pluscal.js";
+import type { Span } from "../../base/source.js";
 import { MAX_FILES } from "../../base/sources/import-graph.js";
 import type { Definition, Expr, Instance, SpecInput } from "../core.js";
 import { isStandardModule, libraryModule } from "../library/index.js";
+import { type Chosen, chooseTranslation } from "../pluscal/algorithm.js";
 import type * as ast from "../syntax/ast.js";
 import { parseModules } from "../syntax/parse.js";
 import { type Context, contextOf } from "./context.js";
@@ -19,13 +21,15 @@ export interface ModuleFinder {
   findModule(module: string): TextFile | undefined;
   /** The folders that `findModule` searches, for the message about a missing module. */
   readonly folders?: readonly string[] | undefined;
+  /** What to check of a module with PlusCal. Default: `auto`. */
+  readonly pluscal?: PlusCalChoice | undefined;
 }
 
 /** A module at the top of a file. */
 interface Parsed {
   readonly syntax: ast.Module;
   readonly interned: ast.Interned;
-  readonly untranslated: Diagnostic | undefined;
+  readonly untranslated: readonly Diagnostic[] | undefined;
   readonly isBuiltIn: boolean;
 }
 
@@ -35,6 +39,8 @@ export class Loader {
   readonly files: FileTable;
   /** The files that `findModule` has returned. */
   readonly read: SpecInput["modules"][number][] = [];
+  /** The files whose translation of PlusCal is not current. */
+  readonly pluscal: PlusCalUsed[] = [];
   /** The resolved modules, each after those that it uses. */
   readonly modules: Module[] = [];
   readonly instances = new Map<Instance, Module>();
@@ -71,7 +77,7 @@ export class Loader {
 
   loadRoot(): Module | undefined {
     const { root } = this.files;
-    const parsed = this.#parse(root.text, 0, /([^/\\]+)\.tla$/.exec(root.name)?.[1], false);
+    const parsed = this.#parse(root, 0, /([^/\\]+)\.tla$/.exec(root.name)?.[1], false);
     return parsed && this.#resolve(parsed, parsed.syntax.name.text, this.#ofUser);
   }
 
@@ -98,7 +104,7 @@ export class Loader {
     const text = libraryModule(name);
     if (text === undefined) return undefined;
     const start = this.files.add({ name: `${name}.tla (built in)`, text }, false);
-    const parsed = this.#parse(text, start, name, true);
+    const parsed = this.#parse({ name, text }, start, name, true);
     return parsed === undefined ? null : this.#resolve(parsed, name, this.#ofLibrary);
   }
 
@@ -140,8 +146,8 @@ export class Loader {
     return this.#parsed.get(module)?.interned;
   }
 
-  /** Returns the error about a PlusCal algorithm without a translation, in a module or one that it extends. */
-  untranslatedIn(module: Module): Diagnostic | undefined {
+  /** Returns the errors about a PlusCal algorithm without a translation, in a module or one that it extends. */
+  untranslatedIn(module: Module): readonly Diagnostic[] | undefined {
     const all = new Set([module]);
     for (const each of all) for (const base of each.extended) all.add(base);
     return [...all].map((each) => this.#parsed.get(each)?.untranslated).find((each) => each !== undefined);
@@ -168,17 +174,31 @@ export class Loader {
       return undefined;
     }
     if (file !== undefined) this.read.push({ module: name, name: file.name, text: file.text });
-    const parsed = file ? this.#parse(file.text, this.files.add(file, true), name, false) : this.#spare.get(name);
+    const parsed = file ? this.#parse(file, this.files.add(file, true), name, false) : this.#spare.get(name);
     this.#ofUser.set(name, null);
     return parsed === undefined ? null : this.#resolve(parsed, name, this.#ofUser);
   }
 
-  #parse(text: string, start: number, expected: string | undefined, isBuiltIn: boolean): Parsed | undefined {
-    const { modules, unparsed, interned, internedByModule, algorithm, diagnostics } = parseModules(text, start);
+  #chooseTranslation({ name, text }: TextFile, start: number): Chosen | undefined {
+    const chosen = chooseTranslation({ text, start, copyStart: this.files.nextStart }, this.finder.pluscal ?? "auto");
+    if (chosen === undefined) return undefined;
+    const checked = chosen.copy === undefined ? "file" : "algorithm";
+    if (chosen.state !== "current") this.pluscal.push({ file: name, translation: chosen.state, checked });
+    this.files.addOrigins(chosen.origins);
+    for (const diagnostic of chosen.diagnostics) this.problems.add(diagnostic);
+    return chosen;
+  }
+
+  #parse(file: TextFile, fileStart: number, expected: string | undefined, isBuiltIn: boolean): Parsed | undefined {
+    const algorithm = this.#chooseTranslation(file, fileStart);
+    if (algorithm?.diagnostics.some(isError)) return undefined;
+    const text = algorithm?.copy ?? file.text;
+    const start = algorithm?.copy === undefined ? fileStart : this.files.add({ name: file.name, text }, false);
+    const { modules, unparsed, interned, internedByModule, diagnostics } = parseModules(text, start);
     for (const diagnostic of diagnostics) this.problems.add(diagnostic);
     if (diagnostics.some(isError)) return undefined;
     const all = modules.map((syntax, index): Parsed => {
-      const untranslated = isInside(algorithm?.span, syntax.span) || index === 0 ? algorithm?.untranslated : undefined;
+      const untranslated = index === 0 ? algorithm?.untranslated : undefined;
       return { syntax, interned: internedByModule[index] ?? interned, untranslated, isBuiltIn };
     });
     for (const { name, error } of unparsed) this.#unparsed.set(name, error);

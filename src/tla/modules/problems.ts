@@ -61,6 +61,10 @@ export class Problems {
     if (isError(diagnostic)) this.#errors += 1;
   }
 
+  addAll(diagnostics: readonly Diagnostic[]): void {
+    for (const diagnostic of diagnostics) this.add(diagnostic);
+  }
+
   /** `extra` may be a function, if it is costly. */
   report(code: string, span: Span, message: string, extra: Extra | (() => Extra) = {}): void {
     const isAnError = code.startsWith("E");

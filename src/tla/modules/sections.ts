@@ -104,7 +104,7 @@ function findDefinition(context: Context, section: string, name: ast.Name): Defi
   const { text, span } = name;
   const entry = module.names.get(text);
   const untranslated = entry === undefined ? loader.untranslatedIn(module) : undefined;
-  if (untranslated !== undefined) problems.add(untranslated);
+  if (untranslated !== undefined) problems.addAll(untranslated);
   else if (entry === undefined) {
     problems.report(codes.config, span, `the module \`${module.name}\` has no definition ${quote(text)}`, () => ({
       hint: hintFor(context, text),
@@ -145,7 +145,7 @@ function checkBehaviour({ module, problems, loader }: Context, config: ast.Confi
   } else if (extra === undefined) {
     const isNeeded = isClaimed || module.declarations.some(({ kind }) => kind === "variable");
     const untranslated = isNeeded || module.assumptions.size === 0 ? loader.untranslatedIn(module) : undefined;
-    if (untranslated !== undefined) problems.add(untranslated);
+    if (untranslated !== undefined) problems.addAll(untranslated);
     else if (isNeeded) {
       const lines = module.names.has("Spec") ? "`SPECIFICATION Spec`" : "`INIT Init` and `NEXT Next`";
       problems.report(codes.config, start, "the configuration names no behaviour to check", { hint: `add ${lines}` });

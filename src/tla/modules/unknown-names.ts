@@ -52,7 +52,7 @@ export function reportUnknown(context: Context, name: ast.Name, isInstance = fal
     const extra = (): Extra => (context.isQuiet ? {} : { hint: hintFor(context, text, isInstance) });
     const what = isInstance ? "instance" : text === "-." ? "prefix operator" : /^\w/.test(text) ? "name" : "operator";
     const untranslated = context.isQuiet ? undefined : loader.untranslatedIn(module);
-    if (untranslated !== undefined && what === "name") problems.add(untranslated);
+    if (untranslated !== undefined && what === "name") problems.addAll(untranslated);
     else problems.report(codes.unknown, span, `unknown ${what} ${quote(text)}`, extra);
   }
 }

@@ -153,14 +153,6 @@ export interface Interned {
   readonly strings: readonly string[];
 }
 
-/** A PlusCal algorithm in a comment. */
-export interface Algorithm {
-  /** `--algorithm` or `--fair algorithm` */
-  readonly span: Span;
-  /** The error that says what to do if the file has no translation. It is not among the diagnostics of the file. */
-  readonly untranslated: Diagnostic | undefined;
-}
-
 /** A header after the first module whose text does not parse. The error counts only if that module is needed. */
 export interface UnparsedModule {
   readonly name: string;
@@ -175,7 +167,6 @@ export interface ParsedModules {
   readonly interned: Interned;
   /** That of each of `modules`. TLC reads a later module of a file only if it is needed. */
   readonly internedByModule: readonly Interned[];
-  readonly algorithm: Algorithm | undefined;
   /** At most one error, and warnings. */
   readonly diagnostics: readonly Diagnostic[];
 }

@@ -1,5 +1,4 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
-import { findAlgorithm } from "../pluscal/algorithm.js";
 import type { Interned, Module, ParsedExpression, ParsedModules, UnparsedModule } from "./ast.js";
 import { Cursor } from "./cursor.js";
 import { attempt, checkSize, Refusal, syntaxError } from "./errors.js";
@@ -32,16 +31,8 @@ export function parseModules(text: string, start: number): ParsedModules {
     read(header.index);
   });
   if (first instanceof Refusal) {
-    return {
-      modules,
-      unparsed,
-      interned: NOTHING,
-      internedByModule,
-      algorithm: undefined,
-      diagnostics: [first.diagnostic],
-    };
+    return { modules, unparsed, interned: NOTHING, internedByModule, diagnostics: [first.diagnostic] };
   }
-  const { algorithm, diagnostics } = findAlgorithm(text.slice(0, headers.lastIndex), start);
   for (
     let header = headers.exec(text);
     header !== null && unparsed.length < MAX_UNPARSED;
@@ -52,7 +43,7 @@ export function parseModules(text: string, start: number): ParsedModules {
     if (later instanceof Refusal) unparsed.push({ name, error: later.diagnostic });
   }
   const interned = internedByModule[0] ?? NOTHING;
-  return { modules, unparsed, interned, internedByModule, algorithm, diagnostics: [...diagnostics, ...warnings] };
+  return { modules, unparsed, interned, internedByModule, diagnostics: warnings };
 }
 
 /** Each module with an error may be read to the end of the file, so their number is bounded. */

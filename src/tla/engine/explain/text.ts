@@ -16,7 +16,8 @@ function withoutComments({ spec }: Evaluator, { span }: Expr): string {
 
 /** Returns an expression as written, without comments. Its later lines keep their columns relative to the first. */
 export function textOf(evaluator: Evaluator, expr: Expr): string {
-  const margin = evaluator.spec.source.position(expr.span.start).column - 1;
+  const { source, start } = evaluator.spec.source.fileAt(expr.span.start);
+  const margin = expr.span.start - start - source.text.lastIndexOf("\n", expr.span.start - start) - 1;
   const [first = "", ...rest] = withoutComments(evaluator, expr)
     .split("\n")
     .map((line) => line.trimEnd());

@@ -1,0 +1,72 @@
+import { isUtf8 } from "node:buffer";
+import { existsSync } from "node:fs";
+import { limits } from "../../base/limits.js";
+import { Source } from "../../base/source.js";
+import { loadPlusCal, type Rewritten } from "../../languages.js";
+import { CallError } from "../../node/errors.js";
+import { readBytes, refuseUnwritable, writeOutput } from "../../node/files.js";
+import { formatDiagnostics } from "../../report/diagnostics.js";
+import { sanitize } from "../../report/printable-text.js";
+import { styleFor, writeError, writeOut } from "../terminal.js";
+import { type PcalFlags, parseFlags } from "./flags.js";
+
+/** The exit status of `pcal.trans` for any error. */
+const FAILED = 255;
+
+/** Runs `everystep pcal`. Returns its exit status. */
+export async function runPcal(args: readonly string[]): Promise<number> {
+  try {
+    return await translateFile(parseFlags(args));
+  } catch (error) {
+    if (!(error instanceof CallError)) throw error;
+    writeError(formatDiagnostics([error.diagnostic], undefined, styleFor(process.stderr)));
+    return FAILED;
+  }
+}
+
+async function translateFile({ stem, unixEOL, ...options }: PcalFlags): Promise<number> {
+  const [path, configPath, oldPath] = [`${stem}.tla`, `${stem}.cfg`, `${stem}.old`];
+  const bytes = readBytes(path, limits.fileSize.value);
+  const module = decode(bytes);
+  const source = new Source(path, module.text);
+  const { rewritten, diagnostics } = (await loadPlusCal()).rewriteModule(module.text, options);
+  if (diagnostics.length > 0) writeError(formatDiagnostics(diagnostics, source, styleFor(process.stderr)));
+  if (rewritten === undefined) return FAILED;
+  const ended = (text: string): string => (unixEOL ? text.replace(/\r\n?/g, "\n") : text);
+  const outputs = new Map([[path, module.encode(ended(rewritten.module))]]);
+  if (!rewritten.options.nocfg) {
+    const config = decode(existsSync(configPath) ? readBytes(configPath, limits.fileSize.value) : Buffer.of());
+    outputs.set(configPath, config.encode(ended(rewritten.configure(config.text))));
+  }
+  for (const file of outputs.keys()) refuseUnwritable(file);
+  writeOutput(oldPath, bytes);
+  if (rewritten.wasEdited) writeError(`warning: the translation had been edited; ${sanitize(oldPath)} keeps it\n`);
+  writeOut(`${formatLabels(rewritten, source)}Parsing completed.\nTranslation completed.\n`);
+  for (const [file, content] of outputs) {
+    writeOutput(file, content);
+    writeOut(`New file ${sanitize(file)} written.\n`);
+  }
+  return 0;
+}
+
+function formatLabels({ addedLabels, options }: Rewritten, source: Source): string {
+  if (addedLabels.length === 0) return "";
+  if (!options.reportLabels) return "Labels added.\n";
+  const lines = addedLabels.map(({ name, span }) => {
+    const { line, column } = source.position(span.start);
+    return `  ${name} at line ${line}, column ${column}\n`;
+  });
+  return `The following ${lines.length === 1 ? "label was" : "labels were"} added:\n${lines.join("")}`;
+}
+
+/** `encode` uses the encoding and the byte order mark of the file. Latin-1 keeps the bytes of any other code page. */
+function decode(bytes: Buffer): { readonly text: string; encode(text: string): Buffer } {
+  const [mark = ""] = /^(fffe|feff|efbbbf)/.exec(bytes.toString("hex", 0, 3)) ?? [];
+  const isWide = mark.length === 4 && bytes.length % 2 === 0;
+  const encoding = isWide ? "utf16le" : isUtf8(bytes) ? "utf8" : "latin1";
+  const ordered = (part: Buffer): Buffer => (isWide && mark === "feff" ? Buffer.from(part).swap16() : part);
+  return {
+    text: ordered(bytes.subarray(mark.length / 2)).toString(encoding),
+    encode: (text) => Buffer.concat([Buffer.from(mark, "hex"), ordered(Buffer.from(text, encoding))]),
+  };
+}

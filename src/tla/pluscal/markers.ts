@@ -1,0 +1,84 @@
+/* The place of a translation in its file, between `BEGIN TRANSLATION` and `END TRANSLATION`. */
+import type { Span } from "../../base/source.js";
+import { endOfComment } from "../syntax/lexer.js";
+import { checksum } from "./checksum.js";
+import type { Translation } from "./translate.js";
+import { KEYWORD } from "./words.js";
+
+export interface Markers {
+  /** `--algorithm` or `--fair algorithm` */
+  readonly keyword: Span;
+  /** From `BEGIN TRANSLATION` to the end of its line. */
+  readonly begin: Span | undefined;
+  /** The lines of the translation, or the place for them. Undefined if `END TRANSLATION` is missing. */
+  readonly body: Span | undefined;
+}
+
+const CHECKSUMS = {
+  pcal: /(ch(?:ec)?ksum\(p(?:lus)?cal\)\s*=\s*")([\da-f]*)"/i,
+  tla: /(ch(?:ec)?ksum\(tla\+?\)\s*=\s*")([\da-f]*)"/i,
+};
+
+/** Returns undefined if the text has no algorithm. */
+export function findMarkers(text: string): Markers | undefined {
+  const keyword = find(KEYWORD, text, 0);
+  if (keyword === undefined) return undefined;
+  const begin = find(/(?<=^[ \t]*(?:\\|\()\*[* \t]*)BEGIN +TRANSLATION.*/m, text, 0);
+  if (begin === undefined) {
+    const start = afterComment(text, keyword.start);
+    return start === undefined ? undefined : { keyword, begin, body: { start, end: start } };
+  }
+  const start = find(/\r\n?|\n/, text, begin.end)?.end ?? text.length;
+  const end = find(/^.*END +TRANSLATION/m, text, start)?.start;
+  return { keyword, begin, body: end === undefined ? undefined : { start, end } };
+}
+
+function find(pattern: RegExp, text: string, from: number): Span | undefined {
+  const found = pattern.exec(text.slice(from));
+  return found === null ? undefined : { start: from + found.index, end: from + found.index + found[0].length };
+}
+
+/** Returns the start of the line after the comment around an offset, or the comment's end if more follows there. */
+function afterComment(text: string, offset: number): number | undefined {
+  const openings = /"(?:[^"\\\n]|\\.)*"|\\\*.*|\(\*/g;
+  openings.lastIndex = Math.max(0, text.search(/----[ \t]*MODULE/));
+  for (let found = openings.exec(text); found !== null && found.index < offset; found = openings.exec(text)) {
+    const end = found[0] === "(*" ? endOfComment(text, found.index) : openings.lastIndex;
+    if (end === undefined) return undefined;
+    if (end > offset && found[0] === "(*") return find(/^[ \t]*(?:\\\*.*)?(?:\r\n?|\n)/, text, end)?.end ?? end;
+    openings.lastIndex = end;
+  }
+  return undefined;
+}
+
+export function storedChecksum(text: string, { begin }: Markers, of: keyof typeof CHECKSUMS): string | undefined {
+  return begin && CHECKSUMS[of].exec(text.slice(begin.start, begin.end))?.[2];
+}
+
+/** True if `chksum(tla)` does not match the translation. Undefined if there is no such checksum. */
+export function isEdited(text: string, markers: Markers): boolean | undefined {
+  const stored = storedChecksum(text, markers, "tla");
+  if (stored === undefined || markers.body === undefined) return undefined;
+  return stored !== checksum(text.slice(markers.body.start, markers.body.end).replace(/[\r\n]/g, ""));
+}
+
+export function lineEndOf(text: string): string {
+  return /\r\n?|\n/.exec(text)?.[0] ?? "\n";
+}
+
+/** Returns the file with a new translation. As with `pcal.trans`, a marker without checksums gets none. */
+export function withTranslation(text: string, begin: Span | undefined, body: Span, translation: Translation): string {
+  const { lines, checksums } = translation;
+  const lineEnd = lineEndOf(text);
+  const join = (all: readonly string[]): string => all.map((line) => line + lineEnd).join("");
+  const [before, after] = [text.slice(0, body.start), text.slice(body.end)];
+  if (begin === undefined) {
+    const first = `\\* BEGIN TRANSLATION (chksum(pcal) = "${checksums.pcal}" /\\ chksum(tla) = "${checksums.tla}")`;
+    return before + (/[\r\n]$/.test(before) ? "" : lineEnd) + join([first, ...lines, "\\* END TRANSLATION "]) + after;
+  }
+  const marker = before
+    .slice(begin.start)
+    .replace(CHECKSUMS.pcal, (_, head) => `${head}${checksums.pcal}"`)
+    .replace(CHECKSUMS.tla, (_, head) => `${head}${checksums.tla}"`);
+  return before.slice(0, begin.start) + marker + join(lines) + after;
+}

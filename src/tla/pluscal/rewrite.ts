@@ -1,0 +1,52 @@
+/* The texts that `everystep pcal` writes. */
+import { type Diagnostic, error } from "../../base/diagnostic.js";
+import { missingEnd } from "./algorithm.js";
+import { findMarkers, isEdited, lineEndOf, withTranslation } from "./markers.js";
+import type { PlusCalOptions } from "./options.js";
+import { type Translation, translate } from "./translate.js";
+
+export interface Rewritten extends Pick<Translation, "addedLabels"> {
+  readonly module: string;
+  /** True if the translation that is replaced had been edited. */
+  readonly wasEdited: boolean;
+  /** Those that were given, and those in the file. */
+  readonly options: PlusCalOptions;
+  /** Returns the new configuration for the old one. */
+  configure(old: string): string;
+}
+
+export function rewriteModule(
+  text: string,
+  given: PlusCalOptions,
+): { readonly rewritten?: Rewritten; readonly diagnostics: readonly Diagnostic[] } {
+  const markers = findMarkers(text);
+  const { translation, diagnostics } = translate(text, 0, given);
+  if (translation === undefined && diagnostics.length > 0) return { diagnostics };
+  if (translation === undefined || markers === undefined) {
+    const hint = "write it in a comment of the module: `(* --algorithm Name … *)`";
+    return { diagnostics: [error("E1431", { start: 0, end: 0 }, "this module has no PlusCal algorithm", { hint })] };
+  }
+  const { keyword, begin, body } = markers;
+  if (body === undefined) return { diagnostics: [missingEnd(begin ?? keyword)] };
+  const rewritten = {
+    module: withTranslation(text, begin, body, translation),
+    wasEdited: isEdited(text, markers) === true,
+    addedLabels: translation.addedLabels,
+    options: { ...given, ...translation.options },
+    configure: (old: string) => configuration(old, translation, lineEndOf(old || text)),
+  };
+  return { rewritten, diagnostics };
+}
+
+/** The lines above the last one that is added belong to the translator. */
+function configuration(old: string, { lines, options }: Translation, lineEnd: string): string {
+  const own = old.replace(/^[\s\S]*?\\\* Add statements after this line\..*(?:\r\n?|\n)?/, "");
+  const hasDefault = lines.some((line) => line.startsWith("CONSTANT defaultInitValue"));
+  const added = [
+    ...(/\bSPECIFICATION\b/.test(own.replace(/\\\*.*/g, "")) ? [] : ["SPECIFICATION Spec"]),
+    ...(options.termination ? ["PROPERTY Termination"] : []),
+    ...(hasDefault ? ["CONSTANT defaultInitValue = defaultInitValue"] : []),
+    "\\* Add statements after this line.",
+  ];
+  return [...added, own].join(lineEnd);
+}
