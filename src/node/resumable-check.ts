@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { rmSync, statSync } from "node:fs";
+import { languageOfFile } from "../engine/language.js";
 import type { CheckResult } from "../index.js";
 import { sanitize } from "../report/printable-text.js";
 import type { CheckpointWriter, Snapshot } from "../search/packed/checkpoint.js";
@@ -86,10 +87,13 @@ export function openResumableCheck(
   const from = hasCheckpoint && !anew ? open(path) : resumed;
   const flags = resumed === undefined ? command : orClose(() => restoreFlags(resumed, command));
   const spec = resumed === undefined ? (file ?? "") : specPathOf(resumed.fileHead.asked, file);
+  // Release 0.3.0 checked the translation in the file, even a stale one.
+  const isOfFile =
+    from !== undefined && languageOfFile(spec) === "tla" && !(from.fileHead.asked.pluscal ?? flags.pluscal);
   let writer: CheckpointSaver | undefined;
   return {
     file: spec,
-    flags,
+    flags: isOfFile ? { ...flags, pluscal: "file" } : flags,
     from,
     get writer() {
       return writer;
@@ -97,7 +101,7 @@ export function openResumableCheck(
     begin(texts, paths) {
       const digest = digestOf(JSON.stringify(texts));
       const digests = texts.map(digestOf);
-      const settings = { ...settingsOf(spec, digest, flags), digests };
+      const settings = { ...settingsOf(spec, digest, flags), digests, ...(isOfFile && { pluscal: undefined }) };
       if (from !== undefined && from.fileHead.asked.digest !== digest) {
         const saved = from.fileHead.asked;
         const isSameSpec = saved.path === settings.path || saved.file === settings.file;

@@ -198,9 +198,11 @@ describe("errors", () => {
     expect(found.map((each) => each.slice(0, 5))).toEqual(["E0910", "E0902", "E0904", "E0905", "E0911"]);
   });
 
-  test("a missing translation is the only error of a PlusCal module", () => {
+  test("with `--pluscal file`, a missing translation is the only error of a PlusCal module", () => {
     const text = "(* --algorithm A variables x = 0; begin skip; end algorithm *)\nInv == x = 0";
-    expect(problemsOf(optionsOf(text, `${RUN}INVARIANT Inv`))).toEqual([expect.stringContaining("E0855")]);
+    expect(problemsOf({ ...optionsOf(text, `${RUN}INVARIANT Inv`), pluscal: "file" })).toEqual([
+      expect.stringContaining("E0855"),
+    ]);
   });
 
   test("a module in a file of another name loads with a warning", () => {

@@ -1,22 +1,24 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { parseModules } from "../../../src/tla/syntax/parse.js";
+import { chooseTranslation } from "../../../src/tla/pluscal/algorithm.js";
+import { rewriteModule } from "../../../src/tla/pluscal/rewrite.js";
 import { inModule } from "../syntax/outline.js";
 
 function read(name: string): string {
   return readFileSync(new URL(`algorithms/${name}.tla`, import.meta.url), "utf8");
 }
 
-/** The CRC-32 of `A == 1B == 2`: line breaks do not count. */
-const OF_TRANSLATION = "136ef764";
-
+/** Returns the module with its translation, and with the given checksum of the algorithm. */
 function translated(text: string, checksum: string): string {
-  const begin = `\\* BEGIN TRANSLATION (chksum(pcal) = "${checksum}" /\\ chksum(tla) = "${OF_TRANSLATION}")`;
-  return text.replace("====", `${begin}\nA == 1\nB == 2\n\\* END TRANSLATION\n====`);
+  return (rewriteModule(text, {}).rewritten?.module ?? "").replace(/(?<=pcal\) = ")\w+/, checksum);
 }
 
-function messages(text: string): string[] {
-  return parseModules(text, 0).diagnostics.map(({ message }) => message);
+function chosen(text: string) {
+  return chooseTranslation({ text, start: 0, copyStart: text.length + 1 }, "file");
+}
+
+function messages(text: string): string[] | undefined {
+  return chosen(text)?.diagnostics.map(({ message }) => message);
 }
 
 const CHANGED = ["this PlusCal algorithm has changed since it was translated"];
@@ -37,23 +39,28 @@ test.each([
   ["a macro", depot.replace("cell + amount", "cell - amount")],
   ["fairness", depot.replace("fair+ process", "fair process")],
   ["the column of a bullet", depot.replace("   \\/ cell > 0", "\\/ cell > 0")],
+  ["a fair algorithm", fair.replace("skip", "await FALSE")],
   ["a label", halve.replace("steps := steps + 1", "count: steps := steps + 1")],
 ])("a change of %s is a warning", (_, text) => expect(messages(text)).toEqual(CHANGED));
 
-test("an edited translation is a warning, unless its checksum is switched off", () => {
-  const edited = depot.replace("B == 2", "B == 3");
-  expect(messages(edited)).toEqual(["this translation of PlusCal has been edited"]);
-  expect(messages(edited.replace(`= "${OF_TRANSLATION}"`, "\\in STRING"))).toEqual([]);
+test("an edited translation is a warning, also if its checksum is switched off", () => {
+  for (const text of [depot, halve, fair]) {
+    const edited = text.replace("Init ==", "Start ==");
+    expect(messages(edited)).toEqual(["this translation of PlusCal has been edited"]);
+    const unchecked = edited.replace(/(?<=tla\) )= "\w+"/, "\\in STRING");
+    expect(messages(unchecked)).toEqual(["this translation of PlusCal differs from its algorithm"]);
+  }
 });
 
 test("an algorithm without a translation, or with an empty one, has an error for the loader to report", () => {
   const empty = read("Halve").replace("====", "\\* BEGIN TRANSLATION\n\n\\* END TRANSLATION\n====");
-  for (const text of [read("Halve"), empty]) expect(parseModules(text, 0).algorithm?.untranslated?.code).toBe("E0855");
-  expect(parseModules(halve, 0).algorithm).toMatchObject({ untranslated: undefined });
+  for (const text of [read("Halve"), empty]) expect(chosen(text)?.untranslated?.[0]?.code).toBe("E0855");
+  expect(chosen(halve)?.untranslated).toBeUndefined();
 });
 
 test("macros that grow exponentially leave the algorithm unchecked", () => {
   const macros = Array.from({ length: 60 }, (_, n) => `macro M${n + 1}() { M${n}(); M${n}() }`).join("\n");
   const text = inModule(`(* --algorithm A { macro M0() { skip } ${macros} { M60() } } *)`);
-  expect(messages(translated(text, "0"))).toEqual([]);
+  const written = text.replace("====", "\\* BEGIN TRANSLATION\nA == 1\n\\* END TRANSLATION\n====");
+  expect(messages(written)).toEqual(["this PlusCal algorithm cannot be translated"]);
 });
