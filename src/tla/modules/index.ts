@@ -51,6 +51,9 @@ export function loadSpec(options: LoadOptions): Loaded {
 function loadOnce(options: LoadOptions): Loaded {
   const loader = new Loader({ name: options.name, text: options.text }, options);
   const spec = guarded(loader.problems, 0, () => load(loader, options));
+  // A name that an instance lacks may be one of its translation.
+  if (loader.problems.list.some(({ code }) => code === codes.unknown || code === codes.instance))
+    loader.problems.addAll(loader.modules.flatMap((module) => loader.untranslatedIn(module) ?? []));
   const source = spec?.source ?? loader.files.source;
   // A translation can repeat an expression of its algorithm.
   const problems = new Problems();

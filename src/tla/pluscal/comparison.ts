@@ -1,11 +1,11 @@
 /*
  * Compares the translation in a file with a new one, by the trees of their definitions. So layout and comments do not
- * count, but the alignment of bullets does. Versions of `pcal.trans` differ in the order of the variables, and in
- * whether `Terminating` has a name. Neither counts.
+ * count, but the alignment of bullets does. Versions of `pcal.trans` differ in the order of the variables, in `x' = x`
+ * for `UNCHANGED x`, and in whether `Terminating` has a name. These do not count, nor do the lines of assertions.
  */
-import { isInside, type Origin, type Span } from "../../base/source.js";
+import { cover, isInside, type Origin, type Span } from "../../base/source.js";
 import type { Expression, Unit } from "../syntax/ast.js";
-import { tokenize } from "../syntax/lexer.js";
+import { type Token, tokenize } from "../syntax/lexer.js";
 import { parseModules } from "../syntax/parse.js";
 
 /** The tokens of each definition and each variable, by a text that stands for its meaning. */
@@ -19,7 +19,7 @@ export function partsOf(translation: string, start: number): Parts {
   const text = `${HEADER}${translation}\n====`;
   const units = parseModules(text, start - HEADER.length).modules[0]?.units;
   if (units === undefined) return new Map();
-  const tokens = tokenize(text, start - HEADER.length);
+  const tokens = wordsOf(tokenize(text, start - HEADER.length));
   const terminating = units
     .filter((unit) => unit.kind === "operator")
     .find(({ name, body }) => name.text === "Terminating" && !meaningOf(body).includes('"Terminating"'));
@@ -37,8 +37,36 @@ export function partsOf(translation: string, start: number): Parts {
   return new Map(units.flatMap(partsIn));
 }
 
+/** Joins the tokens of `x' = x`, and those of `UNCHANGED x`, so that equal parts have equally many. */
+function wordsOf(tokens: readonly Token[]): Span[] {
+  const words: Span[] = [];
+  for (const [at, token] of tokens.entries()) {
+    if (token.start < (words.at(-1)?.end ?? token.start)) continue;
+    const [second, third, fourth] = tokens.slice(at + 1, at + 4);
+    const isKept = second?.kind === "'" && third?.kind === "=" && fourth?.text === token.text;
+    words.push(cover(token, (isKept ? fourth : token.kind === "UNCHANGED" ? second : undefined) ?? token));
+  }
+  return words;
+}
+
 function meaningOf(node: Unit | Expression, terminating?: Expression): string {
-  return JSON.stringify(node, (key, value) => (key === "span" ? undefined : value && inlined(value, terminating)));
+  return JSON.stringify(node, (key, value) =>
+    key === "span" ? undefined : value && normalized(inlined(value, terminating)),
+  );
+}
+
+function normalized(node: Expression): unknown {
+  if (node.kind === "string" && node.value.startsWith("Failure of assertion at line")) return "assertion";
+  if (node.kind !== "apply") return node;
+  const [left, right] = node.operands;
+  const isKept = node.name.text === "=" && left?.kind === "apply" && left.name.text === "'";
+  if (isKept && nameOf(right) !== undefined && nameOf(right) === nameOf(left.operands[0])) return [nameOf(right)];
+  const names = (left?.kind === "tuple" ? left.items : [left]).map(nameOf);
+  return node.name.text === "UNCHANGED" && !names.includes(undefined) ? names.sort() : node;
+}
+
+function nameOf(node: Expression | undefined): string | undefined {
+  return node?.kind === "apply" && node.operands.length === 0 ? node.name.text : undefined;
 }
 
 /** Replaces `Terminating` with its body, in infix form. */

@@ -23,7 +23,7 @@ const CHECKSUMS = {
 export function findMarkers(text: string): Markers | undefined {
   const keyword = find(KEYWORD, text, 0);
   if (keyword === undefined) return undefined;
-  const begin = find(/(?<=^[ \t]*(?:\\|\()\*[* \t]*)BEGIN +TRANSLATION.*/m, text, 0);
+  const begin = find(/BEGIN +TRANSLATION.*/, text, 0);
   if (begin === undefined) {
     const start = afterComment(text, keyword.start);
     return start === undefined ? undefined : { keyword, begin, body: { start, end: start } };
