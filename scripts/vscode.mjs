@@ -21,12 +21,19 @@ async function contents() {
     "LICENSES.txt": strToU8(licences(Object.keys(modules))),
     // The command consists of ES modules, and VS Code loads the extension as CommonJS.
     "dist/package.json": strToU8('{ "type": "module" }'),
-    "everystep.tmLanguage.json": readFileSync(join(root, "grammar/everystep.tmLanguage.json")),
     "LICENSE.txt": readFileSync(join(root, "LICENSE")),
     "dist/node/validators.cjs": readFileSync(join(root, "dist/node/validators.cjs")),
     "dist/site.html": readFileSync(join(root, "dist/site.html")),
   };
-  const copied = ["README.md", "language-configuration.json", "markdown.tmLanguage.json", "preview.css"];
+  const copied = [
+    "README.md",
+    "language-configuration.json",
+    "tla-configuration.json",
+    "markdown.tmLanguage.json",
+    "preview.css",
+  ];
+  for (const name of readdirSync(join(root, "grammar")).filter((name) => name.endsWith(".tmLanguage.json")))
+    files[name] = readFileSync(join(root, "grammar", name));
   for (const name of copied) files[name] = readFileSync(join(source, name));
   for (const name of readdirSync(join(root, "dist/cli")).filter((name) => !name.includes(".cache")))
     files[`dist/cli/${name}`] = readFileSync(join(root, "dist/cli", name));

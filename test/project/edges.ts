@@ -369,7 +369,13 @@ export const rows: Readonly<Record<string, Row>> = {
   /** An extension leaves all checking to the language server. */
   editors: {
     folders: ["base", "steps/syntax"],
-    files: ["src/cli/lsp/protocol.js", "grammar/everystep.tmLanguage.json"],
+    files: [
+      "src/cli/lsp/protocol.js",
+      "src/cli/lsp/tla-models.js",
+      "src/engine/language.js",
+      "src/node/attempt.js",
+      "grammar/everystep.tmLanguage.json",
+    ],
     packages: ["node:", "vscode", "vscode-languageclient/node", "shiki/"],
   },
 };

@@ -1,29 +1,20 @@
-import { posix } from "node:path";
-import {
-  type Disposable,
-  Range,
-  type TextDocument,
-  Uri,
-  ViewColumn,
-  type WebviewPanel,
-  window,
-  workspace,
-} from "vscode";
-import { isAbsolutePath, relativePath, resolvePath } from "../../../src/base/sources/paths.js";
-import type { CheckState } from "../../../src/cli/lsp/protocol.js";
-import { fetchTexts, type Texts } from "../../../src/steps/syntax/spec-graph.js";
+import { Disposable, Range, type TextDocument, Uri, ViewColumn, type WebviewPanel, window, workspace } from "vscode";
+import type { CheckedModel, CheckState } from "../../../src/cli/lsp/protocol.js";
 import { type Marked, Markers, toPosition } from "./markers.js";
-import type { Reports } from "./reports.js";
+import { isCurrent, type Reports } from "./reports.js";
+import { readSpecFiles, SPEC_FILES, type SpecFiles } from "./spec-files.js";
 
 /** The explorer as one document, in this extension. */
 const PAGE = "dist/site.html";
+
+const VIEW = "everystep.explorer";
 
 /** Milliseconds after the last change until the explorer gets the text. */
 const PAUSE = 500;
 
 type FromExplorer =
   | { readonly type: "everystep:ready" }
-  | ({ readonly type: "everystep:positions" } & Marked)
+  | ({ readonly type: "everystep:positions"; readonly file?: string } & Marked)
   | { readonly type: "everystep:line"; readonly line: number };
 
 interface Shown {
@@ -36,7 +27,7 @@ export class Explorer implements Disposable {
   readonly #extension: Uri;
   readonly #reports: Reports;
   readonly #markers = new Markers();
-  readonly #changes: Disposable;
+  readonly #listeners: Disposable;
   #panel: WebviewPanel | undefined;
   #shown: Shown | undefined;
   /** The checks that the language server runs. */
@@ -44,25 +35,38 @@ export class Explorer implements Disposable {
   /** True if the explorer got its text during such a check, and has not checked it. */
   #isWaiting = false;
   #isReady = false;
-  /** The URIs of the other files of the spec that is shown. */
-  #others = new Set<string>();
+  #spec: SpecFiles | undefined;
+  /** True if the user has edited since choosing Explore. The text then scrolls only while the explorer has the focus. */
+  #isEdited = false;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(extension: Uri, reports: Reports) {
     this.#extension = extension;
     this.#reports = reports;
-    this.#changes = workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-      const isNeeded = document === this.#shown?.document || this.#others.has(document.uri.toString());
-      if (!isNeeded || contentChanges.length === 0) return;
-      this.#markers.clear();
-      clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.#send(), PAUSE);
-    });
+    const watcher = workspace.createFileSystemWatcher(SPEC_FILES);
+    const isOpen = (uri: Uri) => workspace.textDocuments.some((each) => each.uri.toString() === uri.toString());
+    this.#listeners = Disposable.from(
+      watcher,
+      watcher.onDidCreate((uri) => this.#follow(uri)),
+      watcher.onDidDelete((uri) => this.#follow(uri)),
+      watcher.onDidChange((uri) => isOpen(uri) || this.#follow(uri)),
+      workspace.onDidChangeTextDocument((edit) => edit.contentChanges.length > 0 && this.#follow(edit.document.uri)),
+      // Without this, a reload leaves an empty group of editors.
+      window.registerWebviewPanelSerializer(VIEW, { deserializeWebviewPanel: async (panel) => panel.dispose() }),
+    );
+  }
+
+  #follow(changed: Uri): void {
+    if (![...(this.#spec?.uris.values() ?? [])].some((uri) => uri.toString() === changed.toString())) return;
+    this.#isEdited = true;
+    this.#markers.clear();
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#send(), PAUSE);
   }
 
   dispose(): void {
     clearTimeout(this.#timer);
-    this.#changes.dispose();
+    this.#listeners.dispose();
     this.#markers.dispose();
     this.#panel?.dispose();
   }
@@ -73,8 +77,8 @@ export class Explorer implements Disposable {
       typeof uri === "string" ? await workspace.openTextDocument(Uri.parse(uri)) : window.activeTextEditor?.document;
     if (document === undefined) return;
     this.#markers.clear();
-    const latest = this.#reports.get(document, undefined)?.spec.model;
-    this.#shown = { document, model: typeof model === "string" ? model : latest };
+    this.#isEdited = false;
+    this.#shown = { document, model: typeof model === "string" ? model : await this.#latestModel(document) };
     if (this.#panel === undefined) await this.#create();
     else {
       this.#panel.reveal(undefined, true);
@@ -90,6 +94,26 @@ export class Explorer implements Disposable {
     else if (this.#isWaiting) await this.#send();
   }
 
+  /** The checks of a server end with it, and send no state. */
+  async onServerStop(): Promise<void> {
+    this.#running = [];
+    if (this.#isWaiting) await this.#send();
+  }
+
+  /** Shows the result of a check if it is about the model that is shown. */
+  async onReport(uri: string, { spec, result }: CheckedModel): Promise<void> {
+    const { document, model = spec.model } = this.#shown ?? {};
+    if (result === undefined || document?.uri.toString() !== uri || model !== spec.model) return;
+    this.#shown = { document, model };
+    await this.#send();
+  }
+
+  /** Returns the model of the latest check, unless the text has changed since. */
+  async #latestModel(document: TextDocument): Promise<string | undefined> {
+    const { model, text } = this.#reports.get(document.uri.toString(), undefined)?.spec ?? {};
+    return model !== undefined && text === (await readSpecFiles(document, model)).text ? model : undefined;
+  }
+
   get #isServerChecking(): boolean {
     const { document, model } = this.#shown ?? {};
     const checks = this.#running.filter(({ uri }) => uri === document?.uri.toString());
@@ -98,7 +122,7 @@ export class Explorer implements Disposable {
 
   async #create(): Promise<void> {
     const column = { viewColumn: ViewColumn.Beside, preserveFocus: true };
-    const panel = window.createWebviewPanel("everystep.explorer", "Explorer", column, {
+    const panel = window.createWebviewPanel(VIEW, "Explorer", column, {
       enableScripts: true,
       retainContextWhenHidden: true,
       localResourceRoots: [],
@@ -115,66 +139,42 @@ export class Explorer implements Disposable {
   }
 
   async #receive(message: FromExplorer): Promise<void> {
-    const document = this.#shown?.document;
     if (message.type === "everystep:ready") {
       this.#isReady = true;
-      await this.#send();
-    } else if (document === undefined) {
-      return;
-    } else if (message.type === "everystep:positions") {
+      return this.#send();
+    }
+    const uri = this.#spec?.uris.get(("file" in message && message.file) || this.#spec.path);
+    if (uri === undefined) return;
+    const document = await workspace.openTextDocument(uri);
+    const editor = window.visibleTextEditors.find((each) => each.document === document);
+    const viewColumn =
+      editor?.viewColumn ?? (this.#panel?.viewColumn === ViewColumn.One ? ViewColumn.Two : ViewColumn.One);
+    if (message.type === "everystep:positions") {
       this.#markers.show(document, message);
+      if (this.#isEdited && !this.#panel?.active) return;
+      // A step of TLA+ is often in another file than the one with the lens.
+      if (editor === undefined && this.#panel?.active)
+        await window.showTextDocument(document, { viewColumn, preserveFocus: true });
+      this.#markers.reveal();
     } else if (message.type === "everystep:line") {
       const start = toPosition(document, { line: Math.max(1, message.line), column: 1 });
       const selection = message.line > 0 ? { selection: new Range(start, start) } : {};
-      const editor = window.visibleTextEditors.find((each) => each.document === document);
-      await window.showTextDocument(document, { viewColumn: editor?.viewColumn ?? ViewColumn.One, ...selection });
+      await window.showTextDocument(document, { viewColumn, ...selection });
     }
   }
 
   async #send(): Promise<void> {
-    if (this.#shown === undefined || !this.#isReady) return;
-    const { document, model } = this.#shown;
-    const path = workspace.getWorkspaceFolder(document.uri)
-      ? workspace.asRelativePath(document.uri, false)
-      : posix.basename(document.uri.path);
-    const files = await this.#readOthers(document, path);
-    const report = this.#reports.get(document, model);
-    const isCurrent = report !== undefined && hasTexts({ file: path, files }, report.spec);
+    const shown = this.#shown;
+    if (shown === undefined || !this.#isReady) return;
+    const spec = await readSpecFiles(shown.document, shown.model);
+    if (shown !== this.#shown) return;
+    this.#spec = spec;
+    const report = this.#reports.get(shown.document.uri.toString(), shown.model);
+    const isUsable = report !== undefined && report.spec.model === shown.model && isCurrent(report, spec);
+    const { trace, result } = isUsable ? report : {};
+    const { text, path, model, files } = spec;
     this.#isWaiting = this.#isServerChecking;
-    await this.#panel?.webview.postMessage({
-      type: "everystep:open",
-      text: document.getText(),
-      path,
-      model,
-      files,
-      ...(this.#isWaiting ? { check: false } : {}),
-      trace: isCurrent ? report.trace : undefined,
-    });
+    const message = { type: "everystep:open", text, path, model, files, trace, result };
+    await this.#panel?.webview.postMessage(this.#isWaiting ? { ...message, check: false } : message);
   }
-
-  /** Returns the other files that are in the workspace, by their paths. The explorer reports the rest as missing. */
-  async #readOthers(document: TextDocument, path: string): Promise<Texts> {
-    const others = new Set<string>();
-    const texts = await fetchTexts({ name: path, text: document.getText() }, async (name) => {
-      if (name.startsWith("../") || name.includes("\\") || isAbsolutePath(name)) return undefined;
-      const uri = Uri.joinPath(document.uri, "..", relativePath(path, name));
-      others.add(uri.toString());
-      try {
-        return (await workspace.openTextDocument(uri)).getText();
-      } catch {
-        return undefined;
-      }
-    });
-    this.#others = others;
-    return texts;
-  }
-}
-
-type Named = { readonly file: string; readonly files: Texts };
-
-/** True if the files of a check still have its texts. A report has fewer folders in its paths than the workspace. */
-function hasTexts(now: Named, checked: Named): boolean {
-  return Object.entries(checked.files).every(
-    ([name, text]) => now.files[resolvePath(now.file, relativePath(checked.file, name))] === text,
-  );
 }

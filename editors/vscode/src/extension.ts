@@ -1,12 +1,21 @@
-import { commands, type ExtensionContext, type TextDocument, window, workspace } from "vscode";
-import { LanguageClient } from "vscode-languageclient/node";
+import { commands, type ExtensionContext, languages, type TextDocument, window, workspace } from "vscode";
+import { LanguageClient, State } from "vscode-languageclient/node";
 import { type CheckReport, stateNotification } from "../../../src/cli/lsp/protocol.js";
+import { isConfig, partnersOf } from "../../../src/cli/lsp/tla-models.js";
 import { Explorer } from "./explorer.js";
 import { addExploreLenses } from "./lenses.js";
 import { highlightSpecs, type PreviewPlugin } from "./preview.js";
 import { Reports } from "./reports.js";
 import { serverOptions } from "./server.js";
+import { readText } from "./spec-files.js";
 import { testModels } from "./tests.js";
+
+/** The TLA+ extension has the same ids for its languages, so both extensions serve the same documents. */
+const documentSelector = [
+  { language: "everystep" },
+  { language: "tlaplus", scheme: "file" },
+  { language: "tlaplus_cfg", scheme: "file" },
+];
 
 /** Starts the language server, and adds what only VS Code has: the explorer, the tests and the preview. */
 export async function activate(context: ExtensionContext): Promise<PreviewPlugin> {
@@ -14,7 +23,7 @@ export async function activate(context: ExtensionContext): Promise<PreviewPlugin
   const explorer = new Explorer(context.extensionUri, reports);
   const server = serverOptions(context.extensionPath);
   const client = new LanguageClient("everystep", "Everystep", server, {
-    documentSelector: [{ language: "everystep" }],
+    documentSelector,
     initializationOptions: { showMessages: false },
     middleware: {
       provideCodeLenses: async (document, token, next) => addExploreLenses((await next(document, token)) ?? []),
@@ -25,7 +34,10 @@ export async function activate(context: ExtensionContext): Promise<PreviewPlugin
           args,
         );
         const [uri] = args;
-        if (report?.kind === "checked" && typeof uri === "string") reports.add(uri, report);
+        if (report?.kind === "checked" && typeof uri === "string") {
+          reports.add(uri, report);
+          await explorer.onReport(uri, report);
+        }
         return report;
       },
     },
@@ -34,13 +46,15 @@ export async function activate(context: ExtensionContext): Promise<PreviewPlugin
   const start = (): Promise<void> => client.start().catch(() => {});
   const restart = (): Promise<void> => {
     Object.assign(server, serverOptions(context.extensionPath));
-    return client.isRunning() ? client.restart() : start();
+    return client.isRunning() ? client.restart().catch(() => {}) : start();
   };
   context.subscriptions.push(
     client,
     explorer,
     client.onNotification(stateNotification, (state) => explorer.onCheckState(state)),
+    client.onDidChangeState(({ newState }) => newState === State.Stopped && explorer.onServerStop()),
     testModels(start),
+    workspace.onDidOpenTextDocument(recogniseConfig),
     workspace.onDidOpenTextDocument((document) => isSpec(document) && start()),
     commands.registerCommand("everystep.explore", (uri?: string, model?: string) => explorer.open(uri, model)),
     commands.registerCommand("everystep.checkFirst", () => {
@@ -51,11 +65,21 @@ export async function activate(context: ExtensionContext): Promise<PreviewPlugin
     workspace.onDidGrantWorkspaceTrust(restart),
     workspace.onDidChangeConfiguration((change) => change.affectsConfiguration("everystep.path") && restart()),
   );
+  workspace.textDocuments.forEach(recogniseConfig);
   // The preview of any Markdown file activates this extension, and needs no server.
   if (workspace.textDocuments.some(isSpec)) await start();
+  else void workspace.findFiles("**/*.{steps,tla}", "**/node_modules/**", 1).then(([found]) => found && start());
   return { extendMarkdownIt: highlightSpecs };
 }
 
-function isSpec({ languageId }: TextDocument): boolean {
-  return languageId === "everystep";
+function isSpec(document: TextDocument): boolean {
+  return languages.match(documentSelector, document) > 0;
+}
+
+/** The manifest does not claim the ending `.cfg`, because many other programs use it. */
+function recogniseConfig(document: TextDocument): void {
+  const { uri, languageId } = document;
+  const isCandidate = uri.scheme === "file" && isConfig(uri.path) && ["properties", "ini"].includes(languageId);
+  if (isCandidate && partnersOf(uri.fsPath, readText).length > 0)
+    void languages.setTextDocumentLanguage(document, "tlaplus_cfg");
 }

@@ -1,4 +1,4 @@
-import { type Disposable, Position, Range, type TextDocument, ThemeColor, window } from "vscode";
+import { type Disposable, Position, Range, type TextDocument, TextEditorRevealType, ThemeColor, window } from "vscode";
 
 /** A place in the text. Lines and columns count from 1, and columns count code points. */
 interface Place {
@@ -20,7 +20,7 @@ export interface Marked {
 /** Marks the processes of the explorer in the text of the spec. */
 export class Markers implements Disposable {
   readonly #process = window.createTextEditorDecorationType({
-    after: { margin: "0 0 0 1.5em", color: new ThemeColor("charts.blue"), fontWeight: "600" },
+    before: { margin: "0 0.5em 0 0", color: new ThemeColor("charts.blue"), fontWeight: "600" },
   });
   readonly #taken = window.createTextEditorDecorationType({
     backgroundColor: new ThemeColor("editor.stackFrameHighlightBackground"),
@@ -31,20 +31,31 @@ export class Markers implements Disposable {
 
   show(document: TextDocument, { positions, executed = [] }: Marked): void {
     this.#shown = [document, { positions, executed }];
-    const lines = new Map<number, string[]>();
-    for (const { line, process } of positions) lines.set(line - 1, [...(lines.get(line - 1) ?? []), process]);
-    const processes = [...lines]
-      .filter(([line]) => line < document.lineCount)
-      .map(([line, names]) => {
-        const { end } = document.lineAt(line).range;
-        return { range: new Range(end, end), renderOptions: { after: { contentText: `◀ ${names.join(", ")}` } } };
+    const labels = new Map(positions.map((place) => [`${place.line}:${place.column}`, place]));
+    const processes = [...labels.values()]
+      .filter(({ line }) => line <= document.lineCount)
+      .map((label) => {
+        const here = positions.filter(({ line, column }) => line === label.line && column === label.column);
+        const contentText = `${here.map(({ process }) => process).join(", ")} ▶`;
+        const start = toPosition(document, label);
+        return { range: new Range(start, start), renderOptions: { before: { contentText } } };
       });
     const ranges = executed.map((each) => new Range(toPosition(document, each), toPosition(document, endOf(each))));
     for (const editor of window.visibleTextEditors) {
-      if (editor.document !== document) continue;
-      editor.setDecorations(this.#process, processes);
-      editor.setDecorations(this.#taken, ranges);
+      editor.setDecorations(this.#process, editor.document === document ? processes : []);
+      editor.setDecorations(this.#taken, editor.document === document ? ranges : []);
     }
+  }
+
+  /** Scrolls to the latest step or, in an initial state, to the first process. */
+  reveal(): void {
+    if (this.#shown === undefined) return;
+    const [document, { positions, executed }] = this.#shown;
+    const place = executed?.[0] ?? positions[0];
+    if (place === undefined) return;
+    const start = toPosition(document, { line: place.line, column: 1 });
+    const editor = window.visibleTextEditors.find((each) => each.document === document);
+    editor?.revealRange(new Range(start, start), TextEditorRevealType.InCenterIfOutsideViewport);
   }
 
   clear(): void {

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { workspace } from "vscode";
+import { window, workspace } from "vscode";
 import { type NodeModule, TransportKind } from "vscode-languageclient/node";
 
 /** The command of the package, from its folder. */
@@ -16,7 +16,13 @@ function packageOf(extensionPath: string): string {
   if (!workspace.isTrusted) return extensionPath;
   const chosen = workspace.getConfiguration("everystep").get<string>("path");
   const folders = workspace.workspaceFolders?.map(({ uri }) => uri.fsPath) ?? [];
-  if (chosen) return resolve(folders[0] ?? "", chosen);
+  if (chosen) {
+    const folder = resolve(folders[0] ?? "", chosen);
+    if (hasServer(folder)) return folder;
+    void window.showErrorMessage(
+      `The setting everystep.path is ignored: ${folder} has no built Everystep with a language server.`,
+    );
+  }
   const candidates = folders.flatMap((folder) => [join(folder, "node_modules/everystep"), folder]);
   return candidates.find(hasServer) ?? extensionPath;
 }

@@ -1,6 +1,7 @@
 import { effect } from "@preact/signals";
-import type { Trace } from "everystep";
+import type { CheckResult, Trace } from "everystep";
 import { Source } from "../../../src/base/source.js";
+import { isTla, textOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { Session } from "./session.js";
 
@@ -10,10 +11,10 @@ import type { Session } from "./session.js";
  * server, and has a content security policy.
  *
  *   explorer → host   { type: "everystep:ready" }
- *   host → explorer   { type: "everystep:open", text, path, model?, constants?, files?, trace?, check? }
+ *   host → explorer   { type: "everystep:open", text, path, model?, constants?, files?, trace?, check?, result? }
  *                     { type: "everystep:cancel" }
  *   explorer → host   { type: "everystep:positions",
- *                       positions: [{ process, line, column, endLine, endColumn }], taken?, executed? }
+ *                       positions: [{ process, line, column, endLine, endColumn }], taken?, executed?, file? }
  *                     { type: "everystep:line", line }
  *
  * The host sends `open` after `ready`, and again when the text has changed. The explorer checks the spec, and shows the
@@ -24,6 +25,7 @@ import type { Session } from "./session.js";
  * Lines and columns count from 1, as in the JSON output.
  *
  * A host that runs a check itself stops that of the explorer with `cancel`, and opens texts with `check: false`.
+ * Its `result` replaces the check. `file` names the TLA+ module that has the positions, unless that is the main one.
  */
 
 interface Host {
@@ -41,6 +43,7 @@ interface Open extends Pick<SpecInput, "text" | "files"> {
   readonly model?: string;
   readonly constants?: SpecInput["constants"];
   readonly check?: boolean;
+  readonly result?: CheckResult;
   readonly trace?: Trace | NamedTrace;
 }
 
@@ -59,24 +62,25 @@ export function followHost(session: Session): void {
   addEventListener("message", ({ data }: MessageEvent<unknown>) => {
     if (typeOf(data) === "everystep:cancel") session.cancel();
     if (!isOpen(data)) return;
-    const { text, path: file, model, constants = {}, files, trace } = data;
+    const { text, path: file, model, constants = {}, files, trace, result } = data;
     const spec: SpecInput = { file, text, model, constants, files };
     session
-      .open(spec, { walk: trace && withLists(trace), isUnchecked: data.check === false })
+      .open(spec, { walk: trace && withLists(trace), result, isUnchecked: data.check === false })
       .catch(session.reportError);
   });
   effect(() => {
     const shown = session.shown.value;
     if (shown === undefined) return;
-    const source = new Source(shown.spec.file, shown.spec.text);
+    const file = isTla(shown.spec) ? shown.view.takenIn : undefined;
+    const source = new Source("", textOf(shown.spec, file ?? shown.spec.file));
     const placed = ({ start, end }: { readonly start: number; readonly end: number }) => {
       const [from, to] = [source.position(start), source.position(end)];
       return { line: from.line, column: from.column, endLine: to.line, endColumn: to.column };
     };
     const { markers, executed, takenIn } = shown.view;
-    const taken = takenIn === undefined ? shown.view.taken : undefined;
+    const taken = takenIn === file ? shown.view.taken : undefined;
     const positions = markers.map(({ process, ...range }) => ({ process, ...placed(range) }));
-    send("positions", { positions, taken: taken && placed(taken), executed: taken && executed.map(placed) });
+    send("positions", { positions, taken: taken && placed(taken), executed: taken && executed.map(placed), file });
   });
   effect(() => {
     const requested = session.line.value;

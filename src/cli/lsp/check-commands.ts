@@ -1,4 +1,3 @@
-import { dirname, join } from "node:path";
 import {
   type CancellationToken,
   type CodeAction,
@@ -13,13 +12,14 @@ import {
   type TextDocumentContentChangeEvent,
   type WorkDoneProgressServerReporter,
 } from "vscode-languageserver/node";
-import { relativePath } from "../../base/sources/paths.js";
-import type { LanguageService, TextRange } from "../../index.js";
+import { languageOfFile } from "../../engine/language.js";
+import type { TextRange } from "../../index.js";
 import { referencesIn } from "../../steps/syntax/references.js";
 import { CheckProcess, type CheckRequest } from "./check-process.js";
 import type { Documents } from "./documents.js";
+import { inputsOf, type ListedModel, modelsOf } from "./models.js";
 import { type CheckReport, type CheckState, commands, stateNotification } from "./protocol.js";
-import { normalizeUri, pathOf, uriOf } from "./uris.js";
+import { normalizeUri, pathOf } from "./uris.js";
 import { TrackedVerdict, type Verdict } from "./verdicts.js";
 
 /** What a client has said about itself. */
@@ -42,7 +42,7 @@ export class CheckCommands {
     connection.onCodeLens(({ textDocument }) => {
       const uri = documents.use(textDocument.uri);
       if (uri === undefined) return [];
-      return modelsOf(documents.service, uri).flatMap((model) =>
+      return modelsOf(documents, uri).flatMap((model) =>
         lensesOf(documents.toClientUri(uri), model, this.#state(uri, model.name)),
       );
     });
@@ -53,7 +53,7 @@ export class CheckCommands {
     // Some editors also run the lens with the verdict, whose command is empty.
     if (!Object.values<string>(commands).includes(command)) return null;
     const uri = typeof given === "string" ? normalizeUri(given) : (documents.current ?? "");
-    const [first] = documents.isOpen(uri) ? modelsOf(documents.service, uri) : [];
+    const [first] = documents.isOpen(uri) ? modelsOf(documents, uri) : [];
     const model = typeof name === "string" ? name : first?.name;
     const cancel = () => this.#running.get(keyOf(uri, model))?.cancel();
     if (command === commands.cancel) return cancel();
@@ -67,7 +67,7 @@ export class CheckCommands {
   diagnostics(uri: string): readonly Diagnostic[] {
     const verdicts = this.#verdicts.get(uri);
     if (verdicts === undefined) return [];
-    const all = modelsOf(this.documents.service, uri).flatMap(({ name }) => verdicts.get(name)?.diagnostics ?? []);
+    const all = modelsOf(this.documents, uri).flatMap(({ name }) => verdicts.get(name)?.diagnostics ?? []);
     return this.client().capabilities.textDocument?.publishDiagnostics?.relatedInformation ? all : all.map(withSteps);
   }
 
@@ -81,7 +81,7 @@ export class CheckCommands {
 
   actions(uri: string, range: Range): CodeAction[] {
     const { documents } = this;
-    return checkActions(documents.toClientUri(uri), modelsOf(documents.service, uri), range, (model) =>
+    return checkActions(documents.toClientUri(uri), modelsOf(documents, uri), range, (model) =>
       this.#running.has(keyOf(uri, model)),
     );
   }
@@ -112,12 +112,12 @@ export class CheckCommands {
   /** Returns the keyword that names a neighbour of a document that is no file. A check would read a file instead. */
   #referenceWithoutFolder(uri: string): string | undefined {
     if (pathOf(uri) !== undefined || uri.startsWith("untitled:")) return undefined;
-    return referencesIn(this.documents.service.text(uri))[0]?.kind;
+    return referencesIn(this.documents.text(uri) ?? "")[0]?.kind;
   }
 
   async #run(uri: string, request: CheckRequest): Promise<CheckReport> {
-    const { model, path } = request;
-    const text = this.documents.service.text(uri);
+    const { model } = request;
+    const texts = inputsOf(this.documents, uri, request);
     const verdict = new TrackedVerdict(uri, (spec) => this.documents.text(spec));
     const verdicts = this.#verdicts.get(uri) ?? new Map<string | undefined, TrackedVerdict>();
     this.#verdicts.set(uri, verdicts.set(model, verdict));
@@ -131,7 +131,7 @@ export class CheckCommands {
     const report = await check.report;
     this.#running.delete(keyOf(uri, model));
     void progress.then((shown) => shown?.done());
-    verdict.set(verdictOf(report, [uri, text], dirname(path)));
+    verdict.set(verdictOf(report, texts));
     this.#notify(uri, model);
     return report;
   }
@@ -172,43 +172,20 @@ export class CheckCommands {
   }
 }
 
-function verdictOf(report: CheckReport, spec: readonly [uri: string, text: string], folder: string): Verdict {
-  if (report.kind !== "checked") {
-    const text = report.kind === "invalid" ? `✗ Not checked: ${report.message.split("\n")[0]}` : "? Cancelled";
-    return { text, diagnostics: [], texts: new Map([spec]) };
-  }
-  const others = Object.entries(report.spec.files).map(
-    ([path, text]) => [uriOf(join(folder, relativePath(report.spec.file, path))), text] as const,
-  );
-  return { text: report.text, diagnostics: report.diagnostics, texts: new Map([spec, ...others]) };
+function verdictOf(report: CheckReport, texts: Verdict["texts"]): Verdict {
+  if (report.kind === "checked") return { text: report.text, diagnostics: report.diagnostics, texts, hasResult: true };
+  const text = report.kind === "invalid" ? `✗ Not checked: ${report.message.split("\n")[0]}` : "? Cancelled";
+  return { text, diagnostics: [], texts, hasResult: false };
 }
 
-/** Adds the steps of a counterexample to the message, for a client without linked locations. */
-function withSteps(diagnostic: Diagnostic): Diagnostic {
-  const lines = [diagnostic, ...(diagnostic.relatedInformation ?? [])].map(({ message }) => message);
+/** Moves the steps of a counterexample into the message, for a client without linked locations. */
+function withSteps({ relatedInformation = [], ...diagnostic }: Diagnostic): Diagnostic {
+  const lines = [diagnostic, ...relatedInformation].map(({ message }) => message);
   return { ...diagnostic, message: lines.join("\n") };
 }
 
 function keyOf(uri: string, model = ""): string {
   return `${uri} ${model}`;
-}
-
-/** A model of an open spec. A spec without models is checked as a whole, and has one without a name. */
-export interface ListedModel {
-  readonly name: string | undefined;
-  /** Its declaration, or the first line of the spec. */
-  readonly range: Range;
-}
-
-export function modelsOf(service: LanguageService, uri: string): readonly ListedModel[] {
-  const models = service.symbols(uri).filter(({ detail }) => detail === "model");
-  if (models.length > 0) return models.map(({ name, range }) => ({ name, range }));
-  const line = service
-    .text(uri)
-    .split("\n")
-    .findIndex((text) => /^\s*spec\s/.test(text));
-  const range = { start: { line, character: 0 }, end: { line, character: 4 } };
-  return line < 0 ? [] : [{ name: undefined, range }];
 }
 
 /** The text of a lens about a check: its progress, or the verdict. */
@@ -221,9 +198,11 @@ export interface ModelState {
 function lensesOf(uri: string, { name, range }: ListedModel, { isRunning, text }: ModelState): CodeLens[] {
   const start = { start: range.start, end: range.start };
   const command = isRunning ? commands.cancel : commands.start;
+  // All models of a TLA+ module share one line.
+  const suffix = name !== undefined && languageOfFile(uri) === "tla" ? ` ${name}` : "";
   const act = {
     range: start,
-    command: { title: isRunning ? "Cancel" : "Check", command, arguments: argumentsFor(uri, name) },
+    command: { title: (isRunning ? "Cancel" : "Check") + suffix, command, arguments: argumentsFor(uri, name) },
   };
   return text === undefined ? [act] : [act, { range: start, command: { title: text, command: "" } }];
 }

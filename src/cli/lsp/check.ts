@@ -1,6 +1,10 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
+import { basename } from "node:path";
+import { languageOfFile } from "../../engine/language.js";
+import type { Outline } from "../../engine/outline.js";
 import type { Progress } from "../../index.js";
-import { compileFile, refuseTla } from "../../node/compile-file.js";
+import { compileAnyFile, type FileCompilation } from "../../node/compile-file.js";
+import { useLanguage } from "../../report/values.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { explorerSpec } from "../explorer-spec.js";
 import { ProgressLine } from "../progress.js";
@@ -11,6 +15,7 @@ import { termination } from "../supervisor/supervisor-messages.js";
 import { writeOut } from "../terminal.js";
 import type { CheckReport } from "./protocol.js";
 import { reportOf } from "./report.js";
+import { pairOf } from "./tla-models.js";
 
 export interface EditorCheck {
   readonly uri: string;
@@ -25,27 +30,42 @@ export interface EditorCheck {
  */
 export async function runEditorCheck(path: string, { uri, model, root, workers }: EditorCheck): Promise<ExitStatus> {
   if (termination() === undefined) useOpenTexts(JSON.parse(readFileSync(0, "utf8")));
-  refuseTla("everystep lsp", path);
-  const compilation = compileFile(path, { model, root }, readSpec);
-  const print = (report: CheckReport): void => writeOut(JSON.stringify(report));
-  if (compilation.model === undefined) {
-    const [first] = compilation.diagnostics;
-    print({ kind: "invalid", message: first?.message ?? "the spec has errors" });
-    return status.wrong;
-  }
+  useLanguage(languageOfFile(path));
+  const pair = languageOfFile(path) === "tla" ? pairOf(path, model) : undefined;
+  if (pair !== undefined && !existsSync(pair.config))
+    return refuse(`save \`${basename(pair.config)}\` beside the module, with a line such as \`SPECIFICATION Spec\``);
+  const chosen = pair === undefined ? { model, root } : { config: pair.config };
+  const compilation = await compileAnyFile(pair?.module ?? path, chosen, readSpec);
+  if (compilation.model === undefined) return refuse(firstErrorOf(compilation));
   const interrupt = new Interrupt();
   const progress = new ProgressLine();
   try {
     const options = {
-      continue: true,
+      // A model of a `.steps` spec can expect several failures.
+      continue: pair === undefined,
       signal: interrupt.signal,
       onProgress: (now: Progress) => progress.show(now),
     };
     const result = await checkSupervised(compilation.model, options, { workers });
-    print(reportOf(result, compilation.model, explorerSpec(path, compilation, { root, model }), uri));
+    print(reportOf(result, compilation.model, { ...explorerSpec(path, compilation, chosen), model }, uri));
     return status.holds;
   } finally {
     progress.clear();
     interrupt.release();
   }
+}
+
+function print(report: CheckReport): void {
+  writeOut(JSON.stringify(report));
+}
+
+function refuse(message: string): ExitStatus {
+  print({ kind: "invalid", message });
+  return status.wrong;
+}
+
+/** An error of TLA+ has its place, because the editor does not underline a false assumption or a closed file. */
+function firstErrorOf({ diagnostics: [first], source: main, input }: FileCompilation<Outline>): string {
+  const { message = "the spec has errors", span, source = main } = first ?? {};
+  return input && span ? `${basename(source.name)}:${source.lineOf(span.start)}: ${message}` : message;
 }

@@ -1,5 +1,5 @@
 import type { Diagnostic } from "vscode-languageserver/node";
-import type { Trace } from "../../index.js";
+import type { CheckResult, Trace } from "../../index.js";
 import type { CheckDocument } from "../../report/formats/json.js";
 import type { ExplorerSpec } from "../explorer-spec.js";
 
@@ -40,6 +40,8 @@ export interface CheckedModel {
   readonly diagnostics: readonly Diagnostic[];
   /** The document that `everystep check --format json` writes. */
   readonly document: CheckDocument;
+  /** The result for the explorer, which then needs no check of its own. Absent after cancelling. */
+  readonly result?: CheckResult;
   /** The counterexample to show first. A failure that the model expects comes after all others. */
   readonly trace: Trace | undefined;
   /** The texts that were checked, as the explorer takes them. */

@@ -1,6 +1,7 @@
-import type { Diagnostic, DiagnosticRelatedInformation, Range } from "vscode-languageserver/node";
+import type { Diagnostic, DiagnosticRelatedInformation } from "vscode-languageserver/node";
 import type { Span } from "../../base/source.js";
-import { type CheckResult, compareExpectations, type Model, type Trace, type TraceStep } from "../../index.js";
+import type { Outline } from "../../engine/outline.js";
+import { type CheckResult, compareExpectations, type Trace, type TraceStep } from "../../index.js";
 import { formatBlocked } from "../../report/blocked-steps.js";
 import { formatClaimName, formatOutcome } from "../../report/claims.js";
 import { formatPartLines } from "../../report/explain-violation.js";
@@ -15,10 +16,8 @@ import { formatSentenceFirst, formatStep } from "../../report/step.js";
 import { plain } from "../../report/style.js";
 import { formatBindings } from "../../report/values.js";
 import { formatHeadline } from "../../report/verdict.js";
-import { resolveUri } from "../../steps/service/document.js";
-import { importOf } from "../../steps/service/imports.js";
-import { rangeOf } from "../../steps/service/positions.js";
 import type { ExplorerSpec } from "../explorer-spec.js";
+import { type Places, placesOf } from "./places.js";
 import type { CheckedModel } from "./protocol.js";
 
 /* A result as an editor shows it: a line of text for the model, and diagnostics at the places in the text. */
@@ -29,13 +28,14 @@ const SEVERITY = { error: 1, warning: 2, information: 3 } as const;
 const MAX_STEPS = 200;
 
 /** @param uri the document of the spec */
-export function reportOf(result: CheckResult, model: Model, spec: ExplorerSpec, uri: string): CheckedModel {
+export function reportOf(result: CheckResult, model: Outline, spec: ExplorerSpec, uri: string): CheckedModel {
   const outcomes = model.chosen === undefined ? [] : compareExpectations(result, model.chosen);
   const failed = outcomes.filter((outcome) => !outcome.passed);
   const hasPassed = model.chosen === undefined ? result.status === "holds" : failed.length === 0;
-  const report = new Report(result, model, uri);
+  const report = new Report(result, model, placesOf(model, uri));
+  const isCancelled = result.cut?.kind === "interrupted";
   const mismatches = failed.flatMap(({ span, text, message }): readonly Diagnostic[] =>
-    span === undefined ? [] : [report.diagnostic(span, "error", `expected \`${text}\`, but ${message}`)],
+    span === undefined || isCancelled ? [] : [report.diagnostic(span, "error", `expected \`${text}\`, but ${message}`)],
   );
   return {
     kind: "checked",
@@ -43,12 +43,13 @@ export function reportOf(result: CheckResult, model: Model, spec: ExplorerSpec, 
     text: textOf(result, hasPassed),
     diagnostics: [...report.faults(), ...report.claims(), ...mismatches, ...report.findings()],
     document: JSON.parse(formatJson(result, model.source)),
+    ...(!isCancelled && { result }),
     trace: firstTrace(result, model),
     spec,
   };
 }
 
-function firstTrace({ faults, claims }: CheckResult, model: Model): Trace | undefined {
+function firstTrace({ faults, claims }: CheckResult, model: Outline): Trace | undefined {
   const expected = expectedToFail(model);
   const failed = claims.filter(({ status }) => status === "fails");
   return [...faults, ...failed.filter(({ name }) => !expected.has(name)), ...failed].find(({ trace }) => trace)?.trace;
@@ -67,8 +68,8 @@ function textOf(result: CheckResult, hasPassed: boolean): string {
 class Report {
   constructor(
     readonly result: CheckResult,
-    readonly model: Model,
-    readonly uri: string,
+    readonly model: Outline,
+    readonly places: Places,
   ) {}
 
   /** A diagnostic in an imported file stands at the `import`, and links to its place. */
@@ -77,17 +78,17 @@ class Report {
     severity: keyof typeof SEVERITY,
     message: string,
     relatedInformation: DiagnosticRelatedInformation[] = [],
+    claim?: string,
   ): Diagnostic {
     const { name } = this.model.chosen ?? {};
-    const { source } = this.model;
-    const { path } = source.fileAt(span?.start ?? 0);
+    const path = span && this.places.otherFile(span);
     if (span !== undefined && path !== undefined) {
       const related = [this.#related(span, message.split("\n")[0] ?? ""), ...relatedInformation];
-      const located = `${path}:${source.lineOf(span.start)}: ${message}`;
-      return this.diagnostic(importOf(path, source), severity, located, related);
+      const located = `${path}:${this.places.locate(span).range.start.line + 1}: ${message}`;
+      return this.diagnostic(this.places.mention(path, claim), severity, located, related);
     }
     return {
-      range: this.#range(span ?? this.#start),
+      range: this.places.locate(span ?? this.places.start).range,
       severity: SEVERITY[severity],
       source: name ? `everystep ${name}` : "everystep",
       message,
@@ -108,8 +109,9 @@ class Report {
   claims(): readonly Diagnostic[] {
     const expected = expectedToFail(this.model);
     const selection = { expectedToFail: expected, isSelectedByName: false };
+    const isStoppedOnPurpose = this.result.cut?.kind === "interrupted" || this.result.cut?.kind === "violation";
     return this.result.claims.flatMap((claim): readonly Diagnostic[] => {
-      if (claim.status !== "fails" && claim.status !== "undecided") return [];
+      if (claim.status !== "fails" && (claim.status !== "undecided" || isStoppedOnPurpose)) return [];
       const { why, waits = [], reason, trace } = claim;
       const outcome = formatOutcome(claim, this.result.model, selection);
       const isDeadlock = claim.kind === "deadlock" && claim.status === "fails";
@@ -121,7 +123,7 @@ class Report {
         ...formatBlocked(waits),
       ];
       const severity = claim.status === "undecided" ? "warning" : expected.has(claim.name) ? "information" : "error";
-      return [this.diagnostic(claim.span, severity, lines.join("\n"), trace && this.#steps(trace))];
+      return [this.diagnostic(claim.span, severity, lines.join("\n"), trace && this.#steps(trace), claim.name)];
     });
   }
 
@@ -129,28 +131,8 @@ class Report {
     return this.result.findings.map((finding) => this.diagnostic(finding.span, "warning", formatFinding(finding)));
   }
 
-  /** The model, or the name of the spec, for what has no place of its own. */
-  get #start(): Span {
-    const { chosen, source } = this.model;
-    if (chosen !== undefined) return chosen.span;
-    const start = Math.max(0, source.text.search(/^spec\b/m));
-    return { start, end: start + source.line(source.lineOf(start)).length };
-  }
-
-  /** A range ends on its first line: an editor would underline a whole process otherwise. */
-  #range(inTable: Span): Range {
-    const { source, span } = this.model.source.locate(inTable);
-    const { start, end } = span;
-    const line = source.lineOf(start);
-    return rangeOf(source, { start, end: Math.min(end, source.lineStart(line) + source.line(line).length) });
-  }
-
   #related(span: Span, message: string): DiagnosticRelatedInformation {
-    const { path } = this.model.source.fileAt(span.start);
-    return {
-      location: { uri: path === undefined ? this.uri : resolveUri(this.uri, path), range: this.#range(span) },
-      message,
-    };
+    return { location: this.places.locate(span), message };
   }
 
   #steps(trace: Trace): DiagnosticRelatedInformation[] {
@@ -162,23 +144,19 @@ class Report {
           ? formatStateLines(trace, state.values).map(({ text }) => text)
           : describeChanges(trace, before, state);
       const title = step === undefined ? "initial state" : formatSentenceFirst(step);
-      return this.#related(this.#placeOf(step) ?? this.#start, [`${index}  ${title}`, ...changes].join("; "));
+      return this.#related(this.#placeOf(step) ?? this.places.start, [`${index}  ${title}`, ...changes].join("; "));
     });
     const { loop } = trace;
     if (loop !== undefined) {
       const back = loop.back === undefined ? "stops here for ever" : `${formatStep(loop.back)}, back to ${loop.start}`;
       const last = loop.back ?? trace.states.at(-1)?.step;
-      all.push(this.#related(this.#placeOf(last) ?? this.#start, `↻  ${back}`));
+      all.push(this.#related(this.#placeOf(last) ?? this.places.start, `↻  ${back}`));
     }
     return all.slice(-MAX_STEPS);
   }
 
-  /** Where a step begins: its label, or its action. The loss of a message has no place. */
   #placeOf(step: TraceStep | undefined): Span | undefined {
-    const { processes, actions } = this.model;
-    if (step?.kind === "action") return actions.find(({ name }) => name === step.name)?.span;
-    const process = processes.find(({ name }) => name === step?.name);
-    return process?.labels.find(({ name }) => name === step?.from)?.span;
+    return step && this.places.ofStep(step);
   }
 }
 

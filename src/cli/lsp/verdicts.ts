@@ -4,8 +4,10 @@ import { normalizeUri } from "./uris.js";
 export interface Verdict {
   readonly text: string;
   readonly diagnostics: readonly Diagnostic[];
-  /** The texts that were checked, by URI: the spec, and those that it imports or refines. */
-  readonly texts: ReadonlyMap<string, string>;
+  /** The texts that were checked, by URI: the spec, and those that it imports or refines. A missing file has none. */
+  readonly texts: ReadonlyMap<string, string | undefined>;
+  /** False if the text only says why there is no result. It then disappears with the next change. */
+  readonly hasResult: boolean;
 }
 
 const OUTDATED = ", before the last changes";
@@ -39,7 +41,8 @@ export class TrackedVerdict {
   }
 
   get text(): string | undefined {
-    return this.#verdict && this.#verdict.text + (this.#isOutdated ? OUTDATED : "");
+    if (!this.#isOutdated) return this.#verdict?.text;
+    return this.#verdict?.hasResult ? this.#verdict.text + OUTDATED : undefined;
   }
 
   get diagnostics(): readonly Diagnostic[] {

@@ -1,0 +1,51 @@
+import { dirname, join } from "node:path";
+import type { Range } from "vscode-languageserver/node";
+import { Source } from "../../base/source.js";
+import { languageOfFile } from "../../engine/language.js";
+import { rangeOf } from "../../steps/service/positions.js";
+import { otherFiles } from "../../steps/syntax/spec-graph.js";
+import type { CheckRequest } from "./check-process.js";
+import type { Documents } from "./documents.js";
+import { headerOffset, isConfig, pairOf, partnersOf, type ReadText, readModel } from "./tla-models.js";
+import { pathOf, uriOf } from "./uris.js";
+import type { Verdict } from "./verdicts.js";
+
+/** A model of an open spec. A spec without models is checked as a whole, and has one without a name. */
+export interface ListedModel {
+  readonly name: string | undefined;
+  /** Its declaration, or the first line of the spec. In TLA+, the whole module or configuration. */
+  readonly range: Range;
+}
+
+export function modelsOf(documents: Documents, uri: string): readonly ListedModel[] {
+  if (languageOfFile(uri) === "tla") return tlaModelsOf(documents, uri);
+  const models = documents.service.symbols(uri).filter(({ detail }) => detail === "model");
+  if (models.length > 0) return models.map(({ name, range }) => ({ name, range }));
+  const line = (documents.text(uri) ?? "").split("\n").findIndex((text) => /^\s*spec\s/.test(text));
+  const range = { start: { line, character: 0 }, end: { line, character: 4 } };
+  return line < 0 ? [] : [{ name: undefined, range }];
+}
+
+function tlaModelsOf(documents: Documents, uri: string): readonly ListedModel[] {
+  const [path, text = ""] = [pathOf(uri), documents.text(uri)];
+  if (path === undefined) return [];
+  const range = rangeOf(new Source(path, text), { start: headerOffset(text), end: text.length });
+  const names = partnersOf(path, readerOf(documents));
+  return (names.length > 0 || isConfig(path) ? names : [undefined]).map((name) => ({ name, range }));
+}
+
+/** Returns the present texts of all files that a check names, also of those that are missing. */
+export function inputsOf(documents: Documents, uri: string, { path, model }: CheckRequest): Verdict["texts"] {
+  const read = readerOf(documents);
+  if (languageOfFile(path) === "tla")
+    return new Map([...readModel(pairOf(path, model), read)].map(([file, text]) => [uriOf(file), text]));
+  const text = documents.text(uri) ?? "";
+  const beside = (other: string): string => join(dirname(path), other);
+  const others = otherFiles({ name: path, text }, { read: (other) => read(beside(other)) ?? "" });
+  const uris = [uri, ...others.map((other) => uriOf(beside(other.path)))];
+  return new Map(uris.map((each) => [each, documents.text(each)]));
+}
+
+function readerOf(documents: Documents): ReadText {
+  return (path) => documents.text(uriOf(path));
+}
