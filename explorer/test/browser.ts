@@ -18,7 +18,7 @@ export function findChromium(): string | undefined {
 }
 
 /** Without these, Chromium talks to its maker at each start. */
-const quiet = [
+export const QUIET_FLAGS = [
   "--disable-quic",
   "--no-first-run",
   "--disable-background-networking",
@@ -27,5 +27,5 @@ const quiet = [
 ];
 
 export function launch(executablePath: string): Promise<Browser> {
-  return chromium.launch({ executablePath, args: ["--disable-gpu", ...quiet] });
+  return chromium.launch({ executablePath, args: ["--disable-gpu", ...QUIET_FLAGS] });
 }

@@ -1,6 +1,8 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { CodeLens, type ExtensionContext, Range, type TextDocument, Uri } from "vscode";
 import type { CheckedModel } from "../../../src/cli/lsp/protocol.js";
+import { temporaryFolder } from "../../../test/support/files.js";
+import { writeFiles } from "../../../test/support/imports.js";
 import configuration from "../language-configuration.json" with { type: "json" };
 import { Explorer } from "../src/explorer.js";
 import { addExploreLenses } from "../src/lenses.js";
@@ -36,6 +38,7 @@ const report = {
   ],
   document: { seconds: 1 },
   trace: { states: [] },
+  result: { status: "fails" },
   spec: { file: "race.steps", text, model: "bad", files: { "other.steps": "spec Other" } },
 } as unknown as CheckedModel;
 
@@ -93,6 +96,7 @@ describe("the extension for VS Code", () => {
         model: "bad",
         files: { "other.steps": "spec Other" },
         trace: { states: [] },
+        result: { status: "fails" },
       },
     ]);
   });
@@ -103,7 +107,7 @@ describe("the extension for VS Code", () => {
     fake.files.set(changed, `${fake.files.get(changed)}\nconst M = 1`);
     await new Explorer(Uri.parse("file:///extension"), reports).open(uri, "bad");
     await fake.panel?.receive({ type: "everystep:ready" });
-    expect(fake.panel?.sent).toMatchObject([{ model: "bad", trace: undefined }]);
+    expect(fake.panel?.sent).toMatchObject([{ model: "bad", trace: undefined, result: undefined }]);
   });
 
   it("gives the explorer the imports of imports, and none from outside of the workspace", async () => {
@@ -115,6 +119,33 @@ describe("the extension for VS Code", () => {
     expect(fake.panel?.sent).toEqual([expect.objectContaining({ files })]);
   });
 
+  it("gives the explorer the imports of a spec without a file", async () => {
+    fake.files.set("untitled:Untitled-1", 'spec New import "other.steps"');
+    await new Explorer(Uri.parse("file:///extension"), new Reports()).open("untitled:Untitled-1", undefined);
+    await fake.panel?.receive({ type: "everystep:ready" });
+    expect(fake.panel?.sent).toMatchObject([{ files: { "other.steps": "spec Other" } }]);
+  });
+
+  it("gives the explorer the modules of a configuration", async () => {
+    const [folder, text] = [temporaryFolder(), "---- MODULE MC ----\nEXTENDS TLC, A\n===="];
+    const files = { "MC.cfg": "INIT Init", "A.tla": "I == INSTANCE B \\* INSTANCE C", "B.tla": "EXTENDS A" };
+    writeFiles(folder, { ...files, "MC.tla": text, "C.tla": "====" });
+    const config = Uri.file(`${folder}/MC.cfg`).toString();
+    fake.files.set(config, files["MC.cfg"]);
+    await new Explorer(Uri.parse("file:///extension"), new Reports()).open(config, undefined);
+    await fake.panel?.receive({ type: "everystep:ready" });
+    expect(fake.panel?.sent).toEqual([{ type: "everystep:open", path: "MC.tla", model: "MC.cfg", text, files }]);
+  });
+
+  it("lets the explorer check after the server has stopped during a check", async () => {
+    const explorer = new Explorer(Uri.parse("file:///extension"), new Reports());
+    await explorer.onCheckState({ uri, model: "bad", text: "", running: true });
+    await explorer.onServerStop();
+    await explorer.open(uri, "bad");
+    await fake.panel?.receive({ type: "everystep:ready" });
+    expect(fake.panel?.sent[0]).not.toHaveProperty("check");
+  });
+
   it("marks the processes and the latest step in the text", () => {
     const document = documentOf(Uri.parse(uri) as never) as unknown as TextDocument;
     const shown: unknown[] = [];
@@ -124,7 +155,7 @@ describe("the extension for VS Code", () => {
     const positions = ["P(1)", "P(2)"].map((process) => ({ process, ...place }));
     new Markers().show(document, { positions, executed: [place] });
     expect(shown).toEqual([
-      [{ range: new Range(2, 20, 2, 20), renderOptions: { after: { contentText: "◀ P(1), P(2)" } } }],
+      [{ range: new Range(2, 11, 2, 11), renderOptions: { before: { contentText: "P(1), P(2) ▶" } } }],
       [new Range(2, 11, 2, 18)],
     ]);
     fake.changeTabs();

@@ -29,7 +29,12 @@ export class Uri {
   static file = (path: string): Uri => new Uri(pathToFileURL(path));
   static joinPath = ({ url }: Uri, ...parts: string[]): Uri =>
     new Uri(new URL(parts.join("/"), url.href.replace(/\/?$/, "/")));
-  readonly scheme = "file";
+  get scheme(): string {
+    return this.url.protocol.slice(0, -1);
+  }
+  get path(): string {
+    return this.url.pathname;
+  }
   get fsPath(): string {
     return fileURLToPath(this.url);
   }
@@ -70,6 +75,7 @@ export class Disposable {
 }
 
 export const ViewColumn = { One: 1, Beside: -2 };
+export const TextEditorRevealType = { InCenterIfOutsideViewport: 2 };
 export const TestRunProfileKind = { Run: 1 };
 
 /** What a test sets and reads. */
@@ -88,7 +94,9 @@ export const workspace = {
   fs: { readFile: async (uri: Uri) => new TextEncoder().encode(textAt(uri)) },
   findFiles: async () => [...fake.files.keys()].filter((uri) => uri.endsWith(".steps")).map(Uri.parse),
   openTextDocument: async (uri: Uri) => documentOf(uri),
-  getWorkspaceFolder: () => ({}),
+  textDocuments: [],
+  workspaceFolders: [{ uri: Uri.parse("file:///specs") }],
+  getWorkspaceFolder: ({ scheme }: Uri) => (scheme === "file" ? {} : undefined),
   asRelativePath: (uri: Uri) => uri.toString().split("/").at(-1),
   createFileSystemWatcher: () => ({
     onDidCreate: nothing,
@@ -109,6 +117,7 @@ export const window = {
     return nothing();
   },
   createTextEditorDecorationType: (options: object) => ({ ...options, dispose: () => {} }),
+  registerWebviewPanelSerializer: nothing,
   createWebviewPanel: () => {
     const sent: unknown[] = [];
     let receive: (message: unknown) => Promise<void> = async () => {};

@@ -109,7 +109,8 @@ class Report {
   claims(): readonly Diagnostic[] {
     const expected = expectedToFail(this.model);
     const selection = { expectedToFail: expected, isSelectedByName: false };
-    const isStoppedOnPurpose = this.result.cut?.kind === "interrupted" || this.result.cut?.kind === "violation";
+    const { cut, language, status } = this.result;
+    const isStoppedOnPurpose = cut?.kind === "interrupted" || (language === "tla" && status === "fails");
     return this.result.claims.flatMap((claim): readonly Diagnostic[] => {
       if (claim.status !== "fails" && (claim.status !== "undecided" || isStoppedOnPurpose)) return [];
       const { why, waits = [], reason, trace } = claim;

@@ -1,0 +1,145 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { temporaryFolder } from "../../../test/support/files.js";
+import { writeFiles } from "../../../test/support/imports.js";
+import { RACE, raceConfig } from "../../../test/support/race-module.js";
+import { openVsCode } from "./code-server.js";
+
+/* Drives real VS Code. CONTRIBUTING.md says how to run it. */
+
+const { CODE_SERVER = "", SCREENSHOTS } = process.env;
+const PETERSON = "peterson-with-a-name-that-is-much-too-long-for-the-header.steps";
+const IMPORTER = 'spec A\nimport "limit.steps"\nvar x: 0..9 = 0\naction Up { x := 3 }\ninvariant Low: x < Limit\n';
+const files = {
+  [PETERSON]: readFileSync("examples/04-peterson.steps", "utf8").replace("\ninvariant", `${"\n".repeat(80)}invariant`),
+  "importer.steps": IMPORTER,
+  "Race.tla": RACE,
+  "Race.cfg": raceConfig(2),
+  "MC.tla": "---- MODULE MC ----\nEXTENDS Race\n====\n",
+  "MC.cfg": raceConfig(2),
+  "setup.cfg": "[metadata]\n",
+};
+
+let page: Page;
+const poll = <Value>(value: () => Value) => expect.poll(value, { timeout: 30_000, interval: 500 });
+const explorer = () => page.frameLocator("iframe.webview").frameLocator("#active-frame");
+const lens = (hasText: string | RegExp) => page.locator(".codelens-decoration:visible > *", { hasText }).last();
+const verdict = (hasText: string) => explorer().locator(".verdict strong", { hasText }).waitFor();
+const openFile = (name: string) => page.locator(".explorer-folders-view").getByText(name, { exact: true }).dblclick();
+
+async function runCommand(name: string): Promise<void> {
+  await page.locator(".command-center-center").click();
+  await page.locator(".quick-input-box input").fill(`>${name}`);
+  await page.locator(".quick-input-list").getByText(name, { exact: true }).first().click();
+}
+
+/** Returns each marker that is in sight, with the label of its line. */
+function markers(): Promise<string[]> {
+  return page.locator(".view-line span[class*=ced-]").evaluateAll((spans) =>
+    spans.flatMap((span) => {
+      const { content } = getComputedStyle(span, "::before");
+      const edge = span.closest(".monaco-editor")?.getBoundingClientRect().right ?? 0;
+      const label = span.closest(".view-line")?.textContent?.split(":")[0]?.trim();
+      return content === "none" || span.getBoundingClientRect().right > edge
+        ? []
+        : [`${content.slice(1, -1)} ${label}`];
+    }),
+  );
+}
+
+describe.skipIf(CODE_SERVER === "")("real VS Code", () => {
+  const stops: (() => Promise<unknown>)[] = [];
+  let specs = "";
+  beforeAll(async () => {
+    const home = temporaryFolder((remove) => stops.push(async () => remove()));
+    specs = join(home, "specs");
+    writeFiles(specs, files);
+    page = await openVsCode(CODE_SERVER, home, stops);
+  });
+  afterEach(async ({ task }) => {
+    if (SCREENSHOTS) await page.screenshot({ path: join(SCREENSHOTS, `${task.name.replace(/\W+/g, "-")}.png`) });
+    await page.keyboard.press("Escape");
+    await runCommand("View: Close All Editors");
+  });
+  afterAll(async () => {
+    for (const stop of stops) await stop();
+  });
+
+  it("finds symbols before a spec is open", async () => {
+    await page.locator(".command-center-center").click();
+    let attempts = 0;
+    await poll(async () => {
+      const found = await page.locator(".quick-input-list").textContent();
+      if (attempts++ % 4 === 0)
+        await page.locator(".quick-input-box input").fill(attempts % 8 === 1 ? "#mutex" : "#mut");
+      return found;
+    }).toContain("MutualExclusion");
+  });
+
+  it("shows one result and its markers", async () => {
+    await openFile(PETERSON);
+    await page.locator(".view-line", { hasText: "fair" }).click();
+    await page.keyboard.press("Control+End");
+    await lens("Check").click();
+    await lens(/72\sstates/).waitFor();
+    await lens("Explore").click();
+    await verdict("Fails: MutualExclusion");
+    await poll(markers).toEqual(["P(0), P(1) ▶ cs"]);
+    await poll(() => explorer().locator("main").textContent()).toContain("72 states");
+    expect((await explorer().locator("header").first().boundingBox())?.height).toBeLessThan(60);
+  });
+
+  it("checks and explores PlusCal", async () => {
+    await openFile("Race.tla");
+    await lens("Check").click();
+    await lens(/Fails:\sCounted/).waitFor();
+    await lens("Explore").click();
+    await verdict("Fails: Counted");
+    await explorer().locator("#state-title").click();
+    await page.keyboard.press("Home");
+    await poll(markers).toEqual(["P(1), P(2) ▶ read"]);
+    await runCommand("View: Toggle Problems");
+    await poll(() => page.locator(".markers-panel").textContent()).toContain("P(1): read → write");
+  });
+
+  it("explores a configuration", async () => {
+    await openFile("setup.cfg");
+    await page.locator(".statusbar").getByText("Properties").waitFor();
+    await openFile("MC.cfg");
+    await lens("Explore").click();
+    await verdict("Fails: Counted");
+    await explorer().locator("#state-title").click();
+    await page.keyboard.press("Home");
+    await poll(markers).toEqual(["P(1), P(2) ▶ read"]);
+  });
+
+  it("notices a new file", async () => {
+    await openFile("importer.steps");
+    await lens("Check").click();
+    await lens(/Not\schecked/).waitFor();
+    await lens("Explore").click();
+    await explorer().locator(".errors").first().waitFor();
+    writeFiles(specs, { "limit.steps": "spec L\nconst Limit = 2\n" });
+    await verdict("Fails: Low");
+    await lens(/Not\schecked/).waitFor({ state: "hidden" });
+  });
+
+  it("names a wrong setting", async () => {
+    await openFile(PETERSON);
+    writeFiles(specs, { ".vscode/settings.json": '{ "everystep.path": "nowhere" }' });
+    await poll(() => page.locator(".notification-list-item-message").allTextContents()).toEqual([
+      expect.stringContaining(`everystep.path is ignored: ${join(specs, "nowhere")}`),
+    ]);
+  });
+
+  it("leaves no empty group after a reload", async () => {
+    await openFile("importer.steps");
+    await lens("Explore").click();
+    await explorer().locator("header").first().waitFor();
+    await Promise.all([page.waitForEvent("load"), runCommand("Developer: Reload Window")]);
+    await lens("Explore").waitFor();
+    await poll(() => page.locator(".editor-group-container").count()).toBe(1);
+  });
+});

@@ -1,0 +1,113 @@
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { CodeActionRequest, CodeLensRequest, ExecuteCommandRequest } from "vscode-languageserver-protocol/node";
+import type { CheckedModel } from "../../../src/cli/lsp/protocol.js";
+import { reportOf } from "../../../src/cli/lsp/report.js";
+import { check, compile } from "../../../src/index.js";
+import { Editor, positionOf } from "../../support/editor.js";
+import { temporaryFolder } from "../../support/files.js";
+import { writeFiles } from "../../support/imports.js";
+import { RACE, raceConfig } from "../../support/race-module.js";
+
+const folder = temporaryFolder(afterAll);
+const uriOf = (name: string) => pathToFileURL(join(folder, name)).href;
+const files = {
+  "Race.tla": RACE,
+  "Race.cfg": raceConfig(2),
+  "OneRace.cfg": raceConfig(1),
+  "setup.cfg": "[metadata]\n",
+  "up/Up.tla": `---- MODULE Up ----
+EXTENDS Naturals (* (* no *) INSTANCE MC *)
+VARIABLE x
+Init == x = <<0>>
+Next == x' = <<x[1] + 1>> /\\ TRUE
+Low == x[1] < 1
+====`,
+  "up/MC.tla": '---- MODULE MC ----\nEXTENDS TLC, \\* and\n  Up\nASSUME PrintT("noise")\n====',
+  "up/small.cfg": "INIT Init\nNEXT Next\nINVARIANT Low\n",
+};
+let editor: Editor;
+
+beforeAll(async () => {
+  writeFiles(folder, files);
+  ({ editor } = await Editor.start(folder));
+  for (const [name, text] of Object.entries(files)) await editor.open(uriOf(name), text);
+});
+afterAll(() => editor.close());
+
+async function lensesOf(name: string) {
+  const lenses = await editor.connection.sendRequest(CodeLensRequest.type, { textDocument: { uri: uriOf(name) } });
+  return lenses?.map(({ command }) => command?.title);
+}
+
+function checkDocument(name: string): Promise<CheckedModel> {
+  const request = { command: "everystep.check", arguments: [uriOf(name)] };
+  return editor.connection.sendRequest(ExecuteCommandRequest.type, request);
+}
+
+it.each([
+  ["Race.tla", ["Check Race.cfg", "Check OneRace.cfg"]],
+  ["OneRace.cfg", ["Check Race.tla"]],
+  ["setup.cfg", []],
+  ["up/small.cfg", ["Check MC.tla"]],
+  ["up/Up.tla", ["Check"]],
+])("finds the models of %s", async (name, titles) => {
+  expect(await lensesOf(name)).toEqual(titles);
+});
+
+it("offers a check anywhere in a module", async () => {
+  const start = positionOf(RACE, "write");
+  const at = { textDocument: { uri: uriOf("Race.tla") }, range: { start, end: start }, context: { diagnostics: [] } };
+  const actions = await editor.connection.sendRequest(CodeActionRequest.type, at);
+  expect(actions?.map(({ title }) => title)).toEqual(["Check model Race.cfg", "Check model OneRace.cfg"]);
+});
+
+it("links a counterexample to the labels of PlusCal, and checks an unsaved configuration", async () => {
+  const { diagnostics } = await checkDocument("Race.tla");
+  expect(diagnostics).toMatchObject([{ severity: 1, range: { start: positionOf(RACE, "Counted") } }]);
+  const steps = diagnostics[0]?.relatedInformation?.map(({ location }) => location.range.start);
+  expect(steps).toEqual(["MODULE", "read", "read", "write", "write"].map((word) => positionOf(RACE, word)));
+  await editor.change(uriOf("Race.cfg"), { text: raceConfig(1) });
+  expect((await lensesOf("Race.tla"))?.[1]).toMatch(/^✗ Fails: Counted.*before the last changes$/);
+  expect(await checkDocument("Race.tla")).toMatchObject({ passed: true, result: { counts: { states: 3 } } });
+});
+
+it("shows a failure in the configuration, with its steps once", async () => {
+  const { diagnostics } = await checkDocument("up/small.cfg");
+  expect(diagnostics).toMatchObject([{ range: { start: { line: 2, character: 10 } } }]);
+  const step = { uri: uriOf("up/Up.tla"), range: { start: { line: 4 } } };
+  expect(diagnostics[0]?.relatedInformation?.at(-1)?.location).toMatchObject(step);
+  const [shown] = await editor.diagnostics(uriOf("up/small.cfg"), (each) => each.diagnostics.length > 0);
+  expect(shown?.message).toContain("0  initial state; x = <<0>>");
+  expect(shown).not.toHaveProperty("relatedInformation");
+});
+
+it.each([
+  ["a.steps", 'spec A\nimport "b.steps"\n', "b.steps", "spec B\n"],
+  ["A.tla", "---- MODULE A ----\n====", "A.cfg", "INIT Init"],
+])("notices when the file that %s lacks is created", async (name, text, missing, content) => {
+  await editor.open(uriOf(name), text);
+  await checkDocument(name);
+  expect(await lensesOf(name)).toEqual(["Check", expect.stringContaining(missing)]);
+  writeFiles(folder, { [missing]: content });
+  expect(await lensesOf(name)).toHaveLength(1);
+});
+
+it("reports no problem for cancelling", async () => {
+  const text = `spec S
+var x: 0..999999 = 0
+action A { x := (x + 1) mod 1000000 }
+invariant Small: x >= 0
+model big { holds Small }`;
+  const { model } = compile(text);
+  if (model === undefined) throw new Error("the spec has errors");
+  const result = await check(model, { signal: AbortSignal.abort() });
+  const report = reportOf(
+    result,
+    model,
+    { file: "s.steps", text, files: {}, model: "big", constants: {} },
+    "file:///s",
+  );
+  expect(report).toMatchObject({ passed: false, text: expect.stringContaining("interrupted"), diagnostics: [] });
+});
