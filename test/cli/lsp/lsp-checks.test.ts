@@ -79,7 +79,7 @@ it("shows a failure in the configuration, with its steps once", async () => {
   const step = { uri: uriOf("up/Up.tla"), range: { start: { line: 4 } } };
   expect(diagnostics[0]?.relatedInformation?.at(-1)?.location).toMatchObject(step);
   const [shown] = await editor.diagnostics(uriOf("up/small.cfg"), (each) => each.diagnostics.length > 0);
-  expect(shown?.message).toContain("0  initial state; x = <<0>>");
+  expect(shown?.message).toContain("\n0  initial state; x = <<0>>\n1  Next");
   expect(shown).not.toHaveProperty("relatedInformation");
 });
 

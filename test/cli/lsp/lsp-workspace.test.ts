@@ -26,7 +26,9 @@ beforeAll(async () => {
   for (const name of ["work/abstract", "elsewhere/below"]) mkdirSync(join(folder, name), { recursive: true });
   for (const name of ["work/abstract/c.steps", "elsewhere/d.steps", "elsewhere/below/e.steps"])
     writeFileSync(join(folder, name), counter);
-  ({ editor } = await Editor.start(join(folder, "work")));
+  ({ editor } = await Editor.start(join(folder, "work"), {
+    textDocument: { publishDiagnostics: { relatedInformation: true } },
+  }));
 });
 afterAll(() => editor.close());
 

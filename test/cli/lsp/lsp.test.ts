@@ -54,7 +54,9 @@ beforeAll(async () => {
   const codeAction = { codeActionLiteralSupport: { codeActionKind: { valueSet: [] } } };
   const documentSymbol = { hierarchicalDocumentSymbolSupport: true };
   const textDocument = { codeLens: {}, completion, codeAction, documentSymbol };
-  ({ editor } = await Editor.start(folder, { textDocument }));
+  ({ editor } = await Editor.start(folder, {
+    textDocument: { ...textDocument, publishDiagnostics: { relatedInformation: true } },
+  }));
 });
 afterAll(async () => {
   expect(await editor.close()).toBe(0);
@@ -160,8 +162,7 @@ describe("everystep lsp", () => {
       [7, "3  Add(1): write → done; counter: 0 → 1"],
       [7, "4  Add(2): write → done"],
     ]);
-    // This client has not declared that it shows linked locations.
-    expect(failed?.message).toContain("\n1  Add(1): read → write\n");
+    expect(failed?.message).not.toContain("read → write");
   });
 
   it("moves a counterexample with changes during and after its check, and removes it with its model", async () => {
