@@ -54,6 +54,6 @@ export class SearchCounters {
   addFound(count: number, inside: number): void {
     this.states += inside;
     this.outside += count - inside;
-    if (inside > 0) this.depth = this.level + 1;
+    if (inside > 0) this.depth = Math.max(this.depth, this.level + 1);
   }
 }

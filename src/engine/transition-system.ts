@@ -114,6 +114,8 @@ export interface TransitionSystem<S> {
   mayTerminate(state: S): Truth;
   /** True if the spec has asked to end the search after the state that is being expanded. */
   isExitRequested?(): boolean;
+  /** True if the reference search must expand the state that it has found last. */
+  readonly isNewestFirst?: boolean;
   /** Returns a function that undoes the later effects of the spec, so that a walk can be taken again. */
   save?(): () => void;
 }

@@ -22,6 +22,8 @@ import { NOWHERE, VisitedSet } from "./visited-set.js";
  * A violation ends the search unless `continueAfterViolation` is set. Then all states are visited, and each claim has
  * the first state that decided it. A limit also ends the search. Then one state may be expanded in part, and is among
  * `unexplored`.
+ *
+ * If the system asks for it, the newest state is expanded first. Then paths are not shortest, and no depth is limited.
  */
 
 export interface BreadthOptions {
@@ -53,6 +55,8 @@ export class BreadthFirst<S> {
   #levelEnd = 0;
   #untilStopCheck = SUCCESSORS_BETWEEN_STOP_CHECKS;
   readonly #expansion: Expansion<S>;
+  /** If the newest state comes first: those below `#next` that are still to be expanded. */
+  readonly #stack: { readonly id: number; readonly level: number }[] = [];
 
   constructor(system: TransitionSystem<S>, options: BreadthOptions) {
     this.system = system;
@@ -76,8 +80,8 @@ export class BreadthFirst<S> {
         this.counters.end = "stopped";
         break;
       }
-      if (this.#next === this.#levelEnd && !this.#enterLevel()) break;
-      const id = this.#next++;
+      const id = this.system.isNewestFirst ? this.#takeNewest() : this.#takeOldest();
+      if (id === undefined) break;
       if (!this.store.isOutside(id)) this.#expand(id);
     }
     if (this.counters.end === undefined && this.#options.stop?.()) this.counters.end = "stopped";
@@ -118,6 +122,20 @@ export class BreadthFirst<S> {
     this.counters.enterFirstLevel();
     this.#levelEnd = this.store.size;
     if (this.#atDepthLimit()) this.counters.end ??= "max-depth";
+  }
+
+  #takeOldest(): number | undefined {
+    return this.#next < this.#levelEnd || this.#enterLevel() ? this.#next++ : undefined;
+  }
+
+  #takeNewest(): number | undefined {
+    const level = this.#next === 0 ? 1 : this.counters.level + 1;
+    while (this.#next < this.store.size) this.#stack.push({ id: this.#next++, level });
+    this.verdicts.endLevel();
+    const newest = this.#stack.pop();
+    if (newest === undefined) this.counters.end = "exhausted";
+    else this.counters.level = newest.level;
+    return newest?.id;
   }
 
   #enterLevel(): boolean {

@@ -64,6 +64,7 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
       seed,
       mode,
       staysInConstraints,
+      isNewestFirst: options.isNewestFirst,
       symmetry,
     });
     const known = ["deadlock", ...machine.claims.map(({ name }) => name)];

@@ -29,6 +29,7 @@ export interface TlcFlags {
   /** The most states of a simulated run. */
   depth: number;
   seed?: number;
+  isNewestFirst?: boolean;
   readonly warnings: string[];
 }
 
@@ -168,6 +169,7 @@ function heapSizeOf(word: string): number {
 function readProperty(word: string, flags: TlcFlags): void {
   const [, name = "", value = ""] = /^-D([^=]*)=?(.*)$/s.exec(word) ?? [];
   if (name === "TLA-Library") flags.library.push(...value.split(delimiter).filter((folder) => folder !== ""));
+  else if (name === "tlc2.tool.queue.IStateQueue") flags.isNewestFirst = value === "StateDeque";
   else if (name === "tlc2.TLC.stopAfter" && Number(value) > 0) flags.seconds = Number(value);
   else if (name === "tlc2.tool.impl.Tool.probabilistic" && value === "true") throw unsupported(word);
   else if (name === "tlc2.overrides.TLCOverrides" && value !== name) throw unsupported(word, "no Java code is run");

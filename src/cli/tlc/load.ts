@@ -75,6 +75,7 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
       seed: flags.seed,
       mode: flags.simulation === undefined ? "bfs" : "simulate",
       checksDeadlock: flags.switches.has("-deadlock") ? false : undefined,
+      isNewestFirst: flags.isNewestFirst,
       countsWitnesses: true,
       staysInConstraints: true,
       symmetry: "trusted",

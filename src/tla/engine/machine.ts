@@ -20,6 +20,8 @@ export interface MachineOptions {
   readonly checksDeadlock?: boolean | undefined;
   /** Decides liveness on the behaviours that never leave a constraint, as TLC does. */
   readonly staysInConstraints?: boolean | undefined;
+  /** Searches depth first, like the `StateDeque` of TLC, if the spec can observe that. */
+  readonly isNewestFirst?: boolean | undefined;
   /** Seed of `RandomElement` and its relatives. Default 0. */
   readonly seed?: number | undefined;
   /** The value of `TLCGet("config").mode`. Default `bfs`. */

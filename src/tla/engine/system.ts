@@ -54,6 +54,7 @@ export class TlaSystem implements TransitionSystem<State> {
   readonly reachables = 0;
   readonly constraints: number;
   readonly stepInvariants: number;
+  readonly isNewestFirst: boolean;
   readonly #machine: Machine;
   readonly #invariants: readonly Predicate[];
   readonly #stepInvariants: readonly Predicate[];
@@ -69,6 +70,7 @@ export class TlaSystem implements TransitionSystem<State> {
     this.#machine = machine;
     this.#invariants = invariants.map((claim) => machine.claim(claim));
     this.#hasEffects = unrepeatableCall(machine) !== undefined;
+    this.isNewestFirst = this.#hasEffects && machine.options.isNewestFirst === true;
     this.#stepInvariants = stepInvariants.map((claim) => machine.claim(claim));
     this.#stepTerms = stepInvariants.map((claim) => present(machine.claims[claim]).conjuncts.map(({ term }) => term));
     this.#constraints = machine.constraints();

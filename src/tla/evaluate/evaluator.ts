@@ -15,6 +15,7 @@ import { stateTruth } from "./conjuncts.js";
 import { type Context, deferred, Frame, fault, type Runtime, type StateCells, type Step } from "./context.js";
 import { accessOf, isWriting, storeOf } from "./data.js";
 import { Analysis } from "./facts.js";
+import { truthOnLog } from "./long-logs.js";
 import { is, ModuleScope, part, type Term } from "./scope.js";
 import { type Mixture, mixtureIn } from "./solved-variables.js";
 import { StepTests, stepTruth } from "./step-tests.js";
@@ -221,6 +222,8 @@ export class Evaluator {
 
   /** Evaluates a predicate in `now`, or on the step from there to `next`. */
   truth(term: Term): () => boolean {
+    const isOnLog = this.spec.input.data?.files.length && this.#kept === undefined && this.#run.watch === undefined;
+    if (isOnLog && !this.hasEffect(term)) return this.#compiled(term, (context) => truthOnLog(term, context));
     return this.#memoised(term, keptTruth, this.level(term) === Level.action ? stepTruth : stateTruth);
   }
 

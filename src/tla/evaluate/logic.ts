@@ -74,7 +74,7 @@ export function all(tests: readonly Test[]): Test {
   };
 }
 
-function any(tests: readonly Test[]): Test {
+export function any(tests: readonly Test[]): Test {
   const [first, second] = tests;
   if (first !== undefined && second !== undefined && tests.length === 2) return () => first() || second();
   return () => {

@@ -19,7 +19,7 @@ import { type Liveness, livenessOf } from "./liveness.js";
 /*
  * A spec that reads counters or registers, or draws random values, can have other steps if it is evaluated again. So
  * its search is recorded, and the graph for liveness repeats the record. The graph finds the same objects in the same
- * order, so a state is looked up by its identity.
+ * order, so a state is looked up by its identity. After a depth-first search, it is looked up by its values.
  *
  * As in TLC, the atoms of a state and of its steps are evaluated when all its successors have been found.
  */
@@ -53,6 +53,8 @@ export class RecordedSystem extends TlaSystem {
   readonly #liveness: Liveness;
   readonly #ofStates: readonly TlaAtom[];
   readonly #entries = new Map<State, Entry>();
+  /** In a depth-first search: the keys of `#entries`, by their hashes. */
+  readonly #keys = new Map<number, State[]>();
   readonly #tests = new Map<TlaAtom, OriginTest | undefined>();
   #initial: readonly InitialBranch[] | undefined;
 
@@ -67,12 +69,12 @@ export class RecordedSystem extends TlaSystem {
 
   /** Undefined if the search has not expanded the state. */
   stepsOf(state: State): readonly RecordedStep[] | undefined {
-    return this.#entries.get(state)?.steps;
+    return this.#entries.get(this.#keyOf(state))?.steps;
   }
 
   /** Undefined if it is not recorded. */
   truthOf(atom: number, state: State): Truth | undefined {
-    return this.#entries.get(state)?.truths.get(atom);
+    return this.#entries.get(this.#keyOf(state))?.truths.get(atom);
   }
 
   override initial(visitor: InitialVisitor): void {
@@ -90,8 +92,8 @@ export class RecordedSystem extends TlaSystem {
 
   override constraint(index: number, state: State): Truth {
     const truth = super.constraint(index, state);
-    if (truth !== true && !this.#entries.has(state))
-      this.#entries.set(state, { truths: this.#truthsIn(state, undefined) });
+    if (truth !== true && !this.#entries.has(this.#keyOf(state)))
+      this.#entries.set(this.#keyOf(state), { truths: this.#truthsIn(state, undefined) });
     return truth;
   }
 
@@ -110,7 +112,15 @@ export class RecordedSystem extends TlaSystem {
     if (!this.#machine.effects.isSearching) return;
     const truths = this.#truthsIn(state, made);
     const steps = made.map((step) => ({ next: step.next, branch: step.branch, actor: this.#actorOf(state, step) }));
-    this.#entries.set(state, { truths, steps });
+    this.#entries.set(this.#keyOf(state), { truths, steps });
+  }
+
+  #keyOf(state: State): State {
+    if (!this.isNewestFirst) return state;
+    const keys = cached(this.#keys, this.hash(state), (): State[] => []);
+    const known = keys.find((key) => this.equals(key, state));
+    if (known === undefined) keys.push(state);
+    return known ?? state;
   }
 
   /** @param made undefined if the state is not expanded */
