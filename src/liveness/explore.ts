@@ -49,7 +49,8 @@ export class Exploration<S> implements GrowingGraph<S> {
     this.#steps = steps;
     this.#options = options;
     this.#traversal = new Traversal(system, {
-      isInside: (state) => options.part?.has(state) ?? true,
+      // A depth-first search that was stopped has left states unexpanded at every depth.
+      isInside: (state) => options.part?.has(state) ?? !(system.isNewestFirst && options.hasSteps?.(state) === false),
       discover: (_state, number, isInitial) => {
         if (isInitial) this.initial.push(number);
       },

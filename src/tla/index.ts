@@ -7,6 +7,7 @@
  */
 
 export { type CompileTlaOptions, compileTla, type TlaCompilation } from "./compile.js";
+export type { DataHost, SpecData, WriteMode } from "./core.js";
 export { createTlaEvaluator } from "./hosted.js";
 
 /* These serve `everystep tlc`. Release 0.3.0 exported them, so they stay. */

@@ -14,6 +14,7 @@ import { FlagError } from "./flags.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation, formatNow } from "./messages.js";
 
+const SUCCESS = "Model checking completed. No error has been found.";
 const FIRST_PROGRESS_SECONDS = 3;
 const PROGRESS_SECONDS = 60;
 
@@ -101,6 +102,11 @@ async function search(job: Job): Promise<{ readonly result: CheckResult; readonl
 /** Prints the verdict of a search that no failure has ended, and returns the exit status. */
 function printVerdict({ out, view }: Job, result: CheckResult, hasFailed: boolean, isStopRequested: boolean): number {
   const { cut, counts, claims, constraints, exact } = result;
+  if (isStopRequested && cut?.kind === "interrupted" && !hasFailed && view.spec.postconditions.length > 0) {
+    out.caution("The spec has stopped the search, and its postconditions are true. Other states were not checked.");
+    out.note(codes.success, [SUCCESS, ...listCaveats(result)].join(" "));
+    return 0;
+  }
   if (isStopRequested) {
     out.caution("The search was stopped on request before it was complete, so there is no verdict.");
     return 0;
@@ -122,7 +128,7 @@ function printVerdict({ out, view }: Job, result: CheckResult, hasFailed: boolea
     const names = constraints.map(({ name }) => name).join(" and ");
     out.caution(`As in TLC, liveness was checked only on the behaviours that never leave the constraint ${names}.`);
   }
-  out.note(codes.success, ["Model checking completed. No error has been found.", ...listCaveats(result)].join(" "));
+  out.note(codes.success, [SUCCESS, ...listCaveats(result)].join(" "));
   return 0;
 }
 

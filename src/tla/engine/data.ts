@@ -79,7 +79,7 @@ export function settleConstants({ spec, evaluator, effects }: Machine): void {
     if (expr.kind === "call" && expr.args.length === 0) uses.set(expr.target, evaluator.term(expr));
   for (const name of spec.names.values()) {
     const term = uses.get(name);
-    const body = term && evaluator.unfold(term);
+    const body = name.kind === "definition" && evaluator.term(name.body);
     if (term && body && evaluator.isClosed(term) && evaluator.usesData(body))
       effects.live(() => succeeds(evaluator.value(term)));
   }

@@ -37,7 +37,7 @@ export class Effects {
     print: (text) => {
       if (this.#isLive) this.onPrint?.(text);
     },
-    mayWrite: () => this.#isLive,
+    mayWrite: () => this.#isLive || this.isWritingOnly,
     random: (bound) => this.#random(bound),
     get: (key) => this.#get(key),
     set: (key, value) => this.#set(key, value),
@@ -59,6 +59,8 @@ export class Effects {
   pending: "generated" | "found" | undefined;
   /** True if `TLCSet("exit", TRUE)` was evaluated in this search or walk. */
   isExitRequested = false;
+  /** While it is true, files are written although nothing else has an effect. */
+  isWritingOnly = false;
 
   readonly #machine: Machine;
   #isLive = false;

@@ -70,7 +70,9 @@ export function datumCode({ evaluator, heap }: Machine, term: Term): () => Datum
     } catch (error) {
       if (!(error instanceof ValueError || error instanceof CallError)) throw error;
       const kind = error instanceof ValueError ? error.kind : "limit";
-      throw new EvaluationFault({ kind, message: error.message, span: term.expr.span, parts: [] });
+      const hint = error instanceof CallError && error.diagnostic.hint;
+      const message = hint ? `${error.message}; ${hint}` : error.message;
+      throw new EvaluationFault({ kind, message, span: term.expr.span, parts: [] });
     }
   };
 }

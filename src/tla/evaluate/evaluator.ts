@@ -148,7 +148,9 @@ export class Evaluator {
     const { analysis } = this.#run;
     traverse(root, this.#run, (term, mayEnter) => {
       if ((analysis.facts(term).traits & Trait.data) === 0) return false;
-      const isOwn = (analysis.of(term.expr).traits & Trait.ownData) !== 0;
+      // A constant definition that prints cannot be entered.
+      const isOpaque = is(term, "call") && this.unfold(term) === undefined;
+      const isOwn = isOpaque || (analysis.of(term.expr).traits & Trait.ownData) !== 0;
       const isLast = !mayEnter || (isOwn && this.isClosed(term)) || (is(term, "native") && !!accessOf(term.expr));
       // A recursive definition is entered once, but each of its calls can name another file.
       const isRepeated = isOwn && isRecursiveCall(term, this.#run);

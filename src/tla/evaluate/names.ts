@@ -2,6 +2,7 @@ import type { Definition, Expr } from "../core.js";
 import { UNSET } from "../values/index.js";
 import { type Compile, computed, computedLazily, folded, keptValue, lazy, truth, value } from "./compile.js";
 import { Cell, type Code, type Context, deferred, Frame, failing, fault } from "./context.js";
+import { accessOf } from "./data.js";
 import { cachedByKey, withOwnRandomness } from "./once.js";
 import { noteVariable } from "./reads.js";
 import { isCalledByValue, limited, readArgument, recursiveCall } from "./recursion.js";
@@ -110,7 +111,7 @@ export function isShared(term: Term, context: Context): boolean {
 function sharedOf(term: TermOf<"call">, { run }: Context): Definition | undefined {
   const definition = definitionOf(term);
   if (definition === undefined || definition.isInLet || definition.parameters.length > 0) return undefined;
-  if (run.analysis.facts(term).hasCells) return undefined;
+  if (run.analysis.facts(term).hasCells || accessOf(term.expr) === "environment") return undefined;
   return definition.body.kind === "function" || !run.analysis.isInCycle(definition) ? definition : undefined;
 }
 

@@ -1,5 +1,6 @@
 import type { Declaration, Definition, Expr, ExprNode } from "../core.js";
 import type { Context, Runtime, StateCells } from "./context.js";
+import { accessOf } from "./data.js";
 import type { Analysis } from "./facts.js";
 import { is, ModuleScope, meaningOf, part, Scope, type Term, type TermBinding, type TermOf } from "./scope.js";
 import { isTlcCache, Level, Trait } from "./summary.js";
@@ -46,6 +47,8 @@ export function unfold(term: Term, run: Runtime): Unfolded | undefined {
   const meaning =
     binding?.kind === "term" ? binding.term : definition && { expr: meaningOf(definition), scope: homeOf(term) };
   if (meaning === undefined) return undefined;
+  if (meaning.expr.kind === "native" && accessOf(meaning.expr) === "environment")
+    return { term: part(term, { ...meaning.expr, span: expr.span }), bound: [] };
   if (meaning.expr.kind !== "lambda") return { term: meaning, bound: [] };
   const { parameters, body } = meaning.expr;
   const { args, span } = term.expr;

@@ -44,7 +44,7 @@ export interface GraphVisitor {
 
 /** Describes a model and its results in the terms of TLC's output. */
 export class TlcView {
-  readonly spec: Pick<Spec, "symmetry" | "variables">;
+  readonly spec: Pick<Spec, "symmetry" | "variables" | "postconditions">;
   /** In the order of `Outline.claims`. */
   readonly claims: readonly Pick<TlaClaim, "name" | "part">[];
   readonly #machine: Machine;
@@ -176,7 +176,10 @@ export class TlcView {
   /** Returns the fields in the written order; undefined if the alias is no record or has an error. */
   #alias(state: State, after: State): readonly NamedValue[] | undefined {
     const { spec, evaluator } = this.#machine;
+    // Animations write a picture of each state of a trace.
+    this.#machine.effects.isWritingOnly = true;
     const value = this.#evaluate(spec.alias, state, after);
+    this.#machine.effects.isWritingOnly = false;
     if (typeof value !== "object" || value === null || !("record" in value)) return undefined;
     const { expr } = unfolded(evaluator, evaluator.term(present(spec.alias).expr));
     const order = expr.kind === "record" ? expr.fields.map(({ name }) => name) : [];

@@ -1,0 +1,208 @@
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { check } from "../../../src/check/check.js";
+import { runTlc } from "../../../src/cli/tlc/run.js";
+import { type CheckFileOptions, checkFile } from "../../../src/node/check-file.js";
+import { loadRun, saveRun } from "../../../src/node/saved-run.js";
+import { compileTlaInput } from "../../../src/node/tla-files.js";
+import { compileTla } from "../../../src/tla/compile.js";
+
+let folder = "";
+const at = (name: string): string => join(folder, "spec", name);
+const put = (name: string, text: string | Buffer): void => writeFileSync(at(name), text);
+const textOf = (name: string): string => readFileSync(at(name), "utf8");
+const moduleOf = (units: string): string =>
+  `---- MODULE M ----\nEXTENDS Integers, Sequences, TLC, Json, CSV, IOUtils\n${units}\n====\n`;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "everystep-data-"));
+  mkdirSync(at(""));
+});
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(folder, { recursive: true });
+});
+
+function run(units: string, config = "", options: CheckFileOptions = {}) {
+  put("M.tla", moduleOf(units));
+  put("M.cfg", config);
+  return checkFile(at("M.tla"), { workers: 1, onNotice: () => {}, ...options });
+}
+
+/** Returns the status, or the text of the error. */
+function assume(formula: string, options: CheckFileOptions = {}): Promise<string> {
+  return run(`ASSUME ${formula}`, "", options).then(({ result }) => result.status, String);
+}
+
+async function tlc(units: string, config: string, ...flags: string[]) {
+  put("M.tla", moduleOf(units));
+  put("M.cfg", config);
+  const lines: string[] = [];
+  const status = await runTlc([at("M.tla"), ...flags], (text) => lines.push(text));
+  return { status, text: lines.join("") };
+}
+
+const STEPS = "INIT Init NEXT Next CHECK_DEADLOCK FALSE ";
+const counter = (guard: string): string => `VARIABLE x\nInit == x = 0\nNext == ${guard} /\\ x' = x + 1\n`;
+const [JSON_FILE, LINES, ROWS] = ['JsonDeserialize("d")', 'ndJsonDeserialize("d")', 'CSVRead(<<"a", "b">>, ",", "d")'];
+
+describe("values", () => {
+  test.each([
+    ["[1.5, -2.7, 1e2, 4294967297, 1700000000123456789]", `${JSON_FILE} = <<1, -2, 100, 1, 1032178965>>`],
+    ['{"a": 1, "a": true, "b": "\\u0041\\n", "c": {}}', `${JSON_FILE} = [a |-> TRUE, b |-> "A\\n", c |-> <<>>]`],
+    ['{"99": 1, "77": 2, "aq": 3}', `${JSON_FILE}[CHOOSE k \\in DOMAIN ${JSON_FILE} : TRUE] = 1`],
+    ["\ufeff1\r\n\r\n2\r3", `${LINES} = <<1, 2, 3>>`],
+    [Buffer.from("\ufeff1\r\n2\r\n", "utf16le"), `${LINES} = <<1, 2>>`],
+    ["", `${LINES} = <<>>`],
+    ['"x", y,z\r\n\r\n1,\n', `${ROWS} = <<[a |-> "\\"x\\"", b |-> " y"], [a |-> "1", b |-> ""]>>`],
+    ["1\n2", 'CSVRecords("d") = 2 /\\ CSVRecords("none") = 0'],
+  ])("%j: %s", async (text, formula) => {
+    put("d", text);
+    expect(await assume(formula)).toBe("holds");
+  });
+
+  test.each([
+    ["1\n\n[null]", LINES, "line 3 of `d` has `null`"],
+    ['1\n{"a": 1', LINES, "line 2 of `d` ends where"],
+    ["1\n2", JSON_FILE, "use `ndJsonDeserialize`"],
+    ["[".repeat(500), JSON_FILE, "nested more than"],
+    ["a;b", ROWS, "has 1 of 2 cells"],
+    ['"a,b",c', ROWS, "inside quotes"],
+  ])("malformed file %#", async (text, call, message) => {
+    put("d", text);
+    expect(await assume(`${call} = <<>>`)).toContain(message);
+  });
+});
+
+test("strings keep the order of the file in a definition that prints", async () => {
+  put("d", '["zq", "aq"]');
+  const units = `Log == Print(1, ${JSON_FILE})\nASSUME Log[1] = CHOOSE s \\in {Log[1], Log[2]} : TRUE`;
+  expect((await run(units)).result.status).toBe("holds");
+});
+
+describe("access", () => {
+  test("neither `..` nor a link leaves a folder", async () => {
+    put("../d", "1");
+    symlinkSync(folder, at("up"));
+    symlinkSync(at("../new"), at("dangling"));
+    for (const path of ["../d", "up/d"]) {
+      expect(await assume(`JsonDeserialize("${path}") = 1`)).toContain("--allow-read");
+      expect(await assume(`JsonDeserialize("${path}") = 1`, { allowRead: [folder] })).toBe("holds");
+    }
+    for (const path of ["../new", "up/new/deep", "dangling"])
+      expect(await assume(`JsonSerialize("${path}", <<>>)`, { allowWrite: [at("")] })).toContain("--allow-write");
+    expect(existsSync(at("../new"))).toBe(false);
+  });
+
+  test("a variable is never hidden without a word", async () => {
+    vi.stubEnv("LOG_SIZE", "7");
+    expect(await assume('"LOG_SIZE" \\notin DOMAIN IOEnv')).toContain("--env LOG_SIZE");
+    expect(await assume('\\A n \\in {"LOG_SIZE"} : n \\notin DOMAIN IOEnv')).toContain("--env LOG_SIZE");
+    expect(await assume('IOEnv = [LOG_SIZE |-> "7"]', { env: ["LOG_SIZE"] })).toBe("holds");
+    expect(await tlc("ASSUME atoi(IOEnv.LOG_SIZE) = 7", "")).toMatchObject({ status: 0 });
+  });
+
+  test.each([
+    ['CSVWrite("", <<>>, "never.csv")', "E1440"],
+    ['IOExec(<<"true">>).exitValue = 0', "E1441"],
+    ['IOEnv.NOT_SET = ""', "E1442"],
+  ])("%s in a later step is no violation", async (formula, code) => {
+    const units = counter(`(IF x < 2 THEN TRUE ELSE ${formula})`);
+    await expect(run(units, STEPS)).rejects.toMatchObject({ diagnostic: { code } });
+    expect(await tlc(units, STEPS)).toEqual({ status: 255, text: expect.stringContaining(code) });
+  });
+
+  test("without a host, the compilation is refused", () => {
+    const options = { name: "M.tla", config: { name: "M.cfg", text: STEPS } };
+    expect(compileTla(moduleOf(counter(`x < ${JSON_FILE}`)), options).diagnostics).toMatchObject([{ code: "E1441" }]);
+  });
+});
+
+describe("writes", () => {
+  test("a trace does not repeat them, and reads see them", async () => {
+    const guard = '(CSVRecords("o") = 0 => CSVWrite("x", <<>>, "o")) /\\ CSVWrite("%2$s,%s", <<x, "a">>, "o")';
+    const { result } = await run(`${counter(guard)}Inv == x < 2`, `${STEPS}INVARIANT Inv`, { allowWrite: [folder] });
+    expect([result.status, textOf("o")]).toEqual(["fails", 'x\n"a",0\n"a",1\n']);
+  });
+
+  test("constant definitions read before assumptions write", async () => {
+    const units = 'Old == CSVRecords("d")\nASSUME ndJsonSerialize("d", <<1, {2}>>) /\\ Old = 0 /\\ CSVRecords("d") = 2';
+    await run(units, "", { allowWrite: [folder] });
+    expect(textOf("d")).toBe("1\n[2]\n");
+  });
+
+  test("Serialize follows its options", async () => {
+    const units = `W(s, o) ==
+  Serialize(s, "o", [format |-> "TXT", charset |-> "UTF-8", openOptions |-> <<o>>]).exitValue
+ASSUME <<W("-", "APPEND"), W("abc", "CREATE"), W("x", "WRITE")>> = <<1, 0, 0>>
+ASSUME <<W("-", "CREATE_NEW"), W("d", "APPEND")>> = <<1, 0>>
+ASSUME Deserialize("o", [format |-> "TXT", charset |-> "UTF-8"]).stdout = "xbcd"`;
+    await run(units, "", { allowWrite: [folder] });
+    expect(textOf("o")).toBe("xbcd");
+  });
+
+  test("an alias writes once for each state of a trace of `tlc`", async () => {
+    const units = `${counter("TRUE")}Inv == x < 2\nShow == [w |-> CSVWrite("%s", <<x>>, ${JSON.stringify(at("o"))})]`;
+    const { status } = await tlc(units, `${STEPS}INVARIANT Inv ALIAS Show`, "--allow-write", folder);
+    expect([status, textOf("o")]).toEqual([12, "0\n1\n2\n"]);
+  });
+});
+
+describe("data as input", () => {
+  test.each([
+    ['JsonDeserialize("0")', "generated"],
+    ["JsonDeserialize(ToString(x % 2))", "reference"],
+  ])("a saved run has %s", async (call, engine) => {
+    for (const name of "01") put(name, "3");
+    const checked = await run(counter(`x < ${call}`), STEPS);
+    expect(checked.result).toMatchObject({ counts: { states: 4 }, engine: { name: engine } });
+    saveRun(at("run"), checked);
+    for (const name of "01") rmSync(at(name));
+    const { model } = await compileTlaInput(present(loadRun(at("run")).input));
+    expect((await check(present(model))).counts.states).toBe(4);
+  });
+
+  test("a checkpoint needs the same data", async () => {
+    const resume = (seconds?: number) => run(counter(`x < ${JSON_FILE}`), STEPS, { checkpoint: at("saved"), seconds });
+    put("d", "5000");
+    await resume(0);
+    put("d", "5001");
+    await expect(resume()).rejects.toMatchObject({
+      diagnostic: { code: "E0763", message: expect.stringContaining("`d`") },
+    });
+    put("d", "5000");
+    expect((await resume()).result.counts.states).toBe(5001);
+  });
+});
+
+describe("long logs", () => {
+  test.each([
+    ["[][\\E n \\in -3000..3 : x' = n]_x", "holds"],
+    ["[][\\E n \\in -3000..2 : x' = n]_x", "fails"],
+    ["[][~\\E n \\in -100..1 : x' = n]_x", "fails"],
+    ["[][(\\E n \\in -100..3 : x' = n) \\/ x' = 1 \\div 0]_x", "holds"],
+    ["[](x < 3)", "fails"],
+    ["[](ENABLED Next)", "fails"],
+  ])("%s %s", async (formula, status) => {
+    put("d", "3");
+    const units = `${counter(`x < ${JSON_FILE}`)}P == ${formula}`;
+    expect((await run(units, `${STEPS}PROPERTY P`, { engine: "reference", workers: undefined })).result.status).toBe(
+      status,
+    );
+  });
+
+  test("StateDeque follows one behaviour to its end", async () => {
+    const units = `VARIABLE s\nInit == s = <<>>\nNext == \\E n \\in 1..2 : s' = Append(s, n)
+Stop == Len(s) = 30 => TLCSet("exit", TRUE)
+Matched == TLCGet("stats").diameter = 31
+Short == [](Len(s) = 5 => [](Len(s) < 20))`;
+    const [config, flag] = [`${STEPS}CONSTRAINT Stop`, "-Dtlc2.tool.queue.IStateQueue=StateDeque"];
+    const text = expect.stringMatching(/No error has been found.*61 distinct/s);
+    expect(await tlc(units, `${config} POSTCONDITION Matched`, flag)).toEqual({ status: 0, text });
+    expect((await tlc(units, `${config} PROPERTY Short`, flag)).text).toContain("Short was violated");
+  });
+});
