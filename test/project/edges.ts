@@ -182,7 +182,7 @@ export const rows: Readonly<Record<string, Row>> = {
   "tla/temporal": { folders: [...outline, "tla/core", "tla/values", "tla/evaluate", "tla/engine"] },
   "tla/packed": { folders: [...tla, ...compiled, "search/storage", "tla/engine", "tla/temporal"] },
   /** What `everystep tlc` needs to know of a model. */
-  "tla/tlc": { folders: [...tla, "search", "tla/engine", "tla/temporal"] },
+  "tla/tlc": { folders: [...tla, "search", "tla/evaluate", "tla/engine", "tla/temporal"] },
   /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
   tla: { folders: [...tla, "engine/abi", "tla/syntax", "tla/engine", "tla/packed", "tla/tlc", "tla/temporal"] },
 
