@@ -177,6 +177,7 @@ export class Words {
       lines.at(-1)?.push(token);
     }
     const unclosed = open.at(-1);
+    if (unclosed === undefined && isInQuantifier) this.fail("`:`", "write a quantifier as `\\A x \\in S : …`");
     if (unclosed === undefined) return normalized(lines);
     const hint = unclosed.text === "{" ? "close it; if it opens a block, end the expression before it" : "close it";
     const message = `this \`${unclosed.text}\` is still open where ${this.#found} ends the expression`;
