@@ -93,7 +93,7 @@ class Author {
       ...(this.#hasMacros ? this.#macros() : []),
       ...["Fetch", "Fill"].slice(0, Math.max(0, this.random(4) - 1)).map((name) => this.#procedure(name)),
       ...["Peer", "Pump"].slice(0, this.#processes).map((name, index) => this.#process(name, index)),
-      this.#processes === 0 ? this.#enclosed("begin", this.#body("Main", [])) : "",
+      this.#processes === 0 ? this.#enclosed("begin", this.#body("Main", [], false)) : "",
       `${this.hasBraces ? "}" : "end algorithm"} *)`,
     ]
       .filter(Boolean)
@@ -110,12 +110,13 @@ class Author {
     return this.hasBraces ? beside(keyword, " (", text, ")") : beside(keyword, " ", text);
   }
 
+  /** `pcal.trans` can fail if an argument is shorter than its parameter. */
   #macros(): string[] {
-    const scope = { readable: ["x", "cell", "value"], writable: [], depth: 0, isInWith: false };
-    const guarded = this.#head("if", this.#condition(scope)) + this.#enclosed("then", "Put(cell, 1 - value)", "if");
+    const scope = { readable: ["x", "c", "v"], writable: [], depth: 0, isInWith: false };
+    const guarded = this.#head("if", this.#condition(scope)) + this.#enclosed("then", "Put(c, 1 - v)", "if");
     return [
-      `macro Put(cell, value)${this.#enclosed("begin", beside("cell := ", this.#value(scope)), "macro")}`,
-      `macro Try(cell, value)${this.#enclosed("begin", `skip;\n${guarded}`, "macro")};`,
+      `macro Put(c, v)${this.#enclosed("begin", beside("c := ", this.#value(scope)), "macro")}`,
+      `macro Try(c, v)${this.#enclosed("begin", `skip;\n${guarded}`, "macro")};`,
     ];
   }
 
@@ -126,24 +127,25 @@ class Author {
     const head = `procedure ${name}(${parameters.map((each) => each + this.#pick("", " = 0")).join(", ")})${declared}`;
     this.#current = { name, arity: parameters.length };
     this.#procedures.push(this.#current);
-    const body = this.#body(name, [...parameters, ...locals]);
+    const body = this.#body(name, [...parameters, ...locals], this.#processes > 0);
     this.#current = undefined;
     return head + this.#enclosed("begin", body, "procedure");
   }
 
   #process(name: string, index: number): string {
     const id = this.#pick(`= ${index}`, this.#processes === 1 ? "\\in 0..1" : `\\in {${index}}`, `= 2 + ${index}`);
+const hasSelf = !id.startsWith("=");
     const locals = [this.#pick("t", `in${name}`)].slice(0, this.random(2));
-    const declared = locals.map((each) => `\nvariables ${each} ${this.#pick("= y", "= self % 2", "\\in {0, x}")};`);
+    const declared = locals.map((each) => `\nvariables ${each} ${this.#pick("= y", hasSelf ? "= self % 2" : "= 0", "\\in {0, x}")};`);
     const head = this.#head(`${this.#pick("", "fair ", "fair+ ")}process`, `${name} ${id}`) + declared.join("");
-    return head + this.#enclosed("begin", this.#body(name, locals), "process");
+    return head + this.#enclosed("begin", this.#body(name, locals, hasSelf), "process");
   }
 
-  #body(name: string, locals: readonly string[]): string {
+  #body(name: string, locals: readonly string[], hasSelf: boolean): string {
     this.#labels = [];
     this.#labelRoot = this.#pick("at", name.toLowerCase(), name.toLowerCase());
     const writable = ["x", "y", "f", "r", ...locals];
-    const readable = ["x", "y", ...locals, ...(this.#processes > 0 ? ["(self % 2)"] : [])];
+    const readable = ["x", "y", ...locals, ...(hasSelf ? ["(self % 2)"] : [])];
     const scope = { readable, writable, depth: 0, isInWith: false };
     const step = { assigned: new Set<string>(), needsLabel: true, hasLabel: false };
     const isLoop = this.#current === undefined && this.random(5) === 0;
@@ -220,9 +222,12 @@ class Author {
   #call(scope: Scope): string {
     const callee = oneOf(this.random, this.#procedures);
     const operands = Array.from({ length: callee.arity }, () => [", ", this.#value(scope)]).flat();
-    const after = this.#pick("", "", "; goto TARGET", this.#current === undefined ? "" : "; return");
+// For a recursive tail call without arguments, `pcal.trans` writes an empty conjunct.
+const mayReturn = this.#current !== undefined && (callee !== this.#current || callee.arity > 0);
+const guard = `Len(stack${this.#processes > 0 ? "[self]" : ""}) < 2`;
+    const after = this.#pick("", "", "; goto TARGET", mayReturn ? "; return" : "");
     const call = beside(`call ${callee.name}(`, ...operands.slice(1), ")", after);
-    return callee === this.#current ? this.#head("if", "Len(stack) < 2") + this.#enclosed("then", call, "if") : call;
+    return callee === this.#current ? this.#head("if", guard) + this.#enclosed("then", call, "if") : call;
   }
 
   #compound(kind: string, outer: Scope, step: Step): string {
