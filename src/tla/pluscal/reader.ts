@@ -85,7 +85,7 @@ export class Reader {
         parameters: [],
         variables: [],
         body,
-        mentions: this.#freshMentions(),
+        mentions: procedures.length > 0 ? this.#freshMentions() : this.#mentions,
       });
       if (this.#hasBraces) this.#expect("}");
     }

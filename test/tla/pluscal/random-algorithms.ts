@@ -134,9 +134,11 @@ class Author {
 
   #process(name: string, index: number): string {
     const id = this.#pick(`= ${index}`, this.#processes === 1 ? "\\in 0..1" : `\\in {${index}}`, `= 2 + ${index}`);
-const hasSelf = !id.startsWith("=");
+    const hasSelf = !id.startsWith("=");
     const locals = [this.#pick("t", `in${name}`)].slice(0, this.random(2));
-    const declared = locals.map((each) => `\nvariables ${each} ${this.#pick("= y", hasSelf ? "= self % 2" : "= 0", "\\in {0, x}")};`);
+    const declared = locals.map(
+      (each) => `\nvariables ${each} ${this.#pick("= y", hasSelf ? "= self % 2" : "= 0", "\\in {0, x}")};`,
+    );
     const head = this.#head(`${this.#pick("", "fair ", "fair+ ")}process`, `${name} ${id}`) + declared.join("");
     return head + this.#enclosed("begin", this.#body(name, locals, hasSelf), "process");
   }
@@ -222,9 +224,9 @@ const hasSelf = !id.startsWith("=");
   #call(scope: Scope): string {
     const callee = oneOf(this.random, this.#procedures);
     const operands = Array.from({ length: callee.arity }, () => [", ", this.#value(scope)]).flat();
-// For a recursive tail call without arguments, `pcal.trans` writes an empty conjunct.
-const mayReturn = this.#current !== undefined && (callee !== this.#current || callee.arity > 0);
-const guard = `Len(stack${this.#processes > 0 ? "[self]" : ""}) < 2`;
+    // For a recursive tail call without arguments, `pcal.trans` writes an empty conjunct.
+    const mayReturn = this.#current !== undefined && (callee !== this.#current || callee.arity > 0);
+    const guard = `Len(stack${this.#processes > 0 ? "[self]" : ""}) < 2`;
     const after = this.#pick("", "", "; goto TARGET", mayReturn ? "; return" : "");
     const call = beside(`call ${callee.name}(`, ...operands.slice(1), ")", after);
     return callee === this.#current ? this.#head("if", guard) + this.#enclosed("then", call, "if") : call;
