@@ -99,6 +99,7 @@ export async function simulateWith<S>(
     claims.map((claim) => claimOf(claim, model)).map(({ kind, name }) => ({ kind, name }));
   return {
     ...headOf(engine),
+    ...(model.pluscal && { pluscal: model.pluscal }),
     seed,
     runs: simulation.runs,
     steps: simulation.steps,

@@ -1,4 +1,5 @@
 import type { ChosenModel, ClaimKind, Site } from "../base/claims.js";
+import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
 import type { Language } from "./language.js";
 
@@ -6,6 +7,8 @@ import type { Language } from "./language.js";
 export interface Outline {
   /** Missing for a `.steps` spec. */
   readonly language?: Language;
+  /** The TLA+ files whose translation of PlusCal is not current. */
+  readonly pluscal?: readonly PlusCalUsed[] | undefined;
   readonly name: string;
   /** The file table that all spans refer to. */
   readonly source: Source;

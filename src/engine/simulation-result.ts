@@ -1,3 +1,4 @@
+import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Count } from "./datum.js";
 import type { ClaimResult, FaultResult, LanguageName, NamedValue, Trace } from "./result.js";
 
@@ -6,6 +7,8 @@ export interface SimulationResult {
   readonly language?: LanguageName;
   readonly spec: string;
   readonly file: string;
+  /** The TLA+ files whose translation of PlusCal is not current. */
+  readonly pluscal?: readonly PlusCalUsed[] | undefined;
   readonly model: string | undefined;
   readonly constants: readonly NamedValue[];
   readonly seed: Count;

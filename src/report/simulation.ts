@@ -6,7 +6,7 @@ import type { Style } from "./style.js";
 import { formatClaimBlock, formatHeadingLines } from "./text.js";
 import { formatTraceLines, type SourceDisplay } from "./trace.js";
 import { inLanguage } from "./values.js";
-import { listFailures } from "./verdict.js";
+import { listFailures, listUncheckedAlgorithms } from "./verdict.js";
 
 /** True if the runs found no initial state, so that they checked nothing. */
 export function hasNoInitialState({ status, endings, sample }: SimulationResult): boolean {
@@ -52,7 +52,7 @@ export function formatVerdict(result: SimulationResult, style: Style): string[] 
   const runs = result.stopped === undefined || result.runs === 0 ? "" : ` --runs ${result.runs}`;
   const stop = { time: "The time limit ended the simulation.", interrupted: "The simulation was interrupted." };
   return [
-    verdict,
+    [verdict, ...listUncheckedAlgorithms(result.pluscal).map((each) => style.caution(each))].join(" "),
     ...(result.stopped === undefined ? [] : [stop[result.stopped]]),
     `${pluralize(result.runs, "run")} of ${pluralize(result.steps, "step")} in all` +
       `${ends === "" ? "" : ` (${ends})`}; ` +

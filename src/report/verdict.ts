@@ -67,7 +67,7 @@ export function formatHeadline(result: CheckResult, style: Style, isExpected = f
 }
 
 /** Returns sentences about what limits the worth of a verdict. */
-export function listCaveats({ findings, claims, pluscal = [] }: CheckResult): string[] {
+export function listCaveats({ findings, claims, pluscal }: CheckResult): string[] {
   const isUnfair = findings.some(({ kind }) => kind === "no fair behaviour");
   const holding = claims.filter(({ kind, status }) => kind === "property" && status.startsWith("holds"));
   const vacuous = isUnfair ? holding.map(formatClaimName) : [];
@@ -77,8 +77,12 @@ export function listCaveats({ findings, claims, pluscal = [] }: CheckResult): st
   return [
     ...sentence(vacuous, "holds", "hold", "vacuously: no behaviour is fair"),
     ...sentence(classes, "was", "were", "not used: Everystep runs no Java"),
-    ...pluscal.filter(({ checked }) => checked === "file").map(formatUncheckedAlgorithm),
+    ...listUncheckedAlgorithms(pluscal),
   ];
+}
+
+export function listUncheckedAlgorithms(pluscal: readonly PlusCalUsed[] = []): string[] {
+  return pluscal.filter(({ checked }) => checked === "file").map(formatUncheckedAlgorithm);
 }
 
 function formatUncheckedAlgorithm({ file, translation }: PlusCalUsed): string {

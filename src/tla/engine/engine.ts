@@ -95,7 +95,7 @@ function stateOf(machine: Machine, data: readonly Datum[]): State {
   }
 }
 
-function conclude({ machine, fileFindings }: TlaModel, result: CheckResult): CheckResult {
+function conclude({ machine, fileFindings, pluscal }: TlaModel, result: CheckResult): CheckResult {
   const faults = result.exact && result.status !== "fails" ? checkPostconditions(machine, result) : [];
   return {
     ...result,
@@ -103,6 +103,6 @@ function conclude({ machine, fileFindings }: TlaModel, result: CheckResult): Che
     faults: [...result.faults, ...faults],
     findings: [...fileFindings, ...findingsOf(machine, result.findings), ...reductionFindings(machine.spec, result)],
     noStart: machine.behaviour && result.noStart,
-    ...(machine.spec.pluscal.length > 0 && { pluscal: machine.spec.pluscal }),
+    ...(pluscal && { pluscal }),
   };
 }

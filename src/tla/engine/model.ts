@@ -23,6 +23,7 @@ export function modelOf(machine: Machine, fileFindings: readonly Finding[] = [])
     spec,
     machine,
     fileFindings,
+    ...(spec.pluscal.length > 0 && { pluscal: spec.pluscal }),
     chosen: undefined,
     constants: constantsOf(machine),
     claims: claims.map(({ kind, name, doc, span }): ClaimOutline => {
