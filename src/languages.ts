@@ -7,13 +7,14 @@ import type { Model } from "./steps/model.js";
 export type {
   CompileTlaOptions,
   GraphVisitor,
+  PlusCalOptions,
+  Rewritten,
   TlaCompilation,
   TlcAction,
   TlcState,
   TlcTrace,
   TlcView,
 } from "./tla/index.js";
-export type { PlusCalOptions, Rewritten } from "./tla/pcal.js";
 
 /** Returns the language of a model. */
 export function languageOf(model: Outline): Language {
@@ -33,8 +34,4 @@ export function isStepsModel(model: Outline): model is Model {
 /** Loads the code of TLA+. No other file outside tla/ imports it, so a check of a `.steps` file runs without it. */
 export function loadTla(): Promise<typeof import("./tla/index.js")> {
   return import("./tla/index.js");
-}
-
-export function loadPlusCal(): Promise<typeof import("./tla/pcal.js")> {
-  return import("./tla/pcal.js");
 }

@@ -156,7 +156,7 @@ export function formatCodeLines(stepper: Stepper, state: StepperState | undefine
   const { source, processes = [] } = stepper.model;
   const positions = state === undefined ? [] : processPositions(stepper, state);
   const spans = [...processes, ...actionsOf(stepper.model)]
-    .map(({ span }) => span)
+    .map(({ span }) => source.origin(span))
     .sort((one, other) => one.start - other.start);
   // Several actions of TLA+ can have one definition.
   const outermost = spans.filter((span, at) => !spans.slice(0, at).some((other) => isInside(span, other)));

@@ -9,6 +9,8 @@
 export { type CompileTlaOptions, compileTla, type TlaCompilation } from "./compile.js";
 export type { DataHost, SpecData, WriteMode } from "./core.js";
 export { createTlaEvaluator } from "./hosted.js";
+export type { PlusCalOptions } from "./pluscal/options.js";
+export { type Rewritten, rewriteModule } from "./pluscal/rewrite.js";
 
 /* These serve `everystep tlc`. Release 0.3.0 exported them, so they stay. */
 

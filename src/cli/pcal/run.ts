@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer";
 import { existsSync } from "node:fs";
 import { limits } from "../../base/limits.js";
 import { Source } from "../../base/source.js";
-import { loadPlusCal, type Rewritten } from "../../languages.js";
+import { loadTla, type Rewritten } from "../../languages.js";
 import { CallError } from "../../node/errors.js";
 import { readBytes, refuseUnwritable, writeOutput } from "../../node/files.js";
 import { formatDiagnostics } from "../../report/diagnostics.js";
@@ -29,7 +29,7 @@ async function translateFile({ stem, unixEOL, ...options }: PcalFlags): Promise<
   const bytes = readBytes(path, limits.fileSize.value);
   const module = decode(bytes);
   const source = new Source(path, module.text);
-  const { rewritten, diagnostics } = (await loadPlusCal()).rewriteModule(module.text, options);
+  const { rewritten, diagnostics } = (await loadTla()).rewriteModule(module.text, options);
   if (diagnostics.length > 0) writeError(formatDiagnostics(diagnostics, source, styleFor(process.stderr)));
   if (rewritten === undefined) return FAILED;
   const ended = (text: string): string => (unixEOL ? text.replace(/\r\n?/g, "\n") : text);

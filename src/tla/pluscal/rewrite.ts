@@ -15,9 +15,10 @@ export interface Rewritten extends Pick<Translation, "addedLabels"> {
   configure(old: string): string;
 }
 
+/** Returns a module with a new translation of its PlusCal algorithm, unless that has errors. */
 export function rewriteModule(
   text: string,
-  given: PlusCalOptions,
+  given: PlusCalOptions = {},
 ): { readonly rewritten?: Rewritten; readonly diagnostics: readonly Diagnostic[] } {
   const markers = findMarkers(text);
   const { translation, diagnostics } = translate(text, 0, given);
