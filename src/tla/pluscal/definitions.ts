@@ -9,6 +9,8 @@ import type { Writer } from "./writer.js";
 
 /** The column of the later disjuncts of `Next`. */
 const NEXT_INDENT = 11;
+/** The columns of a line that the procedures in `Next` leave free. */
+const CALLS_MARGIN = 36;
 
 /** Replaces the jumps in the tree as it goes, which leaves the tree that `chksum(pcal)` is made of. */
 export function writeDefinitions(out: Writer, read: ReadProgram, placeOf: Scope["placeOf"]): void {
@@ -62,20 +64,28 @@ function writeRoutine(out: Writer, program: Program, routine: Routine, scope: Sc
     out.from(routine.span, () => {
       out.name(routine);
       out.write(`${operand} == `);
-      writeDisjunction(out, actions, out.column + 3);
+      writeDisjunction(out, actions, out.column + 3, out.width - 3);
     });
     out.endParagraph();
   }
   return actions;
 }
 
-function writeDisjunction(out: Writer, actions: readonly string[], indent: number): void {
+/** The first line ends by column `firstEnd`, and the others, which start at `indent`, by `laterEnd`. */
+function writeDisjunction(
+  out: Writer,
+  actions: readonly string[],
+  indent: number,
+  firstEnd: number,
+  laterEnd = firstEnd,
+): void {
+  let end = firstEnd;
   for (const [index, action] of actions.entries()) {
-    if (index > 0) {
-      if (out.column + ` \\/ ${action}`.length + 1 >= out.width) out.breakLine(indent - 1);
-      out.write(" \\/ ");
+    if (index > 0 && out.column + ` \\/ ${action}`.length > end) {
+      out.breakLine(indent - 1);
+      end = laterEnd;
     }
-    out.write(action);
+    out.write(index > 0 ? " \\/ " : "", action);
   }
 }
 
@@ -95,7 +105,8 @@ function writeNext(out: Writer, program: Program, mainActions: readonly string[]
   const procedures = program.procedures.map(({ name }) => name);
   const singles = program.threads.filter((each) => !isProcessSet(each)).map(({ name }) => name);
   out.write("Next == ");
-  writeDisjunction(out, hasProcesses(program) ? singles : [...procedures, ...mainActions], NEXT_INDENT);
+  const actions = hasProcesses(program) ? singles : [...procedures, ...mainActions];
+  writeDisjunction(out, actions, NEXT_INDENT, out.width - 3, out.width + 3);
   let count = singles.length;
   const item = (text: string): void => {
     if (count++ > 0) out.breakLine(NEXT_INDENT);
@@ -126,7 +137,6 @@ function writeCalls(out: Writer, actions: readonly string[]): void {
   }
   out.write(")");
 }
-const CALLS_MARGIN = 34;
 
 /** Joins actions by `\/` into lines of at most `width` characters. */
 function fill(actions: readonly string[], width: number): string[] {

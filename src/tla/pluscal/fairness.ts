@@ -32,7 +32,7 @@ function writeFairness(out: Writer, thread: Routine, procedures: readonly Routin
   const self = isSet || id.length > 1 ? "self" : lineOf(id);
   const called = thread.mentions.calls.flatMap((name) => procedures.filter((each) => each.name === name));
   const groups = [thread, ...called].map((each) => conditionsOf(each, self, fairness === "sf"));
-  const fits = (conditions: readonly string[]): boolean => out.column + conditions.join(" /\\ ").length <= out.width;
+  const fits = (conditions: readonly string[]): boolean => out.column + conditions.join("").length <= out.width;
   if (groups.flat().length === 1 || fits(groups.flat())) {
     out.write(groups.flat().join(" /\\ "));
     return;

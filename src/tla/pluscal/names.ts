@@ -1,76 +1,21 @@
-/* The labels that the translator adds, and the names that it changes. */
-import type { Span } from "../../base/source.js";
+/* The names that the translator changes, and the procedures that each process can reach. */
 import { formulaOf, substitute } from "./formulas.js";
-import { allStatements, type Formula, type Program, type Routine, type Statement, Unreadable } from "./tree.js";
+import { allStatements, type Formula, type Named, type Program, type Routine, Unreadable } from "./tree.js";
 
-/** Calls and renaming take quadratic time in the number of routines and their variables. */
-const MAX_NAMES = 200;
+/** Finding a free name takes quadratic time in the length of its suffix. */
+const MAX_SUFFIX = 1000;
 
-/** Adds `Lbl_1`, `Lbl_2`, … wherever a step would assign a variable twice or continue after a jump. */
-export function addLabels({ procedures, threads }: Program): void {
-  const isSequential = threads[0]?.kind === "main";
-  const routines = isSequential ? [...procedures, ...threads] : [...threads, ...procedures];
-  const taken = new Set(routines.flatMap(({ body }) => allStatements(body).map(({ label }) => label)));
-  const locals = procedures.flatMap(({ parameters, variables }) => [...parameters, ...variables]);
-  if (routines.length > MAX_NAMES || locals.length > MAX_NAMES) throw new Unreadable();
-  let count = 0;
-  let procedure: string | undefined;
-
-  const assignedBy = ({ kind, name, assignments }: Statement): string[] => {
-    if (!/^(call|return)/.test(kind)) return assignments.map((each) => each.name);
-    return ["stack", ...(/return/i.test(kind) || name === procedure ? locals.map((each) => each.name) : [])];
-  };
-
-  /** `isOpen` is true if the statement after the block needs a label. */
-  const visit = (block: readonly Statement[], before: ReadonlySet<string>, isInWith: boolean, isBody = false) => {
-    let assigned = new Set(before);
-    let needsLabel = isBody;
-    let hasLabel = false;
-    const label = (each: Statement): void => {
-      while (each.label === "") if (!taken.has(`Lbl_${++count}`)) each.label = `Lbl_${count}`;
-      hasLabel = true;
-      assigned = new Set();
-    };
-    for (const each of block) {
-      const { kind, blocks } = each;
-      if (needsLabel || each.label !== "" || kind === "while") label(each);
-      const start = kind !== "with" ? assigned : isInWith ? before : new Set<string>();
-      const inner = blocks.map((branch) => visit(branch, start, isInWith || kind === "with"));
-      needsLabel = kind !== "while" && (/^(call|return|goto)/.test(kind) || inner.some(({ isOpen }) => isOpen));
-      if (kind === "while") continue;
-      if (blocks.length > 0) assigned = new Set(inner.flatMap((result) => [...result.assigned]));
-      if (kind === "with" && !isInWith && [...before].some((name) => assigned.has(name))) label(each);
-      const names = assignedBy(each);
-      if (names.some((name) => assigned.has(name))) label(each);
-      for (const name of names) assigned.add(name);
-    }
-    const result: { assigned: ReadonlySet<string>; isOpen: boolean } = { assigned, isOpen: hasLabel || needsLabel };
-    return result;
-  };
-
-  for (const { kind, name, body } of routines) {
-    if (kind === "procedure") procedure = name;
-    visit(body, new Set(), false, true);
-  }
-}
-
-/** A name with the place of its declaration. */
-interface Declared {
-  readonly name: string;
-  readonly span: Span;
-}
-
-export interface Renaming extends Declared {
+export interface Renaming extends Named {
   /** Such as `Label a of process P`. */
   readonly subject: string;
 }
 
-function labelsOf({ body, span }: Routine): Declared[] {
+function labelsOf({ body, span }: Routine): Named[] {
   return allStatements(body).flatMap(({ label, spans }) => (label ? [{ name: label, span: spans[1] ?? span }] : []));
 }
 
 /** The kinds of names, in the order in which they give way. */
-const KINDS: readonly (readonly [title: string, declared: (routine: Routine) => readonly Declared[]])[] = [
+const KINDS: readonly (readonly [title: string, declared: (routine: Routine) => readonly Named[]])[] = [
   ["Label", labelsOf],
   ["Procedure", (routine) => (routine.kind === "procedure" ? [routine] : [])],
   ["Process", (routine) => (routine.kind === "process" ? [routine] : [])],
@@ -99,7 +44,7 @@ export function renameClashes({ variables, procedures, threads }: Program): Rena
         while (uses.get(unique)) unique += suffix[unique.length - name.length] ?? index + 1;
         use(unique, 1);
         if (unique === name) continue;
-        if (unique.length > name.length + MAX_NAMES) throw new Unreadable();
+        if (unique.length > name.length + MAX_SUFFIX) throw new Unreadable();
         const owner = isOwnName || plan.routine.kind === "main" ? "" : ` of ${plan.routine.kind} ${plan.routine.name}`;
         renamings.push({ subject: `${title} ${name}${owner}`, name: unique, span });
         if (isOwnName) plan.name = unique;
@@ -137,6 +82,8 @@ function rename(routine: Routine, labels: ReadonlyMap<string, string>, values: R
   for (const each of allStatements(routine.body)) {
     each.label = label(each.label);
     if (each.kind === "goto") each.name = label(each.name);
+    // `pcal.trans` keeps the old name, which is that of another label.
+    if (each.kind === "callGoto") Object.assign(each, { detail: label(each.detail) });
     each.formulas = each.formulas.map(formula);
     each.assignments = each.assignments.map(({ name, span, path, value }) => ({
       span,

@@ -41,7 +41,7 @@ export function translate(text: string, start: number, options: TranslateOptions
   if (keyword === null) return { translation: undefined, diagnostics: [] };
   try {
     const read = readProgram(text, start, options);
-    return { translation: translateProgram(read, text, start), diagnostics: read.warnings };
+    return { translation: translateProgram(read, text, start, options.lineWidth), diagnostics: read.warnings };
   } catch (thrown) {
     if (!(thrown instanceof Unreadable || thrown instanceof RangeError)) throw thrown;
     const errors = thrown instanceof Unreadable ? thrown.diagnostics : [];
@@ -50,9 +50,10 @@ export function translate(text: string, start: number, options: TranslateOptions
   }
 }
 
-function translateProgram(read: ReadProgram, text: string, start: number): Translation {
+/** `pcal.trans` ignores a `lineWidth` in the file. */
+function translateProgram(read: ReadProgram, text: string, start: number, width = LINE_WIDTH): Translation {
   const { program, options, addedLabels, isFair } = read;
-  const out = new Writer(options.lineWidth ?? LINE_WIDTH);
+  const out = new Writer(width);
   const placeOf = placesIn(text, start);
   for (const { subject, name, span } of renameClashes(program)) {
     // The place of a process is that of its keyword.
