@@ -4,13 +4,11 @@ import { findCounterexample } from "./check/counterexample.js";
 import type { Failure } from "./check/induction.js";
 import type { Deadline } from "./deadline.js";
 import { Unencodable } from "./encode/system.js";
-import { candidatesOf, type ProofState, problemAt, provableSubjects } from "./proof-state.js";
+import { candidatesOf, MAX_SHOWN_SIZE, type ProofState, problemAt, provableSubjects } from "./proof-state.js";
 import type { ProofVerdict } from "./result.js";
 import type { Subject } from "./verdicts.js";
 
-const SECONDS_EACH = 4;
-/** A counterexample with more processes takes too long to encode. */
-const MAX_SHOWN_SIZE = 16;
+const SECONDS_EACH = 15;
 
 /** Gives each open subject its reason, and a counterexample to induction that all proved invariants allow. */
 export function explainUndecided(state: ProofState, deadline: Deadline): void {

@@ -10,6 +10,9 @@ import type { ProofResult, ProvedLemmas } from "./result.js";
 import type { Solver } from "./solver/session.js";
 import type { Subject, Verdicts } from "./verdicts.js";
 
+/** A counterexample with more processes takes too long to encode. */
+export const MAX_SHOWN_SIZE = 16;
+
 /** The checker of the spec with found lemmas, which are then its last claim, or without any. */
 export interface Basis {
   readonly checker: Checker;
@@ -119,7 +122,9 @@ function checkAlone({ checker, verdicts, sizes, deadline }: ProofState, claim: n
     return;
   }
   const goal = failures.has(claim) ? claim : "errors";
-  const size = sizes?.confirming[0];
+  const failure = failures.get(goal);
+  const broken = failure?.kind === "broken" ? failure.size : undefined;
+  const size = broken !== undefined && broken <= MAX_SHOWN_SIZE ? broken : sizes?.confirming[0];
   const fixed = checker.induction(room, size);
   const found = findCounterexample({ induction: fixed, goal, deadline: effort.deadline.share(0.2) }, [claim]);
   const reason = "it is true in all reachable states, but not shown to be inductive by itself";

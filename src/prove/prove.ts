@@ -37,11 +37,13 @@ export async function prove(input: ProofInput, solver: Solver, options: ProofOpt
   let state: ProofState | undefined;
   let wantsTime = false;
   try {
-    const sizes = every === undefined ? undefined : sizesOf(problem, every, solver);
+    const sizes = every === undefined ? undefined : sizesOf(problem, every, solver, deadline);
     const checker = new Checker(problem, solver, { sizes, smt });
     state = { problem, solver, options, deadline, verdicts, sizes, checker, suspectSizes: new Set() };
     wantsTime = await runStages(state);
   } catch (error) {
+    if (error instanceof ProofRefused && state === undefined && deadline.isOver)
+      return verdicts.result({ every: undefined, lemmas: undefined, cut: { kind: "time", seconds } });
     if (!(error instanceof Unencodable)) throw error;
     if (state === undefined || resultOf(state).status !== "fails")
       throw new ProofRefused([{ source: model.source, ...error.diagnostic }]);

@@ -56,7 +56,7 @@ export function dischargedIn(model: Model, solver: Solver, claims = provableClai
   const names = unlessRefused(() => {
     const system = encode(model, { room: 4 });
     const induction = new Induction(new Obligations(system, system.assumptions), solver);
-    const failures = induction.failuresAmong(claims, { deadline: new Deadline(60), querySeconds: 10 });
+    const failures = induction.failuresAmong(claims, { deadline: new Deadline(120), querySeconds: 30 });
     const left = claims.filter((claim) => !failures.has(claim));
     return induction.isDischarged(left) ? ["errors", ...left.map((claim) => `${model.claims[claim]?.name}`)] : [];
   });

@@ -80,7 +80,11 @@ describe("the range of a symbolic constant", () => {
     ["const N = 5\nvar z: 4..N = 4", 4, []],
     ["const N = 5\nvar z: N..9 = 9", 1, ["N <= 9"]],
   ])("of %j", (text, from, conditions) => {
-    expect(sizesOf(new Problem(spec(text, ...SUM)), "N", solver).range).toEqual({ name: "N", from, conditions });
+    expect(sizesOf(new Problem(spec(text, ...SUM)), "N", solver, effort.deadline).range).toEqual({
+      name: "N",
+      from,
+      conditions,
+    });
   });
 });
 
@@ -145,5 +149,20 @@ describe("prove", () => {
   it("refuses a claim of another kind", async () => {
     const proof = proofOf([...SUM, "reachable Far: x > 3"], { claims: ["Far"] });
     await expect(proof).rejects.toMatchObject({ diagnostics: [{ code: "E1320" }] });
+  });
+});
+
+describe("a proof for every N", () => {
+  const lines = ["const N = 2", "var x: 0..N = 0", "action Up { when x == 6 and x < N  x := 7 }"];
+  const claim = "inductive invariant Low: x < 7";
+
+  it("is cut off, and not refused, if the time ends at once", async () => {
+    const result = await proofOf([...lines, claim], { every: "N", seconds: 0 });
+    expect(result).toMatchObject({ status: "undecided", cut: { kind: "time" } });
+  });
+
+  it("shows why an invariant is not inductive at a larger N", async () => {
+    const { claims } = await proofOf([...lines, claim, "invariant Zero: x == 0"], { every: "N" });
+    expect(claims.find(({ name }) => name === "Low")?.counterexample?.size).toBeGreaterThanOrEqual(7);
   });
 });

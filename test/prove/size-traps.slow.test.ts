@@ -31,7 +31,12 @@ async function isInductive(trap: SizeTrap): Promise<boolean> {
 }
 
 test("a proof states the sizes at which no range is empty", async () => {
-  const { range } = sizesOf(new Problem({ text: specOf("var x: N..6 = any") }), "N", await testSolver());
+  const { range } = sizesOf(
+    new Problem({ text: specOf("var x: N..6 = any") }),
+    "N",
+    await testSolver(),
+    new Deadline(600),
+  );
   expect(range).toEqual({ name: "N", from: 2, conditions: ["N <= 6"] });
 });
 

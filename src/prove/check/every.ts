@@ -3,7 +3,7 @@ import type { Bound } from "../../engine/types.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { printBound } from "../../typed/ir/symbolic-bounds.js";
 import { asInteger } from "../../typed/values/value.js";
-import { Deadline } from "../deadline.js";
+import type { Deadline } from "../deadline.js";
 import { encode } from "../encode/encode.js";
 import type { System } from "../encode/system.js";
 import { unknownRange } from "../errors.js";
@@ -28,7 +28,6 @@ interface Restriction {
 }
 
 const LISTED_SIZES = 8;
-const SECONDS = 20;
 /** If the `assume`s allow this value or a smaller one, they count as having no lower bound. */
 const FAR_BELOW = -(2 ** 30);
 
@@ -44,11 +43,10 @@ export function assumptionsOf(system: System, { name, from, conditions }: EveryR
  *
  * @throws ProofRefused if that leaves out the model's own value, or if the solver cannot describe them
  */
-export function sizesOf(problem: Problem, name: string, solver: Solver): Sizes {
+export function sizesOf(problem: Problem, name: string, solver: Solver, deadline: Deadline): Sizes {
   const system = encode(problem.modelForEvery(name), {});
   const constant = present(system.constants.get(name));
   const restrictions = restrictionsOf(system, name);
-  const deadline = new Deadline(SECONDS);
   return withSession(solver, (session) => {
     const isImpossible = (...formulas: Term[]) => session.check(formulas, deadline.limits).kind === "unsat";
     const declared = declaredRestrictions(system, name).map(({ term }) => term);

@@ -42,7 +42,7 @@ const [MIN_STATES, MAX_STATES] = [6, 80];
 const [MAX_WORK, MAX_PART_WORK] = [600_000, 60_000];
 const [FEW_BRANCHES, MAX_BRANCHES] = [20, 300];
 const MAX_QUERIES = 6;
-const QUERY_LIMITS = { resources: 300_000, milliseconds: 1000, confirm: false };
+const QUERY_LIMITS = { resources: 300_000, milliseconds: 5000, confirm: false };
 
 /** Returns a clause that describes a difference between the encoding and the interpreter, if it finds one. */
 export function findDifference(system: System, claims: readonly number[], options: CompareOptions): string | undefined {
