@@ -11,6 +11,7 @@ import { Walk, type WalkSettings } from "../search/walk/random-walk.js";
 import type { Simulation, WalkSummary } from "../search/walk/simulation.js";
 import { claimResult, type Outcome } from "./outcome/claim-outcome.js";
 import { faultResult, traceStateOf } from "./outcome/trace.js";
+import { shortenWalk } from "./shorten-walk.js";
 
 /** The most steps in the sample, which are the first of its walk, and in a counterexample, which are the last. */
 const SAMPLE_STEPS = 10_000;
@@ -30,7 +31,9 @@ export function* describeWalks<S>(
   const faults = new Map<string, FaultResult>();
   const restore = engine.system.save?.();
   for (const walk of failing) {
-    const { path, verdicts, trace } = yield* replay(engine, walk, settings);
+    const whole = yield* replay(engine, walk, settings);
+    const { path, verdicts } = yield* shortenWalk(engine, whole);
+    const trace = yield* describe(engine, path, walk.draws - whole.path.length);
     for (const [claim, reasons] of explainViolations(engine, verdicts, path)) {
       if (claims.has(claim)) continue;
       claims.set(claim, claimResult(engine.model.claims[claim] ?? "deadlock", { status: "fails", trace, ...reasons }));
@@ -43,7 +46,7 @@ export function* describeWalks<S>(
   }
   const isLong = last !== undefined && last.draws - 1 > SAMPLE_STEPS;
   const shown = isLong ? { start: last.start, rewind: last.rewind, draws: SAMPLE_STEPS + 1, ending: undefined } : last;
-  const sample = shown && (yield* replay(engine, shown, settings)).trace;
+  const sample = shown && (yield* describe(engine, (yield* replay(engine, shown, settings)).path, 0));
   restore?.();
   return {
     claims: [...claims].sort(([one], [other]) => one - other).map(([, result]) => result),
@@ -63,20 +66,21 @@ function* replay<S>(engine: Engine<S>, { start, draws, ending, rewind }: WalkSum
   }
   if (walk.ending !== ending || walk.draws !== draws)
     throw new Error(`internal error: a run to ${ending} after ${draws - 1} steps that the interpreter does not take`);
-  const { path, verdicts } = walker;
+  return walker;
+}
+
+function* describe<S>(engine: Engine<S>, path: readonly PathState<S>[], omitted: number): TimeSliced<Trace> {
   const states: TraceState[] = [];
   for (const [at, state] of path.entries()) {
     states.push(traceStateOf(engine, state, path[at - 1]));
     yield undefined;
   }
-  const omitted = draws - path.length;
-  const trace: Trace = {
+  return {
     ...languageMember(engine.model),
     states,
     variables: engine.variables,
     ...(omitted > 0 && { omitted }),
   };
-  return { path, verdicts, trace };
 }
 
 /** Yields the claims that the end of a path violates, as indices into `Outline.claims`, with the reasons. */

@@ -29,7 +29,7 @@ export interface SimulationResult {
   /** The selected claims that were checked besides deadlock, and those that a simulation cannot check. */
   readonly checked: readonly ClaimName[];
   readonly unchecked: readonly ClaimName[];
-  /** The violated claims and errors, each with the trace of the first run that found it. */
+  /** The violated claims and errors, each with the shortened trace of the first run that found it. */
   readonly claims: readonly ClaimResult[];
   readonly faults: readonly FaultResult[];
   /** The last run, as an example if nothing failed. */

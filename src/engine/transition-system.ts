@@ -116,6 +116,8 @@ export interface TransitionSystem<S> {
   isExitRequested?(): boolean;
   /** True if the reference search must expand the state that it has found last. */
   readonly isNewestFirst?: boolean;
+  /** True if evaluating a state can print, write or use registers. */
+  readonly hasEffects?: boolean;
   /** Returns a function that undoes the later effects of the spec, so that a walk can be taken again. */
   save?(): () => void;
 }

@@ -1,5 +1,5 @@
 import { Source } from "../../src/base/source.js";
-import type { Engine, EngineFactory } from "../../src/engine/engine.js";
+import type { Branch, Engine, EngineFactory } from "../../src/engine/engine.js";
 import type { Fault } from "../../src/engine/transition-system.js";
 import type { Model } from "../../src/steps/model.js";
 import type { ChosenModel, Claim, Expectation, Type } from "../../src/typed/ir/ir.js";
@@ -141,6 +141,17 @@ export function engineOf(drawn: DrawnModel): EngineFactory<number> {
       forbidden: stepInvariants.map(nodes),
       outside: drawn.constraints?.map(({ outside }) => outside) ?? [],
     });
+    const describeStep: Engine<number>["describeStep"] = (node, branch) => ({
+      kind: "action",
+      name: "Go",
+      arguments: [node, branch],
+      from: undefined,
+      to: undefined,
+      says: undefined,
+      doc: undefined,
+      bindings: [],
+      messages: [],
+    });
     const tried = system.transitions.map(() => 0);
     return {
       model,
@@ -152,17 +163,7 @@ export function engineOf(drawn: DrawnModel): EngineFactory<number> {
       values: (node) => [node],
       stateOf: ([node]) => Number(node),
       shows: () => [],
-      describeStep: (node, branch) => ({
-        kind: "action",
-        name: "Go",
-        arguments: [node, branch],
-        from: undefined,
-        to: undefined,
-        says: undefined,
-        doc: undefined,
-        bindings: [],
-        messages: [],
-      }),
+      describeStep,
       symmetry: () => undefined,
       explain: (claim, node) => ({
         text: model.claims[claim]?.name ?? "?",
@@ -171,7 +172,13 @@ export function engineOf(drawn: DrawnModel): EngineFactory<number> {
         parts: [{ text: "node", value: node }],
       }),
       blocked: () => [],
-      branches: () => [],
+      branches: (node) => {
+        const all: Branch<number>[] = [];
+        const add = (next?: number, fault?: Fault) =>
+          all.push({ step: describeStep(node, all.length), next, fault }) > 0;
+        system.successors(node, { step: (next) => add(next), fault: (fault) => add(undefined, fault) });
+        return all;
+      },
       calls: () => {
         throw new Error("a drawn graph has no calls");
       },

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { Fault, TransitionSystem } from "../../engine/transition-system.js";
 import type { PathState } from "../path.js";
 import { locationOf, Verdicts } from "../verdicts.js";
@@ -21,6 +22,10 @@ export class InterpretedWalker<S> implements Walker {
   /** The last `keptStates` states of the walk. */
   get path(): readonly PathState<S>[] {
     return this.#path.slice(-this.#keptStates);
+  }
+
+  get state(): S {
+    return present(this.#path.at(-1)).state;
   }
 
   get violations(): readonly string[] {
@@ -59,8 +64,14 @@ export class InterpretedWalker<S> implements Walker {
   }
 
   take(branch: number): boolean {
-    const [before, next] = [this.#path.at(-1), this.#successors[branch]];
+    const next = this.#successors[branch];
     if (next === undefined) throw new Error("internal error: no such branch");
+    return this.enter(next);
+  }
+
+  /** Like `take`, for a successor that is known already. */
+  enter(next: PathState<S>): boolean {
+    const before = this.#path.at(-1);
     if (this.#path.push(next) > 2 * this.#keptStates) this.#path.splice(0, this.#keptStates);
     if (before !== undefined) this.verdicts.step(before.state, next.state, { from: "last", branch: next.branch });
     this.verdicts.invariants(next.state, "last");

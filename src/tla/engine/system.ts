@@ -10,7 +10,7 @@ import {
 } from "../../engine/transition-system.js";
 import type { Term } from "../evaluate/index.js";
 import { UNSET } from "../values/index.js";
-import { unrepeatableCall } from "./findings.js";
+import { effectsInSearch, unrepeatableCall } from "./findings.js";
 import { identified } from "./identity.js";
 import type { Machine, Predicate } from "./machine.js";
 import { mayDisagreeWithNext, originsOf } from "./origins.js";
@@ -119,6 +119,10 @@ export class TlaSystem implements TransitionSystem<State> {
       return goesOn;
     };
     effects.live(() => forEachEnding(machine, state, visitAtOnce));
+  }
+
+  get hasEffects(): boolean {
+    return effectsInSearch(this.#machine).length > 0;
   }
 
   isExitRequested(): boolean {

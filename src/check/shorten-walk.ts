@@ -1,0 +1,137 @@
+import { cached } from "../base/cached.js";
+import { present } from "../base/present.js";
+import type { Engine } from "../engine/engine.js";
+import type { TimeSliced } from "../engine/time-slices.js";
+import type { PathState } from "../search/path.js";
+import { NOWHERE, VisitedSet } from "../search/visited-set.js";
+import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
+
+/*
+ * Shortens a failing walk by delta debugging (Zeller and Hildebrandt, 2002). A trial leaves some steps out, and takes
+ * the others where they are enabled. It counts only if the walker finds the same violations.
+ */
+
+/** The work is counted in branches, so that a seed always gives the same trace. The clock is for very costly steps. */
+const MAX_BRANCHES = 100_000;
+const MAX_MS = 10_000;
+const MAX_STEPS = 10_000;
+
+/** A step, in terms that also apply to other states. */
+interface Move {
+  /** The action or process with its arguments. */
+  readonly call: string;
+  readonly choices: string;
+}
+
+/** A move, and its position among those of its state that have the same call and choices. */
+type RankedMove = Move & { readonly rank: number };
+
+/** Returns a walker at the end of a walk that has the same violations, and is no longer. */
+export function* shortenWalk<S>(engine: Engine<S>, walker: InterpretedWalker<S>): TimeSliced<InterpretedWalker<S>> {
+  if (engine.system.hasEffects || walker.path.length < 3 || walker.path.length > MAX_STEPS) return walker;
+  const trials = new Trials(engine, walker);
+  yield* trials.removeLoops();
+  for (let before = Infinity; trials.moves.length < before; ) {
+    before = trials.moves.length;
+    for (const call of new Set(trials.moves.map((move) => move.call)))
+      yield* trials.attempt(trials.moves.filter((move) => move.call !== call));
+    for (let size = trials.moves.length >> 1; size > 0; size >>= 1)
+      for (let at = 0; at < trials.moves.length && trials.hasBudget; )
+        if (!(yield* trials.attempt([...trials.moves.slice(0, at), ...trials.moves.slice(at + size)]))) at += size;
+  }
+  return trials.best;
+}
+
+class Trials<S> {
+  best: InterpretedWalker<S>;
+  /** The steps of `best`. */
+  moves: readonly RankedMove[] = [];
+  readonly #engine: Engine<S>;
+  readonly #first: PathState<S>;
+  readonly #states: VisitedSet<S>;
+  readonly #enabled = new Map<number, readonly Move[]>();
+  readonly #deadline = performance.now() + MAX_MS;
+  #branches = 0;
+
+  constructor(engine: Engine<S>, walker: InterpretedWalker<S>) {
+    this.best = walker;
+    this.#engine = engine;
+    this.#first = present(walker.path[0]);
+    this.#states = new VisitedSet({
+      hash: (state) => engine.system.hash(state),
+      // States with the same `VIEW` count as equal, but may have other branches.
+      equals: (one, other) => JSON.stringify(engine.values(one)) === JSON.stringify(engine.values(other)),
+    });
+  }
+
+  get hasBudget(): boolean {
+    return this.#branches < MAX_BRANCHES && performance.now() < this.#deadline;
+  }
+
+  *removeLoops(): TimeSliced<void> {
+    const { path } = this.best;
+    const numbers = path.slice(0, -1).map(({ state }) => this.#numberOf(state));
+    const lastVisits = new Map(numbers.map((number, at) => [number, at]));
+    const moves: RankedMove[] = [];
+    for (let at = 0; at < numbers.length && this.hasBudget; at++) {
+      at = present(lastVisits.get(present(numbers[at])));
+      moves.push(ranked(this.#movesIn(present(path[at]).state), present(path[at + 1]).branch));
+      yield undefined;
+    }
+    this.moves = moves;
+    if (moves.length < numbers.length) yield* this.attempt(moves);
+  }
+
+  /** Keeps the walk with these steps if it fails in the same way. */
+  *attempt(moves: readonly RankedMove[]): TimeSliced<boolean> {
+    const walker = new InterpretedWalker(this.#engine.system, MAX_STEPS);
+    const taken: RankedMove[] = [];
+    let isOpen = this.hasBudget && walker.enter(this.#first) && this.#expand(walker);
+    for (const move of moves) {
+      if (!isOpen || !this.hasBudget) break;
+      const enabled = this.#movesIn(walker.state);
+      const branch = closestTo(move, enabled);
+      if (branch === undefined) continue;
+      taken.push(ranked(enabled, branch));
+      isOpen = walker.take(branch) && this.#expand(walker);
+      yield undefined;
+    }
+    if (walker.violations.join() !== this.best.violations.join()) return false;
+    [this.best, this.moves] = [walker, taken];
+    return true;
+  }
+
+  /** Returns true if the walk can go on. */
+  #expand(walker: InterpretedWalker<S>): boolean {
+    if (walker.violations.length > 0) return false;
+    const branches = walker.expand();
+    this.#branches += branches + 1;
+    if (branches === 0 && walker.violations.length === 0) walker.checkDeadlock();
+    return branches > 0 && walker.violations.length === 0;
+  }
+
+  #numberOf(state: S): number {
+    return this.#states.add(state, NOWHERE, 0);
+  }
+
+  #movesIn(state: S): readonly Move[] {
+    return cached(this.#enabled, this.#numberOf(state), () =>
+      this.#engine.branches(state, true).map(({ step }) => ({
+        call: JSON.stringify([step.process?.name ?? step.name, step.arguments]),
+        choices: JSON.stringify([step.name, step.to, step.bindings, step.messages]),
+      })),
+    );
+  }
+}
+
+function ranked(enabled: readonly Move[], branch: number): RankedMove {
+  const move = present(enabled[branch]);
+  const same = enabled.slice(0, branch).filter(({ call, choices }) => call === move.call && choices === move.choices);
+  return { ...move, rank: same.length };
+}
+
+function closestTo({ call, choices, rank }: RankedMove, enabled: readonly Move[]): number | undefined {
+  const ofCall = [...enabled.keys()].filter((branch) => enabled[branch]?.call === call);
+  const same = ofCall.filter((branch) => enabled[branch]?.choices === choices);
+  return same[rank] ?? same.at(-1) ?? ofCall[0];
+}
