@@ -100,7 +100,7 @@ export function resolveQuery(
   return { expr, diagnostics: problems.list, source: spec.source.withFile(new Source("query", text)) };
 }
 
-function guarded<T>(problems: Problems, start: number, run: () => T): T | undefined {
+export function guarded<T>(problems: Problems, start: number, run: () => T): T | undefined {
   try {
     return run();
   } catch (problem) {
