@@ -15,7 +15,7 @@ import { describeChanges } from "../../report/state-changes.js";
 import { formatSentenceFirst, formatStep } from "../../report/step.js";
 import { plain } from "../../report/style.js";
 import { formatBindings } from "../../report/values.js";
-import { formatHeadline } from "../../report/verdict.js";
+import { formatHeadline, listCaveats } from "../../report/verdict.js";
 import type { ExplorerSpec } from "../explorer-spec.js";
 import { type Places, placesOf } from "./places.js";
 import type { CheckedModel } from "./protocol.js";
@@ -57,7 +57,9 @@ function firstTrace({ faults, claims }: CheckResult, model: Outline): Trace | un
 
 /** `✓ Holds — 765 states in 0.1 s`, `✗ Fails: Two — 12 states in 4 ms` */
 function textOf(result: CheckResult, hasPassed: boolean): string {
-  const [headline = ""] = formatHeadline(result, plain).replace(": every reachable state", "\n").split("\n");
+  const [start = ""] = formatHeadline(result, plain).replace(": every reachable state", "\n").split("\n");
+  const caveats = listCaveats(result).filter((caveat) => !start.includes(caveat));
+  const headline = caveats.length === 0 ? start : `${start}. ${caveats.join(" ")}`;
   const sign = hasPassed ? "✓" : result.status === "incomplete" ? "?" : "✗";
   const expected = hasPassed && result.status === "fails" ? ", as expected" : "";
   const unexpected = !hasPassed && result.status === "holds" ? ", but not as the model expects" : "";

@@ -73,6 +73,14 @@ it("links a counterexample to the labels of PlusCal, and checks an unsaved confi
   expect(await checkDocument("Race.tla")).toMatchObject({ passed: true, result: { counts: { states: 3 } } });
 });
 
+it("says in the verdict that the translation differs from the algorithm", async () => {
+  const edited = 'VARIABLES x, pc\nSpec == x = N /\\ pc = <<"Done">> /\\ [][UNCHANGED <<x, pc>>]_<<x, pc>>';
+  writeFiles(folder, { "edited/Race.cfg": raceConfig(1) });
+  const text = RACE.replace("Counted", `\\* BEGIN TRANSLATION\n${edited}\n\\* END TRANSLATION\nCounted`);
+  await editor.open(uriOf("edited/Race.tla"), text);
+  expect((await checkDocument("edited/Race.tla")).text).toMatch(/^✓ Holds\. .* differs from the algorithm/);
+});
+
 it("shows a failure in the configuration, with its steps once", async () => {
   const { diagnostics } = await checkDocument("up/small.cfg");
   expect(diagnostics).toMatchObject([{ range: { start: { line: 2, character: 10 } } }]);
