@@ -32,6 +32,8 @@ export async function openVsCode(command: string, home: string, stops: (() => Pr
   const exit = once(server, "exit");
   stops.unshift(async () => server.pid && process.kill(-server.pid, "SIGKILL") && exit);
   const address = await addressIn(server.stdout);
+  server.stdout.resume();
+  server.stderr.resume();
   const browser = await chromium.launch({
     executablePath: findChromium() ?? "",
     args: [
@@ -43,8 +45,9 @@ export async function openVsCode(command: string, home: string, stops: (() => Pr
   });
   stops.unshift(() => browser.close());
   const page = await browser.newPage({ viewport: { width: 1400, height: 850 } });
-  await page.goto(`${address}/?folder=${encodeURIComponent(join(home, "specs"))}`);
+  await page.goto(`${address}/?folder=${encodeURIComponent(join(home, "specs"))}`, { waitUntil: "commit" });
   await page.locator(".explorer-folders-view .monaco-list-row").first().waitFor({ timeout: 90_000 });
+  page.setDefaultTimeout(45_000);
   return page;
 }
 

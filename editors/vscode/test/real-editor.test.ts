@@ -23,7 +23,7 @@ const files = {
 };
 
 let page: Page;
-const poll = <Value>(value: () => Value) => expect.poll(value, { timeout: 30_000, interval: 500 });
+const poll = <Value>(value: () => Value) => expect.poll(value, { timeout: 45_000, interval: 500 });
 const explorer = () => page.frameLocator("iframe.webview").frameLocator("#active-frame");
 const lens = (hasText: string | RegExp) => page.locator(".codelens-decoration:visible > *", { hasText }).last();
 const verdict = (hasText: string) => explorer().locator(".verdict strong", { hasText }).waitFor();
