@@ -4,8 +4,12 @@ import type { PlusCalOptions } from "./options.js";
 import type { Formula, Program, Routine } from "./tree.js";
 import { Writer } from "./writer.js";
 
-export function writeSpec(out: Writer, program: Program, { fairness = "nof" }: PlusCalOptions, isFair: boolean): void {
-  const isNextFair = isFair || fairness === "wfNext" || (!hasProcesses(program) && fairness !== "nof");
+export function writeSpec(out: Writer, program: Program, { fairness }: PlusCalOptions, isFair: boolean): void {
+  if (fairness === "nof") {
+    out.endParagraph("Spec == Init /\\ [][Next]_vars");
+    return;
+  }
+  const isNextFair = isFair || fairness === "wfNext" || (!hasProcesses(program) && fairness !== undefined);
   const fair = program.threads.filter(({ process }) => process !== undefined && process.fairness !== "unfair");
   out.write("Spec == ");
   const item = out.list(isNextFair || fair.length > 0 ? "/\\ " : "");
@@ -32,16 +36,21 @@ function writeFairness(out: Writer, thread: Routine, procedures: readonly Routin
   const self = isSet || id.length > 1 ? "self" : lineOf(id);
   const called = thread.mentions.calls.flatMap((name) => procedures.filter((each) => each.name === name));
   const groups = [thread, ...called].map((each) => conditionsOf(each, self, fairness === "sf"));
-  const fits = (conditions: readonly string[]): boolean => out.column + conditions.join("").length <= out.width;
-  if (groups.flat().length === 1 || fits(groups.flat())) {
-    out.write(groups.flat().join(" /\\ "));
-    return;
-  }
+  const [own = [], ...others] = groups;
+  // The translator counts neither the quantifier nor most of the `/\`.
+  const parts = [...own, ...others.map((group) => group.join(" /\\ "))];
+  if (parts.length === 1 || column + parts.join("").length <= out.width) out.write(parts.join(" /\\ "));
+  else writeGroups(out, groups);
+}
+
+function writeGroups(out: Writer, groups: readonly (readonly string[])[]): void {
   const indent = out.column;
   for (const [index, group] of groups.entries()) {
-    const item = out.list("/\\ ");
-    const isOneLine = fits([`/\\ ${group.join(" /\\ ")}`]);
-    for (const line of isOneLine ? [group.join(" /\\ ")] : group) item(`/\\ ${line}`);
+    const isOneLine = indent + `/\\ ${group.join(" /\\ ")}`.length <= out.width;
+    for (const [at, line] of (isOneLine ? [group.join(" /\\ ")] : group).entries()) {
+      if (at > 0) out.breakLine(indent);
+      out.write("/\\ ", line);
+    }
     if (index + 1 === groups.length) return;
     // The translator continues the line after a procedure that it has split.
     if (isOneLine || index === 0) out.breakLine(indent);
