@@ -1,0 +1,36 @@
+import { existsSync, readdirSync } from "node:fs";
+import { delimiter, dirname, join, resolve } from "node:path";
+import type { TlaWorkspace } from "../../languages.js";
+import { attempt } from "../../node/attempt.js";
+import { partnersOf } from "./tla-models.js";
+import { pathOf, uriOf } from "./uris.js";
+
+export function isTlaUri(uri: string): boolean {
+  return /\.(tla|cfg)$/i.test(uri);
+}
+
+export function libraryFolders(): readonly string[] {
+  return (process.env.TLA_LIBRARY ?? "").split(delimiter).flatMap((folder) => (folder === "" ? [] : resolve(folder)));
+}
+
+/** Finds modules as a check does: beside the file, then in `TLA_LIBRARY`. `read` throws if it has no text. */
+export function tlaWorkspace(read: (uri: string) => string): TlaWorkspace {
+  const foldersOf = (uri: string): readonly string[] => {
+    const path = pathOf(uri);
+    return [...(path === undefined ? [] : [dirname(path)]), ...libraryFolders()];
+  };
+  return {
+    read: (uri) => (existsSync(pathOf(uri) ?? "") ? read(uri) : undefined),
+    placesOf: (module, from) => foldersOf(from).map((folder) => uriOf(join(folder, `${module}.tla`))),
+    modulesOf: (config) => {
+      const path = pathOf(config);
+      if (path === undefined) return [];
+      const names = partnersOf(path, (each) => attempt(() => read(uriOf(each))));
+      return names.map((name) => uriOf(join(dirname(path), name)));
+    },
+    filesAround: (uri) =>
+      foldersOf(uri).flatMap((folder) =>
+        (attempt(() => readdirSync(folder)) ?? []).filter(isTlaUri).map((name) => uriOf(join(folder, name))),
+      ),
+  };
+}
