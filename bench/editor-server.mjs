@@ -19,13 +19,18 @@ action A(i in 1..12) { n[i] := (n[i] + 1) mod 10 }
 invariant Small: n[1] < 10`,
 };
 
-export async function measureServer(texts, places, requests) {
+export async function startServer() {
   const main = fileURLToPath(new URL("../dist/cli/main.js", import.meta.url));
   const server = spawn(process.execPath, [main, "lsp"], { stdio: ["pipe", "pipe", "inherit"] });
   const client = createProtocolConnection(server.stdout, server.stdin);
   client.listen();
   const capabilities = { textDocument: { completion: { completionItem: { snippetSupport: true } } } };
   await client.sendRequest("initialize", { processId: process.pid, rootUri: null, capabilities });
+  return { server, client };
+}
+
+export async function measureServer(texts, places, requests) {
+  const { server, client } = await startServer();
   for (const each of [large, { uri, text: "" }])
     await client.sendNotification("textDocument/didOpen", { textDocument: { ...each, version: 0 } });
   const execute = (command) => client.sendRequest("workspace/executeCommand", { command, arguments: [large.uri] });

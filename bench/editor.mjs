@@ -1,8 +1,10 @@
 // How long the language service takes after a keystroke, in processor time: the median for texts of 300 and 1,000
 // lines, with and without a syntax error. With `--server`: how much longer an editor waits for `everystep lsp`.
+// With `--tla`: the same wait for the errors of TLA+ modules. The exit status is 1 if a key takes over 300 ms.
 import { readFileSync } from "node:fs";
 import { createLanguageService } from "everystep";
 import { measureServer } from "./editor-server.mjs";
+import { measureTla } from "./editor-tla.mjs";
 import { median } from "./rounds.mjs";
 
 const uri = "file:///edited.steps";
@@ -68,6 +70,7 @@ const texts = {
 };
 
 if (process.argv.includes("--server")) await measureServer(Object.values(texts), places, requests);
+else if (process.argv.includes("--tla")) await measureTla();
 else measureService();
 
 function measureService() {

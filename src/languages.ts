@@ -10,6 +10,8 @@ export type {
   PlusCalOptions,
   Rewritten,
   TlaCompilation,
+  TlaService,
+  TlaWorkspace,
   TlcAction,
   TlcState,
   TlcTrace,

@@ -11,6 +11,10 @@ export type { DataHost, SpecData, WriteMode } from "./core.js";
 export { createTlaEvaluator } from "./hosted.js";
 export type { PlusCalOptions } from "./pluscal/options.js";
 export { type Rewritten, rewriteModule } from "./pluscal/rewrite.js";
+/** Internal to `everystep lsp`. It can change in any release. */
+export type { TlaWorkspace } from "./service/files.js";
+/** Internal to `everystep lsp`. It can change in any release. */
+export { TlaService } from "./service/service.js";
 
 /* These serve `everystep tlc`. Release 0.3.0 exported them, so they stay. */
 

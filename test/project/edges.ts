@@ -181,10 +181,12 @@ export const rows: Readonly<Record<string, Row>> = {
   "tla/engine": { folders: [...tla, "tla/syntax", "tla/library", "tla/memo", "tla/evaluate"] },
   "tla/temporal": { folders: [...outline, "tla/core", "tla/values", "tla/evaluate", "tla/engine"] },
   "tla/packed": { folders: [...tla, ...compiled, "search/storage", "tla/engine", "tla/temporal"] },
+  /** The language service. It evaluates nothing. */
+  "tla/service": { folders: ["base", "tla/syntax", "tla/library", "tla/modules"] },
   /** What `everystep tlc` needs to know of a model. */
   "tla/tlc": { folders: [...tla, "search", "tla/evaluate", "tla/engine", "tla/temporal"] },
   /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
-  tla: { folders: [...tla, "engine/abi", "tla/syntax", "tla/engine", "tla/packed", "tla/tlc", "tla/temporal"] },
+  tla: { folders: [...tla, "engine/abi", "tla/syntax", "tla/engine", "tla/packed", "tla/service", "tla/tlc", "tla/temporal"] },
 
   /** The only way from the shared folders to a front end. */
   languages: { folders: ["engine", "steps", "steps/model", "tla"] },

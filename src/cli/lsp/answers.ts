@@ -14,6 +14,7 @@ import type { WorkspaceEdit as Edit, Location } from "../../index.js";
 import { completionsFor, hoverFor, symbolsFor, workspaceSymbolsFor } from "./basic-forms.js";
 import type { Documents } from "./documents.js";
 import { snippetsFor } from "./snippets.js";
+import { isTlaUri } from "./tla-workspace.js";
 
 /* Answers requests about a text with the language service, and translates the URIs of documents. */
 
@@ -26,6 +27,7 @@ export function toMutable<T>(answer: T): Sent<T> {
 
 export function serveAnswers(connection: Connection, documents: Documents, client: () => ClientCapabilities): void {
   const { service } = documents;
+  const serviceOf = (uri: string) => documents.serviceOf(uri);
   const shown = ({ uri, range }: Location): Location => ({ uri: documents.toClientUri(uri), range });
 
   /** Makes the handler of a request. The answer about a document that is not open is null. */
@@ -38,56 +40,70 @@ export function serveAnswers(connection: Connection, documents: Documents, clien
       return toMutable(uri === undefined ? undefined : answer(uri, params)) ?? null;
     };
 
-  connection.onHover(about((uri, { position }) => hoverFor(client(), service.hover(uri, position))));
+  const aboutSteps: typeof about = (answer) =>
+    about((uri, params) => (isTlaUri(uri) ? undefined : answer(uri, params)));
+
+  connection.onHover(about((uri, { position }) => hoverFor(client(), serviceOf(uri).hover(uri, position))));
   connection.onCompletion(
     about((uri, { position, context }) => {
+      if (context?.triggerCharacter === "!" && !isTlaUri(uri)) return [];
       // A quote also begins and ends sentences, where no list is wanted.
-      const items = (service.completion(uri, position) as readonly CompletionItem[]).filter(
+      const items = (serviceOf(uri).completion(uri, position) as readonly CompletionItem[]).filter(
         ({ kind }) => context?.triggerCharacter !== '"' || kind === CompletionItemKind.File,
       );
-      const hasSnippets = client().textDocument?.completion?.completionItem?.snippetSupport;
+      const hasSnippets = !isTlaUri(uri) && client().textDocument?.completion?.completionItem?.snippetSupport;
       const all = hasSnippets ? items.flatMap((item) => [...snippetsFor(item), item]) : items;
       return completionsFor(client(), keepOrder(all));
     }),
   );
-  connection.onSignatureHelp(about((uri, { position }) => service.signatureHelp(uri, position)));
+  connection.onSignatureHelp(aboutSteps((uri, { position }) => service.signatureHelp(uri, position)));
   connection.onDefinition(
     about((uri, { position }) => {
-      const found = service.definition(uri, position);
+      const found = serviceOf(uri).definition(uri, position);
       return found && shown(found);
     }),
   );
-  connection.onReferences(about((uri, { position, context }) => service.references(uri, position, context).map(shown)));
+  connection.onReferences(
+    about((uri, { position, context }) => serviceOf(uri).references(uri, position, context).map(shown)),
+  );
   connection.onDocumentLinks(
-    about((uri) => service.links(uri).map(({ range, target }) => ({ range, target: documents.toClientUri(target) }))),
+    aboutSteps((uri) =>
+      service.links(uri).map(({ range, target }) => ({ range, target: documents.toClientUri(target) })),
+    ),
   );
   connection.onDocumentHighlight(
-    about((uri, { position }) => service.highlights(uri, position).map((range) => ({ range }))),
+    about((uri, { position }) =>
+      serviceOf(uri)
+        .highlights(uri, position)
+        .map((range) => ({ range })),
+    ),
   );
   connection.onPrepareRename(
-    about((uri, { position }) =>
+    aboutSteps((uri, { position }) =>
       // A keyword has a hover too, but no uses.
       service.highlights(uri, position).length === 0 ? undefined : service.hover(uri, position)?.range,
     ),
   );
   connection.onRenameRequest(
-    about((uri, { position, newName }) => {
+    aboutSteps((uri, { position, newName }) => {
       const renamed = service.rename(uri, position, newName);
       if ("refused" in renamed) throw new ResponseError(LSPErrorCodes.RequestFailed, renamed.refused);
       return toClientEdit(renamed, documents);
     }),
   );
   connection.onDocumentSymbol(
-    about((uri) => symbolsFor(client(), documents.toClientUri(uri), service.symbols(uri) as readonly DocumentSymbol[])),
+    about((uri) =>
+      symbolsFor(client(), documents.toClientUri(uri), serviceOf(uri).symbols(uri) as readonly DocumentSymbol[]),
+    ),
   );
   connection.onWorkspaceSymbol(({ query }) => {
     const found = service.workspaceSymbols(query).map((symbol) => ({ ...symbol, location: shown(symbol.location) }));
     return workspaceSymbolsFor(client(), found as SymbolInformation[]);
   });
-  connection.onFoldingRanges(about((uri) => service.foldingRanges(uri)));
-  connection.onDocumentFormatting(about((uri) => service.formatting(uri)));
+  connection.onFoldingRanges(aboutSteps((uri) => service.foldingRanges(uri)));
+  connection.onDocumentFormatting(aboutSteps((uri) => service.formatting(uri)));
   connection.languages.semanticTokens.on(
-    (params) => about((uri) => service.semanticTokens(uri))(params) ?? { data: [] },
+    (params) => aboutSteps((uri) => service.semanticTokens(uri))(params) ?? { data: [] },
   );
 }
 

@@ -1,10 +1,12 @@
 import { readdirSync, realpathSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { TextDocumentContentChangeEvent } from "vscode-languageserver/node";
+import { loadTla, type TlaService } from "../../languages.js";
 import { attempt } from "../../node/attempt.js";
 import { isInside, readSpec } from "../../node/files.js";
 import { createLanguageService, type LanguageService } from "../../steps/service/service.js";
 import type { CheckRequest } from "./check-process.js";
+import { isTlaUri, libraryFolders, tlaWorkspace } from "./tla-workspace.js";
 import { normalizeUri, pathOf, uriOf } from "./uris.js";
 
 /** The name under which a document without a file is checked. It does not end in `.steps`, as a spec's file would. */
@@ -29,6 +31,17 @@ export class Documents {
   readonly #files = new Set<string>();
   #folders: readonly string[] = [];
   #current: string | undefined;
+  #tla: TlaService | undefined;
+
+  /** Must end before a document is opened. */
+  async loadServices(): Promise<void> {
+    const { TlaService } = await loadTla();
+    this.#tla = new TlaService(tlaWorkspace((uri) => this.#textOf(uri)));
+  }
+
+  serviceOf(uri: string): LanguageService | TlaService {
+    return (isTlaUri(uri) && this.#tla) || this.service;
+  }
 
   /** The document of the latest request, for commands without arguments. */
   get current(): string | undefined {
@@ -47,7 +60,7 @@ export class Documents {
     const same = normalizeUri(uri);
     this.#open.set(same, { uri, version });
     this.#current = same;
-    this.service.open(same, text);
+    this.serviceOf(same).open(same, text);
   }
 
   change(uri: string, version: number, changes: readonly TextDocumentContentChangeEvent[]): void {
@@ -56,12 +69,12 @@ export class Documents {
     if (document === undefined) return;
     document.version = version;
     this.#current = same;
-    this.service.change(same, changes);
+    this.serviceOf(same).change(same, changes);
   }
 
   close(uri: string): void {
     this.#open.delete(normalizeUri(uri));
-    this.service.close(normalizeUri(uri));
+    this.serviceOf(normalizeUri(uri)).close(normalizeUri(uri));
   }
 
   /** A file may have changed on the disk. The text of an open document counts instead of its file. */
@@ -97,7 +110,11 @@ export class Documents {
 
   /** Returns the text of an open document, or else that of its file; undefined if it cannot be read. */
   text(uri: string): string | undefined {
-    return this.isOpen(uri) ? this.service.text(uri) : attempt(() => this.#read(uri));
+    return attempt(() => this.#textOf(uri));
+  }
+
+  #textOf(uri: string): string {
+    return this.isOpen(uri) ? this.serviceOf(uri).text(uri) : this.#read(uri);
   }
 
   /** A document without a file takes part only in its own check, as if it were in the first folder. */
@@ -106,10 +123,10 @@ export class Documents {
     const texts: Record<string, string> = {};
     for (const other of this.uris) {
       const file = pathOf(other);
-      if (file !== undefined && file !== path) texts[file] = this.service.text(other);
+      if (file !== undefined && file !== path) texts[file] = this.#textOf(other);
     }
     // Links can give one file two paths. The last text counts.
-    texts[path] = this.service.text(uri);
+    texts[path] = this.#textOf(uri);
     return { uri: this.toClientUri(uri), path, model, root: this.#rootOf(path), texts };
   }
 
@@ -122,6 +139,7 @@ export class Documents {
     this.#files.add(uri);
     const path = pathOf(uri);
     const roots = [...this.#folders, ...this.uris.flatMap((open) => pathOf(open) ?? []).map(dirname)];
+    if (isTlaUri(uri)) roots.push(...libraryFolders());
     const isAllowed = (at: string): boolean =>
       roots.some((root) => isInside(at, root) || isInside(at, attempt(() => realpathSync(root)) ?? root));
     if (path === undefined || !isAllowed(path)) throw new Error("it is outside of the workspace");

@@ -15,6 +15,7 @@ import { actionsFor, FIX, needsFix } from "./basic-forms.js";
 import { CheckCommands, type Client } from "./check-commands.js";
 import { Documents } from "./documents.js";
 import { commands } from "./protocol.js";
+import { isTlaUri } from "./tla-workspace.js";
 
 /** Milliseconds without a change until diagnostics are computed. The protocol library reads one message at a time. */
 const PAUSE = 2;
@@ -31,17 +32,18 @@ export function serve(connection: Connection): void {
 
   const checks = new CheckCommands(connection, documents, () => client, publishSoon);
 
-  connection.onInitialize((params) => {
+  connection.onInitialize(async (params) => {
     const { workspaceFolders, rootUri } = params;
     client = params;
     documents.folders = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
+    await documents.loadServices();
     return { capabilities: offersTo(params.capabilities), serverInfo: { name: "everystep", version: readVersion() } };
   });
   connection.onInitialized(() => {
     const { didChangeWatchedFiles, workspaceFolders } = client.capabilities.workspace ?? {};
     if (didChangeWatchedFiles?.dynamicRegistration)
       void connection.client.register(DidChangeWatchedFilesNotification.type, {
-        watchers: [{ globPattern: "**/*.steps" }],
+        watchers: [{ globPattern: "**/*.{steps,tla,cfg}" }],
       });
     if (workspaceFolders)
       connection.workspace.onDidChangeWorkspaceFolders(async () => {
@@ -76,9 +78,10 @@ export function serve(connection: Connection): void {
   connection.onCodeAction(({ textDocument, range }) => {
     const uri = documents.use(textDocument.uri);
     if (uri === undefined) return [];
-    const fixes = documents.service
-      .codeActions(uri, range)
-      .map((action) => ({ ...toMutable(action), edit: toClientEdit(action.edit, documents) }));
+    const fixes = (isTlaUri(uri) ? [] : documents.service.codeActions(uri, range)).map((action) => ({
+      ...toMutable(action),
+      edit: toClientEdit(action.edit, documents),
+    }));
     return actionsFor(client.capabilities, [...fixes, ...checks.actions(uri, range)]);
   });
   connection.onExecuteCommand(async ({ command, arguments: args = [] }, token) => {
@@ -104,7 +107,7 @@ export function serve(connection: Connection): void {
       await nextTurn();
       if (publishing !== turn) return;
       if (!documents.isOpen(uri)) continue;
-      for (const [file, found] of Object.entries(documents.service.importedDiagnostics(uri)))
+      for (const [file, found] of Object.entries(isTlaUri(uri) ? {} : documents.service.importedDiagnostics(uri)))
         imported.set(file, [...(imported.get(file) ?? []), ...found]);
       await send(uri, imported.get(uri) ?? []);
     }
@@ -119,7 +122,7 @@ export function serve(connection: Connection): void {
   /** Sends the diagnostics of a file if they have changed. `imported`: those that its importers have found. */
   async function send(uri: string, imported: readonly EditorDiagnostic[]): Promise<void> {
     const version = documents.version(uri);
-    const own = version === undefined ? [] : documents.service.diagnostics(uri);
+    const own = version === undefined ? [] : documents.serviceOf(uri).diagnostics(uri);
     const keyOf = ({ code, range }: EditorDiagnostic): string => JSON.stringify([code, range]);
     const others = new Map(imported.map((each) => [keyOf(each), each]));
     for (const each of own) others.delete(keyOf(each));
@@ -146,7 +149,7 @@ const capabilities: ServerCapabilities = {
   positionEncoding: "utf-16",
   textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: false },
   hoverProvider: true,
-  completionProvider: { triggerCharacters: [".", '"'] },
+  completionProvider: { triggerCharacters: [".", '"', "!"] },
   signatureHelpProvider: { triggerCharacters: ["(", ","] },
   definitionProvider: true,
   referencesProvider: true,

@@ -34,7 +34,10 @@ function keywordAt(tokens: readonly Token[], index: number): string {
 /** Counts the tokens of the routine or `define` with which a part starts. */
 function lengthOf(part: readonly Token[], hasBraces: boolean): number {
   const last = hasBraces
-    ? partnerOf(part, part.findIndex((_, at) => isBlockAt(part, at)))
+    ? partnerOf(
+        part,
+        part.findIndex((_, at) => isBlockAt(part, at)),
+      )
     : part.findIndex(({ text }, at) => text === "end" && part[at + 1]?.text === part[0]?.text);
   return last < 0 ? part.length : last + 1;
 }

@@ -24,7 +24,10 @@ function codeOf({ file, declared: { kind, name, span } }: Found): string {
   if (kind === "label" || kind === "bound name" || kind === "process") return file.line(line).trim();
   if (kind === "module" || span.end - span.start === name.span.end - name.span.start) return name.text;
   const indent = new RegExp(`\\n {0,${span.start - file.lineStart(line)}}`, "g");
-  return file.slice(span).replace(indent, "\n").replace(/\s*==\s*NATIVE$/, "");
+  return file
+    .slice(span)
+    .replace(indent, "\n")
+    .replace(/\s*==\s*NATIVE$/, "");
 }
 
 /** Returns the comment at the end of a declaration, or else the one directly above. */
@@ -35,7 +38,9 @@ function commentOf({ file, declared: { kind, span } }: Found): string {
   const behind = kind === "label" ? undefined : /^[ \t,;]*([\\(]\*.*)/.exec(rest)?.[1];
   const first = countBefore(tokens, file.lineStart(file.lineOf(span.start)));
   const lines = gapBefore(first).split("\n").slice(1, -1);
-  const above = lines.slice(lines.findLastIndex((line) => /^\s*$|(BEGIN|END) TRANSLATION|--(fair|algo)/.test(line)) + 1);
+  const above = lines.slice(
+    lines.findLastIndex((line) => /^\s*$|(BEGIN|END) TRANSLATION|--(fair|algo)/.test(line)) + 1,
+  );
   const plain = (line: string): string => line.replace(/^\s*[\\(]?\*+\)?|\*+\)\s*$/g, "").trim();
   return (behind === undefined ? above : [behind]).map(plain).join("\n").trim();
 }

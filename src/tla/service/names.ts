@@ -105,7 +105,9 @@ export class Names {
     const { file } = module;
     const own = module.declared.names.map((declared) => ({ file, declared, isLocal: declared.isLocal }));
     const imported = module.declared.imports.flatMap(({ name, isInstance, isLocal }) =>
-      this.#exportsOf(name.text, file).flatMap((each) => (isInstance && isReplaceable(each) ? [] : { ...each, isLocal })),
+      this.#exportsOf(name.text, file).flatMap((each) =>
+        isInstance && isReplaceable(each) ? [] : { ...each, isLocal },
+      ),
     );
     imported.sort((one, other) => Number(one.file.isBuiltIn) - Number(other.file.isBuiltIn));
     for (const each of [...own, ...imported]) {

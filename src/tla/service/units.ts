@@ -51,7 +51,8 @@ function parseHead(tokens: readonly Token[]): Body | undefined {
     const others = tokens.filter(({ kind }, at) => kind === "name" && tokens[at - 1]?.kind === ",");
     return tryParse([first, name, ...others.flatMap((each) => [virtualToken(",", 0), each])]);
   }
-  const upTo = (wanted: string, more: number) => tokens.slice(0, tokens.findIndex(({ kind }) => kind === wanted) + more);
+  const upTo = (wanted: string, more: number) =>
+    tokens.slice(0, tokens.findIndex(({ kind }) => kind === wanted) + more);
   const value = virtualToken("number", tokens.at(-1)?.end ?? 0);
   const heads = [upTo("INSTANCE", 2), [...upTo("==", 1), value]];
   if (first === name) heads.push([name, virtualToken("==", 0), value]);
