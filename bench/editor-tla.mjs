@@ -41,7 +41,7 @@ end algorithm *)`);
 export const modules = () => ({
   "TLA+": moduleOf(`VARIABLES sent, log, count\n${repeat(250, action)}`),
   PlusCal: algorithm(250),
-  "PlusCal with its translation": rewriteModule(algorithm(110), "Edited.tla").text,
+  "PlusCal with its translation": rewriteModule(algorithm(110)).rewritten.module,
 });
 
 export async function measureTla() {

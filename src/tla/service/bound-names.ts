@@ -138,7 +138,12 @@ export class Scanner {
     this.#recursive.delete(token.text);
     if (unit instanceof Refusal) this.#brokenDefinition(token, index, start);
     else {
-      for (const each of declaredBy(unit)) this.#add(each, start);
+      // The body of `x == CHOOSE x : …` may bind the same name.
+      const isRecursive = unit.kind === "function" || start < token.start;
+      for (const each of declaredBy(unit)) {
+        this.#add(each, isRecursive ? start : unit.span.end + 1);
+        this.#add(each, each.name.span.start, each.name.span.end);
+      }
       this.#head(unit, unit.span.end);
     }
   }
