@@ -61,6 +61,8 @@ export interface Engine<S> {
   identity?(): readonly unknown[];
   /** Receives the counters of a search of `system` before it starts, if the spec can read them or end the search. */
   watch?(counters: SearchCounters): void;
+  /** While it is on, steps are only taken again, and write no files. */
+  setReplaying?(isOn: boolean): void;
   /**
    * Returns `system` for one search after which a graph is built. If a second evaluation could differ from that of the
    * search, it and `temporal` repeat what the search has found.

@@ -37,7 +37,7 @@ export class Effects {
     print: (text) => {
       if (this.#isLive) this.onPrint?.(text);
     },
-    mayWrite: () => this.#isLive || this.isWritingOnly,
+    mayWrite: () => (this.#isLive && !this.isReplaying) || this.isWritingOnly,
     random: (bound) => this.#random(bound),
     get: (key) => this.#get(key),
     set: (key, value) => this.#set(key, value),
@@ -61,6 +61,7 @@ export class Effects {
   isExitRequested = false;
   /** While it is true, files are written although nothing else has an effect. */
   isWritingOnly = false;
+  isReplaying = false;
 
   readonly #machine: Machine;
   #isLive = false;

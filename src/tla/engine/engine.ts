@@ -69,6 +69,9 @@ export function engineOf(
       })),
     counters: { tried: machine.transitions.map(() => 1), evaluated: [], witnessed: [] },
     watch: (counters) => machine.effects.watch(counters),
+    setReplaying: (isOn) => {
+      machine.effects.isReplaying = isOn;
+    },
     conclude: (result) => conclude(model, result),
     identity: () => fingerprintOf(machine),
   };
