@@ -5,7 +5,7 @@ import type { Formula, Program, Routine } from "./tree.js";
 import { Writer } from "./writer.js";
 
 export function writeSpec(out: Writer, program: Program, { fairness }: PlusCalOptions, isFair: boolean): void {
-  if (fairness === "nof") {
+  if (fairness === "nof" && (hasProcesses(program) || !isFair)) {
     out.endParagraph("Spec == Init /\\ [][Next]_vars");
     return;
   }

@@ -11,7 +11,9 @@ export interface Renaming extends Named {
 }
 
 function labelsOf({ body, span }: Routine): Named[] {
-  return allStatements(body).flatMap(({ label, spans }) => (label ? [{ name: label, span: spans[1] ?? span }] : []));
+  return allStatements(body).flatMap(({ label, spans }) =>
+    label ? [{ name: label, span: spans.at(-1) ?? span }] : [],
+  );
 }
 
 /** The kinds of names, in the order in which they give way. */

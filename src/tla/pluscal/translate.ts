@@ -56,9 +56,10 @@ function translateProgram(read: ReadProgram, text: string, start: number, width 
   const out = new Writer(width);
   const placeOf = placesIn(text, start);
   for (const { subject, name, span } of renameClashes(program)) {
-    // The place of a process is that of its keyword.
+    // The place of a process is that of its keyword, and the place of `with (` is the parenthesis.
     const isProcess = program.threads.some((each) => each.span === span);
-    const offset = isProcess ? start + text.lastIndexOf("process", span.start - start - 1) : span.start;
+    const skipped = /^with\s*(?=\()/.exec(text.slice(span.start - start, span.end - start))?.[0].length ?? 0;
+    const offset = isProcess ? start + text.lastIndexOf("process", span.start - start - 1) : span.start + skipped;
     const { line, column } = placeOf({ ...span, start: offset });
     out.write(`\\* ${subject} at line ${line} col ${column} changed to ${name}`);
     out.breakLine();
