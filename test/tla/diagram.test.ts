@@ -89,12 +89,6 @@ describe("the diagram of PlusCal", () => {
   it("has the processes of a translation without `pc`", async () => {
     const text = String.raw`---- MODULE M ----
 (* --algorithm M { variable in = {}; process (P \in {1, 2}) { join: while (TRUE) in := in \cup {self} } } *)
-\* BEGIN TRANSLATION
-VARIABLE in
-Init == in = {}
-P(self) == in' = (in \cup {self})
-Next == \E self \in {1, 2}: P(self)
-\* END TRANSLATION
 Alone == in # {1, 2}
 ====`;
     const { rows } = await draw(text, "INIT Init NEXT Next INVARIANT Alone");

@@ -34,8 +34,11 @@ lower(self) == /\ pc[self] = "lower"
                /\ flag' = [flag EXCEPT ![self] = FALSE]
                /\ pc' = [pc EXCEPT ![self] = "look"]
 P(self) == look(self) \/ raise(self) \/ cs(self) \/ lower(self)
-Next == (\E self \in 1..2: P(self))
+Terminating == /\ \A self \in ProcSet: pc[self] = "Done"
+               /\ UNCHANGED vars
+Next == (\E self \in 1..2: P(self)) \/ Terminating
 Spec == Init /\ [][Next]_vars
+Termination == <>(\A self \in ProcSet: pc[self] = "Done")
 \* END TRANSLATION
 
 \* At most one process is in its critical section.

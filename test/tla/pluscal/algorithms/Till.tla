@@ -73,7 +73,8 @@ Auditor == start \/ close
 Terminating == /\ \A self \in ProcSet: pc[self] = "Done"
                /\ UNCHANGED vars
 Next == Auditor \/ (\E self \in ProcSet: pay(self)) \/ (\E self \in {"ann", "bob"}: Clerk(self)) \/ Terminating
-Spec == Init /\ [][Next]_vars /\ WF_vars(Next)
+Spec == /\ Init /\ [][Next]_vars
+        /\ WF_vars(Next)
 Termination == <>(\A self \in ProcSet: pc[self] = "Done")
 \* END TRANSLATION
 ====
