@@ -109,7 +109,7 @@ describe("the text of an algorithm", () => {
     const states = [start, ...steps.map(({ state }) => present(state))];
     const ran = steps.map((step, at) => executedText(model, present(states[at]), step));
     expect(ran.slice(3).map((spans) => spans.map((span) => model.source.slice(span)))).toEqual([
-      ["start", "call pay();"],
+      ["start", "call pay()"],
       ["load", "seen := total"],
       ["store", "total := seen + 1", "sign()", "paid := paid \\cup {self}", "return"],
       ["start", 'await paid = {"ann", "bob"}', "assert total >= Least"],
