@@ -27,7 +27,7 @@ const KINDS: readonly (readonly [title: string, declared: (routine: Routine) => 
 ];
 
 /** Makes the names of labels, processes and local variables unique: `x`, then `x_`, `x_P`, `x_Pr` and so on. */
-export function renameClashes({ variables, procedures, threads }: Program): Renaming[] {
+export function renameClashes({ variables, procedures, threads }: Program, renamesCallGotos = true): Renaming[] {
   const routines = [...procedures, ...threads];
   const renamings: Renaming[] = [];
   const uses = new Map<string, number>();
@@ -57,6 +57,8 @@ export function renameClashes({ variables, procedures, threads }: Program): Rena
   }
   for (const { routine, labels, values, name } of plans) {
     rename(routine, labels, values);
+    for (const each of renamesCallGotos ? allStatements(routine.body) : [])
+      if (each.kind === "callGoto") Object.assign(each, { detail: labels.get(each.detail) ?? each.detail });
     if (routine.kind === "procedure" && name !== routine.name) renameCalls(routines, routine.name, name);
     routine.name = name;
   }
@@ -84,8 +86,6 @@ function rename(routine: Routine, labels: ReadonlyMap<string, string>, values: R
   for (const each of allStatements(routine.body)) {
     each.label = label(each.label);
     if (each.kind === "goto") each.name = label(each.name);
-    // `pcal.trans` keeps the old name, which is that of another label.
-    if (each.kind === "callGoto") Object.assign(each, { detail: label(each.detail) });
     each.formulas = each.formulas.map(formula);
     each.assignments = each.assignments.map(({ name, span, path, value }) => ({
       span,

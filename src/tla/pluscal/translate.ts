@@ -4,11 +4,12 @@ import type { Span } from "../../base/source.js";
 import { checksum } from "./checksum.js";
 import { writeDefinitions } from "./definitions.js";
 import { tooLarge } from "./errors.js";
+import { Jumps } from "./jumps.js";
 import { closeCalls, renameClashes } from "./names.js";
 import type { PlusCalOptions } from "./options.js";
 import { printProgram } from "./printer.js";
 import { type ReadProgram, readProgram } from "./read.js";
-import { Unreadable } from "./tree.js";
+import { allStatements, type Program, Unreadable } from "./tree.js";
 import { KEYWORD } from "./words.js";
 import { type Origin, Writer } from "./writer.js";
 
@@ -41,7 +42,7 @@ export function translate(text: string, start: number, options: TranslateOptions
   if (keyword === null) return { translation: undefined, diagnostics: [] };
   try {
     const read = readProgram(text, start, options);
-    return { translation: translateProgram(read, text, start, options.lineWidth), diagnostics: read.warnings };
+    return { translation: translateProgram(read, text, start, options), diagnostics: read.warnings };
   } catch (thrown) {
     if (!(thrown instanceof Unreadable || thrown instanceof RangeError)) throw thrown;
     const errors = thrown instanceof Unreadable ? thrown.diagnostics : [];
@@ -51,9 +52,9 @@ export function translate(text: string, start: number, options: TranslateOptions
 }
 
 /** `pcal.trans` ignores a `lineWidth` in the file. */
-function translateProgram(read: ReadProgram, text: string, start: number, width = LINE_WIDTH): Translation {
+function translateProgram(read: ReadProgram, text: string, start: number, given: TranslateOptions): Translation {
   const { program, options, addedLabels, isFair } = read;
-  const out = new Writer(width);
+  const out = new Writer(given.lineWidth ?? LINE_WIDTH);
   const placeOf = placesIn(text, start);
   for (const { subject, name, span } of renameClashes(program)) {
     // The place of a process is that of its keyword, and the place of `with (` is the parenthesis.
@@ -65,11 +66,23 @@ function translateProgram(read: ReadProgram, text: string, start: number, width 
     out.breakLine();
   }
   closeCalls(program);
+  const statements = [...program.procedures, ...program.threads].flatMap(({ body }) => allStatements(body));
+  const hasCallGoto = statements.some(({ kind }) => kind === "callGoto");
+  const printed = hasCallGoto ? withOldCallGotos(readProgram(text, start, given).program) : program;
   writeDefinitions(out, read, placeOf);
   const { lines, origins } = out;
   // The translator writes the same checksum for every fair algorithm.
-  const checksums = { pcal: checksum(isFair ? "fair" : printProgram(program)), tla: checksum(lines.join("")) };
+  const checksums = { pcal: checksum(isFair ? "fair" : printProgram(printed)), tla: checksum(lines.join("")) };
   return { lines, origins, addedLabels, checksums, options };
+}
+
+/** Returns the tree for the checksum: `pcal.trans` fails to rename the label in `call F(); goto a`. */
+function withOldCallGotos(program: Program): Program {
+  renameClashes(program, false);
+  closeCalls(program);
+  for (const routine of [...program.procedures, ...program.threads])
+    new Jumps(program.procedures, routine).replaceAll();
+  return program;
 }
 
 /** Lines and columns count from 1, with tabs expanded. */
