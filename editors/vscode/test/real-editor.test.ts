@@ -19,12 +19,15 @@ const files = {
   "Race.cfg": raceConfig(2),
   "MC.tla": "---- MODULE MC ----\nEXTENDS Race\n====\n",
   "MC.cfg": raceConfig(2),
+  "Typo.tla": RACE.replace("MODULE Race", "MODULE Typo").replace("got + 1", "gott + 1"),
   "setup.cfg": "[metadata]\n",
 };
 
 let page: Page;
 const poll = <Value>(value: () => Value) => expect.poll(value, { timeout: 45_000, interval: 500 });
 const explorer = () => page.frameLocator("iframe.webview").frameLocator("#active-frame");
+/** A lens from the cache of VS Code is no link yet. */
+const choose = (hasText: string) => page.locator(".codelens-decoration:visible a", { hasText }).last().click();
 const lens = (hasText: string | RegExp) => page.locator(".codelens-decoration:visible > *", { hasText }).last();
 const verdict = (hasText: string) => explorer().locator(".verdict strong", { hasText }).waitFor();
 const openFile = (name: string) => page.locator(".explorer-folders-view").getByText(name, { exact: true }).dblclick();
@@ -82,9 +85,9 @@ describe.skipIf(CODE_SERVER === "")("real VS Code", () => {
     await openFile(PETERSON);
     await page.locator(".view-line", { hasText: "fair" }).click();
     await page.keyboard.press("Control+End");
-    await lens("Check").click();
+    await choose("Check");
     await lens(/72\sstates/).waitFor();
-    await lens("Explore").click();
+    await choose("Explore");
     await verdict("Fails: MutualExclusion");
     await poll(markers).toEqual(["P(0), P(1) ▶ cs"]);
     await poll(() => explorer().locator("main").textContent()).toContain("72 states");
@@ -93,22 +96,29 @@ describe.skipIf(CODE_SERVER === "")("real VS Code", () => {
 
   it("checks and explores PlusCal", async () => {
     await openFile("Race.tla");
-    await lens("Check").click();
+    await choose("Check");
     await lens(/Fails:\sCounted/).waitFor();
-    await lens("Explore").click();
+    await choose("Explore");
     await verdict("Fails: Counted");
     await explorer().locator("#state-title").click();
     await page.keyboard.press("Home");
     await poll(markers).toEqual(["P(1), P(2) ▶ read"]);
     await runCommand("View: Toggle Problems");
-    await poll(() => page.locator(".markers-panel").textContent()).toContain("P(1): read → write");
+    await poll(() => page.locator(".markers-panel").innerText()).toContain("P(1): read → write");
+  });
+
+  it("underlines an error in an algorithm", async () => {
+    await openFile("Typo.tla");
+    await page.locator(".squiggly-error").waitFor();
+    await page.keyboard.press("F8");
+    await poll(() => page.locator(".marker-widget").innerText()).toContain("gott");
   });
 
   it("explores a configuration", async () => {
     await openFile("setup.cfg");
     await page.locator(".statusbar").getByText("Properties").waitFor();
     await openFile("MC.cfg");
-    await lens("Explore").click();
+    await choose("Explore");
     await verdict("Fails: Counted");
     await explorer().locator("#state-title").click();
     await page.keyboard.press("Home");
@@ -117,9 +127,9 @@ describe.skipIf(CODE_SERVER === "")("real VS Code", () => {
 
   it("notices a new file", async () => {
     await openFile("importer.steps");
-    await lens("Check").click();
+    await choose("Check");
     await lens(/Not\schecked/).waitFor();
-    await lens("Explore").click();
+    await choose("Explore");
     await explorer().locator(".errors").first().waitFor();
     writeFiles(specs, { "limit.steps": "spec L\nconst Limit = 2\n" });
     await verdict("Fails: Low");
@@ -136,7 +146,7 @@ describe.skipIf(CODE_SERVER === "")("real VS Code", () => {
 
   it("leaves no empty group after a reload", async () => {
     await openFile("importer.steps");
-    await lens("Explore").click();
+    await choose("Explore");
     await explorer().locator("header").first().waitFor();
     await Promise.all([page.waitForEvent("load"), runCommand("Developer: Reload Window")]);
     await lens("Explore").waitFor();
