@@ -83,6 +83,7 @@ export const rows: Readonly<Record<string, Row>> = {
   "search/induction": { folders: ["engine", ...compiled, "search/runtime"] },
   search: {
     folders: [
+      "base",
       "search/induction",
       "engine",
       ...compiled,
