@@ -3,7 +3,7 @@ import type { Engine } from "../engine/engine.js";
 import { languageMember } from "../engine/outline.js";
 import type { ClaimResult, FaultResult, Trace, TraceState } from "../engine/result.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
-import type { TimeSliced } from "../engine/time-slices.js";
+import type { Signal, TimeSliced } from "../engine/time-slices.js";
 import type { PathState } from "../search/path.js";
 import { locationOf, type Verdicts } from "../search/verdicts.js";
 import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
@@ -26,13 +26,15 @@ export function* describeWalks<S>(
   engine: Engine<S>,
   { failing, last }: Simulation,
   settings: WalkSettings,
+  signal?: Signal,
 ): TimeSliced<WalkDescriptions> {
   const claims = new Map<number, ClaimResult>();
   const faults = new Map<string, FaultResult>();
   const restore = engine.system.save?.();
+  engine.setReplaying?.(true);
   for (const walk of failing) {
     const whole = yield* replay(engine, walk, settings);
-    const { path, verdicts } = yield* shortenWalk(engine, whole);
+    const { path, verdicts } = yield* shortenWalk(engine, whole, signal);
     const trace = yield* describe(engine, path, walk.draws - whole.path.length);
     for (const [claim, reasons] of explainViolations(engine, verdicts, path)) {
       if (claims.has(claim)) continue;
@@ -47,6 +49,7 @@ export function* describeWalks<S>(
   const isLong = last !== undefined && last.draws - 1 > SAMPLE_STEPS;
   const shown = isLong ? { start: last.start, rewind: last.rewind, draws: SAMPLE_STEPS + 1, ending: undefined } : last;
   const sample = shown && (yield* describe(engine, (yield* replay(engine, shown, settings)).path, 0));
+  engine.setReplaying?.(false);
   restore?.();
   return {
     claims: [...claims].sort(([one], [other]) => one - other).map(([, result]) => result),
@@ -72,7 +75,7 @@ function* replay<S>(engine: Engine<S>, { start, draws, ending, rewind }: WalkSum
 function* describe<S>(engine: Engine<S>, path: readonly PathState<S>[], omitted: number): TimeSliced<Trace> {
   const states: TraceState[] = [];
   for (const [at, state] of path.entries()) {
-    states.push(traceStateOf(engine, state, path[at - 1]));
+    states.push(traceStateOf(engine, state, path[at - 1], path[at + 1]));
     yield undefined;
   }
   return {

@@ -1,7 +1,7 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import type { Engine } from "../engine/engine.js";
-import type { TimeSliced } from "../engine/time-slices.js";
+import type { Signal, TimeSliced } from "../engine/time-slices.js";
 import type { PathState } from "../search/path.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
 import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
@@ -27,14 +27,18 @@ interface Move {
 type RankedMove = Move & { readonly rank: number };
 
 /** Returns a walker at the end of a walk that has the same violations, and is no longer. */
-export function* shortenWalk<S>(engine: Engine<S>, walker: InterpretedWalker<S>): TimeSliced<InterpretedWalker<S>> {
+export function* shortenWalk<S>(
+  engine: Engine<S>,
+  walker: InterpretedWalker<S>,
+  signal?: Signal,
+): TimeSliced<InterpretedWalker<S>> {
   if (engine.system.hasEffects || walker.path.length < 3 || walker.path.length > MAX_STEPS) return walker;
-  const trials = new Trials(engine, walker);
+  const trials = new Trials(engine, walker, signal);
   yield* trials.removeLoops();
   for (let before = Infinity; trials.moves.length < before; ) {
     before = trials.moves.length;
     for (const call of new Set(trials.moves.map((move) => move.call)))
-      yield* trials.attempt(trials.moves.filter((move) => move.call !== call));
+      if (trials.hasBudget) yield* trials.attempt(trials.moves.filter((move) => move.call !== call));
     for (let size = trials.moves.length >> 1; size > 0; size >>= 1)
       for (let at = 0; at < trials.moves.length && trials.hasBudget; )
         if (!(yield* trials.attempt([...trials.moves.slice(0, at), ...trials.moves.slice(at + size)]))) at += size;
@@ -51,9 +55,11 @@ class Trials<S> {
   readonly #states: VisitedSet<S>;
   readonly #enabled = new Map<number, readonly Move[]>();
   readonly #deadline = performance.now() + MAX_MS;
+  readonly #signal: Signal | undefined;
   #branches = 0;
 
-  constructor(engine: Engine<S>, walker: InterpretedWalker<S>) {
+  constructor(engine: Engine<S>, walker: InterpretedWalker<S>, signal: Signal | undefined) {
+    this.#signal = signal;
     this.best = walker;
     this.#engine = engine;
     this.#first = present(walker.path[0]);
@@ -65,7 +71,7 @@ class Trials<S> {
   }
 
   get hasBudget(): boolean {
-    return this.#branches < MAX_BRANCHES && performance.now() < this.#deadline;
+    return this.#branches < MAX_BRANCHES && performance.now() < this.#deadline && !this.#signal?.aborted;
   }
 
   *removeLoops(): TimeSliced<void> {

@@ -14,6 +14,7 @@ import { headOf } from "./build-result.js";
 import { describeWalks } from "./describe-walks.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import { selectClaims } from "./select-claims.js";
+import { type LivenessListener, WalkLiveness } from "./walk-liveness.js";
 
 export interface SimulateOptions {
   /** Determines all choices; the lowest 32 bits count. Default 1. */
@@ -38,6 +39,8 @@ export interface SimulateOptions {
 interface InternalOptions extends SimulateOptions {
   /** Ends at the first run with a violation, also if `runs` is given. */
   readonly isEndedByViolation?: boolean;
+  /** If given, the properties of a TLA+ model are checked too, by the interpreter. A violation ends the simulation. */
+  readonly liveness?: LivenessListener;
 }
 
 const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "step invariant"]);
@@ -93,8 +96,18 @@ export async function simulateWith<S>(
     helpers,
     isEndedByViolation: options.isEndedByViolation ?? (options.runs === undefined && runs === Infinity),
   };
-  const simulation = new Simulation(new InterpretedWalker(engine.system), makeWalker(checked), settings);
-  const stopped = await runWithinLimits(simulation, options);
+  const properties = selected.filter((claim) => claimOf(claim, model).kind === "property");
+  const liveness =
+    options.liveness && properties.length > 0
+      ? new WalkLiveness(engine, properties, steps, options.liveness)
+      : undefined;
+  const simulation = liveness
+    ? new Simulation(liveness.walker, undefined, settings)
+    : new Simulation(new InterpretedWalker(engine.system), makeWalker(checked), settings);
+  const stopped = await runWithinLimits(simulation, liveness, options);
+  if (liveness && simulation.failing.length === 0 && stopped !== "interrupted") await finish(liveness.conclude());
+  const described = await finish(describeWalks(engine, simulation, settings, options.signal));
+  const isChecked = (claim: number) => checked.includes(claim) || liveness?.checked.has(claim);
   const namesOf = (claims: readonly number[]) =>
     claims.map((claim) => claimOf(claim, model)).map(({ kind, name }) => ({ kind, name }));
   return {
@@ -104,26 +117,32 @@ export async function simulateWith<S>(
     runs: simulation.runs,
     steps: simulation.steps,
     endings: simulation.endings,
-    status: simulation.failing.length > 0 ? "fails" : "no violation found",
+    status: simulation.failing.length > 0 || liveness?.hasFailed ? "fails" : "no violation found",
     ...(stopped && { stopped }),
-    checked: namesOf(checked),
-    unchecked: namesOf(selected.filter((claim) => !checked.includes(claim))),
-    ...(await finish(describeWalks(engine, simulation, settings))),
+    checked: namesOf(selected.filter(isChecked)),
+    unchecked: namesOf(selected.filter((claim) => !isChecked(claim))),
+    ...described,
+    claims: [...described.claims, ...(liveness?.claims ?? [])],
+    faults: [...described.faults, ...(liveness?.faults ?? [])],
   };
 }
 
-async function runWithinLimits(
+async function runWithinLimits<S>(
   simulation: Simulation,
+  liveness: WalkLiveness<S> | undefined,
   { seconds = Infinity, signal }: SimulateOptions,
 ): Promise<SimulationResult["stopped"]> {
   const deadline = performance.now() + 1000 * seconds;
-  const advance = (draws: number) => !signal?.aborted && simulation.advance(draws) && performance.now() < deadline;
+  const advance = (draws: number) =>
+    !signal?.aborted &&
+    (liveness?.advance(simulation, draws) ?? simulation.advance(draws)) &&
+    performance.now() < deadline;
   try {
     await inTimeSlices({ advance }, () => {});
   } finally {
     simulation.endThreads();
   }
-  if (simulation.isComplete) return undefined;
+  if (simulation.isComplete || liveness?.hasFailed) return undefined;
   simulation.stop();
   return signal?.aborted ? "interrupted" : "time";
 }

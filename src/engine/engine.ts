@@ -61,7 +61,7 @@ export interface Engine<S> {
   identity?(): readonly unknown[];
   /** Receives the counters of a search of `system` before it starts, if the spec can read them or end the search. */
   watch?(counters: SearchCounters): void;
-  /** While it is on, steps are only taken again, and write no files. */
+  /** While it is on, steps are only taken again: they neither print nor write files. */
   setReplaying?(isOn: boolean): void;
   /**
    * Returns `system` for one search after which a graph is built. If a second evaluation could differ from that of the

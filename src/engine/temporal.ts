@@ -17,6 +17,8 @@ export interface TemporalSemantics<S> {
   /** Why no property can be decided, as a clause. */
   readonly doubt?: string | undefined;
   readonly fairness: Fairness;
+  /** Missing if fairness is read from the graph, which then needs all steps. */
+  readonly ofWalks?: WalkSemantics<S>;
   /** True if behaviours that leave a constraint do not count, as in TLC. */
   readonly staysInConstraints?: boolean | undefined;
   /** True if states that count as equal may differ. A step between them stutters only if its actor is 0. */
@@ -48,6 +50,16 @@ export interface TemporalSemantics<S> {
   explain(claim: number, before: S, after: S | undefined): Explanation;
   /** Returns the parts that decide the value of an expression with bound names. */
   decidingParts(part: ViewPart, before: S, after: S | undefined): Explanation["parts"];
+}
+
+/** What it takes to check properties on some of the steps of a spec. */
+export interface WalkSemantics<S> {
+  /** These compare whole states, without regard to a view or symmetry. */
+  hash(state: S): number;
+  equals(left: S, right: S): boolean;
+  actorOf(before: S, after: S): number;
+  /** Returns why a loop of a walk could be a false counterexample, as a clause. */
+  obstacleTo(claim: number): string | undefined;
 }
 
 /**

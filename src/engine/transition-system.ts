@@ -116,7 +116,7 @@ export interface TransitionSystem<S> {
   isExitRequested?(): boolean;
   /** True if the reference search must expand the state that it has found last. */
   readonly isNewestFirst?: boolean;
-  /** True if evaluating a state can print, write or use registers. */
+  /** True if evaluating a state again can have another result. */
   readonly hasEffects?: boolean;
   /** Returns a function that undoes the later effects of the spec, so that a walk can be taken again. */
   save?(): () => void;

@@ -1,7 +1,6 @@
-import type { TransitionSystem } from "../engine/transition-system.js";
 import type { PathState } from "../search/path.js";
 import { Arena, Numbers } from "../search/storage/paged-list.js";
-import { Traversal } from "../search/traversal.js";
+import { type StateSpace, Traversal } from "../search/traversal.js";
 import { branchOfStep, type EachStep, type GrowingGraph } from "./state-graph.js";
 
 export interface ExploreOptions<S> {
@@ -35,7 +34,7 @@ export class Exploration<S> implements GrowingGraph<S> {
   readonly offsets = new Numbers(this.arena);
   readonly targets = new Numbers(this.arena);
   readonly actors = new Numbers(this.arena);
-  readonly #system: TransitionSystem<S>;
+  readonly #system: StateSpace<S>;
   readonly #steps: EachStep<S>;
   readonly #options: ExploreOptions<S>;
   readonly #traversal: Traversal<S>;
@@ -44,7 +43,7 @@ export class Exploration<S> implements GrowingGraph<S> {
   #level = 0;
   #hasEnded = false;
 
-  constructor(system: TransitionSystem<S>, steps: EachStep<S>, options: ExploreOptions<S>) {
+  constructor(system: StateSpace<S>, steps: EachStep<S>, options: ExploreOptions<S>) {
     this.#system = system;
     this.#steps = steps;
     this.#options = options;

@@ -3,6 +3,12 @@ import type { TransitionSystem } from "../engine/transition-system.js";
 import { type PathState, pathTo } from "./path.js";
 import { NOWHERE, VisitedSet } from "./visited-set.js";
 
+/** A transition system without its steps and claims. */
+export type StateSpace<S> = Pick<
+  TransitionSystem<S>,
+  "initial" | "hash" | "equals" | "constraints" | "constraint" | "isNewestFirst"
+>;
+
 export interface TraversalVisitor<S> {
   /** A further constraint, beside those of the system. */
   isInside?(state: S): boolean;
@@ -18,13 +24,13 @@ export interface TraversalVisitor<S> {
 
 /** Visits states breadth first, and numbers them from 0 as it finds them. Unlike `BreadthFirst`, it checks no claim. */
 export class Traversal<S> implements Work {
-  readonly #system: TransitionSystem<S>;
+  readonly #system: StateSpace<S>;
   readonly #visitor: TraversalVisitor<S>;
   readonly #store: VisitedSet<S>;
   #finished = 0;
   #outside = 0;
 
-  constructor(system: TransitionSystem<S>, visitor: TraversalVisitor<S>) {
+  constructor(system: StateSpace<S>, visitor: TraversalVisitor<S>) {
     this.#system = system;
     this.#visitor = visitor;
     this.#store = new VisitedSet(system);
@@ -85,7 +91,7 @@ export class Traversal<S> implements Work {
   }
 }
 
-export function isInConstraints<S>(state: S, system: TransitionSystem<S>): boolean {
+export function isInConstraints<S>(state: S, system: StateSpace<S>): boolean {
   for (let index = 0; index < system.constraints; index++) if (system.constraint(index, state) !== true) return false;
   return true;
 }

@@ -19,7 +19,7 @@ export { TlaService } from "./service/service.js";
 /* These serve `everystep tlc`. Release 0.3.0 exported them, so they stay. */
 
 /** @deprecated Internal to `everystep tlc`. */
-export type { TlcAction } from "./tlc/actions.js";
+export type { TlcAction } from "./engine/tlc-actions.js";
 /** @deprecated Internal to `everystep tlc`. Use the codes of the diagnostics. */
 export { statusOfRefusal } from "./tlc/status.js";
 /** @deprecated Internal to `everystep tlc`. Use `createStepper` and `stateGraph` of `everystep`. */

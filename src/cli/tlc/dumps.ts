@@ -1,5 +1,7 @@
+import { readFileSync } from "node:fs";
 import { basename, extname } from "node:path";
 import { cached } from "../../base/cached.js";
+import { locationOf } from "../../base/module-location.js";
 import type { Datum } from "../../engine/datum.js";
 import type { CheckResult, NamedValue } from "../../engine/result.js";
 import type { GraphVisitor, TlcAction, TlcTrace } from "../../languages.js";
@@ -7,7 +9,7 @@ import { replaceFile, writeFully } from "../../node/atomic-write.js";
 import { writeOutput } from "../../node/files.js";
 import { escapeDot } from "../../report/printable-text.js";
 import type { Job } from "./load.js";
-import { codes, formatLocation, formatNow, locationOf } from "./messages.js";
+import { codes, formatLocation, formatNow } from "./messages.js";
 import { formatAction, formatState, formatValue } from "./traces.js";
 
 /* `-dump`, `-coverage` and `-dumpTrace`. The first two visit the states of the check again, in one thread. */
@@ -42,6 +44,8 @@ export function writeDump(job: Job, result: CheckResult): void {
     else writeGraph(job, result, dump.dot, write);
     flush();
   });
+  if (dump.dot?.includes("snapshot"))
+    replaceFile(dump.file.replace(/\.dot$/, "_snapshot.dot"), (file) => writeFully(file, readFileSync(dump.file)));
 }
 
 function quoteForDot(text: string): string {

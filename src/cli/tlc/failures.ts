@@ -1,10 +1,11 @@
 import { error } from "../../base/diagnostic.js";
+import { locationOf } from "../../base/module-location.js";
 import { notationOf } from "../../engine/notation.js";
 import type { CheckResult, ClaimResult, FaultResult, Trace } from "../../engine/result.js";
 import type { TlcTrace } from "../../languages.js";
 import { writeTraceFiles } from "./dumps.js";
 import { describe, type Job } from "./load.js";
-import { codes, formatLocation, locationOf } from "./messages.js";
+import { codes, formatLocation } from "./messages.js";
 import { formatState, printTrace } from "./traces.js";
 
 /** A violation or an error, as TLC reports it. */
@@ -117,6 +118,8 @@ function describeFault({ model: { source }, out }: Job, { fault: { message, span
 export function printFailure(job: Job, { code, text, trace, isInitial }: Failure): TlcTrace | undefined {
   const { out, view } = job;
   const shown = trace === undefined || trace.states.length === 0 ? undefined : view.trace(trace);
+  if (shown?.aliasProblem !== undefined)
+    out.caution(`The trace shows the variables where the ALIAS fails: ${shown.aliasProblem}`);
   const initial = isInitial ? shown?.states[0] : undefined;
   out.error(code, initial === undefined ? text : `${text}\n${formatState(job, initial)}\n`);
   if (shown === undefined || initial !== undefined) return shown;

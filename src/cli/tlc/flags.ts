@@ -61,7 +61,7 @@ const REFUSED: ReadonlyMap<string, string> = new Map([
   ["tla2sany.sany", "`everystep check` reports the errors of a module"],
 ]);
 
-const DOT_OPTIONS = ["dot", "actionlabels", "colorize", "strict"];
+const DOT_OPTIONS = ["dot", "actionlabels", "colorize", "strict", "snapshot"];
 
 /** The process itself needs memory that Java does not count as heap. */
 const MEMORY_BESIDE_HEAP = 128 * 2 ** 20;

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join, resolve } from "node:path";
 import { type Diagnostic, isError } from "../../base/diagnostic.js";
+import { locationOf } from "../../base/module-location.js";
 import type { Source } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
 import { loadTla, type TlaCompilation, type TlcView } from "../../languages.js";
@@ -13,7 +14,7 @@ import { sanitize } from "../../report/printable-text.js";
 import { plain } from "../../report/style.js";
 import { readSpec } from "../read-spec.js";
 import type { TlcFlags } from "./flags.js";
-import { codes, formatLocation, formatNow, locationOf, type Messages } from "./messages.js";
+import { codes, formatLocation, formatNow, type Messages } from "./messages.js";
 
 /** What the parts of the command share. */
 export interface Job {

@@ -1,4 +1,4 @@
-import { basename } from "node:path";
+import { locationOf } from "../../base/module-location.js";
 import type { Source, Span } from "../../base/source.js";
 import { sanitize } from "../../report/printable-text.js";
 import type { TlcFlags } from "./flags.js";
@@ -96,13 +96,6 @@ export class Messages {
 /** The text of a spec can neither control a terminal nor forge a frame. */
 function printable(text: string): string {
   return text.split("\n").map(sanitize).join("\n").replaceAll("@!@!@", "@!@ !@");
-}
-
-export function locationOf(source: Source, inTable: Span) {
-  const span = source.origin(inTable);
-  const [begin, end] = [source.position(span.start), source.position(Math.max(span.start, span.end - 1))];
-  const module = basename(source.fileAt(span.start).source.name).replace(/\.tla$/, "");
-  return { beginLine: begin.line, beginColumn: begin.column, endLine: end.line, endColumn: end.column, module };
 }
 
 export function formatLocation(source: Source, span: Span): string {

@@ -10,7 +10,6 @@ import { checkSupervised } from "../supervisor/supervised-check.js";
 import { send } from "../supervisor/supervisor-messages.js";
 import { printCoverage, writeDump } from "./dumps.js";
 import { type Failure, failuresOf, isOfPostcondition, printFailures, printPostconditions } from "./failures.js";
-import { FlagError } from "./flags.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation, formatNow } from "./messages.js";
 
@@ -152,16 +151,9 @@ function printProgress({ out }: Job, now: Progress): void {
   out.note(codes.progress, `Progress(${now.depth}) at ${formatNow()}: ${counts}`);
 }
 
-/**
- * Simulates the model, prints the result, and returns the exit status.
- *
- * @throws FlagError if the model has a liveness property
- */
+/** Simulates the model, prints the result, and returns the exit status. */
 export async function runSimulation(job: Job): Promise<number> {
-  const { flags, out, model, view } = job;
-  const liveness = view.claims.find(({ part }) => part === "liveness");
-  if (liveness !== undefined)
-    throw new FlagError(`\`-simulate\` cannot check the liveness property ${liveness.name}: remove it from the .cfg`);
+  const { flags, out, model } = job;
   const { seed, depth, simulation, seconds = Number.POSITIVE_INFINITY } = flags;
   const interrupt = new Interrupt();
   send({ kind: "begun", seconds: flags.seconds, isResumed: false });
@@ -171,6 +163,7 @@ export async function runSimulation(job: Job): Promise<number> {
     steps: depth < 0 ? 2 ** 31 - 1 : depth - 1,
     seconds,
     isEndedByViolation: true,
+    liveness: { onSkipped: (name, reason) => out.caution(`The liveness of ${name} is not checked: ${reason}.`) },
     signal: interrupt.signal,
     workers: affordableWorkers(flags.workers),
     threads: new NodeThreads(),

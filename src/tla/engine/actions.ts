@@ -78,7 +78,10 @@ function withoutExists(term: Term): Term {
 }
 
 /** Returns the text of the definition that names an action. */
-export function wholeSpan({ span, body = span }: NamedAction, { spec: { source } }: Evaluator): Span {
+export function wholeSpan(
+  { span, body = span }: Pick<NamedAction, "span" | "body">,
+  { spec: { source } }: Evaluator,
+): Span {
   return source.fileAt(span.start).start === source.fileAt(body.start).start ? cover(span, body) : span;
 }
 

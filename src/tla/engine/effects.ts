@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Span } from "../../base/source.js";
 import type { Datum } from "../../engine/datum.js";
 import { SearchCounters } from "../../engine/search-counters.js";
@@ -18,6 +19,7 @@ import {
   ValueError,
 } from "../values/index.js";
 import type { Machine } from "./machine.js";
+import { describeAction, describeSpec, REVISION, UNKNOWN_ACTION } from "./reflection.js";
 import type { State } from "./state.js";
 
 /*
@@ -26,16 +28,16 @@ import type { State } from "./state.js";
  * Random numbers depend on the seed and the state alone, so a state always has the same successors.
  */
 
-/** Keys of `TLCGet` that TLC has, and that describe its own data structures. */
-const UNSUPPORTED_KEYS = ["spec", "action", "revision"];
+/** Keys of `TLCGet` whose values never change. */
+export const CONSTANT_KEYS = ["config", "spec", "revision"];
 /** Keys whose values depend only on the state. */
-export const STABLE_KEYS = ["level", "trace", "config"];
+export const STABLE_KEYS = ["level", "trace", "action", ...CONSTANT_KEYS];
 const COUNTS = ["queue", "distinct", "initial", "generated", "diameter", "duration"] as const;
 
 export class Effects {
   readonly hooks: Hooks = {
     print: (text) => {
-      if (this.#isLive) this.onPrint?.(text);
+      if (this.#isLive && !this.isReplaying) this.onPrint?.(text);
     },
     mayWrite: () => (this.#isLive && !this.isReplaying) || this.isWritingOnly,
     random: (bound) => this.#random(bound),
@@ -53,6 +55,8 @@ export class Effects {
   onPrint: ((text: string) => void) | undefined;
   /** The state in `Machine.now`; undefined for constants and the initial predicate. */
   state: State | undefined;
+  /** The state in `Machine.next`; undefined while `Next` makes it. */
+  after: State | undefined;
   /** Counts the random numbers, and the reads of counters and of registers that the search has written. */
   volatileReads = 0;
   /** As in TLC, a successor counts as `generated` in its constraints, and a new state as `found` in its invariants. */
@@ -61,10 +65,14 @@ export class Effects {
   isExitRequested = false;
   /** While it is true, files are written although nothing else has an effect. */
   isWritingOnly = false;
+  /** True while a walk is taken again, which writes only registers. */
   isReplaying = false;
 
   readonly #machine: Machine;
+  /** The values of `TLCGet("spec")`, and of `TLCGet("action")` by instance. */
+  readonly #descriptions = new Map<number | "spec" | undefined, Value>();
   #isLive = false;
+  #isInAlias = false;
   #counters = new SearchCounters();
   #initialBranches = 0;
   #startTime = Date.now();
@@ -76,6 +84,7 @@ export class Effects {
   readonly #written = new Set<Value>();
   /** The state of the random generator; undefined before the first number of an evaluation. */
   #stream: number | undefined;
+  /** Defined while a constraint is evaluated. */
   #salt: (() => string) | undefined;
 
   constructor(machine: Machine) {
@@ -134,6 +143,15 @@ export class Effects {
     } finally {
       this.state = state;
       this.#stream = stream;
+    }
+  }
+
+  inAlias<T>(evaluate: () => T): T {
+    this.#isInAlias = true;
+    try {
+      return evaluate();
+    } finally {
+      this.#isInAlias = false;
     }
   }
 
@@ -241,6 +259,14 @@ export class Effects {
         const seed = { string: String(options.seed ?? 0) };
         return record({ mode: { string: options.mode ?? "bfs" }, deadlock: checksDeadlock, worker: 1, seed });
       }
+      case "revision":
+        return fromDatum(heap, REVISION);
+      case "spec":
+        return cached(this.#descriptions, name, () => fromDatum(heap, describeSpec(this.#machine)));
+      case "action":
+        return this.#action(this.state?.instance);
+      case "action'":
+        return this.#action((this.after ?? this.#machine).instance);
       case "all":
       case "all:named":
         return this.#all(name === "all" ? "integer" : "string");
@@ -250,10 +276,19 @@ export class Effects {
       case "-Dtlc2.tool.impl.Tool.cdot":
         return fromString(heap, "true");
       default: {
-        const isKnown = UNSUPPORTED_KEYS.includes(name) || name.startsWith("-D");
+        const isKnown = name.startsWith("-D");
         throw new ValueError("key", `\`TLCGet(${JSON.stringify(name)})\` is not ${isKnown ? "supported" : "defined"}`);
       }
     }
+  }
+
+  /** A search keeps one of the ways to a state. TLC has a placeholder there, with which a claim would mean nothing. */
+  #action(instance: number | undefined): Value {
+    const { heap, options } = this.#machine;
+    if (this.#isInAlias || options.mode === "simulate")
+      return cached(this.#descriptions, instance, () => fromDatum(heap, describeAction(this.#machine, instance)));
+    if (options.staysInConstraints || this.#salt !== undefined) return fromDatum(heap, UNKNOWN_ACTION);
+    throw new ValueError("key", '`TLCGet("action")` is known only in `ALIAS` and in a simulation');
   }
 
   #counts(): Record<(typeof COUNTS)[number], number> {

@@ -1,9 +1,10 @@
+import { present } from "../../base/present.js";
 import type { Finding } from "../../engine/result.js";
 import type { ExprNode, Named } from "../core.js";
 import type { Term } from "../evaluate/index.js";
 import { bodyOf, reachedFrom, searchedIn } from "../evaluate/index.js";
 import { nativeOf } from "../library/index.js";
-import { STABLE_KEYS } from "./effects.js";
+import { CONSTANT_KEYS, STABLE_KEYS } from "./effects.js";
 import type { Machine } from "./machine.js";
 import { MAX_DEPTH, partOf, unfolded } from "./terms.js";
 
@@ -56,6 +57,24 @@ export function unrepeatableCall(machine: Machine): ExprNode<"call"> | undefined
   return effectsInSearch(machine).find((call) => !isPrint(call));
 }
 
+/** Returns a call in the steps, the fairness or a property whose result depends on more than the variables. */
+export function pathDependentCall(machine: Machine, claim: number): ExprNode<"call"> | undefined {
+  const { spec, evaluator, behaviour, claims } = machine;
+  const { next, temporal } = present(behaviour);
+  const { name, conjuncts } = present(claims[claim]);
+  const hasEffect = ({ term }: { readonly term: Term }): boolean => evaluator.hasEffect(term);
+  const named = [
+    ...([next, ...temporal].some(hasEffect) ? [spec.specification, spec.next] : []),
+    ...(conjuncts.some(hasEffect) ? spec.properties.filter((each) => each.name === name) : []),
+  ];
+  return effectsIn(named, machine).find((call) => !isPrint(call) && !hasFixedResult(call));
+}
+
+function hasFixedResult({ target: { name }, args: [key] }: ExprNode<"call">): boolean {
+  if (/(^|!)TLCGet$/.test(name)) return key?.kind === "string" && CONSTANT_KEYS.includes(key.value);
+  return /(^|!)TLCSet$/.test(name);
+}
+
 /** True if it matters when and how often the constraints of a state are evaluated. */
 export function hasVolatileConstraints(machine: Machine): boolean {
   const { spec, evaluator } = machine;
@@ -67,7 +86,8 @@ export function hasVolatileConstraints(machine: Machine): boolean {
   if (spec.constraints.length > 0 && keysIn(spec.actionConstraints).some((key) => !STABLE_KEYS.includes(key)))
     return true;
   return spec.constraints.some(
-    (each) => keysIn([each]).some((key) => key !== "config") && !boundsLevel(machine, evaluator.term(each.expr)),
+    (each) =>
+      keysIn([each]).some((key) => !CONSTANT_KEYS.includes(key)) && !boundsLevel(machine, evaluator.term(each.expr)),
   );
 }
 

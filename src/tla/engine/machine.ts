@@ -174,7 +174,12 @@ export class Machine {
     const isNextOutside = (): boolean =>
       effects.aside(() => {
         const before = now.slice();
-        effects.state &&= { values: next, level: effects.state.level + 1, before: effects.state };
+        effects.state &&= {
+          values: next,
+          level: effects.state.level + 1,
+          before: effects.state,
+          instance: this.instance,
+        };
         now.set(next);
         const isOutside = isAnyFalse(constraints);
         now.set(before);

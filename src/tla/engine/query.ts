@@ -51,7 +51,10 @@ export function compileAlias(machine: Machine): (state: State, after?: State) =>
   return (state, after = state) => {
     load(machine, state, after);
     machine.effects.beginState();
-    const value = catchFault(code, ({ message }) => ({ fault: message }));
+    const value = catchFault(
+      () => machine.effects.inAlias(code),
+      ({ message }) => ({ fault: message }),
+    );
     if (typeof value !== "object" || value === null || !("record" in value)) return [{ name: alias.name, value }];
     return value.record.flatMap(([name, field]) => {
       const own = state.values[spec.variables.findIndex((variable) => variable.name === name)];

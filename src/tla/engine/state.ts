@@ -20,6 +20,7 @@ export function load(machine: Machine, state: State, after?: State): void {
   machine.now.set(state.values);
   if (after !== undefined) machine.next.set(after.values);
   machine.effects.state = state;
+  machine.effects.after = after;
 }
 
 /** Returns the successor that the machine is visiting. */

@@ -10,7 +10,7 @@ import {
 } from "../../engine/transition-system.js";
 import type { Term } from "../evaluate/index.js";
 import { UNSET } from "../values/index.js";
-import { effectsInSearch, unrepeatableCall } from "./findings.js";
+import { unrepeatableCall } from "./findings.js";
 import { identified } from "./identity.js";
 import type { Machine, Predicate } from "./machine.js";
 import { mayDisagreeWithNext, originsOf } from "./origins.js";
@@ -122,7 +122,7 @@ export class TlaSystem implements TransitionSystem<State> {
   }
 
   get hasEffects(): boolean {
-    return effectsInSearch(this.#machine).length > 0;
+    return this.#hasEffects;
   }
 
   isExitRequested(): boolean {

@@ -74,10 +74,11 @@ function sum(left: Code, right: Code, sign: 1 | -1, call: Slow): Code {
   };
 }
 
-/** Under a prime, `TLCGet("level")` is the level of the successor. */
+/** Under a prime, `TLCGet` of `"level"` and `"action"` describes the successor. */
 function inNextState(get: Native): Native {
   const run: Native["run"] = (natives, key) => {
     const { heap } = natives;
+    if (key === fromString(heap, "action")) return get.run(natives, fromString(heap, "action'"));
     const found = get.run(natives, key);
     return key === fromString(heap, "level") ? fromInteger(heap, toInteger(heap, found) + 1) : found;
   };

@@ -3,9 +3,11 @@ import type { Assumptions, Fairness, Property, TemporalSemantics } from "../../e
 import { resultOrFault, type TransitionSystem, type Truth } from "../../engine/transition-system.js";
 import { explainClaim } from "../engine/engine.js";
 import { decidingParts } from "../engine/explain/predicate.js";
+import { oneLine } from "../engine/explain/text.js";
+import { pathDependentCall } from "../engine/findings.js";
 import { hasKeys } from "../engine/identity.js";
 import type { Machine, Predicate } from "../engine/machine.js";
-import { load, type State } from "../engine/state.js";
+import { hashValues, haveSameValues, load, type State } from "../engine/state.js";
 import type { Term } from "../evaluate/index.js";
 import { livenessOf } from "./liveness.js";
 import { RecordedSystem } from "./recorded-system.js";
@@ -50,6 +52,18 @@ export function temporalSemantics(machine: Machine, system: TransitionSystem<Sta
     },
     hasSteps: (state) => record === undefined || record.stepsOf(state) !== undefined,
     doubt: record?.doubt,
+    ofWalks: {
+      hash: ({ values }) => hashValues(values),
+      equals: (left, right) => haveSameValues(left.values, right.values),
+      actorOf(before, after) {
+        load(machine, before, after);
+        return liveness.actors.ofStep();
+      },
+      obstacleTo(claim) {
+        const call = pathDependentCall(machine, claim);
+        return call && `\`${oneLine(machine.evaluator, call)}\` can have another value when a state repeats`;
+      },
+    },
     fairness: NO_GROUPS,
     fairnessFault: undefined,
     staysInConstraints: machine.options.staysInConstraints,

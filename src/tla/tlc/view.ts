@@ -15,10 +15,10 @@ import { datumCode } from "../engine/query.js";
 import { haveSameValues, load, type State } from "../engine/state.js";
 import { endingsOf, TlaSystem } from "../engine/system.js";
 import { unfolded } from "../engine/terms.js";
+import { actionOf, initialActionOf, type TlcAction } from "../engine/tlc-actions.js";
 import { reachedFrom } from "../evaluate/index.js";
 import { isTautologyForTlc, tlcStatusOfViolation } from "../temporal/tlc-status.js";
 import { fromDatum, toDatum } from "../values/index.js";
-import { actionOf, initialActionOf, type TlcAction } from "./actions.js";
 
 export interface TlcState {
   /** The action of the step to it; undefined for an initial state. */
@@ -31,6 +31,8 @@ export interface TlcState {
 
 export interface TlcTrace {
   readonly states: readonly TlcState[];
+  /** The first reason why a state has its variables in place of the `ALIAS`. */
+  readonly aliasProblem: string | undefined;
   /** `action` is undefined if the behaviour stays in the last state. */
   readonly loop: { readonly start: number; readonly action: TlcAction | undefined } | undefined;
 }
@@ -99,22 +101,26 @@ export class TlcView {
   trace({ states: described, loop, omitted = 0 }: Trace): TlcTrace {
     const { heap, spec } = this.#machine;
     const states: State[] = [];
-    for (const { values } of described) {
+    for (const { values, step } of described) {
       const ids = Int32Array.from(values, (datum) => fromDatum(heap, datum));
-      states.push({ values: ids, level: omitted + states.length + 1, before: states.at(-1) });
+      const before = states.at(-1);
+      const instance = before && this.#instanceBetween(before, ids, step?.name);
+      states.push({ values: ids, level: omitted + states.length + 1, before, instance });
     }
     const last = states.at(-1);
     const start = loop && states[loop.start];
+    const back = loop?.back && this.#instanceBetween(present(last), present(start).values, loop.back.name);
+    const end = start && { ...start, instance: back ?? start.instance };
+    const problems: string[] = [];
+    const shown = states.map((state, at) => ({
+      action: state.instance === undefined ? undefined : this.#action(state.instance),
+      values: this.#alias(state, states[at + 1] ?? end ?? state, problems) ?? this.#variables(state),
+      view: this.#evaluate(spec.view, state),
+    }));
     return {
-      states: states.map((state, at) => ({
-        action: state.before && this.#actionBetween(state.before, state, described[at]?.step?.name),
-        values: this.#alias(state, states[at + 1] ?? start ?? state) ?? this.#variables(state),
-        view: this.#evaluate(spec.view, state),
-      })),
-      loop: loop && {
-        start: loop.start,
-        action: loop.back && this.#actionBetween(present(last), present(start), loop.back.name),
-      },
+      states: shown,
+      aliasProblem: problems[0],
+      loop: loop && { start: loop.start, action: back === undefined ? undefined : this.#action(back) },
     };
   }
 
@@ -156,15 +162,16 @@ export class TlcView {
   }
 
   /** An action that reads registers may have other successors now than during the search. Then its name decides. */
-  #actionBetween(before: State, after: State, name: string | undefined): TlcAction {
-    const machine = this.#machine;
-    const ending = endingsOf(machine, before).find(({ next }) => next && haveSameValues(next.values, after.values));
-    return this.#action(
+  #instanceBetween(before: State, after: Int32Array, name: string | undefined): number {
+    const { instances } = this.#machine;
+    const endings = endingsOf(this.#machine, before).filter(({ next }) => next && haveSameValues(next.values, after));
+    const ending = endings.find(({ instance }) => instances[instance]?.name === name) ?? endings[0];
+    return (
       ending?.instance ??
-        Math.max(
-          0,
-          machine.instances.findIndex((each) => each.name === name),
-        ),
+      Math.max(
+        0,
+        instances.findIndex((each) => each.name === name),
+      )
     );
   }
 
@@ -174,25 +181,28 @@ export class TlcView {
   }
 
   /** Returns the fields in the written order; undefined if the alias is no record or has an error. */
-  #alias(state: State, after: State): readonly NamedValue[] | undefined {
+  #alias(state: State, after: State, problems: string[]): readonly NamedValue[] | undefined {
     const { spec, evaluator } = this.#machine;
     // Animations write a picture of each state of a trace.
     this.#machine.effects.isWritingOnly = true;
-    const value = this.#evaluate(spec.alias, state, after);
+    const value = this.#machine.effects.inAlias(() => this.#evaluate(spec.alias, state, after, problems));
     this.#machine.effects.isWritingOnly = false;
-    if (typeof value !== "object" || value === null || !("record" in value)) return undefined;
+    if (typeof value !== "object" || value === null || !("record" in value)) {
+      if (value !== undefined) problems.push("its value is not a record");
+      return undefined;
+    }
     const { expr } = unfolded(evaluator, evaluator.term(present(spec.alias).expr));
     const order = expr.kind === "record" ? expr.fields.map(({ name }) => name) : [];
     const fields = value.record.map(([name, field]) => ({ name, value: field }));
     return fields.sort((one, other) => order.indexOf(one.name) - order.indexOf(other.name));
   }
 
-  #evaluate(named: Named | undefined, state: State, after?: State): Datum | undefined {
+  #evaluate(named: Named | undefined, state: State, after?: State, problems?: string[]): Datum | undefined {
     if (named === undefined) return undefined;
     const machine = this.#machine;
     const code = cached(this.#codes, named, () => datumCode(machine, machine.evaluator.term(named.expr)));
     load(machine, state, after);
     machine.effects.beginState();
-    return catchFault(code, () => undefined);
+    return catchFault(code, ({ message }) => void problems?.push(message));
   }
 }

@@ -283,8 +283,13 @@ Sym == Permutations(P)`;
   });
 
   test("a key that is not supported is an error with its name", async () => {
+    const { faults } = await run(counting('x\' = TLCGet("-Dother")', ""), INIT_NEXT);
+    expect(faults[0]?.fault.message).toBe('`TLCGet("-Dother")` is not supported');
+  });
+
+  test("a step of a search cannot read the action", async () => {
     const { faults } = await run(counting('x\' = TLCGet("action")', ""), INIT_NEXT);
-    expect(faults[0]?.fault.message).toBe('`TLCGet("action")` is not supported');
+    expect(faults[0]?.fault.message).toContain("is known only in `ALIAS` and in a simulation");
   });
 
   test("a random successor depends on the seed and the state", () => {

@@ -102,13 +102,12 @@ describe("flags", () => {
   test.each([
     ["-dfid 3", "`-dfid` is not supported"],
     ["-simulate file=a", "`-simulate file=a` is not supported"],
-    ["-dump dot,snapshot a", "`-dump snapshot` is not supported"],
+    ["-dump dot,constrained a", "`-dump constrained` is not supported"],
     ["-dumpTrace tlcaction a", "`-dumpTrace tlcaction` is not supported"],
     ["-simulate -continue", "`-continue with -simulate` is not supported"],
     ["-workers 0", "needs a positive number"],
     ["-config", "needs a value"],
     ["Other", "there are two modules"],
-    ["-simulate", "cannot check the liveness property P"],
   ])("%s is refused", async (flags, message) => {
     expect(await tlc("Lasso", ...flags.split(" "))).toEqual({ status: 1, text: expect.stringContaining(message) });
   });
@@ -186,7 +185,77 @@ test("a primed level is that of the successor", async () => {
   expect([status, /\d+ distinct states found/.exec(text)?.[0]]).toEqual([0, "3 distinct states found"]);
 });
 
+describe("-simulate with liveness", () => {
+  const actions = String.raw`VARIABLE x
+Turn == x < 3 /\ x' = (x + 1) % 3
+Leave == x = 2 /\ x' = 9
+Up == x' = x + 1
+Safe == x = 0 /\ [][Turn \/ Leave]_x
+Parity == x % 2
+Small == x < 3
+P == <>(x = 9)`;
+  const run = (spec: string, section = "", depth = "8") => {
+    const name = write("Live", `${actions}\nSpec == ${spec}`, `SPECIFICATION Spec PROPERTY P ${section}`);
+    return tlc(name, "-simulate", "num=20", "-depth", depth, "-seed", "1", "-deadlock");
+  };
+
+  test.each([
+    ["Safe", "", 13, "Stuttering"],
+    ["Safe /\\ WF_x(Turn) /\\ WF_x(Leave)", "", 13, "Back to state 1: <Turn"],
+    ["Safe /\\ WF_x(Turn) /\\ SF_x(Leave)", "", 0, ""],
+    ["Safe /\\ WF_x(Turn) /\\ SF_x(Leave)", "CONSTRAINT Small", 0, ""],
+    ["x = 0 /\\ [][Up]_x /\\ WF_x(Up)", "", 0, ""],
+    ["x = 0 /\\ [][Up]_x /\\ WF_x(Up)", "VIEW Parity", 0, ""],
+    ["x = 0 /\\ [][Up]_x", "INVARIANT Small", 12, ""],
+    ["x = RandomElement({0, 1}) /\\ [][Turn]_x", "", 13, ""],
+    ["Safe /\\ WF_x(Turn /\\ <<1>>[x] = 1)", "", 75, "Evaluating property P failed"],
+    [`x = 0 /\\ [][IF TLCGet("level") < 20 THEN Turn ELSE Up]_x /\\ WF_x(Turn \\/ Up)`, "", 0, "P is not checked"],
+  ])("%s %s has the status %i", async (spec, section, status, text) => {
+    expect(await run(spec, section)).toEqual({ status, text: expect.stringContaining(text) });
+  });
+
+  test("an endless walk is checked", async () => {
+    expect((await run("x = 0 /\\ [][Turn]_x /\\ WF_x(Turn)", "", "-1")).status).toBe(13);
+  });
+});
+
+describe("TLCGet about the run", () => {
+  const body = String.raw`VARIABLE x
+Init == x = 0
+A(n) == x = 0 /\ x' = n
+B == x > 0 /\ x' = x + 1
+Next == B \/ \E n \in {1} : A(n)
+I == x < 2
+Name == TLCGet("action").name
+C == PrintT(<<x, Name>>)
+AC == PrintT(<<Name, Name'>>)
+Shown == [by |-> Name]
+Partial == [n |-> TLCGet("action").context.n]
+ASSUME TLCGet("revision").timestamp > 1700000000
+ASSUME {<<a.name, a.location.beginLine>> : a \in TLCGet("spec").actions} = {<<"A", 5>>, <<"B", 6>>}
+ASSUME {i.name : i \in TLCGet("spec").invariants} = {"I"} /\ TLCGet("spec").impliedtemporals = {}`;
+  const lines = async (section: string, pattern: RegExp, ...flags: string[]) =>
+    (await tlc(write("About", body, `INIT Init NEXT Next INVARIANT I ${section}`), ...flags)).text.match(pattern);
+
+  test("an ALIAS knows the action, and warns where it fails", async () => {
+    expect(await lines("ALIAS Shown", /^(by =|Warning).*/gm)).toEqual(['by = "Init"', 'by = "A"', 'by = "B"']);
+    expect(await lines("ALIAS Partial", /ALIAS fails|^. = \d/gm)).toEqual(["ALIAS fails", "x = 0", "n = 1", "x = 2"]);
+    expect(await lines("ALIAS I", /not a record/g)).toHaveLength(1);
+  });
+
+  test("a constraint knows it only in a simulation, which prints each line once", async () => {
+    expect(await lines("CONSTRAINT C", /^<<1.*/gm)).toEqual(['<<1, "UnnamedAction">>']);
+    expect(await lines("CONSTRAINT C", /^<<.*/gm, "-simulate")).toEqual(['<<0, "Init">>', '<<1, "A">>', '<<2, "B">>']);
+    expect(await lines("ACTION_CONSTRAINT AC", /^<<.*/gm, "-simulate")).toEqual(['<<"Init", "A">>', '<<"A", "B">>']);
+  });
+});
+
 describe("files", () => {
+  test("-dump dot,snapshot writes the graph twice", async () => {
+    await tlc("Constraint", "-dump", "dot,snapshot", path("twice"));
+    expect(read("twice_snapshot.dot")).toBe(read("twice.dot"));
+  });
+
   test("-dump writes the states", async () => {
     await tlc("Constraint", "-dump", path("all"));
     expect(read("all.dump")).toBe("State 1:\nx = 0\n\nState 2:\nx = 1\n\n");

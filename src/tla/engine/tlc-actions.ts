@@ -1,9 +1,9 @@
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { NamedValue } from "../../engine/result.js";
-import { datumOf } from "../engine/explain/parts.js";
-import type { Machine } from "../engine/machine.js";
-import { calledDefinition, isConstant, unfolded } from "../engine/terms.js";
+import { datumOf } from "./explain/parts.js";
+import type { Machine } from "./machine.js";
+import { calledDefinition, isConstant, unfolded } from "./terms.js";
 
 /** A disjunct of the next-state action, or the initial predicate, as TLC names it. */
 export interface TlcAction {
