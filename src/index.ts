@@ -11,6 +11,7 @@ import type { Stepper as AnyStepper } from "./explore/stepper.js";
 import type { Model } from "./steps/model.js";
 
 export type { Diagnostic, Note, Severity } from "./base/diagnostic.js";
+export type * from "./base/editor/protocol.js";
 export type { WarningOptions } from "./base/option-warnings.js";
 export { type Position, Source, type Span } from "./base/source.js";
 export type { CheckOptions, Progress } from "./check/check.js";
@@ -88,7 +89,6 @@ export type { Threads } from "./search/runtime/team.js";
 export { type Disk, DiskError, type DiskFile } from "./search/storage/disk.js";
 export type { Compilation, CompileOptions } from "./steps/compile.js";
 export type { Model } from "./steps/model.js";
-export type * from "./steps/service/protocol.js";
 export type { Renaming } from "./steps/service/rename.js";
 export { semanticTokensLegend } from "./steps/service/semantic-tokens.js";
 export { createLanguageService, type LanguageService, type LanguageServiceOptions } from "./steps/service/service.js";

@@ -7,8 +7,8 @@ import {
   type ServerCapabilities,
   TextDocumentSyncKind,
 } from "vscode-languageserver/node";
+import type { EditorDiagnostic } from "../../base/editor/protocol.js";
 import { readVersion } from "../../node/version.js";
-import type { EditorDiagnostic } from "../../steps/service/protocol.js";
 import { semanticTokensLegend } from "../../steps/service/semantic-tokens.js";
 import { serveAnswers, toClientEdit, toMutable } from "./answers.js";
 import { actionsFor, FIX, needsFix } from "./basic-forms.js";

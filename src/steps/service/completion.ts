@@ -1,3 +1,4 @@
+import type { CompletionItem } from "../../base/editor/protocol.js";
 import { builtins, hidesBuiltin } from "../names/builtin-names.js";
 import { type AnySymbol, type ProcessSymbol, processNamedBy, type ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -14,7 +15,6 @@ import { docOf, kindText } from "./hover.js";
 import { aliasBefore, visibleNames } from "./imports.js";
 import { findCondition, isNarration } from "./narration.js";
 import { NAME_KINDS } from "./occurrences.js";
-import type { CompletionItem } from "./protocol.js";
 import { withoutConditions } from "./sentences.js";
 
 /** Values of `CompletionItemKind` in the protocol. */

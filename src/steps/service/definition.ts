@@ -1,11 +1,11 @@
+import { rangeOf } from "../../base/editor/positions.js";
+import type { DocumentLink, Location } from "../../base/editor/protocol.js";
 import type { Source, Span } from "../../base/source.js";
 import { isAbsolutePath } from "../../base/sources/paths.js";
 import { referencesAmong } from "../syntax/references.js";
 import { resolveUri, type SpecDocument } from "./document.js";
 import { declaringFile } from "./hover.js";
 import { type Named, spanOfDeclaration } from "./occurrences.js";
-import { rangeOf } from "./positions.js";
-import type { DocumentLink, Location } from "./protocol.js";
 import type { RelatedSpecs } from "./related-specs.js";
 
 /** Returns where the name at an offset is declared, or the start of the file that is named there. */

@@ -1,9 +1,9 @@
 import { type Diagnostic, isError } from "../../base/diagnostic.js";
+import { rangeOf } from "../../base/editor/positions.js";
+import type { CodeAction, EditorDiagnostic, Location } from "../../base/editor/protocol.js";
 import type { Source, Span } from "../../base/source.js";
 import { type Analysis, resolveUri, type SpecDocument } from "./document.js";
 import { importOf } from "./imports.js";
-import { rangeOf } from "./positions.js";
-import type { CodeAction, EditorDiagnostic, Location } from "./protocol.js";
 
 const START: Span = { start: 0, end: 0 };
 

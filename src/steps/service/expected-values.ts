@@ -1,8 +1,8 @@
+import type { CompletionItem } from "../../base/editor/protocol.js";
 import type { AnySymbol } from "../names/symbols.js";
 import type { Type } from "../typing/typed-spec.js";
 import { stateTypeOf, Unifier } from "../typing/unify.js";
 import type { Analysis } from "./document.js";
-import type { CompletionItem } from "./protocol.js";
 
 /** After other words, a condition can begin with a value of any type: `when count < 3`. */
 const BEFORE_WHOLE_VALUE = ["==", "!=", ":=", "="];

@@ -1,7 +1,7 @@
+import { rangeOf } from "../../base/editor/positions.js";
+import type { CompletionItem } from "../../base/editor/protocol.js";
 import { lineStart } from "../syntax/tokens.js";
 import { resolveUri, type SpecDocument } from "./document.js";
-import { rangeOf } from "./positions.js";
-import type { CompletionItem } from "./protocol.js";
 
 /** `CompletionItemKind.File` of the protocol. */
 const FILE = 17;

@@ -1,9 +1,9 @@
+import { positionAt } from "../../base/editor/positions.js";
+import type { FoldingRange } from "../../base/editor/protocol.js";
 import type { Source } from "../../base/source.js";
 import type { Comment } from "../syntax/ast.js";
 import { isFirstOnLine, type Token } from "../syntax/tokens.js";
 import type { ParsedText } from "./incremental-parser.js";
-import { positionAt } from "./positions.js";
-import type { FoldingRange } from "./protocol.js";
 
 /** Returns the braces, declarations and comments that take several lines. On one line, the outermost counts. */
 export function foldingRanges({ spec, tokens }: ParsedText, source: Source): readonly FoldingRange[] {

@@ -1,3 +1,5 @@
+import { rangeOf } from "../../base/editor/positions.js";
+import type { Hover } from "../../base/editor/protocol.js";
 import type { Source, Span } from "../../base/source.js";
 import { briefText } from "../../engine/datum-text.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
@@ -10,8 +12,6 @@ import { partsOf, Unifier } from "../typing/unify.js";
 import type { Analysis } from "./document.js";
 import { keywordHelpAt, orderHelpAt } from "./keyword-help.js";
 import { type Named, spanOfDeclaration } from "./occurrences.js";
-import { rangeOf } from "./positions.js";
-import type { Hover } from "./protocol.js";
 
 const MAX_LINES = 12;
 const MAX_VALUE_LENGTH = 200;

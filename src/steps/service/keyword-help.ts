@@ -1,6 +1,6 @@
+import { rangeOf } from "../../base/editor/positions.js";
+import type { Hover } from "../../base/editor/protocol.js";
 import type { Analysis } from "./document.js";
-import { rangeOf } from "./positions.js";
-import type { Hover } from "./protocol.js";
 import { isKeyword } from "./semantic-tokens.js";
 
 /** Words, and one line of help for them. Two words stand for either of them, if they stand together. */

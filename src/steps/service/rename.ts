@@ -1,10 +1,10 @@
 import { isError } from "../../base/diagnostic.js";
+import { rangeOf } from "../../base/editor/positions.js";
+import type { TextEdit, WorkspaceEdit } from "../../base/editor/protocol.js";
 import { isReserved } from "../syntax/errors.js";
 import { scan } from "../syntax/tokens.js";
 import type { Analysis, SpecDocument } from "./document.js";
 import type { Named } from "./occurrences.js";
-import { rangeOf } from "./positions.js";
-import type { TextEdit, WorkspaceEdit } from "./protocol.js";
 import type { RelatedSpecs } from "./related-specs.js";
 
 /** Either the edits, or the reason why the name cannot be changed. */

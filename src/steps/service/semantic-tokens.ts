@@ -1,11 +1,11 @@
+import { positionAt } from "../../base/editor/positions.js";
+import type { SemanticTokens } from "../../base/editor/protocol.js";
 import type { Source, Span } from "../../base/source.js";
 import { isVarParameter } from "../names/symbols.js";
 import { isReserved } from "../syntax/errors.js";
 import { DECLARING, type Token } from "../syntax/tokens.js";
 import type { Analysis } from "./document.js";
 import { NAME_KINDS, type Occurrence } from "./occurrences.js";
-import { positionAt } from "./positions.js";
-import type { SemanticTokens } from "./protocol.js";
 
 /** The legend of semantic tokens, for the capabilities of a server. */
 export const semanticTokensLegend = {

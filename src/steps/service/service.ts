@@ -1,14 +1,4 @@
-import { isStackOverflow } from "../../base/limits.js";
-import { stackTooSmall } from "../syntax/errors.js";
-import { format } from "../syntax/print.js";
-import { completionAt } from "./completion.js";
-import { definitionAt, linksIn, referencesAt } from "./definition.js";
-import { editorDiagnostics, fixesIn, importedDiagnostics } from "./diagnostics.js";
-import { SpecDocument } from "./document.js";
-import { fileCompletionAt } from "./file-completion.js";
-import { foldingRanges } from "./folding.js";
-import { hoverAt } from "./hover.js";
-import { offsetAt, rangeOf, spanOf } from "./positions.js";
+import { offsetAt, rangeOf, spanOf } from "../../base/editor/positions.js";
 import type {
   CodeAction,
   CompletionItem,
@@ -25,7 +15,17 @@ import type {
   TextPosition,
   TextRange,
   WorkspaceSymbol,
-} from "./protocol.js";
+} from "../../base/editor/protocol.js";
+import { isStackOverflow } from "../../base/limits.js";
+import { stackTooSmall } from "../syntax/errors.js";
+import { format } from "../syntax/print.js";
+import { completionAt } from "./completion.js";
+import { definitionAt, linksIn, referencesAt } from "./definition.js";
+import { editorDiagnostics, fixesIn, importedDiagnostics } from "./diagnostics.js";
+import { SpecDocument } from "./document.js";
+import { fileCompletionAt } from "./file-completion.js";
+import { foldingRanges } from "./folding.js";
+import { hoverAt } from "./hover.js";
 import { RelatedSpecs } from "./related-specs.js";
 import { type Renaming, renameAt } from "./rename.js";
 import { semanticTokensOf } from "./semantic-tokens.js";

@@ -1,10 +1,10 @@
+import type { SignatureHelp } from "../../base/editor/protocol.js";
 import { builtins, hidesBuiltin } from "../names/builtin-names.js";
 import type { AnySymbol } from "../names/symbols.js";
 import { findOpenBracket, nestingOf, type Token } from "../syntax/tokens.js";
 import type { Analysis } from "./document.js";
 import { docOf, signatureOf } from "./hover.js";
 import { aliasBefore } from "./imports.js";
-import type { SignatureHelp } from "./protocol.js";
 
 /** Returns the parameters of the call around an offset, and which of them stands there. */
 export function signatureHelpAt(analysis: Analysis, offset: number): SignatureHelp | undefined {

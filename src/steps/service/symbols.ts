@@ -1,8 +1,8 @@
+import { rangeOf } from "../../base/editor/positions.js";
+import type { DocumentSymbol } from "../../base/editor/protocol.js";
 import type { Source } from "../../base/source.js";
 import type * as ast from "../syntax/ast.js";
 import { labelsIn, variantsIn } from "../syntax/visit.js";
-import { rangeOf } from "./positions.js";
-import type { DocumentSymbol } from "./protocol.js";
 
 /** For each kind of declaration: its name in words, and its `SymbolKind` in the protocol. */
 const KINDS = {

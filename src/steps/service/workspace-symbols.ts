@@ -1,5 +1,5 @@
+import type { DocumentSymbol, WorkspaceSymbol } from "../../base/editor/protocol.js";
 import type { SpecDocument } from "./document.js";
-import type { DocumentSymbol, WorkspaceSymbol } from "./protocol.js";
 import { symbolsIn } from "./symbols.js";
 
 /** Finds declarations in many specs. An editor asks after each letter, so the symbols of each text are kept. */

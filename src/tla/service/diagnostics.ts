@@ -1,15 +1,15 @@
 /* The errors of syntax, names and levels, as a check reports them. Nothing is evaluated. */
 import { type Diagnostic, isError } from "../../base/diagnostic.js";
-import { rangeOf } from "../../base/editor/positions.js";
+import { offsetAt, rangeOf } from "../../base/editor/positions.js";
 import type { EditorDiagnostic, Location } from "../../base/editor/protocol.js";
-import type { PlusCalChoice } from "../../base/pluscal.js";
 import { Source, type Span } from "../../base/source.js";
 import { guarded, loadSpec } from "../modules/index.js";
 import { Levels } from "../modules/levels.js";
-import { Loader } from "../modules/loader.js";
+import { Loader, type ModuleFinder } from "../modules/loader.js";
 import type { TlaFile } from "./file.js";
 import { type Files, fileNameOf } from "./files.js";
 import { isModuleAt } from "./names.js";
+import { readingsOf } from "./readings.js";
 
 const START: Span = { start: 0, end: 0 };
 
@@ -30,7 +30,7 @@ export class Diagnosis {
   }
 
   get errors(): number {
-    return this.diagnostics.filter(isShownError).length;
+    return this.diagnostics.filter(({ severity }) => severity === 1).length;
   }
 
   /** True if no module has changed, appeared or gone. */
@@ -41,44 +41,36 @@ export class Diagnosis {
     });
   }
 
-  readonly #findModule = (module: string): TlaFile | undefined => {
-    // The entry must be there even if reading throws.
-    this.#read.set(module, undefined);
-    return this.#read.set(module, this.files.readModule(module, this.root.uri)).get(module);
+  readonly #finder: ModuleFinder = {
+    pluscal: "algorithm",
+    findModule: (module) => {
+      // The entry must be there even if reading throws.
+      this.#read.set(module, undefined);
+      const file = this.files.readModule(module, this.root.uri);
+      this.#read.set(module, file);
+      return file && { name: file.name, text: readingsOf(file.text).main };
+    },
   };
 
   #ofConfig(): EditorDiagnostic[] {
     const { name, text } = this.root;
-    const { diagnostics, source } = loadSpec({ name, text, config: this.file, findModule: this.#findModule });
+    const { diagnostics, source } = loadSpec({ name, text: readingsOf(text).main, config: this.file, ...this.#finder });
     return this.#show(diagnostics, source);
   }
 
   /** The errors of an algorithm count even if a check would take the translation in the file. */
   #ofModule(): EditorDiagnostic[] {
-    const { shown, used } = this.#load("auto");
-    if (used === undefined) return shown;
-    const all = used.checked === "file" ? [...shown, ...this.#load("algorithm", true).shown] : shown;
-    if (used.translation !== "missing" || !all.some(isShownError)) return all;
-    // The algorithm may only illustrate a spec that is written by hand.
-    const asWritten = this.#load("file");
-    return asWritten.root?.names.has("Next") ? asWritten.shown : all;
+    const { file } = this;
+    const { main, algorithm } = readingsOf(file.text);
+    const isOfAlgorithm = ({ code, range }: EditorDiagnostic): boolean =>
+      code.startsWith("E14") || file.index.isInAlgorithm(offsetAt(file, range.start));
+    return [...this.#resolve(main), ...(algorithm === undefined ? [] : this.#resolve(algorithm).filter(isOfAlgorithm))];
   }
 
-  #load(pluscal: PlusCalChoice, isOnlyAlgorithm = false) {
-    const { file } = this;
-    const loader = new Loader(file, { findModule: this.#findModule, pluscal });
-    const root = guarded(loader.problems, 0, () => {
-      const module = loader.loadRoot();
-      if (module !== undefined) new Levels(loader, loader.problems).checkAll();
-      return module;
-    });
-    const { source } = loader.files;
-    const isWanted = ({ span = START, code }: Diagnostic): boolean => {
-      const { start } = source.origin(span);
-      return /^E14/.test(code) ? start <= file.text.length : file.index.isInAlgorithm(start);
-    };
-    const found = isOnlyAlgorithm ? loader.problems.list.filter(isWanted) : loader.problems.list;
-    return { root, shown: this.#show(found, source), used: loader.pluscal.find((each) => each.file === file.name) };
+  #resolve(text: string): EditorDiagnostic[] {
+    const loader = new Loader({ name: this.file.name, text }, this.#finder);
+    guarded(loader.problems, 0, () => loader.loadRoot() && new Levels(loader, loader.problems).checkAll());
+    return this.#show(loader.problems.list, loader.files.source);
   }
 
   /** Of another file, only the first error is shown. It stands at the name that leads there. */
@@ -121,8 +113,4 @@ export class Diagnosis {
     const found = earlier.flatMap((module) => named.find(({ text }) => text === module) ?? []);
     return found.at(-1) ?? named[0] ?? tokens[0] ?? START;
   }
-}
-
-function isShownError({ severity }: EditorDiagnostic): boolean {
-  return severity === 1;
 }

@@ -79,6 +79,13 @@ describe("errors", () => {
     expect(edit(text.replace("t := x", "t := ")).errors()).toEqual(["9: expected an expression, but found `;`"]);
   });
 
+  it("accepts added labels, an edited translation, and an algorithm that only illustrates", () => {
+    const labelled = rewriteModule(ALGORITHM.replace("read:", ""), { label: true }).rewritten?.module ?? "";
+    const edited = TRANSLATED.replace("Init ==", "Own == 1\nInit ==").replace("Inv == Low", "Inv == Own");
+    const illustrated = ALGORITHM.replace("Inv == Low", "VARIABLE x\nNext == x' = x");
+    expect([labelled, edited, illustrated].flatMap((text) => edit(text).errors())).toEqual([]);
+  });
+
   it("checks a configuration only if it has a module", () => {
     expect(edit("CONSTANT N = 1\nINIT Init NEXT Nxt", "Base.cfg").errors()).toEqual([
       "1: the module `Base` has no definition `Nxt`",
