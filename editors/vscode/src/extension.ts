@@ -1,4 +1,12 @@
-import { commands, type ExtensionContext, languages, type TextDocument, window, workspace } from "vscode";
+import {
+  CodeActionTriggerKind,
+  commands,
+  type ExtensionContext,
+  languages,
+  type TextDocument,
+  window,
+  workspace,
+} from "vscode";
 import { LanguageClient, State } from "vscode-languageclient/node";
 import { type CheckReport, stateNotification } from "../../../src/cli/lsp/protocol.js";
 import { isConfig, partnersOf } from "../../../src/cli/lsp/tla-models.js";
@@ -27,6 +35,11 @@ export async function activate(context: ExtensionContext): Promise<PreviewPlugin
     initializationOptions: { showMessages: false },
     middleware: {
       provideCodeLenses: async (document, token, next) => addExploreLenses((await next(document, token)) ?? []),
+      // In TLA+, every line offers the check. Only a request of the user gets it, or each would have a light bulb.
+      provideCodeActions: (document, range, request, token, next) => {
+        const isWanted = request.triggerKind === CodeActionTriggerKind.Invoke || request.diagnostics.length > 0;
+        return isWanted || document.languageId === "everystep" ? next(document, range, request, token) : [];
+      },
       executeCommand: async (command, args, next) => {
         // The explorer needs the report, and VS Code can wait for it.
         const report: CheckReport | undefined = await next(
