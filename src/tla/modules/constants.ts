@@ -215,6 +215,8 @@ export class Constants {
           const notes = [{ message: `the configuration gives one to ${quote(similar.text)}`, span: similar.span }];
           return { notes, hint: `did you mean ${quote(name)} there?` };
         }
+        if (name === "defaultInitValue")
+          return { hint: `add \`CONSTANT ${name} = ${name}\` to ${configName}, for variables without a first value` };
         const values = `\`CONSTANT ${name} = …\` to ${configName}, with a value like \`3\` or \`{a, b}\``;
         if (arity === 0) return { hint: `add ${values}, or pass \`--const ${name}=…\`` };
         return {

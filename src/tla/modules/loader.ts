@@ -189,6 +189,13 @@ export class Loader {
     return chosen;
   }
 
+  /** A translation in a comment, or behind the end of the module, is as good as none. */
+  #noteUnreadTranslation(file: string, { start, end }: Span, modules: readonly ast.Module[]): void {
+    if (modules.some(({ units }) => units.some(({ span }) => span.start < end && start < span.end))) return;
+    if (this.pluscal.at(-1)?.file === file) this.pluscal.pop();
+    this.pluscal.push({ file, translation: "missing", checked: "file" });
+  }
+
   #parse(file: TextFile, fileStart: number, expected: string | undefined, isBuiltIn: boolean): Parsed | undefined {
     const algorithm = this.#chooseTranslation(file, fileStart);
     if (algorithm?.diagnostics.some(isError)) return undefined;
@@ -197,6 +204,7 @@ export class Loader {
     const { modules, unparsed, interned, internedByModule, diagnostics } = parseModules(text, start);
     for (const diagnostic of diagnostics) this.problems.add(diagnostic);
     if (diagnostics.some(isError)) return undefined;
+    if (algorithm?.place !== undefined) this.#noteUnreadTranslation(file.name, algorithm.place, modules);
     const all = modules.map((syntax, index): Parsed => {
       const untranslated = index === 0 ? algorithm?.untranslated : undefined;
       return { syntax, interned: internedByModule[index] ?? interned, untranslated, isBuiltIn };

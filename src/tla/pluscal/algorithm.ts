@@ -4,12 +4,15 @@ import type { PlusCalChoice, TranslationState } from "../../base/pluscal.js";
 import type { Origin, Span } from "../../base/source.js";
 import { areSame, moveOrigins, partsOf } from "./comparison.js";
 import { findMarkers, isEdited, type Markers, storedChecksum } from "./markers.js";
+import type { PlusCalOptions } from "./options.js";
 import { type Translation, translate } from "./translate.js";
 
 export interface Chosen {
   readonly state: TranslationState;
   /** The file with a new translation, if that is to be checked. */
   readonly copy?: string;
+  /** The place of the translation that is to be checked, in the file table. */
+  readonly place?: Span;
   readonly origins: readonly Origin[];
   readonly diagnostics: readonly Diagnostic[];
   /** The errors to report if a name of the missing translation is needed. */
@@ -23,20 +26,27 @@ export interface PlacedText {
   readonly copyStart: number;
 }
 
+const MAX_RENAMINGS = 3;
+
 type File = PlacedText & Markers;
 
 interface Compared {
   readonly state: TranslationState;
   readonly origins: readonly Origin[];
-  /** The flags with which the file was translated, if they are known. */
-  readonly flags?: Flags;
+  /** The flag with which the two would match. */
+  readonly flag?: string | undefined;
   /** Why the two cannot be compared. */
   readonly reason?: Diagnostic | undefined;
 }
 
-/** A file does not record the flags with which it was translated. */
-const FLAGS = [{}, { fairness: "wf" }, { fairness: "sf" }, { fairness: "wfNext" }, { noDoneDisjunct: true }] as const;
-type Flags = (typeof FLAGS)[number];
+/** A file does not record its flags: a translation with `-wf` looks like one from before `fair` was deleted. */
+const FLAGS: readonly PlusCalOptions[] = [
+  {},
+  { fairness: "wf" },
+  { fairness: "sf" },
+  { fairness: "wfNext" },
+  { noDoneDisjunct: true },
+];
 
 /** Returns undefined if the file has no algorithm. */
 export function chooseTranslation(placed: PlacedText, choice: PlusCalChoice): Chosen | undefined {
@@ -52,16 +62,22 @@ export function chooseTranslation(placed: PlacedText, choice: PlusCalChoice): Ch
   }
   const written = text.slice(body.start, body.end);
   const compared: Compared = written.trim() === "" ? { state: "missing", origins: [] } : compare(file, body);
-  const { state, origins, flags } = compared;
+  const { state, origins } = compared;
   const isStale = state === "missing" ? choice !== "file" : state === "outdated" && choice === "auto";
   if (!isStale && choice !== "algorithm") {
     const kept = { state, origins: choice === "tlc" ? [] : origins, diagnostics: warningsOf(file, compared, false) };
-    return state === "missing" ? { ...kept, untranslated: [noTranslation(moved(file.keyword, start))] } : kept;
+    return state === "missing"
+      ? { ...kept, untranslated: [noTranslation(moved(file.keyword, start))] }
+      : { ...kept, place: moved(body, start) };
   }
-  const { translation, diagnostics } = translate(text, start, { ...flags, label: /\bLbl_\d/.test(written) });
+  const { translation, diagnostics } = translate(text, start, { label: /\bLbl_\d/.test(written) });
   if (translation !== undefined) {
     const warnings = choice === "algorithm" ? [] : warningsOf(file, compared, true);
-    return { state, ...copyWith(file, body, translation), diagnostics: [...warnings, ...diagnostics] };
+    return {
+      state,
+      ...copyWith(file, body, translation),
+      diagnostics: [...warnings, ...diagnostics, ...renamedNames(translation)],
+    };
   }
   const isNeeded = state !== "missing" || choice === "algorithm";
   return { state, origins: [], diagnostics: isNeeded ? diagnostics : [], untranslated: diagnostics.filter(isError) };
@@ -73,22 +89,27 @@ function compare(file: File, body: Span): Compared {
   const stored = storedChecksum(text, file, "pcal");
   let isChanged = stored !== undefined;
   let common: readonly Origin[] | undefined;
+  let flag: string | undefined;
   for (const flags of FLAGS) {
     const { translation, diagnostics } = translate(text, start, { ...flags, label: true });
     if (translation === undefined && common !== undefined) continue;
     if (translation === undefined) return { state: "not compared", origins: [], reason: diagnostics.find(isError) };
     const made = partsOf(translation.lines.join("\n"), 0);
     const origins = () => moveOrigins(translation.origins, made, written, moved(keyword, start));
-    if (made.size > 0 && areSame(made, written)) return { state: "current", origins: origins(), flags };
+    if (flag === undefined && made.size > 0 && areSame(made, written)) {
+      if (flags === FLAGS[0]) return { state: "current", origins: origins() };
+      flag = flags.fairness ?? "noDoneDisjunct";
+    }
     common ??= origins();
     if (translation.checksums.pcal === stored) isChanged = false;
   }
+  if (flag !== undefined && !isChanged) return { state: "different", origins: common ?? [], flag };
   // All fair algorithms have one checksum. But if the translation is as it was written, the algorithm has changed.
   isChanged ||= stored !== undefined && text.startsWith("--fair", keyword.start) && isEdited(text, file) === false;
   return { state: isChanged ? "outdated" : "different", origins: common ?? [] };
 }
 
-function copyWith(file: File, body: Span, translation: Translation): Pick<Chosen, "copy" | "origins"> {
+function copyWith(file: File, body: Span, translation: Translation): Pick<Chosen, "copy" | "origins" | "place"> {
   const { text, start, copyStart, keyword } = file;
   const made = `\n${translation.lines.join("\n")}\n`;
   const copy = text.slice(0, body.start) + made + text.slice(body.end);
@@ -102,17 +123,18 @@ function copyWith(file: File, body: Span, translation: Translation): Pick<Chosen
     { ...moved(after, copyStart + copy.length - text.length), source: moved(after, start), isCopy: true },
     ...translation.origins.map((each) => ({ ...each, ...moved(each, copyStart + body.start + 1) })),
   ];
-  return { copy, origins };
+  return { copy, origins, place: moved({ start: 0, end: made.length }, copyStart + body.start) };
 }
 
 function moved({ start, end }: Span, by: number): Span {
   return { start: start + by, end: end + by };
 }
 
-function warningsOf(file: File, { state, reason }: Compared, isTranslated: boolean): Diagnostic[] {
+function warningsOf(file: File, { state, reason, flag }: Compared, isTranslated: boolean): Diagnostic[] {
   if (state === "current" || state === "missing") return [];
   const { text, start, keyword, begin = keyword } = file;
-  const checked = isTranslated ? "the algorithm" : "the translation in the file";
+  const algorithm = isEdited(text, file) ? "the algorithm, without the edits of its translation" : "the algorithm";
+  const checked = isTranslated ? algorithm : "the translation in the file";
   const warn = (span: Span, message: string, advice: string) => [
     warning("W0201", moved(span, start), message, {
       hint: `Everystep checks ${checked}; ${advice}`,
@@ -126,8 +148,23 @@ function warningsOf(file: File, { state, reason }: Compared, isTranslated: boole
       "this PlusCal algorithm has changed since it was translated",
       "`everystep pcal` renews the file",
     );
+  if (flag !== undefined) {
+    const advice = `add \`\\* PlusCal options (${flag})\` to keep that, or renew it with \`everystep pcal\``;
+    return warn(begin, `this translation matches its algorithm only with the flag \`-${flag}\``, advice);
+  }
   const what = isEdited(text, file) ? "has been edited" : "differs from its algorithm";
   return warn(begin, `this translation of PlusCal ${what}`, "`check --pluscal algorithm` checks the algorithm");
+}
+
+/** A claim about `pc[p] = "cs"` says nothing about a process whose label has become `cs_`. */
+export function renamedNames({ renamings }: Translation): Diagnostic[] {
+  const [first, ...notes] = renamings.slice(0, MAX_RENAMINGS).map(({ subject, name, span }) => {
+    const old = subject.replace(/^./, (letter) => letter.toLowerCase());
+    return { span, message: `${old} is called \`${name}\` in TLA+` };
+  });
+  if (first === undefined) return [];
+  const hint = "the name is declared twice, and in a claim it means only the other one; give each its own name";
+  return [warning("W0221", first.span, first.message, { hint, notes })];
 }
 
 export const NO_TRANSLATION = "E0855";

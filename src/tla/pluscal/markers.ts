@@ -14,6 +14,10 @@ export interface Markers {
   readonly body: Span | undefined;
 }
 
+/** A marker is the first words of its line or comment. A sentence that mentions it is none. */
+const BEGIN = /BEGIN(?<=(?:^|\*)[^\w\r\n"`]*BEGIN) +TRANSLATION.*/m;
+const END = /^.*END(?<=(?:^|\*)[^\w\r\n"`]*END) +TRANSLATION/m;
+
 const CHECKSUMS = {
   pcal: /(ch(?:ec)?ksum\(p(?:lus)?cal\)\s*=\s*")([\da-f]*)"/i,
   tla: /(ch(?:ec)?ksum\(tla\+?\)\s*=\s*")([\da-f]*)"/i,
@@ -23,14 +27,15 @@ const CHECKSUMS = {
 export function findMarkers(text: string): Markers | undefined {
   const keyword = find(KEYWORD, text, 0);
   if (keyword === undefined) return undefined;
-  const begin = find(/BEGIN +TRANSLATION.*/, text, 0);
+  const begin = find(BEGIN, text, 0);
   if (begin === undefined) {
     const start = afterComment(text, keyword.start);
     return start === undefined ? undefined : { keyword, begin, body: { start, end: start } };
   }
   const start = find(/\r\n?|\n/, text, begin.end)?.end ?? text.length;
-  const end = find(/^.*END +TRANSLATION/m, text, start)?.start;
-  return { keyword, begin, body: end === undefined ? undefined : { start, end } };
+  const end = find(END, text, start)?.start;
+  const isOpen = end === undefined || (start <= keyword.start && keyword.start < end);
+  return { keyword, begin, body: isOpen ? undefined : { start, end } };
 }
 
 function find(pattern: RegExp, text: string, from: number): Span | undefined {

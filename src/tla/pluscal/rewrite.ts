@@ -1,6 +1,6 @@
 /* The texts that `everystep pcal` writes. */
 import { type Diagnostic, error } from "../../base/diagnostic.js";
-import { missingEnd } from "./algorithm.js";
+import { missingEnd, renamedNames } from "./algorithm.js";
 import { findMarkers, isEdited, lineEndOf, withTranslation } from "./markers.js";
 import type { PlusCalOptions } from "./options.js";
 import { type Translation, translate } from "./translate.js";
@@ -36,17 +36,25 @@ export function rewriteModule(
     options: { ...given, ...translation.options },
     configure: (old: string) => configuration(old, translation, lineEndOf(old || text)),
   };
-  return { rewritten, diagnostics };
+  return { rewritten, diagnostics: [...diagnostics, ...renamedNames(translation)] };
 }
 
-/** The lines above the last one that is added belong to the translator. */
+const ADDED_LINE =
+  /^(?:SPECIFICATION Spec|PROPERTY Termination|CONSTANT defaultInitValue = defaultInitValue) *(?:\r\n?|\n)/gm;
+
+/** Replaces the lines that a translator has added. Unlike `pcal.trans`, it keeps the user's lines among them. */
 function configuration(old: string, { lines, options }: Translation, lineEnd: string): string {
-  const own = old.replace(/^[\s\S]*?\\\* Add statements after this line\..*(?:\r\n?|\n)?/, "");
+  const own = old.replace(/^([\s\S]*?)\\\* Add statements after this line\..*(?:\r\n?|\n)?/, (_, above: string) =>
+    above.replace(ADDED_LINE, ""),
+  );
+  const stated = own.replace(/\\\*.*|\(\*[\s\S]*?(?:\*\)|$)/g, "");
   const hasDefault = lines.some((line) => line.startsWith("CONSTANT defaultInitValue"));
   const added = [
-    ...(/\bSPECIFICATION\b/.test(own.replace(/\\\*.*/g, "")) ? [] : ["SPECIFICATION Spec"]),
+    ...(/\b(?:SPECIFICATION|INIT)\b/.test(stated) ? [] : ["SPECIFICATION Spec"]),
     ...(options.termination ? ["PROPERTY Termination"] : []),
-    ...(hasDefault ? ["CONSTANT defaultInitValue = defaultInitValue"] : []),
+    ...(hasDefault && !/\bdefaultInitValue\s*(?:=|<-)/.test(stated)
+      ? ["CONSTANT defaultInitValue = defaultInitValue"]
+      : []),
     "\\* Add statements after this line.",
   ];
   return [...added, own].join(lineEnd);

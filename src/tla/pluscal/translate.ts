@@ -5,7 +5,7 @@ import { checksum } from "./checksum.js";
 import { writeDefinitions } from "./definitions.js";
 import { tooLarge } from "./errors.js";
 import { Jumps } from "./jumps.js";
-import { closeCalls, renameClashes } from "./names.js";
+import { closeCalls, type Renaming, renameClashes } from "./names.js";
 import type { PlusCalOptions } from "./options.js";
 import { printProgram } from "./printer.js";
 import { type ReadProgram, readProgram } from "./read.js";
@@ -25,6 +25,7 @@ export interface Translation {
   /** For words, statements, declarations and definitions. They nest, and are sorted by start, the outer one first. */
   readonly origins: readonly Origin[];
   readonly addedLabels: readonly { readonly name: string; readonly span: Span }[];
+  readonly renamings: readonly Renaming[];
   readonly checksums: { readonly pcal: string; readonly tla: string };
   /** The options that were given, with those in the file. */
   readonly options: TranslateOptions;
@@ -56,7 +57,8 @@ function translateProgram(read: ReadProgram, text: string, start: number, given:
   const { program, options, addedLabels, isFair } = read;
   const out = new Writer(given.lineWidth ?? LINE_WIDTH);
   const placeOf = placesIn(text, start);
-  for (const { subject, name, span } of renameClashes(program)) {
+  const renamings = renameClashes(program);
+  for (const { subject, name, span } of renamings) {
     // The place of a process is that of its keyword, and the place of `with (` is the parenthesis.
     const isProcess = program.threads.some((each) => each.span === span);
     const skipped = /^with\s*(?=\()/.exec(text.slice(span.start - start, span.end - start))?.[0].length ?? 0;
@@ -73,7 +75,7 @@ function translateProgram(read: ReadProgram, text: string, start: number, given:
   const { lines, origins } = out;
   // The translator writes the same checksum for every fair algorithm.
   const checksums = { pcal: checksum(isFair ? "fair" : printProgram(printed)), tla: checksum(lines.join("")) };
-  return { lines, origins, addedLabels, checksums, options };
+  return { lines, origins, addedLabels, renamings, checksums, options };
 }
 
 /** Returns the tree for the checksum: `pcal.trans` fails to rename the label in `call F(); goto a`. */

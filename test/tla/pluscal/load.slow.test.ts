@@ -24,6 +24,7 @@ const config = { name: "A.cfg", text: "SPECIFICATION Spec" };
 const translated = (text: string, options = {}) => rewriteModule(text, options).rewritten?.module ?? "";
 const broken = (text: string) => text.replace("x := x + 1", "x := x + 2");
 const unmarked = (text: string) => text.replace(/ \(chksum.*/, "");
+const BY_HAND = "VARIABLE x\nSpec == x = 0 /\\ [][x' = x]_x";
 const CURRENT = translated(RAW);
 
 function compiled(text: string, options: Partial<CompileTlaOptions> = {}) {
@@ -56,16 +57,42 @@ test.each([
   ["different", "algorithm", "algorithm", broken(unmarked(CURRENT))],
   ["not compared", "auto", "file", CURRENT.replace("add:", "add: if")],
   ["missing", "auto", "file", broken(CURRENT).replace(/.*TRANSLATION.*/g, "")],
+  ["different", "auto", "file", translated(RAW, { fairness: "sf" })],
+  ["missing", "auto", "file", `---- MODULE A ----\n${BY_HAND}\n====\n(* --algorithm A { { assert FALSE } } *)\n`],
+  ["missing", "auto", "file", translated(broken(RAW)).replace(/.*BEGIN[\s\S]*END T.*/, `(*\n$&\n*)\n${BY_HAND}`)],
 ] as const)("a translation that is %s, with %s: checks the %s", async (translation, pluscal, what, text) => {
   const result = await checked(compiled(text, { pluscal }));
   expect(result.pluscal).toEqual([{ file: "A.tla", translation, checked: what }]);
   expect([result.status, listCaveats(result).length]).toEqual(what === "file" ? ["holds", 1] : ["fails", 0]);
 });
 
-test("flags, moved lines and the forms of other versions leave a translation current", () => {
+test("moved lines and the forms of other versions leave a translation current", () => {
   const older = CURRENT.replace("x' = x\n", "UNCHANGED x\n").replaceAll("pc, x", "x, pc");
-  for (const text of [translated(RAW, { fairness: "sf" }), `\n\n${CURRENT}`, older])
-    expect(compiled(text).diagnostics).toEqual([]);
+  for (const text of [`\n\n${CURRENT}`, older]) expect(compiled(text).diagnostics).toEqual([]);
+});
+
+test.each([
+  ["--fair algorithm A { { a: skip } }", "fails", 0],
+  ["--algorithm A { fair process (P = 1) { a: skip } }", "holds", 1],
+  ["--algorithm A { fair+ process (P = 1) { a: skip } }", "holds", 1],
+])("fairness that is deleted from %s is not assumed in silence", async (algorithm, status, caveats) => {
+  const text = translated(`---- MODULE A ----\n(* ${algorithm} *)\n====`).replace(/fair\+? /, "");
+  const options = { config: { ...config, text: "SPECIFICATION Spec PROPERTY Termination" } };
+  const result = await checked(compiled(text, options));
+  expect([result.status, listCaveats(result).length]).toEqual([status, caveats]);
+  expect((await checked(compiled(text, { ...options, pluscal: "algorithm" }))).status).toBe("fails");
+});
+
+test("a new translation warns of the names that it changes", () => {
+  const text =
+    "---- MODULE A ----\n(* --algorithm A { process (P = 1) { a: skip } process (Q = 2) { a: skip } } *)\n====";
+  for (const { diagnostics } of [compiled(text), rewriteModule(text)])
+    expect(diagnostics.map(({ message }) => message)).toEqual(["label a of process P is called `a_` in TLA+"]);
+});
+
+test("a sentence that mentions a marker is none", () => {
+  const remarked = (text: string) => text.replace("TLC", "TLC \\* Do not edit after BEGIN TRANSLATION");
+  for (const text of [RAW, CURRENT]) expect(translated(remarked(text))).toBe(remarked(CURRENT));
 });
 
 test("the column of a bullet makes a translation differ", () => {
@@ -148,7 +175,14 @@ describe("everystep pcal", () => {
     expect(readFileSync(path("A.cfg"), "utf8")).toBe(`SPECIFICATION Spec\n${rest}`);
   });
 
+  test("keeps the user's lines above its mark, and contradicts none", () => {
+    const own = "INIT Init NEXT Next\nCONSTANT defaultInitValue = 0\n";
+    const mark = "\\* Add statements after this line.\n";
+    expect(rewriteModule(RAW.replace("x = 0", "x")).rewritten?.configure(own + mark)).toBe(mark + own);
+  });
+
   test.each([
+    [[], CURRENT.replace("TLC", "TLC\n\\* BEGIN TRANSLATION")],
     [[], RAW.replace("add:", "add: if")],
     [[], CURRENT.replace("END TRANSLATION", "")],
     [["-wf", "-sf"], RAW],
