@@ -1,6 +1,6 @@
+import { rangeOf } from "../../src/base/editor/positions.js";
 import { locateDiagnostic } from "../../src/base/sources/locate.js";
 import { loadTla } from "../../src/languages.js";
-import { rangeOf } from "../../src/steps/service/positions.js";
 import { configOf, configsOf, textOf } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { type Compilation, compileSpec } from "./compile.js";

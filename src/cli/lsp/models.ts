@@ -1,8 +1,8 @@
 import { dirname, join } from "node:path";
 import type { Range } from "vscode-languageserver/node";
+import { rangeOf } from "../../base/editor/positions.js";
 import { Source } from "../../base/source.js";
 import { languageOfFile } from "../../engine/language.js";
-import { rangeOf } from "../../steps/service/positions.js";
 import { otherFiles } from "../../steps/syntax/spec-graph.js";
 import type { CheckRequest } from "./check-process.js";
 import type { Documents } from "./documents.js";

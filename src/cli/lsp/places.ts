@@ -1,5 +1,6 @@
 import { basename } from "node:path";
 import type { Location } from "vscode-languageserver/node";
+import { rangeOf } from "../../base/editor/positions.js";
 import type { Source, Span } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
 import { actionsOf } from "../../explore/engine-of.js";
@@ -7,7 +8,6 @@ import type { Model, TraceStep } from "../../index.js";
 import { isStepsModel } from "../../languages.js";
 import { resolveUri } from "../../steps/service/document.js";
 import { importOf } from "../../steps/service/imports.js";
-import { rangeOf } from "../../steps/service/positions.js";
 import { headerOffset } from "./tla-models.js";
 import { normalizeUri, uriOf } from "./uris.js";
 
