@@ -81,6 +81,11 @@ function variablesOf(names: readonly string[]): Record<string, string> {
   return Object.fromEntries(set.map((name) => [name, process.env[name] ?? ""]));
 }
 
+/** True if the path is `start`, or continues it as a folder. */
+function startsAt(path: string, start: string): boolean {
+  return start !== "" && `${path}/`.startsWith(start.endsWith("/") ? start : `${start}/`);
+}
+
 /** Reads any file and variable, as TLC does. Paths start in the working directory. */
 export function tlcHost(allowWrite: readonly string[]): DataHost {
   const writable = realFolders(allowWrite);
@@ -99,8 +104,9 @@ export function confinedHost(module: string, { allowRead = [], allowWrite = [], 
   const variables = variablesOf(env);
   const locate = (path: string): string => {
     const [beside, here] = [realPathOf(resolve(dirname(module), path)), realPathOf(resolve(path))];
-    // The value of a variable was typed in the working directory.
-    const files = Object.values(variables).includes(path) ? [here, beside] : [beside, here];
+    // A variable was typed in the working directory. A file of that name beside the module is another log.
+    if (Object.values(variables).some((value) => startsAt(path, value))) return here;
+    const files = [beside, here];
     return files.find((file) => existsSync(file)) ?? files.find((file) => isBelow(file, writable)) ?? beside;
   };
   return {

@@ -6,7 +6,7 @@ import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";
 import type { DataHost, SpecData } from "./core.js";
 import { checkAssumptions } from "./engine/conditions.js";
-import { readData, refuseMissingData, settleConstants } from "./engine/data.js";
+import { dataWarnings, readData, refuseMissingData, settleConstants } from "./engine/data.js";
 import { incompleteSubscript, mixedVariables, unknownClaim } from "./engine/errors.js";
 import { Machine, type MachineOptions } from "./engine/machine.js";
 import { modelOf } from "./engine/model.js";
@@ -86,7 +86,7 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
     livenessOf(machine);
     const model = { ...modelOf(machine, classes), language: tla };
     return {
-      ...refuse([...diagnostics, ...subscriptWarnings(machine)]),
+      ...refuse([...diagnostics, ...subscriptWarnings(machine), ...dataWarnings(spec)]),
       model,
       ...(spec.input.data && { data: spec.input.data }),
     };

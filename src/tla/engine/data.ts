@@ -1,4 +1,5 @@
 import { CallError } from "../../base/call-error.js";
+import type { Diagnostic } from "../../base/diagnostic.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { DataHost, Expr, Named, Spec } from "../core.js";
 import {
@@ -29,6 +30,11 @@ const lateReads = new WeakMap<Spec, Expr>();
 /** Returns a place at which the search can need the host. Only the reference search has that. */
 export function lateAccess(spec: Spec): Expr | undefined {
   return lateReads.get(spec);
+}
+
+/** Returns the warnings about the files that were read so far. */
+export function dataWarnings(spec: Spec): readonly Diagnostic[] {
+  return [...storeOf(spec).warnings.values()];
 }
 
 /** Returns the spec with the data that its constant expressions read. */

@@ -5,9 +5,10 @@ import { BROKEN_SYMMETRY, type Finding } from "../../engine/finding.js";
 import type { CheckResult } from "../../engine/result.js";
 import { catchFault } from "../../engine/transition-system.js";
 import type { Named, Spec } from "../core.js";
-import { Level } from "../evaluate/index.js";
+import { isWriting, Level } from "../evaluate/index.js";
 import { termAtMost } from "./behaviour.js";
 import { asymmetryOf, machineOf } from "./checked-machine.js";
+import { lateAccess } from "./data.js";
 import { unrepeatableCall } from "./findings.js";
 import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
@@ -83,6 +84,8 @@ function obstacleOf(machine: Machine, selected: readonly number[]): string | und
   const liveness = machine.claims.find(({ part }, claim) => part === "liveness" && selected.includes(claim));
   if (liveness !== undefined) return `${liveness.name} is a liveness property`;
   if (machine.spec.possible.length > 0) return "the configuration has `_POSSIBLE`";
+  // The reduction evaluates the constant definitions again, after their files may have changed.
+  if (isWriting(machine.spec) && lateAccess(machine.spec) !== undefined) return "the spec reads and writes files";
   const call = unrepeatableCall(machine);
   return call && `the search evaluates \`${call.target.name}\``;
 }

@@ -24,6 +24,7 @@ beforeEach(() => {
 
 afterEach(() => {
   vi.unstubAllEnvs();
+  vi.restoreAllMocks();
   rmSync(folder, { recursive: true });
 });
 
@@ -84,7 +85,33 @@ test("strings keep the order of the file in a definition that prints", async () 
   expect((await run(units)).result.status).toBe("holds");
 });
 
+test.each([
+  ["2.0, 1.5e3, -0, 100e-2, -2147483648, 2147483647", []],
+  ["2147483648, 0.5", ["2147483648, which is read as -2147483648"]],
+  ["1.00000000000000000001", ["1.00000000000000000001, which is read as 1"]],
+  ["1e-999", ["1e-999, which is read as 0"]],
+])("the first changed number of %s has a warning", (numbers, expected) => {
+  const data = { files: [{ path: "d", text: `[1,\n${numbers}]` }], strings: [] };
+  const options = { name: "M.tla", config: { name: "M.cfg", text: STEPS }, data };
+  expect(compileTla(moduleOf(counter(`x < ${JSON_FILE}[1]`)), options).diagnostics).toMatchObject(
+    expected.map((end) => ({ code: "W0306", message: `line 2 of \`d\` has the number ${end}` })),
+  );
+});
+
 describe("access", () => {
+  test.each([
+    ["d", "IOEnv.LOG"],
+    [".", 'IOEnv.LOG \\o "/d"'],
+  ])("the variable %s never names a file beside the module", async (value, path) => {
+    vi.spyOn(process, "cwd").mockReturnValue(folder);
+    vi.stubEnv("LOG", value);
+    const read = () => assume(`JsonDeserialize(${path}) = 2`, { env: ["LOG"], allowRead: [folder] });
+    put("d", "1");
+    expect(await read()).toContain("there is no data file");
+    put("../d", "2");
+    expect(await read()).toBe("holds");
+  });
+
   test("neither `..` nor a link leaves a folder", async () => {
     put("../d", "1");
     symlinkSync(folder, at("up"));
@@ -133,6 +160,14 @@ describe("writes", () => {
     const units = 'Old == CSVRecords("d")\nASSUME ndJsonSerialize("d", <<1, {2}>>) /\\ Old = 0 /\\ CSVRecords("d") = 2';
     await run(units, "", { allowWrite: [folder] });
     expect(textOf("d")).toBe("1\n[2]\n");
+  });
+
+  test("a constant definition keeps its value under SYMMETRY", async () => {
+    put("d", "[5]");
+    const units = `CONSTANT K\nAll == Permutations(K)\nOld == ${JSON_FILE}[1]\nASSUME JsonSerialize("d", <<1>>)
+${counter("x < Old")}Inv == x < 3`;
+    const config = `${STEPS}INVARIANT Inv CONSTANT K = {a, b} SYMMETRY All`;
+    expect((await run(units, config, { allowWrite: [folder] })).result.status).toBe("fails");
   });
 
   test("Serialize follows its options", async () => {

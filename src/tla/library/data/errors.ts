@@ -1,6 +1,7 @@
 import { type CallError, callError } from "../../../base/call-error.js";
+import type { Diagnostic } from "../../../base/diagnostic.js";
 
-/* These end the check without a verdict: they say nothing about the spec. */
+/* The errors end the check without a verdict: they say nothing about the spec. */
 
 export function noHost(what: string): CallError {
   const hint = "in a terminal, use `everystep check`; in a program, use `checkFile`, or give `compileTla` a `host`";
@@ -32,4 +33,11 @@ export function missingVariable(name: string): CallError {
 
 export function malformed(path: string, line: number, problem: string, hint?: string): CallError {
   return callError("E1443", `line ${line} of \`${path}\` ${problem}`, hint);
+}
+
+export function changedNumber(path: string, line: number, text: string, integer: number): Diagnostic {
+  const shown = text.replace(/^(.{30}).+/, "$1…");
+  const message = `line ${line} of \`${path}\` has the number ${shown}, which is read as ${integer}`;
+  const hint = "as in TLC, numbers are integers of 32 bits: if the spec needs this one, use another unit or a string";
+  return { code: "W0306", severity: "warning", message, hint, notes: [] };
 }

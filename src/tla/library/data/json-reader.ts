@@ -1,6 +1,6 @@
 import { limits } from "../../../base/limits.js";
 import { FALSE, fromInteger, functionFrom, TRUE, tupleOf, type Value } from "../../values/index.js";
-import { malformed } from "./errors.js";
+import { changedNumber, malformed } from "./errors.js";
 import { type DataFile, linesOf } from "./store.js";
 
 /* `JSON.parse` would reorder keys that are numbers, and round the long numbers of which TLC keeps the low bits. */
@@ -27,6 +27,12 @@ function integerOf([all, whole = "", fraction = "", exponent = "0"]: RegExpExecA
   if (shift >= 32 || shift < -all.length) return 0;
   const [digits, scale] = [BigInt(whole + fraction), 10n ** BigInt(Math.abs(shift))];
   return Number(BigInt.asIntN(32, shift < 0 ? digits / scale : digits * scale));
+}
+
+/** Also compares the digits, because `Number` rounds. */
+function isExact([all, whole, fraction = ""]: RegExpExecArray, integer: number): boolean {
+  const significant = (digits: string): string => digits.replace(/[-0]/g, "");
+  return Number(all) === integer && (all === whole || significant(whole + fraction) === significant(String(integer)));
 }
 
 class JsonReader {
@@ -59,7 +65,10 @@ class JsonReader {
     const number = NUMBER.exec(this.text);
     if (number === null) throw this.#expected("a value");
     this.#at = NUMBER.lastIndex;
-    return fromInteger(this.file.heap, integerOf(number));
+    const integer = integerOf(number);
+    const { heap, path, warnOnce } = this.file;
+    if (!isExact(number, integer)) warnOnce(() => changedNumber(path, this.#line(), number[0], integer));
+    return fromInteger(heap, integer);
   }
 
   #array(depth: number): Value {
@@ -126,7 +135,10 @@ class JsonReader {
   }
 
   #error(problem: string, hint?: string): Error {
-    const breaks = this.text.slice(0, this.#at).match(/\r\n?|\n/g)?.length ?? 0;
-    return malformed(this.file.path, this.firstLine + breaks, problem, hint);
+    return malformed(this.file.path, this.#line(), problem, hint);
+  }
+
+  #line(): number {
+    return this.firstLine + (this.text.slice(0, this.#at).match(/\r\n?|\n/g)?.length ?? 0);
   }
 }

@@ -1,4 +1,5 @@
 import { cached } from "../../../base/cached.js";
+import type { Diagnostic } from "../../../base/diagnostic.js";
 import type { DataHost, SpecData, WriteMode } from "../../core.js";
 import { fromString, type Heap, type Value } from "../../values/index.js";
 import { missingFile, noHost, notRecorded } from "./errors.js";
@@ -9,12 +10,15 @@ export interface DataFile {
   readonly path: string;
   readonly text: string;
   intern(text: string): Value;
+  warnOnce(warning: () => Diagnostic): void;
 }
 
 /** The files and the environment of a spec. A file is read once, and again only after the spec has written. */
 export class DataStore {
   /** While it is set, it collects the strings that are read, in their order. */
   strings: Set<string> | undefined;
+  /** The first one of each file, by its path. */
+  readonly warnings = new Map<string, Diagnostic>();
   readonly #texts: Map<string, string | undefined>;
   #values = new WeakMap<Heap, Map<string, Value>>();
 
@@ -52,7 +56,7 @@ export class DataStore {
         this.strings?.add(string);
         return fromString(heap, string);
       };
-      return parse({ heap, path, text, intern });
+      return parse({ heap, path, text, intern, warnOnce: (warning) => cached(this.warnings, path, warning) });
     });
   }
 
