@@ -178,7 +178,7 @@ function reasonsFor({ kind, trace, why, reason, induction }: ClaimResult): reado
   const witnesses = why?.bindings.length ? ` for ${formatBindings(why.bindings)}` : "";
   if (loop !== undefined || kind === "property") {
     const failing = (why?.failing ?? []).map((each) => formatFailing(each, trace));
-    const fairness = (loop ? formatFairnessLines(loop, plain) : []).map((line) => line.replace("Fair:", "").trim());
+    const fairness = formatFairnessLines(trace, plain).map((line) => line.replace("Fair:", "").trim());
     return [...given, ...(witnesses === "" ? [] : [`the property is false${witnesses}`]), ...failing, ...fairness];
   }
   if (arbitrary) return [...given, "state 0 satisfies the invariant, but need not be reachable"];

@@ -1,12 +1,11 @@
 import type { ClaimValue, Ending, StepperState, StepperStep } from "everystep";
-import type { TraceStep, TraceVariable, Wait } from "../../src/engine/result.js";
+import type { TraceVariable } from "../../src/engine/result.js";
 import { actionsOf, engineOf } from "../../src/explore/engine-of.js";
 import { executedText } from "../../src/explore/executed-text.js";
 import { findStep, type Stepper } from "../../src/explore/stepper.js";
 import { processPositions } from "../../src/explore/walk-text.js";
 import { type BlockedGroup, groupBlocked } from "../../src/report/blocked-steps.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
-import { formatStep } from "../../src/report/step.js";
 import { formatArguments, formatBindings, formatBrief } from "../../src/report/values.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
@@ -81,7 +80,7 @@ export async function describeState({ spec, state, before, step }: StateRequest)
     variables: stepper.variables,
     steps,
     blocked: groupBlocked(
-      isTla(spec) && processes.length > 0 ? algorithmWaits(stepper, state, steps) : stepper.blocked(state),
+      stepper.blocked(state).filter(({ process }) => process || !isTla(spec) || processes.length === 0),
     ),
     ending: stepper.ending(arrived ?? state),
     claims: stepper.claims(state).map(describeClaim),
@@ -115,24 +114,6 @@ function positionsIn(stepper: Stepper, state: StepperState): readonly { process:
     return processPositions(stepper, state).map(({ process, label }) => ({ process, span: label.span }));
   const positions = actions.positions(stateOf(state.values));
   return positions.map(({ process, span }) => ({ process: process.name + formatArguments(process.arguments), span }));
-}
-
-/** Returns the conditions that block each process of PlusCal at its label. */
-function algorithmWaits({ model }: Stepper, { values }: StepperState, steps: readonly StepperStep[]): readonly Wait[] {
-  const engine = engineOf(model);
-  const state = engine.stateOf(values);
-  const blocked = new Map<string, TraceStep["process"]>();
-  engine.actions?.eachBlocked(state, ({ step }) => blocked.set(formatStep(step), step.process));
-  for (const { step } of steps) blocked.delete(formatStep(step));
-  return engine.blocked(state).flatMap((wait) => {
-    const own = wait.ways.flatMap((way): Wait[] => {
-      const process = blocked.get(wait.name + formatArguments(way.arguments));
-      if (process === undefined) return [];
-      const ways = [{ ...way, arguments: process.arguments }];
-      return [{ ...wait, kind: "label", name: process.name, from: process.from, ways, untold: 0 }];
-    });
-    return own.length > 0 && wait.untold > 0 ? [...own, { ...wait, ways: [] }] : own;
-  });
 }
 
 function processNames(stepper: Stepper): readonly string[] {

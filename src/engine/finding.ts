@@ -8,7 +8,12 @@ export type Finding = UnplacedFinding & { readonly span: Span };
 
 export type UnplacedFinding =
   /** `step changes nothing`: no step of the action or label changed the state. */
-  | { readonly kind: "step never taken" | "label never reached" | "step changes nothing"; readonly name: string }
+  | {
+      readonly kind: "step never taken" | "label never reached" | "step changes nothing";
+      readonly name: string;
+      /** The finding in the terms of a PlusCal algorithm. */
+      readonly message?: string | undefined;
+    }
   /**
    * `leads from nowhere`: the left side of a `~>` is never true. `needs no step`: the property would also be true if no
    * step were ever taken.

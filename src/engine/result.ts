@@ -146,6 +146,10 @@ export interface Wait {
   readonly text: string;
   /** The name of the file that has the line, if it is an imported one. */
   readonly file?: string | undefined;
+  /** The process of PlusCal that waits there, and its label. */
+  readonly process?: (AlgorithmProcess & { readonly from: string }) | undefined;
+  /** A variable that the action both changes and has under `UNCHANGED`. */
+  readonly contradicted?: string | undefined;
   /** The first branches that are blocked there. `untold` counts the others. */
   readonly ways: readonly WaitingWay[];
   readonly untold: Count;
@@ -321,6 +325,10 @@ export interface TraceVariable {
   readonly type?: Type | undefined;
   /** For `pc` of a PlusCal algorithm, whose role is `variable`: the processes whose labels it holds. */
   readonly processes?: readonly AlgorithmProcess[] | undefined;
+  /** True for `stack` of a PlusCal algorithm. */
+  readonly isStack?: boolean | undefined;
+  /** The procedure of PlusCal that declares it. */
+  readonly procedure?: string | undefined;
 }
 
 /** A process of a PlusCal algorithm. An algorithm without processes counts as one, which has no `self`. */

@@ -2,6 +2,7 @@ import type { Span } from "../base/source.js";
 import type { Datum } from "./datum.js";
 import type { Branch } from "./engine.js";
 import type { AlgorithmProcess, TraceStep, Wait } from "./result.js";
+import type { Fault } from "./transition-system.js";
 
 /** What the statements of steps do, in a language that has statements. Diagrams and replays use it. */
 export interface StepCode<S> {
@@ -20,6 +21,8 @@ export interface StepCode<S> {
 export interface ActionCode<S> extends Pick<StepCode<S>, "branches" | "eachBlocked"> {
   /** Returns the processes of PlusCal, in the order of the text. */
   positions(state: S): readonly ProcessPosition[];
+  /** Adds to the fault in which a branch ends what the branch shows about its cause. */
+  explainFault(fault: Fault, state: S, branch: number): Fault;
 }
 
 export interface ProcessPosition {

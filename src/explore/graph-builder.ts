@@ -1,4 +1,5 @@
 import type { Engine } from "../engine/engine.js";
+import { asLabelStep } from "../engine/label-step.js";
 import type { TraceStep } from "../engine/result.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatStep } from "../report/step.js";
@@ -109,7 +110,7 @@ export interface StepName {
 /** Returns the name of a step without the label that it leads to, and without messages. */
 export function stepName(step: TraceStep, { code }: Engine<unknown>): StepName {
   if (step.kind === "lose") return { kind: `lose ${sanitize(step.name)}`, name: `lose ${sanitize(step.name)}` };
-  const short = { ...step, to: undefined };
+  const short = { ...asLabelStep(step), to: undefined };
   const kind = formatStep({ ...short, arguments: [] });
   return { kind, name: code?.hasFewInstances(step) === false ? kind : formatStep(short) };
 }

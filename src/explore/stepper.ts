@@ -5,6 +5,7 @@ import { headOf } from "../check/build-result.js";
 import { forbiddenDeadlock, initialStates } from "../check/point-of-no-return.js";
 import type { Datum } from "../engine/datum.js";
 import type { Branch, Engine } from "../engine/engine.js";
+import { asLabelStep } from "../engine/label-step.js";
 import { languageMember, type Outline } from "../engine/outline.js";
 import type {
   Avoidable,
@@ -176,10 +177,12 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
 
   blocked(state: StepperState): readonly BlockedStep[] {
     const from = this.#stateOf(state);
-    const enabled = new Set(this.#engine.branches(from, true).map(({ step }) => actorKey(step)));
+    const enabled = new Set(
+      this.#engine.branches(from, true).flatMap(({ step }) => [step, asLabelStep(step)].map(actorKey)),
+    );
     return this.#engine
       .blocked(from)
-      .filter((wait) => !enabled.has(actorKey({ ...wait, arguments: wait.ways[0]?.arguments ?? [] })))
+      .filter((wait) => !enabled.has(actorKey(actorOfWait(wait))))
       .map((wait) => ({ ...wait, description: this.#format(() => formatBlocked([wait]).join("; ")) }));
   }
 
@@ -277,7 +280,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
 
   #describeStep(before: StepperState, from: S, { step, next, fault }: Branch<S>): StepperStep {
     const state = next === undefined ? undefined : this.#toPlain(next);
-    const description = formatStep(step) + formatChoices(step) + formatSentence(step);
+    const description = formatStep(asLabelStep(step)) + formatChoices(step) + formatSentence(step);
     return {
       description,
       actor: actorOf(step),
@@ -336,4 +339,8 @@ export function findStep(stepper: Stepper, from: StepperState, next: TraceState)
   const leading = stepper.steps(from).filter(({ state }) => isSameDatum(state?.values, next.values));
   // Several steps can lead to the same state.
   return leading.find(({ step }) => next.step !== undefined && isSameStep(step, next.step)) ?? leading[0];
+}
+
+function actorOfWait({ kind, name, ways, process }: Wait): Pick<Wait, "kind" | "name"> & Pick<TraceStep, "arguments"> {
+  return process ? { kind: "label", ...process } : { kind, name, arguments: ways[0]?.arguments ?? [] };
 }

@@ -1,4 +1,5 @@
 import { present } from "../base/present.js";
+import { asLabelStep } from "../engine/label-step.js";
 import type { CheckResult, Trace, TraceStep } from "../engine/result.js";
 import { formatOneLine } from "../report/explain-violation.js";
 import { groupDigits, pluralize } from "../report/phrases.js";
@@ -366,5 +367,5 @@ function sentenceCell(trace: Trace, state: number): RunCell {
 }
 
 function formatText(step: TraceStep): string {
-  return (step.says && sentenceOf(step)) || formatStep(step) + formatMergedChoices(step);
+  return (step.says && sentenceOf(step)) || formatStep(asLabelStep(step)) + formatMergedChoices(step);
 }

@@ -97,7 +97,9 @@ function formatRemarkLines(
   steps: readonly StepperStep[],
   style: Style,
 ): readonly string[] {
-  const blocked = stepper.blocked(state).filter(({ kind }) => kind === "label" || steps.length === 0);
+  const blocked = stepper
+    .blocked(state)
+    .filter(({ kind, process }) => kind === "label" || process || steps.length === 0);
   const waiting =
     blocked.length === 0 ? [] : ["", style.strong("Blocked"), ...formatBlockedLines(blocked, style).map(outdent)];
   const remarks = [...formatEnding(stepper.ending(state), style), ...formatClaims(stepper, state, style)];

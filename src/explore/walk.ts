@@ -6,6 +6,7 @@ import { formatDiagnostic } from "../report/diagnostics.js";
 import { formatPartLines, formatWhyLines } from "../report/explain-violation.js";
 import { groupDigits, joinWords, pluralize } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
+import { formatChoices, formatStep } from "../report/step.js";
 import type { Style } from "../report/style.js";
 import { formatAvoidability } from "./avoidability-text.js";
 import type { ClaimValue, Stepper, StepperState, StepperStep } from "./stepper.js";
@@ -164,7 +165,9 @@ export class Walk {
   #findNamedStep(text: string): string | undefined {
     const isNamed = (description: string): boolean =>
       description.startsWith(text) && /^($|[ :(])/.test(description.slice(text.length));
-    const numbers = this.#steps.flatMap(({ description }, at) => (isNamed(description) ? [String(at + 1)] : []));
+    const numbers = this.#steps.flatMap(({ description, step }, at) =>
+      [description, formatStep(step) + formatChoices(step)].some(isNamed) ? [String(at + 1)] : [],
+    );
     if (numbers.length > 1)
       throw new CommandError(`\`${text}\` can take one of several steps: ${joinWords(numbers, "or")}`);
     const blocked = this.#here && this.#stepper.blocked(this.#here.state);

@@ -1,6 +1,9 @@
-import type { Wait, WaitingWay } from "../engine/result.js";
+import type { Trace, Wait, WaitingWay } from "../engine/result.js";
+import { advice } from "./advice.js";
+import { DONE, formatProcess, positionsIn } from "./algorithm-state.js";
 import { formatOneLine } from "./explain-violation.js";
 import { groupDigits, joinWords } from "./phrases.js";
+import { groupBy } from "./plain-data.js";
 import { sanitize, widthOf } from "./printable-text.js";
 import { formatLine } from "./source-excerpt.js";
 import type { Style } from "./style.js";
@@ -37,6 +40,55 @@ export interface BlockedGroup {
 
 /** Groups the processes and action instances that the same condition blocks with the same values. */
 export function groupBlocked(waits: readonly Wait[]): readonly BlockedGroup[] {
+  const byProcess = groupBy(
+    waits.filter(({ process }) => process !== undefined),
+    ({ process }) => (process ? `${formatProcess(process)} at ${sanitize(process.from)}` : ""),
+  );
+  if (byProcess.size === 0) return groupByCondition(waits);
+  const others = waits.filter((wait) => !wait.process && !isAtOtherLabel(wait) && !isTermination(wait));
+  return [...[...byProcess].map(([place, own]) => describeProcess(place, own)), ...groupByCondition(others)];
+}
+
+/** `P(1) at get, line 7: await free, or line 8: with m \in inbox` */
+function describeProcess(place: string, waits: readonly Wait[]): BlockedGroup {
+  const conditions = waits.map((wait) => {
+    const statement = wait.reason === "empty" ? wait.text.replace(/^\\E/, "with") : `await ${wait.text}`;
+    return `${formatLine(wait)}: ${formatOneLine(statement)}`;
+  });
+  const values = waits.flatMap((wait) => [
+    ...wait.ways.map((way) => formatValues(wait, way)),
+    wait.untold > 0 ? `${groupDigits(wait.untold)} more` : "",
+  ]);
+  return { text: `${place}, ${conditions.join(", or ")}`, values: [...new Set(values)].filter(Boolean).join("; ") };
+}
+
+/** True for the guard of the action by which an algorithm stutters at its end. */
+function isTermination({ text }: Wait): boolean {
+  return /^\(?(\\A self \\in ProcSet ?: pc\[self\]|pc) = "Done"\)?$/.test(text);
+}
+
+/** Returns the lines that follow the blocked steps of a deadlock. */
+export function formatDeadlockNotes(waits: readonly Wait[], trace: Trace): readonly string[] {
+  const positions = positionsIn(trace, trace.states.at(-1)?.values ?? []);
+  const done = positions.flatMap((position) => (position.label === DONE ? formatProcess(position.process) : []));
+  const lost = positions.flatMap(({ process, label, calls: [call] }) =>
+    label === "Error" && call
+      ? `${formatProcess(process)} has reached the end of ${call.procedure}: add \`return\`.`
+      : [],
+  );
+  const contradictions = waits.flatMap(({ name, contradicted }) =>
+    contradicted
+      ? `${name} both assigns \`${contradicted}\` and has it under \`UNCHANGED\`: remove one of the two.`
+      : [],
+  );
+  const mistakes = [...new Set([...lost, ...contradictions])].map(sanitize);
+  return [
+    ...(done.length === 0 ? [] : [`     ${joinWords(done)} ${done.length === 1 ? "is" : "are"} done`]),
+    ...(mistakes.length === 0 ? advice().allowDeadlock : ["", ...mistakes]),
+  ];
+}
+
+function groupByCondition(waits: readonly Wait[]): readonly BlockedGroup[] {
   const groups = new Map<string, { readonly wait: Wait; readonly values: string; readonly actors: string[] }>();
   const relevant = waits.filter((wait) => !isAtOtherLabel(wait));
   for (const wait of relevant.length > 0 ? relevant : waits) {
@@ -58,7 +110,7 @@ export function groupBlocked(waits: readonly Wait[]): readonly BlockedGroup[] {
 
 /** True for the guard `pc[self] = "try"` of the action `try`, as PlusCal generates it. */
 function isAtOtherLabel({ name, text }: Wait): boolean {
-  return /^pc(?:\[.*\])? = "(\w+)"$/.exec(text)?.[1] === name;
+  return /^pc(?:\[.*\])? = "(\w+)"$/.exec(text)?.[1] === name.split("!").at(-1);
 }
 
 /** `P(1) and P(2) at wait, line 23: when not chosen[3]` */

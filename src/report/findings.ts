@@ -18,6 +18,7 @@ export function formatFindingLines(result: CheckResult, source: Source | undefin
 }
 
 export function formatFinding(finding: Finding): string {
+  if ("message" in finding && finding.message !== undefined) return sanitize(finding.message);
   switch (finding.kind) {
     case "step never taken":
       return `${sanitize(finding.name)} is never taken`;

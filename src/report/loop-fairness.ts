@@ -1,5 +1,6 @@
-import type { Loop, LoopFairness, Trace } from "../engine/result.js";
+import type { AlgorithmProcess, Loop, LoopFairness, Trace } from "../engine/result.js";
 import { advice } from "./advice.js";
+import { DONE, formatProcess, positionsIn } from "./algorithm-state.js";
 import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
 import { groupBy } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
@@ -22,11 +23,16 @@ export function formatWhen(trace: Trace): string {
 }
 
 /** Explains why fairness does not force the behaviour out of its loop, one sentence in each line. */
-export function formatFairnessLines({ fairness, back, start }: Loop, style: Style): string[] {
+export function formatFairnessLines(trace: Trace, style: Style): string[] {
+  if (trace.loop === undefined) return [];
+  const { fairness, back, start } = trace.loop;
   const title = style.strong("Fair:");
   if (fairness.length === 0) {
     const may = back === undefined ? "stop for ever in any state" : "repeat this loop for ever";
-    return [`${title} ${advice().noFairness}, so a behaviour may ${may}`];
+    const [process] = processesOf(trace);
+    if (process === undefined) return [`${title} ${advice().noFairness}, so a behaviour may ${may}`];
+    const keyword = process.self === undefined && processesOf(trace).length === 1 ? "--fair algorithm" : "fair process";
+    return [`${title} nothing is fair, so a behaviour may ${may}; \`${keyword}\` adds fairness to \`Spec\``];
   }
   const where = back === undefined ? `in state ${start}` : "in the loop";
   const lines = [
@@ -39,8 +45,32 @@ export function formatFairnessLines({ fairness, back, start }: Loop, style: Styl
         `so fairness does not force ${isSingular ? "it" : "them"}`,
     ),
     ...formatInterruptedLines(fairness),
+    ...adviseOnProcesses(trace, trace.loop),
   ];
   return lines.map((line, at) => `${at === 0 ? title : "     "} ${line}`);
+}
+
+function processesOf({ variables }: Trace): readonly AlgorithmProcess[] {
+  return variables.flatMap(({ processes }) => processes ?? []);
+}
+
+/** Says how PlusCal declares the fairness that the loop lacks. */
+function adviseOnProcesses(trace: Trace, { fairness, start, back }: Loop): string[] {
+  const groups = fairness.map(({ name }) => sanitize(name).replace(/ outside .*/, ""));
+  if (processesOf(trace).length < 2 || (back === undefined && groups.includes("Next"))) return [];
+  const steps = [back, ...trace.states.slice(start + 1).map(({ step }) => step)];
+  const moving = steps.flatMap((step) => (step?.process ? formatProcess(step.process) : []));
+  const idle = positionsIn(trace, trace.states[start]?.values ?? [])
+    .flatMap(({ process, label }) => (label === DONE ? [] : formatProcess(process)))
+    .filter((name) => !moving.includes(name) && !groups.includes(name));
+  const lines: string[] = [];
+  if (idle.length > 0)
+    lines.push(
+      `no fairness names ${joinWords(shortenNames(idle, []), "or")}; a \`fair process\` cannot rest while it stays enabled`,
+    );
+  if (fairness.some(({ treatment }) => treatment === "impossible"))
+    lines.push("`fair+ process`, or `:+` after a label, also forces a step that is enabled only now and then");
+  return lines;
 }
 
 /** Fairness groups in words. */

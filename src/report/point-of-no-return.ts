@@ -1,4 +1,5 @@
 import { MAX_STATES } from "../check/point-of-no-return.js";
+import { asLabelStep } from "../engine/label-step.js";
 import type { Avoidable, Choices, ClaimResult, OtherChoice, Trace, TraceStep } from "../engine/result.js";
 import { formatClaimName } from "./claims.js";
 import { groupDigits, joinWords, pluralize } from "./phrases.js";
@@ -78,7 +79,7 @@ function formatGroups(others: readonly OtherChoice[], trace: Trace, at: number):
 
 /** `count`: the number of steps with different texts. */
 function formatGroup(name: string, group: readonly OtherChoice[], count: number): string {
-  const steps = group.map(({ step }) => step);
+  const steps = group.map(({ step }) => asLabelStep(step));
   const each = new Set(steps.map((step) => formatStep(step) + formatChoices(step)));
   if (each.size === count && each.size <= MAX_NAMED) return joinWords([...each], "or");
   const actors = new Set(steps.map((step) => sanitize(step.name) + formatArguments(step.arguments)));

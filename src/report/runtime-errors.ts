@@ -1,4 +1,6 @@
+import type { Source } from "../base/source.js";
 import type { FaultResult } from "../engine/result.js";
+import { formatProcess } from "./algorithm-state.js";
 import { formatPartLines } from "./explain-violation.js";
 import { formatWhen } from "./loop-fairness.js";
 import { pluralize } from "./phrases.js";
@@ -19,7 +21,7 @@ export function formatFaultLines(
   const traceLines = formatTraceLines(trace, { ...options, choices, causes: fault.parts }, step);
   const what = style.bad(isAssertion({ fault }) ? "An assertion fails" : "An error of the spec");
   const lines = [
-    `${what} in ${sanitize(during)}${states === 0 ? "" : `, ${formatWhen(trace)}`}:`,
+    `${what} in ${formatDuring({ during, step })}${states === 0 ? "" : `, ${formatWhen(trace)}`}:`,
     "",
     ...traceLines,
     ...(traceLines.length > 0 ? [""] : []),
@@ -32,7 +34,7 @@ export function formatFaultLines(
 
 /** Returns the message of a fault, its source position, and the values that explain it. */
 export function formatCauseLines(fault: FaultResult["fault"], { style, source }: SourceDisplay): string[] {
-  const lines = [`${style.strong("Why:")} ${sanitize(fault.message)}`];
+  const lines = [`${style.strong("Why:")} ${formatFaultMessage(fault, source)}`];
   if (source !== undefined) {
     const margin = Math.max(4, marginOf(source, fault.span));
     lines.push(...formatLocatedLines(source, fault.span, { style, margin, mark: "^", paint: style.bad }));
@@ -44,13 +46,30 @@ export function formatCauseLines(fault: FaultResult["fault"], { style, source }:
 export function listFaults(faults: readonly FaultResult[]): string[] {
   const assertions = faults.filter(isAssertion);
   const errors = faults.length - assertions.length;
-  const named = assertions.map(({ during }) => `an assertion in ${sanitize(during)}`);
+  const named = assertions.map((each) => `an assertion in ${formatDuring(each)}`);
   const names = named.length > 1 ? [pluralize(named.length, "assertion")] : named;
   return errors === 0 ? names : [...names, errors === 1 ? "an error of the spec" : `${errors} errors of the spec`];
 }
 
-export function formatFaultTitle({ fault, during }: FaultResult): string {
-  return isAssertion({ fault }) ? `an assertion fails in ${during}` : `error in ${during}`;
+export function formatFaultTitle(found: FaultResult): string {
+  const during = formatDuring(found);
+  return isAssertion(found) ? `an assertion fails in ${during}` : `error in ${during}`;
+}
+
+/** Names what was evaluated. A step of PlusCal is `P(1) at add`. */
+export function formatDuring({ during, step }: Pick<FaultResult, "during" | "step">): string {
+  return sanitize(step?.process ? `${formatProcess(step.process)} at ${step.process.from}` : during);
+}
+
+/** The place that the translator of PlusCal writes into an assertion. It is stale if lines have moved since. */
+const ASSERTION_PLACE = /: "Failure of assertion at line (\d+), column \d+(?: of macro called at line (\d+), .*)?\."$/;
+
+/** Returns the message of a fault that is shown at its place. */
+export function formatFaultMessage({ message, span }: FaultResult["fault"], source: Source | undefined): string {
+  const [place, line, call] = ASSERTION_PLACE.exec(message) ?? [];
+  if (place === undefined || !source?.slice(source.origin(span)).startsWith("assert")) return sanitize(message);
+  const isCallKnown = call !== undefined && source.lineOf(span.start) === Number(line);
+  return sanitize(message.replace(place, isCallKnown ? `, in the macro called at line ${call}` : ""));
 }
 
 function isAssertion({ fault }: Pick<FaultResult, "fault">): boolean {

@@ -15,6 +15,7 @@ type After = Pick<TraceState, "values" | "step">;
 /** Returns the changes that neither the step's own line nor its messages show. */
 export function describeChanges(trace: Trace, before: Before, after: After, style = plain): string[] {
   return trace.variables.flatMap((variable, slot) => {
+    if (after.step?.process !== undefined && (variable.processes !== undefined || variable.isStack)) return [];
     const old = partsOf(variable, before.values[slot] ?? null, trace);
     const present = partsOf(variable, after.values[slot] ?? null, trace);
     const found = old.flatMap((part, at): Change[] => {

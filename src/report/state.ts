@@ -1,5 +1,6 @@
 import type { Datum } from "../engine/datum.js";
 import type { Trace, TraceVariable } from "../engine/result.js";
+import { formatPlace, formatProcess, isInRecursion, type Position, positionsIn } from "./algorithm-state.js";
 import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize, widthOf } from "./printable-text.js";
 import { isSparseMap, withSameKeys } from "./sparse-maps.js";
@@ -47,11 +48,35 @@ export function formatStateLines(
   before: readonly Datum[] = values,
   slots?: readonly number[],
 ): StateLine[] {
-  return trace.variables.flatMap((variable, slot) =>
-    slots?.includes(slot) === false
-      ? []
-      : formatVariableLines(trace, variable, values[slot] ?? null, before[slot] ?? null),
-  );
+  const [positions, earlier] = [positionsIn(trace, values), positionsIn(trace, before)];
+  const called = positions.flatMap(({ calls }) => calls.map(({ procedure }) => procedure));
+  const isUnused = ({ procedure }: TraceVariable): boolean =>
+    procedure !== undefined && positions.length > 0 && !trace.arbitrary && !called.includes(procedure);
+  return trace.variables.flatMap((variable, slot) => {
+    if (slots === undefined ? isUnused(variable) : !slots.includes(slot)) return [];
+    const control = trace.arbitrary || slots ? undefined : formatControlLines(variable, positions, earlier, true);
+    return control ?? formatVariableLines(trace, variable, values[slot] ?? null, before[slot] ?? null);
+  });
+}
+
+/** Returns the lines that replace `pc` or `stack` of PlusCal. `isShared`: processes at one place share a line. */
+function formatControlLines(
+  { isStack, processes }: TraceVariable,
+  positions: readonly Position[],
+  earlier: readonly Position[],
+  isShared: boolean,
+): StateLine[] | undefined {
+  if (positions.length === 0) return undefined;
+  if (processes === undefined) return isStack && !positions.some(isInRecursion) ? [] : undefined;
+  const all = positions.map((each, at) => {
+    const place = formatPlace(each);
+    return { name: formatProcess(each.process), place, changed: place !== formatPlace(earlier[at] ?? each) };
+  });
+  const groups = groupBy(all, ({ name, place, changed }) => (isShared ? `${changed} ${place}` : name));
+  return [...groups.values()].map((group) => ({
+    text: `${group.map(({ name }) => name).join(", ")} ${group[0].place}`,
+    changed: group[0].changed,
+  }));
 }
 
 /** A function with more keys than this has a line only for those with an unusual value. */
@@ -67,7 +92,10 @@ export function formatFixedLines(trace: Trace, values: readonly Datum[], before 
     const old = partsOf(variable, before[slot] ?? null, trace);
     return partsOf(variable, values[slot] ?? null, trace).map((part, at) => ({ ...part, old: old[at]?.value }));
   };
+  const [positions, earlier] = [positionsIn(trace, values), positionsIn(trace, before)];
   return trace.variables.flatMap((variable, slot) => {
+    const control = trace.arbitrary ? undefined : formatControlLines(variable, positions, earlier, false);
+    if (control !== undefined) return control;
     const [value = null, old = null] = [values[slot], before[slot]];
     if (variable.role === "local") return [];
     if (variable.role === "pc") {

@@ -1,4 +1,5 @@
 import type { Datum } from "../engine/datum.js";
+import { asLabelStep } from "../engine/label-step.js";
 import type { MessageEvent, NamedValue, Trace, TraceState, TraceStep } from "../engine/result.js";
 import { groupBy, hasForm } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
@@ -60,7 +61,7 @@ export function formatSentence({ says }: TraceStep, paint = (text: string): stri
 
 /** `1 writes to 2 — Send(1, 2)`. `choices` follow the name. */
 export function formatSentenceFirst(step: TraceStep, choices = ""): string {
-  return (step.says ? `${sanitize(step.says)} — ` : "") + formatStep(step) + choices;
+  return (step.says ? `${sanitize(step.says)} — ` : "") + formatStep(asLabelStep(step)) + choices;
 }
 
 /** `road[John]`. A tuple of TLA+ is a `seq`, so a `tuple` stands for the keys of nested functions: `net[1][2]`. */

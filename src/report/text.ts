@@ -1,7 +1,7 @@
 import { type ChosenModel, isRefinement } from "../base/claims.js";
 import type { CheckResult, ClaimResult, Explanation, Trace } from "../engine/result.js";
 import { advice } from "./advice.js";
-import { formatBlockedLines } from "./blocked-steps.js";
+import { formatBlockedLines, formatDeadlockNotes } from "./blocked-steps.js";
 import { type ClaimSelection, formatClaimLines, formatClaimName } from "./claims.js";
 import { failsAsExpected, listExpectedBounds } from "./expected-result.js";
 import { formatFailing, formatWhyLines, type LoopExplanation, positionOfParts } from "./explain-violation.js";
@@ -139,7 +139,7 @@ export function formatClaimBlock(claim: ClaimResult, options: TraceOptions, comm
   const deadlock =
     claim.why === undefined && claim.kind === "deadlock" ? ["", formatDeadlock(claim, states - 1, style)] : [];
   const marked = formatMark(claim, claim.trace);
-  const fair = claim.trace.loop === undefined ? [] : formatFairnessLines(claim.trace.loop, style);
+  const fair = formatFairnessLines(claim.trace, style);
   const { choices } = claim;
   const display = { ...options, marked, choices, causes: claim.why && [claim.why, ...claim.why.parts] };
   const traceText = formatTraceLines(claim.trace, display, claim.induction?.error?.step);
@@ -155,7 +155,7 @@ export function formatClaimBlock(claim: ClaimResult, options: TraceOptions, comm
     ...fair,
     ...deadlock,
     ...formatBlockedLines(claim.waits ?? [], style),
-    ...(claim.kind === "deadlock" ? advice().allowDeadlock : []),
+    ...(claim.kind === "deadlock" ? formatDeadlockNotes(claim.waits ?? [], claim.trace) : []),
     ...noReturn,
     ...induction,
   ];

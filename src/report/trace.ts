@@ -284,7 +284,7 @@ function formatChanges(
   if (full) return [...formatWholeState(trace, before, after, style), ...formatShowLines(undefined, after, style)];
   const isHidden = (slot: number): boolean => {
     const variable = trace.variables[slot];
-    if (variable?.processes !== undefined) return step.process !== undefined;
+    if (variable?.processes !== undefined) return false;
     if (lanes?.slotsShownAt(index).includes(slot)) return true;
     return step.says ? counters.has(slot) : isComplete && variable?.role !== "channel";
   };

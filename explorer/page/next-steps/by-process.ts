@@ -1,15 +1,10 @@
 import type { StepperStep } from "everystep";
 import { asLabelStep } from "../../../src/engine/label-step.js";
-import { formatActor, formatStep } from "../../../src/report/step.js";
+import { formatActor } from "../../../src/report/step.js";
 
 /** Returns a step as the page shows it. That of PlusCal has its process as the actor, and moves between labels. */
 export function byProcess(given: StepperStep): StepperStep {
   const step = asLabelStep(given.step);
   if (step === given.step) return given;
-  return {
-    ...given,
-    step,
-    actor: formatActor(step),
-    description: given.description.replace(formatStep(given.step), () => formatStep(step)),
-  };
+  return { ...given, step, actor: formatActor(step) };
 }

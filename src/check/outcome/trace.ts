@@ -46,7 +46,13 @@ export function faultResult<S>(
   const last = path.at(-1);
   const step =
     during.kind === "step" && last !== undefined ? engine.describeStep(last.state, during.branch) : undefined;
-  return { fault, during: describeDuring(engine, during, step), step, trace: traceOf(engine, path) };
+  const explained = during.kind === "step" && last && engine.actions?.explainFault(fault, last.state, during.branch);
+  return {
+    fault: explained || fault,
+    during: describeDuring(engine, during, step),
+    step,
+    trace: traceOf(engine, path),
+  };
 }
 
 /** Describes an error outside the search. `isArbitrary`: true if the path does not begin in an initial state. */

@@ -1,5 +1,6 @@
 import type { Diagnostic, DiagnosticRelatedInformation } from "vscode-languageserver/node";
 import type { Span } from "../../base/source.js";
+import { asLabelStep } from "../../engine/label-step.js";
 import type { Outline } from "../../engine/outline.js";
 import { type CheckResult, compareExpectations, type Trace, type TraceStep } from "../../index.js";
 import { formatBlocked } from "../../report/blocked-steps.js";
@@ -10,6 +11,7 @@ import { expectedToFail } from "../../report/formats/format-result.js";
 import { formatJson } from "../../report/formats/json.js";
 import { formatDuration, pluralize } from "../../report/phrases.js";
 import { sanitize } from "../../report/printable-text.js";
+import { formatDuring, formatFaultMessage } from "../../report/runtime-errors.js";
 import { formatStateLines } from "../../report/state.js";
 import { describeChanges } from "../../report/state-changes.js";
 import { formatSentenceFirst, formatStep } from "../../report/step.js";
@@ -100,10 +102,15 @@ class Report {
 
   faults(): readonly Diagnostic[] {
     return this.result.faults.map(({ fault, during, trace, step }) => {
-      const lines = [`${during}: ${fault.message}`, ...trimParts(formatPartLines(fault, plain))];
+      const lines = [
+        `${formatDuring({ during, step })}: ${formatFaultMessage(fault, this.model.source)}`,
+        ...trimParts(formatPartLines(fault, plain)),
+      ];
       return this.diagnostic(fault.span, "error", lines.join("\n"), [
         ...this.#steps(trace),
-        ...(step === undefined ? [] : [this.#related(this.#placeOf(step) ?? fault.span, `✗ ${formatStep(step)}`)]),
+        ...(step === undefined
+          ? []
+          : [this.#related(this.#placeOf(step) ?? fault.span, `✗ ${formatStep(asLabelStep(step))}`)]),
       ]);
     });
   }
@@ -151,7 +158,10 @@ class Report {
     });
     const { loop } = trace;
     if (loop !== undefined) {
-      const back = loop.back === undefined ? "stops here for ever" : `${formatStep(loop.back)}, back to ${loop.start}`;
+      const back =
+        loop.back === undefined
+          ? "stops here for ever"
+          : `${formatStep(asLabelStep(loop.back))}, back to ${loop.start}`;
       const last = loop.back ?? trace.states.at(-1)?.step;
       all.push(this.#related(this.#placeOf(last) ?? this.places.start, `↻  ${back}`));
     }

@@ -1,3 +1,4 @@
+import { asLabelStep } from "../../engine/label-step.js";
 import { padToWidth, sanitize, widthOf } from "../printable-text.js";
 import { formatMergedChoices, formatStep } from "../step.js";
 import { type Cell, cellOf, markerOf, type Row, type TraceTable } from "../trace-table.js";
@@ -34,7 +35,11 @@ export function formatMarkdown({ title, rows, groups, unchanged }: TraceTable): 
 function formatStepCell({ step, text, note }: Row): string {
   const says = step?.says?.trim();
   const what =
-    step === undefined ? text : says ? `${says} — ${formatStep(step)}` : formatStep(step) + formatMergedChoices(step);
+    step === undefined
+      ? text
+      : says
+        ? `${says} — ${formatStep(step)}`
+        : formatStep(asLabelStep(step)) + formatMergedChoices(step);
   return escapeMarkdown(step?.mark ? `${what} ← ${step.mark}` : what) + (note === "" ? "" : ` ← *${note}*`);
 }
 

@@ -46,6 +46,7 @@ export function engineOf(
     actions: {
       branches: (state) => steps.branches(state, true),
       eachBlocked: (state, visit) => steps.eachBlocked(state, visit),
+      explainFault: (fault, state, branch) => steps.explainFault(fault, state, branch),
       positions: (state) => steps.processes.positions(state),
     },
     calls: () => callsOf(machine, steps, (other) => engineOf({ ...model, machine: other }, claims, temporal)),
@@ -72,7 +73,8 @@ export function engineOf(
     setReplaying: (isOn) => {
       machine.effects.isReplaying = isOn;
     },
-    conclude: (result) => conclude(model, result),
+    conclude: (result) =>
+      conclude(model, { ...result, findings: result.findings.map((each) => steps.processes.reword(each)) }),
     identity: () => fingerprintOf(machine),
   };
   return engine;

@@ -14,12 +14,24 @@ export function groupName(evaluator: Evaluator, { term, bindings }: Conjunct): s
   if (expr.kind !== "fairness") return undefined;
   const action = argumentOf(evaluator, partOf(term, expr.action));
   const subscript = argumentOf(evaluator, partOf(term, expr.subscript));
-  const calls = callsText(evaluator, action);
+  const calls = callsText(evaluator, action) ?? exemptedText(evaluator, action);
   const text = calls ?? oneLine(evaluator, action.expr);
   const isWhole = evaluator.uses(subscript).size === evaluator.spec.variables.length;
   const name = isWhole ? text : `<<${text}>>_${oneLine(evaluator, subscript.expr)}`;
   const values = bindings.map((each) => `${each.name} = ${brief(evaluator.heap, each.value)}`);
   return calls !== undefined || values.length === 0 ? name : `${name} with ${values.join(", ")}`;
+}
+
+/** `P(1) outside ncs` for the fairness of a PlusCal process with the label `ncs:-`. */
+function exemptedText(evaluator: Evaluator, term: Term): string | undefined {
+  const [guard, call, other] = term.expr.kind === "and" ? term.expr.items : [];
+  if (guard === undefined || call === undefined || other !== undefined) return undefined;
+  const [, labels] =
+    /^\(?pc\[[^\]]*\] (?:# |\\notin \{)("\w+"(?:, "\w+")*)\}?\)?$/.exec(oneLine(evaluator, guard)) ?? [];
+  const { source } = evaluator.spec;
+  const isGenerated = source.slice(source.origin(guard.span)) !== source.slice(guard.span);
+  const name = isGenerated ? callsText(evaluator, partOf(term, call)) : undefined;
+  return labels && name && `${name} outside ${labels.replaceAll('"', "").replaceAll(", ", "/")}`;
 }
 
 /** Returns a disjunction of calls with the values of their arguments; undefined for any other action. */

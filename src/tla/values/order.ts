@@ -107,6 +107,10 @@ function excuseRecords(h: Heap, words: Int32Array, atA: number, atB: number, cla
   record(left, right);
 }
 
+function pluralKind(h: Heap, value: Value): string {
+  return `${describe(h, value).split(" ")[1]}s`;
+}
+
 function clash(h: Heap, a: Value, b: Value): ValueError {
   const [left, right] = [clashLeft, clashRight];
   clashLeft = UNSET;
@@ -117,7 +121,7 @@ function clash(h: Heap, a: Value, b: Value): ValueError {
     `cannot compare ${describe(h, left)} with ${describe(h, right)}${inside}`,
     isTyped
       ? "a model value named like `P_1` can be compared only with those named `P_…` and those without such a prefix"
-      : 'use values of one kind, and a model value for "none"',
+      : `use only ${pluralKind(h, left)} or only ${pluralKind(h, right)}, or make one of them a model value`,
   );
 }
 

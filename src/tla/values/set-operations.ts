@@ -150,7 +150,7 @@ function otherKind(h: Heap, set: Value, item: Value): false {
   throw new ValueError(
     "type",
     `cannot decide whether ${describe(h, item)} is in ${brief(h, set)}, whose elements are of another kind`,
-    'use values of one kind, and a model value for "none"',
+    `use values of one kind, or a model value in place of ${brief(h, item)}`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { CallError } from "../../../base/call-error.js";
 import { isStackOverflow } from "../../../base/limits.js";
 import type { Datum } from "../../../engine/datum.js";
 import { notationOf } from "../../../engine/notation.js";
@@ -17,7 +18,8 @@ export function attempt<T>(evaluate: () => T): T | undefined {
   try {
     return evaluate();
   } catch (error) {
-    if (error instanceof EvaluationFault || error instanceof ValueError || isStackOverflow(error)) return undefined;
+    if ([EvaluationFault, ValueError, CallError].some((kind) => error instanceof kind) || isStackOverflow(error))
+      return undefined;
     throw error;
   }
 }

@@ -1,7 +1,11 @@
 import { cached } from "../../../base/cached.js";
-import type { AlgorithmProcess, TraceStep, TraceVariable } from "../../../engine/result.js";
+import type { AlgorithmProcess, Finding, TraceStep, TraceVariable, Wait } from "../../../engine/result.js";
 import type { ProcessPosition } from "../../../engine/step-code.js";
+import type { Part } from "../../../engine/transition-system.js";
+import type { Expr } from "../../core.js";
+import { isProcessSet } from "../../pluscal/declarations.js";
 import { findLabels, type Label } from "../../pluscal/labels.js";
+import { allStatements, type Routine } from "../../pluscal/tree.js";
 import { toText } from "../../values/index.js";
 import type { NamedAction } from "../actions.js";
 import type { Machine } from "../machine.js";
@@ -28,10 +32,13 @@ export class Processes {
   /** One for each of `Machine.instances`; undefined for an action that translates no label. */
   readonly places: readonly (Place | undefined)[];
   readonly #machine: Machine;
+  readonly #routines: readonly Routine[];
   /** The labels of each file, by its offset. */
   readonly #labels = new Map<number, readonly Label[]>();
   /** The first place of each process, in the order of the text. */
   readonly #starts = new Map<string, Place>();
+  /** The offsets of the statements that have others inside. */
+  #compounds: readonly number[] | undefined;
 
   constructor(machine: Machine) {
     this.#machine = machine;
@@ -43,22 +50,62 @@ export class Processes {
       const process = place && this.#starts.get(this.#identify(place))?.process;
       return place && process && { ...place, process };
     });
+    this.#routines = [...new Set(this.places.flatMap((place) => place?.label.routine ?? []))];
   }
 
   variables(): readonly TraceVariable[] {
     const processes = [...this.#starts.values()].map(({ process }) => process);
     return this.#machine.spec.variables.map(({ name }) => {
       const variable = { name, role: "variable", process: undefined } as const;
+      const owner = this.#ownerOf(name);
+      if (owner?.kind === "procedure") return { ...variable, procedure: owner.name };
+      if (name === "stack" && this.roleOf(name) === "control") return { ...variable, isStack: true };
       return name === "pc" && processes.length > 0 ? { ...variable, processes } : variable;
     });
   }
 
   /** `control` for `pc` and `stack`, and `local` for a variable of a process or a procedure. */
   roleOf(variable: string): "control" | "local" | "shared" {
-    const routines = [...new Set(this.places.flatMap((place) => place?.label.routine ?? []))];
-    if (routines.some(({ kind }) => variable === (kind === "procedure" ? "stack" : "pc"))) return "control";
-    const locals = routines.flatMap(({ parameters, variables }) => [...parameters, ...variables]);
-    return locals.some(({ name }) => name === variable) ? "local" : "shared";
+    if (this.#routines.some(({ kind }) => variable === (kind === "procedure" ? "stack" : "pc"))) return "control";
+    return this.#ownerOf(variable) === undefined ? "shared" : "local";
+  }
+
+  /** Removes the primes and the `[self]` that the translator adds to variables. */
+  asWritten(text: string): string {
+    return text.replace(/"(?:[^"\\]|\\.)*"|(\.?\w+)'?(\[self\])?/g, (whole, name?: string, index = "") => {
+      if (name === undefined) return whole;
+      const owner = this.#ownerOf(name);
+      return owner?.kind === "procedure" || (owner && isProcessSet(owner)) ? name : name + index;
+    });
+  }
+
+  /** A definition reads the value before the step, so `x` and `x'` may both occur. Then the texts stay. */
+  partsAsWritten(parts: readonly Part[]): readonly Part[] {
+    const written = parts.map(({ text, value }) => ({ text: this.asWritten(text), value }));
+    const isAmbiguous = new Set(written.map(({ text }) => text)).size < new Set(parts.map(({ text }) => text)).size;
+    return (isAmbiguous ? parts : written).filter(({ text }) => text !== "self");
+  }
+
+  /** True for the translation of a statement that has others inside. */
+  isCompound({ kind, span }: Expr): boolean {
+    if (this.#routines.length === 0 || !["if", "or", "exists", "let"].includes(kind)) return false;
+    const { source } = this.#machine.spec;
+    this.#compounds ??= this.#routines
+      .flatMap(({ body }) => allStatements(body))
+      .flatMap(({ blocks, spans }) => (blocks.length > 0 ? spans.slice(-1) : []))
+      .map((each) => source.origin(each).start);
+    return this.#compounds.includes(source.origin(span).start);
+  }
+
+  /** Adds a message to a finding about an action of the translation. */
+  reword(finding: Finding): Finding {
+    if (finding.kind !== "step never taken" && finding.kind !== "step changes nothing") return finding;
+    if (finding.name === "Terminating" && finding.kind === "step never taken" && this.#routines.length > 0)
+      return { ...finding, message: "the algorithm never terminates" };
+    const label = this.places[this.#machine.instances.findIndex(({ name }) => name === finding.name)]?.label;
+    if (label === undefined) return finding;
+    const what = finding.kind === "step never taken" ? "is never taken" : "never changes anything";
+    return { ...finding, message: `the step at label ${label.name} of ${label.routine.name} ${what}` };
   }
 
   positions(state: State): readonly ProcessPosition[] {
@@ -74,6 +121,17 @@ export class Processes {
     const place = this.places[instance];
     if (place === undefined) return {};
     return { process: { ...place.process, from: place.label.name, to: next && this.#labelIn(next, place) } };
+  }
+
+  /** Returns the process of an instance, if it is at the label of that instance. It loads the state. */
+  waitingAt(instance: number, state: State): Wait["process"] {
+    const place = this.places[instance];
+    if (place === undefined || this.#labelIn(state, place) !== place.label.name) return undefined;
+    return { ...place.process, from: place.label.name };
+  }
+
+  #ownerOf(variable: string): Routine | undefined {
+    return this.#routines.find((each) => [...each.parameters, ...each.variables].some(({ name }) => name === variable));
   }
 
   /** Loads a state, and returns the label at which the process of a place is. */

@@ -2,6 +2,7 @@ import { present } from "../../../base/present.js";
 import { lineAt } from "../../../base/sources/locate.js";
 import type { TraceStep, Wait } from "../../../engine/result.js";
 import type { BlockedBranch, ExecutedBranch } from "../../../engine/step-code.js";
+import type { Fault } from "../../../engine/transition-system.js";
 import { Level, type Term } from "../../evaluate/index.js";
 import { executedFrom } from "../../pluscal/labels.js";
 import { type NamedAction, wholeSpan } from "../actions.js";
@@ -10,12 +11,13 @@ import { load, type State } from "../state.js";
 import { type Ending, endingsOf } from "../system.js";
 import { accessesOf } from "./accesses.js";
 import { dataArgumentsOf } from "./data-arguments.js";
+import { contradictedVariable, explainFault } from "./mistakes.js";
 import { datumOf, namedValues, Parts } from "./parts.js";
 import { decidingParts } from "./predicate.js";
 import { Processes } from "./processes.js";
 import { effectsOf } from "./step-effects.js";
 import { oneLine } from "./text.js";
-import { Node, type Trail, Walk } from "./walk.js";
+import { Node, type Trail, Walk, type WalkVisitor } from "./walk.js";
 import { witnessesOf } from "./witnesses.js";
 
 const MAX_BLOCKED_BRANCHES = 3;
@@ -26,6 +28,7 @@ export class StepDescriber {
   readonly processes: Processes;
   readonly #machine: Machine;
   readonly #nodes = new Map<number, Node>();
+  readonly #intoStatements: WalkVisitor = { end: () => true, enters: (expr) => this.processes.isCompound(expr) };
 
   constructor(machine: Machine) {
     this.#machine = machine;
@@ -71,15 +74,39 @@ export class StepDescriber {
   blocked(state: State, only?: readonly NamedAction[]): readonly Wait[] {
     const { evaluator, instances } = this.#machine;
     const waits = new Map<string, Wait>();
+    let process: Wait["process"];
     const blocked = (trail: Trail, guard: Term, emptySet: Term | undefined): boolean => {
-      this.#addWait(waits, "action", trail, guard, emptySet);
+      const contradicted = contradictedVariable(evaluator, trail, guard);
+      const about = { kind: "action", ...(process && { process }), ...(contradicted && { contradicted }) } as const;
+      this.#addWait(waits, about, trail, guard, emptySet);
       return true;
     };
     load(this.#machine, state);
-    const walk = new Walk(evaluator, false, { end: () => true, blocked }, MAX_BLOCKED_VISITS);
-    for (const [index, action] of instances.entries())
-      if (only?.includes(action) !== false) walk.run([this.#nodeOf(index)], action);
-    return [...waits.values()];
+    const walk = new Walk(evaluator, false, { ...this.#intoStatements, blocked }, MAX_BLOCKED_VISITS);
+    for (const [index, action] of instances.entries()) {
+      if (only?.includes(action) === false) continue;
+      process = this.processes.waitingAt(index, state);
+      walk.run([this.#nodeOf(index)], action);
+    }
+    return [...waits.values()].map((wait) => {
+      if (wait.process === undefined) return wait;
+      const ways = wait.ways.map((way) => ({ ...way, parts: this.processes.partsAsWritten(way.parts) }));
+      return { ...wait, text: this.processes.asWritten(wait.text), ways };
+    });
+  }
+
+  explainFault(fault: Fault, state: State, branch: number): Fault {
+    const { evaluator, instances, effects } = this.#machine;
+    const instance = endingsOf(this.#machine, state, branch + 1)[branch]?.instance;
+    if (instance === undefined) return fault;
+    load(this.#machine, state);
+    effects.beginState();
+    const { volatileReads } = effects;
+    const walk = new Walk(evaluator, false, this.#intoStatements);
+    const trail = walk.run([this.#nodeOf(instance)], present(instances[instance])) ? undefined : walk.latest;
+    const explained = trail && effects.volatileReads === volatileReads ? explainFault(evaluator, fault, trail) : fault;
+    if (this.processes.places[instance] === undefined) return explained;
+    return { ...explained, parts: this.processes.partsAsWritten(explained.parts) };
   }
 
   /** Lists the conjuncts that rule out the initial states. Only the branches that come furthest count. */
@@ -92,7 +119,7 @@ export class StepDescriber {
     const blocked = (trail: Trail, guard: Term, emptySet: Term | undefined): boolean => {
       if (trail.passed > furthest) waits.clear();
       furthest = Math.max(furthest, trail.passed);
-      if (trail.passed === furthest) this.#addWait(waits, "start", trail, guard, emptySet);
+      if (trail.passed === furthest) this.#addWait(waits, { kind: "start" }, trail, guard, emptySet);
       return true;
     };
     effects.beginInitial();
@@ -172,17 +199,23 @@ export class StepDescriber {
     };
   }
 
-  #addWait(waits: Map<string, Wait>, kind: Wait["kind"], trail: Trail, guard: Term, emptySet: Term | undefined): void {
+  #addWait(
+    waits: Map<string, Wait>,
+    about: Pick<Wait, "kind" | "process" | "contradicted">,
+    trail: Trail,
+    guard: Term,
+    emptySet: Term | undefined,
+  ): void {
     const { evaluator, spec } = this.#machine;
     const { name } = trail.action;
     const { expr } = guard;
-    const key = `${name} ${expr.span.start}`;
+    const key = `${name} ${expr.span.start} ${JSON.stringify(about.process)}`;
     const isChoice = expr.kind === "exists" && emptySet !== undefined;
     const span = isChoice
       ? { start: expr.span.start, end: expr.binders.at(-1)?.set?.span.end ?? expr.span.end }
       : expr.span;
     const wait = waits.get(key) ?? {
-      kind,
+      ...about,
       name,
       from: undefined,
       reason: emptySet === undefined ? "false" : "empty",

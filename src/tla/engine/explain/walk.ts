@@ -1,3 +1,4 @@
+import { CallError } from "../../../base/call-error.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Declaration, Expr, ExprNode } from "../../core.js";
 import { type Evaluator, Level, setsOf, type Term } from "../../evaluate/index.js";
@@ -31,6 +32,8 @@ export interface Evaluation {
   readonly assigns?: number;
   /** True if the variable gets an element or a subset. */
   readonly isChosen?: boolean;
+  /** True for the condition of an `IF`. */
+  readonly isCondition?: boolean;
 }
 
 /** Each function returns false to stop. */
@@ -38,6 +41,8 @@ export interface WalkVisitor {
   end(trail: Trail): boolean;
   /** `guard` is false. If there is an `emptySet`, it has nothing to choose from. */
   blocked?(trail: Trail, guard: Term, emptySet: Term | undefined): boolean;
+  /** True if the walk is to follow the branches of a formula even if it assigns nothing. */
+  enters?(expr: Expr): boolean;
 }
 
 type Rest = (trail: Trail) => boolean;
@@ -132,7 +137,7 @@ export class Walk {
       this.#all(nodes, trail, (end) => this.#visitor.end(end), 0);
       return true;
     } catch (error) {
-      if (error instanceof EvaluationFault || error instanceof ValueError || error instanceof RangeError) return false;
+      if ([EvaluationFault, ValueError, RangeError, CallError].some((kind) => error instanceof kind)) return false;
       throw error;
     }
   }
@@ -154,7 +159,7 @@ export class Walk {
       const items = expr.items.map((item) => node.part(item));
       return this.#all(items, trail, rest, depth);
     }
-    if (this.#isGuard(node)) return this.#test(node, trail, rest);
+    if (this.#isGuard(node) && !this.#visitor.enters?.(expr)) return this.#test(node, trail, rest);
     switch (expr.kind) {
       case "or":
         return expr.items.every((item, at) =>
@@ -207,7 +212,10 @@ export class Walk {
 
   /** Adds the parts of a node that the branch evaluates next. */
   #reading(trail: Trail, { term }: Node, parts: readonly Expr[]): Trail {
-    const added = parts.map((expr) => ({ term: partOf(term, expr) }));
+    const added = parts.map((expr) => ({
+      term: partOf(term, expr),
+      isCondition: term.expr.kind === "if" && expr !== term.expr,
+    }));
     this.latest = { ...trail, evaluations: [...trail.evaluations, ...added] };
     return this.latest;
   }
@@ -256,18 +264,11 @@ export class Walk {
   /** Assigns the variables of a tuple that have no value yet, and then tests `whole`. */
   #unchanged(operand: Node, whole: Node, trail: Trail, rest: Rest): boolean {
     const { now, next } = this.#evaluator;
-    const unset = this.#variablesIn(operand.term).filter((index) => next[index] === UNSET);
+    const unset = variablesIn(this.#evaluator, operand.term).filter((index) => next[index] === UNSET);
     for (const index of unset) next[index] = now[index] as Value;
     const goesOn = this.#test(whole, trail, rest);
     for (const index of unset) next[index] = UNSET;
     return goesOn;
-  }
-
-  #variablesIn(term: Term): readonly number[] {
-    const inner = unfolded(this.#evaluator, term);
-    const { expr } = inner;
-    if (expr.kind === "tuple") return expr.items.flatMap((item) => this.#variablesIn(partOf(inner, item)));
-    return expr.kind === "call" && expr.target.kind === "variable" ? [this.#indexOf(expr.target)] : [];
   }
 
   /** Returns the index of the variable that a left side can assign, or -1. */
@@ -283,4 +284,12 @@ export class Walk {
   #indexOf(variable: Declaration): number {
     return this.#evaluator.spec.variables.indexOf(variable);
   }
+}
+
+/** Returns the indices of the variables in nested tuples. */
+export function variablesIn(evaluator: Evaluator, term: Term): readonly number[] {
+  const inner = unfolded(evaluator, term);
+  const { expr } = inner;
+  if (expr.kind === "tuple") return expr.items.flatMap((item) => variablesIn(evaluator, partOf(inner, item)));
+  return expr.kind === "call" && expr.target.kind === "variable" ? [evaluator.spec.variables.indexOf(expr.target)] : [];
 }
