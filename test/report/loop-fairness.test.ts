@@ -12,7 +12,7 @@ const group = (name: string, treatment: LoopFairness["treatment"], state?: numbe
 });
 
 const formatLoop = (...fairness: readonly LoopFairness[]): string[] =>
-  formatFairnessLines({ start: 3, back: step("Go", []), fairness }, plain);
+  formatFairnessLines({ states: [], variables: [], loop: { start: 3, back: step("Go", []), fairness } }, plain);
 
 test("a few groups are reported by name, by reason", () => {
   const fairness = [
@@ -31,9 +31,9 @@ test("a few groups are reported by name, by reason", () => {
 test("many groups of one action are reported together", () => {
   const pairs = [1, 2, 3].flatMap((p) => [1, 2, 3].filter((q) => q !== p).map((q) => `Tell(${p}, ${q})`));
   const all = pairs.map((name) => group(name, "never possible"));
-  expect(formatFairnessLines({ start: 3, back: undefined, fairness: all }, plain)).toEqual([
-    "Fair: each Tell(_, _) can take no step in state 3 that changes anything, so fairness does not force it",
-  ]);
+  expect(
+    formatFairnessLines({ states: [], variables: [], loop: { start: 3, back: undefined, fairness: all } }, plain),
+  ).toEqual(["Fair: each Tell(_, _) can take no step in state 3 that changes anything, so fairness does not force it"]);
   expect(formatLoop(group("Stop", "taken"), group("Tell(4, {1, (2, 3)})", "taken"), ...all)).toEqual([
     "Fair: Stop and Tell(4, {1, (2, 3)}) take steps in the loop",
     "      Tell(1, 2), Tell(1, 3) and 4 more of Tell can take no step in the loop that changes anything, so fairness does not force them",
