@@ -1,6 +1,7 @@
 import type { ClaimKind } from "../base/claims.js";
 import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Span } from "../base/source.js";
+import type { Cut } from "./cut.js";
 import type { Count, Datum } from "./datum.js";
 import type { Finding, UnplacedFinding } from "./finding.js";
 import type { LanguageName } from "./notation.js";
@@ -8,7 +9,7 @@ import type { Fault, Part } from "./transition-system.js";
 import type { Type } from "./types.js";
 
 export type { FieldType, Type, VariantType } from "./types.js";
-export type { Finding, LanguageName, UnplacedFinding };
+export type { Cut, Finding, LanguageName, UnplacedFinding };
 
 /* The result of a run, as plain data that survives JSON and msgpack. The API returns it, and report/ formats it. */
 
@@ -28,18 +29,6 @@ export interface Counts {
   /** Distinct states outside a constraint. They are checked but not expanded, and `states` does not include them. */
   readonly outside: Count;
 }
-
-/** Why a run did not visit every state. */
-export type Cut =
-  | { readonly kind: "max-states" | "max-depth"; readonly limit: Count }
-  | { readonly kind: "time"; readonly seconds: number }
-  /** `limit`: the limit in bytes, if that was reached. `disk`: true if the run could use a disk. */
-  | { readonly kind: "memory"; readonly limit?: number | undefined; readonly disk?: boolean | undefined }
-  /** `reason`: the error code of the operating system, like `ENOSPC`. */
-  | { readonly kind: "disk"; readonly reason: string }
-  /** `reason`: why a job has failed, or a file of the store cannot be used, as a clause. */
-  | { readonly kind: "cluster"; readonly reason: string }
-  | { readonly kind: "interrupted" };
 
 /** `generated` is the compiled engine, `reference` the interpreter that defines the language. */
 export interface EngineUsed {

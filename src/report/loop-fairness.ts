@@ -63,11 +63,9 @@ function adviseOnProcesses(trace: Trace, { fairness, start, back }: Loop): strin
   const idle = positionsIn(trace, trace.states[start]?.values ?? [])
     .flatMap(({ process, label }) => (label === DONE ? [] : formatProcess(process)))
     .filter((name) => !moving.includes(name) && !groups.includes(name));
+  const names = joinWords(shortenNames(idle, []), "or");
   const lines: string[] = [];
-  if (idle.length > 0)
-    lines.push(
-      `no fairness names ${joinWords(shortenNames(idle, []), "or")}; a \`fair process\` cannot rest while it stays enabled`,
-    );
+  if (idle.length > 0) lines.push(`no fairness names ${names}; a \`fair process\` cannot rest while it stays enabled`);
   if (fairness.some(({ treatment }) => treatment === "impossible"))
     lines.push("`fair+ process`, or `:+` after a label, also forces a step that is enabled only now and then");
   return lines;

@@ -1,0 +1,13 @@
+import type { Count } from "./datum.js";
+
+/** Why a run did not visit every state. */
+export type Cut =
+  | { readonly kind: "max-states" | "max-depth"; readonly limit: Count }
+  | { readonly kind: "time"; readonly seconds: number }
+  /** `limit`: the limit in bytes, if that was reached. `disk`: true if the run could use a disk. */
+  | { readonly kind: "memory"; readonly limit?: number | undefined; readonly disk?: boolean | undefined }
+  /** `reason`: the error code of the operating system, like `ENOSPC`. */
+  | { readonly kind: "disk"; readonly reason: string }
+  /** `reason`: why a job has failed, or a file of the store cannot be used, as a clause. */
+  | { readonly kind: "cluster"; readonly reason: string }
+  | { readonly kind: "interrupted" };
