@@ -1,0 +1,22 @@
+/*
+ * Switches for the shortcuts of docs/internals/soundness.md, to test and measure them. They are lists of names in the
+ * environment, so that they reach all threads and processes: `EVERYSTEP_OFF=lowering`. A browser has none.
+ * Reading one is slow: do so once for a model or a search.
+ */
+
+interface Host {
+  readonly process?: { readonly env?: Readonly<Record<string, string | undefined>> };
+}
+
+function isListed(variable: string, shortcut: string): boolean {
+  return (globalThis as Host).process?.env?.[variable]?.split(",").includes(shortcut) ?? false;
+}
+
+export function isSwitchedOff(shortcut: string): boolean {
+  return isListed("EVERYSTEP_OFF", shortcut);
+}
+
+/** True if the shortcut is to be taken also where it does not pay. */
+export function isForced(shortcut: string): boolean {
+  return isListed("EVERYSTEP_FORCE", shortcut);
+}
