@@ -20,3 +20,9 @@ export function isSwitchedOff(shortcut: string): boolean {
 export function isForced(shortcut: string): boolean {
   return isListed("EVERYSTEP_FORCE", shortcut);
 }
+
+/** Returns the switches, for a thread that gets no other part of the environment. */
+export function switchVariables(): Record<string, string> {
+  const { EVERYSTEP_OFF = "", EVERYSTEP_FORCE = "" } = (globalThis as Host).process?.env ?? {};
+  return { EVERYSTEP_OFF, EVERYSTEP_FORCE };
+}

@@ -1,6 +1,7 @@
 import { fstatSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { MAX_STACK_ROOM } from "../base/limits.js";
+import { switchVariables } from "../base/shortcuts.js";
 import type { Threads } from "../index.js";
 import type { ThreadSetup } from "../threads.js";
 import { attempt } from "./attempt.js";
@@ -39,7 +40,7 @@ export class NodeThreads implements Threads {
     const workerData: ThreadData = { setup, opened };
     const resourceLimits = { stackSizeMb: (2 * MAX_STACK_ROOM) / 2 ** 20 };
     // Some options of the program, such as `--input-type`, are errors in a thread.
-    const worker = new Worker(this.#script, { workerData, env: {}, execArgv: [], resourceLimits });
+    const worker = new Worker(this.#script, { workerData, env: switchVariables(), execArgv: [], resourceLimits });
     worker.unref();
     worker.on("error", (error) => {
       if (this.workers.includes(worker)) this.#failure ??= String(error);
