@@ -19,7 +19,7 @@ const COUNTEREXAMPLE_STEPS = 100_000;
 
 const DEADLOCK = -1;
 
-export type WalkDescriptions = Pick<SimulationResult, "claims" | "faults" | "sample" | "sampleSteps">;
+export type WalkDescriptions = Pick<SimulationResult, "claims" | "faults" | "shortened" | "sample" | "sampleSteps">;
 
 /** Repeats the failing walks and the last walk of a simulation with the engine, to describe them. */
 export function* describeWalks<S>(
@@ -28,14 +28,46 @@ export function* describeWalks<S>(
   settings: WalkSettings,
   signal?: Signal,
 ): TimeSliced<WalkDescriptions> {
-  const claims = new Map<number, ClaimResult>();
-  const faults = new Map<string, FaultResult>();
+  const [asFound, shortened] = [new Failures(engine), new Failures(engine)];
+  let isShortened = false;
   const restore = engine.system.save?.();
   engine.setReplaying?.(true);
   for (const walk of failing) {
     const whole = yield* replay(engine, walk, settings);
-    const { path, verdicts } = yield* shortenWalk(engine, whole, signal);
-    const trace = yield* describe(engine, path, walk.draws - whole.path.length);
+    const short = yield* shortenWalk(engine, whole, signal);
+    yield* asFound.add(whole, walk.draws - whole.path.length);
+    if (short === whole) shortened.addMissing(asFound);
+    else yield* shortened.add(short, 0);
+    isShortened ||= short !== whole;
+  }
+  const isLong = last !== undefined && last.draws - 1 > SAMPLE_STEPS;
+  const shown = isLong ? { start: last.start, rewind: last.rewind, draws: SAMPLE_STEPS + 1, ending: undefined } : last;
+  const sample = shown && (yield* describe(engine, (yield* replay(engine, shown, settings)).path, 0));
+  engine.setReplaying?.(false);
+  restore?.();
+  return {
+    ...asFound.results,
+    ...(isShortened && { shortened: shortened.results }),
+    sample,
+    ...(isLong && { sampleSteps: last.draws - 1 }),
+  };
+}
+
+/** The violated claims and the errors, each with the first walk that has it. */
+class Failures<S> {
+  readonly claims = new Map<number, ClaimResult>();
+  readonly faults = new Map<string, FaultResult>();
+
+  constructor(readonly engine: Engine<S>) {}
+
+  get results(): Pick<SimulationResult, "claims" | "faults"> {
+    const claims = [...this.claims].sort(([one], [other]) => one - other).map(([, result]) => result);
+    return { claims, faults: [...this.faults.values()] };
+  }
+
+  *add({ path, verdicts }: InterpretedWalker<S>, omitted: number): TimeSliced<void> {
+    const { engine, claims, faults } = this;
+    const trace = yield* describe(engine, path, omitted);
     for (const [claim, reasons] of explainViolations(engine, verdicts, path)) {
       if (claims.has(claim)) continue;
       claims.set(claim, claimResult(engine.model.claims[claim] ?? "deadlock", { status: "fails", trace, ...reasons }));
@@ -46,17 +78,11 @@ export function* describeWalks<S>(
       if (!faults.has(key)) faults.set(key, { ...faultResult(engine, found, where), trace });
     }
   }
-  const isLong = last !== undefined && last.draws - 1 > SAMPLE_STEPS;
-  const shown = isLong ? { start: last.start, rewind: last.rewind, draws: SAMPLE_STEPS + 1, ending: undefined } : last;
-  const sample = shown && (yield* describe(engine, (yield* replay(engine, shown, settings)).path, 0));
-  engine.setReplaying?.(false);
-  restore?.();
-  return {
-    claims: [...claims].sort(([one], [other]) => one - other).map(([, result]) => result),
-    faults: [...faults.values()],
-    sample,
-    ...(isLong && { sampleSteps: last.draws - 1 }),
-  };
+
+  addMissing({ claims, faults }: Failures<S>): void {
+    for (const [claim, result] of claims) if (!this.claims.has(claim)) this.claims.set(claim, result);
+    for (const [place, result] of faults) if (!this.faults.has(place)) this.faults.set(place, result);
+  }
 }
 
 function* replay<S>(engine: Engine<S>, { start, draws, ending, rewind }: WalkSummary, settings: WalkSettings) {

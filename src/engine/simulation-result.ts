@@ -29,9 +29,11 @@ export interface SimulationResult {
   /** The selected claims that were checked besides deadlock, and those that a simulation cannot check. */
   readonly checked: readonly ClaimName[];
   readonly unchecked: readonly ClaimName[];
-  /** The violated claims and errors, each with the shortened trace of the first run that found it. */
+  /** The violated claims and errors, each with the trace of the first run that found it. */
   readonly claims: readonly ClaimResult[];
   readonly faults: readonly FaultResult[];
+  /** The same without the steps that do not matter, if there are such steps. Reports show these. */
+  readonly shortened?: { readonly claims: readonly ClaimResult[]; readonly faults: readonly FaultResult[] } | undefined;
   /** The last run, as an example if nothing failed. */
   readonly sample: Trace | undefined;
   /** The steps of the last run, if `sample` has only the first of them. */

@@ -21,10 +21,11 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
       const why = "there is no initial state. `everystep check` lists the conditions that rule them all out.";
       return joinBlocks([formatHeadingLines(result, style), [`${style.caution(style.strong("Incomplete"))}: ${why}`]]);
     }
-    const failing = result.claims.filter(({ trace }) => trace !== undefined);
+    const { claims: violated, faults } = result.shortened ?? result;
+    const failing = violated.filter(({ trace }) => trace !== undefined);
     const blocks = [
       formatHeadingLines(result, style),
-      ...result.faults.map((fault) => formatFaultLines(fault, options)),
+      ...faults.map((fault) => formatFaultLines(fault, options)),
       ...failing.map((claim) => formatClaimBlock(claim, options)),
     ];
     if (blocks.length === 1 && result.sample !== undefined) {

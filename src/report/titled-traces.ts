@@ -28,7 +28,9 @@ export type Figure = Omit<TitledTrace, "title"> & { readonly title?: string | un
 export function figureOf(result: CheckResult | SimulationResult): Figure | undefined {
   if (!("runs" in result)) return listTraces(result)[0];
   const { sample: trace } = result;
-  return listTraces({ ...result, constraints: [] })[0] ?? (trace?.states.length ? { trace } : undefined);
+  return (
+    listTraces({ ...result, ...result.shortened, constraints: [] })[0] ?? (trace?.states.length ? { trace } : undefined)
+  );
 }
 
 /** Returns a line that names the trace of `figureOf`. It is empty if the verdict names that trace and no other. */

@@ -11,8 +11,9 @@ async function stepsOf(...lines: string[]) {
     "action Hum(i in 1..6) { when heat < 4  noise := noise + i }",
   ];
   const { model } = compile(["spec Oven", ...noise, ...lines].join("\n"));
-  const { claims, faults, steps } = await simulate(present(model), { runs: 1, steps: 1000, engine: "reference" });
+  const { shortened, steps } = await simulate(present(model), { runs: 1, steps: 1000, engine: "reference" });
   expect(steps).toBeGreaterThan(10);
+  const { claims, faults } = present(shortened);
   return [...claims, ...faults].map(({ trace }) => trace?.states.flatMap(({ step }) => step?.name ?? []).join(" "));
 }
 
@@ -45,7 +46,16 @@ Next == Warm \/ \E i \in 1..6 : noise' = noise + i /\ UNCHANGED heat
 Cool == heat < 4
 ====`;
   const config = { name: "Oven.cfg", text: "INIT Init NEXT Next INVARIANT Cool" };
-  const { claims, steps } = await simulate(present(compileTla(text, { name: "Oven.tla", config }).model), { runs: 1 });
+  const { claims, shortened, steps } = await simulate(present(compileTla(text, { name: "Oven.tla", config }).model), {
+    runs: 1,
+  });
   expect(steps).toBeGreaterThan(10);
-  expect(claims[0]?.trace?.states.map(({ values }) => values.join())).toEqual(["0,0", "1,0", "2,0", "3,0", "4,0"]);
+  expect(claims[0]?.trace?.states).toHaveLength(steps + 1);
+  expect(shortened?.claims[0]?.trace?.states.map(({ values }) => values.join())).toEqual([
+    "0,0",
+    "1,0",
+    "2,0",
+    "3,0",
+    "4,0",
+  ]);
 });

@@ -169,7 +169,7 @@ export async function runSimulation(job: Job): Promise<number> {
     threads: new NodeThreads(),
   }).finally(() => interrupt.release());
   send({ kind: "begun", seconds: undefined, isResumed: false });
-  const failures = failuresOf(job, result);
+  const failures = failuresOf(job, { ...result, ...result.shortened });
   const last = printFailures(job, failures);
   const { runs, steps } = result;
   const isFalse = printPostconditions(

@@ -54,9 +54,10 @@ export interface CheckDocument
 
 /** What `everystep simulate --format json` writes. */
 interface SimulationDocument
-  extends Omit<SimulationResult, "claims" | "faults" | "sample">,
+  extends Omit<SimulationResult, "claims" | "faults" | "shortened" | "sample">,
     Pick<CheckDocument, "version" | "claims" | "faults"> {
   readonly format: "everystep-simulate";
+  readonly shortened?: Pick<CheckDocument, "claims" | "faults"> | undefined;
   readonly sample: TraceJson | undefined;
 }
 
@@ -129,6 +130,7 @@ export function formatSimulationJson(result: SimulationResult, source: Source | 
     version,
     ...result,
     ...toClaimsAndFaults(result, source),
+    shortened: result.shortened && toClaimsAndFaults({ ...result, ...result.shortened }, source),
     sample: result.sample && toTraceJson(result.sample),
   };
   return `${JSON.stringify(document, undefined, 2)}\n`;
