@@ -1,4 +1,5 @@
 import type { Engine, EngineFactory } from "../engine/engine.js";
+import type { LoweredModel, Lowering, LoweringLimits } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, EngineUsed } from "../engine/result.js";
 import type { Signal } from "../engine/time-slices.js";
@@ -88,6 +89,8 @@ export interface Search<S> extends SearchResult<S> {
   snapshot?(): Snapshot | undefined;
   /** If defined, other processes search, and this waits for them in place of `advance`. */
   follow?(onProgress: (workers: number) => void): Promise<void>;
+  /** Ends the threads of a search that will not go on. */
+  abandon?(): void;
   /** The search itself, if it can pause. */
   readonly pausable?: PausableSearch<S>;
 }
@@ -95,6 +98,14 @@ export interface Search<S> extends SearchResult<S> {
 export interface StartedSearch<S> {
   readonly search: Search<S>;
   readonly engine: EngineUsed;
+  /** Defined if the language can lower the model. */
+  readonly lowerable?: Lowerable<S> | undefined;
+}
+
+export interface Lowerable<S> {
+  lowering(limits: LoweringLimits): Lowering<S>;
+  /** Starts the same search with lowered code. */
+  start(lowered: LoweredModel, changes: Pick<SearchOptions, "from" | "stop">): StartedSearch<S>;
 }
 
 export interface SearchOptions extends BreadthOptions {
@@ -119,6 +130,8 @@ export interface InternalOptions extends CheckOptions {
   readonly onDecided?: ((violated: readonly string[]) => void) | undefined;
   /** Looks for no violation of a temporal claim during the search. */
   readonly isTemporalAtEnd?: boolean | undefined;
+  /** Frees the memory of discarded searches. */
+  readonly collectGarbage?: (() => void) | undefined;
   /** See `TemporalCheckOptions`. */
   readonly maxLookMs?: number | undefined;
 }

@@ -1,14 +1,15 @@
 import { present } from "../base/present.js";
 import type { CompiledModel } from "../engine/abi/abi.js";
-import { asUnsupported } from "../engine/abi/unsupported.js";
+import { asUnsupported, Unsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
+import type { Lowering } from "../engine/language.js";
 import { languageOf } from "../languages.js";
 import { blockModule, graphCode } from "../search/graph/batch-code.js";
 import { mappedStepsCode } from "../search/graph/mapped-steps.js";
 import { predicateTableCode } from "../search/graph/step-predicates.js";
 import { hasOldStepChecks } from "../search/packed/snapshot.js";
 import type { CheckOptions, SearchOptions, StartedSearch, StartSearch } from "./check.js";
-import { CompiledSearch } from "./compiled-search.js";
+import { CompiledSearch, type CompiledSearchOptions } from "./compiled-search.js";
 import { ReferenceSearch } from "./reference-search.js";
 import { requestedPredicates } from "./temporal/compiled-graph.js";
 import { graphClaims } from "./temporal/graph-claims.js";
@@ -34,21 +35,34 @@ export function chooseEngine<S>(options: CheckOptions): StartSearch<S> {
       const { isUnmemoised } = limits;
       const compiled = language.compile(model, claims, { isProfiled, isReduced, isUnmemoised, refinements });
       const onGraph = graphClaims(engine.model, limits.selected);
-      const atoms = onGraph.length > 0 ? requireGraphCode(engine, compiled, onGraph).atomNumbers : undefined;
       const isRestarted =
         !refinements.every((each) => language.refinement?.isPlain(model, each)) &&
         limits.from !== undefined &&
         hasOldStepChecks(limits.from.head, compiled);
       if (isRestarted) options.onRestart?.("everystep 0.2.0 may have checked a refinement wrongly");
-      const search = new CompiledSearch(engine, compiled, {
-        ...limits,
-        ...resources,
-        from: isRestarted ? undefined : limits.from,
-        retainStates: onGraph.length > 0,
-        recordedAtoms: atoms && !isProfiled ? [...new Set(atoms)] : undefined,
-        refinements: refined.map(({ claim }) => claim),
-      });
-      return { search, engine: { name: "generated", refused: undefined, ...(isUnmemoised && { isUnmemoised }) } };
+      const searchOf = (code: CompiledModel, changes: Partial<CompiledSearchOptions>): CompiledSearch<S> => {
+        const atoms = onGraph.length > 0 ? requireGraphCode(engine, code, onGraph).atomNumbers : undefined;
+        return new CompiledSearch(engine, code, {
+          ...limits,
+          ...resources,
+          retainStates: onGraph.length > 0,
+          recordedAtoms: atoms && !isProfiled ? [...new Set(atoms)] : undefined,
+          refinements: refined.map(({ claim }) => claim),
+          ...changes,
+        });
+      };
+      const { lowering } = language;
+      return {
+        search: searchOf(compiled, { from: isRestarted ? undefined : limits.from }),
+        engine: { name: "generated", refused: undefined, ...(isUnmemoised && { isUnmemoised }) },
+        lowerable: lowering && {
+          lowering: (budget) => lowering(model, claims, { isProfiled, isReduced, ...budget }) as Lowering<S>,
+          start: ({ compiled: code, shapes }, changes) => ({
+            search: searchOf(code, { ...changes, shapes, threads: threads?.fork?.() }),
+            engine: { name: "generated", refused: undefined, isLowered: true },
+          }),
+        },
+      };
     } catch (error) {
       const refused = asUnsupported(error);
       if (refused === undefined) throw error;
@@ -80,6 +94,7 @@ const HIGH_BASE = 2 ** 28;
 
 /** Compiles the code that claims need on the state graph, and returns that of its steps. Throws if unsupported. */
 function requireGraphCode<S>(engine: Engine<S>, compiled: CompiledModel, claims: readonly number[]) {
+  if (compiled.statePredicates === undefined) throw new Unsupported("temporal properties", undefined);
   const semantics = engine.temporal();
   const requested = [
     ...claims.flatMap((claim) => requestedPredicates(claim, engine, semantics)),

@@ -4,7 +4,7 @@ import type { Counters, Engine } from "../engine/engine.js";
 import type { SearchCounters } from "../engine/search-counters.js";
 import type { RefinedSpec, TemporalSemantics, ViewChange, ViewPart } from "../engine/temporal.js";
 import { Projection } from "../search/graph/projection.js";
-import type { Checkpoint, Names, Snapshot, SymmetryNote } from "../search/packed/checkpoint.js";
+import type { Checkpoint, Names, SearchHead, Snapshot, SymmetryNote } from "../search/packed/checkpoint.js";
 import type { PackedOptions } from "../search/packed/options.js";
 import { type RetainedStates, withOpenStates } from "../search/packed/retained-states.js";
 import { PackedSearch } from "../search/packed/search.js";
@@ -18,6 +18,7 @@ import {
 } from "../search/packed/snapshot.js";
 import type { Arrival, PathState } from "../search/path.js";
 import { hasSamePaths } from "./compare-paths.js";
+import { LoweredGuard } from "./lowered/guard.js";
 import type { Effort } from "./outcome/profile.js";
 import type { AbstractSteps, GraphWithPredicates } from "./outcome/search-result.js";
 import { type EventOptions, ReplayedEvents } from "./replayed-events.js";
@@ -31,6 +32,8 @@ const MAX_STATES_AT_STOP = 1 << 17;
 export interface CompiledSearchOptions extends PackedOptions, EventOptions {
   readonly from?: Checkpoint | undefined;
   readonly symmetryNote?: SymmetryNote | undefined;
+  /** `LoweredModel.shapes` if the model is lowered. `advance` then throws what `LoweredGuard` does. */
+  readonly shapes?: string | undefined;
 }
 
 /** Adapts a compiled search to `SearchResult`. Packed states are never unpacked. */
@@ -38,21 +41,23 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
   readonly #engine: Engine<S>;
   readonly #compiledModel: CompiledModel;
   readonly #search: PackedSearch;
-  readonly #symmetryNote: SymmetryNote | undefined;
+  readonly #notes: Partial<SearchHead>;
   #turns = 0;
   #graph: CompiledGraph<S> | undefined;
 
   /** `engine` is for the same model and claims as `compiledModel`. */
   constructor(engine: Engine<S>, compiledModel: CompiledModel, options: CompiledSearchOptions) {
     super(engine, options);
-    this.#symmetryNote = options.symmetryNote;
+    const { symmetryNote, shapes } = options;
+    this.#notes = { ...symmetryNote, ...(shapes !== undefined && { shapes }) };
     this.#engine = engine;
     this.#compiledModel = compiledModel;
     const from = options.from && new VerifiedCheckpoint(options.from, this.#names);
     if (from !== undefined && isOfOtherSpec(from.head, engine, compiledModel))
       throw from.foreign("its spec has another text or other constants");
     const isAnyStepUnchecked = hasUncheckedSteps(this.#names, options.from);
-    this.#search = new PackedSearch(compiledModel, this, {
+    const listener = shapes === undefined ? this : new LoweredGuard(engine, this, options.continueAfterViolation);
+    this.#search = new PackedSearch(compiledModel, listener, {
       ...options,
       from,
       retainStates: options.retainStates || isAnyStepUnchecked,
@@ -119,6 +124,11 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
   endAtDiskError(reason: string): void {
     this.counters.failure = reason;
     this.#search.end("disk");
+  }
+
+  abandon(): void {
+    this.#search.release();
+    this.dropGraph();
   }
 
   endAtViolation(): void {
@@ -202,7 +212,7 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
     const isCurrent = (): boolean => turn === this.#turns;
     if (saved === undefined) return undefined;
     const event = this.events;
-    const head = { ...this.#symmetryNote, told: event, search: saved.search, names: this.#names };
+    const head = { ...this.#notes, told: event, search: saved.search, names: this.#names };
     return createSnapshot({ ...head, spec: specChecksum(this.#engine) }, saved.pieces, isCurrent);
   }
 

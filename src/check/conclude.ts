@@ -48,7 +48,11 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     seconds: clock.totalSeconds(),
   });
   const phases = { prepared: check.prepared, searched: check.searched, claimsDecided, concluded: clock.elapsed() };
-  options.onProfile?.(profileOf(engine, search, { engine: engineUsed.name, ...phases }));
+  const { notLowered } = check;
+  options.onProfile?.({
+    ...profileOf(engine, search, { engine: engineUsed.name, ...phases }),
+    ...(notLowered !== undefined && { notLowered }),
+  });
   return engine.conclude?.(result) ?? result;
 }
 

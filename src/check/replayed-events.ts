@@ -182,7 +182,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
     this.verdicts.fault(fault, during, where);
   }
 
-  protected state(number: number): S {
+  state(number: number): S {
     return this.replay.state(number, (state) => this.arrival(state));
   }
 

@@ -1,6 +1,7 @@
 import type { StartSearch } from "./check.js";
 import { isCompiledEngineRequired, startReferenceFor } from "./choose-engine.js";
 import { isBaseCaseCut } from "./induction.js";
+import { reasonOf } from "./lowered/move.js";
 import type { PreparedCheck } from "./prepare.js";
 import {
   decideTemporalClaims,
@@ -17,6 +18,7 @@ import { reductionOf } from "./symmetry-reduction.js";
  *
  *   the compiled engine exhausts its stack            the reference interpreter searches
  *   a memoised value is wrong                         nothing is memoised
+ *   lowered code fails on the state graph             nothing is lowered
  *   symmetry invalidates the search or a claim        all states are searched
  *   `maxStates` cuts the base case of an induction    all initial states are searched, and no others
  *
@@ -63,7 +65,12 @@ async function exploreOnce<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Pro
   const next = restartAfterSearch(searched);
   if (next !== undefined) return { next };
   if (searched.search.counters.end === "stopped") saveSnapshot(check, searched.search);
-  return acceptOrRestart(await decideTemporalClaims(searched));
+  try {
+    return acceptOrRestart(await decideTemporalClaims(searched));
+  } catch (error) {
+    if (!searched.engineUsed.isLowered) throw error;
+    return { next: restart(plan, { notLowered: reasonOf(error, check.model) }) };
+  }
 }
 
 /** Returns the plan of the next search; undefined if the results of this one are valid. */

@@ -1,8 +1,11 @@
+import { isSwitchedOff } from "../base/shortcuts.js";
 import type { EngineUsed } from "../engine/result.js";
 import { inTimeSlices } from "../engine/time-slices.js";
 import type { BreadthOptions } from "../search/breadth-first.js";
 import type { Checkpoint } from "../search/packed/checkpoint.js";
 import type { Search, StartedSearch, StartSearch } from "./check.js";
+import { loweringBudget } from "./lowered/budget.js";
+import { CANNOT_RESUME, MovingSearch, type Run } from "./lowered/move.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import type { PreparedCheck } from "./prepare.js";
 import type { Reduction } from "./symmetry-reduction.js";
@@ -16,6 +19,8 @@ export interface SearchPlan<S> {
   readonly reduction: Reduction<S>;
   readonly limits: Pick<BreadthOptions, "continueAfterViolation" | "maxStates" | "maxDepth">;
   readonly isUnmemoised: boolean;
+  /** Why the search must not be lowered, as a clause. */
+  readonly notLowered?: string;
   readonly from: Checkpoint | undefined;
 }
 
@@ -25,7 +30,9 @@ export interface SearchedCheck<S> extends PreparedCheck<S> {
   readonly search: Search<S>;
   readonly engineUsed: EngineUsed;
   readonly early: EarlyRefutation<S> | undefined;
-  /** Seconds until the search began. */
+  /** See `Profile`. */
+  readonly notLowered: string | undefined;
+  /** Seconds until the search began, and those of an attempt to lower it. */
   readonly prepared: number;
 }
 
@@ -40,21 +47,75 @@ export interface ExploredCheck<S> extends SearchedCheck<S> {
 
 /** Runs one search to its end. Reports progress, and saves snapshots when they are due. */
 export async function runSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<SearchedCheck<S>> {
-  const { options, engine, toRefute, initialStates, clock, progress, stop } = check;
-  const { search, engine: engineUsed } = start(check, plan);
+  const { options, initialStates, clock, progress, stop } = check;
+  const started = start(check, plan);
+  const first = runOf(check, started);
+  const obstacle = started.lowerable && obstacleToLowering(check, plan);
+  const moving = obstacle === undefined ? movingSearch(check, plan, first, started) : undefined;
+  if (moving === undefined && isLowered(plan.from)) options.onRestart?.(CANNOT_RESUME);
+  const leader = (): SearchRun<S> => moving?.leader ?? first;
+  const report = (workers?: number): void => {
+    const { counters } = leader().search;
+    progress.report(counters, counters.unexplored, workers);
+  };
+  const begun = clock.elapsed();
+  if (!options.continue) initialStates.endIfWrong(first.search, stop);
+  await first.search.follow?.(report);
+  await inTimeSlices(moving ?? first, () => {
+    report();
+    if (options.keeper?.due()) saveSnapshot(check, leader().search);
+  });
+  const { search, engineUsed, early } = leader();
+  const prepared = begun + (moving?.overhead ?? 0);
+  return { ...check, plan, search, engineUsed, early, prepared, notLowered: obstacle ?? moving?.notLowered };
+}
+
+type SearchRun<S> = Run<S> & Pick<SearchedCheck<S>, "search" | "engineUsed" | "early">;
+
+function runOf<S>(check: PreparedCheck<S>, { search, engine: engineUsed }: StartedSearch<S>): SearchRun<S> {
+  const { options, engine, toRefute, stop } = check;
   const { pausable } = search;
   const early =
     options.continue || options.isTemporalAtEnd || pausable === undefined || toRefute.length === 0
       ? undefined
       : new EarlyRefutation(engine, pausable, toRefute, stop);
-  const prepared = clock.elapsed();
-  if (!options.continue) initialStates.endIfWrong(search, stop);
-  await search.follow?.((workers) => progress.report(search.counters, search.counters.unexplored, workers));
-  await inTimeSlices(early ?? search, () => {
-    progress.report(search.counters, search.counters.unexplored);
-    if (options.keeper?.due()) saveSnapshot(check, search);
+  const advance = (pieces: number): boolean => (early ?? search).advance(pieces);
+  return { search, engineUsed, early, advance, abandon: () => search.abandon?.() };
+}
+
+function isLowered(from: Checkpoint | undefined): boolean {
+  return from?.head.shapes !== undefined;
+}
+
+function obstacleToLowering<S>({ options }: PreparedCheck<S>, { from, notLowered }: SearchPlan<S>): string | undefined {
+  const { threads, workers = 1 } = options;
+  if (isSwitchedOff("lowering")) return "it is switched off";
+  if (threads !== undefined && workers > 1 && threads.fork === undefined) return "`threads` has no `fork`";
+  if (from !== undefined && !isLowered(from) && 1000 * from.seconds > loweringBudget.time)
+    return "the search of the checkpoint was not";
+  return notLowered;
+}
+
+function movingSearch<S>(
+  check: PreparedCheck<S>,
+  plan: SearchPlan<S>,
+  first: SearchRun<S>,
+  { lowerable }: StartedSearch<S>,
+): MovingSearch<S, SearchRun<S>> | undefined {
+  if (lowerable === undefined) return undefined;
+  const { model, options, stop } = check;
+  const { memory = Number.POSITIVE_INFINITY, resident, onRestart, collectGarbage } = options;
+  return new MovingSearch(first, {
+    model,
+    maxStates: plan.limits.maxStates,
+    from: isLowered(plan.from) ? plan.from : undefined,
+    onRestart,
+    collectGarbage,
+    lowering: lowerable.lowering,
+    start: (lowered, from) => runOf(check, lowerable.start(lowered, { from, stop })),
+    freeMemory: () => memory - (resident?.() ?? 0),
+    stop,
   });
-  return { ...check, plan, search, engineUsed, early, prepared };
 }
 
 function start<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): StartedSearch<S> {
@@ -72,7 +133,7 @@ function start<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): StartedSearch<S
       isUnmemoised,
       isDecidedByLevel: reduction.isDecidedByLevel,
       symmetryNote: reduction.symmetryNote,
-      from: reduction.isRestarted ? undefined : from,
+      from: reduction.isRestarted || isLowered(from) ? undefined : from,
       stop: () => {
         if (search !== undefined && search.follow === undefined) progress.reportInitial(search.counters);
         return stop() || isDiscarded();

@@ -27,6 +27,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
    * @throws Unsupported if only the engine can run it
    */
   compile(model: M, claims: readonly number[], options?: CompileModelOptions): CompiledModel;
+  /** Begins to translate a model whose compiled code is hosted to code that is not. Only TLA+ has this. */
+  lowering?(model: M, claims: readonly number[], options: CompileModelOptions & LoweringLimits): Lowering<S>;
   /**
    * Compiles the choices of `TemporalSemantics.induction`. Missing if the language has no inductive steps.
    *
@@ -56,6 +58,30 @@ export interface CompileModelOptions {
   readonly isUnmemoised?: boolean | undefined;
   /** The refinements to check on each step, after the step invariants. */
   readonly refinements?: readonly RefinedSpec[] | undefined;
+}
+
+export interface LoweringLimits {
+  /** `LoweredModel.shapes` of a search that is resumed. */
+  readonly shapes?: string | undefined;
+  readonly maxNodes: number;
+  /** Returns true to give up. */
+  readonly isOver: () => boolean;
+}
+
+/** See docs/internals/lowering.md. Each method may throw `Unsupported`. */
+export interface Lowering<S> {
+  /** Lets the shapes cover these reachable states. */
+  learn(states: readonly S[]): void;
+  lower(): LoweredModel;
+  /** Widens the shapes after lowered code has failed in a state. Returns false if the engine fails or warns there. */
+  widen(state: S): boolean;
+}
+
+export interface LoweredModel {
+  /** Has the branches of the engine. An error of this code says only that the engine has to decide. */
+  readonly compiled: CompiledModel;
+  /** The text from which the same model is lowered again. */
+  readonly shapes: string;
 }
 
 export interface Refinements<M extends Outline> {

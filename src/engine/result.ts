@@ -37,6 +37,8 @@ export interface EngineUsed {
   readonly refused: string | undefined;
   /** True if a memoised result differed from a plain evaluation, so that the search was repeated without any. */
   readonly isUnmemoised?: boolean | undefined;
+  /** True if a TLA+ model was lowered to compiled code. Otherwise the compiled engine calls its evaluator. */
+  readonly isLowered?: boolean | undefined;
   /** Only in runs saved by everystep 0.1.0: claims that the interpreter checked after a compiled search. */
   readonly interpreted?: readonly string[] | undefined;
 }

@@ -23,7 +23,9 @@ import { describeError, loadValidators, type SavedHead } from "./saved-file-type
  */
 
 const MAGIC = Buffer.from("everystep checkpoint\n", "latin1");
-const FORMAT = 6;
+const FORMAT = 7;
+/** The format of a search that is not lowered, which earlier releases can read. */
+const UNLOWERED_FORMAT = 6;
 /** The format of release 0.1.0. Its search has no checksum, names or layout. */
 const OLDEST_FORMAT = 5;
 
@@ -80,7 +82,7 @@ function hasMagic(file: number): boolean {
 }
 
 function writeAll(file: number, head: SavedHead, pieces: Iterable<Uint8Array>): void {
-  writeSync(file, Buffer.concat([MAGIC, Buffer.of(FORMAT)]));
+  writeSync(file, Buffer.concat([MAGIC, Buffer.of(head.search.shapes === undefined ? UNLOWERED_FORMAT : FORMAT)]));
   const packed = packr.pack(head);
   const length = Buffer.alloc(4);
   length.writeUInt32LE(packed.length);

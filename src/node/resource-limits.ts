@@ -1,4 +1,5 @@
 import { limits } from "../base/limits.js";
+import type { InternalOptions } from "../check/check.js";
 import { type CheckOptions, check } from "../check/check.js";
 import { graphClaims, selectClaims } from "../check/select-claims.js";
 import type { Outline } from "../engine/outline.js";
@@ -7,6 +8,7 @@ import { unsupported } from "./compile-file.js";
 import { unsupportedOption } from "./errors.js";
 import { refuseUnwritableFolder } from "./files.js";
 import { countCores, type FreeMemory, MIN_MEMORY, measureFreeMemory, readAddressLimit } from "./free-memory.js";
+import { collectGarbage } from "./heap-watch.js";
 import { NodeThreads } from "./search-threads.js";
 import { SpillFiles } from "./spill-files.js";
 
@@ -93,15 +95,17 @@ export async function checkWithin(
   const available = memory === undefined ? () => Math.max(0, measureFreeMemory().bytes - heaps) / 2 : undefined;
   try {
     const hasGraph = graphClaims(model, selectClaims(model, options.claims)).length > 0;
-    return await check(model, {
+    const bounded: InternalOptions = {
       ...options,
+      collectGarbage,
       workers: workersWithin(hasGraph ? limit - GRAPH_MEMORY : limit, workers ?? countCores()),
       threads,
       memory: limit,
       resident,
       available,
       disk,
-    });
+    };
+    return await check(model, bounded);
   } catch (error) {
     throw unsupported(error, model.source);
   } finally {

@@ -22,6 +22,7 @@ export class NodeThreads implements Threads {
   readonly #script: URL;
   protected readonly workers: Worker[] = [];
   readonly #opened: Int32Array[] = [];
+  readonly #forks: Threads[] = [];
   #failure: string | undefined;
 
   constructor(script = new URL("./search-thread.js", import.meta.url)) {
@@ -52,7 +53,14 @@ export class NodeThreads implements Threads {
     this.#opened.push(opened);
   }
 
+  fork(): Threads {
+    const fork = new NodeThreads(this.#script);
+    this.#forks.push(fork);
+    return fork;
+  }
+
   end(): void {
+    for (const fork of this.#forks) fork.end();
     for (const worker of this.workers.splice(0)) void worker.terminate();
     this.#opened.length = 0;
   }

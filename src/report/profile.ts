@@ -25,6 +25,7 @@ export function formatProfile(profile: TimedProfile, style: Style): string {
     [style.strong("Profile"), ...formatTable(formatPhaseRows(profile), [1])],
     profile.workers.length === 0 ? [] : formatTable([WORKERS, ...profile.workers.map(formatWorkerRow)]),
     formatStepTable(profile.steps),
+    profile.notLowered === undefined ? [] : [`The model was not lowered, because ${sanitize(profile.notLowered)}.`],
     [style.faint(NOTES[profile.engine])],
   ];
   return `\n${joinBlocks(blocks)}`;

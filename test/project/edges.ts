@@ -187,7 +187,9 @@ export const rows: Readonly<Record<string, Row>> = {
   /** What `everystep tlc` needs to know of a model. */
   "tla/tlc": { folders: [...tla, "search", "tla/evaluate", "tla/engine", "tla/temporal"] },
   /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
-  tla: { folders: [...tla, "engine/abi", "tla/syntax", "tla/engine", "tla/packed", "tla/service", "tla/tlc", "tla/temporal"] },
+  tla: {
+    folders: [...tla, "engine/abi", "tla/syntax", "tla/engine", "tla/packed", "tla/service", "tla/tlc", "tla/temporal"],
+  },
 
   /** The only way from the shared folders to a front end. */
   languages: { folders: ["engine", "steps", "steps/model", "tla"] },
@@ -205,6 +207,8 @@ export const rows: Readonly<Record<string, Row>> = {
       "check/outcome",
     ],
   },
+  /** Moves a TLA+ search to lowered code, and guards it. */
+  "check/lowered": { folders: [...outline, "engine/abi", "search", "search/packed", "check/outcome"] },
   check: {
     folders: [
       ...outline,
@@ -220,6 +224,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "liveness",
       "check/outcome",
       "check/temporal",
+      "check/lowered",
     ],
   },
   report: { folders: [...check, "languages"], packages: ["get-east-asian-width"] },

@@ -4,7 +4,9 @@ import type { SearchResult } from "./search-result.js";
 /** The time that each part of a check and each step of the spec took, in seconds. */
 export interface Profile {
   readonly engine: "generated" | "reference";
-  /** Time until the search began: the model is compiled, and memory allocated. */
+  /** Why the compiled engine has searched a TLA+ model without lowering it: a clause to follow "because". */
+  readonly notLowered?: string | undefined;
+  /** Time to compile or lower the model, and to allocate memory. */
   readonly prepare: number;
   readonly search: number;
   /** Time to decide the temporal claims, after the search. */

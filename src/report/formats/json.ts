@@ -44,6 +44,8 @@ export interface CheckDocument
   readonly interpreted: EngineUsed["interpreted"];
   /** True if the search was repeated without memoisation, because a memoised result was wrong. */
   readonly unmemoised?: boolean | undefined;
+  /** True if a TLA+ model was lowered to compiled code. */
+  readonly lowered?: boolean | undefined;
   /** Bytes written to disk because memory did not hold them. */
   readonly spilled: Count | undefined;
   /** The symmetric types, if every state was visited. */
@@ -116,6 +118,7 @@ export function formatJson(result: CheckResult, source: Source | undefined, prof
     refused: engine.refused,
     interpreted: engine.interpreted,
     unmemoised: engine.isUnmemoised,
+    lowered: engine.isLowered,
     spilled: result.spilled === 0 ? undefined : result.spilled,
     unreduced: symmetry?.unreduced === undefined ? [] : symmetry.types,
     profile,

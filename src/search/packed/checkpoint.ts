@@ -227,6 +227,8 @@ export interface SearchHead extends SymmetryNote {
   readonly names?: Names | undefined;
   /** The checksum of the spec, its constants and the specs that it refines. Undefined if saved by 0.1.0 or 0.2.0. */
   readonly spec?: string | undefined;
+  /** `LoweredModel.shapes` if the search is lowered. */
+  readonly shapes?: string | undefined;
   /** The checksum of the other members. */
   readonly sum?: string | undefined;
 }

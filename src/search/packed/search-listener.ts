@@ -1,3 +1,14 @@
+import type { Datum } from "../../engine/datum.js";
+
+export const MAX_SAMPLED_BRANCHES = 256;
+
+/** A state with its first `MAX_SAMPLED_BRANCHES` successors, as compiled code finds them. */
+export interface Expansion {
+  readonly values: readonly Datum[];
+  /** Undefined if the state is outside a constraint. */
+  readonly successors: readonly { readonly values: readonly Datum[]; readonly isInside: boolean }[] | undefined;
+}
+
 /** Receives the events of a search in its order. A method that returns true ends the search. */
 export interface SearchListener {
   /** For `kind` and `truth`, see engine/abi/abi.ts. `number` is the state's. */
@@ -6,6 +17,8 @@ export interface SearchListener {
   onStepVerdict(index: number, truth: number, from: number, branch: number): boolean;
   /** Reports an error in a branch of a state. `number` is -1 if the branch leads to an initial state. */
   onError(number: number, branch: number, transition: number, location: number): boolean;
+  /** Receives some states of each level after their expansion. Only for a search that ends at its first error. */
+  onSample?(expansion: Expansion): void;
   /** Reports that all states of a level are found. */
   onLevelEnd(): void;
   /** Reports a state without successors. `truth` is the result of `mayTerminate`, which is not 1. */

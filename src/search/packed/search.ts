@@ -24,6 +24,7 @@ import { nodesOf } from "./interned-nodes.js";
 import type { Frontier } from "./narrow-levels.js";
 import { type PackedOptions, SHARD_BYTES, shardsFor } from "./options.js";
 import type { RetainedStates } from "./retained-states.js";
+import { SampledExpansions } from "./sampled-expansions.js";
 import type { SearchListener } from "./search-listener.js";
 import { type SearchContext, SlowPath } from "./slow-path.js";
 import { StepLog } from "./step-log.js";
@@ -54,6 +55,7 @@ export class PackedSearch {
   readonly #initial: InitialSearch;
   readonly #budget: MemoryBudget;
   readonly #log: StepLog | undefined;
+  readonly #samples: SampledExpansions | undefined;
   readonly #frontier: Frontier = { next: 0, levelEnd: 0 };
   /** A resumed search whose checkpoint has no step invariants checks those of the states from here up to `end`. */
   readonly #uncheckedSteps = { next: 0, end: 0 };
@@ -108,6 +110,7 @@ export class PackedSearch {
       relieveMemory: () => this.#relieveMemory(),
     };
     const slowPath = new SlowPath(context);
+    this.#samples = listener.onSample && model.storage && new SampledExpansions(context, model.storage());
     this.#batches = new BatchSearch(context, slowPath);
     this.#initial = new InitialSearch(model, context, slowPath, () => this.#observeLimits());
     this.#setMemoryLimits();
@@ -242,6 +245,7 @@ export class PackedSearch {
         if (next === levelEnd) this.#batches.expandNarrow(frontier, this.pauseAt, this.#options.maxDepth ?? Infinity);
         if (frontier.next === next && counters.end === undefined)
           frontier.next = this.#batches.expand(next, Math.min(frontier.levelEnd, this.pauseAt));
+        if (counters.end === undefined) this.#samples?.afterBatch(next, frontier);
         this.#foundStates.dropBefore(this.#delayed.batches[0]?.first ?? frontier.next);
       });
       this.#observeLimits();
@@ -249,7 +253,7 @@ export class PackedSearch {
     }
     counters.hasWrongMemo = this.#workers.hasWrongMemo;
     if (counters.hasWrongMemo) counters.end ??= "stopped";
-    if (counters.end !== undefined) this.#release();
+    if (counters.end !== undefined) this.release();
     return counters.end === undefined;
   }
 
@@ -352,10 +356,11 @@ export class PackedSearch {
   end(reason: End): void {
     this.resolveDuplicates();
     this.counters.end ??= reason;
-    this.#release();
+    this.release();
   }
 
-  #release(): void {
+  /** Ends the threads. */
+  release(): void {
     const { store, heapIsFull } = this.#workers;
     if (heapIsFull && store !== undefined && endsBelow(store, this.#options.memory ?? 0))
       this.counters.failure = STORE_EXHAUSTED;

@@ -21,6 +21,11 @@ export interface Threads {
   readonly failure: string | undefined;
   /** Ends all threads that still run. */
   end(): void;
+  /**
+   * Returns threads for a second search, whose end and failure do not affect these. They end when these do. Without
+   * this, a TLA+ search with several workers is not lowered.
+   */
+  fork?(): Threads;
 }
 
 /** Threads that can start, `count` at most. */

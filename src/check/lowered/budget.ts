@@ -1,0 +1,32 @@
+import type { SearchCounters } from "../../engine/search-counters.js";
+import { workOf } from "./pace.js";
+
+/** When a search is lowered, and what the attempt may cost. Times are in milliseconds. Tests change these. */
+export const loweringBudget = {
+  /** A search is long after this much work, or after this time if its states are costly. */
+  work: 1 << 17,
+  wait: 600,
+  /** For lowering, and for the lowered searches that fail. */
+  time: 1000,
+  nodes: 10_000,
+  restarts: 8,
+  /** How long a search runs before its pace is compared. */
+  trial: 300,
+  /** Bytes that must be free for a second search. */
+  memory: 128 * 2 ** 20,
+};
+
+/** For a forced or a resumed search, which has no other to compete with. */
+export const WIDE_BUDGET = { time: Number.POSITIVE_INFINITY, nodes: 200_000, restarts: 32 };
+
+/** A search whose queue is shorter than this share of its states may end soon, so it waits this many times longer. */
+const SHORT_QUEUE = 1 / 8;
+const PATIENCE = 4;
+
+/** True if a search is likely to go on for longer than lowering takes. */
+export function isLong(counters: SearchCounters, time: number, maxStates = Number.POSITIVE_INFINITY): boolean {
+  const { states, unexplored } = counters;
+  const factor = unexplored < SHORT_QUEUE * states ? PATIENCE : 1;
+  const hasWorked = workOf(counters) >= factor * loweringBudget.work || time >= factor * loweringBudget.wait;
+  return hasWorked && PATIENCE * states <= maxStates;
+}

@@ -1,0 +1,122 @@
+import { claimKinds, FAULT } from "../../engine/abi/abi.js";
+import type { Engine } from "../../engine/engine.js";
+import type { Truth } from "../../engine/transition-system.js";
+import { OrbitSystem } from "../../search/orbit-system.js";
+import { type Expansion, MAX_SAMPLED_BRANCHES, type SearchListener } from "../../search/packed/search-listener.js";
+import { stepTo } from "../../search/path.js";
+import type { Verdicts } from "../../search/verdicts.js";
+
+/** Thrown if lowered code has failed in a state, or in a step from it, and the search cannot end there. */
+export class LoweredFailure<S> extends Error {
+  constructor(readonly state: S) {
+    super("lowered code has failed");
+  }
+}
+
+export interface GuardedSearch<S> extends SearchListener {
+  readonly verdicts: Verdicts<S, number>;
+  /** Replays the path to a state. */
+  state(number: number): S;
+}
+
+/**
+ * Passes on only those events of lowered code that the engine confirms, and compares sampled states with the engine.
+ * Otherwise it throws, and no result of the search counts.
+ */
+export class LoweredGuard<S> implements SearchListener {
+  readonly #engine: Engine<S>;
+  readonly #search: GuardedSearch<S>;
+  readonly #continues: boolean;
+
+  constructor(engine: Engine<S>, search: GuardedSearch<S>, continueAfterViolation: boolean) {
+    this.#engine = engine;
+    this.#search = search;
+    this.#continues = continueAfterViolation;
+  }
+
+  onVerdict(kind: number, index: number, truth: number, number: number): boolean {
+    const state = this.#search.state(number);
+    this.#confirm(truth, this.#engine.system[claimKinds[kind] ?? "constraint"](index, state), state);
+    return this.#search.onVerdict(kind, index, truth, number);
+  }
+
+  onStepVerdict(index: number, truth: number, from: number, branch: number): boolean {
+    const { system } = this.#engine;
+    const state = this.#search.state(from);
+    const step = stepTo(system instanceof OrbitSystem ? system.original : system, state, branch);
+    if (step === undefined || "fault" in step) throw difference("a step");
+    this.#confirm(truth, system.stepInvariant(index, state, step.state), state);
+    return this.#search.onStepVerdict(index, truth, from, branch);
+  }
+
+  onError(number: number, branch: number, transition: number, location: number): boolean {
+    if (number < 0) throw difference("the initial states");
+    const state = this.#search.state(number);
+    let [branches, found]: [number, Truth] = [0, true];
+    this.#engine.system.successors(state, {
+      step: () => branches++ < branch,
+      fault: (fault, failed) => {
+        if (branches === branch && failed === transition) found = fault;
+        return false;
+      },
+    });
+    this.#confirm(FAULT, found, state);
+    return this.#search.onError(number, branch, transition, location);
+  }
+
+  onDeadlock(number: number, truth: number): boolean {
+    const { system } = this.#engine;
+    if (this.#search.verdicts.deadlock === undefined) {
+      const state = this.#search.state(number);
+      if (stepTo(system, state, 0) !== undefined) throw difference("a deadlock");
+      this.#confirm(truth, system.mayTerminate(state), state);
+    }
+    return this.#search.onDeadlock(number, truth);
+  }
+
+  onLevelEnd(): void {
+    this.#search.onLevelEnd();
+  }
+
+  /** The search has checked this state and its steps. So a claim that has no violation yet must be true there. */
+  onSample({ values, successors }: Expansion): void {
+    const engine = this.#engine;
+    const { system } = engine;
+    const { violations, violatingSteps } = this.#search.verdicts;
+    const state = engine.stateOf(values);
+    if (!areTrue(system.invariants, (at) => violations[at] !== undefined || system.invariant(at, state)))
+      throw difference("an invariant");
+    if (successors === undefined) return;
+    let branch = 0;
+    system.successors(state, {
+      step: (next, _, unpermuted = next) => {
+        const lowered = successors[branch++];
+        if (JSON.stringify(lowered?.values) !== JSON.stringify(engine.values(next))) throw difference("a step");
+        if (lowered?.isInside !== areTrue(system.constraints, (at) => system.constraint(at, next)))
+          throw difference("a constraint");
+        const ofStep = (at: number) => violatingSteps[at] !== undefined || system.stepInvariant(at, state, unpermuted);
+        if (!areTrue(system.stepInvariants, ofStep)) throw difference("a claim about steps");
+        return branch < MAX_SAMPLED_BRANCHES;
+      },
+      fault: () => {
+        throw difference("an error");
+      },
+    });
+    if (branch !== successors.length) throw difference("a step");
+  }
+
+  /** An error may end the search. To continue after it, lowered code would have to tell errors apart. */
+  #confirm(lowered: number, evaluated: Truth, state: S): void {
+    if (lowered >= FAULT && (typeof evaluated === "boolean" || this.#continues)) throw new LoweredFailure(state);
+    if (lowered < FAULT && evaluated !== Boolean(lowered)) throw difference("a violation");
+  }
+}
+
+function areTrue(count: number, evaluate: (index: number) => Truth): boolean {
+  for (let index = 0; index < count; index++) if (evaluate(index) !== true) return false;
+  return true;
+}
+
+function difference(what: string): Error {
+  return new Error(`lowered code and the evaluator disagree about ${what}`);
+}

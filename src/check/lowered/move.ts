@@ -1,0 +1,257 @@
+import { present } from "../../base/present.js";
+import { isForced } from "../../base/shortcuts.js";
+import { asUnsupported } from "../../engine/abi/unsupported.js";
+import type { LoweredModel, Lowering, LoweringLimits } from "../../engine/language.js";
+import type { Outline } from "../../engine/outline.js";
+import type { Work } from "../../engine/time-slices.js";
+import type { Checkpoint } from "../../search/packed/checkpoint.js";
+import type { SearchResult } from "../outcome/search-result.js";
+import { isLong, loweringBudget, WIDE_BUDGET } from "./budget.js";
+import { LoweredFailure } from "./guard.js";
+import { Pace, startStopwatch, workOf } from "./pace.js";
+
+/*
+ * Moves a long search to lowered code (docs/internals/lowering.md). The lowered search starts at the initial states.
+ * The first search stays paused, and goes on if the attempt fails. Both find the same states in the same order, so
+ * the one that ends has the result.
+ */
+
+/** A search, with the work that advances it. */
+export interface Run<S> extends Work {
+  readonly search: SearchResult<S>;
+  /** Ends its threads. */
+  abandon(): void;
+}
+
+export interface MoveOptions<S, R> {
+  readonly model: Outline;
+  readonly maxStates: number | undefined;
+  /** A checkpoint of a lowered search. */
+  readonly from: Checkpoint | undefined;
+  readonly onRestart: ((reason: string) => void) | undefined;
+  readonly collectGarbage: (() => void) | undefined;
+  lowering(limits: LoweringLimits): Lowering<S>;
+  start(lowered: LoweredModel, from: Checkpoint | undefined): R;
+  freeMemory(): number;
+  stop(): boolean;
+}
+
+/** Lowered code that is this many times faster than the young first search also beats the optimised one. */
+const CLEAR_GAIN = 3;
+/** The least gain that pays for starting again. */
+const MIN_GAIN = 1.2;
+/** The memory of a discarded search is freed at once if it has this many states. */
+const MANY_STATES = 1 << 20;
+/** Phases that do one piece at a time make the caller ask for ever more. */
+const MAX_PIECES = 4;
+
+export class MovingSearch<S, R extends Run<S>> implements Work {
+  /** Why the first search has the result, as a clause. */
+  notLowered: string | undefined = "the search was too short to gain from it";
+  /** Milliseconds of lowering, and of lowered searches that were discarded. */
+  #spent = 0;
+  readonly #first: R;
+  readonly #firstPace = new Pace();
+  readonly #options: MoveOptions<S, R>;
+  readonly #isForced: boolean;
+  readonly #budget: typeof WIDE_BUDGET;
+  #lowering: Lowering<S> | undefined;
+  #lowered: R | undefined;
+  #loweredPace = new Pace();
+  #restarts = 0;
+  /** The most work that a lowered search has done. */
+  #reach = 0;
+  #hasGarbage = false;
+  /** The time of the translation in progress. */
+  #elapsed = (): number => 0;
+  /** What `advance` does next. */
+  #phase: (pieces: number) => void;
+
+  /** @throws the error of the checkpoint if it is damaged */
+  constructor(first: R, options: MoveOptions<S, R>) {
+    this.#first = first;
+    this.#options = options;
+    this.#isForced = isForced("lowering") || options.from !== undefined;
+    this.#budget = this.#isForced ? WIDE_BUDGET : loweringBudget;
+    this.#phase = this.#isForced ? () => this.#lower() : this.#wait;
+    if (options.from !== undefined) this.#resume(options.from);
+  }
+
+  /** The search that is further. At the end, it has the result. */
+  get leader(): R {
+    const [first, lowered] = [this.#first, this.#lowered];
+    if (lowered === undefined) return first;
+    const { counters } = lowered.search;
+    return counters.end !== undefined || workOf(counters) >= workOf(first.search.counters) ? lowered : first;
+  }
+
+  /** Seconds that went into anything but the leader. */
+  get overhead(): number {
+    return (this.#spent + (this.leader === this.#first ? 0 : this.#firstPace.time)) / 1000;
+  }
+
+  advance(pieces: number): boolean {
+    if (this.#hasGarbage) this.#options.collectGarbage?.();
+    this.#hasGarbage = false;
+    this.#phase(Math.min(pieces, MAX_PIECES));
+    if (this.leader.search.counters.end === undefined) return true;
+    if (this.leader !== this.#first) this.#first.abandon();
+    return false;
+  }
+
+  #wait(): void {
+    advanceTimed(this.#first, this.#firstPace);
+    const { counters, verdicts } = this.#first.search;
+    if (counters.end !== undefined || !isLong(counters, this.#firstPace.time, this.#options.maxStates)) return;
+    if (verdicts.faults.length > 0) this.#stay(HAS_ERROR);
+    else if (this.#options.freeMemory() < loweringBudget.memory) this.#stay("there is no memory for a second search");
+    else this.#phase = () => this.#lower();
+  }
+
+  /** Starts a lowered search. `failure` has ended the one before. */
+  #lower(failure?: { readonly state: S }): void {
+    this.#elapsed = startStopwatch();
+    try {
+      this.#lowering ??= this.#beginLowering();
+      if (failure !== undefined && !this.#lowering.widen(failure.state)) this.#stay(HAS_ERROR);
+      else this.#begin(this.#options.start(this.#lowering.lower(), undefined));
+    } catch (error) {
+      this.#stay(this.#isOver() ? "lowering took too long" : reasonOf(error, this.#options.model));
+    }
+    this.#spent += this.#elapsed();
+    this.#elapsed = () => 0;
+  }
+
+  #beginLowering(): Lowering<S> {
+    const lowering = this.#options.lowering({ maxNodes: this.#budget.nodes, isOver: () => this.#isOver() });
+    if (!this.#isForced) lowering.learn(this.#first.search.sample().map((make) => make()));
+    return lowering;
+  }
+
+  /** The budget grows by half of the time that the first search would need to catch up. */
+  #isOver(): boolean {
+    const lead = this.#reach - workOf(this.#first.search.counters);
+    const credit = lead > 0 ? (lead * this.#firstPace.cost) / 2 : 0;
+    return this.#options.stop() || this.#spent + this.#elapsed() > this.#budget.time + credit;
+  }
+
+  #resume(from: Checkpoint): void {
+    let lowered: LoweredModel | undefined;
+    try {
+      // Giving up would lose the saved search.
+      let isReady = false;
+      const limits = {
+        shapes: from.head.shapes,
+        maxNodes: this.#budget.nodes,
+        isOver: () => isReady && this.#isOver(),
+      };
+      this.#lowering = this.#options.lowering(limits);
+      lowered = this.#lowering.lower();
+      isReady = true;
+    } catch (error) {
+      this.#stay(reasonOf(error, this.#options.model));
+    }
+    if (lowered === undefined) this.#options.onRestart?.(CANNOT_RESUME);
+    else this.#begin(this.#options.start(lowered, from));
+  }
+
+  #begin(lowered: R): void {
+    this.#lowered = lowered;
+    this.#loweredPace = new Pace();
+    this.notLowered = undefined;
+    this.#phase = this.#isForced ? this.#search : this.#try;
+  }
+
+  /** Runs the lowered search until its pace is known. */
+  #try(): void {
+    this.#search();
+    if (this.#lowered === undefined || this.#lowered.search.counters.end !== undefined) return;
+    if (this.#loweredPace.time < loweringBudget.trial) return;
+    const until = this.#firstPace.time + loweringBudget.trial;
+    if (this.#gain < MIN_GAIN) this.#stay(IS_SLOWER);
+    else this.#phase = this.#gain >= CLEAR_GAIN ? this.#search : () => this.#compare(until);
+  }
+
+  /** Measures the first search again, until it has run for this time. */
+  #compare(until: number): void {
+    if (this.#options.stop()) {
+      this.#search();
+      return;
+    }
+    advanceTimed(this.#first, this.#firstPace);
+    if (this.#first.search.counters.end !== undefined) this.#stay(IS_SLOWER);
+    else if (this.#firstPace.time < until) return;
+    else if (this.#gain < MIN_GAIN) this.#stay(IS_SLOWER);
+    else this.#phase = this.#search;
+  }
+
+  get #gain(): number {
+    return this.#firstPace.cost / this.#loweredPace.cost;
+  }
+
+  #search(pieces = 1): void {
+    const lowered = present(this.#lowered);
+    try {
+      advanceTimed(lowered, this.#loweredPace, pieces);
+    } catch (error) {
+      this.#recover(error);
+      return;
+    }
+    const { counters } = lowered.search;
+    const isCut = counters.end === "stopped" || counters.end === "memory" || counters.end === "disk";
+    if (counters.isStackExhausted || (isCut && workOf(counters) < workOf(this.#first.search.counters)))
+      this.#stay("the lowered search was cut off early");
+  }
+
+  #recover(error: unknown): void {
+    this.#discard();
+    if (!(error instanceof LoweredFailure)) this.#stay(reasonOf(error, this.#options.model));
+    else if (++this.#restarts > this.#budget.restarts || this.#isOver())
+      this.#stay("its values keep taking new shapes");
+    else {
+      // The stack of the error refers to the discarded search.
+      const { state } = error;
+      this.#phase = () => this.#lower({ state });
+    }
+  }
+
+  /** Gives up lowering. */
+  #stay(reason: string): void {
+    this.#discard();
+    this.#lowering = undefined;
+    this.notLowered = reason;
+    this.#phase = (pieces) => this.#first.advance(pieces);
+  }
+
+  #discard(): void {
+    if (this.#lowered === undefined) return;
+    const { counters } = this.#lowered.search;
+    this.#reach = Math.max(this.#reach, workOf(counters));
+    this.#spent += this.#loweredPace.time;
+    this.#hasGarbage = counters.states >= MANY_STATES;
+    this.#lowered.abandon();
+    this.#lowered = undefined;
+  }
+}
+
+export const CANNOT_RESUME = "the checkpoint has lowered states, and the model is not lowered now";
+const HAS_ERROR = "a state has an error or a warning";
+const IS_SLOWER = "the lowered search was not faster";
+
+/** The initial states do not count for the pace. */
+function advanceTimed<S>(run: Run<S>, pace: Pace, pieces = 1): void {
+  const { counters } = run.search;
+  if (counters.level === 0 && !run.advance(0)) return;
+  const [before, elapsed] = [workOf(counters), startStopwatch()];
+  run.advance(pieces);
+  pace.add(workOf(counters) - before, elapsed());
+}
+
+/** Describes an exception of lowering or of a lowered search, as a clause. */
+export function reasonOf(error: unknown, { source }: Outline): string {
+  const refused = asUnsupported(error);
+  if (refused === undefined) return `of an internal error: ${error instanceof Error ? error.message : error}`;
+  const { construct, span } = refused;
+  const place = span === undefined ? "" : ` (${source.locate(span).source.name}:${source.lineOf(span.start)})`;
+  return `lowering does not support ${construct}${place}`;
+}

@@ -1,0 +1,48 @@
+import type { SearchCounters } from "../../engine/search-counters.js";
+
+interface Host {
+  readonly process?: { cpuUsage?(): { readonly user: number; readonly system: number } };
+}
+
+function processorTime(): number {
+  const usage = (globalThis as Host).process?.cpuUsage?.();
+  return usage === undefined ? performance.now() : (usage.user + usage.system) / 1000;
+}
+
+/** Returns the milliseconds since this call, but no more than the processor time: a busy machine adds little. */
+export function startStopwatch(): () => number {
+  const [start, used] = [performance.now(), processorTime()];
+  return () => Math.min(performance.now() - start, processorTime() - used);
+}
+
+/** How far a search is. All searches of one model pass through the same values. */
+export function workOf({ steps, expanded }: SearchCounters): number {
+  return steps + expanded;
+}
+
+const MAX_PIECES = 1 << 10;
+
+/** Measures how fast a search works. */
+export class Pace {
+  /** Milliseconds of all pieces. */
+  time = 0;
+  readonly #pieces: { readonly work: number; readonly time: number }[] = [];
+
+  add(work: number, time: number): void {
+    if (work === 0) return;
+    this.#pieces.push({ work, time });
+    if (this.#pieces.length > MAX_PIECES) this.#pieces.shift();
+    this.time += time;
+  }
+
+  /** Milliseconds for a unit of work in the last third of the time. Earlier pieces ran code that was not optimised. */
+  get cost(): number {
+    let [work, time] = [0, 0];
+    for (const piece of this.#pieces.toReversed()) {
+      work += piece.work;
+      time += piece.time;
+      if (3 * time >= this.time) break;
+    }
+    return work === 0 ? Number.POSITIVE_INFINITY : time / work;
+  }
+}

@@ -1,0 +1,72 @@
+import type { StateStorage } from "../../engine/abi/abi.js";
+import type { Datum } from "../../engine/datum.js";
+import { nodesOf } from "./interned-nodes.js";
+import type { Frontier } from "./narrow-levels.js";
+import { type Expansion, MAX_SAMPLED_BRANCHES } from "./search-listener.js";
+import type { SearchContext } from "./slow-path.js";
+import { own } from "./worker/memory-map.js";
+
+/** The largest distance of two sampled states. A prime, as regular models repeat with short periods. */
+const MAX_DISTANCE = 65521;
+
+/**
+ * Expands some states again, with the code of the search, for `SearchListener.onSample`. The sample has the last
+ * expanded state of each level, or another one of a narrow level, and states at growing distances.
+ */
+export class SampledExpansions {
+  readonly #context: SearchContext;
+  readonly #storage: StateStorage;
+  #next = 0;
+
+  constructor(context: SearchContext, storage: StateStorage) {
+    this.#context = context;
+    this.#storage = storage;
+  }
+
+  /** Must be called after the batch of the states from `first` up to the frontier, before they are dropped. */
+  afterBatch(first: number, { next: end, levelEnd }: Frontier): void {
+    const { foundStates, listener } = this.#context;
+    const numbers = new Set<number>();
+    for (; this.#next < end; this.#next += Math.min(this.#next + 1, MAX_DISTANCE))
+      if (this.#next >= first) numbers.add(this.#next);
+    let last = end === levelEnd ? end - 1 : -1;
+    while (last > first && this.#isExcluded(last)) last--;
+    // A batch of narrow levels has a predecessor in each of them.
+    for (; last >= first; last = foundStates.predecessors.arrival(last).from ?? -1) numbers.add(last);
+    for (const number of numbers) {
+      const values = this.#valuesOf(foundStates.wordsOf(number));
+      listener.onSample?.({ values, successors: this.#isExcluded(number) ? undefined : this.#successorsOf(number) });
+    }
+  }
+
+  #isExcluded(number: number): boolean {
+    const row = new Uint8Array(1);
+    this.#context.foundStates.excluded?.read(number, row);
+    return row[0] !== 0;
+  }
+
+  #valuesOf(state: Uint32Array): readonly Datum[] {
+    return this.#storage.values(state, nodesOf(this.#context.workers));
+  }
+
+  #successorsOf(number: number): Expansion["successors"] {
+    const { workers, batch } = this.#context;
+    const { plan, worker, area } = workers;
+    const { views } = worker;
+    batch.load(number, 1);
+    batch.resetOutput(true);
+    views.put(area.start + own.state, plan.states);
+    views.put(area.start + own.isOnSlowPath, 1);
+    worker.call.expand(plan.states);
+    views.put(area.start + own.isOnSlowPath, 0);
+    const count = ((views.get(area.start + own.outBuffers) >>> 0) - area.out) / plan.record;
+    const excluded = workers.readExcluded();
+    const successors = Array.from({ length: Math.min(count, MAX_SAMPLED_BRANCHES) }, (_, branch) => {
+      const record = area.out + branch * plan.record;
+      const values = this.#valuesOf(new Uint32Array(views.words.subarray(record >>> 2, (record + plan.state) >>> 2)));
+      return { values, isInside: plan.constraints === 0 || worker.call.checkState(record, 0) !== 0 };
+    });
+    workers.restoreExcluded(excluded);
+    return successors;
+  }
+}
