@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import { EvaluationFault, type Fault, resultOrFault } from "../../engine/transition-system.js";
 import type { Spec } from "../core.js";
 import { type AsymmetryWatch, Level, type Term } from "../evaluate/index.js";
@@ -27,6 +28,10 @@ export function asymmetryOf({ symmetry }: Spec, { span, message }: Fault): strin
   return span.start === symmetry?.expr.span.start ? message : undefined;
 }
 
+export function watchOf(orbits: Orbits): AsymmetryWatch {
+  return { events: 0, isMoved: (value) => orbits.isMoved(value), comparesFields: !isSwitchedOff("chosen-fields") };
+}
+
 class CheckedMachine extends Machine {
   readonly #orbits: Orbits;
   readonly #watch: AsymmetryWatch;
@@ -35,7 +40,7 @@ class CheckedMachine extends Machine {
   #describeBranch: (() => string) | undefined;
 
   constructor(spec: Spec, heap: Heap, options: MachineOptions, orbits: Orbits) {
-    const watch: AsymmetryWatch = { events: 0, isMoved: (value) => orbits.isMoved(value) };
+    const watch = watchOf(orbits);
     super(spec, heap, options, watch);
     this.#orbits = orbits;
     this.#watch = watch;

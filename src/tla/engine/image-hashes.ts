@@ -1,10 +1,21 @@
-import { domainOf, elementAt, type Heap, type Permutation, sizeOf, type Value, valueAt } from "../values/index.js";
+import {
+  compare,
+  domainOf,
+  elementAt,
+  type Heap,
+  type Permutation,
+  sizeOf,
+  type Value,
+  valueAt,
+} from "../values/index.js";
 import { FUNCTION, HAS_MODEL, HEADER, LENGTH, MODEL, nodeAt, SET, TAG, TRUE } from "../values/nodes.js";
 
 /*
  * Hashes of the images of a value under all permutations of a group. The hash of a set is a sum over its elements, and
  * that of a function a sum over its pairs. So it needs no sorting, and follows from the hashes of the parts. The rows
  * of recent values are in a direct-mapped cache.
+ *
+ * The hashes select the states that checkpoints contain, so they must not change. lower/symmetry/ computes them too.
  */
 
 const TABLE_WORDS = 1 << 22;
@@ -24,6 +35,8 @@ export class ImageHashes {
   readonly #fixed = new Int32Array(2 * FIXED_ENTRIES);
   /** For each depth of the recursion, a row of sums and a row for a key. */
   readonly #buffers: Int32Array[] = [];
+  /** By variable: the last set that `rowOfSet` has computed, and its row. */
+  readonly #recent: { set: Value; readonly sums: Int32Array }[] = [];
 
   constructor(heap: Heap, group: readonly Permutation[]) {
     const bits = Math.floor(Math.log2(Math.max(MIN_ROWS, Math.min(MAX_ROWS, TABLE_WORDS / group.length))));
@@ -50,6 +63,50 @@ export class ImageHashes {
     return slot * size;
   }
 
+  /** Like `rowOf`, for the set in a variable. Starts from the previous one, which has nearly the same elements. */
+  rowOfSet(set: Value, variable: number): number {
+    const slot = Math.imul(set, 0x9e37_79b1) >>> this.#shift;
+    const size = this.#group.length;
+    if (this.#owners[slot] === set) return slot * size;
+    this.#recent[variable] ??= { set: this.#heap.emptySet, sums: new Int32Array(size).fill(SET) };
+    const recent = this.#recent[variable];
+    this.#addDifference(recent.sums, recent.set, set);
+    recent.set = set;
+    this.table.set(recent.sums, slot * size);
+    this.#owners[slot] = set;
+    return slot * size;
+  }
+
+  #addDifference(sums: Int32Array, before: Value, after: Value): void {
+    const heap = this.#heap;
+    const oldSize = sizeOf(heap, before);
+    const newSize = sizeOf(heap, after);
+    let from = 0;
+    let to = 0;
+    while (from < oldSize && to < newSize) {
+      const old = elementAt(heap, before, from);
+      const fresh = elementAt(heap, after, to);
+      const side = old === fresh ? 0 : compare(heap, old, fresh);
+      if (side !== 0) this.addElement(sums, side < 0 ? old : fresh, side < 0 ? -1 : 1);
+      if (side <= 0) from += 1;
+      if (side >= 0) to += 1;
+    }
+    while (from < oldSize) this.addElement(sums, elementAt(heap, before, from++), -1);
+    while (to < newSize) this.addElement(sums, elementAt(heap, after, to++), 1);
+  }
+
+  /** Adds or subtracts what an element contributes to the row of a set. */
+  addElement(sums: Int32Array, element: Value, sign: 1 | -1): void {
+    const { table } = this;
+    if (this.hasModelValues(element)) {
+      for (let at = 0, row = this.rowOf(element); at < sums.length; at++)
+        sums[at] = (sums[at] as number) + Math.imul(sign, pair(TRUE, table[row + at] as number));
+    } else {
+      const common = Math.imul(sign, pair(TRUE, this.hashOf(element)));
+      for (let at = 0; at < sums.length; at++) sums[at] = (sums[at] as number) + common;
+    }
+  }
+
   #compute(value: Value, depth: number): Int32Array {
     const heap = this.#heap;
     const group = this.#group;
@@ -58,7 +115,7 @@ export class ImageHashes {
     const sums = this.#buffers[depth] as Int32Array;
     const tag = heap.header(value) & TAG;
     if (tag === MODEL) {
-      for (let at = 0; at < size; at++) sums[at] = this.#hashOf((group[at] as Permutation).imageOf(value));
+      for (let at = 0; at < size; at++) sums[at] = this.hashOf((group[at] as Permutation).imageOf(value));
       return sums;
     }
     const { table } = this;
@@ -76,17 +133,17 @@ export class ImageHashes {
         for (let at = 0, row = this.rowOf(part, depth + 1); at < size; at++)
           sums[at] = (sums[at] as number) + pair(sums[size + at] as number, table[row + at] as number);
       } else if (isKeyMoved || isPartMoved) {
-        const fixed = this.#hashOf(isKeyMoved ? part : key);
+        const fixed = this.hashOf(isKeyMoved ? part : key);
         for (let at = 0, row = this.rowOf(isKeyMoved ? key : part, depth + 1); at < size; at++)
           sums[at] = (sums[at] as number) + pair(fixed, table[row + at] as number);
-      } else common = (common + pair(this.#hashOf(key), this.#hashOf(part))) | 0;
+      } else common = (common + pair(this.hashOf(key), this.hashOf(part))) | 0;
     }
     for (let at = 0; at < size; at++) sums[at] = (sums[at] as number) + common;
     return sums;
   }
 
   /** Returns a hash of the structure of a value. */
-  #hashOf(value: Value): number {
+  hashOf(value: Value): number {
     if (value & 1 || value <= TRUE) return value;
     const fixed = this.#fixed;
     const slot = 2 * ((Math.imul(value, 0x9e37_79b1) >>> 16) % FIXED_ENTRIES);
@@ -97,7 +154,7 @@ export class ImageHashes {
     let hash = tag;
     for (let at = 1, length = heap.word(nodeAt(value) + LENGTH); at < length; at++) {
       const word = heap.word(start + at);
-      hash = pair(hash, tag === SET || tag === FUNCTION ? this.#hashOf(word) : word);
+      hash = pair(hash, tag === SET || tag === FUNCTION ? this.hashOf(word) : word);
     }
     fixed[slot] = value;
     fixed[slot + 1] = hash;

@@ -1,7 +1,7 @@
 import { catchFault } from "../../engine/transition-system.js";
 import { type Native, nativeOf } from "../library/index.js";
-import { type Heap, isStorable, UNSET, type Value } from "../values/index.js";
-import { INHERITED, INTERVAL, TAG } from "../values/nodes.js";
+import { domainOf, type Heap, indexIn, isStorable, UNSET, type Value, valueAt } from "../values/index.js";
+import { FUNCTION, HAS_LAZY, INHERITED, INTERVAL, TAG } from "../values/nodes.js";
 import type { Code, Runtime } from "./context.js";
 import type { Term } from "./scope.js";
 
@@ -12,6 +12,8 @@ export interface AsymmetryWatch {
   events: number;
   /** True if some permutation changes the storable value. */
   isMoved(value: Value): boolean;
+  /** True if `(CHOOSE …).f` is no event as long as all candidates have the same `f`. */
+  readonly comparesFields: boolean;
 }
 
 export function mayHaveModelValues(heap: Heap, value: Value): boolean {
@@ -61,27 +63,46 @@ export function watchedConstant({ expr, scope }: Term, code: Code, run: Runtime,
   };
 }
 
+/** Returns the field of a finite record, or `UNSET` if there is none. */
+export function fieldOf(heap: Heap, record: Value, name: Value): Value {
+  const index =
+    (heap.header(record) & (TAG | HAS_LAZY)) === FUNCTION ? indexIn(heap, domainOf(heap, record), name) : -1;
+  return index < 0 ? UNSET : valueAt(heap, record, index);
+}
+
 /**
  * Returns a function that counts an event if a `CHOOSE` has several candidates, and a permutation changes one of them.
  *
  * @param search visits each element of the set that satisfies the condition, until `visit` returns false
+ * @param partOf returns all that is used of a candidate, or `UNSET`. Candidates with the same part count as one.
  */
-export function watchedChoice(watch: AsymmetryWatch, search: (visit: (found: Value) => boolean) => () => boolean) {
+export function watchedChoice(
+  watch: AsymmetryWatch,
+  search: (visit: (found: Value) => boolean) => () => boolean,
+  partOf: (found: Value) => Value,
+) {
   let count = 0;
+  let last = UNSET;
   let isAnyMoved = false;
   const isUnambiguous = search((found) => {
     isAnyMoved ||= watch.isMoved(found);
-    return ++count < 2 || !isAnyMoved;
+    const part = partOf(found);
+    if (part === UNSET || part !== last) count += 1;
+    last = part;
+    return count < 2 || !isAnyMoved;
   });
   const onFault = (): boolean => false;
   return (): void => {
     // The condition may call this `CHOOSE` again.
     const outerCount = count;
     const wasAnyMoved = isAnyMoved;
+    const outerLast = last;
     count = 0;
+    last = UNSET;
     isAnyMoved = false;
     if (!catchFault(isUnambiguous, onFault)) watch.events += 1;
     count = outerCount;
+    last = outerLast;
     isAnyMoved = wasAnyMoved;
   };
 }

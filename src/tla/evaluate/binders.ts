@@ -12,7 +12,7 @@ import {
   type Value,
   valueAt,
 } from "../values/index.js";
-import { mayHaveModelValues, watchedChoice } from "./asymmetry.js";
+import { fieldOf, mayHaveModelValues, watchedChoice } from "./asymmetry.js";
 import { folded, keptTruth, lazy } from "./compile.js";
 import { type Cell, type Code, type Context, failing, fault, guarded, located, type Step } from "./context.js";
 import { type Binding, part, type Scope, type Term, type TermOf } from "./scope.js";
@@ -151,8 +151,8 @@ export function loops(binders: readonly Binder[], term: Term, context: Context, 
   };
 }
 
-/** Takes the least value in TLC's order. */
-export function choose(term: TermOf<"choose">, context: Context): Code {
+/** Takes the least value in TLC's order. `field` is the name of the only field of the result that is used. */
+export function choose(term: TermOf<"choose">, context: Context, field?: Value): Code {
   const { binder, body, span } = term.expr;
   const { run } = context;
   const pattern = patternOf(binder, term, context);
@@ -175,7 +175,8 @@ export function choose(term: TermOf<"choose">, context: Context): Code {
       term,
       context,
     );
-  const watchOthers = run.watch && watchedChoice(run.watch, eachCandidate);
+  const partOf = (found: Value): Value => (field === undefined ? found : fieldOf(run.heap, found, field));
+  const watchOthers = run.watch && watchedChoice(run.watch, eachCandidate, partOf);
   return () => {
     set.value = range();
     if (!search()) {

@@ -24,7 +24,7 @@ import {
   type Value,
   valueAt,
 } from "../values/index.js";
-import { keyPattern, type Pattern, unbounded } from "./binders.js";
+import { choose, keyPattern, type Pattern, unbounded } from "./binders.js";
 import { closure } from "./closures.js";
 import { type Compile, keptValue, lazy, value } from "./compile.js";
 import { type Code, type Context, deferred, fault, guarded, located } from "./context.js";
@@ -189,6 +189,11 @@ function yieldsFormula(expr: Expr): boolean {
 }
 
 export function application(term: TermOf<"apply">, context: Context): Code {
+  const [chosen, field] = [part(term, term.expr.function), term.expr.key];
+  if (context.run.watch?.comparesFields && is(chosen, "choose") && field.kind === "string") {
+    const name = fromString(context.run.heap, field.value);
+    return lookUp(choose(chosen, context, name), () => name, term, context);
+  }
   const keys: Expr[] = [];
   let head: Expr = term.expr;
   for (; head.kind === "apply"; head = head.function) keys.unshift(head.key);
