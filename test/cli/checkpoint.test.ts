@@ -111,9 +111,9 @@ describe("a checkpoint", () => {
   it("of a newer format is refused", () => {
     const path = saved();
     const bytes = readFileSync(path);
-    bytes[21] = 7;
+    bytes[21] = 8;
     writeFileSync(path, bytes);
-    expect(() => opened(path)).toThrow("has format 7, but this everystep reads only formats up to 6");
+    expect(() => opened(path)).toThrow("has format 8, but this everystep reads only formats up to 7");
   });
 
   it("is refused when it is something else", () => {
