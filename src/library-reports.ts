@@ -12,6 +12,7 @@ import {
   formatResult,
   formatSimulationResult,
   selectionOf,
+  suggestReduction,
 } from "./report/formats/format-result.js";
 import {
   type FigureFormat,
@@ -111,8 +112,9 @@ export function formatReport(result: CheckResult | SimulationResult, options: Fo
     if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);
     const report = formatResult(result, source, format, { ...display, why, ...selectionOf(model, claims) });
     if (report === undefined) throw new RangeError("the result has no trace");
-    const growth = format === "text" && model !== undefined ? describeGrowth(result, model) : undefined;
-    return growth === undefined ? report : `${report}${growth}\n`;
+    if (format !== "text" || model === undefined) return report;
+    const notes = [describeGrowth(result, model), suggestReduction(result, model)];
+    return report + notes.map((note) => (note === undefined ? "" : `${note}\n`)).join("");
   });
 }
 

@@ -32,7 +32,7 @@ const SIMULATE: Known<SimulateOptions> = {
 };
 const CHECK: Known<CheckOptions> = {
   ...ENGINE,
-  ...{ claims: "both", continue: "both", why: "both", symmetry: "both", induct: "both" },
+  ...{ claims: "both", continue: "both", why: "both", symmetry: "both", reduce: "both", induct: "both" },
   ...{ maxStates: "both", maxDepth: "both", seconds: "both", onProfile: "both", onProgress: "both", onRestart: "both" },
   ...{ memory: "compiled", resident: "compiled", available: "compiled", disk: "compiled" },
   ...{ keeper: "compiled", from: "compiled" },

@@ -30,6 +30,8 @@ export interface ChosenModel {
   readonly name: string;
   readonly doc?: string | undefined;
   readonly expectations: readonly Expectation[];
+  /** Present if it has the word `reduced`. */
+  readonly isReduced?: true;
   /** Absent if there are none. */
   readonly proofs?: readonly ExpectedProof[];
   readonly comparison?: DeclaredComparison | undefined;

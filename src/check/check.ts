@@ -14,6 +14,7 @@ import type { InductOptions } from "./induction.js";
 import type { Profile } from "./outcome/profile.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import { prepare } from "./prepare.js";
+import { reducedCheck } from "./reduce/reduce.js";
 import { explore } from "./restarts.js";
 import type { PausableSearch } from "./temporal/early-refutation.js";
 
@@ -43,6 +44,8 @@ export interface CheckOptions extends Bounds {
   readonly why?: boolean | undefined;
   /** Visits one state of each orbit of the symmetric values, if that is sufficient for the claims. Default true. */
   readonly symmetry?: boolean | undefined;
+  /** Counts states that differ only in dead locals as one. Default: true if the model has the word `reduced`. */
+  readonly reduce?: boolean | undefined;
   /**
    * Checks the base case and the inductive step of every selected invariant completely, however long that takes.
    * `maxStates` then does not apply to initial states.
@@ -142,7 +145,8 @@ export async function checkWith<S>(
   options: InternalOptions,
   begin: StartSearch<S> = startReference,
 ): Promise<CheckResult> {
-  const prepared = prepare(make, model, options);
+  const reduced = reducedCheck(make, model, options);
+  const prepared = prepare(reduced.make, reduced.model, options);
   const explored = await explore(prepared, begin);
   const decided = await decide(explored);
   return conclude(decided);

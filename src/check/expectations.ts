@@ -30,15 +30,25 @@ export function compareExpectations(
 ): readonly ExpectationOutcome[] {
   const hasStepClaims = result.claims.some((claim) => isAboutSteps(claim) && claim.status !== "not selected");
   const isAccepted = (expected: Expectation): boolean =>
-    mayBeUnreduced(expected, result) &&
-    (unreduced === undefined
-      ? hasStepClaims
-      : findMismatch(expected, { ...unreduced, symmetry: undefined }) === undefined);
+    isOfOtherReduction(expected, result, model) ||
+    (mayBeUnreduced(expected, result) &&
+      (unreduced === undefined
+        ? hasStepClaims
+        : findMismatch(expected, { ...unreduced, symmetry: undefined }) === undefined));
   const written = model.expectations.map((expected) =>
     outcome(textOf(expected), expected.span, isAccepted(expected) ? undefined : findMismatch(expected, result)),
   );
   const all = model.expectations.length === 0 && !expectsOnlyProofs(model) ? expectEveryClaim(result) : [];
   return [...written, ...all, ...listRefutedProofs(result, model), ...implicitExpectations(result, model)];
+}
+
+/** True for counts and lengths of lassos, if only one of the model and the check is `reduced`. */
+function isOfOtherReduction(expected: Expectation, result: CheckResult, { isReduced }: ChosenModel): boolean {
+  const { reduction } = result;
+  const isOther = reduction === undefined ? isReduced : !isReduced && reduction.unreduced === undefined;
+  if (!isOther) return false;
+  if (expected.kind === "fails") return claimNamed(expected.claim, result)?.trace?.loop !== undefined;
+  return "count" in expected;
 }
 
 /** True if the model expects nothing of a search. It may have infinitely many states. */

@@ -20,8 +20,9 @@ export function findingsOf<S>(
   hasNamedClaims: boolean,
 ): Finding[] {
   const language = languageOf(engine.model);
+  const original = engine.model.reduction?.original ?? engine.model;
   const written = [
-    ...(language.findings?.(engine.model) ?? []),
+    ...(language.findings?.(original) ?? []),
     ...(hasNamedClaims ? [] : findUncheckedClaims(engine.model)),
   ];
   const cut = [...written, ...findCuts(engine, search)];
@@ -30,7 +31,7 @@ export function findingsOf<S>(
   const vacuousClaims = new Set(vacuous.map((finding) => ("claim" in finding ? finding.claim : "")));
   const always = findTautologies(engine, search, temporal).filter(({ claim }) => !vacuousClaims.has(claim));
   const empty = [...vacuous, ...always, ...temporal.findings];
-  const unrelated = engine.model.claims.length === 0 ? [] : (language.unrelated?.(engine.model) ?? []);
+  const unrelated = engine.model.claims.length === 0 ? [] : (language.unrelated?.(original) ?? []);
   return [...findIdleSteps(engine, search), ...empty, ...unrelated, ...cut];
 }
 

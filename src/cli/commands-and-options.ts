@@ -134,6 +134,7 @@ function check(): Command {
     .option("--time <duration>", "stop after this time: 30s, 5m, 1h", parseDuration)
     .option("--strict", "fail on findings; count `holds within` as incomplete")
     .option("--no-symmetry", "visit every state, without symmetry reduction")
+    .option("--reduce", "visit fewer states, with the same verdicts")
     .option("--why", "show where the failure became unavoidable")
     .addOption(formatOption())
     .option("-o, --out <file>", "save the run; `everystep trace` shows it again")

@@ -35,6 +35,11 @@ export interface Language<M extends Outline = Outline, S = unknown> {
    * @throws Unsupported
    */
   compileInduction?(model: M, choices: InductionChoices): InductionCode;
+  /**
+   * Returns a model with `Outline.reduction` that has fewer states; undefined if it finds none. It has the same
+   * variables, initial states and branches, and the same verdicts for the `selected` claims of any kind.
+   */
+  reduce?(model: M, selected: readonly number[]): M | undefined;
   /** Missing if the language has no claims of the kinds `refines` and `step refines`. */
   readonly refinement?: Refinements<M>;
   /** Missing if the states of a graph are grouped by plain queries of the engine, and never by compiled code. */

@@ -2,6 +2,7 @@ import type { ChosenModel, ClaimKind, Site } from "../base/claims.js";
 import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
 import type { Language } from "./language.js";
+import type { ReductionUsed } from "./reduction.js";
 
 /** The parts of a model that the check and the reports read, in any language. Indices of claims refer to `claims`. */
 export interface Outline {
@@ -27,6 +28,8 @@ export interface Outline {
   readonly isDeadlockAllowed?: boolean;
   /** True if the model names no behaviour, and so has neither states nor claims. */
   readonly hasOnlyAssumptions?: boolean;
+  /** Present in a result of `Language.reduce`. */
+  readonly reduction?: ReductionUsed & { readonly original: Outline };
 }
 
 export interface ClaimOutline {

@@ -5,6 +5,7 @@ import type { Cut } from "./cut.js";
 import type { Count, Datum } from "./datum.js";
 import type { Finding, UnplacedFinding } from "./finding.js";
 import type { LanguageName } from "./notation.js";
+import type { ReductionUsed } from "./reduction.js";
 import type { Fault, Part } from "./transition-system.js";
 import type { Type } from "./types.js";
 
@@ -81,6 +82,7 @@ export interface CheckResult {
   readonly spilled: Count;
   /** Undefined if no variable holds symmetric values. */
   readonly symmetry: SymmetryUsed | undefined;
+  readonly reduction?: ReductionUsed | undefined;
 }
 
 /** The symmetric types, and whether the search visited one state of each orbit. */

@@ -104,6 +104,7 @@ export const CHECK_RULES: Readonly<Record<keyof CheckFileOptions, Rule>> = {
   continue: BOOLEAN,
   why: BOOLEAN,
   symmetry: BOOLEAN,
+  reduce: BOOLEAN,
   engine: ['"generated" or "reference"', (value) => value === "generated" || value === "reference"],
   maxStates: COUNT,
   maxDepth: COUNT,
@@ -155,8 +156,8 @@ async function reclaim(memory: number): Promise<void> {
 /** Refuses the values for which the command has no flag, if a resumed checkpoint has the opposite. */
 function refuseOverridden(options: CheckFileOptions, { settings }: FileCheck): void {
   if (options.resume === undefined) return;
-  for (const name of ["continue", "symmetry"] as const) {
-    if (options[name] === undefined || options[name] === settings[name]) continue;
+  for (const name of ["continue", "symmetry", "reduce"] as const) {
+    if (options[name] === undefined || options[name] === (settings[name] ?? false)) continue;
     throw differentOptions(options.resume, `\`${name}: ${settings[name]}\``, `\`${name}: ${options[name]}\``);
   }
 }

@@ -1,6 +1,6 @@
 import type { Outline } from "../engine/outline.js";
 import type { CheckOptions, CheckResult } from "../index.js";
-import { describeGrowth } from "../report/formats/format-result.js";
+import { describeGrowth, suggestReduction } from "../report/formats/format-result.js";
 import { compileAnyFile, type FileCompilation, refuseUnknownClaims } from "./compile-file.js";
 import { checkpointMissing } from "./errors.js";
 import { checkResources, type checkWithin, explainDefaultLimit, type Resources } from "./resource-limits.js";
@@ -60,17 +60,21 @@ export class FileCheck {
     check = this.#host.check,
   ): Promise<CheckResult> {
     const { settings, saved } = this;
-    const { engine, claims, symmetry, why, maxStates, maxDepth } = settings;
+    const { engine, claims, symmetry, reduce, why, maxStates, maxDepth } = settings;
     refuseUnknownClaims(model, claims ?? []);
     const onRestart = (reason: string): void =>
       this.#host.onNotice(`The search starts again from the initial states: ${reason}.`);
-    const what = { engine, claims, continue: settings.continue, symmetry, why, maxStates, maxDepth };
+    const what = { engine, claims, continue: settings.continue, symmetry, reduce, why, maxStates, maxDepth };
     return check(model, { ...what, ...run, keeper: saved?.writer, from: saved?.from, onRestart }, settings);
   }
 
-  /** Returns the lines that follow the report of a search that ended at a limit. */
+  /** Returns the lines that follow the report of a search that was long or ended at a limit. */
   explainCut(result: CheckResult, model: Outline): string {
-    const notes = [explainDefaultLimit(result, this.settings), describeGrowth(result, model)];
+    const notes = [
+      explainDefaultLimit(result, this.settings),
+      describeGrowth(result, model),
+      suggestReduction(result, model),
+    ];
     return notes.map((note) => (note === undefined ? "" : `${note}\n`)).join("");
   }
 

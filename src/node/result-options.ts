@@ -11,6 +11,7 @@ export interface CheckFlags extends SpecOptions {
   readonly maxStates?: number | undefined;
   readonly maxDepth?: number | undefined;
   readonly symmetry?: boolean | undefined;
+  readonly reduce?: boolean | undefined;
 }
 
 /** Returns what a checkpoint stores of a check. */
@@ -30,6 +31,7 @@ export function settingsOf(file: string, digest: string, flags: CheckFlags): Che
     maxStates: flags.maxStates,
     maxDepth: flags.maxDepth,
     symmetry: flags.symmetry ?? true,
+    ...(flags.reduce !== undefined && { reduce: flags.reduce }),
   };
 }
 
@@ -70,6 +72,7 @@ export function restoreFlags({ path, fileHead: { asked: settings } }: OpenCheckp
     maxStates,
     maxDepth,
     symmetry,
+    reduce: settings.reduce,
   };
 }
 
@@ -107,5 +110,6 @@ function optionsOf(settings: CheckSettings): ReadonlyMap<string, string | undefi
     option("--max-states", settings.maxStates),
     option("--max-depth", settings.maxDepth),
     ["--no-symmetry", settings.symmetry ? undefined : "`--no-symmetry`"],
+    ["--reduce", settings.reduce ? "`--reduce`" : undefined],
   ]);
 }

@@ -5,6 +5,7 @@ import { formatBlockedLines } from "./blocked-steps.js";
 import { formatClaimName, isAllowedDeadlock } from "./claims.js";
 import { formatDuration, formatSize, formatTimeLimit, groupDigits, joinWords, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
+import { formatReduction } from "./reduction.js";
 import { listFaults } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 
@@ -40,6 +41,7 @@ export function formatVerdictLines(result: CheckResult, style: Style, isExpected
   const help = formatCutHint(result.cut);
   if (help !== undefined) lines.push(style.faint(help));
   if (result.symmetry !== undefined) lines.push(formatSymmetry(result.symmetry));
+  if (result.reduction !== undefined) lines.push(formatReduction(result.reduction));
   if (result.status === "fails" && !isExpected && !result.exact && result.cut === undefined) {
     lines.push(
       style.faint("With --continue, the search goes on after the first violation and decides the other claims."),

@@ -5,6 +5,8 @@ import type * as ast from "./syntax/ast.js";
 /** The typed model of a `.steps` spec. The package exports this type. */
 export interface Model extends ir.Model {
   readonly claims: readonly ir.Claim<Model>[];
+  /** See `Outline.reduction`. */
+  readonly reduction?: { readonly original: Model; readonly locals: readonly string[] };
   /** The syntax tree, so that further expressions can be compiled in its terms (compile-queries.ts). */
   readonly tree: Pick<ResolvedSpec, "spec" | "imported" | "files"> & {
     readonly chosen: ast.ModelDeclaration | undefined;

@@ -91,6 +91,7 @@ function wantedRun(compilation: FileCompilation<Outline>, flags: Flags): Run {
     spec: input === undefined ? { steps: { name, text, files, model, constants } } : { tla: input },
     claims,
     symmetry: flags.symmetry ?? true,
+    reduce: flags.reduce,
     continue: flags.continue ?? false,
     maxDepth,
     partitions: flags.partitions ?? Math.min(MAX_PARTITIONS, machines * Math.max(PARTITIONS_PER_MACHINE, workers)),
@@ -109,6 +110,7 @@ function differenceOf(stored: Run, wanted: Run): string | undefined {
   if (differs((run) => [constants(run), "steps" in run.spec && run.spec.steps.model])) return "of another model";
   if (differs(({ spec }) => "tla" in spec && spec.tla.pluscal)) return "with another `--pluscal`";
   if (differs(({ claims }) => claims && [...new Set(claims)].sort())) return "for other claims";
+  if (differs(({ reduce }) => reduce)) return "that differs in `--reduce`";
   const hasOtherOptions = differs((run) => [run.symmetry, run.continue, run.maxDepth]);
   return hasOtherOptions ? "with another `--continue`, `--max-depth` or `--no-symmetry`" : undefined;
 }

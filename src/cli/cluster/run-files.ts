@@ -29,6 +29,7 @@ export interface Run extends SearchPlan {
   readonly spec: { readonly steps: StepsInput } | { readonly tla: SpecInput };
   readonly claims?: readonly string[] | undefined;
   readonly symmetry: boolean;
+  readonly reduce?: boolean | undefined;
 }
 
 /** A run has a second search if its first one, up to symmetry, does not count. */

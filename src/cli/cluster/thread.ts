@@ -1,6 +1,7 @@
 import { type MessagePort, workerData } from "node:worker_threads";
 import { isStackOverflow } from "../../base/limits.js";
 import { workerExpander } from "../../check/cluster-search.js";
+import { reduceModel } from "../../check/reduce/reduce.js";
 import { SpillFiles } from "../../node/spill-files.js";
 import { type JobRequest, type JobResult, JobRunner, PartitionFull } from "../../search/cluster/job.js";
 import { StoreError } from "../../search/cluster/store.js";
@@ -32,7 +33,7 @@ export async function serveJobs(): Promise<void> {
   const { port, store, run, search, isReduced, spill }: ThreadSetup = workerData.setup;
   const answer = (message: Answer): void => port.postMessage(message);
   const model = await modelOf(run);
-  const expander = model && workerExpander(model, run.claims, isReduced);
+  const expander = model && workerExpander(reduceModel(model, run).model, run.claims, isReduced);
   answer({ fingerprint: expander && fingerprintOf(expander) });
   if (expander === undefined) return;
   const files = filesOfSearch(openStore(store), run, search);

@@ -108,13 +108,15 @@ export class VerifiedCheckpoint implements SavedBytes {
 
 /** Returns `SearchHead.spec`. */
 export function specChecksum<S>(engine: Engine<S>): string {
-  const { source } = engine.model;
+  const { source, reduction } = engine.model;
   const identity = engine.identity?.() ?? [
     source.text,
     engine.constants,
     ...source.others.map((each) => each.source.text),
   ];
-  return checksumOf(bytesOf(JSON.stringify(identity)));
+  return checksumOf(
+    bytesOf(JSON.stringify(reduction ? [...identity, { ...reduction, original: undefined }] : identity)),
+  );
 }
 
 /** True if the saved search is known to be of another spec. A change that leaves the code the same does not count. */

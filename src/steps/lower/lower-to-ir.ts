@@ -182,7 +182,8 @@ function lowerClaims(
 /** Returns the claims that some model names. Undefined if a model checks all of them, or if there are no models. */
 function namedByModels(declared: readonly ast.Declaration[]): ReadonlySet<string> | undefined {
   const models = declarationsOf(declared, "model");
-  if (models.length === 0 || models.some(({ expectations }) => expectations.length === 0)) return undefined;
+  if (models.length === 0 || models.some(({ expectations }) => expectations.every(({ kind }) => kind === "reduced")))
+    return undefined;
   const claims = models.flatMap(({ expectations }) =>
     expectations.flatMap((each) => ("claims" in each ? each.claims : [])),
   );
@@ -229,6 +230,7 @@ function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {
           span: claim.span,
         }));
       case "proved":
+      case "reduced":
         return [];
       case "deadlock":
         return [{ kind: "deadlock", span }];
@@ -248,6 +250,7 @@ function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {
     expectations,
     ...(proofs.length > 0 && { proofs }),
     ...comparison,
+    ...(chosen.expectations.some(({ kind }) => kind === "reduced") && { isReduced: true }),
     span: chosen.span,
   };
 }

@@ -28,7 +28,7 @@ const EXPRESSIONS =
   "not forall exists if let match fold the enabled taken true false none always eventually and or in union intersect " +
   "subset div mod with until at";
 const TYPES = "bool int set seq symmetric";
-const EXPECTATIONS = "holds fails proved deadlock states steps depth within in and for compare view ends";
+const EXPECTATIONS = "holds fails proved deadlock states steps depth reduced within in and for compare view ends";
 
 const OPERATORS = "and or in not union intersect subset div mod until at with then else for when says from to of max";
 const PATTERNS = "none true false _";

@@ -53,6 +53,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["every", "`proved A for every N`: the proof covers each value of the constant N that the assumptions allow."],
   ["fails", "`fails A in 7 steps`: the model expects A to fail, with a shortest counterexample of 7 steps."],
   ["within", "`holds A within C`: the model expects A to hold in the search that the constraint C bounds."],
+  ["reduced", "The model is checked as with `--reduce`: it has fewer states, and the same verdicts."],
   ["deadlock", "The model expects a deadlock: a state without an enabled step, in which the system may not stop."],
   ["states", "`states n`: the model expects n reachable states."],
   ["steps", "The number of steps that the model expects, in the search or in a shortest counterexample."],

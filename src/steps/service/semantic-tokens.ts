@@ -45,7 +45,7 @@ export const WORDS: ReadonlySet<string> = new Set(
   (
     "spec const assume type var init def strongly fair action process fairness weak strong channel fifo lossy " +
     "duplicating max invariant inductive step property reachable possible constraint show refines from model holds " +
-    "fails proved within deadlock states steps depth seq symmetric at to always taken narration"
+    "fails proved within deadlock states steps depth reduced seq symmetric at to always taken narration"
   ).split(" "),
 );
 

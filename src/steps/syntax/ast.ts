@@ -260,6 +260,7 @@ export type Expectation =
   /** `proved I, J`, `proved I for every N, M`. */
   | { readonly kind: "proved"; readonly span: Span; readonly claims: readonly Name[]; readonly every: readonly Name[] }
   | { readonly kind: "deadlock"; readonly span: Span }
+  | { readonly kind: "reduced"; readonly span: Span }
   | { readonly kind: "states" | "steps" | "depth"; readonly span: Span; readonly count: number };
 
 export interface Block extends Node {

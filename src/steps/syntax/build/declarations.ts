@@ -143,6 +143,8 @@ function expectationOf(form: Node): Expectation {
       const every = form.child(2).children.flatMap((each) => listOf(each.child(2)).map(nameOf));
       return { kind: "proved", claims: listOf(form.child(1)).map(nameOf), every, span };
     }
+    case "Expectation_reduced":
+      return { kind: "reduced", span };
     case "Expectation_deadlock":
       return { kind: "deadlock", span };
     default: {

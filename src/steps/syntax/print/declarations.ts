@@ -193,7 +193,8 @@ function expectationDoc(expectation: Expectation, ctx: PrintContext): Doc {
       return [expectation.kind, " ", claims, qualification(expectation)];
     }
     case "deadlock":
-      return "deadlock";
+    case "reduced":
+      return expectation.kind;
     case "states":
     case "steps":
     case "depth":

@@ -88,7 +88,7 @@ export function missingKeywords(failure: ParseFailure): readonly Repair[] {
   });
 }
 
-const EXPECTATIONS = ["holds", "fails", "proved", "deadlock", "states", "steps", "depth", "compare"];
+const EXPECTATIONS = ["holds", "fails", "proved", "deadlock", "states", "steps", "depth", "reduced", "compare"];
 const CHANNEL_WORDS = ["fifo", "lossy", "duplicating"];
 
 /** A word that is no expectation of a model, or no property of a channel. */

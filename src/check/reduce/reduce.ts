@@ -1,0 +1,57 @@
+import { present } from "../../base/present.js";
+import type { EngineFactory } from "../../engine/engine.js";
+import type { Outline } from "../../engine/outline.js";
+import type { ReductionUsed } from "../../engine/reduction.js";
+import type { CheckResult, TraceStep } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import { selectClaims } from "../select-claims.js";
+import { RealTraces } from "./real-traces.js";
+
+/*
+ * With the option `reduce`, the whole check runs on a rewritten model that has fewer states and the same verdicts.
+ * Only its traces are replayed on the original.
+ */
+
+export interface ReduceOptions {
+  readonly reduce?: boolean | undefined;
+  readonly claims?: readonly string[] | undefined;
+  readonly induct?: object | undefined;
+}
+
+/** Returns the model to search. `used` is undefined if neither the options nor the model request a reduction. */
+export function reduceModel(model: Outline, options: ReduceOptions): { model: Outline; used?: ReductionUsed } {
+  if (!(options.reduce ?? model.chosen?.isReduced)) return { model };
+  const unchanged = (unreduced: string) => ({ model, used: { locals: [], unreduced } });
+  const selected = selectClaims(model, options.claims);
+  if (options.induct !== undefined || selected.some((claim) => model.claims[claim]?.kind === "inductive invariant"))
+    return unchanged("because an inductive step is checked");
+  const reduced = languageOf(model).reduce?.(model, selected);
+  if (reduced === undefined) return unchanged("because no local can be reset");
+  const { original: _, ...used } = present(reduced.reduction);
+  return { model: reduced, used };
+}
+
+/** Returns the model to search, and the factory of engines that conclude with a result about the original. */
+export function reducedCheck<S>(
+  make: EngineFactory<S>,
+  original: Outline,
+  options: ReduceOptions,
+): { readonly make: EngineFactory<S>; readonly model: Outline } {
+  const { model, used } = reduceModel(original, options);
+  if (used === undefined) return { make, model };
+  const branches = new WeakMap<TraceStep, number>();
+  const makeReduced: EngineFactory<S> = (searched, claims) => {
+    const engine = make(searched, claims);
+    const describeStep = (state: S, branch: number): TraceStep => {
+      const step = engine.describeStep(state, branch);
+      branches.set(step, branch);
+      return step;
+    };
+    const conclude = (found: CheckResult): CheckResult => {
+      const real = model === original ? found : new RealTraces(make(original, claims), branches).resultOf(found);
+      return { ...(engine.conclude?.(real) ?? real), reduction: used };
+    };
+    return { ...engine, describeStep, conclude };
+  };
+  return { make: makeReduced, model };
+}

@@ -1,0 +1,21 @@
+import type { ReductionUsed } from "../engine/reduction.js";
+import { joinWords } from "./phrases.js";
+import { sanitize } from "./printable-text.js";
+
+/** Returns the line of a report about the option `reduce`. */
+export function formatReduction({ locals, unreduced }: ReductionUsed): string {
+  if (unreduced !== undefined) return `--reduce has no effect, ${sanitize(unreduced)}.`;
+  return `States that differ only in old values of ${joinWords(namesOf(locals))} count as one.`;
+}
+
+/** Returns the advice to use a reduction. */
+export function formatReductionHint({ locals }: ReductionUsed): string {
+  const names = namesOf(locals);
+  const keep = names.length === 1 ? "keeps a value that is" : "keep values that are";
+  return `${joinWords(names)} ${keep} never read again. Try \`--reduce\`.`;
+}
+
+/** Returns the names as their processes declare them. */
+function namesOf(locals: readonly string[]): string[] {
+  return [...new Set(locals.map((name) => `\`${sanitize(name.slice(name.lastIndexOf(".") + 1))}\``))];
+}

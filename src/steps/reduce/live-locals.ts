@@ -1,0 +1,106 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { AccessWalk, type Facts, firstKeyOf, type StateAccess } from "../../typed/ir/analysis/accesses.js";
+import type { Block, Expr, Model, Process, Statement, StatementNode } from "../../typed/ir/ir.js";
+import { blocksOf, ownExpressions } from "../../typed/ir/visit.js";
+
+/* A local is live at a label if some path from there may read it before assigning it. Otherwise it is dead. */
+
+export type Slots = ReadonlySet<number>;
+
+export function readsOf(exprs: readonly Expr[], model: Model): Slots {
+  const slots = new Set<number>();
+  const walk = new AccessWalk(model, { access: ({ slot }) => slots.add(slot) });
+  for (const expr of exprs) walk.visitExpr(expr);
+  return slots;
+}
+
+/**
+ * Returns the variables that anything uses but the process member that owns them. With `enabled` or `taken`, these are
+ * all. `show` and narration do not count, because they are evaluated on real traces.
+ */
+export function findObserved(model: Model, selected: readonly number[]): Slots {
+  const observed = new Set(readsOf(listObservers(model, selected), model));
+  const ofActions = new AccessWalk(model, { access: ({ slot }) => observed.add(slot) });
+  for (const { body } of model.actions) ofActions.visitBlock(body);
+  for (const { parameter, locals, labels } of model.processes) {
+    const access = (each: StateAccess, facts: Facts<boolean>): void => {
+      const isOwn = locals.includes(each.slot) && (parameter === undefined || isRunningMember(firstKeyOf(each), facts));
+      if (!isOwn || each.mode === "enabled") observed.add(each.slot);
+    };
+    const facts = new Map(parameter && [[parameter.number, true]]);
+    const walk = new AccessWalk(model, { access, factOf: isRunningMember }, facts);
+    for (const { body } of labels) walk.visitBlock(body);
+  }
+  return observed;
+}
+
+function isRunningMember(key: Expr | undefined, facts: Facts<boolean>): boolean {
+  if (key?.kind === "check") return isRunningMember(key.operand, facts);
+  return key?.kind === "binding" && facts.get(key.binding.number) === true;
+}
+
+/** Lists the expressions outside of statements that a check evaluates in its states. */
+function listObservers(model: Model, selected: readonly number[]): readonly Expr[] {
+  const claims = selected.map((claim) => present(model.claims[claim]));
+  return [
+    ...[...claims, ...model.constraints].map(({ predicate }) => predicate),
+    ...claims.flatMap(({ refinement }) => refinement?.parts.map(({ value }) => value) ?? []),
+    ...model.actions.flatMap(({ parameters }) => parameters.map(({ set }) => set)),
+    ...model.fairness.flatMap(({ binders, group, condition }) => [
+      ...binders.map(({ set }) => set),
+      ...group.flatMap((step) => step.arguments),
+      condition,
+    ]),
+    model.done,
+  ].filter((expr) => expr !== undefined);
+}
+
+/** True if an assignment to a local of the process replaces its whole value. */
+export function assignsWhole({ path }: StatementNode<"assign">, { parameter }: Process): boolean {
+  return path.length === (parameter === undefined ? 0 : 1);
+}
+
+/**
+ * Is among the live slots where the step may end at its own label. There an assignment counts as a read, because the
+ * old value decides whether the step stutters.
+ */
+const MAY_STAY = -1;
+
+/** Returns the live slots for each label. The result is valid only for locals that are not observed. */
+export function findLive(process: Process, model: Model): readonly Slots[] {
+  const live = process.labels.map(() => new Set<number>());
+  const reads = new Map<Statement, Slots>();
+  const beforeBlock = (block: Block, end: Slots, from: number): Slots =>
+    block.reduceRight((after, statement) => before(statement, after, from), end);
+  const before = (statement: Statement, after: Slots, from: number): Slots => {
+    if (statement.kind === "goto")
+      return new Set([...present(live[statement.label]), ...(statement.label === from ? [MAY_STAY] : [])]);
+    const isLoop = statement.kind === "for";
+    const end = isLoop ? new Set([...after, ...beforeBlock(statement.body, after, from)]) : after;
+    const blocks = blocksOf(statement);
+    const slots = new Set(isLoop || blocks.length === 0 ? after : []);
+    for (const block of blocks) for (const slot of beforeBlock(block, end, from)) slots.add(slot);
+    if (statement.kind === "assign") {
+      if (assignsWhole(statement, process) && !after.has(MAY_STAY)) slots.delete(statement.slot);
+      else slots.add(statement.slot);
+    }
+    for (const slot of cached(reads, statement, () => readsOf(ownExpressions(statement), model))) slots.add(slot);
+    return slots;
+  };
+  repeatWhileGrowing(live, () => {
+    for (const [at, { body }] of [...process.labels.entries()].reverse())
+      for (const slot of beforeBlock(body, new Set(), at)) if (slot !== MAY_STAY) present(live[at]).add(slot);
+  });
+  return live;
+}
+
+/** Calls `extend` until it adds nothing to the sets. Returns its last result. */
+export function repeatWhileGrowing<T>(sets: readonly Slots[], extend: () => T): T {
+  const count = (): number => sets.reduce((sum, { size }) => sum + size, 0);
+  for (;;) {
+    const before = count();
+    const result = extend();
+    if (count() === before) return result;
+  }
+}
