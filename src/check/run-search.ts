@@ -41,7 +41,7 @@ export interface ExploredCheck<S> extends SearchedCheck<S> {
   /** The results of `search`, in states of the spec itself. */
   readonly searchResult: SearchResult<S>;
   readonly temporalOutcomes: TemporalOutcomes;
-  /** Seconds until the search ended. */
+  /** Seconds until the search ended, without its pauses for temporal claims. */
   readonly searched: number;
 }
 
@@ -154,7 +154,7 @@ export function saveSnapshot<S>({ options, clock }: PreparedCheck<S>, search: Se
 /** Decides the temporal claims. Requires a search whose results are valid. */
 export async function decideTemporalClaims<S>(check: SearchedCheck<S>): Promise<ExploredCheck<S>> {
   const { options, engine, selected, initialStates, clock, progress, stop, plan, search, early } = check;
-  const searched = clock.elapsed();
+  const searched = clock.elapsed() - (early?.seconds ?? 0);
   const searchResult = plan.reduction.resultFor(search);
   const temporalOutcomes = await checkTemporalClaims(engine, searchResult, selected, {
     stop,

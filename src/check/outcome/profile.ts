@@ -9,7 +9,7 @@ export interface Profile {
   /** Time to compile or lower the model, and to allocate memory. */
   readonly prepare: number;
   readonly search: number;
-  /** Time to decide the temporal claims, after the search. */
+  /** Time to decide the temporal claims, in pauses of the search and after it. */
   readonly behaviours: number;
   /** Time to build verdicts, counterexamples and findings. */
   readonly conclude: number;

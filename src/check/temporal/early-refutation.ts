@@ -46,6 +46,8 @@ export class EarlyRefutation<S> implements Work {
   #examination: TimeSliced<void> | undefined;
   /** See `TemporalClaims.refutation`. If there is one, the search has ended. */
   refutation: TemporalOutcomes | undefined;
+  /** The time that the examinations have taken. */
+  seconds = 0;
 
   constructor(
     engine: Engine<S>,
@@ -72,8 +74,10 @@ export class EarlyRefutation<S> implements Work {
       if (hasMore && search.position >= this.#nextPause) this.#examination = this.#examine();
       return hasMore;
     }
+    const start = performance.now();
     for (let left = pieces; left > 0 && this.#examination !== undefined; left--)
       if (this.#examination.next().done) this.#examination = undefined;
+    this.seconds += (performance.now() - start) / 1000;
     if (this.#examination !== undefined && this.#stop()) {
       this.#examination = undefined;
       // The search does not pause again before it stops.
