@@ -66,6 +66,18 @@ class Origins {
     return joined("some", tests);
   }
 
+  /** Returns those of `Machine.instances` whose disjunction is an action; undefined if there are no such ones. */
+  instancesOf(action: Term): readonly number[] | undefined {
+    const { instances } = splitNext(this.#evaluator, { term: action, name: "", span: action.expr.span });
+    const found: number[] = [];
+    for (const { term } of instances) {
+      const own = this.#numbers.has(term.expr) ? this.#instances.get(this.#meaningOf(term)) : undefined;
+      if (own === undefined) return undefined;
+      found.push(...own);
+    }
+    return found;
+  }
+
   #ofDisjunct(given: Term, depth: number): OriginTest | undefined {
     const own = this.#instances.get(this.#meaningOf(given));
     if (own !== undefined) {

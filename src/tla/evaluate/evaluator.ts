@@ -17,7 +17,7 @@ import { accessOf, isWriting, storeOf } from "./data.js";
 import { Analysis } from "./facts.js";
 import { truthOnLog } from "./long-logs.js";
 import { is, ModuleScope, part, type Term } from "./scope.js";
-import { type Mixture, mixtureIn } from "./solved-variables.js";
+import { type Mixture, mixtureIn, solvedBy } from "./solved-variables.js";
 import { StepTests, stepTruth } from "./step-tests.js";
 import { Level, Trait } from "./summary.js";
 import type { Trail } from "./trail.js";
@@ -184,6 +184,11 @@ export class Evaluator {
   /** Returns an `ENABLED` or fairness condition inside the term that cannot be evaluated: see solved-variables.ts. */
   mixtureIn(term: Term): Mixture | undefined {
     return mixtureIn(term, this.#run);
+  }
+
+  /** True if `ENABLED action` gives values to the variables of the root module, as `Next` does. */
+  solvesForRoot(action: Term): boolean {
+    return solvedBy(action, this.#run).instance === undefined;
   }
 
   /** Goes one step into a call, `LET` or instance. Undefined for other nodes, variables, and names of values. */

@@ -74,9 +74,10 @@ export function graphProgram(host: Host, parameters: GraphParameters): readonly 
   const { machine, views } = host;
   const labels = labelsOf(host, parameters.atoms);
   const visitor = host.visitor(() => views.put(parameters.actor, labels.actor()));
+  const { steps } = livenessOf(machine).atoms;
   const expand: Operation = (state) => {
     host.load(state);
-    machine.successors(visitor);
+    steps.successors(visitor);
     return 0;
   };
   const truths = parameters.atoms.map(
@@ -92,6 +93,7 @@ export function graphProgram(host: Host, parameters: GraphParameters): readonly 
 /** Returns a function that expands the state in `now` like `host.visitor(onStep)`, and records its steps. */
 export function recording(host: Host, recorder: StepRecorder, onStep?: (transition: number) => void): () => void {
   const labels = labelsOf(host, recorder.atoms);
+  const { steps } = livenessOf(host.machine).atoms;
   let actor = 0;
   const visitor = host.visitor(
     (transition) => {
@@ -101,6 +103,6 @@ export function recording(host: Host, recorder: StepRecorder, onStep?: (transiti
     (target) => recorder.addStep(target, actor),
   );
   return () => {
-    if (host.machine.successors(visitor)) recorder.end(labels.truth);
+    if (steps.successors(visitor)) recorder.end(labels.truth);
   };
 }

@@ -67,7 +67,7 @@ export function memoCheck(machine: Machine, invariants: readonly number[], stepI
     let steps = 0;
     evaluator.isPlain = isPlain;
     try {
-      machine.successors({
+      (isPlain ? machine : atoms.steps).successors({
         isSkipped: (instance) => !instances.has(instance),
         state: () => {
           const isChange = next.some((value, at) => value !== machine.now[at]);

@@ -34,8 +34,13 @@ export class Atoms {
 
   /** Evaluates all atoms of steps, if the machine keeps results. No atom may be added afterwards. */
   get together(): StepAtoms | undefined {
-    this.#together ??= StepAtoms.of(this.#machine.evaluator, this.all);
+    this.#together ??= StepAtoms.of(this.#machine, this.all);
     return this.#together;
+  }
+
+  /** Enumerates the successors for a visitor that evaluates the atoms of each step. */
+  get steps(): Pick<Machine, "successors"> {
+    return this.together ?? this.#machine;
   }
 
   code(atom: number): Predicate {
@@ -51,6 +56,6 @@ export class Atoms {
     const together = angle === undefined ? undefined : this.together;
     if (angle === undefined || together === undefined) return code;
     const { evaluator } = this.#machine;
-    return () => (evaluator.isPlain || !together.isDisabled(angle)) && code();
+    return () => (evaluator.isPlain ? code() : (together.isEnabled(angle) ?? code()));
   }
 }

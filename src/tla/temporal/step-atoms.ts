@@ -2,8 +2,11 @@ import { cached } from "../../base/cached.js";
 import { isStackOverflow } from "../../base/limits.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Expr, ExprNode } from "../core.js";
+import type { BranchVisitor, Machine } from "../engine/machine.js";
 import { partOf } from "../engine/terms.js";
-import { type Evaluator, Outcome, type StepTest, type StepTests, type Term } from "../evaluate/index.js";
+import { Outcome, type StepTest, type StepTests, type Term } from "../evaluate/index.js";
+import { type ActionGroup, actionGroupsOf } from "./action-groups.js";
+import { ListedSteps } from "./listed-steps.js";
 
 interface StepAtom {
   readonly index: number;
@@ -15,6 +18,8 @@ interface Member {
   readonly atom: number;
   readonly subscript: Subscript;
   readonly action: StepTest;
+  /** Replaces `action` on listed steps. */
+  readonly byOrigin: StepTest | undefined;
 }
 
 interface Subscript {
@@ -32,33 +37,52 @@ export class StepAtoms {
   /** Starts with the indices of the members that may be true of a step of the present state. */
   readonly #open: Int32Array;
   #openCount = 0;
-  /** By atom: 1 if its guards are false in the present state. */
-  readonly #closed: Uint8Array;
+  /** By atom: the `Outcome` of its `ENABLED` in the present state, or 0 if that is not known. */
+  readonly #enabled: Uint8Array;
+  readonly #machine: Machine;
+  #listed: ListedSteps | undefined;
 
   /** Undefined if each atom has to be evaluated by itself. */
-  static of(evaluator: Evaluator, all: readonly StepAtom[]): StepAtoms | undefined {
+  static of(machine: Machine, all: readonly StepAtom[]): StepAtoms | undefined {
+    const { evaluator } = machine;
     const tests = evaluator.stepTests();
     if (tests === undefined) return undefined;
     const atoms = all.filter(({ isStep }) => isStep);
-    return atoms.some(({ term }) => evaluator.hasEffect(term)) ? undefined : new StepAtoms(tests, atoms);
+    return atoms.some(({ term }) => evaluator.hasEffect(term)) ? undefined : new StepAtoms(machine, tests, atoms);
   }
 
-  private constructor(tests: StepTests, atoms: readonly StepAtom[]) {
+  private constructor(machine: Machine, tests: StepTests, atoms: readonly StepAtom[]) {
+    this.#machine = machine;
+    this.#tests = tests;
+    const groups = actionGroupsOf(machine, atoms);
     const subscripts = new Map<StepTest, Subscript>();
-    this.#members = atoms.map(({ index, term }) => {
+    this.#members = atoms.map(({ index, term }, at) => {
       const { action, subscript } = asAngle(term.expr);
       const test = tests.addUnchanged(partOf(term, subscript));
       return {
         atom: index,
         subscript: cached(subscripts, test, () => ({ test, isChanged: false })),
         action: tests.add(partOf(term, action)),
+        byOrigin: groups[at] && this.#testByOrigin(groups[at]),
       };
     });
-    this.#tests = tests;
     this.#subscripts = [...subscripts.values()];
     this.#open = new Int32Array(atoms.length);
-    this.#closed = new Uint8Array((atoms.at(-1)?.index ?? 0) + 1);
+    this.#enabled = new Uint8Array((atoms.at(-1)?.index ?? 0) + 1);
     this.found = new Int32Array(atoms.length);
+  }
+
+  #testByOrigin({ guard, instances }: ActionGroup): StepTest {
+    this.#listed ??= new ListedSteps(this.#machine);
+    const test = this.#listed.testOf(instances);
+    if (guard === undefined) return test;
+    const condition = this.#tests.add(guard);
+    return () => (condition() === Outcome.no ? Outcome.no : test());
+  }
+
+  /** Like `Machine.successors`. It makes `evaluate` faster for the visitor. */
+  successors(visitor: BranchVisitor): boolean {
+    return (this.#listed ?? this.#machine).successors(visitor);
   }
 
   /** Returns the number of atoms that are true of the step from `now` to `next`; undefined after an error. */
@@ -72,9 +96,10 @@ export class StepAtoms {
     }
   }
 
-  /** True if the steps so far have shown that the guards of an atom are false in `now`. */
-  isDisabled(atom: number): boolean {
-    return this.#closed[atom] === 1 && this.#tests.isAboutNow();
+  /** Returns the truth of `ENABLED` of an atom in `now`, if the steps so far have shown it. */
+  isEnabled(atom: number): boolean | undefined {
+    const outcome = this.#enabled[atom];
+    return outcome !== 0 && this.#tests.isAboutNow() ? outcome === Outcome.yes : undefined;
   }
 
   #evaluate(): number {
@@ -82,19 +107,23 @@ export class StepAtoms {
     if (this.#tests.begin()) {
       for (let at = 0; at < open.length; at++) open[at] = at;
       this.#openCount = open.length;
-      this.#closed.fill(0);
+      this.#enabled.fill(0);
     }
     // Also the subscript of an atom that is skipped can have an error.
     for (const subscript of this.#subscripts) subscript.isChanged = (subscript.test() & Outcome.no) !== 0;
+    const isListed = this.#listed?.isVisiting === true;
     let kept = 0;
     let count = 0;
     for (let at = 0; at < this.#openCount; at++) {
       const index = open[at] as number;
-      const { atom, subscript, action } = this.#members[index] as Member;
-      const outcome = subscript.isChanged ? action() : Outcome.varies;
-      if (outcome === Outcome.no) this.#closed[atom] = 1;
+      const { atom, subscript, action, byOrigin } = this.#members[index] as Member;
+      const test = (isListed && byOrigin) || action;
+      const outcome = subscript.isChanged ? test() : Outcome.varies;
+      if (outcome === Outcome.no) this.#enabled[atom] = Outcome.no;
       else open[kept++] = index;
-      if ((outcome & Outcome.yes) !== 0) this.found[count++] = atom;
+      if ((outcome & Outcome.yes) === 0) continue;
+      this.found[count++] = atom;
+      if (test === byOrigin) this.#enabled[atom] = Outcome.yes;
     }
     this.#openCount = kept;
     return count;

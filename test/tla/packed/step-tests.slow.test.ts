@@ -3,6 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { resultOrFault } from "../../../src/engine/transition-system.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import { loadSpec } from "../../../src/tla/modules/index.js";
+import { actionGroupsOf } from "../../../src/tla/temporal/action-groups.js";
 import { livenessOf } from "../../../src/tla/temporal/liveness.js";
 import { Heap } from "../../../src/tla/values/index.js";
 import { type RandomModel, randomTemporalModel } from "../temporal/random-temporal.js";
@@ -17,8 +18,8 @@ import { randomUpdates } from "./random-updates.js";
 const SEEDS = Number(process.env.STEP_SEEDS ?? 4);
 const MAX_STATES = 100;
 
-/** Returns what both machines have found, as text, and the number of steps that were compared. */
-function compare(files: RandomModel): { readonly text: string; readonly steps: number } {
+/** Returns what both machines have found, as text, the number of steps, and that of atoms with an `ActionGroup`. */
+function compare(files: RandomModel): { readonly text: string; readonly steps: number; readonly groups: number } {
   const file = (name: string) => ({ name, text: present(files[name]) });
   const findModule = (name: string) => (name === "Abs" ? file("Abs.tla") : undefined);
   const { spec, diagnostics } = loadSpec({ ...file("M.tla"), config: file("M.cfg"), findModule });
@@ -37,7 +38,7 @@ function compare(files: RandomModel): { readonly text: string; readonly steps: n
     };
     machine.now.set(state);
     addTruths();
-    machine.successors({
+    atoms.steps.successors({
       state: () => {
         lines.push(actors.marksOf(actors.ofStep()), ...claims.map(resultOrFault));
         if (machine === kept) steps += 1;
@@ -55,7 +56,8 @@ function compare(files: RandomModel): { readonly text: string; readonly steps: n
     if (JSON.stringify(found) !== JSON.stringify(wanted)) expect(found, files["M.tla"]).toEqual(wanted);
     all.push(found);
   }
-  return { text: JSON.stringify(all), steps };
+  const groups = actionGroupsOf(kept, livenessOf(kept).atoms.all).filter(Boolean).length;
+  return { text: JSON.stringify(all), steps, groups };
 }
 
 function withActions(body: string, actions: readonly (readonly [action: string, subscript: string])[]): RandomModel {
@@ -144,4 +146,37 @@ Small == x < 3
 Prop == <>(x = 2) /\\ [](x = 3 => [](x = 3))`;
   const config = { name: "M.cfg", text: "SPECIFICATION Spec PROPERTY Prop CONSTRAINT Small" };
   await checkBoth(modelOf(body, "", { config }));
+});
+
+const PROCESSES = `VARIABLES x, y
+vars == <<x, y>>
+Init == x = 0 /\\ y = 0
+Set(k) == x' = k /\\ y' = y
+Turn(k) == y = k /\\ y' = 1 - k /\\ x' = x
+Rise == x < 2 /\\ x' = x + 1 /\\ y' = y
+P(k) == Set(k) \\/ Turn(k)
+Copy(from) == x' = from /\\ y' = y
+In(S) == Set(0) /\\ x - 1 \\in S
+I(k) == INSTANCE Abs WITH u <- x, v <- y`;
+
+test.each<[string, string, string, string, boolean]>([
+  ["all of `Next`", "FALSE", "Next", "vars", true],
+  ["a step that a later disjunct makes too", "FALSE", "Rise", "vars", true],
+  ["a step that an earlier disjunct makes too", "FALSE", "P(1)", "vars", true],
+  ["a subscript that some steps leave unchanged", "FALSE", "P(0)", "y", true],
+  ["a guard", "FALSE", "x # 1 /\\ P(0)", "vars", true],
+  ["an error in a guard", "FALSE", "1 \\div x = 1 /\\ Turn(1)", "vars", true],
+  ["an error in a disjunct", "Set(2 \\div x)", "Next", "vars", true],
+  ["a variable that changes its kind", `y = 1 /\\ x' = 0 /\\ y' = "a"`, "P(0)", "vars", true],
+  ["very many branches", "x + y = 0 /\\ \\E k \\in 0..1100 : Set(k % 3)", "Rise", "vars", true],
+  ["an action of an instance", "I(0)!Up", "I(0)!Up", "vars", true],
+  ["an argument that `Next` lacks", "FALSE", "P(2)", "vars", false],
+  ["another variable as the argument", "Copy(x)", "Copy(y)", "vars", false],
+  ["another infinite set as the argument", "In(Nat)", "In(Int)", "vars", false],
+  ["a condition on the next state", "FALSE", "x' = 1 /\\ Rise", "vars", false],
+])("fairness from the origin of a step: %s", (_, more, action, subscript, isGroup) => {
+  const body = `${PROCESSES}\nNext == (\\E k \\in 0..1 : P(k)) \\/ Rise \\/ (${more})`;
+  const { steps, groups } = compare(withActions(body, [[`(${action})`, subscript]]));
+  expect(steps).toBeGreaterThanOrEqual(22);
+  expect(groups).toBe(isGroup ? 1 : 0);
 });
