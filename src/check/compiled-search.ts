@@ -177,6 +177,7 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
       labels: this.symmetry && new StepLabels(this.#engine, semantics, this.symmetry, claims),
       path: (state: number) => this.path(state),
       state: (state: number) => this.state(state),
+      decode: (state: number) => this.#engine.stateOf(present(this.#search.valuesOf(state))),
     };
     return compiledGraph(source, claims, semantics, stop);
   }

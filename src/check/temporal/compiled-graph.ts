@@ -22,6 +22,7 @@ import type { PathState } from "../../search/path.js";
 import { Arena, type Bytes, Numbers, type PagedList } from "../../search/storage/paged-list.js";
 import type { Predicates } from "../outcome/search-result.js";
 import { evaluateAtom } from "./interpreted-predicates.js";
+import { verifyLoweredGraph } from "./lowered-graph.js";
 import type { StepLabels } from "./step-labels.js";
 
 /*
@@ -37,6 +38,8 @@ export interface CompiledSource<S> {
   readonly labels: StepLabels<S> | undefined;
   path(number: number): readonly PathState<S>[];
   state(number: number): S;
+  /** Returns a state with the stored values, without a replay. */
+  decode(number: number): S;
 }
 
 type Stop = (() => boolean) | undefined;
@@ -109,6 +112,8 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   /** By refinement mapping. */
   readonly #mappedSteps: Map<RefinedSpec["parts"], MappedSteps>;
   #isBuilt = false;
+  /** How many states, the first ones, `verifyLoweredGraph` has seen. */
+  #verified: number;
   readonly #stateCache = new Map<number, S>();
 
   /**
@@ -149,6 +154,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     const arena = this.#builder?.arena ?? new Arena();
     this.arena = new Arena(arena);
     this.finished = retained.finished;
+    this.#verified = previous ? previous.#verified : 0;
     this.growth = { finished: this.finished, arena, parts: previous?.growth.parts ?? new Map() };
   }
 
@@ -207,11 +213,24 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     if (this.cut !== undefined) this.#builder?.endWorkers();
     if (!hasMore && this.cut === undefined) {
       ({ offsets: this.offsets, targets: this.targets, actors: this.actors } = this.#built);
+      if (this.#built.model.isLowered) this.#withMemory(() => this.#verify());
       this.#isBuilt = true;
       if (this.#source.retained.memory.hasSearchEnded) this.#built.releaseNumbers();
       if (this.#conditions.length > 0) this.#withMemory(() => this.#applyConditions());
     }
     return hasMore && this.cut === undefined;
+  }
+
+  #verify(): void {
+    const [graph, semantics] = [this, this.#semantics];
+    const property = semantics.property(present(this.claims[0]));
+    const tables = this.#ofStates.map((atom, index) => ({
+      atom: property.atoms.indexOf(atom),
+      truths: this.#built.truths(index),
+      isUsedIfOpen: !this.#built.model.unusedIfOpen?.has(index),
+    }));
+    verifyLoweredGraph({ ...this.#source, graph, semantics, property, tables }, this.#verified, this.finished);
+    this.#verified = this.finished;
   }
 
   /** Gives each step the actor for the conditions of fairness that are true of it. */
@@ -305,7 +324,8 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     const actorsOf = (state: number, count: number): number[] => {
       if (!this.#hasActors) return new Array(count).fill(0);
       const actors: number[] = [];
-      this.#semantics.steps(this.state(state), (_, __, actor) => actors.push(actor) < count);
+      const from = code.isLowered ? this.#source.decode(state) : this.state(state);
+      this.#semantics.steps(from, (_, __, actor) => actors.push(actor) < count);
       return actors;
     };
     return new GraphBuilder(this.#source.retained, code, actorsOf, labels);

@@ -188,6 +188,8 @@ export interface EmittedStepPredicates extends EmittedPredicates, Pick<EmittedFu
 
 /** A spec compiled to evaluate the state predicates of temporal claims. */
 export interface CompiledStatePredicates extends MayBeHosted {
+  /** True if the graph has to be compared with the engine. */
+  readonly isLowered?: boolean | undefined;
   /** The number of predicates, if they are so costly that all workers should evaluate them together with the steps. */
   readonly eagerPredicates?: number | undefined;
   /** Defined if the search can record steps (hosted.ts): the number of each predicate, the same in all threads. */
@@ -203,6 +205,9 @@ export interface CompiledStatePredicates extends MayBeHosted {
    */
   write(target: EmitTarget): EmittedStatePredicates;
 }
+
+/** The actor of a branch whose atoms lowered code could not evaluate. */
+export const FAILED_ACTOR = -1;
 
 export interface EmittedStatePredicates extends EmittedCode, Pick<EmittedFunctions, "expand" | "members"> {
   /** Address of a 32-bit cell: the process or action instance whose branch is being emitted. */

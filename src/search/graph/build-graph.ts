@@ -34,7 +34,7 @@ export class GraphBuilder {
   readonly targets: Numbers;
   actors: PagedList;
   #retained: RetainedStates;
-  readonly #model: CompiledStatePredicates;
+  readonly model: CompiledStatePredicates;
   readonly #actorsOf: (state: number, count: number) => readonly number[];
   /** Defined for a graph of orbits. Only this thread builds it. */
   readonly #labels: LabelDecoder | undefined;
@@ -70,7 +70,7 @@ export class GraphBuilder {
   ) {
     this.#labels = labels;
     this.#retained = retained;
-    this.#model = model;
+    this.model = model;
     this.#actorsOf = actorsOf;
     this.#recorded = recordedSteps(retained.log, model.atomNumbers);
     this.#block = this.#createBlock(BRANCHES);
@@ -134,7 +134,7 @@ export class GraphBuilder {
     const truths = this.#truths[predicate];
     if (truths === undefined) throw new Error("internal error: no such predicate");
     const { length } = this.#retained.states;
-    if (this.#model.unusedIfOpen?.has(predicate)) truths.append(new Uint8Array(length - truths.length).fill(FAULT));
+    if (this.model.unusedIfOpen?.has(predicate)) truths.append(new Uint8Array(length - truths.length).fill(FAULT));
     while (truths.length < length) {
       const count = Math.min(BLOCK, length - truths.length);
       this.#block.load(truths.length, count);
@@ -233,7 +233,7 @@ export class GraphBuilder {
 
   #createBlock(branches: number): GraphBlock {
     const retained = this.#retained;
-    const code = GraphBlock.compile(retained, this.#model, branches, retained.helpers !== undefined);
+    const code = GraphBlock.compile(retained, this.model, branches, retained.helpers !== undefined);
     return this.#labels ? new LabelledBlock(retained, code, this.#labels) : new GraphBlock(retained, code);
   }
 
@@ -246,7 +246,7 @@ export class GraphBuilder {
     const bytes = helpers.count * BYTES_PER_WORKER + this.#outside.length;
     if (bytes > memory.room) return undefined;
     memory.reserve(bytes);
-    const compile = (): LoadedCode<GraphCode> => GraphBlock.compile(this.#retained, this.#model, BRANCHES, true);
+    const compile = (): LoadedCode<GraphCode> => GraphBlock.compile(this.#retained, this.model, BRANCHES, true);
     // Other workers start with code that has no actors yet.
     this.#hasNewActors = true;
     try {
@@ -306,7 +306,7 @@ export class GraphBuilder {
     if (this.#recorded?.log.entryFrom(this.#expanded) === undefined) return false;
     const count = Math.min(BLOCK, this.left);
     this.#block.load(this.#expanded, count);
-    const done = replaySteps(this.#block, this.#recorded, this.#expanded, count, this.#model.unusedIfOpen);
+    const done = replaySteps(this.#block, this.#recorded, this.#expanded, count, this.model.unusedIfOpen);
     if (done > 0) this.#addBlock(done, numbers);
     return done > 0;
   }

@@ -1,3 +1,6 @@
+import { FAILED_ACTOR } from "../../engine/abi/abi.js";
+import { Unsupported } from "../../engine/abi/unsupported.js";
+
 /** The most actors that other workers get. Only the first worker expands a block with any further one. */
 const MAX_LOGGED = 1 << 16;
 
@@ -16,6 +19,7 @@ export class SparseActors {
   }
 
   add(compiled: number, actor: number, log: Int32Array): void {
+    if (compiled === FAILED_ACTOR) throw new Unsupported("the temporal formulas on some step", undefined);
     const { size } = this.#actors.set(compiled, actor);
     if (size > MAX_LOGGED) return;
     log.set([compiled, actor], 2 * size - 1);

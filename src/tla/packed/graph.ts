@@ -2,7 +2,7 @@ import type { CompiledStatePredicates } from "../../engine/abi/abi.js";
 import type { StepRecorder } from "../../engine/abi/hosted.js";
 import type { Atom } from "../../engine/abi/parts.js";
 import type { Predicate } from "../engine/machine.js";
-import type { TlaAtom } from "../temporal/atoms.js";
+import { type TlaAtom, unusedIfOpen } from "../temporal/atoms.js";
 import { livenessOf } from "../temporal/liveness.js";
 import { fromInteger, tupleOf, type Value } from "../values/index.js";
 import type { Host, Operation } from "./host.js";
@@ -26,7 +26,7 @@ export function statePredicates(packed: PackedSpec, atoms: readonly Atom[]): Com
     isHosted: true,
     atomNumbers,
     eagerPredicates: atoms.length,
-    unusedIfOpen: new Set(atoms.flatMap((atom, index) => ((atom as TlaAtom).isOfAssumedGroup ? [index] : []))),
+    unusedIfOpen: unusedIfOpen(atoms as readonly TlaAtom[]),
     hasLoops: layoutOf(packed.spec, packed.options).isKeyed,
     write(target) {
       const stubs = new Stubs(target, packed);

@@ -15,6 +15,11 @@ export interface TlaAtom {
   isOfAssumedGroup?: boolean;
 }
 
+/** See `CompiledStatePredicates.unusedIfOpen`. */
+export function unusedIfOpen(atoms: readonly TlaAtom[]): ReadonlySet<number> {
+  return new Set(atoms.flatMap(({ isOfAssumedGroup }, index) => (isOfAssumedGroup ? [index] : [])));
+}
+
 /** The atomic predicates of all temporal formulas of a model. */
 export class Atoms {
   readonly all: TlaAtom[] = [];

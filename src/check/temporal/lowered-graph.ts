@@ -1,0 +1,59 @@
+import { FAULT, TRUE } from "../../engine/abi/abi.js";
+import { Unsupported } from "../../engine/abi/unsupported.js";
+import type { Engine } from "../../engine/engine.js";
+import type { Property, TemporalSemantics } from "../../engine/temporal.js";
+import type { Graph } from "../../liveness/state-graph.js";
+import type { Bytes } from "../../search/storage/paged-list.js";
+
+/* Compares a graph that lowered code has built with the evaluator. After an exception, no result of that code counts. */
+
+/** The gap between two sampled states is a quarter of their number, up to this prime. */
+const MAX_GAP = 16_381;
+
+export interface LoweredGraph<S> {
+  readonly graph: Graph;
+  readonly engine: Engine<S>;
+  readonly semantics: TemporalSemantics<S>;
+  /** It has the atoms of all properties. */
+  readonly property: Property<S>;
+  /** The truths of each atom of states. `isUsedIfOpen`: see `CompiledStatePredicates.unusedIfOpen`. */
+  readonly tables: readonly { readonly atom: number; readonly truths: Bytes; readonly isUsedIfOpen: boolean }[];
+  decode(number: number): S;
+}
+
+/** Checks the part of the graph that is new since it had the steps of `first` states. Now it has those of `end`. */
+export function verifyLoweredGraph<S>(lowered: LoweredGraph<S>, first: number, end: number): void {
+  refuseFailures(lowered, first, end);
+  for (let number = first; number < end; number += Math.min(1 + (number >>> 2), MAX_GAP)) {
+    if (lowered.graph.isOpen(number)) continue;
+    if (!hasSameTruths(lowered, number) || !hasSameSteps(lowered, number))
+      throw new Error("lowered code and the evaluator disagree about a temporal formula");
+  }
+}
+
+/** A failure may stand for a warning, which only the evaluator reports. */
+function refuseFailures<S>({ graph, tables }: LoweredGraph<S>, first: number, end: number): void {
+  for (const { truths, isUsedIfOpen } of tables) {
+    for (let number = first; number < end; number++) {
+      if (truths.at(number) >= FAULT && (isUsedIfOpen || !graph.isOpen(number)))
+        throw new Unsupported("an error or a warning in a temporal formula", undefined);
+    }
+  }
+}
+
+function hasSameTruths<S>({ property, tables, decode }: LoweredGraph<S>, number: number): boolean {
+  const state = decode(number);
+  return tables.every(({ atom, truths }) => property.truth(atom, state, undefined) === (truths.at(number) === TRUE));
+}
+
+/** The actor of a step depends only on its two states. Stuttering steps do not count. */
+function hasSameSteps<S>({ graph, engine, semantics, decode }: LoweredGraph<S>, number: number): boolean {
+  const textOf = (state: S): string => JSON.stringify(engine.values(state));
+  const state = decode(number);
+  const stuttering = `0 ${textOf(state)}`;
+  const [built, evaluated] = [new Set([stuttering]), new Set([stuttering])];
+  for (let step = graph.offsets.at(number); step < graph.offsets.at(number + 1); step++)
+    built.add(`${graph.actors.at(step)} ${textOf(decode(graph.targets.at(step)))}`);
+  semantics.steps(state, (next, _, actor) => evaluated.add(`${actor} ${textOf(next)}`).size > 0);
+  return built.size === evaluated.size && [...built].every((step) => evaluated.has(step));
+}
