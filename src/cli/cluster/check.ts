@@ -152,7 +152,9 @@ class Watch {
       );
       const claims = graphClaims(model, selectClaims(model, options.claims)).map((at) => model.claims[at]?.name ?? "");
       if (claims.length > 0) this.#say(`${joinWords([...new Set(claims)])} cannot be shown to hold: ${WITHOUT_GRAPH}.`);
-      return this.#begin(this.#opened.store, this.#opened.run, expander, isReduced);
+      const fingerprint = fingerprintOf(expander, reduceModel(model, options).used?.locals);
+      const layout = expander.model.storage?.().layout;
+      return this.#begin(this.#opened.store, this.#opened.run, { isReduced, fingerprint, layout });
     };
     try {
       const result = await checkOnCluster(model, options, begin);
@@ -177,14 +179,9 @@ class Watch {
     return { store, run };
   }
 
-  async #begin(store: Store, run: Run, expander: Expander, isReduced: boolean): Promise<RemoteSearch> {
+  async #begin(store: Store, run: Run, own: SearchFile): Promise<RemoteSearch> {
     const search = this.#searches.length;
     const name = searchName(run, search);
-    const own: SearchFile = {
-      isReduced,
-      fingerprint: fingerprintOf(expander),
-      layout: expander.model.storage?.().layout,
-    };
     if ((await readJson(store, name)) === undefined) await createJson(store, name, own);
     if ((await readJson<SearchFile>(store, name))?.fingerprint !== own.fingerprint) throw otherCode(run.version);
     const [jobs, files] = [new Jobs(this.#connection, run, search), filesOfSearch(store, run, search)];

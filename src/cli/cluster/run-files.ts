@@ -61,8 +61,9 @@ export function markName({ id }: Pick<Run, "id">, mark: "finished" | "stopped"):
   return `${id}/${mark}`;
 }
 
-export function fingerprintOf({ identity }: Expander): string {
-  return createHash("sha256").update(identity).digest("hex");
+/** @param locals those that `--reduce` resets. Another release may reset others, or none */
+export function fingerprintOf({ identity }: Expander, locals: readonly string[] = []): string {
+  return createHash("sha256").update(identity).update(locals.join()).digest("hex");
 }
 
 /** Compiles the texts of a run. It reads no file. Undefined if they have errors. */

@@ -33,8 +33,9 @@ export async function serveJobs(): Promise<void> {
   const { port, store, run, search, isReduced, spill }: ThreadSetup = workerData.setup;
   const answer = (message: Answer): void => port.postMessage(message);
   const model = await modelOf(run);
-  const expander = model && workerExpander(reduceModel(model, run).model, run.claims, isReduced);
-  answer({ fingerprint: expander && fingerprintOf(expander) });
+  const reduced = model && reduceModel(model, run);
+  const expander = reduced && workerExpander(reduced.model, run.claims, isReduced);
+  answer({ fingerprint: expander && fingerprintOf(expander, reduced?.used?.locals) });
   if (expander === undefined) return;
   const files = filesOfSearch(openStore(store), run, search);
   const runner = new JobRunner(files, run, expander, () => (spill === false ? undefined : new SpillFiles(spill)));
