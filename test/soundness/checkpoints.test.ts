@@ -63,6 +63,11 @@ test("the order of constants from outside does not make another spec", async () 
   expect((await run(modelOf(text, { constants: { Other: "2", Bad: "50" } }), { from })).status).toBe("holds");
 });
 
+test("a checkpoint with reset locals is refused without `reduce`", async () => {
+  const model = modelOf(line("process P { var t: 0..20 = 0  A: t := x }"));
+  await expect(run(model, { from: restored(await save(model, { reduce: true })) })).rejects.toThrow("foreign: ");
+});
+
 test("a comment does not make another spec", async () => {
   const from = restored(await save(modelOf(plain)));
   expect((await run(modelOf(`// A comment.\n${plain}`), { from })).status).toBe("holds");

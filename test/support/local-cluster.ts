@@ -1,5 +1,6 @@
 import type { CheckOptions } from "../../src/check/check.js";
 import { type BeginRemote, checkOnCluster, workerExpander } from "../../src/check/cluster-search.js";
+import { reduceModel } from "../../src/check/reduce/reduce.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { crc32 } from "../../src/node/crc32.js";
 import { commitLevel } from "../../src/search/cluster/commit.js";
@@ -78,7 +79,9 @@ export function checkOnLocalCluster(model: () => Outline, options: CheckOptions,
       const its = model();
       // Writing the code takes most of the time of a small search.
       const isReused = its === outline && setup.mischief !== undefined;
-      return isReused ? new Expander(own.model, own.code) : workerExpander(its, options.claims, isReduced);
+      return isReused
+        ? new Expander(own.model, own.code)
+        : workerExpander(reduceModel(its, options).model, options.claims, isReduced);
     };
     const workers = new Workers(store, filesIn, plan, expander, setup);
     const files = filesIn(store);

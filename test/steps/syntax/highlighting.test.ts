@@ -130,12 +130,13 @@ const constructs: readonly (readonly [text: string, scopes: Readonly<Record<stri
   ["done when x == 1", { done: "storage.type", when: "storage.type" }],
   ["constraint Few: x < 9", { constraint: "storage.type", Few: CLAIM }],
   [
-    "model m with N = 4 { holds I within Few  fails J in 7 steps  deadlock  states 42 }",
+    "model m with N = 4 { holds I within Few  fails J in 7 steps  deadlock  reduced  states 42 }",
     {
       model: "storage.type",
       m: "entity.name.section.model",
       holds: EXPECTATION,
       within: EXPECTATION,
+      reduced: EXPECTATION,
       fails: EXPECTATION,
       in: EXPECTATION,
       7: "constant.numeric.integer",
