@@ -14,6 +14,7 @@ import type { InductOptions } from "./induction.js";
 import type { Profile } from "./outcome/profile.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import { prepare } from "./prepare.js";
+import { checkPartialOrders, partialOrdersOf } from "./reduce/partial-order.js";
 import { reducedCheck } from "./reduce/reduce.js";
 import { explore } from "./restarts.js";
 import type { PausableSearch } from "./temporal/early-refutation.js";
@@ -81,8 +82,11 @@ export interface Progress {
  * @throws RangeError if `options.claims` names a claim that the spec does not have
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
-export function check(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
-  return checkWith(engineFactoryOf(model, options.engine), model, options, chooseEngine(options));
+export async function check(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
+  const make = engineFactoryOf(model, options.engine);
+  const checkOnce = (each: InternalOptions) => checkWith(make, model, each, chooseEngine(each));
+  const reduced = partialOrdersOf(model, options);
+  return reduced.length === 0 ? checkOnce(options) : checkPartialOrders(reduced, options, checkOnce);
 }
 
 /** A running search. `advance` does a number of pieces of it and returns false at the end. */
@@ -131,6 +135,8 @@ export type StartSearch<S> = (
 export interface InternalOptions extends CheckOptions {
   /** Called if the check has ended by itself, before its traces are replayed. `violated`: see `violatedInSearch`. */
   readonly onDecided?: ((violated: readonly string[]) => void) | undefined;
+  /** See `ReduceOptions`. */
+  readonly reduced?: Outline | undefined;
   /** Looks for no violation of a temporal claim during the search. */
   readonly isTemporalAtEnd?: boolean | undefined;
   /** Frees the memory of discarded searches. */

@@ -31,7 +31,7 @@ export function findingsOf<S>(
   const vacuousClaims = new Set(vacuous.map((finding) => ("claim" in finding ? finding.claim : "")));
   const always = findTautologies(engine, search, temporal).filter(({ claim }) => !vacuousClaims.has(claim));
   const empty = [...vacuous, ...always, ...temporal.findings];
-  const unrelated = engine.model.claims.length === 0 ? [] : (language.unrelated?.(original) ?? []);
+  const unrelated = original.claims.length === 0 ? [] : (language.unrelated?.(original) ?? []);
   return [...findIdleSteps(engine, search), ...empty, ...unrelated, ...cut];
 }
 

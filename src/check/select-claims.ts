@@ -19,7 +19,7 @@ export function selectClaims(model: Outline, names: readonly string[] | undefine
     if (name === "deadlock" || model.claims.some((claim) => claim.name === name)) continue;
     throw new RangeError(`the spec ${model.name} has no claim named ${name}`);
   }
-  return model.claims.flatMap(({ name }, index) => (wanted.includes(name) ? [index] : []));
+  return model.claims.flatMap(({ name, isProviso }, index) => (isProviso || wanted.includes(name) ? [index] : []));
 }
 
 /** Returns those of the selected claims that a search decides: single states and steps suffice. */

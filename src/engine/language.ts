@@ -40,6 +40,11 @@ export interface Language<M extends Outline = Outline, S = unknown> {
    * variables, initial states and branches, and the same verdicts for the `selected` claims of any kind.
    */
   reduce?(model: M, selected: readonly number[]): M | undefined;
+  /**
+   * Returns models with `Outline.reduction` that leave out orders of steps, the smallest first. Each has the same
+   * verdicts for the `selected` claims, but maybe longer traces. If its last claim is a proviso, that must hold.
+   */
+  partialOrders?(model: M, selected: readonly number[], hasSymmetry: boolean): readonly M[];
   /** Missing if the language has no claims of the kinds `refines` and `step refines`. */
   readonly refinement?: Refinements<M>;
   /** Missing if the states of a graph are grouped by plain queries of the engine, and never by compiled code. */

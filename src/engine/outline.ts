@@ -33,6 +33,8 @@ export interface Outline {
 }
 
 export interface ClaimOutline {
+  /** True for a claim that `Language.partialOrders` has added. It is always checked, and never reported. */
+  readonly isProviso?: boolean;
   readonly kind: ClaimKind;
   readonly name: string;
   readonly doc: string | undefined;

@@ -2,14 +2,21 @@ import type { ReductionUsed } from "../engine/reduction.js";
 import { joinWords } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 
-/** Returns the line of a report about the option `reduce`. */
-export function formatReduction({ locals, unreduced }: ReductionUsed): string {
+/** Returns the lines of a report about the option `reduce`. */
+export function formatReduction({ locals, channels, mayHaveLongTraces, unreduced }: ReductionUsed): string {
   if (unreduced !== undefined) return `--reduce has no effect, ${sanitize(unreduced)}.`;
-  return `States that differ only in old values of ${joinWords(namesOf(locals))} count as one.`;
+  const sentences = [
+    locals.length > 0 && `States that differ only in old values of ${joinWords(namesOf(locals))} count as one.`,
+    channels && `Steps that share only ${joinWords(namesOf(channels))} are not tried in every order.`,
+    mayHaveLongTraces && "Shorter traces may exist.",
+  ];
+  return sentences.filter(Boolean).join("\n");
 }
 
 /** Returns the advice to use a reduction. */
-export function formatReductionHint({ locals }: ReductionUsed): string {
+export function formatReductionHint({ locals, channels }: ReductionUsed): string {
+  if (channels !== undefined)
+    return `Steps that share only ${joinWords(namesOf(channels))} need not be tried in every order. Try \`--reduce\`.`;
   const names = namesOf(locals);
   const keep = names.length === 1 ? "keeps a value that is" : "keep values that are";
   return `${joinWords(names)} ${keep} never read again. Try \`--reduce\`.`;

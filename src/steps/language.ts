@@ -18,6 +18,7 @@ import { findStutteringBranches } from "./findings/stuttering-branches.js";
 import { findMergedSums } from "./findings/sums-over-sets.js";
 import { compileGrouping, labelsIn } from "./grouping.js";
 import type { Model } from "./model.js";
+import { partialOrders } from "./partial-order/partial-order.js";
 import { resetDeadLocals } from "./reduce/reset-locals.js";
 
 const replayPrograms = new WeakMap<Model, Program>();
@@ -33,6 +34,7 @@ export const steps: Language<Model> = {
   compile: (model, claims, options?: CompileProgramOptions) => compileModel(programOf(model), claims, options),
   compileInduction: (model, choices: ExprChoices) => compileInduction(programOf(model), choices),
   reduce: resetDeadLocals,
+  partialOrders,
   refinement: {
     hasAbstractFairness: (model, claim) => hasAbstractFairness(present(model.claims[claim])),
     declaresFairness: ({ fairness }) => fairness.length > 0,

@@ -6,7 +6,11 @@ import type * as ast from "./syntax/ast.js";
 export interface Model extends ir.Model {
   readonly claims: readonly ir.Claim<Model>[];
   /** See `Outline.reduction`. */
-  readonly reduction?: { readonly original: Model; readonly locals: readonly string[] };
+  readonly reduction?: {
+    readonly original: Model;
+    readonly locals: readonly string[];
+    readonly channels?: readonly string[];
+  };
   /** The syntax tree, so that further expressions can be compiled in its terms (compile-queries.ts). */
   readonly tree: Pick<ResolvedSpec, "spec" | "imported" | "files"> & {
     readonly chosen: ast.ModelDeclaration | undefined;

@@ -10,11 +10,13 @@ import type { State } from "./engine/state.js";
 import { createTlaEvaluator } from "./hosted.js";
 import { statePredicates } from "./packed/graph.js";
 import { compileSearch } from "./packed/search.js";
+import { resetDeadLocals } from "./reduce/reduce.js";
 import { RecordedSystem } from "./temporal/recorded-system.js";
 import { temporalSemantics } from "./temporal/semantics.js";
 
 export const tla: Language<TlaModel, State> = {
   name: "tla",
+  reduce: resetDeadLocals,
   engine: (model, claims) => {
     const { machine } = model;
     const engine: Engine<State> = engineOf(model, claims, () => temporalSemantics(machine, system));

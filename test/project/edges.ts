@@ -181,14 +181,26 @@ export const rows: Readonly<Record<string, Row>> = {
   "tla/evaluate": { folders: ["base", "engine", "tla/core", "tla/values", "tla/library", "tla/memo"] },
   "tla/engine": { folders: [...tla, "tla/syntax", "tla/library", "tla/memo", "tla/evaluate"] },
   "tla/temporal": { folders: [...outline, "tla/core", "tla/values", "tla/evaluate", "tla/engine"] },
-  "tla/packed": { folders: [...tla, ...compiled, "search/storage", "tla/engine", "tla/temporal"] },
+  /** Resets the dead locals of PlusCal. */
+  "tla/reduce": { folders: [...tla, "tla/evaluate", "tla/engine"] },
+  "tla/packed": { folders: [...tla, ...compiled, "search/storage", "tla/engine", "tla/reduce", "tla/temporal"] },
   /** The language service. It evaluates nothing. */
   "tla/service": { folders: ["base", "tla/syntax", "tla/library", "tla/modules"] },
   /** What `everystep tlc` needs to know of a model. */
   "tla/tlc": { folders: [...tla, "search", "tla/evaluate", "tla/engine", "tla/temporal"] },
   /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
   tla: {
-    folders: [...tla, "engine/abi", "tla/syntax", "tla/engine", "tla/packed", "tla/service", "tla/tlc", "tla/temporal"],
+    folders: [
+      ...tla,
+      "engine/abi",
+      "tla/syntax",
+      "tla/engine",
+      "tla/packed",
+      "tla/reduce",
+      "tla/service",
+      "tla/tlc",
+      "tla/temporal",
+    ],
   },
 
   /** The only way from the shared folders to a front end. */

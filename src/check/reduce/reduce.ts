@@ -16,6 +16,8 @@ export interface ReduceOptions {
   readonly reduce?: boolean | undefined;
   readonly claims?: readonly string[] | undefined;
   readonly induct?: object | undefined;
+  /** A result of `Language.partialOrders`, to search in place of that of `Language.reduce`. */
+  readonly reduced?: Outline | undefined;
 }
 
 /** Returns the model to search. `used` is undefined if neither the options nor the model request a reduction. */
@@ -25,7 +27,7 @@ export function reduceModel(model: Outline, options: ReduceOptions): { model: Ou
   const selected = selectClaims(model, options.claims);
   if (options.induct !== undefined || selected.some((claim) => model.claims[claim]?.kind === "inductive invariant"))
     return unchanged("because an inductive step is checked");
-  const reduced = languageOf(model).reduce?.(model, selected);
+  const reduced = options.reduced ?? languageOf(model).reduce?.(model, selected);
   if (reduced === undefined) return unchanged("because no local can be reset");
   const { original: _, ...used } = present(reduced.reduction);
   return { model: reduced, used };
@@ -48,7 +50,8 @@ export function reducedCheck<S>(
       return step;
     };
     const conclude = (found: CheckResult): CheckResult => {
-      const real = model === original ? found : new RealTraces(make(original, claims), branches).resultOf(found);
+      const replayed = model.reduction?.original;
+      const real = replayed ? new RealTraces(make(replayed, claims), branches).resultOf(found) : found;
       return { ...(engine.conclude?.(real) ?? real), reduction: used };
     };
     return { ...engine, describeStep, conclude };

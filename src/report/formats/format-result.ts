@@ -1,4 +1,5 @@
 import type { Source } from "../../base/source.js";
+import { partialOrdersOf } from "../../check/reduce/partial-order.js";
 import { reduceModel } from "../../check/reduce/reduce.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
@@ -93,7 +94,8 @@ export function suggestReduction(result: CheckResult, model: Outline): string | 
   if (!isLong || result.reduction !== undefined || result.claims.some(({ induction }) => induction)) return undefined;
   const checked = new Set(result.claims.flatMap(({ name, status }) => (status === "not selected" ? [] : name)));
   const claims = model.claims.map(({ name }) => name).filter((name) => checked.has(name));
-  const { reduction } = reduceModel(model, { reduce: true, claims }).model;
+  const options = { reduce: true, claims, maxDepth: result.cut?.kind === "max-depth" ? result.cut.limit : undefined };
+  const { reduction } = partialOrdersOf(model, options)[0] ?? reduceModel(model, options).model;
   return reduction && formatReductionHint(reduction);
 }
 

@@ -13,6 +13,8 @@ export function findingsOf(machine: Machine, found: readonly Finding[]): readonl
   const { instances, transitions } = machine;
   const adapted = found.flatMap((finding): Finding[] => {
     if (finding.kind === "step changes nothing" && isMeantToStutter(machine, finding.name)) return [];
+    // A reset may have hidden its only change.
+    if (finding.kind === "step changes nothing" && machine.options.resets !== undefined) return [];
     if (finding.kind !== "step never taken" && finding.kind !== "step changes nothing") return [finding];
     const isPart = instances.some(
       ({ transition, path }) => transitions[transition]?.name !== finding.name && path.includes(finding.name),

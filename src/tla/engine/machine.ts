@@ -22,6 +22,8 @@ export interface MachineOptions {
   readonly staysInConstraints?: boolean | undefined;
   /** Searches depth first, like the `StateDeque` of TLC, if the spec can observe that. */
   readonly isNewestFirst?: boolean | undefined;
+  /** The locals whose resets the spec already has. Another thread adds them to its own copy. */
+  readonly resets?: readonly string[] | undefined;
   /** Seed of `RandomElement` and its relatives. Default 0. */
   readonly seed?: number | undefined;
   /** The value of `TLCGet("config").mode`. Default `bfs`. */

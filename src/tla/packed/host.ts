@@ -9,7 +9,7 @@ import { machineOf } from "../engine/checked-machine.js";
 import { Identifier, type Identity } from "../engine/identity.js";
 import type { BranchVisitor, Machine, Predicate } from "../engine/machine.js";
 import { Orbits } from "../engine/orbits.js";
-import { specOf } from "../modules/index.js";
+import { specWithResets } from "../reduce/reset-locals.js";
 import { Heap } from "../values/index.js";
 import { FlatValues } from "./flat-values.js";
 import { type Layout, layoutOf } from "./layout.js";
@@ -143,7 +143,8 @@ const resolved = new WeakMap<SpecInput, Spec>();
 
 /** Builds the host and its operations at their first use, when the heap is the one that the search works with. */
 export function evaluatorOf<P>(program: Program<P>, data: ProgramData, instance: HostedInstance): HostEvaluator {
-  const spec = written.get(data)?.spec ?? cached(resolved, data.input, specOf);
+  const spec =
+    written.get(data)?.spec ?? cached(resolved, data.input, (input) => specWithResets(input, data.options.resets));
   let host: Host | undefined;
   let operations: readonly Operation[] | undefined;
   const hostOf = (): Host => {

@@ -145,6 +145,8 @@ export interface Process {
   readonly locals: readonly number[];
   /** In source order. The first is the initial one, the last is always `done`. */
   readonly labels: readonly Label[];
+  /** A predicate of the state and `parameter`. If it is true of any member, only the first such member has branches. */
+  readonly runsAlone?: Expr | undefined;
   readonly span: Span;
 }
 

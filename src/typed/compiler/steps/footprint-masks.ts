@@ -22,6 +22,7 @@ export function cacheableMembers(
 ): readonly Omit<CacheableMember, "expand">[] | undefined {
   const { model, program } = context;
   if (!isSmall(context) || context.symmetry !== undefined) return undefined;
+  if (model.processes.some(({ runsAlone }) => runsAlone)) return undefined;
   const all: Omit<CacheableMember, "expand">[] = [];
   let transition = 0;
   for (const [index, steps] of stepsOf(model).entries()) {

@@ -1,5 +1,5 @@
 import { present } from "../../../base/present.js";
-import { AccessWalk, type Facts, firstKeyOf, type StateAccess } from "../../ir/analysis/accesses.js";
+import { AccessWalk, type Facts, firstKeyOf, isRunningProcess, type StateAccess } from "../../ir/analysis/accesses.js";
 import type { Block, Expr, Model, Process, Stepper } from "../../ir/ir.js";
 
 /*
@@ -79,11 +79,6 @@ function footprintOf(exprs: readonly Expr[], body: Block, model: Model, running?
   for (const expr of exprs) walk.visitExpr(expr);
   walk.visitBlock(body);
   return uses;
-}
-
-function isRunningProcess(key: Expr | undefined, own: Facts<boolean>): boolean {
-  if (key?.kind === "check") return isRunningProcess(key.operand, own);
-  return key?.kind === "binding" && own.get(key.binding.number) === true;
 }
 
 function useOf({ slot, mode }: StateAccess, isOwn: boolean, { channels }: Model): number {

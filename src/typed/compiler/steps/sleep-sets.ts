@@ -66,7 +66,7 @@ export function sleepSetPlan({ model, members }: Program): SleepSetPlan | undefi
     first.push(count);
     count += stepper.kind === "process" ? present(members[stepper.process]).length : 1;
   }
-  if (count < 2) return undefined;
+  if (count < 2 || model.processes.some(({ runsAlone }) => runsAlone)) return undefined;
   const steps = stepsOf(model).flat();
   // Only the first members have a bit.
   const candidates = steps.filter(

@@ -18,6 +18,7 @@ import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js"
 import { ifDistinct, mailboxAt, removeMessage } from "./channels.js";
 import { cacheableMembers } from "./footprint-masks.js";
 import { unpackSource } from "./pack-states.js";
+import { writeRunningAlone } from "./run-alone.js";
 import { type SleepSetEntry, type SleepSetPlan, SleepSets } from "./sleep-sets.js";
 import { chooseBranches, writeStatements } from "./statements.js";
 
@@ -91,6 +92,7 @@ function writeExpand(steppers: readonly MemberCode[], context: ModuleContext, pl
   context.profiling?.beginState(code);
   const { sleepSets: cells } = context.host;
   const sleepSets = cells && plan && new SleepSets(context, code, plan, cells);
+  writeRunningAlone(f, (member) => present(steppers[member])(f, undefined));
   for (const each of steppers) each(f, sleepSets);
   return defined;
 }

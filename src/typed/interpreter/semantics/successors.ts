@@ -11,7 +11,7 @@ import {
   type RunningProcess,
 } from "./branches.js";
 import { lose } from "./channels.js";
-import { evaluate } from "./expressions.js";
+import { evaluate, holds } from "./expressions.js";
 import type { Frame } from "./frame.js";
 import { runBlock } from "./statements.js";
 
@@ -144,10 +144,30 @@ function sourcesOfStepper(stepper: Stepper, model: Model): readonly TransitionSo
   }
 }
 
+/** Returns the first member of which `Process.runsAlone` is true. */
+function memberRunningAlone({ steppers, processes }: Model, frame: Frame) {
+  for (const stepper of steppers) {
+    if (stepper.kind !== "process") continue;
+    const { runsAlone, parameter } = present(processes[stepper.process]);
+    if (runsAlone === undefined) continue;
+    const aside = frame.withoutBindings();
+    for (const member of present(frame.program.members[stepper.process])) {
+      if (parameter !== undefined && member !== undefined) aside.bind(parameter, member);
+      if (holds(runsAlone, aside)) return { stepper, member };
+    }
+  }
+  return undefined;
+}
+
 /** Enumerates all branches out of a state in their fixed order. */
 export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor, required?: RequiredArguments): void {
+  const alone = memberRunningAlone(model, frame);
   let first = 0;
   for (const stepper of model.steppers) {
+    if (alone !== undefined && alone.stepper !== stepper) {
+      first += sourcesOfStepper(stepper, model).length;
+      continue;
+    }
     const base = first;
     const visitorAt = (label: number, running: RunningProcess | undefined): BranchVisitor => ({
       running,
@@ -162,7 +182,7 @@ export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor
         first += 1;
         break;
       case "process":
-        if (!eachProcessBranch(stepper.process, frame, visitorAt, required)) return;
+        if (!eachProcessBranch(stepper.process, frame, visitorAt, alone ? [alone.member] : required)) return;
         first += present(model.processes[stepper.process]).labels.length - 1;
         break;
       case "lose":

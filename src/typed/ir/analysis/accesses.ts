@@ -40,6 +40,12 @@ export function firstKeyOf({ path: [first] }: StateAccess): Expr | undefined {
   return first?.kind === "key" ? first.key : undefined;
 }
 
+/** `own` is true for the names that stand for the running member of a process. */
+export function isRunningProcess(key: Expr | undefined, own: Facts<boolean>): boolean {
+  if (key?.kind === "check") return isRunningProcess(key.operand, own);
+  return key?.kind === "binding" && own.get(key.binding.number) === true;
+}
+
 export class AccessWalk<F = never> {
   readonly #model: Model;
   readonly #visitor: AccessVisitor<F>;

@@ -1,0 +1,108 @@
+import type { Outline } from "../../engine/outline.js";
+import type { CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import { locationOf } from "../../search/verdicts.js";
+import type { InternalOptions } from "../check.js";
+import { isGranted } from "../outcome/grant-holds.js";
+import type { Profile } from "../outcome/profile.js";
+import { startClock } from "../progress.js";
+import { selectClaims } from "../select-claims.js";
+import { reduceModel } from "./reduce.js";
+
+/*
+ * A check that leaves out orders of steps takes several searches. A result is dropped if its cycle proviso fails. Its
+ * traces can be longer than they need be, so a search of all orders then looks for the shortest ones.
+ */
+
+/** The most states of the search for shorter traces, by engine. Either takes a second or two. */
+const MAX_STATES = { generated: 500_000, reference: 10_000 };
+
+type Check = (options: InternalOptions) => Promise<CheckResult>;
+
+/** Returns the results of `Language.partialOrders`, if the options request and allow them. */
+export function partialOrdersOf(model: Outline, options: InternalOptions): readonly Outline[] {
+  const { partialOrders } = languageOf(model);
+  // These need the real depths, all branches of a state, or a single search.
+  const isExcluded =
+    options.why || (options.maxDepth ?? options.induct ?? options.keeper ?? options.from) !== undefined;
+  if (partialOrders === undefined || isExcluded) return [];
+  const { model: searched, used } = reduceModel(model, options);
+  return used ? partialOrders(searched, selectClaims(model, options.claims), options.symmetry !== false) : [];
+}
+
+/** Checks the first of the models whose proviso holds, or else all orders. */
+export async function checkPartialOrders(
+  models: readonly Outline[],
+  options: InternalOptions,
+  check: Check,
+): Promise<CheckResult> {
+  const clock = startClock(options);
+  const profiles = new WeakMap<CheckResult["counts"], Profile>();
+  const checkNext: Check = async (changes) => {
+    const seconds = options.seconds && Math.max(0, options.seconds - clock.elapsed());
+    const measured: Profile[] = [];
+    const onProfile = options.onProfile && ((profile: Profile) => measured.push(profile));
+    const result = await check({ ...options, seconds, onProfile, onDecided: undefined, ...changes });
+    for (const profile of measured) profiles.set(result.counts, profile);
+    return result;
+  };
+  const result = await firstValid(models, options, checkNext);
+  const profile = profiles.get(result.counts);
+  if (profile !== undefined) options.onProfile?.(profile);
+  const cut = result.cut?.kind === "time" ? { ...result.cut, seconds: options.seconds ?? 0 } : result.cut;
+  return { ...result, cut, seconds: clock.elapsed() };
+}
+
+async function firstValid(models: readonly Outline[], options: InternalOptions, check: Check): Promise<CheckResult> {
+  for (const reduced of models) {
+    const found = await check({ reduced });
+    const result = reduced.claims.at(-1)?.isProviso ? withoutProviso(found) : found;
+    options.collectGarbage?.();
+    if (result !== undefined) return withShortestTraces(result, options, check);
+  }
+  return check({});
+}
+
+/** Returns undefined if the search may have ignored a process. */
+function withoutProviso(found: CheckResult): CheckResult | undefined {
+  const proviso = found.claims.at(-1);
+  if (proviso === undefined || proviso.status === "fails") return undefined;
+  if (found.faults.some(({ during }) => during === `${proviso.kind} ${proviso.name}`)) return undefined;
+  const findings = found.findings.filter((each) => !("claim" in each && each.claim === proviso.name));
+  const result = { ...found, claims: found.claims.slice(0, -1), findings };
+  if (isGranted(proviso) || !found.exact) return result;
+  return found.cut?.kind === "time" || found.cut?.kind === "interrupted" ? withOnlyTraces(result) : undefined;
+}
+
+/** Keeps only the verdicts that a trace proves. */
+function withOnlyTraces(result: CheckResult): CheckResult {
+  const undecided = {
+    status: "undecided",
+    reason: "the partial-order reduction was not verified",
+    within: [],
+  } as const;
+  const claims = result.claims.map((each) =>
+    each.trace !== undefined || each.status === "not selected" ? each : { ...each, ...undecided },
+  );
+  const hasFailed = result.faults.length > 0 || claims.some(({ status }) => status === "fails");
+  return { ...result, claims, findings: [], exact: false, status: hasFailed ? "fails" : "incomplete" };
+}
+
+async function withShortestTraces(result: CheckResult, options: InternalOptions, check: Check): Promise<CheckResult> {
+  const traced = [...result.claims, ...result.faults].filter(({ trace }) => (trace?.states.length ?? 0) > 1);
+  if (traced.length === 0) return result;
+  const maxDepth = 1 + Math.max(...traced.map(({ trace }) => trace?.states.length ?? 0));
+  const maxStates = Math.min(MAX_STATES[result.engine.name], options.maxStates ?? Number.POSITIVE_INFINITY);
+  const full = await check({ maxDepth, maxStates });
+  // The nearest violation may be one of another claim.
+  if (!result.exact && full.cut === undefined) return full;
+  const claims = result.claims.map(
+    (each, at): ClaimResult => (each.trace && full.claims[at]?.trace ? full.claims[at] : each),
+  );
+  const faults = result.faults.map(
+    (each): FaultResult => full.faults.find(({ fault }) => locationOf(fault) === locationOf(each.fault)) ?? each,
+  );
+  const mayBeLonger = [...claims, ...faults].some((each) => traced.includes(each));
+  const reduction = result.reduction && { ...result.reduction, ...(mayBeLonger && { mayHaveLongTraces: true }) };
+  return { ...result, claims, faults, reduction };
+}

@@ -1,0 +1,123 @@
+/* Finds which member of which process may send to each mailbox, and receive from it. */
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { catchFault } from "../../engine/transition-system.js";
+import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
+import { Frame } from "../../typed/interpreter/semantics/frame.js";
+import { ownLevelOf } from "../../typed/ir/analysis/levels.js";
+import type { Binding, Block, Expr, Statement, StatementNode } from "../../typed/ir/ir.js";
+import { blocksOf, hasPart, withChildren } from "../../typed/ir/visit.js";
+import { type Program, statementsIn } from "../../typed/program/program.js";
+import { toDatum } from "../../typed/values/datum.js";
+import { hasType } from "../../typed/values/domain.js";
+import type { Value } from "../../typed/values/value.js";
+
+type Transfer = StatementNode<"send" | "receive">;
+
+/** A member of a process. */
+export interface Member {
+  readonly process: number;
+  /** Index into its `Program.members`. */
+  readonly index: number;
+}
+
+/** One end of a mailbox, as a step uses it. */
+export interface End {
+  readonly kind: Transfer["kind"];
+  readonly channel: number;
+  /** Uses only constants and the parameter of the process. */
+  readonly key: Expr | undefined;
+  /** The value of the key as a text, or `ANY`. */
+  readonly mailbox: string;
+  /** The index of its first statement among the sends and receives of the step. */
+  readonly position: number;
+  /** The most messages that one branch moves there. */
+  readonly count: number;
+}
+
+const ANY = "any";
+
+export class MailboxEnds {
+  readonly #program: Program;
+  /** By kind and channel, then by mailbox. Actions and losses are one user. */
+  readonly #users = new Map<string, Map<string, Set<string>>>();
+
+  constructor(program: Program) {
+    this.#program = program;
+    const { actions, channels, processes } = program.model;
+    for (const { body } of actions) for (const end of this.endsIn(body)) this.#usersOf(end).add("other");
+    for (const [channel, { lossy }] of channels.entries())
+      if (lossy) this.#usersOf({ kind: "receive", channel, mailbox: ANY }).add("other");
+    for (const [process, { labels }] of processes.entries()) {
+      for (const index of present(program.members[process]).keys()) {
+        const ends = labels.flatMap(({ body }) => this.endsIn(body, { process, index }));
+        for (const end of ends) this.#usersOf(end).add(`${process} ${index}`);
+      }
+    }
+  }
+
+  /** True if the end of a member is one of a known FIFO mailbox, and has no other user. */
+  isExclusive(end: End): boolean {
+    const { fifo } = present(this.#program.model.channels[end.channel]);
+    const users = new Set([...this.#usersOf(end), ...this.#usersOf({ ...end, mailbox: ANY })]);
+    return fifo && end.mailbox !== ANY && Number.isFinite(end.count) && users.size === 1;
+  }
+
+  /** Leaves out the statements whose key is an error for this member, since they touch no mailbox. */
+  endsIn(body: Block, member?: Member): readonly End[] {
+    const parameter = member && this.#program.model.processes[member.process]?.parameter;
+    const value = member && this.#program.members[member.process]?.[member.index];
+    const groups = new Map<string, { end: Omit<End, "count">; statements: Set<Statement> }>();
+    for (const [position, [statement, key]] of [...transfersIn(body)].entries()) {
+      const { kind, channel } = statement;
+      const mailbox = key === undefined ? "" : this.#mailboxOf(key, channel, parameter, value);
+      if (mailbox === undefined) continue;
+      const begin = () => ({ end: { kind, channel, key, mailbox, position }, statements: new Set<Statement>() });
+      cached(groups, `${kind} ${channel} ${mailbox}`, begin).statements.add(statement);
+    }
+    return [...groups.values()].map(({ end, statements }) => ({ ...end, count: mostExecutions(statements, body) }));
+  }
+
+  #mailboxOf(key: Expr, channel: number, parameter?: Binding, member?: Value): string | undefined {
+    const { definitions, channels } = this.#program.model;
+    const isOpen = hasPart(key, [], (part) => part.kind === "binding" && part.binding.number !== parameter?.number);
+    if (isOpen || hasPart(key, definitions, (part) => ownLevelOf(part) !== "constant")) return ANY;
+    const frame = new Frame(this.#program);
+    if (parameter !== undefined && member !== undefined) frame.bind(parameter, member);
+    const value = catchFault(
+      () => evaluate(key, frame),
+      () => undefined,
+    );
+    const isKey = value !== undefined && hasType(value, present(channels[channel]?.key));
+    return isKey ? JSON.stringify(toDatum(value)) : undefined;
+  }
+
+  #usersOf({ kind, channel, mailbox }: Pick<End, "kind" | "channel" | "mailbox">): Set<string> {
+    const ofChannel = cached(this.#users, `${kind} ${channel}`, () => new Map<string, Set<string>>());
+    return cached(ofChannel, mailbox, () => new Set());
+  }
+}
+
+/** Limits how far a chain of `let`s can enlarge a key. */
+const MAX_LET_DEPTH = 4;
+
+/** Lists the sends and receives with their keys, in which the names of `let`s and macros are replaced. */
+function* transfersIn(body: Block): Generator<readonly [Transfer, Expr | undefined]> {
+  const values = new Map<number, Expr>();
+  const expand = (expr: Expr, depth: number): Expr => {
+    const value = expr.kind === "binding" && depth < MAX_LET_DEPTH ? values.get(expr.binding.number) : undefined;
+    return value ? expand(value, depth + 1) : withChildren(expr, (child) => expand(child, depth));
+  };
+  for (const each of statementsIn(body)) {
+    if (each.kind === "let" && each.pattern.kind === "binding") values.set(each.pattern.binding.number, each.value);
+    if (each.kind === "send" || each.kind === "receive") yield [each, each.key && expand(each.key, 0)];
+  }
+}
+
+/** Returns an upper bound of how often one branch through the block executes the statements. */
+function mostExecutions(statements: ReadonlySet<Statement>, block: Block): number {
+  return block.reduce((sum, each) => {
+    const inner = Math.max(0, ...blocksOf(each).map((part) => mostExecutions(statements, part)));
+    return sum + Number(statements.has(each)) + (each.kind === "for" && inner > 0 ? Number.POSITIVE_INFINITY : inner);
+  }, 0);
+}

@@ -1,0 +1,42 @@
+import { present } from "../../base/present.js";
+import { isSwitchedOff } from "../../base/shortcuts.js";
+import { unrepeatableCall } from "../engine/findings.js";
+import { Machine } from "../engine/machine.js";
+import type { TlaModel } from "../engine/model.js";
+import { Heap } from "../values/index.js";
+import { controlFlowOf } from "./control-flow.js";
+import { type DeadLocal, edgesOf, findDeadLocals, observedVariables } from "./dead-locals.js";
+import { variablesIn } from "./patterns.js";
+import { specWithResets } from "./reset-locals.js";
+
+/** See `Language.reduce`. */
+export function resetDeadLocals(model: TlaModel, selected: readonly number[]): TlaModel | undefined {
+  if (isSwitchedOff("dead-locals") || mayObserveSearch(model.machine)) return undefined;
+  const resets = resettableLocals(model.machine, selected).map(({ variable }) => variable.name);
+  if (resets.length === 0) return undefined;
+  const spec = specWithResets(model.spec.input, resets);
+  const machine = new Machine(spec, Heap.create(spec.order), { ...model.machine.options, resets });
+  machine.effects.onPrint = model.machine.effects.onPrint;
+  return { ...model, spec, machine, reduction: { original: model, locals: resets } };
+}
+
+/** True if a result may depend on which states are visited, or how many. */
+function mayObserveSearch(machine: Machine): boolean {
+  const { view, postconditions, possible, input } = machine.spec;
+  return postconditions.length + possible.length > 0 || (view ?? input.data ?? unrepeatableCall(machine)) !== undefined;
+}
+
+function resettableLocals({ spec, claims }: Machine, selected: readonly number[]): readonly DeadLocal[] {
+  const flow = controlFlowOf(spec);
+  if (flow === undefined) return [];
+  const checked = selected.map((claim) => present(claims[claim]));
+  const hasLiveness = checked.some(({ part }) => part === "liveness");
+  const named = [...spec.invariants, ...spec.properties].filter(({ name }) =>
+    checked.some((each) => each.name === name),
+  );
+  const predicates = [...named, ...spec.constraints, ...spec.actionConstraints].map(({ expr }) => expr);
+  const observed = new Set([...variablesIn(predicates), ...observedVariables(flow, hasLiveness)]);
+  return findDeadLocals(flow, edgesOf(flow, spec), spec).filter(
+    ({ variable, mayStutter }) => !observed.has(variable) && !(hasLiveness && mayStutter),
+  );
+}

@@ -1,0 +1,126 @@
+import { expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { type CheckOptions, check } from "../../../src/check/check.js";
+import type { Outline } from "../../../src/engine/outline.js";
+import type { CheckResult } from "../../../src/engine/result.js";
+import { suggestReduction } from "../../../src/report/formats/format-result.js";
+import { compileTla } from "../../../src/tla/compile.js";
+import { randomAlgorithm } from "./random-algorithms.js";
+
+function compile(text: string, config: string) {
+  return compileTla(text, { name: "M.tla", config: { name: "M.cfg", text: config } });
+}
+
+/** Two processes have the local `t`. */
+function modelOf(body: string, definitions = "", config = "", specification = "Spec"): Outline {
+  const text = `---- MODULE M ----
+EXTENDS Naturals, Sequences, TLC
+(* --algorithm A { variables x = 0;
+${body.includes("call") ? "procedure F() { f: return }" : ""}
+fair process (P \\in {1, 2}) variables t = 0; { ${body} } } *)
+${definitions}
+====`;
+  const { model, diagnostics } = compile(text, `SPECIFICATION ${specification} ${config}`);
+  expect(diagnostics).toEqual([]);
+  return present(model);
+}
+
+/** Equal branches in equal order give the same safety traces. */
+function verdictsOf({ status, claims, faults }: CheckResult) {
+  return {
+    status,
+    claims: claims.map((each) => [each.status, each.kind === "property" ? undefined : each.trace]),
+    faults: faults.map(({ fault, trace }) => [fault.message, fault.span, trace]),
+  };
+}
+
+async function compare(model: Outline, engine: CheckOptions["engine"]) {
+  const full = await check(model, { continue: true, engine });
+  const reduced = await check(model, { continue: true, engine, reduce: true });
+  expect(verdictsOf(reduced), model.source.text).toEqual(verdictsOf(full));
+  return { full, reduced };
+}
+
+const COUNTER = "a: t := x + 1; b: x := t; c: skip";
+
+test("a dead local is reset, but a trace has its real values", async () => {
+  const model = modelOf(COUNTER, 'I == (\\A p \\in {1, 2} : pc[p] = "Done") => x = 2', "INVARIANT I");
+  const { full, reduced } = await compare(model, "generated");
+  const byHand = await check(modelOf("a: t := x + 1; b: x := t; t := 0; c: skip"));
+  expect(reduced.counts).toEqual(byHand.counts);
+  expect(reduced.counts.states).toBeLessThan(full.counts.states);
+  expect(JSON.stringify(reduced.claims[1]?.trace?.states.at(-1)?.values.at(-1))).toContain("[1,1]");
+  expect(suggestReduction(await check(model, { maxStates: 2 }), model)).toContain("`t` keeps a value");
+});
+
+test.each([
+  ["is read later in its step", "a: t := self; x := t; b: assert x < 2"],
+  ["is read in a `with`", "a: t := self; with (u = t + 1) { x := u }; b: assert x < 3"],
+  ["is assigned in one arm", "a: t := 2; b: if (x = 1) { t := 0 }; x := t; c: assert x < 2"],
+  ["is assigned in part", "a: t := <<1, 2>>; b: t[1] := 0; c: assert t[2] = 1"],
+  ["is read by `@`", "a: t := 1; b: t := @ + 1; c: assert t = 1"],
+  ["is read by a guard that branches", "a: t := 1; await t = 1 \\/ t > 0; x := self; b: assert x < 2"],
+  ["is read after a call", "a: t := 1; call F(); b: assert t = 0"],
+  ["gets a value that is an error", "a: t := 1 \\div x; b: skip"],
+  ["changes in a loop of one step", "a: while (x < 2) { t := x + 1; x := t }; b: assert FALSE"],
+])("a failure stays if the local %s", async (_, body) => {
+  const { reduced } = await compare(modelOf(body), "generated");
+  expect([reduced.status, reduced.reduction?.locals]).toEqual(["fails", ["t"]]);
+});
+
+const withAction = (action: string): string => `Own == Init /\\ [][Next \\/ (${action})]_vars`;
+
+test.each<[string, string, string, string?]>([
+  ["an invariant", "Old == t[1]  I == Old < 2", "INVARIANT I"],
+  ["a property", "L == <>[](t[1] = 0)", "PROPERTY L"],
+  ["a subscript", "L == [][x' # x]_vars", "PROPERTY L"],
+  ["a constraint", "C == t[1] + t[2] < 3", "CONSTRAINT C"],
+  ["an action constraint", "C == t'[1] >= t[1]", "ACTION_CONSTRAINT C"],
+  ["a view", "V == <<pc, t>>", "VIEW V"],
+  ["a postcondition", 'C == TLCGet("distinct") > 1', "POSTCONDITION C"],
+  [
+    "a replaced action",
+    'Peek(p) == pc[p] = "c" /\\ pc\' = [pc EXCEPT ![p] = "Done"] /\\ x\' = t[3 - p] /\\ t\' = t',
+    "CONSTANT c <- Peek",
+  ],
+  ["an action by hand", withAction("x' = t[1] /\\ UNCHANGED <<pc, t>>"), "", "Own"],
+  ["a jump by hand", withAction('pc\' = [pc EXCEPT ![1] = "b"] /\\ UNCHANGED <<x, t>>'), "", "Own"],
+  ["fairness", "Own == Init /\\ [][Next]_vars /\\ WF_t(Next)  L == <>(x > 0)", "PROPERTY L", "Own"],
+])("%s keeps the local live", async (_, definitions, config, specification) => {
+  const { reduced } = await compare(modelOf(COUNTER, definitions, config, specification), "reference");
+  expect(reduced.reduction?.locals).toEqual([]);
+});
+
+test("a fair step that changes only a dead local does not become stuttering", async () => {
+  const body = "a: either { with (v \\in {0, 1}) { t := v }; goto a } or { skip }";
+  const { reduced } = await compare(modelOf(body, "", "PROPERTY Termination"), "generated");
+  expect(reduced.status).toBe("fails");
+});
+
+test("fairness applies to the steps with resets", async () => {
+  const model = modelOf(
+    "a: t := 1 - x; b: x := t; c: x := 0; goto a",
+    "L == []<>(x = 0)  K == <>[](x = 0)",
+    "PROPERTY L K",
+  );
+  const { reduced } = await compare(model, "generated");
+  expect(reduced.reduction?.locals).toEqual(["t"]);
+  expect(reduced.claims.map(({ status }) => status)).toEqual(["holds", "holds", "fails"]);
+});
+
+const SPECS = Number(process.env.SPECS ?? 50);
+
+test("random algorithms keep their verdicts and safety traces", { timeout: 3_600_000 }, async () => {
+  let smaller = 0;
+  for (let seed = 1; seed <= SPECS; seed++) {
+    const { text, config } = randomAlgorithm(seed);
+    // Claims about `x` alone, and constant initial values, leave more to reset.
+    const claims = "Recurs == []<>(x = 1)\nSettles == <>[](x = 0)\nResponds == x = 1 ~> x = 0\nSafe == x = 0\n====";
+    const plain = text.replace(/Recurs ==.*/s, claims).replace(/(variables \w+) (= y|\\in \{0, x\});/g, "$1 = 0;");
+    const { model } = compile(seed % 5 === 0 ? text : plain, config);
+    if (model?.language?.reduce?.(model, [...model.claims.keys()]) === undefined) continue;
+    const { full, reduced } = await compare(model, seed % 3 === 0 ? undefined : "reference");
+    if (reduced.counts.states < full.counts.states) smaller += 1;
+  }
+  expect(smaller).toBeGreaterThan(SPECS / 20);
+});
