@@ -37,6 +37,8 @@ export class StepAtoms {
   /** Starts with the indices of the members that may be true of a step of the present state. */
   readonly #open: Int32Array;
   #openCount = 0;
+  /** Counts the changes of the present state. */
+  #states = 0;
   /** By atom: the `Outcome` of its `ENABLED` in the present state, or 0 if that is not known. */
   readonly #enabled: Uint8Array;
   readonly #machine: Machine;
@@ -77,7 +79,12 @@ export class StepAtoms {
     const test = this.#listed.testOf(instances);
     if (guard === undefined) return test;
     const condition = this.#tests.add(guard);
-    return () => (condition() === Outcome.no ? Outcome.no : test());
+    let trueIn = -1;
+    return () => {
+      if (trueIn !== this.#states && condition() === Outcome.no) return Outcome.no;
+      trueIn = this.#states;
+      return test();
+    };
   }
 
   /** Like `Machine.successors`. It makes `evaluate` faster for the visitor. */
@@ -107,7 +114,8 @@ export class StepAtoms {
     if (this.#tests.begin()) {
       for (let at = 0; at < open.length; at++) open[at] = at;
       this.#openCount = open.length;
-      this.#enabled.fill(0);
+      this.#states += 1;
+      for (let at = 0; at < this.#enabled.length; at++) this.#enabled[at] = 0;
     }
     // Also the subscript of an atom that is skipped can have an error.
     for (const subscript of this.#subscripts) subscript.isChanged = (subscript.test() & Outcome.no) !== 0;
