@@ -3,6 +3,7 @@ import { setTimeout } from "node:timers/promises";
 import { present } from "../../base/present.js";
 import type { CheckOptions } from "../../check/check.js";
 import { checkOnCluster, type RemoteSearch, WITHOUT_GRAPH } from "../../check/cluster-search.js";
+import { reduceModel } from "../../check/reduce/reduce.js";
 import { graphClaims, selectClaims } from "../../check/select-claims.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { Outline } from "../../engine/outline.js";
