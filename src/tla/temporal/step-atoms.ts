@@ -1,10 +1,12 @@
 import { cached } from "../../base/cached.js";
 import { isStackOverflow } from "../../base/limits.js";
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Expr, ExprNode } from "../core.js";
 import type { BranchVisitor, Machine } from "../engine/machine.js";
-import { partOf } from "../engine/terms.js";
-import { Outcome, type StepTest, type StepTests, type Term } from "../evaluate/index.js";
+import { partOf, unfolded } from "../engine/terms.js";
+import { Level, Outcome, type StepTest, type StepTests, type Term } from "../evaluate/index.js";
+import { DisabledActions } from "../memo/index.js";
 import { type ActionGroup, actionGroupsOf } from "./action-groups.js";
 import { ListedSteps } from "./listed-steps.js";
 
@@ -20,6 +22,8 @@ interface Member {
   readonly action: StepTest;
   /** Replaces `action` on listed steps. */
   readonly byOrigin: StepTest | undefined;
+  /** The first conjunct of the action, if it reads only one variable. */
+  readonly firstGuard: { readonly test: StepTest; readonly variable: number } | undefined;
 }
 
 interface Subscript {
@@ -42,6 +46,8 @@ export class StepAtoms {
   /** By atom: the `Outcome` of its `ENABLED` in the present state, or 0 if that is not known. */
   readonly #enabled: Uint8Array;
   readonly #machine: Machine;
+  /** By member. */
+  readonly #disabled: DisabledActions;
   #listed: ListedSteps | undefined;
 
   /** Undefined if each atom has to be evaluated by itself. */
@@ -56,6 +62,8 @@ export class StepAtoms {
   private constructor(machine: Machine, tests: StepTests, atoms: readonly StepAtom[]) {
     this.#machine = machine;
     this.#tests = tests;
+    this.#disabled = new DisabledActions(machine.now, atoms.length);
+    const keepsGuards = !isSwitchedOff("first-guards");
     const groups = actionGroupsOf(machine, atoms);
     const subscripts = new Map<StepTest, Subscript>();
     this.#members = atoms.map(({ index, term }, at) => {
@@ -66,12 +74,22 @@ export class StepAtoms {
         subscript: cached(subscripts, test, () => ({ test, isChanged: false })),
         action: tests.add(partOf(term, action)),
         byOrigin: groups[at] && this.#testByOrigin(groups[at]),
+        firstGuard: keepsGuards && !groups[at] ? this.#firstGuardOf(partOf(term, action)) : undefined,
       };
     });
     this.#subscripts = [...subscripts.values()];
     this.#open = new Int32Array(atoms.length);
     this.#enabled = new Uint8Array((atoms.at(-1)?.index ?? 0) + 1);
     this.found = new Int32Array(atoms.length);
+  }
+
+  #firstGuardOf(action: Term): Member["firstGuard"] {
+    const { evaluator, spec } = this.#machine;
+    const term = unfolded(evaluator, action);
+    const guard = term.expr.kind === "and" && term.expr.items[0] && partOf(term, term.expr.items[0]);
+    if (!guard || evaluator.level(guard) !== Level.state) return undefined;
+    const [only, other] = evaluator.uses(guard);
+    return only && !other ? { test: this.#tests.add(guard), variable: spec.variables.indexOf(only) } : undefined;
   }
 
   #testByOrigin({ guard, instances }: ActionGroup): StepTest {
@@ -109,14 +127,26 @@ export class StepAtoms {
     return outcome !== 0 && this.#tests.isAboutNow() ? outcome === Outcome.yes : undefined;
   }
 
+  #beginState(): void {
+    const disabled = this.#disabled;
+    this.#states += 1;
+    this.#openCount = 0;
+    disabled.look();
+    for (let index = 0; index < this.#members.length; index++) {
+      const { atom, firstGuard } = this.#members[index] as Member;
+      this.#enabled[atom] = Outcome.no;
+      if (disabled.has(index)) continue;
+      if (firstGuard?.test() === Outcome.no) disabled.add(index, firstGuard.variable);
+      else {
+        this.#enabled[atom] = 0;
+        this.#open[this.#openCount++] = index;
+      }
+    }
+  }
+
   #evaluate(): number {
     const open = this.#open;
-    if (this.#tests.begin()) {
-      for (let at = 0; at < open.length; at++) open[at] = at;
-      this.#openCount = open.length;
-      this.#states += 1;
-      for (let at = 0; at < this.#enabled.length; at++) this.#enabled[at] = 0;
-    }
+    if (this.#tests.begin()) this.#beginState();
     // Also the subscript of an atom that is skipped can have an error.
     for (const subscript of this.#subscripts) subscript.isChanged = (subscript.test() & Outcome.no) !== 0;
     const isListed = this.#listed?.isVisiting === true;

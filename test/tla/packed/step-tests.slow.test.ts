@@ -111,6 +111,9 @@ K == INSTANCE Abs WITH u <- x, v <- 0
 L == INSTANCE Abs WITH u <- [n \\in Nat |-> n + x], v <- 0`;
 
 test.each<[string, string, string, boolean]>([
+  ["a first guard of one variable", "y = 1 /\\ Step(1)", "vars", false],
+  ["a first guard of two variables", "x < y /\\ Step(1)", "vars", false],
+  ["a first guard with an error", "1 \\div y = 1 /\\ Step(1)", "vars", true],
   ["a guard after an assignment", "x' = 1 /\\ y = 0", "vars", false],
   ["a comparison of two kinds before a false guard", `x' = "a" /\\ y = 7`, "vars", true],
   ["an error in the subscript of a disabled action", "y = 7 /\\ Step(1)", "(1 \\div x)", true],
