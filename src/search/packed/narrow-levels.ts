@@ -53,6 +53,7 @@ export class NarrowLevels {
         if (found === 0 || found > MAX_NARROW || frontier.next + found > end || counters.level + 1 >= maxDepth) return;
         counters.level += 1;
         frontier.levelEnd += found;
+        this.#context.onLevel(frontier.next, frontier.levelEnd);
         this.#loadAccepted(frontier.next, found);
       }
     } finally {

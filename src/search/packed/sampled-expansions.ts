@@ -1,38 +1,44 @@
 import type { StateStorage } from "../../engine/abi/abi.js";
 import type { Datum } from "../../engine/datum.js";
 import { nodesOf } from "./interned-nodes.js";
-import type { Frontier } from "./narrow-levels.js";
 import { type Expansion, MAX_SAMPLED_BRANCHES } from "./search-listener.js";
 import type { SearchContext } from "./slow-path.js";
 import { own } from "./worker/memory-map.js";
 
 /** The largest distance of two sampled states. A prime, as regular models repeat with short periods. */
 const MAX_DISTANCE = 65521;
+const GOLDEN_RATIO = 0.6180339887;
 
 /**
- * Expands some states again, with the code of the search, for `SearchListener.onSample`. The sample has the last
- * expanded state of each level, or another one of a narrow level, and states at growing distances.
+ * Expands some states again, with the code of the search, for `SearchListener.onSample`. The sample has two states
+ * of each level, and states at growing distances. For one outside a constraint, it also has the nearest one inside.
  */
 export class SampledExpansions {
   readonly #context: SearchContext;
   readonly #storage: StateStorage;
   #next = 0;
+  #due: number[] = [];
 
   constructor(context: SearchContext, storage: StateStorage) {
     this.#context = context;
     this.#storage = storage;
   }
 
-  /** Must be called after the batch of the states from `first` up to the frontier, before they are dropped. */
-  afterBatch(first: number, { next: end, levelEnd }: Frontier): void {
+  /** Must be called before the level of the states from `first` up to `end` is expanded. */
+  onLevel(first: number, end: number): void {
+    if (end > first) this.#due.push(first + Math.floor(((end * GOLDEN_RATIO) % 1) * (end - first)), end - 1);
+  }
+
+  /** Must be called after the batch of the states from `first` up to `end`, before they are dropped. */
+  afterBatch(first: number, end: number): void {
     const { foundStates, listener } = this.#context;
-    const numbers = new Set<number>();
-    for (; this.#next < end; this.#next += Math.min(this.#next + 1, MAX_DISTANCE))
-      if (this.#next >= first) numbers.add(this.#next);
-    let last = end === levelEnd ? end - 1 : -1;
-    while (last > first && this.#isExcluded(last)) last--;
-    // A batch of narrow levels has a predecessor in each of them.
-    for (; last >= first; last = foundStates.predecessors.arrival(last).from ?? -1) numbers.add(last);
+    for (; this.#next < end; this.#next += Math.min(this.#next + 1, MAX_DISTANCE)) this.#due.push(this.#next);
+    const numbers = new Set(this.#due.filter((number) => number >= first && number < end));
+    this.#due = this.#due.filter((number) => number >= end);
+    for (let inside of [...numbers]) {
+      while (inside > first && this.#isExcluded(inside)) inside--;
+      numbers.add(inside);
+    }
     for (const number of numbers) {
       const values = this.#valuesOf(foundStates.wordsOf(number));
       listener.onSample?.({ values, successors: this.#isExcluded(number) ? undefined : this.#successorsOf(number) });

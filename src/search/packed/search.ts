@@ -107,6 +107,7 @@ export class PackedSearch {
       listener,
       maxStates: options.maxStates ?? Number.POSITIVE_INFINITY,
       stop: () => options.stop?.() ?? false,
+      onLevel: (first, end) => this.#samples?.onLevel(first, end),
       relieveMemory: () => this.#relieveMemory(),
     };
     const slowPath = new SlowPath(context);
@@ -245,7 +246,7 @@ export class PackedSearch {
         if (next === levelEnd) this.#batches.expandNarrow(frontier, this.pauseAt, this.#options.maxDepth ?? Infinity);
         if (frontier.next === next && counters.end === undefined)
           frontier.next = this.#batches.expand(next, Math.min(frontier.levelEnd, this.pauseAt));
-        if (counters.end === undefined) this.#samples?.afterBatch(next, frontier);
+        if (counters.end === undefined) this.#samples?.afterBatch(next, frontier.next);
         this.#foundStates.dropBefore(this.#delayed.batches[0]?.first ?? frontier.next);
       });
       this.#observeLimits();
@@ -383,6 +384,7 @@ export class PackedSearch {
     if (counters.end !== undefined) return false;
     this.#frontier.levelEnd = this.found;
     counters.level += 1;
+    this.#samples?.onLevel(this.#frontier.next, this.found);
     const { states, sample } = this.#foundStates;
     this.#endIfDiskFails(() => sample.addLevel(counters.level, this.#frontier.next, states));
     if (counters.end !== undefined) return false;

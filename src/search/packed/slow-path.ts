@@ -22,6 +22,8 @@ export interface SearchContext {
   readonly maxStates: number;
   /** Returns true to end the search. */
   readonly stop: () => boolean;
+  /** Called when a batch enters a further level, with the range of its states. */
+  readonly onLevel: (first: number, end: number) => void;
   /** Called repeatedly in long work. Moves data to disk if memory is short, or ends the search. */
   readonly relieveMemory: () => void;
 }
