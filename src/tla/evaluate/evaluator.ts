@@ -117,6 +117,11 @@ export class Evaluator {
     return { expr, scope: this.#root.scope };
   }
 
+  /** Returns a context for code that keeps no results. */
+  plainContext(): Context {
+    return contextOf(this.#plain);
+  }
+
   level(term: Term): Level {
     return this.#run.analysis.facts(term).level;
   }

@@ -188,19 +188,25 @@ function yieldsFormula(expr: Expr): boolean {
   return expr.kind === "let" ? yieldsFormula(expr.body) : expr.kind === "function";
 }
 
+/** Splits `f[k][l]` into what is applied and its keys. There are several only if a formula yields a formula. */
+export function curried(term: TermOf<"apply">, context: Context): { head: Term; keys: readonly Expr[] } {
+  const keys: Expr[] = [];
+  let head: Expr = term.expr;
+  for (; head.kind === "apply"; head = head.function) keys.unshift(head.key);
+  const formula = keys.length > 1 ? formulaOf(part(term, head), context) : undefined;
+  const isCurried = formula !== undefined && yieldsFormula(formula.expr.body);
+  return isCurried ? { head: part(term, head), keys } : { head: part(term, term.expr.function), keys: [term.expr.key] };
+}
+
 export function application(term: TermOf<"apply">, context: Context): Code {
   const [chosen, field] = [part(term, term.expr.function), term.expr.key];
   if (context.run.watch?.comparesFields && is(chosen, "choose") && field.kind === "string") {
     const name = fromString(context.run.heap, field.value);
     return lookUp(choose(chosen, context, name), () => name, term, context);
   }
-  const keys: Expr[] = [];
-  let head: Expr = term.expr;
-  for (; head.kind === "apply"; head = head.function) keys.unshift(head.key);
-  const formula = keys.length > 1 ? formulaOf(part(term, head), context) : undefined;
-  const isCurried = formula !== undefined && yieldsFormula(formula.expr.body);
-  const codes = (isCurried ? keys : [term.expr.key]).map((key) => value(part(term, key), context));
-  return applied(part(term, isCurried ? head : term.expr.function), codes, term, context);
+  const { head, keys } = curried(term, context);
+  const codes = keys.map((key) => value(part(term, key), context));
+  return applied(head, codes, term, context);
 }
 
 function lookUp(code: Code, key: Code, { expr }: Term, { run }: Context): Code {

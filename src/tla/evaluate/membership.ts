@@ -4,7 +4,7 @@ import { contains, forEach, isSubset, UNSET, type Value } from "../values/index.
 import { patternOf } from "./binders.js";
 import { lazy, truth, value } from "./compile.js";
 import { type Context, located, type Test } from "./context.js";
-import { is, part, type Term } from "./scope.js";
+import { is, part, type Term, type TermOf } from "./scope.js";
 import { isLazy } from "./sets.js";
 import { Trait } from "./summary.js";
 import { resolve } from "./unfold.js";
@@ -24,21 +24,28 @@ function hasValue(set: Term, context: Context): boolean {
   );
 }
 
-/** Undefined if the set is best tested by its value. */
-function byParts(given: Term, context: Context, isNamed: boolean): Member | undefined {
+/** Returns the filter or operation that a set names. Undefined if the set is best tested by its value. */
+export function withParts(
+  given: Term,
+  context: Context,
+  isNamed: boolean,
+): TermOf<"filter"> | TermOf<"binary"> | undefined {
   const term = resolve(given, context);
   if (!is(term, "filter") && !is(term, "binary")) return undefined;
   // The name has one value, but its parts would draw again.
   if (term !== given && (context.run.analysis.facts(term).traits & Trait.anew) !== 0) return undefined;
-  const of = (each: Expr): Member => memberOf(part(term, each), context, isNamed || term !== given);
   // A name keeps its value, which is cheaper unless the set is huge.
   const base = is(term, "filter") ? part(term, term.expr.binder.set ?? term.expr) : term;
-  if (
-    context.run.analysis.isFixed(given)
-      ? hasValue(given, context)
-      : (isNamed || term !== given) && !isLazy(base, context)
-  )
-    return undefined;
+  const isWhole = context.run.analysis.isFixed(given)
+    ? hasValue(given, context)
+    : (isNamed || term !== given) && !isLazy(base, context);
+  return isWhole ? undefined : term;
+}
+
+function byParts(given: Term, context: Context, isNamed: boolean): Member | undefined {
+  const term = withParts(given, context, isNamed);
+  if (term === undefined) return undefined;
+  const of = (each: Expr): Member => memberOf(part(term, each), context, isNamed || term !== given);
   if (is(term, "filter") && term.expr.binder.set !== undefined) {
     const isInBase = of(term.expr.binder.set);
     const { cell, split, scope } = patternOf(term.expr.binder, term, context);

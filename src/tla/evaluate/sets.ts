@@ -33,7 +33,7 @@ import { resolve } from "./unfold.js";
 
 /* Compiles the operators that make sets. A result may be lazy. */
 
-const BINARY: Partial<Record<BinaryOperator, (heap: Heap, left: Value, right: Value) => Value>> = {
+export const BINARY: Partial<Record<BinaryOperator, (heap: Heap, left: Value, right: Value) => Value>> = {
   union,
   intersection,
   difference,
@@ -212,7 +212,7 @@ function bigUnion(whole: Term, operand: Term, context: Context): Code {
   return guarded(context.run, whole.expr.span, () => unionOf(context.run.heap, sets()));
 }
 
-function unionOf(heap: Heap, sets: readonly Value[]): Value {
+export function unionOf(heap: Heap, sets: readonly Value[]): Value {
   const elements: Value[] = [];
   let described = heap.emptySet;
   for (const set of sets) {

@@ -39,7 +39,7 @@ export {
   subsets,
 } from "./lazy-sets.js";
 export { FALSE, MAX_SET_SIZE, TRUE, UNSET, type Value } from "./nodes.js";
-export { compare, equal } from "./order.js";
+export { clashes, compare, equal } from "./order.js";
 export { Permutation, permute, symmetryGroup } from "./permute.js";
 export {
   describe,

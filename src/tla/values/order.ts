@@ -50,6 +50,13 @@ export function compareStrictly(h: Heap, words: Int32Array, a: Value, b: Value):
   return result;
 }
 
+/** True if `compareStrictly` throws. */
+export function clashes(h: Heap, a: Value, b: Value): boolean {
+  clashLeft = UNSET;
+  if (a !== b) order(h, h.words, a, b);
+  return clashLeft !== UNSET;
+}
+
 /** Compares two different ids. */
 function order(h: Heap, words: Int32Array, a: Value, b: Value): number {
   if (a & b & 1) return a - b;

@@ -35,7 +35,7 @@ import { brief } from "./show.js";
 import { ValueError } from "./value-error.js";
 
 /** An interval of up to this many elements is built when it is an operand of `\cup`, `\cap` or `\`. */
-const MAX_EAGER_INTERVAL = 1024;
+export const MAX_EAGER_INTERVAL = 1024;
 /** Unions nested up to this depth are tested by recursion, without allocation. */
 const MAX_UNION_DEPTH = 16;
 

@@ -1,0 +1,55 @@
+import type { Binder } from "../../core.js";
+import { part, type Scope, type Term, type TermOf } from "../../evaluate/index.js";
+import { equals, type Guarded, literal, not } from "../terms/index.js";
+import { elementsIn, itemsOf } from "../values/access.js";
+import { combinations, earliest } from "../values/cases.js";
+import type { Run } from "../values/run.js";
+import { type Constant, NOTHING, type Symbolic } from "../values/symbolic.js";
+import type { Frame } from "./frame.js";
+import { withValues } from "./keys.js";
+
+/** Returns the components of a tuple of a given size. */
+export function split(run: Run, tuple: Symbolic, size: number): Symbolic[] {
+  const { length, items } = itemsOf(run, tuple);
+  run.fail(not(equals(length, literal(size))));
+  return Array.from({ length: size }, (_, at) => items[at] ?? NOTHING);
+}
+
+export function bind(run: Run, scope: Scope, { names, isTuple }: Binder, value: Symbolic): Scope {
+  return withValues(scope, names, isTuple ? split(run, value, names.length) : [value]);
+}
+
+export function bindAll(run: Run, scope: Scope, binders: readonly Binder[], values: readonly Symbolic[]): Scope {
+  return binders.reduce((inner, binder, at) => bind(run, inner, binder, values[at] as Symbolic), scope);
+}
+
+export function rangeOf({ set }: Binder, term: Term, frame: Frame): Symbolic {
+  return set === undefined ? frame.run.failed() : frame.unforced(part(term, set));
+}
+
+export function scopesOf(binders: readonly Binder[], term: Term, frame: Frame): Guarded<() => Scope>[] {
+  const { run } = frame;
+  const ranges = binders.map((binder, at) => {
+    const elements = elementsIn(run, rangeOf(binder, term, frame));
+    // An outer loop splits its tuples even if an inner one has no elements.
+    if (at > 0 && binder.isTuple) run.map(elements, (element) => split(run, element, binder.names.length));
+    return elements;
+  });
+  return combinations(run, ranges.reverse()).map(({ guard, value }) => {
+    const values = value.reverse();
+    return { guard, value: () => bindAll(run, term.scope, binders, values) };
+  });
+}
+
+export function choose(term: TermOf<"choose">, frame: Frame): Symbolic {
+  const { run } = frame;
+  const { binder, body } = term.expr;
+  const candidates: Guarded<Constant>[] = [];
+  const findsNone = run.inTurn(elementsIn(run, rangeOf(binder, term, frame)), ({ guard, value }) => {
+    const fits = run.andThen(guard, () => frame.truth({ expr: body, scope: bind(run, term.scope, binder, value) }));
+    candidates.push({ guard: fits, value });
+    return not(fits);
+  });
+  run.fail(findsNone);
+  return earliest(run, candidates);
+}

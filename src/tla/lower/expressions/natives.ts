@@ -1,0 +1,53 @@
+import { present } from "../../../base/present.js";
+import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { part, type TermOf } from "../../evaluate/index.js";
+import { isLazy as staysLazy } from "../../evaluate/sets.js";
+import { nativeOf } from "../../library/index.js";
+import { force, type Value } from "../../values/index.js";
+import { ALWAYS, not } from "../terms/index.js";
+import { storable } from "../values/access.js";
+import { tabulated } from "../values/cases.js";
+import { FOLDS, type Operator } from "../values/folds.js";
+import { OPERATIONS } from "../values/library.js";
+import { boolean, NOTHING, type Symbolic } from "../values/symbolic.js";
+import type { Frame } from "./frame.js";
+import { withValues } from "./keys.js";
+import { folded } from "./sets.js";
+
+function operator({ expr: { parameters, body }, scope }: TermOf<"lambda">, frame: Frame): Operator {
+  return (...values) => storable(frame.run, frame.value({ expr: body, scope: withValues(scope, parameters, values) }));
+}
+
+/** An operator without symbolic code becomes a table of the results of the evaluator. */
+export function native(term: TermOf<"native">, frame: Frame): Symbolic {
+  const { run } = frame;
+  const { module, name, args, span } = term.expr;
+  const key = `${module}!${name}`;
+  if (key === "TLC!Assert") {
+    run.fail(not(frame.truth(part(term, present(args[0])))));
+    return boolean(run, ALWAYS);
+  }
+  const found = nativeOf(module, name);
+  const fold = FOLDS[key];
+  const takesCode = found?.arguments.some((kind) => kind === "deferred" || kind === "operator");
+  if (found === undefined || found.hasEffect || found.access !== undefined || (takesCode && fold === undefined))
+    throw new Unsupported(`\`${name}\``, span);
+  const operators: Operator[] = [];
+  const values: Symbolic[] = [];
+  args.forEach((expr, at) => {
+    if (expr.kind === "lambda") operators.push(operator({ expr, scope: term.scope }, frame));
+    else if (found.arguments[at] === "lazy") values.push(frame.lazy(part(term, expr)));
+    else values.push(storable(run, frame.value(part(term, expr))));
+  });
+  if (values.includes(NOTHING)) return run.failed();
+  if (fold !== undefined) return fold(run, operators as [Operator, Operator, Operator], ...values);
+  const compute = (...operands: Value[]): Value => found.run(frame.context.run.natives, ...operands);
+  // It shows an interval by its bounds, and a symbolic set does not tell whether it is one.
+  if (key === "TLC!ToString" && staysLazy(part(term, present(args[0])), frame.context))
+    throw new Unsupported("`ToString` of a set", span);
+  return (
+    folded(values, frame, compute) ??
+    OPERATIONS[key]?.(run, ...values) ??
+    tabulated(run, values, (...operands) => force(run.heap, compute(...operands)))
+  );
+}

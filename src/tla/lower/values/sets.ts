@@ -1,0 +1,150 @@
+import { Unsupported } from "../../../engine/abi/unsupported.js";
+import type { Value } from "../../values/index.js";
+import { INTERVAL, TAG } from "../../values/nodes.js";
+import { MAX_EAGER_INTERVAL } from "../../values/set-operations.js";
+import { and, type Guarded, grouped, type Node, not, some } from "../terms/index.js";
+import { forced, isLazy, isListable, keysOfAll, membersOf, NO_MEMBERS, only, storable } from "./access.js";
+import { casesOf } from "./cases.js";
+import { contains, described } from "./described.js";
+import { mergeTruth } from "./merge.js";
+import type { Run } from "./run.js";
+import { type Members, type Single, type Symbolic, set, sorted } from "./symbolic.js";
+
+/*
+ * Operators that make sets. Whether the evaluator builds a result, and in which order it tests the operands, can depend
+ * on the state. So each operator fails wherever one of these ways does.
+ */
+
+function checked(run: Run, members: Map<Value, Node>): Single {
+  const result = set(run, members);
+  run.fail(run.clashes.between(members, members));
+  return result;
+}
+
+/** Returns the set of the forced values whose guards hold. */
+export function setOf(run: Run, items: readonly Guarded<Symbolic>[]): Single {
+  const cases = grouped(items).flatMap(({ guard, value }) =>
+    casesOf(run, storable(run, value)).map((each) => ({ guard: and(guard, each.guard), value: each.value })),
+  );
+  return checked(
+    run,
+    sorted(
+      run,
+      grouped(cases).map(({ guard, value }) => [value, guard]),
+    ),
+  );
+}
+
+export function filter(run: Run, members: Members, test: (element: Single) => Node): Single {
+  const kept = new Map<Value, Node>();
+  members.forEach((guard, element) => {
+    kept.set(
+      element,
+      run.andThen(guard, () => test(run.constant(element))),
+    );
+  });
+  return set(run, kept);
+}
+
+export function isInterval({ heap }: Run, value: Symbolic): boolean {
+  if (value.form === "described") return value.isInterval === true;
+  return value.form === "constant" && (heap.header(value.value) & TAG) === INTERVAL;
+}
+
+/** True if the evaluator builds the set in every state when it is an operand. */
+function isBuilt(run: Run, value: Symbolic): boolean {
+  return !isLazy(run, value) || (isInterval(run, value) && membersOf(run, value).size <= MAX_EAGER_INTERVAL);
+}
+
+function builtPart(run: Run, value: Symbolic): Members {
+  if (!isLazy(run, value) || isInterval(run, value)) return membersOf(run, value);
+  only(run, value, "set");
+  return (value.form === "described" ? value.built?.() : undefined) ?? NO_MEMBERS;
+}
+
+function requireListable(run: Run, value: Symbolic): void {
+  if (!isListable(run, value)) throw new Unsupported("an infinite set that depends on the state", undefined);
+}
+
+function unite(run: Run, parts: readonly Guarded<Members>[]): Single {
+  const guards = new Map(
+    keysOfAll(
+      run,
+      parts.map(({ value }) => value),
+    ).map((key): [Value, Node[]] => [key, []]),
+  );
+  for (const { guard, value } of parts) {
+    value.forEach((isThere, element) => {
+      run.graph.tick();
+      guards.get(element)?.push(and(guard, isThere));
+    });
+  }
+  return checked(run, new Map(Array.from(guards, ([element, each]) => [element, some(each)])));
+}
+
+/** Returns the union of the sets whose guards hold. */
+export function union(run: Run, parts: readonly Guarded<Symbolic>[]): Single {
+  const built = unite(
+    run,
+    run.map(parts, (part) => builtPart(run, part)),
+  );
+  if (parts.every(({ value }) => isBuilt(run, value))) return built;
+  for (const { value } of parts) requireListable(run, value);
+  return described({
+    has: (element) => some(parts.map(({ guard, value }) => run.andThen(guard, () => contains(run, value, element)))),
+    list: () =>
+      membersOf(
+        run,
+        unite(
+          run,
+          run.map(parts, (part) => membersOf(run, part)),
+        ),
+      ),
+    built: () => membersOf(run, built),
+  });
+}
+
+/** Chooses among sets, of which some are not built. */
+export function alternatives(run: Run, cases: readonly Guarded<Symbolic>[]): Single {
+  if (cases.every(({ value }) => isListable(run, value))) return union(run, cases);
+  // The evaluator may build the finite ones.
+  run.map(cases, (value) => forced(run, value));
+  const has = (element: Single): Node => mergeTruth(run.map(cases, (value) => contains(run, value, element)));
+  const built = () =>
+    membersOf(
+      run,
+      union(
+        run,
+        run.map(
+          cases.filter(({ value }) => isListable(run, value)),
+          (value) => forced(run, value),
+        ),
+      ),
+    );
+  return described({ has, list: undefined, built });
+}
+
+/** Returns the elements of a set that pass a test. */
+function restricted(run: Run, whole: Symbolic, test: (element: Single) => Node): Single {
+  const built = filter(run, builtPart(run, whole), test);
+  if (isBuilt(run, whole)) return built;
+  requireListable(run, whole);
+  return described({
+    has: (element) => run.andThen(contains(run, whole, element), () => test(element)),
+    list: () => membersOf(run, filter(run, membersOf(run, whole), test)),
+    built: () => membersOf(run, built),
+  });
+}
+
+export function difference(run: Run, a: Symbolic, b: Symbolic): Single {
+  only(run, b, "set");
+  return restricted(run, a, (element) => not(contains(run, b, element)));
+}
+
+export function intersection(run: Run, a: Symbolic, b: Symbolic): Single {
+  const isSwapped = isBuilt(run, b) ? !isBuilt(run, a) : !isListable(run, a);
+  const [whole, other] = isSwapped ? [b, a] : [a, b];
+  only(run, other, "set");
+  if (!isBuilt(run, other)) filter(run, builtPart(run, other), (element) => contains(run, whole, element));
+  return restricted(run, whole, (element) => contains(run, other, element));
+}
