@@ -1,0 +1,219 @@
+import { describe, expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { resultOrFault } from "../../../src/engine/transition-system.js";
+import type { Definition } from "../../../src/tla/core.js";
+import { Machine } from "../../../src/tla/engine/machine.js";
+import type { TlaModel } from "../../../src/tla/engine/model.js";
+import { compileTla } from "../../../src/tla/index.js";
+import { Expressions } from "../../../src/tla/lower/expressions/frame.js";
+import { ALWAYS, equals, Graph, literal, NEVER, type Node } from "../../../src/tla/lower/terms/index.js";
+import { merge } from "../../../src/tla/lower/values/merge.js";
+import { Run } from "../../../src/tla/lower/values/run.js";
+import type { Symbolic } from "../../../src/tla/lower/values/symbolic.js";
+import {
+  fromBoolean,
+  fromInteger,
+  functionOf,
+  Heap,
+  show,
+  sortedSetOf,
+  type Value,
+  valuesOf,
+} from "../../../src/tla/values/index.js";
+import { compute } from "../../../src/typed/ir/arithmetic.js";
+
+/* Each expression is lowered once for lists of values of x and y, and compared with the evaluator for all pairs. */
+
+const VALUES = {
+  numbers: "-2, 0, 1, 2, 3",
+  sets: "{}, {1}, {3}, {1, 2}, {0, 2, 3}",
+  sequences: "<<>>, <<1>>, <<2, 1>>, <<1, 1>>, <<3, 1, 2>>",
+  records: `m, [k |-> 1, v |-> "a"], [k |-> 2, v |-> 1], [k |-> 2, v |-> 2], [k |-> 1]`,
+  anything: `0, 1, TRUE, FALSE, "a", m, P_1, Q_1, {}, {1}, {m, "a"}, {{1}}, {<<1, 1>>}, <<>>, <<1>>, <<"a">>, <<1, 0>>,
+    [k |-> 1], 2 :> 1`,
+};
+type List = keyof typeof VALUES;
+
+const DEFINITIONS = String.raw`
+RECURSIVE Sum(_), Total(_), Down(_)
+Sum(S) == IF S = {} THEN 0 ELSE LET e == CHOOSE e \in S : TRUE IN e + Sum(S \ {e})
+Total(s) == IF s = <<>> THEN 0 ELSE Head(s) + Total(Tail(s))
+Down(n) == IF n <= 0 THEN <<>> ELSE Append(Down(n - 1), n)
+Unless(c, e) == IF c THEN 0 ELSE e`;
+
+const CASES: readonly (readonly [List, List, string])[] = [
+  [
+    "numbers",
+    "numbers",
+    String.raw`x + y; x - y; x * y; x \div y; x % y; -x; x < y; x >= y + 1; x = y; x..y; {x, y};
+    x \in 1..y; x \in Nat \ {y}; x \in {n \in Nat : n % 2 = 0}; x \in {n \in Int : 2 \div n > y}; Down(x);
+    Unless(y = 0, x \div y); x > 0 => 1 % x = y; x = 0 \/ 1 \div x = y; CASE x > 1 -> m [] y > 1 -> "a";
+    LET f[n \in 0..2] == IF n = 0 THEN y ELSE f[n - 1] + n IN f[x]; [a \in Nat |-> [b \in 0..a |-> a \div b]][x][y];
+    x :> y; (x :> 1) @@ (y :> 2); <<x, y>> \in Nat \X {1}; x \in IF y > 0 THEN Nat ELSE {-2}; x /\ y; x <=> y`,
+  ],
+  [
+    "sets",
+    "sets",
+    String.raw`x \cup y; x \cap y; x \ y; x \subseteq y; x # y; x \X y; SUBSET x; UNION {x, y}; UNION x;
+    x \in SUBSET y; (SUBSET x) \ {y}; (SUBSET x) \cap (SUBSET y); (SUBSET x) \cup {y}; [k : x, v : y]; Sum(x);
+    Cardinality(x); Max(x); Min(x); SetToSeq(x); {a + b : a \in x, b \in y}; {a \in x : a \notin y}; x \cap Nat;
+    \E a \in x, b \in y : a \div (b - 2) < 0; \A a \in x : 1 \div (a - 3) = 0; CHOOSE a \in x : a \in y;
+    CHOOSE <<a, b>> \in x \X y : a > b; [a \in x, b \in y |-> a]; FoldSet(LAMBDA a, s : Append(s, a), <<>>, x);
+    MapThenFoldSet(LAMBDA a, b : a - b, 0, LAMBDA a : 2 * a, Max, x); [x \cap {1, 2} -> y]; kSubset(2, x)`,
+  ],
+  [
+    "sequences",
+    "numbers",
+    `x[y]; [x EXCEPT ![y] = @ + 1]; [<<x, x>> EXCEPT ![y][1] = m]; Append(x, y); Head(x);
+    Tail(x); Len(x); DOMAIN x; Range(x); SubSeq(x, y, 2); SubSeq(x, 2, y); SelectSeq(x, LAMBDA e : e # y); Total(x);
+    Contains(x, y); Reverse(x); RemoveAt(x, y); SelectLastInSeq(x, LAMBDA e : e = y); SortSeq(x, <); IsInjective(x);
+    FoldLeft(-, y, x); FoldRight(-, x, y); FoldFunction(-, y, x); BagAdd(x, y); BagRemove(x, y); FoldBag(+, y, x)`,
+  ],
+  [
+    "sequences",
+    "sequences",
+    String.raw`x \o y; Tail(x) = y; IsPrefix(x, y); x (+) y; x (-) y; x @@ y; IsABag(x);
+    BagCardinality(x)`,
+  ],
+  ["sequences", "sets", String.raw`x \in Seq(y); x \in [y -> Nat]; x \in y \X y; x \in Seq({1}); x \in [1..2 -> y]`],
+  ["numbers", "sets", String.raw`x \in y; x \in y \cup {1}; x \in y \ {1}; y \subseteq 0..x`],
+  ["records", "records", String.raw`x = y; x.v; [x EXCEPT !.v = y]; x \in [k : {2}, v : Nat] \cup {m}; x \in {y}`],
+];
+
+function numberOf(node: Node, cells: readonly number[], known: Map<Node, number>): number {
+  const result =
+    known.get(node) ??
+    Number(
+      resultOf(
+        node,
+        cells,
+        node.operands.map((each) => numberOf(each, cells, known)),
+      ),
+    );
+  if (!node.isCondition && (result < node.low || result > node.high)) throw new Error("a node has left its bounds");
+  known.set(node, result);
+  return result;
+}
+
+function resultOf(node: Node, cells: readonly number[], [a = 0, b = 0, c = 0]: number[]): number | boolean | bigint {
+  switch (node.operation) {
+    case "truth":
+      return node === ALWAYS;
+    case "literal":
+      return node.low;
+    case "cell":
+    case "nextCell":
+      return present(cells[node.slot]);
+    case "among":
+      return (node.mask >> BigInt(a - node.first.low)) & 1n;
+    case "not":
+      return !a;
+    case "and":
+      return a && b;
+    case "or":
+      return a || b;
+    case "iff":
+    case "equal":
+      return a === b;
+    case "less":
+      return a < b;
+    case "if":
+      return a ? b : c;
+    case "greatest":
+      return Math.max(a, b);
+    default:
+      return compute(node.operation, a, b);
+  }
+}
+
+function concrete(heap: Heap, value: Symbolic, get: (node: Node) => number): Value {
+  switch (value.form) {
+    case "constant":
+      return value.value;
+    case "boolean":
+      return fromBoolean(get(value.node) === 1);
+    case "integer":
+      return fromInteger(heap, get(value.node));
+    case "mixed":
+      return concrete(heap, present(value.options.find(({ guard }) => get(guard))).value, get);
+    case "set":
+      return sortedSetOf(
+        heap,
+        [...value.members].flatMap(([element, guard]) => (get(guard) ? [element] : [])),
+      );
+    case "function": {
+      const entries = [...value.entries].filter(([, { guard }]) => get(guard));
+      const values = entries.map(([, entry]) => concrete(heap, entry.value, get));
+      return functionOf(
+        heap,
+        sortedSetOf(
+          heap,
+          entries.map(([key]) => key),
+        ),
+        values,
+      );
+    }
+    default:
+      throw new Error("a set is not built");
+  }
+}
+
+function machineOf(texts: readonly string[]) {
+  const module = `---- MODULE M ----
+EXTENDS Integers, SequencesExt, BagsExt
+CONSTANTS m, P_1, Q_1
+VARIABLES x, y ${DEFINITIONS}
+${Object.entries(VALUES)
+  .map(([name, values]) => `${name} == <<${values}>>`)
+  .join("\n")}
+${texts.map((text, at) => `E${at} == ${text}`).join("\n")}
+Init == x = 0 /\\ y = 0
+Next == UNCHANGED <<x, y>>
+====`;
+  const config = { name: "M.cfg", text: "INIT Init NEXT Next CONSTANTS m = m P_1 = P_1 Q_1 = Q_1" };
+  const { model, diagnostics } = compileTla(module, { name: "M.tla", config });
+  if (model === undefined) throw new Error(diagnostics.map(({ message }) => message).join("\n"));
+  const { spec } = model as TlaModel;
+  return new Machine(spec, Heap.create(spec.order));
+}
+
+/** Returns the pairs with a wrong value or a lost error, and those that fail although the evaluator has a value. */
+function differences({ evaluator, heap, spec, effects }: Machine, name: string, lists: readonly List[]) {
+  const termOf = (each: string) => evaluator.term((spec.names.get(each) as Definition).body);
+  const [xs = [], ys = []] = lists.map((list) => valuesOf(heap, evaluator.value(termOf(list))()));
+  const run = new Run(heap, new Graph());
+  const state = [xs, ys].map((values, slot) => {
+    const cell = run.graph.cell({ slot, low: 0, high: values.length - 1 });
+    return merge(
+      run,
+      values.map((value, at) => ({ guard: equals(cell, literal(at)), value: run.constant(value) })),
+    );
+  });
+  const frame = new Expressions(run, evaluator, { depth: 4, enabled: () => NEVER }).frame(state, []);
+  const lowered = run.attempt(() => frame.value(termOf(name)));
+  const code = evaluator.value(termOf(name));
+  const found = { wrong: [] as string[], needless: [] as string[] };
+  for (const [i, x] of xs.entries()) {
+    for (const [j, y] of ys.entries()) {
+      evaluator.now.set([x, y]);
+      effects.warnings.clear();
+      const result = resultOrFault(code);
+      const expected = typeof result === "number" && effects.warnings.size === 0 ? result : undefined;
+      const known = new Map<Node, number>();
+      const get = (node: Node): number => numberOf(node, [i, j], known);
+      const actual = get(lowered.failure) ? undefined : concrete(heap, lowered.value, get);
+      if (actual !== expected)
+        found[actual === undefined ? "needless" : "wrong"].push(`${show(heap, x)}, ${show(heap, y)}`);
+    }
+  }
+  return found;
+}
+
+describe.each(CASES)("%s and %s", (first, second, all) => {
+  const texts = all.split(/;\s*/);
+  const machine = machineOf(texts);
+  test.each(texts.map((text, at) => [text, `E${at}`]))("%s", (_, name) => {
+    expect(differences(machine, name, [first, second])).toEqual({ wrong: [], needless: [] });
+    expect(differences(machine, name, ["anything", "anything"]).wrong).toEqual([]);
+  });
+});
