@@ -1,0 +1,113 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import type { CompiledModel, EmitTarget, EmittedFunctions, StateStorage } from "../../engine/abi/abi.js";
+import { allocateEvaluation } from "../../typed/compiler/compile.js";
+import type { ModuleContext } from "../../typed/compiler/context/module-context.js";
+import { type ClaimIndices, writeCheckState, writeCheckStep, writeMayTerminate } from "../../typed/compiler/invariants.js";
+import { storageOf } from "../../typed/compiler/layout/decode-states.js";
+import { defineDiffers } from "../../typed/compiler/steps/branches.js";
+import { predicateMask } from "../../typed/compiler/steps/footprint-masks.js";
+import type { Callee } from "../../wasm/function-builder.js";
+import { toDatum } from "../values/index.js";
+import type { LoweredCode } from "./code.js";
+import { contextOf, writeExpand } from "./expand.js";
+import { encodeStates, writeInitial } from "./initial.js";
+import { decode } from "./shapes/places.js";
+
+export interface CompileLoweredOptions {
+  /** The values of all initial states in a row. */
+  readonly initial: Int32Array;
+  readonly isProfiled: boolean;
+  /** Writes `representative(frame)`, which replaces an unpacked state by the representative of its orbit. */
+  readonly representative?: ((lowered: LoweredCode, context: ModuleContext) => Callee) | undefined;
+}
+
+/** The result has no sleep sets and no cache of steps: these need one transition for each action of the program. */
+export function compileLowered(lowered: LoweredCode, options: CompileLoweredOptions): CompiledModel {
+  const { machine, layout, program } = lowered;
+  const claims = claimIndicesOf(lowered);
+  const table = encodeStates(lowered, options.initial);
+  return {
+    words: layout.packed,
+    transitions: machine.transitions.length,
+    invariants: claims.invariants.length,
+    reachables: 0,
+    constraints: program.model.constraints.length,
+    stepInvariants: claims.stepInvariants.length,
+    sites: 0,
+    isProfiled: options.isProfiled,
+    storage: () => storageOfValues(lowered),
+    write: (target) => writeSearch(lowered, target, table, options),
+  };
+}
+
+function claimIndicesOf({ program }: LoweredCode): ClaimIndices {
+  const ofKind = (wanted: string) => program.model.claims.flatMap(({ kind }, at) => (kind === wanted ? [at] : []));
+  return { invariants: ofKind("invariant"), reachables: [], stepInvariants: ofKind("step invariant"), refinements: [] };
+}
+
+function storageOfValues({ machine: { heap }, places, program, layout }: LoweredCode): StateStorage {
+  const storage = storageOf(program, layout);
+  return {
+    ...storage,
+    values: (state, nodes) => {
+      const cells = storage.values(state, nodes).map(Number);
+      return places.map((place) => toDatum(heap, decode(heap, place, cells)));
+    },
+  };
+}
+
+function writeSearch(
+  lowered: LoweredCode,
+  target: EmitTarget,
+  table: Uint32Array,
+  options: CompileLoweredOptions,
+): EmittedFunctions {
+  const context = contextOf(lowered, target);
+  const { model } = context;
+  const claims = claimIndicesOf(lowered);
+  const evaluation = allocateEvaluation(context, claims);
+  const checkStep = writeCheckStep(claims, evaluation)?.checkStep;
+  const representative = options.representative?.(lowered, context);
+  const endings = new Map<number, Callee>();
+  const beforeEmit = (transition: number): Callee | undefined =>
+    representative
+      ? cached(endings, transition, () => writeReduction(context, transition, checkStep, representative))
+      : checkStep;
+  const ofStates = [...model.claims.filter(({ kind }) => kind === "invariant"), ...model.constraints];
+  const predicates = ofStates.map(({ predicate }) => present(predicate));
+  return {
+    initial: writeInitial(table, context, representative),
+    expand: writeExpand(lowered, context, { beforeEmit }),
+    checkState: writeCheckState(claims, evaluation),
+    checkedBits: predicateMask(predicates, context),
+    mayTerminate: writeMayTerminate(evaluation),
+    tried: context.storeWords(Uint32Array.from(lowered.machine.transitions, () => 1)),
+    ...evaluation.counting,
+    undecided: evaluation.undecided,
+    excluded: evaluation.excluded,
+    heap: context.heap.functions,
+    profile: context.profiling?.rows,
+    moved: context.moved,
+    end: context.end,
+  };
+}
+
+/** Checks the step to the successor in a frame, and notes whether it changes the state, before the state is permuted. */
+function writeReduction(
+  context: ModuleContext,
+  transition: number,
+  checkStep: Callee | undefined,
+  representative: Callee,
+): Callee {
+  const defined = context.function(["i32"], []);
+  const { code } = defined;
+  const [frame] = code.parameters;
+  if (checkStep !== undefined) code.get(frame).call(checkStep);
+  code.get(frame).call(defineDiffers(context));
+  code.if("none", () => {
+    code.i32(context.orbitChangeFlags).i32(1).memory("i32.store8", transition);
+    code.get(frame).call(representative);
+  });
+  return defined;
+}

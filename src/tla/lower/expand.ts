@@ -1,0 +1,78 @@
+import { present } from "../../base/present.js";
+import type { EmitTarget } from "../../engine/abi/abi.js";
+import { FunctionContext } from "../../typed/compiler/context/function-context.js";
+import { ModuleContext } from "../../typed/compiler/context/module-context.js";
+import { endBranch, onCopy, writeAlternative } from "../../typed/compiler/steps/branches.js";
+import { evaluateEnabled } from "../../typed/compiler/steps/enabled.js";
+import { unpackSource } from "../../typed/compiler/steps/pack-states.js";
+import { writeStatements } from "../../typed/compiler/steps/statements.js";
+import type { Callee, Code } from "../../wasm/function-builder.js";
+import type { LoweredCode } from "./code.js";
+
+export interface ExpandHooks {
+  /** Returns the function that receives the frame of each successor. The expanded state is in the first frame. */
+  readonly beforeEmit?: (transition: number) => Callee | undefined;
+  /** Writes code before the branches of one of `Machine.instances`. */
+  readonly beforeInstance?: (code: Code, instance: number) => void;
+}
+
+/** Most instances end at their first guard, which costs less than a call. Large functions are slow to compile. */
+const NODES_PER_FUNCTION = 400;
+
+export function contextOf({ program, layout }: LoweredCode, target: EmitTarget): ModuleContext {
+  return new ModuleContext(program, layout, target, evaluateEnabled);
+}
+
+/** `expand(state)` emits the branches of all instances, each with its transition. */
+export function writeExpand(lowered: LoweredCode, context: ModuleContext, hooks: ExpandHooks = {}): Callee {
+  const { profiling } = context;
+  const defined = context.function(["i32"], []);
+  const { code } = defined;
+  unpackSource(code.parameters[0], new FunctionContext(context, code, undefined));
+  profiling?.beginState(code);
+  for (const group of groupsOf(lowered.sizes, profiling ? 0 : NODES_PER_FUNCTION)) {
+    const callee = writeInstances(group, lowered, context, hooks);
+    const { transition } = present(lowered.machine.instances[present(group[0])]);
+    if (profiling === undefined) code.call(callee);
+    else profiling.measure(code, transition, () => code.call(callee));
+    code.if("none", () => code.op("return"));
+  }
+  return defined;
+}
+
+function groupsOf(sizes: readonly number[], most: number): readonly (readonly number[])[] {
+  const groups: number[][] = [];
+  let room = 0;
+  for (const [instance, size] of sizes.entries()) {
+    if (size >= room) {
+      groups.push([]);
+      room = most;
+    }
+    groups.at(-1)?.push(instance);
+    room -= size;
+  }
+  return groups;
+}
+
+/** The function returns 1 if the search wants to stop. */
+function writeInstances(
+  instances: readonly number[],
+  { machine }: LoweredCode,
+  context: ModuleContext,
+  { beforeEmit, beforeInstance }: ExpandHooks,
+): Callee {
+  const defined = context.function([], ["i32"]);
+  const f = new FunctionContext(context, defined.code, undefined);
+  f.frame = f.frames.at(0);
+  for (const instance of instances) {
+    const { transition } = present(machine.instances[instance]);
+    const { body } = present(context.model.actions[instance]);
+    beforeInstance?.(f.code, instance);
+    context.profiling?.countTried(f.code, transition);
+    writeAlternative(f, { transition, running: undefined, checkStep: beforeEmit?.(transition) }, (branch) =>
+      onCopy(f, () => writeStatements(body, f, branch, endBranch)),
+    );
+  }
+  f.code.i32(0);
+  return defined;
+}

@@ -1,0 +1,63 @@
+import { present } from "../../base/present.js";
+import { Unsupported } from "../../engine/abi/unsupported.js";
+import { FunctionContext } from "../../typed/compiler/context/function-context.js";
+import type { ModuleContext } from "../../typed/compiler/context/module-context.js";
+import { pushPacked } from "../../typed/compiler/steps/pack-states.js";
+import type { Callee } from "../../wasm/function-builder.js";
+import type { Value } from "../values/index.js";
+import type { LoweredCode } from "./code.js";
+import { encode, type Place } from "./shapes/places.js";
+
+/* The initial predicate is not lowered. The evaluator lists its states, and compiled code reads them from a table. */
+
+/** Returns the words of unpacked states in a row. `values` has their variables in a row. */
+export function encodeStates(lowered: LoweredCode, values: Int32Array): Uint32Array {
+  const { places, layout } = lowered;
+  const { words } = layout;
+  const table = new Uint32Array((values.length / places.length) * words);
+  for (const [variable, place] of places.entries()) {
+    const images = new Map<Value, readonly number[]>();
+    for (let from = variable, to = 0; from < values.length; from += places.length, to += words) {
+      const value = values[from] as Value;
+      let image = images.get(value);
+      if (image === undefined) {
+        image = imageOf(lowered, place, value);
+        if (images.size < MAX_IMAGES) images.set(value, image);
+      }
+      for (let word = 0; word < words; word++) table[to + word] = (table[to + word] as number) | (image[word] as number);
+    }
+  }
+  return table;
+}
+
+const MAX_IMAGES = 1 << 12;
+
+function imageOf({ machine, layout }: LoweredCode, place: Place, value: Value): readonly number[] {
+  const image = new Array<number>(layout.words).fill(0);
+  const fits = encode(machine.heap, place, value, ({ slot, low }, number) => {
+    if (slot < 0) return;
+    const { bit } = present(layout.slots[slot]);
+    image[bit >> 5] = (image[bit >> 5] as number) | ((number - low) << (bit & 31));
+  });
+  if (!fits) throw new Unsupported("an initial state outside the saved shapes", undefined);
+  return image;
+}
+
+/** `initial()` emits the states of a table. */
+export function writeInitial(table: Uint32Array, context: ModuleContext, representative: Callee | undefined): Callee {
+  const { words } = context.layout;
+  const defined = context.function([], []);
+  const { code } = defined;
+  const f = new FunctionContext(context, code, undefined);
+  f.frame = f.frames.at(0);
+  const [start, row] = [context.storeWords(table), code.local("i32")];
+  f.forEachIndex(table.length / words, (at) => {
+    code.get(at).elementAddress(4 * words, start).set(row);
+    f.copyState(row, f.frame);
+    if (representative !== undefined) code.i32(f.frame).call(representative);
+    pushPacked(f, true);
+    code.i32(-1).call(context.host.emit);
+    code.if("none", () => code.op("return"));
+  });
+  return defined;
+}

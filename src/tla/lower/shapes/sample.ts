@@ -1,0 +1,142 @@
+import { present } from "../../../base/present.js";
+import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { type Fault, resultOrFault } from "../../../engine/transition-system.js";
+import type { Machine, Predicate } from "../../engine/machine.js";
+import { hashValues } from "../../engine/state.js";
+import type { Value } from "../../values/index.js";
+import { Observed, type Tally } from "./observed.js";
+
+/** The most values of all initial states together. */
+const MAX_INITIAL_VALUES = 1 << 23;
+
+/** Walks end after this much work without a new shape, or in all. A branch counts as 1. */
+const QUIET_WORK = 10_000;
+const MAX_WORK = 50_000;
+const WORK_OF_STATE = 10;
+const MAX_BRANCHES = 4096;
+const WALK_STEPS = 200;
+
+/** Observes the values of variables in random walks, which reach deeper states than the start of a search. */
+export class Sample {
+  readonly variables: readonly Observed[];
+  /** The last error of the evaluator in a step. */
+  fault: Fault | undefined;
+  readonly #machine: Machine;
+  readonly #poll: () => void;
+  readonly #tally: Tally;
+  readonly #constraints: readonly Predicate[];
+  readonly #actionConstraints: readonly Predicate[];
+  /** The hashes of the expanded states. */
+  readonly #visited = new Set<number>();
+  /** The states that made a shape grow. Their successors are likely to do so again. */
+  readonly #novel: Int32Array[] = [];
+  #seed = 1;
+  #work = 0;
+
+  /** @param poll throws to end the work */
+  constructor(machine: Machine, poll: () => void) {
+    this.#machine = machine;
+    this.#poll = poll;
+    this.#tally = { heap: machine.heap, parts: 0, changes: 0 };
+    this.variables = machine.spec.variables.map(() => new Observed(this.#tally));
+    this.#constraints = machine.constraints();
+    this.#actionConstraints = machine.actionConstraints();
+  }
+
+  /** Returns the values of all initial states in a row, with repetitions. */
+  listInitial(): Int32Array {
+    const { now } = this.#machine;
+    const values: Value[] = [];
+    let count = 0;
+    this.#machine.initial({
+      state: () => {
+        if (++count % 1024 === 0) this.#poll();
+        if (values.length > MAX_INITIAL_VALUES) throw new Unsupported("so many initial states", undefined);
+        for (let at = 0; at < now.length; at++) {
+          const value = now[at] as Value;
+          if (count === 1 || value !== values[values.length - now.length]) this.variables[at]?.add(value);
+          values.push(value);
+        }
+        return true;
+      },
+      fault: ({ span }) => {
+        throw new Unsupported("an error in the initial predicate", span);
+      },
+    });
+    return Int32Array.from(values);
+  }
+
+  /** Returns true if a shape has grown. */
+  observe(state: Int32Array): boolean {
+    const { changes } = this.#tally;
+    for (let at = 0; at < state.length; at++) this.variables[at]?.add(state[at] as Value);
+    return this.#tally.changes > changes;
+  }
+
+  /** Observes the successors of a state, if a search would expand it. Returns those within the action constraints. */
+  expand(state: Int32Array, visit: (next: Int32Array) => boolean): Int32Array[] {
+    const machine = this.#machine;
+    const successors: Int32Array[] = [];
+    if (!this.#isInside(state)) return successors;
+    machine.successors({
+      state: () => {
+        const next = machine.next.slice();
+        const isNovel = this.observe(next);
+        if (this.#actionConstraints.every((constraint) => constraint())) {
+          successors.push(next);
+          if (isNovel) this.#novel.push(next);
+        }
+        return visit(next);
+      },
+      fault: (fault) => {
+        this.fault = fault;
+        return true;
+      },
+    });
+    return successors;
+  }
+
+  /** Walks from some reachable states until the shapes stop growing. */
+  walk(starts: readonly Int32Array[]): void {
+    const passed = [...starts];
+    let [state, steps, lastGrowth] = [starts[0], 0, 0];
+    for (this.#work = 0; state !== undefined && this.#work < Math.min(MAX_WORK, 2 * lastGrowth + QUIET_WORK); ) {
+      this.#poll();
+      const { changes } = this.#tally;
+      const next = this.#step(state);
+      if (this.#tally.changes > changes) lastGrowth = this.#work;
+      if (next !== undefined) passed.push(next);
+      steps = next === undefined ? 0 : (steps + 1) % WALK_STEPS;
+      state = steps > 0 ? next : (this.#pick(present(this.#pick([starts, passed, this.#novel]))) ?? starts[0]);
+    }
+  }
+
+  /** Returns a successor that no walk has expanded, if possible one that made a shape grow. */
+  #step(state: Int32Array): Int32Array | undefined {
+    this.#visited.add(hashValues(state));
+    this.#work += WORK_OF_STATE;
+    const [known, limit] = [this.#novel.length, this.#work + MAX_BRANCHES];
+    const successors = this.expand(state, () => ++this.#work < limit);
+    for (const candidates of [this.#novel.slice(known), successors]) {
+      while (candidates.length > 0) {
+        const next = present(candidates.splice(this.#random(candidates.length), 1)[0]);
+        if (!this.#visited.has(hashValues(next)) && this.#isInside(next)) return next;
+      }
+    }
+    return undefined;
+  }
+
+  #isInside(state: Int32Array): boolean {
+    this.#machine.now.set(state);
+    return this.#constraints.every((constraint) => resultOrFault(constraint) === true);
+  }
+
+  #pick<T>(items: readonly T[]): T | undefined {
+    return items[this.#random(items.length)];
+  }
+
+  #random(bound: number): number {
+    this.#seed = (this.#seed * 48271) % 0x7fffffff;
+    return Math.floor((this.#seed / 0x7fffffff) * bound);
+  }
+}
