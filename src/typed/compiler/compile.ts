@@ -75,20 +75,8 @@ function emitFunctions(
   transitions: number,
   sleepSets: SleepSetPlan | undefined,
 ): EmittedFunctions {
-  const { sites, constraints } = context.model;
-  const undecided = Object.values(claimIndices).reduce((sum, { length }) => sum + length, 0);
-  const evaluation = {
-    context,
-    frame: context.allocate(context.layout.words * 4 + 8),
-    counting: { evaluated: context.allocate(sites.length * 4), witnessed: context.allocate(sites.length * 4) },
-    undecided: context.allocate(undecided),
-    excluded: context.allocate(constraints.length * 8),
-  };
-  context.module.data(evaluation.undecided, new Uint8Array(undecided).fill(1));
-  context.module.data(
-    evaluation.excluded,
-    new Uint8Array(Uint32Array.from(constraints.flatMap(() => [0, NO_STATE])).buffer),
-  );
+  const { constraints } = context.model;
+  const evaluation = allocateEvaluation(context, claimIndices);
   const tried = context.allocate(transitions * 4);
   const stepCheck = writeCheckStep(claimIndices, evaluation);
   const claims = [...claimIndices.invariants, ...claimIndices.reachables].map((at) =>
@@ -122,6 +110,25 @@ function emitFunctions(
     profile: context.profiling?.rows,
     moved: context.moved,
   };
+}
+
+/** Allocates the frame and the counters with which claims and constraints are evaluated. */
+export function allocateEvaluation(context: ModuleContext, claimIndices: ClaimIndices) {
+  const { sites, constraints } = context.model;
+  const undecided = Object.values(claimIndices).reduce((sum, { length }) => sum + length, 0);
+  const evaluation = {
+    context,
+    frame: context.allocate(context.layout.words * 4 + 8),
+    counting: { evaluated: context.allocate(sites.length * 4), witnessed: context.allocate(sites.length * 4) },
+    undecided: context.allocate(undecided),
+    excluded: context.allocate(constraints.length * 8),
+  };
+  context.module.data(evaluation.undecided, new Uint8Array(undecided).fill(1));
+  context.module.data(
+    evaluation.excluded,
+    new Uint8Array(Uint32Array.from(constraints.flatMap(() => [0, NO_STATE])).buffer),
+  );
+  return evaluation;
 }
 
 /** Greater than any state number. */
