@@ -1,6 +1,6 @@
 import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
-import { type Fault, resultOrFault } from "../../../engine/transition-system.js";
+import { resultOrFault } from "../../../engine/transition-system.js";
 import type { Machine, Predicate } from "../../engine/machine.js";
 import { hashValues } from "../../engine/state.js";
 import type { Value } from "../../values/index.js";
@@ -19,8 +19,8 @@ const WALK_STEPS = 200;
 /** Observes the values of variables in random walks, which reach deeper states than the start of a search. */
 export class Sample {
   readonly variables: readonly Observed[];
-  /** The last error of the evaluator in a step. */
-  fault: Fault | undefined;
+  /** The number of branches that have ended in an error. */
+  faults = 0;
   readonly #machine: Machine;
   readonly #poll: () => void;
   readonly #tally: Tally;
@@ -88,10 +88,7 @@ export class Sample {
         }
         return visit(next);
       },
-      fault: (fault) => {
-        this.fault = fault;
-        return true;
-      },
+      fault: () => ++this.faults > 0,
     });
     return successors;
   }

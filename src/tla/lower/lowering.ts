@@ -1,0 +1,143 @@
+import { present } from "../../base/present.js";
+import { Unsupported } from "../../engine/abi/unsupported.js";
+import type { CompileModelOptions, LoweredModel, Lowering, LoweringLimits } from "../../engine/language.js";
+import { resultOrFault } from "../../engine/transition-system.js";
+import { Machine } from "../engine/machine.js";
+import { Orbits } from "../engine/orbits.js";
+import type { State } from "../engine/state.js";
+import { fromDatum, toDatum } from "../values/index.js";
+import { lowerCode, storedConstants } from "./code.js";
+import { compileLowered } from "./compile.js";
+import { encode, placeOf } from "./shapes/places.js";
+import { Sample } from "./shapes/sample.js";
+import { mapShape, type SavedShapes, type Shape } from "./shapes/shape.js";
+import { pooled, withMargins } from "./shapes/widen.js";
+
+const FIRST_DEPTH = 4;
+const MAX_DEPTH = 32;
+/** Walks start from about this many initial states. */
+const STARTS = 256;
+
+/** Finds shapes for the states of a spec, and lowers it for them. See docs/internals/lowering.md. */
+export class TlaLowering implements Lowering<State> {
+  /** Its own: a sample must not warn about states that the search may never reach. */
+  readonly #machine: Machine;
+  readonly #claims: readonly number[];
+  readonly #options: CompileModelOptions & LoweringLimits;
+  readonly #sample: Sample;
+  readonly #initial: Int32Array;
+  /** The states from which the next walks start. */
+  #starts: Int32Array[] = [];
+  /** Undefined until they are inferred, and after they were too narrow. */
+  #shapes: readonly Shape[] | undefined;
+  #depth = FIRST_DEPTH;
+  #failures = 0;
+
+  /** @param claims indices into `Machine.claims` */
+  constructor(given: Machine, claims: readonly number[], options: CompileModelOptions & LoweringLimits) {
+    refuseKeys(given, options);
+    this.#machine = new Machine(given.spec, given.heap, { ...given.options, memoises: false });
+    this.#claims = claims;
+    this.#options = options;
+    this.#sample = new Sample(this.#machine, this.#poll);
+    this.#initial = this.#sample.listInitial();
+    const { length } = given.spec.variables;
+    if (this.#initial.length === 0) throw new Unsupported("a spec without variables or initial states", undefined);
+    const stride = length * (Math.floor(this.#initial.length / length / STARTS) | 1);
+    for (let at = 0; at < this.#initial.length; at += stride) this.#starts.push(this.#initial.slice(at, at + length));
+    if (options.shapes !== undefined) this.#restore(JSON.parse(options.shapes));
+  }
+
+  learn(states: readonly State[]): void {
+    for (const { values } of states) {
+      this.#sample.observe(values);
+      this.#starts.push(values);
+    }
+  }
+
+  lower(): LoweredModel {
+    const machine = this.#machine;
+    const { maxNodes, isProfiled = false } = this.#options;
+    this.#shapes ??= this.#infer();
+    const lowered = lowerCode(machine, this.#shapes, this.#claims, { depth: this.#depth, maxNodes, poll: this.#poll });
+    const compiled = compileLowered(lowered, { initial: this.#initial, isProfiled });
+    this.#poll();
+    const variables = this.#shapes.map((shape) => mapShape(shape, (value) => toDatum(machine.heap, value)));
+    return { compiled, shapes: JSON.stringify({ variables, depth: this.#depth } satisfies SavedShapes) };
+  }
+
+  widen({ values }: State): boolean {
+    const successors = this.#successorsOf(values);
+    if (successors === undefined) return false;
+    const places = present(this.#shapes).map((shape) => placeOf(shape, []));
+    const isOutside = (state: Int32Array): boolean =>
+      places.some((place, at) => !encode(this.#machine.heap, place, present(state[at]), () => {}));
+    const outside = successors.filter(isOutside);
+    if (outside.length > 0) {
+      this.#failures += 1;
+      this.#shapes = undefined;
+      this.#starts.unshift(...outside.slice(0, STARTS), values);
+    } else if (this.#depth < MAX_DEPTH) this.#depth *= 2;
+    else throw new Unsupported("an expression that only the evaluator can decide", undefined);
+    return true;
+  }
+
+  /** Undefined if the evaluator has an error or a warning in the state or its steps. */
+  #successorsOf(state: Int32Array): readonly Int32Array[] | undefined {
+    const [machine, sample] = [this.#machine, this.#sample];
+    const ofKind = (kind: string) =>
+      this.#claims.flatMap((claim) => (machine.claims[claim]?.kind === kind ? [machine.claim(claim)] : []));
+    const [ofStates, ofSteps] = [[...ofKind("invariant"), ...machine.constraints()], ofKind("step invariant")];
+    machine.now.set(state);
+    if (ofStates.some((predicate) => typeof resultOrFault(predicate) !== "boolean")) return undefined;
+    const successors: Int32Array[] = [];
+    const { faults } = sample;
+    sample.observe(state);
+    sample.expand(state, (next) => {
+      for (const predicate of ofSteps) predicate();
+      return successors.push(next) > 0;
+    });
+    return sample.faults > faults || machine.effects.warnings.size > 0 ? undefined : successors;
+  }
+
+  #infer(): readonly Shape[] {
+    const machine = this.#machine;
+    this.#sample.walk(this.#starts);
+    this.#starts = [];
+    const limits = { depth: this.#depth, maxNodes: this.#options.maxNodes, poll: this.#poll };
+    storedConstants(machine, this.#observedShapes(), limits).addTo(this.#sample.variables, this.#failures);
+    return this.#observedShapes().map((shape) => withMargins(machine.heap, shape, this.#failures));
+  }
+
+  /** Under symmetry reduction, the shapes have all images of their values. */
+  #observedShapes(): readonly Shape[] {
+    const orbits = this.#options.isReduced ? Orbits.of(this.#machine) : undefined;
+    return this.#sample.variables.map((variable) => {
+      const shape = variable.shape();
+      for (let at = 1; orbits !== undefined && at < orbits.group.length; at++) {
+        this.#poll();
+        variable.include(mapShape(shape, (value) => orbits.image(value, at)));
+      }
+      return pooled(this.#machine.heap, variable.shape());
+    });
+  }
+
+  #restore({ variables, depth }: SavedShapes): void {
+    this.#depth = depth;
+    this.#shapes = variables.map((shape) => mapShape(shape, (datum) => fromDatum(this.#machine.heap, datum)));
+    for (const [at, shape] of this.#shapes.entries()) this.#sample.variables[at]?.include(shape);
+  }
+
+  readonly #poll = (): void => {
+    const [warning] = this.#machine.effects.warnings.values();
+    if (warning !== undefined) throw new Unsupported("an expression with a warning", warning.span);
+    if (this.#options.isOver()) throw new Unsupported("a spec that takes so long to lower", undefined);
+  };
+}
+
+/** A lowered state is identified by all its cells. */
+function refuseKeys({ spec: { view, symmetry }, options }: Machine, { isReduced }: CompileModelOptions): void {
+  if (view !== undefined) throw new Unsupported("`VIEW`", view.expr.span);
+  if (symmetry !== undefined && (isReduced || options.symmetry !== undefined))
+    throw new Unsupported("`SYMMETRY`", symmetry.expr.span);
+}
