@@ -1,0 +1,243 @@
+import { present } from "../../../base/present.js";
+import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { targetOf } from "../../evaluate/assignments.js";
+import type { Context } from "../../evaluate/context.js";
+import { formulaOf } from "../../evaluate/functions.js";
+import { Level, part, type Term, type TermOf } from "../../evaluate/index.js";
+import { componentsOf } from "../../evaluate/logic.js";
+import { solvedBy } from "../../evaluate/solved-variables.js";
+import { isRecursiveCall, primed, unfold } from "../../evaluate/unfold.js";
+import type { Expressions, Frame } from "../expressions/frame.js";
+import { ALWAYS, and, assuming, less, literal, NEVER, type Node, not } from "../terms/index.js";
+import { storable } from "../values/access.js";
+import { equal } from "../values/equality.js";
+import type { Attempt } from "../values/run.js";
+import type { Symbolic } from "../values/symbolic.js";
+import { BLOCKED, countBranches, END, either, hasBranch, type Step } from "./steps.js";
+
+/* Unrolls an action to its branches. Each case follows the one of evaluate/actions.ts or evaluate/assignments.ts. */
+
+/** Unrolls what follows a conjunct. `frame.next` has the variables that are assigned so far. */
+export type Rest = (frame: Frame) => Step;
+
+/** The end of an `ENABLED`. */
+const STOP: Rest = () => END;
+
+export interface SolverOptions {
+  readonly expressions: Expressions;
+  /** That of an action in the evaluator, for its analyses of terms. */
+  readonly context: Context;
+  readonly countsWitnesses: boolean;
+  /** See `SavedShapes.depth`. */
+  readonly depth: number;
+}
+
+/** `ENABLED term` */
+export function enabled(term: Term, frame: Frame, options: SolverOptions): Node {
+  if (solvedBy(term, options.context.run).instance !== undefined)
+    throw new Unsupported("`ENABLED` of variables that an instance replaces by expressions", term.expr.span);
+  const { value, failure } = hasBranch(new Solver({ ...options, countsWitnesses: false }).solve(term, frame.now, STOP));
+  frame.run.fail(failure);
+  return value;
+}
+
+export class Solver {
+  /** What is known in the branch that is being unrolled. */
+  #path = ALWAYS;
+  /** The paths at the recursive calls in that branch. */
+  readonly #recursions: Node[] = [];
+
+  constructor(private readonly options: SolverOptions) {}
+
+  solve(term: Term, now: Frame["now"], rest: Rest): Step {
+    const unassigned = now.map(() => undefined);
+    return this.#action(term, this.options.expressions.frame(now, unassigned), rest);
+  }
+
+  /** Continues with the result of an operation, where that does not fail. */
+  after<T>(frame: Frame, operation: () => T, rest: (value: T) => Step): Step {
+    return this.#unlessFailed(frame.run.attempt(operation), rest);
+  }
+
+  #unlessFailed<T>({ value, failure }: Attempt<T>, rest: (value: T) => Step): Step {
+    const condition = assuming(this.#path, failure);
+    if (condition === NEVER) return rest(value);
+    return { kind: "fail", condition, rest: this.#where(not(condition), () => rest(value)) };
+  }
+
+  #where(condition: Node, unroll: () => Step): Step {
+    const outer = this.#path;
+    this.#path = and(outer, condition);
+    const step = this.#path === NEVER ? BLOCKED : unroll();
+    this.#path = outer;
+    return step;
+  }
+
+  #if(given: Node, ifTrue: () => Step, ifFalse = (): Step => BLOCKED): Step {
+    const condition = assuming(this.#path, given);
+    const [yes, no] = [this.#where(condition, ifTrue), this.#where(not(condition), ifFalse)];
+    return condition === ALWAYS || yes === no ? yes : condition === NEVER ? no : { kind: "if", condition, yes, no };
+  }
+
+  #test(frame: Frame, test: () => Node, ifTrue: Rest, ifFalse: Rest = () => BLOCKED): Step {
+    const [yes, no] = [() => ifTrue(frame), () => ifFalse(frame)];
+    return this.after(frame, test, (truth) => this.#if(truth, yes, no));
+  }
+
+  #guard(term: Term, frame: Frame, ifTrue: Rest, ifFalse?: Rest): Step {
+    return this.#test(frame, () => frame.truth(term), ifTrue, ifFalse);
+  }
+
+  #isGuard(term: Term): boolean {
+    return this.options.context.run.analysis.facts(term).level < Level.action;
+  }
+
+  #action(term: Term, frame: Frame, rest: Rest): Step {
+    frame.run.graph.tick();
+    if (!this.#isGuard(term)) return this.#byForm(term, frame, rest);
+    const { countsWitnesses, context } = this.options;
+    if (!countsWitnesses || isSolved(frame) || isRecursiveCall(term, context.run)) return this.#guard(term, frame, rest);
+    const witnesses = this.#byForm(term, frame, () => END);
+    return this.#forEachOf(witnesses, frame, rest);
+  }
+
+  /** The branches of a guard assign nothing, so only their number matters. */
+  #forEachOf(witnesses: Step, frame: Frame, rest: Rest): Step {
+    return this.#unlessFailed(countBranches(witnesses), (times) => {
+      if (times.high <= 1) return this.#if(hasBranch(witnesses).value, () => rest(frame));
+      return this.#if(less(literal(0), times), () => ({ kind: "repeat", times, rest: rest(frame) }));
+    });
+  }
+
+  #byForm(term: Term, frame: Frame, rest: Rest): Step {
+    const { expr, scope } = term;
+    const { context } = this.options;
+    const of = (inner: Term["expr"], later = rest): Rest => (at) => this.#action(part(term, inner), at, later);
+    if (BRANCHING.has(expr.kind) && isSolved(frame)) return this.#guard(term, frame, rest);
+    switch (expr.kind) {
+      case "and":
+        return expr.items.reduceRight((later, item) => of(item, later), rest)(frame);
+      case "or":
+        return either(expr.items.map((item) => of(item)(frame)));
+      case "exists":
+        return this.#exists({ expr, scope }, frame, rest);
+      case "forall":
+        return this.#forall({ expr, scope }, frame, rest);
+      case "if":
+        return this.#guard(part(term, expr.condition), frame, of(expr.then), of(expr.else));
+      case "case":
+        return expr.arms.reduceRight<Rest>(
+          (otherwise, arm) => (at) => this.#guard(part(term, arm.guard), at, of(arm.value), otherwise),
+          expr.other === undefined ? () => FAILED : of(expr.other),
+        )(frame);
+      case "box":
+        return either([of(expr.action)(frame), this.#keep(part(term, expr.subscript), frame, rest)]);
+      case "angle":
+        return of(expr.action, (at) => this.#change(part(term, expr.subscript), at, rest))(frame);
+      case "unary":
+        if (expr.operator === "unchanged") return this.#keep(part(term, expr.operand), frame, rest);
+        return this.#guard(term, frame, rest);
+      case "binary":
+        if (expr.operator === "implies") return this.#guard(part(term, expr.left), frame, of(expr.right), rest);
+        return this.#binary({ expr, scope }, frame, rest);
+      case "apply":
+        if (this.#isGuard(term) || !formulaOf(part(term, expr.function), context)) return this.#guard(term, frame, rest);
+        throw new Unsupported("a function whose values are actions", expr.span);
+      default:
+        return this.#named(term, frame, rest);
+    }
+  }
+
+  #named(term: Term, frame: Frame, rest: Rest): Step {
+    const { context, depth } = this.options;
+    const inner = unfold(term, context.run)?.term;
+    if (inner === undefined) return this.#guard(term, frame, rest);
+    const recursions = this.#recursions;
+    if (!isRecursiveCall(term, context.run) || recursions.at(-1) === this.#path) return this.#action(inner, frame, rest);
+    const step = recursions.push(this.#path) > depth ? FAILED : this.#action(inner, frame, rest);
+    recursions.pop();
+    return step;
+  }
+
+  #exists(term: TermOf<"exists">, frame: Frame, rest: Rest): Step {
+    const { binders, body } = term.expr;
+    const branch = (bind: () => Term["scope"]): Step =>
+      this.after(frame, bind, (scope) => this.#action({ expr: body, scope }, frame, rest));
+    return this.after(
+      frame,
+      () => frame.cases(binders, term),
+      (cases) => either(cases.map(({ guard, value }) => this.#if(guard, () => branch(value)))),
+    );
+  }
+
+  #forall(term: TermOf<"forall">, frame: Frame, rest: Rest): Step {
+    const { binders, body } = term.expr;
+    const conjunct = (guard: Node, inner: Term, at: Frame, later: Rest): Step =>
+      this.#if(guard, () => this.#action(inner, at, later), () => later(at));
+    const before = (later: Rest, guard: Node, inner: Term): Rest => (at) =>
+      this.#isGuard(inner) ? this.#forEachOf(conjunct(guard, inner, at, () => END), at, later) : conjunct(guard, inner, at, later);
+    // No conjunct is the last one of an `ENABLED`.
+    const last: Rest = (at) => rest(at);
+    return this.after(
+      frame,
+      () => frame.run.map(frame.cases(binders, term), (bind) => ({ expr: body, scope: bind() })),
+      (cases) => cases.reduceRight((later, { guard, value }) => before(later, guard, value), last)(frame),
+    );
+  }
+
+  #binary(term: TermOf<"binary">, frame: Frame, rest: Rest): Step {
+    const { operator, left, right, span } = term.expr;
+    const { run } = frame;
+    if (operator === "compose") throw new Unsupported("`\\cdot`", span);
+    const mayAssign = operator === "equal" || operator === "in" || operator === "subsetEq";
+    const index = mayAssign ? this.#targetOf(part(term, left), this.options.context) : undefined;
+    if (index === undefined || frame.next?.[index] !== undefined) return this.#guard(term, frame, rest);
+    const assign = (value: Symbolic): Step => this.#assign(index, storable(run, value), frame, rest);
+    if (operator === "equal") return this.after(frame, () => frame.value(part(term, right)), assign);
+    const set = part(term, operator === "in" ? right : { kind: "unary", operator: "subsets", operand: right, span });
+    return this.after(
+      frame,
+      () => [...frame.members(set)],
+      (members) => either(members.map(([value, guard]) => this.#if(guard, () => assign(run.constant(value))))),
+    );
+  }
+
+  #targetOf(term: Term, context = present(primed(this.options.context))): number | undefined {
+    const state = present(this.options.context.next);
+    return targetOf(term, context, { state, level: Level.action, countsWitnesses: false });
+  }
+
+  #assign(index: number, value: Symbolic | undefined, frame: Frame, rest: Rest): Step {
+    if (value === undefined) return FAILED;
+    const next = present(frame.next);
+    const known = next[index];
+    if (known !== undefined) return this.#test(frame, () => equal(frame.run, known, value), rest);
+    return rest(this.options.expressions.frame(frame.now, next.with(index, value)));
+  }
+
+  /** `UNCHANGED term` */
+  #keep(term: Term, frame: Frame, rest: Rest): Step {
+    const before = (later: Rest, component: Term): Rest => {
+      const index = this.#targetOf(component);
+      if (index === undefined) return (at) => this.#test(at, () => at.unchanged(component), later);
+      return (at) => this.#assign(index, at.now[index], at, later);
+    };
+    return componentsOf(term, this.options.context).reduceRight(before, rest)(frame);
+  }
+
+  /** The subscript of `<<A>>_v`. At the end of an `ENABLED`, a variable without a value can always change. */
+  #change(term: Term, frame: Frame, rest: Rest): Step {
+    const indices = componentsOf(term, this.options.context).flatMap((component) => this.#targetOf(component) ?? []);
+    if (rest === STOP && indices.some((index) => frame.next?.[index] === undefined)) return END;
+    return this.#test(frame, () => not(frame.unchanged(term)), rest);
+  }
+}
+
+const FAILED: Step = { kind: "fail", condition: ALWAYS, rest: BLOCKED };
+
+/** Once all variables have values, these forms are only tests. */
+const BRANCHING: ReadonlySet<string> = new Set(["or", "exists", "forall", "box"]);
+
+function isSolved({ next }: Frame): boolean {
+  return !present(next).includes(undefined);
+}

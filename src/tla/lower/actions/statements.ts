@@ -1,0 +1,70 @@
+import { present } from "../../../base/present.js";
+import type { Expr, Statement } from "../../../typed/ir/ir.js";
+import type { Cell } from "../shapes/places.js";
+import { literal, type Names, NEVER, type Node, not, typeOf, type Writer } from "../terms/index.js";
+import { BLOCKED, type Step } from "./steps.js";
+
+/** Writes the branches of an action as IR. Only the end of a branch changes the state. */
+export function blockOf(step: Step, writer: Writer, outer: Names = new Map()): Statement[] {
+  const { span } = writer;
+  const block: Statement[] = [];
+  const names = new Map(outer);
+  const inner = (branch: Step): Statement[] => blockOf(branch, writer, names);
+  const write = (node: Node): Expr => writer.expression(node, names);
+  /** A failure shares most of its nodes with what follows it. */
+  const writeAll = (failure: Node, roots: readonly Node[]): readonly Expr[] => {
+    const { lets, exprs } = writer.roots(failure === NEVER ? roots : [...roots, not(failure)], names);
+    block.push(...lets);
+    if (failure !== NEVER) block.push({ kind: "assert", span, condition: present(exprs.pop()) });
+    return exprs;
+  };
+  const add = (each: Step, failure = NEVER): unknown => {
+    const exprs = writeAll(failure, rootsOf(each));
+    switch (each.kind) {
+      case "fail":
+        return add(each.rest, each.condition);
+      case "end":
+        return block.push(...assignments([...each.writes], exprs, writer));
+      case "either":
+        if (each === BLOCKED) return block.push({ kind: "when", span, condition: write(NEVER) });
+        return block.push({ kind: "either", span, branches: each.branches.map(inner) });
+      case "if": {
+        const condition = present(exprs[0]);
+        if (each.no !== BLOCKED) return block.push({ kind: "if", span, condition, then: inner(each.yes), else: inner(each.no) });
+        block.push({ kind: "when", span, condition });
+        return add(each.yes);
+      }
+      case "repeat": {
+        const high = present(exprs[0]);
+        const set: Expr = { kind: "interval", type: { kind: "set", of: { kind: "int" } }, span, low: write(literal(1)), high };
+        return block.push({ kind: "pick", span, binders: [{ patterns: [{ kind: "wildcard" }], set }], body: inner(each.rest) });
+      }
+    }
+  };
+  add(step);
+  return block;
+}
+
+function rootsOf(step: Step): readonly Node[] {
+  if (step.kind === "end") return [...step.writes.values()];
+  return step.kind === "if" ? [step.condition] : step.kind === "repeat" ? [step.times] : [];
+}
+
+/** All values are computed before the first cell changes. */
+function assignments(writes: readonly (readonly [Cell, Node])[], values: readonly Expr[], writer: Writer): Statement[] {
+  const { span } = writer;
+  const lets: Statement[] = [];
+  const named = (value: Expr): Expr => {
+    if (value.kind === "literal" || value.kind === "binding") return value;
+    const statement = writer.bind(value);
+    lets.push(statement);
+    return { kind: "binding", type: value.type, span, binding: statement.pattern.binding };
+  };
+  const stores = writes.map(([cell, { low, high }], at): Statement => {
+    const operand = named(present(values[at]));
+    const fits = low >= cell.low && high <= cell.high;
+    const value: Expr = fits ? operand : { kind: "check", type: typeOf(cell), span, operand };
+    return { kind: "assign", span, slot: cell.slot, path: [], value };
+  });
+  return [...lets, ...stores];
+}

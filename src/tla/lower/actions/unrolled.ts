@@ -1,0 +1,97 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
+import { withSpan } from "../../../engine/abi/unsupported.js";
+import type { Machine } from "../../engine/machine.js";
+import type { Term } from "../../evaluate/index.js";
+import { Expressions, type Frame } from "../expressions/frame.js";
+import { addCell, type Cell, type Place, placeOf } from "../shapes/places.js";
+import type { Shape } from "../shapes/shape.js";
+import { ALWAYS, equals, Graph, ifElse, literal, type Node, not } from "../terms/index.js";
+import { type Attempt, Run } from "../values/run.js";
+import type { Symbolic } from "../values/symbolic.js";
+import { enabled, Solver, type SolverOptions } from "./solver.js";
+import type { Step } from "./steps.js";
+import { StoredValue, type Writes } from "./stored-value.js";
+
+/** The actions and predicates of a spec, over the cells of given shapes. */
+export class UnrolledSpec {
+  readonly cells: Cell[] = [];
+  readonly places: readonly Place[];
+  readonly variables: readonly StoredValue[];
+  /** Holds `Identity.dropped`. */
+  readonly dropped: Cell;
+  readonly #run: Run;
+  readonly #options: SolverOptions;
+  /** Reads the cells before and after a step. */
+  readonly #frame: Frame;
+  /** By variable. Many branches store the same value. */
+  readonly #stores: readonly Map<Symbolic, Attempt<Writes>>[];
+
+  /** @param poll throws to end the work */
+  constructor(
+    readonly machine: Machine,
+    readonly shapes: readonly Shape[],
+    depth: number,
+    poll: () => void,
+  ) {
+    const { heap, evaluator, spec, options } = machine;
+    const run = new Run(heap, new Graph(poll));
+    this.#run = run;
+    this.places = shapes.map((shape) => placeOf(shape, this.cells));
+    this.dropped = addCell(this.cells, 0, spec.actionConstraints.length);
+    this.variables = this.places.map((place) => new StoredValue(run, place));
+    this.#stores = shapes.map(() => new Map());
+    const expressions = new Expressions(run, evaluator, { depth, enabled: (term, frame) => enabled(term, frame, this.#options) });
+    const next = this.places.map((place) => new StoredValue(run, place, true).value);
+    this.#frame = expressions.frame(this.variables.map(({ value }) => value), next);
+    this.#options = { expressions, context: this.#frame.context, depth, countsWitnesses: options.countsWitnesses === true };
+  }
+
+  /** Unrolls one of `Machine.instances`. */
+  action(term: Term): Step {
+    const solver = new Solver(this.#options);
+    const end = (frame: Frame): Step => solver.after(frame, () => this.#writesOf(frame), (writes) => ({ kind: "end", writes }));
+    return withSpan(term.expr.span, () => solver.solve(term, this.#frame.now, end));
+  }
+
+  /** Unrolls a conjunction about a state or a step. */
+  predicate(terms: readonly Term[]): Attempt<Node> {
+    const truthOf = (term: Term): Node => withSpan(term.expr.span, () => this.#frame.truth(term));
+    return this.#run.attempt(() => this.#run.inTurn(terms, truthOf));
+  }
+
+  /** True unless the step to this state has violated an action constraint, and none before it. */
+  isKeptBy(constraint: number): Node {
+    return not(equals(this.#run.graph.cell(this.dropped), literal(constraint + 1)));
+  }
+
+  #writesOf(frame: Frame): Writes {
+    const run = this.#run;
+    const writes: Writes = new Map();
+    for (const [index, value] of present(frame.next).entries()) {
+      const stored = value && cached(present(this.#stores[index]), value, () => this.#store(index, value));
+      run.fail(stored?.failure ?? ALWAYS);
+      for (const [cell, node] of stored?.value ?? []) writes.set(cell, node);
+    }
+    // The cell is 0 in each state that is expanded.
+    const dropped = this.#firstViolated(frame, 0);
+    return dropped === literal(0) ? writes : writes.set(this.dropped, dropped);
+  }
+
+  #store(index: number, value: Symbolic): Attempt<Writes> {
+    return this.#run.attempt(() => {
+      const writes: Writes = new Map();
+      present(this.variables[index]).store(value, writes);
+      return writes;
+    });
+  }
+
+  #firstViolated(frame: Frame, from: number): Node {
+    const { spec, evaluator } = this.machine;
+    const constraint = spec.actionConstraints[from];
+    if (constraint === undefined) return literal(0);
+    const holds = frame.truth(evaluator.term(constraint.expr));
+    const later = this.#run.under(holds, () => this.#firstViolated(frame, from + 1));
+    return ifElse(holds, later, literal(from + 1));
+  }
+}

@@ -1,0 +1,93 @@
+import { present } from "../../base/present.js";
+import { type Layout, layoutOf } from "../../typed/compiler/layout/state-layout.js";
+import type { Action, Claim, Expr, Model } from "../../typed/ir/ir.js";
+import type { Program } from "../../typed/program/program.js";
+import type { Machine } from "../engine/machine.js";
+import type { Term } from "../evaluate/index.js";
+import { blockOf } from "./actions/statements.js";
+import type { UnrolledSpec } from "./actions/unrolled.js";
+import type { Cell, Place } from "./shapes/places.js";
+import { ALWAYS, ifElse, literal, NEVER, type Node, typeOf, Writer } from "./terms/index.js";
+import type { Attempt } from "./values/run.js";
+
+/** A spec as a typed program. Its variables are the cells, and its actions are `Machine.instances`. */
+export interface LoweredCode {
+  readonly machine: Machine;
+  readonly cells: readonly Cell[];
+  /** By variable. */
+  readonly places: readonly Place[];
+  /** Holds `Identity.dropped`. */
+  readonly dropped: Cell;
+  readonly program: Program;
+  readonly layout: Layout;
+  /** The number of expressions in each action. */
+  readonly sizes: readonly number[];
+  /** Lowers a conjunction about a state or a step. Its failure is an error. */
+  predicate(terms: readonly Term[]): Expr;
+}
+
+/** Lowered code does not tell its failures apart. */
+const span = { start: 0, end: 0 };
+const UNNAMED = { name: "", doc: undefined, span };
+
+/** @param claims indices into `Machine.claims`. Those about initial states must hold. */
+export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNodes: number): LoweredCode {
+  const { machine, cells, places, dropped } = spec;
+  const writer = new Writer(span, maxNodes);
+  const predicate = (terms: readonly Term[]): Expr => checked(spec.predicate(terms), writer);
+  const sizes: number[] = [];
+  const actions = machine.instances.map(({ term }): Action => {
+    const before = writer.size;
+    const body = blockOf(spec.action(term), writer);
+    sizes.push(writer.size - before);
+    return { ...UNNAMED, says: undefined, fairness: "none", parameters: [], body };
+  });
+  const claimOf = (index: number): Claim[] => {
+    const { kind, part, conjuncts } = present(machine.claims[index]);
+    const terms = part === "initial" ? [] : conjuncts.map(({ term }) => term);
+    return kind === "property" ? [] : [{ ...UNNAMED, kind, predicate: predicate(terms) }];
+  };
+  const constraints = [
+    ...machine.spec.constraints.map(({ expr }) => predicate([machine.evaluator.term(expr)])),
+    ...machine.spec.actionConstraints.map((_, at) => writer.expression(spec.isKeptBy(at))),
+  ];
+  const model: Model = {
+    ...EMPTY_MODEL,
+    source: machine.spec.source,
+    variables: cells.map((cell) => ({ ...UNNAMED, name: `${cell.slot}`, role: { kind: "variable" }, type: typeOf(cell) })),
+    actions,
+    // These only give the number of transitions: expand.ts runs the actions.
+    steppers: machine.transitions.map((_, action) => ({ kind: "action", action })),
+    claims: claims.flatMap(claimOf),
+    constraints: constraints.map((each) => ({ ...UNNAMED, predicate: each })),
+    done: machine.checksDeadlock ? undefined : writer.expression(ALWAYS),
+    bindings: writer.bindings,
+  };
+  const program = { model, constants: [], members: [], labels: [] };
+  return { machine, cells, places, dropped, program, layout: layoutOf(program), sizes, predicate };
+}
+
+const EMPTY_MODEL = {
+  name: "",
+  doc: undefined,
+  chosen: undefined,
+  constants: [],
+  assumptions: [],
+  initialisations: [],
+  init: [],
+  definitions: [],
+  channels: [],
+  processes: [],
+  fairness: [],
+  shows: [],
+  symmetric: [],
+  sites: [],
+};
+
+/** A failure becomes a number that is outside its range. */
+function checked({ value, failure }: Attempt<Node>, writer: Writer): Expr {
+  if (failure === NEVER) return writer.expression(value);
+  const operand = writer.expression(ifElse(failure, literal(2), ifElse(value, literal(1), literal(0))));
+  const left: Expr = { kind: "check", type: typeOf({ low: 0, high: 1 }), span, operand };
+  return { kind: "equal", type: { kind: "bool" }, span, negated: false, left, right: writer.expression(literal(1)) };
+}

@@ -1,0 +1,51 @@
+import { describe, expect, test } from "vitest";
+import { checkForced } from "../../check/lowered/both.js";
+import { modelOf } from "../packed/modules.js";
+
+const START = "VARIABLES x, y Init == x = 0 /\\ y = {}";
+const GROW = "\\E n \\in 0..2 : x' = n /\\ y' = y \\cup {x}";
+
+/* A lowered search compares the branches of its first states with those of the evaluator, in order. */
+describe.each([false, true])("with countsWitnesses: %s", (countsWitnesses) => {
+  test.each([
+    ["two binders", "\\E a \\in y, b \\in y \\cup {1} : x' = a /\\ y' = {b}"],
+    ["subsets", "y' \\subseteq y /\\ x' \\in y'"],
+    ["functions", "\\E f \\in [1..2 -> y] : x' = f[1] /\\ y' = {f[2]}"],
+    ["witnesses", "(\\E a \\in y : a >= x \\/ a = 1) /\\ x' \\in 0..1 /\\ y' = y"],
+    ["witnesses under \\A", "(\\A a \\in y : a > 0 => (a >= x \\/ a < 3)) /\\ UNCHANGED <<x, y>>"],
+    ["a test before the last assignment", "x' = 1 /\\ (x' > 0 \\/ x' > x) /\\ y' = y"],
+    ["a test after the last assignment", "x' = 1 /\\ y' = y /\\ (x' > 0 \\/ x' > x)"],
+    ["a second assignment", "x' \\in 0..2 /\\ x' \\in y /\\ UNCHANGED <<x, y>>"],
+    ["an assignment under \\A", "(\\A a \\in y \\cup {0} : x' = a \\/ x' = 1) /\\ y' = y"],
+    ["an implication", "(x > 0 => x' = 0) /\\ x' \\in 0..1 /\\ y' = y"],
+    ["CASE", "y' = y /\\ CASE x = 0 -> x' \\in y [] x < 2 -> x' = 0 [] OTHER -> FALSE"],
+    ["subscripts", "[x' \\in y]_x /\\ <<y' \\in {{}, {0}}>>_y"],
+    ["ENABLED", "ENABLED (x' \\in y /\\ x' > x) /\\ ~ENABLED <<y' = y \\cup {0}>>_y /\\ x' = 0 /\\ y' = {}"],
+    ["ENABLED of a free variable", "ENABLED <<x' = x>>_<<x, y>> /\\ x' = 0 /\\ y' = {}"],
+  ])("%s", async (_, action) => {
+    const body = `${START} Next == (${GROW}) \\/ (${action})`;
+    const { engine, counts } = await checkForced(() => modelOf(body, "", { countsWitnesses }));
+    expect(engine.isLowered).toBe(true);
+    expect(counts.states).toBeGreaterThan(12);
+  });
+});
+
+test.each([
+  ["ACTION_CONSTRAINT Up, Near CONSTRAINT Small", "holds"],
+  ["PROPERTY Grows, Starts", "holds"],
+  ["PROPERTY Rises", "fails"],
+])("%s", async (config, status) => {
+  const body = `${START} Next == ${GROW} Up == x' >= x Near == x' - x < 2 Small == Cardinality(y) < 3
+    Grows == [][y \\subseteq y']_y Rises == [][Up]_x Starts == x = 0`;
+  expect(await checkForced(() => modelOf(body, config))).toMatchObject({ status, engine: { isLowered: true } });
+});
+
+test("a value has one encoding, however it was made", async () => {
+  const body = `VARIABLES x, kind Init == x = <<>> /\\ kind = "sequence"
+    Next == \\/ kind = "sequence" /\\ UNCHANGED kind /\\ \\/ Len(x) < 2 /\\ \\E n \\in 1..2 : x' = Append(x, n)
+                                                   \\/ x # <<>> /\\ x' = Tail(x)
+            \\/ kind' = "sequence" /\\ \\E n \\in 0..2 : x' = [i \\in 1..n |-> i]
+            \\/ kind' = "other" /\\ (x' = {1} \\/ x' = 5 \\/ x' = [a |-> 1])`;
+  const { engine, counts } = await checkForced(() => modelOf(body, ""));
+  expect([engine.isLowered, counts.states]).toEqual([true, 10]);
+});
