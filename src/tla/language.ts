@@ -8,6 +8,7 @@ import { effectsInSearch, unrepeatableCall } from "./engine/findings.js";
 import type { TlaModel } from "./engine/model.js";
 import type { State } from "./engine/state.js";
 import { createTlaEvaluator } from "./hosted.js";
+import { TlaLowering } from "./lower/lowering.js";
 import { statePredicates } from "./packed/graph.js";
 import { compileSearch } from "./packed/search.js";
 import { resetDeadLocals } from "./reduce/reduce.js";
@@ -40,6 +41,10 @@ export const tla: Language<TlaModel, State> = {
       statePredicates: (atoms) => statePredicates(packed, atoms),
       warnings: { found: effects.warnings, add: ({ span, message }) => effects.onWarning(span, message) },
     };
+  },
+  lowering: (model, claims, options) => {
+    refuseEffects(model);
+    return new TlaLowering(model.machine, claims, options);
   },
 };
 

@@ -54,7 +54,12 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
   const model: Model = {
     ...EMPTY_MODEL,
     source: machine.spec.source,
-    variables: cells.map((cell) => ({ ...UNNAMED, name: `${cell.slot}`, role: { kind: "variable" }, type: typeOf(cell) })),
+    variables: cells.map((cell) => ({
+      ...UNNAMED,
+      name: `${cell.slot}`,
+      role: { kind: "variable" },
+      type: typeOf(cell),
+    })),
     actions,
     // These only give the number of transitions: expand.ts runs the actions.
     steppers: machine.transitions.map((_, action) => ({ kind: "action", action })),

@@ -3,7 +3,12 @@ import { present } from "../../base/present.js";
 import type { CompiledModel, EmitTarget, EmittedFunctions, StateStorage } from "../../engine/abi/abi.js";
 import { allocateEvaluation } from "../../typed/compiler/compile.js";
 import type { ModuleContext } from "../../typed/compiler/context/module-context.js";
-import { type ClaimIndices, writeCheckState, writeCheckStep, writeMayTerminate } from "../../typed/compiler/invariants.js";
+import {
+  type ClaimIndices,
+  writeCheckState,
+  writeCheckStep,
+  writeMayTerminate,
+} from "../../typed/compiler/invariants.js";
 import { storageOf } from "../../typed/compiler/layout/decode-states.js";
 import { defineDiffers } from "../../typed/compiler/steps/branches.js";
 import { predicateMask } from "../../typed/compiler/steps/footprint-masks.js";

@@ -24,7 +24,8 @@ export function encodeStates(lowered: LoweredCode, values: Int32Array): Uint32Ar
         image = imageOf(lowered, place, value);
         if (images.size < MAX_IMAGES) images.set(value, image);
       }
-      for (let word = 0; word < words; word++) table[to + word] = (table[to + word] as number) | (image[word] as number);
+      for (let word = 0; word < words; word++)
+        table[to + word] = (table[to + word] as number) | (image[word] as number);
     }
   }
   return table;
@@ -52,7 +53,10 @@ export function writeInitial(table: Uint32Array, context: ModuleContext, represe
   f.frame = f.frames.at(0);
   const [start, row] = [context.storeWords(table), code.local("i32")];
   f.forEachIndex(table.length / words, (at) => {
-    code.get(at).elementAddress(4 * words, start).set(row);
+    code
+      .get(at)
+      .elementAddress(4 * words, start)
+      .set(row);
     f.copyState(row, f.frame);
     if (representative !== undefined) code.i32(f.frame).call(representative);
     pushPacked(f, true);

@@ -2,11 +2,12 @@ import { present } from "../../base/present.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { CompileModelOptions, LoweredModel, Lowering, LoweringLimits } from "../../engine/language.js";
 import { resultOrFault } from "../../engine/transition-system.js";
-import { Machine } from "../engine/machine.js";
+import { Machine, type Predicate } from "../engine/machine.js";
 import { Orbits } from "../engine/orbits.js";
 import type { State } from "../engine/state.js";
 import { fromDatum, toDatum } from "../values/index.js";
-import { lowerCode, storedConstants } from "./code.js";
+import { UnrolledSpec } from "./actions/unrolled.js";
+import { lowerCode } from "./code.js";
 import { compileLowered } from "./compile.js";
 import { encode, placeOf } from "./shapes/places.js";
 import { Sample } from "./shapes/sample.js";
@@ -40,7 +41,7 @@ export class TlaLowering implements Lowering<State> {
     this.#claims = claims;
     this.#options = options;
     this.#sample = new Sample(this.#machine, this.#poll);
-    this.#initial = this.#sample.listInitial();
+    this.#initial = this.#sample.listInitial(initialClaimsOf(this.#machine, claims));
     const { length } = given.spec.variables;
     if (this.#initial.length === 0) throw new Unsupported("a spec without variables or initial states", undefined);
     const stride = length * (Math.floor(this.#initial.length / length / STARTS) | 1);
@@ -59,7 +60,7 @@ export class TlaLowering implements Lowering<State> {
     const machine = this.#machine;
     const { maxNodes, isProfiled = false } = this.#options;
     this.#shapes ??= this.#infer();
-    const lowered = lowerCode(machine, this.#shapes, this.#claims, { depth: this.#depth, maxNodes, poll: this.#poll });
+    const lowered = lowerCode(new UnrolledSpec(machine, this.#shapes, this.#depth, this.#poll), this.#claims, maxNodes);
     const compiled = compileLowered(lowered, { initial: this.#initial, isProfiled });
     this.#poll();
     const variables = this.#shapes.map((shape) => mapShape(shape, (value) => toDatum(machine.heap, value)));
@@ -104,8 +105,9 @@ export class TlaLowering implements Lowering<State> {
     const machine = this.#machine;
     this.#sample.walk(this.#starts);
     this.#starts = [];
-    const limits = { depth: this.#depth, maxNodes: this.#options.maxNodes, poll: this.#poll };
-    storedConstants(machine, this.#observedShapes(), limits).addTo(this.#sample.variables, this.#failures);
+    const draft = new UnrolledSpec(machine, this.#observedShapes(), this.#depth, this.#poll);
+    for (const { term } of machine.instances) draft.action(term);
+    for (const [at, stored] of draft.variables.entries()) stored.addMissing(this.#sample.variables[at], this.#failures);
     return this.#observedShapes().map((shape) => withMargins(machine.heap, shape, this.#failures));
   }
 
@@ -133,6 +135,11 @@ export class TlaLowering implements Lowering<State> {
     if (warning !== undefined) throw new Unsupported("an expression with a warning", warning.span);
     if (this.#options.isOver()) throw new Unsupported("a spec that takes so long to lower", undefined);
   };
+}
+
+function initialClaimsOf(machine: Machine, claims: readonly number[]): readonly Predicate[] {
+  const initial = claims.map((claim) => present(machine.claims[claim])).filter(({ part }) => part === "initial");
+  return initial.map(({ conjuncts }) => machine.predicate(conjuncts.map(({ term }) => term)));
 }
 
 /** A lowered state is identified by all its cells. */

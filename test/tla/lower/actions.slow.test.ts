@@ -49,3 +49,8 @@ test("a value has one encoding, however it was made", async () => {
   const { engine, counts } = await checkForced(() => modelOf(body, ""));
   expect([engine.isLowered, counts.states]).toEqual([true, 10]);
 });
+
+test("the evaluator keeps a model whose claim about initial states is false", async () => {
+  const { status, engine } = await checkForced(() => modelOf(`${START} Next == ${GROW} P == x = 1`, "PROPERTY P"));
+  expect([status, engine.isLowered]).toEqual(["fails", undefined]);
+});

@@ -17,7 +17,10 @@ test.each([
   const { machine } = modelOf(body, "") as TlaModel;
   const { heap } = machine;
   const lists: (readonly Value[])[] = [];
-  machine.initial({ state: () => lists.push(...Array.from(machine.now, (x) => valuesOf(heap, x))) > 0, fault: () => false });
+  machine.initial({
+    state: () => lists.push(...Array.from(machine.now, (x) => valuesOf(heap, x))) > 0,
+    fault: () => false,
+  });
   const [members = [], others = []] = lists;
   const observed = new Observed({ heap, parts: 0, changes: 0 });
   for (const value of members) observed.add(value);

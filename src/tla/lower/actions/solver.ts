@@ -96,7 +96,8 @@ export class Solver {
     frame.run.graph.tick();
     if (!this.#isGuard(term)) return this.#byForm(term, frame, rest);
     const { countsWitnesses, context } = this.options;
-    if (!countsWitnesses || isSolved(frame) || isRecursiveCall(term, context.run)) return this.#guard(term, frame, rest);
+    if (!countsWitnesses || isSolved(frame) || isRecursiveCall(term, context.run))
+      return this.#guard(term, frame, rest);
     const witnesses = this.#byForm(term, frame, () => END);
     return this.#forEachOf(witnesses, frame, rest);
   }
@@ -112,7 +113,10 @@ export class Solver {
   #byForm(term: Term, frame: Frame, rest: Rest): Step {
     const { expr, scope } = term;
     const { context } = this.options;
-    const of = (inner: Term["expr"], later = rest): Rest => (at) => this.#action(part(term, inner), at, later);
+    const of =
+      (inner: Term["expr"], later = rest): Rest =>
+      (at) =>
+        this.#action(part(term, inner), at, later);
     if (BRANCHING.has(expr.kind) && isSolved(frame)) return this.#guard(term, frame, rest);
     switch (expr.kind) {
       case "and":
@@ -141,7 +145,8 @@ export class Solver {
         if (expr.operator === "implies") return this.#guard(part(term, expr.left), frame, of(expr.right), rest);
         return this.#binary({ expr, scope }, frame, rest);
       case "apply":
-        if (this.#isGuard(term) || !formulaOf(part(term, expr.function), context)) return this.#guard(term, frame, rest);
+        if (this.#isGuard(term) || !formulaOf(part(term, expr.function), context))
+          return this.#guard(term, frame, rest);
         throw new Unsupported("a function whose values are actions", expr.span);
       default:
         return this.#named(term, frame, rest);
@@ -153,7 +158,8 @@ export class Solver {
     const inner = unfold(term, context.run)?.term;
     if (inner === undefined) return this.#guard(term, frame, rest);
     const recursions = this.#recursions;
-    if (!isRecursiveCall(term, context.run) || recursions.at(-1) === this.#path) return this.#action(inner, frame, rest);
+    if (!isRecursiveCall(term, context.run) || recursions.at(-1) === this.#path)
+      return this.#action(inner, frame, rest);
     const step = recursions.push(this.#path) > depth ? FAILED : this.#action(inner, frame, rest);
     recursions.pop();
     return step;
@@ -173,9 +179,21 @@ export class Solver {
   #forall(term: TermOf<"forall">, frame: Frame, rest: Rest): Step {
     const { binders, body } = term.expr;
     const conjunct = (guard: Node, inner: Term, at: Frame, later: Rest): Step =>
-      this.#if(guard, () => this.#action(inner, at, later), () => later(at));
-    const before = (later: Rest, guard: Node, inner: Term): Rest => (at) =>
-      this.#isGuard(inner) ? this.#forEachOf(conjunct(guard, inner, at, () => END), at, later) : conjunct(guard, inner, at, later);
+      this.#if(
+        guard,
+        () => this.#action(inner, at, later),
+        () => later(at),
+      );
+    const before =
+      (later: Rest, guard: Node, inner: Term): Rest =>
+      (at) =>
+        this.#isGuard(inner)
+          ? this.#forEachOf(
+              conjunct(guard, inner, at, () => END),
+              at,
+              later,
+            )
+          : conjunct(guard, inner, at, later);
     // No conjunct is the last one of an `ENABLED`.
     const last: Rest = (at) => rest(at);
     return this.after(

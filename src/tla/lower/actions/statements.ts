@@ -30,14 +30,26 @@ export function blockOf(step: Step, writer: Writer, outer: Names = new Map()): S
         return block.push({ kind: "either", span, branches: each.branches.map(inner) });
       case "if": {
         const condition = present(exprs[0]);
-        if (each.no !== BLOCKED) return block.push({ kind: "if", span, condition, then: inner(each.yes), else: inner(each.no) });
+        if (each.no !== BLOCKED)
+          return block.push({ kind: "if", span, condition, then: inner(each.yes), else: inner(each.no) });
         block.push({ kind: "when", span, condition });
         return add(each.yes);
       }
       case "repeat": {
         const high = present(exprs[0]);
-        const set: Expr = { kind: "interval", type: { kind: "set", of: { kind: "int" } }, span, low: write(literal(1)), high };
-        return block.push({ kind: "pick", span, binders: [{ patterns: [{ kind: "wildcard" }], set }], body: inner(each.rest) });
+        const set: Expr = {
+          kind: "interval",
+          type: { kind: "set", of: { kind: "int" } },
+          span,
+          low: write(literal(1)),
+          high,
+        };
+        return block.push({
+          kind: "pick",
+          span,
+          binders: [{ patterns: [{ kind: "wildcard" }], set }],
+          body: inner(each.rest),
+        });
       }
     }
   };

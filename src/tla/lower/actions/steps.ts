@@ -1,5 +1,18 @@
 import type { Cell } from "../shapes/places.js";
-import { ALWAYS, and, arithmetic, assuming, ifElse, less, literal, NEVER, type Node, not, or, sum } from "../terms/index.js";
+import {
+  ALWAYS,
+  and,
+  arithmetic,
+  assuming,
+  ifElse,
+  less,
+  literal,
+  NEVER,
+  type Node,
+  not,
+  or,
+  sum,
+} from "../terms/index.js";
 import type { Attempt } from "../values/run.js";
 
 /** The branches of an action, in order. All nodes read the state before the step. */
@@ -27,7 +40,10 @@ export function hasBranch(step: Step): Attempt<Node> {
       return step.branches.map(hasBranch).reduce(orElse, { value: NEVER, failure: NEVER });
     case "if": {
       const [yes, no] = [hasBranch(step.yes), hasBranch(step.no)];
-      return { value: cases(step.condition, yes.value, no.value), failure: cases(step.condition, yes.failure, no.failure) };
+      return {
+        value: cases(step.condition, yes.value, no.value),
+        failure: cases(step.condition, yes.failure, no.failure),
+      };
     }
     case "fail": {
       const { value, failure } = hasBranch(step.rest);
@@ -53,11 +69,17 @@ export function countBranches(step: Step): Attempt<Node> {
       return { value: literal(1), failure: NEVER };
     case "either": {
       const counts = step.branches.map(countBranches);
-      return { value: sum(counts.map(({ value }) => value)), failure: counts.map(({ failure }) => failure).reduce(or, NEVER) };
+      return {
+        value: sum(counts.map(({ value }) => value)),
+        failure: counts.map(({ failure }) => failure).reduce(or, NEVER),
+      };
     }
     case "if": {
       const [yes, no] = [countBranches(step.yes), countBranches(step.no)];
-      return { value: ifElse(step.condition, yes.value, no.value), failure: cases(step.condition, yes.failure, no.failure) };
+      return {
+        value: ifElse(step.condition, yes.value, no.value),
+        failure: cases(step.condition, yes.failure, no.failure),
+      };
     }
     case "fail": {
       const { value, failure } = countBranches(step.rest);

@@ -1,10 +1,35 @@
 import { FALSE, fromInteger, TRUE, type Value } from "../../values/index.js";
 import type { Observed } from "../shapes/observed.js";
 import type { Cell, Place } from "../shapes/places.js";
-import { ALWAYS, and, atMost, equals, type Guarded, ifElse, isLiteral, less, literal, NEVER, type Node, not, or, select } from "../terms/index.js";
+import {
+  ALWAYS,
+  and,
+  atMost,
+  equals,
+  type Guarded,
+  ifElse,
+  isLiteral,
+  less,
+  literal,
+  NEVER,
+  type Node,
+  not,
+  or,
+  select,
+} from "../terms/index.js";
 import { boundsOf, functionOf, itemsOf, membersOf, NO_MEMBERS, numberOf, storable } from "../values/access.js";
 import type { Run } from "../values/run.js";
-import { boolean, integer, mixed, NOTHING, optionsOf, type Single, type Symbolic, set, table } from "../values/symbolic.js";
+import {
+  boolean,
+  integer,
+  mixed,
+  NOTHING,
+  optionsOf,
+  type Single,
+  type Symbolic,
+  set,
+  table,
+} from "../values/symbolic.js";
 
 export type Writes = Map<Cell, Node>;
 
@@ -29,7 +54,10 @@ export class StoredValue {
     const { shape, atomTags, functionTag, setTag, bits } = place;
     const tag = this.#read(place.tag);
     const is = (code: number): Node => equals(tag, literal(code));
-    const options: Guarded<Single>[] = [...atomTags].map(([atom, code]) => ({ guard: is(code), value: run.constant(atom) }));
+    const options: Guarded<Single>[] = [...atomTags].map(([atom, code]) => ({
+      guard: is(code),
+      value: run.constant(atom),
+    }));
     if (shape.low <= shape.high)
       options.unshift({ guard: atMost(tag, literal(shape.high)), value: integer(run, tag, shape.low, shape.high) });
     if (functionTag !== undefined) options.push({ guard: is(functionTag), value: this.#table(is(functionTag)) });
@@ -58,7 +86,9 @@ export class StoredValue {
       this.#parts.set(key, part);
       entries.set(key, { guard, value: part.value });
     }
-    const isTuple = [...entries].every(([key, { guard }], at) => guard === ALWAYS && key === fromInteger(this.run.heap, at + 1));
+    const isTuple = [...entries].every(
+      ([key, { guard }], at) => guard === ALWAYS && key === fromInteger(this.run.heap, at + 1),
+    );
     return table(this.run, entries, isTuple ? literal(entries.size) : length);
   }
 
@@ -99,7 +129,10 @@ export class StoredValue {
   }
 
   #checkedNumber(value: Single): Node {
-    const { run, place: { shape } } = this;
+    const {
+      run,
+      place: { shape },
+    } = this;
     const [number, { low, high }] = [numberOf(run, value), boundsOf(run, value)];
     const isBelow = low < shape.low ? less(number, literal(shape.low)) : NEVER;
     this.#misfit(or(isBelow, high > shape.high ? less(literal(shape.high), number) : NEVER), value);
@@ -128,7 +161,10 @@ export class StoredValue {
   }
 
   #storeSet({ guard: isUsed, value }: Guarded<Symbolic>, writes: Writes): void {
-    const { run, place: { bits } } = this;
+    const {
+      run,
+      place: { bits },
+    } = this;
     const members = isUsed === NEVER ? NO_MEMBERS : run.under(isUsed, () => membersOf(run, value));
     members.forEach((guard, element) => {
       if (bits.has(element)) return;

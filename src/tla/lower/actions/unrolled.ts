@@ -41,16 +41,32 @@ export class UnrolledSpec {
     this.dropped = addCell(this.cells, 0, spec.actionConstraints.length);
     this.variables = this.places.map((place) => new StoredValue(run, place));
     this.#stores = shapes.map(() => new Map());
-    const expressions = new Expressions(run, evaluator, { depth, enabled: (term, frame) => enabled(term, frame, this.#options) });
+    const expressions = new Expressions(run, evaluator, {
+      depth,
+      enabled: (term, frame) => enabled(term, frame, this.#options),
+    });
     const next = this.places.map((place) => new StoredValue(run, place, true).value);
-    this.#frame = expressions.frame(this.variables.map(({ value }) => value), next);
-    this.#options = { expressions, context: this.#frame.context, depth, countsWitnesses: options.countsWitnesses === true };
+    this.#frame = expressions.frame(
+      this.variables.map(({ value }) => value),
+      next,
+    );
+    this.#options = {
+      expressions,
+      context: this.#frame.context,
+      depth,
+      countsWitnesses: options.countsWitnesses === true,
+    };
   }
 
   /** Unrolls one of `Machine.instances`. */
   action(term: Term): Step {
     const solver = new Solver(this.#options);
-    const end = (frame: Frame): Step => solver.after(frame, () => this.#writesOf(frame), (writes) => ({ kind: "end", writes }));
+    const end = (frame: Frame): Step =>
+      solver.after(
+        frame,
+        () => this.#writesOf(frame),
+        (writes) => ({ kind: "end", writes }),
+      );
     return withSpan(term.expr.span, () => solver.solve(term, this.#frame.now, end));
   }
 

@@ -56,7 +56,7 @@ export class Observed {
     if (!isExplicit(heap, value)) throw tooLarge();
     const kind = kindOf(heap, value);
     if (kind === "integer") this.#addInteger(toInteger(heap, value));
-    else if (kind === "set") this.#addElements(elementsOf(heap, value));
+    else if (kind === "set") this.addElements(elementsOf(heap, value));
     else if (kind !== "function") this.#addTo(this.#atoms, value);
     else {
       const [keys, values] = [keysOf(heap, value), valuesOf(heap, value)];
@@ -69,17 +69,19 @@ export class Observed {
   include({ low, high, atoms, elements, entries, isSequence }: Shape): void {
     if (low <= high) for (const bound of [low, high]) this.#addInteger(bound);
     for (const atom of atoms) this.#addTo(this.#atoms, atom);
-    if (elements !== undefined) this.#addElements(elements);
+    if (elements !== undefined) this.addElements(elements);
     if (entries === undefined) return;
-    const isTuple = entries.every(({ key, isOptional }, at) => !isOptional && key === fromInteger(this.tally.heap, at + 1));
+    const isTuple = entries.every(
+      ({ key, isOptional }, at) => !isOptional && key === fromInteger(this.tally.heap, at + 1),
+    );
     const required = entries.flatMap(({ key, isOptional }) => (isOptional ? [] : [key]));
     this.#addDomain(required, isSequence || isTuple);
     for (const { key, shape } of entries) this.#at(key).include(shape);
   }
 
-  /** Returns the part at a path of keys, if a value had it. */
-  find(path: readonly Value[]): Observed | undefined {
-    return path.reduce<Observed | undefined>((part, key) => (part ? part.#entries.get(key) : undefined), this);
+  /** Returns the part at a key, if a value had it. */
+  find(key: Value): Observed | undefined {
+    return this.#entries.get(key);
   }
 
   shape(): Shape {
@@ -113,7 +115,7 @@ export class Observed {
     this.#high = Math.max(this.#high, number);
   }
 
-  #addElements(elements: readonly Value[]): void {
+  addElements(elements: readonly Value[]): void {
     this.#elements ??= new Set();
     for (const element of elements) this.#addTo(this.#elements, element);
   }
@@ -142,7 +144,8 @@ function tooLarge(): Unsupported {
 function roomAfter(heap: Heap, value: Value, room: number): number {
   if (room < 0 || !isExplicit(heap, value)) return -1;
   const kind = kindOf(heap, value);
-  if (kind !== "set" && kind !== "function") return room - 1 - (kind === "string" ? textOf(heap, value).length >> 4 : 0);
+  if (kind !== "set" && kind !== "function")
+    return room - 1 - (kind === "string" ? textOf(heap, value).length >> 4 : 0);
   const parts = kind === "set" ? elementsOf(heap, value) : [...keysOf(heap, value), ...valuesOf(heap, value)];
   return parts.reduce((rest, part) => roomAfter(heap, part, rest), room - 1);
 }

@@ -54,7 +54,8 @@ const MAX_CELLS = 4096;
 
 export function addCell(cells: Cell[], low: number, high: number): Cell {
   const cell = { slot: low < high ? cells.length : -1, low, high };
-  if (low < high && cells.push(cell) > MAX_CELLS) throw new Unsupported(`a state of more than ${MAX_CELLS} parts`, undefined);
+  if (low < high && cells.push(cell) > MAX_CELLS)
+    throw new Unsupported(`a state of more than ${MAX_CELLS} parts`, undefined);
   return cell;
 }
 

@@ -43,8 +43,8 @@ export class Sample {
     this.#actionConstraints = machine.actionConstraints();
   }
 
-  /** Returns the values of all initial states in a row, with repetitions. */
-  listInitial(): Int32Array {
+  /** Returns the values of all initial states in a row, with repetitions. The claims must hold in them. */
+  listInitial(claims: readonly Predicate[]): Int32Array {
     const { now } = this.#machine;
     const values: Value[] = [];
     let count = 0;
@@ -52,6 +52,8 @@ export class Sample {
       state: () => {
         if (++count % 1024 === 0) this.#poll();
         if (values.length > MAX_INITIAL_VALUES) throw new Unsupported("so many initial states", undefined);
+        for (const claim of claims)
+          if (!claim()) throw new Unsupported("a false claim about initial states", undefined);
         for (let at = 0; at < now.length; at++) {
           const value = now[at] as Value;
           if (count === 1 || value !== values[values.length - now.length]) this.variables[at]?.add(value);

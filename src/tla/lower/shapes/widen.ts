@@ -46,7 +46,8 @@ export function withMargins(heap: Heap, shape: Shape, failures: number): Shape {
   const entries = shape.entries?.map((entry) => ({ ...entry, shape: withMargins(heap, entry.shape, failures) }));
   const last = shape.isSequence ? entries?.at(-1) : undefined;
   if (entries !== undefined && last !== undefined && entries.length > 1)
-    for (let added = 0; added < failures; added++) entries.push({ ...last, key: fromInteger(heap, entries.length + 1) });
+    for (let added = 0; added < failures; added++)
+      entries.push({ ...last, key: fromInteger(heap, entries.length + 1) });
   return { ...shape, ...widerRange(shape, failures), entries };
 }
 
