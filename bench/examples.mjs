@@ -8,7 +8,7 @@ import { inCopyOf, runTlc } from "./tlc.mjs";
 
 const MAX_SECONDS = 1800;
 
-/** Each group has a geometric mean of its own. A model is its module, its configuration and its number of states. */
+/** Each group has a geometric mean of its own. A model is its module, configuration, states, and perhaps a name. */
 const groups = {
   safety: [
     ["btree/btree", "btree", 374_727],
@@ -26,36 +26,53 @@ const groups = {
     ["allocator/AllocatorImplementation", "AllocatorImplementation", 17_701],
     ["CoffeeCan/CoffeeCan", "CoffeeCan1000Beans", 501_500],
   ],
+  long: [
+    ["dijkstra-mutex/DijkstraMutex.toolbox/Safety-4-processors/MC", "MC", 33_288_512, "DijkstraMutex"],
+    ["Bakery-Boulangerie/MCBoulanger", "MCBoulanger", 7_866_982],
+    ["SlushProtocol/Slush", "SlushMedium", 9_886_336],
+    ["KeyValueStore/MCKVS", "MCKVSSafetySmall", 3_409_605],
+    ["bosco/bosco", "bosco", 1_072_452],
+  ],
 };
 
 export const examples = Object.entries(groups).flatMap(([group, models]) =>
-  models.map(([path, name, states]) => ({ name, group, path: join("specifications", path), states })),
+  models.map(([path, config, states, name = config]) => ({
+    name,
+    config,
+    group,
+    long: group === "long",
+    path: join("specifications", path),
+    states,
+  })),
 );
 
 /** Returns the first file of these models that the clone lacks. */
 export function missingFile(clone, models) {
-  const files = models.flatMap(({ path, name }) => [`${path}.tla`, join(dirname(path), `${name}.cfg`)]);
+  const files = models.flatMap(({ path, config }) => [`${path}.tla`, join(dirname(path), `${config}.cfg`)]);
   return files.map((file) => join(clone, file)).find((file) => !existsSync(file));
 }
 
 /**
- * Runs a model with one worker: under Everystep, then under TLC, in each round.
+ * Runs a model with one worker: under Everystep, then under TLC or another build, in each round.
  *
- * @param {{ root: string, clone: string, jar: string, community?: string }} paths all absolute
+ * @param {{ root: string, clone: string, jar?: string, community?: string, against?: string }} paths all absolute
  */
-export function inPairs(model, { root, clone, jar, community }, rounds, report) {
-  const job = { module: basename(model.path), config: model.name, workers: 1, seconds: MAX_SECONDS };
+export function inPairs(model, { root, clone, jar, community, against }, rounds, report) {
+  const job = { module: basename(model.path), config: model.config, workers: 1, seconds: MAX_SECONDS };
   const folder = join(clone, dirname(model.path));
   const contenders = [
     { name: "Everystep", run: () => checkModule(root, folder, job) },
-    { name: "TLC", run: () => inCopyOf(folder, (cwd) => runTlc({ jar, community }, cwd, job)) },
+    against === undefined
+      ? { name: "TLC", run: () => inCopyOf(folder, (cwd) => runTlc({ jar, community }, cwd, job)) }
+      : { name: "other build", run: () => checkModule(against, folder, job) },
   ];
   return inTurns(model, contenders, rounds, report);
 }
 
 /** Returns the table of the pairs, and a line for each group. */
 export function pairsTable(results) {
-  const head = ["model", "states", "processor s", "TLC", "× our time", "peak MB", "TLC", "× our memory"];
+  const other = results[0].outcomes[1].name;
+  const head = ["model", "states", "processor s", other, "× our time", "peak MB", other, "× our memory"];
   const rows = results.map(({ model, outcomes }) => {
     const [ours, tlc] = outcomes;
     const seconds = outcomes.map(({ skipped, processor }) => skipped?.split("\n")[0] ?? processor?.toFixed(2));

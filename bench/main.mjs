@@ -6,7 +6,7 @@ import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { examples, inPairs, missingFile, pairsTable } from "./examples.mjs";
-import { models } from "./models.mjs";
+import { models, reducedModels } from "./models.mjs";
 import { largestModule } from "./modules.mjs";
 import { ours } from "./ours.mjs";
 import { clear, isInstalled, peers } from "./peers.mjs";
@@ -26,6 +26,8 @@ npm run bench -- --tla                     Everystep on these TLA+ versions too
 npm run bench -- --tlc tla2tools.jar --examples FOLDER --community MODULES
                                            instead: twelve models of a clone of tlaplus/Examples, under both;
                                            MODULES is the jar of tlaplus/CommunityModules, or its folder modules/
+npm run bench -- --against CLONE --examples FOLDER --long
+                                           these and five long ones, beside another built clone of Everystep
 npm run bench -- --json bench.json         the figures for programs as well
 npm run bench -- --write bench/README.md   puts the tables between the two marks in this file`;
 
@@ -41,26 +43,29 @@ const options = {
   tlc: { type: "string" },
   tla: { type: "boolean", default: false },
   examples: { type: "string" },
+  against: { type: "string" },
   community: { type: "string" },
   json: { type: "string" },
   write: { type: "string" },
 };
 
 async function main(given) {
-  const { help, only, runs, long, tlc: jar, examples: clone, community, json, write } = given;
+  const { help, only, runs, long, tlc: jar, examples: clone, community, against, json, write } = given;
   if (help) {
     console.log(usage);
     return;
   }
   const rounds = Number(runs);
   if (!Number.isInteger(rounds) || rounds < 1) throw new UsageError("--runs takes a number from 1 on");
-  const known = clone === undefined ? models : examples;
+  const known = clone === undefined ? [...models, ...reducedModels] : examples;
   const chosen = known.filter((model) => (long || !model.long) && isNamed(model, only));
   if (chosen.length === 0) throw new UsageError(`no such model; there are ${known.map(({ name }) => name).join("; ")}`);
-  if (clone !== undefined && jar === undefined) throw new UsageError("--examples needs --tlc");
+  if (clone !== undefined && (jar === undefined) === (against === undefined))
+    throw new UsageError("--examples needs either --tlc or --against");
+  if (clone === undefined && against !== undefined) throw new UsageError("--against needs --examples");
   if (clone === undefined && community !== undefined) throw new UsageError("--community needs --examples");
   if (clone !== undefined && write !== undefined) throw new UsageError("--write cannot be used with --examples");
-  const absent = [jar, community].find((path) => path !== undefined && !existsSync(path));
+  const absent = [jar, community, against].find((path) => path !== undefined && !existsSync(path));
   const missing = absent ?? (clone === undefined ? undefined : missingFile(clone, chosen));
   if (missing !== undefined) throw new UsageError(`there is no file ${missing}`);
   if (jar !== undefined && !isInstalled("java")) throw new UsageError("--tlc needs java on the PATH");
@@ -81,8 +86,8 @@ async function measureModels(chosen, rounds, { only, peers: wanted, tla, tlc: ja
     const contenders = [
       ...ours(root, model),
       ...peers(root, model, wanted),
-      ...(tla ? oursOnModule(root, model) : []),
-      ...(jar ? tlc(root, model, resolve(jar)) : []),
+      ...(tla && !model.isReduced ? oursOnModule(root, model) : []),
+      ...(jar && !model.isReduced ? tlc(root, model, resolve(jar)) : []),
     ];
     results.push({ model, outcomes: await inTurns(model, contenders, rounds, report) });
     clear();
@@ -92,8 +97,11 @@ async function measureModels(chosen, rounds, { only, peers: wanted, tla, tlc: ja
   return { parts, results, module };
 }
 
-async function measureExamples(chosen, rounds, { examples: clone, tlc: jar, community }) {
-  const paths = { root, clone: resolve(clone), jar: resolve(jar), community: community && resolve(community) };
+async function measureExamples(chosen, rounds, given) {
+  const [clone, jar, community, against] = [given.examples, given.tlc, given.community, given.against].map(
+    (path) => path && resolve(path),
+  );
+  const paths = { root, clone, jar, community, against };
   const results = [];
   for (const model of chosen) results.push({ model, outcomes: await inPairs(model, paths, rounds, report) });
   return { parts: [pairsTable(results)], results };

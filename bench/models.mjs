@@ -18,6 +18,7 @@
  * @property {Record<string, string>} [claims] further claims by their kind, each checked in a run of its own
  * @property {boolean} [isInductive] measure `induct`; `states` are the type-correct ones that satisfy the invariant
  * @property {boolean} [reference] also measure the reference interpreter
+ * @property {boolean} [isReduced] measure `--reduce`; the numbers are those of the reduced search
  * @property {string} [memory] the value of `--memory`
  * @property {boolean} [long] only with `--long`: takes minutes or most of the memory
  */
@@ -287,5 +288,41 @@ export const models = [
     peers: [],
     memory: "16g",
     long: true,
+  },
+];
+
+const reduced = { isReduced: true, workers: [1], peers: [], source: "Everystep" };
+
+/** @type {readonly Model[]} */
+export const reducedModels = [
+  {
+    ...dij,
+    ...reduced,
+    name: "dij N = 4 --reduce",
+    constants: { N: 4 },
+    states: 725_464,
+    steps: 3_573_224,
+    depth: 60,
+    peers: ["spin-reduced"],
+  },
+  {
+    ...reduced,
+    name: "ring N = 20 --reduce",
+    spec: "bench/models/ring.steps",
+    invariant: "OneLeader",
+    constants: { N: 20 },
+    states: 162,
+    steps: 161,
+    depth: 162,
+  },
+  {
+    ...reduced,
+    name: "pipeline N = 20 --reduce",
+    spec: "bench/models/pipeline.steps",
+    invariant: "Trivial",
+    constants: { N: 20 },
+    states: 421,
+    steps: 420,
+    depth: 421,
   },
 ];

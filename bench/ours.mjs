@@ -15,6 +15,7 @@ export function ours(root, model) {
   const values = Object.entries(constants).flatMap(([constant, value]) => ["--const", `${constant}=${value}`]);
   const action = isInductive ? ["induct"] : ["check", "--no-symmetry"];
   const args = [builtCommand(root), ...action, spec, ...values, "--format", "json", "--claim", invariant];
+  if (model.isReduced) args.push("--reduce");
   if (memory !== undefined) args.push("--memory", memory);
   const contender = (name, ...options) => ({
     name,
