@@ -188,10 +188,26 @@ export const rows: Readonly<Record<string, Row>> = {
   "tla/service": { folders: ["base", "tla/syntax", "tla/library", "tla/modules"] },
   /** What `everystep tlc` needs to know of a model. */
   "tla/tlc": { folders: [...tla, "search", "tla/evaluate", "tla/engine", "tla/temporal"] },
+  /** Translates TLA+ to the typed IR, and compiles that. */
+  "tla/lower": {
+    folders: [
+      ...compiler,
+      "typed/compiler",
+      "typed/compiler/steps",
+      "typed/compiler/values",
+      "tla/core",
+      "tla/values",
+      "tla/library",
+      "tla/evaluate",
+      "tla/engine",
+      "tla/temporal",
+    ],
+  },
   /** The entry point `everystep/tla`, and TLA+ as a `Language`. */
   tla: {
     folders: [
       ...tla,
+      "tla/lower",
       "engine/abi",
       "tla/syntax",
       "tla/engine",
