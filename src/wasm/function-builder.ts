@@ -175,6 +175,12 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     return this;
   }
 
+  /** Stores the vector on the stack at the address below it. */
+  vectorStore(): this {
+    this.#bytes.all([0xfd, 0x0b, 3, 0]);
+    return this;
+  }
+
   call(callee: Callee): this {
     return this.#writeIndexed(0x10, callee.index);
   }

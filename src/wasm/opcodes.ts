@@ -109,12 +109,17 @@ export type MemoryAccess = keyof typeof memory;
 
 /** Instructions on 128-bit vectors, after the prefix 0xfd. */
 export const vector = {
+  "i32x4.splat": 0x11,
   "i64x2.splat": 0x12,
   "v128.and": 0x4e,
   "v128.or": 0x50,
+  "v128.xor": 0x51,
   "i8x16.bitmask": 0x64,
   "i8x16.narrow_i16x8_s": 0x65,
   "i16x8.narrow_i32x4_s": 0x85,
+  "i32x4.shr_u": 0xad,
+  "i32x4.add": 0xae,
+  "i32x4.mul": 0xb5,
   "i64x2.eq": 0xd6,
 } as const;
 export type Vector = keyof typeof vector;

@@ -41,7 +41,7 @@ export class Orbits {
   /** The identity comes first. */
   readonly group: readonly Permutation[];
   readonly #heap: Heap;
-  readonly #hashes: ImageHashes;
+  readonly hashes: ImageHashes;
   /** Indices of the permutations whose images may still be the least. */
   readonly #candidates: Int32Array;
   readonly #single = new Int32Array(1);
@@ -72,7 +72,7 @@ export class Orbits {
   private constructor(heap: Heap, others: readonly Permutation[]) {
     this.group = [new Permutation([]), ...others];
     this.#heap = heap;
-    this.#hashes = new ImageHashes(heap, this.group);
+    this.hashes = new ImageHashes(heap, this.group);
     this.#sets = new SetImages(heap, this.group);
     this.#candidates = new Int32Array(this.group.length);
   }
@@ -80,9 +80,9 @@ export class Orbits {
   /** True if some permutation changes the value. */
   isMoved(value: Value): boolean {
     const { group } = this;
-    if (!this.#hashes.hasModelValues(value)) return false;
-    const { table } = this.#hashes;
-    const row = this.#hashes.rowOf(value);
+    if (!this.hashes.hasModelValues(value)) return false;
+    const { table } = this.hashes;
+    const row = this.hashes.rowOf(value);
     for (let at = 1; at < group.length; at++) if (table[row + at] !== table[row]) return true;
     return group.some((permutation) => permute(this.#heap, value, permutation) !== value);
   }
@@ -136,10 +136,10 @@ export class Orbits {
   }
 
   #keepLeastHashes(value: Value, variable: number, count: number): number {
-    if (!this.#hashes.hasModelValues(value)) return count;
+    if (!this.hashes.hasModelValues(value)) return count;
     const candidates = this.#candidates;
-    const { table } = this.#hashes;
-    const row = this.#isLargeSet(value) ? this.#hashes.rowOfSet(value, variable) : this.#hashes.rowOf(value);
+    const { table } = this.hashes;
+    const row = this.#isLargeSet(value) ? this.hashes.rowOfSet(value, variable) : this.hashes.rowOf(value);
     let least = 0x7fff_ffff;
     let kept = 0;
     for (let at = 0; at < count; at++) {
