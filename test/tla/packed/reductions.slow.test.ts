@@ -107,6 +107,8 @@ describe("SYMMETRY", () => {
     "a name in a LET": `Next == LET q == X IN \\E p \\in P : (p = q => \\A r \\in P : n[r] = 0) /\\ Inc(p) Inv == TRUE`,
     "a constant CHOOSE": `${ANY} First == CHOOSE p \\in P : TRUE Inv == n[First] < 3`,
     "a CHOOSE in an action": `Next == Inc(CHOOSE p \\in P : n[p] < 3) \\/ \\E p \\in P : n[p] = 0 /\\ Inc(p) Inv == TRUE`,
+    "a field in which the candidates of a CHOOSE differ": `${ANY}
+      Inv == (CHOOSE r \\in {[a |-> p, Inc |-> n[p]] : p \\in P} : TRUE).Inc < 3`,
     "a result of a recursive function that is known already": `${ANY}
       Top[p \\in P, k \\in Nat] == IF k > 0 THEN Top[p, k - 1] ELSE IF p = X THEN 2 ELSE 3
       Inv == \\A p \\in P : n[p] <= Top[p, 1]`,

@@ -26,7 +26,11 @@ const MAX_INTEGER = 2 ** 30 - 1;
  *
  * @throws Unsupported
  */
-export function representativeOf({ machine, layout, places: all }: LoweredCode): (context: ModuleContext) => Callee {
+export function representativeOf({
+  machine,
+  layout,
+  places: all,
+}: Pick<LoweredCode, "machine" | "layout" | "places">): (context: ModuleContext) => Callee {
   const orbits = present(Orbits.of(machine));
   const span = machine.spec.symmetry?.span;
   if (orbits.group.length * 32 * layout.words > MAX_TABLE)

@@ -1,0 +1,67 @@
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { check } from "../../../src/check/check.js";
+import { comparable, modelOf } from "../packed/modules.js";
+
+afterEach(() => vi.unstubAllEnvs());
+
+const CONFIG = "CONSTANTS a = a b = b c = c u = u v = v none = none SYMMETRY Perms CHECK_DEADLOCK FALSE INVARIANT Inv";
+const HEAD = `CONSTANTS a, b, c, u, v, none
+  P == {a, b, c}
+  V == {u, v}
+  Perms == Permutations(P) \\cup Permutations(V)`;
+
+/** Returns the result with lowering, which must be that of the evaluator without its shortcuts. */
+async function checkLowered(body: string, config = "") {
+  const run = (off: string, force: string) => {
+    vi.stubEnv("EVERYSTEP_OFF", off).stubEnv("EVERYSTEP_FORCE", force);
+    return check(modelOf(`${HEAD}\n${body}`, `${CONFIG} ${config}`), { continue: true });
+  };
+  const result = await run("", "lowering");
+  expect(comparable(result)).toEqual(comparable(await run("lowering,known-images,chosen-fields", "")));
+  return result;
+}
+
+describe("the verification of a lowered SYMMETRY", () => {
+  const counters = (definitions: string): string => `VARIABLE n
+    Init == n = [p \\in P |-> 0]
+    Inc(p) == n[p] < 3 /\\ n' = [n EXCEPT ![p] = @ + 1]
+    Pairs == {[a |-> p, n |-> n[p]] : p \\in P}
+    ${definitions.includes("Next ==") ? "" : "Next == \\E p \\in P : Inc(p)"}
+    ${definitions.includes("Inv ==") ? "" : "Inv == TRUE"}
+    ${definitions}`;
+
+  test.each([
+    ["a violation", "Inv == {n[p] : p \\in P} # {1, 2, 3}"],
+    ["a model value that is not permuted", "Inv == \\A p \\in P : n[p] # none"],
+    ["a CHOOSE of numbers", "Inv == (CHOOSE k \\in 0..3 : \\E p \\in P : n[p] = k) < 4"],
+    ["a CHOOSE with one candidate", "Inv == \\A p \\in P : p = CHOOSE q \\in P : q = p /\\ n[q] = n[p]"],
+    ["a field that all candidates share", "Inv == (CHOOSE r \\in Pairs : \\A p \\in P : n[p] <= r.n).n < 4"],
+  ])("allows %s", async (_, definitions) => {
+    const { engine, counts } = await checkLowered(counters(definitions));
+    expect([engine.isLowered, counts.states]).toEqual([true, 20]);
+  });
+
+  // `Alone(p)` is false of all representatives for two of the three members.
+  const ALONE = "Alone(p) == n[p] = 3 /\\ \\A q \\in P \\ {p} : n[q] = 0";
+  test.each([
+    ["a name", "Inv == ~Alone(X)"],
+    ["a name in a set", "Inv == \\A p \\in {X} : ~Alone(p)"],
+    ["a name in a membership", "Inv == \\A p \\in P : Alone(p) => <<p>> \\notin Seq({X})"],
+    ["a name in an infinite set", "Inv == \\A p \\in P : Alone(p) => <<p>> \\in {s \\in Seq(P) : s[1] # X}"],
+    ["a name in a constant function", "F[p \\in P] == p = X Inv == \\A p \\in P : F[p] => ~Alone(p)"],
+    ["a name in the set of an action", "Next == \\E p \\in P \\ {X} : Inc(p)"],
+    ["a name in a guard", "Next == \\E p \\in P : (p # X \\/ n[p] < 2) /\\ Inc(p)"],
+    ["the text of a value", 'Inv == \\A p \\in P : ToString(p) = "X" => ~Alone(p)'],
+    ["a constant CHOOSE", "Inv == ~Alone(CHOOSE p \\in P : TRUE)"],
+    ["a CHOOSE", "Inv == ~Alone(CHOOSE p \\in P : n[p] \\in {0, 3} \\/ \\A q \\in P : n[q] \\in {1, 2})"],
+    ["a field of a CHOOSE", "Inv == ~Alone((CHOOSE r \\in Pairs : TRUE).a)"],
+    ["a number in a field of a CHOOSE", "Inv == (CHOOSE r \\in Pairs : TRUE).n < 3"],
+    ["a constraint", "Low == ~Alone(X)", "CONSTRAINT Low"],
+    ["a claim about steps", "Still == [][~Alone(X)']_n", "PROPERTY Still"],
+  ])("finds it broken by %s", async (_, definitions, config = "") => {
+    for (const name of definitions.includes("X") ? ["a", "b"] : ["a"]) {
+      const { findings } = await checkLowered(counters(`${ALONE} ${definitions.replaceAll("X", name)}`), config);
+      expect(findings.map(({ kind }) => kind)).toContain("symmetry broken");
+    }
+  });
+});
