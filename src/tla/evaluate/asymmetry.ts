@@ -28,11 +28,15 @@ const SYMMETRIC_OPERATORS = new Set(
    FoldRight LongestCommonPrefix SelectInSubSeq SelectLastInSubSeq ApaFoldSeqLeft`.split(/\s+/),
 );
 
+export function isSymmetricNative(module: string, name: string): boolean {
+  return SYMMETRIC_MODULES.has(module) || SYMMETRIC_OPERATORS.has(name);
+}
+
 /** Like `nativeOf`. Any other operator counts an event if it receives or returns a model value. */
 export function watchedNative(module: string, name: string, { watch, heap }: Runtime): Native | undefined {
   const found = nativeOf(module, name);
   if (watch === undefined || found === undefined) return found;
-  if (SYMMETRIC_MODULES.has(module) || SYMMETRIC_OPERATORS.has(name)) return found;
+  if (isSymmetricNative(module, name)) return found;
   const isSuspect = (value: unknown): boolean => typeof value === "number" && mayHaveModelValues(heap, value);
   return {
     ...found,

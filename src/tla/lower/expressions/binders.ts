@@ -1,6 +1,8 @@
 import type { Binder } from "../../core.js";
 import { part, type Scope, type Term, type TermOf } from "../../evaluate/index.js";
-import { equals, type Guarded, literal, not } from "../terms/index.js";
+import type { Value } from "../../values/index.js";
+import { ambiguityOf } from "../symmetry/events.js";
+import { all, equals, type Guarded, literal, type Node, not } from "../terms/index.js";
 import { elementsIn, itemsOf } from "../values/access.js";
 import { combinations, earliest } from "../values/cases.js";
 import type { Run } from "../values/run.js";
@@ -41,15 +43,22 @@ export function scopesOf(binders: readonly Binder[], term: Term, frame: Frame): 
   });
 }
 
-export function choose(term: TermOf<"choose">, frame: Frame): Symbolic {
+/** @param field the name of the only field of the result that is used */
+export function choose(term: TermOf<"choose">, frame: Frame, field?: Value): Symbolic {
   const { run } = frame;
   const { binder, body } = term.expr;
   const candidates: Guarded<Constant>[] = [];
-  const findsNone = run.inTurn(elementsIn(run, rangeOf(binder, term, frame)), ({ guard, value }) => {
+  const elements = elementsIn(run, rangeOf(binder, term, frame));
+  const isRejected = ({ guard, value }: Guarded<Constant>): Node => {
     const fits = run.andThen(guard, () => frame.truth({ expr: body, scope: bind(run, term.scope, binder, value) }));
     candidates.push({ guard: fits, value });
     return not(fits);
-  });
-  run.fail(findsNone);
+  };
+  const { watch } = frame.context.run;
+  if (watch !== undefined && elements.some(({ value }) => watch.isMoved(value.value))) {
+    // An image of the state has the elements in another order, so all are tested.
+    run.fail(all(elements.map(isRejected)));
+    run.fail(ambiguityOf(run.heap, watch, candidates, field));
+  } else run.fail(run.inTurn(elements, isRejected));
   return earliest(run, candidates);
 }

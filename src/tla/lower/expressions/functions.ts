@@ -1,14 +1,14 @@
 import { curried, fieldsOf, formulaOf } from "../../evaluate/functions.js";
 import { is, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { isRecursiveCall, resolve } from "../../evaluate/unfold.js";
-import { elementsOf, tupleDomain, type Value } from "../../values/index.js";
+import { elementsOf, fromString, tupleDomain, type Value } from "../../values/index.js";
 import { ALWAYS, type Guarded, not } from "../terms/index.js";
 import { storable } from "../values/access.js";
 import { casesOf, oneOf } from "../values/cases.js";
 import { contains } from "../values/described.js";
 import { apply, except } from "../values/functions.js";
 import { NOTHING, optionsOf, type Symbolic, table } from "../values/symbolic.js";
-import { bindAll, split } from "./binders.js";
+import { bindAll, choose, split } from "./binders.js";
 import type { Frame } from "./frame.js";
 import { withValues } from "./keys.js";
 import { conditional, meaningOf } from "./names.js";
@@ -52,6 +52,11 @@ export function functionValue(term: TermOf<"function">, frame: Frame): Symbolic 
 }
 
 export function application(term: TermOf<"apply">, frame: Frame): Symbolic {
+  const [chosen, field] = [part(term, term.expr.function), term.expr.key];
+  if (frame.context.run.watch?.comparesFields && is(chosen, "choose") && field.kind === "string") {
+    const name = fromString(frame.run.heap, field.value);
+    return apply(frame.run, choose(chosen, frame, name), frame.run.constant(name));
+  }
   const { head, keys } = curried(term, frame.context);
   return applied(
     head,

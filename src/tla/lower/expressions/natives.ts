@@ -4,6 +4,7 @@ import { part, type TermOf } from "../../evaluate/index.js";
 import { isLazy as staysLazy } from "../../evaluate/sets.js";
 import { nativeOf } from "../../library/index.js";
 import { force, type Value } from "../../values/index.js";
+import { requireSymmetricNative } from "../symmetry/events.js";
 import { ALWAYS, not } from "../terms/index.js";
 import { storable } from "../values/access.js";
 import { tabulated } from "../values/cases.js";
@@ -40,14 +41,18 @@ export function native(term: TermOf<"native">, frame: Frame): Symbolic {
     else values.push(storable(run, frame.value(part(term, expr))));
   });
   if (values.includes(NOTHING)) return run.failed();
-  if (fold !== undefined) return fold(run, operators as [Operator, Operator, Operator], ...values);
+  const watched = (result: Symbolic): Symbolic => {
+    if (frame.context.run.watch !== undefined) requireSymmetricNative(run.heap, term.expr, [...values, result]);
+    return result;
+  };
+  if (fold !== undefined) return watched(fold(run, operators as [Operator, Operator, Operator], ...values));
   const compute = (...operands: Value[]): Value => found.run(frame.context.run.natives, ...operands);
   // It shows an interval by its bounds, and a symbolic set does not tell whether it is one.
   if (key === "TLC!ToString" && staysLazy(part(term, present(args[0])), frame.context))
     throw new Unsupported("`ToString` of a set", span);
-  return (
+  return watched(
     folded(values, frame, compute) ??
-    OPERATIONS[key]?.(run, ...values) ??
-    tabulated(run, values, (...operands) => force(run.heap, compute(...operands)))
+      OPERATIONS[key]?.(run, ...values) ??
+      tabulated(run, values, (...operands) => force(run.heap, compute(...operands))),
   );
 }
