@@ -24,7 +24,7 @@ export interface CompileLoweredOptions {
   readonly initial: Int32Array;
   readonly isProfiled: boolean;
   /** Writes `representative(frame)`, which replaces an unpacked state by the representative of its orbit. */
-  readonly representative?: ((lowered: LoweredCode, context: ModuleContext) => Callee) | undefined;
+  readonly representative?: ((context: ModuleContext) => Callee) | undefined;
 }
 
 /** The result has no sleep sets and no cache of steps: these need one transition for each action of the program. */
@@ -73,7 +73,7 @@ function writeSearch(
   const claims = claimIndicesOf(lowered);
   const evaluation = allocateEvaluation(context, claims);
   const checkStep = writeCheckStep(claims, evaluation)?.checkStep;
-  const representative = options.representative?.(lowered, context);
+  const representative = options.representative?.(context);
   const endings = new Map<number, Callee>();
   const beforeEmit = (transition: number): Callee | undefined =>
     representative

@@ -2,9 +2,11 @@ import { present } from "../../base/present.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { CompileModelOptions, LoweredModel, Lowering, LoweringLimits } from "../../engine/language.js";
 import { resultOrFault } from "../../engine/transition-system.js";
+import { watchOf } from "../engine/checked-machine.js";
 import { Machine, type Predicate } from "../engine/machine.js";
 import { Orbits } from "../engine/orbits.js";
 import type { State } from "../engine/state.js";
+import type { AsymmetryWatch } from "../evaluate/index.js";
 import { fromDatum, toDatum } from "../values/index.js";
 import { UnrolledSpec } from "./actions/unrolled.js";
 import { lowerCode } from "./code.js";
@@ -13,6 +15,7 @@ import { encode, placeOf } from "./shapes/places.js";
 import { Sample } from "./shapes/sample.js";
 import { mapShape, type SavedShapes, type Shape } from "./shapes/shape.js";
 import { pooled, withMargins } from "./shapes/widen.js";
+import { representativeOf } from "./symmetry/representative.js";
 
 const FIRST_DEPTH = 4;
 const MAX_DEPTH = 32;
@@ -25,6 +28,8 @@ export class TlaLowering implements Lowering<State> {
   readonly #machine: Machine;
   readonly #claims: readonly number[];
   readonly #options: CompileModelOptions & LoweringLimits;
+  /** Defined under symmetry reduction: see symmetry/events.ts. */
+  readonly #watch: AsymmetryWatch | undefined;
   readonly #sample: Sample;
   readonly #initial: Int32Array;
   /** The states from which the next walks start. */
@@ -36,12 +41,16 @@ export class TlaLowering implements Lowering<State> {
 
   /** @param claims indices into `Machine.claims` */
   constructor(given: Machine, claims: readonly number[], options: CompileModelOptions & LoweringLimits) {
-    refuseKeys(given, options);
-    this.#machine = new Machine(given.spec, given.heap, { ...given.options, memoises: false });
+    refuseKeys(given);
+    const watch = options.isReduced ? watchOf(present(Orbits.of(given))) : undefined;
+    this.#machine = new Machine(given.spec, given.heap, { ...given.options, memoises: false }, watch);
+    const events = watch?.events ?? 0;
     this.#claims = claims;
     this.#options = options;
     this.#sample = new Sample(this.#machine, this.#poll);
     this.#initial = this.#sample.listInitial(initialClaimsOf(this.#machine, claims));
+    // `Init` need not be symmetric.
+    this.#watch = watch && Object.assign(watch, { events });
     const { length } = given.spec.variables;
     if (this.#initial.length === 0) throw new Unsupported("a spec without variables or initial states", undefined);
     const stride = length * (Math.floor(this.#initial.length / length / STARTS) | 1);
@@ -61,7 +70,8 @@ export class TlaLowering implements Lowering<State> {
     const { maxNodes, isProfiled = false } = this.#options;
     this.#shapes ??= this.#infer();
     const lowered = lowerCode(new UnrolledSpec(machine, this.#shapes, this.#depth, this.#poll), this.#claims, maxNodes);
-    const compiled = compileLowered(lowered, { initial: this.#initial, isProfiled });
+    const representative = this.#watch && representativeOf(lowered);
+    const compiled = compileLowered(lowered, { representative, initial: this.#initial, isProfiled });
     this.#poll();
     const variables = this.#shapes.map((shape) => mapShape(shape, (value) => toDatum(machine.heap, value)));
     return { compiled, shapes: JSON.stringify({ variables, depth: this.#depth } satisfies SavedShapes) };
@@ -133,6 +143,11 @@ export class TlaLowering implements Lowering<State> {
   readonly #poll = (): void => {
     const [warning] = this.#machine.effects.warnings.values();
     if (warning !== undefined) throw new Unsupported("an expression with a warning", warning.span);
+    if (this.#watch?.events)
+      throw new Unsupported(
+        "a spec that names or orders the values of its `SYMMETRY`",
+        this.#machine.spec.symmetry?.span,
+      );
     if (this.#options.isOver()) throw new Unsupported("a spec that takes so long to lower", undefined);
   };
 }
@@ -143,8 +158,8 @@ function initialClaimsOf(machine: Machine, claims: readonly number[]): readonly 
 }
 
 /** A lowered state is identified by all its cells. */
-function refuseKeys({ spec: { view, symmetry }, options }: Machine, { isReduced }: CompileModelOptions): void {
+function refuseKeys({ spec: { view, symmetry }, options }: Machine): void {
   if (view !== undefined) throw new Unsupported("`VIEW`", view.expr.span);
-  if (symmetry !== undefined && (isReduced || options.symmetry !== undefined))
-    throw new Unsupported("`SYMMETRY`", symmetry.expr.span);
+  if (symmetry !== undefined && options.symmetry === "trusted")
+    throw new Unsupported("a trusted `SYMMETRY`", symmetry.expr.span);
 }
