@@ -66,7 +66,10 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
     claims: claims.flatMap(claimOf),
     constraints: constraints.map((each) => ({ ...UNNAMED, predicate: each })),
     done: machine.checksDeadlock ? undefined : writer.expression(ALWAYS),
-    bindings: writer.bindings,
+    // `predicate` can add more.
+    get bindings() {
+      return writer.bindings;
+    },
   };
   const program = { model, constants: [], members: [], labels: [] };
   return { machine, cells, places, dropped, program, layout: layoutOf(program), sizes, predicate };

@@ -18,6 +18,7 @@ import type { LoweredCode } from "./code.js";
 import { contextOf, writeExpand } from "./expand.js";
 import { encodeStates, writeInitial } from "./initial.js";
 import { decode } from "./shapes/places.js";
+import { statePredicatesOf } from "./temporal/graph.js";
 
 export interface CompileLoweredOptions {
   /** The values of all initial states in a row. */
@@ -42,6 +43,7 @@ export function compileLowered(lowered: LoweredCode, options: CompileLoweredOpti
     sites: 0,
     isProfiled: options.isProfiled,
     storage: () => storageOfValues(lowered),
+    statePredicates: statePredicatesOf(lowered),
     write: (target) => writeSearch(lowered, target, table, options),
   };
 }

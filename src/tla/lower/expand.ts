@@ -6,14 +6,12 @@ import { endBranch, onCopy, writeAlternative } from "../../typed/compiler/steps/
 import { evaluateEnabled } from "../../typed/compiler/steps/enabled.js";
 import { unpackSource } from "../../typed/compiler/steps/pack-states.js";
 import { writeStatements } from "../../typed/compiler/steps/statements.js";
-import type { Callee, Code } from "../../wasm/function-builder.js";
+import type { Callee } from "../../wasm/function-builder.js";
 import type { LoweredCode } from "./code.js";
 
 export interface ExpandHooks {
   /** Returns the function that receives the frame of each successor. The expanded state is in the first frame. */
-  readonly beforeEmit?: (transition: number) => Callee | undefined;
-  /** Writes code before the branches of one of `Machine.instances`. */
-  readonly beforeInstance?: (code: Code, instance: number) => void;
+  readonly beforeEmit?: (transition: number, instance: number) => Callee | undefined;
 }
 
 /** Most instances end at their first guard, which costs less than a call. Large functions are slow to compile. */
@@ -59,7 +57,7 @@ function writeInstances(
   instances: readonly number[],
   { machine }: LoweredCode,
   context: ModuleContext,
-  { beforeEmit, beforeInstance }: ExpandHooks,
+  { beforeEmit }: ExpandHooks,
 ): Callee {
   const defined = context.function([], ["i32"]);
   const f = new FunctionContext(context, defined.code, undefined);
@@ -67,9 +65,8 @@ function writeInstances(
   for (const instance of instances) {
     const { transition } = present(machine.instances[instance]);
     const { body } = present(context.model.actions[instance]);
-    beforeInstance?.(f.code, instance);
     context.profiling?.countTried(f.code, transition);
-    writeAlternative(f, { transition, running: undefined, checkStep: beforeEmit?.(transition) }, (branch) =>
+    writeAlternative(f, { transition, running: undefined, checkStep: beforeEmit?.(transition, instance) }, (branch) =>
       onCopy(f, () => writeStatements(body, f, branch, endBranch)),
     );
   }

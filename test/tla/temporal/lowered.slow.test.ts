@@ -1,0 +1,87 @@
+import { afterEach, expect, test, vi } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { check } from "../../../src/check/check.js";
+import type { Outline } from "../../../src/engine/outline.js";
+import { compileTla } from "../../../src/tla/compile.js";
+import { Actors } from "../../../src/tla/temporal/actors.js";
+import { Atoms } from "../../../src/tla/temporal/atoms.js";
+import { comparable, modelOf, statuses } from "../packed/modules.js";
+import { randomTemporalModel } from "./random-temporal.js";
+
+const SEEDS = Number(process.env.TEMPORAL_SEEDS ?? 10);
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
+
+async function checkLowered(model: Outline) {
+  let notLowered: string | undefined;
+  vi.stubEnv("EVERYSTEP_FORCE", "lowering");
+  const result = await check(model, { onProfile: (profile) => ({ notLowered } = profile) });
+  vi.unstubAllEnvs();
+  expect(result.engine.isLowered ?? false).toBe(notLowered === undefined);
+  return { result, notLowered };
+}
+
+/** Expects the verdicts, lassos and findings of the reference engine. */
+async function compare(make: () => Outline) {
+  const { result, notLowered } = await checkLowered(make());
+  expect(comparable(result)).toEqual(comparable(await check(make(), { engine: "reference" })));
+  return { status: statuses(result).Prop, notLowered };
+}
+
+test.each(Array.from({ length: SEEDS }, (_, seed) => seed))("random module %i with fairness", async (seed) => {
+  const files = randomTemporalModel(seed);
+  const file = (name: string) => ({ name, text: present(files[name]) });
+  const findModule = (name: string) => (name === "Abs" ? file("Abs.tla") : undefined);
+  const options = { name: "M.tla", config: file("M.cfg"), findModule, staysInConstraints: true };
+  const { notLowered } = await compare(() => present(compileTla(file("M.tla").text, options).model));
+  if (notLowered !== undefined) expect(notLowered).toContain("`ENABLED` of variables that an instance replaces");
+});
+
+function ring(fairness: string, property: string): Outline {
+  const body = `VARIABLES x, y
+vars == <<x, y>>
+Move(k) == x = k /\\ x' = (k + 1) % 40 /\\ y' = y
+Flip == y' = 1 - y /\\ x' = x
+FlipOrJump == y' = 1 - y /\\ x' \\in {x, 39}
+Jump == y = 1 /\\ x' = 39 /\\ y' = y
+Spec == x = 0 /\\ y = 0 /\\ [][Flip \\/ FlipOrJump \\/ Jump \\/ \\E k \\in 0..39 : Move(k)]_vars /\\ ${fairness}
+Prop == ${property}`;
+  return modelOf(body, "", { config: { name: "M.cfg", text: "SPECIFICATION Spec PROPERTY Prop" } });
+}
+
+test.each([
+  ["\\A k \\in 0..39 : WF_vars(Move(k))", "[]<>(x = 39)", "holds"],
+  ["\\A k \\in 0..37 : WF_vars(Move(k))", "[]<>(x = 39)", "fails"],
+  ["WF_vars(Flip) /\\ SF_vars(Jump)", "<>(x = 39)", "holds"],
+  ["WF_vars(Flip) /\\ WF_vars(Jump)", "<>(x = 39)", "fails"],
+  ["WF_vars(Flip)", "[]<><<FlipOrJump>>_vars", "holds"],
+  ["WF_vars(FlipOrJump)", "<>(x = 39)", "fails"],
+  ["WF_x(FlipOrJump)", "<>(x = 39)", "holds"],
+  ["WF_x(x # 20 /\\ FlipOrJump)", "<>(x = 39)", "fails"],
+])("under %s, %s: %s", async (fairness, property, status) => {
+  expect(await compare(() => ring(fairness, property))).toEqual({ status, notLowered: undefined });
+});
+
+test.each([
+  ["an error in a state", "[]<>(1 \\div (IF x = 30 THEN 0 ELSE 1) = 1)"],
+  ["an error on a step", "[]<><<1 \\div (IF x' = 30 THEN 0 ELSE 1) = 1>>_vars"],
+  ["a warning", "[]<>([<<0>> EXCEPT ![IF x = 30 THEN 2 ELSE 1] = 0] = <<0>>)"],
+])("%s goes back to the evaluator", async (_, property) => {
+  const { notLowered } = await compare(() => ring("WF_vars(Flip)", property));
+  expect(notLowered).toMatch(/does not support .* temporal formula/);
+});
+
+test("the sample finds a wrong atom of states", async () => {
+  vi.spyOn(Atoms.prototype, "code").mockReturnValue(() => true);
+  const { notLowered } = await checkLowered(ring("TRUE", "<>(x = 0)"));
+  expect(notLowered).toContain("disagree about a temporal formula");
+});
+
+test("the sample finds a wrong actor", async () => {
+  vi.spyOn(Actors.prototype, "ofStep").mockReturnValueOnce(1);
+  const { notLowered } = await checkLowered(ring("TRUE", "<>(x = 0)"));
+  expect(notLowered).toContain("disagree about a temporal formula");
+});
