@@ -19,6 +19,7 @@
  * @property {boolean} [isInductive] measure `induct`; `states` are the type-correct ones that satisfy the invariant
  * @property {boolean} [reference] also measure the reference interpreter
  * @property {boolean} [isReduced] measure `--reduce`; the numbers are those of the reduced search
+ * @property {number} [unreducedStates] decides the size of the tables of SPIN
  * @property {string} [memory] the value of `--memory`
  * @property {boolean} [long] only with `--long`: takes minutes or most of the memory
  */
@@ -301,6 +302,7 @@ export const reducedModels = [
     name: "dij N = 4 --reduce",
     constants: { N: 4 },
     states: 725_464,
+    unreducedStates: 33_288_512,
     steps: 3_573_224,
     depth: 60,
     peers: ["spin-reduced"],

@@ -69,12 +69,13 @@ function build(cwd, ...commands) {
  * With partial-order reduction, SPIN gets a version with a process each, and its states are not compared with ours.
  * Hash table and stack never have to grow.
  */
-function spin(root, { spec, constants, states }, search) {
+function spin(root, { spec, constants, ...model }, search) {
   const folder = createBuildFolder();
   const isReduced = !search.includes("-DNOREDUCE");
   const source = join(root, "bench/peers", `${basename(spec, ".steps")}${isReduced ? "_processes" : ""}.pml`);
   const defined = Object.entries(constants).map(([name, value]) => `-D${name}=${value}`);
   build(folder, ["spin", ...defined, "-a", source], ["gcc", "-O3", "-DSAFETY", ...search, "-o", "pan", "pan.c"]);
+  const states = model.unreducedStates ?? model.states;
   const slots = isReduced ? states / 2 : states * 2;
   const args = [`-w${Math.ceil(Math.log2(slots))}`, `-m${Math.min(states, 2_000_000)}`];
   return async () => {
