@@ -43,7 +43,7 @@ export class TlaLowering implements Lowering<State> {
   constructor(given: Machine, claims: readonly number[], options: CompileModelOptions & LoweringLimits) {
     refuseKeys(given);
     const watch = options.isReduced ? watchOf(present(Orbits.of(given))) : undefined;
-    this.#machine = new Machine(given.spec, given.heap, { ...given.options, memoises: false }, watch);
+    this.#machine = new Machine(given.spec, given.heap, { ...given.options, memoises: true }, watch);
     const events = watch?.events ?? 0;
     this.#claims = claims;
     this.#options = options;

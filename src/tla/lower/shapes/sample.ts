@@ -10,8 +10,8 @@ import { Observed, type Tally } from "./observed.js";
 const MAX_INITIAL_VALUES = 1 << 23;
 
 /** Walks end after this much work without a new shape, or in all. A branch counts as 1. */
-const QUIET_WORK = 10_000;
-const MAX_WORK = 50_000;
+const QUIET_WORK = 4000;
+const MAX_WORK = 30_000;
 const WORK_OF_STATE = 10;
 const MAX_BRANCHES = 4096;
 const WALK_STEPS = 200;
