@@ -129,10 +129,10 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
   }
 
   /** The budget grows by half of the time that the first search would need to catch up. */
-  #isOver(): boolean {
+  #isOver(elapsed = this.#elapsed()): boolean {
     const lead = this.#reach - workOf(this.#first.search.counters);
     const credit = lead > 0 ? (lead * this.#firstPace.cost) / 2 : 0;
-    return this.#options.stop() || this.#spent + this.#elapsed() > this.#budget.time + credit;
+    return this.#options.stop() || this.#spent + elapsed > this.#budget.time + credit;
   }
 
   #resume(from: Checkpoint): void {
@@ -166,7 +166,10 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
   #try(): void {
     this.#search();
     if (this.#lowered === undefined || this.#lowered.search.counters.end !== undefined) return;
-    if (this.#loweredPace.time < loweringBudget.trial) return;
+    const { time } = this.#loweredPace;
+    // The first levels are slow in both searches.
+    const mayCatchUp = this.leader === this.#first && time < this.#firstPace.time;
+    if (time < loweringBudget.trial || (mayCatchUp && this.#gain < CLEAR_GAIN && !this.#isOver(time))) return;
     const until = this.#firstPace.time + loweringBudget.trial;
     if (this.#gain < MIN_GAIN) this.#stay(IS_SLOWER);
     else this.#phase = this.#gain >= CLEAR_GAIN ? this.#search : () => this.#compare(until);

@@ -1,0 +1,159 @@
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { type CheckOptions, check } from "../../../src/check/check.js";
+import { loweringBudget } from "../../../src/check/lowered/budget.js";
+import { Pace } from "../../../src/check/lowered/pace.js";
+import { formatJson } from "../../../src/report/formats/json.js";
+import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
+import type { TlaModel } from "../../../src/tla/engine/model.js";
+import { tla } from "../../../src/tla/language.js";
+import { restored, type Saved } from "../../support/checkpoints.js";
+import { Shelf } from "../../support/shelf.js";
+import { ReadyThreads } from "../../support/threads.js";
+import { comparable, modelOf } from "../../tla/packed/modules.js";
+import { checkForced, checkSwitched } from "./both.js";
+
+const GRID = `CONSTANT N VARIABLES x, y, z
+  Init == x = 0 /\\ y = 0 /\\ z = 0
+  Depth == x + y + z
+  X == x < N /\\ x' = x + 1 /\\ UNCHANGED <<y, z>>
+  Y == y < N /\\ y' = y + 1 /\\ UNCHANGED <<x, z>>
+  Z == z < N /\\ z' = z + 1 /\\ UNCHANGED <<x, y>>
+  Never == x > N /\\ x' = 0 /\\ UNCHANGED <<y, z>>
+  Next == X \\/ Y \\/ Z \\/ Never
+  Shallow == Depth # 21
+  Early == [][Depth # 23]_<<x, y, z>>
+  Wrong == Depth = 25 => <<1>>[x] = 1
+  Near == Depth < 27
+  Calm == z' = z \\/ x < 7`;
+const OPEN = "CHECK_DEADLOCK FALSE";
+const grid = (config = OPEN, size = 9, body = GRID) => modelOf(body, `CONSTANT N = ${size} ${config}`);
+
+const defaults = { ...loweringBudget };
+const lowering = present(tla.lowering);
+
+afterEach(() => {
+  Object.assign(loweringBudget, defaults);
+  vi.restoreAllMocks();
+});
+
+/** Lets a search move after a little work, whatever the clock says. Returns why it was not lowered. */
+async function move(config = OPEN, budget: Partial<typeof defaults> = {}, options: CheckOptions = {}) {
+  Object.assign(loweringBudget, { work: 100, wait: Infinity, time: Infinity, trial: Infinity }, budget);
+  let reason: string | undefined;
+  const result = await check(grid(config), { ...options, onProfile: ({ notLowered }) => (reason = notLowered) });
+  expect(comparable(result)).toEqual(comparable(await checkSwitched("OFF", grid(config), options)));
+  expect(result.engine.isLowered === true).toBe(reason === undefined);
+  return reason;
+}
+
+describe("a search", () => {
+  test("moves by itself if it is long", async () => {
+    expect(await move()).toBeUndefined();
+    expect(await move(OPEN, { work: 10_000 })).toContain("too short");
+  });
+
+  test("goes on if the attempt exceeds its budget", async () => {
+    expect(await move(OPEN, { time: -1 })).toContain("took too long");
+    expect(await move(OPEN, { nodes: 3 })).toContain("does not support");
+    expect(await move(OPEN, {}, { memory: 2 ** 26 })).toContain("no memory");
+  });
+
+  test("goes on if lowered code is not faster", async () => {
+    vi.spyOn(Pace.prototype, "cost", "get").mockReturnValue(1);
+    expect(await move(OPEN, { trial: 0 })).toContain("not faster");
+  });
+
+  test("goes on after any exception", async () => {
+    vi.spyOn(tla, "lowering").mockImplementation(() => {
+      throw new TypeError("a bug");
+    });
+    expect(await move()).toBe("of an internal error: a bug");
+  });
+
+  test("keeps its states if it is interrupted while the lowered search is behind", async () => {
+    Object.assign(loweringBudget, { work: 500, wait: Infinity });
+    const controller = new AbortController();
+    vi.spyOn(tla, "lowering").mockImplementation((model, claims, options) => {
+      controller.abort();
+      return lowering(model, claims, { ...options, isOver: () => false });
+    });
+    const { cut, counts, engine } = await check(grid(), { signal: controller.signal });
+    expect([cut?.kind, engine.isLowered, counts.states > 125]).toEqual(["interrupted", undefined, true]);
+  });
+});
+
+test.each([
+  ["an invariant", `${OPEN} INVARIANT Shallow`, "Depth # 21", "Depth # 99"],
+  ["a violation", `${OPEN} INVARIANT Shallow`, "Depth # 21", "Depth # 19"],
+  ["a claim about steps", `${OPEN} PROPERTY Early`, "Depth # 23", "Depth # 99"],
+  ["a step", OPEN, "X == x < N", "X == Depth # 13 /\\ x < N"],
+  ["a deadlock", "", "< N", "< N /\\ Depth # 20"],
+  ["a constraint", `${OPEN} CONSTRAINT Near`, "Depth < 27", "Depth < 22"],
+])("the guard finds code that is wrong at one depth about %s", async (what, config, right, wrong) => {
+  const body = GRID.replaceAll(right, wrong);
+  vi.spyOn(tla, "lowering").mockImplementation((_, claims, options) => {
+    const other = lowering(grid(config, 9, body) as TlaModel, claims, options);
+    return Object.assign(other, { learn: () => {} });
+  });
+  expect(await move(config)).toContain(`disagree about ${what}`);
+  // Without a profile, narrow levels are searched together.
+  expect((await checkForced(() => grid(config))).engine.isLowered).toBeUndefined();
+});
+
+describe("a lowered search", () => {
+  test.each<[string, CheckOptions, string]>([
+    ["INVARIANT Shallow", {}, "fails"],
+    ["PROPERTY Early", {}, "fails"],
+    ["INVARIANT Wrong", {}, "fails"],
+    ["INVARIANT Shallow PROPERTY Early", { continue: true }, "fails"],
+    ["CONSTRAINT Near ACTION_CONSTRAINT Calm", {}, "holds"],
+    ["", { maxStates: 777 }, "incomplete"],
+    ["", { maxDepth: 17 }, "incomplete"],
+  ])("has the result of the evaluator: %s %j", async (config, options, status) => {
+    const result = await checkForced(() => grid(config), options);
+    expect(JSON.parse(formatJson(result, undefined))).toMatchObject({ status, lowered: true });
+  });
+
+  test("leaves it to the evaluator to continue after an error", async () => {
+    expect(await move("INVARIANT Wrong", {}, { continue: true })).toContain("has an error");
+  });
+
+  test("spills to disk", async () => {
+    const { counts, engine, spilled } = await checkSwitched("FORCE", grid(OPEN, 119), {
+      memory: 16 * 2 ** 20,
+      disk: new Shelf(),
+    });
+    expect([counts.states, engine.isLowered, spilled > 0]).toEqual([120 ** 3, true, true]);
+  });
+
+  test("has threads of its own", async () => {
+    const own = new ReadyThreads();
+    const threads = Object.assign(new ReadyThreads(), { fork: () => own });
+    const { counts, engine } = await checkSwitched("FORCE", grid(OPEN, 119), { workers: 2, threads });
+    expect([counts.states, engine.isLowered, own.started]).toEqual([120 ** 3, true, 1]);
+  });
+
+  test("is saved and resumed, or starts again without lowering", async () => {
+    const config = "INVARIANT Shallow";
+    const controller = new AbortController();
+    let saved: Saved | undefined;
+    const keep = ({ head, pieces }: Snapshot): void => {
+      saved = { head: structuredClone(head), bytes: Buffer.concat([...pieces()]) };
+    };
+    let work = 0;
+    vi.spyOn(Pace.prototype, "add").mockImplementation((more) => {
+      work += more;
+      if (work > 30_000) controller.abort();
+    });
+    const keeper = { due: () => false, keep };
+    await checkSwitched("FORCE", grid(config, 29), { continue: true, signal: controller.signal, keeper });
+    const onRestart = vi.fn();
+    const options = () => ({ continue: true, from: restored(present(saved)), onRestart });
+    const resumed = await check(grid(config, 29), options());
+    expect([resumed.counts.states, resumed.engine.isLowered, onRestart.mock.calls]).toEqual([27_000, true, []]);
+    expect(comparable(await checkSwitched("OFF", grid(config, 29), options()))).toEqual(comparable(resumed));
+    expect(onRestart).toHaveBeenCalledOnce();
+    await expect(check(grid(config, 28), options())).rejects.toThrow("another text");
+  });
+});
