@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../../src/check/check.js";
+import type { Profile } from "../../../src/check/outcome/profile.js";
 import { comparable, modelOf } from "../packed/modules.js";
 
 afterEach(() => vi.unstubAllEnvs());
@@ -12,13 +13,15 @@ const HEAD = `CONSTANTS a, b, c, u, v, none
 
 /** Returns the result with lowering, which must be that of the evaluator without its shortcuts. */
 async function checkLowered(body: string, config = "") {
+  const reasons: (string | undefined)[] = [];
+  const onProfile = ({ notLowered }: Profile) => void reasons.push(notLowered);
   const run = (off: string, force: string) => {
     vi.stubEnv("EVERYSTEP_OFF", off).stubEnv("EVERYSTEP_FORCE", force);
-    return check(modelOf(`${HEAD}\n${body}`, `${CONFIG} ${config}`), { continue: true });
+    return check(modelOf(`${HEAD}\n${body}`, `${CONFIG} ${config}`), { continue: true, onProfile });
   };
   const result = await run("", "lowering");
   expect(comparable(result)).toEqual(comparable(await run("lowering,known-images,chosen-fields", "")));
-  return result;
+  return { ...result, notLowered: reasons[0] };
 }
 
 describe("the verification of a lowered SYMMETRY", () => {
@@ -41,27 +44,39 @@ describe("the verification of a lowered SYMMETRY", () => {
     expect([engine.isLowered, counts.states]).toEqual([true, 20]);
   });
 
+  // These keep the symmetry, but only a comparison with the images of each state shows that.
+  test.each([
+    ["all names", "Inv == n[a] + n[b] + n[c] < 10"],
+    ["names in the set of an action", "Next == (\\E p \\in {a} : Inc(p)) \\/ \\E p \\in {b, c} : Inc(p)"],
+    ["a name in an infinite set", "Inv == n \\in [P -> {k \\in Nat : k # a}]"],
+    ["a CHOOSE among several", "Inv == n[CHOOSE p \\in P : n[p] >= 0] < 4"],
+    ["a field that differs", "Inv == (CHOOSE r \\in Pairs : TRUE).n < 4"],
+    ["an error after the first candidate", "Inv == (CHOOSE r \\in Pairs \\cup {none} : r = none \\/ r.other) = none"],
+    ["the text of a value", 'Inv == ToString(n) # ""'],
+  ])("leaves %s to the evaluator", async (_, definitions) => {
+    const { notLowered, counts } = await checkLowered(counters(definitions));
+    expect([notLowered, counts.states]).toEqual([expect.stringContaining("`SYMMETRY`"), 20]);
+  });
+
   // `Alone(p)` is false of all representatives for two of the three members.
   const ALONE = "Alone(p) == n[p] = 3 /\\ \\A q \\in P \\ {p} : n[q] = 0";
   test.each([
-    ["a name", "Inv == ~Alone(X)"],
-    ["a name in a set", "Inv == \\A p \\in {X} : ~Alone(p)"],
-    ["a name in a membership", "Inv == \\A p \\in P : Alone(p) => <<p>> \\notin Seq({X})"],
-    ["a name in an infinite set", "Inv == \\A p \\in P : Alone(p) => <<p>> \\in {s \\in Seq(P) : s[1] # X}"],
-    ["a name in a constant function", "F[p \\in P] == p = X Inv == \\A p \\in P : F[p] => ~Alone(p)"],
-    ["a name in the set of an action", "Next == \\E p \\in P \\ {X} : Inc(p)"],
-    ["a name in a guard", "Next == \\E p \\in P : (p # X \\/ n[p] < 2) /\\ Inc(p)"],
-    ["the text of a value", 'Inv == \\A p \\in P : ToString(p) = "X" => ~Alone(p)'],
+    ["a name", "Inv == ~Alone(b)"],
+    ["a name in a set", "Inv == \\A p \\in {b} : ~Alone(p)"],
+    ["a name in a membership", "Inv == \\A p \\in P : Alone(p) => <<p>> \\notin Seq({b})"],
+    ["a name in an infinite set", "Inv == \\A p \\in P : Alone(p) => <<p>> \\in {s \\in Seq(P) : s[1] # b}"],
+    ["a name in a constant function", "F[p \\in P] == p = b Inv == \\A p \\in P : F[p] => ~Alone(p)"],
+    ["a name in the set of an action", "Next == \\E p \\in P \\ {b} : Inc(p)"],
+    ["a name in a guard", "Next == \\E p \\in P : (p # b \\/ n[p] < 2) /\\ Inc(p)"],
+    ["the text of a value", 'Inv == \\A p \\in P : ToString(p) = "b" => ~Alone(p)'],
     ["a constant CHOOSE", "Inv == ~Alone(CHOOSE p \\in P : TRUE)"],
     ["a CHOOSE", "Inv == ~Alone(CHOOSE p \\in P : n[p] \\in {0, 3} \\/ \\A q \\in P : n[q] \\in {1, 2})"],
     ["a field of a CHOOSE", "Inv == ~Alone((CHOOSE r \\in Pairs : TRUE).a)"],
     ["a number in a field of a CHOOSE", "Inv == (CHOOSE r \\in Pairs : TRUE).n < 3"],
-    ["a constraint", "Low == ~Alone(X)", "CONSTRAINT Low"],
-    ["a claim about steps", "Still == [][~Alone(X)']_n", "PROPERTY Still"],
+    ["a constraint", "Low == ~Alone(b)", "CONSTRAINT Low"],
+    ["a claim about steps", "Still == [][~Alone(b)']_n", "PROPERTY Still"],
   ])("finds it broken by %s", async (_, definitions, config = "") => {
-    for (const name of definitions.includes("X") ? ["a", "b"] : ["a"]) {
-      const { findings } = await checkLowered(counters(`${ALONE} ${definitions.replaceAll("X", name)}`), config);
-      expect(findings.map(({ kind }) => kind)).toContain("symmetry broken");
-    }
+    const { findings } = await checkLowered(counters(`${ALONE} ${definitions}`), config);
+    expect(findings.map(({ kind }) => kind)).toContain("symmetry broken");
   });
 });

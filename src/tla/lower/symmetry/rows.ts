@@ -12,22 +12,27 @@ export function rowBytes(permutations: number): number {
 /** Replaces two hashes on the stack, or two vectors of them, by the hash of the pair. */
 export function writePair(code: Code, type: "i32" | "v128"): Code {
   const own = code.local(type);
-  const constant = (number: number): Code =>
-    type === "i32" ? code.i32(number) : code.i32(number).vector("i32x4.splat");
-  const apply = (name: "add" | "mul" | "shr_u", _pushed: Code): Code =>
+  const apply = (name: "add" | "mul" | "shr_u"): Code =>
     type === "i32" ? code.op(`i32.${name}`) : code.vector(`i32x4.${name}`);
+  const withConstant = (name: "add" | "mul", number: number): void => {
+    code.i32(number);
+    if (type === "v128") code.vector("i32x4.splat");
+    apply(name);
+  };
   const mix = (shift: number): Code => {
-    apply("shr_u", code.tee(own).get(own).i32(shift));
+    code.tee(own).get(own).i32(shift);
+    apply("shr_u");
     return type === "i32" ? code.op("i32.xor") : code.vector("v128.xor");
   };
   code.set(own);
-  apply("mul", constant(0x9e37_79b1));
-  apply("add", code.get(own));
-  apply("add", constant(0x632b_e5ab));
+  withConstant("mul", 0x9e37_79b1);
+  code.get(own);
+  apply("add");
+  withConstant("add", 0x632b_e5ab);
   mix(16);
-  apply("mul", constant(0x85eb_ca6b));
+  withConstant("mul", 0x85eb_ca6b);
   mix(13);
-  apply("mul", constant(0xc2b2_ae35));
+  withConstant("mul", 0xc2b2_ae35);
   return mix(16).release(own);
 }
 
