@@ -4,7 +4,7 @@ import type { Action, Claim, Expr, Model } from "../../typed/ir/ir.js";
 import type { Program } from "../../typed/program/program.js";
 import type { Machine } from "../engine/machine.js";
 import type { Term } from "../evaluate/index.js";
-import { blockOf } from "./actions/statements.js";
+import { blockOf, type Table } from "./actions/statements.js";
 import type { UnrolledSpec } from "./actions/unrolled.js";
 import type { Cell, Place } from "./shapes/places.js";
 import { ALWAYS, ifElse, literal, NEVER, type Node, typeOf, Writer } from "./terms/index.js";
@@ -35,10 +35,11 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
   const { machine, cells, places, dropped } = spec;
   const writer = new Writer(span, maxNodes);
   const predicate = (terms: readonly Term[]): Expr => checked(spec.predicate(terms), writer);
+  const tables: Table[] = [];
   const sizes: number[] = [];
   const actions = machine.instances.map(({ term }): Action => {
     const before = writer.size;
-    const body = blockOf(spec.action(term), writer);
+    const body = blockOf(spec.action(term), writer, tables);
     sizes.push(writer.size - before);
     return { ...UNNAMED, says: undefined, fairness: "none", parameters: [], body };
   });
@@ -60,6 +61,7 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
       role: { kind: "variable" },
       type: typeOf(cell),
     })),
+    constants: tables.map(({ expr }) => ({ ...UNNAMED, type: expr.type, value: expr, inTypes: false })),
     actions,
     // These only give the number of transitions: expand.ts runs the actions.
     steppers: machine.transitions.map((_, action) => ({ kind: "action", action })),
@@ -71,7 +73,7 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
       return writer.bindings;
     },
   };
-  const program = { model, constants: [], members: [], labels: [] };
+  const program = { model, constants: tables.map(({ value }) => value), members: [], labels: [] };
   return { machine, cells, places, dropped, program, layout: layoutOf(program), sizes, predicate };
 }
 
@@ -79,7 +81,6 @@ const EMPTY_MODEL = {
   name: "",
   doc: undefined,
   chosen: undefined,
-  constants: [],
   assumptions: [],
   initialisations: [],
   init: [],

@@ -21,6 +21,8 @@ const FIRST_DEPTH = 4;
 const MAX_DEPTH = 32;
 /** Walks start from about this many initial states. */
 const STARTS = 256;
+/** Of the time that is left. */
+const SHARE_OF_WALKS = 0.35;
 
 /** Finds shapes for the states of a spec, and lowers it for them. See docs/internals/lowering.md. */
 export class TlaLowering implements Lowering<State> {
@@ -113,7 +115,8 @@ export class TlaLowering implements Lowering<State> {
 
   #infer(): readonly Shape[] {
     const machine = this.#machine;
-    this.#sample.walk(this.#starts);
+    const isOver: (share: number) => boolean = this.#options.isOver;
+    this.#sample.walk(this.#starts, () => isOver(SHARE_OF_WALKS));
     this.#starts = [];
     const draft = new UnrolledSpec(machine, this.#observedShapes(), this.#depth, this.#poll);
     for (const { term } of machine.instances) draft.action(term);

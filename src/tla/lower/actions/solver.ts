@@ -7,12 +7,15 @@ import { Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { componentsOf } from "../../evaluate/logic.js";
 import { solvedBy } from "../../evaluate/solved-variables.js";
 import { isRecursiveCall, primed, unfold } from "../../evaluate/unfold.js";
+import { bind } from "../expressions/binders.js";
 import type { Expressions, Frame } from "../expressions/frame.js";
 import { ALWAYS, and, assuming, less, literal, NEVER, type Node, not } from "../terms/index.js";
-import { storable } from "../values/access.js";
+import { membersOf, storable } from "../values/access.js";
+import { contains } from "../values/described.js";
 import { equal } from "../values/equality.js";
 import type { Attempt } from "../values/run.js";
 import type { Symbolic } from "../values/symbolic.js";
+import { pickOf } from "./picks.js";
 import { BLOCKED, countBranches, END, either, hasBranch, type Step } from "./steps.js";
 
 /* Unrolls an action to its branches. Each case follows the one of evaluate/actions.ts or evaluate/assignments.ts. */
@@ -28,6 +31,8 @@ export interface SolverOptions {
   /** That of an action in the evaluator, for its analyses of terms. */
   readonly context: Context;
   readonly countsWitnesses: boolean;
+  /** True if a choice outside guards may become a loop. */
+  readonly hasLoops?: boolean;
   /** See `SavedShapes.depth`. */
   readonly depth: number;
 }
@@ -167,8 +172,13 @@ export class Solver {
 
   #exists(term: TermOf<"exists">, frame: Frame, rest: Rest): Step {
     const { binders, body } = term.expr;
-    const branch = (bind: () => Term["scope"]): Step =>
-      this.after(frame, bind, (scope) => this.#action({ expr: body, scope }, frame, rest));
+    const branch = (scopeOf: () => Term["scope"]): Step =>
+      this.after(frame, scopeOf, (scope) => this.#action({ expr: body, scope }, frame, rest));
+    const [binder] = binders;
+    if (binders.length === 1 && binder?.set !== undefined && !this.#isGuard(term))
+      return this.#choose(part(term, binder.set), frame, (value) =>
+        branch(() => bind(frame.run, term.scope, binder, value)),
+      );
     return this.after(
       frame,
       () => frame.cases(binders, term),
@@ -198,7 +208,7 @@ export class Solver {
     const last: Rest = (at) => rest(at);
     return this.after(
       frame,
-      () => frame.run.map(frame.cases(binders, term), (bind) => ({ expr: body, scope: bind() })),
+      () => frame.run.map(frame.cases(binders, term), (scopeOf) => ({ expr: body, scope: scopeOf() })),
       (cases) => cases.reduceRight((later, { guard, value }) => before(later, guard, value), last)(frame),
     );
   }
@@ -213,11 +223,24 @@ export class Solver {
     const assign = (value: Symbolic): Step => this.#assign(index, storable(run, value), frame, rest);
     if (operator === "equal") return this.after(frame, () => frame.value(part(term, right)), assign);
     const set = part(term, operator === "in" ? right : { kind: "unary", operator: "subsets", operand: right, span });
-    return this.after(
-      frame,
-      () => [...frame.members(set)],
-      (members) => either(members.map(([value, guard]) => this.#if(guard, () => assign(run.constant(value))))),
-    );
+    return this.#choose(set, frame, assign);
+  }
+
+  /** Branches for each element of a set. */
+  #choose(term: Term, frame: Frame, branch: (element: Symbolic) => Step): Step {
+    const { run } = frame;
+    const list = () => {
+      const set = frame.unforced(term);
+      return { set, members: membersOf(run, set) };
+    };
+    return this.after(frame, list, ({ set, members }) => {
+      const mayLoop = this.options.hasLoops && (set.form === "constant" || set.form === "described");
+      const picked = mayLoop ? pickOf(run, [...members.keys()]) : undefined;
+      if (picked === undefined)
+        return either([...members].map(([value, guard]) => this.#if(guard, () => branch(run.constant(value)))));
+      const isMember = (): Node => (set.form === "constant" ? ALWAYS : contains(run, set, picked.value));
+      return { kind: "pick", picked, rest: this.#test(frame, isMember, () => branch(picked.value)) };
+    });
   }
 
   #targetOf(term: Term, context = present(primed(this.options.context))): number | undefined {

@@ -1,15 +1,24 @@
 import { present } from "../../../base/present.js";
-import type { Expr, Statement } from "../../../typed/ir/ir.js";
+import type { Expr, Statement, StatementNode } from "../../../typed/ir/ir.js";
+import { functionFrom } from "../../../typed/values/domain.js";
+import { product, type Value } from "../../../typed/values/value.js";
 import type { Cell } from "../shapes/places.js";
-import { literal, type Names, NEVER, type Node, not, typeOf, type Writer } from "../terms/index.js";
+import { type Let, literal, type Names, NEVER, type Node, not, typeOf, type Writer } from "../terms/index.js";
+import type { Picked } from "./picks.js";
 import { BLOCKED, type Step } from "./steps.js";
 
+/** A constant of the typed program. */
+export interface Table {
+  readonly expr: Expr;
+  readonly value: Value;
+}
+
 /** Writes the branches of an action as IR. Only the end of a branch changes the state. */
-export function blockOf(step: Step, writer: Writer, outer: Names = new Map()): Statement[] {
+export function blockOf(step: Step, writer: Writer, tables: Table[], outer: Names = new Map()): Statement[] {
   const { span } = writer;
   const block: Statement[] = [];
   const names = new Map(outer);
-  const inner = (branch: Step): Statement[] => blockOf(branch, writer, names);
+  const inner = (branch: Step): Statement[] => blockOf(branch, writer, tables, names);
   const write = (node: Node): Expr => writer.expression(node, names);
   /** A failure shares most of its nodes with what follows it. */
   const writeAll = (failure: Node, roots: readonly Node[]): readonly Expr[] => {
@@ -35,6 +44,10 @@ export function blockOf(step: Step, writer: Writer, outer: Names = new Map()): S
         block.push({ kind: "when", span, condition });
         return add(each.yes);
       }
+      case "pick": {
+        const loop = loopOver(each.picked, writer, tables, names);
+        return block.push({ ...loop, body: [...loop.body, ...inner(each.rest)] });
+      }
       case "repeat": {
         const high = present(exprs[0]);
         const set: Expr = {
@@ -57,6 +70,30 @@ export function blockOf(step: Step, writer: Writer, outer: Names = new Map()): S
   return block;
 }
 
+/** Returns a loop over the rows of a new table, whose body gives the picked cells their names. */
+function loopOver({ cells, rows }: Picked, writer: Writer, tables: Table[], names: Names): StatementNode<"pick"> {
+  const { span } = writer;
+  const key = typeOf({ low: 0, high: rows.length - 1 });
+  const record = { kind: "record", fields: cells.map((cell, at) => ({ name: `${at}`, type: typeOf(cell) })) } as const;
+  const type = { kind: "function", key, value: record, isDense: true } as const;
+  const expr: Expr = { kind: "constant", type, span, index: tables.length };
+  const entries = rows.map((row, at): [Value, Value] => [at, product(record, 0, row)]);
+  tables.push({ expr, value: functionFrom(type, entries) });
+  const index = writer.bind({ kind: "literal", type: key, span, value: 0 });
+  const row = writer.bind({ kind: "apply", type: record, span, target: expr, key: useOf(index) });
+  const lets = cells.map((cell, field) => {
+    const statement = writer.bind({ kind: "field", type: typeOf(cell), span, target: useOf(row), field });
+    names.set(cell, statement.pattern.binding);
+    return statement;
+  });
+  const set: Expr = { kind: "domain", type: { kind: "set", of: key }, span, of: key };
+  return { kind: "pick", span, binders: [{ patterns: [index.pattern], set }], body: [row, ...lets] };
+}
+
+function useOf({ pattern: { binding }, span }: Let): Expr {
+  return { kind: "binding", type: binding.type, span, binding };
+}
+
 function rootsOf(step: Step): readonly Node[] {
   if (step.kind === "end") return [...step.writes.values()];
   return step.kind === "if" ? [step.condition] : step.kind === "repeat" ? [step.times] : [];
@@ -70,7 +107,7 @@ function assignments(writes: readonly (readonly [Cell, Node])[], values: readonl
     if (value.kind === "literal" || value.kind === "binding") return value;
     const statement = writer.bind(value);
     lets.push(statement);
-    return { kind: "binding", type: value.type, span, binding: statement.pattern.binding };
+    return useOf(statement);
   };
   const stores = writes.map(([cell, { low, high }], at): Statement => {
     const operand = named(present(values[at]));

@@ -14,6 +14,7 @@ import {
   sum,
 } from "../terms/index.js";
 import type { Attempt } from "../values/run.js";
+import type { Picked } from "./picks.js";
 
 /** The branches of an action, in order. All nodes read the state before the step. */
 export type Step =
@@ -21,6 +22,7 @@ export type Step =
   | { readonly kind: "either"; readonly branches: readonly Step[] }
   | { readonly kind: "if"; readonly condition: Node; readonly yes: Step; readonly no: Step }
   | { readonly kind: "fail"; readonly condition: Node; readonly rest: Step }
+  | { readonly kind: "pick"; readonly picked: Picked; readonly rest: Step }
   | { readonly kind: "repeat"; readonly times: Node; readonly rest: Step };
 
 export const BLOCKED: Step = { kind: "either", branches: [] };
@@ -49,6 +51,8 @@ export function hasBranch(step: Step): Attempt<Node> {
       const { value, failure } = hasBranch(step.rest);
       return { value, failure: or(step.condition, failure) };
     }
+    case "pick":
+      throw new Error("internal error: a loop inside a guard");
     case "repeat":
       return hasBranch({ kind: "if", condition: less(literal(0), step.times), yes: step.rest, no: BLOCKED });
   }
@@ -85,6 +89,8 @@ export function countBranches(step: Step): Attempt<Node> {
       const { value, failure } = countBranches(step.rest);
       return { value, failure: or(step.condition, failure) };
     }
+    case "pick":
+      throw new Error("internal error: a loop inside a guard");
     case "repeat": {
       const { value, failure } = countBranches(step.rest);
       return { value: value === literal(1) ? step.times : arithmetic("*", step.times, value), failure };

@@ -48,11 +48,11 @@ export class StoredValue {
   constructor(
     private readonly run: Run,
     private readonly place: Place,
-    private readonly isNext = false,
+    private readonly read = (cell: Cell): Node => run.graph.cell(cell),
     private readonly isUsed = ALWAYS,
   ) {
     const { shape, atomTags, functionTag, setTag, bits } = place;
-    const tag = this.#read(place.tag);
+    const tag = this.read(place.tag);
     const is = (code: number): Node => equals(tag, literal(code));
     const options: Guarded<Single>[] = [...atomTags].map(([atom, code]) => ({
       guard: is(code),
@@ -69,20 +69,16 @@ export class StoredValue {
     this.value = ofTrue === undefined ? mixed(options) : boolean(run, is(ofTrue));
   }
 
-  #read(cell: Cell): Node {
-    return this.run.graph.cell(cell, this.isNext);
-  }
-
   #isSet(bit: Cell): Node {
-    return equals(this.#read(bit), literal(1));
+    return equals(this.read(bit), literal(1));
   }
 
   #table(isFunction: Node): Single {
-    const length = this.place.length && this.#read(this.place.length);
+    const length = this.place.length && this.read(this.place.length);
     const entries = new Map<Value, Guarded<Symbolic>>();
     for (const [key, { flag, place }] of this.place.entries) {
       const guard = length ? less(literal(entries.size), length) : flag ? this.#isSet(flag) : ALWAYS;
-      const part = new StoredValue(this.run, place, this.isNext, and(and(this.isUsed, isFunction), guard));
+      const part = new StoredValue(this.run, place, this.read, and(and(this.isUsed, isFunction), guard));
       this.#parts.set(key, part);
       entries.set(key, { guard, value: part.value });
     }
@@ -112,7 +108,7 @@ export class StoredValue {
   #put(cell: Cell, isUsed: Node, number: Node, writes: Writes): void {
     if (cell.slot < 0) return;
     const stored = ifElse(isUsed, number, literal(cell.low));
-    if (stored !== this.#read(cell)) writes.set(cell, stored);
+    if (stored !== this.read(cell)) writes.set(cell, stored);
   }
 
   #tagOf(value: Single): Node {

@@ -45,7 +45,7 @@ export class UnrolledSpec {
       depth,
       enabled: (term, frame) => enabled(term, frame, this.#options),
     });
-    const next = this.places.map((place) => new StoredValue(run, place, true).value);
+    const next = this.places.map((place) => new StoredValue(run, place, (cell) => run.graph.cell(cell, true)).value);
     this.#frame = expressions.frame(
       this.variables.map(({ value }) => value),
       next,
@@ -60,7 +60,7 @@ export class UnrolledSpec {
 
   /** Unrolls one of `Machine.instances`. */
   action(term: Term): Step {
-    const solver = new Solver(this.#options);
+    const solver = new Solver({ ...this.#options, hasLoops: true });
     const end = (frame: Frame): Step =>
       solver.after(
         frame,

@@ -12,6 +12,8 @@ const MAX_INITIAL_VALUES = 1 << 23;
 /** Walks end after this much work without a new shape, or in all. A branch counts as 1. */
 const QUIET_WORK = 4000;
 const MAX_WORK = 30_000;
+/** Costly states end the walks sooner, so that time is left to lower. */
+const MIN_WORK = 1000;
 const WORK_OF_STATE = 10;
 const MAX_BRANCHES = 4096;
 const WALK_STEPS = 200;
@@ -96,11 +98,12 @@ export class Sample {
   }
 
   /** Walks from some reachable states until the shapes stop growing. */
-  walk(starts: readonly Int32Array[]): void {
+  walk(starts: readonly Int32Array[], isLate: () => boolean): void {
     const passed = [...starts];
     let [state, steps, lastGrowth] = [starts[0], 0, 0];
     for (this.#work = 0; state !== undefined && this.#work < Math.min(MAX_WORK, 2 * lastGrowth + QUIET_WORK); ) {
       this.#poll();
+      if (this.#work >= MIN_WORK && isLate()) return;
       const { changes } = this.#tally;
       const next = this.#step(state);
       if (this.#tally.changes > changes) lastGrowth = this.#work;

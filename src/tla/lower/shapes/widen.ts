@@ -54,7 +54,9 @@ export function withMargins(heap: Heap, shape: Shape, failures: number): Shape {
 function widerRange({ low, high }: Shape, failures: number): Pick<Shape, "low" | "high"> {
   const span = high - low;
   if (span < (failures === 0 ? 2 : 1)) return { low, high };
-  const margin = span > MAX_LISTED_RANGE ? span * 16 ** (failures + 1) : Math.ceil((span * 2 ** failures) / 4);
+  // Negative numbers are mostly sums, whose extremes are rare.
+  const share = span > MAX_LISTED_RANGE ? 16 ** (failures + 1) : 2 ** failures / (low < -1 ? 1 : 4);
+  const margin = Math.ceil(span * share);
   // Numbers that count down mostly end at 0, and -1 stands for "none".
   const floor = low < -1 ? -MAX_BOUND : low <= 1 ? low : 0;
   return {
