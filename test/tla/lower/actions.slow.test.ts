@@ -34,8 +34,8 @@ describe.each([false, true])("with countsWitnesses: %s", (countsWitnesses) => {
 });
 
 test.each([
-  ["ACTION_CONSTRAINT Up, Near CONSTRAINT Small", "holds"],
-  ["PROPERTY Grows, Starts", "holds"],
+  ["ACTION_CONSTRAINT Up Near CONSTRAINT Small", "holds"],
+  ["PROPERTY Grows Starts", "holds"],
   ["PROPERTY Rises", "fails"],
 ])("%s", async (config, status) => {
   const body = `${START} Next == ${GROW} Up == x' >= x Near == x' - x < 2 Small == Cardinality(y) < 3
@@ -45,8 +45,8 @@ test.each([
 
 test("a value has one encoding, however it was made", async () => {
   const body = `VARIABLES x, kind Init == x = <<>> /\\ kind = "sequence"
-    Next == \\/ kind = "sequence" /\\ UNCHANGED kind /\\ \\/ Len(x) < 2 /\\ \\E n \\in 1..2 : x' = Append(x, n)
-                                                   \\/ x # <<>> /\\ x' = Tail(x)
+    Next == \\/ kind = "sequence" /\\ UNCHANGED kind /\\ Len(x) < 2 /\\ \\E n \\in 1..2 : x' = Append(x, n)
+            \\/ kind = "sequence" /\\ UNCHANGED kind /\\ x # <<>> /\\ x' = Tail(x)
             \\/ kind' = "sequence" /\\ \\E n \\in 0..2 : x' = [i \\in 1..n |-> i]
             \\/ kind' = "other" /\\ (x' = {1} \\/ x' = 5 \\/ x' = [a |-> 1])`;
   const { engine, counts } = await checkForced(() => modelOf(body, ""));

@@ -53,6 +53,7 @@ export interface PlaceEntry {
 const MAX_CELLS = 4096;
 
 export function addCell(cells: Cell[], low: number, high: number): Cell {
+  if (high - low >= 2 ** 31) throw new Unsupported("a number with a range of more than 31 bits", undefined);
   const cell = { slot: low < high ? cells.length : -1, low, high };
   if (low < high && cells.push(cell) > MAX_CELLS)
     throw new Unsupported(`a state of more than ${MAX_CELLS} parts`, undefined);
