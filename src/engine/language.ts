@@ -74,8 +74,8 @@ export interface LoweringLimits {
   /** `LoweredModel.shapes` of a search that is resumed. */
   readonly shapes?: string | undefined;
   readonly maxNodes: number;
-  /** Returns true to give up. */
-  readonly isOver: () => boolean;
+  /** True once this share of the time for one translation is used, by default all of it. */
+  readonly isOver: (share?: number) => boolean;
 }
 
 /** See docs/internals/lowering.md. Each method may throw `Unsupported`. */

@@ -44,6 +44,8 @@ const MIN_GAIN = 1.2;
 const MANY_STATES = 1 << 20;
 /** Phases that do one piece at a time make the caller ask for ever more. */
 const MAX_PIECES = 4;
+/** Lowering reads its stopwatch very often. */
+const RESOLUTION = 5;
 
 export class MovingSearch<S, R extends Run<S>> implements Work {
   /** Why the first search has the result, as a clause. */
@@ -110,7 +112,7 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
 
   /** Starts a lowered search. `failure` has ended the one before. */
   #lower(failure?: { readonly state: S }): void {
-    this.#elapsed = startStopwatch();
+    this.#elapsed = startStopwatch(RESOLUTION);
     try {
       this.#lowering ??= this.#beginLowering();
       if (failure !== undefined && !this.#lowering.widen(failure.state)) this.#stay(HAS_ERROR);
@@ -123,10 +125,12 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
   }
 
   #beginLowering(): Lowering<S> {
-    const lowering = this.#options.lowering({ maxNodes: this.#budget.nodes, isOver: () => this.#isOver() });
+    const lowering = this.#options.lowering({ maxNodes: this.#budget.nodes, isOver: this.#isUsedUp });
     if (!this.#isForced) lowering.learn(this.#first.search.sample().map((make) => make()));
     return lowering;
   }
+
+  readonly #isUsedUp = (share = 1): boolean => this.#isOver(this.#elapsed() / share);
 
   /** The budget grows by half of the time that the first search would need to catch up. */
   #isOver(elapsed = this.#elapsed()): boolean {
@@ -143,7 +147,7 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
       const limits = {
         shapes: from.head.shapes,
         maxNodes: this.#budget.nodes,
-        isOver: () => isReady && this.#isOver(),
+        isOver: (share?: number) => isReady && this.#isUsedUp(share),
       };
       this.#lowering = this.#options.lowering(limits);
       lowered = this.#lowering.lower();

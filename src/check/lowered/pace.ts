@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
 
 interface Host {
@@ -9,10 +10,19 @@ function processorTime(): number {
   return usage === undefined ? performance.now() : (usage.user + usage.system) / 1000;
 }
 
-/** Returns the milliseconds since this call, but no more than the processor time: a busy machine adds little. */
-export function startStopwatch(): () => number {
+/**
+ * Measures the milliseconds since this call, but no more than the processor time: a busy machine adds little.
+ *
+ * @param resolution a result may be this many milliseconds old
+ */
+export function startStopwatch(resolution = 0): () => number {
   const [start, used] = [performance.now(), processorTime()];
-  return () => Math.min(performance.now() - start, processorTime() - used);
+  let [readAt, elapsed] = [start, 0];
+  return () => {
+    const now = performance.now();
+    if (now - readAt >= resolution) [readAt, elapsed] = [now, Math.min(now - start, processorTime() - used)];
+    return elapsed;
+  };
 }
 
 /** How far a search is. All searches of one model pass through the same values. */
@@ -38,7 +48,8 @@ export class Pace {
   /** Milliseconds for a unit of work in the last third of the time. Earlier pieces ran code that was not optimised. */
   get cost(): number {
     let [work, time] = [0, 0];
-    for (const piece of this.#pieces.toReversed()) {
+    for (let at = this.#pieces.length - 1; at >= 0; at--) {
+      const piece = present(this.#pieces[at]);
       work += piece.work;
       time += piece.time;
       if (3 * time >= this.time) break;

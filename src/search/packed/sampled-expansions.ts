@@ -10,7 +10,7 @@ const MAX_DISTANCE = 65521;
 const GOLDEN_RATIO = 0.6180339887;
 
 /**
- * Expands some states again, with the code of the search, for `SearchListener.onSample`. The sample has two states
+ * Expands some states again, with the code of the search, for `SearchListener.onSample`. The sample has one state
  * of each level, and states at growing distances. For one outside a constraint, it also has the nearest one inside.
  */
 export class SampledExpansions {
@@ -26,13 +26,13 @@ export class SampledExpansions {
 
   /** Must be called before the level of the states from `first` up to `end` is expanded. */
   onLevel(first: number, end: number): void {
-    if (end > first) this.#due.push(first + Math.floor(((end * GOLDEN_RATIO) % 1) * (end - first)), end - 1);
+    if (end > first) this.#due.push(first + Math.floor(((end * GOLDEN_RATIO) % 1) * (end - first)));
   }
 
   /** Must be called after the batch of the states from `first` up to `end`, before they are dropped. */
   afterBatch(first: number, end: number): void {
     const { foundStates, listener } = this.#context;
-    for (; this.#next < end; this.#next += Math.min(this.#next + 1, MAX_DISTANCE)) this.#due.push(this.#next);
+    for (; this.#next < end; this.#next += Math.min(7 * this.#next + 1, MAX_DISTANCE)) this.#due.push(this.#next);
     const numbers = new Set(this.#due.filter((number) => number >= first && number < end));
     this.#due = this.#due.filter((number) => number >= end);
     for (let inside of [...numbers]) {
