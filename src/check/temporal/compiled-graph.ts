@@ -135,7 +135,10 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     this.#stop = stop;
     this.claims = [...requested.keys()];
     this.states = retained.states.length;
-    this.initial = Array.from({ length: retained.initial }, (_, number) => number);
+    this.initial =
+      previous?.initial.length === retained.initial
+        ? previous.initial
+        : Array.from({ length: retained.initial }, (_, number) => number);
     const atoms: Record<RequestedPredicate["about"], Atom[]> = { state: [], step: [], actor: [] };
     const indices = new Map<Atom, number>();
     for (const [claim, each] of requested) {

@@ -174,11 +174,15 @@ export class FoundStates {
   get initial(): number {
     const row = new Uint8Array(this.predecessors.rows.width);
     const view = new DataView(row.buffer);
-    for (let number = 0; number < this.length; number++) {
-      this.predecessors.rows.read(number, row);
-      if (view.getUint32(0, true) !== NOWHERE) return number;
+    let [low, high] = [0, this.length];
+    while (low < high) {
+      // It starts with the first rows, since most specs have few initial states.
+      const middle = Math.min(2 * low, Math.floor((low + high) / 2));
+      this.predecessors.rows.read(middle, row);
+      if (view.getUint32(0, true) === NOWHERE) low = middle + 1;
+      else high = middle;
     }
-    return this.length;
+    return low;
   }
 
   /** Returns the number of the next state to expand once this many are expanded. Excluded states are skipped. */

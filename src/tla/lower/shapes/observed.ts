@@ -21,6 +21,8 @@ import type { Shape } from "./shape.js";
 const MAX_PARTS = 20_000;
 const MAX_VALUE_PARTS = 1000;
 const MAX_NESTING = 12;
+/** A lookup among more values costs as much as adding one again. */
+const MAX_SEEN = 1 << 13;
 
 /** What all parts of the observed states share. */
 export interface Tally {
@@ -51,7 +53,7 @@ export class Observed {
 
   add(value: Value): void {
     if (this.#seen.has(value)) return;
-    this.#seen.add(value);
+    if (this.#seen.size < MAX_SEEN) this.#seen.add(value);
     const { heap } = this.tally;
     if (!isExplicit(heap, value)) throw tooLarge();
     const kind = kindOf(heap, value);
