@@ -180,7 +180,7 @@ export const rows: Readonly<Record<string, Row>> = {
   "tla/memo": { folders: ["engine", "tla/values", "tla/library"] },
   "tla/evaluate": { folders: ["base", "engine", "tla/core", "tla/values", "tla/library", "tla/memo"] },
   "tla/engine": { folders: [...tla, "tla/syntax", "tla/library", "tla/memo", "tla/evaluate"] },
-  "tla/temporal": { folders: [...outline, "tla/core", "tla/values", "tla/evaluate", "tla/engine"] },
+  "tla/temporal": { folders: [...outline, "tla/core", "tla/values", "tla/evaluate", "tla/engine", "tla/memo"] },
   /** Resets the dead locals of PlusCal. */
   "tla/reduce": { folders: [...tla, "tla/evaluate", "tla/engine"] },
   "tla/packed": { folders: [...tla, ...compiled, "search/storage", "tla/engine", "tla/reduce", "tla/temporal"] },

@@ -5,7 +5,7 @@ import type { Property, TemporalSemantics } from "../../engine/temporal.js";
 import type { Graph } from "../../liveness/state-graph.js";
 import type { Bytes } from "../../search/storage/paged-list.js";
 
-/* Compares a graph that lowered code has built with the evaluator. After an exception, no result of that code counts. */
+/* Compares a graph that lowered code has built with the evaluator. An exception voids all its results. */
 
 /** The gap between two sampled states is a quarter of their number, up to this prime. */
 const MAX_GAP = 16_381;

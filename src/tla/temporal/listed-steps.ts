@@ -3,8 +3,8 @@ import { Outcome, type StepTest } from "../evaluate/index.js";
 import { equal, type Value, ValueError } from "../values/index.js";
 
 /*
- * Lists all successors of a state before a visitor sees the first. So it is known of each step which disjuncts of `Next`
- * make it, and fairness need not evaluate them again. Several disjuncts can make the same step.
+ * Lists all successors of a state before a visitor sees the first. That shows which disjuncts of `Next` make each
+ * step, so fairness need not evaluate them again. Several disjuncts can make the same step.
  */
 
 /** A state with more branches is not listed. The search for equal successors is quadratic. */
