@@ -115,8 +115,7 @@ export class TlaLowering implements Lowering<State> {
 
   #infer(): readonly Shape[] {
     const machine = this.#machine;
-    const isOver: (share: number) => boolean = this.#options.isOver;
-    this.#sample.walk(this.#starts, () => isOver(SHARE_OF_WALKS));
+    this.#sample.walk(this.#starts, () => this.#options.isOver(SHARE_OF_WALKS));
     this.#starts = [];
     const draft = new UnrolledSpec(machine, this.#observedShapes(), this.#depth, this.#poll);
     for (const { term } of machine.instances) draft.action(term);

@@ -14,6 +14,10 @@ describe.each([false, true])("with countsWitnesses: %s", (countsWitnesses) => {
     ["a loop over subsets", "\\E s \\in SUBSET (y \\cup 3..4) : x' = Cardinality(s) % 3 /\\ y' = s \\ 3..4"],
     ["a loop over functions", "\\E f \\in [0..3 -> 0..2] : f[x] \\in y /\\ x' = f[3] /\\ y' = {f[0]}"],
     ["a loop over numbers", "\\E n \\in x..70 : n % 9 < 3 /\\ x' = n % 3 /\\ y' = y"],
+    [
+      "a loop with guards",
+      "\\E s \\in SUBSET (0..4) : y \\subseteq s /\\ ~(x \\in s /\\ 4 \\in s) /\\ x' = 0 /\\ y' = s \\ 3..4",
+    ],
     ["witnesses", "(\\E a \\in y : a >= x \\/ a = 1) /\\ x' \\in 0..1 /\\ y' = y"],
     ["witnesses under \\A", "(\\A a \\in y : a > 0 => (a >= x \\/ a < 3)) /\\ UNCHANGED <<x, y>>"],
     ["a test before the last assignment", "x' = 1 /\\ (x' > 0 \\/ x' > x) /\\ y' = y"],

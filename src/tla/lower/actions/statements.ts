@@ -1,17 +1,9 @@
 import { present } from "../../../base/present.js";
-import type { Expr, Statement, StatementNode } from "../../../typed/ir/ir.js";
-import { functionFrom } from "../../../typed/values/domain.js";
-import { product, type Value } from "../../../typed/values/value.js";
+import type { Expr, Statement } from "../../../typed/ir/ir.js";
 import type { Cell } from "../shapes/places.js";
-import { type Let, literal, type Names, NEVER, type Node, not, typeOf, type Writer } from "../terms/index.js";
-import type { Picked } from "./picks.js";
+import { literal, type Names, NEVER, type Node, not, or, typeOf, type Writer } from "../terms/index.js";
+import { loopOver, type Table, useOf } from "./loops.js";
 import { BLOCKED, type Step } from "./steps.js";
-
-/** A constant of the typed program. */
-export interface Table {
-  readonly expr: Expr;
-  readonly value: Value;
-}
 
 /** Writes the branches of an action as IR. Only the end of a branch changes the state. */
 export function blockOf(step: Step, writer: Writer, tables: Table[], outer: Names = new Map()): Statement[] {
@@ -28,10 +20,9 @@ export function blockOf(step: Step, writer: Writer, tables: Table[], outer: Name
     return exprs;
   };
   const add = (each: Step, failure = NEVER): unknown => {
+    if (each.kind === "fail") return add(each.rest, or(failure, each.condition));
     const exprs = writeAll(failure, rootsOf(each));
     switch (each.kind) {
-      case "fail":
-        return add(each.rest, each.condition);
       case "end":
         return block.push(...assignments([...each.writes], exprs, writer));
       case "either":
@@ -44,10 +35,8 @@ export function blockOf(step: Step, writer: Writer, tables: Table[], outer: Name
         block.push({ kind: "when", span, condition });
         return add(each.yes);
       }
-      case "pick": {
-        const loop = loopOver(each.picked, writer, tables, names);
-        return block.push({ ...loop, body: [...loop.body, ...inner(each.rest)] });
-      }
+      case "pick":
+        return block.push(...loopOver(each.picked, each.rest, { writer, tables, names }, inner));
       case "repeat": {
         const high = present(exprs[0]);
         const set: Expr = {
@@ -68,30 +57,6 @@ export function blockOf(step: Step, writer: Writer, tables: Table[], outer: Name
   };
   add(step);
   return block;
-}
-
-/** Returns a loop over the rows of a new table, whose body gives the picked cells their names. */
-function loopOver({ cells, rows }: Picked, writer: Writer, tables: Table[], names: Names): StatementNode<"pick"> {
-  const { span } = writer;
-  const key = typeOf({ low: 0, high: rows.length - 1 });
-  const record = { kind: "record", fields: cells.map((cell, at) => ({ name: `${at}`, type: typeOf(cell) })) } as const;
-  const type = { kind: "function", key, value: record, isDense: true } as const;
-  const expr: Expr = { kind: "constant", type, span, index: tables.length };
-  const entries = rows.map((row, at): [Value, Value] => [at, product(record, 0, row)]);
-  tables.push({ expr, value: functionFrom(type, entries) });
-  const index = writer.bind({ kind: "literal", type: key, span, value: 0 });
-  const row = writer.bind({ kind: "apply", type: record, span, target: expr, key: useOf(index) });
-  const lets = cells.map((cell, field) => {
-    const statement = writer.bind({ kind: "field", type: typeOf(cell), span, target: useOf(row), field });
-    names.set(cell, statement.pattern.binding);
-    return statement;
-  });
-  const set: Expr = { kind: "domain", type: { kind: "set", of: key }, span, of: key };
-  return { kind: "pick", span, binders: [{ patterns: [index.pattern], set }], body: [row, ...lets] };
-}
-
-function useOf({ pattern: { binding }, span }: Let): Expr {
-  return { kind: "binding", type: binding.type, span, binding };
 }
 
 function rootsOf(step: Step): readonly Node[] {
