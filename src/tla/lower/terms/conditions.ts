@@ -1,3 +1,5 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
 import { ALWAYS, type Graph, isLiteral, NEVER, type Node, nodeOf } from "./nodes.js";
 
 /* Conditions, folded as they are built. All tests of one narrow integer against constants are one `among`. */
@@ -84,7 +86,34 @@ function join(operation: Junction, a: Node, b: Node): Node {
   const first = decided(b, isAnd, a, SHALLOW);
   if (first !== undefined) return first === isAnd ? b : deciding;
   if (decided(b, !isAnd, a, SHALLOW) === !isAnd) return a;
-  return nodeOf(operation, [a, b]);
+  const rest = remainder(a, isAnd, b);
+  if (rest !== undefined) return join(operation, a, rest);
+  const front = remainder(b, isAnd, a);
+  if (front !== undefined) return join(operation, front, b);
+  return factored(operation, a, b) ?? nodeOf(operation, [a, b]);
+}
+
+/** Returns what is left of a junction if a fact decides one of its operands. */
+function remainder(fact: Node, holds: boolean, node: Node): Node | undefined {
+  const { operation } = node;
+  if (operation === "not") {
+    const rest = remainder(fact, holds, node.first);
+    return rest && not(rest);
+  }
+  if (operation !== "and" && operation !== "or") return undefined;
+  const first = decided(fact, holds, node.first, 1);
+  if (first !== undefined) return join(operation, first ? ALWAYS : NEVER, node.second);
+  const second = decided(fact, holds, node.second, 1);
+  return second === undefined ? undefined : join(operation, node.first, second ? ALWAYS : NEVER);
+}
+
+/** Turns `(p /\ x) \/ (p /\ y)` into `p /\ (x \/ y)`, and likewise for the other junction. */
+function factored(outer: Junction, a: Node, b: Node): Node | undefined {
+  const inner = outer === "and" ? "or" : "and";
+  if (a.operation === "not" && b.operation === "not") return not(join(inner, a.first, b.first));
+  if (a.operation !== inner || b.operation !== inner) return undefined;
+  if (a.first === b.first) return join(inner, a.first, join(outer, a.second, b.second));
+  return a.second === b.second ? join(inner, join(outer, a.first, b.first), a.second) : undefined;
 }
 
 export function and(a: Node, b: Node): Node {
@@ -106,7 +135,8 @@ export function balanced<T>(items: readonly T[], combine: (a: T, b: T) => T, fro
   return combine(balanced(items, combine, from, middle), balanced(items, combine, middle, to));
 }
 
-function joinAll(operation: Junction, neutral: Node, nodes: readonly Node[]): Node {
+function joinAll(operation: Junction, nodes: readonly Node[]): Node {
+  const neutral = operation === "and" ? ALWAYS : NEVER;
   if (nodes.length <= 2) return join(operation, nodes[0] ?? neutral, nodes[1] ?? neutral);
   const bySubject = new Map<Node, Node>();
   for (const node of nodes) {
@@ -114,15 +144,36 @@ function joinAll(operation: Junction, neutral: Node, nodes: readonly Node[]): No
     const subject = node.operation === "among" || node.operation === "not" ? node.first : node;
     bySubject.set(subject, join(operation, bySubject.get(subject) ?? neutral, node));
   }
-  return bySubject.size === 0 ? neutral : balanced([...bySubject.values()], (a, b) => join(operation, a, b));
+  if (bySubject.size === 0) return neutral;
+  const parts = factoredAll(operation, factoredAll(operation, [...bySubject.values()], 0), 1);
+  return balanced(parts, (a, b) => join(operation, a, b));
+}
+
+/** Like `factored`, for all parts that have the same operand on one side. */
+function factoredAll(outer: Junction, parts: readonly Node[], side: 0 | 1): readonly Node[] {
+  const inner = outer === "and" ? "or" : "and";
+  if (!parts.some(({ operation }) => operation === inner)) return parts;
+  const groups = new Map<Node, Node[]>();
+  for (const part of parts)
+    cached(groups, part.operation === inner ? present(part.operands[side]) : part, () => []).push(part);
+  if (groups.size === parts.length) return parts;
+  return Array.from(groups, ([common, group]) => {
+    if (group.length === 1) return present(group[0]);
+    if (group.includes(common)) return common;
+    const rest = joinAll(
+      outer,
+      group.map(({ operands }) => present(operands[1 - side])),
+    );
+    return side === 0 ? join(inner, common, rest) : join(inner, rest, common);
+  });
 }
 
 export function all(nodes: readonly Node[]): Node {
-  return joinAll("and", ALWAYS, nodes);
+  return joinAll("and", nodes);
 }
 
 export function some(nodes: readonly Node[]): Node {
-  return joinAll("or", NEVER, nodes);
+  return joinAll("or", nodes);
 }
 
 export function iff(a: Node, b: Node): Node {

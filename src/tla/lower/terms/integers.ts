@@ -92,6 +92,11 @@ function offsetUnder({ first: subject, mask }: Node, value: Node): number {
   return value.low - subject.low - Math.round(Math.log2(Number(mask)));
 }
 
+/** True for the test that a number of 0..1 is 1. */
+export function isBit(test: Node): boolean {
+  return test.operation === "among" && test.first.low === 0 && test.first.high === 1 && test.mask === 2n;
+}
+
 /** Chooses between two integers. */
 export function ifElse(condition: Node, yes: Node, no: Node): Node {
   if (condition === ALWAYS || yes === no) return yes;
@@ -102,6 +107,10 @@ export function ifElse(condition: Node, yes: Node, no: Node): Node {
   if (condition.operation === "among") {
     const offset = offsetUnder(condition, yes);
     if (offset === offsetUnder(not(condition), no)) return plus(condition.first, offset);
+  }
+  if (yes === literal(1) && no === literal(0) && isBit(condition.first)) {
+    if (condition.operation === "or") return ifElse(condition.second, yes, condition.first.first);
+    if (condition.operation === "and") return ifElse(condition.second, condition.first.first, no);
   }
   const low = Math.min(yes.low, no.low);
   const node = nodeOf("if", [condition, yes, no], low, Math.max(yes.high, no.high));

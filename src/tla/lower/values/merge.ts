@@ -7,6 +7,7 @@ import {
   equals,
   type Guarded,
   grouped,
+  isBit,
   literal,
   NEVER,
   type Node,
@@ -38,6 +39,8 @@ export function mergeTruth(given: readonly Guarded<Node>[]): Node {
   const cases = grouped(given);
   if (cases.some(({ value }) => value === ALWAYS) && !cases.some(({ value }) => value === NEVER))
     return not(some(cases.map(({ guard, value }) => and(guard, not(value)))));
+  if (cases.every(({ value }) => isBit(value)))
+    return equals(select(cases.map(({ guard, value }) => ({ guard, value: value.first }))), literal(1));
   const [a, b, more] = cases;
   if (a && b && !more)
     return extension(a, b.value) ?? extension(b, a.value) ?? or(and(a.guard, a.value), and(b.guard, b.value));
