@@ -2,7 +2,7 @@ import type { Binder } from "../../core.js";
 import { part, type Scope, type Term, type TermOf } from "../../evaluate/index.js";
 import type { Value } from "../../values/index.js";
 import { ambiguityOf } from "../symmetry/events.js";
-import { all, equals, type Guarded, literal, type Node, not } from "../terms/index.js";
+import { all, equals, type Guarded, implies, literal, NEVER, type Node, not } from "../terms/index.js";
 import { elementsIn, itemsOf } from "../values/access.js";
 import { combinations, earliest } from "../values/cases.js";
 import type { Run } from "../values/run.js";
@@ -30,9 +30,13 @@ export function rangeOf({ set }: Binder, term: Term, frame: Frame): Symbolic {
 }
 
 export function scopesOf(binders: readonly Binder[], term: Term, frame: Frame): Guarded<() => Scope>[] {
-  const { run } = frame;
+  const sets = binders.map((binder) => rangeOf(binder, term, frame));
+  return scopesIn(sets, binders, term, frame.run);
+}
+
+function scopesIn(sets: readonly Symbolic[], binders: readonly Binder[], term: Term, run: Run): Guarded<() => Scope>[] {
   const ranges = binders.map((binder, at) => {
-    const elements = elementsIn(run, rangeOf(binder, term, frame));
+    const elements = elementsIn(run, sets[at] as Symbolic);
     // An outer loop splits its tuples even if an inner one has no elements.
     if (at > 0 && binder.isTuple) run.map(elements, (element) => split(run, element, binder.names.length));
     return elements;
@@ -44,6 +48,23 @@ export function scopesOf(binders: readonly Binder[], term: Term, frame: Frame): 
 }
 
 /** @param field the name of the only field of the result that is used */
+/**
+ * Evaluates `\A`, or the negation of `\E`. A set that was made of few values is tested by these. Their order is not that
+ * of the evaluator, so this is done only if the body cannot fail.
+ */
+export function forAll(binders: readonly Binder[], term: Term, frame: Frame, body: (scope: Scope) => Node): Node {
+  const { run } = frame;
+  const sets = binders.map((binder) => rangeOf(binder, term, frame));
+  const [set] = sets;
+  if (sets.length === 1 && set?.form === "set" && set.items !== undefined) {
+    const { items } = set;
+    const holds = (item: Symbolic): Node => body(bindAll(run, term.scope, binders, [item]));
+    const { value: truths, failure } = run.attempt(() => run.map(items, holds));
+    if (failure === NEVER) return all(truths.map(({ guard, value }) => implies(guard, value)));
+  }
+  return run.every(scopesIn(sets, binders, term, run), (scope) => body(scope()));
+}
+
 export function choose(term: TermOf<"choose">, frame: Frame, field?: Value): Symbolic {
   const { run } = frame;
   const { binder, body } = term.expr;

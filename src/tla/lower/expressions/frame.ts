@@ -8,7 +8,7 @@ import { isLazy as staysLazy } from "../../evaluate/sets.js";
 import { LOOPS } from "../../evaluate/summary.js";
 import { placeOf } from "../../evaluate/unfold.js";
 import { UNSET } from "../../values/index.js";
-import type { Guarded, Node } from "../terms/index.js";
+import { ALWAYS, type Guarded, type Node } from "../terms/index.js";
 import { forced, isLazy, membersOf, truthOf } from "../values/access.js";
 import { equal } from "../values/equality.js";
 import type { Attempt, Run } from "../values/run.js";
@@ -143,9 +143,10 @@ export class Frame {
     return result.value;
   }
 
-  /** Returns the value of a literal, a variable or a bound name. */
+  /** Returns the value of a literal, a variable or a bound name, or of a sure entry of one. */
   #simple(term: Term): Symbolic | undefined {
     const { expr, scope } = term;
+    if (expr.kind === "apply") return this.#entry({ expr: expr.function, scope }, { expr: expr.key, scope });
     if (expr.kind !== "call") {
       const literal = literalOf(term, this.context);
       return literal === UNSET ? undefined : this.run.constant(literal);
@@ -157,5 +158,13 @@ export class Frame {
     }
     const place = placeOf(term, this.context);
     return place && (this.now[place.index] ?? this.run.failed());
+  }
+
+  #entry(head: Term, index: Term): Symbolic | undefined {
+    const f = this.#simple(head);
+    const entries = f?.form === "function" ? f.entries : f?.form === "constant" ? f.table?.entries : undefined;
+    const key = entries && this.#simple(index);
+    const entry = key?.form === "constant" ? entries?.get(key.value) : undefined;
+    return entry?.guard === ALWAYS ? entry.value : undefined;
   }
 }

@@ -1,7 +1,7 @@
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Expr } from "../../core.js";
 import { fieldsOf, formulaOf } from "../../evaluate/functions.js";
-import { part, type Scope, type Term, type TermOf } from "../../evaluate/index.js";
+import { part, type Term, type TermOf } from "../../evaluate/index.js";
 import { tupleDomain } from "../../values/index.js";
 import { iff, type Node, not } from "../terms/index.js";
 import { storable } from "../values/access.js";
@@ -9,7 +9,7 @@ import { equal } from "../values/equality.js";
 import { domain } from "../values/functions.js";
 import { setOf } from "../values/sets.js";
 import { boolean, type Symbolic, sequence } from "../values/symbolic.js";
-import { choose } from "./binders.js";
+import { choose, forAll } from "./binders.js";
 import type { Frame } from "./frame.js";
 import { application, functionValue, keysOf, record, updated } from "./functions.js";
 import { conditional, named } from "./names.js";
@@ -89,11 +89,9 @@ function logical(term: Term, frame: Frame): Node | undefined {
     case "or":
       return not(run.inTurn(expr.items, (item) => not(holds(item))));
     case "forall":
-    case "exists": {
-      const cases = frame.cases(expr.binders, term);
-      const body = (scope: () => Scope): Node => frame.truth({ expr: expr.body, scope: scope() });
-      return expr.kind === "forall" ? run.every(cases, body) : run.exists(cases, body);
-    }
+      return forAll(expr.binders, term, frame, (scope) => frame.truth({ expr: expr.body, scope }));
+    case "exists":
+      return not(forAll(expr.binders, term, frame, (scope) => not(frame.truth({ expr: expr.body, scope }))));
     case "box":
       return not(run.andThen(not(frame.unchanged(part(term, expr.subscript))), () => not(holds(expr.action))));
     case "angle":

@@ -26,7 +26,7 @@ import {
   truthOf,
 } from "./access.js";
 import { byOptions, functionsFrom, numbers, subsetCases, tabulated } from "./cases.js";
-import { clash, clashOfSets, sameDomain } from "./equality.js";
+import { clash, clashOfSets, equal, sameDomain } from "./equality.js";
 import { isAmong } from "./functions.js";
 import type { Run } from "./run.js";
 import { type Described, guardedOf, type Members, type Single, type Symbolic, sorted, type Table } from "./symbolic.js";
@@ -45,6 +45,8 @@ export function contains(run: Run, given: Symbolic, element: Symbolic): Node {
       );
     storable(run, option);
     if (set.form === "described") return set.has(option);
+    if (set.form === "set" && set.items !== undefined && option.form !== "constant")
+      return some(set.items.map(({ guard, value }) => run.andThen(guard, () => equal(run, option, value))));
     if (set.form === "constant" && isLazy(run, set)) return lazyHas(run, set.value, option);
     return has(run, membersOf(run, set), option);
   });
@@ -162,7 +164,7 @@ function emptyTuple(run: Run, guard: Node): Members {
 export function sequences(run: Run, base: Symbolic): Described {
   only(run, base, "set");
   const test = (element: Single) => run.every(guardedItems(itemsOf(run, element)), (item) => contains(run, base, item));
-  return described({ has: ofKind(run, "function", test), list: undefined });
+  return described({ has: ofKind(run, "function", test), list: undefined, built: () => emptyTuple(run, ALWAYS) });
 }
 
 /** Returns the functions that have a value in each of these sets: `[S -> T]`, `[a: S]` or `S \X T`. */

@@ -26,13 +26,14 @@ export function setOf(run: Run, items: readonly Guarded<Symbolic>[]): Single {
   const cases = grouped(items).flatMap(({ guard, value }) =>
     casesOf(run, storable(run, value)).map((each) => ({ guard: and(guard, each.guard), value: each.value })),
   );
-  return checked(
+  const result = checked(
     run,
     sorted(
       run,
       grouped(cases).map(({ guard, value }) => [value, guard]),
     ),
   );
+  return result.form === "set" && 2 * items.length <= result.members.size ? { ...result, items } : result;
 }
 
 export function filter(run: Run, members: Members, test: (element: Single) => Node): Single {

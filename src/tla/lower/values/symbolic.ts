@@ -44,6 +44,14 @@ export interface Described {
   readonly isInterval?: true;
 }
 
+interface BuiltSet {
+  readonly form: "set";
+  readonly kind: "set";
+  readonly members: Members;
+  /** The values that it was made of, if they are far fewer. They are in any order, and may be equal. */
+  readonly items?: readonly Guarded<Symbolic>[];
+}
+
 /** A value of one kind. */
 export type Single =
   | Constant
@@ -57,7 +65,7 @@ export type Single =
       readonly low: number;
       readonly high: number;
     }
-  | { readonly form: "set"; readonly kind: "set"; readonly members: Members }
+  | BuiltSet
   | ({ readonly form: "function"; readonly kind: "function" } & Table);
 
 /** Exactly one guard holds. At most one option is an integer, one a set, and one a function. */
