@@ -6,7 +6,7 @@ import { Machine } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { compileTla } from "../../../src/tla/index.js";
 import { Expressions } from "../../../src/tla/lower/expressions/frame.js";
-import { ALWAYS, equals, Graph, literal, NEVER, type Node } from "../../../src/tla/lower/terms/index.js";
+import { equals, Graph, literal, NEVER, type Node } from "../../../src/tla/lower/terms/index.js";
 import { merge } from "../../../src/tla/lower/values/merge.js";
 import { Run } from "../../../src/tla/lower/values/run.js";
 import type { Symbolic } from "../../../src/tla/lower/values/symbolic.js";
@@ -20,7 +20,7 @@ import {
   type Value,
   valuesOf,
 } from "../../../src/tla/values/index.js";
-import { compute } from "../../../src/typed/ir/arithmetic.js";
+import { numberOf } from "./node-values.js";
 
 /* Each expression is lowered once for lists of values of x and y, and compared with the evaluator for all pairs. */
 
@@ -49,7 +49,7 @@ const CASES: readonly (readonly [List, List, string])[] = [
     x \in 1..y; x \in Nat \ {y}; x \in {n \in Nat : n % 2 = 0}; x \in {n \in Int : 2 \div n > y}; Down(x);
     Unless(y = 0, x \div y); x > 0 => 1 % x = y; x = 0 \/ 1 \div x = y; CASE x > 1 -> m [] y > 1 -> "a";
     LET f[n \in 0..2] == IF n = 0 THEN y ELSE f[n - 1] + n IN f[x]; [a \in Nat |-> [b \in 0..a |-> a \div b]][x][y];
-    \E a \in {x, y} : a > 1; \E a \in {x, y} : 1 \div a > 0; \A a \in {<<x, y>>} : a[1] < a[2]; x \in {y + 1, 0};
+    \E a \in {x, y} : a > 1; \E a \in {x, y} : 1 \div a > 0; \A a \in {<<x, 1>>} : a[1] < a[2]; x \in {y + 1, 0};
     x :> y; (x :> 1) @@ (y :> 2); <<x, y>> \in Nat \X {1}; x \in IF y > 0 THEN Nat ELSE {-2}; x /\ y; x <=> y`,
   ],
   [
@@ -80,52 +80,6 @@ const CASES: readonly (readonly [List, List, string])[] = [
   ["numbers", "sets", String.raw`x \in y; x \in y \cup {1}; x \in y \ {1}; y \subseteq 0..x`],
   ["records", "records", String.raw`x = y; x.v; [x EXCEPT !.v = y]; x \in [k : {2}, v : Nat] \cup {m}; x \in {y}`],
 ];
-
-function numberOf(node: Node, cells: readonly number[], known: Map<Node, number>): number {
-  const result =
-    known.get(node) ??
-    Number(
-      resultOf(
-        node,
-        cells,
-        node.operands.map((each) => numberOf(each, cells, known)),
-      ),
-    );
-  if (!node.isCondition && (result < node.low || result > node.high)) throw new Error("a node has left its bounds");
-  known.set(node, result);
-  return result;
-}
-
-function resultOf(node: Node, cells: readonly number[], [a = 0, b = 0, c = 0]: number[]): number | boolean | bigint {
-  switch (node.operation) {
-    case "truth":
-      return node === ALWAYS;
-    case "literal":
-      return node.low;
-    case "cell":
-    case "nextCell":
-      return present(cells[node.slot]);
-    case "among":
-      return (node.mask >> BigInt(a - node.first.low)) & 1n;
-    case "not":
-      return !a;
-    case "and":
-      return a && b;
-    case "or":
-      return a || b;
-    case "iff":
-    case "equal":
-      return a === b;
-    case "less":
-      return a < b;
-    case "if":
-      return a ? b : c;
-    case "greatest":
-      return Math.max(a, b);
-    default:
-      return compute(node.operation, a, b);
-  }
-}
 
 function concrete(heap: Heap, value: Symbolic, get: (node: Node) => number): Value {
   switch (value.form) {

@@ -49,8 +49,8 @@ function scopesIn(sets: readonly Symbolic[], binders: readonly Binder[], term: T
 
 /** @param field the name of the only field of the result that is used */
 /**
- * Evaluates `\A`, or the negation of `\E`. A set that was made of few values is tested by these. Their order is not that
- * of the evaluator, so this is done only if the body cannot fail.
+ * Evaluates `\A`, or the negation of `\E`. A set that was made of few values is tested by these. Their order is not
+ * that of the evaluator, so this is done only if the body cannot fail.
  */
 export function forAll(binders: readonly Binder[], term: Term, frame: Frame, body: (scope: Scope) => Node): Node {
   const { run } = frame;

@@ -78,8 +78,9 @@ export class Clashes {
     const inside = kind === "set" ? elementsOf(heap, example) : kind === "function" ? valuesOf(heap, example) : [];
     const sorts = inside.map((value) => this.#sortOf(value));
     const parts = kind === "set" ? [...new Set(sorts)] : sorts;
+    const domain = kind === "function" ? domainOf(heap, example) : "";
     // The header has the type of a model value.
-    const key = `${heap.header(example)} ${kind === "function" && domainOf(heap, example)} ${parts.map(({ id }) => id)}`;
+    const key = `${heap.header(example)} ${domain} ${parts.map(({ id }) => id)}`;
     const sort = this.#byKey.get(key) ?? { id: this.#byKey.size, kind, example, parts, clashing: new Map() };
     this.#byKey.set(key, sort);
     this.#byValue.set(example, sort);
