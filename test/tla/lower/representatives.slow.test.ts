@@ -52,7 +52,7 @@ function lowered(machine: Machine, shapes: readonly Shape[]) {
   const variables = cells.map(({ low, high }, at) => `var c${at}: ${low}..${high} = ${low}`);
   const program = programOf(stepsModelOf(["spec Cells", ...variables].join("\n")));
   const layout = layoutOf(program);
-  const module = new Module({ module: "env", name: "memory", minimum: 16 });
+  const module = new Module({ module: "env", name: "memory", minimum: 16, maximum: undefined });
   const unused = { index: 0 };
   const target = { module, host: { emit: unused, fault: unused, verdict: unused }, base: 4 * layout.words };
   module.export(

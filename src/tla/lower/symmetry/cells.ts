@@ -5,7 +5,7 @@ import type { Orbits } from "../../engine/orbits.js";
 import type { Value } from "../../values/index.js";
 import type { Cell, Place, PlaceEntry } from "../shapes/places.js";
 
-/* The cells of unpacked states at fixed addresses. A cell is stored as its distance from `Cell.low`, within one word. */
+/* Unpacked states at fixed addresses. A cell is stored as its distance from `Cell.low`, within one word. */
 
 export function widthOf({ low, high }: Cell): number {
   return 32 - Math.clz32(high - low);

@@ -137,7 +137,7 @@ export class PlaceHashes {
     return defined;
   }
 
-  /** Adds the new elements of a set to its row, and subtracts those that it has lost. Returns the address of the row. */
+  /** Adds the new elements of a set to its row, and subtracts those that it has lost. Returns the row. */
   #updateSums(code: Code, { bits }: Place, previous: StateAt): number {
     const { layout } = previous;
     const sums = this.#storeRow((row) => row.fill(SET));
