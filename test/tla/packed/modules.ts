@@ -27,7 +27,7 @@ export function comparable(result: CheckResult): unknown {
 /** Checks a model with both searches, and returns their common result. */
 export async function checkBoth(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
   const packed = await check(model, { ...options, engine: "generated" });
-  expect(packed.engine).toEqual({ name: "generated", refused: undefined });
+  expect({ ...packed.engine, isLowered: undefined }).toEqual({ name: "generated", refused: undefined });
   expect(comparable(packed)).toEqual(comparable(await check(model, { ...options, engine: "reference" })));
   return packed;
 }
