@@ -131,10 +131,10 @@ function formatCutHint(cut: Cut | undefined): string | undefined {
   }
 }
 
-function formatHolding({ claims, symmetry }: CheckResult, style: Style): string {
+function formatHolding({ claims, symmetry, reduction }: CheckResult, style: Style): string {
   const note = symmetry === undefined || symmetry.unreduced !== undefined ? "" : ", up to symmetry";
   const names = [...new Set(claims.flatMap(({ within }) => within))].map(sanitize);
-  const visited = `was visited${note}.`;
+  const visited = reduction?.channels ? "was visited or safely skipped." : `was visited${note}.`;
   return names.length === 0
     ? `${style.good(style.strong("Holds"))}: every reachable state ${visited}`
     : `${style.good(style.strong("Holds within"))} ${joinWords(names)}: every reachable state inside ${visited}`;

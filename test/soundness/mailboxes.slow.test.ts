@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
-import { type CheckOptions, type CheckResult, check } from "../../src/index.js";
+import { type CheckOptions, type CheckResult, check, formatReport } from "../../src/index.js";
 import { suggestReduction } from "../../src/report/formats/format-result.js";
 import { modelOf } from "../support/spec.js";
 import { randomRing } from "./random-mailboxes.js";
@@ -74,6 +74,11 @@ test.each([
   ["a message that does not match", `process P { a: send 0 to c  b: receive 1 from c }  ${SPOILER}`],
   ["an error", `process P { a: send 0 to c  assert false }  ${SPOILER}`],
   ["a constraint", `${SENDER}  ${SPOILER}  constraint C: len(c) == 0`],
+  ["a loop with an error", `process P { a: send 0 to c  b: either { assert false } or { goto b } }  ${SPOILER}`],
+  [
+    "a loop and an error in a constraint",
+    `var z: 0..2 = any  constraint C: 2 div z == 1  process P { a: send 0 to c  b: goto b }  ${SPOILER}`,
+  ],
   ["a stuttering loop", `process P { a: send 0 to c  b: goto b }  ${SPOILER}`],
   [
     "a cycle of two processes",
@@ -102,6 +107,19 @@ test.each([
   const model = modelOf(`${HEAD}${text}  ${SPOILER}  invariant I: not bad`);
   const { claims } = await check(model, { reduce: true, maxStates: 1000 });
   expect(claims.at(-1)?.trace?.states).toHaveLength(2);
+});
+
+test("a search that is cut off while a process runs alone still finds a near violation", async () => {
+  const counter = "process P { var n: 0..200 = 0  a: send 0 to c  b: if n < 200 { n := n + 1  goto b } }";
+  const checkOf = (claim: string) =>
+    check(modelOf(`${HEAD}${counter}  ${SPOILER}  ${claim}`), { reduce: true, maxStates: 50, engine: "reference" });
+  expect((await checkOf("invariant I: not bad")).claims.at(-1)?.trace?.states).toHaveLength(2);
+  expect(await checkOf("")).toMatchObject({ status: "incomplete", reduction: { channels: ["c"] } });
+});
+
+test("the verdict does not say that all states were visited", async () => {
+  const result = await check(modelOf(`${HEAD}${SENDER}  ${SPOILER}`), { reduce: true, engine: "reference" });
+  expect(formatReport(result)).toContain("Holds: every reachable state was visited or safely skipped.");
 });
 
 function benchmark(name: string, size: number): string {

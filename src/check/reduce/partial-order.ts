@@ -14,7 +14,7 @@ import { reduceModel } from "./reduce.js";
  * traces can be longer than they need be, so a search of all orders then looks for the shortest ones.
  */
 
-/** The most states of the search for shorter traces, by engine. Either takes a second or two. */
+/** The most states of a search of all orders, by engine. Either takes a second or two. */
 const MAX_STATES = { generated: 500_000, reference: 10_000 };
 
 type Check = (options: InternalOptions) => Promise<CheckResult>;
@@ -58,7 +58,8 @@ async function firstValid(models: readonly Outline[], options: InternalOptions, 
     const found = await check({ reduced });
     const result = reduced.claims.at(-1)?.isProviso ? withoutProviso(found) : found;
     options.collectGarbage?.();
-    if (result !== undefined) return withShortestTraces(result, options, check);
+    if (result === undefined) continue;
+    return (await findPostponedViolation(result, options, check)) ?? withShortestTraces(result, options, check);
   }
   return check({});
 }
@@ -88,12 +89,23 @@ function withOnlyTraces(result: CheckResult): CheckResult {
   return { ...result, claims, findings: [], exact: false, status: hasFailed ? "fails" : "incomplete" };
 }
 
+function maxStatesAfter({ engine }: CheckResult, options: InternalOptions): number {
+  return Math.min(MAX_STATES[engine.name], options.maxStates ?? Number.POSITIVE_INFINITY);
+}
+
+/** A search that ran out of room may never have turned to a process whose first step is a violation. */
+async function findPostponedViolation(result: CheckResult, options: InternalOptions, check: Check) {
+  const { status, cut } = result;
+  if (status === "fails" || cut === undefined || cut.kind === "time" || cut.kind === "interrupted") return undefined;
+  const full = await check({ maxStates: maxStatesAfter(result, options) });
+  return full.status === "fails" ? full : undefined;
+}
+
 async function withShortestTraces(result: CheckResult, options: InternalOptions, check: Check): Promise<CheckResult> {
   const traced = [...result.claims, ...result.faults].filter(({ trace }) => (trace?.states.length ?? 0) > 1);
   if (traced.length === 0) return result;
   const maxDepth = 1 + Math.max(...traced.map(({ trace }) => trace?.states.length ?? 0));
-  const maxStates = Math.min(MAX_STATES[result.engine.name], options.maxStates ?? Number.POSITIVE_INFINITY);
-  const full = await check({ maxDepth, maxStates });
+  const full = await check({ maxDepth, maxStates: maxStatesAfter(result, options) });
   // The nearest violation may be one of another claim.
   if (!result.exact && full.cut === undefined) return full;
   const claims = result.claims.map(

@@ -1,6 +1,12 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import { AccessWalk, type Facts, firstKeyOf, type StateAccess } from "../../typed/ir/analysis/accesses.js";
+import {
+  AccessWalk,
+  type Facts,
+  firstKeyOf,
+  isRunningProcess,
+  type StateAccess,
+} from "../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Model, Process, Statement, StatementNode } from "../../typed/ir/ir.js";
 import { blocksOf, ownExpressions } from "../../typed/ir/visit.js";
 
@@ -25,19 +31,15 @@ export function findObserved(model: Model, selected: readonly number[]): Slots {
   for (const { body } of model.actions) ofActions.visitBlock(body);
   for (const { parameter, locals, labels } of model.processes) {
     const access = (each: StateAccess, facts: Facts<boolean>): void => {
-      const isOwn = locals.includes(each.slot) && (parameter === undefined || isRunningMember(firstKeyOf(each), facts));
+      const isOwn =
+        locals.includes(each.slot) && (parameter === undefined || isRunningProcess(firstKeyOf(each), facts));
       if (!isOwn || each.mode === "enabled") observed.add(each.slot);
     };
     const facts = new Map(parameter && [[parameter.number, true]]);
-    const walk = new AccessWalk(model, { access, factOf: isRunningMember }, facts);
+    const walk = new AccessWalk(model, { access, factOf: isRunningProcess }, facts);
     for (const { body } of labels) walk.visitBlock(body);
   }
   return observed;
-}
-
-function isRunningMember(key: Expr | undefined, facts: Facts<boolean>): boolean {
-  if (key?.kind === "check") return isRunningMember(key.operand, facts);
-  return key?.kind === "binding" && facts.get(key.binding.number) === true;
 }
 
 /** Lists the expressions outside of statements that a check evaluates in its states. */

@@ -5,6 +5,7 @@ import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { suggestReduction } from "../../../src/report/formats/format-result.js";
 import { compileTla } from "../../../src/tla/compile.js";
+import { checkForced } from "../../check/lowered/both.js";
 import { randomAlgorithm } from "./random-algorithms.js";
 
 function compile(text: string, config: string) {
@@ -106,6 +107,12 @@ test("fairness applies to the steps with resets", async () => {
   const { reduced } = await compare(model, "generated");
   expect(reduced.reduction?.locals).toEqual(["t"]);
   expect(reduced.claims.map(({ status }) => status)).toEqual(["holds", "holds", "fails"]);
+});
+
+test("lowered code reads the assigned value before the reset", async () => {
+  const make = () => modelOf("a: t := x + 1; await t = 1 \\/ t > 0; x := t; b: skip", "I == x < 2", "INVARIANT I");
+  const { status, reduction, engine } = await checkForced(make, { reduce: true, continue: true });
+  expect([status, reduction?.locals, engine.isLowered]).toEqual(["fails", ["t"], true]);
 });
 
 const SPECS = Number(process.env.SPECS ?? 50);
