@@ -142,11 +142,8 @@ test("no claim holds if the check is interrupted before the proviso is known", a
   const model = modelOf(`${HEAD}process P { a: send 0 to c  b: goto b }  ${SPOILER}  invariant I: not bad`);
   for (let allowed = 0; allowed < 12; allowed++) {
     let looks = 0;
-    const signal = {
-      get aborted() {
-        return looks++ >= allowed;
-      },
-    };
+    const { signal } = new AbortController();
+    vi.spyOn(signal, "aborted", "get").mockImplementation(() => looks++ >= allowed);
     const { claims } = await check(model, { reduce: true, continue: true, engine: "reference", signal });
     expect(claims.at(-1)?.status).toMatch(/undecided|fails/);
   }
