@@ -100,7 +100,7 @@ function writeSearch(
   };
 }
 
-/** Checks the step to the successor in a frame, and notes whether it changes the state, before the state is permuted. */
+/** Checks the step to the successor in a frame, and notes whether it changes the state, before it is permuted. */
 function writeReduction(
   context: ModuleContext,
   transition: number,

@@ -16,7 +16,7 @@ export interface Picked {
   readonly rows: readonly (readonly number[])[];
 }
 
-/** Fewer constants are unrolled. A number is often a key, and then costs a test for each entry unless it is constant. */
+/** Fewer constants are unrolled. A number is often a key, and a varying key costs a test for each entry. */
 const MIN_COMPOUNDS = 32;
 const MIN_NUMBERS = 64;
 /** Code may list all values of the cells, so most of these must be among the constants. */
