@@ -25,7 +25,9 @@ const PATIENCE = 4;
 
 /** True if a search is likely to go on for longer than lowering takes. */
 export function isLong(counters: SearchCounters, time: number, maxStates = Number.POSITIVE_INFINITY): boolean {
-  const { states, unexplored } = counters;
+  const { states, initial, expanded, unexplored } = counters;
+  // If nearly all states are initial, the queue is all that is left.
+  if (2 * (states - initial) < expanded && time * unexplored < PATIENCE * loweringBudget.wait * expanded) return false;
   const factor = unexplored < SHORT_QUEUE * states ? PATIENCE : 1;
   const hasWorked = workOf(counters) >= factor * loweringBudget.work || time >= factor * loweringBudget.wait;
   return hasWorked && PATIENCE * states <= maxStates;
