@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { Unsupported } from "../../engine/abi/unsupported.js";
 import { type Layout, layoutOf } from "../../typed/compiler/layout/state-layout.js";
 import type { Action, Claim, Expr, Model } from "../../typed/ir/ir.js";
 import type { Program } from "../../typed/program/program.js";
@@ -35,7 +36,11 @@ const UNNAMED = { name: "", doc: undefined, span };
 export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNodes: number): LoweredCode {
   const { machine, cells, places, dropped } = spec;
   const writer = new Writer(span, maxNodes);
-  const predicate = (terms: readonly Term[]): Expr => checked(spec.predicate(terms), writer);
+  const predicate = (terms: readonly Term[]): Expr => {
+    const unrolled = spec.predicate(terms);
+    refuseWarnings(machine);
+    return checked(unrolled, writer);
+  };
   const tables: Table[] = [];
   const sizes: number[] = [];
   const actions = machine.instances.map(({ term }): Action => {
@@ -76,6 +81,12 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
   };
   const program = { model, constants: tables.map(({ value }) => value), members: [], labels: [] };
   return { machine, cells, places, dropped, program, layout: layoutOf(program), sizes, predicate };
+}
+
+/** The evaluator computes the constants of lowered code, which cannot repeat their warnings. */
+export function refuseWarnings({ effects }: Machine): void {
+  const [warning] = effects.warnings.values();
+  if (warning !== undefined) throw new Unsupported("an expression with a warning", warning.span);
 }
 
 const EMPTY_MODEL = {

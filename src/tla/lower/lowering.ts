@@ -9,7 +9,7 @@ import type { State } from "../engine/state.js";
 import type { AsymmetryWatch } from "../evaluate/index.js";
 import { fromDatum, toDatum } from "../values/index.js";
 import { UnrolledSpec } from "./actions/unrolled.js";
-import { lowerCode } from "./code.js";
+import { lowerCode, refuseWarnings } from "./code.js";
 import { compileLowered } from "./compile.js";
 import { encode, placeOf } from "./shapes/places.js";
 import { Sample } from "./shapes/sample.js";
@@ -143,8 +143,7 @@ export class TlaLowering implements Lowering<State> {
   }
 
   readonly #poll = (): void => {
-    const [warning] = this.#machine.effects.warnings.values();
-    if (warning !== undefined) throw new Unsupported("an expression with a warning", warning.span);
+    refuseWarnings(this.#machine);
     if (this.#watch?.events)
       throw new Unsupported(
         "a spec that names or orders the values of its `SYMMETRY`",
