@@ -16,6 +16,7 @@ import { languageOfFile } from "../../engine/language.js";
 import type { TextRange } from "../../index.js";
 import { referencesIn } from "../../steps/syntax/references.js";
 import { CheckProcess, type CheckRequest } from "./check-process.js";
+import { followData } from "./data-stamps.js";
 import type { Documents } from "./documents.js";
 import { inputsOf, type ListedModel, modelsOf } from "./models.js";
 import { type CheckReport, type CheckState, commands, stateNotification } from "./protocol.js";
@@ -117,6 +118,7 @@ export class CheckCommands {
 
   async #run(uri: string, request: CheckRequest): Promise<CheckReport> {
     const { model } = request;
+    const began = Date.now();
     const texts = inputsOf(this.documents, uri, request);
     const verdict = new TrackedVerdict(uri, (spec) => this.documents.text(spec));
     const verdicts = this.#verdicts.get(uri) ?? new Map<string | undefined, TrackedVerdict>();
@@ -131,7 +133,7 @@ export class CheckCommands {
     const report = await check.report;
     this.#running.delete(keyOf(uri, model));
     void progress.then((shown) => shown?.done());
-    verdict.set(verdictOf(report, texts));
+    verdict.set(verdictOf(report, texts, began));
     this.#notify(uri, model);
     return report;
   }
@@ -172,8 +174,11 @@ export class CheckCommands {
   }
 }
 
-function verdictOf(report: CheckReport, texts: Verdict["texts"]): Verdict {
-  if (report.kind === "checked") return { text: report.text, diagnostics: report.diagnostics, texts, hasResult: true };
+function verdictOf(report: CheckReport, texts: Verdict["texts"], began: number): Verdict {
+  if (report.kind === "checked") {
+    const { text, diagnostics, dataFiles = [] } = report;
+    return { text, diagnostics, texts, hasDataChanged: followData(dataFiles, began), hasResult: true };
+  }
   const text = report.kind === "invalid" ? `✗ Not checked: ${report.message.split("\n")[0]}` : "? Cancelled";
   return { text, diagnostics: [], texts, hasResult: false };
 }

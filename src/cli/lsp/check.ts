@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
-import { basename } from "node:path";
+import { basename, dirname, resolve } from "node:path";
 import { languageOfFile } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Progress } from "../../index.js";
@@ -47,7 +47,12 @@ export async function runEditorCheck(path: string, { uri, model, root, workers }
       onProgress: (now: Progress) => progress.show(now),
     };
     const result = await checkSupervised(compilation.model, options, { workers });
-    print(reportOf(result, compilation.model, { ...explorerSpec(path, compilation, chosen), model }, uri));
+    const report = reportOf(result, compilation.model, { ...explorerSpec(path, compilation, chosen), model }, uri);
+    const dataFiles = compilation.input?.data?.files.flatMap((file) => [
+      resolve(dirname(path), file.path),
+      resolve(file.path),
+    ]);
+    print({ ...report, dataFiles });
     return status.holds;
   } finally {
     progress.clear();

@@ -46,6 +46,8 @@ export interface CheckedModel {
   readonly trace: Trace | undefined;
   /** The texts that were checked, as the explorer takes them. */
   readonly spec: ExplorerSpec;
+  /** The paths at which a TLA+ model has looked for data. */
+  readonly dataFiles?: readonly string[] | undefined;
 }
 
 /** The command with which the language server checks a model. `--help` does not list it. */

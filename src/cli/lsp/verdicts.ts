@@ -6,6 +6,7 @@ export interface Verdict {
   readonly diagnostics: readonly Diagnostic[];
   /** The texts that were checked, by URI: the spec, and those that it imports or refines. A missing file has none. */
   readonly texts: ReadonlyMap<string, string | undefined>;
+  readonly hasDataChanged?: () => boolean;
   /** False if the text only says why there is no result. It then disappears with the next change. */
   readonly hasResult: boolean;
 }
@@ -50,6 +51,7 @@ export class TrackedVerdict {
   }
 
   get #isOutdated(): boolean {
+    if (this.#verdict?.hasDataChanged?.()) return true;
     return [...(this.#verdict?.texts ?? [])].some(([uri, text]) => this.textOf(uri) !== text);
   }
 }

@@ -102,6 +102,17 @@ it.each([
   expect(await lensesOf(name)).toHaveLength(1);
 });
 
+it("marks a verdict when the data that it read changes", async () => {
+  writeFiles(folder, { "log/Log.cfg": "", "log/log.json": "[1]" });
+  const text = '---- MODULE Log ----\nEXTENDS Json\nASSUME JsonDeserialize("log.json") = <<1>>\n====';
+  writeFiles(folder, { "log/Log.tla": text });
+  await editor.open(uriOf("log/Log.tla"), text);
+  await checkDocument("log/Log.tla");
+  expect((await lensesOf("log/Log.tla"))?.[1]).toMatch(/^✓ Holds(?!.*before the last changes)/);
+  writeFiles(folder, { "log/log.json": "[2]" });
+  expect((await lensesOf("log/Log.tla"))?.[1]).toMatch(/before the last changes$/);
+});
+
 it("reports no problem for cancelling", async () => {
   const text = `spec S
 var x: 0..999999 = 0
