@@ -3,7 +3,7 @@ import { type Diagnostic, error, isError, warning } from "../../base/diagnostic.
 import type { PlusCalChoice, TranslationState } from "../../base/pluscal.js";
 import type { Origin, Span } from "../../base/source.js";
 import { areSame, moveOrigins, partsOf } from "./comparison.js";
-import { findMarkers, isEdited, type Markers, storedChecksum } from "./markers.js";
+import { findMarkers, findSecondAlgorithm, isEdited, type Markers, storedChecksum } from "./markers.js";
 import type { PlusCalOptions } from "./options.js";
 import { type Translation, translate } from "./translate.js";
 
@@ -52,7 +52,11 @@ const FLAGS: readonly PlusCalOptions[] = [
 export function chooseTranslation(placed: PlacedText, choice: PlusCalChoice): Chosen | undefined {
   const markers = findMarkers(placed.text);
   if (markers === undefined) return undefined;
-  const file = { ...placed, ...markers };
+  const chosen = chooseIn({ ...placed, ...markers }, choice);
+  return { ...chosen, diagnostics: [...chosen.diagnostics, ...ignoredAlgorithm(placed.text, placed.start, markers)] };
+}
+
+function chooseIn(file: File, choice: PlusCalChoice): Chosen {
   const { text, start, body } = file;
   if (body === undefined) {
     const reason = missingEnd(moved(file.begin ?? file.keyword, start));
@@ -165,6 +169,13 @@ export function renamedNames({ renamings }: Translation): Diagnostic[] {
   if (first === undefined) return [];
   const hint = "the name is declared twice, and in a claim it means only the other one; give each its own name";
   return [warning("W0221", first.span, first.message, { hint, notes })];
+}
+
+export function ignoredAlgorithm(text: string, start: number, markers: Markers): Diagnostic[] {
+  const second = findSecondAlgorithm(text, markers);
+  if (second === undefined) return [];
+  const message = "this algorithm is ignored, because it is not the first in its file";
+  return [warning("W0222", moved(second, start), message, { hint: "give it a module of its own" })];
 }
 
 export const NO_TRANSLATION = "E0855";

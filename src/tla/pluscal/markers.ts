@@ -18,6 +18,8 @@ export interface Markers {
 const BEGIN = /BEGIN(?<=(?:^|\*)[^\w\r\n"`]*BEGIN) +TRANSLATION.*/m;
 const END = /^.*END(?<=(?:^|\*)[^\w\r\n"`]*END) +TRANSLATION/m;
 
+const LATER_KEYWORD = new RegExp(String.raw`(?=${KEYWORD.source})(?<=(?:^|\(\*)[ \t*]*)${KEYWORD.source}`, "m");
+
 const CHECKSUMS = {
   pcal: /(ch(?:ec)?ksum\(p(?:lus)?cal\)\s*=\s*")([\da-f]*)"/i,
   tla: /(ch(?:ec)?ksum\(tla\+?\)\s*=\s*")([\da-f]*)"/i,
@@ -36,6 +38,11 @@ export function findMarkers(text: string): Markers | undefined {
   const end = find(END, text, start)?.start;
   const isOpen = end === undefined || (start <= keyword.start && keyword.start < end);
   return { keyword, begin, body: isOpen ? undefined : { start, end } };
+}
+
+/** Returns the keyword of a further algorithm before the end of the module. It begins its line or comment. */
+export function findSecondAlgorithm(text: string, { keyword }: Markers): Span | undefined {
+  return find(LATER_KEYWORD, text.slice(0, find(/^====/m, text, keyword.end)?.start), keyword.end);
 }
 
 function find(pattern: RegExp, text: string, from: number): Span | undefined {

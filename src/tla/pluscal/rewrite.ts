@@ -1,6 +1,6 @@
 /* The texts that `everystep pcal` writes. */
 import { type Diagnostic, error } from "../../base/diagnostic.js";
-import { missingEnd, renamedNames } from "./algorithm.js";
+import { ignoredAlgorithm, missingEnd, renamedNames } from "./algorithm.js";
 import { findMarkers, isEdited, lineEndOf, withTranslation } from "./markers.js";
 import type { PlusCalOptions } from "./options.js";
 import { type Translation, translate } from "./translate.js";
@@ -36,7 +36,10 @@ export function rewriteModule(
     options: { ...given, ...translation.options },
     configure: (old: string) => configuration(old, translation, lineEndOf(old || text)),
   };
-  return { rewritten, diagnostics: [...diagnostics, ...renamedNames(translation)] };
+  return {
+    rewritten,
+    diagnostics: [...diagnostics, ...renamedNames(translation), ...ignoredAlgorithm(text, 0, markers)],
+  };
 }
 
 const ADDED_LINE =

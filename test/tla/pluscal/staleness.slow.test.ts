@@ -58,6 +58,18 @@ test("an algorithm without a translation, or with an empty one, has an error for
   expect(chosen(halve)?.untranslated).toBeUndefined();
 });
 
+test("a second algorithm is a warning, unless it is only mentioned or follows the module", () => {
+  const second = "(* --algorithm B { { skip } } *)\n";
+  for (const text of [read("Halve"), halve]) {
+    const both = text.replace("====", `${second}====`);
+    const expected = [{ code: "W0222", span: { start: both.indexOf("--algorithm B") } }];
+    expect(chosen(both)?.diagnostics).toMatchObject(expected);
+    expect(rewriteModule(both).diagnostics).toMatchObject(expected);
+    expect(messages(text + second)).toEqual([]);
+    expect(messages(text.replace("====", "(* Try --fair algorithm too. *)\n===="))).toEqual([]);
+  }
+});
+
 test("macros that grow exponentially leave the algorithm unchecked", () => {
   const macros = Array.from({ length: 60 }, (_, n) => `macro M${n + 1}() { M${n}(); M${n}() }`).join("\n");
   const text = inModule(`(* --algorithm A { macro M0() { skip } ${macros} { M60() } } *)`);
