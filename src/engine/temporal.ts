@@ -174,6 +174,8 @@ export interface ViewChange {
 
 /** A `property` as formulas over numbered atomic predicates. */
 export interface Property<S> {
+  /** What to show in place of a formula that the user did not write. */
+  readonly text?: string | undefined;
   readonly formulas: Formulas;
   readonly conjuncts: readonly Conjunct[];
   /** Left sides of `~>` and `=>` that are predicates of one state. The cases of a name have the same span. */

@@ -232,11 +232,11 @@ function explainLasso<S>(
   { bindings, clause }: Conjunct,
   lasso: Lasso,
   { model, semantics, graph }: PropertyContext<S>,
-  { formulas }: Property<S>,
+  { formulas, text: inWords }: Property<S>,
   table: PredicateTable,
 ): Explanation {
   const span = model.claims[claim]?.predicate?.span;
-  const text = span === undefined ? "" : model.source.slice(span);
+  const text = inWords ?? (span === undefined ? "" : model.source.slice(span));
   const { failing, predicate } = explainFailure(clause(), lasso, formulas, table);
   if (predicate === undefined) return { text, value: false, bindings, parts: [], failing };
   const { isOfStep, part } = predicate.clause;

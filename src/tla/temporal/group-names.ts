@@ -1,5 +1,5 @@
 import { valueIn } from "../engine/explain/parts.js";
-import { oneLine } from "../engine/explain/text.js";
+import { isGenerated, oneLine } from "../engine/explain/text.js";
 import { type Binding, type Conjunct, calledDefinition, isConstant, partOf } from "../engine/terms.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
 import { childrenOf } from "../evaluate/index.js";
@@ -28,9 +28,7 @@ function exemptedText(evaluator: Evaluator, term: Term): string | undefined {
   if (guard === undefined || call === undefined || other !== undefined) return undefined;
   const [, labels] =
     /^\(?pc\[[^\]]*\] (?:# |\\notin \{)("\w+"(?:, "\w+")*)\}?\)?$/.exec(oneLine(evaluator, guard)) ?? [];
-  const { source } = evaluator.spec;
-  const isGenerated = source.slice(source.origin(guard.span)) !== source.slice(guard.span);
-  const name = isGenerated ? callsText(evaluator, partOf(term, call)) : undefined;
+  const name = isGenerated(evaluator, guard) ? callsText(evaluator, partOf(term, call)) : undefined;
   return labels && name && `${name} outside ${labels.replaceAll('"', "").replaceAll(", ", "/")}`;
 }
 

@@ -3,11 +3,12 @@ import type { Assumptions, Fairness, Property, TemporalSemantics } from "../../e
 import { resultOrFault, type TransitionSystem, type Truth } from "../../engine/transition-system.js";
 import { explainClaim } from "../engine/engine.js";
 import { decidingParts } from "../engine/explain/predicate.js";
-import { oneLine } from "../engine/explain/text.js";
+import { oneLine, terminationText } from "../engine/explain/text.js";
 import { pathDependentCall } from "../engine/findings.js";
 import { hasKeys } from "../engine/identity.js";
 import type { Machine, Predicate } from "../engine/machine.js";
 import { hashValues, haveSameValues, load, type State } from "../engine/state.js";
+import { unfolded } from "../engine/terms.js";
 import type { Term } from "../evaluate/index.js";
 import { livenessOf } from "./liveness.js";
 import { RecordedSystem } from "./recorded-system.js";
@@ -73,6 +74,7 @@ export function temporalSemantics(machine: Machine, system: TransitionSystem<Sta
     holdsIn: (claim, state) => evaluate(machine.claim(claim), state),
     property: (claim): Property<State> => ({
       ...present(liveness.properties.get(claim)),
+      text: claimInWords(machine, claim),
       formulas,
       assumptions,
       atoms: atoms.all,
@@ -87,4 +89,9 @@ export function temporalSemantics(machine: Machine, system: TransitionSystem<Sta
       return decidingParts(machine.evaluator, part as Term);
     },
   };
+}
+
+function claimInWords({ claims, evaluator }: Machine, claim: number): string | undefined {
+  const [only, other] = present(claims[claim]).conjuncts;
+  return only && !other ? terminationText(evaluator, unfolded(evaluator, only.term).expr) : undefined;
 }

@@ -4,7 +4,7 @@ import type { Antecedent, Case, Clause } from "../../engine/temporal.js";
 import { catchFault } from "../../engine/transition-system.js";
 import type { Expr, ExprNode } from "../core.js";
 import { namedValues, valueIn } from "../engine/explain/parts.js";
-import { oneLine } from "../engine/explain/text.js";
+import { oneLine, terminationText } from "../engine/explain/text.js";
 import type { Machine } from "../engine/machine.js";
 import { type Binding, calledDefinition, isConstant, partOf, Refusal } from "../engine/terms.js";
 import { type Evaluator, Level, type Term } from "../evaluate/index.js";
@@ -61,7 +61,7 @@ export class Translator {
   }
 
   #text(expr: Expr): string {
-    return oneLine(this.#evaluator, expr);
+    return terminationText(this.#evaluator, expr) ?? oneLine(this.#evaluator, expr);
   }
 
   #predicate(given: Term): Clause {

@@ -63,6 +63,8 @@ describe.each([
   test("names processes and labels in fairness and findings", async () => {
     const found = await report(text, 'CONSTANT Bug = "none" PROPERTY Termination');
     expect(found).toContain("P(1) outside start");
+    expect(found).toContain("`every process is done` never becomes true");
+    expect(found).not.toContain("ProcSet");
     expect(found).toContain("no fairness names Watch or Quick; a `fair process`");
     expect(found).toContain("the step at label never of both is never taken  (Lock.tla:14:27)");
   });
@@ -81,6 +83,7 @@ test.each([
   ["{ a: if (x = 0) { either await x = 1 or await x = 2 } }", "A at a, line 3: await x = 1, or line 3: await x = 2"],
   ["{ a: with (y \\in {3}) { assert x = y } }", /x +is 0\s+y +is 3/],
   ["procedure f() { b: skip } { a: call f() }", "A has reached the end of f: add `return`."],
+  ["{ a: skip }", "<>(the algorithm is done)"],
   ["{ a: skip }", "`--fair algorithm` adds fairness"],
   ["fair process (P = 1) { a: x := 1 - x; goto a } fair process (Q = 2) { b: await x = 1 }", "`fair+ process`"],
 ])("explains %s", async (body, expected) => {
@@ -95,6 +98,11 @@ test.each([
   ['x\' = {1, "a"}', /use only (strings or only integers|integers or only strings)/],
 ])("gives a hint for %s", async (next, expected) => {
   expect(await report(moduleOf(`VARIABLE x\nNext == ${next}\nSpec == x = 0 /\\ [][Next]_x`))).toMatch(expected);
+});
+
+test("quotes the user's own formula about termination", async () => {
+  const text = algorithm("{ a: skip }").replace("====", 'Ends == <>(pc = "Done")\n====');
+  expect(await report(text, "PROPERTY Ends")).toContain('`pc = "Done"` never becomes true');
 });
 
 test("proposes a model value for variables without a value", () => {

@@ -30,6 +30,20 @@ export function oneLine(evaluator: Evaluator, expr: Expr): string {
   return withoutComments(evaluator, expr).replace(/\s+/g, " ");
 }
 
+/** True for a part of the translation of PlusCal that the algorithm does not have. */
+export function isGenerated({ spec: { source } }: Evaluator, { span }: Expr): boolean {
+  return source.slice(source.origin(span)) !== source.slice(span);
+}
+
+/** Returns PlusCal's `Termination`, or its condition, in words. Undefined for any other formula. */
+export function terminationText(evaluator: Evaluator, expr: Expr): string | undefined {
+  const text = oneLine(evaluator, expr);
+  const inWords = text
+    .replace(/(?<=^|^<>\(|^\()\\A self \\in ProcSet: pc\[self\] = "Done"(?=\)?$)/, "every process is done")
+    .replace(/(?<=^|^<>\(|^\()pc = "Done"(?=\)?$)/, "the algorithm is done");
+  return inWords !== text && isGenerated(evaluator, expr) ? inWords : undefined;
+}
+
 /** Returns a term on one line, with the arguments of some parameters in their place. */
 export function withArguments(evaluator: Evaluator, term: Term, replaced: ReadonlySet<Parameter>): string {
   const { start, end } = term.expr.span;
