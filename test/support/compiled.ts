@@ -1,4 +1,5 @@
 import { expect } from "vitest";
+import type { CompiledModel } from "../../src/engine/abi/abi.js";
 import { initializeHeap } from "../../src/engine/abi/heap-layout.js";
 import type { Nodes } from "../../src/engine/abi/stored-layout.js";
 import type { Truth } from "../../src/engine/transition-system.js";
@@ -34,14 +35,14 @@ export function agree(model: Model, limit: number): number {
 }
 
 const BASE = 1024;
-const STATE = 512;
+export const STATE = 512;
 
 /** The reference interpreter and compiled code on the same states, up to `limit`; both accounts should be equal. */
 function accounts(model: Model, limit: number): { readonly reference: Account; readonly actual: Account } {
   const claims = [...model.claims.keys()];
   const layout = layoutOf(programOf(model));
   const { system, counters } = interpret(model, claims);
-  const instance = new Instance(model, claims);
+  const instance = new Instance(compileModel(programOf(model), claims));
   const keyOf = (state: State): string => pack(state.values, layout, instance).join();
   const states = new Map<string, State>();
   const reference = new Map<string, { branches: string[]; verdicts: string[] }>();
@@ -114,8 +115,11 @@ export function listening() {
 
 /** Compiled code as such a module. */
 export function compiled(model: Model, claims: readonly number[], base: number) {
+  return moduleOf(compileModel(programOf(model), claims), base);
+}
+
+function moduleOf(actual: CompiledModel, base: number) {
   const { module, host } = listening();
-  const actual = compileModel(programOf(model), claims);
   const written = actual.write({ module, host, base });
   const { initial, expand, checkState, mayTerminate } = written;
   const functions = { initial, expand, checkState, mayTerminate: mayTerminate, ...written.heap };
@@ -127,15 +131,15 @@ export function compiled(model: Model, claims: readonly number[], base: number) 
 const NODE = 1 << 16;
 
 /** Compiled code in a memory, with a heap. */
-class Instance implements Nodes {
+export class Instance implements Nodes {
   readonly spec;
   readonly #memory: WebAssembly.Memory;
   readonly #exports: WebAssembly.Instance["exports"];
   branches: string[] = [];
   verdicts: string[] = [];
 
-  constructor(model: Model, claims: readonly number[]) {
-    this.spec = compiled(model, claims, BASE);
+  constructor(model: CompiledModel) {
+    this.spec = moduleOf(model, BASE);
     const { code, end, words } = this.spec;
     this.#memory = new WebAssembly.Memory({ initial: Math.ceil((end + 2 * NODE) / 65536) });
     initializeHeap(this.all, this.#node + NODE);

@@ -1,0 +1,51 @@
+import { describe, expect, test } from "vitest";
+import { cached } from "../../../src/base/cached.js";
+import { Unsupported } from "../../../src/engine/abi/unsupported.js";
+import { checkForced } from "../../check/lowered/both.js";
+import type { RandomModel } from "../temporal/random-temporal.js";
+import { type Compared, compareLowered, modelOf } from "./compare-lowered.js";
+import { randomTwins } from "./modules.js";
+import { randomOperatorModule } from "./operator-modules.js";
+
+/* `MODULES=2000 npx vitest run test/tla/random/lowered` compares more modules. A few take minutes to unroll. */
+
+/** The seeds from here on soon have a trap with a warning, and one that widens the shapes. */
+const FIRST_SEED = 66;
+const SEEDS = Array.from({ length: Number(process.env.MODULES ?? 30) }, (_, at) => FIRST_SEED + at);
+
+function flavourOf(seed: number) {
+  if (seed % 10 >= 8) return seed % 2 === 0 ? "instances" : "trap";
+  return seed % 2 === 0 ? "typed" : "ill-typed";
+}
+
+function filesOf(seed: number): RandomModel {
+  const flavour = flavourOf(seed);
+  return flavour === "instances" ? randomTwins(seed).model : randomOperatorModule(seed, flavour);
+}
+
+const results = new Map<number, Compared | Unsupported>();
+const resultOf = (seed: number) => cached(results, seed, () => compareLowered(modelOf(filesOf(seed), seed % 3 === 0)));
+
+describe.each(["typed", "ill-typed", "trap", "instances"])("random modules: %s", (flavour) => {
+  const seeds = SEEDS.filter((seed) => flavourOf(seed) === flavour);
+
+  test.each(seeds)("lowered code of seed %i agrees with the evaluator in each state", (seed) => {
+    expect(() => resultOf(seed), Object.values(filesOf(seed)).join("\n")).not.toThrow();
+  });
+
+  test("at least half of them are lowered", () => {
+    expect(seeds.filter((seed) => resultOf(seed) instanceof Unsupported).length).toBeLessThanOrEqual(seeds.length / 2);
+  });
+});
+
+test("lowered code meets errors, warnings and narrow shapes, and seldom fails where the evaluator has a result", () => {
+  const lowered = SEEDS.map(resultOf).filter((result): result is Compared => !(result instanceof Unsupported));
+  expect(lowered.some(({ failures }) => failures.error > 0)).toBe(true);
+  expect(lowered.some(({ failures }) => failures.warning > 0)).toBe(true);
+  expect(lowered.some(({ widenings }) => widenings > 0)).toBe(true);
+  expect(lowered.filter(({ failures }) => failures.result > 0).length).toBeLessThan(lowered.length / 3);
+});
+
+test.each(SEEDS.filter((seed) => seed % 20 < 2))("a check of seed %i is the same without lowering", async (seed) => {
+  await checkForced(() => modelOf(filesOf(seed)), { continue: true });
+});
