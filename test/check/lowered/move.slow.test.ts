@@ -87,10 +87,10 @@ test.each([
   ["an invariant", `${OPEN} INVARIANT Shallow`, "Depth # 21", "Depth # 99"],
   ["a violation", `${OPEN} INVARIANT Shallow`, "Depth # 21", "Depth # 19"],
   ["a claim about steps", `${OPEN} PROPERTY Early`, "Depth # 23", "Depth # 99"],
-  ["a step", OPEN, "X == x < N", "X == Depth # 13 /\\ x < N"],
+  ["a step", OPEN, "X == x < N", "X == Depth # 8 /\\ x < N"],
   ["a deadlock", "", "< N", "< N /\\ Depth # 20"],
   ["a constraint", `${OPEN} CONSTRAINT Near`, "Depth < 27", "Depth < 22"],
-])("the guard finds code that is wrong at one depth about %s", async (what, config, right, wrong) => {
+])("the guard finds code that is wrong in all states of one depth about %s", async (what, config, right, wrong) => {
   const body = GRID.replaceAll(right, wrong);
   vi.spyOn(tla, "lowering").mockImplementation((_, claims, options) => {
     const other = lowering(grid(config, 9, body) as TlaModel, claims, options);
