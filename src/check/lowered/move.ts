@@ -65,7 +65,7 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
   #reach = 0;
   #hasGarbage = false;
   /** The time of the translation in progress. */
-  #elapsed = (): number => 0;
+  #elapsed: (() => number) | undefined;
   /** What `advance` does next. */
   #phase: (pieces: number) => void;
 
@@ -121,7 +121,7 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
       this.#stay(this.#isOver() ? "lowering took too long" : reasonOf(error, this.#options.model));
     }
     this.#spent += this.#elapsed();
-    this.#elapsed = () => 0;
+    this.#elapsed = undefined;
   }
 
   #beginLowering(): Lowering<S> {
@@ -130,10 +130,11 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
     return lowering;
   }
 
-  readonly #isUsedUp = (share = 1): boolean => this.#isOver(this.#elapsed() / share);
+  /** Only `#lower` gives up. While resuming, or compiling for the state graph, that would lose a search. */
+  readonly #isUsedUp = (share = 1): boolean => this.#elapsed !== undefined && this.#isOver(this.#elapsed() / share);
 
   /** The budget grows by half of the time that the first search would need to catch up. */
-  #isOver(elapsed = this.#elapsed()): boolean {
+  #isOver(elapsed = this.#elapsed?.() ?? 0): boolean {
     const lead = this.#reach - workOf(this.#first.search.counters);
     const credit = lead > 0 ? (lead * this.#firstPace.cost) / 2 : 0;
     return this.#options.stop() || this.#spent + elapsed > this.#budget.time + credit;
@@ -142,16 +143,9 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
   #resume(from: Checkpoint): void {
     let lowered: LoweredModel | undefined;
     try {
-      // Giving up would lose the saved search.
-      let isReady = false;
-      const limits = {
-        shapes: from.head.shapes,
-        maxNodes: this.#budget.nodes,
-        isOver: (share?: number) => isReady && this.#isUsedUp(share),
-      };
+      const limits = { shapes: from.head.shapes, maxNodes: this.#budget.nodes, isOver: this.#isUsedUp };
       this.#lowering = this.#options.lowering(limits);
       lowered = this.#lowering.lower();
-      isReady = true;
     } catch (error) {
       this.#stay(reasonOf(error, this.#options.model));
     }

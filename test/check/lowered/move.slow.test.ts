@@ -59,6 +59,14 @@ describe("a search", () => {
     expect(await move(OPEN, {}, { memory: 2 ** 26 })).toContain("no memory");
   });
 
+  test("has no budget once it has moved", async () => {
+    const spy = vi.spyOn(tla, "lowering");
+    const controller = new AbortController();
+    expect(await move(OPEN, {}, { signal: controller.signal })).toBeUndefined();
+    controller.abort();
+    expect(spy.mock.calls[0]?.[2].isOver()).toBe(false);
+  });
+
   test("goes on if lowered code is not faster", async () => {
     vi.spyOn(Pace.prototype, "cost", "get").mockReturnValue(1);
     expect(await move(OPEN, { trial: 0 })).toContain("not faster");
