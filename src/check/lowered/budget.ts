@@ -7,7 +7,7 @@ export const loweringBudget = {
   work: 1 << 17,
   wait: 600,
   /** For lowering, and for the lowered searches that fail. */
-  time: 1200,
+  time: 1500,
   nodes: 10_000,
   restarts: 8,
   /** How long a search runs before its pace is compared. */

@@ -83,6 +83,12 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
   return { machine, cells, places, dropped, program, layout: layoutOf(program), sizes, predicate };
 }
 
+/** Unrolls all actions, and throws as soon as their code is too large. */
+export function draftActions(spec: UnrolledSpec, maxNodes: number): void {
+  const writer = new Writer(span, maxNodes);
+  for (const { term } of spec.machine.instances) blockOf(spec.action(term), writer, []);
+}
+
 /** The evaluator computes the constants of lowered code, which cannot repeat their warnings. */
 export function refuseWarnings({ effects }: Machine): void {
   const [warning] = effects.warnings.values();

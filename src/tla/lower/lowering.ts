@@ -9,7 +9,7 @@ import type { State } from "../engine/state.js";
 import type { AsymmetryWatch } from "../evaluate/index.js";
 import { fromDatum, toDatum } from "../values/index.js";
 import { UnrolledSpec } from "./actions/unrolled.js";
-import { lowerCode, refuseWarnings } from "./code.js";
+import { draftActions, lowerCode, refuseWarnings } from "./code.js";
 import { compileLowered } from "./compile.js";
 import { encode, placeOf } from "./shapes/places.js";
 import { Sample } from "./shapes/sample.js";
@@ -22,7 +22,12 @@ const MAX_DEPTH = 32;
 /** Walks start from about this many initial states. */
 const STARTS = 256;
 /** Of the time that is left. */
-const SHARE_OF_WALKS = 0.35;
+const SHARE_OF_WALKS = 0.28;
+/** Of the nodes that the code may have. Claims and the margins of shapes need the rest. */
+const SHARE_OF_DRAFT = 0.95;
+/** The most work (see `Graph.tick`) for each of these nodes. The code also has claims and the atoms of properties. */
+const WORK_OF_DRAFT = 10;
+const WORK_OF_CODE = 40;
 
 /** Finds shapes for the states of a spec, and lowers it for them. See docs/internals/lowering.md. */
 export class TlaLowering implements Lowering<State> {
@@ -71,10 +76,12 @@ export class TlaLowering implements Lowering<State> {
     const machine = this.#machine;
     const { maxNodes, isProfiled = false } = this.#options;
     this.#shapes ??= this.#infer();
-    const lowered = lowerCode(new UnrolledSpec(machine, this.#shapes, this.#depth, this.#poll), this.#claims, maxNodes);
+    const spec = new UnrolledSpec(machine, this.#shapes, this.#depth, this.#poll, WORK_OF_CODE * maxNodes);
+    const lowered = lowerCode(spec, this.#claims, maxNodes);
     const representative = this.#watch && representativeOf(lowered);
     const compiled = compileLowered(lowered, { representative, initial: this.#initial, isProfiled });
-    this.#poll();
+    // Finished code is kept even if it is late.
+    this.#poll(Number.POSITIVE_INFINITY);
     const variables = this.#shapes.map((shape) => mapShape(shape, (value) => toDatum(machine.heap, value)));
     return { compiled, shapes: JSON.stringify({ variables, depth: this.#depth } satisfies SavedShapes) };
   }
@@ -117,8 +124,9 @@ export class TlaLowering implements Lowering<State> {
     const machine = this.#machine;
     this.#sample.walk(this.#starts, () => this.#options.isOver(SHARE_OF_WALKS));
     this.#starts = [];
-    const draft = new UnrolledSpec(machine, this.#observedShapes(), this.#depth, this.#poll);
-    for (const { term } of machine.instances) draft.action(term);
+    const { maxNodes } = this.#options;
+    const draft = new UnrolledSpec(machine, this.#observedShapes(), this.#depth, this.#poll, WORK_OF_DRAFT * maxNodes);
+    draftActions(draft, SHARE_OF_DRAFT * maxNodes);
     for (const [at, stored] of draft.variables.entries()) stored.addMissing(this.#sample.variables[at], this.#failures);
     return this.#observedShapes().map((shape) => withMargins(machine.heap, shape, this.#failures));
   }
@@ -142,14 +150,14 @@ export class TlaLowering implements Lowering<State> {
     for (const [at, shape] of this.#shapes.entries()) this.#sample.variables[at]?.include(shape);
   }
 
-  readonly #poll = (): void => {
+  readonly #poll = (share = 1): void => {
     refuseWarnings(this.#machine);
     if (this.#watch?.events)
       throw new Unsupported(
         "a spec that names or orders the values of its `SYMMETRY`",
         this.#machine.spec.symmetry?.span,
       );
-    if (this.#options.isOver()) throw new Unsupported("a spec that takes so long to lower", undefined);
+    if (this.#options.isOver(share)) throw new Unsupported("a spec that takes so long to lower", undefined);
   };
 }
 

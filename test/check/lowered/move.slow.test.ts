@@ -59,6 +59,16 @@ describe("a search", () => {
     expect(await move(OPEN, {}, { memory: 2 ** 26 })).toContain("no memory");
   });
 
+  test("goes on if an action unrolls to exponentially many branches", () => {
+    const body = `VARIABLES x, y
+      Init == x = 0 /\\ y \\in 0..40
+      Next == (\\A a \\in {y, (y + x) % 40} : x' = (x + 1) % 3) /\\ y' = y`;
+    const model = modelOf(body, OPEN) as TlaModel;
+    const isOver = vi.fn(() => false);
+    expect(() => lowering(model, [], { maxNodes: 1000, isOver }).lower()).toThrow("so large");
+    expect(isOver.mock.calls.length).toBeLessThan(2000);
+  });
+
   test("has no budget once it has moved", async () => {
     const spy = vi.spyOn(tla, "lowering");
     const controller = new AbortController();

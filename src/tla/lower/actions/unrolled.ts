@@ -33,9 +33,10 @@ export class UnrolledSpec {
     readonly shapes: readonly Shape[],
     depth: number,
     poll: () => void,
+    maxWork?: number,
   ) {
     const { heap, evaluator, spec, options } = machine;
-    const run = new Run(heap, new Graph(poll));
+    const run = new Run(heap, new Graph(poll, maxWork));
     this.#run = run;
     this.places = shapes.map((shape) => placeOf(shape, this.cells));
     this.dropped = addCell(this.cells, 0, spec.actionConstraints.length);
