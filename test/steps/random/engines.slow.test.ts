@@ -49,6 +49,9 @@ const NOT_DRAWN =
 
 const OF_PROOFS = /^(Expectation_proved|Every)$/;
 
+/** This word only sets the option `reduce`, which has random specs of its own. */
+const OF_REDUCTION = /_reduced$/;
+
 /** Rules that only look ahead, and so are in no tree. */
 const LOOKAHEAD =
   /^(AfterName|StatementStart|leadingWord|AfterOpenRange|wordAfterType|undeclaredWord|ConditionStart|modelWord)/;
@@ -58,7 +61,7 @@ const DRAWN_ELSEWHERE = /^(AtomType_open|Bracket_map|PatternParameter)$/;
 
 test("random specs use every rule of the grammar", () => {
   const specs = Array.from({ length: 1000 }, (_, at) => randomPiece(seeded(SEED + at)));
-  const excused = [NOT_DRAWN, OF_PROOFS, LOOKAHEAD, DRAWN_ELSEWHERE];
+  const excused = [NOT_DRAWN, OF_PROOFS, OF_REDUCTION, LOOKAHEAD, DRAWN_ELSEWHERE];
   expect(unusedRules(specs).filter((rule) => !excused.some((rules) => rules.test(rule)))).toEqual([]);
 });
 
