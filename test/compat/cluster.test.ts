@@ -3,6 +3,7 @@ import { join, sep } from "node:path";
 import { expect, test } from "vitest";
 import { present } from "../../src/base/present.js";
 import { workerExpander } from "../../src/check/cluster-search.js";
+import { differenceOf } from "../../src/cli/cluster/check.js";
 import { fingerprintOf, modelOf, readRun, type SearchFile, searchName } from "../../src/cli/cluster/run-files.js";
 import { readJson } from "../../src/search/cluster/files.js";
 import { root } from "../support/command.js";
@@ -46,4 +47,17 @@ test.each(["import_const", "tla_symmetry"])("the half-finished search %s of 9f7f
   const result = await checkOnLocalCluster(() => model, { continue: true }, setup);
   const { end } = JSON.parse(readFileSync(join(root, `test/compat/9f7f34f/stores/${name}.json`), "utf8"));
   expect([levels[0], missingFacts(end, result)]).toEqual([6, []]);
+});
+
+test("a check attaches to a TLA+ search of 9f7f34f, unless it has translated an algorithm anew", async () => {
+  const stored = present(await readRun(load("9f7f34f/stores/tla_symmetry")));
+  const input = present("tla" in stored.spec ? stored.spec.tla : undefined);
+  const wanted = (pluscal: "auto" | "file") => ({ ...stored, spec: { tla: { ...input, pluscal } } });
+  const stale = (checked: "algorithm" | "file") => ({
+    pluscal: [{ file: input.name, translation: "outdated" as const, checked }],
+  });
+  expect(differenceOf(stored, wanted("auto"), {})).toBeUndefined();
+  expect(differenceOf(stored, wanted("file"), stale("file"))).toBeUndefined();
+  expect(differenceOf(stored, wanted("auto"), stale("algorithm"))).toBe("that needs `--pluscal file`");
+  expect(differenceOf(wanted("file"), wanted("auto"), {})).toBe("with another `--pluscal`");
 });

@@ -100,7 +100,7 @@ function wantedRun(compilation: FileCompilation<Outline>, flags: Flags): Run {
 }
 
 /** Paths do not count, nor does the number of partitions. */
-function differenceOf(stored: Run, wanted: Run): string | undefined {
+export function differenceOf(stored: Run, wanted: Run, { pluscal }: Pick<Outline, "pluscal">): string | undefined {
   const differs = (of: (run: Run) => unknown): boolean => JSON.stringify(of(stored)) !== JSON.stringify(of(wanted));
   const texts = ({ spec }: Run) =>
     ("tla" in spec ? [spec.tla, spec.tla.config, ...spec.tla.modules] : [spec.steps, ...spec.steps.files]).map(
@@ -109,7 +109,10 @@ function differenceOf(stored: Run, wanted: Run): string | undefined {
   const constants = ({ spec }: Run) => Object.entries(("tla" in spec ? spec.tla : spec.steps).constants ?? {}).sort();
   if (differs(texts)) return "of another spec";
   if (differs((run) => [constants(run), "steps" in run.spec && run.spec.steps.model])) return "of another model";
-  if (differs(({ spec }) => "tla" in spec && spec.tla.pluscal)) return "with another `--pluscal`";
+  // Release 0.3.0 stored no choice, and took the translation in the file.
+  const hasChoice = "tla" in stored.spec && stored.spec.tla.pluscal !== undefined;
+  if (!hasChoice && pluscal?.some(({ checked }) => checked === "algorithm")) return "that needs `--pluscal file`";
+  if (hasChoice && differs(({ spec }) => "tla" in spec && spec.tla.pluscal)) return "with another `--pluscal`";
   if (differs(({ claims }) => claims && [...new Set(claims)].sort())) return "for other claims";
   if (differs(({ reduce }) => reduce)) return "that differs in `--reduce`";
   const hasOtherOptions = differs((run) => [run.symmetry, run.continue, run.maxDepth]);
@@ -148,7 +151,7 @@ class Watch {
   async check(model: Outline, options: CheckOptions): Promise<CheckResult> {
     const begin = async (expander: Expander, isReduced: boolean): Promise<RemoteSearch> => {
       this.#opened ??= await orStoreUnusable(
-        () => this.#open(),
+        () => this.#open(model),
         ({ needsRepair }) => !needsRepair,
       );
       const claims = graphClaims(model, selectClaims(model, options.claims)).map((at) => model.claims[at]?.name ?? "");
@@ -166,14 +169,14 @@ class Watch {
     }
   }
 
-  async #open(): Promise<{ readonly store: Store; readonly run: Run }> {
+  async #open(model: Outline): Promise<{ readonly store: Store; readonly run: Run }> {
     const store = openStore(this.#location);
     if ((await readRun(store)) === undefined) {
       await requireConditionalWrites(store);
       await createJson(store, RUN_FILE, this.#wanted);
     }
     const run = present(await readRun(store));
-    const difference = differenceOf(run, this.#wanted);
+    const difference = differenceOf(run, this.#wanted, model);
     if (difference !== undefined) throw otherSearch(this.#location, difference);
     if (run.id !== this.#wanted.id) this.#say(`Attached to the search in ${this.#location}.`);
     await store.remove([markName(run, "stopped")]);
