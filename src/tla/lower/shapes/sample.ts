@@ -53,7 +53,7 @@ export class Sample {
     this.#machine.initial({
       state: () => {
         if (++count % 1024 === 0) this.#poll();
-        if (values.length > MAX_INITIAL_VALUES) throw new Unsupported("so many initial states", undefined);
+        if (values.length > MAX_INITIAL_VALUES) throw new Unsupported("this many initial states", undefined);
         for (const claim of claims)
           if (!claim()) throw new Unsupported("a false claim about initial states", undefined);
         for (let at = 0; at < now.length; at++) {
