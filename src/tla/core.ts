@@ -117,7 +117,8 @@ export interface ExprOf {
   /** `{body : x \in S}` */
   image: { readonly binders: readonly Binder[]; readonly body: Expr };
   function: { readonly binders: readonly Binder[]; readonly body: Expr };
-  set: { readonly items: readonly Expr[] };
+  /** `assignment` is the place of a `v' = e` that `--reduce` has replaced by a choice from `{e}`. */
+  set: { readonly items: readonly Expr[]; readonly assignment?: Span | undefined };
   tuple: { readonly items: readonly Expr[] };
   /** `S \X T \X U` */
   product: { readonly items: readonly Expr[] };

@@ -1,8 +1,18 @@
 import { NO_CHANGE, type Probe } from "../memo/index.js";
-import { brief, equal, isStorable, UNSET, type Value } from "../values/index.js";
+import { equal, isStorable, UNSET, type Value } from "../values/index.js";
 import type { Goal } from "./actions.js";
 import { truth, value } from "./compile.js";
-import { type Code, type Context, deferred, failing, fault, located, type Step, type Test } from "./context.js";
+import {
+  type Code,
+  type Context,
+  deferred,
+  failing,
+  fault,
+  located,
+  notStorable,
+  type Step,
+  type Test,
+} from "./context.js";
 import { componentsOf, unchanged } from "./logic.js";
 import { noteVariable } from "./reads.js";
 import { is, part, type Term, type TermOf } from "./scope.js";
@@ -67,9 +77,7 @@ export function assignment(index: number, code: Code, { expr }: Term, context: C
     const present = values[index] as Value;
     if (present !== UNSET && memo?.isOn === true) noteVariable(goal.state, index, memo);
     if (present !== UNSET) return !isSame(present, wanted) || rest();
-    if ((wanted & 1) === 0 && !isStorable(heap, wanted)) {
-      throw fault("limit", expr.span, `a variable cannot hold ${brief(heap, wanted)}, which has an infinite part`);
-    }
+    if ((wanted & 1) === 0 && !isStorable(heap, wanted)) throw notStorable(heap, wanted, expr.span);
     values[index] = wanted;
     if (patches !== undefined) patches[index] = UNSET;
     const goesOn = rest();

@@ -1,3 +1,4 @@
+import type { Span } from "../../base/source.js";
 import type { BinaryOperator, Expr } from "../core.js";
 import {
   difference,
@@ -10,6 +11,7 @@ import {
   intersection,
   isEnumerable,
   isExplicit,
+  isStorable,
   MAX_SET_SIZE,
   product,
   recordSet,
@@ -25,7 +27,7 @@ import {
 import { loop, loops, patternOf, rangeOf, unbounded } from "./binders.js";
 import { closure } from "./closures.js";
 import { keptTruth, keptValue, lazy, value } from "./compile.js";
-import { type Code, type Context, fault, guarded, located, type Step } from "./context.js";
+import { type Code, type Context, fault, guarded, located, notStorable, type Step } from "./context.js";
 import { fieldsOf, formulaOf, keysOf, valuesOf } from "./functions.js";
 import { logged } from "./reads.js";
 import { is, part, type Term, type TermOf } from "./scope.js";
@@ -111,7 +113,8 @@ export function setValue(term: Term, context: Context): Code {
   switch (expr.kind) {
     case "set": {
       const items = all(expr.items, value);
-      return guarded(run, expr.span, () => setOf(heap, items()));
+      const set = guarded(run, expr.span, () => setOf(heap, items()));
+      return expr.assignment === undefined ? set : assigned(set, expr.assignment, heap);
     }
     case "product": {
       const sets = all(expr.items);
@@ -221,4 +224,13 @@ export function unionOf(heap: Heap, sets: readonly Value[]): Value {
     if (elements.length > 4 * MAX_SET_SIZE) throw new ValueError("limit", "this union has too many elements to build");
   }
   return union(heap, described, setOf(heap, elements));
+}
+
+/** Fails if a variable cannot hold the only element of the set. */
+function assigned(singleton: Code, assignment: Span, heap: Heap): Code {
+  return () => {
+    const set = singleton();
+    if (!isStorable(heap, set)) throw notStorable(heap, elementAt(heap, set, 0), assignment);
+    return set;
+  };
 }

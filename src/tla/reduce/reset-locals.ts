@@ -69,9 +69,9 @@ class ActionRewriter {
       return kept.length === 0 ? bound : [this.#unchanged(kept), ...bound];
     }
     if (conjunct.kind === "test" || deferred.length === 0) return [conjunct.expr, ...rest];
-    const { variable, value } = conjunct;
+    const { variable, value, expr } = conjunct;
     const entry = this.#self && newEntryOf(value, variable, this.#self);
-    return [this.#bind(variable, entry ?? this.#ownPart(value), rest)];
+    return [this.#bind(variable, entry ?? this.#ownPart(value), rest, expr.span)];
   }
 
   #finalValue({ variable, initial, resets }: DeadLocal, end: BranchTree): Expr {
@@ -81,8 +81,8 @@ class ActionRewriter {
     return this.#assign(variable, this.#use(present(this.#names.get(variable))));
   }
 
-  #bind(variable: Declaration, value: Expr, rest: readonly Expr[]): Expr {
-    const set: Expr = { kind: "set", items: [value], span: value.span };
+  #bind(variable: Declaration, value: Expr, rest: readonly Expr[], assignment?: Span): Expr {
+    const set: Expr = { kind: "set", items: [value], assignment, span: value.span };
     const binders = [{ names: [present(this.#names.get(variable))], isTuple: false, set }];
     return { kind: "exists", binders, body: this.#all(rest), span: this.#span };
   }

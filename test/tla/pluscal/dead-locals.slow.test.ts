@@ -69,6 +69,32 @@ test.each([
   expect([reduced.status, reduced.reduction?.locals]).toEqual(["fails", ["t"]]);
 });
 
+test.each([
+  "t := Nat",
+  "t := <<x, Nat>>",
+  "t := [n \\in Nat |-> x]",
+  "t := IF x = 2 THEN Seq({1}) ELSE {}",
+  "t := {n \\in Nat : n > x}; await 0 \\in t",
+])("the infinite dead value of `%s` stays an error", async (statement) => {
+  const make = () => modelOf(`a: x := x + 1; b: ${statement}; c: skip`);
+  const errorsOf = ({ faults }: CheckResult) => faults.map(({ fault, trace }) => [fault.kind, fault.span, trace]);
+  const expected = errorsOf(await check(make()));
+  const interpreted = await check(make(), { reduce: true, engine: "reference" });
+  for (const reduced of [interpreted, await checkForced(make, { reduce: true })]) {
+    expect([reduced.status, reduced.reduction?.locals, errorsOf(reduced)]).toEqual(["fails", ["t"], expected]);
+    expect(reduced.faults[0]?.fault.message).toMatch(/^a variable cannot hold/);
+  }
+});
+
+test("only fairness compares a dead value with one of another kind", async () => {
+  const body = 'a: t := "text"; b: t := 1..2; c: skip';
+  const { reduced } = await compare(modelOf(body), "generated");
+  expect([reduced.status, reduced.reduction?.locals]).toEqual(["holds", ["t"]]);
+  const model = modelOf(body, "", "PROPERTY Termination");
+  expect((await check(model)).faults[0]?.fault.message).toContain("cannot compare");
+  expect((await check(model, { reduce: true })).status).toBe("holds");
+});
+
 const withAction = (action: string): string => `Own == Init /\\ [][Next \\/ (${action})]_vars`;
 
 test.each<[string, string, string, string?]>([
