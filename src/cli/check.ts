@@ -54,8 +54,10 @@ const host: Host = {
 
 /** Runs `everystep check FILE`. Without a file, a checkpoint names it. */
 export async function runCheck(file: string | undefined, command: CheckCommand): Promise<ExitStatus> {
-  if (isForCluster(command)) (await import("./cluster/check.js")).refuseOptions(command);
-  const check = await FileCheck.open(file, { ...command, onPrint }, host);
+  const cluster = isForCluster(command) ? await import("./cluster/check.js") : undefined;
+  cluster?.refuseOptions(command);
+  const settings = (await cluster?.withStoredChoice(file ?? "", command)) ?? command;
+  const check = await FileCheck.open(file, { ...settings, onPrint }, host);
   try {
     return await checkAndReport(check, { ...command, ...check.settings });
   } finally {

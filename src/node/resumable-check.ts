@@ -85,11 +85,15 @@ export function openResumableCheck(
   const open = (name: string) => opened[opened.push(orClose(() => new OpenCheckpoint(name, listener.onRestored))) - 1];
   const resumed = resume === undefined ? undefined : open(resume);
   const from = hasCheckpoint && !anew ? open(path) : resumed;
-  const flags = resumed === undefined ? command : orClose(() => restoreFlags(resumed, command));
   const spec = resumed === undefined ? (file ?? "") : specPathOf(resumed.fileHead.asked, file);
   // Release 0.3.0 checked the translation in the file, even a stale one.
   const isOfFile =
-    from !== undefined && languageOfFile(spec) === "tla" && !(from.fileHead.asked.pluscal ?? flags.pluscal);
+    from !== undefined &&
+    languageOfFile(spec) === "tla" &&
+    !from.fileHead.asked.pluscal &&
+    command.pluscal !== "algorithm";
+  const given = isOfFile ? { ...command, pluscal: undefined } : command;
+  const flags = resumed === undefined ? given : orClose(() => restoreFlags(resumed, given));
   let writer: CheckpointSaver | undefined;
   return {
     file: spec,

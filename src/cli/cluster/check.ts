@@ -6,6 +6,7 @@ import { checkOnCluster, type RemoteSearch, WITHOUT_GRAPH } from "../../check/cl
 import { reduceModel } from "../../check/reduce/reduce.js";
 import { graphClaims, selectClaims } from "../../check/select-claims.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
+import { languageOfFile } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { type FileCompilation, filesOf } from "../../node/compile-file.js";
@@ -64,6 +65,21 @@ export function refuseOptions(flags: Flags): void {
     ["--engine reference", flags.engine === "reference" || undefined, "workers run compiled code"],
   ] as const;
   for (const [flag, value, hint] of refused) if (value !== undefined) throw notOnCluster(`\`${flag}\``, hint);
+}
+
+/** Adds `--pluscal file` for a search of release 0.3.0, which checked the translation in the file, even a stale one. */
+export async function withStoredChoice(file: string, flags: Flags): Promise<Flags> {
+  if (languageOfFile(file) !== "tla" || flags.pluscal !== undefined) return flags;
+  try {
+    const spec = (await readRun(openStore(present(flags.store))))?.spec;
+    return spec !== undefined && "tla" in spec && spec.tla.pluscal === undefined
+      ? { ...flags, pluscal: "file" }
+      : flags;
+  } catch (error) {
+    // The check reports it when it opens the store.
+    if (error instanceof StoreError) return flags;
+    throw error;
+  }
 }
 
 /** Returns a replacement of `checkWithin`. The flags have passed `refuseOptions`. */
