@@ -16,7 +16,7 @@ Flags of TLC, before or after the module:
   -coverage MINUTES       count the states that each action finds, at the end
   -userFile FILE          write the output of Print to this file
   -dump [dot[,…]] FILE    write all states, or the state graph
-  -dumpTrace FORMAT FILE  write the counterexample as json, tlcplain or dot
+  -dumpTrace FORMAT FILE  write the counterexample as json, tla, tlcplain or dot
   -simulate [num=N]       take random steps, with -depth N and -seed N
   -Xmx4g                  limit the memory
   -DTLA-Library=FOLDERS   look for modules here, too

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { basename, extname } from "node:path";
 import { cached } from "../../base/cached.js";
 import { locationOf } from "../../base/module-location.js";
+import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
 import type { CheckResult, NamedValue } from "../../engine/result.js";
 import type { GraphVisitor, TlcAction, TlcTrace } from "../../languages.js";
@@ -59,17 +60,28 @@ function writeGraph(job: Job, result: CheckResult, options: readonly string[], w
   write(`strict digraph DiskGraph {\nnode [shape=box,style=rounded]\n`);
   write(`${isColoured ? `edge [colorscheme="paired12"]\n` : ""}nodesep=0.35;\n`);
   write(`subgraph cluster_graph {\ncolor="white";\n`);
+  const writeEdge = (from: number, to: number, action: TlcAction, reason = ""): void => {
+    const label = quoteForDot(options.includes("actionlabels") ? formatAction(action) + reason : "");
+    const colour = isColoured ? cached(colours, action.name, () => ((colours.size + 1) % COLOURS) + 1) : "black";
+    write(`${from} -> ${to} [label=${label},color="${colour}",fontcolor="${colour}"];\n`);
+  };
+  /** The targets of excluded steps have negative numbers. */
+  const outside = new Map<string, number>();
+  const excluded: GraphVisitor["excluded"] = (from, state, action, constraint) => {
+    const label = quoteForDot(formatState(job, state));
+    const to = cached(outside, label, () => -1 - outside.size);
+    writeEdge(from + 1, to, action, `\n${formatLocation(job.model.source, constraint)}`);
+    write(`${to} [label=${label},tooltip=${label},style = filled, fillcolor=lightyellow];\n`);
+  };
   visit(job, result, {
+    ...(options.includes("constrained") && { excluded }),
     state: (number, state, depth) => {
       const label = quoteForDot(formatState(job, state));
       write(`${number + 1} [label=${label},${depth === 1 ? "style = filled]" : `tooltip=${label}];`}\n`);
       if (levels[depth - 1]?.push(number + 1) === undefined) levels.push([number + 1]);
     },
     step: (from, to, action) => {
-      if (from === undefined || to === undefined) return;
-      const label = quoteForDot(options.includes("actionlabels") ? formatAction(action) : "");
-      const colour = isColoured ? cached(colours, action.name, () => ((colours.size + 1) % COLOURS) + 1) : "black";
-      write(`${from + 1} -> ${to + 1} [label=${label},color="${colour}",fontcolor="${colour}"];\n`);
+      if (from !== undefined && to !== undefined) writeEdge(from + 1, to + 1, action);
     },
   });
   for (const level of levels) write(`{rank = same; ${level.join(";")};}\n`);
@@ -113,8 +125,13 @@ export function printCoverage(job: Job, result: CheckResult): void {
 
 export function writeTraceFiles(job: Job, trace: TlcTrace): void {
   for (const { format, file } of job.flags.traceFiles) {
-    if (format === "json") writeOutput(file, formatJson(job, trace));
-    else writeOutput(file, format === "dot" ? formatDot(job, trace) : formatModule(file, trace));
+    const formats = {
+      json: () => formatJson(job, trace),
+      tla: () => formatModule(file, `CounterExample == \n\t${formatValue(counterExampleOf(job, trace))}\n`),
+      tlcplain: () => formatModule(file, `Trace == ${formatStates(trace)}`),
+      dot: () => formatDot(job, trace),
+    };
+    writeOutput(file, formats[format]());
     job.out.line(JSON.stringify(`CounterExample written: ${file}`));
   }
 }
@@ -125,16 +142,29 @@ function stepsOf({ states, loop }: TlcTrace) {
   return loop?.action ? [...steps, { from: states.length - 1, action: loop.action, to: loop.start }] : steps;
 }
 
-function formatJson({ model, view }: Job, trace: TlcTrace): string {
-  const objectOf = (values: readonly NamedValue[]) =>
-    Object.fromEntries(values.map(({ name, value }) => [name, jsonOf(value)]));
-  const state = trace.states.map(({ values }, at) => [at + 1, objectOf(values)]);
-  const action = stepsOf(trace).map(({ from, action: { name, span, parameters }, to }) => {
-    const bound = { context: objectOf(parameters), parameters: parameters.map((each) => each.name) };
-    const about = { name, location: locationOf(model.source, span), ...(parameters.length > 0 && bound) };
-    return [state[from], about, state[to]];
+function recordOf(values: readonly NamedValue[]): Datum {
+  return { record: values.map(({ name, value }) => [name, value]) };
+}
+
+/** Returns the value of `CounterExample` of the module TLCExt. */
+function counterExampleOf({ model }: Job, trace: TlcTrace): Datum {
+  const states = trace.states.map(({ values }, at) => ({ tuple: [at + 1, recordOf(values)] }));
+  const steps = stepsOf(trace).map(({ from, action: { name, span, parameters }, to }) => {
+    const { module, ...place } = locationOf(model.source, span);
+    const location = { record: Object.entries({ ...place, module: { string: module } }) };
+    const bound = {
+      context: recordOf(parameters),
+      parameters: { seq: parameters.map((each) => ({ string: each.name })) },
+    };
+    const record = Object.entries({ name: { string: name }, location, ...(parameters.length > 0 && bound) });
+    return { tuple: [present(states[from]), { record }, present(states[to])] };
   });
-  return JSON.stringify({ counterexample: { action, state }, vars: view.spec.variables.map(({ name }) => name) });
+  return { record: Object.entries({ action: { set: steps }, state: { set: states } }) };
+}
+
+function formatJson(job: Job, trace: TlcTrace): string {
+  const vars = job.view.spec.variables.map(({ name }) => name);
+  return JSON.stringify({ counterexample: jsonOf(counterExampleOf(job, trace)), vars });
 }
 
 function jsonOf(value: Datum): unknown {
@@ -156,9 +186,10 @@ function formatDot(job: Job, trace: TlcTrace): string {
   return `digraph CounterExample {\n${nodes.join("")}${edges.join("")}}\n`;
 }
 
-function formatModule(file: string, { states }: TlcTrace): string {
-  const records = states
-    .map(({ values }) => formatValue({ record: values.map(({ name, value }) => [name, value]) }))
-    .join(",\n");
-  return `---- MODULE ${basename(file, extname(file))} ----\nLOCAL INSTANCE TLC\n\nTrace == <<\n${records}\n>>\n====\n`;
+function formatStates({ states }: TlcTrace): string {
+  return `<<\n${states.map(({ values }) => formatValue(recordOf(values))).join(",\n")}\n>>`;
+}
+
+function formatModule(file: string, definition: string): string {
+  return `---- MODULE ${basename(file, extname(file))} ----\nLOCAL INSTANCE TLC\n\n${definition}\n====\n`;
 }

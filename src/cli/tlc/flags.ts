@@ -2,7 +2,7 @@ import { delimiter } from "node:path";
 import { countCores } from "../../node/free-memory.js";
 import { MAX_WORKERS } from "../option-values.js";
 
-export const TRACE_FORMATS = ["json", "tlcplain", "dot"] as const;
+export const TRACE_FORMATS = ["json", "tla", "tlcplain", "dot"] as const;
 export type TraceFormat = (typeof TRACE_FORMATS)[number];
 
 export interface TlcFlags {
@@ -61,7 +61,7 @@ const REFUSED: ReadonlyMap<string, string> = new Map([
   ["tla2sany.sany", "`everystep check` reports the errors of a module"],
 ]);
 
-const DOT_OPTIONS = ["dot", "actionlabels", "colorize", "strict", "snapshot"];
+const DOT_OPTIONS = ["dot", "actionlabels", "colorize", "constrained", "strict", "snapshot"];
 
 /** The process itself needs memory that Java does not count as heap. */
 const MEMORY_BESIDE_HEAP = 128 * 2 ** 20;

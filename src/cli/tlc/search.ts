@@ -36,6 +36,7 @@ export async function runSearch(job: Job): Promise<number> {
   const queue = Math.max(0, result.unexplored - (failures[0]?.unqueued ?? 0));
   const now = { ...counts, steps: initial + counts.steps, queue, seconds: result.seconds };
   if (!hasEndedAtStart) printInitial(job, initial, counts.initial);
+  if (!hasEndedAtStart) printEngine(job, result);
   if (hasLiveness && result.exact) {
     printProgress(job, now);
     const text = `for the complete state space with ${counts.states} total distinct states at (${formatNow()})`;
@@ -129,6 +130,12 @@ function printVerdict({ out, view }: Job, result: CheckResult, hasFailed: boolea
   }
   out.note(codes.success, [SUCCESS, ...listCaveats(result)].join(" "));
   return 0;
+}
+
+/** Scripts read the last lines and the traces, so this comes before both. `-tool` has no code for it. */
+function printEngine({ out }: Job, { engine }: CheckResult): void {
+  const name = engine.name === "reference" ? "the reference interpreter" : "the compiled engine";
+  if (!out.isFramed) out.line(`Searched by ${name}${engine.isLowered ? ", with the model lowered" : ""}.`);
 }
 
 function printInitial({ out }: Job, generated: number, distinct: number): void {

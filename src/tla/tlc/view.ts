@@ -37,11 +37,13 @@ export interface TlcTrace {
   readonly loop: { readonly start: number; readonly action: TlcAction | undefined } | undefined;
 }
 
-/** Receives the states inside the constraints, numbered from 0 in breadth-first order, and the steps between them. */
+/** Receives the states inside the constraints, numbered from 0 as a search finds them, and the steps between them. */
 export interface GraphVisitor {
   state?(number: number, state: Omit<TlcState, "action">, depth: number): void;
   /** `from` is undefined for an initial state, and `to` outside the constraints. */
   step(from: number | undefined, to: number | undefined, action: TlcAction, isNew: boolean): void;
+  /** Follows a step that a constraint excludes. `constraint` is the body of the first false one. */
+  excluded?(from: number, to: Omit<TlcState, "action">, action: TlcAction, constraint: Span): void;
 }
 
 /** Describes a model and its results in the terms of TLC's output. */
@@ -132,29 +134,41 @@ export class TlcView {
     const system = new TlaSystem(machine, [], []);
     /** By the numbers of the traversal, which include states outside the constraints. */
     const numbers: (number | undefined)[] = [];
+    /** The states to expand, if the newest comes first. */
+    const stack: number[] = [];
     let count = 0;
     const add = (state: State, from: number | undefined, action: TlcAction): boolean => {
       if (count >= most) return false;
       const id = traversal.add(state);
       const isNew = id === numbers.length && !traversal.isOutside(id);
       if (id === numbers.length) numbers.push(isNew ? count++ : undefined);
+      if (isNew && system.isNewestFirst) stack.push(id);
       visitor.step(from, numbers[id], action, isNew);
-      if (isNew && visitor.state !== undefined) {
-        const shown = { values: this.#variables(state), view: this.#evaluate(machine.spec.view, state) };
-        visitor.state(count - 1, shown, state.level);
-      }
+      if (isNew) visitor.state?.(count - 1, this.#describe(state), state.level);
+      if (from !== undefined && numbers[id] === undefined)
+        visitor.excluded?.(from, this.#describe(state), action, this.#falseConstraint(system, state) ?? action.span);
       return true;
     };
-    const traversal: Traversal<State> = new Traversal(system, {
-      mayContinue: () => count < most,
-      expand: (state, id) => {
-        for (const { next, instance } of endingsOf(machine, state))
-          if (next !== undefined) add(next, numbers[id], this.#action(instance));
-      },
-    });
+    const expand = (state: State, id: number): void => {
+      for (const { next, instance } of endingsOf(machine, state))
+        if (next !== undefined) add(next, numbers[id], this.#action(instance));
+    };
+    const traversal: Traversal<State> = new Traversal(system, { mayContinue: () => count < most, expand });
     system.initial({ state: (state) => add(state, undefined, initial), fault: () => false });
-    while (traversal.advance(1024));
+    for (let id = stack.pop(); id !== undefined && count < most; id = stack.pop()) expand(traversal.state(id), id);
+    while (!system.isNewestFirst && traversal.advance(1024));
     return count;
+  }
+
+  #describe(state: State): Omit<TlcState, "action"> {
+    return { values: this.#variables(state), view: this.#evaluate(this.#machine.spec.view, state) };
+  }
+
+  #falseConstraint(system: TlaSystem, state: State): Span | undefined {
+    const { spec, evaluator } = this.#machine;
+    const all = [...spec.constraints, ...spec.actionConstraints];
+    const found = all.find((_, at) => system.constraint(at, state) !== true);
+    return found && unfolded(evaluator, evaluator.term(found.expr)).expr.span;
   }
 
   #action(instance: number): TlcAction {

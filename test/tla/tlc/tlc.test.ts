@@ -102,7 +102,7 @@ describe("flags", () => {
   test.each([
     ["-dfid 3", "`-dfid` is not supported"],
     ["-simulate file=a", "`-simulate file=a` is not supported"],
-    ["-dump dot,constrained a", "`-dump constrained` is not supported"],
+    ["-dump dot,stuttering a", "`-dump stuttering` is not supported"],
     ["-dumpTrace tlcaction a", "`-dumpTrace tlcaction` is not supported"],
     ["-simulate -continue", "`-continue with -simulate` is not supported"],
     ["-workers 0", "needs a positive number"],
@@ -269,6 +269,47 @@ describe("files", () => {
     const location = { beginLine: 6, beginColumn: 9, endLine: 6, endColumn: 24, module: "Dumps" };
     const action = [[state[0], { name: "A", location, context: { i: 1 }, parameters: ["i"] }, state[1]]];
     expect(JSON.parse(read("t.json"))).toEqual({ counterexample: { action, state }, vars: ["x", "y"] });
+  });
+
+  test("-dump dot,constrained adds the excluded steps, each with its constraint", async () => {
+    const body = "VARIABLE x\nInit == x = 0\nNext == x' \\in {x + 1, 0}\nSmall == x < 2\nUp == x' >= x";
+    const name = write("Excluded", body, "INIT Init NEXT Next CONSTRAINT Small ACTION_CONSTRAINT Up");
+    await tlc(name, "-dump", "dot,constrained,actionlabels", path("c"));
+    expect(read("c.dot").match(/^(\d -> )?-\d \[label="[^"]*"/gm)).toEqual([
+      '2 -> -1 [label="Next\\nline 7, col 7 to line 7, col 13 of module Excluded"',
+      '-1 [label="x = 0"',
+      '2 -> -2 [label="Next\\nline 6, col 10 to line 6, col 14 of module Excluded"',
+      '-2 [label="x = 2"',
+    ]);
+    await tlc(name, "-dump", "dot", path("c"));
+    expect(read("c.dot")).not.toContain("x = 2");
+  });
+
+  test("-dump has the states of a depth-first search that stops itself", async () => {
+    const body = `VARIABLE x\nInit == x = 1\nNext == x' \\in {2 * x, 2 * x + 1}\nStop == x = 15 => TLCSet("exit", TRUE)`;
+    const name = write("Deep", body, "INIT Init NEXT Next CONSTRAINT Stop");
+    await tlc(name, "-Dtlc2.tool.queue.IStateQueue=StateDeque", "-dump", path("deep"));
+    expect(
+      read("deep.dump")
+        .match(/(?<=x = )\d+/g)
+        ?.join(),
+    ).toBe("1,2,3,6,7,14,15");
+  });
+
+  test("-dumpTrace tla defines CounterExample, and replaces its own file", async () => {
+    const [first, second] = [0, 1].map((x) => `<<${x + 1}, [x |-> ${x}, y |-> <<{m}, (0 :> "s")>>]>>`);
+    const place = '[beginLine |-> 6, beginColumn |-> 9, endLine |-> 6, endColumn |-> 24, module |-> "Dumps"]';
+    const action = `[name |-> "A", location |-> ${place}, context |-> [i |-> 1], parameters |-> <<"i">>]`;
+    const value = `[action |-> {<<${first}, ${action}, ${second}>>}, state |-> {${first}, ${second}}]`;
+    for (const _ of [1, 2]) expect((await tlc("Dumps", "-dumpTrace", "tla", path("Found.tla"))).status).toBe(12);
+    expect(read("Found.tla")).toBe(
+      `---- MODULE Found ----\nLOCAL INSTANCE TLC\n\nCounterExample == \n\t${value}\n\n====\n`,
+    );
+  });
+
+  test("the engine is named before the verdict, but not to a tool", async () => {
+    expect((await tlc("Constraint")).text).toContain("\nSearched by the compiled engine.\nModel checking completed.");
+    expect((await tlc("Constraint", "-tool")).text).not.toContain("Searched by");
   });
 
   test("-userFile gets the output of Print", async () => {
