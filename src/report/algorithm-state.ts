@@ -20,7 +20,7 @@ export function formatProcess({ name, arguments: values }: AlgorithmProcess): st
 }
 
 /** Returns none unless the processes account for the whole of `pc`. */
-export function positionsIn({ variables }: Trace, values: readonly Datum[]): readonly Position[] {
+export function positionsIn({ variables }: Pick<Trace, "variables">, values: readonly Datum[]): readonly Position[] {
   const slot = variables.findIndex(({ processes }) => processes !== undefined);
   const processes = variables[slot]?.processes ?? [];
   const [pc = null, stack = null] = [values[slot], values[variables.findIndex(({ isStack }) => isStack)]];
@@ -36,9 +36,9 @@ export function positionsIn({ variables }: Trace, values: readonly Datum[]): rea
   return positions.some(({ label }) => label === "") ? [] : positions;
 }
 
-/** `at test in Lock, then at cs` */
+/** `test in Lock, then at cs` */
 export function formatPlace({ label, calls }: Position): string {
-  return `at ${label}${calls.map(({ procedure, returnsTo }) => ` in ${procedure}, then at ${returnsTo}`).join("")}`;
+  return `${label}${calls.map(({ procedure, returnsTo }) => ` in ${procedure}, then at ${returnsTo}`).join("")}`;
 }
 
 /** True if the stack has values of an outer call, which no variable shows. */

@@ -74,7 +74,7 @@ function formatControlLines(
   });
   const groups = groupBy(all, ({ name, place, changed }) => (isShared ? `${changed} ${place}` : name));
   return [...groups.values()].map((group) => ({
-    text: `${group.map(({ name }) => name).join(", ")} ${group[0].place}`,
+    text: `${group.map(({ name }) => name).join(", ")} at ${group[0].place}`,
     changed: group[0].changed,
   }));
 }

@@ -2,8 +2,10 @@ import type { Datum } from "../../engine/datum.js";
 import type { ShowLine, TraceState, TraceVariable } from "../../engine/result.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
+import { entriesOf } from "../untyped-values.js";
 import { currentNotation } from "../values.js";
-import { elementsOf, fieldOf, fieldsOf, type Key, KIND, Shape } from "./shape.js";
+import { Places } from "./places.js";
+import { elementsOf, fieldOf, type Key, KIND, Shape } from "./shape.js";
 
 export type State = Pick<TraceState, "values" | "shows">;
 
@@ -40,13 +42,17 @@ export class Survey {
   readonly #states: State[] = [];
   readonly #seen = new WeakSet<State>();
   readonly #sources = new Map<string, Source>();
+  readonly #places: Places;
   #stateWidth = 1;
 
   constructor(variables: readonly TraceVariable[]) {
-    for (const [slot, variable] of variables.entries()) {
-      const source = variableSource(variable, slot);
-      this.#sources.set(source.id, source);
-    }
+    const places = new Places(variables);
+    const sources = [
+      ...variables.map((each, slot) => variableSource(each, ({ values }) => values[slot])),
+      ...places.variables.map((each) => variableSource(each, ({ values }) => places.read(each, values))),
+    ];
+    for (const source of sources) this.#sources.set(source.id, source);
+    this.#places = places;
   }
 
   /** The states that were added. The list only grows. */
@@ -57,6 +63,7 @@ export class Survey {
   add(state: State): void {
     if (this.#seen.has(state)) return;
     this.#seen.add(state);
+    this.#places.add(state.values);
     if (this.#states.push(state) === 1 && currentNotation().recordIsFunction) this.#findFunctionsOnStrings(state);
     for (const name of showsOf(state).keys()) {
       const source = this.#sources.get(`show ${name}`) ?? showSource(name, state);
@@ -69,8 +76,11 @@ export class Survey {
 
   /** In TLA+, a function on strings is a record. Variables with the same fields are shown by their keys. */
   #findFunctionsOnStrings(first: State): void {
-    const records = [...this.#sources.values()].filter(({ read }) => hasForm(read(first), "record"));
-    const byFields = groupBy(records, ({ read }) => JSON.stringify(fieldsOf(read(first)).map(([name]) => name)));
+    const records = [...this.#sources.values()].filter(
+      ({ read, role }) => role === "pc" || hasForm(read(first), "record"),
+    );
+    const keysOf = ({ read }: Source) => entriesOf(read(first) ?? null).map(([key]) => JSON.stringify(key));
+    const byFields = groupBy(records, (source) => keysOf(source).sort().join());
     for (const source of [...byFields.values()].filter(({ length }) => length > 1).flat()) {
       const read = (state: State): Datum | undefined => {
         const value = source.read(state);
@@ -96,16 +106,17 @@ export class Survey {
   /** Returns the parts: `show` lines, then the labels of processes, then the rest in the order of declaration. */
   parts(): readonly Part[] {
     const rank = ({ role }: Source): number => (role === "show" ? 0 : role === "pc" ? 1 : 2);
-    return [...this.#sources.values()].toSorted((one, other) => rank(one) - rank(other)).flatMap(splitValue);
+    const hidden = this.#places.hidden().map(({ name }) => sanitize(name));
+    const shown = [...this.#sources.values()].filter(({ id }) => !hidden.includes(id));
+    return shown.toSorted((one, other) => rank(one) - rank(other)).flatMap(splitValue);
   }
 }
 
-function variableSource({ name: written, role, process: owner }: TraceVariable, slot: number): Source {
+function variableSource({ name: written, role, process: owner }: TraceVariable, read: Source["read"]): Source {
   const name = sanitize(written);
   const process = owner === undefined ? undefined : sanitize(owner);
   const local = name.startsWith(`${process}.`) ? name.slice(`${process}.`.length) : name;
   const label = role === "pc" ? `${process} at` : role === "local" ? local : name;
-  const read = (state: State): Datum | undefined => state.values[slot];
   return {
     id: name,
     name: role === "pc" ? label : name,
