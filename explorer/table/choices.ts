@@ -1,4 +1,5 @@
 import { signal } from "@preact/signals";
+import type { TraceVariable } from "everystep";
 import { type Column, type ColumnGroup, selectChanging } from "../../src/report/trace-columns.js";
 
 /** Whether the user wants a column, by its name. A column without an entry is shown if it changes. */
@@ -16,8 +17,14 @@ export function resetChoices(file: string): void {
   choices.value = new Map(choices.value).set(file, new Map());
 }
 
-export function selectColumns(all: readonly ColumnGroup[], chosen: Choices | undefined): readonly ColumnGroup[] {
-  const usual = new Set(selectChanging(all).flatMap(({ columns }) => columns));
+/** `pc` and `stack` of PlusCal are shown only on request, because the steps name the labels. */
+export function selectColumns(
+  all: readonly ColumnGroup[],
+  chosen: Choices | undefined,
+  variables: readonly TraceVariable[],
+): readonly ColumnGroup[] {
+  const control = variables.filter(({ processes, isStack }) => processes ?? isStack).map(({ name }) => name);
+  const usual = new Set(selectChanging(all).flatMap(({ name, columns }) => (control.includes(name) ? [] : columns)));
   return all
     .map(({ name, columns }) => ({
       name,

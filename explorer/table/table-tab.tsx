@@ -47,7 +47,7 @@ function TablePanel({ session, shown, variables }: PanelProps) {
     const shared = own === path ? values : values.filter((_, at) => own[at] === path[at]);
     return error === undefined ? [{ expression, group: groupOfExpression(expression, shared) }] : [];
   });
-  const selected = selectColumns(all, choices.value.get(spec.file));
+  const selected = selectColumns(all, choices.value.get(spec.file), variables);
   const isClaim = failure !== "deadlock" && failing === undefined && !failure?.startsWith("error in ");
   const table: TraceTable = {
     title: failure && isClaim ? `${failure} fails` : failure,
