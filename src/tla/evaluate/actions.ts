@@ -6,6 +6,7 @@ import { type Compile, truth, value } from "./compile.js";
 import { type Cell, type Context, deferred, Frame, failing, type StateCells, type Step, type Test } from "./context.js";
 import { bodyAt, formulaOf } from "./functions.js";
 import { componentsOf, not, unchanged } from "./logic.js";
+import { LoopGuard } from "./loop-guards.js";
 import { conditional, expand } from "./names.js";
 import { limited } from "./recursion.js";
 import { part, type Term, type TermOf } from "./scope.js";
@@ -120,12 +121,13 @@ function keptAction(term: Term, context: Context, goal: Goal, rest: Step): Step 
 
 function exists(term: TermOf<"exists">, context: Context, goal: Goal, rest: Step): Step {
   const { binders, body } = term.expr;
-  return loops(binders, term, context, (scope) => {
+  const loopGuard = LoopGuard.of(context, goal.level);
+  const all = loops(binders, term, context, (scope) => {
     const bound = binders.flatMap(({ names }) => names.map((name) => scope.get(name)));
     const cells = bound.flatMap((binding) => (binding.kind === "cell" ? [binding.cell] : []));
     const fresh = goal.fresh && { ...goal.fresh, inputs: [...goal.fresh.inputs, ...cells] };
     const code = keptAction({ expr: body, scope }, context, { ...goal, fresh }, rest);
-    if (goal.trail === undefined) return code;
+    if (goal.trail === undefined) return loopGuard?.eachCase(code, { expr: body, scope }, cells) ?? code;
     const values = binders.flatMap(({ names }) =>
       names.map((target) => {
         const name: Term = { expr: { kind: "call", target, args: [], span: target.span }, scope };
@@ -138,6 +140,7 @@ function exists(term: TermOf<"exists">, context: Context, goal: Goal, rest: Step
       code,
     );
   });
+  return loopGuard?.whole(all) ?? all;
 }
 
 function each(branches: readonly Step[]): Step {

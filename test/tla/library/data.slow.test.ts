@@ -51,6 +51,25 @@ const STEPS = "INIT Init NEXT Next CHECK_DEADLOCK FALSE ";
 const counter = (guard: string): string => `VARIABLE x\nInit == x = 0\nNext == ${guard} /\\ x' = x + 1\n`;
 const [JSON_FILE, LINES, ROWS] = ['JsonDeserialize("d")', 'ndJsonDeserialize("d")', 'CSVRead(<<"a", "b">>, ",", "d")'];
 
+test.each([
+  [String.raw`\E i \in 1..3 : Go(x = 0, i)`, 4],
+  [String.raw`\E i \in 1..3 : Go(i = 3, i)`, 2],
+  [String.raw`\E i \in 1..3 : LET last == i = 3 IN Go(last, i)`, 2],
+  [String.raw`\E i \in 1..3 : LET Is(n) == i = n IN By(Is, i)`, 2],
+  [String.raw`\E i \in 1..3 : By(LAMBDA n : i = n, i)`, 2],
+  [String.raw`\E j \in 1..3 : \E i \in 1..3 : Go(j = 2, i)`, 4],
+  [String.raw`\E i \in 1..3 : x' = 1 /\ i = 3`, 2],
+  [String.raw`TLCSet(1, 0) /\ \E i \in 1..3 : Go(TLCSet(1, TLCGet(1) + 1) /\ TLCGet(1) = 3, i)`, 2],
+  [String.raw`\A j \in 1..2 : LET k == IF j = 1 THEN 3 ELSE x' IN \E i \in 1..3 : Go(k = 3, i)`, 2],
+  [String.raw`\A j \in 1..2 : \E k \in {IF j = 1 THEN 3 ELSE x'} : \E i \in 1..3 : Go(k = 3, i)`, 2],
+  [String.raw`\E i \in {} : Go(1 \div x = 1, i)`, 1],
+])("a first guard skips no step of %s", async (next, states) => {
+  put("d", "0");
+  const units = String.raw`VARIABLE x  Init == x = ${JSON_FILE}  Go(c, i) == c /\ x' = i  By(P(_), i) == Go(P(3), i)`;
+  const { result } = await run(`${units}\nNext == ${next}`, STEPS, { engine: "reference", workers: undefined });
+  expect([result.faults, result.counts.states]).toEqual([[], states]);
+});
+
 describe("values", () => {
   test.each([
     ["[1.5, -2.7, 1e2, 4294967297, 1700000000123456789]", `${JSON_FILE} = <<1, -2, 100, 1, 1032178965>>`],
