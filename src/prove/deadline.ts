@@ -24,4 +24,9 @@ export class Deadline {
   share(fraction: number, maxSeconds = Number.POSITIVE_INFINITY): Deadline {
     return new Deadline(Math.min(fraction * this.secondsLeft, maxSeconds));
   }
+
+  /** Returns the seconds for work that ends by itself: a fraction of the time left, or `minSeconds` if that is more. */
+  allowance(fraction: number, minSeconds: number): number {
+    return Math.max(fraction * this.secondsLeft, minSeconds);
+  }
 }

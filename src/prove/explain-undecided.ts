@@ -8,13 +8,12 @@ import { candidatesOf, MAX_SHOWN_SIZE, type ProofState, problemAt, provableSubje
 import type { ProofVerdict } from "./result.js";
 import type { Subject } from "./verdicts.js";
 
-const SECONDS_EACH = 15;
-
 /** Gives each open subject its reason, and a counterexample to induction that all proved invariants allow. */
 export function explainUndecided(state: ProofState, deadline: Deadline): void {
   const subjects = provableSubjects(state);
+  const seconds = state.deadline.allowance(1 / 8, 15);
   for (const [index, subject] of subjects.entries()) {
-    const found = counterexampleOf(subject, state, deadline.share(1 / (subjects.length - index), SECONDS_EACH));
+    const found = counterexampleOf(subject, state, deadline.share(1 / (subjects.length - index), seconds));
     const reason = reasonFor(subject, state, found !== undefined);
     state.verdicts.set(subject, { status: "undecided", reason, counterexample: found?.counterexample }, found?.source);
   }

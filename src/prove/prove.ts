@@ -16,11 +16,14 @@ import { ViolationStage } from "./violation-stage.js";
 /*
  * The strategy of a proof. Each stage gets a fraction of the time that is left, and cheap stages come first. A mistake
  * in the order or the shares can only leave a claim undecided: check/grant-proved.ts alone makes the verdict `proved`.
+ *
+ * Only the searches for a violation have a fixed number of seconds, because they need not end. All other shares grow
+ * with the time limit. So with a large limit, the proof of true claims is the same on a slow machine.
  */
 
 const BRIEF_SEARCH_SECONDS = 1;
 const EARLY_SEARCH_SECONDS = 3;
-const FIRST_QUERY_SECONDS = 6;
+const MIN_QUERY_SECONDS = 6;
 
 /**
  * Proves claims by induction, or finds violations of them. It blocks its thread while the solver works.
@@ -59,7 +62,7 @@ async function runStages(state: ProofState): Promise<boolean> {
   const violations = new ViolationStage(state);
   const lemmas = new LemmaStage(state);
   const searchSeconds = Math.min(deadline.secondsLeft / 8, 600);
-  const patience = Math.max(FIRST_QUERY_SECONDS, deadline.secondsLeft / 4);
+  const patience = deadline.allowance(1 / 4, MIN_QUERY_SECONDS);
   const selected = () => candidatesOf(state).filter((claim) => verdicts.selected.includes(claim));
   const findLemmas = async (goals: () => readonly number[], fraction: number): Promise<void> => {
     const { proof } = state;
@@ -70,7 +73,7 @@ async function runStages(state: ProofState): Promise<boolean> {
   };
 
   await violations.briefly(deadline.share(0.1, BRIEF_SEARCH_SECONDS));
-  proveAsWritten(state, { deadline: deadline.share(0.6), querySeconds: FIRST_QUERY_SECONDS });
+  proveAsWritten(state, { deadline: deadline.share(0.6), querySeconds: deadline.allowance(1 / 20, MIN_QUERY_SECONDS) });
   await violations.atNewSizes(deadline.share(0.2, EARLY_SEARCH_SECONDS));
   if (lacksAnswer(state)) proveAsWritten(state, { deadline: deadline.share(0.5), querySeconds: patience });
   await findLemmas(selected, 0.5);

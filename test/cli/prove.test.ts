@@ -20,7 +20,7 @@ model wrong { proved Small }
 const call = (line: string) => everystep(line.split(" "), { cwd });
 
 it("proves, and writes JSON and the obligations", () => {
-  const { status, stdout } = call("prove count.steps --format json --smt count.smt2");
+  const { status, stdout } = call("prove count.steps --format json --smt count.smt2 --time 1h");
   const claims = [{ name: "Natural", status: "proved", at: { start: { line: 4 } } }];
   expect(JSON.parse(stdout)).toMatchObject({ format: "everystep-prove", status: "proved", claims });
   expect(readFileSync(join(cwd, "count.smt2"), "utf8")).toContain("(check-sat)");
@@ -44,7 +44,7 @@ it("says in a test if a type narrows the range of a proof", () => {
 it("has a function that returns the whole trace, and an abridged report", () => {
   const url = pathToFileURL(join(builtCommand(), "../../node/index.js"));
   const script = `const { proveFile } = await import("${url}");
-    const { result, report } = await proveFile("count.steps", { model: "wrong" });
+    const { result, report } = await proveFile("count.steps", { model: "wrong", seconds: 3600 });
     console.log(result.status, result.claims[0].trace.states.length, report);`;
   const { stdout } = run(process.execPath, ["--input-type=module", "-e", script], { cwd });
   expect(stdout).toMatch(/^fails 101 /);

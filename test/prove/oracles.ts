@@ -2,7 +2,6 @@ import { Source } from "../../src/base/source.js";
 import { check } from "../../src/check/check.js";
 import { Induction } from "../../src/prove/check/induction.js";
 import { Obligations } from "../../src/prove/check/obligations.js";
-import { Deadline } from "../../src/prove/deadline.js";
 import { encode } from "../../src/prove/encode/encode.js";
 import { type System, Unencodable } from "../../src/prove/encode/system.js";
 import { compareEncoding } from "../../src/prove/guard/compare.js";
@@ -12,6 +11,7 @@ import type { Model } from "../../src/steps/model.js";
 import { randomPiece } from "../steps/random/spec.js";
 import { treeOf } from "../steps/random/template.js";
 import { seeded } from "../support/mutations.js";
+import { ample } from "./support.js";
 
 const PROVABLE = ["invariant", "inductive invariant", "step invariant", "step refines"];
 
@@ -56,7 +56,7 @@ export function dischargedIn(model: Model, solver: Solver, claims = provableClai
   const names = unlessRefused(() => {
     const system = encode(model, { room: 4 });
     const induction = new Induction(new Obligations(system, system.assumptions), solver);
-    const failures = induction.failuresAmong(claims, { deadline: new Deadline(120), querySeconds: 30 });
+    const failures = induction.failuresAmong(claims, { deadline: ample(), querySeconds: 300 });
     const left = claims.filter((claim) => !failures.has(claim));
     return induction.isDischarged(left) ? ["errors", ...left.map((claim) => `${model.claims[claim]?.name}`)] : [];
   });

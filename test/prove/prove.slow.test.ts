@@ -7,11 +7,12 @@ import type { ProofOptions } from "../../src/prove/options.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
 import type { ProofResult } from "../../src/prove/result.js";
-import { testSolver } from "./support.js";
+import { AMPLE_SECONDS, testSolver } from "./support.js";
 
 const solver = await testSolver();
 const spec = (...lines: string[]) => ({ text: ["spec S", ...lines].join("\n") });
-const proofOf = (lines: string[], options: ProofOptions = {}) => prove(spec(...lines), solver, options);
+const proofOf = (lines: string[], options: ProofOptions = {}) =>
+  prove(spec(...lines), solver, { seconds: AMPLE_SECONDS, ...options });
 const effort = { deadline: new Deadline(Number.POSITIVE_INFINITY), querySeconds: 600 };
 
 /** Returns the names of the claims that the checker proves without any search, or why it proves none. */

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
-import { Deadline } from "../../src/prove/deadline.js";
 import { Problem } from "../../src/prove/problem.js";
 import { repeatCycles } from "../../src/prove/refute/cycles.js";
 import { byInterpreter, searchBriefly, searchDeeply } from "../../src/prove/refute/refute.js";
@@ -11,10 +10,9 @@ import type { ProofVerdict } from "../../src/prove/result.js";
 import { State } from "../../src/typed/interpreter/semantics/frame.js";
 import { textOf } from "../support/models.js";
 import { modelOf as modelWithFiles } from "../support/spec.js";
-import { testSolver } from "./support.js";
+import { ample, testSolver } from "./support.js";
 
 const modelOf = (text: string) => new Problem({ text: `spec S\n${text}` }).model;
-const ample = () => new Deadline(100);
 const lastOf = (verdict: ProofVerdict | undefined) => verdict?.trace?.states.at(-1)?.values;
 
 function stepsOf(verdict: ProofVerdict | undefined): number {

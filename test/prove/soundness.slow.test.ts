@@ -7,7 +7,7 @@ import { prove } from "../../src/prove/prove.js";
 import { createCompiler } from "../../src/steps/compile.js";
 import { readerFor, specsIn, textOf } from "../support/models.js";
 import { comparisonOf, dischargedIn, provableClaims, randomModel, refutedIn } from "./oracles.js";
-import { lacksZ3, testSolver } from "./support.js";
+import { AMPLE_SECONDS, lacksZ3, testSolver } from "./support.js";
 
 const solver = await testSolver();
 const LONG = { timeout: 600_000 };
@@ -77,9 +77,9 @@ it("proves no mutant that `check` refutes", LONG, async () => {
 });
 
 it.skipIf(lacksZ3).each([undefined, "N"])("has its obligations confirmed by another Z3 (every: %s)", async (every) => {
-  const { status, smt = "" } = await prove({ text: TICKET_LOCK }, solver, { every, smt: true });
+  const { status, smt = "" } = await prove({ text: TICKET_LOCK }, solver, { every, smt: true, seconds: AMPLE_SECONDS });
   const queries = smt.match(/\(check-sat/g) ?? [];
-  const { stdout, error } = spawnSync("z3", ["-in"], { input: smt, encoding: "utf8", timeout: 60_000 });
+  const { stdout, error } = spawnSync("z3", ["-in"], { input: smt, encoding: "utf8", ...LONG });
   expect([status, error]).toEqual(["proved", undefined]);
   expect(queries.length).toBeGreaterThan(2);
   expect(stdout.trim().split("\n")).toEqual(queries.map(() => "unsat"));

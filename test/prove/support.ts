@@ -1,6 +1,11 @@
 import { spawnSync } from "node:child_process";
 import { loadZ3 } from "../../src/node/z3.js";
+import { Deadline } from "../../src/prove/deadline.js";
 import type { Solver } from "../../src/prove/solver/session.js";
+
+/** No test may depend on the speed of the machine, so these limits are far beyond the need of any. */
+export const AMPLE_SECONDS = 3600;
+export const ample = (): Deadline => new Deadline(AMPLE_SECONDS);
 
 /** Returns Z3, which is loaded once for each test file. */
 export async function testSolver(): Promise<Solver> {

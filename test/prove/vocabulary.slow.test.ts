@@ -7,7 +7,7 @@ import { TermReader } from "../../src/prove/samples/term-reader.js";
 import { Viewer } from "../../src/prove/samples/views.js";
 import { constantSums } from "../../src/prove/vocabulary/null-space.js";
 import { vocabularyOf } from "../../src/prove/vocabulary/vocabulary.js";
-import { testSolver } from "./support.js";
+import { AMPLE_SECONDS, testSolver } from "./support.js";
 
 const modelOf = (text: string) => new Problem({ text }).model;
 
@@ -90,6 +90,6 @@ test("the null space is exact for large numbers", () => {
 
 test.each(["bank", "readers", "ring"])("%s is proved without a hint", async (name) => {
   const text = readFileSync(new URL(`unbounded/${name}.steps`, import.meta.url), "utf8");
-  const { status, claims } = await prove({ text }, await testSolver(), {});
+  const { status, claims } = await prove({ text }, await testSolver(), { seconds: AMPLE_SECONDS });
   expect([status, claims[0]?.usesLemmas]).toEqual(["proved", true]);
 });

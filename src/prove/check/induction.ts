@@ -140,7 +140,7 @@ export class Induction {
     const size =
       constant === undefined
         ? undefined
-        : leastValue(session, formulas, constant, answer.solution, effort.deadline.share(0.2, 10));
+        : leastValue(session, formulas, constant, answer.solution, effort.deadline.share(0.2, effort.querySeconds));
     return { kind: "broken", obligation, size };
   }
 }

@@ -25,7 +25,7 @@ export interface Refutations {
 const FEW_STATES = 50_000;
 const MANY_STATES = 5_000_000;
 const FIRST_TURN_SECONDS = 0.5;
-const MAX_SHORTENING_SECONDS = 10;
+const SHORTENING_SECONDS = 10;
 
 /** Visits the states near the initial ones. */
 export async function searchBriefly(model: Model, claims: readonly number[], deadline: Deadline): Promise<Refutations> {
@@ -96,7 +96,7 @@ export function byInterpreter(goals: Goals, search: (explorer: Explorer) => Iter
       const { violation } = explorer;
       if (violation !== undefined) {
         explorer.hasLead = false;
-        explorer.deadline = end.share(0.5, MAX_SHORTENING_SECONDS);
+        explorer.deadline = end.share(0.5, end.allowance(0.1, SHORTENING_SECONDS));
         const states = shorten(violation, explorer).map(({ state }) => state);
         goals.offer(violation.goal, states, explorer.runner);
         explorer.violation = undefined;
