@@ -88,7 +88,7 @@ test("the null space is exact for large numbers", () => {
   expect(constantSums(rows, [0, 1, 2]).map((sum) => Object.fromEntries(sum))).toEqual([{ 0: -3n, 1: 1n, 2: 1n }]);
 });
 
-test.each(["bank", "readers", "ring"])("%s is proved without a hint", async (name) => {
+test.each(["bank", "bucket", "readers", "ring"])("%s is proved without a hint", async (name) => {
   const text = readFileSync(new URL(`unbounded/${name}.steps`, import.meta.url), "utf8");
   const { status, claims } = await prove({ text }, await testSolver(), { seconds: AMPLE_SECONDS });
   expect([status, claims[0]?.usesLemmas]).toEqual(["proved", true]);

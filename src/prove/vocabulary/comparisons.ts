@@ -43,13 +43,13 @@ function isCounter({ type }: Term): boolean {
 
 /** True for a number that is more than the name of a process or a key. */
 export function isQuantity(term: Term, survey: Survey): boolean {
-  if (!isNumber(term) || term.role === "constant") return false;
+  if (!isNumber(term) || term.role === "constant" || term.role === "slack") return false;
   return !survey.isIndex(term.sort) || term.sort.moduli.size > 0 || (isCounter(term) && term.cost === 0);
 }
 
 /** Returns the atoms that follow from the types and sorts of the terms. */
 export function comparisonsOf(all: readonly Term[], survey: Survey): Atom[] {
-  const terms = all.filter(({ role }) => role !== "total" && role !== "constant");
+  const terms = all.filter(({ role }) => role !== "total" && role !== "constant" && role !== "slack");
   const quantities = terms.filter((term) => isQuantity(term, survey) && term.cost === 0 && term.role !== "cell");
   const few =
     quantities.length <= FEW_NUMBERS ? quantities : quantities.filter((term) => term.index || !isCounter(term));

@@ -19,6 +19,7 @@ export class Relations {
   readonly #rows: Rows;
   readonly #numbers: readonly Term[];
   readonly #constants: readonly Term[];
+  readonly #slacks: readonly Term[];
   /** The rows at each label, and those in which a Boolean has one value. */
   readonly #cases: readonly Rows[];
 
@@ -29,6 +30,7 @@ export class Relations {
     const numbers = usable.filter((term) => isQuantity(term, survey) && term.role !== "derived");
     this.#numbers = cheapest(numbers, MAX_COLUMNS).filter((term) => this.#varies(term) || term.role !== "total");
     this.#constants = usable.filter(({ role }) => role === "constant");
+    this.#slacks = usable.filter(({ role }) => role === "slack");
     const conditions = usable.filter(({ type }) => type.kind === "bool");
     this.#cases = cheapest(conditions, MAX_CASES)
       .flatMap((term) => {
@@ -58,7 +60,7 @@ export class Relations {
       ...this.#offsets(other, one),
       ...this.#sumBounds(one, other, compared),
     ]);
-    return [...equations, ...bounds];
+    return [...equations, ...bounds, ...this.#slacks.flatMap((slack) => this.#reserves(slack))];
   }
 
   /** Returns equations for the filled cells of a ring: `p < count => ring[(head + p) mod K] == first + p`. */
@@ -173,6 +175,21 @@ export class Relations {
         .map((sum) => linearAtom(sum, 0, ">", cost + third.cost));
     });
     return this.#greatest(both, this.#rows, 1) === 1 ? [linearAtom(both, -1, ">", cost), ...bounds] : bounds;
+  }
+
+  /**
+   * Strengthens a claimed bound by one or two numbers that fit into its slack in all rows, and fill it in some. For
+   * `served <= Rate * now`, that may be `tokens <= Rate * now - served`.
+   */
+  #reserves(slack: Term): Atom[] {
+    const numbers = this.#numbers.filter((term) => this.#varies(term)).slice(0, MAX_COMPARED);
+    return [...numbers.map((term) => [term]), ...pairsOf(numbers)].flatMap((parts: readonly Term[]) => {
+      const sum: Summand[] = [...parts.map((term): Summand => [1, term]), [-1, slack]];
+      const greatest = this.#greatest(sum, this.#rows, 0);
+      const cost = parts.reduce((total, term) => total + term.cost + 0.1, 1.3);
+      // The slack of a strict inequality is at least 1.
+      return greatest === 0 || greatest === -1 ? [linearAtom(sum, -greatest, ">", cost)] : [];
+    });
   }
 
   /** Returns a true equation `z mod K == x mod K` for each z, or else `z mod K == (x + y) mod K`. */

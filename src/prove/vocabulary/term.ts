@@ -13,9 +13,10 @@ export interface Term extends Reading {
   readonly group?: Atom["group"];
   /**
    * A `total` occurs only in relations that the samples suggest, and a `derived` number in none of them. A `count` is
-   * the size of a collection. A `cell` is an element of a ring buffer.
+   * the size of a collection. A `cell` is an element of a ring buffer. A `slack` is the larger side of a claimed
+   * inequality minus the smaller one.
    */
-  readonly role?: "total" | "count" | "position" | "constant" | "unordered" | "derived" | "cell" | undefined;
+  readonly role?: "total" | "count" | "position" | "constant" | "unordered" | "derived" | "cell" | "slack" | undefined;
   /** For a bound name whose set is constant. */
   readonly index?: Index | undefined;
   /** For a position, the text of its sequence. */

@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import type { Binding, Expr } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import { childrenOf, freeNamesIn } from "../../typed/values/evaluation-rules.js";
+import { Sort } from "./flow.js";
 import { variantText } from "./places.js";
 import { namesIn } from "./scopes.js";
 import type { Survey } from "./survey.js";
@@ -13,6 +14,7 @@ import {
   conditionOf,
   distinct,
   guarded,
+  INT,
   isNumber,
   isWithin,
   type Term,
@@ -89,6 +91,14 @@ function hintsOf(bound: readonly Term[], survey: Survey): Term[] {
   });
 }
 
+/** True for an inequality in a claim, with arithmetic on some side. */
+function isClaimedBound(expr: Expr, { model }: Survey): boolean {
+  if (expr.kind !== "compare" || !childrenOf(expr).some(({ kind }) => kind === "arithmetic")) return false;
+  return model.claims.some(
+    ({ predicate }) => predicate && hasPart(predicate, model.definitions, (part) => part === expr),
+  );
+}
+
 function isAboutOneState(expr: Expr, { model }: Survey): boolean {
   return !hasPart(expr, model.definitions, ({ kind }) => UNUSABLE.has(kind));
 }
@@ -147,7 +157,15 @@ class Instance {
       );
     const negated = sides.join(` ${opposite} `);
     if (sides[0] === sides[1] || isComparedAnyway || known.has(negated)) return [];
-    return [guarded(conditionOf(text, negated, parts, 0.2), ...guards)];
+    const terms = [conditionOf(text, negated, parts, 0.2)];
+    if (isClaimedBound(expr, this.#survey)) {
+      const [smaller, larger] = opposite.startsWith(">") ? sides : sides.toReversed();
+      terms.push({
+        ...termOf(`${larger} - ${asOperand(present(smaller))}`, INT, new Sort(), parts, 0.2),
+        role: "slack",
+      });
+    }
+    return terms.map((term) => guarded(term, ...guards));
   }
 
   #isClosed(expr: Expr): boolean {
