@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { Problem } from "../../src/prove/problem.js";
 import { repeatCycles } from "../../src/prove/refute/cycles.js";
-import { byInterpreter, searchBriefly, searchDeeply } from "../../src/prove/refute/refute.js";
+import { byInterpreter, fromFarStates, searchBriefly, searchDeeply } from "../../src/prove/refute/refute.js";
 import { Goals } from "../../src/prove/refute/replay.js";
 import { Runner } from "../../src/prove/refute/runner.js";
 import { climb, walkRandomly } from "../../src/prove/refute/walks.js";
@@ -127,6 +127,20 @@ it("finds particular values among a million times a million", async () => {
   const { claims } = await searchDeeply(model, [0], await testSolver(), ample());
   const step = claims.get(0)?.trace?.states[1]?.step;
   expect(step).toMatchObject({ arguments: [617_287], bindings: [{ name: "b", value: 617_280 }] });
+});
+
+it("finds a particular value that only many repetitions of a step enable", async () => {
+  const model = modelOf(`var balance: int = 0
+    var fee: int = 0
+    action Deposit(a in 1..500) { balance := balance + a }
+    action Pay(a in 1..1000000) { when a <= balance  fee := 3 * a + 1 }
+    invariant Other: fee != 370372`);
+  const goals = new Goals(model, [0]);
+  const session = (await testSolver()).open();
+  await fromFarStates(goals, () => session, ample())(ample());
+  session.close();
+  const { states } = present(goals.claims.get(0)?.trace);
+  expect([states[0]?.values, states.at(-1)?.step?.arguments]).toEqual([[0, 0], [123_457]]);
 });
 
 it("accepts only a path from an initial state to a violation", () => {

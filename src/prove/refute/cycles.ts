@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
 import type { Value } from "../../typed/values/value.js";
-import { type Explorer, type Move, movesOf, pathOf, type Visit } from "./explorer.js";
+import { costOf, type Explorer, type Move, movesOf, pathOf, type Visit } from "./explorer.js";
 import { extrapolate } from "./extrapolate.js";
 import { eachNumber } from "./large-numbers.js";
 
@@ -21,6 +21,9 @@ const MAX_GUESSES = 4;
 const REPETITIONS = 12;
 /** The most steps of all cycles together. Their states stay in memory. */
 const MAX_STEPS = 1_200_000;
+/** The length of the paths on which `farVisitsOf` chooses, and the ratio of the distances of its choices. */
+const FAR_STEPS = 6000;
+const FAR_RATIO = 1.5;
 
 interface Cycle {
   readonly start: Visit;
@@ -45,6 +48,26 @@ export function* repeatCycles(explorer: Explorer): Generator<void> {
     explorer.hasLead = false;
   }
   yield* repeatInTurn(others, explorer);
+}
+
+/** Returns small states at growing distances along each cycle. It yields whenever the explorer has stopped. */
+export function* farVisitsOf(explorer: Explorer): Generator<void, Visit[]> {
+  const visits: Visit[] = [];
+  for (const { start, moves } of yield* findCycles(explorer)) {
+    const step = repeating(moves, explorer);
+    let last = start;
+    for (let taken = 1, distance = REPETITIONS; taken <= FAR_STEPS; taken++) {
+      while (explorer.isStopped) yield;
+      const next = step(last);
+      if (next === undefined || costOf(next) > 1) break;
+      last = next;
+      if (taken < distance) continue;
+      visits.push(last);
+      distance *= FAR_RATIO;
+    }
+    visits.push(last);
+  }
+  return visits;
 }
 
 /** True if there is a violation near a state that the cycle seems to lead to. */

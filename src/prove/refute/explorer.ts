@@ -39,7 +39,7 @@ export function movesOf(visits: readonly Visit[]): Move[] {
 }
 
 /** Estimates the work for the claims, which often compare all pairs of a growing set. It is 1 for a small state. */
-function costOf({ state }: Visit): number {
+export function costOf({ state }: Visit): number {
   let count = 0;
   for (const value of state.values) eachNumber(value, () => count++);
   return Math.ceil((count / NUMBERS_OF_SMALL_STATE) ** 2);
@@ -48,6 +48,8 @@ function costOf({ state }: Visit): number {
 /** Takes steps in the interpreter, and keeps the first violation of an open goal. */
 export class Explorer {
   readonly runner: Runner;
+  /** The numbers that the runner chooses from large ranges, apart from their ends. */
+  readonly choices: readonly number[];
   readonly starts: readonly Visit[];
   /** The large numbers of the spec. */
   readonly thresholds: readonly number[];
@@ -64,7 +66,8 @@ export class Explorer {
     readonly patience: Deadline,
   ) {
     const thresholds = thresholdsOf(goals.model).sort((a, b) => Math.abs(b) - Math.abs(a));
-    this.runner = new Runner(goals.model, withNeighbours(thresholds).slice(0, MAX_NUMBERS));
+    this.choices = withNeighbours(thresholds).slice(0, MAX_NUMBERS);
+    this.runner = new Runner(goals.model, this.choices);
     this.starts = statesOf(this.runner.expand(undefined)).map((state) => ({ state }));
     this.thresholds = thresholds.filter((each) => Math.abs(each) >= MIN_THRESHOLD);
     for (const threshold of this.thresholds)

@@ -5,11 +5,11 @@ import { Unencodable } from "../encode/system.js";
 import type { ProofVerdict } from "../result.js";
 import type { Session, Solver } from "../solver/session.js";
 import { searchBreadthFirst } from "./breadth.js";
-import { repeatCycles } from "./cycles.js";
+import { farVisitsOf, repeatCycles } from "./cycles.js";
 import { Explorer } from "./explorer.js";
 import { Goals } from "./replay.js";
 import { shorten } from "./shorten.js";
-import { Unrolling } from "./unroll.js";
+import { type FarStarts, Unrolling } from "./unroll.js";
 import { climb, walkRandomly } from "./walks.js";
 
 /* Searches for real counterexamples at a fixed size. Constraints are ignored, and an overflow is no failure. */
@@ -50,14 +50,20 @@ export async function searchDeeply(
   patience = deadline,
 ): Promise<Refutations> {
   const goals = new Goals(model, claims);
-  const session = solver.open();
+  const sessions: Session[] = [];
+  const open = (): Session => {
+    const session = solver.open();
+    sessions.push(session);
+    return session;
+  };
   try {
     const methods: readonly Method[] = [
-      bySolver(goals, session),
+      bySolver(goals, open),
       byInterpreter(goals, repeatCycles, patience),
       byInterpreter(goals, walkRandomly, deadline),
       byInterpreter(goals, climb, deadline),
       (turn) => searchBreadthFirst(goals, MANY_STATES, turn.share(0.5)),
+      fromFarStates(goals, open, deadline),
     ];
     for (let seconds = FIRST_TURN_SECONDS; ; seconds *= 2) {
       for (const method of methods) {
@@ -66,17 +72,31 @@ export async function searchDeeply(
       }
     }
   } finally {
-    session.close();
+    for (const session of sessions) session.close();
   }
 }
 
-function bySolver(goals: Goals, session: Session): Method {
+/** Repeats cycles in the interpreter, and has the solver continue from states on their paths. */
+export function fromFarStates(goals: Goals, open: () => Session, end: Deadline): Method {
+  let solve: Method | undefined;
+  function* prepare(explorer: Explorer): Generator<void> {
+    const visits = yield* farVisitsOf(explorer);
+    if (visits.length > 0) solve = bySolver(goals, open, { visits, choices: explorer.choices });
+  }
+  const travel = byInterpreter(goals, prepare, end);
+  return async (turn) => {
+    await travel(turn);
+    await solve?.(turn);
+  };
+}
+
+function bySolver(goals: Goals, open: () => Session, far?: FarStarts): Method {
   let unrolling: Unrolling | undefined;
   let isRefused = false;
   return (turn) => {
     if (isRefused) return;
     try {
-      unrolling ??= new Unrolling(encode(goals.model, {}), session, goals);
+      unrolling ??= new Unrolling(encode(goals.model, {}), open(), goals, far);
       unrolling.search(turn);
     } catch (error) {
       if (!(error instanceof Unencodable)) throw error;

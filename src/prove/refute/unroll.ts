@@ -4,16 +4,24 @@ import type { Deadline } from "../deadline.js";
 import type { Branches, FreshState, SymbolicState, System, Unknown } from "../encode/system.js";
 import type { Session, Solution } from "../solver/session.js";
 import { and, not, type Scalar, some, type Term } from "../terms/term.js";
+import { pathOf, type Visit } from "./explorer.js";
 import { numbersIn } from "./large-numbers.js";
 import type { Goal, Goals } from "./replay.js";
 import { Runner } from "./runner.js";
 
 /*
  * Bounded model checking (Biere, Cimatti, Clarke and Zhu, TACAS 1999). It finds short counterexamples that need
- * particular values from large ranges.
+ * particular values from large ranges. From far states, it finds those that first need many repetitions of a cycle.
  */
 
 const MAX_DEPTH = 64;
+const MAX_FAR_DEPTH = 8;
+
+/** Reachable states that replace the initial ones, and the numbers from large ranges that their paths choose. */
+export interface FarStarts {
+  readonly visits: readonly Visit[];
+  readonly choices: readonly number[];
+}
 
 export class Unrolling {
   readonly #states: FreshState[] = [];
@@ -24,14 +32,22 @@ export class Unrolling {
     readonly system: System,
     readonly session: Session,
     readonly goals: Goals,
+    readonly far?: FarStarts,
   ) {
     session.assert(system.assumptions);
-    this.#levels = [[system.initial()]];
+    const arrivalAt = ({ state }: Visit): Branches => {
+      return { choices: [], guard: true, unblocked: true, next: system.liftState(state.values), faults: [] };
+    };
+    this.#levels = [far?.visits.map(arrivalAt) ?? [system.initial()]];
+  }
+
+  get #isFinished(): boolean {
+    return this.#states.length >= (this.far ? MAX_FAR_DEPTH : MAX_DEPTH) || this.goals.isSettled;
   }
 
   /** Continues at the depth that the last call has reached. */
   search(deadline: Deadline): void {
-    while (this.#states.length < MAX_DEPTH && !this.goals.isSettled && !deadline.isOver) {
+    while (!this.#isFinished && !deadline.isOver) {
       const violations = [...this.goals.open, "errors" as const].map((goal) => ({ goal, term: this.#violation(goal) }));
       const query = some(violations.map(({ term }) => term));
       const milliseconds = Math.ceil(1000 * Math.min(deadline.secondsLeft, 3600)) + 1;
@@ -48,7 +64,7 @@ export class Unrolling {
     }
     const [before, last] = [this.#states.at(-2), this.#states.at(-1)];
     const { kind } = present(this.system.model.claims[goal]);
-    if (last === undefined || (before === undefined && kind === "step invariant")) return false;
+    if (last === undefined || (before === undefined && (this.far || kind === "step invariant"))) return false;
     const isOfState = before === undefined || kind === "invariant" || kind === "inductive invariant";
     return not((isOfState ? this.system.claim(goal, last) : this.system.claim(goal, before, last)).holds);
   }
@@ -76,8 +92,14 @@ export class Unrolling {
     const integers = distinct([...choices, ...this.#states.flatMap(({ unknowns }) => unknowns.flat())]);
     const states = decodeStates(this.system, this.#states, solution, integers);
     if (states === undefined) return false;
-    const runner = new Runner(this.goals.model, [...distinct(choices), ...numbersIn(states)]);
-    return [...this.goals.open, "errors" as const].filter((goal) => this.goals.offer(goal, states, runner)).length > 0;
+    const start = this.far?.visits.find(({ state }) => states[0]?.equals(state));
+    const path = start ? [...pathOf(start).map(({ state }) => state), ...states.slice(1)] : states;
+    const runner = new Runner(this.goals.model, [
+      ...distinct(choices),
+      ...numbersIn(states),
+      ...(this.far?.choices ?? []),
+    ]);
+    return [...this.goals.open, "errors" as const].filter((goal) => this.goals.offer(goal, path, runner)).length > 0;
   }
 }
 
