@@ -7,6 +7,8 @@ import type { ProofProgress, ProofResult } from "../prove/result.js";
 export interface ProofJob {
   readonly input: ProofInput;
   readonly options: Omit<ProofOptions, "onProgress">;
+  /** The `Date.now()` from which the time limit counts. */
+  readonly startTime: number;
 }
 
 /** The last message of the thread. The sources of diagnostics arrive without their methods. */

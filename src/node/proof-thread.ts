@@ -9,12 +9,13 @@ import { loadZ3 } from "./z3.js";
 
 const send = (message: ProofMessage): void => parentPort?.postMessage(message);
 
-async function answer({ input, options }: ProofJob): Promise<ProofAnswer> {
+async function answer({ input, options, startTime }: ProofJob): Promise<ProofAnswer> {
   const solver = await loadZ3();
   if (solver === undefined) return { kind: "no solver" };
   const onProgress = (progress: ProofProgress): void => send({ kind: "progress", progress });
+  const spentSeconds = (Date.now() - startTime) / 1000;
   try {
-    return { kind: "result", result: await prove(input, solver, { ...options, onProgress }) };
+    return { kind: "result", result: await prove(input, solver, { ...options, onProgress }, spentSeconds) };
   } catch (error) {
     if (error instanceof ProofRefused) return { kind: "refused", diagnostics: error.diagnostics };
     throw error;

@@ -21,8 +21,8 @@ export interface ThreadProofOptions extends ProofOptions, Pick<SpecOptions, "con
 /** The encoder and the solver recurse over deep terms. Unused pages take no memory. */
 const STACK_MIB = 256;
 
-/** Seconds after the time limit in which the thread can still end by itself. They include its start. */
-const OVERTIME = 2;
+/** Seconds after the time limit in which the thread can still end by itself. */
+const OVERTIME = 0.5;
 
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
@@ -44,7 +44,8 @@ export async function proveInThread(
   const input = { text: source.text, name: source.name, files: tree.files, model: chosen?.name, constants };
   const start = performance.now();
   let known = emptyResult(model, options.claims);
-  const end = await runThread(script, { input, options: { ...others, seconds } }, signal, (progress) => {
+  const job = { input, options: { ...others, seconds }, startTime: Date.now() };
+  const end = await runThread(script, job, signal, (progress) => {
     known = progress.result;
     onProgress?.(progress);
   });

@@ -31,18 +31,19 @@ export function refusedVerdict({ source, span, ...rest }: Diagnostic, table: Sou
 }
 
 function counterexampleOf(goal: Subject, state: ProofState, deadline: Deadline) {
-  const { proof, written, sizes } = state;
+  const { proof, proposal, written, sizes } = state;
   const room = (proof ?? written)?.induction.obligations.system.room;
   if (room === undefined) return undefined;
-  const proved = proof?.claims ?? [];
+  // The report prints the conjectures, so its counterexamples satisfy them.
+  const assumed = proof?.claims ?? (proposal ? [state.problem.model.claims.length] : []);
   // One that the unproved invariants allow too shows best what is missing.
-  const strong = [...new Set([...proved, ...candidatesOf(state)])];
-  const weak = goal === "errors" ? proved : [...proved, goal];
+  const strong = [...new Set([...assumed, ...candidatesOf(state)])];
+  const weak = goal === "errors" ? assumed : [...assumed, goal];
   const suspects = [...state.suspectSizes].filter((size) => size <= MAX_SHOWN_SIZE);
   for (const size of sizes ? new Set([...sizes.confirming, ...suspects]) : [undefined]) {
     if (deadline.isOver || problemAt(state, size).compilation.model === undefined) continue;
     try {
-      const induction = (proof ?? state).checker.induction(room, size);
+      const induction = (proof ?? proposal ?? state).checker.induction(room, size);
       const found =
         (strong.length > weak.length &&
           findCounterexample({ induction, goal, deadline: deadline.share(0.6) }, strong)) ||

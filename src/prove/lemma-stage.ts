@@ -4,7 +4,7 @@ import { isInvariant } from "./check/obligations.js";
 import type { Deadline } from "./deadline.js";
 import { Unencodable } from "./encode/system.js";
 import { type Found, LemmaFinder } from "./find/find-lemmas.js";
-import { announce, type ProofState, problemAt, provedClaims, tryProof } from "./proof-state.js";
+import { announce, type Basis, type ProofState, problemAt, provedClaims, tryProof } from "./proof-state.js";
 
 /** Lemmas about fewer processes are full of coincidences. */
 const FIRST_SIZE = 3;
@@ -33,7 +33,11 @@ export class LemmaStage {
     const found = this.#find(goals, deadline);
     this.isCut = found?.isCut ?? false;
     if (found === undefined) return false;
-    if (!found.isErrorFree) return !found.isCut && this.#takeMoreRoom();
+    if (!found.isErrorFree) {
+      const proposal = this.#basisWith(found.lemmas);
+      if (proposal?.lemmas) state.proposal = proposal;
+      return !found.isCut && this.#takeMoreRoom();
+    }
     const { proof, verdicts } = state;
     const isCovered = provedClaims(state).every((each) => !verdicts.of(each).usesLemmas || found.claims.includes(each));
     const lemmas = [...new Set([...(isCovered ? [] : (proof?.lemmas?.texts ?? [])), ...found.lemmas])];
@@ -75,11 +79,17 @@ export class LemmaStage {
   /** True if the printed lemmas and all the claims are proved. */
   #check(texts: readonly string[], claims: readonly number[], effort: Effort): boolean {
     const { state } = this;
-    const lemmas = texts.length === 0 ? undefined : { texts, declared: this.#finder.declare(state.problem, texts) };
-    const checker = lemmas ? this.#checkerWith([lemmas.declared.text]) : state.checker;
-    if (checker === undefined) return false;
-    const { failures } = tryProof(state, { checker, lemmas }, claims, effort);
-    return failures.size === 0 && state.proof?.checker === checker;
+    const basis = this.#basisWith(texts);
+    if (basis === undefined) return false;
+    const { failures } = tryProof(state, basis, claims, effort);
+    return failures.size === 0 && state.proof?.checker === basis.checker;
+  }
+
+  #basisWith(texts: readonly string[]): Basis | undefined {
+    if (texts.length === 0) return { checker: this.state.checker };
+    const declared = this.#finder.declare(this.state.problem, texts);
+    const checker = this.#checkerWith([declared.text]);
+    return checker && { checker, lemmas: { texts, declared } };
   }
 
   #inductivePart(lemmas: readonly string[], claims: readonly number[], effort: Effort): readonly string[] {

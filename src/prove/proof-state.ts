@@ -6,7 +6,7 @@ import { isInvariant } from "./check/obligations.js";
 import type { Deadline } from "./deadline.js";
 import type { ProofOptions } from "./options.js";
 import type { Problem } from "./problem.js";
-import type { ProofResult, ProvedLemmas } from "./result.js";
+import type { FoundInvariant, ProofResult } from "./result.js";
 import type { Solver } from "./solver/session.js";
 import type { Subject, Verdicts } from "./verdicts.js";
 
@@ -16,7 +16,7 @@ export const MAX_SHOWN_SIZE = 16;
 /** The checker of the spec with found lemmas, which are then its last claim, or without any. */
 export interface Basis {
   readonly checker: Checker;
-  readonly lemmas?: { readonly declared: ProvedLemmas; readonly texts: readonly string[] } | undefined;
+  readonly lemmas?: { readonly declared: FoundInvariant; readonly texts: readonly string[] } | undefined;
 }
 
 /** What the stages of a proof share. */
@@ -33,6 +33,8 @@ export interface ProofState {
   readonly suspectSizes: Set<number>;
   /** The one inductive set behind all verdicts `proved`. Only a set that has all its claims replaces it. */
   proof?: Basis & Attempt;
+  /** The latest lemmas that did not suffice for the absence of errors. The checker has not proved them. */
+  proposal?: Basis;
   /** The latest attempt with all claims of the spec as written. */
   written?: Attempt;
   /** Why `proved` was withheld although the solver had discharged all obligations. */
@@ -48,8 +50,9 @@ export function announce(state: ProofState, activity: string, size?: number): vo
   state.options.onProgress?.({ activity: activity + at, result: resultOf(state) });
 }
 
-export function resultOf({ verdicts, sizes, proof }: ProofState): ProofResult {
-  return verdicts.result({ every: sizes?.range, lemmas: proof?.lemmas?.declared, cut: undefined });
+export function resultOf({ verdicts, sizes, proof, proposal }: ProofState): ProofResult {
+  const conjectures = verdicts.open.includes("errors") ? proposal?.lemmas?.declared : undefined;
+  return verdicts.result({ every: sizes?.range, lemmas: proof?.lemmas?.declared, conjectures, cut: undefined });
 }
 
 /** Returns the open subjects, without an `inductive invariant` that is known to be true in all reachable states. */

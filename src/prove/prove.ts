@@ -28,12 +28,18 @@ const MIN_QUERY_SECONDS = 6;
 /**
  * Proves claims by induction, or finds violations of them. It blocks its thread while the solver works.
  *
+ * @param spentSeconds the part of the time limit that has passed before the call
  * @throws ProofRefused if the spec has errors, or if its steps cannot be encoded
  * @throws RangeError if the spec has no claim with one of the names
  */
-export async function prove(input: ProofInput, solver: Solver, options: ProofOptions = {}): Promise<ProofResult> {
+export async function prove(
+  input: ProofInput,
+  solver: Solver,
+  options: ProofOptions = {},
+  spentSeconds = 0,
+): Promise<ProofResult> {
   const { every, smt, seconds = DEFAULT_PROOF_SECONDS } = options;
-  const deadline = new Deadline(seconds);
+  const deadline = new Deadline(seconds - spentSeconds);
   const problem = new Problem(input);
   const model = every === undefined ? problem.model : problem.modelForEvery(every);
   const verdicts = new Verdicts(model, options.claims);
@@ -65,11 +71,11 @@ async function runStages(state: ProofState): Promise<boolean> {
   const patience = deadline.allowance(1 / 4, MIN_QUERY_SECONDS);
   const selected = () => candidatesOf(state).filter((claim) => verdicts.selected.includes(claim));
   const findLemmas = async (goals: () => readonly number[], fraction: number): Promise<void> => {
-    const { proof } = state;
+    const { proof, proposal } = state;
     const effort = () => ({ deadline: deadline.share(fraction), querySeconds: patience });
     while (isOpen(state) && lemmas.search(goals(), effort()))
       await violations.atNewSizes(deadline.share(0.1, BRIEF_SEARCH_SECONDS));
-    if (state.proof !== proof) explainUndecided(state, deadline.share(0.5));
+    if (state.proof !== proof || state.proposal !== proposal) explainUndecided(state, deadline.share(0.5));
   };
 
   await violations.briefly(deadline.share(0.1, BRIEF_SEARCH_SECONDS));

@@ -23,7 +23,9 @@ export interface ProofResult {
   /** The verdict on "no step ends in an error". It includes the initial states. */
   readonly errors: ProofVerdict;
   /** The lemmas that were found and proved, even if they do not suffice for a claim. */
-  readonly lemmas: ProvedLemmas | undefined;
+  readonly lemmas: FoundInvariant | undefined;
+  /** Lemmas that were found but are not proved, because the absence of errors is undecided. They may be false. */
+  readonly conjectures?: FoundInvariant | undefined;
   /** What a check of the model covers and a proof does not: deadlock, and claims of other kinds. */
   readonly notProved: readonly { readonly kind: ClaimKind | "deadlock"; readonly name: string }[];
   /** Names of the spec's constraints. The verdicts also cover the states outside them. */
@@ -84,7 +86,7 @@ export interface CounterexampleToInduction {
   readonly size: number | undefined;
 }
 
-export interface ProvedLemmas {
+export interface FoundInvariant {
   readonly name: string;
   readonly count: number;
   /** A declaration to paste into the spec: `invariant Reason: …`. */

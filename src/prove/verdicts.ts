@@ -57,7 +57,7 @@ export class Verdicts {
     this.#verdicts.set(subject, withSpansIn(this.model.source, verdict, source));
   }
 
-  result(parts: Pick<ProofResult, "every" | "lemmas" | "cut" | "smt">): ProofResult {
+  result(parts: Pick<ProofResult, "every" | "lemmas" | "conjectures" | "cut" | "smt">): ProofResult {
     const { model } = this;
     const claims = this.selected.map((claim) => {
       const { kind, name, doc, span } = present(model.claims[claim]);

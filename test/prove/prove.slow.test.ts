@@ -6,7 +6,9 @@ import { Deadline } from "../../src/prove/deadline.js";
 import type { ProofOptions } from "../../src/prove/options.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
+import { formatProof } from "../../src/prove/report/text.js";
 import type { ProofResult } from "../../src/prove/result.js";
+import { plain } from "../../src/report/style.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
 
 const solver = await testSolver();
@@ -110,6 +112,25 @@ describe("prove", () => {
       claims: [{ status: "undecided", counterexample }],
     });
     expect(provedIn(...lines, lemmas?.text ?? "")).toEqual(["X", "Reason"]);
+  });
+
+  it("reports lemmas as conjectures if the absence of errors is undecided", async () => {
+    const steps = ["action Up { when y < 200  x := x + y  y := y + 1 }", "action Test { assert x != 1000 }"];
+    const lines = ["var x: int = 0", "var y: int = 0", ...steps, "invariant X: x >= 0"];
+    const result = await proofOf(lines);
+    expect(result).toMatchObject({
+      lemmas: undefined,
+      conjectures: { text: expect.stringContaining("y >= 0") },
+      errors: { status: "undecided", counterexample: { relevant: [0] } },
+      claims: [{ status: "undecided", reason: "the absence of errors is not proved", counterexample: undefined }],
+    });
+    const { source } = new Problem(spec(...lines)).model;
+    expect(formatProof(result, { style: plain, source })).toMatch(/conjectures?, not proved.*\n.*\n\ninvariant Reason/);
+  });
+
+  it("counts the time that has passed before the call", async () => {
+    const result = await prove(spec(...SUM, "invariant Y: y >= 0"), solver, { seconds: 60 }, 60);
+    expect(result).toMatchObject({ status: "undecided", cut: { kind: "time", seconds: 60 } });
   });
 
   it("gives each claim its own verdict", async () => {

@@ -1,6 +1,6 @@
 import type { Deadline } from "../deadline.js";
 import type { Problem } from "../problem.js";
-import type { ProvedLemmas } from "../result.js";
+import type { FoundInvariant } from "../result.js";
 import { Viewer } from "../samples/views.js";
 import { type Solver, withSession } from "../solver/session.js";
 import { type Vocabulary, vocabularyOf } from "../vocabulary/vocabulary.js";
@@ -91,7 +91,7 @@ export class LemmaFinder {
   }
 
   /** Prints lemmas as one invariant, under a name that no file of the spec contains. */
-  declare({ input }: Problem, texts: readonly string[]): ProvedLemmas {
+  declare({ input }: Problem, texts: readonly string[]): FoundInvariant {
     const words = new Set([input, ...(input.files ?? [])].flatMap(({ text }) => text?.match(/\bReason\d*\b/g) ?? []));
     let name = "Reason";
     for (let number = 2; words.has(name); number++) name = `Reason${number}`;

@@ -3,7 +3,7 @@ import { joinBlocks, joinWords, pluralize } from "../../report/phrases.js";
 import { padToWidth, sanitize, widthOf } from "../../report/printable-text.js";
 import type { Style } from "../../report/style.js";
 import { formatHeadingLines } from "../../report/text.js";
-import type { ProofResult, ProofStatus } from "../result.js";
+import type { FoundInvariant, ProofResult, ProofStatus } from "../result.js";
 import { formatEvidence, type ProofDisplay } from "./counterexamples.js";
 import { describeCut } from "./partial-result.js";
 import { describeVerdict, formatScope, NO_ERRORS } from "./verdicts.js";
@@ -15,6 +15,7 @@ export function formatProof(result: ProofResult, display: ProofDisplay): string 
     formatHeadingLines(result, style),
     ...formatEvidence(result, display),
     formatLemmaLines(result),
+    formatConjectureLines(result),
     [style.strong("Claims"), ...formatClaimLines(result, style)],
     [...formatConclusion(result, style), ...listLimits(result).flatMap(wrap)],
     listAdvice(result).flatMap(wrap),
@@ -23,14 +24,27 @@ export function formatProof(result: ProofResult, display: ProofDisplay): string 
 
 const wrap = (text: string): string[] => wrapWords(text, REPORT_WIDTH);
 
-function formatLemmaLines({ lemmas, status }: ProofResult): string[] {
-  if (lemmas === undefined) return [];
+function formatLemmaLines({ lemmas, status, claims, errors }: ProofResult): string[] {
+  const areUseful = [...claims, errors].some((each) => each.usesLemmas || each.status === "undecided");
+  if (lemmas === undefined || (status === "fails" && !areUseful)) return [];
   const use = status === "proved" ? "the next proof needs no search" : "the next proof starts from there";
   return [
     `Found and proved ${pluralize(lemmas.count, "lemma")}. If you paste this into the spec, ${use}:`,
-    "",
-    ...lemmas.text.trimEnd().split("\n").map(sanitize),
+    ...formatInvariantLines(lemmas),
   ];
+}
+
+function formatConjectureLines({ conjectures }: ProofResult): string[] {
+  if (conjectures === undefined) return [];
+  return [
+    `Found ${pluralize(conjectures.count, "conjecture")}, not proved: every proof needs the absence of errors.`,
+    "You can paste this into the spec, and strengthen it:",
+    ...formatInvariantLines(conjectures),
+  ];
+}
+
+function formatInvariantLines({ text }: FoundInvariant): string[] {
+  return ["", ...text.trimEnd().split("\n").map(sanitize)];
 }
 
 function formatClaimLines(result: ProofResult, style: Style): string[] {
