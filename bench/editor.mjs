@@ -1,5 +1,7 @@
 // How long the language service takes after a keystroke, in processor time: the median for texts of 300 and 1,000
-// lines, with and without a syntax error. With `--server`: how much longer an editor waits for `everystep lsp`.
+// lines, with and without a syntax error. The exit status is 1 if a median reaches its limit.
+// With `--quick`: at one place of each text instead of twelve.
+// With `--server`: how much longer an editor waits for `everystep lsp`.
 // With `--tla`: the same wait for the errors of TLA+ modules. The exit status is 1 if a key takes over 300 ms.
 import { readFileSync } from "node:fs";
 import { createLanguageService } from "everystep";
@@ -8,6 +10,7 @@ import { measureTla } from "./editor-tla.mjs";
 import { median } from "./rounds.mjs";
 
 const uri = "file:///edited.steps";
+const PLACES = process.argv.includes("--quick") ? 1 : 12;
 const read = (name) => readFileSync(new URL(`../specs/${name}.steps`, import.meta.url), "utf8");
 
 /** Joins specs to one. Each has names of its own, and what a spec has only once is left out. */
@@ -60,7 +63,7 @@ function measured(text, isBroken, request) {
   if (found.length > 0) throw new Error(found[0].message);
   // A name that is half written leaves the text without a syntax error, and an operator without an operand does not.
   const typed = isBroken ? "max(1, " : "   ";
-  const times = places(text, 12).flatMap((offset) => [...keystrokes(service, text, offset, typed, request)]);
+  const times = places(text, PLACES).flatMap((offset) => [...keystrokes(service, text, offset, typed, request)]);
   return median(times.slice(times.length / 4));
 }
 
@@ -73,12 +76,23 @@ if (process.argv.includes("--server")) await measureServer(Object.values(texts),
 else if (process.argv.includes("--tla")) await measureTla();
 else measureService();
 
+/** In milliseconds. */
+function limitOf(request, lines) {
+  if (request !== "diagnostics") return 90;
+  return lines < 500 ? 180 : 900;
+}
+
 function measureService() {
   console.log("| lines | text | diagnostics | highlighting | completion |\n| ---: | --- | ---: | ---: | ---: |");
   for (const text of Object.values(texts)) {
+    const lines = text.split("\n").length - 1;
     for (const isBroken of [false, true]) {
-      const times = Object.values(requests).map((request) => `${measured(text, isBroken, request).toFixed(0)} ms`);
-      console.log(`| ${[text.split("\n").length - 1, isBroken ? "broken" : "correct", ...times].join(" | ")} |`);
+      const times = Object.entries(requests).map(([name, request]) => {
+        const time = measured(text, isBroken, request);
+        if (time >= limitOf(name, lines)) process.exitCode = 1;
+        return `${time.toFixed(0)} ms`;
+      });
+      console.log(`| ${[lines, isBroken ? "broken" : "correct", ...times].join(" | ")} |`);
     }
   }
 }
