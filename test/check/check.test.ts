@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { type CheckOptions, checkWith, type Progress } from "../../src/check/check.js";
 import type { CheckResult } from "../../src/engine/result.js";
+import { useCountingClock } from "../support/clock.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";
 
 const check = (drawn: DrawnModel, options: CheckOptions = {}): Promise<CheckResult> =>
@@ -222,6 +223,7 @@ describe("limits", () => {
   };
 
   test("on time", async () => {
+    useCountingClock(0.05);
     const result = await check(endless, { seconds: 0.15 });
     expect(result).toMatchObject({ status: "incomplete", cut: { kind: "time", seconds: 0.15 } });
     expect(result.seconds).toBeGreaterThan(0.1);

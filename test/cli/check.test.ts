@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { everystep } from "../support/command.js";
+import { everystep, preloading } from "../support/command.js";
 import { violations } from "../support/schema.js";
 import { bounded, climb, folderWith, letters, light, long, race } from "./specs.js";
 
@@ -281,8 +281,12 @@ Fails, as expected: Both.
   });
 
   it("shows its progress without a terminal only on request", () => {
-    expect(check(long, "--time", "300ms").stderr).toBe("");
-    expect(check(long, "--time", "2500ms", "--progress").stderr).toMatch(
+    // Time passes only when it is read, so a time slice ends between 2 s and the limit.
+    const env = preloading("command", "let now = 0; performance.now = () => (now += 10);");
+    const options = { cwd: folderWith({ "a.steps": long }), env };
+    const args = ["check", "a.steps", "--time", "2500ms", "--workers", "1"];
+    expect(everystep(args, options).stderr).toBe("");
+    expect(everystep([...args, "--progress"], options).stderr).toMatch(
       /^[\d,]+ states, [\d,]+ a second, queue [\d,]+, depth \d+, 2\.\d\d s\n$/,
     );
   });

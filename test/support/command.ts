@@ -44,3 +44,10 @@ export function run(program: string, args: readonly string[], options: CommandOp
   if (ended.error !== undefined) throw ended.error;
   return { status: ended.status, stdout: ended.stdout, stderr: ended.stderr };
 }
+
+/** Returns the variables that run a script first: in the supervisor's thread, or in the threads of the command. */
+export function preloading(thread: "supervisor" | "command", script: string): Record<string, string> {
+  const module = `import { isMainThread } from "node:worker_threads";
+    if (isMainThread === ${thread === "supervisor"}) { ${script} }`;
+  return { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(module)}` };
+}

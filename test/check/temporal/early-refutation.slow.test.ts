@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/check/check.js";
+import { check, type InternalOptions } from "../../../src/check/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
 import { EarlyRefutation, refutable } from "../../../src/check/temporal/early-refutation.js";
@@ -10,6 +10,7 @@ import type { Model } from "../../../src/steps/model.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
 import { textOf } from "../../support/models.js";
+import { stopwatch } from "../../support/processor.js";
 import { modelOf } from "../../support/spec.js";
 
 const LARGE = `spec Large
@@ -73,9 +74,10 @@ test.each(FILES)("%s: the verdicts are the same if claims are examined while the
 test("a check can be stopped while claims are examined", async () => {
   const model = modelOf(LARGE.replace("eventually served", "always (turn == 1 => eventually turn == 2)"));
   for (const seconds of [0.5, 0.7, 0.9]) {
+    const passed = stopwatch();
     const result = await check(model, { seconds });
     expect([result.status, result.cut?.kind]).toEqual(["incomplete", "time"]);
-    expect(result.seconds).toBeLessThan(seconds + 6);
+    expect(passed() / 1000).toBeLessThan(seconds + 6);
   }
 });
 
@@ -103,11 +105,13 @@ test("a stopped search of orbits keeps its violation if a mapping has an error",
 invariant Small: forall p in A: f[p] < 5
 refines Mutex from "mutex.steps" with { inside = {i in 1..2: not head(q)} }`;
   const controller = new AbortController();
-  const result = await check(modelOf(emptiedAfter(8, claims)), {
+  const options: InternalOptions = {
     continue: true,
     signal: controller.signal,
     onProgress: ({ depth }) => depth > 12 && controller.abort(),
-  });
+    maxLookMs: Number.POSITIVE_INFINITY,
+  };
+  const result = await check(modelOf(emptiedAfter(8, claims)), options);
   expect(result.symmetry).toMatchObject({ permutations: 6, unreduced: undefined });
   expect(result.claims.find(({ name }) => name === "Small")?.status).toBe("fails");
   expect(result.faults).toHaveLength(1);

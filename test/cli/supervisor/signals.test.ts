@@ -3,12 +3,13 @@ import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { builtCommand, everystep, run } from "../../support/command.js";
+import { builtCommand, everystep, preloading, run } from "../../support/command.js";
 import { folderWith, light, long } from "../specs.js";
 
 /** The command running on its own; ended with the test. */
-function start(args: readonly string[], cwd: string): ChildProcess {
-  const child = spawn(process.execPath, [builtCommand(), ...args], { cwd, env: { ...process.env, NO_COLOR: "1" } });
+function start(args: readonly string[], cwd: string, variables: Record<string, string> = {}): ChildProcess {
+  const env = { ...process.env, NO_COLOR: "1", ...variables };
+  const child = spawn(process.execPath, [builtCommand(), ...args], { cwd, env });
   onTestFinished(() => void child.kill("SIGKILL"));
   return child;
 }
@@ -27,6 +28,13 @@ async function shows(stderr: () => string, wanted: string): Promise<void> {
 }
 
 const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+/** A part of the progress line of a search. The line about initial states, which a slow start shows, lacks it. */
+const SEARCHING = ", queue ";
+
+/** Writes a line to standard error whenever the check of a model begins. */
+const SHOW_BEGINNINGS = `process.on("worker", (worker) =>
+  worker.on("message", ({ kind }) => kind === "begun" && console.error(kind)));`;
 
 /** Each computes for minutes without a turn for anything else. */
 const busy = {
@@ -48,7 +56,7 @@ describe("the first signal", () => {
   it.each(["SIGINT", "SIGTERM"] as const)("%s ends a search with what is known so far and status 3", async (signal) => {
     const child = start(["check", "a.steps", "--progress"], folderWith({ "a.steps": long }));
     const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
-    await shows(stderr, "states");
+    await shows(stderr, SEARCHING);
     child.kill(signal);
     const [status] = await once(child, "close");
     expect(status).toBe(3);
@@ -56,7 +64,7 @@ describe("the first signal", () => {
     expect(stdout()).toMatch(/ so far, in \d/);
   });
 
-  it("ends what has no time to listen, too, with a report", { timeout: 120_000 }, async () => {
+  it("ends what has no time to listen, too, with a report", async () => {
     const runs = Object.entries(busy).map(async ([what, spec]) => {
       const child = start(["check", "a.steps", "--format", "json", "--progress"], folderWith({ "a.steps": spec }));
       const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
@@ -74,16 +82,16 @@ describe("the first signal", () => {
     await Promise.all(runs);
   });
 
-  it("leaves the outcomes of a test that were there", { timeout: 60_000 }, async () => {
+  it("leaves the outcomes of a test that were there", async () => {
     const cwd = folderWith({
       "a.steps": light,
       "b.steps": `${busy["evaluating one claim"]}model m { holds I }\n`,
       "c.steps": light,
     });
-    const child = start(["test", "a.steps", "b.steps", "c.steps", "--junit", "out.xml"], cwd);
+    const env = preloading("supervisor", SHOW_BEGINNINGS);
+    const child = start(["test", "a.steps", "b.steps", "c.steps", "--junit", "out.xml"], cwd, env);
     const stdout = textOf(child.stdout);
-    while (stdout().split("\n").length < 3) await pause(50);
-    await pause(500);
+    await shows(textOf(child.stderr), "begun\n".repeat(3));
     child.kill("SIGTERM");
     const [status] = await once(child, "close");
     expect(status).toBe(3);
@@ -94,21 +102,21 @@ describe("the first signal", () => {
   it("SIGHUP is nothing to a command that prints elsewhere than to a terminal", async () => {
     const child = start(["check", "a.steps", "--time", "6s", "--progress"], folderWith({ "a.steps": long }));
     const [stdout, stderr] = [textOf(child.stdout), textOf(child.stderr)];
-    await shows(stderr, "states");
+    await shows(stderr, SEARCHING);
     child.kill("SIGHUP");
     expect(await once(child, "close")).toEqual([3, null]);
     expect(stdout()).toContain("Incomplete: cut off after 6 s");
   });
 });
 
-it("a terminal that closes ends a search with a checkpoint and status 3", { timeout: 60_000 }, async (context) => {
+it("a terminal that closes ends a search with a checkpoint and status 3", async (context) => {
   const hasTerminals = run("sh", ["-c", "script --version | grep util-linux"]).status === 0;
   if (!hasTerminals) context.skip("there is no `script` of util-linux, which makes a terminal");
   const cwd = folderWith({ "a.steps": long });
   const check = `"${process.execPath}" "${builtCommand()}" check a.steps --checkpoint a.saved --memory 512m`;
   const terminal = spawn("script", ["-qec", `(trap "" HUP; ${check}; echo $? > ended); true`, "/dev/null"], { cwd });
   const stdout = textOf(terminal.stdout);
-  while (!stdout().includes(" states, ")) await pause(50);
+  while (!stdout().includes(SEARCHING)) await pause(50);
   terminal.kill("SIGKILL");
   while (!existsSync(join(cwd, "ended")) || readFileSync(join(cwd, "ended"), "utf8") === "") await pause(50);
   expect(readFileSync(join(cwd, "ended"), "utf8")).toBe("3\n");
@@ -149,7 +157,7 @@ invariant Slow: forall a in 1..10000: a + x > 0
   },
 };
 
-it("SIGTERM ends the reading of a long spec", { timeout: 120_000 }, async () => {
+it("SIGTERM ends the reading of a long spec", async () => {
   const actions = Array.from({ length: 12_000 }, (_, at) => `action A${at} { when x == ${at % 3}  x := x + 1 }\n`);
   const cwd = folderWith({ "a.steps": `spec Many\nvar x: 0..3 = 0\n${actions.join("")}` });
   const child = start(["check", "a.steps", "--progress", "--out", "a.run"], cwd);
@@ -162,7 +170,7 @@ it("SIGTERM ends the reading of a long spec", { timeout: 120_000 }, async () => 
 });
 
 describe.each(Object.entries(phases))("during %s", (_, { spec, begun }) => {
-  it.each(["SIGINT", "SIGTERM"] as const)("%s reports and leaves whole files", { timeout: 180_000 }, async (signal) => {
+  it.each(["SIGINT", "SIGTERM"] as const)("%s reports and leaves whole files", async (signal) => {
     const cwd = folderWith({ "a.steps": spec });
     const files = ["--out", "a.run", "--checkpoint", "a.saved", "--every", "20ms"];
     const child = start(["check", "a.steps", "--format", "json", "--progress", ...files], cwd);
@@ -193,28 +201,36 @@ describe.each(Object.entries(phases))("during %s", (_, { spec, begun }) => {
 });
 
 describe("the second signal", () => {
+  /** Repeats the first SIGINT once it is handled. By the supervisor's clock, exactly this time lies between the two. */
+  function repeatedAfter(milliseconds: number): Record<string, string> {
+    const script = `let now = 0;
+      performance.now = () => now;
+      process.once("SIGINT", () => setImmediate(() => {
+        now += ${milliseconds};
+        process.kill(process.pid, "SIGINT");
+      }));`;
+    return preloading("supervisor", script);
+  }
+
   it("ends the process at once", async () => {
     const spec = busy["evaluating one claim"];
-    const child = start(["check", "a.steps", "--progress"], folderWith({ "a.steps": spec }));
+    const child = start(["check", "a.steps", "--progress"], folderWith({ "a.steps": spec }), repeatedAfter(200));
     await shows(textOf(child.stderr), "finding the initial states, ");
-    child.kill("SIGINT");
-    await pause(200);
     child.kill("SIGINT");
     expect(await once(child, "close")).toEqual([null, "SIGINT"]);
   });
 
   it("is the first, if npx has sent it twice", async () => {
-    const child = start(["check", "a.steps", "--progress"], folderWith({ "a.steps": long }));
+    const child = start(["check", "a.steps", "--progress"], folderWith({ "a.steps": long }), repeatedAfter(50));
     const stderr = textOf(child.stderr);
-    await shows(stderr, "states");
-    child.kill("SIGINT");
+    await shows(stderr, SEARCHING);
     child.kill("SIGINT");
     expect(await once(child, "close")).toEqual([3, null]);
   });
 });
 
 describe("a limit of time", () => {
-  it.each(["300ms", "1s"])("of %s ends one long evaluation", { timeout: 60_000 }, (time) => {
+  it.each(["300ms", "1s"])("of %s ends one long evaluation", (time) => {
     const cwd = folderWith({ "a.steps": busy["evaluating one claim"] });
     const { status, stdout } = everystep(["check", "a.steps", "--time", time], { cwd });
     expect(status).toBe(3);
@@ -230,7 +246,7 @@ describe("a limit of time", () => {
     expect(status).toBe(3);
   });
 
-  it("fails the models of a test that reach it, and the others run", { timeout: 60_000 }, () => {
+  it("fails the models of a test that reach it, and the others run", () => {
     const stuck = `${busy["evaluating one claim"]}model m { holds I }\n`;
     const slow = `${long}model m { holds Low }\n`;
     const cwd = folderWith({ "a.steps": light, "b.steps": stuck, "c.steps": slow, "d.steps": stuck, "e.steps": light });
@@ -243,7 +259,7 @@ describe("a limit of time", () => {
     expect(status).toBe(1);
   });
 
-  it("reports on a spec from a pipe, and repeats no warning", { timeout: 60_000 }, () => {
+  it("reports on a spec from a pipe, and repeats no warning", () => {
     const cwd = folderWith({ "a.steps": `${busy["evaluating one claim"]}var unread: 0..1 = 0\n` });
     const check = [process.execPath, builtCommand(), "check", "/dev/stdin", "--time", "300ms"];
     const { status, stdout, stderr } = run("sh", ["-c", 'cat a.steps | "$@"', "sh", ...check], { cwd });
@@ -254,7 +270,7 @@ describe("a limit of time", () => {
 });
 
 describe("memory that runs out before the search", () => {
-  it("is no interruption", { timeout: 60_000 }, () => {
+  it("is no interruption", () => {
     const env = { NODE_OPTIONS: "--max-old-space-size=8" };
     const { status, stderr } = everystep(["check", "a.steps"], { cwd: folderWith({ "a.steps": light }), env });
     expect(stderr).toContain("error: the system does not give this process more memory");

@@ -37,7 +37,7 @@ const compileOnce = (text: string) => cached(compilations, text, () => compile(t
 
 /* Without a choice, the interpreter takes what is too large for one function of WebAssembly. */
 describe.each(["reference", undefined] as const)("with the engine %s, a check takes thousands of", (engine) => {
-  test.each(Object.entries(LISTS))("%s", { timeout: 60_000 }, async (_, text) => {
+  test.each(Object.entries(LISTS))("%s", async (_, text) => {
     const { model, diagnostics } = compileOnce(text);
     expect(diagnostics.filter(({ severity }) => severity === "error")).toEqual([]);
     if (model === undefined) return;
@@ -68,7 +68,7 @@ const CHOICES: Readonly<Record<string, string>> = {
 };
 
 describe.each(["reference", undefined] as const)("with the engine %s, a step takes thousands of", (engine) => {
-  test.each(Object.entries(CHOICES))("%s", { timeout: 60_000 }, async (_, text) => {
+  test.each(Object.entries(CHOICES))("%s", async (_, text) => {
     const { model, diagnostics } = compileOnce(`${text}invariant I: x < 3\n`);
     expect(diagnostics.filter(({ severity }) => severity === "error")).toEqual([]);
     if (model === undefined) return;

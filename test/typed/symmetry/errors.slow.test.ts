@@ -6,6 +6,7 @@ import { OpenCheckpoint, saveCheckpoint } from "../../../src/node/checkpoint-fil
 import type { CheckSettings } from "../../../src/node/saved-file-types.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { compile } from "../../../src/steps/compile.js";
+import { useCountingClock } from "../../support/clock.js";
 import { temporaryFolder } from "../../support/files.js";
 import { seeded } from "../../support/mutations.js";
 import { partialSpec } from "../../support/partial.js";
@@ -154,6 +155,7 @@ it("goes on with the second search from its checkpoint", async () => {
   const keep = (search: Snapshot, seconds: number): void => {
     expect(saveCheckpoint(path, { version: "1", asked, seconds }, search)).toBeUndefined();
   };
+  useCountingClock(1);
   const interrupt = new AbortController();
   const keeper = { due: () => false, keep };
   const cut = await check(model, { ...all, keeper, signal: interrupt.signal, onProgress: () => interrupt.abort() });
