@@ -3,7 +3,9 @@ import { selectClaims } from "../../check/select-claims.js";
 import type { Outline } from "../../engine/outline.js";
 import { languageMember } from "../../engine/outline.js";
 import type { CheckOptions, Checkpoint, CheckResult, ClaimResult, Progress } from "../../index.js";
+import { isStepsModel } from "../../languages.js";
 import { checkWithin, type Resources } from "../../node/resource-limits.js";
+import { withLessOptimising } from "./optimiser.js";
 import { send, type Termination, termination } from "./supervisor-messages.js";
 
 /** Runs a check and informs the main thread. Returns at once if that has terminated the same check before. */
@@ -26,7 +28,8 @@ export async function checkSupervised(
     options.onDecided?.(violated);
   };
   const supervised: InternalOptions = { ...options, onProgress, onDecided };
-  return check(model, supervised, resources);
+  const run = (): Promise<CheckResult> => check(model, supervised, resources);
+  return isStepsModel(model) ? run() : withLessOptimising(run);
 }
 
 /** Returns the progress of a saved search, to be shown while its checkpoint is read. */
