@@ -8,7 +8,7 @@ export const loweringBudget = {
   wait: 600,
   /** For lowering, and for the lowered searches that fail. */
   time: 1500,
-  nodes: 10_000,
+  nodes: 20_000,
   restarts: 8,
   /** How long a search runs before its pace is compared. */
   trial: 300,

@@ -24,10 +24,10 @@ const STARTS = 256;
 /** Of the time that is left. */
 const SHARE_OF_WALKS = 0.28;
 /** Of the nodes that the code may have. Claims and the margins of shapes need the rest. */
-const SHARE_OF_DRAFT = 0.95;
+const SHARE_OF_DRAFT = 0.7;
 /** The most work (see `Graph.tick`) for each of these nodes. The code also has claims and the atoms of properties. */
-const WORK_OF_DRAFT = 10;
-const WORK_OF_CODE = 40;
+const WORK_OF_DRAFT = 5;
+const WORK_OF_CODE = 20;
 
 /** Finds shapes for the states of a spec, and lowers it for them. See docs/internals/lowering.md. */
 export class TlaLowering implements Lowering<State> {
