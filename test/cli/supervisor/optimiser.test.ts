@@ -11,7 +11,7 @@ const SCRIPT = `
 
 test.each([
   ["are tuned in Node 20, and restored", [], "", !process.versions.node.startsWith("20.")],
-  ["stay if the user has given some", ["--max-inlined-bytecode-size-cumulative=500"], "", true],
+  ["stay if the user has given some", ["--no-turbo-inlining"], "", true],
   ["stay if tuning is switched off", [], "v8-flags", true],
 ])("the flags of V8 %s", (_, flags, EVERYSTEP_OFF, areKept) => {
   const outcome = run(process.execPath, flags, { input: SCRIPT, env: { EVERYSTEP_OFF } });
