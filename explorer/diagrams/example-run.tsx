@@ -29,11 +29,7 @@ export function ExampleRun({ session, spec }: ExampleProps) {
 
 function Example({ session, spec, walk }: ExampleProps & { readonly walk: Walk }) {
   const story = useStory(session, { spec, walk, order: undefined }, 0);
-  const go = (position: number): void =>
-    session.enqueue(async () => {
-      await session.show(walk);
-      await session.go(position);
-    });
+  const go = (position: number): void => session.enqueue(() => session.show(walk, position));
   return (
     <>
       <p class="muted example">One run, as an example. Choose a row to follow it, or take a step of your own.</p>

@@ -1,12 +1,12 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 
 /** A button with a panel below it. Escape and a click elsewhere close the panel. */
 export function DropDown({ label, children }: { readonly label: string; readonly children: ComponentChildren }) {
   const isOpen = useSignal(false);
   const whole = useRef<HTMLDivElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!isOpen.value) return;
     const closeIfOutside = ({ target }: Event): void => {
       if (target instanceof Node && !whole.current?.contains(target)) isOpen.value = false;

@@ -94,8 +94,9 @@ async function replayOn(session: Session, shown: Shown, from: NonNullable<typeof
   origin = from;
   session.enqueue(async (now) => {
     if (now.walk !== shown.walk) return;
-    await session.show(walk);
-    if (comparison.isIdentical) await session.go(position);
+    // A long check may have ended since it showed an initial state. The replay must not overtake its counterexample.
+    if (now.walk.steps.length === 0 && now.outcome === undefined && showsCounterexample(session)) return;
+    await session.show(walk, comparison.isIdentical ? Math.min(position, walk.steps.length) : undefined);
   });
 }
 
@@ -106,6 +107,12 @@ function isByHand(compared: Compared | undefined): boolean {
 function isSameWalk(one: Walk, other: Walk): boolean {
   const valuesOf = ({ start, steps }: Walk) => [start.values, ...steps.map(({ state }) => state?.values)];
   return isSameDatum(valuesOf(one), valuesOf(other));
+}
+
+function showsCounterexample(session: Session): boolean {
+  const run = session.run.peek();
+  if (run.kind !== "done" || run.report.errors !== undefined || session.verdict.peek() === "hidden") return false;
+  return run.report.outcomes.some(({ status, trace }) => status === "fails" && trace !== undefined);
 }
 
 function hasFailure(session: Session): boolean {

@@ -238,10 +238,10 @@ export class Session {
     await this.#show(shown.spec, { start: shown.walk.start, steps }, steps.length);
   }
 
-  /** Replaces the walk, and shows its last state. */
-  async show(walk: Walk): Promise<void> {
+  /** Replaces the walk, and shows one of its states. */
+  async show(walk: Walk, position = walk.steps.length): Promise<void> {
     const spec = this.shown.peek()?.spec ?? this.spec.peek();
-    await this.#show(spec, walk, walk.steps.length);
+    await this.#show(spec, walk, position);
   }
 
   /** Returns undefined if the spec has errors, or if a later check has replaced this one. */

@@ -1,0 +1,66 @@
+import { expect, it, onTestFinished, vi } from "vitest";
+import { earlierRun, followRuns } from "../page/session/earlier-run.js";
+import { Session } from "../page/session/session.js";
+import { calls } from "../worker/calls.js";
+import type { Client } from "../worker/client.js";
+
+vi.mock("../page/session/embedded.js", () => ({ isEmbedded: false }));
+
+const text = `spec Climb
+const Most = 1
+var n: 0..9 = 0
+action Up { n := n + 1 }
+invariant Low: n < Most
+model low { fails Low }
+model high with Most = 3 { fails Low }`;
+
+/** Runs calls in this process, and holds their replies back. */
+class HeldWorker implements Client {
+  readonly #held: { readonly name: string; readonly reply: () => Promise<void> }[] = [];
+
+  readonly call: Client["call"] = (name, argument) =>
+    new Promise<never>((resolve) => {
+      const context = { signal: new AbortController().signal, progress: () => {} };
+      const reply = async () => resolve((await calls[name](argument as never, context)) as never);
+      this.#held.push({ name, reply });
+    });
+
+  /** Replies to the oldest call of each name, and lets the page react. */
+  async reply(...names: readonly string[]): Promise<void> {
+    for (const name of names) {
+      await new Promise(setImmediate);
+      const at = this.#held.findIndex((each) => each.name === name);
+      expect(at, name).not.toBe(-1);
+      await this.#held.splice(at, 1)[0]?.reply();
+    }
+    await new Promise(setImmediate);
+  }
+
+  async replyToAll(): Promise<void> {
+    while (this.#held[0] !== undefined) await this.reply(this.#held[0].name);
+  }
+}
+
+it.each([
+  "replayRun checkSpec replayTrace",
+  "replayRun checkSpec describeState replayTrace",
+  "checkSpec replayRun replayTrace",
+  "checkSpec replayTrace replayRun",
+  "checkSpec replayTrace describeState replayRun",
+])("shows the counterexample of a slow check, and not the replay, after the replies %s", async (order) => {
+  const worker = new HeldWorker();
+  const session = new Session({ search: worker, service: worker, stepper: worker, startup: Promise.resolve() });
+  onTestFinished(followRuns(session));
+  void session.open({ file: "climb.steps", text, model: "low", constants: {} });
+  await worker.reply("checkSpec", "replayTrace", "describeState");
+  await worker.replyToAll();
+
+  vi.useFakeTimers();
+  void session.configure({ model: "high" });
+  vi.runAllTimers();
+  vi.useRealTimers();
+  await worker.reply("firstState", "describeState", ...order.split(" "));
+  await worker.replyToAll();
+  expect(earlierRun.value?.second?.walk.steps).toHaveLength(1);
+  expect([session.shown.value?.outcome?.name, session.shown.value?.position]).toEqual(["Low", 3]);
+});
