@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
-import { axeViolations, chromium, expectState, expectText, linkTo, openBrowser, poll } from "./open-browser.js";
+import { axeViolations, chromium, expectState, expectText, linkTo, openBrowser, poll, resize } from "./open-browser.js";
 
 describe.skipIf(chromium === undefined)("the diagrams of the explorer", () => {
   const opened = openBrowser("/");
@@ -15,6 +15,8 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", () => {
   it("mark what is before, after and concurrent with a step", async () => {
     const page = await open("#specs/request_queue.steps", "Space-time");
     await page.getByRole("button", { name: /Unheard/ }).click();
+    await expectState(page).toBe("State 8 of 8");
+    await page.locator(".causal .example").waitFor({ state: "detached" });
     const rows = page.locator(".space-time .row");
     await poll(() => rows.count()).toBe(9);
     expect(await page.locator(".arrow text").first().textContent()).toBe("Ask at 1");
@@ -52,7 +54,7 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", () => {
   it("show where an infinite behaviour returns, play it, and fold it in a small window", async () => {
     const page = await open("#specs/dijkstra.steps", "Space-time");
     const rows = page.locator(".space-time .row");
-    await page.setViewportSize({ width: 1440, height: 1200 });
+    await resize(page, 1440, 1200);
     await poll(() => rows.count()).toBe(16);
     expect(await rows.last().textContent()).toContain("↺ 1computer 2 comes back");
     expect(await page.locator(".trace li").last().textContent()).toContain("back to state 1, for ever");
@@ -63,10 +65,11 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", () => {
     await poll(() => rows.last().getAttribute("aria-current")).toBe("step");
     await poll(async () => (await rows.count()) - (await page.locator(".space-time .event").count())).toBe(1);
     await page.keyboard.press("End");
-    await page.setViewportSize({ width: 1440, height: 500 });
+    await expectState(page).toBe("State 14 of 14");
+    await resize(page, 1440, 500);
     await rows.filter({ hasText: "7–8" }).click();
     await expectText(page, ".space-time [aria-current] .number").toBe("7");
-    await page.setViewportSize({ width: 240, height: 700 });
+    await resize(page, 240, 700);
     await page.keyboard.press("End");
     await expectText(page, ".space-time .caption").toContain("StarvationFree is violated");
   });

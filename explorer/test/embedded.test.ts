@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { chromium, openBrowser, poll } from "./open-browser.js";
+import { chromium, openBrowser, poll, TIMEOUT_MS } from "./open-browser.js";
 
 const text = `spec Race
 type Proc = 1..2
@@ -29,6 +29,7 @@ describe.skipIf(chromium === undefined)("the explorer in another page", () => {
 
   it("shows the spec and trace of its host, and says where the processes are", async () => {
     const page = await opened.browser.newPage({ viewport: { width: 900, height: 700 } });
+    page.setDefaultTimeout(TIMEOUT_MS);
     await page.route("**/host", (route) =>
       route.fulfill({ contentType: "text/html", body: `<iframe src="/?embedded" width="880" height="680"></iframe>` }),
     );

@@ -4,8 +4,9 @@ import { describe, expect, it } from "vitest";
 import { EDITOR_SCRIPTS } from "./measure.js";
 import {
   axeViolations,
-  chooseFromMenu,
   chromium,
+  closeDialog,
+  copyLink,
   expectState,
   expectText,
   expectVerdict,
@@ -13,8 +14,10 @@ import {
   linkTo,
   openBrowser,
   poll,
+  resize,
   showDetails,
   showTab,
+  waitForOutcome,
 } from "./open-browser.js";
 
 /** Two processes that take the turn without looking. */
@@ -87,14 +90,6 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await page.keyboard.press("Escape");
   }
 
-  /** Returns the fragment of the link. */
-  async function copyLink(page: Page): Promise<string> {
-    const before = page.url();
-    await chooseFromMenu(page, "Copy link");
-    await poll(() => page.url()).not.toBe(before);
-    return new URL(page.url()).hash;
-  }
-
   it("opens at the failure of its first spec", async () => {
     const page = await open();
     await expectVerdict(page).toBe("Fails: Two.");
@@ -117,7 +112,7 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     expect(room?.height).toBeGreaterThanOrEqual(520);
     expect(await controls.count()).toBeLessThanOrEqual(15);
 
-    await page.setViewportSize({ width: 390, height: 844 });
+    await resize(page, 390, 844);
     await page.getByRole("button", { name: "Run", exact: true }).waitFor();
     const bottom = `document.querySelector(".space-time [aria-current]").getBoundingClientRect().bottom || Infinity`;
     await poll(() => page.evaluate(bottom)).toBeLessThan(844);
@@ -144,6 +139,9 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await page.keyboard.press("Control+Space");
     const first = page.locator(".cm-tooltip-autocomplete li").first();
     await poll(() => first.textContent()).toContain("inside");
+    // Enter would accept a completion.
+    await page.keyboard.press("Escape");
+    await first.waitFor({ state: "detached" });
     await page.keyboard.type(" {\n1");
     expect((await page.locator(".cm-line").allTextContents()).slice(-2)).toEqual(["  1", "}"]);
   });
@@ -186,9 +184,11 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await page.keyboard.type("12");
     await expectState(page).toBe("State 4 of 4");
     await page.locator(".step").first().press("Enter");
+    await expectState(page).toBe("State 5 of 5");
     await expectText(page, ".blocked").toContain("P(0) at wait");
     await page.keyboard.press("Enter");
     await expectState(page).toBe("State 6 of 6");
+    await page.locator("#model").waitFor();
     await page.keyboard.press("m");
     await page.keyboard.press("ArrowDown");
     await expectState(page).toBe("State 8 of 8");
@@ -198,7 +198,7 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await expectText(page, ".avoidability").toContain("After step 1, a violation of MutualExclusion is unavoidable");
     await page.keyboard.press("?");
     await expectText(page, "dialog[open]").toContain("go back one step");
-    await page.keyboard.press("Escape");
+    await closeDialog(page);
     await page.keyboard.press("o");
     await page.keyboard.type("02-ferry");
     await page.keyboard.press("Enter");
@@ -238,6 +238,7 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     const other = await open(link);
     await expectState(other).toBe("State 1 of 2");
     await expectVerdict(other).toBe("Fails: Alone.");
+    await waitForOutcome(other);
     await expectState(other).toBe("State 1 of 2");
   });
 
@@ -264,7 +265,7 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await poll(() => basis.textContent()).toMatch(/[\d,]+ states, depth \d+/);
     await page.keyboard.press("?");
     expect(await page.getByRole("dialog", { name: "Keys" }).waitFor()).toBeUndefined();
-    await page.keyboard.press("Escape");
+    await closeDialog(page);
     await page.getByRole("button", { name: "Cancel" }).click();
     await expectVerdict(page).toContain("Incomplete: interrupted");
   });
@@ -284,20 +285,22 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     expect(await axeViolations(page)).toEqual([]);
     await page.keyboard.type("sd");
     await poll(() => page.locator(".token-keyword").count()).toBeGreaterThan(0);
-    for (const key of colorScheme === "light" ? ["", "o", "?"] : [""]) {
-      if (key !== "") await page.keyboard.press(key);
+    expect(await axeViolations(page)).toEqual([]);
+    for (const key of colorScheme === "light" ? ["o", "?"] : []) {
+      await page.keyboard.press(key);
       expect(await axeViolations(page)).toEqual([]);
-      await page.keyboard.press("Escape");
+      await closeDialog(page);
     }
   });
 
   it("fits a phone, a tablet, a projector and a desktop", async () => {
     const page = await open("#specs/dijkstra.steps");
     await expectState(page).toBe("State 14 of 14");
+    await page.locator(".space-time").waitFor();
     const overflow = `Math.max(...[document.body, ...document.querySelectorAll("main > *")]
       .map((each) => each.scrollWidth - each.clientWidth))`;
     for (const width of [390, 820, 1280, 1600]) {
-      await page.setViewportSize({ width, height: 720 });
+      await resize(page, width, 720);
       await poll(() => page.evaluate(overflow)).toBeLessThanOrEqual(0);
     }
   });
@@ -346,7 +349,7 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await expectState(page).toBe("State 1 of 1");
     await showTab(page, "Spec");
     await expectText(page, ".cm-line.taken").toContain("inside := inside + 1");
-    expect(await page.locator(".process").allTextContents()).toEqual(["P(2)", "P(1)"]);
+    await poll(() => page.locator(".process").allTextContents()).toEqual(["P(2)", "P(1)"]);
     await page.keyboard.type("txinside + 5\n");
     const link = await copyLink(page);
     const other = await open(link);

@@ -1,5 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { axeViolations, chromium, expectState, expectText, expectVerdict, openBrowser, poll } from "./open-browser.js";
+import {
+  axeViolations,
+  chromium,
+  closeDialog,
+  expectState,
+  expectText,
+  expectVerdict,
+  openBrowser,
+  poll,
+  resize,
+} from "./open-browser.js";
 
 describe.skipIf(chromium === undefined)("the front page", () => {
   const opened = openBrowser("/front/path/");
@@ -34,7 +44,7 @@ describe.skipIf(chromium === undefined)("the front page", () => {
     expect(await axeViolations(page)).toEqual([]);
     await page.getByRole("button", { name: "Light or dark" }).click();
     expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
-    await page.setViewportSize({ width: 390, height: 844 });
+    await resize(page, 390, 844);
     expect(await axeViolations(page)).toEqual([]);
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
   });
@@ -70,7 +80,8 @@ describe.skipIf(chromium === undefined)("the front page", () => {
     await poll(async () => (await page.locator(".specs .file").allTextContents()).slice(0, 8).join(" ")).toBe(
       "dijkstra dijkstra_no_question bakery bakery_no_choosing clocks clocks_same_time byzantine 01-counter",
     );
-    await page.keyboard.press("Escape");
+    await closeDialog(page);
+    await expectVerdict(page).toBe("Fails: Two.");
     await page.getByRole("button", { name: "Menu", exact: true }).click();
     const about = page.getByRole("link", { name: "Read about this spec" });
     expect(await about.getAttribute("href")).toMatch(/^manual\/tutorial\/01-[\w-]+\.html$/);

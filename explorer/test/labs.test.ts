@@ -12,6 +12,7 @@ import {
   linkTo,
   openBrowser,
   poll,
+  visit,
 } from "./open-browser.js";
 
 const lab = `/// Keep the cars few.
@@ -84,13 +85,14 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", () => {
     await page.getByRole("button", { name: "Check my answer" }).click();
     await expectText(page, ".verdict.good strong").toBe("Solved");
     await page.locator(".cm-content").press("x");
+    await expectHeadline(page).toBe("Edited, not checked yet");
     expect(await page.locator(".verdict.good").count()).toBe(0);
   });
 
   it("steps through runs of hidden models, and shows nothing of the solution", async () => {
     const page = await open();
     await answer(page, "cars < Places and cars < 3");
-    await expectText(page, ".hint-run").toMatch(/hidden model larger/);
+    await expectText(page, ".hint-run").toMatch(/^The steps show .* hidden model larger/);
     await expectState(page).toBe("State 3 of 3");
     await expectText(page, ".lab-task").toContain("Places = 5");
     await page.locator(".trace li button").first().click();
@@ -100,7 +102,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", () => {
     await expectHeadline(page).toBe("Not solved");
     expect(await page.locator(".verdict.good").count()).toBe(0);
     await answer(page, "cars < Places and Places != 1");
-    await expectText(page, ".hint-run").toMatch(/hidden model single/);
+    await expectText(page, ".hint-run").toMatch(/^The steps show .* hidden model single/);
     await expectState(page).toBe("State 0");
     expect(`${await page.locator("body").textContent()}${await editorText(page)}`).not.toContain("secret");
   });
@@ -110,6 +112,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", () => {
     await replace(page, /invariant Fits.*|\/\/ @.*|model .*/g, "");
     await expectText(page, ".lab .ignored").toMatch(/invariant Fits.* are ignored/);
     await expectText(page, ".lab .verdict").toContain("One car too many gets in.");
+    await expectText(page, ".hint-run").toMatch(/^The steps show/);
     await expectHeadline(page).toBe("Not solved");
     await expectState(page).toBe("State 4 of 4");
     await answer(page, "missing");
@@ -127,7 +130,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", () => {
     await poll(() => link.inputValue()).toContain("#1.");
     await expectText(await open(new URL(await link.inputValue()).hash, "Not solved"), ".hint-run").toMatch(/larger/);
     const later = await page.context().newPage();
-    await later.goto(opened.address + linkTo(lab));
+    await visit(later, opened.address + linkTo(lab));
     await later.getByRole("button", { name: "Restore" }).click();
     await expectText(later, ".hint-run").toMatch(/larger/);
   });

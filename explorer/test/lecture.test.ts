@@ -8,6 +8,8 @@ import {
   linkTo,
   openBrowser,
   poll,
+  recordTexts,
+  resize,
   showDetails,
   showTab,
 } from "./open-browser.js";
@@ -54,8 +56,10 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", () => {
   it("gives nothing away until the verdict is revealed", async () => {
     const page = await open();
     const shownText = async () => (await page.locator(".run, .side").allInnerTexts()).join();
-    await page.keyboard.press("v");
-    await expectState(page).toBe("State 0");
+    for (const title of ["State 0", "State 2 of 2", "State 0"]) {
+      await page.keyboard.press("v");
+      await expectState(page).toBe(title);
+    }
     for (const key of ["2", "1"]) {
       await page.keyboard.press(key);
       await expectState(page).toBe(key === "2" ? "State 1 of 1" : "State 2 of 2");
@@ -68,18 +72,22 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", () => {
     await poll(() => page.evaluate(readable)).toMatch(/inside <= Mostmodel narrowmodel widemodel hopeful$/);
     await page.getByRole("button", { name: "Reveal" }).click();
     await poll(() => page.locator(".trace li").last().textContent()).toMatch(/P\(1\).*✗ Alone/);
+    const titles = await recordTexts(page.locator("#state-title"));
     await page.getByLabel("Model").selectOption("hopeful");
     await expectVerdict(page).toBe("The verdict is hidden");
-    await expectState(page).toBe("State 0");
+    // The page replays the user's own walk in the other model.
+    await poll(titles).toEqual(["State 2 of 2", "State 0", "State 2 of 2"]);
+    expect(await shownText()).not.toMatch(/Alone|fail|✗/i);
     await page.keyboard.press("v");
+    await expectText(page, ".trace li >> nth=-1").toMatch(/P\(1\).*✗ Alone/);
     await expectState(page).toBe("State 2 of 2");
   });
 
   it("takes steps by playing, by a key that stays, by a marker and at random", async () => {
     const page = await open();
+    const labels = await recordTexts(page.getByRole("button", { name: "Play" }));
     await page.keyboard.press("p");
-    await page.getByRole("button", { name: "Pause" }).waitFor();
-    await page.getByRole("button", { name: "Play" }).waitFor();
+    await poll(labels).toEqual(["Play", "Pause", "Play"]);
     await expectState(page).toBe("State 2 of 2");
     await page.keyboard.press("Home");
     await page.keyboard.type("11");
@@ -118,12 +126,14 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", () => {
   it("has a next step in the window beside a diagram", async () => {
     const page = await open();
     await page.keyboard.type("t1");
+    await expectState(page).toBe("State 3 of 3");
+    await page.locator(".space-time").waitFor();
     for (const [width, height] of [
       [1440, 900],
       [960, 540],
       [390, 844],
     ] as const) {
-      await page.setViewportSize({ width, height });
+      await resize(page, width, height);
       const bottom = `document.querySelector(".step").getBoundingClientRect().bottom || Infinity`;
       await poll(() => page.evaluate(bottom)).toBeLessThan(height);
     }

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { deflateRawSync } from "node:zlib";
-import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 import { findChromium, launch } from "./browser.js";
 import { type Served, serve } from "./serve.js";
@@ -35,7 +35,7 @@ export function openBrowser(path: string): Opened {
     page.on("console", (message) => {
       if (message.type() === "error") expect.soft(message.text()).toBe("");
     });
-    await page.goto(opened.address + hash);
+    await visit(page, opened.address + hash);
     return page;
   };
   let served: Served | undefined;
@@ -51,10 +51,49 @@ export function openBrowser(path: string): Opened {
   return opened;
 }
 
+/** Loads an address. If the front page forwards it, waits for the explorer. */
+export async function visit(page: Page, address: string): Promise<void> {
+  await page.goto(address, { waitUntil: "commit" });
+  await page.waitForURL(({ pathname, search, hash }) => !pathname.endsWith("/") || search + hash === "");
+}
+
 export const poll = <Value>(value: () => Value) => expect.poll(value, { timeout: TIMEOUT_MS });
 export const expectText = (page: Page, selector: string) => poll(() => page.locator(selector).textContent());
 export const expectState = (page: Page) => expectText(page, "#state-title");
 export const expectVerdict = (page: Page) => expectText(page, ".verdict strong");
+
+/** A state is no sign of a verdict: a slow check shows an initial state meanwhile. */
+export const waitForVerdict = (page: Page) => page.locator(".verdict:not(.running)").first().waitFor();
+
+/** Waits for the trace of the check. A link or a replay can show the same steps earlier. */
+export const waitForOutcome = (page: Page) =>
+  page.locator(".outcome[aria-pressed=true]").waitFor({ state: "attached" });
+
+/** Returns a function that lists the texts that an element has had since. Polling can miss a brief one. */
+export async function recordTexts(locator: Locator): Promise<() => Promise<readonly string[]>> {
+  const recorded = await locator.evaluateHandle((element) => {
+    const texts = [element.textContent ?? ""];
+    // The tests of the command import this file without the global types of a browser.
+    const window = element.ownerDocument.defaultView;
+    if (window === null) throw new Error("The element is in no window.");
+    new window.MutationObserver(() => {
+      if (element.textContent !== texts.at(-1)) texts.push(element.textContent ?? "");
+    }).observe(element, { characterData: true, childList: true, subtree: true });
+    return texts;
+  });
+  return () => recorded.jsonValue();
+}
+
+/** Waits until the page has reacted to new sizes. Media queries and resize observers report once a frame. */
+export async function nextFrame(page: Page): Promise<void> {
+  await page.evaluate("new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))");
+}
+
+export async function resize(page: Page, width: number, height: number): Promise<void> {
+  await page.setViewportSize({ width, height });
+  await poll(() => page.evaluate("[innerWidth, innerHeight]")).toEqual([width, height]);
+  await nextFrame(page);
+}
 
 /** Returns the fragment of a link to a spec. */
 export function linkTo(text: string): string {
@@ -62,6 +101,7 @@ export function linkTo(text: string): string {
 }
 
 export async function axeViolations(page: Page): Promise<readonly string[]> {
+  await poll(() => page.locator(".verdict.running, [aria-busy=true]").count()).toBe(0);
   if (await page.evaluate("window.axe === undefined"))
     await page.evaluate(readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8"));
   return page.evaluate(`axe.run({ resultTypes: ["violations"] }).then(({ violations }) =>
@@ -74,14 +114,16 @@ export async function showTab(page: Page, name: string): Promise<void> {
 }
 
 /**
- * Opens the tab of the spec after the first verdict, and clicks into the editor. A state is no sign of that verdict: a
- * slow check shows an initial state meanwhile. A keyword shows that the editor has its text and its language service.
+ * Opens the tab of the spec after the first verdict, and clicks into the editor. A keyword shows that the editor has
+ * its text and its language service.
  */
 export async function focusEditor(page: Page): Promise<void> {
-  await page.locator(".verdict:not(.running)").first().waitFor();
+  await waitForVerdict(page);
   await showTab(page, "Spec");
   await page.locator(".cm-content .token-keyword").first().waitFor();
   await page.locator(".cm-content").click();
+  // A pointer that rests on the text would open a tooltip.
+  await page.mouse.move(0, 0);
 }
 
 /** Unfolds the claims, the counts, the next steps, and the fields for expressions. */
@@ -93,4 +135,22 @@ export async function chooseFromMenu(page: Page, name: string): Promise<void> {
   const menu = page.locator("#page-menu");
   if (!(await menu.isVisible())) await page.getByRole("button", { name: "Menu", exact: true }).click();
   await menu.getByRole("button", { name, exact: true }).click();
+}
+
+/** Presses Escape, and waits until the page has received the `close` event of its dialog. */
+export async function closeDialog(page: Page): Promise<void> {
+  await page.locator("dialog[open]").waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator("dialog > .title").waitFor({ state: "detached" });
+}
+
+/** Copies a link from the menu, or from a dialog, and returns its fragment. */
+export async function copyLink(page: Page, dialog?: Locator): Promise<string> {
+  if (dialog === undefined) await chooseFromMenu(page, "Copy link");
+  else await dialog.getByRole("button", { name: "Copy link" }).click();
+  // The page warns of a local link after it has put the link into its address.
+  await page.getByRole("dialog", { name: "Save and share" }).getByRole("button", { name: "Close" }).click();
+  const fragment = await page.evaluate<string>("location.hash");
+  expect(fragment).toMatch(/^#1\./);
+  return fragment;
 }

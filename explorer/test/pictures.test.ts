@@ -8,7 +8,7 @@ import { formatStorySvg } from "../../src/pictures/svg-file.js";
 import type {} from "../../test/support/build.js";
 import { compileSpec, modelsOf, specsIn, textOf } from "../../test/support/models.js";
 import { type Inspection, inspectDiagram } from "./inspect-diagram.js";
-import { axeViolations, chromium, expectState, linkTo, openBrowser, poll } from "./open-browser.js";
+import { axeViolations, chromium, expectState, linkTo, nextFrame, openBrowser, poll, resize } from "./open-browser.js";
 
 /** Of a longer trace, the test draws the end, as the page does. Only two models of oral messages have one. */
 const MAX_STATES = 100;
@@ -29,6 +29,12 @@ async function counterexampleOf(model: Model): Promise<{ readonly violated: stri
 }
 
 const squeeze = (text: string): string => text.replace(/\s/g, "");
+
+/** Runs in the browser. */
+function isAtLastRow(diagram: Element): boolean {
+  const bottom = diagram.querySelector(".row:last-child")?.getBoundingClientRect().bottom ?? Infinity;
+  return bottom <= diagram.getBoundingClientRect().bottom + 1;
+}
 
 function expectReadable({ flaws, arrows, numbers, rows }: Inspection, { causality, sentences }: Story): void {
   expect(flaws).toEqual([]);
@@ -97,9 +103,11 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", () =
       await page.getByRole("button", { name: "Save as SVG" }).click();
       expect(readFileSync(await (await saving).path(), "utf8")).toBe(formatSpaceTimeSvg(trace, model, { violated }));
       for (const width of [1440, 390]) {
-        await page.setViewportSize({ width, height: 900 });
+        await resize(page, width, 900);
         await page.getByRole("button", { name: "Space-time" }).click();
-        await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))));
+        await nextFrame(page);
+        // After a new layout, the page scrolls to the current row.
+        await poll(() => diagram.evaluate(isAtLastRow)).toBe(true);
         await diagram.evaluate((element) => element.scrollTo(0, 0));
         expectReadable(await diagram.evaluate(inspectDiagram), storyOf(trace, model, {}));
       }

@@ -1,6 +1,16 @@
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
-import { axeViolations, chromium, expectState, linkTo, openBrowser, poll, showDetails } from "./open-browser.js";
+import {
+  axeViolations,
+  chromium,
+  expectState,
+  linkTo,
+  nextFrame,
+  openBrowser,
+  poll,
+  resize,
+  showDetails,
+} from "./open-browser.js";
 
 const list = `spec List
 var next: 1..3 -> (1..3)? = [n in 1..3: none]
@@ -24,6 +34,7 @@ describe.skipIf(chromium === undefined)("the state in the explorer", () => {
     await expectState(page).toBe("State 2 of 2");
     await showDetails(page);
     await page.locator('.values[aria-busy="false"] svg').waitFor();
+    await nextFrame(page);
     return page;
   }
 
@@ -51,7 +62,7 @@ describe.skipIf(chromium === undefined)("the state in the explorer", () => {
     const values = page.locator(".values");
     await values.getByText("Choose variables").click();
     expect(await axeViolations(page)).toEqual([]);
-    await page.setViewportSize({ width: 390, height: 844 });
+    await resize(page, 390, 844);
     await values.getByRole("button", { name: "notes" }).click();
     await values.getByRole("checkbox", { name: "links" }).uncheck();
     await values.getByRole("checkbox", { name: "next as a graph" }).uncheck();

@@ -9,6 +9,7 @@ import {
   linkTo,
   openBrowser,
   poll,
+  recordTexts,
   showTab,
 } from "./open-browser.js";
 
@@ -88,8 +89,9 @@ invariant Open: not won[2]`);
     const lines = readFileSync(await (await download).path(), "utf8").split("\n");
     expect(lines[0]).toBe("\ufeffstate,step,says,0 - n,told[Zoe],n,still,note");
     expect(lines[2]).toContain("<b>Zoe</b> is told,-1,true,1,true,");
+    const confirmations = await recordTexts(page.locator(".trace-table [role=status]"));
     await page.getByRole("button", { name: "Copy Markdown" }).click();
-    await expectText(page, ".trace-table [role=status]").toBe("Markdown copied");
+    await poll(confirmations).toContain("Markdown copied");
     expect(await page.evaluate("navigator.clipboard.readText()")).toContain("| \\<b>Zoe\\</b> is told");
   });
 

@@ -7,14 +7,15 @@ import { linkTo } from "../page/session/link.js";
 import { withText } from "../spec-texts.js";
 import { tlaTokens } from "../tla-tokens.js";
 import {
-  chooseFromMenu,
   chromium,
+  copyLink,
   expectState,
   expectText,
   expectVerdict,
   openBrowser,
   poll,
   showTab,
+  waitForOutcome,
 } from "./open-browser.js";
 
 const FILES = {
@@ -90,16 +91,15 @@ describe.skipIf(chromium === undefined)("TLA+ in the explorer", () => {
     await expectText(page, ".errors").toContain("Room.cfg, line 5");
     await expectText(page, ".unsaved").toContain("Room.cfg");
     await fileTab(page, "Room.tla").click();
+    await expectText(page, ".cm-content").toContain("EXTENDS Lamp");
     await page.locator(".errors button").click();
-    await page.locator(".cm-editor.cm-focused", { hasText: "CONSTANT" }).waitFor();
+    await page.locator(".cm-content:focus", { hasText: "CONSTANT" }).waitFor();
     await page.keyboard.press("Control+End");
     for (const _ of " INVARIANT Fev") await page.keyboard.press("Backspace");
     await page.keyboard.press("Control+Enter");
     await expectVerdict(page).toContain("Holds");
 
-    await chooseFromMenu(page, "Copy link");
-    await poll(() => page.url()).toContain("#1.");
-    const linked = await opened.open(new URL(page.url()).hash);
+    const linked = await opened.open(await copyLink(page));
     await expectVerdict(linked).toContain("Holds");
     await linked.keyboard.press("g");
     await expectText(linked, ".tab-panel").toContain("lit = TRUE");
@@ -142,10 +142,10 @@ NoAbort == outcome # "abort"
     );
     const page = await opened.open(new URL(earlier).hash);
     await expectText(page, ".notice").toContain("fits several traces");
+    await waitForOutcome(page);
     await expectText(page, ".values .scalars").toContain("abort");
-    await chooseFromMenu(page, "Copy link");
-    await poll(() => page.url()).not.toBe(earlier);
-    const linked = await opened.open(new URL(page.url()).hash);
+    const linked = await opened.open(await copyLink(page));
+    await waitForOutcome(linked);
     await expectVerdict(linked).toBe("Fails: NoAbort.");
     await expectText(linked, ".values .scalars").toContain("abort");
     expect(await linked.locator(".notice").count()).toBe(0);

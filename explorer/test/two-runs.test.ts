@@ -4,11 +4,16 @@ import {
   axeViolations,
   chooseFromMenu,
   chromium,
+  closeDialog,
+  copyLink,
   expectState,
   expectText,
+  expectVerdict,
   focusEditor,
   openBrowser,
   poll,
+  visit,
+  waitForOutcome,
 } from "./open-browser.js";
 
 describe.skipIf(chromium === undefined)("two runs in the explorer", () => {
@@ -41,6 +46,7 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", () => {
 
     await page.selectOption("#model", "swapped");
     await expectText(page, ".conclusion").toContain("MutualExclusion is still violated");
+    await waitForOutcome(page);
     await chooseFromMenu(page, "Hide verdict");
     await expectState(page).toBe("State 0");
     expect(await page.locator(".conclusion, .side-by-side").count()).toBe(0);
@@ -58,14 +64,15 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", () => {
     const dialog = page.getByRole("dialog", { name });
     const [saved] = await Promise.all([page.waitForEvent("download"), dialog.getByText("Save as SVG").click()]);
     expect(readFileSync(await saved.path(), "utf8")).toContain(`<title>${name}</title>`);
-    await dialog.getByRole("button", { name: "Copy link" }).click();
-    await page.getByRole("dialog", { name: "Save and share" }).getByRole("button", { name: "Close" }).click();
-    const link = page.url();
-    await page.goto(`${opened.address}#examples/01-counter.steps`);
-    await poll(() => dialog.count()).toBe(0);
-    await page.goto(link);
+    const link = await copyLink(page, dialog);
+    await visit(page, `${opened.address}explorer.html#examples/01-counter.steps`);
+    await expectVerdict(page).toBe("Fails: Two.");
+    await waitForOutcome(page);
+    expect(await dialog.count()).toBe(0);
+    await visit(page, opened.address + link);
+    await waitForOutcome(page);
     await poll(() => rows.count()).toBe(10);
-    await page.keyboard.press("Escape");
+    await closeDialog(page);
 
     await page.keyboard.press("c");
     await page.getByRole("button", { name: "Same view" }).click();
@@ -85,7 +92,7 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", () => {
     await page.getByRole("button", { name: "As space-time diagrams" }).click();
     await poll(() => rows.count()).toBe(10);
     expect(await axeViolations(page)).toEqual([]);
-    await page.keyboard.press("Escape");
+    await closeDialog(page);
 
     await page.getByRole("button", { name: "Step through" }).click();
     await poll(() => page.locator("#model").inputValue()).toBe("three_false_commander");

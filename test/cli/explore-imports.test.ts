@@ -14,6 +14,7 @@ import {
   poll,
   showTab,
   TIMEOUT_MS,
+  visit,
 } from "../../explorer/test/open-browser.js";
 import { builtCommand, everystep } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
@@ -33,7 +34,7 @@ describe.skipIf(chromium === undefined)("the explorer with imported files", () =
     page.setDefaultTimeout(TIMEOUT_MS);
     page.on("pageerror", (error) => expect.soft(error.stack).toBeUndefined());
     onTestFinished(() => page.close());
-    await page.goto(address);
+    await visit(page, address);
     return page;
   }
 
@@ -67,6 +68,7 @@ describe.skipIf(chromium === undefined)("the explorer with imported files", () =
     await expectText(page, ".errors").toContain("lib/base/counting.steps, line 3: ");
     expect(await page.getByRole("button", { name: "Line 3" }).count()).toBe(0);
     save("def twice(n) = 2 div (1 - n)");
+    await expectVerdict(page).toMatch(/^Fails/);
     await page.getByText("lib/base/counting.steps, line 3").waitFor();
   });
 
@@ -113,6 +115,7 @@ model five with N = 5 { holds Same }
     await page.locator("[webkitdirectory]").setInputFiles(folder);
     await page.getByRole("button", { name: "specs/vote.steps" }).click();
     await expectVerdict(page).toBe("Fails: Open.");
+    await expectState(page).toBe("State 3 of 3");
     await chooseFromMenu(page, "Save …");
     await poll(() => page.getByLabel("Link", { exact: true }).inputValue()).toContain("#1.");
     const link = await page.getByLabel("Link", { exact: true }).inputValue();

@@ -13,8 +13,11 @@ import {
   expectVerdict,
   focusEditor,
   poll,
+  recordTexts,
   showTab,
   TIMEOUT_MS,
+  visit,
+  waitForVerdict,
 } from "../../explorer/test/open-browser.js";
 import { builtCommand, everystep } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
@@ -90,7 +93,8 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", () =>
 
   async function open(profile: BrowserContext, address: string): Promise<Page> {
     const page = await profile.newPage();
-    await page.goto(address);
+    await visit(page, address);
+    await waitForVerdict(page);
     await page.locator("#state-title").waitFor();
     await showTab(page, "Spec");
     return page;
@@ -146,10 +150,14 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", () =>
     await poll(countDrafts).toBe(1);
     const two = await open(profile, first.address);
     await click(two, "Restore");
+    await expectSource(two).toContain("// both");
+    // The second tab stores the draft again, together with its history entry.
+    await poll(() => two.evaluate("history.state?.spec.text")).toContain("// both");
     await append(one, " one");
     // A draft has the time at which it is stored, a moment after the edit.
     await poll(() => one.evaluate("Object.values(localStorage).join()")).toContain("// both one");
     await append(two, " two");
+    await poll(() => one.evaluate("Object.values(localStorage).join()")).toContain("// both two");
     await poll(countDrafts).toBe(2);
     await first.stop();
     await expectText(one, ".ended").toContain("has ended");
@@ -207,8 +215,9 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", () =>
     const profile = await newProfile();
     await profile.grantPermissions(["clipboard-read", "clipboard-write"]);
     const page = await open(profile, address);
+    const labels = await recordTexts(page.locator("#page-menu button", { hasText: "Copy link" }));
     await chooseFromMenu(page, "Copy link");
-    await page.getByRole("button", { name: "Link copied" }).waitFor();
+    await poll(labels).toContain("Link copied");
     expect(await page.locator("dialog[open]").count()).toBe(0);
     const [base, fragment] = (await page.evaluate<string>("navigator.clipboard.readText()")).split("#");
     expect(base).toBe("https://example.org/a/");
@@ -217,6 +226,7 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", () =>
     await chooseFromMenu(other, "Save …");
     await other.getByLabel("Hosted explorer").fill("https://example.org/b/");
     await other.reload();
+    await waitForVerdict(other);
     await chooseFromMenu(other, "Save …");
     await poll(() => other.getByLabel("Link", { exact: true }).inputValue()).toContain("https://example.org/b/#1.");
   });

@@ -100,7 +100,7 @@ describe.skipIf(CODE_SERVER === "")("real VS Code", () => {
     await lens(/Fails:\sCounted/).waitFor();
     await choose("Explore");
     await verdict("Fails: Counted");
-    await explorer().locator("#state-title").click();
+    await explorer().locator("#state-title", { hasText: "of" }).click();
     await page.keyboard.press("Home");
     await poll(markers).toEqual(["P(1), P(2) ▶ read"]);
     await runCommand("View: Toggle Problems");
@@ -120,7 +120,7 @@ describe.skipIf(CODE_SERVER === "")("real VS Code", () => {
     await openFile("MC.cfg");
     await choose("Explore");
     await verdict("Fails: Counted");
-    await explorer().locator("#state-title").click();
+    await explorer().locator("#state-title", { hasText: "of" }).click();
     await page.keyboard.press("Home");
     await poll(markers).toEqual(["P(1), P(2) ▶ read"]);
   });
