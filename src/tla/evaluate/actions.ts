@@ -10,7 +10,7 @@ import { LoopGuard } from "./loop-guards.js";
 import { conditional, expand } from "./names.js";
 import { limited } from "./recursion.js";
 import { part, type Term, type TermOf } from "./scope.js";
-import { describeMixture, solvedBy } from "./solved-variables.js";
+import { describeMixture, type Solved, solvedBy } from "./solved-variables.js";
 import { Level } from "./summary.js";
 import { nestingIn, parameterNames, recorded, type Trail } from "./trail.js";
 import { isRecursiveCall, placeOf, primed } from "./unfold.js";
@@ -247,16 +247,21 @@ function afresh({ values }: StateCells, code: Step): Step {
   };
 }
 
-/** `ENABLED term` */
-export function enabled(term: Term, context: Context): Test {
-  const { instance, mixture } = solvedBy(term, context.run, context.now);
-  if (mixture !== undefined) return failing("limit", mixture.span, describeMixture(mixture));
+/** Returns the context of the action of an `ENABLED`. The variables of `instance` follow those of the root module. */
+export function insideEnabled(context: Context, instance: Solved["instance"]): Context & { next: StateCells } {
   let size = context.run.indices.size;
   const own = [...(instance?.substitutions.keys() ?? [])].filter(({ kind }) => kind === "variable");
   const solved = instance && { instance, indices: new Map(own.map((variable) => [variable, size++])) };
   const patched = context.now.probes && { base: context.now, patches: new Int32Array(size) };
-  const state = { ...newState(context, size, solved), ...patched };
-  const inner = { ...context, next: state, isPrimed: false };
+  return { ...context, next: { ...newState(context, size, solved), ...patched }, isPrimed: false };
+}
+
+/** `ENABLED term` */
+export function enabled(term: Term, context: Context): Test {
+  const { instance, mixture } = solvedBy(term, context.run, context.now);
+  if (mixture !== undefined) return failing("limit", mixture.span, describeMixture(mixture));
+  const inner = insideEnabled(context, instance);
+  const state = inner.next;
   const goal = { state, level: Level.action, countsWitnesses: false };
   return not(
     afresh(

@@ -37,7 +37,7 @@ test.each(Array.from({ length: SEEDS }, (_, seed) => seed))("random module %i wi
   const findModule = (name: string) => (name === "Abs" ? file("Abs.tla") : undefined);
   const options = { name: "M.tla", config: file("M.cfg"), findModule, staysInConstraints: true };
   const { notLowered } = await compare(() => present(compileTla(file("M.tla").text, options).model));
-  if (notLowered !== undefined) expect(notLowered).toContain("`ENABLED` of variables that an instance replaces");
+  expect(notLowered).toBeUndefined();
 });
 
 function ring(fairness: string, property: string): Outline {

@@ -1,5 +1,6 @@
 import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { insideEnabled } from "../../evaluate/actions.js";
 import { targetOf } from "../../evaluate/assignments.js";
 import type { Context } from "../../evaluate/context.js";
 import { formulaOf } from "../../evaluate/functions.js";
@@ -28,8 +29,6 @@ const STOP: Rest = () => END;
 
 export interface SolverOptions {
   readonly expressions: Expressions;
-  /** That of an action in the evaluator, for its analyses of terms. */
-  readonly context: Context;
   readonly countsWitnesses: boolean;
   /** True if a choice outside guards may become a loop. */
   readonly hasLoops?: boolean;
@@ -39,9 +38,11 @@ export interface SolverOptions {
 
 /** `ENABLED term` */
 export function enabled(term: Term, frame: Frame, options: SolverOptions): Node {
-  if (solvedBy(term, options.context.run).instance !== undefined)
-    throw new Unsupported("`ENABLED` of variables that an instance replaces by expressions", term.expr.span);
-  const { value, failure } = hasBranch(new Solver({ ...options, countsWitnesses: false }).solve(term, frame.now, STOP));
+  const { context, now } = frame;
+  const { instance, mixture } = solvedBy(term, context.run, context.now);
+  if (mixture !== undefined) throw new Unsupported("`ENABLED` of variables of several modules", mixture.span);
+  const solver = new Solver({ ...options, countsWitnesses: false }, insideEnabled(context, instance));
+  const { value, failure } = hasBranch(solver.solve(term, now, STOP));
   frame.run.fail(failure);
   return value;
 }
@@ -52,11 +53,15 @@ export class Solver {
   /** The paths at the recursive calls in that branch. */
   readonly #recursions: Node[] = [];
 
-  constructor(private readonly options: SolverOptions) {}
+  /** @param context that of the action in the evaluator, for its analyses of terms */
+  constructor(
+    private readonly options: SolverOptions,
+    private readonly context: Context = options.expressions.context,
+  ) {}
 
   solve(term: Term, now: Frame["now"], rest: Rest): Step {
-    const unassigned = now.map(() => undefined);
-    return this.#action(term, this.options.expressions.frame(now, unassigned), rest);
+    const unassigned = Array.from(present(this.context.next).values, () => undefined);
+    return this.#action(term, this.options.expressions.frame(now, unassigned, this.context), rest);
   }
 
   /** Continues with the result of an operation, where that does not fail. */
@@ -94,14 +99,13 @@ export class Solver {
   }
 
   #isGuard(term: Term): boolean {
-    return this.options.context.run.analysis.facts(term).level < Level.action;
+    return this.context.run.analysis.facts(term).level < Level.action;
   }
 
   #action(term: Term, frame: Frame, rest: Rest): Step {
     frame.run.graph.tick();
     if (!this.#isGuard(term)) return this.#byForm(term, frame, rest);
-    const { countsWitnesses, context } = this.options;
-    if (!countsWitnesses || isSolved(frame) || isRecursiveCall(term, context.run))
+    if (!this.options.countsWitnesses || isSolved(frame) || isRecursiveCall(term, this.context.run))
       return this.#guard(term, frame, rest);
     const witnesses = this.#byForm(term, frame, () => END);
     return this.#forEachOf(witnesses, frame, rest);
@@ -117,7 +121,7 @@ export class Solver {
 
   #byForm(term: Term, frame: Frame, rest: Rest): Step {
     const { expr, scope } = term;
-    const { context } = this.options;
+    const { context } = this;
     const of =
       (inner: Term["expr"], later = rest): Rest =>
       (at) =>
@@ -159,13 +163,13 @@ export class Solver {
   }
 
   #named(term: Term, frame: Frame, rest: Rest): Step {
-    const { context, depth } = this.options;
+    const { context, options } = this;
     const inner = unfold(term, context.run)?.term;
     if (inner === undefined) return this.#guard(term, frame, rest);
     const recursions = this.#recursions;
     if (!isRecursiveCall(term, context.run) || recursions.at(-1) === this.#path)
       return this.#action(inner, frame, rest);
-    const step = recursions.push(this.#path) > depth ? FAILED : this.#action(inner, frame, rest);
+    const step = recursions.push(this.#path) > options.depth ? FAILED : this.#action(inner, frame, rest);
     recursions.pop();
     return step;
   }
@@ -218,7 +222,7 @@ export class Solver {
     const { run } = frame;
     if (operator === "compose") throw new Unsupported("`\\cdot`", span);
     const mayAssign = operator === "equal" || operator === "in" || operator === "subsetEq";
-    const index = mayAssign ? this.#targetOf(part(term, left), this.options.context) : undefined;
+    const index = mayAssign ? this.#targetOf(part(term, left), this.context) : undefined;
     if (index === undefined || frame.next?.[index] !== undefined) return this.#guard(term, frame, rest);
     const assign = (value: Symbolic): Step => this.#assign(index, storable(run, value), frame, rest);
     if (operator === "equal") return this.after(frame, () => frame.value(part(term, right)), assign);
@@ -243,8 +247,8 @@ export class Solver {
     });
   }
 
-  #targetOf(term: Term, context = present(primed(this.options.context))): number | undefined {
-    const state = present(this.options.context.next);
+  #targetOf(term: Term, context = present(primed(this.context))): number | undefined {
+    const state = present(this.context.next);
     return targetOf(term, context, { state, level: Level.action, countsWitnesses: false });
   }
 
@@ -253,7 +257,7 @@ export class Solver {
     const next = present(frame.next);
     const known = next[index];
     if (known !== undefined) return this.#test(frame, () => equal(frame.run, known, value), rest);
-    return rest(this.options.expressions.frame(frame.now, next.with(index, value)));
+    return rest(this.options.expressions.frame(frame.now, next.with(index, value), this.context));
   }
 
   /** `UNCHANGED term` */
@@ -261,14 +265,21 @@ export class Solver {
     const before = (later: Rest, component: Term): Rest => {
       const index = this.#targetOf(component);
       if (index === undefined) return (at) => this.#test(at, () => at.unchanged(component), later);
-      return (at) => this.#assign(index, at.now[index], at, later);
+      if (index < this.context.run.indices.size) return (at) => this.#assign(index, at.now[index], at, later);
+      // A variable of an instance keeps the value of the expression that replaces it.
+      return (at) =>
+        this.after(
+          at,
+          () => storable(at.run, at.value(component)),
+          (value) => this.#assign(index, value, at, later),
+        );
     };
-    return componentsOf(term, this.options.context).reduceRight(before, rest)(frame);
+    return componentsOf(term, this.context).reduceRight(before, rest)(frame);
   }
 
   /** The subscript of `<<A>>_v`. At the end of an `ENABLED`, a variable without a value can always change. */
   #change(term: Term, frame: Frame, rest: Rest): Step {
-    const indices = componentsOf(term, this.options.context).flatMap((component) => this.#targetOf(component) ?? []);
+    const indices = componentsOf(term, this.context).flatMap((component) => this.#targetOf(component) ?? []);
     if (rest === STOP && indices.some((index) => frame.next?.[index] === undefined)) return END;
     return this.#test(frame, () => not(frame.unchanged(term)), rest);
   }

@@ -51,12 +51,7 @@ export class UnrolledSpec {
       this.variables.map(({ value }) => value),
       next,
     );
-    this.#options = {
-      expressions,
-      context: this.#frame.context,
-      depth,
-      countsWitnesses: options.countsWitnesses === true,
-    };
+    this.#options = { expressions, depth, countsWitnesses: options.countsWitnesses === true };
   }
 
   /** Unrolls one of `Machine.instances`. */

@@ -1,3 +1,4 @@
+import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Binder } from "../../core.js";
 import { lazy, literalOf } from "../../evaluate/compile.js";
@@ -6,7 +7,7 @@ import { type Evaluator, Level, type Scope, type Term } from "../../evaluate/ind
 import { componentsOf } from "../../evaluate/logic.js";
 import { isLazy as staysLazy } from "../../evaluate/sets.js";
 import { LOOPS } from "../../evaluate/summary.js";
-import { placeOf } from "../../evaluate/unfold.js";
+import { placeOf, primed } from "../../evaluate/unfold.js";
 import { UNSET } from "../../values/index.js";
 import { ALWAYS, type Guarded, type Node } from "../terms/index.js";
 import { forced, isLazy, membersOf, truthOf } from "../values/access.js";
@@ -20,7 +21,10 @@ import { Recursion } from "./recursion.js";
 
 /* Evaluates terms partially. Each file follows its namesake in evaluate/, and builds a set wherever that does. */
 
-/** A value for each of `Spec.variables`, or undefined if it has none yet. Results are kept by the identity of this. */
+/**
+ * A value for each variable of a `StateCells`, or undefined if it has none yet. Results are kept by the identity of
+ * this, so it must never stand for cells with other variables.
+ */
 export type Variables = readonly (Symbolic | undefined)[];
 
 export interface ExpressionOptions {
@@ -51,32 +55,34 @@ export class Expressions {
     this.recursion = new Recursion(run, options.depth);
   }
 
-  /** @param next undefined under a prime */
-  frame(now: Variables, next: Variables | undefined): Frame {
+  /**
+   * @param next undefined under a prime
+   * @param context says which variables `now` and `next` have
+   */
+  frame(now: Variables, next: Variables | undefined, context = this.context): Frame {
     const ofState = this.#byState.get(now) ?? new Map();
     this.#byState.set(now, ofState);
-    return new Frame(this, now, next, [this.#constants, ofState, new Map()]);
+    return new Frame(this, context, now, next, [this.#constants, ofState, new Map()]);
   }
 }
 
 /** Evaluates in one state or step. Failures go to `run`. */
 export class Frame {
   readonly run: Run;
-  readonly context: Context;
 
   /** @param results by the level of the term */
   constructor(
     readonly expressions: Expressions,
+    readonly context: Context,
     readonly now: Variables,
     readonly next: Variables | undefined,
     private readonly results: readonly [Results, Results, Results],
   ) {
     this.run = expressions.run;
-    this.context = expressions.context;
   }
 
   primed(): Frame | undefined {
-    return this.next && this.expressions.frame(this.next, undefined);
+    return this.next && this.expressions.frame(this.next, undefined, present(primed(this.context)));
   }
 
   value(term: Term): Symbolic {
