@@ -1,9 +1,10 @@
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import { truth } from "./compile.js";
-import { type Cell, type Context, deferred, type Step } from "./context.js";
+import { type Cell, type Context, deferred, type Step, type Test } from "./context.js";
+import { expand } from "./names.js";
 import { is, part, type Term } from "./scope.js";
 import type { Level } from "./summary.js";
-import { resolve } from "./unfold.js";
+import { isRecursiveCall, placeOf } from "./unfold.js";
 
 /*
  * A spec that follows a log has actions like `\E i \in 1..Len(log) : IsEvent("Send") /\ …`, and keeps no results. If
@@ -12,7 +13,9 @@ import { resolve } from "./unfold.js";
  */
 
 /** Bounds the descent through a configuration that defines a constant in terms of itself. */
-const MAX_DEPTH = 8;
+const MAX_DEPTH = 32;
+
+const NO_GUARD: Test = () => true;
 
 export class LoopGuard {
   #cases = 0;
@@ -32,9 +35,7 @@ export class LoopGuard {
 
   /** Wraps the code of one case. `bound` holds the names of the quantifier. */
   eachCase(code: Step, body: Term, bound: readonly Cell[]): Step {
-    const guard = this.#firstGuardOf(body, bound, 0);
-    if (guard === undefined) return code;
-    const test = deferred(() => truth(guard, this.context));
+    const test = deferred(() => this.#firstGuardOf(body, this.context, bound));
     return () => {
       if (++this.#cases === 2) this.#isOpen = test();
       return !this.#isOpen || code();
@@ -55,14 +56,17 @@ export class LoopGuard {
     };
   }
 
-  #firstGuardOf(term: Term, bound: readonly Cell[], depth: number): Term | undefined {
-    const { analysis } = this.context.run;
+  /** Expands names as the action does, so that an argument or a `LET` definition is evaluated at most once. */
+  #firstGuardOf(term: Term, context: Context, bound: readonly Cell[]): Test {
+    const { analysis } = context.run;
     const used = new Set<Cell>();
     analysis.addFree(term, new Set(), used);
     const isGuard = analysis.facts(term).level < this.level && !analysis.hasEffect(term);
-    if (isGuard && !bound.some((cell) => used.has(cell))) return term;
-    const inner = resolve(term, this.context);
-    const first = is(inner, "and") && depth < MAX_DEPTH ? inner.expr.items[0] : undefined;
-    return first && this.#firstGuardOf(part(inner, first), bound, depth + 1);
+    if (isGuard && !bound.some((cell) => used.has(cell))) return truth(term, context);
+    const first = is(term, "and") ? term.expr.items[0] : undefined;
+    if (first !== undefined) return this.#firstGuardOf(part(term, first), context, bound);
+    const isTooDeep = context.depth - this.context.depth >= MAX_DEPTH;
+    if (isTooDeep || placeOf(term, context) || isRecursiveCall(term, context.run)) return NO_GUARD;
+    return expand(term, context, (inner, own) => this.#firstGuardOf(inner, own, bound), this.level) ?? NO_GUARD;
   }
 }

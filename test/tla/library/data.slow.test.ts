@@ -70,6 +70,15 @@ test.each([
   expect([result.faults, result.counts.states]).toEqual([[], states]);
 });
 
+test("a first guard evaluates each definition of a LET once, and not 2^40 times", async () => {
+  put("d", "0");
+  const chain = Array.from({ length: 40 }, (_, at) => `a${at + 1} == a${at} + a${at}`).join(" ");
+  const next = String.raw`x < 9 /\ \E i \in 1..3 : LET a0 == x - x ${chain} IN a40 = x /\ x' = i`;
+  const units = `VARIABLE x  Init == x = ${JSON_FILE}  Next == ${next}`;
+  const { result } = await run(units, STEPS, { engine: "reference", workers: undefined });
+  expect([result.faults, result.counts.states]).toEqual([[], 4]);
+});
+
 describe("values", () => {
   test.each([
     ["[1.5, -2.7, 1e2, 4294967297, 1700000000123456789]", `${JSON_FILE} = <<1, -2, 100, 1, 1032178965>>`],
