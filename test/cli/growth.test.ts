@@ -75,20 +75,17 @@ function measure({ command, status, spec }: Shape, size: number): number {
 const EMPTY: Shape = { command: "check", small: 1, status: 0, spec: ring };
 const MAX_GROWTH = 15;
 
-/**
- * If the growth looks too large, all runs are repeated, and the least time of each counts. Of the small runs it is the
- * mean: a single fast one would lower the bound by fifteen times its gain, in all later rounds too.
- */
+/** Noise only adds time. So if the growth looks too large, all runs are repeated, and the least time of each counts. */
 const MAX_ROUNDS = 3;
 
 /** The time of a run that has nothing to do. All shapes share it. */
 let empty = Number.POSITIVE_INFINITY;
 
 test.each(Object.entries(shapes))("%s", { timeout: 300_000 }, (_, shape) => {
-  let [small, large] = [0, Number.POSITIVE_INFINITY];
+  let [small, large] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
   for (let round = 0; round < MAX_ROUNDS; round++) {
     if (round > 0 || !Number.isFinite(empty)) empty = Math.min(empty, measure(EMPTY, EMPTY.small));
-    small = (round * small + measure(shape, shape.small)) / (round + 1);
+    small = Math.min(small, measure(shape, shape.small));
     large = Math.min(large, measure(shape, 10 * shape.small));
     if (large - empty < MAX_GROWTH * (small - empty)) break;
   }
