@@ -5,6 +5,7 @@ import type { Cut } from "./cut.js";
 import type { Count, Datum } from "./datum.js";
 import type { Finding, UnplacedFinding } from "./finding.js";
 import type { LanguageName } from "./notation.js";
+import type { CheckNote } from "./note.js";
 import type { ReductionUsed } from "./reduction.js";
 import type { Fault, Part } from "./transition-system.js";
 import type { Type } from "./types.js";
@@ -70,6 +71,8 @@ export interface CheckResult {
   /** Errors of the spec, the first one for each position in the text. */
   readonly faults: readonly FaultResult[];
   readonly findings: readonly Finding[];
+  /** Omitted if there are none. */
+  readonly notes?: readonly CheckNote[] | undefined;
   /** The TLA+ files whose translation of PlusCal is not current, and what was checked of them. */
   readonly pluscal?: readonly PlusCalUsed[] | undefined;
   /** Constraints that exclude states, with the number of these states and one example. */

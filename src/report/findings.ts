@@ -1,4 +1,4 @@
-import type { Source } from "../base/source.js";
+import type { Source, Span } from "../base/source.js";
 import type { CheckResult, Finding } from "../engine/result.js";
 import { quote } from "./explain-violation.js";
 import { formatAfterSteps, pluralize } from "./phrases.js";
@@ -10,11 +10,17 @@ import type { Style } from "./style.js";
 /** Formats the findings of a run. A finding about a constraint includes one state outside it. */
 export function formatFindingLines(result: CheckResult, source: Source | undefined, style: Style): string[] {
   return result.findings.flatMap((finding) => {
-    const place =
-      source === undefined ? "" : style.faint(`  (${formatPosition(source, source.origin(finding.span).start)})`);
-    const line = `  ${style.caution("!")} ${formatFinding(finding)}${place}`;
+    const line = `  ${style.caution("!")} ${formatFinding(finding)}${formatPlace(finding.span, source, style)}`;
     return finding.kind === "cut off by a constraint" ? [line, ...formatExampleLines(result, finding.name)] : [line];
   });
+}
+
+export function formatNoteLines({ notes = [] }: CheckResult, source: Source | undefined, style: Style): string[] {
+  return notes.map(({ message, span }) => `  - ${sanitize(message)}${formatPlace(span, source, style)}`);
+}
+
+function formatPlace(span: Span, source: Source | undefined, style: Style): string {
+  return source === undefined ? "" : style.faint(`  (${formatPosition(source, source.origin(span).start)})`);
 }
 
 export function formatFinding(finding: Finding): string {

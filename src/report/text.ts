@@ -6,7 +6,7 @@ import { type ClaimSelection, formatClaimLines, formatClaimName } from "./claims
 import { failsAsExpected, listExpectedBounds } from "./expected-result.js";
 import { formatFailing, formatWhyLines, type LoopExplanation, positionOfParts } from "./explain-violation.js";
 import { fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
-import { formatFindingLines } from "./findings.js";
+import { formatFindingLines, formatNoteLines } from "./findings.js";
 import { formatFairnessLines, formatWhen } from "./loop-fairness.js";
 import { formatAfterSteps, joinBlocks, joinWords, pluralize } from "./phrases.js";
 import { describeAvoidance, formatNoReturnLines } from "./point-of-no-return.js";
@@ -47,6 +47,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       formatHeadingLines(result, style),
       ...result.faults.map((fault) => formatFaultLines(fault, options)),
       ...shown.map((claim) => formatClaimBlock(claim, options, claim === commented ? chosen?.doc : undefined)),
+      formatSection("Notes", formatNoteLines(result, options.source, style), style),
       formatSection("Findings", formatFindingLines({ ...result, findings }, options.source, style), style),
       formatSection(
         "Claims",

@@ -1,6 +1,7 @@
 import type { Source, Span } from "../../base/source.js";
 import type { Profile } from "../../check/outcome/profile.js";
 import type { Count, Datum } from "../../engine/datum.js";
+import type { UnplacedNote } from "../../engine/note.js";
 import type {
   CheckResult,
   Choices,
@@ -28,12 +29,13 @@ export const version = 1;
 
 /** What `everystep check --format json` writes. Members that are unknown or do not apply are omitted. */
 export interface CheckDocument
-  extends Omit<CheckResult, "claims" | "faults" | "findings" | "constraints" | "engine" | "spilled"> {
+  extends Omit<CheckResult, "claims" | "faults" | "findings" | "notes" | "constraints" | "engine" | "spilled"> {
   readonly format: "everystep-check";
   readonly version: 1;
   readonly claims: readonly ClaimJson[];
   readonly faults: readonly FaultJson[];
   readonly findings: readonly (UnplacedFinding & At)[];
+  readonly notes?: readonly (UnplacedNote & At)[] | undefined;
   readonly constraints: readonly {
     readonly name: string;
     readonly outside: Count;
@@ -110,6 +112,7 @@ export function formatJson(result: CheckResult, source: Source | undefined, prof
     ...result,
     ...toClaimsAndFaults(result, source),
     findings: result.findings.map(({ span, ...finding }) => ({ ...finding, at: positionOf(span, source) })),
+    notes: result.notes?.map(({ span, ...note }) => ({ ...note, at: positionOf(span, source) })),
     constraints: result.constraints.map(({ example, ...constraint }) => ({
       ...constraint,
       example: example && toTraceJson(example),
