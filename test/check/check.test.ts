@@ -223,7 +223,7 @@ describe("limits", () => {
   };
 
   test("on time", async () => {
-    useCountingClock(0.05);
+    useCountingClock(2);
     const result = await check(endless, { seconds: 0.15 });
     expect(result).toMatchObject({ status: "incomplete", cut: { kind: "time", seconds: 0.15 } });
     expect(result.seconds).toBeGreaterThan(0.1);
@@ -232,11 +232,12 @@ describe("limits", () => {
 
   test("an interrupt stops the search, and progress is reported until then", async () => {
     const controller = new AbortController();
-    setTimeout(() => controller.abort(), 150);
+    useCountingClock(2);
     const reports: Progress[] = [];
     const result = await check(endless, {
       signal: controller.signal,
-      onProgress: (progress) => reports.push(progress),
+      // The interrupt comes from the event loop, so the search has to let that run.
+      onProgress: (progress) => void (reports.push(progress) === 2 && setImmediate(() => controller.abort())),
     });
     expect(result).toMatchObject({ status: "incomplete", cut: { kind: "interrupted" }, exact: false });
     expect(reports.length).toBeGreaterThan(0);

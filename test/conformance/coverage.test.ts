@@ -51,7 +51,6 @@ describe("a test of a deterministic program", () => {
     const endless = modelOf("spec E  var n: int = 0  action Add(by in 1..2) { n := n + by }  action Reset { n := 0 }");
     const coverage = await testProgram(endless, counting(), { maxStates: 4, ...FAST });
     expect(coverage).toMatchObject({ isComplete: false, steps: 12, covered: 12, unexplored: 2 });
-    expect((await testProgram(endless, counting(), { seconds: 0.05, ...FAST })).isComplete).toBe(false);
   });
 
   it("takes the steps out of a constraint, and none from there", async () => {

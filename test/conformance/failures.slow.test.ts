@@ -125,3 +125,16 @@ it("a replay repeats an outcome that binds no name", async () => {
   expect(replay).toEqual(["Poll with no m"]);
   await failureOf(testProgram(model, driver, { replay }));
 });
+
+it("a test is incomplete if the time cuts an endless model", async () => {
+  const endless = modelOf("spec E  var n: int = 0  action Add(by in 1..2) { n := n + by }  action Reset { n := 0 }");
+  const driver: Driver<{ n: number }> = {
+    start: () => ({ n: 0 }),
+    actions: {
+      Add: (system, { by }: { by: number }) => Object.assign(system, { n: system.n + by }),
+      Reset: async (system) => Object.assign(system, { n: 0 }),
+    },
+    observe: async ({ n }) => ({ n }),
+  };
+  expect((await testProgram(endless, driver, { seconds: 0.05, timeout: Infinity })).isComplete).toBe(false);
+});

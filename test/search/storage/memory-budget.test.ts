@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Disk } from "../../../src/search/storage/disk.js";
 import { MemoryBudget } from "../../../src/search/storage/memory-budget.js";
 import { CHUNK, Rows } from "../../../src/search/storage/row-file.js";
+import { useCountingClock } from "../../support/clock.js";
 
 class Counter implements Disk {
   written = 0;
@@ -69,10 +70,10 @@ describe("a budget", () => {
     expect(budget.free / MiB).toBeCloseTo(196 - 80);
   });
 
-  it("sees the heap of the process grow", async () => {
+  it("sees the heap of the process grow", () => {
+    useCountingClock(25);
     const { now, budget } = search(200 * MiB);
     now.heap += 40 * MiB;
-    await new Promise((resolve) => setTimeout(resolve, 25));
     expect(budget.free / MiB).toBeCloseTo(196 - 100);
   });
 
