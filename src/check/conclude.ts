@@ -1,8 +1,11 @@
+import { withNotes } from "../engine/note.js";
 import type { CheckResult, Cut } from "../engine/result.js";
 import type { End, SearchCounters } from "../engine/search-counters.js";
+import { languageOf } from "../languages.js";
 import { NUMBERS_EXHAUSTED, STORE_EXHAUSTED } from "../search/packed/search.js";
 import { buildResult } from "./build-result.js";
 import type { CheckOptions } from "./check.js";
+import { growingVariables } from "./growth.js";
 import { checkInductiveSteps } from "./induction.js";
 import { violatedInSearch } from "./outcome/claim-outcome.js";
 import { profileOf } from "./outcome/profile.js";
@@ -53,7 +56,10 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     ...profileOf(engine, search, { engine: engineUsed.name, ...phases }),
     ...(notLowered !== undefined && { notLowered }),
   });
-  return engine.conclude?.(result) ?? result;
+  const concluded = engine.conclude?.(result) ?? result;
+  const original = model.reduction?.original ?? model;
+  const omissions = concluded.status === "fails" ? [] : (languageOf(model).omissions?.(original) ?? []);
+  return withNotes(concluded, [...omissions, ...growingVariables(engine, searchResult, concluded)]);
 }
 
 function cutOf(

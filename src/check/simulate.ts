@@ -110,6 +110,9 @@ export async function simulateWith<S>(
   const isChecked = (claim: number) => checked.includes(claim) || liveness?.checked.has(claim);
   const namesOf = (claims: readonly number[]) =>
     claims.map((claim) => claimOf(claim, model)).map(({ kind, name }) => ({ kind, name }));
+  const hasFailed = simulation.failing.length > 0 || liveness?.hasFailed;
+  const notSelected = namesOf([...model.claims.keys()].filter((claim) => !selected.includes(claim)));
+  const notes = hasFailed ? [] : (languageOf(model).omissions?.(model) ?? []);
   return {
     ...headOf(engine),
     ...(model.pluscal && { pluscal: model.pluscal }),
@@ -117,10 +120,12 @@ export async function simulateWith<S>(
     runs: simulation.runs,
     steps: simulation.steps,
     endings: simulation.endings,
-    status: simulation.failing.length > 0 || liveness?.hasFailed ? "fails" : "no violation found",
+    status: hasFailed ? "fails" : "no violation found",
     ...(stopped && { stopped }),
     checked: namesOf(selected.filter(isChecked)),
     unchecked: namesOf(selected.filter((claim) => !isChecked(claim))),
+    ...(notSelected.length > 0 && { notSelected }),
+    ...(notes.length > 0 && { notes }),
     ...described,
     claims: [...described.claims, ...(liveness?.claims ?? [])],
     faults: [...described.faults, ...(liveness?.faults ?? [])],

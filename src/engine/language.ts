@@ -1,7 +1,9 @@
 import type { Diagnostic } from "../base/diagnostic.js";
+import type { Span } from "../base/source.js";
 import type { CompiledModel } from "./abi/abi.js";
 import type { InductionCode } from "./abi/induction.js";
 import type { Engine, Query } from "./engine.js";
+import type { CheckNote } from "./note.js";
 import type { Outline } from "./outline.js";
 import type { Finding, LanguageName } from "./result.js";
 import type { InductionChoices, RefinedSpec, ViewPart } from "./temporal.js";
@@ -55,8 +57,10 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   findings?(model: M): readonly Finding[];
   /** Returns the variables and constants on which no claim depends. */
   unrelated?(model: M): readonly Finding[];
-  /** Returns the names of the variables that have no declared bound and that no constraint reads. */
-  unbounded?(model: M): readonly string[];
+  /** Returns the variables that have no declared bound and that no constraint reads. */
+  unbounded?(model: M): readonly { readonly name: string; readonly span: Span }[];
+  /** Returns notes on what any check of the model leaves out. A result has them unless it fails. */
+  omissions?(model: M): readonly CheckNote[];
 }
 
 export interface CompileModelOptions {

@@ -13,6 +13,8 @@ export interface UnplacedNote {
   /** The step, definition or variable that the note is about. */
   readonly name: string;
   readonly message: string;
+  /** For a predicate that is not checked, the line of a configuration that checks it. */
+  readonly entry?: string | undefined;
 }
 
 export function withNotes<R extends { readonly notes?: readonly CheckNote[] | undefined }>(

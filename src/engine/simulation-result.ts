@@ -1,5 +1,6 @@
 import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Count } from "./datum.js";
+import type { CheckNote } from "./note.js";
 import type { ClaimResult, FaultResult, LanguageName, NamedValue, Trace } from "./result.js";
 
 export interface SimulationResult {
@@ -29,6 +30,9 @@ export interface SimulationResult {
   /** The selected claims that were checked besides deadlock, and those that a simulation cannot check. */
   readonly checked: readonly ClaimName[];
   readonly unchecked: readonly ClaimName[];
+  /** The claims that neither the model nor the caller names. Omitted if there are none, as `notes` is. */
+  readonly notSelected?: readonly ClaimName[] | undefined;
+  readonly notes?: readonly CheckNote[] | undefined;
   /** The violated claims and errors, each with the trace of the first run that found it. */
   readonly claims: readonly ClaimResult[];
   readonly faults: readonly FaultResult[];

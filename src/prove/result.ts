@@ -26,7 +26,7 @@ export interface ProofResult {
   readonly lemmas: FoundInvariant | undefined;
   /** Lemmas that were found but are not proved, because the absence of errors is undecided. They may be false. */
   readonly conjectures?: FoundInvariant | undefined;
-  /** What a check of the model covers and a proof does not: deadlock, and claims of other kinds. */
+  /** Deadlock, and the claims of the spec that are neither among `claims` nor used by their proofs. */
   readonly notProved: readonly { readonly kind: ClaimKind | "deadlock"; readonly name: string }[];
   /** Names of the spec's constraints. The verdicts also cover the states outside them. */
   readonly ignoredConstraints: readonly string[];
@@ -43,6 +43,8 @@ export interface EveryRange {
   readonly from: number;
   /** The `assume`s that exclude further values, as written: `N mod 2 == 1`. */
   readonly conditions: readonly string[];
+  /** All values, if the conditions leave only a few. */
+  readonly only?: readonly number[] | undefined;
 }
 
 export interface ProofVerdict {

@@ -65,9 +65,8 @@ export class Verdicts {
     });
     const errors = this.of("errors");
     const first = (status: string) => [...claims, errors].find((each) => each.status === status);
-    const others = checkedClaims(model).flatMap((claim) =>
-      isProvable(claim, model) ? [] : present(model.claims[claim]),
-    );
+    const used = [...claims, errors].flatMap(({ uses = [] }) => uses);
+    const others = model.claims.filter(({ name }, claim) => !this.selected.includes(claim) && !used.includes(name));
     return {
       spec: model.name,
       file: model.source.name,

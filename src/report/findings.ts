@@ -15,7 +15,11 @@ export function formatFindingLines(result: CheckResult, source: Source | undefin
   });
 }
 
-export function formatNoteLines({ notes = [] }: CheckResult, source: Source | undefined, style: Style): string[] {
+export function formatNoteLines(
+  { notes = [] }: Pick<CheckResult, "notes">,
+  source: Source | undefined,
+  style: Style,
+): string[] {
   return notes.map(({ message, span }) => `  - ${sanitize(message)}${formatPlace(span, source, style)}`);
 }
 

@@ -1,10 +1,12 @@
 import type { SimulationResult } from "../engine/simulation-result.js";
+import { formatNoteLines } from "./findings.js";
 import { joinBlocks, joinWords, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 import { formatClaimBlock, formatHeadingLines } from "./text.js";
 import { formatTraceLines, type SourceDisplay } from "./trace.js";
+import { formatUnchecked, listForgotten } from "./unchecked-claims.js";
 import { inLanguage } from "./values.js";
 import { listFailures, listUncheckedAlgorithms } from "./verdict.js";
 
@@ -33,6 +35,7 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
       const title = result.sampleSteps === undefined ? "The last trace:" : `The first ${steps} of the last trace:`;
       blocks.push([title, "", ...formatTraceLines(result.sample, options)]);
     }
+    if (result.notes) blocks.push([style.strong("Notes"), ...formatNoteLines(result, options.source, style)]);
     if (result.unchecked.length > 0) {
       const claims = result.unchecked.map(({ kind, name }) => `  ${kind} ${sanitize(name)}`);
       blocks.push(["Not checked, because only `everystep check` can decide them:", ...claims]);
@@ -45,10 +48,16 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
 /** Formats the verdict, and how to repeat the simulation. */
 export function formatVerdict(result: SimulationResult, style: Style): string[] {
   const caveat = "A simulation is not a proof: `everystep check` visits every state.";
+  const omitted = [...result.unchecked, ...(result.notSelected ?? [])].map(({ name }) => name);
+  const unchecked = formatUnchecked([...listForgotten(result), ...omitted], result.checked.length === 0);
   const verdict =
     result.status === "fails"
       ? `${style.bad("Fails")}: ${joinWords(listFailures(result))}.`
-      : `${style.good(style.strong("No violation found"))}. ${caveat}`;
+      : [
+          `${style.good(style.strong("No violation found"))}.`,
+          caveat,
+          ...unchecked.map((each) => style.caution(each)),
+        ].join(" ");
   const ends = formatEndings(result);
   const runs = result.stopped === undefined || result.runs === 0 ? "" : ` --runs ${result.runs}`;
   const stop = { time: "The time limit ended the simulation.", interrupted: "The simulation was interrupted." };

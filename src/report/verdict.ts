@@ -8,6 +8,7 @@ import { sanitize } from "./printable-text.js";
 import { formatReduction } from "./reduction.js";
 import { listFaults } from "./runtime-errors.js";
 import type { Style } from "./style.js";
+import { formatUnchecked, holdsWithoutClaim, listUnchecked } from "./unchecked-claims.js";
 
 export const UNMEMOISED =
   "A memoised result differed from a plain evaluation, so the search was repeated without memoisation. " +
@@ -66,7 +67,8 @@ function formatSymmetry({ types, permutations, unreduced }: SymmetryUsed): strin
 
 /** `Fails: MutualExclusion.` */
 export function formatHeadline(result: CheckResult, style: Style, isExpected = false): string {
-  return [formatStatus(result, style, isExpected), ...listCaveats(result).map((each) => style.caution(each))].join(" ");
+  const caveats = [...listCaveats(result), ...formatUnchecked(listUnchecked(result), holdsWithoutClaim(result))];
+  return [formatStatus(result, style, isExpected), ...caveats.map((each) => style.caution(each))].join(" ");
 }
 
 /** Returns sentences about what limits the worth of a verdict. */

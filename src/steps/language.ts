@@ -67,12 +67,10 @@ function isPlain({ abstract, constants }: Refinement, model: Model): boolean {
   );
 }
 
-function unbounded(model: Model): readonly string[] {
+function unbounded(model: Model): Model["variables"] {
   const isConstrained = (slot: number): boolean =>
     model.constraints.some(({ predicate }) =>
       hasPart(predicate, model.definitions, (part) => part.kind === "variable" && part.slot === slot),
     );
-  return model.variables
-    .filter(({ type }, slot) => magnitudeOf(type) === undefined && !isConstrained(slot))
-    .map(({ name }) => name);
+  return model.variables.filter(({ type }, slot) => magnitudeOf(type) === undefined && !isConstrained(slot));
 }

@@ -6,6 +6,9 @@ import { lateAccess } from "./engine/data.js";
 import { engineOf } from "./engine/engine.js";
 import { effectsInSearch, unrepeatableCall } from "./engine/findings.js";
 import type { TlaModel } from "./engine/model.js";
+import { guessedElements } from "./engine/notes/guesses.js";
+import { unboundedVariables } from "./engine/notes/unbounded.js";
+import { uncheckedPredicates } from "./engine/notes/unchecked.js";
 import type { State } from "./engine/state.js";
 import { createTlaEvaluator } from "./hosted.js";
 import { TlaLowering } from "./lower/lowering.js";
@@ -18,6 +21,8 @@ import { temporalSemantics } from "./temporal/semantics.js";
 export const tla: Language<TlaModel, State> = {
   name: "tla",
   reduce: resetDeadLocals,
+  unbounded: ({ spec }) => unboundedVariables(spec),
+  omissions: ({ spec }) => [...uncheckedPredicates(spec), ...guessedElements(spec)],
   engine: (model, claims) => {
     const { machine } = model;
     const engine: Engine<State> = engineOf(model, claims, () => temporalSemantics(machine, system));

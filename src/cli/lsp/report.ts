@@ -17,7 +17,7 @@ import { describeChanges } from "../../report/state-changes.js";
 import { formatSentenceFirst, formatStep } from "../../report/step.js";
 import { plain } from "../../report/style.js";
 import { formatBindings } from "../../report/values.js";
-import { formatHeadline, listCaveats } from "../../report/verdict.js";
+import { formatHeadline } from "../../report/verdict.js";
 import type { ExplorerSpec } from "../explorer-spec.js";
 import { type Places, placesOf } from "./places.js";
 import type { CheckedModel } from "./protocol.js";
@@ -43,7 +43,7 @@ export function reportOf(result: CheckResult, model: Outline, spec: ExplorerSpec
     kind: "checked",
     passed: hasPassed,
     text: textOf(result, hasPassed),
-    diagnostics: [...report.faults(), ...report.claims(), ...mismatches, ...report.findings()],
+    diagnostics: [...report.faults(), ...report.claims(), ...mismatches, ...report.findings(), ...report.notes()],
     document: JSON.parse(formatJson(result, model.source)),
     ...(!isCancelled && { result }),
     trace: firstTrace(result, model),
@@ -59,14 +59,13 @@ function firstTrace({ faults, claims }: CheckResult, model: Outline): Trace | un
 
 /** `✓ Holds — 765 states in 0.1 s`, `✗ Fails: Two — 12 states in 4 ms` */
 function textOf(result: CheckResult, hasPassed: boolean): string {
-  const [start = ""] = formatHeadline(result, plain).replace(": every reachable state", "\n").split("\n");
-  const caveats = listCaveats(result).filter((caveat) => !start.includes(caveat));
-  const headline = caveats.length === 0 ? start : `${start}. ${caveats.join(" ")}`;
+  const headline = formatHeadline(result, plain).replace(/: every reachable state[^.]*/, "");
+  const [verdict, ...caveats] = headline.replace(/\.$/, "").split(". ");
   const sign = hasPassed ? "✓" : result.status === "incomplete" ? "?" : "✗";
   const expected = hasPassed && result.status === "fails" ? ", as expected" : "";
   const unexpected = !hasPassed && result.status === "holds" ? ", but not as the model expects" : "";
   const effort = `${pluralize(result.counts.states, "state")} in ${formatDuration(result.seconds)}`;
-  return `${sign} ${headline.replace(/\.$/, "")}${expected}${unexpected} — ${effort}`;
+  return `${sign} ${[`${verdict}${expected}${unexpected}`, ...caveats].join(". ")} — ${effort}`;
 }
 
 class Report {
@@ -139,6 +138,12 @@ class Report {
 
   findings(): readonly Diagnostic[] {
     return this.result.findings.map((finding) => this.diagnostic(finding.span, "warning", formatFinding(finding)));
+  }
+
+  notes(): readonly Diagnostic[] {
+    return (this.result.notes ?? []).map(({ span, message }) =>
+      this.diagnostic(span, "information", sanitize(message)),
+    );
   }
 
   #related(span: Span, message: string): DiagnosticRelatedInformation {

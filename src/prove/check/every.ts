@@ -28,6 +28,7 @@ interface Restriction {
 }
 
 const LISTED_SIZES = 8;
+const FEW_SIZES = 3;
 /** If the `assume`s allow this value or a smaller one, they count as having no lower bound. */
 const FAR_BELOW = -(2 ** 30);
 
@@ -60,7 +61,8 @@ export function sizesOf(problem: Problem, name: string, solver: Solver, deadline
     const stated = new Set(typeRestrictions(system, name).slice(1));
     for (const each of restrictions)
       if (!isImpossible(ge(constant, from), ...[...stated].map(({ term }) => term), not(each.term))) stated.add(each);
-    const range = { name, from, conditions: [...stated].map(({ text }) => text) };
+    const isListed = values.length <= FEW_SIZES && isImpossible(allowed, not(le(constant, present(values.at(-1)))));
+    const range = { name, from, conditions: [...stated].map(({ text }) => text), ...(isListed && { only: least }) };
     if (!isImpossible(assumptionsOf(system, range), not(allowed))) throw unknownRange(name);
     const telling = least.filter((size) => size >= 2);
     return { range, least, confirming: telling.length >= 2 ? telling.slice(0, 2) : least.slice(-2) };

@@ -68,8 +68,13 @@ function formatConclusion(result: ProofResult, style: Style): string[] {
     wrap(title + rest).map((line, at) => (at === 0 ? paint(style.strong(title)) + line.slice(title.length) : line));
   const names = listNames(result, result.status);
   switch (result.status) {
-    case "proved":
-      return titled("Proved", style.good, `${formatScope(result)}: true in every behaviour.`);
+    case "proved": {
+      const others = result.notProved.flatMap(({ kind, name }) => (kind === "deadlock" ? [] : sanitize(name)));
+      const rest = others.length === 0 ? "" : ` Not proved: ${joinWords(others)}.`;
+      return result.claims.length === 0
+        ? titled("No claim was proved", style.caution, `, only that ${NO_ERRORS}${formatScope(result)}.${rest}`)
+        : titled("Proved", style.good, `${formatScope(result)}: true in every behaviour.${rest}`);
+    }
     case "fails":
       return titled("Fails", style.bad, `: a run from an initial state refutes ${joinWords(names)}.`);
     case "undecided": {
@@ -84,10 +89,7 @@ function listLimits(result: ProofResult): string[] {
   const ignored = result.ignoredConstraints.map(sanitize);
   const subject = ignored.length === 1 ? `constraint ${ignored[0]} is` : `constraints ${joinWords(ignored)} are`;
   const meaning = `Integers are unbounded${ignored.length === 0 ? "" : `, and the ${subject} ignored`}.`;
-  const others = result.notProved.map(({ kind, name }) =>
-    kind === "deadlock" ? "the absence of deadlock" : sanitize(name),
-  );
-  return result.status === "proved" && others.length > 0 ? [meaning, `Not proved: ${joinWords(others)}.`] : [meaning];
+  return result.status === "proved" ? [meaning, "Not proved: the absence of deadlock."] : [meaning];
 }
 
 function listAdvice({ status, claims, errors, cut }: ProofResult): string[] {

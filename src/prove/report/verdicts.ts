@@ -33,9 +33,10 @@ export function formatScope(result: ProofResult): string {
 
 export function listRanges({ every }: ProofResult): string[] {
   if (every === undefined) return [];
-  const { name, from, conditions } = every;
+  const { name, from, conditions, only } = every;
   const others = conditions.map((text) => `\`${text}\``);
-  return [sanitize(`every ${name} >= ${from}${others.length === 0 ? "" : ` such that ${joinWords(others)}`}`)];
+  const few = only === undefined ? "" : ` (only ${only.length === 1 ? "one value: " : ""}${name} = ${only.join(", ")})`;
+  return [sanitize(`every ${name} >= ${from}${others.length === 0 ? "" : ` such that ${joinWords(others)}`}${few}`)];
 }
 
 /** `, for N = 3`; empty if all constants are fixed. */

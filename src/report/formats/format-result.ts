@@ -100,9 +100,10 @@ export function suggestReduction(result: CheckResult, model: Outline): string | 
 }
 
 /** Names the variables and channels that may grow for ever and that no constraint reads, if the search hit a limit. */
-export function describeGrowth({ cut }: CheckResult, model: Outline): string | undefined {
+export function describeGrowth({ cut, language, notes }: CheckResult, model: Outline): string | undefined {
   if (cut === undefined || cut.kind === "max-depth") return undefined;
-  const names = (languageOf(model).unbounded?.(model) ?? []).map(sanitize);
+  if (language === "tla" || notes?.some(({ kind }) => kind === "variable grows")) return undefined;
+  const names = (languageOf(model).unbounded?.(model) ?? []).map(({ name }) => sanitize(name));
   if (names.length === 0) return undefined;
   const verb = names.length === 1 ? "has" : "have";
   return (

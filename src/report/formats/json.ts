@@ -58,8 +58,8 @@ export interface CheckDocument
 
 /** What `everystep simulate --format json` writes. */
 interface SimulationDocument
-  extends Omit<SimulationResult, "claims" | "faults" | "shortened" | "sample">,
-    Pick<CheckDocument, "version" | "claims" | "faults"> {
+  extends Omit<SimulationResult, "claims" | "faults" | "shortened" | "sample" | "notes">,
+    Pick<CheckDocument, "version" | "claims" | "faults" | "notes"> {
   readonly format: "everystep-simulate";
   readonly shortened?: Pick<CheckDocument, "claims" | "faults"> | undefined;
   readonly sample: TraceJson | undefined;
@@ -137,6 +137,7 @@ export function formatSimulationJson(result: SimulationResult, source: Source | 
     ...result,
     ...toClaimsAndFaults(result, source),
     shortened: result.shortened && toClaimsAndFaults({ ...result, ...result.shortened }, source),
+    notes: result.notes?.map(({ span, ...note }) => ({ ...note, at: positionOf(span, source) })),
     sample: result.sample && toTraceJson(result.sample),
   };
   return `${JSON.stringify(document, undefined, 2)}\n`;

@@ -41,3 +41,23 @@ VariantGetOrElse(tag, variant, otherwise) == IF VariantTag(variant) # tag THEN o
 VariantFilter(tag, S) == {variant.value : variant \in {each \in S : VariantTag(each) = tag}}
 `,
 };
+
+export const Option: LibraryModule = {
+  body: String.raw`
+EXTENDS Apalache, Variants
+Some(value) == Variant("Some", value)
+None == Variant("None", UNIT)
+IsSome(option) == VariantTag(option) = "Some"
+IsNone(option) == VariantTag(option) = "None"
+OptionGetOrElse(option, otherwise) == VariantGetOrElse("Some", option, otherwise)
+OptionCase(option, Present(_), Absent(_)) ==
+  IF IsNone(option) THEN Absent(UNIT) ELSE Present(VariantGetUnsafe("Some", option))
+OptionFlatMap(F(_), option) == OptionCase(option, F, LAMBDA unit : None)
+OptionMap(F(_), option) == OptionFlatMap(LAMBDA value : Some(F(value)), option)
+OptionFunApp(f, option) == OptionFlatMap(LAMBDA key : Some(f[key]), option)
+OptionToSeq(option) == OptionCase(option, LAMBDA value : <<value>>, LAMBDA unit : <<>>)
+OptionToSet(option) == VariantFilter("Some", {option})
+OptionGuess(S) == IF S = {} THEN None ELSE Some(Guess(S))
+OptionPartialFun(f, absent) == [key \in absent \cup DOMAIN f |-> IF key \notin absent THEN Some(f[key]) ELSE None]
+`,
+};

@@ -1,4 +1,4 @@
-import { Apalache, Variants } from "./apalache.js";
+import { Apalache, Option, Variants } from "./apalache.js";
 import { Bags, BagsExt } from "./bags.js";
 import { CSV } from "./data/csv.js";
 import { IOUtils } from "./data/io-utils.js";
@@ -46,6 +46,7 @@ const community = {
   Graphs,
   GraphViz,
   IOUtils,
+  Option,
   Quorum,
   Relation,
   SequencesExt,

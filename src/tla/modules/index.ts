@@ -1,6 +1,7 @@
 import { type Diagnostic, inTextOrder } from "../../base/diagnostic.js";
 import { isStackOverflow } from "../../base/limits.js";
 import type { PlusCalUsed } from "../../base/pluscal.js";
+import { present } from "../../base/present.js";
 import { Source } from "../../base/source.js";
 import type { Declaration, Definition, Expr, Name, Spec, SpecData, SpecInput } from "../core.js";
 import { NO_TRANSLATION } from "../pluscal/algorithm.js";
@@ -11,6 +12,7 @@ import { Constants, type Given } from "./constants.js";
 import { type Context, contextOf, definitionOf } from "./context.js";
 import { resolve } from "./expressions.js";
 import type { TextFile } from "./files.js";
+import { type Formulas, listFormulas } from "./formulas.js";
 import { Levels } from "./levels.js";
 import { Loader, type ModuleFinder } from "./loader.js";
 import { internOrder } from "./order.js";
@@ -98,6 +100,13 @@ export function resolveQuery(
     return problems.hasError ? undefined : resolved;
   });
   return { expr, diagnostics: problems.list, source: spec.source.withFile(new Source("query", text)) };
+}
+
+export function formulasOf(spec: Spec): Formulas {
+  const { loader, root, levels } = present(sessions.get(spec));
+  return (
+    guarded(new Problems(), 0, () => listFormulas(loader, root, levels)) ?? { definitions: new Map(), theorems: [] }
+  );
 }
 
 export function guarded<T>(problems: Problems, start: number, run: () => T): T | undefined {

@@ -85,6 +85,14 @@ ApaFoldSet(LAMBDA sum, n : 10 * sum + n, 0, 1..3) = 123 /\ ApaFoldSeqLeft(-, 0, 
 SetAsFun({<<1, 5>>, <<2, 6>>}) = MkSeq(2, LAMBDA i : i + 4) /\ FunAsSeq(<<7, 8>>, 1, 5) = <<7>> /\ (1 := 1)
 VariantFilter("A", {Variant("A", 1), Variant("B", UNIT)}) = {1} /\ VariantGetOrElse("A", Variant("B", 1), 2) = 2
 `,
+  "Option, Integers": String.raw`
+IsSome(Some(None)) /\ IsNone(None) /\ ~IsNone(Some(7)) /\ Some(7) # None /\ Some(7) \in {None, Some(7)}
+OptionGetOrElse(Some(7), 8) = 7 /\ OptionGetOrElse(None, 8) = 8 /\ OptionCase(None, Some, LAMBDA u : u) = UNIT
+OptionMap(LAMBDA n : -n, Some(7)) = Some(-7) /\ OptionMap(Some, None) = None /\ OptionFlatMap(Some, Some(7)) = Some(7)
+OptionToSeq(Some(7)) = <<7>> /\ OptionToSeq(None) = <<>> /\ OptionToSet(Some(7)) = {7} /\ OptionToSet(None) = {}
+OptionGuess({}) = None /\ OptionGuess({7}) = Some(7) /\ OptionFunApp(<<7, 8>>, Some(2)) = Some(8)
+OptionPartialFun(<<7, 8>>, {2, 3}) = <<Some(7), None, None>>
+`,
   "Json, IOUtils, SVG, Integers": String.raw`
 ToJson([k |-> <<1, {TRUE}, "\"">>]) = "{\"k\":[1,[true],\"\\\"\"]}" /\ ToJsonObject(<<5>>) = "{\"0\":5}"
 atoi("-12") = -12 /\ zeroPadN(7, 3) = "007" /\ zeroPadN(1234, 3) = "1234"

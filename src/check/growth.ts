@@ -1,0 +1,103 @@
+import { isStackOverflow } from "../base/limits.js";
+import { present } from "../base/present.js";
+import type { Datum } from "../engine/datum.js";
+import type { Engine } from "../engine/engine.js";
+import type { CheckNote } from "../engine/note.js";
+import type { CheckResult } from "../engine/result.js";
+import { languageOf } from "../languages.js";
+import type { SearchResult } from "./outcome/search-result.js";
+
+/*
+ * Names the variables that were still growing when a search was cut off. It reads the sample that every search keeps,
+ * whose states are ordered by depth. A bound that the search has not reached is invisible, so a note is no verdict.
+ */
+
+/** The measures of a value. They include the values inside it. */
+interface Size {
+  /** The elements of its collections. */
+  elements: number;
+  /** Its greatest absolute number. */
+  number: number;
+  /** The length of its longest string. */
+  characters: number;
+}
+
+/** How often a measure must have exceeded all earlier ones. Bounded numbers do that a few times by chance. */
+const MIN_RECORDS: Size = { elements: 3, number: 5, characters: 5 };
+/** The elements that are measured in all. A value can double with each step. */
+const MAX_WORK = 500_000;
+/** If only the first states were measured, a variable must have gained this many elements in them. */
+const EVIDENT_GAIN = 500;
+
+export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, result: CheckResult): CheckNote[] {
+  const { cut, exact, counts } = result;
+  if (cut === undefined || exact || cut.kind === "disk" || cut.kind === "cluster") return [];
+  const unbounded = languageOf(engine.model).unbounded?.(engine.model) ?? [];
+  if (unbounded.length === 0 || counts.depth <= MIN_RECORDS.elements) return [];
+  const { states, isComplete } = measureSample(engine, search);
+  return unbounded.flatMap(({ name, span }): CheckNote[] => {
+    const slot = engine.variables.findIndex((each) => each.name === name);
+    for (const measure of ["elements", "number", "characters"] as const) {
+      const series = states.map((sizes) => present(sizes[slot])[measure]);
+      const [first = 0, most] = [series[0], Math.max(...series)];
+      if (!isComplete && (measure !== "elements" || most - first < EVIDENT_GAIN)) continue;
+      if (counts.depth <= MIN_RECORDS[measure] || !isGrowing(series, MIN_RECORDS[measure])) continue;
+      const growth = `from ${first} to ${most} ${measure === "number" ? "in magnitude" : measure}`;
+      const message = `${name} grows with the depth, ${growth} so far: if nothing bounds it, add a guard or a constraint`;
+      return [{ kind: "variable grows", name, message, span }];
+    }
+    return [];
+  });
+}
+
+/** True if a series sets records until its end, and its later values are greater on average. */
+function isGrowing(series: readonly number[], minRecords: number): boolean {
+  const [first = 0] = series;
+  const records = [0];
+  for (const [at, value] of series.entries()) if (value > present(series[present(records.at(-1))])) records.push(at);
+  if (records.length <= minRecords) return false;
+  const last = present(records.at(-1));
+  const usualGap = (last - present(records.at(-4))) / 3;
+  const third = Math.floor(series.length / 3);
+  const gainIn = (values: readonly number[]): number => values.reduce((sum, value) => sum + value - first, 0);
+  const isRecent = series.length - 1 - last <= Math.max(2 * usualGap, series.length / 16);
+  return isRecent && gainIn(series.slice(-third)) > 1.2 * Math.max(0, gainIn(series.slice(-2 * third, -third)));
+}
+
+function measureSample<S>(engine: Engine<S>, search: SearchResult<S>) {
+  const states: (readonly Size[])[] = [];
+  const sample = search.sample();
+  try {
+    let work = 0;
+    for (const make of sample) {
+      const sizes = engine.values(make()).map(sizeOf);
+      states.push(sizes);
+      for (const { elements } of sizes) work += elements;
+      if (work > MAX_WORK) break;
+    }
+  } catch (error) {
+    // A value is nested too deeply, or is too large for the memory that is left.
+    if (!(error instanceof RangeError || isStackOverflow(error))) throw error;
+  }
+  return { states, isComplete: states.length === sample.length };
+}
+
+function sizeOf(value: Datum): Size {
+  const size = { elements: -1, number: 0, characters: 0 };
+  const pending = [value];
+  for (let datum = pending.pop(); datum !== undefined; datum = pending.pop()) {
+    size.elements += 1;
+    if (typeof datum === "number") size.number = Math.max(size.number, Math.abs(datum));
+    if (typeof datum !== "object" || datum === null) continue;
+    if ("string" in datum) size.characters = Math.max(size.characters, datum.string.length);
+    else for (const part of partsOf(datum)) pending.push(part);
+  }
+  return size;
+}
+
+function partsOf(datum: Exclude<Extract<Datum, object>, { string: string }>): readonly Datum[] {
+  if ("variant" in datum) return datum.arguments ?? [];
+  if ("record" in datum) return datum.record.map(([, value]) => value);
+  if ("function" in datum) return datum.function.map(([, value]) => value);
+  return "set" in datum ? datum.set : "seq" in datum ? datum.seq : datum.tuple;
+}
