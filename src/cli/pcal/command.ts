@@ -8,6 +8,7 @@ Flags of pcal.trans:
   -termination     add PROPERTY Termination to the .cfg; implies -wf
   -noDoneDisjunct  make termination a deadlock
   -nocfg           do not write the .cfg
+  -noold           do not keep the old module as .old
   -label           add missing labels; -reportLabels also lists them
   -labelRoot NAME  begin added labels with this (default: Lbl_)
   -lineWidth N     aim at lines of this width (default: 78)

@@ -8,7 +8,16 @@ export interface PcalFlags extends PlusCalOptions {
 }
 
 const FAIRNESS = ["wf", "sf", "wfNext", "nof"] as const;
-const SWITCHES = ["-termination", "-noDoneDisjunct", "-nocfg", "-label", "-reportLabels", "-unixEOL", "-debug"];
+const SWITCHES = [
+  "-termination",
+  "-noDoneDisjunct",
+  "-nocfg",
+  "-noold",
+  "-label",
+  "-reportLabels",
+  "-unixEOL",
+  "-debug",
+];
 
 /** @throws CallError */
 export function parseFlags(args: readonly string[]): PcalFlags {

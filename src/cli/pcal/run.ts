@@ -39,8 +39,10 @@ async function translateFile({ stem, unixEOL, ...options }: PcalFlags): Promise<
     outputs.set(configPath, config.encode(ended(rewritten.configure(config.text))));
   }
   for (const file of outputs.keys()) refuseUnwritable(file);
-  writeOutput(oldPath, bytes);
-  if (rewritten.wasEdited) writeError(`warning: the translation had been edited; ${sanitize(oldPath)} keeps it\n`);
+  const { noold } = rewritten.options;
+  if (!noold) writeOutput(oldPath, bytes);
+  const fate = noold ? "the edits are replaced" : `${sanitize(oldPath)} keeps it`;
+  if (rewritten.wasEdited) writeError(`warning: the translation had been edited; ${fate}\n`);
   writeOut(`${formatLabels(rewritten, source)}Parsing completed.\nTranslation completed.\n`);
   for (const [file, content] of outputs) {
     writeOutput(file, content);

@@ -1,13 +1,16 @@
 /* Writes the action of a label. */
 import type { Span } from "../../base/source.js";
+import type { OldValues } from "./old-values.js";
 import { enclosed } from "./parentheses.js";
-import { type Assignment, allStatements, type Formula, type Statement } from "./tree.js";
+import { type Assignment, allStatements, type Formula, type Program, type Statement } from "./tree.js";
 import type { Part, Writer } from "./writer.js";
 
 /** A longer name is kept by `UNCHANGED name`, not by `name' = name`. */
 const MAX_REPEATED_NAME = 5;
 
 export interface Scope {
+  readonly program: Program;
+  readonly oldValues: OldValues;
   /** All variables, in the order of `vars`. */
   readonly variables: readonly string[];
   /** The variables that have a value for each process. */
@@ -89,16 +92,19 @@ export class ActionWriter {
 
   /** The user's expressions read the `pc` and `stack` of all processes, and those of the translator only its own. */
   #index(name: string, isOwn: boolean): Part[] {
-    const { indexed, self } = this.scope;
-    const isIndexed = indexed.has(name) || (isOwn && (name === "pc" || name === "stack"));
+    const { indexed, self, program } = this.scope;
+    const isControl = name === "pc" || (name === "stack" && program.procedures.length > 0);
+    const isIndexed = indexed.has(name) || (isOwn && isControl);
     return self !== undefined && isIndexed ? ["[", self, "]"] : [];
   }
 
   #write(...parts: readonly Part[]): void {
     for (const part of parts) {
       if (typeof part === "string") this.out.write(part);
-      else
+      else {
+        this.scope.oldValues.read(part, this.#assigned);
         this.out.formula(part, ({ text, span }) => [this.#assigned.has(text) ? "'" : "", ...this.#index(text, !span)]);
+      }
     }
   }
 
@@ -118,6 +124,8 @@ export class ActionWriter {
     const [first] = parts;
     if (first === undefined) return;
     const index = this.#index(first.name, true);
+    if (first.name === "stack" && first.span && index.length === 0 && this.scope.self !== undefined)
+      this.scope.program.corrections.push({ span: first.span, message: "assigns `stack[self]` here" });
     out.name(first);
     out.write("' = ");
     if (index.length === 0 && first.path.length === 0) {

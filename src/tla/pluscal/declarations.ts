@@ -1,4 +1,6 @@
 /* Writes the declarations of a translation, `ProcSet` and `Init`. */
+import { freeWords } from "./formulas.js";
+import type { Fresh } from "./names.js";
 import { enclosed, enclosedIfNeeded } from "./parentheses.js";
 import type { Program, Routine, Variable } from "./tree.js";
 import type { Part, Writer } from "./writer.js";
@@ -68,9 +70,11 @@ function writeProcSet(out: Writer, threads: readonly Routine[]): void {
   out.endParagraph();
 }
 
-export function writeInit(out: Writer, program: Program, hasPc: boolean): void {
+export function writeInit(out: Writer, program: Program, hasPc: boolean, fresh: Fresh): void {
   const { procedures, threads } = program;
   const indexed = indexedVariables(program);
+  // The names whose initial value can differ between the processes of one set.
+  const varying = new Set(["self"]);
   out.write("Init == ");
   const item = out.list("/\\ ");
   const section = (title: string, variables: readonly Variable[], owner?: Routine): void => {
@@ -78,7 +82,12 @@ export function writeInit(out: Writer, program: Program, hasPc: boolean): void {
     for (const each of variables) {
       item();
       const end = each.value.at(-1)?.at(-1)?.span?.end ?? each.span.end;
-      out.from({ start: each.span.start, end }, () => initialize(out, each, owner, indexed));
+      const span = { start: each.span.start, end };
+      const isDependent = indexed.has(each.name) && freeWords(each.value).some(({ text }) => varying.has(text));
+      if (isDependent || (indexed.has(each.name) && each.relation !== "=")) varying.add(each.name);
+      if (isDependent && each.relation !== "=")
+        program.corrections.push({ span, message: "takes the set of one process for all" });
+      out.from(span, () => initialize(out, each, owner, indexed, isDependent ? fresh : undefined));
     }
   };
   section("Global variables", program.variables);
@@ -92,7 +101,14 @@ export function writeInit(out: Writer, program: Program, hasPc: boolean): void {
   out.endParagraph();
 }
 
-function initialize(out: Writer, variable: Variable, owner: Routine | undefined, indexed: ReadonlySet<string>): void {
+/** `fresh` is given if the value depends on the process. */
+function initialize(
+  out: Writer,
+  variable: Variable,
+  owner: Routine | undefined,
+  indexed: ReadonlySet<string>,
+  fresh: Fresh | undefined,
+): void {
   const { name, relation, value } = variable;
   const ids = owner?.process?.id;
   const write = (before: Part[], self: Part[], after: string): void => {
@@ -105,7 +121,14 @@ function initialize(out: Writer, variable: Variable, owner: Routine | undefined,
   if (!indexed.has(name)) out.write(...(ids === undefined ? enclosed(value) : enclosedIfNeeded(value)));
   else if (ids === undefined) write(["[ self \\in ProcSet |-> "], ["self"], "]");
   else if (relation === "=") write(["[self \\in ", ids, " |-> "], ["self"], "]");
-  else write(["[", ids, " -> "], ["CHOOSE self \\in  ", ids, " : TRUE"], "]");
+  else if (fresh === undefined) write(["[", ids, " -> "], ["CHOOSE self \\in  ", ids, " : TRUE"], "]");
+  else {
+    const [choice, column] = [fresh(name), out.column];
+    write([`{${choice} \\in [`, ids, " -> UNION {("], ["self"], ")");
+    out.write(" : self \\in ", ids, "}] :");
+    out.breakLine(column + 2);
+    write(["\\A self \\in ", ids, ` : ${choice}[self] \\in (`], ["self"], ")}");
+  }
 }
 
 function writeFirstLabels(out: Writer, program: Program): void {

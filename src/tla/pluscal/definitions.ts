@@ -2,9 +2,10 @@
 import { ActionWriter, type Scope } from "./actions.js";
 import { hasProcesses, indexedVariables, isProcessSet, writeDeclarations, writeInit } from "./declarations.js";
 import { writeSpec } from "./fairness.js";
-import { Jumps } from "./jumps.js";
+import { findReentrant, Jumps } from "./jumps.js";
+import type { Fresh } from "./names.js";
 import type { ReadProgram } from "./read.js";
-import { allStatements, hasInnerLabel, isEndless, type Program, type Routine } from "./tree.js";
+import { controlOf, type Program } from "./tree.js";
 import type { Writer } from "./writer.js";
 
 /** The column of the later disjuncts of `Next`. */
@@ -13,16 +14,22 @@ const NEXT_INDENT = 11;
 const CALLS_MARGIN = 36;
 
 /** Replaces the jumps in the tree as it goes, which leaves the tree that `chksum(pcal)` is made of. */
-export function writeDefinitions(out: Writer, read: ReadProgram, placeOf: Scope["placeOf"]): void {
+export function writeDefinitions(
+  out: Writer,
+  read: ReadProgram,
+  fresh: Fresh,
+  context: Pick<Scope, "placeOf" | "oldValues">,
+): void {
   const { program, options, isFair } = read;
   const { hasPc, canEnd } = controlOf(program);
   const variables = writeDeclarations(out, program, hasPc);
-  writeInit(out, program, hasPc);
+  writeInit(out, program, hasPc, fresh);
   const indexed = indexedVariables(program);
+  const reentrant = findReentrant(program.procedures);
   const labels = [...program.procedures, ...program.threads].map((routine) => {
     const self = routine.process?.relation === "=" ? routine.process.id : "self";
-    const scope = { variables, indexed, self: hasProcesses(program) ? self : undefined, placeOf };
-    return writeRoutine(out, program, routine, scope, hasPc);
+    const scope = { program, variables, indexed, self: hasProcesses(program) ? self : undefined, ...context };
+    return writeRoutine(out, new Jumps(program, routine, reentrant.has(routine)), scope, hasPc);
   });
   const stutters = canEnd && !options.noDoneDisjunct;
   const done = hasProcesses(program) ? '\\A self \\in ProcSet: pc[self] = "Done"' : 'pc = "Done"';
@@ -32,25 +39,11 @@ export function writeDefinitions(out: Writer, read: ReadProgram, placeOf: Scope[
   if (canEnd) out.endParagraph(`Termination == <>(${done})`);
 }
 
-/** An algorithm needs no `pc` if each process repeats one step for ever. */
-function controlOf({ procedures, threads }: Program): { readonly hasPc: boolean; readonly canEnd: boolean } {
-  const all = [...procedures, ...threads].flatMap(({ body }) => allStatements(body));
-  const jumps = all.filter(({ kind }) => kind === "goto");
-  // `while (TRUE) do` has parentheses, and does not count.
-  const loops = ({ body }: Routine): boolean =>
-    body.length === 1 && body.every((each) => isEndless(each) && each.formulas.flat(2).length === 1);
-  const isOneStep = ({ body, mentions }: Routine): boolean =>
-    !body.some(hasInnerLabel) && mentions.minusLabels.length + mentions.plusLabels.length === 0;
-  return {
-    hasPc: procedures.length > 0 || jumps.length > 0 || !threads.every(loops) || !threads.every(isOneStep),
-    canEnd: !threads.some(loops) || jumps.some(({ name }) => name === "Done"),
-  };
-}
-
 /** Writes an action for each label, and their disjunction. Returns the labels. */
-function writeRoutine(out: Writer, program: Program, routine: Routine, scope: Scope, hasPc: boolean): string[] {
+function writeRoutine(out: Writer, jumps: Jumps, scope: Scope, hasPc: boolean): string[] {
+  const { routine } = jumps;
   const operand = scope.self === "self" ? "(self)" : "";
-  const steps = new Jumps(program.procedures, routine).replaceAll();
+  const steps = jumps.replaceAll();
   for (const { label, span, body } of steps) {
     out.from(span, () => {
       out.name(hasPc ? { name: label, span } : { name: routine.name || "Next", span: routine.span });

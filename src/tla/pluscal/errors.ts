@@ -45,6 +45,17 @@ export function unknownName(kind: string, { name, span }: Named, known: Iterable
   return error("E1404", span, `unknown ${kind} \`${name}\``, { hint: suggestionHint(name, known) ?? advice });
 }
 
+export function assignedBoundName({ name, span }: Named, binder: Span): Diagnostic {
+  const notes = [{ message: "it is bound here", span: binder }];
+  const hint = "assign a variable, and give the two different names";
+  return error("E1404", span, `\`${name}\` cannot be assigned, because a \`with\` binds it`, { hint, notes });
+}
+
+export function ignoredProcess(span: Span): Diagnostic {
+  const hint = "move the end of the algorithm behind it, or put the process into a comment";
+  return warning("W0222", span, "this process is ignored, because the algorithm has ended", { hint });
+}
+
 /** Without `other`, the translation declares the name. */
 export function declaredTwice({ name, span }: Named, other: Span | undefined): Diagnostic {
   if (other === undefined)

@@ -9,13 +9,31 @@ export function normalized(formula: Formula): Formula {
   const isFilled = (line: readonly Word[]): boolean => line.length > 0;
   const lines = formula.slice(formula.findIndex(isFilled), formula.findLastIndex(isFilled) + 1);
   const left = lines.reduce((least, [first]) => Math.min(least, first?.column ?? least), Number.POSITIVE_INFINITY);
-  return lines.map((line) => line.map(({ text, column, span }) => ({ text, column: column - left, span })));
+  return lines.map((line) =>
+    line.map(({ text, column, span, binder }) => ({ text, column: column - left, span, binder })),
+  );
 }
 
 /** Returns the expression with the given lines, for text that the translator makes. */
 export function formulaOf(...lines: readonly string[]): Formula {
   const tokens = /"[^"]*"|\\?\w+|\|->|<<|>>|\S/g;
   return lines.map((line) => [...line.matchAll(tokens)].map(({ 0: text, index }) => ({ text, column: index })));
+}
+
+/** Returns the text of an expression, and its words by their offsets in it. */
+export function textOf(formula: Formula): { readonly text: string; readonly words: ReadonlyMap<number, Word> } {
+  const words = new Map<number, Word>();
+  let text = "";
+  for (const line of formula) {
+    const start = text.length;
+    for (const word of line) {
+      text = text.padEnd(start + word.column);
+      words.set(text.length, word);
+      text += word.text;
+    }
+    text += "\n";
+  }
+  return { text, words };
 }
 
 /** A line moves with its anchor: the last token, of the nearest line above, that does not start right of it. */
@@ -43,28 +61,40 @@ function endOf(words: readonly Word[]): number {
   return last === undefined ? 0 : last.column + last.text.length;
 }
 
-/** Returns the tokens that are not the names of fields. */
-export function substitutable(words: readonly Word[]): Word[] {
-  return words.filter((_, index) => {
+/** Returns the tokens that are neither bound, nor the names of fields, nor those of an instance's definitions. */
+export function freeWords(formula: Formula): Word[] {
+  return formula.flat().filter(({ binder }, index, words) => {
     const before = words[index - 1]?.text;
     const isField = (before === "[" || before === ",") && /^(:|\|->|↦)$/.test(words[index + 1]?.text ?? "");
-    return before !== "." && !isField;
+    return binder === undefined && before !== "." && before !== "!" && !isField;
   });
 }
 
-/** Replaces names by expressions. One of several tokens gets parentheses, unless it replaces the whole expression. */
+/** Replaces free names by expressions. */
 export function substitute(formula: Formula, values: ReadonlyMap<string, Formula>): Formula {
-  const all = formula.flat();
-  if (!all.some(({ text }) => values.has(text))) return normalized(formula);
-  if (all.length === 1) return normalized(values.get(all[0]?.text ?? "") ?? formula);
-  const size = all.reduce((sum, { text }) => sum + (values.get(text)?.flat(2).length ?? 1), formula.length);
+  const free = new Set(freeWords(formula));
+  return substituteWords(formula, (word) => (free.has(word) ? values.get(word.text) : undefined));
+}
+
+/** Replaces words by expressions. One of several tokens gets parentheses, unless it replaces the whole expression. */
+export function substituteWords(formula: Formula, replacementOf: (word: Word) => Formula | undefined): Formula {
+  const values = formula.flat().map(replacementOf);
+  if (values.every((value) => value === undefined)) return normalized(formula);
+  if (values.length === 1) return normalized(values[0] ?? formula);
+  const size = values.reduce((sum, value) => sum + (value?.flat().length ?? 1), formula.length);
   if (size > MAX_WORDS) throw new Unreadable();
   const lines = anchored(formula);
-  for (const word of substitutable(lines.flatMap(({ words }) => words))) {
-    const value = values.get(word.text);
+  for (const [index, word] of lines.flatMap(({ words }) => words).entries()) {
+    const value = values[index];
     if (value !== undefined) replace(lines, word, value);
   }
   return lines.map(({ words }) => words);
+}
+
+/** Returns the first `/\` or `\/` that follows no operand, and so starts a list. An operand precedes the words. */
+function firstBullet(words: readonly Word[]): Word | undefined {
+  const endsOperand = /^(?!(?:IF|THEN|ELSE|IN|CASE)$)(?:[\w")\]}⟩'@]|>>)/;
+  return words.find(({ text }, at) => /^(\/\\|\\\/|∧|∨)$/.test(text) && !endsOperand.test(words[at - 1]?.text ?? ")"));
 }
 
 function replace(lines: Line[], word: Word, value: Formula): void {
@@ -86,7 +116,10 @@ function replace(lines: Line[], word: Word, value: Formula): void {
     words = later.at(-1)?.words ?? words;
     words.push({ text: ")", column: endOf(words) });
   }
-  shift(rest, endOf(words) - oldEnd);
+  // A line that ends a list, because it starts left of its bullet, must stay left of it.
+  const bullet = firstBullet(rest)?.column ?? Number.POSITIVE_INFINITY;
+  const below = lines.flatMap((line) => (line.anchor === word ? line.words.slice(0, 1) : []));
+  shift(rest, Math.max(endOf(words) - oldEnd, ...below.map(({ column }) => column + 1 - bullet)));
   words.push(...rest);
   for (const line of lines) {
     if (line.anchor === undefined) continue;

@@ -3,16 +3,21 @@
  * that follow a label or start a loop, but changes the blocks of `if`, `either` and `with` in place.
  */
 import type { Span } from "../../base/source.js";
+import { placeOf } from "./errors.js";
 import { formulaOf } from "./formulas.js";
 import {
   type Assignment,
+  allStatements,
   type Formula,
   hasInnerLabel,
   isEndless,
+  isJump,
+  type Program,
   type Routine,
   type Statement,
   splitAtLabels,
   statement,
+  targetsIn,
   Unreadable,
   type Variable,
 } from "./tree.js";
@@ -37,11 +42,48 @@ function restore({ name }: Pick<Variable, "name">): [string, Formula] {
   return [name, formulaOf(`Head(stack).${name}`)];
 }
 
+/**
+ * Adds a `return` or `goto` to each path through a block that has no jump, so that it needs no label after a `call`.
+ * Returns the number of these paths.
+ */
+export function appendJump(block: Statement[], jump: Statement): number {
+  const last = block.at(-1);
+  if (last?.kind === "call") {
+    const kind = jump.kind === "goto" ? "callGoto" : "callReturn";
+    block.splice(-1, 1, { ...last, kind, detail: jump.name, ...(jump.nameSpan && { detailSpan: jump.nameSpan }) });
+  } else if (last && last.kind !== "while" && (hasInnerLabel(last) || allStatements([last]).some(isJump)))
+    return last.blocks.reduce((sum, branch) => sum + appendJump(branch, jump), 0);
+  else block.push({ ...jump });
+  return 1;
+}
+
+/**
+ * Returns the procedures that can be on the stack twice. Only these must restore their parameters in
+ * `call Other(); return`, which `pcal.trans` never does.
+ */
+export function findReentrant(procedures: readonly Routine[]): ReadonlySet<Routine> {
+  const calls = new Map(
+    procedures.map(({ name, body }) => [name, allStatements(body).filter(({ kind }) => kind.startsWith("call"))]),
+  );
+  const isReentrant = ({ name: own }: Routine): boolean => {
+    const reached = new Set(calls.get(own)?.flatMap(({ kind, name }) => (kind === "callReturn" ? [] : [name])));
+    for (const each of reached) for (const { name } of calls.get(each) ?? []) reached.add(name);
+    return reached.has(own);
+  };
+  return new Set(procedures.filter(isReentrant));
+}
+
 export class Jumps {
+  /** The labels that the routine names in a `goto`. */
+  readonly #targets: ReadonlySet<string>;
+
   constructor(
-    readonly procedures: readonly Routine[],
+    readonly program: Program,
     readonly routine: Routine,
-  ) {}
+    readonly isReentrant: boolean,
+  ) {
+    this.#targets = new Set(targetsIn(routine.body));
+  }
 
   /** Returns the steps in the order of the translation. */
   replaceAll(): Step[] {
@@ -69,7 +111,8 @@ export class Jumps {
     const { head, groups } = splitAtLabels(loop.blocks.flat());
     inner.push(...this.#steps(groups, loop.label));
     this.#close(head, groups[0]?.[0]?.label ?? loop.label, inner);
-    this.#close(rest, next, isEndless(loop) ? [] : inner);
+    const isReached = !isEndless(loop) || allStatements(rest).some(({ label }) => this.#targets.has(label));
+    this.#close(rest, next, isReached ? inner : []);
     return isEndless(loop) ? head : [{ ...loop, kind: "if", blocks: [head, rest] }];
   }
 
@@ -119,8 +162,16 @@ export class Jumps {
     return [...restored.map((each) => assign(restore(each))), assign(["stack", formulaOf("Tail(stack)")])];
   }
 
-  #call({ kind, name, formulas }: Statement, next: string): Statement[] {
-    const callee = this.procedures.find((each) => each.name === name);
+  #restoreCaller(call: Statement): [string, Formula][] {
+    const parameters = this.isReentrant ? this.routine.parameters : [];
+    if (parameters.length > 0)
+      this.program.corrections.push({ span: placeOf(call), message: "does not restore the caller's parameters here" });
+    return [...this.routine.variables, ...parameters].map(restore);
+  }
+
+  #call(call: Statement, next: string): Statement[] {
+    const { kind, name, formulas } = call;
+    const callee = this.program.procedures.find((each) => each.name === name);
     if (callee === undefined) throw new Unreadable();
     const { parameters, variables, body } = callee;
     const isTail = kind === "callReturn";
@@ -129,7 +180,7 @@ export class Jumps {
     const fields = [`<< [ procedure |->  "${name}"`, field("pc", isTail ? "Head(stack).pc" : `"${next}"`), ...saved];
     const frame = fields.map((line, index) => line + (index + 1 < fields.length ? "," : " ] >>"));
     const push = ["stack", formulaOf(...frame, isTail ? " \\o Tail(stack)" : " \\o stack")] as const;
-    const stack = !isTail ? [push] : callee === this.routine ? [] : [...this.routine.variables.map(restore), push];
+    const stack = !isTail ? [push] : callee === this.routine ? [] : [...this.#restoreCaller(call), push];
     return [
       assign(...stack, ...parameters.map((each, index) => [each.name, formulas[index] ?? []] as const)),
       ...variables.map((each) => assign([each.name, each.value])),

@@ -1,8 +1,18 @@
 /* The macros of an algorithm, and their expansion. */
+import type { Note } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { declaredTwice, refuse, tooLarge, unassignableArgument, unknownName, wrongArgumentCount } from "./errors.js";
-import { concatenate, substitute } from "./formulas.js";
-import { type Assignment, type Formula, MAX_DEPTH, type Named, type Statement, Unreadable } from "./tree.js";
+import { concatenate, freeWords, substituteWords } from "./formulas.js";
+import {
+  type Assignment,
+  allStatements,
+  type Binder,
+  type Formula,
+  MAX_DEPTH,
+  type Named,
+  type Statement,
+  Unreadable,
+} from "./tree.js";
 
 /** Macros that call macros can grow exponentially. */
 const MAX_EXPANDED_WORDS = 200_000;
@@ -19,7 +29,11 @@ interface Call {
 
 export class Macros {
   readonly #macros = new Map<string, Macro>();
+  /** The binders of the `with` statements in macros. */
+  readonly #withs = new Set<Binder | undefined>();
   #expandedWords = 0;
+
+  constructor(readonly corrections: Note[]) {}
 
   define(macro: Macro): void {
     const other = this.#macros.get(macro.name);
@@ -29,6 +43,7 @@ export class Macros {
       if (seen.has(parameter.name)) refuse(declaredTwice(parameter, seen.get(parameter.name)));
       seen.set(parameter.name, parameter.span);
     }
+    for (const { binder } of allStatements(macro.body)) this.#withs.add(binder);
     this.#macros.set(macro.name, macro);
   }
 
@@ -56,21 +71,35 @@ export class Macros {
       ...original,
       macroCall: call.span,
       spans: [...original.spans],
-      formulas: original.formulas.map((each) => this.#counted(substitute(each, call.values))),
-      assignments: original.assignments.map((each) => this.#assignment(each, call)),
+      formulas: original.formulas.map((each) => this.#counted(this.#substitute(each, original, call))),
+      assignments: original.assignments.map((each) => this.#assignment(each, original, call)),
       blocks: original.blocks.map((block) => block.map((each) => this.#statement(each, call, depth + 1))),
     };
   }
 
-  #assignment({ name, span, path, value }: Assignment, call: Call): Assignment {
+  #assignment({ name, span, path, value }: Assignment, original: Statement, call: Call): Assignment {
     const [[variable = { text: name, span }, ...rest] = [], ...lines] = call.values.get(name) ?? [];
     if (!/^\d*[a-z_]/i.test(variable.text)) refuse(unassignableArgument(variable.span ?? call.span, name));
     return {
       name: variable.text,
       span: variable.span,
-      path: this.#counted(concatenate([rest, ...lines], substitute(path, call.values))),
-      value: this.#counted(substitute(value, call.values)),
+      path: this.#counted(concatenate([rest, ...lines], this.#substitute(path, original, call))),
+      value: this.#counted(this.#substitute(value, original, call)),
     };
+  }
+
+  #substitute(formula: Formula, { macroCall }: Statement, { values }: Call): Formula {
+    const free = new Set(freeWords(formula));
+    return substituteWords(formula, (word) => {
+      const { text, span, binder } = word;
+      const value = values.get(text);
+      if (value === undefined || binder === undefined) return free.has(word) ? value : undefined;
+      const [name, ...more] = value.flat();
+      if (name?.text === text && more.length === 0) return undefined;
+      const declares = macroCall === undefined && !this.#withs.has(binder) && isSharedName(value, values);
+      if (!declares && span) this.corrections.push({ span, message: "replaces this bound name with an argument" });
+      return declares ? value : undefined;
+    });
   }
 
   #counted(formula: Formula): Formula {
@@ -82,4 +111,11 @@ export class Macros {
     this.#expandedWords += words;
     if (this.#expandedWords > MAX_EXPANDED_WORDS) throw new Unreadable();
   }
+}
+
+/** True for `j` in `Fill(j, j + 1)`, which chooses the bound name in `macro Fill(i, e) { f := [i \in S |-> e] }`. */
+function isSharedName(argument: Formula, values: Call["values"]): boolean {
+  const [name, ...more] = argument.flat().map(({ text }) => text);
+  if (more.length > 0 || !/^(?!TRUE$|FALSE$)\d*[a-z_]/i.test(name ?? "")) return false;
+  return [...values.values()].some((other) => other !== argument && other.flat().some(({ text }) => text === name));
 }

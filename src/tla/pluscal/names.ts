@@ -1,6 +1,6 @@
 /* The names that the translator changes, and the procedures that each process can reach. */
 import { formulaOf, substitute } from "./formulas.js";
-import { allStatements, type Formula, type Named, type Program, type Routine, Unreadable } from "./tree.js";
+import { allStatements, controlOf, type Formula, type Named, type Program, type Routine, Unreadable } from "./tree.js";
 
 /** Finding a free name takes quadratic time in the length of its suffix. */
 const MAX_SUFFIX = 1000;
@@ -26,13 +26,39 @@ const KINDS: readonly (readonly [title: string, declared: (routine: Routine) => 
   ["Parameter", ({ parameters }) => parameters],
 ];
 
+/** Returns a new name that begins with the given one. */
+export type Fresh = (name: string) => string;
+
+export function freshNames(taken: Iterable<string>): Fresh {
+  const used = new Set(taken);
+  const counts = new Map<string, number>();
+  return (name) => {
+    do counts.set(name, (counts.get(name) ?? 0) + 1);
+    while (used.has(`${name}_${counts.get(name)}`));
+    return `${name}_${counts.get(name)}`;
+  };
+}
+
+/** Returns the names that the translation declares or defines, and with which a label would clash. */
+function generatedNames(program: Program): string[] {
+  const { hasPc, canEnd } = controlOf(program);
+  return [
+    "pc",
+    ...(program.procedures.length > 0 ? ["stack"] : []),
+    ...(hasPc ? ["vars", "Init", "Next", "Spec"] : []),
+    ...(hasPc && program.threads[0]?.kind === "process" ? ["ProcSet"] : []),
+    ...(canEnd ? ["Termination"] : []),
+  ];
+}
+
 /** Makes the names of labels, processes and local variables unique: `x`, then `x_`, `x_P`, `x_Pr` and so on. */
-export function renameClashes({ variables, procedures, threads }: Program, renamesCallGotos = true): Renaming[] {
+export function renameClashes(program: Program, renamesCallGotos = true): Renaming[] {
+  const { variables, procedures, threads } = program;
   const routines = [...procedures, ...threads];
   const renamings: Renaming[] = [];
   const uses = new Map<string, number>();
   const use = (name: string, change: number): void => void uses.set(name, (uses.get(name) ?? 0) + change);
-  for (const name of procedures.length > 0 ? ["pc", "stack"] : ["pc"]) use(name, 1);
+  for (const name of generatedNames(program)) use(name, 1);
   for (const { name } of [...variables, ...KINDS.flatMap(([, declared]) => routines.flatMap(declared))]) use(name, 1);
 
   const plans = routines.map((routine) => ({ routine, labels: new Map(), values: new Map(), name: routine.name }));

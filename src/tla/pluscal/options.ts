@@ -14,6 +14,8 @@ export interface PlusCalOptions {
   readonly lineWidth?: number;
   readonly noDoneDisjunct?: boolean;
   readonly nocfg?: boolean;
+  /** Keeps no copy of the old file. */
+  readonly noold?: boolean;
   readonly version?: string;
 }
 
@@ -26,13 +28,13 @@ function readOption(word: string, next: () => string, earlier: PlusCalOptions): 
   const fairness = FAIRNESS.find((each) => each === name);
   if (fairness !== undefined) return earlier.fairness ? `give only one of ${FAIRNESS.join(", ")}` : { fairness };
   if (SWITCHES.includes(name)) return { [name]: true };
-  if (word === "-nocfg") return { nocfg: true };
+  if (word === "-nocfg" || word === "-noold") return { [name]: true };
   const value = next();
   if (name === "labelRoot") return /^[a-z]\w*$/i.test(value) ? { labelRoot: value } : "write `labelRoot NAME`";
   if (name === "version") return /^\d\.\d+$/.test(value) ? { version: value } : "write a version such as `1.5`";
   if (word === "-lineWidth")
     return /^\d+$/.test(value) && Number(value) >= 60 ? { lineWidth: Number(value) } : "write a width of at least 60";
-  return `the options are ${[...FAIRNESS, ...SWITCHES].join(", ")}, labelRoot, version, -lineWidth and -nocfg`;
+  return `the options are ${[...FAIRNESS, ...SWITCHES].join(", ")}, labelRoot, version, -lineWidth, -nocfg and -noold`;
 }
 
 function withDefaultFairness(options: PlusCalOptions): PlusCalOptions {

@@ -1,13 +1,11 @@
 /* The parentheses around the value in `x = value`. */
+import { parseExpression } from "../syntax/parse.js";
+import { textOf } from "./formulas.js";
 import type { Formula, Word } from "./tree.js";
 import type { Part } from "./writer.js";
 
 const LOOSE = new Set("= # /= < > <= =< >= /\\ \\/ => <=> == ~> -+-> :> <: ## |- -| |= =| ::= <> ->".split(" "));
 const LOOSE_WORD = /^\\(?![oX])\w/;
-const BULLETS = ["/\\", "\\/", "∧", "∨"];
-const CONNECTIVES = new Set([...BULLETS, "=>", "<=>", "\\land", "\\lor", "\\equiv", "⇒", "≡", "⇔"]);
-/** These extend as far to the right as they can. */
-const OPEN_ENDED = new Set(["IF", "CASE", "LET", "CHOOSE", "\\A", "\\E", "∀", "∃"]);
 
 function outsideBrackets(words: readonly Word[]): string[] {
   let depth = 0;
@@ -26,7 +24,9 @@ export function enclosed(value: Formula): Part[] {
 
 /** Adds parentheses if `x = a /\ b` would assign only `a`. */
 export function enclosedIfNeeded(value: Formula): Part[] {
-  const words = outsideBrackets(value.flat());
-  const loosest = words.find((text) => CONNECTIVES.has(text) || OPEN_ENDED.has(text)) ?? "";
-  return CONNECTIVES.has(loosest) && !BULLETS.includes(words[0] ?? "") ? ["(", value, ")"] : [value];
+  if (outsideBrackets(value.flat()).length < 3) return [value];
+  const { text } = textOf(value);
+  const whole = parseExpression(`x =\n${text}`, 0).expression;
+  const isWhole = whole ? whole.kind === "apply" && whole.name.text === "=" : !parseExpression(text, 0).expression;
+  return isWhole ? [value] : ["(", value, ")"];
 }

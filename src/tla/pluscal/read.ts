@@ -1,7 +1,7 @@
 /* From the text of a module to the checked tree of its algorithm. */
 import { type Diagnostic, inTextOrder } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
-import { missingLabel, placeOf, refuse, syntaxError, tooLarge } from "./errors.js";
+import { ignoredProcess, missingLabel, placeOf, refuse, syntaxError, tooLarge } from "./errors.js";
 import { findMissingLabels } from "./missing-labels.js";
 import { type PlusCalOptions, readOptions } from "./options.js";
 import { Reader } from "./reader.js";
@@ -28,8 +28,9 @@ export interface ReadProgram {
 
 /** Reads the algorithm of a module whose text has the offset `start`. Throws `Unreadable`. */
 export function readProgram(text: string, start: number, given: PlusCalOptions = {}): ReadProgram {
-  const { options: stated, warnings } = readOptions(text, start, given);
-  const { program, options, isFair, span } = parse(text, start, stated);
+  const stated = readOptions(text, start, given);
+  const { program, options, isFair, span, warnings: ofText } = parse(text, start, stated.options);
+  const warnings = [...stated.warnings, ...ofText];
   const routines = [...program.procedures, ...program.threads];
   const locals = routines.flatMap(({ parameters, variables }) => [...parameters, ...variables]);
   const excess = [...program.variables, ...routines, ...locals][MAX_NAMES];
@@ -47,7 +48,7 @@ export function readProgram(text: string, start: number, given: PlusCalOptions =
   return { program, options, isFair, addedLabels, warnings, span };
 }
 
-function parse(text: string, start: number, stated: PlusCalOptions): Omit<ReadProgram, "addedLabels" | "warnings"> {
+function parse(text: string, start: number, stated: PlusCalOptions): Omit<ReadProgram, "addedLabels"> {
   const match = KEYWORD.exec(text);
   if (match === null) throw new Unreadable();
   const { index, 0: keyword } = match;
@@ -61,7 +62,10 @@ function parse(text: string, start: number, stated: PlusCalOptions): Omit<ReadPr
   const span = words.spanFrom(head.start);
   if (!text.includes("*)", span.end - start))
     refuse(syntaxError(head, "this algorithm is not inside a comment", "put it between `(*` and `*)`"));
-  return { program, options, isFair: keyword.startsWith("--fair"), span };
+  while (words.accept(";", "}", "fair", "+"));
+  const isProcess = words.at("process") && [words.peek(2), words.peek(3)].some((each) => /^(=|\\in|∈)$/.test(each));
+  const warnings = isProcess ? [ignoredProcess(words.span)] : [];
+  return { program, options, isFair: keyword.startsWith("--fair"), span, warnings };
 }
 
 function addLabels(statements: readonly Statement[], taken: ReadonlySet<string>, root: string): Named[] {

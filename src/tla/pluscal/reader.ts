@@ -1,11 +1,15 @@
 /* Reads an algorithm in either syntax, and expands its macros. It stops at the first error. */
+import type { Note } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
-import { misplaced, refuse, syntaxError, tooLarge } from "./errors.js";
+import { bindBody } from "./binders.js";
+import { assignedBoundName, misplaced, placeOf, refuse, syntaxError, tooLarge } from "./errors.js";
 import { formulaOf } from "./formulas.js";
+import { appendJump } from "./jumps.js";
 import { Macros } from "./macros.js";
 import type { PlusCalOptions } from "./options.js";
 import {
   type Assignment,
+  allStatements,
   type Formula,
   MAX_DEPTH,
   type Mentions,
@@ -43,11 +47,16 @@ const FORMS = {
 type Construct = keyof typeof FORMS;
 
 export class Reader {
-  readonly #macros = new Macros();
+  readonly #corrections: Note[] = [];
+  readonly #macros = new Macros(this.#corrections);
   /** The constructs around the next token, the innermost last. */
   readonly #open: Construct[] = [];
   #mentions: Mentions = { minusLabels: [], plusLabels: [], calls: [] };
   #hasBraces = false;
+  /** True while reading a statement that is a whole block without braces. */
+  #isBare = false;
+  /** The offset of the `return` or `goto` after the last `call` that was such a block. */
+  #jumpAfterCall = -1;
   #hasDefaultValue = false;
   /** True after reading `fair` before the main body, which only version 1.5 of PlusCal has. */
   hasFairBody = false;
@@ -90,7 +99,8 @@ export class Reader {
       if (this.#hasBraces) this.#expect("}");
     }
     this.#close();
-    return { name, span, hasDefaultValue: this.#hasDefaultValue, variables, definitions, procedures, threads };
+    const parts = { variables, definitions, procedures, threads };
+    return { name, span, hasDefaultValue: this.#hasDefaultValue, ...parts, corrections: this.#corrections };
   }
 
   get #construct(): Construct {
@@ -155,7 +165,7 @@ export class Reader {
   #macro(): void {
     const head = { ...this.#name(), parameters: this.#inParentheses(() => this.#name()) };
     this.#expect(this.#hasBraces ? "{" : "begin");
-    this.#macros.define({ ...head, body: this.#ended(this.#sequence(!this.#hasBraces)) });
+    this.#macros.define({ ...head, body: this.#ended(this.#sequence(true)) });
   }
 
   #procedure(): Routine {
@@ -211,6 +221,9 @@ export class Reader {
   #body(): Statement[] {
     this.#expect(this.#hasBraces ? "{" : "begin");
     const body = this.#sequence();
+    const calls = allStatements(body).flatMap(({ kind, name }) => (kind.startsWith("call") ? [name] : []));
+    // Those in macros come last.
+    this.#mentions.calls = [...new Set([...this.#mentions.calls, ...calls])];
     return body.length > 0 ? body : this.#failWithoutStatement();
   }
 
@@ -220,12 +233,21 @@ export class Reader {
   }
 
   #sequence(mayBeEmpty = false): Statement[] {
-    const parts = mayBeEmpty ? [] : [this.#labelled()];
-    while (!this.words.at(...AFTER_SEQUENCE)) parts.push(this.#labelled());
-    return parts.flat();
+    const block: Statement[] = [];
+    for (let isNeeded = !mayBeEmpty; isNeeded || !this.words.at(...AFTER_SEQUENCE); isNeeded = false) {
+      this.#isBare = false;
+      const followsCall = this.words.offset === this.#jumpAfterCall;
+      for (const each of this.#labelled()) {
+        if (!followsCall) block.push(each);
+        else if (appendJump(block, each) > 1 || block.at(-2)?.kind === "while")
+          this.#corrections.push({ span: placeOf(each), message: "moves this jump into the statement before it" });
+      }
+    }
+    return block;
   }
 
   #block(mayBeEmpty = false): Statement[] {
+    this.#isBare = true;
     return this.#hasBraces ? this.#labelled() : this.#sequence(mayBeEmpty);
   }
 
@@ -235,7 +257,11 @@ export class Reader {
     if (this.words.peek(1) === ":") refuseSecondLabel(this.words.span);
     const statements = this.#unlabelled();
     const [first] = statements;
-    if (label === undefined || first === undefined) return statements;
+    if (label === undefined) return statements;
+    if (first === undefined) {
+      this.#corrections.push({ span: label.span, message: "drops this label, because its macro is empty" });
+      return [statement("skip", { label: label.name, spans: [label.span, label.span] })];
+    }
     if (first.label !== "") refuseSecondLabel(first.spans[0] ?? label.span);
     first.label = label.name;
     first.spans.unshift(label.span);
@@ -328,7 +354,11 @@ export class Reader {
     const end = this.#hasBraces ? ")" : "do";
     if (!words.accept(",", ";") && !words.at(end)) this.#fail(`\`${end}\``);
     const body = words.accept(end) ? this.#block() : [this.#inside("with", () => this.#with(words.offset, false))];
-    return statement("with", { ...binding, blocks: [body], spans });
+    const target = allStatements(body).flatMap(({ assignments }) =>
+      assignments.filter((each) => each.name === name),
+    )[0];
+    if (target !== undefined) refuse(assignedBoundName({ name, span: target.span ?? nameSpan }, nameSpan));
+    return statement("with", { ...binding, binder: bindBody(name, body), blocks: [body], spans });
   }
 
   #simple(): Statement {
@@ -357,7 +387,14 @@ export class Reader {
     const { name, span: nameSpan } = this.#name();
     const call = { name, nameSpan, formulas: this.#operands() };
     if (!this.#mentions.calls.includes(name)) this.#mentions.calls.push(name);
-    if (!["goto", "return"].includes(words.peek(1)) || !words.accept(";")) return statement("call", call);
+    if (!["goto", "return"].includes(words.peek(1)) || !words.at(";")) return statement("call", call);
+    // In `if (c) call F(); return; else …`, the jump can only belong to the call.
+    const end = words.peek(1) === "goto" ? 3 : 2;
+    if (this.#isBare && !["else", "or"].includes(words.peek(words.peek(end) === ";" ? end + 1 : end))) {
+      this.#jumpAfterCall = words.offsetAt(1);
+      return statement("call", call);
+    }
+    words.next();
     if (words.next() === "return") return statement("callReturn", call);
     return statement("callGoto", { ...call, detailSpan: words.span, detail: this.#target() });
   }

@@ -2,6 +2,7 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { assignedTwice, declaredTwice, misplaced, placeOf, unknownName, wrongArgumentCount } from "./errors.js";
+import { findReentrant } from "./jumps.js";
 import {
   allStatements,
   isEndless,
@@ -27,7 +28,9 @@ export function* findErrors(program: Program): Errors {
     ...variables,
     ...(procedures.length > 0 ? [{ name: "stack", span: program.span }] : []),
   ]);
-  for (const routine of [...procedures, ...threads]) yield* new Rules(program, routine, all).check();
+  const reentrant = findReentrant(procedures);
+  for (const routine of [...procedures, ...threads])
+    yield* new Rules(program, routine, all, reentrant.has(routine)).check();
 }
 
 function byName(items: readonly Named[]): ReadonlyMap<string, Named> {
@@ -73,6 +76,7 @@ class Rules {
     readonly program: Program,
     readonly routine: Routine,
     readonly variables: ReadonlyMap<string, Named>,
+    readonly isReentrant: boolean,
   ) {
     this.#locals = byName(localsOf(routine));
   }
@@ -87,15 +91,20 @@ class Rules {
     return this.program.procedures.find((each) => each.name === name);
   }
 
+  /** `pcal.trans` lets `call F(); goto a` leave or enter a procedure, but a process never runs a label of another. */
+  #isForeignTarget(label: string): boolean {
+    const { procedures, threads } = this.program;
+    const routines = this.routine.kind === "procedure" ? [...procedures, ...threads] : procedures;
+    return label === "Error" || routines.flatMap(labelsOf).some(({ name }) => name === label);
+  }
+
   *#jump(statement: Statement, labels: ReadonlySet<string>): Errors {
     const { kind, name, nameSpan: span = placeOf(statement), formulas } = statement;
-    if (kind === "goto" && !labels.has(name))
-      yield unknownName(
-        "label",
-        { name, span },
-        labels,
-        "`goto` takes `Done`, or a label of its own process or procedure",
-      );
+    const { detail, detailSpan = span } = statement;
+    const targets = "`goto` takes `Done`, or a label of its own process or procedure";
+    if (kind === "goto" && !labels.has(name)) yield unknownName("label", { name, span }, labels, targets);
+    if (kind === "callGoto" && !labels.has(detail) && !this.#isForeignTarget(detail))
+      yield unknownName("label", { name: detail, span: detailSpan }, labels, targets);
     if (/return/i.test(kind) && this.routine.kind !== "procedure")
       yield misplaced(placeOf(statement), "`return` is only allowed in a procedure", "to stop, write `goto Done`");
     if (!kind.startsWith("call")) return;
@@ -159,7 +168,8 @@ class Rules {
     const { kind } = statement;
     const owner = kind === "return" ? this.routine : kind.startsWith("call") ? this.#callee(statement) : undefined;
     if (owner?.kind !== "procedure") return;
-    for (const variable of new Set([...localsOf(owner), ...(kind === "callReturn" ? this.routine.variables : [])])) {
+    const restored = this.isReentrant ? localsOf(this.routine) : this.routine.variables;
+    for (const variable of new Set([...localsOf(owner), ...(kind === "callReturn" ? restored : [])])) {
       const first = assigned.get(variable);
       const hint = "`call` and `return` assign the variables of the procedure: put a label before this statement";
       if (first !== undefined)

@@ -1,11 +1,14 @@
 /* Translates the PlusCal algorithm of a module to TLA+. */
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
+import type { CheckNote } from "../../engine/note.js";
+import { renameShadowing } from "./binders.js";
 import { checksum } from "./checksum.js";
 import { writeDefinitions } from "./definitions.js";
 import { tooLarge } from "./errors.js";
 import { Jumps } from "./jumps.js";
-import { closeCalls, type Renaming, renameClashes } from "./names.js";
+import { closeCalls, freshNames, type Renaming, renameClashes } from "./names.js";
+import { OldValues } from "./old-values.js";
 import type { PlusCalOptions } from "./options.js";
 import { printProgram } from "./printer.js";
 import { type ReadProgram, readProgram } from "./read.js";
@@ -19,7 +22,8 @@ export type TranslateOptions = PlusCalOptions;
 const LINE_WIDTH = 78;
 const TAB_WIDTH = 8;
 
-export interface Translation {
+export interface Translation extends Pick<Program, "corrections">, Pick<ReadProgram, "span"> {
+  readonly notes: readonly CheckNote[];
   /** The lines between `BEGIN TRANSLATION` and `END TRANSLATION`. */
   readonly lines: readonly string[];
   /** For words, statements, declarations and definitions. They nest, and are sorted by start, the outer one first. */
@@ -71,19 +75,23 @@ function translateProgram(read: ReadProgram, text: string, start: number, given:
   const statements = [...program.procedures, ...program.threads].flatMap(({ body }) => allStatements(body));
   const hasCallGoto = statements.some(({ kind }) => kind === "callGoto");
   const printed = hasCallGoto ? withOldCallGotos(readProgram(text, start, given).program) : program;
-  writeDefinitions(out, read, placeOf);
+  const words = text.slice(read.span.start - start, read.span.end - start).match(/\w+/g) ?? [];
+  const fresh = freshNames([...words, ...[...addedLabels, ...renamings].map(({ name }) => name)]);
+  renameShadowing(program, fresh);
+  const oldValues = new OldValues(program);
+  writeDefinitions(out, read, fresh, { placeOf, oldValues });
   const { lines, origins } = out;
   // The translator writes the same checksum for every fair algorithm.
   const checksums = { pcal: checksum(isFair ? "fair" : printProgram(printed)), tla: checksum(lines.join("")) };
-  return { lines, origins, addedLabels, renamings, checksums, options };
+  const remarks = { corrections: program.corrections, notes: [...oldValues.notes.values()] };
+  return { lines, origins, addedLabels, renamings, checksums, options, span: read.span, ...remarks };
 }
 
 /** Returns the tree for the checksum: `pcal.trans` fails to rename the label in `call F(); goto a`. */
 function withOldCallGotos(program: Program): Program {
   renameClashes(program, false);
   closeCalls(program);
-  for (const routine of [...program.procedures, ...program.threads])
-    new Jumps(program.procedures, routine).replaceAll();
+  for (const routine of [...program.procedures, ...program.threads]) new Jumps(program, routine, false).replaceAll();
   return program;
 }
 

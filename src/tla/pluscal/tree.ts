@@ -3,7 +3,7 @@
  * The translator prints that tree after it has changed it, so the files of this folder repeat those changes: macros
  * are expanded, labels added, clashing names renamed, and jumps in nested statements turned into assignments.
  */
-import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Diagnostic, Note } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 
 /** Refuses an algorithm. Without diagnostics, it exceeds a limit of size. */
@@ -21,12 +21,17 @@ export interface Named {
   readonly span: Span;
 }
 
+/** Identifies a declaration of a bound name. */
+export type Binder = symbol;
+
 export interface Word {
   /** A string has its quotes. */
   text: string;
   column: number;
   /** Absent if the translator made the word. */
   span?: Span | undefined;
+  /** Absent unless the word is a bound name. */
+  binder?: Binder | undefined;
 }
 
 /** A TLA+ expression, as its tokens by line. The leftmost token is in column 0. */
@@ -56,6 +61,8 @@ export interface Statement {
   spans: Span[];
   /** The outermost call of a macro that it comes from. */
   readonly macroCall?: Span;
+  /** That of the name that `with` binds. */
+  readonly binder?: Binder;
   /** The place of `name`. */
   readonly nameSpan?: Span;
   /** The place of the label of `callGoto`. */
@@ -107,6 +114,13 @@ export interface Program {
   readonly procedures: readonly Routine[];
   /** The processes, or the one `main`. */
   readonly threads: readonly Routine[];
+  /** The places that `pcal.trans` translates wrongly, and how. Each stage adds those that it finds. */
+  readonly corrections: Note[];
+}
+
+/** Returns the expressions of a statement, without those in its blocks. */
+export function formulasOf({ formulas, assignments }: Statement): Formula[] {
+  return [...formulas, ...assignments.flatMap(({ path, value }) => [path, value])];
 }
 
 /** Returns the statements with all that are nested in them, in the order of the text. */
@@ -137,4 +151,25 @@ export function hasInnerLabel({ blocks }: Statement): boolean {
 
 export function isJump({ kind }: Statement): boolean {
   return /^(goto|call|return)/.test(kind);
+}
+
+/** Returns the labels after `goto`, at any depth. */
+export function targetsIn(block: readonly Statement[]): string[] {
+  return allStatements(block).flatMap(({ kind, name, detail }) =>
+    kind === "goto" ? [name] : kind === "callGoto" ? [detail] : [],
+  );
+}
+
+/** An algorithm needs no `pc` if each process repeats one step for ever. */
+export function controlOf({ procedures, threads }: Program): { readonly hasPc: boolean; readonly canEnd: boolean } {
+  const jumps = [...procedures, ...threads].flatMap(({ body }) => targetsIn(body));
+  // `while (TRUE) do` has parentheses, and does not count.
+  const loops = ({ body }: Routine): boolean =>
+    body.length === 1 && body.every((each) => isEndless(each) && each.formulas.flat(2).length === 1);
+  const isOneStep = ({ body, mentions }: Routine): boolean =>
+    !body.some(hasInnerLabel) && mentions.minusLabels.length + mentions.plusLabels.length === 0;
+  return {
+    hasPc: procedures.length > 0 || jumps.length > 0 || !threads.every(loops) || !threads.every(isOneStep),
+    canEnd: !threads.some(loops) || jumps.includes("Done"),
+  };
 }

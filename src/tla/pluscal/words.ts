@@ -2,6 +2,7 @@
 import type { Span } from "../../base/source.js";
 import { endOfComment } from "../syntax/lexer.js";
 import { SPELLINGS } from "../syntax/operators.js";
+import { bindFormula } from "./binders.js";
 import { refuse, syntaxError, tooLarge } from "./errors.js";
 import { normalized } from "./formulas.js";
 import type { Formula, Word } from "./tree.js";
@@ -106,6 +107,10 @@ export class Words {
     return this.span.start;
   }
 
+  offsetAt(distance: number): number {
+    return this.#token(distance).span.start;
+  }
+
   /** Returns the text from an offset up to the last token that was read. */
   spanFrom(start: number): Span {
     return { start, end: this.#token(-1).span.end };
@@ -178,7 +183,7 @@ export class Words {
     }
     const unclosed = open.at(-1);
     if (unclosed === undefined && isInQuantifier) this.fail("`:`", "write a quantifier as `\\A x \\in S : …`");
-    if (unclosed === undefined) return normalized(lines);
+    if (unclosed === undefined) return bindFormula(normalized(lines));
     const hint = unclosed.text === "{" ? "close it; if it opens a block, end the expression before it" : "close it";
     const message = `this \`${unclosed.text}\` is still open where ${this.#found} ends the expression`;
     return refuse(syntaxError(unclosed.span, message, hint));

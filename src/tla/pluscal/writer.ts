@@ -1,6 +1,6 @@
 /* The text of a translation, with the places in the algorithm that its parts stand for. */
 import type { Span } from "../../base/source.js";
-import { anchored, substitutable } from "./formulas.js";
+import { anchored, freeWords } from "./formulas.js";
 import { type Formula, Unreadable, type Word } from "./tree.js";
 
 /** Each action names every variable, so the text can be quadratic in the algorithm. */
@@ -82,7 +82,7 @@ export class Writer {
   formula(formula: Formula, suffixOf: (word: Word) => readonly Part[]): void {
     const left = this.column;
     const lines = anchored(formula);
-    const names = new Set(substitutable(lines.flatMap(({ words }) => words)));
+    const names = new Set(freeWords(lines.map(({ words }) => words)));
     const shifts = new Map<unknown, number>();
     for (const [index, { words, anchor }] of lines.entries()) {
       if (index > 0) this.breakLine(left);
