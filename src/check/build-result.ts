@@ -1,9 +1,10 @@
 import { present } from "../base/present.js";
 import type { Engine } from "../engine/engine.js";
+import { withNotes } from "../engine/note.js";
 import { languageMember } from "../engine/outline.js";
 import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/result.js";
 import type { PathState } from "../search/path.js";
-import { findingsOf } from "./findings.js";
+import { findingsOf, findUntakenBranches } from "./findings.js";
 import { claimResults } from "./outcome/claim-outcome.js";
 import { coverageOf, statusOf } from "./outcome/grant-holds.js";
 import type { SearchResult } from "./outcome/search-result.js";
@@ -32,7 +33,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     return choicesHere === undefined ? claim : { ...claim, choices: choicesHere };
   });
   const path = (id: number | undefined): readonly PathState<S>[] => (id === undefined ? [] : search.path(id));
-  return {
+  const result: CheckResult = {
     ...headOf(engine),
     status: statusOf(
       claims,
@@ -64,6 +65,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     spilled: search.spilled ?? 0,
     symmetry: context.symmetry,
   };
+  return withNotes(result, findUntakenBranches(engine, search));
 }
 
 function isCutAmongInitial<S>({ counters: { end, states, hasAllInitialStates } }: SearchResult<S>): boolean {

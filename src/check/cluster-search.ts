@@ -103,9 +103,9 @@ class ClusterSearch<S> extends ReplayedEvents<S> implements Search<S> {
   }
 
   get evaluations(): Counters {
-    const { tried = [], evaluated = [], witnessed = [] } = this.#manifest?.flags ?? {};
+    const { tried = [], evaluated = [], witnessed = [], arms } = this.#manifest?.flags ?? {};
     const counts = (flags: readonly number[]): Float64Array => Float64Array.from(flags);
-    return { tried: counts(tried), evaluated: counts(evaluated), witnessed: counts(witnessed) };
+    return { tried: counts(tried), evaluated: counts(evaluated), witnessed: counts(witnessed), arms };
   }
 
   get symmetry() {

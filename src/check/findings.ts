@@ -1,5 +1,7 @@
 import { isRefinement } from "../base/claims.js";
+import { notesOnArms } from "../engine/arms.js";
 import type { Engine } from "../engine/engine.js";
+import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";
 import { languageOf } from "../languages.js";
@@ -33,6 +35,14 @@ export function findingsOf<S>(
   const empty = [...vacuous, ...always, ...temporal.findings];
   const unrelated = original.claims.length === 0 ? [] : (language.unrelated?.(original) ?? []);
   return [...findIdleSteps(engine, search), ...empty, ...unrelated, ...cut];
+}
+
+/** An error ends a branch without a successor, so a search with errors has no such notes. */
+export function findUntakenBranches<S>(engine: Engine<S>, search: SearchResult<S>): CheckNote[] {
+  const { arms } = search.evaluations ?? engine.counters;
+  if (arms === undefined || search.counters.end !== "exhausted" || search.verdicts.faults.length > 0) return [];
+  const untaken = engine.untakenArms?.({ transitions: search.taken, arms }) ?? [];
+  return notesOnArms(untaken, search.counters.outside > 0);
 }
 
 /** Returns the claims that no model checks. If the chosen model checks none, only this is reported. */

@@ -1,4 +1,5 @@
 import type { Diagnostic } from "../base/diagnostic.js";
+import type { ArmSet, Taken, UntakenArm } from "./arms.js";
 import type { Calls } from "./calls.js";
 import type { Datum } from "./datum.js";
 import type { Language } from "./language.js";
@@ -57,6 +58,11 @@ export interface Engine<S> {
   /** Defined if the states of `system` are the representatives of this symmetry. */
   readonly reducedBy?: Symmetry<S> | undefined;
   readonly counters: Counters;
+  /**
+   * Returns the outermost arms that were not taken, in steps that were. It omits those that constants turn off, and
+   * those that can only fail.
+   */
+  untakenArms?(taken: Taken): readonly UntakenArm[];
   /** Returns what identifies the spec in a checkpoint. Default: all texts of the source, and the constants. */
   identity?(): readonly unknown[];
   /** Receives the counters of a search of `system` before it starts, if the spec can read them or end the search. */
@@ -122,6 +128,8 @@ export interface Counters {
   readonly evaluated: ArrayLike<number>;
   /** For each of `Outline.sites`: not zero if the left side was ever true, or the quantifier ever had an element. */
   readonly witnessed: ArrayLike<number>;
+  /** Undefined if they are not known. */
+  readonly arms?: ArmSet | undefined;
 }
 
 /** `claims`: indices into `Outline.claims` of the claims about single states and steps to evaluate. */

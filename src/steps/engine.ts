@@ -27,6 +27,7 @@ import {
 import { toDatum } from "../typed/values/datum.js";
 import { symmetricIn } from "../typed/values/permute.js";
 import { executedSpans } from "./executed-spans.js";
+import { findUntakenArms } from "./findings/untaken-arms.js";
 import type { Model } from "./model.js";
 import { withTree } from "./model.js";
 import { QueryCompiler } from "./queries.js";
@@ -72,7 +73,8 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     whyNoInitialState: () => blockedAtStart(program),
     temporal: () => new InterpretedSemantics(system, engineOf),
     symmetry: (selected = claims) => symmetryOf(program, selected),
-    counters: { tried: system.tried, ...system.siteCounters },
+    counters: { tried: system.tried, arms: system.arms, ...system.siteCounters },
+    untakenArms: (taken) => findUntakenArms(program, taken),
     identity: () => identityOf(program),
   };
 }

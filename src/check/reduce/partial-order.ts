@@ -86,7 +86,14 @@ function withOnlyTraces(result: CheckResult): CheckResult {
     each.trace !== undefined || each.status === "not selected" ? each : { ...each, ...undecided },
   );
   const hasFailed = result.faults.length > 0 || claims.some(({ status }) => status === "fails");
-  return { ...result, claims, findings: [], exact: false, status: hasFailed ? "fails" : "incomplete" };
+  return {
+    ...result,
+    claims,
+    findings: [],
+    notes: undefined,
+    exact: false,
+    status: hasFailed ? "fails" : "incomplete",
+  };
 }
 
 function maxStatesAfter({ engine }: CheckResult, options: InternalOptions): number {

@@ -273,6 +273,8 @@ export interface EmittedFunctions {
   readonly tried: number;
   readonly evaluated: number;
   readonly witnessed: number;
+  /** The place of `Counters.arms`. */
+  readonly arms?: { readonly address: number; readonly words: number } | undefined;
   /** Address of one byte for each invariant, reachable, step invariant and refinement: 0 once it is decided. */
   readonly undecided: number;
   /** Address of two words for each constraint: the number of states outside it, and their lowest state number. */

@@ -1,3 +1,4 @@
+import { joinArms } from "../../engine/arms.js";
 import { isFailure, isOfState, keyOf } from "./events.js";
 import type { FlagName, Flags } from "./expander.js";
 import type { ClusterEvent, Manifest, SearchFiles, Totals } from "./files.js";
@@ -107,6 +108,10 @@ function joined(all: readonly Flags[]): Flags {
     tried: join("tried"),
     evaluated: join("evaluated"),
     witnessed: join("witnessed"),
+    arms: joinArms(
+      all[0]?.arms?.length ?? 0,
+      all.map(({ arms }) => arms),
+    ),
     warnings: warnings.filter(({ span }, at) => warnings.findIndex((first) => first.span.start === span.start) === at),
   };
 }

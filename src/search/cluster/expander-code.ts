@@ -48,7 +48,10 @@ export interface ExpanderPlan {
 export interface ExpanderCode extends Loadable {
   readonly plan: ExpanderPlan;
   readonly code: Uint8Array<ArrayBuffer>;
-  readonly emitted: Pick<EmittedFunctions, "tried" | "evaluated" | "witnessed" | "undecided" | "excluded" | "moved">;
+  readonly emitted: Pick<
+    EmittedFunctions,
+    "tried" | "evaluated" | "witnessed" | "arms" | "undecided" | "excluded" | "moved"
+  >;
 }
 
 function planOf({ words, transitions }: CompiledModel): ExpanderPlan {

@@ -1,6 +1,7 @@
 import { type CompiledModel, STEP_INVARIANT, type Warning } from "../../engine/abi/abi.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import type { Sampling } from "../../engine/abi/hosted.js";
+import { armsIn, joinArms } from "../../engine/arms.js";
 import { FlatState, needsFlatForm } from "../runtime/flat-state.js";
 import { createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
 import { cell, type ExpanderCode, expanderCode, STUCK } from "./expander-code.js";
@@ -28,6 +29,8 @@ export type FlagName = "taken" | "changed" | "tried" | "evaluated" | "witnessed"
 /** What the findings need: for each transition or site, 1 if its counter of engine/engine.ts is not 0. */
 export interface Flags extends Readonly<Record<FlagName, readonly number[]>> {
   readonly warnings: readonly Warning[];
+  /** See `Counters.arms`. Releases up to 0.4.0 do not write it. */
+  readonly arms?: readonly number[] | undefined;
 }
 
 export interface Tally {
@@ -41,7 +44,8 @@ const NO_STATE = -1;
 
 /**
  * Must change with all that `identity` does not show: the meaning of a layout, the representatives of orbits, the order
- * of TLA+ tokens, and which states or verdicts a spec has. test/compat/cluster.test.ts notices most of these.
+ * of TLA+ tokens, the numbers of arms, and which states or verdicts a spec has.
+ * test/compat/cluster.test.ts notices most of these.
  */
 const RULES = 1;
 
@@ -166,12 +170,14 @@ export class Expander {
       start === undefined ? 0 : (views.bytes[start + at] ?? 0);
     const list = (name: FlagName, length: number, of: (at: number) => number): number[] =>
       Array.from({ length }, (_, at) => (of(at) !== 0 || this.#earlierFlags?.[name][at] === 1 ? 1 : 0));
+    const arms = armsIn(views.words, emitted);
     return {
       taken: list("taken", transitions, (at) => byte(plan.isTaken + 1, at)),
       changed: list("changed", transitions, (at) => byte(plan.isChanged + 1, at) | byte(emitted.moved, at)),
       tried: list("tried", transitions, (at) => views.get(emitted.tried + 4 * at)),
       evaluated: list("evaluated", sites, (at) => views.get(emitted.evaluated + 4 * at)),
       witnessed: list("witnessed", sites, (at) => views.get(emitted.witnessed + 4 * at)),
+      arms: joinArms(arms.length, [arms, this.#earlierFlags?.arms ?? arms]),
       warnings: [...(this.model.warnings?.found.values() ?? [])],
     };
   }

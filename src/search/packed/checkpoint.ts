@@ -3,6 +3,7 @@ import type { CompiledModel } from "../../engine/abi/abi.js";
 import { heap } from "../../engine/abi/heap-layout.js";
 import { endOf, loadStore, saveStore } from "../../engine/abi/node-store.js";
 import type { StoredLayout } from "../../engine/abi/stored-layout.js";
+import { armsIn, joinArms } from "../../engine/arms.js";
 import type { Count, Integer } from "../../engine/datum.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
 import { checksumOf } from "../storage/checksum.js";
@@ -48,6 +49,8 @@ export interface SavedSearch {
   /** For each list, the first row that was not dropped, and the length with dropped rows. */
   readonly lists: readonly (readonly [first: Count, length: Count])[];
   readonly counted: Counted;
+  /** See `Counters.arms`. Releases up to 0.4.0 do not save it. */
+  readonly arms?: readonly Count[] | undefined;
   /** The address of the heap of interned values, and its cells. */
   readonly heap: readonly Count[] | undefined;
   /** The parts of the heap that the bytes leave out: see `HeapGaps`. */
@@ -110,6 +113,7 @@ export function headOf(
     levelEnd,
     lists: foundStates.lists.map(({ first, length }) => [first, length] as const),
     counted: readCounters(workers, model),
+    arms: workers.arms(),
     heap: workers.heapStart === undefined ? undefined : [workers.heapStart, ...cells],
     gaps: workers.heapGaps.all,
     store: workers.store && endOf(workers.store),
@@ -144,6 +148,7 @@ export function restore(
   const { workers, counters, foundStates, delayed } = parts;
   if (!isValid(parts, saved)) throw from.damaged("its search is stored in another form");
   Object.assign(counters, saved.counts);
+  restoreArms(parts, saved);
   if (!hasSameLayout(parts, saved)) return rebuild(parts, saved, from, relieveMemory);
   const take = (into: Uint8Array): void => from.take(into);
   for (const [at, list] of foundStates.lists.entries()) {
@@ -301,6 +306,12 @@ export function restoreCounters({ codes: [code], worker }: Workers, counted: Cou
     );
   }
   words.set(counted.excluded, code.excluded >>> 2);
+}
+
+/** Other code may have numbered the arms differently. Then all count as taken. */
+function restoreArms({ model, workers }: SearchParts, saved: SavedSearch): void {
+  const arms = armsIn(workers.worker.views.words, workers.codes[0] ?? {});
+  arms.set(joinArms(arms.length, [saved.code === fingerprint(model) ? saved.arms : undefined]));
 }
 
 const fingerprints = new WeakMap<CompiledModel, string>();

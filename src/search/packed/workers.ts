@@ -1,6 +1,7 @@
 import type { CompiledModel } from "../../engine/abi/abi.js";
 import { heap } from "../../engine/abi/heap-layout.js";
 import { createStore, type NodeStore, share } from "../../engine/abi/node-store.js";
+import { armsIn, joinArms } from "../../engine/arms.js";
 import { CELLS_END } from "../runtime/barrier.js";
 import { addressAfter, createMemory, type Loadable, MAX_PAGES, PAGE } from "../runtime/instance.js";
 import { type MoreThreads, Team, type Threads } from "../runtime/team.js";
@@ -251,7 +252,13 @@ export class Workers {
       tried: this.counters("tried", this.plan.transitions),
       evaluated: this.counters("evaluated", sites),
       witnessed: this.counters("witnessed", sites),
+      arms: this.arms(),
     };
+  }
+
+  arms(): readonly number[] {
+    const sets = this.codes.map((code) => armsIn(this.worker.views.words, code));
+    return joinArms(sets[0]?.length ?? 0, sets);
   }
 
   counters(which: "tried" | "evaluated" | "witnessed", count: number): Float64Array {

@@ -9,6 +9,7 @@ import type { AnySymbol, BindingSymbol, DefinitionSymbol, ProcessSymbol, Resolve
 import type * as ast from "../syntax/ast.js";
 import { variantsIn } from "../syntax/visit.js";
 import type { Type, TypedSpec, TypeVariable } from "../typing/typed-spec.js";
+import { ArmNumbers } from "./arms.js";
 import { ConstantError, evaluateBound } from "./bounds.js";
 import type { Evaluator } from "./interpreted-bounds.js";
 import type { SymbolicConstants } from "./symbolic-constants.js";
@@ -52,6 +53,7 @@ export class Context {
   readonly constants: ir.Constant[] = [];
   readonly definitions: ir.Definition[] = [];
   readonly sites: ir.Site[] = [];
+  readonly arms = new ArmNumbers();
   readonly slotOf = new Map<ast.VarDeclaration | ast.ChannelDeclaration, number>();
   readonly channelOf = new Map<ast.ChannelDeclaration, number>();
   readonly actionOf = new Map<ast.ActionDeclaration, number>();

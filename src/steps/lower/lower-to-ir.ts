@@ -151,6 +151,7 @@ function lowerSpec(
     constants: context.constants,
     definitions: context.definitions,
     sites: context.sites,
+    arms: context.arms.all,
     bindings: context.bindingCount,
     aliases: spec.declarations.flatMap((each) => (each.kind === "import" && each.alias ? [each.alias.text] : [])),
     tree: { spec, chosen, imported, files },

@@ -59,15 +59,18 @@ function lowerStatement(
     case "let":
       return { kind: "let", span, ...lowerLet(statement, context) };
     case "if": {
-      const branches = statement.branches.map(({ condition, body }) => ({
+      const branches = statement.branches.map(({ condition, body }, at, { length }) => ({
         condition: lowerValue(condition, context),
         then: inner(body),
+        marks: [context.arms.of(body, "if", condition), at + 1 < length ? [] : context.arms.of(statement.else, "else")],
       }));
       const last = statement.else === undefined ? [] : inner(statement.else);
       return branches.reduceRight<ir.Block>((rest, branch) => [{ kind: "if", span, ...branch, else: rest }], last);
     }
-    case "either":
-      return { kind: "either", span, branches: statement.branches.map(inner) };
+    case "either": {
+      const marks = statement.branches.map((body) => context.arms.of(body, "either"));
+      return { kind: "either", span, branches: statement.branches.map(inner), marks };
+    }
     case "pick":
       return { kind: "pick", span, binders: lowerBinders(statement.binders, context), body: inner(statement.body) };
     case "for":
@@ -77,7 +80,8 @@ function lowerStatement(
       // Every iteration reaches a label: one inside the body, or the loop's own, which is reached before each test.
       const own = ownLabel(block, index);
       const then = [...inner(statement.body), ...(own === undefined ? [] : [jumpTo(own)])];
-      return { kind: "if", span, condition, then, else: [] };
+      const marks = [context.arms.of(statement.body, "while", statement.condition)];
+      return { kind: "if", span, condition, then, else: [], marks };
     }
     case "send": {
       const { channel, key, message } = lowerMailbox(statement.channel, context);
@@ -91,7 +95,8 @@ function lowerStatement(
         pattern: lowerPattern(arm.pattern, context),
         body: inner(arm.body),
       }));
-      return { kind: "match", span, subject, arms };
+      const marks = statement.arms.map(({ body, pattern }) => context.arms.of(body, "match", pattern));
+      return { kind: "match", span, subject, arms, marks };
     }
     case "macro":
       return expandMacro(statement, context);

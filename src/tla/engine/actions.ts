@@ -1,6 +1,6 @@
 import { cover, type Span } from "../../base/source.js";
 import type { Transition } from "../../engine/transition-system.js";
-import type { Definition, ExprNode } from "../core.js";
+import type { Definition, Expr, ExprNode } from "../core.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
 import type { Behaviour } from "./behaviour.js";
 import { type Binding, calledDefinition, constantCases, isConstant, MAX_DEPTH, partOf } from "./terms.js";
@@ -27,6 +27,8 @@ export interface NamedAction {
   readonly bindings: readonly Binding[];
   /** The index of its disjunct in each `\/` since then. */
   readonly choices?: readonly number[];
+  /** Its disjunct in each `\/` from `Next` on, with the name of the action there. */
+  readonly disjuncts?: readonly { readonly fork: Expr; readonly index: number; readonly name: string }[] | undefined;
   /** The names of the instances around it: `Buffer!`. */
   readonly prefix: string;
   /** The definitions that were entered, outermost first. */
@@ -71,6 +73,11 @@ export function splitNext(
   return { transitions, instances };
 }
 
+/** Returns the numbers of the arms that contain an action. */
+export function armsAround({ disjuncts = [] }: NamedAction, { arms }: Evaluator): readonly number[] {
+  return disjuncts.flatMap(({ fork, index }) => arms.at(fork, index));
+}
+
 /** Returns the body of `\E m \in messages : Receive(m)`, for its name alone: its scope lacks the bound names. */
 function withoutExists(term: Term): Term {
   const { expr } = term;
@@ -86,10 +93,15 @@ export function wholeSpan(
 }
 
 function disjunctsOf(evaluator: Evaluator, action: NamedAction, room: number): readonly NamedAction[] | undefined {
-  const { term, bindings, choices = [] } = action;
+  const { term, bindings, choices = [], disjuncts = [], name } = action;
   const { expr } = term;
   if (expr.kind === "or")
-    return expr.items.map((item, at) => ({ ...action, term: partOf(term, item), choices: [...choices, at] }));
+    return expr.items.map((item, at) => ({
+      ...action,
+      term: partOf(term, item),
+      choices: [...choices, at],
+      disjuncts: [...disjuncts, { fork: expr, index: at, name }],
+    }));
   if (expr.kind === "exists") {
     const cases = constantCases(evaluator, term, room + 1) ?? [];
     if (cases.length === 0 || cases.length > room) return undefined;
@@ -126,6 +138,7 @@ export function named(action: NamedAction): NamedAction {
     definition,
     call: term.expr,
     outer: action,
+    disjuncts: action.disjuncts,
     doc,
     arguments: values,
     bindings: [],

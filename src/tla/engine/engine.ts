@@ -1,10 +1,11 @@
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
-import type { Engine } from "../../engine/engine.js";
+import type { Counters, Engine } from "../../engine/engine.js";
 import type { CheckResult, Explanation } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import { fromDatum, toDatum, ValueError } from "../values/index.js";
+import { findUntakenArms } from "./arms/untaken.js";
 import { callsOf } from "./calls.js";
 import { checkPostconditions } from "./conditions.js";
 import { explainConjuncts } from "./explain/predicate.js";
@@ -64,11 +65,13 @@ export function engineOf(
         ...engine,
         model: { ...model, machine: checked } as TlaModel,
         system: new TlaSystem(checked, invariants, stepInvariants),
+        counters: countersOf(checked),
         watch: (counters) => {
           for (const { effects } of [machine, checked]) effects.watch(counters);
         },
       })),
-    counters: { tried: machine.transitions.map(() => 1), evaluated: [], witnessed: [] },
+    counters: countersOf(machine),
+    untakenArms: (taken) => findUntakenArms(model, taken),
     watch: (counters) => machine.effects.watch(counters),
     setReplaying: (isOn) => {
       machine.effects.isReplaying = isOn;
@@ -78,6 +81,10 @@ export function engineOf(
     identity: () => fingerprintOf(machine),
   };
   return engine;
+}
+
+function countersOf({ transitions, evaluator }: Machine): Counters {
+  return { tried: transitions.map(() => 1), evaluated: [], witnessed: [], arms: evaluator.arms.taken };
 }
 
 /** Explains a claim that is no `liveness`, in a state or on a step. */

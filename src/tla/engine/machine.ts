@@ -4,7 +4,7 @@ import type { Named, Spec } from "../core.js";
 import { type AsymmetryWatch, Evaluator, Level, type Term, type WholeAction } from "../evaluate/index.js";
 import { DisabledActions } from "../memo/index.js";
 import { type Heap, show } from "../values/index.js";
-import { type ActionInstance, splitNext } from "./actions.js";
+import { type ActionInstance, armsAround, splitNext } from "./actions.js";
 import { type Behaviour, behaviourOf } from "./behaviour.js";
 import { claimsOf, type TlaClaim } from "./claims.js";
 import { Effects } from "./effects.js";
@@ -122,7 +122,9 @@ export class Machine {
 
   /** Enumerates the successors of `now`, without regard to any constraint. Returns false if the visitor stopped. */
   successors(visitor: BranchVisitor): boolean {
-    this.#actions ??= this.instances.map(({ term }) => this.evaluator.action(term, this.#emit));
+    this.#actions ??= this.instances.map((each) =>
+      this.evaluator.action(each.term, this.#emit, armsAround(each, this.evaluator)),
+    );
     const actions = this.#actions;
     this.#visitor = visitor;
     this.effects.beginState();

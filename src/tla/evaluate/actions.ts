@@ -1,5 +1,6 @@
 import { Site } from "../memo/index.js";
 import { UNSET, type Value } from "../values/index.js";
+import type { Arms } from "./arms.js";
 import { assignment, equation, guard, keep, partAssignment, targetOf } from "./assignments.js";
 import { enumerated, loop, loops } from "./binders.js";
 import { type Compile, truth, value } from "./compile.js";
@@ -31,6 +32,8 @@ export interface Goal {
   /** Defined where an action can be a site: no variable has a value yet, and the rest is the same on each call. */
   readonly fresh?: Fresh | undefined;
   readonly trail?: Trail | undefined;
+  /** Defined if a solution is a step of `Next`. */
+  readonly arms?: Arms | undefined;
 }
 
 export interface Fresh {
@@ -53,7 +56,10 @@ export function action(term: Term, context: Context, outer: Goal, rest: Step): S
   const isGuard = run.analysis.facts(term).level < goal.level;
   if (isGuard && (!goal.countsWitnesses || isRecursiveCall(term, run))) return asGuard();
   const compile: Compile<boolean> = (inner, deeper) => action(inner, deeper, goal, rest);
-  const branching = (branches: Step): Step => unlessSolved(branches, deferred(asGuard), goal);
+  const arms = isGuard ? undefined : goal.arms;
+  const asArm = (code: Step, index: number): Step => arms?.marking(arms.at(expr, index), code) ?? code;
+  const asTest = (): Step => arms?.marking(arms.inside(term, run), asGuard()) ?? asGuard();
+  const branching = (branches: Step): Step => unlessSolved(branches, deferred(asTest), goal);
   switch (expr.kind) {
     case "and": {
       const first = expr.items.findIndex((item) => run.analysis.facts(part(term, item)).level >= goal.level);
@@ -61,14 +67,14 @@ export function action(term: Term, context: Context, outer: Goal, rest: Step): S
       return expr.items.reduceRight((later, item, at) => action(part(term, item), context, goalAt(at), later), rest);
     }
     case "or":
-      return branching(each(expr.items.map((item) => keptAction(part(term, item), context, goal, rest))));
+      return branching(each(expr.items.map((item) => keptAction(part(term, item), context, goal, rest)).map(asArm)));
     case "exists":
       return branching(exists({ expr, scope }, context, goal, rest));
     case "forall":
       return branching(forall({ expr, scope }, context, { ...goal, fresh: undefined }, rest));
     case "if":
     case "case":
-      return conditional({ expr, scope } as TermOf<"if">, context, compile);
+      return conditional({ expr, scope } as TermOf<"if">, context, compile, asArm);
     case "box": {
       const stutters = keep(part(term, expr.subscript), context, goal, rest);
       return branching(each([compile(part(term, expr.action), context), stutters]));

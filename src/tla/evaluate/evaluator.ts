@@ -6,7 +6,8 @@ import type { Declaration, Expr, Spec } from "../core.js";
 import type { Hooks } from "../library/index.js";
 import { Branches, Memo, Patches, Site } from "../memo/index.js";
 import { type Heap, UNSET, type Value } from "../values/index.js";
-import { action, MISS_COST } from "./actions.js";
+import { action, type Goal, MISS_COST } from "./actions.js";
+import { Arms } from "./arms.js";
 import type { AsymmetryWatch } from "./asymmetry.js";
 import { loops } from "./binders.js";
 import { traverse } from "./children.js";
@@ -67,6 +68,7 @@ export class Evaluator {
   readonly #plain: Start;
   readonly #kept: Start | undefined;
   readonly #solved: StateCells | undefined;
+  #arms: Arms | undefined;
 
   constructor(
     readonly spec: Spec,
@@ -110,6 +112,11 @@ export class Evaluator {
     const given = { id: 3, values: this.next, probes: memo.variablesOf(this.next) };
     this.#kept = { run: this.#run, memo: { memo, patcher, branches }, now, next: given };
     this.#solved = { id: 4, values: this.next, base: now, patches: branches.patches };
+  }
+
+  get arms(): Arms {
+    this.#arms ??= new Arms(this.spec);
+    return this.#arms;
   }
 
   /** Returns an expression of the root module as a term. */
@@ -249,9 +256,12 @@ export class Evaluator {
     return this.#solver(terms, this.#now, Level.state, emit);
   }
 
-  action(term: Term, emit: Step): WholeAction {
+  /** @param around the arms of `Next` that contain the term */
+  action(term: Term, emit: Step, around: readonly number[] = []): WholeAction {
+    const { arms } = this;
     const [kept, state] = [this.#kept, this.#solved];
-    const plain = (each: Step): Step => this.#solver([term], this.#next, Level.action, each);
+    const plain = (each: Step): Step =>
+      arms.marking(around, this.#solver([term], this.#next, Level.action, each, { arms }));
     if (kept?.memo === undefined || state === undefined || this.hasEffect(term) || this.level(term) < Level.action) {
       return new WholeAction(emit, plain);
     }
@@ -261,20 +271,21 @@ export class Evaluator {
     const compile = (count: Step): Step => {
       const complete = (): boolean => {
         for (let at = 0; at < next.length; at++) if (next[at] === UNSET) throw this.#unassigned(term, state);
+        arms.successors += 1;
         if (!memo.isOn) return count();
         branches.collect();
         return true;
       };
       const fresh = { inputs: [], outer: site, emit: count };
-      const goal = { state, level: Level.action, countsWitnesses: this.#run.countsWitnesses, fresh };
-      return deferred(() => action(term, contextOf({ ...kept, next: state }), goal, complete));
+      const goal = { state, level: Level.action, countsWitnesses: this.#run.countsWitnesses, fresh, arms };
+      return deferred(() => arms.marking(around, action(term, contextOf({ ...kept, next: state }), goal, complete)));
     };
     return new WholeAction(emit, plain, { branches, site, compile });
   }
 
   /** Like `initial`, for an action and `next`. While `emit` runs, the trail has what the branch has entered. */
   recordingAction(term: Term, trail: Trail, emit: Step): Step {
-    return this.#solver([term], this.#next, Level.action, emit, trail);
+    return this.#solver([term], this.#next, Level.action, emit, { trail });
   }
 
   /** Code that keeps results can meet errors in another order, so the plain code decides after an error. */
@@ -294,14 +305,21 @@ export class Evaluator {
     };
   }
 
-  #solver(terms: readonly Term[], state: StateCells, level: Level, emit: Step, trail?: Trail): Step {
+  #solver(
+    terms: readonly Term[],
+    state: StateCells,
+    level: Level,
+    emit: Step,
+    { trail, arms }: Pick<Goal, "trail" | "arms"> = {},
+  ): Step {
     const { values } = state;
     const last = terms.at(-1) ?? this.term({ kind: "boolean", value: true, span: { start: 0, end: 0 } });
     const complete = (): boolean => {
       for (let at = 0; at < values.length; at++) if (values[at] === UNSET) throw this.#unassigned(last, state);
+      if (arms !== undefined) arms.successors += 1;
       return emit();
     };
-    const goal = { state, level, countsWitnesses: this.#run.countsWitnesses, trail };
+    const goal = { state, level, countsWitnesses: this.#run.countsWitnesses, trail, arms };
     const code = this.#compiled(last, (context) =>
       terms.reduceRight((rest, term) => action(term, context, goal, rest), complete),
     );

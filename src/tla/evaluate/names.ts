@@ -194,17 +194,22 @@ export function underPrime<T>(term: Term, operand: Expr, context: Context, compi
   return compile(part(term, operand), inner);
 }
 
-/** Compiles `IF` or `CASE`. The first true guard decides. */
-export function conditional<T>(term: TermOf<"if"> | TermOf<"case">, context: Context, compile: Compile<T>): () => T {
+/** Compiles `IF` or `CASE`. The first true guard decides. `wrap` receives the code of each arm. */
+export function conditional<T>(
+  term: TermOf<"if"> | TermOf<"case">,
+  context: Context,
+  compile: Compile<T>,
+  wrap: (code: () => T, index: number) => () => T = (code) => code,
+): () => T {
   const { expr } = term;
   const arms = expr.kind === "if" ? [{ guard: expr.condition, value: expr.then }] : expr.arms;
   const last = expr.kind === "if" ? expr.else : expr.other;
   const other = last
-    ? compile(part(term, last), context)
+    ? wrap(compile(part(term, last), context), arms.length)
     : failing("match", expr.span, "no guard of this `CASE` is true; add an arm, or `[] OTHER -> …`");
-  return arms.reduceRight<() => T>((otherwise, arm) => {
+  return arms.reduceRight<() => T>((otherwise, arm, index) => {
     const guard = truth(part(term, arm.guard), context);
-    const then = compile(part(term, arm.value), context);
+    const then = wrap(compile(part(term, arm.value), context), index);
     return () => (guard() ? then() : otherwise());
   }, other);
 }

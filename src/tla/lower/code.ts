@@ -3,6 +3,7 @@ import { Unsupported } from "../../engine/abi/unsupported.js";
 import { type Layout, layoutOf } from "../../typed/compiler/layout/state-layout.js";
 import type { Action, Claim, Expr, Model } from "../../typed/ir/ir.js";
 import type { Program } from "../../typed/program/program.js";
+import { armsAround } from "../engine/actions.js";
 import type { Machine } from "../engine/machine.js";
 import type { Term } from "../evaluate/index.js";
 import type { Table } from "./actions/loops.js";
@@ -43,9 +44,9 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
   };
   const tables: Table[] = [];
   const sizes: number[] = [];
-  const actions = machine.instances.map(({ term }): Action => {
+  const actions = machine.instances.map((instance): Action => {
     const before = writer.size;
-    const body = blockOf(spec.action(term), writer, tables);
+    const body = blockOf(spec.action(instance.term, armsAround(instance, machine.evaluator)), writer, tables);
     sizes.push(writer.size - before);
     return { ...UNNAMED, says: undefined, fairness: "none", parameters: [], body };
   });

@@ -83,9 +83,12 @@ function writeSearch(
       : checkStep;
   const ofStates = [...model.claims.filter(({ kind }) => kind === "invariant"), ...model.constraints];
   const predicates = ofStates.map(({ predicate }) => present(predicate));
+  const words = lowered.machine.evaluator.arms.taken.length;
+  const arms = { address: context.allocate(4 * words), words };
   return {
     initial: writeInitial(table, context, representative),
-    expand: writeExpand(lowered, context, { beforeEmit }),
+    expand: writeExpand(lowered, context, { beforeEmit, arms: arms.address }),
+    arms,
     checkState: writeCheckState(claims, evaluation),
     checkedBits: predicateMask(predicates, context),
     mayTerminate: writeMayTerminate(evaluation),

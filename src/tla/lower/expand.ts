@@ -10,6 +10,8 @@ import type { Callee } from "../../wasm/function-builder.js";
 import type { LoweredCode } from "./code.js";
 
 export interface ExpandHooks {
+  /** See `Branch.arms`. */
+  readonly arms?: number;
   /** Returns the function that receives the frame of each successor. The expanded state is in the first frame. */
   readonly beforeEmit?: (transition: number, instance: number) => Callee | undefined;
 }
@@ -57,7 +59,7 @@ function writeInstances(
   instances: readonly number[],
   { machine }: LoweredCode,
   context: ModuleContext,
-  { beforeEmit }: ExpandHooks,
+  { beforeEmit, arms }: ExpandHooks,
 ): Callee {
   const defined = context.function([], ["i32"]);
   const f = new FunctionContext(context, defined.code, undefined);
@@ -66,8 +68,10 @@ function writeInstances(
     const { transition } = present(machine.instances[instance]);
     const { body } = present(context.model.actions[instance]);
     context.profiling?.countTried(f.code, transition);
-    writeAlternative(f, { transition, running: undefined, checkStep: beforeEmit?.(transition, instance) }, (branch) =>
-      onCopy(f, () => writeStatements(body, f, branch, endBranch)),
+    writeAlternative(
+      f,
+      { transition, running: undefined, arms, checkStep: beforeEmit?.(transition, instance) },
+      (branch) => onCopy(f, () => writeStatements(body, f, branch, endBranch)),
     );
   }
   f.code.i32(0);

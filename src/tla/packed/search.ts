@@ -8,9 +8,11 @@ import {
   STEP_INVARIANT,
   TRUE,
 } from "../../engine/abi/abi.js";
+import { armsIn, joinArms } from "../../engine/arms.js";
 import { checksumOf } from "../../search/storage/checksum.js";
 import { fingerprintOf } from "../engine/fingerprint.js";
 import type { Predicate } from "../engine/machine.js";
+import { Arms } from "../evaluate/arms.js";
 import { recording } from "./graph.js";
 import type { Host, Operation } from "./host.js";
 import { layoutOf, storageOf } from "./layout.js";
@@ -28,7 +30,7 @@ export interface SearchedParts {
   readonly isProfiled: boolean;
 }
 
-type Addresses = Pick<EmittedFunctions, "tried" | "undecided" | "excluded" | "moved" | "profile">;
+type Addresses = Pick<EmittedFunctions, "tried" | "arms" | "undecided" | "excluded" | "moved" | "profile">;
 
 /** Greater than any state number. */
 const NO_STATE = 0xffffffff;
@@ -72,12 +74,14 @@ function writeSearch(target: EmitTarget, packed: PackedSpec, parts: SearchedPart
   initialized(encoder.encode(checksumOf(encoder.encode(identity))));
   const counts = [...spec.constraints, ...spec.actionConstraints].flatMap(() => [0, NO_STATE]);
   const rows = stubs.allocate((transitions + 1) * COST_ROW_BYTES);
+  const words = new Arms(spec).taken.length;
   const addresses: Addresses = {
     tried: stubs.allocate(4 * transitions),
     undecided: initialized(new Uint8Array(invariants.length + stepInvariants.length).fill(1)),
     excluded: initialized(new Uint8Array(Uint32Array.from(counts).buffer)),
     moved: isReduced ? stubs.allocate(transitions) : undefined,
     profile: host.now && rows,
+    arms: { address: stubs.allocate(4 * words), words },
   };
   return {
     initial: stubs.define(0, "none"),
@@ -116,6 +120,8 @@ function expansion(host: Host, parameters: SearchedParts & Addresses): Operation
   };
   const visitor = host.visitor(claims.length > 0 || moved !== undefined ? onStep : undefined);
   const run = profile === undefined ? () => machine.successors(visitor) : profiled(host, visitor, profile);
+  const { arms } = machine.evaluator;
+  let copiedChanges = 0;
   let isFirst = true;
   let record: (() => void) | undefined;
   let agrees: ((number: number) => boolean) | undefined;
@@ -133,6 +139,11 @@ function expansion(host: Host, parameters: SearchedParts & Addresses): Operation
       record ??= recording(host, recorder, onStep);
       record();
     } else run();
+    if (copiedChanges !== arms.changes) {
+      const shared = armsIn(views.words, parameters);
+      shared.set(joinArms(shared.length, [shared, arms.taken]));
+      copiedChanges = arms.changes;
+    }
     return 0;
   };
 }

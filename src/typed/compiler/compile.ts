@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type { CompiledModel, EmittedFunctions } from "../../engine/abi/abi.js";
+import { wordsFor } from "../../engine/arms.js";
 import type { CompileModelOptions } from "../../engine/language.js";
 import type { ExprAtom, ExprPart, RefinedModel } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
@@ -78,6 +79,8 @@ function emitFunctions(
   const { constraints } = context.model;
   const evaluation = allocateEvaluation(context, claimIndices);
   const tried = context.allocate(transitions * 4);
+  const words = wordsFor(context.model.arms?.length ?? 0);
+  const arms = { address: context.allocate(4 * words), words };
   const stepCheck = writeCheckStep(claimIndices, evaluation);
   const claims = [...claimIndices.invariants, ...claimIndices.reachables].map((at) =>
     present(context.model.claims[at]),
@@ -88,6 +91,7 @@ function emitFunctions(
       context,
       frames: context.frames,
       tried,
+      arms: arms.address,
       sleepSets,
       checkStep: stepCheck?.checkStep,
     }),
@@ -103,6 +107,7 @@ function emitFunctions(
     ...functions,
     end: context.end,
     tried,
+    arms,
     ...counting,
     undecided: evaluation.undecided,
     excluded,

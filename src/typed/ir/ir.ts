@@ -268,6 +268,8 @@ export interface Model {
   readonly symmetric: readonly string[];
   /** Implications and quantifiers of claims, by site number. */
   readonly sites: readonly Site[];
+  /** By number: see engine/arms.ts. */
+  readonly arms?: readonly WrittenArm[];
   /** The greatest binding number plus one. */
   readonly bindings: number;
   /** The names under which files are imported: `Q` of `Q.yes`. */
@@ -296,6 +298,17 @@ export type Block = readonly Statement[];
 /** The statements that a branch reached, and the blocks that it entered. */
 export type Executed = Statement | Block;
 
+export interface WrittenArm {
+  readonly kind: "if" | "else" | "while" | "either" | "match";
+  /** Its condition or pattern, or else its block. */
+  readonly span: Span;
+}
+
+export interface Forking {
+  /** For each block of the statement, the numbers of the arms that it stands for. */
+  readonly marks?: readonly (readonly number[])[];
+}
+
 export interface StatementOf {
   /**
    * `variables[slot]` at the path := value. The value is already `check`ed. A path through a missing key is a fault.
@@ -305,12 +318,15 @@ export interface StatementOf {
   assert: { readonly condition: Expr };
   /** `isParameter`: binds a parameter of a macro or the name of a `for`, which a trace does not list. */
   let: { readonly pattern: Pattern; readonly value: Expr; readonly isParameter?: boolean };
-  if: { readonly condition: Expr; readonly then: Block; readonly else: Block };
-  either: { readonly branches: readonly Block[] };
+  if: Forking & { readonly condition: Expr; readonly then: Block; readonly else: Block };
+  either: Forking & { readonly branches: readonly Block[] };
   /** One branch for each choice of all binders. Later statements of the surrounding block follow each branch. */
   pick: { readonly binders: readonly Binder[]; readonly body: Block };
   for: { readonly binders: readonly Binder[]; readonly body: Block };
-  match: { readonly subject: Expr; readonly arms: readonly { readonly pattern: Pattern; readonly body: Block }[] };
+  match: Forking & {
+    readonly subject: Expr;
+    readonly arms: readonly { readonly pattern: Pattern; readonly body: Block }[];
+  };
   send: { readonly channel: number; readonly key: Expr | undefined; readonly message: Expr };
   receive: { readonly channel: number; readonly key: Expr | undefined; readonly pattern: Pattern };
   /** Ends the step with the running process at this label, an index into `Process.labels`. */

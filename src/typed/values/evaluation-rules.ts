@@ -79,6 +79,10 @@ export function summaryOf(expr: Expr, model: Model): Summary {
   return cached(summaries, expr, () => summarise(expr, model));
 }
 
+export function isLoop(expr: Expr): boolean {
+  return LOOPS.has(expr.kind) || (expr.kind === "builtin" && ["powerset", "sum"].includes(expr.name));
+}
+
 function summarise(expr: Expr, model: Model): Summary {
   const called = expr.kind === "call" ? present(model.definitions[expr.definition]) : undefined;
   const parts = childrenOf(expr).map((child) => summaryOf(child, model));
@@ -87,7 +91,6 @@ function summarise(expr: Expr, model: Model): Summary {
   const level = ownLevelOf(expr);
   const isFlexible = level === "state" || level === "step" || parts.some((part) => part.isFlexible);
   const isTemporal = level === "temporal" || parts.some((part) => part.isTemporal);
-  const isLoop = LOOPS.has(expr.kind) || (expr.kind === "builtin" && ["powerset", "sum"].includes(expr.name));
   const free = new Set(parts.flatMap((part) => [...(part.free ?? [])]));
   if (expr.kind === "binding") free.add(expr.binding.number);
   for (const { number } of called?.parameters ?? namesBoundBy(expr)) free.delete(number);
@@ -96,7 +99,7 @@ function summarise(expr: Expr, model: Model): Summary {
     isTemporal,
     isStep: level === "step" || parts.some((part) => part.isStep),
     free: isFlexible || isTemporal ? undefined : free.size === 0 ? NONE : free,
-    nodes: parts.reduce((sum, part) => sum + part.nodes, isLoop ? 1 + LOOP_NODES : 1),
+    nodes: parts.reduce((sum, part) => sum + part.nodes, isLoop(expr) ? 1 + LOOP_NODES : 1),
     hasSites: ("site" in expr && expr.site !== undefined) || parts.some((part) => part.hasSites),
     hasRecursion: parts.some((part) => part.hasRecursion),
   };

@@ -1,6 +1,7 @@
 import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import { insideEnabled } from "../../evaluate/actions.js";
+import type { Arms } from "../../evaluate/arms.js";
 import { targetOf } from "../../evaluate/assignments.js";
 import type { Context } from "../../evaluate/context.js";
 import { formulaOf } from "../../evaluate/functions.js";
@@ -32,6 +33,8 @@ export interface SolverOptions {
   readonly countsWitnesses: boolean;
   /** True if a choice outside guards may become a loop. */
   readonly hasLoops?: boolean;
+  /** See `Goal.arms`. */
+  readonly arms?: Arms;
   /** See `SavedShapes.depth`. */
   readonly depth: number;
 }
@@ -48,6 +51,8 @@ export function enabled(term: Term, frame: Frame, options: SolverOptions): Node 
 }
 
 export class Solver {
+  /** The arms of the branch that is being unrolled. */
+  readonly entered: (readonly number[])[] = [];
   /** What is known in the branch that is being unrolled. */
   #path = ALWAYS;
   /** The paths at the recursive calls in that branch. */
@@ -126,22 +131,31 @@ export class Solver {
       (inner: Term["expr"], later = rest): Rest =>
       (at) =>
         this.#action(part(term, inner), at, later);
-    if (BRANCHING.has(expr.kind) && isSolved(frame)) return this.#guard(term, frame, rest);
+    const arm = (inner: Term["expr"], index: number): Rest =>
+      this.#marking(term, (arms) => arms.at(expr, index), of(inner));
+    if (BRANCHING.has(expr.kind) && isSolved(frame))
+      return this.#guard(
+        term,
+        frame,
+        this.#marking(term, (arms) => arms.inside(term, context.run), rest),
+      );
     switch (expr.kind) {
       case "and":
         return expr.items.reduceRight((later, item) => of(item, later), rest)(frame);
       case "or":
-        return either(expr.items.map((item) => of(item)(frame)));
+        return either(expr.items.map((item, index) => arm(item, index)(frame)));
       case "exists":
         return this.#exists({ expr, scope }, frame, rest);
       case "forall":
         return this.#forall({ expr, scope }, frame, rest);
       case "if":
-        return this.#guard(part(term, expr.condition), frame, of(expr.then), of(expr.else));
+        return this.#guard(part(term, expr.condition), frame, arm(expr.then, 0), arm(expr.else, 1));
       case "case":
         return expr.arms.reduceRight<Rest>(
-          (otherwise, arm) => (at) => this.#guard(part(term, arm.guard), at, of(arm.value), otherwise),
-          expr.other === undefined ? () => FAILED : of(expr.other),
+          (otherwise, { guard, value }, index) =>
+            (at) =>
+              this.#guard(part(term, guard), at, arm(value, index), otherwise),
+          expr.other === undefined ? () => FAILED : arm(expr.other, expr.arms.length),
         )(frame);
       case "box":
         return either([of(expr.action)(frame), this.#keep(part(term, expr.subscript), frame, rest)]);
@@ -160,6 +174,17 @@ export class Solver {
       default:
         return this.#named(term, frame, rest);
     }
+  }
+
+  #marking(fork: Term, select: (arms: Arms) => readonly number[], rest: Rest): Rest {
+    const { arms } = this.options;
+    if (arms === undefined || this.#isGuard(fork)) return rest;
+    return (frame) => {
+      this.entered.push(select(arms));
+      const step = rest(frame);
+      this.entered.pop();
+      return step;
+    };
   }
 
   #named(term: Term, frame: Frame, rest: Rest): Step {

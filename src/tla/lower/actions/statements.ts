@@ -24,6 +24,10 @@ export function blockOf(step: Step, writer: Writer, tables: Table[], outer: Name
     const exprs = writeAll(failure, rootsOf(each));
     switch (each.kind) {
       case "end":
+        if (each.arms?.length) {
+          const condition: Expr = { kind: "literal", type: { kind: "bool" }, span, value: true };
+          block.push({ kind: "if", span, condition, then: [], else: [], marks: [each.arms] });
+        }
         return block.push(...assignments([...each.writes], exprs, writer));
       case "either":
         if (each === BLOCKED) return block.push({ kind: "when", span, condition: write(NEVER) });

@@ -18,7 +18,7 @@ import type { Picked } from "./picks.js";
 
 /** The branches of an action, in order. All nodes read the state before the step. */
 export type Step =
-  | { readonly kind: "end"; readonly writes: ReadonlyMap<Cell, Node> }
+  | { readonly kind: "end"; readonly writes: ReadonlyMap<Cell, Node>; readonly arms?: readonly number[] }
   | { readonly kind: "either"; readonly branches: readonly Step[] }
   | { readonly kind: "if"; readonly condition: Node; readonly yes: Step; readonly no: Step }
   | { readonly kind: "fail"; readonly condition: Node; readonly rest: Step }

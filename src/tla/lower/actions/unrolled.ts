@@ -54,14 +54,14 @@ export class UnrolledSpec {
     this.#options = { expressions, depth, countsWitnesses: options.countsWitnesses === true };
   }
 
-  /** Unrolls one of `Machine.instances`. */
-  action(term: Term): Step {
-    const solver = new Solver({ ...this.#options, hasLoops: true });
+  /** Unrolls one of `Machine.instances`, which is inside the arms `around`. */
+  action(term: Term, around: readonly number[] = []): Step {
+    const solver = new Solver({ ...this.#options, hasLoops: true, arms: this.machine.evaluator.arms });
     const end = (frame: Frame): Step =>
       solver.after(
         frame,
         () => this.#writesOf(frame),
-        (writes) => ({ kind: "end", writes }),
+        (writes) => ({ kind: "end", writes, arms: [...around, ...solver.entered.flat()] }),
       );
     return withSpan(term.expr.span, () => solver.solve(term, this.#frame.now, end));
   }

@@ -4,6 +4,7 @@ import type { Process } from "../../ir/ir.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { discardAll } from "../values/heap-nodes.js";
+import { commitArms, copyArms } from "./arms.js";
 import { pushPacked } from "./pack-states.js";
 
 /*
@@ -22,6 +23,8 @@ export interface Branch {
   readonly next: Label;
   /** Checks the step to the successor in a frame: see compiler/invariants.ts. */
   readonly checkStep?: Callee | undefined;
+  /** Address of `Counters.arms`, if they are counted. */
+  readonly arms?: number | undefined;
   /** The process that takes the step. Its parameter is a bound name. */
   readonly running: Process | undefined;
 }
@@ -35,7 +38,12 @@ export function writeAlternative(
   const { code, context } = f;
   code.block("none", (next) => {
     code.block("none", (fault) => {
-      f.catching(fault, () => f.scoped(() => body({ ...branch, next })));
+      f.catching(fault, () =>
+        f.scoped(() => {
+          copyArms(f);
+          body({ ...branch, next });
+        }),
+      );
       code.br(next);
     });
     if (branch.transition === undefined) {
@@ -70,12 +78,13 @@ export function onCopy(f: FunctionContext, body: () => void): void {
 }
 
 /** Emits the successor in the frame. */
-export function endBranch(f: FunctionContext, { transition, next, checkStep, target }: Branch): void {
+export function endBranch(f: FunctionContext, { transition, next, checkStep, target, arms }: Branch): void {
   if (target !== undefined) f.code.i32(f.frame).call(defineDiffers(f.context, target)).brIf(next);
   if (transition === undefined) {
     f.code.i32(1).op("return");
     return;
   }
+  commitArms(arms, f);
   if (transition >= 0) f.context.profiling?.countTaken(f.code, transition);
   if (f.context.symmetry !== undefined && transition >= 0) noteOrbitChange(f, transition);
   if (checkStep !== undefined) f.code.i32(f.frame).call(checkStep);

@@ -15,6 +15,7 @@ import { matchArms } from "../expressions/patterns.js";
 import { element, fill, itemIn, newPlace, type Place, pushBuilt, read, unwrap, write } from "../values/places.js";
 import { replaceInNode, type SequenceView, viewOf } from "../values/sequences.js";
 import { copyValue, writeValue } from "../values/sparse-maps.js";
+import { enterArm } from "./arms.js";
 import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
 import { receive, send } from "./channels.js";
 import { writeBranchingLoop } from "./for-with-choices.js";
@@ -104,6 +105,7 @@ function writeDeterministic(statement: Statement, f: FunctionContext, branch: Br
     case "match":
       code.block("none", (out) =>
         matchArms(statement, f, (arm) => {
+          enterArm(statement, statement.arms.indexOf(arm), branch.arms, f);
           writeStatements(arm.body, f, branch, fallThrough);
           code.br(out);
         }),
@@ -125,13 +127,15 @@ function writeDeterministic(statement: Statement, f: FunctionContext, branch: Br
 
 function writeIf(statement: StatementNode<"if">, f: FunctionContext, branch: Branch, after: Continuation): void {
   const { code } = f;
-  const hasElse = statement.else.length > 0 || after !== fallThrough;
+  const hasElse = statement.else.length > 0 || Boolean(statement.marks?.[1]?.length) || after !== fallThrough;
   code.block("none", (end) => {
     code.block("none", (onFalse) => {
       f.scoped(() => branchIf(false, statement.condition, hasElse ? onFalse : end, f));
+      enterArm(statement, 0, branch.arms, f);
       writeStatements(statement.then, f, branch, after);
       code.br(end);
     });
+    enterArm(statement, 1, branch.arms, f);
     writeStatements(statement.else, f, branch, after);
   });
 }
@@ -144,13 +148,17 @@ function writeBranching(statement: Statement, f: FunctionContext, branch: Branch
       return;
     case "match":
       matchArms(statement, f, (arm) => {
+        enterArm(statement, statement.arms.indexOf(arm), branch.arms, f);
         writeStatements(arm.body, f, branch, after);
         code.br(branch.next);
       });
       return;
     case "either":
-      for (const body of statement.branches) {
-        writeAlternative(f, branch, (inner) => onCopy(f, () => writeStatements(body, f, inner, after)));
+      for (const [index, body] of statement.branches.entries()) {
+        writeAlternative(f, branch, (inner) => {
+          enterArm(statement, index, branch.arms, f);
+          onCopy(f, () => writeStatements(body, f, inner, after));
+        });
       }
       return;
     case "pick":

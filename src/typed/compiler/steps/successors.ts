@@ -14,6 +14,7 @@ import { pushConstant } from "../values/constants.js";
 import { read } from "../values/places.js";
 import type { SequenceView } from "../values/sequences.js";
 import type { Actors } from "./actor-numbers.js";
+import { deferArms } from "./arms.js";
 import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
 import { ifDistinct, mailboxAt, removeMessage } from "./channels.js";
 import { cacheableMembers } from "./footprint-masks.js";
@@ -28,6 +29,8 @@ export interface StepContext {
   readonly frames: Frames;
   /** Address of a counter for each transition. Undefined for `enabled`, which emits nothing. */
   readonly tried: number | undefined;
+  /** See `Branch.arms`. */
+  readonly arms?: number | undefined;
   /** See `Branch.checkStep`. */
   readonly checkStep?: Callee | undefined;
   /** True if an error ends `enabled`, which then fails with it. */
@@ -152,10 +155,10 @@ function countTried(transition: number, { tried }: StepContext, f: FunctionConte
 
 function branchOf(
   transition: number,
-  { tried, isStrict, checkStep, target }: StepContext,
+  { tried, isStrict, checkStep, target, arms }: StepContext,
   running: Process | undefined,
 ): Omit<Branch, "next"> {
-  return { transition: tried === undefined ? undefined : transition, running, isStrict, checkStep, target };
+  return { transition: tried === undefined ? undefined : transition, running, isStrict, checkStep, target, arms };
 }
 
 /** Returns a function that executes the branches of an action. Its parameters are the wanted arguments, if any. */
@@ -177,6 +180,7 @@ export function writeAction(
   const visit = (branch: Branch, chosen: readonly Choice[]): void => {
     countTried(transition, stepContext, f);
     stepContext.actors?.setAction(index, chosen, f);
+    deferArms(body, branch.arms, f);
     onCopy(f, () => writeStatements(body, f, branch, endBranch));
   };
   writeAlternative(f, branchOf(transition, stepContext, undefined), (branch) =>
@@ -306,9 +310,11 @@ function writeLabel(
     if (member !== undefined) f.bindConstant(parameter, keys, member);
     else f.bind(parameter, keys, present(defined.code.parameters[0]));
   }
+  const { body } = present(process.labels[label]);
+  deferArms(body, stepContext.arms, f);
   countTried(transition, stepContext, f);
   writeAlternative(f, branchOf(transition, stepContext, process), (branch) =>
-    onCopy(f, () => writeStatements(present(process.labels[label]).body, f, branch, endBranch)),
+    onCopy(f, () => writeStatements(body, f, branch, endBranch)),
   );
   f.code.i32(0);
   return defined;

@@ -36,6 +36,8 @@ export type BlockingPoint =
 export interface BranchVisitor {
   /** Undefined in actions and in `init`. */
   readonly running?: RunningProcess | undefined;
+  /** If defined, it holds the arms that the current branch has entered. */
+  readonly arms?: number[] | undefined;
   /** Called before the branches for one choice of parameters, one member or one message are enumerated. */
   tried?(): void;
   /** Called at the end of a branch. Returns false to stop the enumeration, as `fault` does. */
@@ -52,10 +54,12 @@ export function reportBlocked(point: BlockingPoint, frame: Frame, visitor: Branc
 
 /** Runs all branches that begin here. Returns false if the visitor stopped. */
 export function exploreBranches(start: Frame, visitor: BranchVisitor, run: () => Progress): boolean {
-  const open = [{ frame: start, alternatives: [{ frame: start, run }].values() as Iterator<Alternative> }];
+  const { arms = [] } = visitor;
+  const open = [{ frame: start, entered: 0, alternatives: [{ frame: start, run }].values() as Iterator<Alternative> }];
   for (let choice = open.at(-1); choice !== undefined; choice = open.at(-1)) {
     let { frame } = choice;
     let progress: Progress = true;
+    while (arms.length > choice.entered) arms.pop();
     try {
       const { done, value } = choice.alternatives.next();
       if (done) {
@@ -71,7 +75,7 @@ export function exploreBranches(start: Frame, visitor: BranchVisitor, run: () =>
       progress = visitor.fault(error.fault, frame);
     }
     if (progress === false) return false;
-    if (progress !== true) open.push({ frame, alternatives: progress });
+    if (progress !== true) open.push({ frame, entered: arms.length, alternatives: progress });
   }
   return true;
 }

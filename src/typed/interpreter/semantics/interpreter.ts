@@ -1,4 +1,5 @@
 import { present } from "../../../base/present.js";
+import { addArms, wordsFor } from "../../../engine/arms.js";
 import {
   type Fault,
   resultOrFault,
@@ -26,6 +27,7 @@ export class Interpreter implements TransitionSystem<State> {
   /** By transition: see `Counters`. */
   readonly tried: Uint32Array;
   readonly siteCounters: SiteCounters;
+  readonly arms: Uint32Array;
   readonly #model: Model;
   /** Shared by all predicates, which are evaluated one at a time. */
   readonly #environment: Value[];
@@ -44,6 +46,7 @@ export class Interpreter implements TransitionSystem<State> {
     this.constraints = model.constraints.length;
     this.stepInvariants = claims.stepInvariants.length;
     this.tried = new Uint32Array(this.transitions.length);
+    this.arms = new Uint32Array(wordsFor(model.arms?.length ?? 0));
     const { length } = model.sites;
     this.siteCounters = { evaluated: new Uint32Array(length), witnessed: new Uint32Array(length) };
   }
@@ -57,11 +60,16 @@ export class Interpreter implements TransitionSystem<State> {
 
   successors(state: State, visitor: StepVisitor<State>): void {
     const { tried } = this;
+    const arms: number[] = [];
     eachBranch(this.#model, this.frame(state), {
+      arms,
       tried: (transition) => {
         tried[transition] = (tried[transition] ?? 0) + 1;
       },
-      end: (frame, transition) => visitor.step(new State(frame.values, state), transition),
+      end: (frame, transition) => {
+        addArms(this.arms, arms);
+        return visitor.step(new State(frame.values, state), transition);
+      },
       fault: (fault, _, transition) => visitor.fault(fault, transition),
     });
   }

@@ -2,6 +2,7 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { componentsOf, type Type } from "../../../engine/types.js";
 import type { Access, Block, Statement, StatementNode } from "../../ir/ir.js";
+import { blocksOf } from "../../ir/visit.js";
 import { statementsIn } from "../../program/program.js";
 import { unwrapped } from "../../values/bounded-types.js";
 import { asProduct, entriesOf, FunctionValue, type Value } from "../../values/value.js";
@@ -56,9 +57,9 @@ export function runBlock(
         break;
       }
       case "if":
-        return runBlock(holds(statement.condition, frame) ? statement.then : statement.else, frame, visitor, after);
+        return runArm(statement, holds(statement.condition, frame) ? 0 : 1, frame, visitor, after);
       case "match":
-        return runBlock(selectArm(statement, frame), frame, visitor, after);
+        return runArm(statement, blocksOf(statement).indexOf(selectArm(statement, frame)), frame, visitor, after);
       case "either":
         return branchesOf(statement, frame, visitor, after);
       case "pick":
@@ -72,6 +73,17 @@ export function runBlock(
     }
   }
   return continuation(frame);
+}
+
+function runArm(
+  statement: StatementNode<"if" | "either" | "match">,
+  index: number,
+  frame: Frame,
+  visitor: BranchVisitor,
+  continuation: Continuation,
+): Progress {
+  visitor.arms?.push(...(statement.marks?.[index] ?? []));
+  return runBlock(present(blocksOf(statement)[index]), frame, visitor, continuation);
 }
 
 function assign({ slot, path, value: expr }: StatementNode<"assign">, frame: Frame): Frame {
@@ -128,14 +140,14 @@ function updatePart(
 }
 
 function* branchesOf(
-  { branches }: StatementNode<"either">,
+  statement: StatementNode<"either">,
   frame: Frame,
   visitor: BranchVisitor,
   continuation: Continuation,
 ): Generator<Alternative> {
-  for (const branch of branches) {
+  for (const index of statement.branches.keys()) {
     const chosen = frame.record();
-    yield { frame: chosen, run: () => runBlock(branch, chosen, visitor, continuation) };
+    yield { frame: chosen, run: () => runArm(statement, index, chosen, visitor, continuation) };
   }
 }
 

@@ -103,7 +103,7 @@ function hasBranchTo(
 }
 
 /** Receives the branches out of a state, each with the index of its transition. */
-export interface SuccessorVisitor {
+export interface SuccessorVisitor extends Pick<BranchVisitor, "arms"> {
   tried?(transition: number): void;
   end(frame: Frame, transition: number, running: RunningProcess | undefined): boolean;
   fault(fault: Fault, frame: Frame, transition: number, running: RunningProcess | undefined): boolean;
@@ -171,6 +171,7 @@ export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor
     const base = first;
     const visitorAt = (label: number, running: RunningProcess | undefined): BranchVisitor => ({
       running,
+      arms: visitor.arms,
       tried: () => visitor.tried?.(base + label),
       end: (after) => visitor.end(after, base + label, running),
       fault: (fault, at) => visitor.fault(fault, at, base + label, running),

@@ -1,0 +1,79 @@
+/*
+ * An arm is a branch in the text: a block of an `if`, `either` or `match`, or a disjunct or a case of a TLA+ action. It
+ * is taken once a path through it ends in a successor. Each language numbers its arms, and engines keep a bit for each.
+ */
+
+import type { Span } from "../base/source.js";
+import type { EmittedFunctions } from "./abi/abi.js";
+import type { CheckNote } from "./note.js";
+
+/** The arms that were taken, as the bits of 32-bit words. */
+export type ArmSet = ArrayLike<number>;
+
+/** What the steps of a complete search have taken. */
+export interface Taken {
+  /** For each transition: not zero if it was taken. */
+  readonly transitions: ArrayLike<number>;
+  readonly arms: ArmSet;
+}
+
+export interface Arm {
+  /** A noun phrase in the words of the spec: "this `else` branch". */
+  readonly phrase: string;
+  readonly span: Span;
+}
+
+export interface UntakenArm extends Arm {
+  /** The step or definition that contains it. */
+  readonly name: string;
+}
+
+export function wordsFor(arms: number): number {
+  return Math.ceil(arms / 32);
+}
+
+/** Returns the bits of some arms, by the index of their word. */
+export function masksOf(arms: readonly number[]): ReadonlyMap<number, number> {
+  const masks = new Map<number, number>();
+  for (const arm of arms) masks.set(arm >> 5, (masks.get(arm >> 5) ?? 0) | (1 << arm));
+  return masks;
+}
+
+export function addArms(set: Uint32Array, arms: readonly number[]): void {
+  for (const arm of arms) set[arm >> 5] = (set[arm >> 5] ?? 0) | (1 << arm);
+}
+
+/** An arm beyond the end of the set counts as taken, so an empty set stands for missing data. */
+export function hasArm(set: ArmSet, arm: number): boolean {
+  return ((set[arm >> 5] ?? -1) & (1 << arm)) !== 0;
+}
+
+/** Returns the set in the memory of compiled code. */
+export function armsIn(memory: Int32Array, { arms }: Pick<EmittedFunctions, "arms">): Int32Array {
+  const start = (arms?.address ?? 0) >>> 2;
+  return memory.subarray(start, start + (arms?.words ?? 0));
+}
+
+/** Returns the union. A set that is missing, or has another length, may have had any arm. */
+export function joinArms(length: number, sets: readonly (ArmSet | undefined)[]): number[] {
+  const wordOf = (set: ArmSet | undefined, at: number): number => (set?.length === length ? (set[at] ?? 0) : -1);
+  return Array.from({ length }, (_, at) => sets.reduce((word, set) => word | wordOf(set, at), 0) >>> 0);
+}
+
+/** @param isCut true if a constraint has excluded states */
+export function notesOnArms(arms: readonly UntakenArm[], isCut: boolean): CheckNote[] {
+  return arms
+    .toSorted((one, other) => one.span.start - other.span.start)
+    .map(({ name, phrase, span }) => {
+      const message = `${name} never takes ${phrase}${isCut ? " within the constraints" : ""}`;
+      return { kind: "branch never taken", name, message, span };
+    });
+}
+
+const MAX_QUOTED = 48;
+
+/** Returns the start of a condition or a disjunct, for a phrase. */
+export function quoteStart(text: string): string {
+  const characters = [...text.replace(/\s+/g, " ").trim()];
+  return `\`${characters.slice(0, MAX_QUOTED).join("")}${characters.length > MAX_QUOTED ? "…" : ""}\``;
+}

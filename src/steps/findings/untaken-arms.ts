@@ -1,0 +1,128 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { hasArm, quoteStart, type Taken, type UntakenArm } from "../../engine/arms.js";
+import { catchFault } from "../../engine/transition-system.js";
+import { matches } from "../../typed/interpreter/semantics/binders.js";
+import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
+import { Frame } from "../../typed/interpreter/semantics/frame.js";
+import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
+import type { Block, Expr, Statement, WrittenArm } from "../../typed/ir/ir.js";
+import { blocksOf, hasPart } from "../../typed/ir/visit.js";
+import type { Program } from "../../typed/program/program.js";
+import { bindingsOf, childrenOf, isLoop } from "../../typed/values/evaluation-rules.js";
+import { same, setOfSorted, type Value } from "../../typed/values/value.js";
+
+const PHRASES: Readonly<Record<WrittenArm["kind"], (text: string) => string>> = {
+  if: (text) => `the branch ${quoteStart(`if ${text}`)}`,
+  else: (text) => `the branch ${quoteStart(`else ${text}`)}`,
+  while: (text) => `the body of ${quoteStart(`while ${text}`)}`,
+  either: (text) => `the branch ${quoteStart(text)} of an \`either\``,
+  match: (text) => `the arm ${quoteStart(text)} of a \`match\``,
+};
+
+/** See `Engine.untakenArms`. */
+export function findUntakenArms(program: Program, taken: Taken): readonly UntakenArm[] {
+  const { model } = program;
+  const { arms = [], actions, processes } = model;
+  if (arms.every((_, arm) => hasArm(taken.arms, arm))) return [];
+  const frame = new Frame(program, []);
+  const constants = new ConstantFlow(frame);
+  const found = new Map<number, UntakenArm>();
+  const visit = (block: Block, name: string): void => {
+    for (const statement of block) {
+      for (const [at, inner] of constants.openBlocksOf(statement)) {
+        const arm = "marks" in statement ? statement.marks?.[at]?.[0] : undefined;
+        if (arm === undefined || hasArm(taken.arms, arm)) visit(inner, name);
+        else if (!found.has(arm) && !constants.isBlocked(inner)) {
+          const { kind, span } = present(arms[arm]);
+          found.set(arm, { name, phrase: PHRASES[kind](frame.text(span)), span });
+        }
+      }
+      if (constants.isBlocked([statement])) return;
+    }
+  };
+  for (const [index, { stepper, label, transition }] of transitionSources(model).entries()) {
+    if (taken.transitions[index] === 0 || stepper.kind === "lose") continue;
+    const step = stepper.kind === "action" ? actions[stepper.action] : processes[stepper.process]?.labels[label];
+    visit(present(step).body, transition.name);
+  }
+  return [...found.values()];
+}
+
+/** Follows statements as far as constants decide them. */
+class ConstantFlow {
+  /** The names that have a constant value in the frame. */
+  readonly #known = new Set<number>();
+  readonly #blocked = new Map<Statement, boolean>();
+
+  constructor(readonly frame: Frame) {}
+
+  /** Returns the blocks that the statement may enter, with their indices. */
+  openBlocksOf(statement: Statement): readonly (readonly [number, Block])[] {
+    const all = [...blocksOf(statement).entries()];
+    switch (statement.kind) {
+      case "if":
+        return all.filter(([at]) => this.#mayBe(at === 0, statement.condition));
+      case "match": {
+        if (!this.#isConstant(statement.subject)) return all;
+        const value = this.#valueOf(statement.subject);
+        const first = statement.arms.findIndex(
+          ({ pattern }) => value !== undefined && matches(pattern, value, this.frame),
+        );
+        return all.filter(([at]) => at === first);
+      }
+      case "for":
+      case "pick":
+        return statement.binders.some(({ set }) => this.#isEmpty(set)) ? [] : all;
+      default:
+        return all;
+    }
+  }
+
+  /** True if no branch gets through the block, whatever the state is. */
+  isBlocked(block: Block): boolean {
+    return block.some((statement) => cached(this.#blocked, statement, () => this.#blocks(statement)));
+  }
+
+  #blocks(statement: Statement): boolean {
+    if (statement.kind === "when" || statement.kind === "assert") return !this.#mayBe(true, statement.condition);
+    if (statement.kind === "let") {
+      const value = this.#valueOf(statement.value);
+      const isKnown = value !== undefined && matches(statement.pattern, value, this.frame);
+      for (const { number } of bindingsOf(statement.pattern)) this.#known[isKnown ? "add" : "delete"](number);
+    }
+    if (statement.kind === "for" || blocksOf(statement).length === 0) return false;
+    return this.openBlocksOf(statement).every(([, inner]) => this.isBlocked(inner));
+  }
+
+  #mayBe(wanted: boolean, expr: Expr): boolean {
+    if (this.#isConstant(expr)) return this.#valueOf(expr) === wanted;
+    if (expr.kind === "not") return this.#mayBe(!wanted, expr.operand);
+    if (expr.kind === "member" && expr.negated !== wanted) return !this.#isEmpty(expr.set);
+    if (expr.kind !== "and" && expr.kind !== "or" && expr.kind !== "implies") return true;
+    const parts = childrenOf(expr).map((part, at) =>
+      this.#mayBe(wanted !== (expr.kind === "implies" && at === 0), part),
+    );
+    return wanted === (expr.kind === "and") ? !parts.includes(false) : parts.includes(true);
+  }
+
+  #isEmpty(set: Expr): boolean {
+    const value = set.kind === "constant" ? this.#valueOf(set) : undefined;
+    return value !== undefined && same(value, setOfSorted([]));
+  }
+
+  #isConstant(expr: Expr): boolean {
+    const { free } = this.frame.summaryOf(expr);
+    return free !== undefined && [...free].every((number) => this.#known.has(number));
+  }
+
+  /** The search may never have evaluated the expression, so one that could take long has no value here. */
+  #valueOf(expr: Expr): Value | undefined {
+    const isCostly = (part: Expr): boolean => isLoop(part) || part.kind === "recursiveCall";
+    if (!this.#isConstant(expr) || hasPart(expr, this.frame.program.model.definitions, isCostly)) return undefined;
+    return catchFault(
+      () => evaluate(expr, this.frame),
+      () => undefined,
+    );
+  }
+}

@@ -1,0 +1,111 @@
+import { catchFault } from "../../../engine/transition-system.js";
+import type { Expr } from "../../core.js";
+import { armsOf } from "../../evaluate/arms.js";
+import { traverse } from "../../evaluate/children.js";
+import { Cell, type Runtime } from "../../evaluate/context.js";
+import { type Evaluator, is, part, type Term, type TermOf } from "../../evaluate/index.js";
+import { LOOPS } from "../../evaluate/summary.js";
+import { isRecursiveCall } from "../../evaluate/unfold.js";
+import { constantCases, MAX_DEPTH } from "../terms.js";
+
+/** The names of a quantifier with more cases count as unknown. */
+const MAX_CASES = 4;
+
+/** The most terms that are looked at for one result. Arms beyond them get no note. */
+const MAX_TERMS = 50_000;
+
+/** Follows formulas as far as constants decide them. */
+export class ConstantFlow {
+  readonly #run: Runtime;
+  #terms = 0;
+
+  constructor(readonly evaluator: Evaluator) {
+    this.#run = evaluator.plainContext().run;
+  }
+
+  /** Counts one more term. Returns false if the budget is spent. */
+  spend(depth: number): boolean {
+    return ++this.#terms <= MAX_TERMS && depth < MAX_DEPTH;
+  }
+
+  isRecursive(term: Term): boolean {
+    return isRecursiveCall(term, this.#run);
+  }
+
+  /** False if constants rule out that the formula has this truth, or if finding that out could take long. */
+  mayBe(wanted: boolean, term: Term, depth = 0): boolean {
+    if (!this.spend(depth)) return false;
+    const { expr } = term;
+    const { evaluator } = this;
+    const may = (inner: Expr, truth = wanted): boolean => this.mayBe(truth, part(term, inner), depth + 1);
+    const combine = (isAll: boolean, terms: readonly Term[]): boolean =>
+      terms[isAll === wanted ? "every" : "some"]((each) => this.mayBe(wanted, each, depth + 1));
+    if (this.#run.analysis.isFixed(term))
+      return this.#isCheap(term) && catchFault(evaluator.truth(term), () => undefined) === wanted;
+    if (is(term, "exists") || is(term, "forall")) return combine(expr.kind === "forall", this.#bodiesOf(term));
+    switch (expr.kind) {
+      case "and":
+      case "or":
+        return combine(
+          expr.kind === "and",
+          expr.items.map((item) => part(term, item)),
+        );
+      case "if":
+      case "case":
+        return armsOf(expr).some((arm, index) => this.mayEnter(term, index, depth + 1) && may(arm));
+      case "unary":
+        return expr.operator !== "not" || may(expr.operand, !wanted);
+      case "binary":
+        if (expr.operator === (wanted ? "in" : "notIn")) return !this.#isEmpty(part(term, expr.right));
+        if (expr.operator !== "implies") return true;
+        return wanted ? may(expr.left, false) || may(expr.right) : may(expr.left, true) && may(expr.right);
+      case "native": {
+        const result = expr.args[["Assert", "Print"].indexOf(expr.name)];
+        return result === undefined || may(result);
+      }
+      default: {
+        const inner = this.isRecursive(term) ? undefined : evaluator.unfold(term);
+        return inner === undefined || this.mayBe(wanted, inner, depth + 1);
+      }
+    }
+  }
+
+  /** False if the conditions of a fork never select this arm. */
+  mayEnter(fork: Term, index: number, depth = 0): boolean {
+    const { expr } = fork;
+    const guards =
+      expr.kind === "if" ? [expr.condition] : expr.kind === "case" ? expr.arms.map(({ guard }) => guard) : [];
+    return guards.slice(0, index + 1).every((guard, at) => this.mayBe(at === index, part(fork, guard), depth));
+  }
+
+  /** Returns the cases of a quantifier over a few constants. Otherwise, returns its body with unknown names. */
+  #bodiesOf(term: TermOf<"exists"> | TermOf<"forall">): readonly Term[] {
+    const isKnown = term.expr.binders.every(({ set }) => set !== undefined && this.#isCheap(part(term, set)));
+    const cases = isKnown ? constantCases(this.evaluator, term, MAX_CASES + 1) : undefined;
+    return cases !== undefined && cases.length <= MAX_CASES ? cases.map((each) => each.term) : [openBodyOf(term)];
+  }
+
+  #isEmpty(set: Term): boolean {
+    const { span } = set.expr;
+    const right: Expr = { kind: "set", items: [], span };
+    const test = part(set, { kind: "binary", operator: "subsetEq", left: set.expr, right, span });
+    return this.#isCheap(set) && catchFault(this.evaluator.truth(test), () => false);
+  }
+
+  /** True for a constant without loops. The search may never have evaluated it. */
+  #isCheap(root: Term): boolean {
+    let isCheap = this.#run.analysis.isFixed(root) && !this.evaluator.usesData(root);
+    traverse(root, this.#run, (term) => {
+      const { expr } = term;
+      const isLarge = "operator" in expr && (expr.operator === "subsets" || expr.operator === "functionSet");
+      isCheap &&= !LOOPS.has(expr.kind) && !isLarge && !this.isRecursive(term) && this.spend(0);
+      return isCheap;
+    });
+    return isCheap;
+  }
+}
+
+export function openBodyOf({ expr: { binders, body }, scope }: TermOf<"exists"> | TermOf<"forall">): Term {
+  const names = binders.flatMap((binder) => binder.names);
+  return { expr: body, scope: scope.with(names.map((name) => [name, { kind: "cell", cell: new Cell() }])) };
+}

@@ -1,0 +1,126 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
+import { hasArm, type Taken, type UntakenArm } from "../../../engine/arms.js";
+import type { Expr } from "../../core.js";
+import { armsOf } from "../../evaluate/arms.js";
+import { bodyOf, is, Level, part, type Term } from "../../evaluate/index.js";
+import type { ActionInstance } from "../actions.js";
+import type { Machine } from "../machine.js";
+import type { TlaModel } from "../model.js";
+import { calledDefinition } from "../terms.js";
+import { ConstantFlow, openBodyOf } from "./constant-flow.js";
+import { describeArm } from "./describe.js";
+
+/** See `Engine.untakenArms`. */
+export function findUntakenArms(model: TlaModel, taken: Taken): readonly UntakenArm[] {
+  const { machine } = (model.reduction?.original ?? model) as TlaModel;
+  const { arms } = model.machine.evaluator;
+  const walk = new ArmWalk(machine, (fork, index) => arms.at(fork, index).every((arm) => hasArm(taken.arms, arm)));
+  const idle = new Set(
+    model.machine.transitions.flatMap(({ name }, at) => (taken.transitions[at] === 0 ? [name] : [])),
+  );
+  const { warnings } = machine.effects;
+  const earlier = new Set(warnings.keys());
+  for (const instance of machine.instances)
+    if (!idle.has(machine.transitions[instance.transition]?.name ?? "")) walk.visitInstance(instance);
+  // What only the walk has evaluated must not cause a finding.
+  for (const key of warnings.keys()) if (!earlier.has(key)) warnings.delete(key);
+  return [...walk.found.values()];
+}
+
+/** An arm of a fork, inside that of another. */
+interface EnteredArm {
+  readonly term: Term;
+  readonly index: number;
+  readonly outer: EnteredArm | undefined;
+}
+
+/** Goes through actions as evaluate/actions.ts does, and stops at each arm that was not taken. */
+class ArmWalk {
+  readonly found = new Map<string, UntakenArm>();
+  readonly #constants: ConstantFlow;
+  readonly #places = new Map<Expr, string>();
+  /** The actions without an arm that constants have turned off. Their other instances have nothing new. */
+  readonly #settled = new Set<Expr>();
+  readonly #recursions = new Set<Expr | undefined>();
+  #turnedOff = 0;
+
+  constructor(
+    readonly machine: Machine,
+    readonly isTaken: (fork: Expr, index: number) => boolean,
+  ) {
+    this.#constants = new ConstantFlow(machine.evaluator);
+  }
+
+  visitInstance({ term, name, disjuncts = [] }: ActionInstance): void {
+    const untaken = disjuncts.find(({ fork, index }) => !this.#isAnyCopyTaken(fork, index));
+    if (untaken !== undefined) {
+      this.#report(untaken.fork, untaken.index, untaken.name, () => this.#constants.mayBe(true, term));
+    } else if (!this.#settled.has(term.expr)) {
+      const before = this.#turnedOff;
+      this.#visit(term, name, undefined, 0);
+      if (this.#turnedOff === before) this.#settled.add(term.expr);
+    }
+  }
+
+  #visit(term: Term, name: string, outer: EnteredArm | undefined, depth: number): void {
+    if (this.machine.evaluator.level(term) < Level.action || !this.#constants.spend(depth)) return;
+    const { expr } = term;
+    const arms = armsOf(expr);
+    for (const [index, arm] of arms.entries()) {
+      const entered = { term, index, outer };
+      if (this.#isAnyCopyTaken(expr, index)) this.#visit(part(term, arm), name, entered, depth + 1);
+      else this.#report(expr, index, name, () => this.#isOpen(entered));
+    }
+    if (arms.length > 0) return;
+    const definition = calledDefinition(term);
+    const inner = definition === undefined || definition.isInLet ? name : definition.name;
+    for (const each of this.#actionsIn(term)) this.#visit(each, inner, outer, depth + 1);
+  }
+
+  #actionsIn(term: Term): readonly Term[] {
+    if (is(term, "exists") || is(term, "forall")) return [openBodyOf(term)];
+    const { expr } = term;
+    const parts = (...exprs: readonly Expr[]): Term[] => exprs.map((each) => part(term, each));
+    if (expr.kind === "and" || expr.kind === "or") return parts(...expr.items);
+    if (expr.kind === "box" || expr.kind === "angle") return parts(expr.action);
+    if (expr.kind === "binary" && expr.operator === "compose") return parts(expr.left, expr.right);
+    if (expr.kind === "binary" && expr.operator === "implies")
+      return this.#constants.mayBe(true, part(term, expr.left)) ? parts(expr.right) : [];
+    const recursions = this.#recursions;
+    if (this.#constants.isRecursive(term) && recursions.size === recursions.add(bodyOf(expr)).size) return [];
+    const inner = this.machine.evaluator.unfold(term);
+    return inner === undefined ? [] : [inner];
+  }
+
+  /** False if constants turn off the arm, or this use of one around it. */
+  #isOpen(entered: EnteredArm | undefined): boolean {
+    if (entered === undefined) return true;
+    const { term, index, outer } = entered;
+    const arm = part(term, present(armsOf(term.expr)[index]));
+    return this.#constants.mayEnter(term, index) && this.#constants.mayBe(true, arm) && this.#isOpen(outer);
+  }
+
+  #report(fork: Expr, index: number, name: string, isOpen: () => boolean): void {
+    const key = `${this.#placeOf(fork)} ${index}`;
+    const arm = this.found.has(key) ? undefined : describeArm(this.machine.evaluator, fork, index);
+    if (arm === undefined) return;
+    if (isOpen()) this.found.set(key, { ...arm, name });
+    else this.#turnedOff += 1;
+  }
+
+  /** A translation of PlusCal has a copy of a fork for each call of its macro. */
+  #isAnyCopyTaken(fork: Expr, index: number): boolean {
+    const isTakenCopy = (other: Expr): boolean =>
+      index < armsOf(other).length && this.isTaken(other, index) && this.#placeOf(other) === this.#placeOf(fork);
+    const { spec, evaluator } = this.machine;
+    return this.isTaken(fork, index) || (spec.source.origins.length > 0 && evaluator.arms.forks.some(isTakenCopy));
+  }
+
+  #placeOf(fork: Expr): string {
+    return cached(this.#places, fork, () => {
+      const { start, end } = this.machine.spec.source.origin(fork.span);
+      return `${fork.kind} ${start} ${end}`;
+    });
+  }
+}

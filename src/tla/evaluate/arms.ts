@@ -1,0 +1,87 @@
+import { cached } from "../../base/cached.js";
+import { addArms, wordsFor } from "../../engine/arms.js";
+import type { Expr, Spec } from "../core.js";
+import { traverse } from "./children.js";
+import type { Runtime, Step } from "./context.js";
+import { reachedFrom } from "./reach.js";
+import type { Term } from "./scope.js";
+import { Level } from "./summary.js";
+
+/** Returns the arms of a fork: a disjunction, an `IF` or a `CASE`. Other expressions have none. */
+export function armsOf(expr: Expr): readonly Expr[] {
+  if (expr.kind === "or") return expr.items.length > 1 ? expr.items : [];
+  if (expr.kind === "if") return [expr.then, expr.else];
+  return expr.kind === "case" ? [...expr.arms.map(({ value }) => value), ...(expr.other ? [expr.other] : [])] : [];
+}
+
+/** Numbers the arms of a spec, and notes those that the evaluator takes: see engine/arms.ts. */
+export class Arms {
+  /** All forks that `Next` can reach, also those that are no actions. */
+  readonly forks: readonly Expr[];
+  readonly taken: Uint32Array;
+  /** Grows whenever `taken` may have changed. */
+  changes = 0;
+  /** The number of successors that were computed. A memoised one has passed its arms before. */
+  successors = 0;
+  /** The number of the first arm of each fork. The copies that `--reduce` makes of a fork have its key. */
+  readonly #firsts = new Map<string, number>();
+
+  constructor(spec: Spec) {
+    this.forks = cached(forksBySpec, spec, forksOf);
+    let count = 0;
+    for (const expr of this.forks) {
+      if (this.#firsts.has(keyOf(expr))) continue;
+      this.#firsts.set(keyOf(expr), count);
+      count += armsOf(expr).length;
+    }
+    this.taken = new Uint32Array(wordsFor(count));
+  }
+
+  /** Returns the number of an arm, if it has one. */
+  at(fork: Expr, index: number): readonly number[] {
+    const first = this.#firsts.get(keyOf(fork));
+    return first === undefined ? [] : [first + index];
+  }
+
+  /** Returns all arms in an action. If it is only tested, because all variables have values, they count together. */
+  inside(action: Term, run: Runtime): readonly number[] {
+    const found: number[] = [];
+    traverse(action, run, (term) => {
+      if (run.analysis.facts(term).level < Level.action) return false;
+      for (const index of armsOf(term.expr).keys()) found.push(...this.at(term.expr, index));
+      return true;
+    });
+    return found;
+  }
+
+  /** Returns code that takes the arms once `code` finds a successor. */
+  marking(arms: readonly number[], code: Step): Step {
+    if (arms.length === 0) return code;
+    let isTaken = false;
+    return () => {
+      if (isTaken) return code();
+      const before = this.successors;
+      try {
+        return code();
+      } finally {
+        // Also after an exception: a site inside may have kept the successor.
+        if (this.successors !== before) {
+          isTaken = true;
+          addArms(this.taken, arms);
+          this.changes += 1;
+        }
+      }
+    };
+  }
+}
+
+const forksBySpec = new WeakMap<Spec, readonly Expr[]>();
+
+function forksOf({ specification, next }: Spec): readonly Expr[] {
+  const roots = [specification, next].flatMap((each) => each?.expr ?? []);
+  return [...reachedFrom(roots)].filter((expr) => armsOf(expr).length > 0);
+}
+
+function keyOf(fork: Expr): string {
+  return `${fork.span.start} ${fork.span.end} ${armsOf(fork).length}`;
+}
