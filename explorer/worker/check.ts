@@ -1,6 +1,7 @@
 import type { CheckResult, ClaimResult, Explanation, Trace } from "everystep";
 import type { Source, Span } from "../../src/base/source.js";
 import { check } from "../../src/check/check.js";
+import type { CheckNote } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Failure } from "../../src/explore/failure.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
@@ -12,6 +13,7 @@ import { formatFairnessLines } from "../../src/report/loop-fairness.js";
 import { formatAfterSteps, joinWords } from "../../src/report/phrases.js";
 import { formatFaultTitle } from "../../src/report/runtime-errors.js";
 import { plain } from "../../src/report/style.js";
+import { holdsWithoutClaim, listForgotten, listUnchecked } from "../../src/report/unchecked-claims.js";
 import { formatBindings, formatDatum, useLanguage } from "../../src/report/values.js";
 import { formatBasis, formatHeadline } from "../../src/report/verdict.js";
 import type { SpecInput } from "../types.js";
@@ -42,7 +44,14 @@ export type CheckReport =
       /** If there is no initial state, the conditions that rule them all out. */
       readonly noStart: readonly string[];
       readonly findings: readonly string[];
+      readonly notes: readonly SpecError[];
+      /** The claims that the headline names as not checked. */
+      readonly unchecked: readonly Unchecked[];
+      /** True if no claim was checked, or if one is in no model. */
+      readonly hasGap: boolean;
     };
+
+export type Unchecked = Pick<CheckNote, "name" | "entry">;
 
 export interface SpecError {
   readonly message: string;
@@ -90,11 +99,14 @@ export async function checkSpec(
   // A call about another spec may have run meanwhile.
   useLanguage(result.language);
   const expected = expectedFailures(model);
-  const rank = ({ name, status }: ClaimResult): number => (status !== "fails" ? 2 : expected.has(name) ? 1 : 0);
+  const unnamed = new Set(model.claims.flatMap((claim) => (claim.unnamed ? claim.name : [])));
+  const rank = ({ name, status }: ClaimResult): number =>
+    status !== "fails" ? 3 : expected.has(name) ? 2 : unnamed.has(name) ? 0 : 1;
   const claims = wholeClaims(result).toSorted((one, other) => rank(one) - rank(other));
   const verdict = describeVerdict(result, model, spec);
   // If all is as expected, the headline says so.
   const named = verdict.surprises?.length === 0 && result.status === "fails" ? new Set<string>() : expected;
+  const { notes = [] } = result;
   return {
     status: result.status,
     isTimedOut: result.cut?.kind === "time",
@@ -104,7 +116,22 @@ export async function checkSpec(
     basis: formatBasis(result),
     outcomes: [...faults(result, source), ...claims.map((claim) => outcomeOf(claim, result, named))],
     findings: result.findings.map(formatFinding),
+    notes: notes.map((note) => placeNote(note, source)),
+    unchecked: listUnchecked(result).map((name) => ({
+      name,
+      entry: notes.find((each) => each.entry && each.name === name)?.entry,
+    })),
+    hasGap: hasGap(result),
   };
+}
+
+function placeNote({ message, span }: CheckNote, table: Source): SpecError {
+  const { source } = table.locate(span);
+  return { message, line: table.lineOf(span.start), ...(source.name !== table.name && { file: source.name }) };
+}
+
+function hasGap(result: CheckResult): boolean {
+  return holdsWithoutClaim(result) || listForgotten(result).length > 0;
 }
 
 function describeVerdict(result: CheckResult, model: Outline, { constants }: SpecInput) {
@@ -113,6 +140,7 @@ function describeVerdict(result: CheckResult, model: Outline, { constants }: Spe
   if (found === undefined) return { headline, surprises: undefined };
   const surprises = [...found.missing, ...found.unexpected, ...found.others];
   if (result.status === "incomplete") return { headline, surprises };
+  if (result.status === "holds" && surprises.length === 0 && hasGap(result)) return { headline, surprises };
   const isOtherVerdict = result.status === "holds" ? found.missing.length > 0 : found.unexpected.length > 0;
   const remark = surprises.length === 0 ? "As expected." : isOtherVerdict ? "Unexpected!" : "But not as expected.";
   const open = surprises.length === 0 ? listUnconfirmed(result, model) : [];

@@ -16,14 +16,16 @@ import type { SearchResult } from "./outcome/search-result.js";
 interface Size {
   /** The elements of its collections. */
   elements: number;
-  /** Its greatest absolute number. */
+  /** Its greatest absolute number, and the sum of all. A large constant field hides a counter from the first. */
   number: number;
+  sum: number;
   /** The length of its longest string. */
   characters: number;
 }
 
 /** How often a measure must have exceeded all earlier ones. Bounded numbers do that a few times by chance. */
-const MIN_RECORDS: Size = { elements: 3, number: 5, characters: 5 };
+const MIN_RECORDS: Size = { elements: 3, number: 5, sum: 5, characters: 5 };
+const UNITS = { elements: "elements", number: "in magnitude", sum: "in sum", characters: "characters" };
 /** The elements that are measured in all. A value can double with each step. */
 const MAX_WORK = 500_000;
 /** If only the first states were measured, a variable must have gained this many elements in them. */
@@ -37,12 +39,12 @@ export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, 
   const { states, isComplete } = measureSample(engine, search);
   return unbounded.flatMap(({ name, span }): CheckNote[] => {
     const slot = engine.variables.findIndex((each) => each.name === name);
-    for (const measure of ["elements", "number", "characters"] as const) {
+    for (const measure of ["elements", "number", "sum", "characters"] as const) {
       const series = states.map((sizes) => present(sizes[slot])[measure]);
       const [first = 0, most] = [series[0], Math.max(...series)];
       if (!isComplete && (measure !== "elements" || most - first < EVIDENT_GAIN)) continue;
       if (counts.depth <= MIN_RECORDS[measure] || !isGrowing(series, MIN_RECORDS[measure])) continue;
-      const growth = `from ${first} to ${most} ${measure === "number" ? "in magnitude" : measure}`;
+      const growth = `from ${first} to ${most} ${UNITS[measure]}`;
       const message = `${name} grows with the depth, ${growth} so far: if nothing bounds it, add a guard or a constraint`;
       return [{ kind: "variable grows", name, message, span }];
     }
@@ -83,11 +85,14 @@ function measureSample<S>(engine: Engine<S>, search: SearchResult<S>) {
 }
 
 function sizeOf(value: Datum): Size {
-  const size = { elements: -1, number: 0, characters: 0 };
+  const size = { elements: -1, number: 0, sum: 0, characters: 0 };
   const pending = [value];
   for (let datum = pending.pop(); datum !== undefined; datum = pending.pop()) {
     size.elements += 1;
-    if (typeof datum === "number") size.number = Math.max(size.number, Math.abs(datum));
+    if (typeof datum === "number") {
+      size.number = Math.max(size.number, Math.abs(datum));
+      size.sum += Math.abs(datum);
+    }
     if (typeof datum !== "object" || datum === null) continue;
     if ("string" in datum) size.characters = Math.max(size.characters, datum.string.length);
     else for (const part of partsOf(datum)) pending.push(part);

@@ -100,6 +100,16 @@ describe("prove", () => {
     expect(result.smt?.match(/^; \w+: .*/gm)?.sort()).toEqual(["; X: Add", "; Y: Add"]);
   });
 
+  it.each([
+    ["invariant Y: y >= 0\ninvariant Z: y == 0\nmodel m { holds Y }", {}, /^Proved: .* Not proved: Z\.$/m],
+    ["property P: eventually noise", {}, /^No claim was proved, .* Not proved: P\.$/m],
+    ["const N = 3\nassume N == 3\ninvariant Y: y >= 0", { every: "N" }, /^Proved .*only one value: N = 3/m],
+  ])("says in the headline what the proof of %j leaves out", async (text, options, headline) => {
+    const lines = [...SUM, text];
+    const { source } = new Problem(spec(...lines)).model;
+    expect(formatProof(await proofOf(lines, options), { style: plain, source })).toMatch(headline);
+  });
+
   it("finds lemmas that can be pasted, and shows the counterexample that they exclude", async () => {
     const lines = [...SUM, "invariant X: x >= 0"];
     const partial: ProofResult[] = [];

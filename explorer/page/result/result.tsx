@@ -10,6 +10,7 @@ import type { Session } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
 import { LabResult } from "./lab-result.jsx";
 import { SpecErrors } from "./spec-errors.jsx";
+import { UncheckedOffer } from "./unchecked-offer.jsx";
 
 /** The result of the check: the verdict, its basis, and each claim with its trace. */
 export function Result({ session }: { readonly session: Session }) {
@@ -106,7 +107,9 @@ function Done({ session, spec, report }: DoneProps) {
   if (session.verdict.value === "hidden") return <Hidden session={session} />;
   const { status, isTimedOut, noStart, headline, surprises, caveat, comment, basis, outcomes, findings } = report;
   const isExpected = surprises === undefined ? status === "holds" : surprises.length === 0;
-  const tones = isExpected ? { holds: "good", fails: "expected" } : { holds: "warn", fails: "bad" };
+  const tones = isExpected
+    ? { holds: report.hasGap ? "warn" : "good", fails: "expected" }
+    : { holds: "warn", fails: "bad" };
   // Only the grade of a lab has a colour.
   const tone = labOf(spec) !== undefined ? "expected" : status === "incomplete" ? "warn" : tones[status];
   const selected = outcomes.filter((outcome) => outcome.status !== "not selected");
@@ -133,6 +136,7 @@ function Done({ session, spec, report }: DoneProps) {
         )}
         {!comment && isBrief && isNarrow.value && <Requirement outcome={session.shown.value?.outcome} />}
         {caveat && !isBrief && <p class="surprise muted">{caveat}</p>}
+        {labOf(spec) === undefined && <UncheckedOffer session={session} claims={report.unchecked} />}
         <ComparisonButton session={session} />
       </div>
       <ul class="outcomes" aria-label="Claims" hidden={isBrief}>
@@ -165,10 +169,18 @@ function Done({ session, spec, report }: DoneProps) {
             </ul>
           </details>
         )}
+        {report.notes.length > 0 && (
+          <details class="notes" open={report.notes.length <= MAX_OPEN_NOTES}>
+            <summary>{pluralize(report.notes.length, "note")}</summary>
+            <SpecErrors session={session} errors={report.notes} class="places" />
+          </details>
+        )}
       </div>
     </>
   );
 }
+
+const MAX_OPEN_NOTES = 3;
 
 /** About three lines on a phone. */
 const MAX_REQUIREMENT = 120;

@@ -81,6 +81,16 @@ it("says in the verdict that the translation differs from the algorithm", async 
   expect((await checkDocument("edited/Race.tla")).text).toMatch(/^✓ Holds\. .* differs from the algorithm/);
 });
 
+it("names a predicate that is not checked in the verdict, and marks its place", async () => {
+  writeFiles(folder, { "unlisted/Race.cfg": raceConfig(1) });
+  const text = RACE.replace("Counted", "Zero == x = 0\nCounted");
+  await editor.open(uriOf("unlisted/Race.tla"), text);
+  expect(await checkDocument("unlisted/Race.tla")).toMatchObject({
+    text: expect.stringMatching(/^✓ Holds\. Not checked: Zero —/),
+    diagnostics: [{ severity: 3, range: { start: positionOf(text, "Zero") } }],
+  });
+});
+
 it("shows a failure in the configuration, with its steps once", async () => {
   const { diagnostics } = await checkDocument("up/small.cfg");
   expect(diagnostics).toMatchObject([{ range: { start: { line: 2, character: 10 } } }]);
