@@ -148,8 +148,8 @@ class ClusterSearch<S> extends ReplayedEvents<S> implements Search<S> {
     return this.replay.path(branches.reverse());
   }
 
-  sample(): readonly (() => S)[] {
-    return this.#sample.map((number) => () => this.state(number));
+  sample(isByNumber?: boolean): readonly (() => S)[] {
+    return isByNumber ? [] : this.#sample.map((number) => () => this.state(number));
   }
 
   protected arrival(number: number): Arrival {

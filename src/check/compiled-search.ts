@@ -195,8 +195,8 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
     return this.replay.path(this.#search.path(number));
   }
 
-  sample(): readonly (() => S)[] {
-    return this.#search.sample().map((decode) => () => this.#engine.stateOf(decode()));
+  sample(isByNumber?: boolean): readonly (() => S)[] {
+    return this.#search.sample(isByNumber).map((decode) => () => this.#engine.stateOf(decode()));
   }
 
   protected arrival(number: number): Arrival {

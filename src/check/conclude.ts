@@ -59,7 +59,10 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
   const concluded = engine.conclude?.(result) ?? result;
   const original = model.reduction?.original ?? model;
   const omissions = concluded.status === "fails" ? [] : (languageOf(model).omissions?.(original) ?? []);
-  return withNotes(concluded, [...omissions, ...growingVariables(engine, searchResult, concluded)]);
+  // A search that found no new state may have read only a part of its checkpoint.
+  const hasAdvanced = result.counts.states > (options.from?.head.search.counts.states ?? 0);
+  const growth = hasAdvanced ? growingVariables(engine, searchResult, concluded) : [];
+  return withNotes(concluded, [...omissions, ...growth]);
 }
 
 function cutOf(

@@ -26,14 +26,16 @@ interface Size {
 /** How often a measure must have exceeded all earlier ones. Bounded numbers do that a few times by chance. */
 const MIN_RECORDS: Size = { elements: 3, number: 5, sum: 5, characters: 5 };
 const UNITS = { elements: "elements", number: "in magnitude", sum: "in sum", characters: "characters" };
-/** The elements that are measured in all. A value can double with each step. */
+/** The elements that are measured in all. */
 const MAX_WORK = 500_000;
+/** Measuring also ends if a value has grown by this factor. It may double with each step. */
+const MAX_FACTOR = 5000;
 /** If only the first states were measured, a variable must have gained this many elements in them. */
 const EVIDENT_GAIN = 500;
 
 export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, result: CheckResult): CheckNote[] {
   const { cut, exact, counts } = result;
-  if (cut === undefined || exact || cut.kind === "disk" || cut.kind === "cluster") return [];
+  if (cut === undefined || exact || cut.kind === "disk" || cut.kind === "max-depth") return [];
   const unbounded = languageOf(engine.model).unbounded?.(engine.model) ?? [];
   if (unbounded.length === 0 || counts.depth <= MIN_RECORDS.elements) return [];
   const { states, isComplete } = measureSample(engine, search);
@@ -44,8 +46,8 @@ export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, 
       const [first = 0, most] = [series[0], Math.max(...series)];
       if (!isComplete && (measure !== "elements" || most - first < EVIDENT_GAIN)) continue;
       if (counts.depth <= MIN_RECORDS[measure] || !isGrowing(series, MIN_RECORDS[measure])) continue;
-      const growth = `from ${first} to ${most} ${UNITS[measure]}`;
-      const message = `${name} grows with the depth, ${growth} so far: if nothing bounds it, add a guard or a constraint`;
+      const growth = `from ${first} to at least ${most} ${UNITS[measure]}`;
+      const message = `${name} grows with the depth, ${growth}: if nothing bounds it, add a guard or a constraint`;
       return [{ kind: "variable grows", name, message, span }];
     }
     return [];
@@ -68,14 +70,18 @@ function isGrowing(series: readonly number[], minRecords: number): boolean {
 
 function measureSample<S>(engine: Engine<S>, search: SearchResult<S>) {
   const states: (readonly Size[])[] = [];
-  const sample = search.sample();
+  const sample = search.sample(true);
   try {
     let work = 0;
     for (const make of sample) {
       const sizes = engine.values(make()).map(sizeOf);
       states.push(sizes);
       for (const { elements } of sizes) work += elements;
-      if (work > MAX_WORK) break;
+      if (
+        work > MAX_WORK ||
+        sizes.some(({ elements }, slot) => elements > MAX_FACTOR * (1 + present(states[0]?.[slot]).elements))
+      )
+        break;
     }
   } catch (error) {
     // A value is nested too deeply, or is too large for the memory that is left.

@@ -3,7 +3,7 @@ import type { Engine } from "../engine/engine.js";
 import type { TemporalSemantics } from "../engine/temporal.js";
 import { Exploration } from "../liveness/explore.js";
 import { BreadthFirst, type BreadthOptions } from "../search/breadth-first.js";
-import { nextInSample } from "../search/storage/state-sample.js";
+import { sampledNumbers } from "../search/storage/state-sample.js";
 import type { FoundStep } from "../search/verdicts.js";
 import type { GraphWithPredicates, SearchResult } from "./outcome/search-result.js";
 import { graphClaims } from "./temporal/graph-claims.js";
@@ -36,11 +36,10 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
     return this.#engine.reducedBy;
   }
 
-  sample(): readonly (() => S)[] {
-    const last = this.counters.states + this.counters.outside - 1;
-    const numbers: number[] = [];
-    for (let number = 0; number < last; number = nextInSample(number)) numbers.push(number);
-    return last < 0 ? [] : [...numbers, last].map((number) => () => present(this.path(number).at(-1)).state);
+  sample(isByNumber?: boolean): readonly (() => S)[] {
+    const end = this.counters.states + this.counters.outside;
+    const numbers = isByNumber || end === 0 ? sampledNumbers(end) : [...sampledNumbers(end - 1), end - 1];
+    return numbers.map((number) => () => present(this.path(number).at(-1)).state);
   }
 
   override checkStep(before: S, after: S, from: number, branch: number): void {

@@ -270,8 +270,8 @@ class OrbitSearchResult<S> implements SearchResult<S> {
     return this.#search.abstractSteps?.(refined);
   }
 
-  sample() {
-    return this.#search.sample();
+  sample(isByNumber?: boolean) {
+    return this.#search.sample(isByNumber);
   }
 
   get orderDependentSites() {

@@ -12,9 +12,10 @@ function tlaModel(body: string, config = ""): Outline {
   );
 }
 
-describe.each(["generated", "reference"] as const)("a %s search that is cut off names what grows", (engine) => {
+describe("a search that is cut off names what grows", () => {
   async function growing(model: Outline, maxStates = 3000): Promise<string> {
-    const { cut, notes = [] } = await check(model, { engine, maxStates });
+    const { cut, notes = [] } = await check(model, { maxStates });
+    expect((await check(model, { engine: "reference", maxStates })).notes ?? []).toEqual(notes);
     expect(cut).toBeDefined();
     return notes.flatMap(({ kind, name }) => (kind === "variable grows" ? name : [])).join(" ");
   }

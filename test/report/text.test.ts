@@ -190,7 +190,7 @@ Holds: every reachable state was visited.
   ✓ Some           reached after 2 steps
   – 1 claim not selected
 
-Holds within Bound: every reachable state inside was visited.
+Holds within Bound: every reachable state inside was visited. Not checked: Other.
 100,000 states, 12 more outside, 3,000,000 steps, depth 200, in 421 ms.
 Symmetry reduction of RM is off, because F follows too many values at once: the counts include every state.
 `);

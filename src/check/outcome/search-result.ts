@@ -88,8 +88,12 @@ export interface SearchResult<S> {
   ): GraphWithPredicates<S> | undefined;
   /** Undefined for the reference interpreter. */
   abstractSteps?(refined: RefinedSpec): AbstractSteps | undefined;
-  /** Returns some states of all depths, the same ones in each run and the nearest first. Each function makes one. */
-  sample(): readonly (() => S)[];
+  /**
+   * Returns some states of all depths, the same ones in each run and the nearest first. Each function makes one.
+   *
+   * @param isByNumber true for those of `sampledNumbers` only, which do not depend on the engine
+   */
+  sample(isByNumber?: boolean): readonly (() => S)[];
   /** Returns a shortest path to the state. */
   path(number: number): readonly PathState<S>[];
 }

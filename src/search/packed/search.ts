@@ -283,7 +283,7 @@ export class PackedSearch {
   }
 
   /** Returns a sample of the states in the order of their numbers. Each function decodes one. */
-  sample(): readonly (() => readonly Datum[])[] {
+  sample(isByNumber = false): readonly (() => readonly Datum[])[] {
     const { states, sample } = this.#foundStates;
     this.#endIfDiskFails(() => {
       sample.addBefore(this.found, states);
@@ -291,7 +291,8 @@ export class PackedSearch {
     });
     const storage = this.#model.storage?.();
     if (storage === undefined) return [];
-    return sample.rows.map((row) => () => storage.values(new Uint32Array(row.buffer), nodesOf(this.#workers)));
+    const rows = isByNumber ? sample.numberedRows(this.found) : sample.rows;
+    return rows.map((row) => () => storage.values(new Uint32Array(row.buffer), nodesOf(this.#workers)));
   }
 
   #restore(saved: SavedSearch, from: SavedBytes): void {

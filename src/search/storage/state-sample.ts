@@ -1,8 +1,15 @@
 /* A sample of the states of a search. It depends only on their numbers, and grows with the logarithm of their count. */
 
 /** Returns the number that follows one in the sample: the first nine, then about six for each doubling. */
-export function nextInSample(number: number): number {
+function nextInSample(number: number): number {
   return number + 1 + Math.floor(number / 8);
+}
+
+/** Returns the sampled numbers below `end`. */
+export function sampledNumbers(end: number): readonly number[] {
+  const numbers: number[] = [];
+  for (let number = 0; number < end; number = nextInSample(number)) numbers.push(number);
+  return numbers;
 }
 
 /** Keeps the sampled rows of a list whose first rows are dropped. */
@@ -28,6 +35,10 @@ export class RowSample {
     const row = new Uint8Array(list.width);
     list.read(number, row);
     this.#rows.set(number, row);
+  }
+
+  numberedRows(end: number): readonly Uint8Array[] {
+    return sampledNumbers(end).flatMap((number) => this.#rows.get(number) ?? []);
   }
 
   /** The rows in the order of their numbers. */
