@@ -15,12 +15,20 @@ export function formatFindingLines(result: CheckResult, source: Source | undefin
   });
 }
 
+const MAX_BRANCHES = 5;
+
 export function formatNoteLines(
   { notes = [] }: Pick<CheckResult, "notes">,
   source: Source | undefined,
   style: Style,
+  isFull = false,
 ): string[] {
-  return notes.map(({ message, span }) => `  - ${sanitize(message)}${formatPlace(span, source, style)}`);
+  const branches = notes.filter(({ kind }) => kind === "branch never taken");
+  const hidden = new Set(isFull || branches.length <= MAX_BRANCHES + 1 ? [] : branches.slice(MAX_BRANCHES));
+  const lines = notes
+    .filter((note) => !hidden.has(note))
+    .map(({ message, span }) => `  - ${sanitize(message)}${formatPlace(span, source, style)}`);
+  return hidden.size === 0 ? lines : [...lines, `  - ${hidden.size} more branches are never taken; --full lists them`];
 }
 
 function formatPlace(span: Span, source: Source | undefined, style: Style): string {
