@@ -6,12 +6,26 @@ export type PlusCalChoice = "auto" | "algorithm" | "file" | "tlc";
 
 /**
  * How the translation in a file relates to its algorithm. It is `outdated` if the checksums show that the algorithm has
- * changed, and `not compared` if the algorithm cannot be translated.
+ * changed or was translated wrongly, and `not compared` if the algorithm cannot be translated.
  */
 export type TranslationState = "current" | "missing" | "outdated" | "different" | "not compared";
 
 export interface PlusCalUsed {
   readonly file: string;
   readonly translation: TranslationState;
+  /** What the claims, counts and traces of a result are about. */
   readonly checked: "algorithm" | "file";
+  /** Present if both had to hold. */
+  readonly verdicts?: { readonly algorithm: Verdict; readonly file: Verdict } | undefined;
+}
+
+type Verdict = "holds" | "fails" | "incomplete";
+
+/** A model with new translations, for files in which either the algorithm or its translation may be meant. */
+export interface Renewed<Compilation> {
+  /** It has no errors. */
+  readonly compilation: Compilation;
+  readonly files: readonly string[];
+  /** Whether an algorithm has changed since its translation. Undefined if the files do not show that. */
+  readonly hasChanged: boolean | undefined;
 }

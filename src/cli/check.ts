@@ -1,3 +1,5 @@
+import { present } from "../base/present.js";
+import type { Checked } from "../check/both-versions.js";
 import { expectsOnlyProofs } from "../check/expectations.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
@@ -13,10 +15,11 @@ import { formatResult, selectionOf } from "../report/formats/format-result.js";
 import { type Format, isFigureFormat, isOfKind } from "../report/formats/formats.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatProfile, type TimedProfile } from "../report/profile.js";
+import { listDoubts, listStrictFailures } from "../report/strict.js";
 import { describeFigure, figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { useLanguage } from "../report/values.js";
-import { formatVerdictLines } from "../report/verdict.js";
+import { formatVerdictLines, VERDICTS } from "../report/verdict.js";
 import type { ClusterFlags } from "./cluster/commands.js";
 import { limitAssumptions, onPrint, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
@@ -48,6 +51,7 @@ const host: Host = {
     // A terminated thread has printed it.
     if (termination() === undefined) writeError(`${text}\n`);
   },
+  onSecondSearch: (ofFile) => host.onNotice(`The translation in the file ${VERDICTS[ofFile]}. Checking the algorithm.`),
   onSaving: (isSaved) => send({ kind: "saving", isSaved }),
   onRestored: () => send({ kind: "restored" }),
 };
@@ -75,15 +79,22 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   const start = process.uptime();
   useLanguage(languageOfFile(check.file));
   limitAssumptions(check.file, command.time);
-  const compilation = await check.compile();
+  const compiled = await check.compile();
   const compile = process.uptime() - start;
-  printDiagnostics(compilation, command.format);
-  const { model, source } = compilation;
-  if (model === undefined || !acceptColumns(model, command)) return status.wrong;
-  if (command.out !== undefined) refuseInputs(command.out, compilation);
-  if (expectsOnlyProofs(model.chosen)) host.onNotice(sanitize(describeProofs(model)));
-  const { result, profile } = await search(check, { ...compilation, model }, command);
-  const options = { ...command, style: styleFor(process.stdout), source, ...selectionOf(model, command.claims) };
+  printDiagnostics(compiled, command.format);
+  if (compiled.model === undefined || !acceptColumns(compiled.model, command)) return status.wrong;
+  if (command.out !== undefined) refuseInputs(command.out, compiled);
+  if (expectsOnlyProofs(compiled.model.chosen)) host.onNotice(sanitize(describeProofs(compiled.model)));
+  const { result, compilation, profile } = await search(check, compiled, command);
+  const [model, source] = [present(compilation.model), compilation.source];
+  const doubts = listDoubts(compiled.diagnostics, command.pluscal === "file");
+  const options = {
+    ...command,
+    style: styleFor(process.stdout),
+    source,
+    doubts,
+    ...selectionOf(model, command.claims),
+  };
   const timed = profile && { start, compile, ...profile };
   const { format } = command;
   if (!isOfKind(format, "result")) printVerdict(result, timed, failsAsExpected(result, options.chosen));
@@ -104,7 +115,7 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
     saveRun(command.out, { result, source, ...filesOf(compilation) });
   }
   check.saved?.finish(result);
-  return hasRightColumns ? statusOf(result, command.strict) : status.wrong;
+  return hasRightColumns ? statusOf(result, doubts, command.strict) : status.wrong;
 }
 
 function printReport(report: string | undefined): void {
@@ -153,9 +164,9 @@ function isProgressShown({ progress }: CheckCommand): boolean {
 
 async function search(
   check: FileCheck,
-  compilation: FileCompilation<Outline> & { readonly model: Outline },
+  compilation: FileCompilation<Outline>,
   command: CheckCommand,
-): Promise<{ readonly result: CheckResult; readonly profile: Profile | undefined }> {
+): Promise<Checked<FileCompilation<Outline>> & { readonly profile: Profile | undefined }> {
   const interrupt = new Interrupt();
   let profile: Profile | undefined;
   const progress = isProgressShown(command) ? new ProgressLine() : undefined;
@@ -176,21 +187,17 @@ async function search(
       },
     };
     const cluster = isForCluster(command) ? await import("./cluster/check.js") : undefined;
-    const result = await check.search(compilation.model, options, cluster?.checkerFor(compilation, command));
-    return { result, profile };
+    const checked = await check.search(compilation, options, cluster?.checkerFor(compilation, command));
+    return { ...checked, profile };
   } finally {
     progress?.clear();
     interrupt.release();
   }
 }
 
-/**
- * Returns the exit status. With `isStrict`, findings count as failures, and a pass within constraints as incomplete.
- */
-function statusOf(result: CheckResult, isStrict = false): ExitStatus {
-  if (result.status === "fails") return status.fails;
-  const cutOff = result.findings.filter(({ kind }) => kind === "cut off by a constraint");
-  if (isStrict && result.findings.length > cutOff.length) return status.fails;
+/** Returns the exit status. With `isStrict`, findings and doubts fail, and a pass within constraints is incomplete. */
+function statusOf(result: CheckResult, doubts: readonly string[], isStrict = false): ExitStatus {
+  if (result.status === "fails" || (isStrict && listStrictFailures(result, doubts).length > 0)) return status.fails;
   if (result.status === "incomplete") return status.incomplete;
   return isStrict && result.claims.some(({ within }) => within.length > 0) ? status.incomplete : status.holds;
 }

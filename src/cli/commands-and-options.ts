@@ -132,7 +132,7 @@ function check(): Command {
     .option("--max-states <n>", "stop after n states", parseCount)
     .option("--max-depth <n>", "stop at depth n; an initial state has depth 1", parseCount)
     .option("--time <duration>", "stop after this time: 30s, 5m, 1h", parseDuration)
-    .option("--strict", "fail on findings; count `holds within` as incomplete")
+    .option("--strict", "fail on findings and doubts; `holds within` is incomplete")
     .option("--no-symmetry", "visit every state, without symmetry reduction")
     .option("--reduce", "visit fewer states, with the same verdicts")
     .option("--why", "show where the failure became unavoidable")

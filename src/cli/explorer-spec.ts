@@ -35,6 +35,7 @@ function moduleSpec({
   constants = {},
   modules,
   pluscal = "file",
+  renewed,
 }: NonNullable<FileCompilation["input"]>): ExplorerSpec {
   const others = modules.map((each) => [`${each.module}.tla`, each.text]);
   const files = Object.fromEntries([[`${basename(config.name, ".cfg")}.cfg`, config.text], ...others]);
@@ -45,6 +46,7 @@ function moduleSpec({
     model: undefined,
     constants,
     ...((pluscal === "algorithm" || pluscal === "file") && { pluscal }),
+    ...(renewed && { pluscal: "algorithm" }),
   };
 }
 

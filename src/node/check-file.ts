@@ -1,5 +1,5 @@
-import { setTimeout } from "node:timers/promises";
 import { limits } from "../base/limits.js";
+import { present } from "../base/present.js";
 import type { StoredFile } from "../base/sources/read-log.js";
 import { suggest } from "../base/suggest.js";
 import type { Outline } from "../engine/outline.js";
@@ -13,7 +13,7 @@ import { differentOptions } from "./errors.js";
 import { FileCheck, type FileCheckSettings } from "./file-check.js";
 import { readSpec } from "./files.js";
 import { MIN_MEMORY } from "./free-memory.js";
-import { collectGarbage, HeapWatch } from "./heap-watch.js";
+import { HeapWatch } from "./heap-watch.js";
 import { checkWithin } from "./resource-limits.js";
 import type { Run } from "./saved-run.js";
 
@@ -30,7 +30,7 @@ export interface CompileFileOptions {
 
 export interface CheckFileOptions
   extends CompileFileOptions,
-    Omit<FileCheckSettings, "warn" | "simulationSeed" | keyof CompileFileOptions>,
+    Omit<FileCheckSettings, "warn" | "isStored" | "simulationSeed" | keyof CompileFileOptions>,
     Pick<CheckOptions, "seconds" | "signal" | "onProgress" | "onProfile"> {
   /** Receives what the command prints to standard error about checkpoints. Default: `console.warn`. */
   readonly onNotice?: ((text: string) => void) | undefined;
@@ -141,18 +141,6 @@ function withWarnings<T extends CompileFileOptions>(options: T): T & { readonly 
   return { ...options, warn: options.atomicity ? ["atomicity"] : [] };
 }
 
-/** Milliseconds before each collection. The threads of a search end a little after the search. */
-const COLLECTION_DELAYS_MS = [0, 20, 100, 200];
-
-/** Frees the memory of earlier searches. Until V8 collects it, it counts against the limit of the next one. */
-async function reclaim(memory: number): Promise<void> {
-  for (const delay of COLLECTION_DELAYS_MS) {
-    if (process.memoryUsage.rss() <= memory / 2) return;
-    await setTimeout(delay);
-    collectGarbage();
-  }
-}
-
 /** Refuses the values for which the command has no flag, if a resumed checkpoint has the opposite. */
 function refuseOverridden(options: CheckFileOptions, { settings }: FileCheck): void {
   if (options.resume === undefined) return;
@@ -193,18 +181,23 @@ export async function checkFile(path: string, options: CheckFileOptions = {}): P
   const heap = new HeapWatch(options.signal);
   try {
     refuseOverridden(options, check);
-    const compilation = await check.compile();
-    const { model, source, diagnostics } = compilation;
-    if (model === undefined) throw new SpecError(diagnostics, source);
-    if (options.memory !== undefined) await reclaim(options.memory);
-    const result = await check.search(model, { seconds, signal: heap.signal, onProgress, onProfile });
+    const compiled = await check.compile();
+    if (compiled.model === undefined) throw new SpecError(compiled.diagnostics, compiled.source);
+    await check.reclaim();
+    const { result, compilation } = await check.search(compiled, {
+      seconds,
+      signal: heap.signal,
+      onProgress,
+      onProfile,
+    });
+    const [model, source] = [present(compilation.model), compilation.source];
     const display = { style: plain, source, why: options.why, ...selectionOf(model, check.settings.claims) };
     const report = formatCheck(result, display) + check.explainCut(result, model);
     const writer = check.saved?.writer;
     if (result.cut !== undefined && writer && !writer.hasSaved && !writer.hasFailed) onNotice(writer.describeUnsaved());
     check.saved?.finish(result);
     const { files = [], input } = filesOf(compilation);
-    return { result, report, model, source, files, ...(input && { input }), warnings: diagnostics };
+    return { result, report, model, source, files, ...(input && { input }), warnings: compiled.diagnostics };
   } finally {
     heap.release();
     check.close();

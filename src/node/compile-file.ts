@@ -1,4 +1,4 @@
-import type { PlusCalChoice } from "../base/pluscal.js";
+import type { PlusCalChoice, Renewed } from "../base/pluscal.js";
 import type { Source } from "../base/source.js";
 import { type StoredFile, storedReader } from "../base/sources/read-log.js";
 import { Unsupported } from "../engine/abi/unsupported.js";
@@ -32,6 +32,8 @@ export interface SpecOptions extends DataOptions {
   readonly library?: readonly string[] | undefined;
   /** What to check of a module with PlusCal. */
   readonly pluscal?: PlusCalChoice | undefined;
+  /** True if a saved search of these texts is resumed. */
+  readonly isStored?: boolean | undefined;
   /** Receives each line that `Print` of TLA+ writes. */
   readonly onPrint?: ((text: string) => void) | undefined;
   /** The seed, if the model is simulated. A TLA+ module can read the mode, and draw random values. */
@@ -44,6 +46,7 @@ export interface FileCompilation<M extends Outline = Model> extends Omit<Compila
   readonly model: M | undefined;
   /** All texts of a TLA+ model. */
   readonly input?: SpecInput;
+  readonly renewed?: Renewed<FileCompilation<Outline>>;
   /** The text of the spec, then those of the files it refers to. */
   readonly texts: readonly string[];
   /** The path of each text. */

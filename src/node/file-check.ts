@@ -1,8 +1,12 @@
+import { setTimeout } from "node:timers/promises";
+import { present } from "../base/present.js";
+import { type Checked, checkBothVersions, withVerdicts } from "../check/both-versions.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckOptions, CheckResult } from "../index.js";
 import { describeGrowth, suggestReduction } from "../report/formats/format-result.js";
 import { compileAnyFile, type FileCompilation, refuseUnknownClaims } from "./compile-file.js";
 import { checkpointMissing } from "./errors.js";
+import { collectGarbage } from "./heap-watch.js";
 import { checkResources, type checkWithin, explainDefaultLimit, type Resources } from "./resource-limits.js";
 import type { CheckFlags } from "./result-options.js";
 import type { CheckpointListener, CheckpointOptions, ResumableCheck } from "./resumable-check.js";
@@ -15,7 +19,14 @@ export interface FileCheckSettings extends CheckFlags, CheckpointOptions, Resour
 export interface Host extends CheckpointListener {
   readSpec(path: string): string;
   readonly check: typeof checkWithin;
+  /** Called with the verdict of a translation, before its algorithm is checked. */
+  onSecondSearch?(ofFile: CheckResult["status"]): void;
 }
+
+type RunOptions = Pick<CheckOptions, "seconds" | "signal" | "onProgress" | "onProfile">;
+
+/** Milliseconds before each collection. The threads of a search end a little after the search. */
+const COLLECTION_DELAYS_MS = [0, 20, 100, 200];
 
 /** The phases of a check: `open`, `compile`, `search`, `saved.finish` and `close`. Each may throw a `CallError`. */
 export class FileCheck {
@@ -47,25 +58,59 @@ export class FileCheck {
 
   async compile(): Promise<FileCompilation<Outline>> {
     checkResources(this.settings.engine, this.settings);
-    const compilation = await compileAnyFile(this.file, this.settings, this.#host.readSpec);
+    const options = { ...this.settings, isStored: this.saved?.from !== undefined };
+    const compilation = await compileAnyFile(this.file, options, this.#host.readSpec);
     // A model that was refused its data has not changed.
     const isRefused = compilation.diagnostics.some(({ code }) => code.startsWith("E144"));
     if (!isRefused) this.saved?.begin(compilation.texts, compilation.paths);
     return compilation;
   }
 
-  search(
-    model: Outline,
-    run: Pick<CheckOptions, "seconds" | "signal" | "onProgress" | "onProfile">,
-    check = this.#host.check,
-  ): Promise<CheckResult> {
-    const { settings, saved } = this;
+  /** Frees the memory of earlier searches. Until V8 collects it, it counts against the limit of the next one. */
+  async reclaim(): Promise<void> {
+    for (const delay of COLLECTION_DELAYS_MS) {
+      if (process.memoryUsage.rss() <= (this.settings.memory ?? Number.POSITIVE_INFINITY) / 2) return;
+      await setTimeout(delay);
+      collectGarbage();
+    }
+  }
+
+  /** Searches a compilation without errors, and its `renewed` one. The store of a cluster has room for one search. */
+  async search(
+    compiled: FileCompilation<Outline>,
+    run: RunOptions,
+    onCluster?: Host["check"],
+  ): Promise<Checked<FileCompilation<Outline>>> {
+    const { writer, from } = this.saved ?? {};
+    let saving = { keeper: writer, from };
+    const check = ({ model }: FileCompilation<Outline>, seconds: number | undefined) =>
+      this.#searchOne(present(model), { ...run, ...saving, seconds }, onCluster);
+    const { renewed } = compiled;
+    if (renewed !== undefined && from?.fileHead.asked.hasFileHeld) {
+      writer?.noteFileHeld();
+      const result = await check(renewed.compilation, run.seconds);
+      return { compilation: renewed.compilation, result: withVerdicts(result, renewed, "holds", result.status) };
+    }
+    const mayContinue = async ({ status, cut }: CheckResult): Promise<boolean> => {
+      if (onCluster) this.#host.onNotice("To check the algorithm too, use `--pluscal algorithm` and another store.");
+      if (onCluster || (writer !== undefined && cut !== undefined)) return false;
+      saving = { keeper: status === "holds" ? writer : undefined, from: undefined };
+      saving.keeper?.noteFileHeld();
+      if (cut === undefined) this.#host.onSecondSearch?.(status);
+      await this.reclaim();
+      return true;
+    };
+    return checkBothVersions(compiled, { seconds: run.seconds, check, mayContinue });
+  }
+
+  #searchOne(model: Outline, run: CheckOptions, check = this.#host.check): Promise<CheckResult> {
+    const { settings } = this;
     const { engine, claims, symmetry, reduce, why, maxStates, maxDepth } = settings;
     refuseUnknownClaims(model, claims ?? []);
     const onRestart = (reason: string): void =>
       this.#host.onNotice(`The search starts again from the initial states: ${reason}.`);
     const what = { engine, claims, continue: settings.continue, symmetry, reduce, why, maxStates, maxDepth };
-    return check(model, { ...what, ...run, keeper: saved?.writer, from: saved?.from, onRestart }, settings);
+    return check(model, { ...what, ...run, onRestart }, settings);
   }
 
   /** Returns the lines that follow the report of a search that was long or ended at a limit. */

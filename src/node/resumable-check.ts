@@ -145,7 +145,7 @@ export class CheckpointSaver implements CheckpointWriter {
   /** True if a checkpoint could not be written, which is already reported. */
   hasFailed = false;
   readonly #every: number;
-  readonly #head: { readonly version: string; readonly asked: CheckSettings };
+  #head: { readonly version: string; readonly asked: CheckSettings };
   readonly #listener: CheckpointListener;
   /** True if a checkpoint of this check may be at `spareOf(path)`. */
   #hasSpare = false;
@@ -167,6 +167,11 @@ export class CheckpointSaver implements CheckpointWriter {
     this.#next = performance.now() + this.#every;
     this.#identity = identityOf(path);
     removeDrafts(path);
+  }
+
+  /** Marks later checkpoints as those of the second search: see `CheckSettings.hasFileHeld`. */
+  noteFileHeld(): void {
+    this.#head = { ...this.#head, asked: { ...this.#head.asked, hasFileHeld: true } };
   }
 
   due(): boolean {

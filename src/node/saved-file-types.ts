@@ -49,6 +49,8 @@ export interface CheckSettings {
   readonly library?: readonly string[] | undefined;
   /** Absent for `.steps`, and in the checkpoints of 0.3.0, which checked the file. */
   readonly pluscal?: PlusCalChoice | undefined;
+  /** True if the search is that of an algorithm, after the differing translation in its file has held. */
+  readonly hasFileHeld?: boolean | undefined;
   readonly constants: readonly (readonly [name: string, value: string])[];
   readonly claims: readonly string[] | undefined;
   readonly continue: boolean;

@@ -3,7 +3,7 @@ import { basename, delimiter, dirname, extname, join } from "node:path";
 import { didYouMean } from "../base/diagnostic.js";
 import { suggest } from "../base/suggest.js";
 import type { Outline } from "../engine/outline.js";
-import { type CompileTlaOptions, loadTla } from "../languages.js";
+import { type CompileTlaOptions, loadTla, type TlaCompilation } from "../languages.js";
 import type { SpecInput } from "../tla/core.js";
 import { attempt } from "./attempt.js";
 import type { FileCompilation, SpecOptions } from "./compile-file.js";
@@ -34,10 +34,10 @@ export async function compileTlaFile(
     return found === undefined ? undefined : { name: found, text: readText(found) };
   };
   const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
-  const { constants = {}, pluscal = "auto", onPrint, simulationSeed: seed } = options;
+  const { constants = {}, pluscal = "auto", onPrint, isStored, simulationSeed: seed } = options;
   const mode = seed === undefined ? "bfs" : "simulate";
   const host = confinedHost(name, options);
-  const others = { host, folders, findJavaClass: javaClassFinder(folders), onPrint, seed, mode } as const;
+  const others = { host, folders, findJavaClass: javaClassFinder(folders), onPrint, isStored, seed, mode } as const;
   return compileModules({ name, text, config, constants, claims, pluscal }, findModule, others);
 }
 
@@ -49,35 +49,38 @@ export function javaClassFinder(folders: readonly string[]): CompileTlaOptions["
 
 /** Compiles the texts of a saved run. */
 export function compileTlaInput(input: SpecInput): Promise<FileCompilation<Outline>> {
-  return compileModules(input, (name) => input.modules.find(({ module }) => module === name), { data: input.data });
+  return compileModules(input, (name) => input.modules.find(({ module }) => module === name), {
+    data: input.data,
+    isStored: true,
+  });
 }
 
 async function compileModules(
   root: Omit<SpecInput, "modules">,
   find: (module: string) => SpecInput["config"] | undefined,
-  others: Pick<CompileTlaOptions, "host" | "data" | "folders" | "findJavaClass" | "onPrint" | "seed" | "mode"> = {},
+  others: Pick<
+    CompileTlaOptions,
+    "host" | "data" | "folders" | "findJavaClass" | "onPrint" | "isStored" | "seed" | "mode"
+  > = {},
 ): Promise<FileCompilation<Outline>> {
   const { compileTla } = await loadTla();
   const { name, text, config, constants, claims, pluscal = "file" } = root;
+  const given = { name, config, constants, claims, pluscal, ...(root.renewed && { renewed: root.renewed }) };
   const found = new Map<string, SpecInput["modules"][number]>();
   const findModule = (module: string) => {
     const file = find(module);
     if (file !== undefined) found.set(module, { module, name: file.name, text: file.text });
     return file;
   };
-  const { model, diagnostics, source, data } = compileTla(text, {
-    name,
-    config,
-    constants,
-    claims,
-    pluscal,
-    findModule,
-    ...others,
-  });
-  const input = { name, text, config, constants, claims, pluscal, modules: [...found.values()], ...(data && { data }) };
-  const files = [input, config, ...input.modules, ...textsOf(data)];
-  const [texts, paths] = [files.map((each) => each.text), files.map((each) => each.name)];
-  return { model, models: [], diagnostics, source, texts, paths, input };
+  const withTexts = (compiled: TlaCompilation, choice: Pick<SpecInput, "renewed">): FileCompilation<Outline> => {
+    const { model, diagnostics, source, data, renewed } = compiled;
+    const input = { ...given, ...choice, text, modules: [...found.values()], ...(data && { data }) };
+    const files = [input, config, ...input.modules, ...textsOf(data)];
+    const [texts, paths] = [files.map((each) => each.text), files.map((each) => each.name)];
+    const other = renewed && { ...renewed, compilation: withTexts(renewed.compilation, { renewed: renewed.files }) };
+    return { model, models: [], diagnostics, source, texts, paths, input, ...(other && { renewed: other }) };
+  };
+  return withTexts(compileTla(text, { ...given, findModule, ...others }), {});
 }
 
 /** Returns data as further inputs of a checkpoint. No text file has a NUL, so that stands for a missing one. */

@@ -8,10 +8,11 @@ import { formatFailing, formatWhyLines, type LoopExplanation, positionOfParts } 
 import { fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
 import { formatFindingLines, formatNoteLines } from "./findings.js";
 import { formatFairnessLines, formatWhen } from "./loop-fairness.js";
-import { formatAfterSteps, joinBlocks, joinWords, pluralize } from "./phrases.js";
+import { formatAfterSteps, joinBlocks, joinWords } from "./phrases.js";
 import { describeAvoidance, formatNoReturnLines } from "./point-of-no-return.js";
 import { sanitize } from "./printable-text.js";
 import { formatFaultLines } from "./runtime-errors.js";
+import { listStrictFailures } from "./strict.js";
 import type { Style } from "./style.js";
 import { formatTraceLines, isBrief, type SourceDisplay, type TraceOptions } from "./trace.js";
 import { formatBrief, inLanguage } from "./values.js";
@@ -24,6 +25,8 @@ export interface ReportOptions extends ClaimSelection, SourceDisplay {
   readonly chosen?: ChosenModel | undefined;
   /** True if findings count as failures. */
   readonly strict?: boolean;
+  /** The codes of the warnings that then count, too. */
+  readonly doubts?: readonly string[];
   /** True with `--why`: the report then lists the failures for which it cannot compute a point of no return. */
   readonly why?: boolean | undefined;
 }
@@ -80,13 +83,12 @@ function formatCommentLines(comment: string | undefined): string[] {
   });
 }
 
-function formatStrictLines({ status, findings, counts }: CheckResult, { strict, style }: ReportOptions): string[] {
+function formatStrictLines(result: CheckResult, { strict, doubts = [], style }: ReportOptions): string[] {
+  const { status, counts } = result;
   if (!strict || status === "fails") return [];
-  const counting = findings.filter(({ kind }) => kind !== "cut off by a constraint").length;
-  if (counting > 0)
-    return [
-      `${style.bad("Strict")}: ${pluralize(counting, "finding")} ${counting === 1 ? "counts" : "count"} as a failure.`,
-    ];
+  const failures = listStrictFailures(result, doubts);
+  const verb = failures.length > 1 || failures[0]?.endsWith("findings") ? "count" : "counts";
+  if (failures.length > 0) return [`${style.bad("Strict")}: ${joinWords(failures)} ${verb} as a failure.`];
   return counts.outside === 0 ? [] : [`${style.caution("Strict")}: a pass within a constraint counts as incomplete.`];
 }
 

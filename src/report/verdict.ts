@@ -87,7 +87,24 @@ export function listCaveats({ findings, claims, pluscal }: CheckResult): string[
 }
 
 export function listUncheckedAlgorithms(pluscal: readonly PlusCalUsed[] = []): string[] {
-  return pluscal.filter(({ checked }) => checked === "file").map(formatUncheckedAlgorithm);
+  const unchecked = pluscal.filter(({ checked, verdicts }) => checked === "file" && verdicts === undefined);
+  return [
+    ...formatBothVerdicts(pluscal.filter(({ verdicts }) => verdicts)),
+    ...unchecked.map(formatUncheckedAlgorithm),
+  ];
+}
+
+export const VERDICTS = { holds: "holds", fails: "fails", incomplete: "is undecided" } as const;
+
+function formatBothVerdicts(used: readonly PlusCalUsed[]): string[] {
+  const { verdicts, checked } = used[0] ?? {};
+  if (verdicts === undefined) return [];
+  const { algorithm, file } = verdicts;
+  const head = `The algorithm in ${joinWords(used.map((each) => sanitize(each.file)))}`;
+  if (algorithm !== file) return [`${head} ${VERDICTS[algorithm]}; its translation differs, and ${VERDICTS[file]}.`];
+  const both = { holds: "hold", fails: "fail", incomplete: "are undecided" }[file];
+  const shown = file === "fails" && checked === "file" ? " The trace is that of the translation." : "";
+  return [`${head} and its translation differ, and both ${both}.${shown}`];
 }
 
 function formatUncheckedAlgorithm({ file, translation }: PlusCalUsed): string {

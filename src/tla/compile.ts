@@ -1,5 +1,6 @@
 import { CallError } from "../base/call-error.js";
 import { type Diagnostic, isError } from "../base/diagnostic.js";
+import type { Renewed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
 import type { Outline } from "../engine/outline.js";
@@ -10,10 +11,12 @@ import { dataWarnings, readData, refuseMissingData, settleConstants } from "./en
 import { incompleteSubscript, mixedVariables, unknownClaim } from "./engine/errors.js";
 import { Machine, type MachineOptions } from "./engine/machine.js";
 import { modelOf } from "./engine/model.js";
+import { refuseSharedIdentifiers } from "./engine/process-identifiers.js";
 import { checkSymmetry } from "./engine/symmetry.js";
 import { Refusal } from "./engine/terms.js";
 import { tla } from "./language.js";
-import { type LoadOptions, loadSpec, withData } from "./modules/index.js";
+import { type Loaded, type LoadOptions, loadSpec, withData } from "./modules/index.js";
+import { withRenewed } from "./renewal.js";
 import { livenessOf } from "./temporal/liveness.js";
 import { Heap } from "./values/index.js";
 
@@ -28,6 +31,8 @@ export interface CompileTlaOptions
   readonly host?: DataHost | undefined;
   /** That of an earlier compilation. It replaces the host, and nothing is written. */
   readonly data?: SpecData | undefined;
+  /** True for the texts of a saved run or search, which open even if an algorithm is refused. */
+  readonly isStored?: boolean | undefined;
   /** Receives each line of `Print` and `PrintT`, from assumptions and from later checks of the model. */
   readonly onPrint?: ((text: string) => void) | undefined;
 }
@@ -47,12 +52,30 @@ export interface TlaCompilation {
   readonly assumption?: Span;
   /** True if that assumption is false. */
   readonly isAssumptionFalse?: boolean;
+  /** Present if `model` has a translation of PlusCal that differs from its algorithm. Check both. */
+  readonly renewed?: Renewed<TlaCompilation>;
 }
 
 /** Compiles a TLA+ module with its configuration to a model, and checks its assumptions. */
 export function compileTla(text: string, options: CompileTlaOptions): TlaCompilation {
-  const { findModule = () => undefined } = options;
-  const { spec: loaded, diagnostics, source } = loadSpec({ ...options, text, findModule });
+  const { findModule = () => undefined, host, isStored = false } = options;
+  const loaded = loadSpec({ ...options, text, findModule });
+  const compilation = compileLoaded(loaded, options);
+  const doubts = new Map([...loaded.algorithms].flatMap(([file, { doubt }]) => (doubt ? [[file, doubt]] : [])));
+  if (doubts.size === 0 || options.renewed !== undefined) return compilation;
+  // Only the first of two checks prints and writes.
+  const quiet = { ...options, onPrint: undefined, host: host && withoutWrites(host) };
+  return withRenewed(compilation, doubts, isStored, (renewed) => compileTla(text, { ...quiet, renewed }));
+}
+
+function withoutWrites(host: DataHost): DataHost {
+  return { ...host, read: host.read.bind(host), environment: host.environment.bind(host), write: () => true };
+}
+
+function compileLoaded(
+  { spec: loaded, diagnostics, source, algorithms }: Loaded,
+  options: CompileTlaOptions,
+): TlaCompilation {
   const refuse = (found: readonly Diagnostic[]): TlaCompilation => {
     return { model: undefined, models: [], diagnostics: found.map((each) => locateDiagnostic(each, source)), source };
   };
@@ -83,6 +106,7 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
       return { ...refuse([{ ...error, notes }]), assumption: span, isAssumptionFalse: isFalse };
     }
     refuseMissingData(machine);
+    if (!options.isStored) refuseSharedIdentifiers(machine, exactTranslations(algorithms, options));
     const wrong = checkSymmetry(machine);
     if (wrong !== undefined) return refuse([wrong]);
     livenessOf(machine);
@@ -97,6 +121,13 @@ export function compileTla(text: string, options: CompileTlaOptions): TlaCompila
     if (error instanceof CallError) return { ...refuse([]), diagnostics: [error.diagnostic] };
     throw error;
   }
+}
+
+/** Returns the places of the translations that stand for their algorithms. */
+function exactTranslations(algorithms: Loaded["algorithms"], { pluscal = "auto" }: CompileTlaOptions): readonly Span[] {
+  return [...algorithms.values()].flatMap(({ state, copy, place }) =>
+    place && (copy !== undefined || (state === "current" && pluscal === "auto")) ? [place] : [],
+  );
 }
 
 /** @throws Refusal if the check needs an `ENABLED` that cannot be evaluated */

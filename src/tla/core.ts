@@ -1,5 +1,6 @@
 import type { PlusCalChoice, PlusCalUsed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
+import type { CheckNote } from "../engine/note.js";
 
 /*
  * A root module with its configuration, after names are resolved. Each use of a name points to its declaration, so the
@@ -174,6 +175,8 @@ export interface SpecInput {
   readonly claims: readonly string[];
   /** Absent in the runs of 0.3.0, which checked the file. */
   readonly pluscal?: PlusCalChoice | undefined;
+  /** The names of the files for which that is `algorithm`. */
+  readonly renewed?: readonly string[] | undefined;
   /** Missing if the spec uses neither files nor the environment. */
   readonly data?: SpecData | undefined;
 }
@@ -183,6 +186,8 @@ export interface Spec {
   readonly doc: string | undefined;
   readonly input: SpecInput;
   readonly pluscal: readonly PlusCalUsed[];
+  /** Those about its PlusCal algorithms. */
+  readonly notes: readonly CheckNote[];
   /** The file table: the root module first, then the configuration and all other modules, also the built-in ones. */
   readonly source: Source;
   /** Identifiers and strings in the order in which TLC first meets them. Strings and model values sort by it. */

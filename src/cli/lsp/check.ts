@@ -1,5 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
+import { present } from "../../base/present.js";
+import { checkBothVersions } from "../../check/both-versions.js";
 import { languageOfFile } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Progress } from "../../index.js";
@@ -35,8 +37,8 @@ export async function runEditorCheck(path: string, { uri, model, root, workers }
   if (pair !== undefined && !existsSync(pair.config))
     return refuse(`save \`${basename(pair.config)}\` beside the module, with a line such as \`SPECIFICATION Spec\``);
   const chosen = pair === undefined ? { model, root } : { config: pair.config };
-  const compilation = await compileAnyFile(pair?.module ?? path, chosen, readSpec);
-  if (compilation.model === undefined) return refuse(firstErrorOf(compilation));
+  const compiled = await compileAnyFile(pair?.module ?? path, chosen, readSpec);
+  if (compiled.model === undefined) return refuse(firstErrorOf(compiled));
   const interrupt = new Interrupt();
   const progress = new ProgressLine();
   try {
@@ -46,8 +48,16 @@ export async function runEditorCheck(path: string, { uri, model, root, workers }
       signal: interrupt.signal,
       onProgress: (now: Progress) => progress.show(now),
     };
-    const result = await checkSupervised(compilation.model, options, { workers });
-    const report = reportOf(result, compilation.model, { ...explorerSpec(path, compilation, chosen), model }, uri);
+    const { result, compilation } = await checkBothVersions(compiled, {
+      seconds: undefined,
+      check: (each) => checkSupervised(present(each.model), options, { workers }),
+    });
+    const report = reportOf(
+      result,
+      present(compilation.model),
+      { ...explorerSpec(path, compilation, chosen), model },
+      uri,
+    );
     const dataFiles = compilation.input?.data?.files.flatMap((file) => [
       resolve(dirname(path), file.path),
       resolve(file.path),

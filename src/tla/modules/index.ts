@@ -4,7 +4,7 @@ import type { PlusCalUsed } from "../../base/pluscal.js";
 import { present } from "../../base/present.js";
 import { Source } from "../../base/source.js";
 import type { Declaration, Definition, Expr, Name, Spec, SpecData, SpecInput } from "../core.js";
-import { NO_TRANSLATION } from "../pluscal/algorithm.js";
+import { type Chosen, definedByHand, NO_TRANSLATION } from "../pluscal/algorithm.js";
 import type * as ast from "../syntax/ast.js";
 import { parseConfig } from "../syntax/config.js";
 import { parseExpression } from "../syntax/parse.js";
@@ -35,6 +35,7 @@ export interface Loaded {
   readonly diagnostics: readonly Diagnostic[];
   readonly source: Source;
   readonly pluscal: readonly PlusCalUsed[];
+  readonly algorithms: ReadonlyMap<string, Chosen>;
 }
 
 /** What a query needs besides its `Spec`. */
@@ -42,16 +43,21 @@ const sessions = new WeakMap<Spec, { loader: Loader; root: Module; levels: Level
 
 export function loadSpec(options: LoadOptions): Loaded {
   const loaded = loadOnce(options);
-  const translated = loaded.pluscal.filter(({ checked }) => checked === "algorithm");
-  if (loaded.spec !== undefined || options.pluscal === "algorithm" || translated.length === 0) return loaded;
-  if (translated.some(({ translation }) => translation !== "missing")) return loaded;
+  const byHand = loaded.pluscal.flatMap(({ file, checked, translation }) =>
+    checked === "algorithm" && translation === "missing" ? [file] : [],
+  );
+  if (loaded.spec !== undefined || options.pluscal === "algorithm" || byHand.length === 0) return loaded;
   // The algorithm may only illustrate a spec that is written by hand, with the same names.
-  const asWritten = loadOnce({ ...options, pluscal: "file" });
-  return asWritten.diagnostics.some(({ code }) => code === NO_TRANSLATION) ? loaded : asWritten;
+  const asWritten = loadOnce(options, byHand);
+  if (asWritten.diagnostics.some(({ code }) => code === NO_TRANSLATION)) return loaded;
+  if (options.pluscal === "tlc") return asWritten;
+  const keywords = byHand.flatMap((file) => asWritten.algorithms.get(file)?.untranslated?.[0]?.span ?? []);
+  return { ...asWritten, diagnostics: [...asWritten.diagnostics, ...keywords.map(definedByHand)] };
 }
 
-function loadOnce(options: LoadOptions): Loaded {
-  const loader = new Loader({ name: options.name, text: options.text }, options);
+/** `byHand` are the files whose algorithms are left out. */
+function loadOnce(options: LoadOptions, byHand: readonly string[] = []): Loaded {
+  const loader = new Loader({ name: options.name, text: options.text }, { ...options, byHand });
   const spec = guarded(loader.problems, 0, () => load(loader, options));
   // A name that an instance lacks may be one of its translation.
   if (loader.problems.list.some(({ code }) => code === codes.unknown || code === codes.instance))
@@ -60,7 +66,13 @@ function loadOnce(options: LoadOptions): Loaded {
   // A translation can repeat an expression of its algorithm.
   const problems = new Problems();
   problems.addAll(loader.problems.list.map((each) => (each.span ? { ...each, span: source.origin(each.span) } : each)));
-  return { spec, diagnostics: inTextOrder(problems.list), source, pluscal: loader.pluscal };
+  return {
+    spec,
+    diagnostics: inTextOrder(problems.list),
+    source,
+    pluscal: loader.pluscal,
+    algorithms: loader.algorithms,
+  };
 }
 
 /** Makes a `Spec` again from its `input`, as another thread does. */
@@ -159,9 +171,11 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
       constants: { ...constants },
       claims: [...claims],
       pluscal: options.pluscal ?? "auto",
+      ...(options.renewed && { renewed: options.renewed }),
     },
     source: files.source,
     pluscal: loader.pluscal,
+    notes: [...loader.algorithms.values()].flatMap(({ notes = [] }) => notes),
     order: internOrder(loader, root, [interned, ...given.map((each) => each.interned)]),
     constants: root.declarations.filter(({ kind }) => kind === "constant"),
     variables: root.declarations.filter(({ kind }) => kind === "variable"),

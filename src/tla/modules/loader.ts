@@ -23,6 +23,8 @@ export interface ModuleFinder {
   readonly folders?: readonly string[] | undefined;
   /** What to check of a module with PlusCal. Default: `auto`. */
   readonly pluscal?: PlusCalChoice | undefined;
+  /** The names of the files for which that is `algorithm`. */
+  readonly renewed?: readonly string[] | undefined;
 }
 
 /** A module at the top of a file. */
@@ -41,6 +43,8 @@ export class Loader {
   readonly read: SpecInput["modules"][number][] = [];
   /** The files whose translation of PlusCal is not current. */
   readonly pluscal: PlusCalUsed[] = [];
+  /** The files that have an algorithm, by name. */
+  readonly algorithms = new Map<string, Chosen>();
   /** The resolved modules, each after those that it uses. */
   readonly modules: Module[] = [];
   readonly instances = new Map<Instance, Module>();
@@ -70,7 +74,7 @@ export class Loader {
 
   constructor(
     root: TextFile,
-    private readonly finder: ModuleFinder,
+    private readonly finder: ModuleFinder & { readonly byHand?: readonly string[] },
   ) {
     this.files = new FileTable(root);
   }
@@ -180,8 +184,11 @@ export class Loader {
   }
 
   #chooseTranslation({ name, text }: TextFile, start: number): Chosen | undefined {
-    const chosen = chooseTranslation({ text, start, copyStart: this.files.nextStart }, this.finder.pluscal ?? "auto");
+    const { renewed, byHand, pluscal = "auto" } = this.finder;
+    const choice = renewed?.includes(name) ? "algorithm" : byHand?.includes(name) ? "file" : pluscal;
+    const chosen = chooseTranslation({ text, start, copyStart: this.files.nextStart }, choice);
     if (chosen === undefined) return undefined;
+    this.algorithms.set(name, chosen);
     const checked = chosen.copy === undefined ? "file" : "algorithm";
     if (chosen.state !== "current") this.pluscal.push({ file: name, translation: chosen.state, checked });
     this.files.addOrigins(chosen.origins);
@@ -192,6 +199,7 @@ export class Loader {
   /** A translation in a comment, or behind the end of the module, is as good as none. */
   #noteUnreadTranslation(file: string, { start, end }: Span, modules: readonly ast.Module[]): void {
     if (modules.some(({ units }) => units.some(({ span }) => span.start < end && start < span.end))) return;
+    this.algorithms.delete(file);
     if (this.pluscal.at(-1)?.file === file) this.pluscal.pop();
     this.pluscal.push({ file, translation: "missing", checked: "file" });
   }

@@ -2,10 +2,12 @@
 import { type Diagnostic, error, isError, warning } from "../../base/diagnostic.js";
 import type { PlusCalChoice, TranslationState } from "../../base/pluscal.js";
 import type { Origin, Span } from "../../base/source.js";
-import { areSame, moveOrigins, partsOf } from "./comparison.js";
+import type { CheckNote } from "../../engine/note.js";
+import { areSame, moveOrigins, type Parts, partsOf } from "./comparison.js";
+import { type Doubt, hasNewName, isBroken } from "./doubt.js";
 import { findMarkers, findSecondAlgorithm, isEdited, type Markers, storedChecksum } from "./markers.js";
 import type { PlusCalOptions } from "./options.js";
-import { type Translation, translate } from "./translate.js";
+import { type Translated, type Translation, translate } from "./translate.js";
 
 export interface Chosen {
   readonly state: TranslationState;
@@ -17,6 +19,9 @@ export interface Chosen {
   readonly diagnostics: readonly Diagnostic[];
   /** The errors to report if a name of the missing translation is needed. */
   readonly untranslated?: readonly Diagnostic[];
+  /** Present if the translation in the file is taken, although the algorithm may be meant. */
+  readonly doubt?: Doubt | undefined;
+  readonly notes?: readonly CheckNote[] | undefined;
 }
 
 /** A file at the offset `start` of the file table. Its copy would be at `copyStart`. */
@@ -30,18 +35,20 @@ const MAX_RENAMINGS = 3;
 
 type File = PlacedText & Markers;
 
-interface Compared {
+/** `Translated` is the new translation without flags, or why there is none. */
+interface Compared extends Translated {
   readonly state: TranslationState;
   readonly origins: readonly Origin[];
   /** The flag with which the two would match. */
   readonly flag?: string | undefined;
-  /** Why the two cannot be compared. */
-  readonly reason?: Diagnostic | undefined;
+  /** True if `chksum(pcal)` shows that the algorithm has not changed. */
+  readonly isUnchanged?: boolean;
 }
+
+const MISSING: Compared = { state: "missing", origins: [], translation: undefined, diagnostics: [] };
 
 /** A file does not record its flags: a translation with `-wf` looks like one from before `fair` was deleted. */
 const FLAGS: readonly PlusCalOptions[] = [
-  {},
   { fairness: "wf" },
   { fairness: "sf" },
   { fairness: "wfNext" },
@@ -60,26 +67,22 @@ function chooseIn(file: File, choice: PlusCalChoice): Chosen {
   const { text, start, body } = file;
   if (body === undefined) {
     const reason = missingEnd(moved(file.begin ?? file.keyword, start));
-    const compared = { state: "not compared", origins: [], reason } as const;
-    const diagnostics = choice === "algorithm" ? [reason] : warningsOf(file, compared, false);
-    return { ...compared, diagnostics, untranslated: [reason] };
+    const compared: Compared = { ...MISSING, state: "not compared", diagnostics: [reason] };
+    const diagnostics = choice === "algorithm" ? [reason] : warningsOf(file, compared, choice);
+    return { state: compared.state, origins: [], diagnostics, untranslated: [reason] };
   }
   const written = text.slice(body.start, body.end);
-  const compared: Compared = written.trim() === "" ? { state: "missing", origins: [] } : compare(file, body);
-  const { state, origins } = compared;
+  const compared = written.trim() === "" ? MISSING : compare(file, body);
+  const { state } = compared;
   const isStale = state === "missing" ? choice !== "file" : state === "outdated" && choice === "auto";
-  if (!isStale && choice !== "algorithm") {
-    const kept = { state, origins: choice === "tlc" ? [] : origins, diagnostics: warningsOf(file, compared, false) };
-    return state === "missing"
-      ? { ...kept, untranslated: [noTranslation(moved(file.keyword, start))] }
-      : { ...kept, place: moved(body, start) };
-  }
+  if (!isStale && choice !== "algorithm") return keepWritten(file, body, compared, choice);
   const { translation, diagnostics } = translate(text, start, { label: /\bLbl_\d/.test(written) });
   if (translation !== undefined) {
-    const warnings = choice === "algorithm" ? [] : warningsOf(file, compared, true);
+    const warnings = choice === "algorithm" ? [] : warningsOf(file, compared, "algorithm");
     return {
       state,
       ...copyWith(file, body, translation),
+      notes: translation.notes,
       diagnostics: [...warnings, ...diagnostics, ...renamedNames(translation)],
     };
   }
@@ -87,30 +90,60 @@ function chooseIn(file: File, choice: PlusCalChoice): Chosen {
   return { state, origins: [], diagnostics: isNeeded ? diagnostics : [], untranslated: diagnostics.filter(isError) };
 }
 
+function keepWritten(file: File, body: Span, compared: Compared, choice: PlusCalChoice): Chosen {
+  const { state, origins, translation, diagnostics } = compared;
+  if (state === "missing")
+    return { state, origins, diagnostics, untranslated: [noTranslation(moved(file.keyword, file.start))] };
+  const kept = { state, origins: [], place: moved(body, file.start), diagnostics: warningsOf(file, compared, choice) };
+  if (choice === "tlc") return kept;
+  if (choice === "file" && state !== "current") return { ...kept, origins };
+  return {
+    ...kept,
+    origins,
+    diagnostics: [...kept.diagnostics, ...(translation ? [...diagnostics, ...renamedNames(translation)] : [])],
+    notes: translation?.notes,
+    doubt: state === "current" ? undefined : doubtOf(file, body, compared),
+  };
+}
+
+function doubtOf(file: File, body: Span, { translation, diagnostics, isUnchanged }: Compared): Doubt | undefined {
+  const { text, start } = file;
+  const keyword = moved(file.keyword, start);
+  const errors = diagnostics.filter(isError);
+  if (translation === undefined) {
+    const hasChecksum = storedChecksum(text, file, "pcal") !== undefined;
+    return isBroken(text, hasChecksum, errors) ? { keyword, hasChanged: true, errors } : undefined;
+  }
+  if (isUnchanged) return { keyword, hasChanged: false, errors };
+  const algorithm = text.slice(file.keyword.start, translation.span.end - start);
+  const isNew = isEdited(text, file) === false || hasNewName(algorithm, translation, text.slice(body.start, body.end));
+  return { keyword, hasChanged: isNew || undefined, errors };
+}
+
 function compare(file: File, body: Span): Compared {
   const { text, start, keyword } = file;
+  const plain = translate(text, start, { label: true });
+  const { translation } = plain;
+  if (translation === undefined) return { ...plain, state: "not compared", origins: [] };
   const written = partsOf(text.slice(body.start, body.end), start + body.start);
+  const partsIn = ({ lines }: Translation) => partsOf(lines.join("\n"), 0);
+  const matches = (parts: Parts): boolean => parts.size > 0 && areSame(parts, written);
+  const made = partsIn(translation);
+  const common = { ...plain, origins: moveOrigins(translation.origins, made, written, moved(keyword, start)) };
+  if (matches(made)) return { ...common, state: "current" };
+
+  const flagged = FLAGS.map((flags) => translate(text, start, { ...flags, label: true }).translation);
+  const flags = FLAGS[flagged.findIndex((each) => each !== undefined && matches(partsIn(each)))];
   const stored = storedChecksum(text, file, "pcal");
-  let isChanged = stored !== undefined;
-  let common: readonly Origin[] | undefined;
-  let flag: string | undefined;
-  for (const flags of FLAGS) {
-    const { translation, diagnostics } = translate(text, start, { ...flags, label: true });
-    if (translation === undefined && common !== undefined) continue;
-    if (translation === undefined) return { state: "not compared", origins: [], reason: diagnostics.find(isError) };
-    const made = partsOf(translation.lines.join("\n"), 0);
-    const origins = () => moveOrigins(translation.origins, made, written, moved(keyword, start));
-    if (flag === undefined && made.size > 0 && areSame(made, written)) {
-      if (flags === FLAGS[0]) return { state: "current", origins: origins() };
-      flag = flags.fairness ?? "noDoneDisjunct";
-    }
-    common ??= origins();
-    if (translation.checksums.pcal === stored) isChanged = false;
-  }
-  if (flag !== undefined && !isChanged) return { state: "different", origins: common ?? [], flag };
-  // All fair algorithms have one checksum. But if the translation is as it was written, the algorithm has changed.
-  isChanged ||= stored !== undefined && text.startsWith("--fair", keyword.start) && isEdited(text, file) === false;
-  return { state: isChanged ? "outdated" : "different", origins: common ?? [] };
+  const isSame = [translation, ...flagged].some((each) => each !== undefined && each.checksums.pcal === stored);
+  const isFair = text.startsWith("--fair", keyword.start);
+  if (flags !== undefined && (isSame || stored === undefined))
+    return { ...common, state: "different", flag: flags.fairness ?? "noDoneDisjunct" };
+  // All fair algorithms have one checksum, and a correction can change that of any other.
+  const isCorrected = translation.corrections.length > 0;
+  const isOutdated = isCorrected || (isFair && isSame) ? isEdited(text, file) === false : !isSame;
+  const state = stored !== undefined && isOutdated ? "outdated" : "different";
+  return { ...common, state, isUnchanged: isSame && !isFair };
 }
 
 function copyWith(file: File, body: Span, translation: Translation): Pick<Chosen, "copy" | "origins" | "place"> {
@@ -134,30 +167,40 @@ function moved({ start, end }: Span, by: number): Span {
   return { start: start + by, end: end + by };
 }
 
-function warningsOf(file: File, { state, reason, flag }: Compared, isTranslated: boolean): Diagnostic[] {
+function warningsOf(
+  file: File,
+  { state, translation, diagnostics, flag }: Compared,
+  choice: PlusCalChoice,
+): Diagnostic[] {
   if (state === "current" || state === "missing") return [];
   const { text, start, keyword, begin = keyword } = file;
   const algorithm = isEdited(text, file) ? "the algorithm, without the edits of its translation" : "the algorithm";
-  const checked = isTranslated ? algorithm : "the translation in the file";
-  const warn = (span: Span, message: string, advice: string) => [
-    warning("W0201", moved(span, start), message, {
-      hint: `Everystep checks ${checked}; ${advice}`,
-      notes: reason?.span === undefined ? [] : [{ message: reason.message, span: reason.span }],
-    }),
+  const one = `Everystep checks ${choice === "algorithm" ? algorithm : "the translation in the file"}`;
+  const checked = choice === "auto" && state === "different" ? "`check` checks both, unless `--pluscal` chooses" : one;
+  const [reason] = diagnostics.filter(isError);
+  const [correction] = translation?.corrections ?? [];
+  const notes = [
+    ...(reason?.span ? [{ message: reason.message, span: reason.span }] : []),
+    ...(correction && !flag ? [{ ...correction, message: `\`pcal.trans\` ${correction.message}` }] : []),
+  ];
+  const warn = (span: Span, message: string, advice = "`everystep pcal` renews the file") => [
+    warning("W0201", moved(span, start), message, { hint: `${checked}; ${advice}`, notes }),
   ];
   if (state === "not compared") return warn(keyword, "this PlusCal algorithm cannot be translated", "it may be stale");
-  if (state === "outdated")
-    return warn(
-      keyword,
-      "this PlusCal algorithm has changed since it was translated",
-      "`everystep pcal` renews the file",
-    );
+  if (state === "outdated" && correction === undefined)
+    return warn(keyword, "this PlusCal algorithm has changed since it was translated");
   if (flag !== undefined) {
     const advice = `add \`\\* PlusCal options (${flag})\` to keep that, or renew it with \`everystep pcal\``;
     return warn(begin, `this translation matches its algorithm only with the flag \`-${flag}\``, advice);
   }
-  const what = isEdited(text, file) ? "has been edited" : "differs from its algorithm";
-  return warn(begin, `this translation of PlusCal ${what}`, "`check --pluscal algorithm` checks the algorithm");
+  if (!isEdited(text, file)) return warn(begin, "this translation of PlusCal differs from its algorithm");
+  return warn(begin, "this translation of PlusCal has been edited", "`everystep pcal` would discard the edits");
+}
+
+/** For an algorithm without a translation, in a module that defines the same names by hand. */
+export function definedByHand(keyword: Span): Diagnostic {
+  const hint = "mark a translation with `\\* BEGIN TRANSLATION` and `\\* END TRANSLATION`, or choose `--pluscal file`";
+  return warning("W0201", keyword, "this algorithm is not checked: the module has definitions of its own", { hint });
 }
 
 /** A claim about `pc[p] = "cs"` says nothing about a process whose label has become `cs_`. */

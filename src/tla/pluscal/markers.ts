@@ -67,11 +67,20 @@ export function storedChecksum(text: string, { begin }: Markers, of: keyof typeo
   return begin && CHECKSUMS[of].exec(text.slice(begin.start, begin.end))?.[2];
 }
 
-/** True if `chksum(tla)` does not match the translation. Undefined if there is no such checksum. */
+/** True if `chksum(tla)` does not match the translation. Undefined if no checksum can show that. */
 export function isEdited(text: string, markers: Markers): boolean | undefined {
   const stored = storedChecksum(text, markers, "tla");
   if (stored === undefined || markers.body === undefined) return undefined;
-  return stored !== checksum(text.slice(markers.body.start, markers.body.end).replace(/[\r\n]/g, ""));
+  const body = text.slice(markers.body.start, markers.body.end).replace(/\r\n?/g, "\n");
+  if ([body, withTrailingSpaces(body)].some((each) => stored === checksum(each.replaceAll("\n", "")))) return false;
+  // An empty line inside an expression has lost an unknown number of spaces.
+  return /^Init ==[\s\S]*\n\n /m.test(body) && !body.includes(" \n") ? undefined : true;
+}
+
+/** Restores the spaces that an editor may have trimmed: those after the commas of a list of names, and of `Assert`. */
+function withTrailingSpaces(translation: string): string {
+  const lists = /(?:VARIABLES|vars == <<|UNCHANGED <<) (?:\w+,\s+)+|,\n(?= +"Failure of assertion)/g;
+  return translation.replace(lists, (list) => list.replaceAll(",\n", ", \n"));
 }
 
 export function lineEndOf(text: string): string {

@@ -270,7 +270,8 @@ export class Reader {
 
   #label(): Named {
     const { words } = this;
-    const { name, span } = this.#name();
+    const { span } = words;
+    const name = /^"\w+"$/.test(words.peek()) ? this.#target() : this.#name().name;
     if (["Done", "Error", ...STATEMENTS, ...AFTER_SEQUENCE].includes(name))
       refuse(misplaced(span, `\`${name}\` cannot be a label`, "PlusCal reserves this name: choose another"));
     if (this.#open.includes("macro"))

@@ -1,0 +1,64 @@
+/* Checks a PlusCal algorithm and the translation in its file, if they differ and nothing says which is meant. */
+import type { Renewed } from "../base/pluscal.js";
+import type { CheckResult, Status } from "../engine/result.js";
+
+/** A result, and the compilation that its spans and traces belong to. */
+export interface Checked<C> {
+  readonly compilation: C;
+  readonly result: CheckResult;
+}
+
+export interface Versions<C> {
+  /** The time limit of both checks together. */
+  readonly seconds: number | undefined;
+  check(compilation: C, seconds: number | undefined): Promise<CheckResult>;
+  /** Called before the second check. If it returns false, the algorithm stays undecided. */
+  mayContinue?(ofFile: CheckResult): boolean | Promise<boolean>;
+}
+
+const WORST_LAST: readonly Status[] = ["holds", "incomplete", "fails"];
+
+/** Returns the worse result, and of equal ones that of the file. */
+export async function checkBothVersions<C extends { readonly renewed?: Renewed<C> | undefined }>(
+  compilation: C,
+  { seconds, check, mayContinue = () => true }: Versions<C>,
+): Promise<Checked<C>> {
+  const start = performance.now();
+  const ofFile = await check(compilation, seconds);
+  const { renewed } = compilation;
+  if (renewed === undefined) return { compilation, result: ofFile };
+  const isStopped = ofFile.cut?.kind === "time" || ofFile.cut?.kind === "interrupted";
+  if (isStopped || !(await mayContinue(ofFile))) {
+    const status = ofFile.status === "holds" ? "incomplete" : ofFile.status;
+    return { compilation, result: withVerdicts({ ...ofFile, status }, renewed, ofFile.status, "incomplete") };
+  }
+  const rest = seconds && Math.max(0, seconds - (performance.now() - start) / 1000);
+  const found = await check(renewed.compilation, rest);
+  if (needsEdits(found, renewed)) return { compilation, result: ofFile };
+  const ofAlgorithm = seconds && found.cut?.kind === "time" ? { ...found, cut: { ...found.cut, seconds } } : found;
+  const isWorse = WORST_LAST.indexOf(ofAlgorithm.status) > WORST_LAST.indexOf(ofFile.status);
+  return {
+    compilation: isWorse ? renewed.compilation : compilation,
+    result: withVerdicts(isWorse ? ofAlgorithm : ofFile, renewed, ofFile.status, ofAlgorithm.status),
+  };
+}
+
+/** True if the algorithm breaks no claim, but cannot be evaluated without the edits of its translation. */
+function needsEdits({ claims, faults }: CheckResult, { hasChanged }: Renewed<unknown>): boolean {
+  const kinds = hasChanged === false ? ["unassigned", "limit", "type"] : ["unassigned"];
+  const isUnusable = faults.length > 0 && faults.every(({ fault }) => kinds.includes(fault.kind));
+  return !hasChanged && isUnusable && claims.every(({ status }) => status !== "fails");
+}
+
+export function withVerdicts(
+  result: CheckResult,
+  { files }: Renewed<unknown>,
+  file: Status,
+  algorithm: Status,
+): CheckResult {
+  const verdicts = { file, algorithm };
+  return {
+    ...result,
+    pluscal: result.pluscal?.map((each) => (files.includes(each.file) ? { ...each, verdicts } : each)),
+  };
+}
