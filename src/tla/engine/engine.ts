@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Counters, Engine } from "../../engine/engine.js";
+import { withNotes } from "../../engine/note.js";
 import type { CheckResult, Explanation } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
@@ -110,7 +111,7 @@ function stateOf(machine: Machine, data: readonly Datum[]): State {
 function conclude({ machine, fileFindings, pluscal }: TlaModel, result: CheckResult): CheckResult {
   const faults = result.exact && result.status !== "fails" ? checkPostconditions(machine, result) : [];
   return {
-    ...result,
+    ...withNotes(result, machine.spec.notes),
     status: faults.length > 0 ? "fails" : result.status,
     faults: [...result.faults, ...faults],
     findings: [...fileFindings, ...findingsOf(machine, result.findings), ...reductionFindings(machine.spec, result)],
