@@ -21,6 +21,8 @@ export interface SpecInput {
   readonly sameFiles?: Readonly<Record<string, string>> | undefined;
   /** The value of `--pluscal`. */
   readonly pluscal?: "algorithm" | "file" | undefined;
+  /** True if the states are those of the algorithm, in a module whose differing translation is checked too. */
+  readonly isRenewed?: boolean | undefined;
 }
 
 /** An initial state and the steps that were taken from it. */

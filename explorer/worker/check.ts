@@ -1,5 +1,7 @@
 import type { CheckResult, ClaimResult, Explanation, Trace } from "everystep";
+import { present } from "../../src/base/present.js";
 import type { Source, Span } from "../../src/base/source.js";
+import { checkBothVersions } from "../../src/check/both-versions.js";
 import { check } from "../../src/check/check.js";
 import type { CheckNote } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";
@@ -43,6 +45,8 @@ export type CheckReport =
       readonly outcomes: readonly Outcome[];
       /** If there is no initial state, the conditions that rule them all out. */
       readonly noStart: readonly string[];
+      /** The result, if its traces need the opposite `SpecInput.isRenewed`. The outcomes then have none. */
+      readonly ofOtherVersion?: CheckResult;
       readonly findings: readonly string[];
       readonly notes: readonly SpecError[];
       /** The claims that the headline names as not checked. */
@@ -92,10 +96,19 @@ export async function checkSpec(
   { spec, seconds, result: saved }: CheckRequest,
   { signal, progress }: Context,
 ): Promise<CheckReport> {
-  const { model, diagnostics, source } = await compileSpec(spec);
-  if (model === undefined) return { errors: diagnostics.map((each) => specError(each, source, spec)) };
-  const all = spec.allClaims ? { claims: model.claims.map(({ name }) => name), continue: true } : {};
-  const result = saved ?? (await check(model, { ...all, signal, seconds, memory: MEMORY, onProgress: progress }));
+  const compiled = await compileSpec(saved ? spec : { ...spec, isRenewed: false });
+  if (compiled.model === undefined)
+    return { errors: compiled.diagnostics.map((each) => specError(each, compiled.source, spec)) };
+  const all = spec.allClaims ? { claims: compiled.model.claims.map(({ name }) => name), continue: true } : {};
+  const options = { ...all, signal, memory: MEMORY, onProgress: progress };
+  const { result, compilation } = saved
+    ? { result: saved, compilation: compiled }
+    : await checkBothVersions(compiled, {
+        seconds,
+        check: (each, rest) => check(present(each.model), { ...options, seconds: rest }),
+      });
+  const [model, source] = [present(compilation.model), compilation.source];
+  const isOfOther = !saved && (compilation !== compiled) !== (spec.isRenewed === true);
   // A call about another spec may have run meanwhile.
   useLanguage(result.language);
   const expected = expectedFailures(model);
@@ -107,6 +120,7 @@ export async function checkSpec(
   // If all is as expected, the headline says so.
   const named = verdict.surprises?.length === 0 && result.status === "fails" ? new Set<string>() : expected;
   const { notes = [] } = result;
+  const outcomes = [...faults(result, source), ...claims.map((claim) => outcomeOf(claim, result, named))];
   return {
     status: result.status,
     isTimedOut: result.cut?.kind === "time",
@@ -114,7 +128,8 @@ export async function checkSpec(
     ...verdict,
     comment: model.chosen?.doc,
     basis: formatBasis(result),
-    outcomes: [...faults(result, source), ...claims.map((claim) => outcomeOf(claim, result, named))],
+    outcomes: isOfOther ? outcomes.map((each) => ({ ...each, trace: undefined })) : outcomes,
+    ...(isOfOther && { ofOtherVersion: result }),
     findings: result.findings.map(formatFinding),
     notes: notes.map((note) => placeNote(note, source)),
     unchecked: listUnchecked(result).map((name) => ({

@@ -1,5 +1,6 @@
 import { compile, createStepper, type Diagnostic, type Compilation as StepsCompilation } from "everystep";
 import type { DeclaredComparison } from "../../src/base/claims.js";
+import type { Renewed } from "../../src/base/pluscal.js";
 import type { Source } from "../../src/base/source.js";
 import { locateDiagnostic } from "../../src/base/sources/locate.js";
 import { languageOfFile } from "../../src/engine/language.js";
@@ -11,7 +12,10 @@ import type { SpecInput } from "../types.js";
 import type { SpecError } from "./check.js";
 import { readerFor } from "./spec-files.js";
 
-export type Compilation = Omit<StepsCompilation, "model"> & { readonly model: Outline | undefined };
+export type Compilation = Omit<StepsCompilation, "model"> & {
+  readonly model: Outline | undefined;
+  readonly renewed?: Renewed<Compilation> | undefined;
+};
 
 /** Compilations of the latest specs: most calls are about the same one. */
 const cache = new Map<string, { readonly compilation: Compilation; stepper?: Stepper }>();
@@ -26,6 +30,7 @@ async function entryOf(spec: SpecInput): Promise<{ readonly compilation: Compila
     spec.files,
     spec.sameFiles,
     spec.pluscal,
+    spec.isRenewed === true,
   ]);
   const entry = cache.get(key) ?? { compilation: await compileAnew(spec) };
   useLanguage(languageOfFile(spec.file));

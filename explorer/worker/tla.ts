@@ -13,15 +13,17 @@ export async function compileModule(spec: SpecInput): Promise<Compilation> {
   const { file: name, text, constants, files = {} } = spec;
   const fileOf = (name: string) => ({ name, text: textOf(spec, name) });
   const findModule = (module: string) => (Object.hasOwn(files, `${module}.tla`) ? fileOf(`${module}.tla`) : undefined);
-  const { model, diagnostics, source } = compileTla(text, {
+  const compiled = compileTla(text, {
     name,
     config: fileOf(configOf(spec)),
     constants,
     findModule,
     pluscal: spec.pluscal,
   });
+  const { model, source, renewed } = (spec.isRenewed && compiled.renewed?.compilation) || compiled;
+  const { diagnostics } = compiled;
   const configs = configsOf(spec);
-  return { model, diagnostics, source, models: configs.length > 1 ? configs : [] };
+  return { model, diagnostics, source, renewed, models: configs.length > 1 ? configs : [] };
 }
 
 /** Returns the diagnostics that are in one file of a model. */

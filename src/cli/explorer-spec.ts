@@ -18,6 +18,7 @@ export interface ExplorerSpec extends NamedFiles {
   readonly text: string;
   readonly model: string | undefined;
   readonly pluscal?: "algorithm" | "file";
+  readonly isRenewed?: boolean;
   readonly constants: Readonly<Record<string, string>>;
 }
 
@@ -46,7 +47,7 @@ function moduleSpec({
     model: undefined,
     constants,
     ...((pluscal === "algorithm" || pluscal === "file") && { pluscal }),
-    ...(renewed && { pluscal: "algorithm" }),
+    ...(renewed && { isRenewed: true }),
   };
 }
 

@@ -109,7 +109,7 @@ export function parseSnapshot(data: unknown): Snapshot {
 
 /** @throws TypeError if the data is not a spec */
 export function parseSpec(data: unknown): SpecInput {
-  const { file, text, lab, model, constants = {}, allClaims, files, sameFiles, pluscal } = record(data);
+  const { file, text, lab, model, constants = {}, allClaims, files, sameFiles, pluscal, isRenewed } = record(data);
   return {
     file: string(file),
     text: string(text),
@@ -120,6 +120,7 @@ export function parseSpec(data: unknown): SpecInput {
     files: optional(files, stringsByName),
     ...(sameFiles === undefined ? {} : { sameFiles: stringsByName(sameFiles) }),
     ...((pluscal === "algorithm" || pluscal === "file") && { pluscal }),
+    ...(isRenewed === true && { isRenewed }),
   };
 }
 

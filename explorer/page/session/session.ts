@@ -167,7 +167,13 @@ export class Session {
     const timer = setTimeout(showStart, LONG_CHECK_MS);
     const outcomes = await this.#runCheck(spec, seconds, result);
     clearTimeout(timer);
-    if (outcomes !== undefined) await this.#showResult(spec, outcomes).catch(this.reportError);
+    if (outcomes === undefined) return;
+    const run = this.run.peek();
+    const other = run.kind === "done" && run.report.errors === undefined ? run.report.ofOtherVersion : undefined;
+    if (other === undefined || spec !== this.spec.peek())
+      return this.#showResult(spec, outcomes).catch(this.reportError);
+    this.spec.value = { ...spec, isRenewed: !spec.isRenewed };
+    await this.check(seconds, other, isHintWanted);
   }
 
   /** Hides or shows the verdict. A walk of the user stays. The trace of the check comes and goes with the verdict. */

@@ -55,7 +55,7 @@ test.each([
   ["outdated", "tlc", "file", broken(CURRENT)],
   ["different", "auto", "file", broken(unmarked(CURRENT))],
   ["different", "algorithm", "algorithm", broken(unmarked(CURRENT))],
-  ["not compared", "auto", "file", CURRENT.replace("add:", "add: if")],
+  ["not compared", "file", "file", CURRENT.replace("add:", "add: if")],
   ["missing", "auto", "file", broken(CURRENT).replace(/.*TRANSLATION.*/g, "")],
   ["different", "auto", "file", translated(RAW, { fairness: "sf" })],
   ["missing", "auto", "file", `---- MODULE A ----\n${BY_HAND}\n====\n(* --algorithm A { { assert FALSE } } *)\n`],
@@ -163,6 +163,12 @@ describe("everystep pcal", () => {
     expect(readFileSync(path("A.tla"))).toEqual(encode(translated(broken(RAW))));
     expect(readFileSync(path("A.old"))).toEqual(encode(broken(CURRENT)));
     expect(readdirSync(path("."))).toEqual(["A.old", "A.tla"]);
+  });
+
+  test("keeps no copy with -noold", async () => {
+    const path = folderWith(RAW);
+    expect(await runPcal(["-noold", "-nocfg", path("A")])).toBe(0);
+    expect([readdirSync(path(".")), readFileSync(path("A.tla"), "utf8")]).toEqual([["A.tla"], CURRENT]);
   });
 
   test("replaces only its own lines of the configuration", async () => {

@@ -2,8 +2,6 @@ import { expect, test } from "vitest";
 import { readProgram } from "../../../src/tla/pluscal/read.js";
 import { translate } from "../../../src/tla/pluscal/translate.js";
 
-/* `pcal.trans` refuses and accepts the same constructs. */
-
 const START = 50;
 
 function inAlgorithm(rest: string): string {
@@ -61,6 +59,9 @@ test.each([
   ["procedure F() { return } { «F»() }", "E1404", "`call F(…)`"],
   ["macro M() { «M»() } { skip }", "E1404", "before its first use"],
   ["macro M(a) { a := 1 } { M(«total»[1]) }", "E1404", "unknown variable `total`"],
+  ["{ with (x \\in {1}) «x» := 2 }", "E1404", "a `with` binds it"],
+  ["procedure F() { f: return } { start: call F(); goto «strat» }", "E1404", "did you mean `start`?"],
+  ["process (P = 1) { a: skip } } fair «process» (Q = 2) { b: skip }", "W0222", "the algorithm has ended"],
   ["{ a: skip; «a»: skip }", "E1405", "twice"],
   ["process (P = 1) variable «x»; { a: skip }", "E1405", "twice"],
   ["«stack»; procedure F() { return } { skip }", "E1405", "the translation declares"],
@@ -102,6 +103,7 @@ test("the options in the file replace the given ones, and end at a wrong one", (
     fairness: "sf",
     lineWidth: 90,
   });
+  expect(readProgram(withOptions("-noold -wf"), 0).options).toEqual({ noold: true, fairness: "wf" });
   expect(readProgram(withOptions("termination"), 0).options.fairness).toBe("wf");
   expect(readProgram(withOptions("version 1.5", "fair { skip }"), 0).options.fairness).toBe("wf");
   expect(readProgram(withOptions("wf, sf, label"), 0).options).toEqual({ fairness: "wf" });
