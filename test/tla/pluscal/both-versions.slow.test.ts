@@ -134,7 +134,7 @@ test("a checkpoint resumes the search of the algorithm", async () => {
 test("a saved run has the algorithm that fails", () => {
   const path = saved(adding(PLAIN, "1; again: x := 7"));
   expect(everystep(["check", path, "--workers", "2", "--out", `${path}.run`]).status).toBe(1);
-  expect(everystep(["show", `${path}.run`, "--format", "csv", "--column", "ENABLED again"]).stdout).toMatch(/true/i);
+  expect(everystep(["trace", `${path}.run`, "--format", "csv", "--column", "ENABLED again"]).stdout).toMatch(/true/i);
 });
 
 const TWINS =

@@ -18,7 +18,8 @@ function chosen(text: string) {
 }
 
 function messages(text: string): string[] | undefined {
-  return chosen(text)?.diagnostics.map(({ message }) => message);
+  // Depot has a renamed label.
+  return chosen(text)?.diagnostics.flatMap(({ code, message }) => (code === "W0221" ? [] : [message]));
 }
 
 const CHANGED = ["this PlusCal algorithm has changed since it was translated"];

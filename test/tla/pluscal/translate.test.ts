@@ -17,19 +17,19 @@ function translated(algorithm: string): string {
 test.each<[string, TranslateOptions, string, string]>([
   ["Depot", {}, "471085c2", "3ae2f5fa"],
   ["Halve", {}, "d04a597c", "b98469a3"],
-  ["Ferry", {}, "a5b00c30", "5ceec294"],
-  ["Ferry", { fairness: "wf" }, "2f8df604", "244f21d2"],
-  ["Ferry", { fairness: "sf" }, "d1f7bb5c", "59df5db3"],
-  ["Ferry", { fairness: "wfNext" }, "a5b00c30", "30d3e928"],
-  ["Ferry", { fairness: "nof" }, "a5b00c30", "baa35e0b"],
+  ["Ferry", {}, "a1549777", "10ee649d"],
+  ["Ferry", { fairness: "wf" }, "4ab579e7", "d95fe5a3"],
+  ["Ferry", { fairness: "sf" }, "b4cf34bf", "a4cf99c2"],
+  ["Ferry", { fairness: "wfNext" }, "a1549777", "44aabc0f"],
+  ["Ferry", { fairness: "nof" }, "a1549777", "1751ad7a"],
   ["Halve", { fairness: "wf" }, "d04a597c", "a1b97e3d"],
   ["Halve", { fairness: "sf" }, "d04a597c", "a1b97e3d"],
   ["Halve", { fairness: "wfNext" }, "d04a597c", "a1b97e3d"],
   ["Halve", { fairness: "nof" }, "d04a597c", "b98469a3"],
-  ["Ferry", { termination: true }, "2f8df604", "244f21d2"],
-  ["Ferry", { noDoneDisjunct: true }, "a5b00c30", "d2dcc6f4"],
-  ["Ferry", { lineWidth: 60 }, "a5b00c30", "b58e6ab7"],
-  ["Ferry", { lineWidth: 110 }, "a5b00c30", "93ec9f89"],
+  ["Ferry", { termination: true }, "4ab579e7", "d95fe5a3"],
+  ["Ferry", { noDoneDisjunct: true }, "a1549777", "7d25ece5"],
+  ["Ferry", { lineWidth: 60 }, "a1549777", "b8c116c2"],
+  ["Ferry", { lineWidth: 110 }, "a1549777", "d5147a3f"],
   ["Halve", { labelRoot: "step" }, "6c6499e", "7432b6c0"],
 ])("%s with %j has the text of pcal.trans", (name, options, pcal, tla) => {
   expect(translate(read(name), 0, options).translation?.checksums).toEqual({ pcal, tla });
@@ -85,6 +85,6 @@ test("words and statements lead back to the algorithm", () => {
   );
   expect(sources.get("tip'[self]")).toBe("tip");
   expect(sources.get("tip' = [tip EXCEPT ![self] = 0]")).toBe("tip := 0");
-  expect(sources.get("coins = [self \\in 1..3 |-> self]")).toBe("coins = self");
+  expect(sources.get("coins = [self \\in 1..3 |-> 2]")).toBe("coins = 2");
   expect(sources.get("haggle")).toBe("haggle");
 });

@@ -10,7 +10,7 @@ end procedure;
 procedure FindASeat() begin sit: call PayTheFare(1); return end procedure;
 procedure WaveGoodbye() begin wave: return end procedure;
 fair process Passenger \in 1..3
-variables coins = self, tip \in 0..coins;
+variables coins = 2, tip \in 0..coins;
 begin
   queue:- while self \in waitingOnTheBank do
     if coins > 1 then
