@@ -32,6 +32,19 @@ const TAKES_ONE = "process R { a: receive v from c  bad := v == 1 }";
 /* `I` would hold if `P` ran alone whenever it can. */
 test.each([
   ["a second sender", `${SENDER}  process Q { a: send 1 to c }  ${TAKES_ONE}`],
+  ...[
+    ["(1..2 -> bool?)", "@"],
+    ["(1..2 -> bool?)?", "@"],
+    ["((1..2 -> bool?), bool)", "(@, true)"],
+    ["{f: 1..2 -> bool?}", "{f: @}"],
+    ["(seq of (1..2 -> bool?) max 1)", "[@]"],
+  ].map(([type, form = ""]): [string, string] => [
+    `an equal function with other keys in a key of ${type}`,
+    `channel k: ${type} of 0..1 max 2, fifo  def other = [i in 1..1: true]
+     process P { a: send 0 to k[${form.replace("@", "[1: true]")}] }
+     process Q { a: send 1 to k[${form.replace("@", "other")}] }
+     process R { a: receive v from k[${form.replace("@", "[1: true]")}]  bad := v == 1 }`,
+  ]),
   ["an action that sends", `${SENDER}  action A { send 1 to c }  ${TAKES_ONE}`],
   ["members that share an end", `process P(i in 0..1) { a: send i to c }  ${TAKES_ONE}`],
   ["a second receiver", `process P { a: receive _ from c }  process Q { a: send 1 to c }  ${TAKES_ONE}`],

@@ -10,6 +10,7 @@ import { blocksOf, hasPart, withChildren } from "../../typed/ir/visit.js";
 import { type Program, statementsIn } from "../../typed/program/program.js";
 import { toDatum } from "../../typed/values/datum.js";
 import { hasType } from "../../typed/values/domain.js";
+import { hasFunction } from "../../typed/values/maps.js";
 import type { Value } from "../../typed/values/value.js";
 
 type Transfer = StatementNode<"send" | "receive">;
@@ -82,14 +83,19 @@ export class MailboxEnds {
     const { definitions, channels } = this.#program.model;
     const isOpen = hasPart(key, [], (part) => part.kind === "binding" && part.binding.number !== parameter?.number);
     if (isOpen || hasPart(key, definitions, (part) => ownLevelOf(part) !== "constant")) return ANY;
+    const keys = present(channels[channel]?.key);
+    // Equal functions may have different key types, and so different texts.
+    if (hasFunction(keys)) return ANY;
     const frame = new Frame(this.#program);
     if (parameter !== undefined && member !== undefined) frame.bind(parameter, member);
-    const value = catchFault(
-      () => evaluate(key, frame),
-      () => undefined,
+    return catchFault(
+      () => {
+        const value = evaluate(key, frame);
+        return hasType(value, keys) ? JSON.stringify(toDatum(value)) : undefined;
+      },
+      // Compiled code may get past a limit of the interpreter.
+      ({ kind }) => (kind === "limit" || kind === "recursion" ? ANY : undefined),
     );
-    const isKey = value !== undefined && hasType(value, present(channels[channel]?.key));
-    return isKey ? JSON.stringify(toDatum(value)) : undefined;
   }
 
   #usersOf({ kind, channel, mailbox }: Pick<End, "kind" | "channel" | "mailbox">): Set<string> {

@@ -76,6 +76,6 @@ function allInType(values: readonly Value[], typeAt: (at: number) => Type): read
 
 const withFunctions = new WeakMap<Type, boolean>();
 
-function hasFunction(type: Type): boolean {
+export function hasFunction(type: Type): boolean {
   return cached(withFunctions, type, ({ kind }) => kind === "function" || componentsOf(type).some(hasFunction));
 }
