@@ -88,8 +88,19 @@ function keepOwnKeys(expr: ir.ExprNode<"function">): ir.Expr {
   return isMissing || isBeyond(key, type.key) ? { ...expr, type: { ...type, key } } : expr;
 }
 
-/** True if a range in `own` has a value that the range at its place in `keys` lacks. */
+/** True if `own` has a value that `keys` lacks. The two types unify. */
 function isBeyond(own: ir.Type, keys: ir.Type): boolean {
+  if (keys.kind === "option") return isBeyond(own.kind === "option" ? own.of : own, keys.of);
+  if (own.kind === "option") return true;
+  if (own.kind === "seq" && keys.kind === "seq" && (own.max ?? Infinity) > (keys.max ?? Infinity)) return true;
+  // A total function needs all its keys.
+  if (
+    own.kind === "function" &&
+    keys.kind === "function" &&
+    keys.value.kind !== "option" &&
+    isBeyond(keys.key, own.key)
+  )
+    return true;
   if (own.kind === "range" && keys.kind === "range") return own.low < keys.low || own.high > keys.high;
   const parts = own.kind === keys.kind ? ir.componentsOf(own) : [];
   return parts.some((part, at) => isBeyond(part, ir.componentsOf(keys)[at] ?? part));
