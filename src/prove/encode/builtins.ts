@@ -11,7 +11,7 @@ import { heldKeys } from "./functions.js";
 import { setLayout } from "./layout.js";
 import { times } from "./logic.js";
 import { isOrderable } from "./operators.js";
-import { demand, type Scope, witnessIn } from "./scope.js";
+import { demand, demandSafeInteger, type Scope, witnessIn } from "./scope.js";
 import { cellAt, concat, guardedCells, sequenceOf, slice, without } from "./sequences.js";
 import {
   distinctElements,
@@ -60,7 +60,8 @@ export function evaluateBuiltin(expr: ExprNode<"builtin">, scope: Scope): Symbol
       return max(asTerm(first), evaluateTerm(argument(1), scope));
     case "sum": {
       const elements = distinctElements(orderable(), "the sum of");
-      return sum(elements.map(({ guard, value }) => ite(guard, asTerm(asOption(value).content ?? 0), 0)));
+      const total = sum(elements.map(({ guard, value }) => ite(guard, asTerm(asOption(value).content ?? 0), 0)));
+      return demandSafeInteger(total, expr.span, scope);
     }
     case "head":
       return cellAt(nonEmpty(), 1) ?? NONE;

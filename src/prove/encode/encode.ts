@@ -9,6 +9,7 @@ import { locate, refuse } from "./errors.js";
 import { evaluate, evaluateTerm } from "./expressions.js";
 import { initialBranches } from "./initial.js";
 import { arbitraryValue } from "./layout.js";
+import { boundedOverflowsOf } from "./overflows.js";
 import { holds } from "./quantifiers.js";
 import { refines } from "./refinement.js";
 import { bind, isFaultless, isolateCondition, joinedFaults, newScope, type Scope } from "./scope.js";
@@ -52,7 +53,7 @@ class EncodedModel implements System {
   ) {
     const symbolic = model.constants.filter(({ isSymbolic }) => isSymbolic);
     this.constants = new Map(symbolic.map(({ name }) => [name, intVariable(name)]));
-    const universe = new Universe(room, this.constants);
+    const universe = new Universe(room, this.constants, boundedOverflowsOf(model));
     this.#universe = universe;
     const spec = this.#begin();
     this.usesRoom = spec.types.some(needsRoom);

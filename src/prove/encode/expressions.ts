@@ -16,7 +16,7 @@ import { locate, refuse } from "./errors.js";
 import { withValue } from "./functions.js";
 import { contains, evaluateRelation, evaluateSetOperation, evaluateSubset } from "./operators.js";
 import { evaluateQuantifier } from "./quantifiers.js";
-import { bind, demand, lookUp, match, type Scope, under } from "./scope.js";
+import { bind, demand, demandSafeInteger, lookUp, match, type Scope, under } from "./scope.js";
 import { cellAt, concat, hasPosition, sequenceOf, withCell } from "./sequences.js";
 import { interval, setOfValues } from "./sets.js";
 import { evaluateEnabled } from "./steps.js";
@@ -215,7 +215,7 @@ function withEntry(expr: ExprNode<"withKey" | "withElement">, scope: Scope): Sym
 function evaluateArithmetic({ operator, left, right, span }: ExprNode<"arithmetic">, scope: Scope): Term {
   const [one, other] = [evaluateTerm(left, scope), evaluateTerm(right, scope)];
   if (operator === "div" || operator === "mod") demand(lt(0, other), "division", span, scope);
-  return operators[operator](one, other);
+  return demandSafeInteger(operators[operator](one, other), span, scope);
 }
 
 function evaluateConnective(expr: ExprNode<"and" | "or" | "implies">, scope: Scope): Term {

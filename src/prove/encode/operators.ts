@@ -6,7 +6,7 @@ import { equal, less } from "./compare.js";
 import { refuseUnlisted } from "./errors.js";
 import { enterCall, evaluate, evaluateSet, evaluateTerm } from "./expressions.js";
 import { times } from "./logic.js";
-import { bindPattern, demand, type Scope, under } from "./scope.js";
+import { bindPattern, demand, demandSafeInteger, type Scope, under } from "./scope.js";
 import { filter, hasAtLeast, hasElement, isSomeAnd, isSubset, listedIfPossible, sizeOfSet, union } from "./sets.js";
 import { operators } from "./types.js";
 import { asOption, asTerm, isTerm, itemsOf, type SymbolicSet, type SymbolicValue } from "./values.js";
@@ -63,7 +63,7 @@ function evaluateCounting(expr: Expr, scope: Scope): SymbolicValue | Counted {
   const [left, right] = [evaluateCounting(expr.left, scope), evaluateCounting(expr.right, scope)];
   const [first, second] = right instanceof Counted ? [right, left] : [left, right];
   const operand = asTerm(uncounted(second));
-  if (!(first instanceof Counted)) return combine(asTerm(first), operand);
+  if (!(first instanceof Counted)) return demandSafeInteger(combine(asTerm(first), operand), expr.span, scope);
   if (expr.operator === "*" && lowOf(operand) < 1) uncounted(first);
   return new Counted(first.set, (size) => combine(first.at(size), operand));
 }

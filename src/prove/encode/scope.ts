@@ -2,10 +2,11 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Binding, Pattern } from "../../typed/ir/ir.js";
-import { all, and, eq, not, or, some, type Term } from "../terms/term.js";
+import { all, and, eq, not, or, some, type Term, within } from "../terms/term.js";
 import { equal } from "./compare.js";
 import { refuseUnlisted } from "./errors.js";
 import { forSome, given } from "./logic.js";
+import { MAX_INT } from "./magnitudes.js";
 import { anyElement, hasElement } from "./sets.js";
 import type { Spec } from "./spec.js";
 import type { SymbolicFault, Unknown } from "./system.js";
@@ -63,6 +64,13 @@ export function demand(condition: Term, kind: SymbolicFault["kind"], span: Span,
   if (condition === true || scope.known === false) return;
   const rest = given(scope.known, given(scope.guard, condition));
   report([{ kind, span, source: scope.spec.model.source, condition: not(rest) }], scope);
+}
+
+/** Returns the result of an operation. Records its overflow as a fault, if its operands are bounded. */
+export function demandSafeInteger(result: Term, span: Span, scope: Scope): Term {
+  if (scope.spec.universe.overflows.has(span))
+    demand(within(result, { low: -MAX_INT, high: MAX_INT }), "overflow", span, scope);
+  return result;
 }
 
 export function report(faults: readonly SymbolicFault[], scope: Scope, change = (condition: Term) => condition): void {

@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import type { Span } from "../../base/source.js";
 import { ALL_INTS, type Bound, componentsOf, isUnboundedInt, type Type } from "../../engine/types.js";
 import { hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
 import { isEnumerable, sizeOf, valuesOf } from "../../typed/values/domain.js";
@@ -65,6 +66,8 @@ export class Universe {
   constructor(
     readonly room: number,
     readonly constants: ReadonlyMap<string, Variable>,
+    /** The operations whose overflow is a fault: see overflows.ts. */
+    readonly overflows: ReadonlySet<Span>,
   ) {}
 
   restartWork(): void {

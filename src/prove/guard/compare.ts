@@ -8,6 +8,7 @@ import { transitionSources } from "../../typed/interpreter/semantics/successors.
 import type { Model } from "../../typed/ir/ir.js";
 import { toDatum } from "../../typed/values/datum.js";
 import { asInteger } from "../../typed/values/value.js";
+import { boundedOverflowsOf } from "../encode/overflows.js";
 import type { Branches, FreshState, SymbolicStep, System, Unknown } from "../encode/system.js";
 import { numbersIn, thresholdsOf, withNeighbours } from "../refute/large-numbers.js";
 import { type End, type Expansion, Runner, statesOf } from "../refute/runner.js";
@@ -100,8 +101,10 @@ class Comparer {
     readonly solver: Solver,
   ) {
     this.#thresholds = thresholdsOf(model).slice(0, 8);
-    this.#whole = new Runner(model);
-    this.#narrowed = new Runner(model, this.#thresholds);
+    // At a fixed size, more operands are bounded than for every N.
+    const overflows = boundedOverflowsOf(system.model);
+    this.#whole = new Runner(model, undefined, overflows);
+    this.#narrowed = new Runner(model, this.#thresholds, overflows);
     this.#random = new RandomStates(this.#whole.model, system.room, new Random(1));
     this.#constants = [...system.constants].map(([name, variable]) => {
       const index = model.constants.findIndex((constant) => constant.name === name);

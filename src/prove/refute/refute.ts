@@ -12,7 +12,7 @@ import { shorten } from "./shorten.js";
 import { type FarStarts, Unrolling } from "./unroll.js";
 import { climb, walkRandomly } from "./walks.js";
 
-/* Searches for real counterexamples at a fixed size. Constraints are ignored, and an overflow is no failure. */
+/* Searches for real counterexamples at a fixed size. It ignores constraints, and overflows of unbounded integers. */
 
 export interface Refutations {
   /** By index into `Model.claims`. Each verdict is `fails`. */

@@ -9,7 +9,7 @@ import type { Model } from "../../steps/model.js";
 import { State } from "../../typed/interpreter/semantics/frame.js";
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
 import type { ProofVerdict } from "../result.js";
-import { isLimitOfEngine, type Runner } from "./runner.js";
+import type { Runner } from "./runner.js";
 
 /* Every verdict `fails` is made here, from states that the interpreter reaches one after another. */
 
@@ -99,7 +99,9 @@ function ofFault(fault: FaultResult): Description {
 
 function describeError(path: Path, runner: Runner): Description | undefined {
   const from = path.at(-1)?.state;
-  const found = findBranch(runner, from, (end) => (end instanceof State || isLimitOfEngine(end) ? undefined : end));
+  const found = findBranch(runner, from, (end) =>
+    end instanceof State || runner.isLimitOfEngine(end) ? undefined : end,
+  );
   if (found === undefined) return undefined;
   const during = from === undefined ? ({ kind: "init" } as const) : ({ ...found, kind: "step" } as const);
   return ofFault(faultResult(runner.engine, { fault: found.end, during }, path));

@@ -12,6 +12,7 @@ import { eachBranch, transitionSources } from "../../typed/interpreter/semantics
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
 import type { Model, Stepper } from "../../typed/ir/ir.js";
 import type { Value } from "../../typed/values/value.js";
+import { boundedOverflowsOf } from "../encode/overflows.js";
 import { withFewChoices, withWideInts } from "./large-numbers.js";
 
 /** The most work of the interpreter for one list of branches or one claim. */
@@ -39,11 +40,6 @@ export interface Expansion {
   readonly isComplete: boolean;
 }
 
-/** True for an error that the spec does not have over mathematical integers. */
-export function isLimitOfEngine({ kind }: Fault): boolean {
-  return kind === "overflow" || kind === "limit" || kind === "recursion";
-}
-
 export function statesOf({ ends }: Expansion): State[] {
   return ends.map(({ result }) => result).filter((result) => result instanceof State);
 }
@@ -57,11 +53,20 @@ export class Runner {
   readonly #mappings = new Map<number, RefinementMapping<State> | undefined>();
 
   /** @param numbers if given, only these and the ends are chosen from a large range */
-  constructor(model: Model, numbers?: readonly number[]) {
+  constructor(
+    model: Model,
+    numbers?: readonly number[],
+    readonly overflows = boundedOverflowsOf(model),
+  ) {
     this.model = numbers === undefined ? withWideInts(model) : withFewChoices(withWideInts(model), numbers);
     this.engine = interpret(withTree(this.model), []);
     this.#interpreter = new Interpreter(programOf(this.model));
     this.actors = this.model.steppers.flatMap((stepper) => this.#actorsOf(stepper));
+  }
+
+  /** True for an error that the spec does not have in a proof. */
+  isLimitOfEngine({ kind, span }: Fault): boolean {
+    return kind === "overflow" ? !this.overflows.has(span) : kind === "limit" || kind === "recursion";
   }
 
   #actorsOf(stepper: Stepper): Actor[] {
@@ -76,7 +81,7 @@ export class Runner {
     const ends: End[] = [];
     let [left, isComplete] = [limit, true];
     const add = (result: State | Fault, transition: number): boolean => {
-      if (result instanceof State || !isLimitOfEngine(result))
+      if (result instanceof State || !this.isLimitOfEngine(result))
         ends.push({ result, transition: transition + (actor?.firstTransition ?? 0) });
       else isComplete = false;
       return --left > 0;
@@ -105,7 +110,7 @@ export class Runner {
       if (kind !== "step invariant") return this.#interpreter.evaluate(predicate, state);
       return before === undefined || this.#interpreter.evaluate(predicate, before, state);
     });
-    return typeof truth === "object" && isLimitOfEngine(truth) ? undefined : truth;
+    return typeof truth === "object" && this.isLimitOfEngine(truth) ? undefined : truth;
   }
 
   mappingOf(claim: number): RefinementMapping<State> | undefined {
@@ -126,7 +131,7 @@ export class Runner {
       return truth === false;
     };
     const fault = (error: Fault): boolean => {
-      if (isLimitOfEngine(error)) truth = undefined;
+      if (this.isLimitOfEngine(error)) truth = undefined;
       return truth === false;
     };
     if (from === undefined) mapping.engine.system.initial({ state: step, fault });
