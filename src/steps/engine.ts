@@ -91,7 +91,9 @@ function identityOf({ model, constants }: Program): readonly unknown[] {
   const refined = model.claims.map(({ refinement }) => refinement?.abstract.source.text);
   const sources = [model.source, ...model.claims.map(({ refinement }) => refinement?.abstract.source)];
   const imported = sources.flatMap((each) => each?.others ?? []).filter(({ path }) => path !== undefined);
-  return [text, constants.map(toDatum), refined, ...imported.map(({ source }) => source.text)];
+  // The checkpoints that older releases made of such a spec have states of other types.
+  const marks = withTree(model).tree.hasOtherTypesInDisplay ? ["without display"] : [];
+  return [text, constants.map(toDatum), refined, ...imported.map(({ source }) => source.text), ...marks];
 }
 
 function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State> | undefined {

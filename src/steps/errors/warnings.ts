@@ -1,5 +1,5 @@
-import { type Diagnostic, warning } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import { type Diagnostic, type Note, warning } from "../../base/diagnostic.js";
+import { isInside, type Span } from "../../base/source.js";
 import type * as ast from "../syntax/ast.js";
 
 /* W01xx: valid specs that are probably not what the author means. */
@@ -41,6 +41,41 @@ export function evaluatedOnce(span: Span, parameter: string, definition: string)
 export function stepEvaluatedOnce(span: Span, name: string): Diagnostic {
   return warning("W0104", span, `this is evaluated once: \`${name}\` keeps its value in all later steps`, {
     hint: "to evaluate it in each step, write the condition in place of the name, or name it with `def`",
+  });
+}
+
+function operatorNote(text: string, operator: Span, warned: Span): readonly Note[] {
+  return isInside(warned, operator) ? [] : [{ message: `the \`${text}\` is here`, span: operator }];
+}
+
+export function idleOnConstant(span: Span, prime: Span): Diagnostic {
+  return warning("W0106", span, "`'` has no effect on this: it reads no variable, so no step changes it", {
+    notes: operatorNote("'", prime, span),
+    hint: "apply `'` to an expression that reads a variable, as in `x[k]'` or `(x + 1)'`, or leave it out",
+  });
+}
+
+/** `value`: the expression from which the name is computed. If `isWhole`, its text can replace the name. */
+export function idleOnName(
+  span: Span,
+  name: string,
+  operator: { readonly text: string; readonly span: Span },
+  value: { readonly text: string; readonly level: "state" | "step"; readonly isWhole: boolean },
+): Diagnostic {
+  const repair = (): string => {
+    if (value.level === "step") return `\`${value.text}\` is already about the step: leave out one \`'\``;
+    if (value.isWhole) return `write \`${value.text}\` in place of \`${name}\``;
+    if (operator.text !== "'") return `read \`${value.text}\` inside the operand of \`${operator.text}\``;
+    return `\`${name}\` comes from \`${value.text}\`: take the value after the step from \`${value.text}'\``;
+  };
+  const message = `\`${operator.text}\` has no effect on \`${name}\`: the name keeps its value in later states`;
+  return warning("W0106", span, message, { notes: operatorNote(operator.text, operator.span, span), hint: repair() });
+}
+
+export function stepValueKept(span: Span, name: string, use: Span): Diagnostic {
+  return warning("W0107", span, `this is evaluated for one step: \`${name}\` keeps its value in all later steps`, {
+    notes: [{ message: `a temporal operator reads \`${name}\` here`, span: use }],
+    hint: "to evaluate it in each step, bind the name inside the temporal operator, or name the value with `def`",
   });
 }
 

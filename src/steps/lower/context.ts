@@ -91,9 +91,12 @@ export class Context {
   readonly #evaluating: ast.ConstDeclaration[] = [];
   #bindings = 0;
   #expansions = 0;
+  #typed: TypedSpec;
+  /** The types for displayed expressions, if the rest has others. */
+  readonly displayTypes: TypedSpec | undefined;
 
   constructor(
-    readonly typed: TypedSpec,
+    typed: TypedSpec,
     /** The values that the model sets. Other constants have their defaults. */
     readonly values: ReadonlyMap<ast.ConstDeclaration, ast.Expr>,
     readonly evaluator?: Evaluator,
@@ -101,6 +104,28 @@ export class Context {
     readonly whole?: Context,
   ) {
     this.symbolic = (whole ?? evaluator?.refining)?.symbolic;
+    this.#typed = typed.withoutDisplay ?? typed;
+    this.displayTypes = typed.withoutDisplay && { ...typed, withoutDisplay: undefined };
+  }
+
+  get typed(): TypedSpec {
+    return this.#typed;
+  }
+
+  /** True while `displayTypes` apply. Definitions are then lowered again, with bindings of their own. */
+  get hasDisplayTypes(): boolean {
+    return this.#typed === this.displayTypes;
+  }
+
+  /** Runs `lower` for expressions that are only displayed. */
+  inDisplay<T>(lower: () => T): T {
+    const outer = this.#typed;
+    this.#typed = this.displayTypes ?? outer;
+    try {
+      return lower();
+    } finally {
+      this.#typed = outer;
+    }
   }
 
   value(constant: ast.ConstDeclaration): ast.Expr {
@@ -142,7 +167,8 @@ export class Context {
   }
 
   binding(symbol: BindingSymbol): ir.Binding {
-    const cached = this.#rebound.get(symbol) ?? this.#instance.bindings.get(symbol) ?? this.#root.bindings.get(symbol);
+    const outer = this.hasDisplayTypes ? undefined : this.#root.bindings.get(symbol);
+    const cached = this.#rebound.get(symbol) ?? this.#instance.bindings.get(symbol) ?? outer;
     if (cached !== undefined) return cached;
     const binding = { number: this.#bindings++, name: symbol.name, type: this.bindingType(symbol) };
     this.#instance.bindings.set(symbol, binding);
@@ -187,7 +213,8 @@ export class Context {
 
   /** Runs `lower` inside one use of a generic definition. */
   inInstance<T>(substitution: ReadonlyMap<TypeVariable, ir.Type>, lower: () => T): T {
-    return this.#within(substitution.size === 0 ? this.#root : { substitution, bindings: new Map() }, lower);
+    const isShared = substitution.size === 0 && !this.hasDisplayTypes;
+    return this.#within(isShared ? this.#root : { substitution, bindings: new Map() }, lower);
   }
 
   #within<T>(instance: Instance, lower: () => T): T {
@@ -222,7 +249,7 @@ export class Context {
   definitionKey(symbol: DefinitionSymbol, substitution: ReadonlyMap<TypeVariable, ir.Type>): string {
     const id = this.#definitionIds.get(symbol) ?? this.#definitionIds.size;
     this.#definitionIds.set(symbol, id);
-    return `${id} ${JSON.stringify([...substitution.values()])}`;
+    return `${id} ${this.hasDisplayTypes} ${JSON.stringify([...substitution.values()])}`;
   }
 
   evaluateBound(expr: ast.Expr): number {

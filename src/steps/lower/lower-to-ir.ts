@@ -9,6 +9,7 @@ import { ConstantError, checkBounds, reportConstantErrors } from "./bounds.js";
 import { Context, lookUp } from "./context.js";
 import { lowerExpr, lowerTemplate, lowerValue } from "./expressions.js";
 import type { EvaluateConstants } from "./interpreted-bounds.js";
+import { warnOfKeptValues } from "./kept-values.js";
 import { requireSameKeys } from "./maps.js";
 import { lowerComparison, lowerNarration } from "./narration.js";
 import { lowerBinders } from "./patterns.js";
@@ -52,6 +53,7 @@ export function lowerToIr(
   const model = reportConstantErrors(context, () => {
     if (typed.resolved.abstracts.size > 0) giveNumbers(evaluate(lowerSpec(chosen, source, context, [])), context);
     const lowered = lowerSpec(chosen, source, context);
+    warnOfKeptValues(lowered, context.warnings);
     if (every === undefined) return lowered;
     lowerUnusedConditions(context);
     const proof = { every, conditions: context.symbolic?.conditions ?? [] };
@@ -105,6 +107,7 @@ function lowerSpec(
   for (const [i, process] of processes.entries()) context.processOf.set(process.declaration, i);
   const variables = assignSlots(declared, processes, context);
   const claims = lowerClaims(declared, variables, context);
+  const hasOtherTypesInDisplay = context.displayTypes !== undefined || context.typed.hasOtherOrderInDisplay;
   return {
     name: spec.name.text,
     doc: spec.doc,
@@ -138,13 +141,15 @@ function lowerSpec(
       predicate: lowerValue(constraint.predicate, context),
       span: constraint.span,
     })),
-    shows: declarationsOf(declared, "show").map((show) => ({
-      name: show.name.text,
-      parameters: lowerBinders(show.parameters, context),
-      value: show.value === undefined ? undefined : lowerExpr(show.value, context),
-      says: lowerTemplate(show.says, context),
-      span: show.span,
-    })),
+    shows: declarationsOf(declared, "show").map((show) =>
+      context.inDisplay(() => ({
+        name: show.name.text,
+        parameters: lowerBinders(show.parameters, context),
+        value: show.value === undefined ? undefined : lowerExpr(show.value, context),
+        says: lowerTemplate(show.says, context),
+        span: show.span,
+      })),
+    ),
     symmetric: declarationsOf(declared, "type")
       .filter((type) => type.definition.kind === "symmetricType")
       .map((type) => type.name.text),
@@ -154,7 +159,7 @@ function lowerSpec(
     arms: context.arms.all,
     bindings: context.bindingCount,
     aliases: spec.declarations.flatMap((each) => (each.kind === "import" && each.alias ? [each.alias.text] : [])),
-    tree: { spec, chosen, imported, files },
+    tree: { spec, chosen, imported, files, hasOtherTypesInDisplay },
   };
 }
 

@@ -28,11 +28,11 @@ export function lowerNarration(
   const templates = cached(templatesBySpec, context.typed.resolved.spec, templatesIn);
   const find = (word: ast.NarrationWord) =>
     templates.get(`${narratedName(owner, label)} ${word}`) ?? templates.get(`${owner.text} ${word}`);
-  return {
+  return context.inDisplay(() => ({
     says: lowerTemplate(inline ?? find("says"), context),
     marks: lowerTemplate(find("marks"), context),
     by: lowerTemplate(find("by"), context),
-  };
+  }));
 }
 
 export function lowerComparison({ title, model, view, ends }: ast.Comparison): DeclaredComparison {

@@ -3,6 +3,7 @@ import { type AnySymbol, type DefinitionSymbol, type ProcessSymbol, processNamed
 import type * as ast from "../syntax/ast.js";
 import { asKind, type Context, lookUp, readBinding } from "./context.js";
 import { asFormula, lowerArgument, lowerExpr, lowerPart, type NodeBase } from "./expressions.js";
+import { emptyMap } from "./maps.js";
 import { withPatternsOf } from "./pattern-parameters.js";
 import { lowerCallOfRecursive, lowerComponent } from "./recursion.js";
 import { readTarget } from "./var-parameters.js";
@@ -10,8 +11,12 @@ import { readTarget } from "./var-parameters.js";
 export function lowerName(expr: ast.ExprNode<"name">, node: NodeBase, context: Context): ir.Expr {
   const symbol = context.symbol(expr);
   switch (symbol.kind) {
-    case "const":
-      return { kind: "constant", ...node, index: lowerConstant(symbol.declaration, expr, context) };
+    case "const": {
+      const index = lowerConstant(symbol.declaration, expr, context);
+      if (context.hasDisplayTypes && context.constants[index]?.type !== node.type)
+        return context.inInstance(new Map(), () => lowerPart(context.value(symbol.declaration), node.type, context));
+      return { kind: "constant", ...node, index };
+    }
     case "type":
       return { kind: "domain", ...node, of: elementTypeOf(node.type) };
     case "variant":
@@ -23,6 +28,8 @@ export function lowerName(expr: ast.ExprNode<"name">, node: NodeBase, context: C
       return lowerLocal(symbol, currentInstance(context.process(symbol.process), expr, context), node, context);
     case "binding":
       if (context.targets.has(symbol)) return readTarget(lookUp(symbol, context.targets), node);
+      // A sentence may take a `[]` for a map that its step takes for a sequence.
+      if (node.type.kind === "function" && context.binding(symbol).type.kind === "seq") return emptyMap(node);
       return { kind: "binding", ...node, binding: context.binding(symbol) };
     case "definition":
       if (context.typed.resolved.recursion.has(symbol.declaration))

@@ -53,6 +53,8 @@ export class Inference {
   readonly orderedParameters = new Map<TypeVariable, boolean>();
   /** The order of fields of records, by their sorted names. */
   readonly fieldOrder = new Map<string, readonly string[]>();
+  /** See `TypedSpec`. */
+  hasOtherOrderInDisplay = false;
   /** Sentences of labels, inferred after the body that contains them. */
   readonly labelTemplates: ast.Template[] = [];
   /** Deferred checks that wait for a type. Each is retried until it returns true, finally with `isForced`. */
@@ -78,6 +80,8 @@ export class Inference {
     /** The `foundOpen` of earlier passes. */
     readonly open: ReadonlySet<DefinitionSymbol | MacroSymbol> = new Set(),
     readonly lateMaps: LateMaps = new Map(),
+    /** False to leave out the expressions that are only displayed. */
+    readonly hasDisplay = true,
   ) {}
 
   report(diagnostic: Diagnostic): void {

@@ -92,6 +92,7 @@ export function inferDeclaration(t: Inference, d: ast.Declaration): void {
       check(t, d.predicate, BOOL, "a `constraint` must be a bool");
       return;
     case "show":
+      if (!t.hasDisplay) return;
       inferBinders(t, d.parameters, "a `show`");
       if (d.value !== undefined) infer(t, d.value);
       if (d.says !== undefined) inferTemplate(t, d.says);
@@ -105,6 +106,7 @@ export function inferDeclaration(t: Inference, d: ast.Declaration): void {
         const type = symbol?.kind === "const" ? inferConstant(t, symbol.declaration) : undefined;
         checkDeclared(t, value, type, (is) => `\`${name.text}\` is ${is}`);
       }
+      if (!t.hasDisplay) return;
       if (d.comparison?.view !== undefined) infer(t, d.comparison.view);
       if (d.comparison?.ends !== undefined) check(t, d.comparison.ends, BOOL, "`ends` needs a bool");
       return;

@@ -1,14 +1,16 @@
 import { differentFieldOrder } from "../errors/imports.js";
 import type { Module } from "../modules/load.js";
 import type * as ast from "../syntax/ast.js";
-import { allTypes, expressionsIn, typesIn } from "../syntax/visit.js";
+import { allExpressions, allTypes, expressionsIn, typesIn } from "../syntax/visit.js";
 import type { Inference } from "./context.js";
+import { displayedIn } from "./display.js";
 
 /*
  * All records with the same field names share one order of fields, which decides how they compare. A file takes it from
  * the files that it imports, or else from its own text. An imported definition must mean what it means in its own file,
  * so the declarations that an import leaves out count too, and files that decide independently must agree.
  * Constants from outside, queries, answers and mutants change a copy of a spec, so its original comes first.
+ * A record that is only displayed decides only if no other has its fields.
  */
 
 type Written = ast.ExprNode<"record"> | Extract<ast.TypeExpr, { kind: "recordType" }>;
@@ -23,14 +25,18 @@ export function orderFields(t: Inference): void {
   const deciding = new Map<string, { readonly record: Written; readonly module: Module }>();
   /** The keys in each file and in all that it imports, directly or not. */
   const keysIn = new Map<Module, ReadonlySet<string>>();
+  const all: Written[] = [];
   for (const { module } of parts) {
     const isRoot = module === parts.at(-1)?.module;
     const texts = isRoot
       ? [spec.original ?? [], spec.declarations.filter((d) => !imported.has(d))]
       : [module.spec.declarations];
     const inherited = new Set(module.imports.flatMap((each) => [...(keysIn.get(each.module) ?? [])]));
+    const displayed = new Set(recordsAmong(allExpressions(texts.flat().flatMap(displayedIn)), []));
     const own = new Set<string>();
     for (const record of texts.flatMap(recordsIn)) {
+      all.push(record);
+      if (displayed.has(record)) continue;
       const names = namesOf(record);
       const key = keyOf(names);
       // A literal follows the imported order. A type states an order, so it has to agree.
@@ -46,13 +52,26 @@ export function orderFields(t: Inference): void {
     }
     keysIn.set(module, new Set([...inherited, ...own]));
   }
+  const firstOrders = new Map(
+    all
+      .toReversed()
+      .map(namesOf)
+      .map((names) => [keyOf(names), names]),
+  );
+  for (const [key, names] of firstOrders) {
+    if (!t.fieldOrder.has(key)) t.fieldOrder.set(key, names);
+    t.hasOtherOrderInDisplay ||= t.fieldOrder.get(key)?.join() !== names.join();
+  }
 }
 
 /** Returns the records and record types, in the order of the text. */
 function recordsIn(declarations: readonly ast.Declaration[]): readonly Written[] {
-  const expressions = declarations.flatMap(expressionsIn);
+  return recordsAmong(declarations.flatMap(expressionsIn), declarations.flatMap(typesIn));
+}
+
+function recordsAmong(expressions: readonly ast.Expr[], types: readonly ast.TypeExpr[]): readonly Written[] {
   const sets = expressions.flatMap((e) => (e.kind === "typeSet" ? [e.type] : []));
-  return [...allTypes([...declarations.flatMap(typesIn), ...sets]), ...expressions]
+  return [...allTypes([...types, ...sets]), ...expressions]
     .filter((node) => node.kind === "record" || node.kind === "recordType")
     .toSorted((a, b) => a.span.start - b.span.start);
 }

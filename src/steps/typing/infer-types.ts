@@ -2,16 +2,17 @@ import { type Diagnostic, isError } from "../../base/diagnostic.js";
 import type { ResolvedSpec } from "../names/symbols.js";
 import type { Declaration } from "../syntax/ast.js";
 import { excuseUnusedImports } from "./argument-types.js";
-import { type GivenNumbers, Inference } from "./context.js";
+import { type GivenNumbers, Inference, type LatePart } from "./context.js";
 import { declareState, inferDeclaration } from "./declarations.js";
+import { displayedIn, typesWithoutDisplay } from "./display.js";
 import { orderFields } from "./field-order.js";
-import { nextLateMaps } from "./maps.js";
+import { type LateMaps, nextLateMaps } from "./maps.js";
 import { settleOrdered } from "./order.js";
 import { namesLikeVariants } from "./pattern-variants.js";
 import { keyUses } from "./shared-keys.js";
 import { inferTemplate } from "./statements.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
-import { BOOL } from "./unify.js";
+import { BOOL, partsOf } from "./unify.js";
 
 /**
  * Infers the type of every expression of a spec, or returns the type errors.
@@ -26,18 +27,43 @@ export function inferTypes(
   readonly typed: TypedSpec;
   readonly diagnostics: readonly Diagnostic[];
 } {
-  let t = inferPass(new Inference(resolved, [], numbers));
+  const t = inferAll(resolved, numbers, true);
+  const [typed, diagnostics] = [toTypedSpec(t), [...t.diagnostics, ...namesLikeVariants(t)]];
+  if (diagnostics.some(isError) || !mayDependOnDisplay(t)) return { typed, diagnostics };
+  const bare = inferAll(resolved, numbers, false);
+  // An error has ended the passes early.
+  if (bare.lateOptionals.length > 0) return { typed, diagnostics };
+  const withoutDisplay = typesWithoutDisplay(typed, toTypedSpec(bare), bare.diagnostics);
+  return { typed: { ...typed, withoutDisplay }, diagnostics };
+}
+
+/** A use decides a type elsewhere only in a further pass, or through a constant such as `const E = {}`. */
+function mayDependOnDisplay({ resolved, open, lateMaps, knownOptionals, declaredType }: Inference): boolean {
+  const isRepeated = open.size + lateMaps.size + knownOptionals.length > 0;
+  const hasOpenConstant = [...declaredType].some(([d, type]) => d.type === undefined && hasVariable(type));
+  return (isRepeated || hasOpenConstant) && resolved.spec.declarations.some((d) => displayedIn(d).length > 0);
+}
+
+/** True for a type with a type variable, bound or not. */
+function hasVariable(type: Type): boolean {
+  return type.kind === "unknown" || partsOf(type).some(hasVariable);
+}
+
+function inferAll(resolved: ResolvedSpec, numbers: GivenNumbers | undefined, hasDisplay: boolean): Inference {
+  const pass = (optionals: readonly LatePart[], open?: Inference["open"], maps?: LateMaps): Inference =>
+    inferPass(new Inference(resolved, optionals, numbers, open, maps, hasDisplay));
+  let t = pass([]);
   // Each pass opens a further definition, gives a literal its keys, or makes a part optional. There are finitely many.
   for (;;) {
     const { knownOptionals, lateOptionals, open, lateMaps } = t;
     const maps = nextLateMaps(t);
     if ([...t.foundOpen].some((symbol) => !open.has(symbol)))
-      t = inferPass(new Inference(resolved, [], numbers, new Set([...open, ...t.foundOpen]), lateMaps));
-    else if (maps !== undefined) t = inferPass(new Inference(resolved, knownOptionals, numbers, open, maps));
+      t = pass([], new Set([...open, ...t.foundOpen]), lateMaps);
+    else if (maps !== undefined) t = pass(knownOptionals, open, maps);
     else if (lateOptionals.length === 0 || t.diagnostics.some(isError)) break;
-    else t = inferPass(new Inference(resolved, [...knownOptionals, ...lateOptionals], numbers, open, lateMaps));
+    else t = pass([...knownOptionals, ...lateOptionals], open, lateMaps);
   }
-  return { typed: toTypedSpec(t), diagnostics: [...t.diagnostics, ...namesLikeVariants(t)] };
+  return t;
 }
 
 function inferPass(t: Inference): Inference {
@@ -65,6 +91,7 @@ function toTypedSpec(t: Inference): TypedSpec {
     new Map([...map].map(([key, type]) => [key, substitute(type)]));
   return {
     resolved: t.resolved,
+    hasOtherOrderInDisplay: t.hasOtherOrderInDisplay,
     typeOf: substituteAll(t.typeOf),
     expectedType: new Map([...t.expectedType].map(([e, type]) => [e, t.types.substitute(type, (unknown) => unknown)])),
     patternType: new Map(

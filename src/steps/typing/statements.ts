@@ -102,6 +102,7 @@ function inferMailbox(t: Inference, e: ast.Expr): Type {
 }
 
 export function inferTemplate(t: Inference, says: ast.Template): void {
+  if (!t.hasDisplay) return;
   for (const part of says.parts) if (typeof part !== "string") infer(t, part);
   if (says.condition !== undefined) check(t, says.condition, BOOL, "the condition of a sentence must be a bool");
   if (says.otherwise !== undefined) inferTemplate(t, says.otherwise);

@@ -17,6 +17,10 @@ export interface Signature {
  */
 export interface TypedSpec {
   readonly resolved: ResolvedSpec;
+  /** The types for all but the displayed expressions, if these change any (display.ts). */
+  readonly withoutDisplay?: TypedSpec | undefined;
+  /** True if the first record with some fields is only displayed, and lists them in another order. */
+  readonly hasOtherOrderInDisplay: boolean;
   /**
    * The natural type of every expression. `k: Proc` has the range, `k + 1` has `int`, and `m[k]` the value type. An
    * `if` or a collection has the join of its parts: `int` for a range and int, `T?` for T and `none`. A value may be
