@@ -50,7 +50,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       formatHeadingLines(result, style),
       ...result.faults.map((fault) => formatFaultLines(fault, options)),
       ...shown.map((claim) => formatClaimBlock(claim, options, claim === commented ? chosen?.doc : undefined)),
-      formatSection("Notes", formatNoteLines(result, options.source, style), style),
+      formatSection("Notes", formatNoteLines(result, options.source, style, full), style),
       formatSection("Findings", formatFindingLines({ ...result, findings }, options.source, style), style),
       formatSection(
         "Claims",
