@@ -2,6 +2,7 @@ import { isError } from "../base/diagnostic.js";
 import { createFileCompiler, type FileCompilation, refuseTla } from "../node/compile-file.js";
 import { CallError, noModels, orCallError } from "../node/errors.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
+import { isDoubt } from "../report/strict.js";
 import { plain } from "../report/style.js";
 import { type Compilation, declaredModels } from "../steps/compile.js";
 import { withoutLibraries } from "./libraries.js";
@@ -87,6 +88,12 @@ export function errorText({ diagnostic }: CallError): string {
 export function errorsIn({ diagnostics, source }: Compilation): string | undefined {
   const errors = diagnostics.filter(isError);
   return errors.length === 0 ? undefined : formatDiagnostics(errors, source, plain).trimEnd();
+}
+
+/** Returns the warnings that a verdict may be about something else. */
+export function doubtsIn({ diagnostics, source }: Compilation): string | undefined {
+  const doubts = diagnostics.filter(isDoubt);
+  return doubts.length === 0 ? undefined : formatDiagnostics(doubts, source, plain).trimEnd();
 }
 
 /** Returns the line of the chosen model, or of the first error. */

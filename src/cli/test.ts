@@ -13,7 +13,7 @@ import { Interrupt } from "./supervisor/interrupt.js";
 import { checkSupervised } from "./supervisor/supervised-check.js";
 import { continueAfterReport, send, termination } from "./supervisor/supervisor-messages.js";
 import { quoteForShell, styleFor, writeError, writeOut } from "./terminal.js";
-import { errorsIn, errorText, lineOf, type TestCase, TestFile } from "./test-cases.js";
+import { doubtsIn, errorsIn, errorText, lineOf, type TestCase, TestFile } from "./test-cases.js";
 
 export interface TestCommand extends Resources {
   readonly junit: string | undefined;
@@ -46,6 +46,7 @@ async function testFiles(files: readonly TestFile[], command: TestCommand, signa
   const outcomes: TestOutcome[] = [];
   /** The claims that no model checks, by file. */
   const unchecked = new Map<string, readonly string[]>();
+  const warnings = new Set<string>();
   let hasInvalidSpec = false;
   let hasFailure = false;
   /** True if this thread has reported for a terminated one. */
@@ -72,6 +73,7 @@ async function testFiles(files: readonly TestFile[], command: TestCommand, signa
       hasInvalidSpec ||= !hasRun;
       hasFailure ||= outcome.failures.length > 0 && !isUndecided;
       if (unnamed.length > 0) unchecked.set(each.file, unnamed);
+      if (tested.doubts !== undefined) warnings.add(tested.doubts);
       outcomes.push(outcome);
       if (previous !== undefined) continue;
       send({ kind: "tested", outcome: tested });
@@ -83,6 +85,7 @@ async function testFiles(files: readonly TestFile[], command: TestCommand, signa
   for (const [file, names] of unchecked) {
     print(`${style.caution("!")} ${sanitize(file)}: no model checks ${joinWords(names.map(sanitize), "or")}\n`);
   }
+  for (const text of warnings) print(`\n${text}\n`);
   print(`\n${formatSummary(outcomes, style)}${notRunCount === 0 ? "" : `, ${notRunCount} not run`}\n`);
   const failed = outcomes.find(({ counts, proved, failures }) => counts && proved === undefined && failures.length > 0);
   if (failed !== undefined)
@@ -104,6 +107,7 @@ interface CaseResult {
   readonly isUndecided: boolean;
   /** Claims of the spec that no model checks. */
   readonly unnamed?: readonly string[];
+  readonly doubts?: string | undefined;
 }
 
 /** Runs a case. It fails if the engine does not support the spec. */
@@ -134,7 +138,7 @@ async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal
   const needsProofs = model.chosen?.proofs !== undefined && searched.failures.length === 0;
   const { isUndecided, ...outcome } = needsProofs ? await addProofs(searched, model, command, signal) : searched;
   const unnamed = model.claims.flatMap((claim) => (claim.unnamed ? [claim.name] : []));
-  return { outcome: { ...place, ...outcome }, hasRun: true, isUndecided, unnamed };
+  return { outcome: { ...place, ...outcome }, hasRun: true, isUndecided, unnamed, doubts: doubtsIn(compilation) };
 }
 
 type ModelResult = Omit<TestOutcome, "file" | "model"> & Pick<CaseResult, "isUndecided">;

@@ -10,6 +10,10 @@ const DOUBTS = new Set([
   ...["W0304", "W0305", "W0306"],
 ]);
 
+export function isDoubt({ code }: Diagnostic): boolean {
+  return DOUBTS.has(code);
+}
+
 /** Returns the codes of these warnings. A stale translation is no doubt if the user has chosen what to check. */
 export function listDoubts(warnings: readonly Diagnostic[], hasChosenPlusCal: boolean): string[] {
   const codes = new Set(warnings.map(({ code }) => code));

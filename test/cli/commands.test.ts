@@ -117,6 +117,11 @@ See: everystep check a.steps --model two --continue
     expect(stdout).toContain("expected `holds Never`, but it fails in 0 steps");
   });
 
+  it("shows the warning of an idle prime once for all models", () => {
+    const { status, stdout } = run({ "a.steps": `${light}step invariant Idle: 1' == 1\n` }, "a.steps");
+    expect([status, stdout.match(/warning W0106/g)?.length]).toEqual([0, 1]);
+  });
+
   it("lists the claims that no model checks", () => {
     const { status, stdout } = run({ "a.steps": `${light}invariant Never: 0 == 1\n` }, "a.steps");
     expect(status).toBe(0);
