@@ -17,6 +17,7 @@ import {
   VerifiedCheckpoint,
 } from "../search/packed/snapshot.js";
 import type { Arrival, PathState } from "../search/path.js";
+import { sampledNumbers } from "../search/storage/state-sample.js";
 import { hasSamePaths } from "./compare-paths.js";
 import { LoweredGuard } from "./lowered/guard.js";
 import type { Effort } from "./outcome/profile.js";
@@ -25,6 +26,8 @@ import { type EventOptions, ReplayedEvents } from "./replayed-events.js";
 import { type CompiledGraph, compiledGraph } from "./temporal/compiled-graph.js";
 import type { PausableSearch } from "./temporal/early-refutation.js";
 import { StepLabels } from "./temporal/step-labels.js";
+
+const MAX_REPLAYED_DEPTH = 1000;
 
 /** The most states whose steps are added to the graph after a stop. The limit lets the check end soon. */
 const MAX_STATES_AT_STOP = 1 << 17;
@@ -196,7 +199,12 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
   }
 
   sample(isByNumber?: boolean): readonly (() => S)[] {
-    return this.#search.sample(isByNumber).map((decode) => () => this.#engine.stateOf(decode()));
+    const rows = this.#search.sample(isByNumber);
+    const numbers = sampledNumbers(this.#search.found);
+    // A checkpoint lacks the early rows. They are replayed unless time or memory is short.
+    const mayReplay = this.counters.end === "max-states" && this.counters.depth <= MAX_REPLAYED_DEPTH;
+    if (isByNumber && mayReplay && rows.length < numbers.length) return numbers.map((each) => () => this.state(each));
+    return rows.map((decode) => () => this.#engine.stateOf(decode()));
   }
 
   protected arrival(number: number): Arrival {

@@ -61,7 +61,8 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
   const omissions = concluded.status === "fails" ? [] : (languageOf(model).omissions?.(original) ?? []);
   // A search that found no new state may have read only a part of its checkpoint.
   const hasAdvanced = result.counts.states > (options.from?.head.search.counts.states ?? 0);
-  const growth = hasAdvanced ? growingVariables(engine, searchResult, concluded) : [];
+  const growth =
+    hasAdvanced || result.cut?.kind === "max-states" ? growingVariables(engine, searchResult, concluded) : [];
   return withNotes(concluded, [...omissions, ...growth]);
 }
 

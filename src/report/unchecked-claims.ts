@@ -14,7 +14,7 @@ export function listForgotten({
   );
 }
 
-/** Returns the claims that a headline names as not checked. Only *holds* could be taken to cover those of other models. */
+/** Returns the claims that a headline names as not checked. Only *holds* could seem to cover those of other models. */
 export function listUnchecked(result: CheckResult): string[] {
   const omitted = result.claims.filter(({ kind, status }) => kind !== "deadlock" && status === "not selected");
   return [

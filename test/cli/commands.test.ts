@@ -232,7 +232,7 @@ The last trace:
 Not checked, because only \`everystep check\` can decide them:
   reachable Lit
 
-No violation found. A simulation is not a proof: \`everystep check\` visits every state.
+No violation found. A simulation is not a proof: \`everystep check\` visits every state. Not checked: Lit.
 3 runs of 6 steps in all (3 of full length); repeat it with --seed 1.
 `);
   });

@@ -114,16 +114,20 @@ model m { ${model} }`;
   it("explain only the failure that it expects, with its own constants", async () => {
     const { brief } = await reportsOf(spec("fails Tiny"));
     expect(brief).toContain("Tiny fails after 1 step:\n  It grows.\n");
-    expect(brief).toContain("\nFails, as expected: Tiny.\n");
+    expect(brief).toContain("\nFails, as expected: Tiny. Not checked: Natural and Two.\n");
     for (const other of [await reportsOf(spec("holds Tiny")), await reportsOf(spec("fails Tiny"), { Step: "2" })]) {
-      expect(other.brief).toContain("\nFails: Tiny.\n");
+      expect(other.brief).toContain("\nFails: Tiny. Not checked: Natural and Two.\n");
       expect(other.brief).not.toContain("It grows.");
     }
   });
 
   it("include the number of steps", async () => {
-    expect((await reportsOf(spec("fails Tiny in 1 step"))).brief).toContain("\nFails, as expected: Tiny.\n");
-    expect((await reportsOf(spec("fails Tiny in 2 steps"))).brief).toContain("\nFails: Tiny.\n");
+    expect((await reportsOf(spec("fails Tiny in 1 step"))).brief).toContain(
+      "\nFails, as expected: Tiny. Not checked: Natural and Two.\n",
+    );
+    expect((await reportsOf(spec("fails Tiny in 2 steps"))).brief).toContain(
+      "\nFails: Tiny. Not checked: Natural and Two.\n",
+    );
   });
 
   it("replace the finding about a bound by one line", async () => {

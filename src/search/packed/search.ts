@@ -290,9 +290,8 @@ export class PackedSearch {
       sample.add(this.found - 1, states);
     });
     const storage = this.#model.storage?.();
-    if (storage === undefined) return [];
     const rows = isByNumber ? sample.numberedRows(this.found) : sample.rows;
-    return rows.map((row) => () => storage.values(new Uint32Array(row.buffer), nodesOf(this.#workers)));
+    return storage ? rows.map((row) => () => storage.values(new Uint32Array(row.buffer), nodesOf(this.#workers))) : [];
   }
 
   #restore(saved: SavedSearch, from: SavedBytes): void {
