@@ -111,6 +111,8 @@ export class ActionWriter {
   #assignments(assignments: readonly Assignment[]): void {
     const names = [...new Set(assignments.map(({ name }) => name))].sort();
     const item = this.out.list(names.length > 1 ? "/\\ " : "");
+    // A recursive tail call without arguments assigns nothing.
+    if (names.length === 0) this.out.write("TRUE");
     for (const name of names) {
       item();
       this.#assign(assignments.filter((each) => each.name === name));

@@ -59,7 +59,7 @@ export function ignoredProcess(span: Span): Diagnostic {
 /** Without `other`, the translation declares the name. */
 export function declaredTwice({ name, span }: Named, other: Span | undefined): Diagnostic {
   if (other === undefined)
-    return error("E1405", span, `the translation declares \`${name}\` itself`, { hint: "choose another name" });
+    return error("E1405", span, `the translation declares or uses \`${name}\` itself`, { hint: "choose another name" });
   const notes = [{ message: "the other declaration", span: other }];
   return error("E1405", span, `\`${name}\` is declared twice`, { hint: "rename one of them", notes });
 }

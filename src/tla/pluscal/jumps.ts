@@ -4,7 +4,7 @@
  */
 import type { Span } from "../../base/source.js";
 import { placeOf } from "./errors.js";
-import { formulaOf } from "./formulas.js";
+import { formulaOf, substitute } from "./formulas.js";
 import {
   type Assignment,
   allStatements,
@@ -181,9 +181,11 @@ export class Jumps {
     const frame = fields.map((line, index) => line + (index + 1 < fields.length ? "," : " ] >>"));
     const push = ["stack", formulaOf(...frame, isTail ? " \\o Tail(stack)" : " \\o stack")] as const;
     const stack = !isTail ? [push] : callee === this.routine ? [] : [...this.#restoreCaller(call), push];
+    const { process } = this.routine;
+    const self = new Map(process?.relation === "=" ? [["self", process.id]] : []);
     return [
       assign(...stack, ...parameters.map((each, index) => [each.name, formulas[index] ?? []] as const)),
-      ...variables.map((each) => assign([each.name, each.value])),
+      ...variables.map((each) => assign([each.name, substitute(each.value, self)])),
       jumpTo(body[0]?.label ?? ""),
     ];
   }

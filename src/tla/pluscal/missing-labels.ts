@@ -12,9 +12,17 @@ interface Flow {
 }
 
 /** Returns each statement with its reason, in the order in which added labels are numbered. */
-export function findMissingLabels({ procedures, threads }: Program): ReadonlyMap<Statement, string> {
+export function findMissingLabels(program: Program): ReadonlyMap<Statement, string> {
+  const needed = find(program, true);
+  return needed.size === 0 ? needed : find(program, false);
+}
+
+function find({ procedures, threads }: Program, isExact: boolean): ReadonlyMap<Statement, string> {
   const locals = procedures.flatMap(({ parameters, variables }) => [...parameters, ...variables]);
-  const finder = new Finder(locals.map(({ name }) => name));
+  const finder = new Finder(
+    locals.map(({ name }) => name),
+    isExact,
+  );
   const routines = threads[0]?.kind === "main" ? [...procedures, ...threads] : [...threads, ...procedures];
   for (const { kind, name, body } of routines) {
     if (kind === "procedure") finder.lastProcedure = name;
@@ -27,8 +35,14 @@ class Finder {
   readonly missing = new Map<Statement, string>();
   lastProcedure = "";
 
-  /** `locals` are the parameters and variables of all procedures. */
-  constructor(readonly locals: readonly string[]) {}
+  /**
+   * @param locals the parameters and variables of all procedures
+   * @param isExact if false, a `with` conflicts with what was assigned before its block, even across a label
+   */
+  constructor(
+    readonly locals: readonly string[],
+    readonly isExact: boolean,
+  ) {}
 
   visit(block: readonly Statement[], before: ReadonlySet<string>, isInWith: boolean, firstReason?: string): Flow {
     let assigned = new Set(before);
@@ -49,7 +63,8 @@ class Finder {
       pending = reasonAfter(each, inner);
       if (kind === "while") continue;
       if (blocks.length > 0) assigned = new Set(inner.flatMap((flow) => [...flow.assigned]));
-      if (kind === "with" && !isInWith) startStep(each, reasonOfConflict([...before], assigned));
+      if (kind === "with" && !isInWith && !(this.isExact && hasLabel))
+        startStep(each, reasonOfConflict([...before], assigned));
       const names = this.#assignedBy(each);
       startStep(each, reasonOfConflict(names, assigned));
       for (const name of names) assigned.add(name);

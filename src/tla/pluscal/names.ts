@@ -39,15 +39,13 @@ export function freshNames(taken: Iterable<string>): Fresh {
   };
 }
 
-/** Returns the names that the translation declares or defines, and with which a label would clash. */
-function generatedNames(program: Program): string[] {
-  const { hasPc, canEnd } = controlOf(program);
+/** Returns the names that the translation defines, or needs from the module Sequences. */
+export function reservedNames(program: Program): string[] {
   return [
-    "pc",
-    ...(program.procedures.length > 0 ? ["stack"] : []),
-    ...(hasPc ? ["vars", "Init", "Next", "Spec"] : []),
-    ...(hasPc && program.threads[0]?.kind === "process" ? ["ProcSet"] : []),
-    ...(canEnd ? ["Termination"] : []),
+    ...["vars", "Init", "Next", "Spec"],
+    ...(program.procedures.length > 0 ? ["stack", "Head", "Tail"] : []),
+    ...(program.threads[0]?.kind === "process" ? ["ProcSet"] : []),
+    ...(controlOf(program).canEnd ? ["Terminating", "Termination"] : []),
   ];
 }
 
@@ -58,11 +56,13 @@ export function renameClashes(program: Program, renamesCallGotos = true): Renami
   const renamings: Renaming[] = [];
   const uses = new Map<string, number>();
   const use = (name: string, change: number): void => void uses.set(name, (uses.get(name) ?? 0) + change);
-  for (const name of generatedNames(program)) use(name, 1);
+  use("pc", 1);
   for (const { name } of [...variables, ...KINDS.flatMap(([, declared]) => routines.flatMap(declared))]) use(name, 1);
 
   const plans = routines.map((routine) => ({ routine, labels: new Map(), values: new Map(), name: routine.name }));
   for (const [index, [title, declared]] of KINDS.entries()) {
+    // Without `pc`, the translation has no labels.
+    if (index === (controlOf(program).hasPc ? 0 : 1)) for (const name of reservedNames(program)) use(name, 1);
     const isOwnName = index === 1 || index === 2;
     for (const plan of plans) {
       for (const { name, span } of declared(plan.routine)) {

@@ -3,6 +3,7 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { assignedTwice, declaredTwice, misplaced, placeOf, unknownName, wrongArgumentCount } from "./errors.js";
 import { findReentrant } from "./jumps.js";
+import { reservedNames } from "./names.js";
 import {
   allStatements,
   isEndless,
@@ -54,7 +55,10 @@ function* duplicates(items: readonly Named[], outer: ReadonlyMap<string, Named> 
   }
 }
 
-function* findDuplicates({ variables, procedures, threads }: Program): Errors {
+function* findDuplicates(program: Program): Errors {
+  const { variables, procedures, threads } = program;
+  const reserved = reservedNames(program);
+  for (const each of variables) if (reserved.includes(each.name)) yield declaredTwice(each, undefined);
   const routines = [...procedures, ...threads];
   const all = [...variables, ...routines.flatMap(localsOf)];
   for (const each of [...all, ...procedures])
