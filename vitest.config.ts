@@ -3,7 +3,7 @@ import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { builtModules } from "./test/support/modules.js";
 
-/** Files that take more than a few seconds. `npm test` leaves them out. */
+/** Files that take more than 1.5 seconds. `npm test` leaves them out. */
 const slow = ["test/**/*.slow.test.ts"];
 
 /** The slow files that draw random `.steps` specs. */

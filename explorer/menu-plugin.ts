@@ -23,7 +23,7 @@ const groups = [
 
 const id = "virtual:menu";
 const root = new URL("..", import.meta.url);
-const textOf = (path: string): string => readFileSync(new URL(path, root), "utf8");
+const textOf = (path: string): string => readFileSync(new URL(path, root), "utf8").replaceAll("\r\n", "\n");
 
 export function menuPlugin(): Plugin {
   return {

@@ -1,18 +1,19 @@
 // Builds the package: grammar → ES module with types, TypeScript → dist/, the command → a few files with all they need.
-// `--grammar-only` stops after the first; the tests and the type check read src/ and need only that.
+// `--grammar-only` stops after the first; the tests and the type check read src/ and need only that. The other stages
+// run side by side, each in a process of its own.
 //
 // Everything is made in a folder of its own and moved into place when it is whole. So a build that fails leaves the last
 // one as it was, two builds at once do not meet, and the command is never seen without its executable bit.
-import { execFileSync } from "node:child_process";
-import { chmodSync, copyFileSync, cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
-import { build } from "vite";
-import { bundleCommand } from "./bundle.mjs";
-import { oneFile } from "./one-file.mjs";
-import { trimLibrary } from "./trim.mjs";
+import { unmetNeed } from "./build-needs.mjs";
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const require = createRequire(import.meta.url);
@@ -20,53 +21,71 @@ const generated = join(root, "src/steps/syntax/generated");
 const validators = "node/validators.cjs";
 const bundle = ["everystep.ohm-bundle.js", "everystep.ohm-bundle.d.ts"];
 
+/** Each stage takes up to 600 MB of memory. */
+const STAGES_AT_ONCE = Math.min(availableParallelism(), 3);
+
+/** A program has said what is wrong. A stack of this script would only hide that. */
+class StageFailure extends Error {}
+
 const workshop = mkdtempSync(join(root, ".build-"));
 try {
-  buildGrammar();
+  await buildGrammar();
   if (!process.argv.includes("--grammar-only")) await buildPackage();
 } catch (error) {
-  // The compiler has said what is wrong; a stack of this script would only hide it.
-  if (error?.status === undefined) throw error;
+  const reason = unmetNeed() ?? (error instanceof StageFailure ? error.message : undefined);
+  if (reason === undefined) throw error;
+  console.error(`error: ${reason}`);
   process.exitCode = 1;
 } finally {
   rmSync(workshop, { recursive: true, force: true });
 }
 
-function buildGrammar() {
+async function buildGrammar() {
   copyFileSync(join(root, "grammar/everystep.ohm"), join(workshop, "everystep.ohm"));
   const ohm = join(dirname(require.resolve("@ohm-js/cli")), "index.js");
-  run([ohm, "generateBundles", "--esm", "--withTypes", "everystep.ohm"], workshop, "ignore");
+  await run([ohm, "generateBundles", "--esm", "--withTypes", "everystep.ohm"], workshop, "ignore");
   mkdirSync(generated, { recursive: true });
   for (const file of bundle) renameSync(join(workshop, file), join(generated, file));
 }
 
 async function buildPackage() {
+  const stage = (name) => () => run(["scripts/build-stage.mjs", name, workshop], root, "inherit");
+  // The longest stages come first.
+  await runSideBySide([stage("code"), stage("explorer"), buildValidators, stage("manual"), stage("page")]);
   const dist = join(workshop, "dist");
-  const tsc = join(dirname(require.resolve("typescript/package.json")), "bin/tsc");
-  run([tsc, "-p", "tsconfig.build.json", "--noCheck", "--outDir", dist], root, "inherit");
-  cpSync(generated, join(dist, "steps/syntax/generated"), { recursive: true });
-  copyFileSync(join(root, "package.json"), join(workshop, "package.json"));
-  await bundleCommand(join(dist, "cli"), workshop);
-  trimLibrary(dist);
-  writeFileSync(join(dist, validators), run([join(root, "scripts/schema.mjs"), "validators"], root, "pipe"));
-  copyFileSync(join(dist, validators), join(root, "src", validators)); // for tests
-  await buildSite(join(dist, "site"));
-  chmodSync(join(dist, "cli/main.js"), 0o755);
+  for (const folder of [dist, join(root, "src")]) copyFileSync(join(workshop, "validators"), join(folder, validators));
+  renameSync(join(workshop, "site"), join(dist, "site"));
+  renameSync(join(workshop, "manual"), join(dist, "site/manual"));
+  writeFileSync(join(dist, "site/.nojekyll"), ""); // GitHub Pages then serves the files as they are.
+  const page = readFileSync(join(workshop, "site.html"));
+  writeFileSync(join(dist, "site.html.gz"), gzipSync(page)); // The package has only this copy.
+  writeFileSync(join(dist, "site.html"), page);
   replace(join(root, "dist"), dist);
 }
 
-/** Builds the site that `everystep explore` serves, and the document for `--format html`. */
-async function buildSite(outDir) {
-  await build({ configFile: join(root, "explorer/vite.config.ts"), logLevel: "error", build: { outDir } });
-  const manual = { outDir: join(outDir, "manual") };
-  await build({ configFile: join(root, "website/manual/vite.config.ts"), logLevel: "error", build: manual });
-  const page = await oneFile(join(workshop, "one-file"));
-  writeFileSync(`${outDir}.html.gz`, gzipSync(page)); // The package has only this copy.
-  writeFileSync(`${outDir}.html`, page);
+async function buildValidators() {
+  writeFileSync(join(workshop, "validators"), await run(["scripts/schema.mjs", "validators"], root, "pipe"));
 }
 
-function run(command, cwd, stdout) {
-  return execFileSync(process.execPath, command, { cwd, stdio: ["ignore", stdout, "inherit"], maxBuffer: 2 ** 24 });
+/** After a failure, starts no other stage, and waits for those that still write to the workshop. */
+async function runSideBySide(stages) {
+  const errors = [];
+  const work = async () => {
+    while (stages.length > 0 && errors.length === 0) {
+      const stage = stages.shift();
+      await stage().catch((error) => errors.push(error));
+    }
+  };
+  await Promise.all(Array.from({ length: STAGES_AT_ONCE }, work));
+  if (errors.length > 0) throw errors[0];
+}
+
+/** Runs a script of Node. None runs long enough for V8's optimiser to pay. */
+async function run(command, cwd, stdout) {
+  const child = spawn(process.execPath, ["--no-opt", ...command], { cwd, stdio: ["ignore", stdout, "inherit"] });
+  const [[status, signal], output] = await Promise.all([once(child, "close"), child.stdout && buffer(child.stdout)]);
+  if (status !== 0) throw new StageFailure(`\`${command.slice(0, 2).join(" ")}\` ended with ${signal ?? status}`);
+  return output;
 }
 
 /** Puts the folder `fresh` in the place of `old`, whoever else is doing the same. */

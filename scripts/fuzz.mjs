@@ -45,7 +45,8 @@ function run({ seed, specs, minutes, relation, folder }) {
     ...(hasEngines ? ["test/steps/random/engines.slow.test.ts"] : []),
     ...(relation === "engines" ? [] : ["test/steps/metamorphic/relations.slow.test.ts"]),
   ];
-  const { status } = spawnSync("npx", ["vitest", "run", ...files, "--disable-console-intercept"], {
+  const vitest = resolve(root, "node_modules/vitest/vitest.mjs");
+  const { status } = spawnSync(process.execPath, [vitest, "run", ...files, "--disable-console-intercept"], {
     cwd: root,
     env: { ...process.env, SEED: `${seed}`, RELATION: relation, PACKAGE: folder, ...limit },
     stdio: "inherit",

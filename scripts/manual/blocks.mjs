@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 const FILE_NAME = /^[\w-]+\.\w+$/;
 
 export function fencesOf(page) {
-  const lines = page.split("\n");
+  const lines = page.split(/\r?\n/);
   const fences = [];
   for (let at = 0; at < lines.length; at++) {
     const [, mark, language, rest] = /^(`{3,})(\w*) *(.*)$/.exec(lines[at]) ?? [];
@@ -37,7 +37,9 @@ function readFromRoot(path) {
   const root = new URL("../../", import.meta.url);
   const file = new URL(path, root);
   const fromRoot = (other) => new URL(other, file).href.slice(root.href.length);
-  return readFileSync(file, "utf8").replace(/(?<=")[\w./-]+\.steps(?=")/g, fromRoot);
+  return readFileSync(file, "utf8")
+    .replaceAll("\r\n", "\n")
+    .replace(/(?<=")[\w./-]+\.steps(?=")/g, fromRoot);
 }
 
 export function applyDiff(text, lines) {
@@ -63,6 +65,6 @@ function without(sign, hunk) {
 }
 
 export function picturesOf(page) {
-  const recipes = page.matchAll(/\]\(([^)\s]+\.svg)\).*\n<!-- (everystep .*) -->$/gm);
+  const recipes = page.matchAll(/\]\(([^)\s]+\.svg)\).*\r?\n<!-- (everystep .*) -->$/gm);
   return [...recipes].map(([, path, command]) => ({ path, command }));
 }

@@ -2,7 +2,7 @@ import { appendFileSync, readdirSync, readFileSync, statSync, writeFileSync } fr
 import { join } from "node:path";
 import { afterAll, describe, expect, it, type TestContext } from "vitest";
 import { type Outcome, root, run } from "../support/command.js";
-import { projectCopy, temporaryFolder } from "../support/files.js";
+import { projectCopy, projectFiles, temporaryFolder } from "../support/files.js";
 
 const fromCache = ["--prefer-offline", "--no-audit", "--no-fund"];
 /** Restores the certificates that vitest.config.ts sets aside. */
@@ -40,13 +40,35 @@ invariant Known: on or not on
 reachable Lit: on
 `;
 
-describe("a clone of the project", () => {
-  const clone = projectCopy(afterAll);
+/** Returns the pages and scripts of a built site, by their paths. */
+function siteOf(folder: string): Map<string, string> {
+  const site = join(folder, "dist/site");
+  const names = readdirSync(site, { recursive: true, encoding: "utf8" }).filter((name) => /\.(html|js)$/.test(name));
+  return new Map(names.map((name) => [name, readFileSync(join(site, name), "utf8").replace(/\s+/g, " ")]));
+}
+
+describe("a clone of the project, with the settings of Git for Windows", () => {
+  const clone = temporaryFolder(afterAll);
   const npx = (context: TestContext, cwd: string, ...args: string[]) =>
     succeed(context, cwd, "npx", "--no-install", "everystep", ...args);
   const executable = () => (statSync(join(clone, "dist/cli/main.js")).mode & 0o111) === 0o111;
 
-  it("installs, builds, runs, builds again and still runs", (context) => {
+  it("has the same bytes", (context) => {
+    const origin = projectCopy();
+    const settings = ["user.name=Test", "user.email=test@example.com", "commit.gpgsign=false", "gc.auto=0"];
+    const git = (...args: string[]) =>
+      succeed(context, origin, "git", ...settings.flatMap((each) => ["-c", each]), ...args);
+    git("init");
+    git("add", "--force", ".");
+    git("commit", "--no-verify", "--message", "All files");
+    git("clone", "--config", "core.autocrlf=true", ".", clone);
+    const isSame = (path: string) => readFileSync(join(clone, path)).equals(readFileSync(join(root, path)));
+    expect(projectFiles().filter((path) => !isSame(path))).toEqual([]);
+  });
+
+  it("installs and runs with CRLF in every text, and builds the same site again without", (context) => {
+    for (const path of projectFiles().filter((each) => !/^test\/|\.(webp|png)$/.test(each)))
+      writeFileSync(join(clone, path), readFileSync(join(clone, path), "utf8").replaceAll("\n", "\r\n"));
     succeed(context, clone, "npm", "ci", ...fromCache);
     expect(executable()).toBe(true);
     const built = statSync(join(clone, "dist")).ctimeMs;
@@ -55,11 +77,15 @@ describe("a clone of the project", () => {
     // Yarn 1 builds a git dependency only with this script.
     succeed(context, clone, "npm", "run", "prepare");
     expect(isBuiltAgain(), "after no change").toBe(false);
+    const withCrlf = siteOf(clone);
+    succeed(context, clone, "git", "checkout", ".");
     appendFileSync(join(clone, "specs/conformance/peterson.steps"), "// changed\n");
     expect(npx(context, clone, "check", "specs/conformance/peterson.steps")).toContain("42");
     expect(isBuiltAgain(), "by npx").toBe(false);
     succeed(context, clone, "npm", "run", "prepare");
     expect(isBuiltAgain(), "after a change").toBe(true);
+    expect([...siteOf(clone)].flatMap(([name, text]) => (withCrlf.get(name) === text ? [] : name))).toEqual([]);
+    expect(readdirSync(join(clone, "dist/site"))).toContain(".nojekyll");
     expect(executable()).toBe(true);
     expect(npx(context, clone, "--version")).toBe(`${version}\n`);
     expect(readdirSync(clone).filter((name) => name.startsWith(".build-"))).toEqual([]);
