@@ -6,6 +6,7 @@ import { readLink, type Snapshot } from "../page/session/link.js";
 import type { SpecInput } from "../types.js";
 import { stepperOf } from "../worker/compile.js";
 import { findLinkedTrace, replayLink } from "../worker/walks.js";
+import { chromium, openBrowser, poll } from "./open-browser.js";
 
 const folder = new URL("../../test/compat/a5797dd/links/", import.meta.url);
 
@@ -75,6 +76,19 @@ describe.each(readdirSync(new URL("../../9f7f34f/links/", folder)))("the link %s
     const fingerprints = link.walk.names;
     const walk = await replayLink({ spec: link.spec, fingerprints, starts: [] });
     expect(walk?.steps).toHaveLength(fingerprints.length - 1);
+  });
+});
+
+describe.skipIf(chromium === undefined)("a link of 5454a6d7", () => {
+  const links = new URL("../../5454a6d7/links/", folder);
+  const site = openBrowser("/");
+
+  it.each(readdirSync(links))("%s shows the same state, value and verdict", async (name) => {
+    const { fragment, snapshot, shows } = JSON.parse(readFileSync(new URL(name, links), "utf8"));
+    expect(await readLink(fragment)).toMatchObject({ ...snapshot, spec: { text: snapshot.spec.text } });
+    const page = await site.open(`explorer.html${fragment}`);
+    for (const [selector, text] of Object.entries<string>(shows))
+      await poll(() => page.locator(selector).allTextContents()).toContainEqual(expect.stringContaining(text));
   });
 });
 

@@ -16,6 +16,19 @@ export function missingFacts(then: unknown, now: unknown, place = ""): string[] 
   );
 }
 
+/** A later release may find other lemmas, and shorter traces. */
+const FOUND = ["lemmas", "trace", "counterexample", "why", "uses"];
+
+/** Keeps of what `prove` and `simulate` have found only its kind, or the kinds of its members. */
+export function withoutFound(document: unknown): unknown {
+  const kindOf = (value: unknown): string => (Array.isArray(value) ? "array" : typeof value);
+  const outline = (value: unknown) =>
+    isObject(value) && !Array.isArray(value)
+      ? Object.fromEntries(Object.entries(value).map(([name, each]) => [name, kindOf(each)]))
+      : kindOf(value);
+  return JSON.parse(JSON.stringify(document, (name, value) => (FOUND.includes(name) ? outline(value) : value)));
+}
+
 function isObject(value: unknown): value is Record<string, unknown> {
   return typeof value === "object" && value !== null;
 }

@@ -3,7 +3,7 @@ import { basename, extname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { everystep, root, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
-import { missingFacts } from "./facts.js";
+import { missingFacts, withoutFound } from "./facts.js";
 
 /* Opens what each release has stored, with today's command and library: README.md says what a release's folder holds. */
 
@@ -21,8 +21,11 @@ function stored(folder: string, ending: string): string[] {
 
 const read = (path: string) => JSON.parse(readFileSync(path, "utf8"));
 
+/** A spec of 5454a6d7 reads this variable. A saved run has to open without it. */
+const env = { COMPAT_BUDGET: "15" };
+
 it("there is a release to compare with", () => {
-  expect(releases).toEqual(expect.arrayContaining(["c39dd7a", "a5797dd", "9f7f34f"]));
+  expect(releases).toEqual(expect.arrayContaining(["c39dd7a", "a5797dd", "9f7f34f", "5454a6d7"]));
 });
 
 it("a sentence may change, and the message of a channel may not", () => {
@@ -53,6 +56,41 @@ describe("a run of 9f7f34f", () => {
   ])("%s opens in `step`", (name, args, expression) => {
     const input = `print ${expression}\n`;
     expect(everystep(["step", ...args, "--from", `../runs/${name}.run`], { cwd, input }).stdout).toContain("4711");
+  });
+});
+
+describe("the release 5454a6d7", () => {
+  const cwd = join(here, "5454a6d7/specs");
+  const trace = (name: string, ...options: string[]) =>
+    everystep(["trace", join(cwd, `../runs/${name}.run`), ...options]);
+
+  it.each([
+    ["stale_algorithm", "4700 + n", 4703],
+    ["stale_file", "4700 + n", 4702],
+    ["data", "4700 + Budget + Price[Log[2].item] + Len(Tips)", 4722],
+  ])("has a run %s that is compiled again with its translation and its data", (name, column, value) => {
+    expect(trace(name, "--format", "csv", "--column", column).stdout).toContain(`,${value},`);
+  });
+
+  it.each([
+    ["pluscal", "svg"],
+    ["pluscal_lasso", "html"],
+    ["narration_reduced", "svg"],
+  ])("has a run %s that is shown as %s", (name, format) => {
+    const { status, stdout } = trace(name, "--format", format);
+    expect([status, stdout.includes(`</${format}>`)]).toEqual([0, true]);
+  });
+
+  it("has a run of PlusCal that opens in `step`", () => {
+    const options = { cwd, input: "print 4709 + Len(log)\n" };
+    expect(everystep(["step", "Kiosk.tla", "--from", "../runs/pluscal.run"], options).stdout).toContain("4711");
+  });
+
+  it("has options of `prove` that still work", () => {
+    const file = join(temporaryFolder(), "a.smt2");
+    const args = "prove tokens.steps --claim Grows --root . --full --no-lanes --progress --time 10m --smt".split(" ");
+    expect(everystep([...args, file], { cwd }).status).toBe(0);
+    expect(readFileSync(file, "utf8")).toContain("(check-sat");
   });
 });
 
@@ -96,7 +134,8 @@ describe.each(folders)("what is stored in %s", (name) => {
     const [file, end] = "args" in expected ? [expected.args[0], expected.end] : [expected.file, expected];
     const saved = join(temporaryFolder(), `${name}.saved`); // a resumed search is saved there again
     copyFileSync(join(folder, "checkpoints", `${name}.saved`), saved);
-    const { stdout, stderr } = everystep(["check", file, "--resume", saved, "--format", "json"], { cwd: specs });
+    const args = ["check", file, ...(expected.again ?? []), "--resume", saved, "--format", "json"];
+    const { stdout, stderr } = everystep(args, { cwd: specs, env });
     expect(stderr).toBe("");
     expect(missingFacts(end, JSON.parse(stdout))).toEqual([]);
   });
@@ -109,8 +148,19 @@ describe.each(folders)("what is stored in %s", (name) => {
 
   it.each(stored(join(folder, "commands"), ".json"))("the command %s has the same status and facts", (name) => {
     const { args, ...then } = read(join(folder, "commands", `${name}.json`));
-    const { status, stdout } = everystep([...args, "--format", "json"], { cwd: specs });
-    expect(missingFacts(then, { status, output: JSON.parse(stdout) })).toEqual([]);
+    const { status, stdout } = everystep([...args, "--format", "json"], { cwd: specs, env });
+    const factsOf = (all: unknown) => (args[0] === "prove" || name === "simulate_shortened" ? withoutFound(all) : all);
+    expect(missingFacts(factsOf(then), factsOf({ status, output: JSON.parse(stdout) }))).toEqual([]);
+  });
+
+  it.each(stored(join(folder, "pcal"), ".json"))("the call %s of `pcal` writes the same files", (name) => {
+    const { args, ...then } = read(join(folder, "pcal", `${name}.json`));
+    const [cwd, module] = [temporaryFolder(), `${basename(args.at(-1), ".tla")}.tla`];
+    copyFileSync(join(specs, module), join(cwd, module));
+    const { status } = everystep(["pcal", ...args], { cwd });
+    const names = readdirSync(cwd).sort();
+    const lines = Object.fromEntries(names.map((file) => [file, readFileSync(join(cwd, file), "utf8").split("\n")]));
+    expect({ status, names, lines }).toMatchObject(then);
   });
 
   it.each(stored(join(folder, "graphs"), ".json"))("the graph %s is the same today", (name) => {
