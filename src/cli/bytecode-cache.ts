@@ -9,10 +9,17 @@ import { isMainThread } from "node:worker_threads";
  * time of a small check. V8 in Node 20 accepts bytecode of other releases and crashes (nodejs/node#62781). So the name
  * of the file has the releases of Node and V8, the platform and the architecture, and the published package has no such
  * file. VS Code has another V8 with the same release of Node.
+ *
+ * V8 also crashes on damaged bytecode, and compares only the length of the script. So the file ends with a CRC-32 of
+ * the script and the bytecode.
  */
 
 /** Seconds after which V8 may have dropped the bytecode of functions that ran only at the start. */
 const BYTECODE_LIFETIME = 10;
+
+const CHECKSUM_BYTES = 4;
+
+type Checksum = (bytecode: Buffer) => Buffer;
 
 /** Modules of Node that a plain check does not need. Import their exports by name: a stand-in cannot list them. */
 const RARELY_USED = ["node:child_process", "node:crypto", "node:http", "node:readline", "node:v8"];
@@ -30,15 +37,17 @@ export function launch(url: URL, modules: Readonly<Record<string, object>> = {})
   // The bytecode has only the functions that ran, and those of the two languages differ.
   const language = process.argv.slice(2).some((arg) => /^tlc$|\.(tla|cfg)$/.test(arg)) ? "tla" : "steps";
   const cachePath = `${filename}.${language}.${version}-${versions.v8}-${platform}-${arch}.cache`;
-  const text = `(function (require, __filename, exports) {${readFileSync(filename, "latin1")}\n})`;
-  const script = new Script(text, { filename, cachedData: readIfPresent(cachePath) });
+  const require = createRequire(url);
+  const source = readFileSync(filename);
+  const checksum = checksumFor(source, require("node:zlib"));
+  const text = `(function (require, __filename, exports) {${source.toString("latin1")}\n})`;
+  const script = new Script(text, { filename, cachedData: checksum && readBytecode(cachePath, checksum) });
   const hasFlags = process.execArgv.length > 0 || process.env.NODE_OPTIONS !== undefined;
-  if (script.cachedDataRejected !== false && !hasFlags && !isMainThread) {
+  if (checksum && script.cachedDataRejected !== false && !hasFlags && !isMainThread) {
     process.once("exit", () => {
-      if (process.uptime() < BYTECODE_LIFETIME) saveBytecode(cachePath, script);
+      if (process.uptime() < BYTECODE_LIFETIME) saveBytecode(cachePath, script, checksum);
     });
   }
-  const require = createRequire(url);
   const exports = {};
   const load = (name: string): object =>
     modules[name] ?? (RARELY_USED.includes(name) ? onFirstUse(() => require(name)) : require(name));
@@ -51,19 +60,30 @@ function onFirstUse(load: () => object): object {
   return new Proxy({}, { get: (_, name) => Reflect.get(load(), name) });
 }
 
-function readIfPresent(path: string): Buffer | undefined {
+/** Returns undefined before Node 20.15. A checksum in JavaScript would take longer than compiling. */
+function checksumFor(source: Buffer, { crc32 }: Partial<typeof import("node:zlib")>): Checksum | undefined {
+  if (crc32 === undefined) return undefined;
+  const ofSource = crc32(source);
+  return (bytecode) => Buffer.from(Uint32Array.of(crc32(bytecode, ofSource)).buffer);
+}
+
+/** Returns undefined if the file is missing, is damaged, or belongs to another script. */
+function readBytecode(path: string, checksum: Checksum): Buffer | undefined {
   try {
-    return readFileSync(path);
+    const file = readFileSync(path);
+    const bytecode = file.subarray(0, -CHECKSUM_BYTES);
+    return checksum(bytecode).equals(file.subarray(-CHECKSUM_BYTES)) ? bytecode : undefined;
   } catch {
     return undefined;
   }
 }
 
 /** Writes the bytecode if the folder can be written to. */
-function saveBytecode(path: string, script: Script): void {
+function saveBytecode(path: string, script: Script, checksum: Checksum): void {
   const draft = `${path}.${process.pid}`;
   try {
-    writeFileSync(draft, script.createCachedData());
+    const bytecode = script.createCachedData();
+    writeFileSync(draft, Buffer.concat([bytecode, checksum(bytecode)]));
     renameSync(draft, path);
   } catch {
     rmSync(draft, { force: true });

@@ -17,7 +17,10 @@ if (isForEditor) attempt(() => setPriority(10));
 const isInPool = process.argv[2] === POOL_PROCESS && process.send !== undefined;
 if (isForEditor || isInPool || isRestarted()) endWithParent();
 const isSupervised = SUPERVISED.includes(process.argv[2] ?? "");
-if (isNodeTooOld()) {
+if (process.versions.bun !== undefined) {
+  process.stderr.write("error: Everystep needs Node 20.19 or newer, and this is Bun: run `npx everystep`\n");
+  process.exitCode = status.wrong;
+} else if (isNodeTooOld()) {
   process.stderr.write(`error: Everystep needs Node 20.19 or newer, and this is Node ${process.versions.node}\n`);
   process.exitCode = status.wrong;
 } else if (isSupervised && isAddressSpaceTooSmall()) {

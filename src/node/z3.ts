@@ -1,7 +1,6 @@
 /* Loads Z3 from the optional package z3-solver. */
 
 import { createRequire } from "node:module";
-import { setFlagsFromString } from "node:v8";
 import type { Context } from "../prove/solver/connection.js";
 import type { Solver } from "../prove/solver/session.js";
 import { z3Solver } from "../prove/solver/z3-session.js";
@@ -49,8 +48,6 @@ async function load(): Promise<Solver | undefined> {
   } catch {
     return undefined;
   }
-  // Most of Z3's 35 MB never runs or runs briefly. By default, V8 optimises it for longer than a small proof takes.
-  setFlagsFromString("--wasm-tiering-budget=100000000");
   const { init } = require("z3-solver") as { init(options: object): Promise<Z3Package> };
   const z3 = await init({ print() {}, printErr() {} });
   return z3Solver(`Z3 ${/\d+\.\d+\.\d+/.exec(z3.Z3.get_full_version())?.[0]}`, () => newContext(z3));

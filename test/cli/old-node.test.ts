@@ -3,14 +3,19 @@ import { expect, it } from "vitest";
 import { computeCrc32 } from "../../src/base/crc32.js";
 import { builtCommand, run } from "../support/command.js";
 
-function checkAs(version: string) {
-  const pretend = `data:text/javascript,Object.defineProperty(process.versions,"node",{value:"${version}"})`;
+function checkAs(version: string, runtime = "node") {
+  const pretend = `data:text/javascript,Object.defineProperty(process.versions,"${runtime}",{value:"${version}"})`;
   return run(process.execPath, ["--import", pretend, builtCommand(), "check", "examples/04-peterson.steps"]);
 }
 
 it.each(["18.20.5", "20.8.1"])("on Node %s, the command names the version that it needs", (version) => {
   const stderr = `error: Everystep needs Node 20.19 or newer, and this is Node ${version}\n`;
   expect(checkAs(version)).toEqual({ status: 2, stdout: "", stderr });
+});
+
+it("under Bun, the command asks for Node", () => {
+  const stderr = "error: Everystep needs Node 20.19 or newer, and this is Bun: run `npx everystep`\n";
+  expect(checkAs("1.3.11", "bun")).toEqual({ status: 2, stdout: "", stderr });
 });
 
 it("the command accepts the Node of the oldest VS Code", () => {

@@ -1,4 +1,5 @@
 import { spawnSync } from "node:child_process";
+import { setFlagsFromString } from "node:v8";
 import { loadZ3 } from "../../src/node/z3.js";
 import { Deadline } from "../../src/prove/deadline.js";
 import type { Solver } from "../../src/prove/solver/session.js";
@@ -9,6 +10,7 @@ export const ample = (): Deadline => new Deadline(AMPLE_SECONDS);
 
 /** Returns Z3, which is loaded once for each test file. */
 export async function testSolver(): Promise<Solver> {
+  setFlagsFromString("--wasm-tiering-budget=100000000"); // as in src/cli/supervisor/optimiser.ts
   const solver = await loadZ3();
   if (!solver) throw new Error("these tests need the package z3-solver");
   return solver;

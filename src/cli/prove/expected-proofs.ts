@@ -2,6 +2,7 @@ import type { Model } from "../../index.js";
 import { SpecError } from "../../node/check-file.js";
 import { proveInThread, type ThreadProofOptions } from "../../node/prove-in-thread.js";
 import { describeVerdict, listRanges, NO_ERRORS } from "../../prove/report/verdicts.js";
+import { withLessOptimising } from "../supervisor/optimiser.js";
 import { formatProveCommand, groupProofs, type ProofGroup } from "./proof-groups.js";
 
 /** The default time limit of a model's proofs. A busy machine must not make a test fail. */
@@ -42,7 +43,10 @@ async function listUnmet(
   const unmet = (claim: string, outcome: string): string => `expected \`proved ${claim}${scope}\`, but ${outcome}`;
   if (every.length > 1) return claims.map((claim) => unmet(claim, "a proof can vary only one constant"));
   try {
-    const result = await proveInThread(model, { claims, every: every[0], ...limits });
+    const result = await withLessOptimising(
+      () => proveInThread(model, { claims, every: every[0], ...limits }),
+      "solver",
+    );
     ranges.push(...listRanges(result).map((range) => `${claims.join(", ")} for ${range}`));
     return claims.flatMap((claim) => {
       const own = result.claims.find(({ name }) => name === claim) ?? { status: "undecided" };

@@ -14,6 +14,7 @@ import { loadModel, printDiagnostics } from "../compile-file.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { showPhase, ThrottledLine } from "../progress.js";
 import { Interrupt } from "../supervisor/interrupt.js";
+import { withLessOptimising } from "../supervisor/optimiser.js";
 import { styleFor, writeError, writeOut } from "../terminal.js";
 
 export interface ProveCommand extends SpecOptions, TraceDisplay, Pick<ProofOptions, "every"> {
@@ -66,7 +67,10 @@ async function proveOrRefuse(model: Model, command: ProveCommand): Promise<Proof
   };
   try {
     const smt = command.smt !== undefined;
-    return await proveInThread(model, { claims, every, constants, seconds, smt, signal: interrupt.signal, onProgress });
+    return await withLessOptimising(
+      () => proveInThread(model, { claims, every, constants, seconds, smt, signal: interrupt.signal, onProgress }),
+      "solver",
+    );
   } catch (error) {
     if (!(error instanceof SpecError)) throw error;
     printDiagnostics(error, command.format);

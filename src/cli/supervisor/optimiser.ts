@@ -10,18 +10,25 @@ import { isSwitchedOff } from "../../base/shortcuts.js";
 /** The V8 of Node 20. Later ones have other flags. */
 const TUNED_RELEASE = "11.3.";
 
-const TUNED_FLAG = "--interrupt-budget=500000";
-const DEFAULT_FLAG = "--interrupt-budget=67584";
+const BUDGETS = {
+  javascript: { flag: "--interrupt-budget", tuned: 500_000, usual: 67_584 },
+  // Most of Z3's 35 MB never runs or runs briefly. By default, V8 optimises it for longer than a small proof takes.
+  solver: { flag: "--wasm-tiering-budget", tuned: 100_000_000, usual: 1_800_000 },
+};
 
 /** Lets V8 optimise later during some work. Keeps the flags of a Node that was started with any. */
-export async function withLessOptimising<T>(work: () => Promise<T>): Promise<T> {
+export async function withLessOptimising<T>(
+  work: () => Promise<T>,
+  code: keyof typeof BUDGETS = "javascript",
+): Promise<T> {
   const isKnown = process.versions.v8.startsWith(TUNED_RELEASE) && process.execArgv.length === 0;
   if (!isKnown || isSwitchedOff("v8-flags")) return work();
-  setFlagsFromString(TUNED_FLAG);
+  const { flag, tuned, usual } = BUDGETS[code];
+  setFlagsFromString(`${flag}=${tuned}`);
   try {
     return await work();
   } finally {
     // The next run accepts only bytecode that was saved with the defaults.
-    setFlagsFromString(DEFAULT_FLAG);
+    setFlagsFromString(`${flag}=${usual}`);
   }
 }

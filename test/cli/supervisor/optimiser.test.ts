@@ -1,12 +1,15 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { run } from "../../support/command.js";
+import { temporaryFolder } from "../../support/files.js";
 
 /** Prints whether V8 would accept the bytecode from before: during work that fails, and after it. */
 const SCRIPT = `
   const tag = require("node:v8").cachedDataVersionTag;
   const before = tag();
   import("./.modules/cli/supervisor/optimiser.js")
-    .then(({ withLessOptimising }) => withLessOptimising(() => Promise.reject(tag())))
+    .then(({ withLessOptimising }) => withLessOptimising(() => Promise.reject(tag()), process.env.CODE))
     .catch((during) => console.log(during === before, tag() === before));`;
 
 test.each([
@@ -14,6 +17,20 @@ test.each([
   ["stay if the user has given some", ["--no-turbo-inlining"], "", true],
   ["stay if tuning is switched off", [], "v8-flags", true],
 ])("the flags of V8 %s", (_, flags, EVERYSTEP_OFF, areKept) => {
-  const outcome = run(process.execPath, flags, { input: SCRIPT, env: { EVERYSTEP_OFF } });
-  expect(outcome).toEqual({ status: 0, stdout: `${areKept} true\n`, stderr: "" });
+  for (const CODE of ["javascript", "solver"]) {
+    const outcome = run(process.execPath, flags, { input: SCRIPT, env: { EVERYSTEP_OFF, CODE } });
+    expect(outcome).toEqual({ status: 0, stdout: `${areKept} true\n`, stderr: "" });
+  }
+});
+
+test("the library sets no flag of V8 for a proof", () => {
+  const SPEC = join(temporaryFolder(), "a.steps");
+  writeFileSync(SPEC, "spec A  var x: int = 0  action Up { x := x + 1 }  invariant Natural: x >= 0");
+  const input = `
+    const tag = require("node:v8").cachedDataVersionTag;
+    const tags = new Set([tag()]);
+    import("./dist/node/index.js")
+      .then(({ proveFile }) => proveFile(process.env.SPEC, { onProgress: () => tags.add(tag()) }))
+      .then(({ result }) => console.log(result.status, tags.add(tag()).size));`;
+  expect(run(process.execPath, [], { input, env: { SPEC } })).toEqual({ status: 0, stdout: "proved 1\n", stderr: "" });
 });

@@ -1,0 +1,45 @@
+import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import { builtCommand, run } from "../support/command.js";
+import { temporaryFolder } from "../support/files.js";
+
+/** Runs the real script of the thread on a small `command.cjs`. The uptime would depend on the machine. */
+function setUp() {
+  const cwd = temporaryFolder();
+  cpSync(join(dirname(builtCommand()), "command-thread.js"), join(cwd, "thread.cjs"));
+  const start = `const { Worker } = require("node:worker_threads");
+    new Worker("./thread.cjs", { env: {}, workerData: { isTerminal: {} } })
+      .on("message", ({ text }) => process.stdout.write(text));`;
+  const write = (word: string) =>
+    writeFileSync(join(cwd, "command.cjs"), `process.uptime = () => 0; process.stdout.write("${word}");`);
+  const expectOutput = (stdout: string) =>
+    expect(run(process.execPath, [], { cwd, input: start })).toEqual({ status: 0, stdout, stderr: "" });
+  write("early");
+  expectOutput("early");
+  const [name = expect.unreachable()] = readdirSync(cwd).filter((each) => each.endsWith(".cache"));
+  return { write, expectOutput, cache: join(cwd, name) };
+}
+
+test.each<[string, (bytes: Buffer) => Buffer]>([
+  ["zeros", (bytes) => bytes.fill(0, 64, 256)],
+  ["another letter", (bytes) => bytes.fill("w", bytes.indexOf("early"), bytes.indexOf("early") + 1)],
+  ["a missing end", (bytes) => bytes.subarray(0, -8)],
+  ["two bytes", (bytes) => bytes.subarray(0, 2)],
+  ["no bytes", () => Buffer.of()],
+])("bytecode with %s is replaced, and then kept", (_, damage) => {
+  const { expectOutput, cache } = setUp();
+  const damaged = damage(readFileSync(cache));
+  writeFileSync(cache, damaged);
+  expectOutput("early");
+  expect(readFileSync(cache).equals(damaged)).toBe(false);
+  const { ino } = statSync(cache);
+  expectOutput("early");
+  expect(statSync(cache).ino).toBe(ino);
+});
+
+test("bytecode is not used for another script of the same length", () => {
+  const { write, expectOutput } = setUp();
+  write("other");
+  expectOutput("other");
+});
