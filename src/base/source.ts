@@ -10,6 +10,9 @@ export interface Position {
   readonly column: number;
 }
 
+/** The line ends of editors, and of TLA+. */
+export const LINE_END = /\r\n?|\n/;
+
 /** A range of generated text, and the text that it stands for. */
 export interface Origin extends Span {
   readonly source: Span;
@@ -45,7 +48,7 @@ export class Source {
     readonly origins: readonly Origin[] = [],
   ) {
     const starts = [0];
-    for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) starts.push(at + 1);
+    for (const ends = new RegExp(LINE_END, "g"); ends.test(text); ) starts.push(ends.lastIndex);
     this.#lineStarts = starts;
   }
 
@@ -88,7 +91,7 @@ export class Source {
   line(number: number): string {
     const start = this.#lineStarts[number - 1] ?? this.text.length;
     const end = this.#lineStarts[number] ?? this.text.length;
-    return this.text.slice(start, end).replace(/\r?\n$/, "");
+    return this.text.slice(start, end).replace(LINE_END, "");
   }
 
   /** Returns the offset at which a line starts; lines count from 1. */

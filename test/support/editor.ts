@@ -81,9 +81,9 @@ export class Editor {
   }
 
   /** Opens a document, and returns its diagnostics. */
-  async open(uri: string, text: string): Promise<readonly Diagnostic[]> {
+  async open(uri: string, text: string, languageId = "everystep"): Promise<readonly Diagnostic[]> {
     this.#versions.set(uri, 1);
-    const textDocument = { uri, languageId: "everystep", version: 1, text };
+    const textDocument = { uri, languageId, version: 1, text };
     await this.connection.sendNotification(DidOpenTextDocumentNotification.type, { textDocument });
     return this.diagnostics(uri, ({ version }) => version === 1);
   }

@@ -14,7 +14,6 @@ import type { WorkspaceEdit as Edit, Location } from "../../index.js";
 import { completionsFor, hoverFor, symbolsFor, workspaceSymbolsFor } from "./basic-forms.js";
 import type { Documents } from "./documents.js";
 import { snippetsFor } from "./snippets.js";
-import { isTlaUri } from "./tla-workspace.js";
 
 /* Answers requests about a text with the language service, and translates the URIs of documents. */
 
@@ -41,17 +40,29 @@ export function serveAnswers(connection: Connection, documents: Documents, clien
     };
 
   const aboutSteps: typeof about = (answer) =>
-    about((uri, params) => (isTlaUri(uri) ? undefined : answer(uri, params)));
+    about((uri, params) => (documents.isTla(uri) ? undefined : answer(uri, params)));
 
-  connection.onHover(about((uri, { position }) => hoverFor(client(), serviceOf(uri).hover(uri, position))));
+  /** Null would mean that nothing needs to change. */
+  const aboutRenaming: typeof about = (answer) =>
+    about((uri, params) => {
+      if (!documents.isTla(uri)) return answer(uri, params);
+      throw new ResponseError(
+        LSPErrorCodes.RequestFailed,
+        "Everystep cannot rename in TLA+. Find the references instead.",
+      );
+    });
+
+  connection.onHover(
+    about((uri, { position }) => hoverFor(client(), serviceOf(uri).hover(uri, position), documents.isTla(uri))),
+  );
   connection.onCompletion(
     about((uri, { position, context }) => {
-      if (context?.triggerCharacter === "!" && !isTlaUri(uri)) return [];
+      if (context?.triggerCharacter === "!" && !documents.isTla(uri)) return [];
       // A quote also begins and ends sentences, where no list is wanted.
       const items = (serviceOf(uri).completion(uri, position) as readonly CompletionItem[]).filter(
         ({ kind }) => context?.triggerCharacter !== '"' || kind === CompletionItemKind.File,
       );
-      const hasSnippets = !isTlaUri(uri) && client().textDocument?.completion?.completionItem?.snippetSupport;
+      const hasSnippets = !documents.isTla(uri) && client().textDocument?.completion?.completionItem?.snippetSupport;
       const all = hasSnippets ? items.flatMap((item) => [...snippetsFor(item), item]) : items;
       return completionsFor(client(), keepOrder(all));
     }),
@@ -79,13 +90,13 @@ export function serveAnswers(connection: Connection, documents: Documents, clien
     ),
   );
   connection.onPrepareRename(
-    aboutSteps((uri, { position }) =>
+    aboutRenaming((uri, { position }) =>
       // A keyword has a hover too, but no uses.
       service.highlights(uri, position).length === 0 ? undefined : service.hover(uri, position)?.range,
     ),
   );
   connection.onRenameRequest(
-    aboutSteps((uri, { position, newName }) => {
+    aboutRenaming((uri, { position, newName }) => {
       const renamed = service.rename(uri, position, newName);
       if ("refused" in renamed) throw new ResponseError(LSPErrorCodes.RequestFailed, renamed.refused);
       return toClientEdit(renamed, documents);
@@ -97,7 +108,7 @@ export function serveAnswers(connection: Connection, documents: Documents, clien
     ),
   );
   connection.onWorkspaceSymbol(({ query }) => {
-    const found = service.workspaceSymbols(query).map((symbol) => ({ ...symbol, location: shown(symbol.location) }));
+    const found = documents.workspaceSymbols(query).map((symbol) => ({ ...symbol, location: shown(symbol.location) }));
     return workspaceSymbolsFor(client(), found as SymbolInformation[]);
   });
   connection.onFoldingRanges(aboutSteps((uri) => service.foldingRanges(uri)));

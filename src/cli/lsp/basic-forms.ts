@@ -4,6 +4,7 @@ import {
   type Command,
   type CompletionItem,
   CompletionItemKind,
+  type Diagnostic,
   type DocumentSymbol,
   MarkupKind,
   type SymbolInformation,
@@ -26,11 +27,25 @@ const BASIC_COMPLETION_KINDS: Readonly<Record<number, CompletionItemKind>> = {
   [CompletionItemKind.EnumMember]: CompletionItemKind.Enum,
   [CompletionItemKind.Constant]: CompletionItemKind.Value,
   [CompletionItemKind.Event]: CompletionItemKind.Method,
+  [CompletionItemKind.Operator]: CompletionItemKind.Function,
 };
 
-export function hoverFor({ textDocument }: ClientCapabilities, hover: Hover | undefined) {
+/** `hasEscapes`: the text after the code has the escapes of Markdown. Comments of `.steps` are as they were written. */
+export function hoverFor({ textDocument }: ClientCapabilities, hover: Hover | undefined, hasEscapes: boolean) {
   if (hover === undefined || textDocument?.hover?.contentFormat?.includes(MarkupKind.Markdown)) return hover;
-  return { ...hover, contents: { kind: MarkupKind.PlainText, value: hover.contents.value.replace(/^```.*\n/gm, "") } };
+  const parts = hover.contents.value.split(/^```.*\n?/m);
+  const text = parts.pop() ?? "";
+  const value = parts.join("") + (hasEscapes ? text.replace(/\\(.)/g, "$1") : text);
+  return { ...hover, contents: { kind: MarkupKind.PlainText, value } };
+}
+
+/** Moves notes and the steps of a counterexample into the message, for a client without linked locations. */
+export function diagnosticsFor({ textDocument }: ClientCapabilities, all: Diagnostic[]): Diagnostic[] {
+  if (textDocument?.publishDiagnostics?.relatedInformation) return all;
+  return all.map(({ relatedInformation = [], ...diagnostic }) => {
+    const lines = [diagnostic, ...relatedInformation].map(({ message }) => message);
+    return { ...diagnostic, message: lines.join("\n") };
+  });
 }
 
 /** A client that lists its kinds also accepts all others. */

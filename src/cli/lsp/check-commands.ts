@@ -20,6 +20,7 @@ import { followData } from "./data-stamps.js";
 import type { Documents } from "./documents.js";
 import { inputsOf, type ListedModel, modelsOf } from "./models.js";
 import { type CheckReport, type CheckState, commands, stateNotification } from "./protocol.js";
+import { isTlaUri } from "./tla-workspace.js";
 import { normalizeUri, pathOf } from "./uris.js";
 import { TrackedVerdict, type Verdict } from "./verdicts.js";
 
@@ -68,8 +69,7 @@ export class CheckCommands {
   diagnostics(uri: string): readonly Diagnostic[] {
     const verdicts = this.#verdicts.get(uri);
     if (verdicts === undefined) return [];
-    const all = modelsOf(this.documents, uri).flatMap(({ name }) => verdicts.get(name)?.diagnostics ?? []);
-    return this.client().capabilities.textDocument?.publishDiagnostics?.relatedInformation ? all : all.map(withSteps);
+    return modelsOf(this.documents, uri).flatMap(({ name }) => verdicts.get(name)?.diagnostics ?? []);
   }
 
   change(uri: string, changes: readonly TextDocumentContentChangeEvent[]): void {
@@ -96,6 +96,8 @@ export class CheckCommands {
   async #check(uri: string, model: string | undefined): Promise<CheckReport> {
     this.documents.refreshFiles();
     while (this.documents.isOpen(uri)) {
+      if (this.documents.isTla(uri) && !isTlaUri(pathOf(uri) ?? ""))
+        return this.#announce({ kind: "invalid", message: "save this text as a .tla or .cfg file to check it" }, model);
       const word = this.#referenceWithoutFolder(uri);
       if (word !== undefined) {
         return this.#announce({ kind: "invalid", message: `save this spec as a file to check its \`${word}\`` }, model);
@@ -181,12 +183,6 @@ function verdictOf(report: CheckReport, texts: Verdict["texts"], began: number):
   }
   const text = report.kind === "invalid" ? `✗ Not checked: ${report.message.split("\n")[0]}` : "? Cancelled";
   return { text, diagnostics: [], texts, hasResult: false };
-}
-
-/** Moves the steps of a counterexample into the message, for a client without linked locations. */
-function withSteps({ relatedInformation = [], ...diagnostic }: Diagnostic): Diagnostic {
-  const lines = [diagnostic, ...relatedInformation].map(({ message }) => message);
-  return { ...diagnostic, message: lines.join("\n") };
 }
 
 function keyOf(uri: string, model = ""): string {

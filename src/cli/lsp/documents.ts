@@ -1,12 +1,14 @@
 import { readdirSync, realpathSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { TextDocumentContentChangeEvent } from "vscode-languageserver/node";
+import type { WorkspaceSymbol } from "../../base/editor/protocol.js";
+import { shortestFirst } from "../../base/editor/symbol-search.js";
 import { loadTla, type TlaService } from "../../languages.js";
 import { attempt } from "../../node/attempt.js";
 import { isInside, readSpec } from "../../node/files.js";
 import { createLanguageService, type LanguageService } from "../../steps/service/service.js";
 import type { CheckRequest } from "./check-process.js";
-import { isTlaUri, libraryFolders, tlaWorkspace } from "./tla-workspace.js";
+import { isTlaUri, libraryFolders, tlaKindOf, tlaWorkspace } from "./tla-workspace.js";
 import { normalizeUri, pathOf, uriOf } from "./uris.js";
 
 /** The name under which a document without a file is checked. It does not end in `.steps`, as a spec's file would. */
@@ -15,6 +17,7 @@ const UNSAVED = "(unsaved)";
 interface Open {
   /** The URI as the client writes it. */
   readonly uri: string;
+  readonly isTla: boolean;
   version: number;
 }
 
@@ -23,7 +26,7 @@ export class Documents {
   readonly service: LanguageService = createLanguageService({
     read: (uri) => this.#read(uri),
     identify: realPathOf,
-    specs: () => this.#listSpecs(),
+    specs: () => this.#listSpecs(".steps"),
     refinable: (uri) => this.#listRefinable(uri),
   });
   readonly #open = new Map<string, Open>();
@@ -40,7 +43,16 @@ export class Documents {
   }
 
   serviceOf(uri: string): LanguageService | TlaService {
-    return (isTlaUri(uri) && this.#tla) || this.service;
+    return (this.isTla(uri) && this.#tla) || this.service;
+  }
+
+  isTla(uri: string): boolean {
+    return this.#open.get(uri)?.isTla ?? isTlaUri(uri);
+  }
+
+  workspaceSymbols(query: string): readonly WorkspaceSymbol[] {
+    const ofTla = this.#tla?.workspaceSymbols(query, this.#listSpecs(".tla")) ?? [];
+    return [...this.service.workspaceSymbols(query), ...ofTla].sort(shortestFirst);
   }
 
   /** The document of the latest request, for commands without arguments. */
@@ -56,11 +68,13 @@ export class Documents {
     return [...this.#open.keys()];
   }
 
-  open(uri: string, version: number, text: string): void {
+  open(uri: string, version: number, text: string, languageId: string): void {
     const same = normalizeUri(uri);
-    this.#open.set(same, { uri, version });
+    const kind = tlaKindOf(same, languageId);
+    this.#open.set(same, { uri, version, isTla: kind !== undefined });
     this.#current = same;
-    this.serviceOf(same).open(same, text);
+    if (kind === undefined) this.service.open(same, text);
+    else this.#tla?.open(same, text, kind === "config");
   }
 
   change(uri: string, version: number, changes: readonly TextDocumentContentChangeEvent[]): void {
@@ -73,8 +87,10 @@ export class Documents {
   }
 
   close(uri: string): void {
-    this.#open.delete(normalizeUri(uri));
-    this.serviceOf(normalizeUri(uri)).close(normalizeUri(uri));
+    const same = normalizeUri(uri);
+    const service = this.serviceOf(same);
+    this.#open.delete(same);
+    service.close(same);
   }
 
   /** A file may have changed on the disk. The text of an open document counts instead of its file. */
@@ -153,14 +169,16 @@ export class Documents {
     const path = pathOf(uri);
     if (path === undefined) return [];
     const root = this.#rootOf(path);
-    return listSpecs(root, this.#folders.includes(root)).map((each) => uriOf(each));
+    return listSpecs(root, ".steps", this.#folders.includes(root)).map((each) => uriOf(each));
   }
 
   /** Lists the workspace, and the folders of the open specs outside of it. */
-  #listSpecs(): readonly string[] {
+  #listSpecs(ending: string): readonly string[] {
     const paths = this.uris.flatMap((uri) => pathOf(uri) ?? []);
     const roots = new Set([...this.#folders, ...paths.map((path) => this.#rootOf(path))]);
-    return [...roots].flatMap((root) => listSpecs(root, this.#folders.includes(root))).map((path) => uriOf(path));
+    return [...roots]
+      .flatMap((root) => listSpecs(root, ending, this.#folders.includes(root)))
+      .map((path) => uriOf(path));
   }
 }
 
@@ -171,10 +189,11 @@ function realPathOf(uri: string): string {
 }
 
 /** Returns the specs below a folder. Skips hidden folders and those of packages. */
-function listSpecs(folder: string, isRecursive = true): readonly string[] {
+function listSpecs(folder: string, ending: string, isRecursive = true): readonly string[] {
   return (attempt(() => readdirSync(folder, { withFileTypes: true })) ?? []).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) return !isRecursive || /^\.|^node_modules$/.test(entry.name) ? [] : listSpecs(path);
-    return entry.name.endsWith(".steps") ? [path] : [];
+    if (entry.isDirectory())
+      return !isRecursive || /^\.|^node_modules$/.test(entry.name) ? [] : listSpecs(path, ending);
+    return entry.name.endsWith(ending) ? [path] : [];
   });
 }

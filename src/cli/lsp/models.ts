@@ -1,7 +1,7 @@
 import { dirname, join } from "node:path";
 import type { Range } from "vscode-languageserver/node";
 import { rangeOf } from "../../base/editor/positions.js";
-import { Source } from "../../base/source.js";
+import { LINE_END, Source } from "../../base/source.js";
 import { languageOfFile } from "../../engine/language.js";
 import { otherFiles } from "../../steps/syntax/spec-graph.js";
 import type { CheckRequest } from "./check-process.js";
@@ -19,9 +19,10 @@ export interface ListedModel {
 
 export function modelsOf(documents: Documents, uri: string): readonly ListedModel[] {
   if (languageOfFile(uri) === "tla") return tlaModelsOf(documents, uri);
+  if (documents.isTla(uri)) return [];
   const models = documents.service.symbols(uri).filter(({ detail }) => detail === "model");
   if (models.length > 0) return models.map(({ name, range }) => ({ name, range }));
-  const line = (documents.text(uri) ?? "").split("\n").findIndex((text) => /^\s*spec\s/.test(text));
+  const line = (documents.text(uri) ?? "").split(LINE_END).findIndex((text) => /^\s*spec\s/.test(text));
   const range = { start: { line, character: 0 }, end: { line, character: 4 } };
   return line < 0 ? [] : [{ name: undefined, range }];
 }

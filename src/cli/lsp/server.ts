@@ -11,11 +11,10 @@ import type { EditorDiagnostic } from "../../base/editor/protocol.js";
 import { readVersion } from "../../node/version.js";
 import { semanticTokensLegend } from "../../steps/service/semantic-tokens.js";
 import { serveAnswers, toClientEdit, toMutable } from "./answers.js";
-import { actionsFor, FIX, needsFix } from "./basic-forms.js";
+import { actionsFor, diagnosticsFor, FIX, needsFix } from "./basic-forms.js";
 import { CheckCommands, type Client } from "./check-commands.js";
 import { Documents } from "./documents.js";
 import { commands } from "./protocol.js";
-import { isTlaUri } from "./tla-workspace.js";
 
 /** Milliseconds without a change until diagnostics are computed. The protocol library reads one message at a time. */
 const PAUSE = 2;
@@ -52,8 +51,8 @@ export function serve(connection: Connection): void {
       });
   });
 
-  connection.onDidOpenTextDocument(({ textDocument: { uri, version, text } }) => {
-    documents.open(uri, version, text);
+  connection.onDidOpenTextDocument(({ textDocument: { uri, version, text, languageId } }) => {
+    documents.open(uri, version, text, languageId);
     publishSoon();
   });
   connection.onDidChangeTextDocument(({ textDocument, contentChanges }) => {
@@ -78,7 +77,7 @@ export function serve(connection: Connection): void {
   connection.onCodeAction(({ textDocument, range }) => {
     const uri = documents.use(textDocument.uri);
     if (uri === undefined) return [];
-    const fixes = (isTlaUri(uri) ? [] : documents.service.codeActions(uri, range)).map((action) => ({
+    const fixes = (documents.isTla(uri) ? [] : documents.service.codeActions(uri, range)).map((action) => ({
       ...toMutable(action),
       edit: toClientEdit(action.edit, documents),
     }));
@@ -107,7 +106,9 @@ export function serve(connection: Connection): void {
       await nextTurn();
       if (publishing !== turn) return;
       if (!documents.isOpen(uri)) continue;
-      for (const [file, found] of Object.entries(isTlaUri(uri) ? {} : documents.service.importedDiagnostics(uri)))
+      for (const [file, found] of Object.entries(
+        documents.isTla(uri) ? {} : documents.service.importedDiagnostics(uri),
+      ))
         imported.set(file, [...(imported.get(file) ?? []), ...found]);
       await send(uri, imported.get(uri) ?? []);
     }
@@ -126,7 +127,8 @@ export function serve(connection: Connection): void {
     const keyOf = ({ code, range }: EditorDiagnostic): string => JSON.stringify([code, range]);
     const others = new Map(imported.map((each) => [keyOf(each), each]));
     for (const each of own) others.delete(keyOf(each));
-    const diagnostics = [...[...own, ...others.values()].map(toMutable), ...checks.diagnostics(uri)];
+    const all = [...[...own, ...others.values()].map(toMutable), ...checks.diagnostics(uri)];
+    const diagnostics = diagnosticsFor(client.capabilities, all);
     const params = { uri: documents.toClientUri(uri), ...(version !== undefined && { version }), diagnostics };
     const text = JSON.stringify(params);
     if (published.get(params.uri) === text) return;

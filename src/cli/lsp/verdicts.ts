@@ -1,4 +1,5 @@
 import type { Diagnostic, Position, Range, TextDocumentContentChangeEvent } from "vscode-languageserver/node";
+import { LINE_END } from "../../base/source.js";
 import { normalizeUri } from "./uris.js";
 
 export interface Verdict {
@@ -69,7 +70,7 @@ function moveDiagnostics(
   { start, end }: Range,
   text: string,
 ): readonly Diagnostic[] {
-  const lines = text.split("\n");
+  const lines = text.split(LINE_END);
   const move = (position: Position): Position => {
     if (isBefore(position, start)) return position;
     if (isBefore(position, end)) return start;

@@ -26,12 +26,9 @@ export class TlaFile extends Source {
     readonly uri: string,
     text: string,
     readonly isBuiltIn = false,
+    readonly isConfig = /\.cfg$/i.test(uri),
   ) {
     super(uri, text);
-  }
-
-  get isConfig(): boolean {
-    return /\.cfg$/i.test(this.uri);
   }
 
   get index(): FileIndex {

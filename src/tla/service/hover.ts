@@ -1,3 +1,4 @@
+import { LINE_END } from "../../base/source.js";
 import type { Found } from "./names.js";
 import { countBefore } from "./tokens.js";
 
@@ -8,7 +9,7 @@ export function describeName(found: Found): string {
   const { file, declared } = found;
   const module = file.index.modules.find(({ names }) => names.includes(declared));
   const home = module ? ` of the ${file.isBuiltIn ? "built-in " : ""}module \`${module.name.text}\`` : "";
-  const lines = codeOf(found).split(/\r?\n/);
+  const lines = codeOf(found).split(LINE_END);
   const code = ["```tla", ...lines.slice(0, MAX_LINES), ...(lines.length > MAX_LINES ? ["…"] : []), "```"].join("\n");
   const comment = module || declared.kind === "macro" ? commentOf(found) : "";
   return [code, declared.kind + home, comment.replace(/[\\<*_[`]/g, "\\$&")].filter(Boolean).join("\n\n");
@@ -23,7 +24,7 @@ function codeOf({ file, declared: { kind, name, span } }: Found): string {
   const line = file.lineOf(span.start);
   if (kind === "label" || kind === "bound name" || kind === "process") return file.line(line).trim();
   if (kind === "module" || span.end - span.start === name.span.end - name.span.start) return name.text;
-  const indent = new RegExp(`\\n {0,${span.start - file.lineStart(line)}}`, "g");
+  const indent = new RegExp(`(?:${LINE_END.source}) {0,${span.start - file.lineStart(line)}}`, "g");
   return file
     .slice(span)
     .replace(indent, "\n")
@@ -37,7 +38,7 @@ function commentOf({ file, declared: { kind, span } }: Found): string {
   const rest = file.text.slice(span.end, file.lineStart(file.lineOf(span.end) + 1));
   const behind = kind === "label" ? undefined : /^[ \t,;]*([\\(]\*.*)/.exec(rest)?.[1];
   const first = countBefore(tokens, file.lineStart(file.lineOf(span.start)));
-  const lines = gapBefore(first).split("\n").slice(1, -1);
+  const lines = gapBefore(first).split(LINE_END).slice(1, -1);
   const above = lines.slice(
     lines.findLastIndex((line) => /^\s*$|(BEGIN|END) TRANSLATION|--(fair|algo)/.test(line)) + 1,
   );

@@ -12,7 +12,9 @@ import type {
   Location,
   TextPosition,
   TextRange,
+  WorkspaceSymbol,
 } from "../../base/editor/protocol.js";
+import { flattenSymbols, matcherOf } from "../../base/editor/symbol-search.js";
 import type { Token } from "../syntax/lexer.js";
 import { completionAt } from "./completion.js";
 import { Diagnosis } from "./diagnostics.js";
@@ -31,15 +33,16 @@ export class TlaService {
     this.#files = new Files(workspace);
   }
 
-  open(uri: string, text: string): void {
-    this.#files.open.set(uri, new TlaFile(uri, text));
+  /** Without `isConfig`, the ending of the URI decides. */
+  open(uri: string, text: string, isConfig?: boolean): void {
+    this.#files.open.set(uri, new TlaFile(uri, text, false, isConfig));
   }
 
   change(uri: string, changes: readonly ContentChange[]): void {
     for (const { range, text } of changes) {
       const file = this.#document(uri);
       const { start, end } = range === undefined ? { start: 0, end: file.text.length } : spanOf(file, range);
-      this.open(uri, file.text.slice(0, start) + text + file.text.slice(end));
+      this.open(uri, file.text.slice(0, start) + text + file.text.slice(end), file.isConfig);
     }
   }
 
@@ -98,6 +101,16 @@ export class TlaService {
 
   symbols(uri: string): readonly DocumentSymbol[] {
     return this.#document(uri).symbols;
+  }
+
+  /** Finds declarations in the open documents and in these files. */
+  workspaceSymbols(query: string, uris: readonly string[]): readonly WorkspaceSymbol[] {
+    const matches = matcherOf(query);
+    return [...new Set([...this.#files.open.keys(), ...uris])]
+      .flatMap((uri) => this.#files.find(uri) ?? [])
+      .filter(({ text }) => text.split(/\s+/).some(matches))
+      .flatMap(({ uri, symbols }) => symbols.flatMap(({ name, children }) => flattenSymbols(uri, children, name)))
+      .filter(({ name }) => matches(name));
   }
 
   completion(uri: string, position: TextPosition): readonly CompletionItem[] {

@@ -30,7 +30,10 @@ export function algorithmTokens(text: string, from: number): Token[] {
     for (const words = new Words(text.slice(from), from); !words.at(""); ) {
       const { start, end } = words.span;
       const previous = tokens.at(-1);
-      const lineBreak = text.slice(previous?.end ?? start, start).lastIndexOf("\n");
+      const lineBreak = text
+        .slice(previous?.end ?? start, start)
+        .replaceAll("\r", "\n")
+        .lastIndexOf("\n");
       if (previous !== undefined && lineBreak >= 0) lineStart = previous.end + lineBreak;
       const word = words.next();
       const isFirstInLine = lineBreak >= 0;
