@@ -14,6 +14,7 @@ import { formatFinding } from "../../src/report/findings.js";
 import { formatFairnessLines } from "../../src/report/loop-fairness.js";
 import { formatAfterSteps, joinWords } from "../../src/report/phrases.js";
 import { formatFaultTitle } from "../../src/report/runtime-errors.js";
+import { isDoubt } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
 import { holdsWithoutClaim, listForgotten, listUnchecked } from "../../src/report/unchecked-claims.js";
 import { formatBindings, formatDatum, useLanguage } from "../../src/report/values.js";
@@ -120,6 +121,7 @@ export async function checkSpec(
   // If all is as expected, the headline says so.
   const named = verdict.surprises?.length === 0 && result.status === "fails" ? new Set<string>() : expected;
   const { notes = [] } = result;
+  const doubts = result.language === "tla" ? [] : compiled.diagnostics.filter(isDoubt);
   const outcomes = [...faults(result, source), ...claims.map((claim) => outcomeOf(claim, result, named))];
   return {
     status: result.status,
@@ -131,7 +133,7 @@ export async function checkSpec(
     outcomes: isOfOther ? outcomes.map((each) => ({ ...each, trace: undefined })) : outcomes,
     ...(isOfOther && { ofOtherVersion: result }),
     findings: result.findings.map(formatFinding),
-    notes: notes.map((note) => placeNote(note, source)),
+    notes: [...doubts.map((each) => specError(each, source, spec)), ...notes.map((note) => placeNote(note, source))],
     unchecked: listUnchecked(result).map((name) => ({
       name,
       entry: notes.find((each) => each.entry && each.name === name)?.entry,

@@ -22,7 +22,7 @@ import { combine, greatestIn, join, MAX_INT, type Magnitude, magnitudeOfType, pa
  * Finds the operations whose overflow is an error in a proof, as in a check: declared ranges bound their operands, and
  * still allow a result beyond ±2^53. Operations on unbounded integers are those of mathematics.
  *
- * The text decides this, not the bounds of a term. A claim must mean the same where it is assumed and where it is shown.
+ * The text decides this, not the bounds of a term. A claim must mean the same as a hypothesis and as a goal.
  */
 
 const overflowsByModel = new WeakMap<Model, ReadonlySet<Span>>();

@@ -12,7 +12,7 @@ import { shorten } from "./shorten.js";
 import { type FarStarts, Unrolling } from "./unroll.js";
 import { climb, walkRandomly } from "./walks.js";
 
-/* Searches for real counterexamples at a fixed size. It ignores constraints, and overflows of unbounded integers. */
+/* Searches for real counterexamples at a fixed size. Constraints and unbounded overflows are ignored. */
 
 export interface Refutations {
   /** By index into `Model.claims`. Each verdict is `fails`. */
