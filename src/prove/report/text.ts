@@ -88,8 +88,8 @@ function formatConclusion(result: ProofResult, style: Style): string[] {
 function listLimits(result: ProofResult): string[] {
   const ignored = result.ignoredConstraints.map(sanitize);
   const subject = ignored.length === 1 ? `constraint ${ignored[0]} is` : `constraints ${joinWords(ignored)} are`;
-  const unbounded = ["`int`", "`0..`", ...(result.every ? [sanitize(result.every.name)] : [])];
-  const overflow = `Integers that depend on ${joinWords(unbounded, "or")} are unbounded: their overflow is not covered.`;
+  const sources = ["`int`", "`0..`", ...(result.every ? [sanitize(result.every.name)] : [])];
+  const overflow = `Integers that depend on ${joinWords(sources, "or")} are unbounded: their overflow is not covered.`;
   const meaning = `${overflow}${ignored.length === 0 ? "" : ` The ${subject} ignored.`}`;
   return result.status === "proved" ? [meaning, "Not proved: the absence of deadlock."] : [meaning];
 }
