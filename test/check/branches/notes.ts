@@ -1,0 +1,33 @@
+import { expect } from "vitest";
+import { type CheckOptions, check } from "../../../src/check/check.js";
+import type { Outline } from "../../../src/engine/outline.js";
+import type { CheckResult } from "../../../src/engine/result.js";
+import { modelOf } from "../../tla/random/compare-lowered.js";
+import { checkSwitched } from "../lowered/both.js";
+
+/** The body starts in line 1. */
+export function moduleOf(body: string, config = "", countsWitnesses = false): Outline {
+  const files = {
+    "M.tla": `---- MODULE M ---- EXTENDS Naturals, FiniteSets, TLC ${body}\n====`,
+    "M.cfg": `${config.includes("SPECIFICATION") ? "" : "INIT Init NEXT Next"} CHECK_DEADLOCK FALSE ${config}`,
+  };
+  return modelOf(files, countsWitnesses);
+}
+
+/** Returns the notes on branches, each after its line. */
+export function notesIn({ notes = [] }: CheckResult, { source }: Outline): readonly string[] {
+  return notes
+    .filter(({ kind }) => kind === "branch never taken")
+    .map(({ span, message }) => `${source.lineOf(span.start)}: ${message}`);
+}
+
+/** Returns the notes of a complete search, which all engines must have. */
+export async function notesOf(make: () => Outline, given: CheckOptions = {}): Promise<readonly string[]> {
+  const [model, options] = [make(), { continue: true, ...given }];
+  const reference = await check(model, { ...options, engine: "reference" });
+  expect(reference).toMatchObject({ exact: true, faults: [] });
+  const notes = notesIn(reference, model);
+  for (const how of model.language?.name === "tla" ? (["OFF", "FORCE"] as const) : (["OFF"] as const))
+    expect(notesIn(await checkSwitched(how, make(), options), model), `lowering: ${how}`).toEqual(notes);
+  return notes;
+}

@@ -1,0 +1,15 @@
+import { expect, test } from "vitest";
+import { check } from "../../src/check/check.js";
+import { plain } from "../../src/report/style.js";
+import { formatCheck } from "../../src/report/text.js";
+import { modelOf } from "../support/spec.js";
+
+test("the report lists five branches that are never taken, and `full` lists all", async () => {
+  const model = modelOf(`spec S  var x: 0..9 = 0  action A { x := 1 - x  ${"if x == 7 { x := 9 }  ".repeat(8)} }`);
+  const result = await check(model);
+  const format = (full: boolean) => formatCheck(result, { source: model.source, style: plain, full });
+  expect(format(false).match(/never takes/g)).toHaveLength(5);
+  expect(format(false)).toContain("3 more branches are never taken");
+  expect(format(true).match(/never takes/g)).toHaveLength(8);
+  expect(format(true)).not.toContain("more branches");
+});
