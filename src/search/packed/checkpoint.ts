@@ -49,7 +49,7 @@ export interface SavedSearch {
   /** For each list, the first row that was not dropped, and the length with dropped rows. */
   readonly lists: readonly (readonly [first: Count, length: Count])[];
   readonly counted: Counted;
-  /** See `Counters.arms`. Releases up to 0.4.0 do not save it. */
+  /** See `Counters.arms`. Releases up to 0.4.0 do not save it. A new numbering of arms needs a new member. */
   readonly arms?: readonly Count[] | undefined;
   /** The address of the heap of interned values, and its cells. */
   readonly heap: readonly Count[] | undefined;
@@ -148,7 +148,7 @@ export function restore(
   const { workers, counters, foundStates, delayed } = parts;
   if (!isValid(parts, saved)) throw from.damaged("its search is stored in another form");
   Object.assign(counters, saved.counts);
-  restoreArms(parts, saved);
+  restoreArms(workers, saved);
   if (!hasSameLayout(parts, saved)) return rebuild(parts, saved, from, relieveMemory);
   const take = (into: Uint8Array): void => from.take(into);
   for (const [at, list] of foundStates.lists.entries()) {
@@ -308,10 +308,10 @@ export function restoreCounters({ codes: [code], worker }: Workers, counted: Cou
   words.set(counted.excluded, code.excluded >>> 2);
 }
 
-/** Other code may have numbered the arms differently. Then all count as taken. */
-function restoreArms({ model, workers }: SearchParts, saved: SavedSearch): void {
+/** If the checkpoint has no arms, all count as taken. */
+function restoreArms(workers: Workers, saved: SavedSearch): void {
   const arms = armsIn(workers.worker.views.words, workers.codes[0] ?? {});
-  arms.set(joinArms(arms.length, [saved.code === fingerprint(model) ? saved.arms : undefined]));
+  arms.set(joinArms(arms.length, [saved.arms]));
 }
 
 const fingerprints = new WeakMap<CompiledModel, string>();
