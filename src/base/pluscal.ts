@@ -1,3 +1,5 @@
+import type { Span } from "./source.js";
+
 /**
  * What is checked of a module with PlusCal: its `algorithm`, or the translation in its `file`. `auto` takes the
  * algorithm if the translation is missing or outdated. `tlc` does only if it is missing, and keeps the places of TLC.
@@ -28,4 +30,12 @@ export interface Renewed<Compilation> {
   readonly files: readonly string[];
   /** Whether an algorithm has changed since its translation. Undefined if the files do not show that. */
   readonly hasChanged: boolean | undefined;
+}
+
+/** A `CheckNote` on a use of a definition, behind an assignment to a variable that it reads. */
+export interface OldValueNote {
+  readonly kind: "definition reads old value";
+  readonly name: string;
+  readonly message: string;
+  readonly span: Span;
 }

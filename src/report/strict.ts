@@ -4,20 +4,17 @@ import type { CheckResult } from "../engine/result.js";
 import { pluralize } from "./phrases.js";
 
 /** The warnings that a verdict may be about something other than what the user meant. docs/verdicts.md lists them. */
-const DOUBTS = new Set([
-  ...["W0104", "W0105", "W0106", "W0107"],
-  ...["W0201", "W0202", "W0220", "W0221", "W0222"],
-  ...["W0304", "W0305", "W0306"],
-]);
+const DOUBTS = /^W0(10[4-7]|20[12]|22[0-2]|30[4-6])$/;
+const STALE_TRANSLATION = /^W0201$/;
 
 export function isDoubt({ code }: Diagnostic): boolean {
-  return DOUBTS.has(code);
+  return DOUBTS.test(code);
 }
 
 /** Returns the codes of these warnings. A stale translation is no doubt if the user has chosen what to check. */
 export function listDoubts(warnings: readonly Diagnostic[], hasChosenPlusCal: boolean): string[] {
   const codes = new Set(warnings.map(({ code }) => code));
-  return [...codes].filter((code) => DOUBTS.has(code) && !(hasChosenPlusCal && code === "W0201"));
+  return [...codes].filter((code) => DOUBTS.test(code) && !(hasChosenPlusCal && STALE_TRANSLATION.test(code)));
 }
 
 /** `2 findings`, `the warning W0201` */

@@ -1,8 +1,7 @@
 /* Decides whether a module with a PlusCal algorithm is checked with its own translation, or with a new one. */
 import { type Diagnostic, error, isError, warning } from "../../base/diagnostic.js";
-import type { PlusCalChoice, TranslationState } from "../../base/pluscal.js";
+import type { OldValueNote, PlusCalChoice, TranslationState } from "../../base/pluscal.js";
 import type { Origin, Span } from "../../base/source.js";
-import type { CheckNote } from "../../engine/note.js";
 import { areSame, moveOrigins, type Parts, partsOf } from "./comparison.js";
 import { type Doubt, hasNewName, isBroken } from "./doubt.js";
 import { findMarkers, findSecondAlgorithm, isEdited, type Markers, storedChecksum } from "./markers.js";
@@ -21,7 +20,7 @@ export interface Chosen {
   readonly untranslated?: readonly Diagnostic[];
   /** Present if the translation in the file is taken, although the algorithm may be meant. */
   readonly doubt?: Doubt | undefined;
-  readonly notes?: readonly CheckNote[] | undefined;
+  readonly notes?: readonly OldValueNote[] | undefined;
 }
 
 /** A file at the offset `start` of the file table. Its copy would be at `copyStart`. */

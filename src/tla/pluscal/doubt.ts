@@ -13,8 +13,7 @@ export interface Doubt {
 }
 
 /** Comments that only a translator writes. */
-const GENERATED =
-  /Init == \(\* (?:Global variables|Process|Procedure) |\(\* (?:Allow infinite stuttering|Disjunct) to prevent deadlock/;
+const GENERATED = /Init == \(\* (?:Global|Process|Procedure) | to prevent deadlock on termination\.? \*\)/;
 
 /** True if an algorithm that has these errors was once translated. Another translator reads Distributed PlusCal. */
 export function isBroken(text: string, hasChecksum: boolean, errors: readonly Diagnostic[]): boolean {

@@ -1,6 +1,7 @@
 /* A statement reads the values that its step has assigned, but a definition reads those from before the step. */
+
+import type { OldValueNote } from "../../base/pluscal.js";
 import { isInside, type Span } from "../../base/source.js";
-import type { CheckNote } from "../../engine/note.js";
 import { parseModules } from "../syntax/parse.js";
 import { freeWords, textOf } from "./formulas.js";
 import type { Formula, Program, Word } from "./tree.js";
@@ -9,7 +10,7 @@ const HEADER = "---- MODULE Definitions ----\n";
 
 export class OldValues {
   /** One for each use of a definition in the text, by its offset. */
-  readonly notes = new Map<number, CheckNote>();
+  readonly notes = new Map<number, OldValueNote>();
   /** For each definition of `define`, the names that it reads without a prime. */
   readonly #reads = new Map<string, Set<string>>();
 
@@ -36,7 +37,7 @@ export class OldValues {
       for (const each of reads) for (const inner of this.#reads.get(each) ?? []) reads.add(inner);
       const variable = this.#globals.find((each) => assigned.has(each) && reads.has(each));
       if (variable === undefined || span === undefined) continue;
-      const message = `${name} reads ${variable} from before this step assigned it; for the new value, pass it as an argument`;
+      const message = `${name} reads ${variable} from before this step assigned it; an argument has the new value`;
       this.notes.set(span.start, { kind: "definition reads old value", name, message, span });
     }
   }

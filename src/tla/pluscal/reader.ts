@@ -3,6 +3,7 @@ import type { Note } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { bindBody } from "./binders.js";
 import { assignedBoundName, misplaced, placeOf, refuse, syntaxError, tooLarge } from "./errors.js";
+import { AFTER_SEQUENCE, AFTER_VARIABLES, type Construct, FORMS, RELATIONS, SEPARATING, STATEMENTS } from "./forms.js";
 import { formulaOf } from "./formulas.js";
 import { appendJump } from "./jumps.js";
 import { Macros } from "./macros.js";
@@ -21,30 +22,6 @@ import {
   type Variable,
 } from "./tree.js";
 import type { Words } from "./words.js";
-
-const AFTER_VARIABLES = ["begin", "{", "procedure", "process", "fair", "define", "macro"];
-const AFTER_SEQUENCE = ["end", "else", "elsif", "or", "}", ""];
-/** Before these, `;` is optional. */
-const SEPARATING = [...AFTER_VARIABLES, ...AFTER_SEQUENCE, "do", ")"];
-const STATEMENTS = "if while either with when await print assert skip return goto call".split(" ");
-const RELATIONS = ["=", "\\in", "∈"];
-
-/** How each construct is written, without and with braces. */
-const FORMS = {
-  algorithm: ["--algorithm A variables x = 0; begin … end algorithm", "--algorithm A { variables x = 0; { … } }"],
-  define: ["define … end define;", "define { … }"],
-  macro: ["macro M(a, b) begin … end macro;", "macro M(a, b) { … }"],
-  procedure: ["procedure P(a, b) variables x = 0; begin … end procedure;", "procedure P(a, b) variables x = 0; { … }"],
-  process: ["process P \\in S variables x = 0; begin … end process;", "process (P \\in S) variables x = 0; { … }"],
-  if: ["if … then … elsif … then … else … end if;", "if (…) { … } else if (…) { … } else { … };"],
-  while: ["while … do … end while;", "while (…) { … };"],
-  either: ["either … or … end either;", "either { … } or { … };"],
-  with: ["with a \\in S, b = 0 do … end with;", "with (a \\in S, b = 0) { … };"],
-  call: ["call P(a, b);", "call P(a, b);"],
-  goto: ["goto label;", "goto label;"],
-} as const;
-
-type Construct = keyof typeof FORMS;
 
 export class Reader {
   readonly #corrections: Note[] = [];

@@ -1,7 +1,7 @@
 /* Translates the PlusCal algorithm of a module to TLA+. */
 import type { Diagnostic } from "../../base/diagnostic.js";
+import type { OldValueNote } from "../../base/pluscal.js";
 import type { Span } from "../../base/source.js";
-import type { CheckNote } from "../../engine/note.js";
 import { renameShadowing } from "./binders.js";
 import { checksum } from "./checksum.js";
 import { writeDefinitions } from "./definitions.js";
@@ -23,7 +23,7 @@ const LINE_WIDTH = 78;
 const TAB_WIDTH = 8;
 
 export interface Translation extends Pick<Program, "corrections">, Pick<ReadProgram, "span"> {
-  readonly notes: readonly CheckNote[];
+  readonly notes: readonly OldValueNote[];
   /** The lines between `BEGIN TRANSLATION` and `END TRANSLATION`. */
   readonly lines: readonly string[];
   /** For words, statements, declarations and definitions. They nest, and are sorted by start, the outer one first. */
