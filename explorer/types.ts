@@ -1,4 +1,5 @@
 import type { StepperState, StepperStep } from "everystep";
+import type { CompileTlaOptions } from "../src/languages.js";
 
 /* Types that the page and its workers share. */
 
@@ -23,6 +24,8 @@ export interface SpecInput {
   readonly pluscal?: "algorithm" | "file" | undefined;
   /** True if the states are those of the algorithm, in a module whose differing translation is checked too. */
   readonly isRenewed?: boolean | undefined;
+  /** The data files and variables that the command has read for a TLA+ module. */
+  readonly data?: CompileTlaOptions["data"];
 }
 
 /** An initial state and the steps that were taken from it. */

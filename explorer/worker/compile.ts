@@ -30,6 +30,7 @@ async function entryOf(spec: SpecInput): Promise<{ readonly compilation: Compila
     spec.files,
     spec.sameFiles,
     spec.pluscal,
+    spec.data,
     spec.isRenewed === true,
   ]);
   const entry = cache.get(key) ?? { compilation: await compileAnew(spec) };

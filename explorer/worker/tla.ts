@@ -19,6 +19,7 @@ export async function compileModule(spec: SpecInput): Promise<Compilation> {
     constants,
     findModule,
     pluscal: spec.pluscal,
+    data: spec.data,
   });
   const { model, source, renewed } = (spec.isRenewed && compiled.renewed?.compilation) || compiled;
   const { diagnostics } = compiled;

@@ -1,7 +1,7 @@
 import { present } from "../base/present.js";
 import type { Engine } from "../engine/engine.js";
 import { withNotes } from "../engine/note.js";
-import { languageMember } from "../engine/outline.js";
+import { dataFilesMember, languageMember } from "../engine/outline.js";
 import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/result.js";
 import type { PathState } from "../search/path.js";
 import { findingsOf, findUntakenBranches } from "./findings.js";
@@ -82,6 +82,7 @@ export function headOf<S>({ model, constants }: Engine<S>) {
     ...languageMember(model),
     spec: model.name,
     file: model.source.name,
+    ...dataFilesMember(model),
     // A model that consists of constants from outside has no name.
     model: model.chosen?.name || undefined,
     constants: model.constants.map(({ name }, index) => ({ name, value: present(constants[index]) })),

@@ -130,9 +130,10 @@ function refuseOutput(out: string, spec: string, { resume, checkpoint = resume }
   if (checkpoint !== undefined && isSameFile(out, checkpoint)) throw cannotWrite(out, "it is the checkpoint");
 }
 
-function refuseInputs(out: string, { input }: FileCompilation<Outline>): void {
+function refuseInputs(out: string, { input, dataPaths = [] }: FileCompilation<Outline>): void {
   const files = input === undefined ? [] : [input, input.config, ...input.modules];
-  if (files.some(({ name }) => isSameFile(out, name))) throw cannotWrite(out, "it is a file of the model");
+  const paths = [...files.map(({ name }) => name), ...dataPaths];
+  if (paths.some((path) => isSameFile(out, path))) throw cannotWrite(out, "it is a file of the model");
 }
 
 /** Prints how to resume the check, or that it cannot be resumed. */

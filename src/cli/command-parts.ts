@@ -43,7 +43,7 @@ export function addTlaOptions(command: Command): Command {
     )
     .option("--allow-read <folder>", "let TLA+ read data here, too; can be repeated", collect)
     .option("--allow-write <folder>", "let TLA+ write files here; can be repeated", collect)
-    .option("--env <name>", "let TLA+ read this variable; can be repeated", collect);
+    .option("--env <name[=value]>", "let TLA+ read this variable; can be repeated", collect);
 }
 
 export function addTraceOptions(command: Command): Command {

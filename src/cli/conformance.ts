@@ -5,6 +5,7 @@ import { type PathOptions, writePaths } from "../conformance/itf-paths.js";
 import type { MatchOptions } from "../conformance/log-matcher.js";
 import type { Outline } from "../engine/outline.js";
 import { compileAnyFile, refuseTla, type SpecOptions } from "../node/compile-file.js";
+import { isIdleVariable } from "../node/data-variables.js";
 import { errorCode, unreadable } from "../node/errors.js";
 import { readError } from "../node/files.js";
 import { onPrint, printDiagnostics } from "./compile-file.js";
@@ -17,11 +18,12 @@ interface ConformCommand extends SpecOptions, MatchOptions {
   readonly format: "text" | "json";
 }
 
-/** Prints only errors. Warnings are about a check, for example that the spec has no claims. */
+/** Prints errors, and warnings about `--env`. The others are about a check, for example that the spec has no claims. */
 async function load(path: string, options: SpecOptions, format = "text"): Promise<Outline | undefined> {
   const compilation = await compileAnyFile(path, { ...options, onPrint });
-  if (compilation.model === undefined) printDiagnostics(compilation, format);
-  return compilation.model;
+  const { model, diagnostics, source } = compilation;
+  printDiagnostics({ diagnostics: model ? diagnostics.filter(isIdleVariable) : diagnostics, source }, format);
+  return model;
 }
 
 export async function runConform(path: string, command: ConformCommand): Promise<ExitStatus> {

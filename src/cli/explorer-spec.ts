@@ -1,4 +1,4 @@
-import { readdirSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { basename, dirname, relative, sep } from "node:path";
 import { type Read, ReadLog, type StoredFile } from "../base/sources/read-log.js";
 import type { Outline } from "../engine/outline.js";
@@ -10,8 +10,10 @@ import {
   refuseTlaOptions,
   type SpecOptions,
 } from "../node/compile-file.js";
+import { isIdleVariable } from "../node/data-variables.js";
 import { createFileReader, readSpec } from "../node/files.js";
 import { type NamedFiles, otherFiles, withShortNames } from "../steps/syntax/spec-graph.js";
+import { printDiagnostics } from "./compile-file.js";
 
 /** A spec with the files that it imports or refines, as the explorer takes it. */
 export interface ExplorerSpec extends NamedFiles {
@@ -19,6 +21,7 @@ export interface ExplorerSpec extends NamedFiles {
   readonly model: string | undefined;
   readonly pluscal?: "algorithm" | "file";
   readonly isRenewed?: boolean;
+  readonly data?: NonNullable<FileCompilation["input"]>["data"];
   readonly constants: Readonly<Record<string, string>>;
 }
 
@@ -37,6 +40,7 @@ function moduleSpec({
   modules,
   pluscal = "file",
   renewed,
+  data,
 }: NonNullable<FileCompilation["input"]>): ExplorerSpec {
   const others = modules.map((each) => [`${each.module}.tla`, each.text]);
   const files = Object.fromEntries([[`${basename(config.name, ".cfg")}.cfg`, config.text], ...others]);
@@ -48,6 +52,7 @@ function moduleSpec({
     constants,
     ...((pluscal === "algorithm" || pluscal === "file") && { pluscal }),
     ...(renewed && { isRenewed: true }),
+    ...(data && { data }),
   };
 }
 
@@ -106,6 +111,8 @@ export class FollowedModule {
   readonly #texts = new Map<string, string | undefined>();
   /** The names in the folder of the module, where a missing module may appear. */
   #names: string | undefined;
+  /** The stamp of each data file. These can be too large to read at each call. */
+  #stamps: readonly (readonly [path: string, stamp: string])[] = [];
 
   constructor(
     private readonly path: string,
@@ -115,8 +122,10 @@ export class FollowedModule {
   async readIfChanged(): Promise<ExplorerSpec | undefined> {
     const names = String(attempt(() => readdirSync(dirname(this.path)).filter((name) => name.endsWith(".tla"))));
     const isSame = [...this.#texts].every(([path, known]) => attempt(() => readSpec(path)) === known);
-    if (names === this.#names && isSame) return undefined;
+    const hasSameData = this.#stamps.every(([path, known]) => stampOf(path) === known);
+    if (names === this.#names && isSame && hasSameData) return undefined;
     this.#names = names;
+    this.#stamps = this.#stamps.map(([path]) => [path, stampOf(path)]);
     for (const path of this.#texts.keys())
       this.#texts.set(
         path,
@@ -129,6 +138,16 @@ export class FollowedModule {
       this.#texts.set(path, text);
       return text;
     };
-    return explorerSpec(this.path, await compileAnyFile(this.path, this.options, read), this.options);
+    const compilation = await compileAnyFile(this.path, this.options, read);
+    this.#stamps = (compilation.dataPaths ?? []).map((path) => [path, stampOf(path)]);
+    // The page has neither the options nor the disk, so it cannot find these.
+    const diagnostics = compilation.diagnostics.filter((each) => isIdleVariable(each) || /^E(144|070)/.test(each.code));
+    printDiagnostics({ ...compilation, diagnostics }, "text");
+    return explorerSpec(this.path, compilation, this.options);
   }
+}
+
+function stampOf(path: string): string {
+  const stat = attempt(() => statSync(path));
+  return `${stat?.size} ${stat?.ctimeMs}`;
 }

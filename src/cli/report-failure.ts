@@ -1,4 +1,5 @@
 import { CommanderError } from "commander";
+import { exceedsMemory } from "../base/call-error.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { isStackOverflow } from "../base/limits.js";
 import type { DiskError } from "../index.js";
@@ -21,7 +22,7 @@ export function reportFailure(error: unknown, args: readonly string[] = process.
   const style = styleFor(process.stderr);
   const reportInvalid = (diagnostic: Diagnostic): ExitStatus => {
     if (isJsonRequested(args) && !hasWritten()) writeOut(formatDiagnosticsJson([diagnostic], undefined));
-    return status.wrong;
+    return exceedsMemory(error) ? status.incomplete : status.wrong;
   };
   if (error instanceof CommanderError)
     return error.exitCode === 0 ? status.holds : reportInvalid(usageError(error.message));

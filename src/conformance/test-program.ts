@@ -3,6 +3,7 @@ import type { Outline } from "../engine/outline.js";
 import { languageOf } from "../languages.js";
 import { COUNT, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "../node/check-file.js";
 import { compileAnyFile, type SpecOptions } from "../node/compile-file.js";
+import { isIdleVariable } from "../node/data-variables.js";
 import { CallError } from "../node/errors.js";
 import { pluralize } from "../report/phrases.js";
 import { type Coverage, coverageOf, type UncoveredStep } from "./coverage.js";
@@ -107,6 +108,7 @@ async function load(spec: string | URL | Outline, options: TestOptions): Promise
     const isUrl = typeof spec !== "string" || spec.startsWith("file:");
     const { model, diagnostics, source } = await compileAnyFile(isUrl ? fileURLToPath(spec) : spec, options);
     if (model === undefined) throw new SpecError(diagnostics, source);
+    for (const { message } of diagnostics.filter(isIdleVariable)) console.warn(`everystep: ${message}`);
     return model;
   }
   if (spec?.claims === undefined) throw new TypeError("the spec must be a path, a URL or a compiled model");

@@ -59,6 +59,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   unrelated?(model: M): readonly Finding[];
   /** Returns the variables that have no declared bound and that no constraint reads. */
   unbounded?(model: M): readonly { readonly name: string; readonly span: Span }[];
+  /** Returns the data files that the model has read so far. `size` counts characters. */
+  dataFiles?(model: M): readonly { readonly path: string; readonly size: number }[];
   /** Returns notes on what any check of the model leaves out. A result has them unless it fails. */
   omissions?(model: M): readonly CheckNote[];
 }

@@ -68,3 +68,9 @@ export function excerptOf(span: Span, { source }: Outline): string {
 export function languageMember({ language }: Outline): { readonly language?: Language["name"] } {
   return language === undefined ? {} : { language: language.name };
 }
+
+/** Returns the member `dataFiles` of a result, if the model has read any. */
+export function dataFilesMember(model: Outline): { readonly dataFiles?: readonly string[] } {
+  const files = model.language?.dataFiles?.(model) ?? [];
+  return files.length === 0 ? {} : { dataFiles: files.map(({ path }) => path) };
+}

@@ -53,6 +53,8 @@ export interface CheckResult {
   readonly spec: string;
   /** Name of the source, usually its path. */
   readonly file: string;
+  /** The data files that a TLA+ module has read, by the paths that it gave. Omitted if there are none. */
+  readonly dataFiles?: readonly string[] | undefined;
   readonly model: string | undefined;
   readonly constants: readonly NamedValue[];
   readonly status: Status;

@@ -8,6 +8,8 @@ export interface SimulationResult {
   readonly language?: LanguageName;
   readonly spec: string;
   readonly file: string;
+  /** The data files that a TLA+ module has read, by the paths that it gave. Omitted if there are none. */
+  readonly dataFiles?: readonly string[] | undefined;
   /** The TLA+ files whose translation of PlusCal is not current. */
   readonly pluscal?: readonly PlusCalUsed[] | undefined;
   readonly model: string | undefined;

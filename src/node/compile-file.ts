@@ -46,6 +46,8 @@ export interface FileCompilation<M extends Outline = Model> extends Omit<Compila
   readonly model: M | undefined;
   /** All texts of a TLA+ model. */
   readonly input?: SpecInput;
+  /** The real paths of the data files that it has looked for. */
+  readonly dataPaths?: readonly string[];
   readonly renewed?: Renewed<FileCompilation<Outline>>;
   /** The text of the spec, then those of the files it refers to. */
   readonly texts: readonly string[];

@@ -1,12 +1,13 @@
 import { closeSync, constants, existsSync, mkdirSync, openSync, readlinkSync, realpathSync, statSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
-import { joinCode } from "../base/diagnostic.js";
+import { basename, dirname, join, resolve, sep } from "node:path";
 import { limits } from "../base/limits.js";
 import type { DataHost, WriteMode } from "../tla/core.js";
 import { writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
+import { reserveWithin } from "./data-memory.js";
+import { confinedVariables, inheritedVariables } from "./data-variables.js";
 import { callError, unreadable } from "./errors.js";
-import { isInside, orCannotWrite, readText, refuseMissingFolder } from "./files.js";
+import { isInside, orCannotWrite, readText, refuseEmptyPath, refuseMissingFolder } from "./files.js";
 
 /* The files and the environment that a TLA+ module may use. */
 
@@ -15,11 +16,17 @@ export interface DataOptions {
   readonly allowRead?: readonly string[] | undefined;
   /** Folders below which it may write and read. */
   readonly allowWrite?: readonly string[] | undefined;
-  /** The variables of the environment that it may read. */
+  /** The variables of the environment that it may read: `NAME`, or `NAME=VALUE`. */
   readonly env?: readonly string[] | undefined;
+  /** Maximum resident bytes of the process. */
+  readonly memory?: number | undefined;
 }
 
 const MAX_LINKS = 40;
+/** A text is in memory this many times: as bytes, as a string, and in the fingerprints of a search. */
+const TEXT_COPIES = 5;
+/** Bytes of a file that is read without a look at the memory. */
+const SMALL_FILE = 2 ** 16;
 const { O_APPEND, O_CREAT, O_EXCL, O_NOFOLLOW, O_TRUNC, O_WRONLY } = constants;
 const FLAGS = { replace: O_TRUNC, append: O_APPEND, overwrite: 0, fail: O_EXCL };
 
@@ -45,6 +52,11 @@ function realFolders(folders: readonly string[]): readonly string[] {
   return folders.map((folder) => realPathOf(resolve(folder)));
 }
 
+function writableFolders(folders: readonly string[]): readonly string[] {
+  for (const folder of folders) refuseEmptyPath(folder, "--allow-write");
+  return realFolders(folders);
+}
+
 function isBelow(file: string, folders: readonly string[]): boolean {
   return folders.some((folder) => isInside(file, folder));
 }
@@ -55,9 +67,12 @@ function confine(verb: "read" | "write", path: string, file: string, folders: re
   throw callError("E1440", `the spec may not ${verb} \`${path}\``, hint);
 }
 
-function read(file: string): string | undefined {
+function read(file: string, reserve: (bytes: number) => void): string | undefined {
   if (attempt(() => statSync(file).isDirectory())) throw unreadable(file, "it is a folder");
-  return existsSync(file) ? readText(file, limits.dataSize.value) : undefined;
+  const onSize = (bytes: number): void => {
+    if (bytes > SMALL_FILE) reserve(TEXT_COPIES * bytes);
+  };
+  return existsSync(file) ? readText(file, limits.dataSize.value, onSize) : undefined;
 }
 
 function write(file: string, text: string, { existing, missing }: WriteMode): boolean {
@@ -76,48 +91,52 @@ function write(file: string, text: string, { existing, missing }: WriteMode): bo
   return true;
 }
 
-function variablesOf(names: readonly string[]): Record<string, string> {
-  const set = names.filter((name) => Object.hasOwn(process.env, name)).sort();
-  return Object.fromEntries(set.map((name) => [name, process.env[name] ?? ""]));
-}
-
-/** True if the path is `start`, or continues it as a folder. */
-function startsAt(path: string, start: string): boolean {
-  return start !== "" && `${path}/`.startsWith(start.endsWith("/") ? start : `${start}/`);
+/** True if the path is `start`, or continues it as a folder. Windows has `/` besides its own separator. */
+export function startsAt(path: string, start: string, separator: string = sep): boolean {
+  const asFolder = (text: string): string => text.replaceAll(separator, "/").replace(/\/?$/, "/");
+  return start !== "" && asFolder(path).startsWith(asFolder(start));
 }
 
 /** Reads any file and variable, as TLC does. Paths start in the working directory. */
-export function tlcHost(allowWrite: readonly string[]): DataHost {
-  const writable = realFolders(allowWrite);
+export function tlcHost({ allowWrite = [], memory }: DataOptions): DataHost {
+  const writable = writableFolders(allowWrite);
+  const reserve = reserveWithin(memory);
   return {
-    read,
+    isLenient: true,
+    reserve,
+    read: (path) => read(path, (bytes) => reserve(path, bytes)),
     write: (path, text, mode) => write(confine("write", path, realPathOf(resolve(path)), writable), text, mode),
-    environment: () => variablesOf(Object.keys(process.env)),
+    environment: () => inheritedVariables(Object.keys(process.env)),
   };
 }
 
 /** Allows only the folder of the module, and what the options name. */
-export function confinedHost(module: string, { allowRead = [], allowWrite = [], env = [] }: DataOptions): DataHost {
+export function confinedHost(
+  module: string,
+  { allowRead = [], allowWrite = [], env = [], memory }: DataOptions,
+): DataHost & { readonly readPaths: ReadonlySet<string> } {
   for (const folder of allowRead) refuseMissingFolder(folder);
-  const writable = realFolders(allowWrite);
+  const writable = writableFolders(allowWrite);
   const readable = [...realFolders([dirname(module), ...allowRead]), ...writable];
-  const variables = variablesOf(env);
+  const variables = confinedVariables(env);
+  const reserve = reserveWithin(memory);
+  const readPaths = new Set<string>();
   const locate = (path: string): string => {
     const [beside, here] = [realPathOf(resolve(dirname(module), path)), realPathOf(resolve(path))];
     // A variable was typed in the working directory. A file of that name beside the module is another log.
-    if (Object.values(variables).some((value) => startsAt(path, value))) return here;
+    if (Object.values(variables.environment([])).some((value) => startsAt(path, value))) return here;
     const files = [beside, here];
     return files.find((file) => existsSync(file)) ?? files.find((file) => isBelow(file, writable)) ?? beside;
   };
   return {
-    read: (path) => read(confine("read", path, locate(path), readable)),
-    write: (path, text, mode) => write(confine("write", path, locate(path), writable), text, mode),
-    environment(wanted) {
-      // If a variable were only hidden, the spec would check its default log, and not the one that the user named.
-      const hidden = Object.keys(variablesOf(wanted.filter((name) => !env.includes(name))));
-      if (hidden.length === 0) return variables;
-      const hint = `to allow it, add \`${hidden.map((name) => `--env ${name}`).join(" ")}\``;
-      throw callError("E1440", `the spec may not read ${joinCode(hidden)} from the environment`, hint);
+    ...variables,
+    readPaths,
+    reserve,
+    read(path) {
+      const file = confine("read", path, locate(path), readable);
+      readPaths.add(file);
+      return read(file, (bytes) => reserve(path, bytes));
     },
+    write: (path, text, mode) => write(confine("write", path, locate(path), writable), text, mode),
   };
 }

@@ -19,6 +19,7 @@ import { isOpenAs, replaceFile, writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
 import {
   binaryFile,
+  callError,
   cannotWrite,
   emptyFile,
   errorCode,
@@ -35,6 +36,9 @@ import {
 /** Bytes of the first read from a pipe. */
 const BLOCK = 2 ** 16;
 
+/** Receives the size of a buffer before it is allocated, and may throw. */
+type OnSize = (bytes: number) => void;
+
 /**
  * Reads the text of a spec.
  *
@@ -49,8 +53,8 @@ export function refuseEmpty(text: string, path: string): string {
   return text;
 }
 
-export function readText(path: string, limit: number = limits.fileSize.value): string {
-  const bytes = readBytes(path, limit);
+export function readText(path: string, limit: number = limits.fileSize.value, onSize?: OnSize): string {
+  const bytes = readBytes(path, limit, onSize);
   const utf16 = decodeUtf16(bytes);
   if (utf16 === undefined && bytes.includes(0)) throw binaryFile(path);
   return utf16 ?? decodeUtf8(bytes, path);
@@ -61,7 +65,7 @@ export function readText(path: string, limit: number = limits.fileSize.value): s
  *
  * @throws CallError E0701 to E0703, E0707
  */
-export function readBytes(path: string, limit: number): Buffer {
+export function readBytes(path: string, limit: number, onSize?: OnSize): Buffer {
   let file: number | undefined;
   try {
     file = openSync(path, "r");
@@ -69,7 +73,7 @@ export function readBytes(path: string, limit: number): Buffer {
     if (stat.isDirectory()) throw folderGiven(path, findLikelyModule(path));
     if (!stat.isFile() && !stat.isFIFO()) throw unreadable(path, "not a regular file");
     if (stat.size > limit) throw tooLarge(path, stat.size, limit);
-    const bytes = readUpTo(file, limit + 1, stat.size);
+    const bytes = readUpTo(file, limit + 1, stat.size, onSize);
     if (bytes.length > limit) throw tooLarge(path, undefined, limit);
     return bytes;
   } catch (error) {
@@ -80,11 +84,15 @@ export function readBytes(path: string, limit: number): Buffer {
 }
 
 /** Reads at most `max` bytes of an open file. `size` is an estimate, because a pipe has none. */
-function readUpTo(file: number, max: number, size: number): Buffer {
+function readUpTo(file: number, max: number, size: number, onSize?: OnSize): Buffer {
+  onSize?.(size);
   let bytes = Buffer.allocUnsafe(Math.min(max, Math.max(size + 1, BLOCK)));
   let length = 0;
   while (length < max) {
-    if (length === bytes.length) bytes = Buffer.concat([bytes], Math.min(max, 2 * length));
+    if (length === bytes.length) {
+      onSize?.(Math.min(max, 2 * length));
+      bytes = Buffer.concat([bytes], Math.min(max, 2 * length));
+    }
     const count = readSync(file, bytes, length, bytes.length - length, null);
     if (count === 0) break;
     length += count;
@@ -157,6 +165,11 @@ export function createFileReader(spec: string, root: string | undefined, read = 
   };
   const identify = (path: string): string => attempt(() => realpathSync.native(confine(path))) ?? `unreadable ${path}`;
   return Object.assign((path: string) => read(confine(path)), { identify });
+}
+
+/** @throws CallError E0734, because Node would take an empty path for the working directory */
+export function refuseEmptyPath(path: string, option: string): void {
+  if (path === "") throw callError("E0734", `the path of \`${option}\` is empty`, "the working directory is `.`");
 }
 
 /**

@@ -43,6 +43,14 @@ export function measureFreeMemory(source: MemorySource = systemMemory()): FreeMe
   return { bytes: total / 2, origin: "half of this machine's memory, as the system does not say how much is free" };
 }
 
+/** Returns the default of `--memory` and its source. */
+export function defaultMemory({ bytes, origin } = measureFreeMemory()): FreeMemory {
+  const free = { bytes: 0.75 * bytes + process.memoryUsage.rss(), origin: `3/4 of ${origin}` };
+  const reachable = { bytes: readAddressLimit() / 4, origin: "1/4 of the address space (`ulimit -v`)" };
+  const least = free.bytes < reachable.bytes ? free : reachable;
+  return { ...least, bytes: Math.max(MIN_MEMORY, least.bytes) };
+}
+
 /** Returns the number of cores that the process can keep busy. Before 22.12, Node ignores the quota of a container. */
 export function countCores(read: MemorySource["read"] = readFile, cores = availableParallelism()): number {
   const quotas = findControlGroups(read, "cpu").flatMap((folder) => {

@@ -4,10 +4,11 @@ import { type CheckOptions, check } from "../check/check.js";
 import { graphClaims, selectClaims } from "../check/select-claims.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../index.js";
+import { languageOf } from "../languages.js";
 import { unsupported } from "./compile-file.js";
 import { unsupportedOption } from "./errors.js";
 import { refuseUnwritableFolder } from "./files.js";
-import { countCores, type FreeMemory, MIN_MEMORY, measureFreeMemory, readAddressLimit } from "./free-memory.js";
+import { countCores, defaultMemory, measureFreeMemory, readAddressLimit } from "./free-memory.js";
 import { collectGarbage } from "./heap-watch.js";
 import { NodeThreads } from "./search-threads.js";
 import { SpillFiles } from "./spill-files.js";
@@ -29,6 +30,8 @@ export interface Resources {
 const BASE_MEMORY = 96 * 2 ** 20;
 const GRAPH_MEMORY = 32 * 2 ** 20;
 const MEMORY_PER_WORKER = 16 * 2 ** 20;
+/** Each worker gets the texts of the data files, and parses them. */
+const MEMORY_PER_DATA_BYTE = 12;
 
 /** Addresses for each worker under a limit: V8 reserves 4 GiB for a part of the visited set, and more for a thread. */
 const ADDRESSES_PER_WORKER = 10e9;
@@ -52,10 +55,10 @@ export function checkResources(engine: EngineName | undefined, { workers, memory
 }
 
 /** Returns the number of workers that fit into memory, at most `wanted`. It does not affect the result. */
-function workersWithin(memory: number, wanted: number): number {
+function workersWithin(memory: number, wanted: number, dataBytes = 0): number {
   const max = Math.min(
     limits.workers.value,
-    Math.floor((memory - BASE_MEMORY) / MEMORY_PER_WORKER),
+    Math.floor((memory - BASE_MEMORY) / (MEMORY_PER_WORKER + MEMORY_PER_DATA_BYTE * dataBytes)),
     Math.floor(readAddressLimit() / ADDRESSES_PER_WORKER),
   );
   return Math.max(1, Math.min(wanted, max));
@@ -64,14 +67,6 @@ function workersWithin(memory: number, wanted: number): number {
 /** Returns the number of workers for a command without `--memory`. */
 export function affordableWorkers(wanted = countCores()): number {
   return workersWithin(defaultMemory().bytes, wanted);
-}
-
-/** Returns the default of `--memory` and its source. */
-export function defaultMemory({ bytes, origin } = measureFreeMemory()): FreeMemory {
-  const free = { bytes: 0.75 * bytes + process.memoryUsage.rss(), origin: `3/4 of ${origin}` };
-  const reachable = { bytes: readAddressLimit() / 4, origin: "1/4 of the address space (`ulimit -v`)" };
-  const least = free.bytes < reachable.bytes ? free : reachable;
-  return { ...least, bytes: Math.max(MIN_MEMORY, least.bytes) };
 }
 
 /**
@@ -95,10 +90,11 @@ export async function checkWithin(
   const available = memory === undefined ? () => Math.max(0, measureFreeMemory().bytes - heaps) / 2 : undefined;
   try {
     const hasGraph = graphClaims(model, selectClaims(model, options.claims)).length > 0;
+    const dataBytes = (languageOf(model).dataFiles?.(model) ?? []).reduce((sum, { size }) => sum + size, 0);
     const bounded: InternalOptions = {
       ...options,
       collectGarbage,
-      workers: workersWithin(hasGraph ? limit - GRAPH_MEMORY : limit, workers ?? countCores()),
+      workers: workersWithin(hasGraph ? limit - GRAPH_MEMORY : limit, workers ?? countCores(), dataBytes),
       threads,
       memory: limit,
       resident,

@@ -38,7 +38,8 @@ export async function compileTlaFile(
   const mode = seed === undefined ? "bfs" : "simulate";
   const host = confinedHost(name, options);
   const others = { host, folders, findJavaClass: javaClassFinder(folders), onPrint, isStored, seed, mode } as const;
-  return compileModules({ name, text, config, constants, claims, pluscal }, findModule, others);
+  const compilation = await compileModules({ name, text, config, constants, claims, pluscal }, findModule, others);
+  return { ...compilation, dataPaths: [...host.readPaths] };
 }
 
 /** Returns a function that finds the compiled class, or else the Java source, with the name of a module. */

@@ -106,15 +106,19 @@ function formatMissingNoReturnLines({ claims }: CheckResult, { why, style }: Rep
 
 /** Longer values of constants are truncated in a heading. */
 const MAX_CONSTANT_LENGTH = 60;
+const MAX_DATA_FILES = 8;
 
 /** Returns the heading: `DijkstraMutex, model two with N = 2`. */
 export function formatHeadingLines(
-  { spec, model, constants }: Pick<CheckResult, "spec" | "model" | "constants">,
+  { spec, model, constants, dataFiles = [] }: Pick<CheckResult, "spec" | "model" | "constants" | "dataFiles">,
   style: Style,
 ): string[] {
   const chosen = model === undefined ? "" : `, model ${sanitize(model)}`;
   const values = constants.map(({ name, value }) => `${sanitize(name)} = ${formatBrief(value, MAX_CONSTANT_LENGTH)}`);
-  return [style.strong(sanitize(spec)) + chosen + (values.length === 0 ? "" : ` with ${values.join(", ")}`)];
+  const files = dataFiles.slice(0, MAX_DATA_FILES).map(sanitize);
+  if (dataFiles.length > files.length) files.push(`${dataFiles.length - files.length} more`);
+  const read = files.length === 0 ? "" : `, reading ${joinWords(files)}`;
+  return [style.strong(sanitize(spec)) + chosen + (values.length === 0 ? "" : ` with ${values.join(", ")}`) + read];
 }
 
 function formatSection(title: string, lines: readonly string[], style: Style): string[] {

@@ -1,4 +1,4 @@
-import { CallError } from "../base/call-error.js";
+import { CallError, exceedsMemory } from "../base/call-error.js";
 import { type Diagnostic, isError } from "../base/diagnostic.js";
 import type { Renewed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
@@ -82,6 +82,7 @@ function compileLoaded(
   if (loaded === undefined) return refuse(diagnostics.filter(isError));
   try {
     const spec = readData(withData(loaded, options.data), options.host, options);
+    const data = spec.input.data && { data: spec.input.data };
     const { countsWitnesses, checksDeadlock, seed, mode, staysInConstraints, symmetry } = options;
     const machine = new Machine(spec, Heap.create(spec.order), {
       countsWitnesses,
@@ -103,7 +104,7 @@ function compileLoaded(
     if (assumption !== undefined) {
       const { error, span, isFalse } = assumption;
       const notes = [...error.notes, ...classes.map(({ name }) => ({ message: `${name} was not used` }))];
-      return { ...refuse([{ ...error, notes }]), assumption: span, isAssumptionFalse: isFalse };
+      return { ...refuse([{ ...error, notes }]), ...data, assumption: span, isAssumptionFalse: isFalse };
     }
     refuseMissingData(machine);
     if (!options.isStored) refuseSharedIdentifiers(machine, exactTranslations(algorithms, options));
@@ -112,13 +113,13 @@ function compileLoaded(
     livenessOf(machine);
     const model = { ...modelOf(machine, classes), language: tla };
     return {
-      ...refuse([...diagnostics, ...subscriptWarnings(machine), ...dataWarnings(spec)]),
+      ...refuse([...diagnostics, ...subscriptWarnings(machine), ...dataWarnings(spec, options.host)]),
       model,
-      ...(spec.input.data && { data: spec.input.data }),
+      ...data,
     };
   } catch (error) {
     if (error instanceof Refusal) return refuse([error.diagnostic]);
-    if (error instanceof CallError) return { ...refuse([]), diagnostics: [error.diagnostic] };
+    if (error instanceof CallError && !exceedsMemory(error)) return { ...refuse([]), diagnostics: [error.diagnostic] };
     throw error;
   }
 }

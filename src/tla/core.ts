@@ -1,3 +1,4 @@
+import type { Diagnostic } from "../base/diagnostic.js";
 import type { PlusCalChoice, PlusCalUsed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
 import type { CheckNote } from "../engine/note.js";
@@ -221,6 +222,8 @@ export interface SpecData {
   environment?: Readonly<Record<string, string>> | undefined;
   /** The strings that were read before the search. They continue `Spec.order`. */
   readonly strings: string[];
+  /** That of the host. */
+  readonly isLenient?: boolean | undefined;
 }
 
 export interface WriteMode {
@@ -237,4 +240,10 @@ export interface DataHost {
   write(path: string, text: string, mode: WriteMode): boolean;
   /** @param wanted the names that the spec may look up */
   environment(wanted: readonly string[]): Readonly<Record<string, string>>;
+  /** Returns warnings about the variables that it offers. `isNamed` is false for one that the spec never names. */
+  warnings?(isNamed: (name: string) => boolean): readonly Diagnostic[];
+  /** Called repeatedly while a file is parsed, with the bytes of memory that may be needed next. */
+  reserve?(path: string, bytes: number): void;
+  /** True to read as TLC does: a missing CSV file has no rows, and `NaN` and `Infinity` in JSON are strings. */
+  readonly isLenient?: boolean | undefined;
 }

@@ -23,6 +23,8 @@ export const tla: Language<TlaModel, State> = {
   reduce: resetDeadLocals,
   unbounded: ({ spec }) => unboundedVariables(spec),
   omissions: ({ spec }) => [...uncheckedPredicates(spec), ...guessedElements(spec)],
+  dataFiles: ({ spec }) =>
+    (spec.input.data?.files ?? []).flatMap(({ path, text }) => (text === undefined ? [] : { path, size: text.length })),
   engine: (model, claims) => {
     const { machine } = model;
     const engine: Engine<State> = engineOf(model, claims, () => temporalSemantics(machine, system));

@@ -95,6 +95,7 @@ export function mergeFile(
     ...lab,
     ...same,
     ...(page.pluscal !== file.pluscal && { pluscal: file.pluscal }),
+    ...(page.data !== file.data && { data: file.data }),
     file: file.file,
     text: file.text,
     model,

@@ -108,8 +108,20 @@ export function parseSnapshot(data: unknown): Snapshot {
 }
 
 /** @throws TypeError if the data is not a spec */
-export function parseSpec(data: unknown): SpecInput {
-  const { file, text, lab, model, constants = {}, allClaims, files, sameFiles, pluscal, isRenewed } = record(data);
+export function parseSpec(spec: unknown): SpecInput {
+  const {
+    file,
+    text,
+    lab,
+    model,
+    constants = {},
+    allClaims,
+    files,
+    sameFiles,
+    pluscal,
+    isRenewed,
+    data,
+  } = record(spec);
   return {
     file: string(file),
     text: string(text),
@@ -121,6 +133,21 @@ export function parseSpec(data: unknown): SpecInput {
     ...(sameFiles === undefined ? {} : { sameFiles: stringsByName(sameFiles) }),
     ...((pluscal === "algorithm" || pluscal === "file") && { pluscal }),
     ...(isRenewed === true && { isRenewed }),
+    ...(data !== undefined && { data: parseData(data) }),
+  };
+}
+
+function parseData(data: unknown): SpecInput["data"] {
+  const { files, environment, strings: order } = record(data);
+  const parseFile = (file: unknown) => {
+    const { path, text } = record(file);
+    // A log may be longer than a spec.
+    return { path: string(path), ...(typeof text === "string" && { text }) };
+  };
+  return {
+    files: Object.values(record(files)).map(parseFile),
+    strings: [...strings(order)],
+    ...(environment !== undefined && { environment: stringsByName(environment) }),
   };
 }
 

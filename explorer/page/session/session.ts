@@ -286,7 +286,13 @@ export class Session {
   /** Stops the check, and the calls about any other spec. */
   #switchTo(spec: SpecInput): void {
     this.cancel();
-    const question = (of: SpecInput | undefined) => [of?.text, of?.model, of?.constants, of && isTla(of) && of.files];
+    const question = (of: SpecInput | undefined) => [
+      of?.text,
+      of?.model,
+      of?.constants,
+      of && isTla(of) && of.files,
+      of?.data,
+    ];
     if (this.verdict.peek() === "revealed" && !isSameDatum(question(spec), question(this.#checkedSpec)))
       this.verdict.value = "hidden";
     if (spec !== this.#checkedSpec) {

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
-import { countCores } from "../../node/free-memory.js";
-import { checkResources, defaultMemory, type Resources } from "../../node/resource-limits.js";
+import { countCores, defaultMemory } from "../../node/free-memory.js";
+import { checkResources, type Resources } from "../../node/resource-limits.js";
 import { sanitize } from "../../report/printable-text.js";
 import { readJson } from "../../search/cluster/files.js";
 import { type Store, StoreError } from "../../search/cluster/store.js";

@@ -1,7 +1,7 @@
 import type { InternalOptions } from "../../check/check.js";
 import { selectClaims } from "../../check/select-claims.js";
 import type { Outline } from "../../engine/outline.js";
-import { languageMember } from "../../engine/outline.js";
+import { dataFilesMember, languageMember } from "../../engine/outline.js";
 import type { CheckOptions, Checkpoint, CheckResult, ClaimResult, Progress } from "../../index.js";
 import { isStepsModel } from "../../languages.js";
 import { checkWithin, type Resources } from "../../node/resource-limits.js";
@@ -53,6 +53,7 @@ function undecidedResult(
     ...languageMember(model),
     spec: model.name,
     file: model.source.name,
+    ...dataFilesMember(model),
     model: model.chosen?.name || undefined,
     constants: [],
     status: "incomplete",

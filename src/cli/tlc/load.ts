@@ -67,7 +67,7 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
       findModule,
       findJavaClass: javaClassFinder(folders),
       folders,
-      host: tlcHost(flags.allowWrite),
+      host: tlcHost(flags),
       // An assumption prints only after all modules have been read.
       onPrint: (line) => {
         start();

@@ -1,4 +1,4 @@
-import { CallError } from "../../base/call-error.js";
+import { CallError, exceedsMemory } from "../../base/call-error.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { DataHost, Expr, Named, Spec } from "../core.js";
@@ -8,6 +8,7 @@ import {
   Evaluator,
   expressionsOf,
   isWriting,
+  namesVariable,
   reachedFrom,
   searchedIn,
   storeOf,
@@ -32,9 +33,9 @@ export function lateAccess(spec: Spec): Expr | undefined {
   return lateReads.get(spec);
 }
 
-/** Returns the warnings about the files that were read so far. */
-export function dataWarnings(spec: Spec): readonly Diagnostic[] {
-  return [...storeOf(spec).warnings.values()];
+/** Returns the warnings about the variables, and the files that were read so far. */
+export function dataWarnings(spec: Spec, host: DataHost | undefined): readonly Diagnostic[] {
+  return [...(host?.warnings?.((name) => namesVariable(spec, name)) ?? []), ...storeOf(spec).warnings.values()];
 }
 
 /** Returns the spec with the data that its constant expressions read. */
@@ -72,7 +73,7 @@ function succeeds(evaluate: () => unknown): boolean {
     evaluate();
     return true;
   } catch (error) {
-    if (error instanceof EvaluationFault || error instanceof CallError) return false;
+    if (error instanceof EvaluationFault || (error instanceof CallError && !exceedsMemory(error))) return false;
     throw error;
   }
 }

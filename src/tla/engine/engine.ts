@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Counters, Engine } from "../../engine/engine.js";
 import { withNotes } from "../../engine/note.js";
+import { dataFilesMember } from "../../engine/outline.js";
 import type { CheckResult, Explanation } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
@@ -108,7 +109,8 @@ function stateOf(machine: Machine, data: readonly Datum[]): State {
   }
 }
 
-function conclude({ machine, fileFindings, pluscal }: TlaModel, result: CheckResult): CheckResult {
+function conclude(model: TlaModel, result: CheckResult): CheckResult {
+  const { machine, fileFindings, pluscal } = model;
   const faults = result.exact && result.status !== "fails" ? checkPostconditions(machine, result) : [];
   return {
     ...withNotes(result, machine.spec.notes),
@@ -117,5 +119,7 @@ function conclude({ machine, fileFindings, pluscal }: TlaModel, result: CheckRes
     findings: [...fileFindings, ...findingsOf(machine, result.findings), ...reductionFindings(machine.spec, result)],
     noStart: machine.behaviour && result.noStart,
     ...(pluscal && { pluscal }),
+    // A postcondition may have read more.
+    ...dataFilesMember(model),
   };
 }

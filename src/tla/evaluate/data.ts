@@ -52,11 +52,25 @@ function environmentKeyOf(expr: Expr): Expr | undefined {
 }
 
 /** If not every use of `IOEnv` names its variable, any string of the spec may be such a name. */
-function wantedVariables(all: readonly Expr[]): readonly string[] {
+function wantedVariables(all: readonly Expr[]): { readonly names: readonly string[]; readonly isExact: boolean } {
   const isString = (expr: Expr | undefined): expr is ExprNode<"string"> => expr?.kind === "string";
   const uses = all.filter((expr) => expr.kind === "call" && accessOf(expr) === "environment");
   const keys = all.map(environmentKeyOf).filter(isString);
-  return [...new Set((keys.length === uses.length ? keys : all.filter(isString)).map(({ value }) => value))];
+  const isExact = keys.length === uses.length;
+  return { names: [...new Set((isExact ? keys : all.filter(isString)).map(({ value }) => value))], isExact };
+}
+
+/** True if the spec has the name of a variable, may join it from strings and numbers, or goes through all names. */
+export function namesVariable(spec: Spec, name: string): boolean {
+  const all = expressionsOf(spec);
+  const { names, isExact } = wantedVariables(all);
+  if (isExact) return names.includes(name);
+  const isDomain = (expr: Expr | undefined) => expr?.kind === "unary" && isEnvironment(expr.operand);
+  if (all.some((expr) => "binders" in expr && expr.binders.some(({ set }) => isDomain(set)))) return true;
+  const ends = new Set([0]);
+  for (const end of ends)
+    for (const part of [...names, ..."0123456789"]) if (name.startsWith(part, end)) ends.add(end + part.length);
+  return ends.has(name.length);
 }
 
 /** By `Spec.names`, which `withData` keeps. */
@@ -67,6 +81,7 @@ export function storeOf(spec: Spec, host?: DataHost): DataStore {
   return cached(stores, spec.names, () => {
     const { data } = spec.input;
     if (data !== undefined) return new DataStore(data, "recorded");
-    return new DataStore({ files: [], strings: [] }, host, host && wantedVariables(expressionsOf(spec)));
+    const record = { files: [], strings: [], ...(host?.isLenient && { isLenient: true }) };
+    return new DataStore(record, host, host && wantedVariables(expressionsOf(spec)).names);
   });
 }

@@ -1,6 +1,6 @@
 export type { AsymmetryWatch } from "./asymmetry.js";
 export { childrenOf, setsOf } from "./children.js";
-export { accessOf, aroundSearch, expressionsOf, isWriting, searchedIn, storeOf } from "./data.js";
+export { accessOf, aroundSearch, expressionsOf, isWriting, namesVariable, searchedIn, storeOf } from "./data.js";
 export { type Case, Evaluator, type EvaluatorOptions } from "./evaluator.js";
 export { bodyOf, reachedFrom } from "./reach.js";
 export { is, part, type Scope, type Term, type TermOf } from "./scope.js";

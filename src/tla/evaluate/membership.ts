@@ -4,6 +4,7 @@ import { contains, forEach, isSubset, UNSET, type Value } from "../values/index.
 import { patternOf } from "./binders.js";
 import { lazy, truth, value } from "./compile.js";
 import { type Context, located, type Test } from "./context.js";
+import { reportingLookUps } from "./environment.js";
 import { is, part, type Term, type TermOf } from "./scope.js";
 import { isLazy } from "./sets.js";
 import { Trait } from "./summary.js";
@@ -109,7 +110,8 @@ function tested(left: Term, code: () => Value, test: Member, whole: Term, { run 
 export function membership(left: Term, right: Term, whole: Term, context: Context): Test {
   const test = memberOf(right, context, false);
   const isCostly = context.run.analysis.isFixed(right) && isLazy(right, context);
-  return tested(left, value(left, context), isCostly ? kept(test, right, context) : test, whole, context);
+  const element = reportingLookUps(value(left, context), right, context);
+  return tested(left, element, isCostly ? kept(test, right, context) : test, whole, context);
 }
 
 export function inclusion(left: Term, right: Term, whole: Term, context: Context): Test {

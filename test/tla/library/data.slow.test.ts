@@ -1,11 +1,25 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
+import { simulate } from "../../../src/check/simulate.js";
+import { FollowedModule } from "../../../src/cli/explorer-spec.js";
+import { reportFailure } from "../../../src/cli/report-failure.js";
 import { runTlc } from "../../../src/cli/tlc/run.js";
 import { type CheckFileOptions, checkFile } from "../../../src/node/check-file.js";
+import { startsAt } from "../../../src/node/data-files.js";
+import { reserveWithin } from "../../../src/node/data-memory.js";
 import { loadRun, saveRun } from "../../../src/node/saved-run.js";
 import { compileTlaInput } from "../../../src/node/tla-files.js";
 import { compileTla } from "../../../src/tla/compile.js";
@@ -177,7 +191,121 @@ describe("access", () => {
   });
 });
 
+describe("variables", () => {
+  test.each([
+    [["MY_B=a=b c"], "a=b c"],
+    [["MY_B="], ""],
+    [["MY_B=1", "MY_B=2"], "2"],
+    [["MY_B", "MY_B=2"], "2"],
+    [["MY_B=2", "MY_B"], "inherited"],
+  ])("%j gives %j", async (env, value) => {
+    vi.stubEnv("MY_B", "inherited");
+    expect((await run(`ASSUME IOEnv.MY_B = "${value}"`, "", { env })).warnings).toEqual([]);
+    expect(process.env.MY_B).toBe("inherited");
+  });
+
+  const HAS = "Has(n) == n \\in DOMAIN IOEnv\nASSUME";
+  test.each([
+    ['ASSUME "MY_B" \\notin DOMAIN IOEnv', "MY_B", ["is not set"]],
+    ['ASSUME "MY_B" \\notin DOMAIN IOEnv', "MY_C=1", ["names no variable"]],
+    ["ASSUME TRUE", "MY_B=1", ["names no variable"]],
+    [`${HAS} ~Has("MY_B")`, "MY_BB=1", ["names no variable"]],
+    [`${HAS} Has("MY_" \\o ToString(12))`, "MY_12=1", []],
+    ['ASSUME \\E n \\in DOMAIN IOEnv : IOEnv[n] = "1"', "MY_B=1", []],
+  ])("%j with %s warns of %j", async (units, entry, expected) => {
+    const { warnings } = await run(units, "", { env: [entry] });
+    expect(warnings).toMatchObject(expected.map((text) => ({ code: "W0307", message: expect.stringContaining(text) })));
+  });
+
+  test.each([
+    ['ASSUME ("MY_" \\o "B") \\notin DOMAIN IOEnv', ""],
+    ['Env == IOEnv  Names == DOMAIN Env  ASSUME ("MY_" \\o "B") \\notin Names', ""],
+    ['Has(f, n) == n \\in DOMAIN f  ASSUME ~Has(IOEnv, "MY_" \\o "B")', ""],
+    [counter('x < 1 /\\ ("MY_" \\o "B") \\in DOMAIN IOEnv'), STEPS],
+    [counter('x < 2 /\\ ("MY_" \\o <<"A", "B">>[x + 1]) \\notin DOMAIN IOEnv'), STEPS],
+  ])("a computed name is not hidden in %j", async (units, config) => {
+    vi.stubEnv("MY_B", "1");
+    await expect(run(units, config)).rejects.toThrow("may not read `MY_B`");
+  });
+
+  test("a checkpoint needs the same value, in either form", async () => {
+    const resume = (entry: string, seconds?: number) =>
+      run(counter("x < atoi(IOEnv.MY_B)"), STEPS, { checkpoint: at("saved"), env: [entry], seconds });
+    await resume("MY_B=2000", 0);
+    await expect(resume("MY_B=2001")).rejects.toMatchObject({ diagnostic: { code: "E0763" } });
+    vi.stubEnv("MY_B", "2000");
+    expect((await resume("MY_B")).result.counts.states).toBe(2001);
+  });
+
+  test.each([
+    ["logs\\a.json", "logs", "\\", true],
+    ["logs\\a.json", "logs\\", "\\", true],
+    [".\\logs/a.json", ".\\logs", "\\", true],
+    ["logs2\\a.json", "logs", "\\", false],
+    ["logs\\a.json", "logs", "/", false],
+  ])("%s starts at %s with the separator %s: %s", (path, start, separator, expected) => {
+    expect(startsAt(path, start, separator)).toBe(expected);
+  });
+});
+
+test("reports name the files that were read, also during the search", async () => {
+  for (const name of "01") put(name, "3");
+  const checked = await run(counter('x < JsonDeserialize(ToString(x % 2)) + CSVRecords("none")'), STEPS);
+  expect(checked.report).toMatch(/^M, reading 0 and 1\n/);
+  saveRun(at("run"), checked);
+  expect(loadRun(at("run")).result.dataFiles).toEqual(["0", "1"]);
+  expect((await simulate(checked.model, { runs: 1 })).dataFiles).toEqual(["0", "1"]);
+});
+
+test("`explore` follows a data file, even if an assumption about it is false", async () => {
+  put("d", "1");
+  await assume(`${JSON_FILE} = 1`);
+  const followed = new FollowedModule(at("M.tla"), {});
+  expect((await followed.readIfChanged())?.data?.files).toEqual([{ path: "d", text: "1" }]);
+  expect(await followed.readIfChanged()).toBeUndefined();
+  put("d", "22");
+  expect((await followed.readIfChanged())?.data?.files).toEqual([{ path: "d", text: "22" }]);
+});
+
+test.each([
+  ['CSVRead(<<"a">>, ",", PATH \\o "-none") = <<>>', "E1442"],
+  ['JsonDeserialize(PATH) = <<"NaN", "Infinity", "-Infinity">>', "E1443"],
+])("only `tlc` has %s", async (template, code) => {
+  put("d", "[NaN, Infinity, -Infinity]");
+  const formula = template.replace("PATH", JSON.stringify(at("d")));
+  expect(await tlc(`${counter("x < 2")}Inv == x >= 0 /\\ ${formula}`, `${STEPS}INVARIANT Inv`)).toMatchObject({
+    status: 0,
+  });
+  expect(await assume(formula)).toContain(code);
+});
+
+describe("memory", () => {
+  test("a large file is refused before it is read, with the status of a limit", async () => {
+    put("d", "");
+    truncateSync(at("d"), 2 ** 26);
+    const error = await run(`ASSUME ${LINES} = <<>>`, "", { memory: 2 ** 27 }).catch((thrown) => thrown);
+    expect(error).toMatchObject({ diagnostic: { code: "E1444" } });
+    vi.spyOn(process.stderr, "write").mockReturnValue(true);
+    expect(reportFailure(error, [])).toBe(3);
+  });
+
+  test.each([
+    [JSON_FILE, `[${"1,".repeat(10_000)}1]`],
+    [LINES, "1\n".repeat(10_000)],
+    [ROWS, "1,2\n".repeat(10_000)],
+  ])("%s stops while it parses", (call, text) => {
+    const host = { read: () => text, write: () => true, environment: () => ({}), reserve: reserveWithin(1) };
+    const options = { name: "M.tla", config: { name: "M.cfg", text: "" }, host };
+    expect(() => compileTla(moduleOf(`ASSUME Len(${call}) > 0`), options)).toThrow("does not fit");
+  });
+});
+
 describe("writes", () => {
+  test("an empty path allows none", async () => {
+    expect(await assume("TRUE", { allowWrite: [""] })).toContain("is empty");
+    expect(await tlc("", "", "--allow-write", "")).toEqual({ status: 255, text: expect.stringContaining("is empty") });
+  });
+
   test("a trace does not repeat them, and reads see them", async () => {
     const guard = '(CSVRecords("o") = 0 => CSVWrite("x", <<>>, "o")) /\\ CSVWrite("%2$s,%s", <<x, "a">>, "o")';
     const { result } = await run(`${counter(guard)}Inv == x < 2`, `${STEPS}INVARIANT Inv`, { allowWrite: [folder] });

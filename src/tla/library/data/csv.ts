@@ -12,7 +12,7 @@ import {
 import { type LibraryModule, type NativeContext, native, reading, writing } from "../native.js";
 import { itemsOf, keysOf, rangeOf } from "../operands.js";
 import { malformed } from "./errors.js";
-import { type DataFile, linesOf } from "./store.js";
+import { type DataFile, linesOf, parseLines } from "./store.js";
 
 /** Fills in the placeholders of Java's `String.format` that apply to strings. */
 function fill(template: string, texts: readonly string[]): string {
@@ -42,22 +42,29 @@ function separatorOf(delimiter: string): string | RegExp {
 }
 
 /** As in TLC, cells keep their quotes and spaces, and those beyond the columns are dropped. */
-function readRows({ heap, path, text, intern }: DataFile, columns: readonly Value[], delimiter: string): Value {
+function readRows(file: DataFile, columns: readonly Value[], delimiter: string): Value {
+  const { heap, path, intern, count } = file;
   const separator = separatorOf(delimiter);
-  const rows = linesOf(text).flatMap((line, at) => {
+  return parseLines(file, (line, number) => {
     const cells = line.split(separator, columns.length);
     if (cells.length < columns.length) {
-      if (line.trim() === "") return [];
+      if (line.trim() === "") return undefined;
       const hint = `the spec separates them by \`${delimiter}\``;
-      throw malformed(path, at + 1, `has ${cells.length} of ${columns.length} cells`, hint);
+      throw malformed(path, number, `has ${cells.length} of ${columns.length} cells`, hint);
     }
     if (cells.some((cell) => cell.startsWith('"') && !cell.includes('"', 1))) {
       const hint = "`CSVRead` gives quotes no meaning: use a delimiter that is in no cell, or JSON";
-      throw malformed(path, at + 1, "has a delimiter or a line break inside quotes", hint);
+      throw malformed(path, number, "has a delimiter or a line break inside quotes", hint);
     }
-    return [functionFrom(heap, columns, cells.map(intern))];
+    cells.forEach(count);
+    return functionFrom(heap, columns, cells.map(intern));
   });
-  return tupleOf(heap, rows);
+}
+
+function countLines(text: string): number {
+  let count = 0;
+  for (const _ of linesOf(text)) count++;
+  return count;
 }
 
 export const CSV: LibraryModule = {
@@ -86,13 +93,15 @@ CSVRecords(file) == NATIVE
     ),
     CSVRead: reading(
       native(["value", "value", "value"], ({ heap: h, data }, columns, delimiter, path) =>
-        data.parsed(h, toText(h, path), `CSV ${columns} ${delimiter}`, (file) =>
-          readRows(file, itemsOf(h, columns), toText(h, delimiter)),
-        ),
+        data.record.isLenient && data.text(toText(h, path)) === undefined
+          ? tupleOf(h, [])
+          : data.parsed(h, toText(h, path), `CSV ${columns} ${delimiter}`, (file) =>
+              readRows(file, itemsOf(h, columns), toText(h, delimiter)),
+            ),
       ),
     ),
     CSVRecords: reading(
-      native(["value"], ({ heap: h, data }, path) => fromInteger(h, linesOf(data.text(toText(h, path)) ?? "").length)),
+      native(["value"], ({ heap: h, data }, path) => fromInteger(h, countLines(data.text(toText(h, path)) ?? ""))),
     ),
   },
 };

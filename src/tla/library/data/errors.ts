@@ -27,7 +27,7 @@ export function missingFile(path: string): CallError {
 }
 
 export function missingVariable(name: string): CallError {
-  const hint = `set it; all commands but \`tlc\` also need \`--env ${name}\``;
+  const hint = `add \`--env ${name}=VALUE\`; for \`tlc\`, set it in the environment`;
   return callError("E1442", `\`IOEnv\` has no variable \`${name}\``, hint);
 }
 

@@ -1,7 +1,7 @@
 import { limits } from "../../../base/limits.js";
 import { FALSE, fromInteger, functionFrom, TRUE, tupleOf, type Value } from "../../values/index.js";
 import { changedNumber, malformed } from "./errors.js";
-import { type DataFile, linesOf } from "./store.js";
+import { type DataFile, linesOf, parseLines } from "./store.js";
 
 /* `JSON.parse` would reorder keys that are numbers, and round the long numbers of which TLC keeps the low bits. */
 
@@ -14,10 +14,9 @@ export function readJson(file: DataFile): Value {
 
 export function readJsonLines(file: DataFile): Value {
   const hint = "each line must be one whole value; for a value of several lines, use `JsonDeserialize`";
-  const values = linesOf(file.text).flatMap((line, at) =>
-    line.trim() === "" ? [] : [new JsonReader(file, line, at + 1, hint).read()],
+  return parseLines(file, (line, number) =>
+    line.trim() === "" ? undefined : new JsonReader(file, line, number, hint).read(),
   );
-  return tupleOf(file.heap, values);
 }
 
 /** As in TLC, a number loses its fraction, and all but its lowest 32 bits. */
@@ -53,6 +52,7 @@ class JsonReader {
   }
 
   #value(depth: number): Value {
+    this.file.count();
     if (depth > limits.nesting.value) throw this.#error(`is nested more than ${limits.nesting.value} levels deep`);
     if (this.#peek() === '"') return this.#string();
     if (this.#take("{")) return this.#object(depth);
@@ -63,12 +63,20 @@ class JsonReader {
       throw this.#error("has `null`, which is no value of TLA+", "leave the field out, or write a string");
     NUMBER.lastIndex = this.#at;
     const number = NUMBER.exec(this.text);
-    if (number === null) throw this.#expected("a value");
+    if (number === null) return this.#nonFinite();
     this.#at = NUMBER.lastIndex;
     const integer = integerOf(number);
     const { heap, path, warnOnce } = this.file;
     if (!isExact(number, integer)) warnOnce(() => changedNumber(path, this.#line(), number[0], integer));
     return fromInteger(heap, integer);
+  }
+
+  /** Python writes these words. */
+  #nonFinite(): Value {
+    const word = ["NaN", "Infinity", "-Infinity"].find((each) => this.#take(each));
+    if (word === undefined) throw this.#expected("a value");
+    if (this.file.isLenient) return this.file.intern(word);
+    throw this.#error(`has \`${word}\`, which is no value of JSON`, "write a string; `everystep tlc` reads it as one");
   }
 
   #array(depth: number): Value {

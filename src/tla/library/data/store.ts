@@ -1,15 +1,20 @@
 import { cached } from "../../../base/cached.js";
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import type { DataHost, SpecData, WriteMode } from "../../core.js";
-import { fromString, type Heap, type Value } from "../../values/index.js";
+import { fromString, type Heap, tupleOf, type Value } from "../../values/index.js";
 import { missingFile, noHost, notRecorded } from "./errors.js";
+
+const VALUES_PER_RESERVATION = 2 ** 13;
 
 /** A file that is being turned into a value. */
 export interface DataFile {
   readonly heap: Heap;
   readonly path: string;
   readonly text: string;
+  readonly isLenient: boolean;
   intern(text: string): Value;
+  /** Must be called for each value, so that the host can limit the memory. */
+  count(): void;
   warnOnce(warning: () => Diagnostic): void;
 }
 
@@ -20,6 +25,8 @@ export class DataStore {
   /** The first one of each file, by its path. */
   readonly warnings = new Map<string, Diagnostic>();
   readonly #texts: Map<string, string | undefined>;
+  readonly #lookedUp = new Set<string>();
+  #count = 0;
   #values = new WeakMap<Heap, Map<string, Value>>();
 
   /**
@@ -56,13 +63,37 @@ export class DataStore {
         this.strings?.add(string);
         return fromString(heap, string);
       };
-      return parse({ heap, path, text, intern, warnOnce: (warning) => cached(this.warnings, path, warning) });
+      const count = (): void => {
+        // The table of a heap grows by doubling.
+        if (++this.#count % VALUES_PER_RESERVATION === 0) this.#liveHost?.reserve?.(path, heap.bytes / 2);
+      };
+      const { isLenient = false } = this.record;
+      return parse({
+        heap,
+        path,
+        text,
+        intern,
+        count,
+        isLenient,
+        warnOnce: (warning) => cached(this.warnings, path, warning),
+      });
     });
   }
 
   environment(): Readonly<Record<string, string>> {
     this.record.environment ??= this.#hostFor("the environment").environment(this.wanted);
     return this.record.environment;
+  }
+
+  get mayHideVariables(): boolean {
+    return this.wanted.length > 0;
+  }
+
+  /** Lets the host refuse a variable whose name the spec has computed. */
+  lookUp(name: string): void {
+    if (this.#lookedUp.has(name)) return;
+    this.#liveHost?.environment([name]);
+    this.#lookedUp.add(name);
   }
 
   write(path: string, text: string, mode: WriteMode): boolean {
@@ -73,6 +104,10 @@ export class DataStore {
     return this.#hostFor(`the file \`${path}\``).write(path, text, mode);
   }
 
+  get #liveHost(): DataHost | undefined {
+    return this.host === "recorded" ? undefined : this.host;
+  }
+
   #hostFor(what: string): DataHost {
     if (this.host === undefined) throw noHost(what);
     if (this.host === "recorded") throw notRecorded(what);
@@ -81,8 +116,25 @@ export class DataStore {
 }
 
 /** Splits a text at any kind of line break. The last line needs none. */
-export function linesOf(text: string): string[] {
-  const lines = text.split(/\r\n?|\n/);
-  if (lines.at(-1) === "") lines.pop();
-  return lines;
+export function* linesOf(text: string): Generator<string, void, undefined> {
+  let start = 0;
+  for (const { index, 0: lineBreak } of text.matchAll(/\r\n?|\n/g)) {
+    yield text.slice(start, index);
+    start = index + lineBreak.length;
+  }
+  if (start < text.length) yield text.slice(start);
+}
+
+/** Returns the sequence of the values of all lines that have one. The first line has the number 1. */
+export function parseLines(
+  { heap, text }: DataFile,
+  parse: (line: string, number: number) => Value | undefined,
+): Value {
+  const values: Value[] = [];
+  let number = 0;
+  for (const line of linesOf(text)) {
+    const value = parse(line, ++number);
+    if (value !== undefined) values.push(value);
+  }
+  return tupleOf(heap, values);
 }
