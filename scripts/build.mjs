@@ -21,7 +21,7 @@ const generated = join(root, "src/steps/syntax/generated");
 const validators = "node/validators.cjs";
 const bundle = ["everystep.ohm-bundle.js", "everystep.ohm-bundle.d.ts"];
 
-/** Each stage takes up to 600 MB of memory. */
+/** More would only take more memory: the longest stage is a third of the work. */
 const STAGES_AT_ONCE = Math.min(availableParallelism(), 3);
 
 /** A program has said what is wrong. A stack of this script would only hide that. */
@@ -41,7 +41,9 @@ try {
 }
 
 async function buildGrammar() {
-  copyFileSync(join(root, "grammar/everystep.ohm"), join(workshop, "everystep.ohm"));
+  // The parser contains the text of its grammar.
+  const grammar = readFileSync(join(root, "grammar/everystep.ohm"), "utf8").replaceAll("\r\n", "\n");
+  writeFileSync(join(workshop, "everystep.ohm"), grammar);
   const ohm = join(dirname(require.resolve("@ohm-js/cli")), "index.js");
   await run([ohm, "generateBundles", "--esm", "--withTypes", "everystep.ohm"], workshop, "ignore");
   mkdirSync(generated, { recursive: true });
