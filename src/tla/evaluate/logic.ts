@@ -2,6 +2,7 @@ import type { BinaryOperator, Expr, UnaryOperator } from "../core.js";
 import { equal, UNSET, type Value } from "../values/index.js";
 import { composes, enabled } from "./actions.js";
 import { loops } from "./binders.js";
+import { withAllBranches } from "./choices.js";
 import { keptTruth, truth, value } from "./compile.js";
 import { type Code, type Context, failing, located, type Test } from "./context.js";
 import { inclusion, membership } from "./membership.js";
@@ -28,6 +29,8 @@ function temporal({ expr }: Term): Test {
 }
 
 export function logical(term: Term, context: Context): Test {
+  const choice = withAllBranches(term, context.run);
+  if (choice !== undefined) return logical(choice, context);
   const { expr, scope } = term;
   const of = (each: Expr): Test => truth(part(term, each), context);
   switch (expr.kind) {

@@ -1,5 +1,6 @@
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Expr } from "../../core.js";
+import { withAllBranches } from "../../evaluate/choices.js";
 import { fieldsOf, formulaOf } from "../../evaluate/functions.js";
 import { part, type Term, type TermOf } from "../../evaluate/index.js";
 import { tupleDomain } from "../../values/index.js";
@@ -83,6 +84,8 @@ function logical(term: Term, frame: Frame): Node | undefined {
   const { expr } = term;
   const { run } = frame;
   const holds = (each: Expr): Node => frame.truth(part(term, each));
+  const choice = withAllBranches(term, frame.context.run);
+  if (choice !== undefined) return frame.truth(choice);
   switch (expr.kind) {
     case "and":
       return run.inTurn(expr.items, holds);

@@ -1,0 +1,63 @@
+import { describe, expect, test } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { check, simulate } from "../../../src/index.js";
+import { compileTla, rewriteModule } from "../../../src/tla/index.js";
+import { checkForced } from "../../check/lowered/both.js";
+
+const moduleOf = (body: string) => `---- MODULE M ----\nEXTENDS Integers, Sequences, TLC\n${body}\n====`;
+const config = { name: "M.cfg", text: "SPECIFICATION Spec" };
+const modelOf = (text: string) => present(compileTla(text, { name: "M.tla", config }).model);
+
+const COUNT = "x := (x + 1) % 50";
+const algorithm = (statements: string) =>
+  moduleOf(`(* --algorithm M {
+  variables x = 0;
+  macro Divide() { with (k \\in {1, 2}) await 1 \\div (60 - k * x) < 2 }
+  { a: while (TRUE) { ${statements} } }
+} *)`);
+const translated = (text: string) => present(rewriteModule(text).rewritten).module;
+const guarded = (guard: string) =>
+  moduleOf(`VARIABLE x
+Small(n) == Assert(n < 60, "large")
+Spec == x = 0 /\\ [][(${guard}) /\\ x' = (x + 1) % 50]_x`);
+
+// In each, the first branch is enabled and never fails.
+describe.each([
+  ["with", "assert", algorithm(`with (k \\in {1, 2}) assert k * x < 60; b: ${COUNT}`)],
+  ["either", "assert", algorithm(`either skip or assert x < 30; b: ${COUNT}`)],
+  [
+    "nested choices",
+    "assert",
+    algorithm(`if (x > 0) { either skip or with (j = x, k \\in {1, 2}) assert k * j < 60 }; ${COUNT}`),
+  ],
+  ["a choice after the last assignment", "assert", algorithm(`${COUNT}; with (k \\in {1, 2}) assert k * x < 60`)],
+  ["either without an assertion", "division", algorithm(`either skip or await 1 \\div (30 - x) < 2; ${COUNT}`)],
+  ["a second binder", "division", algorithm(`with (j = x, k \\in {1, 2}) await 1 \\div (60 - k * j) < 2; ${COUNT}`)],
+  ["a translation in the file", "division", translated(algorithm(`Divide(); ${COUNT}`))],
+  ["a labelled either", "division", algorithm(`${COUNT}; b: either skip or await 1 \\div (30 - x) < 2`)],
+  ["a macro", "division", algorithm(`Divide(); ${COUNT}`)],
+  ["\\E in TLA+", "assert", guarded("\\E k \\in {1, 2} : Small(k * x)")],
+  ["\\/ in TLA+", "assert", guarded("(x >= 0 /\\ Small(x)) \\/ (x > 0 /\\ Small(2 * x))")],
+])("a later branch of %s fails", (_, kind, text) => {
+  const failure = { status: "fails", faults: [{ fault: { kind } }] };
+
+  test("in each kind of search", async () => {
+    for (const options of [{}, { engine: "reference" }, { reduce: true }] as const)
+      expect(await check(modelOf(text), options)).toMatchObject(failure);
+    expect(await checkForced(() => modelOf(text))).toMatchObject(failure);
+    expect(await simulate(modelOf(text), { seed: 1, runs: 1, steps: 100 })).toMatchObject(failure);
+  });
+});
+
+test.each([
+  ["a choice", algorithm(`either skip or with (k \\in {1, 2}) { await k < x; assert x > 1 }; ${COUNT}`)],
+  ["a disjunction in an await", algorithm(`with (k \\in {1, 2}) await x = 0 \\/ k \\div x < 3; ${COUNT}`)],
+  ["a test before an assertion", guarded('x < 50 \\/ Assert(FALSE, "large")')],
+  ["a quantifier in a condition", guarded("IF \\E k \\in {1, 2} : Small(k * x) THEN TRUE ELSE FALSE")],
+])("%s that cannot fail is one step", async (_, text) => {
+  expect(await checkForced(() => modelOf(text))).toMatchObject({
+    status: "holds",
+    counts: { states: 50, steps: 50 },
+    engine: { isLowered: true },
+  });
+});
