@@ -40,8 +40,10 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   /**
    * Returns a model with `Outline.reduction` that has fewer states; undefined if it finds none. It has the same
    * variables, initial states and branches, and the same verdicts for the `selected` claims of any kind.
+   *
+   * @param hasOldResets true for the model that release 0.4.0 searched, which may have more states
    */
-  reduce?(model: M, selected: readonly number[]): M | undefined;
+  reduce?(model: M, selected: readonly number[], hasOldResets?: boolean): M | undefined;
   /**
    * Returns models with `Outline.reduction` that leave out orders of steps, the smallest first. Each has the same
    * verdicts for the `selected` claims, but maybe longer traces. If its last claim is a proviso, that must hold.

@@ -30,6 +30,8 @@ export interface Outline {
   readonly hasOnlyAssumptions?: boolean;
   /** Present in a result of `Language.reduce`. */
   readonly reduction?: ReductionUsed & { readonly original: Outline };
+  /** True if that result differs from the one with `hasOldResets`. The states of the two must not be mixed. */
+  readonly hasNewResets?: boolean;
 }
 
 export interface ClaimOutline {

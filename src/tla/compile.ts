@@ -22,7 +22,7 @@ import { Heap } from "./values/index.js";
 
 export interface CompileTlaOptions
   extends Omit<LoadOptions, "text" | "findModule">,
-    Omit<MachineOptions, "memoises" | "resets"> {
+    Omit<MachineOptions, "memoises" | "resets" | "hasNewResets"> {
   /** Returns the file of a module that is not built in. Default: there is none. */
   readonly findModule?: LoadOptions["findModule"] | undefined;
   /** Returns the file of a Java class that would replace operators of a module in TLC. A check reports it as unused. */

@@ -28,7 +28,7 @@ test.each(["steps", "tla"])("a half-finished search of format 1 (%s) is finished
   const run = present(await readRun(store));
   const model = present(await modelOf(run));
   const { isReduced, fingerprint } = present(await readJson<SearchFile>(store, searchName(run, 0)));
-  expect(fingerprintOf(workerExpander(model, run.claims, isReduced))).toBe(fingerprint);
+  expect(fingerprintOf(workerExpander(model, run.claims, isReduced), model)).toBe(fingerprint);
   const levels: number[] = [];
   const setup = { partitions: run.partitions, store, folder: `${run.id}/`, onLevel: (at: number) => levels.push(at) };
   const result = await checkOnLocalCluster(() => model, { continue: true }, setup);
@@ -41,7 +41,7 @@ test.each(["import_const", "tla_symmetry"])("the half-finished search %s of 9f7f
   const run = present(await readRun(store));
   const model = present(await modelOf(run));
   const { isReduced, fingerprint } = present(await readJson<SearchFile>(store, searchName(run, 0)));
-  expect(fingerprintOf(workerExpander(model, run.claims, isReduced))).toBe(fingerprint);
+  expect(fingerprintOf(workerExpander(model, run.claims, isReduced), model)).toBe(fingerprint);
   const levels: number[] = [];
   const setup = { partitions: run.partitions, store, folder: `${run.id}/`, onLevel: (at: number) => levels.push(at) };
   const result = await checkOnLocalCluster(() => model, { continue: true }, setup);

@@ -4,6 +4,8 @@ import type { Outline } from "../../engine/outline.js";
 import type { ReductionUsed } from "../../engine/reduction.js";
 import type { CheckResult, TraceStep } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
+import type { Checkpoint } from "../../search/packed/checkpoint.js";
+import { specChecksum } from "../../search/packed/snapshot.js";
 import { selectClaims } from "../select-claims.js";
 import { RealTraces } from "./real-traces.js";
 
@@ -18,6 +20,9 @@ export interface ReduceOptions {
   readonly induct?: object | undefined;
   /** A result of `Language.partialOrders`, to search in place of that of `Language.reduce`. */
   readonly reduced?: Outline | undefined;
+  /** See `Language.reduce`. */
+  readonly hasOldResets?: boolean | undefined;
+  readonly from?: Checkpoint | undefined;
 }
 
 /** Returns the model to search. `used` is undefined if neither the options nor the model request a reduction. */
@@ -27,10 +32,19 @@ export function reduceModel(model: Outline, options: ReduceOptions): { model: Ou
   const selected = selectClaims(model, options.claims);
   if (options.induct !== undefined || selected.some((claim) => model.claims[claim]?.kind === "inductive invariant"))
     return unchanged("because an inductive step is checked");
-  const reduced = options.reduced ?? languageOf(model).reduce?.(model, selected);
+  const reduced = options.reduced ?? languageOf(model).reduce?.(model, selected, options.hasOldResets);
   if (reduced === undefined) return unchanged("because no local can be reset");
   const { original: _, ...used } = present(reduced.reduction);
   return { model: reduced, used };
+}
+
+/** A saved search goes on with the resets that it began with. */
+function reduceAsSaved<S>(make: EngineFactory<S>, original: Outline, options: ReduceOptions) {
+  const current = reduceModel(original, options);
+  const isSaved = ({ model }: typeof current): boolean => specChecksum(make(model, [])) === options.from?.head.spec;
+  if (options.from === undefined || current.used === undefined || isSaved(current)) return current;
+  const old = reduceModel(original, { ...options, hasOldResets: true });
+  return isSaved(old) ? old : current;
 }
 
 /** Returns the model to search, and the factory of engines that conclude with a result about the original. */
@@ -39,7 +53,7 @@ export function reducedCheck<S>(
   original: Outline,
   options: ReduceOptions,
 ): { readonly make: EngineFactory<S>; readonly model: Outline } {
-  const { model, used } = reduceModel(original, options);
+  const { model, used } = reduceAsSaved(make, original, options);
   if (used === undefined) return { make, model };
   const branches = new WeakMap<TraceStep, number>();
   const makeReduced: EngineFactory<S> = (searched, claims) => {

@@ -29,6 +29,7 @@ import { type Connection, connectForJobs, orSilence, removeKeys, whyNoJobs } fro
 import {
   filesOfSearch,
   fingerprintOf,
+  hasOldResets,
   markName,
   RUN_FILE,
   type Run,
@@ -125,6 +126,7 @@ export function differenceOf(stored: Run, wanted: Run, { pluscal }: Pick<Outline
   const constants = ({ spec }: Run) => Object.entries(("tla" in spec ? spec.tla : spec.steps).constants ?? {}).sort();
   if (differs(texts)) return "of another spec";
   if (differs((run) => [constants(run), "steps" in run.spec && run.spec.steps.model])) return "of another model";
+  if (differs(({ spec }) => "tla" in spec && spec.tla.data)) return "with other data files or variables";
   // Release 0.3.0 stored no choice, and took the translation in the file.
   const hasChoice = "tla" in stored.spec && stored.spec.tla.pluscal !== undefined;
   if (!hasChoice && pluscal?.some(({ checked }) => checked === "algorithm")) return "that needs `--pluscal file`";
@@ -164,7 +166,11 @@ class Watch {
     this.#wanted = wanted;
   }
 
-  async check(model: Outline, options: CheckOptions): Promise<CheckResult> {
+  async check(model: Outline, given: CheckOptions): Promise<CheckResult> {
+    // `#open` reports a store that cannot be read.
+    const read = async () => readRun(openStore(this.#location));
+    const stored = given.reduce ? await read().catch(() => undefined) : undefined;
+    const options = { ...given, hasOldResets: hasOldResets(stored) };
     const begin = async (expander: Expander, isReduced: boolean): Promise<RemoteSearch> => {
       this.#opened ??= await orStoreUnusable(
         () => this.#open(model),
@@ -172,7 +178,7 @@ class Watch {
       );
       const claims = graphClaims(model, selectClaims(model, options.claims)).map((at) => model.claims[at]?.name ?? "");
       if (claims.length > 0) this.#say(`${joinWords([...new Set(claims)])} cannot be shown to hold: ${WITHOUT_GRAPH}.`);
-      const fingerprint = fingerprintOf(expander, reduceModel(model, options).used?.locals);
+      const fingerprint = fingerprintOf(expander, reduceModel(model, options).model);
       const layout = expander.model.storage?.().layout;
       return this.#begin(this.#opened.store, this.#opened.run, { isReduced, fingerprint, layout });
     };
@@ -189,7 +195,7 @@ class Watch {
     const store = openStore(this.#location);
     if ((await readRun(store)) === undefined) {
       await requireConditionalWrites(store);
-      await createJson(store, RUN_FILE, this.#wanted);
+      await createJson(store, RUN_FILE, { ...this.#wanted, hasOldResets: false } satisfies Run);
     }
     const run = present(await readRun(store));
     const difference = differenceOf(run, this.#wanted, model);

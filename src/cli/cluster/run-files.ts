@@ -30,6 +30,8 @@ export interface Run extends SearchPlan {
   readonly claims?: readonly string[] | undefined;
   readonly symmetry: boolean;
   readonly reduce?: boolean | undefined;
+  /** Missing up to release 0.4.0. */
+  readonly hasOldResets?: false;
 }
 
 /** A run has a second search if its first one, up to symmetry, does not count. */
@@ -61,9 +63,15 @@ export function markName({ id }: Pick<Run, "id">, mark: "finished" | "stopped"):
   return `${id}/${mark}`;
 }
 
-/** @param locals those that `--reduce` resets. Another release may reset others, or none */
-export function fingerprintOf({ identity }: Expander, locals: readonly string[] = []): string {
-  return createHash("sha256").update(identity).update(locals.join()).digest("hex");
+/** @param searched the model with the resets of `--reduce`. Another release may have others, or none */
+export function fingerprintOf({ identity }: Expander, searched: Outline): string {
+  const resets = [...(searched.reduction?.locals ?? []), ...(searched.hasNewResets ? ["new resets"] : [])];
+  return createHash("sha256").update(identity).update(resets.join()).digest("hex");
+}
+
+/** True if release 0.4.0 began the run, which then keeps the resets of that release. */
+export function hasOldResets(run: Run | undefined): boolean {
+  return run?.reduce === true && run.hasOldResets !== false;
 }
 
 /** Compiles the texts of a run. It reads no file. Undefined if they have errors. */

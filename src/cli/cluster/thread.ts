@@ -7,7 +7,7 @@ import { type JobRequest, type JobResult, JobRunner, PartitionFull } from "../..
 import { StoreError } from "../../search/cluster/store.js";
 import { DiskError } from "../../search/storage/disk.js";
 import { openStore } from "./open-store.js";
-import { filesOfSearch, fingerprintOf, modelOf, type Run } from "./run-files.js";
+import { filesOfSearch, fingerprintOf, hasOldResets, modelOf, type Run } from "./run-files.js";
 
 /* A thread of a worker. It compiles the spec, and searches some partitions. The main thread keeps the leases. */
 
@@ -33,9 +33,9 @@ export async function serveJobs(): Promise<void> {
   const { port, store, run, search, isReduced, spill }: ThreadSetup = workerData.setup;
   const answer = (message: Answer): void => port.postMessage(message);
   const model = await modelOf(run);
-  const reduced = model && reduceModel(model, run);
+  const reduced = model && reduceModel(model, { ...run, hasOldResets: hasOldResets(run) });
   const expander = reduced && workerExpander(reduced.model, run.claims, isReduced);
-  answer({ fingerprint: expander && fingerprintOf(expander, reduced?.used?.locals) });
+  answer({ fingerprint: expander && fingerprintOf(expander, reduced.model) });
   if (expander === undefined) return;
   const files = filesOfSearch(openStore(store), run, search);
   const runner = new JobRunner(files, run, expander, () => (spill === false ? undefined : new SpillFiles(spill)));

@@ -24,6 +24,8 @@ export interface MachineOptions {
   readonly isNewestFirst?: boolean | undefined;
   /** The locals whose resets the spec already has. Another thread adds them to its own copy. */
   readonly resets?: readonly string[] | undefined;
+  /** See `Outline.hasNewResets`. */
+  readonly hasNewResets?: boolean | undefined;
   /** Seed of `RandomElement` and its relatives. Default 0. */
   readonly seed?: number | undefined;
   /** The value of `TLCGet("config").mode`. Default `bfs`. */

@@ -143,8 +143,7 @@ const resolved = new WeakMap<SpecInput, Spec>();
 
 /** Builds the host and its operations at their first use, when the heap is the one that the search works with. */
 export function evaluatorOf<P>(program: Program<P>, data: ProgramData, instance: HostedInstance): HostEvaluator {
-  const spec =
-    written.get(data)?.spec ?? cached(resolved, data.input, (input) => specWithResets(input, data.options.resets));
+  const spec = written.get(data)?.spec ?? cached(resolved, data.input, (input) => specWithResets(input, data.options));
   let host: Host | undefined;
   let operations: readonly Operation[] | undefined;
   const hostOf = (): Host => {

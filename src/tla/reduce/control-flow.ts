@@ -21,6 +21,7 @@ export interface LabelledAction {
 }
 
 export interface Jump extends Branch {
+  readonly destination: Expr;
   /** Undefined if the label is computed, as by `return`. */
   readonly target: string | undefined;
   /** True if no test follows the assignment to `pc`. */
@@ -69,6 +70,13 @@ export function controlFlowOf(spec: Spec): ControlFlow | undefined {
   const rest = conjuncts.filter((each) => nextIn(each) === undefined);
   const [initial, temporal] = [rest.filter((each) => !isTemporal(each)), rest.filter(isTemporal)];
   return { pc, actions: [...actions.values()], others, initial, temporal };
+}
+
+/** Returns the `e` of each initial conjunct `variable = e`. */
+export function initialValuesOf(variable: Declaration, { initial }: ControlFlow): readonly Expr[] {
+  return initial.flatMap((expr) =>
+    expr.kind === "binary" && expr.operator === "equal" && isUseOf(expr.left, variable) ? [expr.right] : [],
+  );
 }
 
 /** Returns the `A` of `[][A]_v`. */
@@ -123,7 +131,7 @@ function jumpOf(branch: Branch, pc: Declaration, key: Expr | undefined): Jump | 
   const isLast =
     conjuncts.slice(at).every(({ kind }) => kind !== "test") &&
     ![...reachedFrom(tests)].some((expr) => primedVariableOf(expr) === pc);
-  return { ...branch, target: label.kind === "string" ? label.value : undefined, isLast };
+  return { ...branch, destination: label, target: label.kind === "string" ? label.value : undefined, isLast };
 }
 
 /** Returns the `e` of `[variable EXCEPT ![key] = e]`, if it has no `@`. */

@@ -8,13 +8,16 @@
 import { present } from "../../base/present.js";
 import type { Declaration, Expr, Spec } from "../core.js";
 import { bodyOf, childrenOf, reachedFrom } from "../evaluate/index.js";
-import type { ControlFlow, Jump, LabelledAction } from "./control-flow.js";
-import { isSameTree, isUseOf, tupledVariables, variablesIn } from "./patterns.js";
+import { type ControlFlow, initialValuesOf, type Jump, type LabelledAction } from "./control-flow.js";
+import { isSameTree, tupledVariables, variablesIn } from "./patterns.js";
+import { returnLabelsOf } from "./return-labels.js";
 import { Uses } from "./uses.js";
 
 export interface Edge extends Jump {
   readonly action: LabelledAction;
   readonly uses: Uses;
+  /** The labels that it may jump to. */
+  readonly targets: readonly string[];
 }
 
 export interface DeadLocal {
@@ -30,18 +33,33 @@ export interface DeadLocal {
 /** An action with more branches gets no resets, because they would multiply its code. */
 const MAX_BRANCHES = 64;
 
-export function edgesOf({ actions }: ControlFlow, { variables }: Spec): readonly Edge[] {
-  return actions.flatMap((action) =>
-    action.jumps.map((jump) => ({ ...jump, action, uses: new Uses(jump, action, variables) })),
+/**
+ * Considers only the labelled actions. See `observedVariables` for the rest of the specification.
+ *
+ * @param hasOldResets see `Language.reduce`
+ */
+export function findDeadLocals(
+  flow: ControlFlow,
+  spec: Spec,
+  hasOldResets: boolean,
+): { readonly edges: readonly Edge[]; readonly locals: readonly DeadLocal[] } {
+  const returns = (hasOldResets ? undefined : returnLabelsOf(flow, spec)) ?? flow.actions.map(({ label }) => label);
+  const edges = flow.actions.flatMap((action) =>
+    action.jumps.map((jump): Edge => {
+      const targets = jump.target === undefined ? [...returns] : [jump.target];
+      return { ...jump, action, uses: new Uses(jump, action, spec.variables), targets };
+    }),
   );
+  const candidates = spec.variables.filter((variable) => variable !== flow.pc);
+  return { edges, locals: candidates.flatMap((variable) => deadLocalOf(variable, flow, edges, hasOldResets) ?? []) };
 }
 
-/** Considers only the labelled actions. See `observedVariables` for the rest of the specification. */
-export function findDeadLocals(flow: ControlFlow, edges: readonly Edge[], spec: Spec): readonly DeadLocal[] {
-  return spec.variables.flatMap((variable) => (variable === flow.pc ? [] : (deadLocalOf(variable, flow, edges) ?? [])));
-}
-
-function deadLocalOf(variable: Declaration, flow: ControlFlow, edges: readonly Edge[]): DeadLocal | undefined {
+function deadLocalOf(
+  variable: Declaration,
+  flow: ControlFlow,
+  edges: readonly Edge[],
+  hasOldResets: boolean,
+): DeadLocal | undefined {
   const users = edges.filter(({ uses }) => isRead(variable, uses) || uses.assigned.has(variable));
   const owner = users[0]?.action;
   if (owner === undefined || edges.some(({ uses }) => uses.shared.has(variable))) return undefined;
@@ -49,11 +67,19 @@ function deadLocalOf(variable: Declaration, flow: ControlFlow, edges: readonly E
   const writers = users.filter(({ uses }) => uses.assigned.has(variable));
   if (initial === undefined || writers.length === 0) return undefined;
   if (!users.every(({ action }) => isSameProcess(action, owner))) return undefined;
+  const mayReset = ({ action }: Edge): boolean => isSameProcess(action, owner) && mayRewrite(action);
   const live = liveLabels(variable, edges);
-  const resets = edges.filter(({ action, target, uses }) => {
-    const isLeftBehind = live.has(action.label) || uses.assigned.has(variable);
-    return isLeftBehind && !isLiveAt(target, live) && isSameProcess(action, owner) && mayRewrite(action);
-  });
+  const isLeftBehind = ({ action, uses }: Edge): boolean => live.has(action.label) || uses.assigned.has(variable);
+  const isReset = (edge: Edge): boolean => mayReset(edge) && !edge.targets.some((label) => live.has(label));
+  // If only some edges to a label had a reset, one state would become two. So such a label counts as live.
+  const own = labelsOfProcess(owner, edges);
+  for (let known = -1; !hasOldResets && known < live.size; ) {
+    known = live.size;
+    const carrying = edges.filter((edge) => own.has(edge.action.label) && isLeftBehind(edge) && !isReset(edge));
+    for (const label of carrying.flatMap(({ targets }) => targets)) if (own.has(label)) live.add(label);
+    addKeepingLabels(live, variable, edges);
+  }
+  const resets = edges.filter((edge) => isLeftBehind(edge) && isReset(edge));
   const mayStutter = writers.some(({ action: { label }, target = label }) => target === label && !live.has(label));
   return resets.length === 0 ? undefined : { variable, initial, resets, mayStutter };
 }
@@ -73,25 +99,37 @@ function mayRewrite({ jumps }: LabelledAction): boolean {
 }
 
 function initialValueOf(variable: Declaration, { members }: LabelledAction, flow: ControlFlow): Expr | undefined {
-  const [value] = flow.initial.flatMap((expr) =>
-    expr.kind === "binary" && expr.operator === "equal" && isUseOf(expr.left, variable) ? [expr.right] : [],
-  );
+  const [value] = initialValuesOf(variable, flow);
   if (value === undefined || variablesIn([value]).length > 0) return undefined;
   const sets = value.kind === "function" ? value.binders.map(({ set }) => set) : [];
   return members === undefined || isSameTree(sets, [members]) ? value : undefined;
 }
 
-function liveLabels(variable: Declaration, edges: readonly Edge[]): ReadonlySet<string> {
+function liveLabels(variable: Declaration, edges: readonly Edge[]): Set<string> {
   const live = new Set(edges.filter(({ uses }) => isRead(variable, uses)).map(({ action }) => action.label));
-  const keeping = edges.filter(({ uses }) => !uses.assigned.has(variable));
-  for (const label of live)
-    for (const { action, target = label } of keeping) if (target === label) live.add(action.label);
+  addKeepingLabels(live, variable, edges);
   return live;
 }
 
-/** A computed label can be any. */
-function isLiveAt(target: string | undefined, live: ReadonlySet<string>): boolean {
-  return target === undefined ? live.size > 0 : live.has(target);
+/** Adds the labels from which a path leads to one of them, and does not assign the variable. */
+function addKeepingLabels(labels: Set<string>, variable: Declaration, edges: readonly Edge[]): void {
+  const keeping = edges.filter(({ uses }) => !uses.assigned.has(variable));
+  for (const label of labels)
+    for (const { action, targets } of keeping) if (targets.includes(label)) labels.add(action.label);
+}
+
+/** Returns the labels of a process and of the procedures that it may call, with those at which they end. */
+function labelsOfProcess(owner: LabelledAction, edges: readonly Edge[]): ReadonlySet<string> {
+  const entered = new Set([owner]);
+  const labels = new Set<string>();
+  for (const member of entered)
+    for (const { action, target } of edges) {
+      if (!isSameProcess(action, member)) continue;
+      labels.add(action.label).add(target ?? action.label);
+      const next = edges.find((edge) => edge.action.label === target)?.action;
+      if (next !== undefined && ![...entered].some((each) => isSameProcess(each, next))) entered.add(next);
+    }
+  return labels;
 }
 
 /** Returns the variables that the specification uses outside its labelled actions, other than to initialise them. */

@@ -5,19 +5,35 @@ import { Machine } from "../engine/machine.js";
 import type { TlaModel } from "../engine/model.js";
 import { Heap } from "../values/index.js";
 import { controlFlowOf } from "./control-flow.js";
-import { type DeadLocal, edgesOf, findDeadLocals, observedVariables } from "./dead-locals.js";
+import { type DeadLocal, findDeadLocals, observedVariables } from "./dead-locals.js";
 import { variablesIn } from "./patterns.js";
 import { specWithResets } from "./reset-locals.js";
 
 /** See `Language.reduce`. */
-export function resetDeadLocals(model: TlaModel, selected: readonly number[]): TlaModel | undefined {
+export function resetDeadLocals(
+  model: TlaModel,
+  selected: readonly number[],
+  hasOldResets = false,
+): TlaModel | undefined {
   if (isSwitchedOff("dead-locals") || mayObserveSearch(model.machine)) return undefined;
-  const resets = resettableLocals(model.machine, selected).map(({ variable }) => variable.name);
+  const old = resettableLocals(model.machine, selected, true);
+  const locals = hasOldResets ? old : resettableLocals(model.machine, selected, false);
+  const resets = locals.map(({ variable }) => variable.name);
   if (resets.length === 0) return undefined;
-  const spec = specWithResets(model.spec.input, resets);
-  const machine = new Machine(spec, Heap.create(spec.order), { ...model.machine.options, resets });
+  const mark = placesOf(locals) !== placesOf(old) && { hasNewResets: true };
+  const options = { ...model.machine.options, resets, ...mark };
+  const spec = specWithResets(model.spec.input, options);
+  const machine = new Machine(spec, Heap.create(spec.order), options);
   machine.effects.onPrint = model.machine.effects.onPrint;
-  return { ...model, spec, machine, reduction: { original: model, locals: resets } };
+  return { ...model, spec, machine, ...mark, reduction: { original: model, locals: resets } };
+}
+
+function placesOf(locals: readonly DeadLocal[]): string {
+  const places = locals.map(({ variable, resets }) => [
+    variable.name,
+    resets.map(({ action, end }) => [action.label, action.jumps.findIndex((jump) => jump.end === end)]),
+  ]);
+  return JSON.stringify(places);
 }
 
 /** True if a result may depend on which states are visited, or how many. */
@@ -26,7 +42,11 @@ function mayObserveSearch(machine: Machine): boolean {
   return postconditions.length + possible.length > 0 || (view ?? input.data ?? unrepeatableCall(machine)) !== undefined;
 }
 
-function resettableLocals({ spec, claims }: Machine, selected: readonly number[]): readonly DeadLocal[] {
+function resettableLocals(
+  { spec, claims }: Machine,
+  selected: readonly number[],
+  hasOldResets: boolean,
+): readonly DeadLocal[] {
   const flow = controlFlowOf(spec);
   if (flow === undefined) return [];
   const checked = selected.map((claim) => present(claims[claim]));
@@ -36,7 +56,7 @@ function resettableLocals({ spec, claims }: Machine, selected: readonly number[]
   );
   const predicates = [...named, ...spec.constraints, ...spec.actionConstraints].map(({ expr }) => expr);
   const observed = new Set([...variablesIn(predicates), ...observedVariables(flow, hasLiveness)]);
-  return findDeadLocals(flow, edgesOf(flow, spec), spec).filter(
+  return findDeadLocals(flow, spec, hasOldResets).locals.filter(
     ({ variable, mayStutter }) => !observed.has(variable) && !(hasLiveness && mayStutter),
   );
 }

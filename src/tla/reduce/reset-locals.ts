@@ -4,21 +4,23 @@
  * `A`. The branches, their order and their errors stay the same. The prime keeps the level of `A`, which decides
  * whether its disjunctions are branches.
  */
+
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Declaration, Expr, Name, Parameter, Spec, SpecInput } from "../core.js";
+import type { MachineOptions } from "../engine/machine.js";
 import { specOf } from "../modules/index.js";
 import { type BranchTree, type Conjunct, type Fork, variablesSetBy } from "./branch-tree.js";
 import { controlFlowOf, type LabelledAction, newEntryOf } from "./control-flow.js";
-import { type DeadLocal, type Edge, edgesOf, findDeadLocals } from "./dead-locals.js";
+import { type DeadLocal, type Edge, findDeadLocals } from "./dead-locals.js";
 
 /** Resolves a spec, and resets the named locals. The tree is new, so it is changed in place. */
-export function specWithResets(input: SpecInput, names: readonly string[] = []): Spec {
+export function specWithResets(input: SpecInput, { resets: names = [], hasNewResets }: MachineOptions): Spec {
   const spec = specOf(input);
   if (names.length === 0) return spec;
   const flow = present(controlFlowOf(spec));
-  const edges = edgesOf(flow, spec);
-  const locals = findDeadLocals(flow, edges, spec).filter(({ variable }) => names.includes(variable.name));
+  const { edges, locals: dead } = findDeadLocals(flow, spec, !hasNewResets);
+  const locals = dead.filter(({ variable }) => names.includes(variable.name));
   for (const action of flow.actions) {
     const isOwn = (edge: Edge): boolean => edge.action === action;
     const reset = locals.filter(({ resets }) => resets.some(isOwn));

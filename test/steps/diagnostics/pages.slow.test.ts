@@ -25,7 +25,6 @@ const withoutExample = [
   "E0724",
   "E0734",
   "E0735",
-  "E1444",
   "E0743",
   "E0761",
   "E0762",
@@ -35,6 +34,7 @@ const withoutExample = [
   "E0784",
   "E0908",
   "E1330",
+  "E1444",
 ];
 
 interface Page {

@@ -39,6 +39,7 @@ async function compare(model: Outline, engine: CheckOptions["engine"]) {
   const full = await check(model, { continue: true, engine });
   const reduced = await check(model, { continue: true, engine, reduce: true });
   expect(verdictsOf(reduced), model.source.text).toEqual(verdictsOf(full));
+  expect(reduced.counts.states, model.source.text).toBeLessThanOrEqual(full.counts.states);
   return { full, reduced };
 }
 
@@ -93,6 +94,33 @@ test("only fairness compares a dead value with one of another kind", async () =>
   const model = modelOf(body, "", "PROPERTY Termination");
   expect((await check(model)).faults[0]?.fault.message).toContain("cannot compare");
   expect((await check(model, { reduce: true })).status).toBe("holds");
+});
+
+test("a local is dead in a procedure if it is dead after every call", async () => {
+  const loop = (reset: string) =>
+    `a: while (TRUE) { t := x; b: x := (t + 1) % 3; ${reset} c: either { call F() } or { skip } }`;
+  const { reduced } = await compare(modelOf(loop("")), "generated");
+  expect(reduced.counts).toEqual((await check(modelOf(loop("t := 0;")))).counts);
+});
+
+test.each([
+  ["a return", "a: t := 1; call F(); b: x := t; c: either { call F() } or { skip }; d: skip; e: skip"],
+  [
+    "a step with many branches",
+    `a: t := 1; b: either { goto d } or { skip }; c: await t = 1; either { skip } ${"or { skip } ".repeat(64)}; d: skip`,
+  ],
+])("%s, which cannot reset, splits no state", async (_, body) => {
+  expect((await compare(modelOf(body), "reference")).reduced.status).toBe("holds");
+});
+
+test.each([
+  '[stack EXCEPT ![1] = <<[pc |-> "c"]>>]',
+  '[stack EXCEPT ![1] = <<[pc |-> "" \\o "c"]>>]',
+  '[stack EXCEPT ![1][1].pc = "c"]',
+])("a return follows the frame of %s", async (value) => {
+  const action = withAction(`pc[1] = "f" /\\ stack' = ${value} /\\ UNCHANGED <<pc, x, t>>`);
+  const model = modelOf("a: t := 1; call F(); b: t := 0; c: assert t = 0", action, "", "Own");
+  expect((await compare(model, "reference")).reduced.status).toBe("fails");
 });
 
 const withAction = (action: string): string => `Own == Init /\\ [][Next \\/ (${action})]_vars`;
