@@ -17,6 +17,8 @@ export interface PlusCalUsed {
   readonly translation: TranslationState;
   /** What the claims, counts and traces of a result are about. */
   readonly checked: "algorithm" | "file";
+  /** The error that the algorithm has without the edits of its translation. */
+  readonly error?: string | undefined;
   /** Present if both had to hold. */
   readonly verdicts?: { readonly algorithm: Verdict; readonly file: Verdict } | undefined;
 }
@@ -28,8 +30,8 @@ export interface Renewed<Compilation> {
   /** It has no errors. */
   readonly compilation: Compilation;
   readonly files: readonly string[];
-  /** Whether an algorithm has changed since its translation. Undefined if the files do not show that. */
-  readonly hasChanged: boolean | undefined;
+  /** The kinds of faults which mean that the model needs the edits of its translations. */
+  readonly excusedFaults: readonly string[];
 }
 
 /** A `CheckNote` on a use of a definition, behind an assignment to a variable that it reads. */

@@ -1,5 +1,5 @@
 /* Checks a PlusCal algorithm and the translation in its file, if they differ and nothing says which is meant. */
-import type { Renewed } from "../base/pluscal.js";
+import type { PlusCalUsed, Renewed } from "../base/pluscal.js";
 import type { CheckResult, Status } from "../engine/result.js";
 
 /** A result, and the compilation that its spans and traces belong to. */
@@ -34,7 +34,8 @@ export async function checkBothVersions<C extends { readonly renewed?: Renewed<C
   }
   const rest = seconds && Math.max(0, seconds - (performance.now() - start) / 1000);
   const found = await check(renewed.compilation, rest);
-  if (needsEdits(found, renewed)) return { compilation, result: ofFile };
+  if (needsEdits(found, renewed))
+    return { compilation, result: amended(ofFile, renewed, { error: found.faults[0]?.fault.message }) };
   const ofAlgorithm = seconds && found.cut?.kind === "time" ? { ...found, cut: { ...found.cut, seconds } } : found;
   const isWorse = WORST_LAST.indexOf(ofAlgorithm.status) > WORST_LAST.indexOf(ofFile.status);
   return {
@@ -44,21 +45,23 @@ export async function checkBothVersions<C extends { readonly renewed?: Renewed<C
 }
 
 /** True if the algorithm breaks no claim, but cannot be evaluated without the edits of its translation. */
-function needsEdits({ claims, faults }: CheckResult, { hasChanged }: Renewed<unknown>): boolean {
-  const kinds = hasChanged === false ? ["unassigned", "limit", "type"] : ["unassigned"];
-  const isUnusable = faults.length > 0 && faults.every(({ fault }) => kinds.includes(fault.kind));
-  return !hasChanged && isUnusable && claims.every(({ status }) => status !== "fails");
+function needsEdits({ claims, faults }: CheckResult, { excusedFaults }: Renewed<unknown>): boolean {
+  const isUnusable = faults.length > 0 && faults.every(({ fault }) => excusedFaults.includes(fault.kind));
+  return isUnusable && claims.every(({ status }) => status !== "fails");
 }
 
 export function withVerdicts(
   result: CheckResult,
-  { files }: Renewed<unknown>,
+  renewed: Renewed<unknown>,
   file: Status,
   algorithm: Status,
 ): CheckResult {
-  const verdicts = { file, algorithm };
+  return amended(result, renewed, { verdicts: { file, algorithm } });
+}
+
+function amended(result: CheckResult, { files }: Renewed<unknown>, more: Partial<PlusCalUsed>): CheckResult {
   return {
     ...result,
-    pluscal: result.pluscal?.map((each) => (files.includes(each.file) ? { ...each, verdicts } : each)),
+    pluscal: result.pluscal?.map((each) => (files.includes(each.file) ? { ...each, ...more } : each)),
   };
 }

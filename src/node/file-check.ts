@@ -5,7 +5,7 @@ import type { Outline } from "../engine/outline.js";
 import type { CheckOptions, CheckResult } from "../index.js";
 import { describeGrowth, suggestReduction } from "../report/formats/format-result.js";
 import { compileAnyFile, type FileCompilation, refuseUnknownClaims } from "./compile-file.js";
-import { checkpointMissing } from "./errors.js";
+import { CallError, checkpointMissing } from "./errors.js";
 import { collectGarbage } from "./heap-watch.js";
 import { checkResources, type checkWithin, explainDefaultLimit, type Resources } from "./resource-limits.js";
 import type { CheckFlags } from "./result-options.js";
@@ -103,14 +103,22 @@ export class FileCheck {
     return checkBothVersions(compiled, { seconds: run.seconds, check, mayContinue });
   }
 
-  #searchOne(model: Outline, run: CheckOptions, check = this.#host.check): Promise<CheckResult> {
+  async #searchOne(model: Outline, run: CheckOptions, check = this.#host.check): Promise<CheckResult> {
     const { settings } = this;
     const { engine, claims, symmetry, reduce, why, maxStates, maxDepth } = settings;
     refuseUnknownClaims(model, claims ?? []);
     const onRestart = (reason: string): void =>
       this.#host.onNotice(`The search starts again from the initial states: ${reason}.`);
     const what = { engine, claims, continue: settings.continue, symmetry, reduce, why, maxStates, maxDepth };
-    return check(model, { ...what, ...run, onRestart }, settings);
+    try {
+      return await check(model, { ...what, ...run, onRestart }, settings);
+    } catch (error) {
+      // The files are those of the checkpoint, but the translation in memory is not.
+      const isForeign = error instanceof CallError && error.diagnostic.code === "E0761";
+      if (!isForeign || !model.pluscal?.some(({ checked }) => checked === "algorithm")) throw error;
+      onRestart("an earlier release searched a wrong or outdated translation of PlusCal");
+      return check(model, { ...what, ...run, from: undefined, onRestart }, settings);
+    }
   }
 
   /** Returns the lines that follow the report of a search that was long or ended at a limit. */

@@ -107,10 +107,11 @@ function formatBothVerdicts(used: readonly PlusCalUsed[]): string[] {
   return [`${head} and its translation differ, and both ${both}.${shown}`];
 }
 
-function formatUncheckedAlgorithm({ file, translation }: PlusCalUsed): string {
+function formatUncheckedAlgorithm({ file, translation, error }: PlusCalUsed): string {
   if (translation === "missing") return `The algorithm in ${sanitize(file)} was not checked.`;
   const differs = translation === "not compared" ? "may differ" : "differs";
-  return `Checked the translation in ${sanitize(file)}, which ${differs} from the algorithm.`;
+  const reason = error === undefined ? "" : ` The algorithm cannot be checked: ${sanitize(error)}.`;
+  return `Checked the translation in ${sanitize(file)}, which ${differs} from the algorithm.${reason}`;
 }
 
 function formatStatus(result: CheckResult, style: Style, isExpected: boolean): string {

@@ -1,7 +1,6 @@
 import type { Diagnostic } from "../base/diagnostic.js";
-import type { PlusCalChoice, PlusCalUsed } from "../base/pluscal.js";
+import type { OldValueNote, PlusCalChoice, PlusCalUsed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
-import type { CheckNote } from "../engine/note.js";
 
 /*
  * A root module with its configuration, after names are resolved. Each use of a name points to its declaration, so the
@@ -188,7 +187,7 @@ export interface Spec {
   readonly input: SpecInput;
   readonly pluscal: readonly PlusCalUsed[];
   /** Those about its PlusCal algorithms. */
-  readonly notes: readonly CheckNote[];
+  readonly notes: readonly OldValueNote[];
   /** The file table: the root module first, then the configuration and all other modules, also the built-in ones. */
   readonly source: Source;
   /** Identifiers and strings in the order in which TLC first meets them. Strings and model values sort by it. */

@@ -4,10 +4,12 @@
  */
 import { type Diagnostic, warning } from "../base/diagnostic.js";
 import type { Renewed } from "../base/pluscal.js";
+import { present } from "../base/present.js";
+import { isInside } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
 import type { TlaCompilation } from "./compile.js";
 import { codes } from "./modules/problems.js";
-import type { Doubt } from "./pluscal/doubt.js";
+import type { Doubt, Evidence } from "./pluscal/doubt.js";
 
 const CHANGED = "the algorithm has changed since it was translated; `--pluscal file` checks the old translation";
 const DIFFERS = "a translation of PlusCal differs from its algorithm; `--pluscal algorithm` uses a new one";
@@ -27,8 +29,8 @@ export function withRenewed(
   if (asWritten.model === undefined) return { ...asWritten, diagnostics: withNote(asWritten.diagnostics, DIFFERS) };
   const differing = [...doubts].filter(([, doubt]) => doubt.errors.length === 0);
   const renewedOf = (compilation: TlaCompilation, files: readonly string[]): Renewed<TlaCompilation> => {
-    const changes = files.map((file) => doubts.get(file)?.hasChanged);
-    return { compilation, files, hasChanged: changes.includes(true) || (changes.includes(undefined) && undefined) };
+    const [first = [], ...others] = files.map((file) => doubts.get(file)?.evidence?.excusedFaults ?? []);
+    return { compilation, files, excusedFaults: first.filter((kind) => others.every((each) => each.includes(kind))) };
   };
   if (differing.length > 1) {
     const files = differing.map(([file]) => file);
@@ -41,23 +43,27 @@ export function withRenewed(
     const compilation = compile(files);
     const { model, diagnostics } = compilation;
     if (model !== undefined) result = { ...result, renewed: renewedOf(compilation, files) };
-    else if (!isStored && (doubt.hasChanged ?? !diagnostics.every(isAboutNames)))
+    else if (!isStored && hasChanged(file, present(doubt.evidence), compilation))
       return { ...compilation, diagnostics: withNote(diagnostics, CHANGED) };
     else result = { ...result, diagnostics: [...result.diagnostics, located(uncheckedAlgorithm(doubt, diagnostics))] };
   }
   return result;
 }
 
-/** True for an error that a definition or declaration in an edited translation can prevent. */
-function isAboutNames({ code }: Diagnostic): boolean {
-  const { unknown, twice, arity, instance, constant, config } = codes;
-  return [unknown, twice, arity, instance, constant, config].some((each) => each === code);
+/** True unless edits of the old translation explain the errors of a compilation with a new one. */
+function hasChanged(file: string, evidence: Evidence, { diagnostics, source: root }: TlaCompilation): boolean {
+  const aboutNames: readonly string[] = [codes.unknown, codes.arity, codes.instance, codes.constant, codes.config];
+  const isExplained = ({ code, span, source = root }: Diagnostic): boolean => {
+    if (span === undefined || !aboutNames.includes(code)) return code === codes.twice;
+    return evidence.mayHaveAdded(source.slice(span), source.name === file && isInside(span, evidence.span));
+  };
+  return evidence.hasChanged ?? !diagnostics.every(isExplained);
 }
 
 function uncheckedAlgorithm({ keyword }: Doubt, [first]: readonly Diagnostic[]): Diagnostic {
   return warning("W0201", keyword, "this algorithm is not checked: the model needs the translation in the file", {
     notes: [{ message: `with a new translation: ${first?.message}` }],
-    hint: "move the edits out of the translation, or choose it with `--pluscal file`",
+    hint: "`--pluscal algorithm` shows the errors, and `--pluscal file` chooses the translation",
   });
 }
 

@@ -6,7 +6,9 @@ import type { Evaluator, Term } from "../evaluate/index.js";
 import { elementsOf, explicit, force, show, type Value } from "../values/index.js";
 import { attempt } from "./explain/parts.js";
 import type { Machine } from "./machine.js";
-import { isConstant, MAX_DEPTH, partOf, Refusal, unfolded } from "./terms.js";
+import { constantCases, isConstant, MAX_DEPTH, partOf, Refusal, unfolded } from "./terms.js";
+
+const MAX_CASES = 1000;
 
 /**
  * @param translations the places of the translations that match their algorithms
@@ -16,7 +18,10 @@ export function refuseSharedIdentifiers({ evaluator, behaviour }: Machine, trans
   const visit = (given: Term, depth: number): void => {
     const term = unfolded(evaluator, given);
     const { expr } = term;
-    if (expr.kind !== "and" || depth > MAX_DEPTH) return;
+    if (depth > MAX_DEPTH) return;
+    const [first] = (expr.kind === "exists" && constantCases(evaluator, term, MAX_CASES)) || [];
+    if (first !== undefined) visit(first.term, depth + 1);
+    if (expr.kind !== "and" && expr.kind !== "or") return;
     const last = expr.items.at(-1);
     if (last && translations.some((place) => isInside(expr.span, place))) compareArms(evaluator, partOf(term, last));
     else for (const item of expr.items) visit(partOf(term, item), depth + 1);

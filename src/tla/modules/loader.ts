@@ -5,7 +5,7 @@ import type { Span } from "../../base/source.js";
 import { MAX_FILES } from "../../base/sources/import-graph.js";
 import type { Definition, Expr, Instance, SpecInput } from "../core.js";
 import { isStandardModule, libraryModule } from "../library/index.js";
-import { type Chosen, chooseTranslation } from "../pluscal/algorithm.js";
+import { type Chosen, chooseTranslation, misspeltKeyword } from "../pluscal/algorithm.js";
 import type * as ast from "../syntax/ast.js";
 import { parseModules } from "../syntax/parse.js";
 import { type Context, contextOf } from "./context.js";
@@ -187,6 +187,7 @@ export class Loader {
     const { renewed, byHand, pluscal = "auto" } = this.finder;
     const choice = renewed?.includes(name) ? "algorithm" : byHand?.includes(name) ? "file" : pluscal;
     const chosen = chooseTranslation({ text, start, copyStart: this.files.nextStart }, choice);
+    if (chosen === undefined && choice === "auto") this.problems.addAll(misspeltKeyword(text, start));
     if (chosen === undefined) return undefined;
     this.algorithms.set(name, chosen);
     const checked = chosen.copy === undefined ? "file" : "algorithm";
@@ -250,7 +251,11 @@ export class Loader {
       parsed.syntax.extends
         .flatMap((base) => this.library(base.text)?.definitions ?? [])
         .find((each) => each.name === text);
-    resolveUnits({ ...contextOf(this, module, this.problems), fallback: parsed.isBuiltIn ? fallback : undefined });
+    // A module need not extend TLC if `print` and `assert` are edited out of its translation.
+    const ofTlc: Context["fallback"] = ({ text }) =>
+      /^(PrintT|Assert)$/.test(text) ? this.library("TLC")?.definitions.find((each) => each.name === text) : undefined;
+    const chosen = parsed.isBuiltIn ? fallback : this.finder.renewed && ofTlc;
+    resolveUnits({ ...contextOf(this, module, this.problems), fallback: chosen });
     this.#open.pop();
     return module;
   }

@@ -3,8 +3,15 @@ import { type Diagnostic, error, isError, warning } from "../../base/diagnostic.
 import type { OldValueNote, PlusCalChoice, TranslationState } from "../../base/pluscal.js";
 import type { Origin, Span } from "../../base/source.js";
 import { areSame, moveOrigins, type Parts, partsOf } from "./comparison.js";
-import { type Doubt, hasNewName, isBroken } from "./doubt.js";
-import { findMarkers, findSecondAlgorithm, isEdited, type Markers, storedChecksum } from "./markers.js";
+import { type Doubt, Evidence, isBroken } from "./doubt.js";
+import {
+  findMarkers,
+  findMisspeltKeyword,
+  findSecondAlgorithm,
+  isEdited,
+  type Markers,
+  storedChecksum,
+} from "./markers.js";
 import type { PlusCalOptions } from "./options.js";
 import { type Translated, type Translation, translate } from "./translate.js";
 
@@ -68,7 +75,9 @@ function chooseIn(file: File, choice: PlusCalChoice): Chosen {
     const reason = missingEnd(moved(file.begin ?? file.keyword, start));
     const compared: Compared = { ...MISSING, state: "not compared", diagnostics: [reason] };
     const diagnostics = choice === "algorithm" ? [reason] : warningsOf(file, compared, choice);
-    return { state: compared.state, origins: [], diagnostics, untranslated: [reason] };
+    const isOutdated = choice === "auto" && compare(file, { start: 0, end: 0 }).state === "outdated";
+    const doubt = isOutdated ? { keyword: moved(file.keyword, start), errors: [reason] } : undefined;
+    return { state: compared.state, origins: [], diagnostics, untranslated: [reason], doubt };
   }
   const written = text.slice(body.start, body.end);
   const compared = written.trim() === "" ? MISSING : compare(file, body);
@@ -109,14 +118,9 @@ function doubtOf(file: File, body: Span, { translation, diagnostics, isUnchanged
   const { text, start } = file;
   const keyword = moved(file.keyword, start);
   const errors = diagnostics.filter(isError);
-  if (translation === undefined) {
-    const hasChecksum = storedChecksum(text, file, "pcal") !== undefined;
-    return isBroken(text, hasChecksum, errors) ? { keyword, hasChanged: true, errors } : undefined;
-  }
-  if (isUnchanged) return { keyword, hasChanged: false, errors };
-  const algorithm = text.slice(file.keyword.start, translation.span.end - start);
-  const isNew = isEdited(text, file) === false || hasNewName(algorithm, translation, text.slice(body.start, body.end));
-  return { keyword, hasChanged: isNew || undefined, errors };
+  if (translation === undefined) return isBroken(file, errors) ? { keyword, errors } : undefined;
+  const evidence = new Evidence(file, text.slice(body.start, body.end), translation, isUnchanged === true);
+  return { keyword, errors, evidence };
 }
 
 function compare(file: File, body: Span): Compared {
@@ -132,14 +136,16 @@ function compare(file: File, body: Span): Compared {
   if (matches(made)) return { ...common, state: "current" };
 
   const flagged = FLAGS.map((flags) => translate(text, start, { ...flags, label: true }).translation);
-  const flags = FLAGS[flagged.findIndex((each) => each !== undefined && matches(partsIn(each)))];
+  const isCorrected = translation.corrections.length > 0;
+  const fits = (parts: Parts): boolean =>
+    isCorrected ? [...parts.keys()].some((part) => written.has(part) && !made.has(part)) : matches(parts);
+  const flags = FLAGS[flagged.findIndex((each) => each !== undefined && fits(partsIn(each)))];
   const stored = storedChecksum(text, file, "pcal");
   const isSame = [translation, ...flagged].some((each) => each !== undefined && each.checksums.pcal === stored);
   const isFair = text.startsWith("--fair", keyword.start);
-  if (flags !== undefined && (isSame || stored === undefined))
+  if (flags !== undefined && (isSame || isCorrected || stored === undefined))
     return { ...common, state: "different", flag: flags.fairness ?? "noDoneDisjunct" };
   // All fair algorithms have one checksum, and a correction can change that of any other.
-  const isCorrected = translation.corrections.length > 0;
   const isOutdated = isCorrected || (isFair && isSame) ? isEdited(text, file) === false : !isSame;
   const state = stored !== undefined && isOutdated ? "outdated" : "different";
   return { ...common, state, isUnchanged: isSame && !isFair };
@@ -180,7 +186,7 @@ function warningsOf(
   const [correction] = translation?.corrections ?? [];
   const notes = [
     ...(reason?.span ? [{ message: reason.message, span: reason.span }] : []),
-    ...(correction && !flag ? [{ ...correction, message: `\`pcal.trans\` ${correction.message}` }] : []),
+    ...(correction ? [{ ...correction, message: `\`pcal.trans\` ${correction.message}` }] : []),
   ];
   const warn = (span: Span, message: string, advice = "`everystep pcal` renews the file") => [
     warning("W0201", moved(span, start), message, { hint: `${checked}; ${advice}`, notes }),
@@ -190,10 +196,18 @@ function warningsOf(
     return warn(keyword, "this PlusCal algorithm has changed since it was translated");
   if (flag !== undefined) {
     const advice = `add \`\\* PlusCal options (${flag})\` to keep that, or renew it with \`everystep pcal\``;
-    return warn(begin, `this translation matches its algorithm only with the flag \`-${flag}\``, advice);
+    const what = correction === undefined ? "matches its algorithm only" : "differs from its algorithm, and seems made";
+    return warn(begin, `this translation ${what} with the flag \`-${flag}\``, advice);
   }
   if (!isEdited(text, file)) return warn(begin, "this translation of PlusCal differs from its algorithm");
   return warn(begin, "this translation of PlusCal has been edited", "`everystep pcal` would discard the edits");
+}
+
+/** For a file with a translation, whose algorithm has lost its keyword. */
+export function misspeltKeyword(text: string, start: number): Diagnostic[] {
+  const span = findMisspeltKeyword(text);
+  const hint = "Everystep checks the translation in the file; write `--algorithm` or `--fair algorithm`";
+  return span ? [warning("W0201", moved(span, start), "this is not read as a PlusCal algorithm", { hint })] : [];
 }
 
 /** For an algorithm without a translation, in a module that defines the same names by hand. */

@@ -51,9 +51,9 @@ export function assignedBoundName({ name, span }: Named, binder: Span): Diagnost
   return error("E1404", span, `\`${name}\` cannot be assigned, because a \`with\` binds it`, { hint, notes });
 }
 
-export function ignoredProcess(span: Span): Diagnostic {
-  const hint = "move the end of the algorithm behind it, or put the process into a comment";
-  return warning("W0222", span, "this process is ignored, because the algorithm has ended", { hint });
+export function ignoredCode(span: Span): Diagnostic {
+  const hint = "move the end of the algorithm behind it, or put it into a comment";
+  return warning("W0222", span, "this code is ignored, because the algorithm has ended", { hint });
 }
 
 /** Without `other`, the translation declares the name. */

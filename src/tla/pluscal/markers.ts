@@ -45,6 +45,12 @@ export function findSecondAlgorithm(text: string, { keyword }: Markers): Span | 
   return find(LATER_KEYWORD, text.slice(0, find(/^====/m, text, keyword.end)?.start), keyword.end);
 }
 
+/** Finds `-- algorithm A {` and the like, in a file that has a translation. */
+export function findMisspeltKeyword(text: string): Span | undefined {
+  if (!text.includes("TRANSLATION") || !BEGIN.test(text)) return undefined;
+  return find(/algorithm(?<=(?:^|\(\*)[-* \t]*(?:fair +)?algorithm)(?= +\w+\s*(?:\{|variables?\b|begin\b))/im, text, 0);
+}
+
 function find(pattern: RegExp, text: string, from: number): Span | undefined {
   const found = pattern.exec(text.slice(from));
   return found === null ? undefined : { start: from + found.index, end: from + found.index + found[0].length };

@@ -1,7 +1,8 @@
 /* From the text of a module to the checked tree of its algorithm. */
 import { type Diagnostic, inTextOrder } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
-import { ignoredProcess, missingLabel, placeOf, refuse, syntaxError, tooLarge } from "./errors.js";
+import { ignoredCode, missingLabel, placeOf, refuse, syntaxError, tooLarge } from "./errors.js";
+import { RELATIONS } from "./forms.js";
 import { findMissingLabels } from "./missing-labels.js";
 import { type PlusCalOptions, readOptions } from "./options.js";
 import { Reader } from "./reader.js";
@@ -62,10 +63,18 @@ function parse(text: string, start: number, stated: PlusCalOptions): Omit<ReadPr
   const span = words.spanFrom(head.start);
   if (!text.includes("*)", span.end - start))
     refuse(syntaxError(head, "this algorithm is not inside a comment", "put it between `(*` and `*)`"));
-  while (words.accept(";", "}", "fair", "+"));
-  const isProcess = words.at("process") && [words.peek(2), words.peek(3)].some((each) => /^(=|\\in|∈)$/.test(each));
-  const warnings = isProcess ? [ignoredProcess(words.span)] : [];
+  const warnings = findIgnoredCode(words);
   return { program, options, isFair: keyword.startsWith("--fair"), span, warnings };
+}
+
+/** Prose may follow an algorithm in its comment. Code there means that a `}` has ended the algorithm too early. */
+function findIgnoredCode(words: Words): Diagnostic[] {
+  while (words.accept(";", "}", "fair", "+"));
+  const { span } = words;
+  const isProcess = words.at("process") && [words.peek(2), words.peek(3)].some((each) => RELATIONS.includes(each));
+  let depth = 0;
+  for (; depth >= 0 && !words.at(""); words.next()) depth += Number(words.at("{")) - Number(words.at("}"));
+  return isProcess || depth < 0 ? [ignoredCode(span)] : [];
 }
 
 function addLabels(statements: readonly Statement[], taken: ReadonlySet<string>, root: string): Named[] {

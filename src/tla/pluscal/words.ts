@@ -41,7 +41,8 @@ function normalize(written: string): { readonly text: string; readonly offsets: 
   return { text, offsets };
 }
 
-export const KEYWORD = /--(?:algorithm|fair\+?\s+algorithm)\b/;
+/** A keyword behind `\*` does not count if another follows. */
+export const KEYWORD = /--(?:fair\+?\s+)?algorithm\b(?!(?<=\\\*.{0,200})[\s\S]*?--(?:fair\+?\s+)?algorithm\b)/;
 
 interface Token extends Word {
   readonly line: number;

@@ -39,6 +39,9 @@ test.each([
   ["holds", "holds", "file", adding(PLAIN, "0")],
   ["fails", "fails", "file", edited(adding(PLAIN, "2"), "3")],
   ["fails", "holds", "algorithm", adding(PLAIN, "TRUE")],
+  ["fails", "holds", "algorithm", adding(PLAIN, "x'")],
+  ["fails", "holds", "algorithm", adding(PLAIN, "2").replace("TLC", "TLC \\* The --algorithm counts.")],
+  ["holds", "holds", "file", PLAIN.replace(", TLC", "").replace(/Assert\([^)]*\)/, "TRUE")],
   ["fails", "holds", "algorithm", translated(adding(RAW, "2")).replace("x' = x + 2", "x' = x + 1")],
 ])("the algorithm %s and the translation %s: the report shows the %s", async (algorithm, file, checked, text) => {
   const { result } = await checkFile(saved(text));
@@ -75,6 +78,10 @@ test.each([
   ["E1404", adding(MARKED, "1; y := 2")],
   ["E1402", adding(PLAIN, "1; x := 2")],
   ["E0902", adding(PLAIN, "y")],
+  ["E0902", adding(PLAIN, "line")],
+  ["E0902", PLAIN.replace("test: ", "").replace("Small ==", "Fair == WF_vars(test)\nSmall ==")],
+  ["E0902", adding(PLAIN, "(1 ++ 1)")],
+  ["E1430", adding(MARKED, "2").replace("END TRANSLATION", "")],
   ["E085", adding(PLAIN, "")],
   ["E0910", PLAIN.replace("x = 0;", "x = 0, y;")],
 ])("a changed algorithm is refused with %s, unless the file is chosen or stored", async (code, text) => {
@@ -144,6 +151,7 @@ test.each([
   ["W0201", adding(PLAIN, "0")],
   ["W0201", adding(MARKED, "0")],
   ["W0201", MARKED.replace(/.*TRANSLATION.*/g, "")],
+  ["W0201", MARKED.replace("--algorithm", "-- algorithm")],
   ["W0221", translated(TWINS)],
   ["W0305", "---- MODULE A ----\nVARIABLES x, y\nSpec == x = TRUE /\\ y = 0 /\\ [][x' = ~x /\\ y' = y]_x\n===="],
 ])("--strict fails on %s", (code, text) => {

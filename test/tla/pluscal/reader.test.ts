@@ -62,6 +62,7 @@ test.each([
   ["{ with (x \\in {1}) «x» := 2 }", "E1404", "a `with` binds it"],
   ["procedure F() { f: return } { start: call F(); goto «strat» }", "E1404", "did you mean `start`?"],
   ["process (P = 1) { a: skip } } fair «process» (Q = 2) { b: skip }", "W0222", "the algorithm has ended"],
+  ["{ a: skip } } «b»: x := 1 }", "W0222", "the algorithm has ended"],
   ["{ a: skip; «a»: skip }", "E1405", "twice"],
   ["process (P = 1) variable «x»; { a: skip }", "E1405", "twice"],
   ["«stack»; procedure F() { return } { skip }", "E1405", "the translation declares"],
