@@ -53,6 +53,7 @@ describe("the definitions that a configuration leaves out", () => {
     ["A == x < 3", "CONSTRAINT A", ""],
     ["Top == x = 2  Reset == Top /\\ x' = 0", "", ""],
     ["InitHigh == x \\in {2}  Start == x = 1  Other == Start /\\ [][Next]_x  LeftInit == ~(x = 0)", "", "LeftInit"],
+    ["InitOnce == x = 0 \\/ x = 1  InitAny == \\E i \\in {1} : x = i /\\ ok = i", "", "InitOnce"],
     ["Fair == \\A i \\in {1} : WF_x(Next)  Live == Spec /\\ Fair  Goal == Fair => <>Low", "", "Goal"],
     ["I == INSTANCE Base  Refines == I!Spec", "", "Refines"],
     ["I == INSTANCE Base  J == INSTANCE Base WITH x <- x + 1  A == I!Low  B == J!Low", "INVARIANT A", "B"],

@@ -41,7 +41,10 @@ export function uncheckedPredicates(spec: Spec): readonly CheckNote[] {
     return [{ definition, level, isAsserted, conjuncts: writtenConjuncts(definition.body) }];
   });
   const specifications = formulas.filter(isSpecification);
-  const behaviour = [...specifications, ...formulas.filter((each) => isStep(each) || isInitial(each, specifications))];
+  const behaviour = [
+    ...specifications,
+    ...formulas.filter((each) => isStep(each) || isInitial(each, specifications, spec)),
+  ];
   const restrictions = [...used].flatMap((expr) => restrictionOf(expr) ?? []);
   const candidates = formulas.filter((each) => {
     if (each.level === Level.action || behaviour.includes(each) || isAmong(each.conjuncts, checked)) return false;
@@ -120,10 +123,21 @@ function isStep({ level, conjuncts }: Formula): boolean {
   return level === Level.action && conjuncts.some(({ expr }) => expr.kind !== "binary" || expr.operator !== "implies");
 }
 
-function isInitial({ definition, level, conjuncts, isAsserted }: Formula, specifications: readonly Formula[]): boolean {
+function isInitial(
+  { definition, level, conjuncts, isAsserted }: Formula,
+  specifications: readonly Formula[],
+  spec: Spec,
+): boolean {
   if (level !== Level.state || isAsserted) return false;
-  if (INITIAL_NAME.test(definition.name))
-    return conjuncts.some(({ expr }) => restrictionOf(expr) ?? ["exists", "or", "call"].includes(expr.kind));
+  if (INITIAL_NAME.test(definition.name)) {
+    if (conjuncts.some(({ expr }) => restrictionOf(expr))) return true;
+    // `InitOnce == a \/ b` is a claim, unless it could give each variable a value.
+    const assigned = new Set(
+      [...reachedFrom([definition.body])].flatMap((expr) => restrictionOf(expr)?.variable ?? []),
+    );
+    const mayAssign = conjuncts.some(({ expr }) => ["exists", "or", "call"].includes(expr.kind));
+    return mayAssign && assigned.size >= spec.variables.length;
+  }
   const isAssignment = ({ expr }: WrittenConjunct): boolean => restrictionOf(expr)?.operator === "equal";
   return conjuncts.some(isAssignment) && specifications.some((each) => isAmong(conjuncts, each.conjuncts));
 }
