@@ -6,6 +6,8 @@ import { modelOf } from "../support/spec.js";
 const HEAD = `spec T
   const N = 2
   var x: 0..2 = 0
+  var y: 0..2 = 0
+  invariant Zero: y == 0
   def f = [i in 0..2: (x + i) mod 3]
   def s = {x}
   action Tick { x := (x + 1) mod 3 }
@@ -33,6 +35,11 @@ test.each([
   "step invariant I: let c = x: c >= 0 and outer(c)",
   "step invariant I: let c = (x, 1): c != (0, 0) and first(c)",
   "step invariant I: named(x)",
+  "step invariant I: let c = x: (c + y)' >= c + y",
+  "step invariant I: let c = x: (c, y)' == (c, y)",
+  "step invariant I: let c = f: c[y]' >= c[y]",
+  "step invariant I: let c = x: c >= 0 and grows(c + y)",
+  "property I: let c = x: c == 0 and (c == 2 ~> y == 1)",
   "property I: always (let c = x: c' >= c)",
   "property I: let c = x: c == 0 and always c < 2",
   "property I: let c = 1 - x: c == 1 and natural(c)",
@@ -55,6 +62,7 @@ test.each([
   ["step invariant I: let n = x': n' >= x", "W0106 n"],
   ["step invariant I: let c = x: above(x, c)", "W0106 c"],
   ["step invariant I: forall p in 0..2: f[p'] >= f[p]", "W0106 p'"],
+  ["def total(v) = (v + y)' >= v + y  step invariant I: total(x)", "W0106 v"],
   ["step invariant I: x + N' >= x", "W0106 N'"],
   ["step invariant I: grows(x) and grows(N)", "W0106 N"],
   ["fairness weak(p in 0..1): Tick when p' == x  invariant I: true", "W0106 p'"],
@@ -76,6 +84,9 @@ test.each([
   "property I: always (let d = delta: d >= 0) and natural(delta)",
   "property I: always (forall m in s' \\ s: eventually x == m)",
   "property I: let d = x' - x: always (x' - x == d)",
+  "step invariant I: let old = x: (x - old)' <= 1 and (y <= old)' and y' + old >= 0",
+  "step invariant I: let all = s: forall m in all: let k = m: grows(y - k)",
+  "property I: forall m in s: m > 0 ~> y == m",
   "property I: let n = x': below(n)",
   "property I: let n = x: always x >= n",
   "property I: let d = delta: d > 0 => eventually x == 2",

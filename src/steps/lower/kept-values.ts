@@ -20,6 +20,8 @@ interface Origin {
   readonly scope: Span;
   /** True if the text of the value can replace the name. */
   readonly isWhole: boolean;
+  /** True if the name ranges over the value. */
+  readonly isElement: boolean;
   /** True outside all temporal operators. */
   readonly isAtStart: boolean;
 }
@@ -55,7 +57,9 @@ class KeptValues {
   visit(expr: Expr, outer: Origins, isAtStart: boolean): void {
     const isTemporal = ownLevelOf(expr) === "temporal";
     if (isTemporal) this.#examineTemporal(expr, outer);
-    if (expr.kind === "prime" && !this.#has(expr, "state")) this.#warnOfPrime(expr, outer);
+    if (expr.kind === "leadsTo" && isAtStart) eachChild(expr, (side) => this.#examineSide(side, expr, outer));
+    if (expr.kind === "prime" && this.#has(expr, "state")) this.#examineTerms(expr, outer);
+    else if (expr.kind === "prime") this.#warnOfPrime(expr, outer);
     if (expr.kind === "call") this.#visitCall(expr, outer, isAtStart);
     const inner = this.#bind(namingsOf(expr), expr, outer, isAtStart);
     eachChild(expr, (child) => this.visit(child, inner, isAtStart && !isTemporal));
@@ -76,19 +80,44 @@ class KeptValues {
   #bind(namings: readonly Naming[], { kind, span: scope }: Expr, outer: Origins, isAtStart: boolean): Origins {
     if (namings.length === 0) return outer;
     const inner = new Map(outer);
+    const isElement = !["let", "match", "call"].includes(kind);
     for (const { pattern, value } of namings) {
       const isWhole = pattern.kind === "binding" && kind === "let" && isInside(value.span, scope);
       const originAt = (level: Origin["level"]): Origin | undefined => {
         const earlier = usesIn(value, inner).find(({ origin }) => origin.level === level)?.origin;
         // Inside a definition, the repair has to name the parameter, not the argument.
         const isOfParameter = earlier?.level === "state" && !isInside(scope, earlier.scope);
-        if (isOfParameter || this.#has(value, level)) return { value, level, scope, isWhole, isAtStart };
-        return earlier && { ...earlier, isWhole: isWhole && earlier.isWhole && value.kind === "binding" };
+        const own = { value, level, scope, isWhole, isElement, isAtStart };
+        if (this.#has(value, level)) return own;
+        if (earlier === undefined) return undefined;
+        const inherited = { ...earlier, isWhole: isWhole && earlier.isWhole && value.kind === "binding" };
+        return { ...(isOfParameter ? own : inherited), isElement: isElement || earlier.isElement };
       };
       const origin = originAt("step") ?? originAt("state");
       eachBinding(pattern, ({ number }) => inner.set(number, origin));
     }
     return inner;
+  }
+
+  /** Warns of `let c = x: (c + y)'`. In `(x - c)'`, the name is the old value on purpose. */
+  #examineTerms(prime: Expr, origins: Origins): void {
+    const terms = termsOf(prime);
+    for (const use of usesIn(prime, origins)) {
+      const { value, level, isElement } = use.origin;
+      if (level !== "state" || isElement || !terms.includes(use.name)) continue;
+      if (!this.#isRepeated(value, prime)) this.#warnOfName(use, prime);
+    }
+  }
+
+  /** Warns of `let c = x: c == 2 ~> y == 1`. */
+  #examineSide(side: Expr, leadsTo: Expr, origins: Origins): void {
+    if (this.#has(side, "state") || this.#has(side, "step")) return;
+    for (const use of usesIn(side, origins))
+      if (use.origin.level === "state" && !use.origin.isElement) this.#warnOfName(use, leadsTo);
+  }
+
+  #isRepeated(value: Expr, within: Expr): boolean {
+    return partsOf(within).some((part) => this.#textOf(part) === this.#textOf(value));
   }
 
   #warnOfPrime(prime: Expr, origins: Origins): void {
@@ -116,8 +145,7 @@ class KeptValues {
       // Conditions have W0104.
       if (level === "state" || value.type.kind === "bool") continue;
       // `let d = x' - x: always x' - x == d` compares each step with the first one on purpose.
-      const isRepeated = (part: Expr) => this.#textOf(part) === this.#textOf(value);
-      const isDoubtful = isAtStart && isInside(formula.span, scope) && !partsOf(formula).some(isRepeated);
+      const isDoubtful = isAtStart && isInside(formula.span, scope) && !this.#isRepeated(value, formula);
       if (isIdle || isDoubtful) this.#add(stepValueKept(value.span, use.name.binding.name, use.name.span));
     }
   }
@@ -149,6 +177,17 @@ function partsOf(expr: Expr): readonly Expr[] {
   const parts: Expr[] = [];
   eachExpr(expr, (part) => parts.push(part));
   return parts;
+}
+
+const COMBINING: readonly Expr["kind"][] = ["prime", "arithmetic", "tuple", "record", "field", "union"];
+
+/** Returns what a value is made of. Keys, arguments and the sides of comparisons are often kept on purpose. */
+function termsOf(expr: Expr): readonly Expr[] {
+  const children: Expr[] = [];
+  eachChild(expr, (child) => children.push(child));
+  if (expr.kind === "apply" || expr.kind === "element") return termsOf(present(children[0]));
+  const isMeasure = expr.kind === "builtin" && children.length === 1;
+  return isMeasure || COMBINING.includes(expr.kind) ? children.flatMap(termsOf) : [expr];
 }
 
 function usesIn(expr: Expr, origins: Origins): readonly Use[] {
