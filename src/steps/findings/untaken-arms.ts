@@ -5,12 +5,13 @@ import { catchFault } from "../../engine/transition-system.js";
 import { matches } from "../../typed/interpreter/semantics/binders.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
+import { elementsIn, iterate } from "../../typed/interpreter/semantics/sets.js";
 import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
-import type { Block, Expr, Statement, WrittenArm } from "../../typed/ir/ir.js";
+import type { Action, Block, Expr, Pattern, Process, Statement, WrittenArm } from "../../typed/ir/ir.js";
 import { blocksOf, hasPart } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
 import { bindingsOf, childrenOf, isLoop } from "../../typed/values/evaluation-rules.js";
-import { same, setOfSorted, type Value } from "../../typed/values/value.js";
+import type { Value } from "../../typed/values/value.js";
 
 const PHRASES: Readonly<Record<WrittenArm["kind"], (text: string) => string>> = {
   if: (text) => `the branch ${quoteStart(`if ${text}`)}`,
@@ -43,11 +44,21 @@ export function findUntakenArms(program: Program, taken: Taken): readonly Untake
   };
   for (const [index, { stepper, label, transition }] of transitionSources(model).entries()) {
     if (taken.transitions[index] === 0 || stepper.kind === "lose") continue;
-    const step = stepper.kind === "action" ? actions[stepper.action] : processes[stepper.process]?.labels[label];
-    visit(present(step).body, transition.name);
+    const { parameters, body } =
+      stepper.kind === "action" ? present(actions[stepper.action]) : stepAt(label, present(processes[stepper.process]));
+    const names = parameters.flatMap(({ patterns, set }) => patterns.map((pattern) => ({ pattern, set })));
+    constants.forEachCase(names, () => visit(body, transition.name));
   }
   return [...found.values()];
 }
+
+function stepAt(label: number, { parameter: binding, set, labels }: Process): Pick<Action, "parameters" | "body"> {
+  const { body } = present(labels[label]);
+  return { body, parameters: binding && set ? [{ patterns: [{ kind: "binding", binding }], set }] : [] };
+}
+
+/** Parameters that would give a step more cases count as unknown. */
+const MAX_CASES = 32;
 
 /** Follows statements as far as constants decide them. */
 class ConstantFlow {
@@ -56,6 +67,21 @@ class ConstantFlow {
   readonly #blocked = new Map<Statement, boolean>();
 
   constructor(readonly frame: Frame) {}
+
+  /** Calls `visit` for each value of those parameters that range over a few constants. */
+  forEachCase(parameters: readonly { pattern: Pattern; set: Expr }[], visit: () => void, room = MAX_CASES): void {
+    const [first, ...others] = parameters;
+    if (first === undefined) {
+      this.#blocked.clear();
+      visit();
+      return;
+    }
+    const values = this.#elementsOf(first.set, room) ?? [undefined];
+    for (const value of values) {
+      this.#bind(first.pattern, value);
+      this.forEachCase(others, visit, room / values.length);
+    }
+  }
 
   /** Returns the blocks that the statement may enter, with their indices. */
   openBlocksOf(statement: Statement): readonly (readonly [number, Block])[] {
@@ -86,13 +112,14 @@ class ConstantFlow {
 
   #blocks(statement: Statement): boolean {
     if (statement.kind === "when" || statement.kind === "assert") return !this.#mayBe(true, statement.condition);
-    if (statement.kind === "let") {
-      const value = this.#valueOf(statement.value);
-      const isKnown = value !== undefined && matches(statement.pattern, value, this.frame);
-      for (const { number } of bindingsOf(statement.pattern)) this.#known[isKnown ? "add" : "delete"](number);
-    }
+    if (statement.kind === "let") this.#bind(statement.pattern, this.#valueOf(statement.value));
     if (statement.kind === "for" || blocksOf(statement).length === 0) return false;
     return this.openBlocksOf(statement).every(([, inner]) => this.isBlocked(inner));
+  }
+
+  #bind(pattern: Pattern, value: Value | undefined): void {
+    const isKnown = value !== undefined && matches(pattern, value, this.frame);
+    for (const { number } of bindingsOf(pattern)) this.#known[isKnown ? "add" : "delete"](number);
   }
 
   #mayBe(wanted: boolean, expr: Expr): boolean {
@@ -107,8 +134,17 @@ class ConstantFlow {
   }
 
   #isEmpty(set: Expr): boolean {
-    const value = set.kind === "constant" ? this.#valueOf(set) : undefined;
-    return value !== undefined && same(value, setOfSorted([]));
+    return this.#elementsOf(set, 0) !== undefined;
+  }
+
+  #elementsOf(set: Expr, most: number): readonly Value[] | undefined {
+    const isSmall = set.kind !== "domain" || ["bool", "range", "variants"].includes(set.of.kind);
+    if (set.type.kind !== "set" || !isSmall) return undefined;
+    return this.#ifCheap(set, () => {
+      const elements: Value[] = [];
+      for (const element of iterate(elementsIn(set, this.frame))) if (elements.push(element) > most) return undefined;
+      return elements;
+    });
   }
 
   #isConstant(expr: Expr): boolean {
@@ -116,13 +152,14 @@ class ConstantFlow {
     return free !== undefined && [...free].every((number) => this.#known.has(number));
   }
 
-  /** The search may never have evaluated the expression, so one that could take long has no value here. */
   #valueOf(expr: Expr): Value | undefined {
+    return this.#ifCheap(expr, () => evaluate(expr, this.frame));
+  }
+
+  /** The search may never have evaluated the expression, so one that could take long has no value here. */
+  #ifCheap<T>(expr: Expr, compute: () => T): T | undefined {
     const isCostly = (part: Expr): boolean => isLoop(part) || part.kind === "recursiveCall";
     if (!this.#isConstant(expr) || hasPart(expr, this.frame.program.model.definitions, isCostly)) return undefined;
-    return catchFault(
-      () => evaluate(expr, this.frame),
-      () => undefined,
-    );
+    return catchFault(compute, () => undefined);
   }
 }

@@ -50,6 +50,12 @@ describe(".steps", () => {
     ["the impossible", "action A { if x == 7 { assert false } }", []],
     ["a macro that one use takes", "def M(n: 0..9) { if x == n { x := 0 } }  action A { M(7) }  action B { M(1) }", []],
     ["a macro that no use takes", "def M { if x == 7 { x := 0 } }  action A { M }  action B { M }", [SEVEN]],
+    [
+      "a constant parameter",
+      "action A(i in 0..2) { if i > 2 { x := 9 }  if i == 2 { if x == 7 { x := 9 } } }",
+      [SEVEN],
+    ],
+    ["a constant member", "process P(i in 1..2) { a: if i == 3 { x := 9 } }", []],
     ["a constant argument", "def M(on: bool) { if on { x := 0 } }  action A { M(false) }", []],
     ["an inductive step", "action A { if x == 7 { x := 8 } }  inductive invariant I: x < 9", [SEVEN]],
     [
