@@ -1,7 +1,14 @@
 import { expectsOnlyProofs, unreducedOptions } from "../check/expectations.js";
 import { type CheckResult, compareExpectations, type Model } from "../index.js";
 import { CallError } from "../node/errors.js";
-import { findSpecs, isStandardOutput, pathInCheckout, refuseUnwritable, writeOutput } from "../node/files.js";
+import {
+  findSpecs,
+  isStandardOutput,
+  pathInCheckout,
+  refuseEmptyPath,
+  refuseUnwritable,
+  writeOutput,
+} from "../node/files.js";
 import { checkResources, explainDefaultLimit, memoryForRetry, type Resources } from "../node/resource-limits.js";
 import { formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
@@ -26,6 +33,7 @@ export interface TestCommand extends Resources {
 }
 
 export async function runTest(paths: readonly string[], command: TestCommand): Promise<ExitStatus> {
+  if (command.root !== undefined) refuseEmptyPath(command.root, "--root");
   if (command.junit !== undefined) refuseUnwritable(command.junit);
   checkResources(command.engine, command);
   const files = TestFile.all(findSpecs(paths), command.shard);

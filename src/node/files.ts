@@ -156,6 +156,7 @@ function firstInvalidByte(bytes: Buffer): number {
  */
 export function createFileReader(spec: string, root: string | undefined, read = readSpec): Read {
   const named = root ?? dirname(spec);
+  refuseEmptyPath(named, "--root");
   const confine = (path: string): string => {
     const limit = realpathSync(named);
     const wanted = resolve(realpathSync(dirname(spec)), path);

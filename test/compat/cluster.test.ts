@@ -61,3 +61,15 @@ test("a check attaches to a TLA+ search of 9f7f34f, unless it has translated an 
   expect(differenceOf(stored, wanted("auto"), stale("algorithm"))).toBe("that needs `--pluscal file`");
   expect(differenceOf(wanted("file"), wanted("auto"), {})).toBe("with another `--pluscal`");
 });
+
+test("a check does not attach to a search of other data", async () => {
+  const stored = present(await readRun(load("9f7f34f/stores/tla_symmetry")));
+  const input = present("tla" in stored.spec ? stored.spec.tla : undefined);
+  const runOf = (text: string, MODE: string) => {
+    const data = { files: [{ path: "log", text }], strings: [], environment: { MODE } };
+    return { ...stored, spec: { tla: { ...input, data } } };
+  };
+  expect(differenceOf(runOf("1", "a"), runOf("1", "a"), {})).toBeUndefined();
+  for (const other of [runOf("2", "a"), runOf("1", "b")])
+    expect(differenceOf(runOf("1", "a"), other, {})).toContain("other data");
+});

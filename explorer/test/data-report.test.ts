@@ -1,0 +1,42 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { deflateRawSync } from "node:zlib";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { everystep } from "../../test/support/command.js";
+import { chromium, expectState, expectText, expectVerdict, openBrowser, visit } from "./open-browser.js";
+
+const MODULE = `---- MODULE M ----
+EXTENDS Json, IOUtils
+VARIABLE v
+Spec == v = "" /\\ [][v' = JsonDeserialize(IOEnv.LOG)]_v
+Empty == v = ""
+====`;
+
+describe.skipIf(chromium === undefined)("the report of a module with data", () => {
+  const opened = openBrowser("/data/");
+
+  it("shows the counterexample as text, and so does a link to its spec", async () => {
+    const cwd = mkdtempSync(join(tmpdir(), "everystep-report-"));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    const put = (name: string, text: string) => writeFileSync(join(cwd, name), text);
+    put("M.tla", MODULE);
+    put("M.cfg", "SPECIFICATION Spec INVARIANT Empty");
+    put("log.json", '"</script><b id=mine>"');
+    put("report.html", everystep(["check", "M.tla", "--env", "LOG=log.json", "--format", "html"], { cwd }).stdout);
+    const page = await opened.browser.newPage();
+    const expectCounterexample = async () => {
+      await expectVerdict(page).toMatch(/^Fails/);
+      await expectState(page).toBe("State 1 of 1");
+      await expectText(page, "main").toContain("</script><b id=mine>");
+      expect(await page.locator("#mine").count()).toBe(0);
+    };
+    await visit(page, pathToFileURL(join(cwd, "report.html")).href);
+    await expectCounterexample();
+    const { spec } = JSON.parse((await page.locator("script#run").textContent()) ?? "");
+    const packed = deflateRawSync(JSON.stringify({ spec })).toString("base64url");
+    await visit(page, `${opened.address}explorer.html#1.${packed}`);
+    await expectCounterexample();
+  });
+});
