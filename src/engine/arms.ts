@@ -4,7 +4,6 @@
  */
 
 import type { Span } from "../base/source.js";
-import type { EmittedFunctions } from "./abi/abi.js";
 import type { CheckNote } from "./note.js";
 
 /** The arms that were taken, as the bits of 32-bit words. */
@@ -43,21 +42,9 @@ export function addArms(set: Uint32Array, arms: readonly number[]): void {
   for (const arm of arms) set[arm >> 5] = (set[arm >> 5] ?? 0) | (1 << arm);
 }
 
-/** An arm beyond the end of the set counts as taken, so an empty set stands for missing data. */
+/** An arm beyond the end of the set counts as taken. */
 export function hasArm(set: ArmSet, arm: number): boolean {
   return ((set[arm >> 5] ?? -1) & (1 << arm)) !== 0;
-}
-
-/** Returns the set in the memory of compiled code. */
-export function armsIn(memory: Int32Array, { arms }: Pick<EmittedFunctions, "arms">): Int32Array {
-  const start = (arms?.address ?? 0) >>> 2;
-  return memory.subarray(start, start + (arms?.words ?? 0));
-}
-
-/** Returns the union. A set that is missing, or has another length, may have had any arm. */
-export function joinArms(length: number, sets: readonly (ArmSet | undefined)[]): number[] {
-  const wordOf = (set: ArmSet | undefined, at: number): number => (set?.length === length ? (set[at] ?? 0) : -1);
-  return Array.from({ length }, (_, at) => sets.reduce((word, set) => word | wordOf(set, at), 0) >>> 0);
 }
 
 /** @param isCut true if a constraint has excluded states */

@@ -39,12 +39,13 @@ export const tla: Language<TlaModel, State> = {
   compile: (model, claims, { isProfiled = false, isReduced, isUnmemoised } = {}) => {
     refuseEffects(model);
     provideEvaluator("tla", createTlaEvaluator);
-    const { spec, options, effects, transitions } = model.machine;
+    const { spec, options, effects, transitions, evaluator } = model.machine;
+    const armWords = evaluator.arms.taken.length;
     const ofKind = (kind: string) => claims.filter((claim) => model.claims[claim]?.kind === kind);
     const parts = { invariants: ofKind("invariant"), stepInvariants: ofKind("step invariant") };
     const packed = { spec, options, effects, isReduced, isUnmemoised };
     return {
-      ...compileSearch(packed, { ...parts, transitions: transitions.length, isProfiled }),
+      ...compileSearch(packed, { ...parts, transitions: transitions.length, armWords, isProfiled }),
       statePredicates: (atoms) => statePredicates(packed, atoms),
       warnings: { found: effects.warnings, add: ({ span, message }) => effects.onWarning(span, message) },
     };

@@ -1,4 +1,4 @@
-import { joinArms } from "../../engine/arms.js";
+import { joinArms } from "../../engine/abi/arm-sets.js";
 import { isFailure, isOfState, keyOf } from "./events.js";
 import type { FlagName, Flags } from "./expander.js";
 import type { ClusterEvent, Manifest, SearchFiles, Totals } from "./files.js";

@@ -1,7 +1,7 @@
 import { type CompiledModel, STEP_INVARIANT, type Warning } from "../../engine/abi/abi.js";
+import { armsIn, joinArms } from "../../engine/abi/arm-sets.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import type { Sampling } from "../../engine/abi/hosted.js";
-import { armsIn, joinArms } from "../../engine/arms.js";
 import { FlatState, needsFlatForm } from "../runtime/flat-state.js";
 import { createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
 import { cell, type ExpanderCode, expanderCode, STUCK } from "./expander-code.js";

@@ -1,9 +1,9 @@
 import { cached } from "../../base/cached.js";
 import type { CompiledModel } from "../../engine/abi/abi.js";
+import { armsIn, joinArms } from "../../engine/abi/arm-sets.js";
 import { heap } from "../../engine/abi/heap-layout.js";
 import { endOf, loadStore, saveStore } from "../../engine/abi/node-store.js";
 import type { StoredLayout } from "../../engine/abi/stored-layout.js";
-import { armsIn, joinArms } from "../../engine/arms.js";
 import type { Count, Integer } from "../../engine/datum.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
 import { checksumOf } from "../storage/checksum.js";

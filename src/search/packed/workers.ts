@@ -1,7 +1,7 @@
 import type { CompiledModel } from "../../engine/abi/abi.js";
+import { armsIn, joinArms } from "../../engine/abi/arm-sets.js";
 import { heap } from "../../engine/abi/heap-layout.js";
 import { createStore, type NodeStore, share } from "../../engine/abi/node-store.js";
-import { armsIn, joinArms } from "../../engine/arms.js";
 import { CELLS_END } from "../runtime/barrier.js";
 import { addressAfter, createMemory, type Loadable, MAX_PAGES, PAGE } from "../runtime/instance.js";
 import { type MoreThreads, Team, type Threads } from "../runtime/team.js";

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { addArms, wordsFor } from "../../engine/arms.js";
 import type { Expr, Spec } from "../core.js";
 import { traverse } from "./children.js";
@@ -27,7 +26,7 @@ export class Arms {
   readonly #firsts = new Map<string, number>();
 
   constructor(spec: Spec) {
-    this.forks = cached(forksBySpec, spec, forksOf);
+    this.forks = forksOf(spec);
     let count = 0;
     for (const expr of this.forks) {
       if (this.#firsts.has(keyOf(expr))) continue;
@@ -74,8 +73,6 @@ export class Arms {
     };
   }
 }
-
-const forksBySpec = new WeakMap<Spec, readonly Expr[]>();
 
 function forksOf({ specification, next }: Spec): readonly Expr[] {
   const roots = [specification, next].flatMap((each) => each?.expr ?? []);

@@ -8,11 +8,10 @@ import {
   STEP_INVARIANT,
   TRUE,
 } from "../../engine/abi/abi.js";
-import { armsIn, joinArms } from "../../engine/arms.js";
+import { armsIn, joinArms } from "../../engine/abi/arm-sets.js";
 import { checksumOf } from "../../search/storage/checksum.js";
 import { fingerprintOf } from "../engine/fingerprint.js";
 import type { Predicate } from "../engine/machine.js";
-import { Arms } from "../evaluate/arms.js";
 import { recording } from "./graph.js";
 import type { Host, Operation } from "./host.js";
 import { layoutOf, storageOf } from "./layout.js";
@@ -24,6 +23,8 @@ import { type PackedSpec, Stubs } from "./stubs.js";
 
 export interface SearchedParts {
   readonly transitions: number;
+  /** The length of `Counters.arms`. */
+  readonly armWords: number;
   /** Indices into `Machine.claims`. */
   readonly invariants: readonly number[];
   readonly stepInvariants: readonly number[];
@@ -74,14 +75,13 @@ function writeSearch(target: EmitTarget, packed: PackedSpec, parts: SearchedPart
   initialized(encoder.encode(checksumOf(encoder.encode(identity))));
   const counts = [...spec.constraints, ...spec.actionConstraints].flatMap(() => [0, NO_STATE]);
   const rows = stubs.allocate((transitions + 1) * COST_ROW_BYTES);
-  const words = new Arms(spec).taken.length;
   const addresses: Addresses = {
     tried: stubs.allocate(4 * transitions),
     undecided: initialized(new Uint8Array(invariants.length + stepInvariants.length).fill(1)),
     excluded: initialized(new Uint8Array(Uint32Array.from(counts).buffer)),
     moved: isReduced ? stubs.allocate(transitions) : undefined,
     profile: host.now && rows,
-    arms: { address: stubs.allocate(4 * words), words },
+    arms: { address: stubs.allocate(4 * parts.armWords), words: parts.armWords },
   };
   return {
     initial: stubs.define(0, "none"),

@@ -28,6 +28,8 @@ export function findUntakenArms(model: TlaModel, taken: Taken): readonly Untaken
   return [...walk.found.values()];
 }
 
+const MAX_INSTANCES = 32;
+
 /** An arm of a fork, inside that of another. */
 interface EnteredArm {
   readonly term: Term;
@@ -40,8 +42,8 @@ class ArmWalk {
   readonly found = new Map<string, UntakenArm>();
   readonly #constants: ConstantFlow;
   readonly #places = new Map<Expr, string>();
-  /** The actions without an arm that constants have turned off. Their other instances have nothing new. */
-  readonly #settled = new Set<Expr>();
+  /** How many more instances of each action are visited. They differ only if constants turn an arm off. */
+  readonly #remaining = new Map<Expr, number>();
   readonly #recursions = new Set<Expr | undefined>();
   #turnedOff = 0;
 
@@ -53,13 +55,14 @@ class ArmWalk {
   }
 
   visitInstance({ term, name, disjuncts = [] }: ActionInstance): void {
+    const remaining = this.#remaining.get(term.expr) ?? MAX_INSTANCES;
     const untaken = disjuncts.find(({ fork, index }) => !this.#isAnyCopyTaken(fork, index));
     if (untaken !== undefined) {
       this.#report(untaken.fork, untaken.index, untaken.name, () => this.#constants.mayBe(true, term));
-    } else if (!this.#settled.has(term.expr)) {
+    } else if (remaining > 0) {
       const before = this.#turnedOff;
       this.#visit(term, name, undefined, 0);
-      if (this.#turnedOff === before) this.#settled.add(term.expr);
+      this.#remaining.set(term.expr, this.#turnedOff === before ? 0 : remaining - 1);
     }
   }
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/check/check.js";
-import { modelOf } from "../../support/spec.js";
-import { moduleOf, notesOf } from "./notes.js";
+import { check } from "../../src/check/check.js";
+import { moduleOf, notesOf } from "../support/branch-notes.js";
+import { modelOf } from "../support/spec.js";
 
 const { raw } = String;
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { type Random, seeded } from "../../support/mutations.js";
-import { modelOf } from "../../support/spec.js";
-import { moduleOf, notesOf } from "./notes.js";
+import { moduleOf, notesOf } from "../support/branch-notes.js";
+import { type Random, seeded } from "../support/mutations.js";
+import { modelOf } from "../support/spec.js";
 
 /* A step assigns x and then y through random forks, and a last guard reads both. The test runs the trees itself. */
 

@@ -1,9 +1,9 @@
 import { expect } from "vitest";
-import { type CheckOptions, check } from "../../../src/check/check.js";
-import type { Outline } from "../../../src/engine/outline.js";
-import type { CheckResult } from "../../../src/engine/result.js";
-import { modelOf } from "../../tla/random/compare-lowered.js";
-import { checkSwitched } from "../lowered/both.js";
+import { type CheckOptions, check } from "../../src/check/check.js";
+import type { Outline } from "../../src/engine/outline.js";
+import type { CheckResult } from "../../src/engine/result.js";
+import { checkSwitched } from "../check/lowered/both.js";
+import { modelOf } from "../tla/random/compare-lowered.js";
 
 /** The body starts in line 1. */
 export function moduleOf(body: string, config = "", countsWitnesses = false): Outline {

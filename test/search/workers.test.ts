@@ -1,13 +1,13 @@
 import { describe, expect, test, vi } from "vitest";
-import { Expander } from "../../../src/search/cluster/expander.js";
-import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
-import { moduleOf, notesIn } from "../../check/branches/notes.js";
-import { checkSwitched } from "../../check/lowered/both.js";
-import { restored, type Saved } from "../../support/checkpoints.js";
-import { useCountingClock } from "../../support/clock.js";
-import { checkOnLocalCluster } from "../../support/local-cluster.js";
-import { modelOf } from "../../support/spec.js";
-import { ReadyThreads } from "../../support/threads.js";
+import { Expander } from "../../src/search/cluster/expander.js";
+import type { Snapshot } from "../../src/search/packed/checkpoint.js";
+import { checkSwitched } from "../check/lowered/both.js";
+import { moduleOf, notesIn } from "../support/branch-notes.js";
+import { restored, type Saved } from "../support/checkpoints.js";
+import { useCountingClock } from "../support/clock.js";
+import { checkOnLocalCluster } from "../support/local-cluster.js";
+import { modelOf } from "../support/spec.js";
+import { ReadyThreads } from "../support/threads.js";
 
 /* Each branch is taken in one state: the first early, the others on wide levels, and the last never. */
 
