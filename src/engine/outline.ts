@@ -8,6 +8,8 @@ import type { ReductionUsed } from "./reduction.js";
 export interface Outline {
   /** Missing for a `.steps` spec. */
   readonly language?: Language;
+  /** True if release 0.4.0 gave the same texts another meaning, so that its searches must not be continued. */
+  readonly isCorrected?: boolean;
   /** The TLA+ files whose translation of PlusCal is not current. */
   readonly pluscal?: readonly PlusCalUsed[] | undefined;
   readonly name: string;

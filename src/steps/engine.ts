@@ -92,7 +92,7 @@ function identityOf({ model, constants }: Program): readonly unknown[] {
   const sources = [model.source, ...model.claims.map(({ refinement }) => refinement?.abstract.source)];
   const imported = sources.flatMap((each) => each?.others ?? []).filter(({ path }) => path !== undefined);
   // The checkpoints that older releases made of such a spec have states of other types.
-  const marks = withTree(model).tree.hasOtherTypesInDisplay ? ["without display"] : [];
+  const marks = withTree(model).isCorrected ? ["without display"] : [];
   return [text, constants.map(toDatum), refined, ...imported.map(({ source }) => source.text), ...marks];
 }
 

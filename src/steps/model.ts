@@ -11,11 +11,11 @@ export interface Model extends ir.Model {
     readonly locals: readonly string[];
     readonly channels?: readonly string[];
   };
+  /** True if displayed expressions would change a type or an order of fields, as they did up to release 0.4.0. */
+  readonly isCorrected?: boolean;
   /** The syntax tree, so that further expressions can be compiled in its terms (compile-queries.ts). */
   readonly tree: Pick<ResolvedSpec, "spec" | "imported" | "files"> & {
     readonly chosen: ast.ModelDeclaration | undefined;
-    /** True if displayed expressions would change a type or an order of fields, as they did up to release 0.4.0. */
-    readonly hasOtherTypesInDisplay?: boolean;
   };
 }
 

@@ -186,6 +186,8 @@ export interface Spec {
   readonly doc: string | undefined;
   readonly input: SpecInput;
   readonly pluscal: readonly PlusCalUsed[];
+  /** True if it has a new translation that corrects a fault of `pcal.trans`. */
+  readonly isCorrected: boolean;
   /** Those about its PlusCal algorithms. */
   readonly notes: readonly OldValueNote[];
   /** The file table: the root module first, then the configuration and all other modules, also the built-in ones. */

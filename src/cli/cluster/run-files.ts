@@ -66,7 +66,8 @@ export function markName({ id }: Pick<Run, "id">, mark: "finished" | "stopped"):
 /** @param searched the model with the resets of `--reduce`. Another release may have others, or none */
 export function fingerprintOf({ identity }: Expander, searched: Outline): string {
   const resets = [...(searched.reduction?.locals ?? []), ...(searched.hasNewResets ? ["new resets"] : [])];
-  return createHash("sha256").update(identity).update(resets.join()).digest("hex");
+  const mark = (searched.reduction?.original ?? searched).isCorrected ? " corrected" : "";
+  return createHash("sha256").update(identity).update(resets.join()).update(mark).digest("hex");
 }
 
 /** True if release 0.4.0 began the run, which then keeps the resets of that release. */

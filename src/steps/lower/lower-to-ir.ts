@@ -159,7 +159,8 @@ function lowerSpec(
     arms: context.arms.all,
     bindings: context.bindingCount,
     aliases: spec.declarations.flatMap((each) => (each.kind === "import" && each.alias ? [each.alias.text] : [])),
-    tree: { spec, chosen, imported, files, hasOtherTypesInDisplay },
+    tree: { spec, chosen, imported, files },
+    ...(hasOtherTypesInDisplay && { isCorrected: true }),
   };
 }
 

@@ -24,6 +24,7 @@ export function modelOf(machine: Machine, fileFindings: readonly Finding[] = [])
     machine,
     fileFindings,
     ...(spec.pluscal.length > 0 && { pluscal: spec.pluscal }),
+    ...(spec.isCorrected && { isCorrected: true }),
     chosen: undefined,
     constants: constantsOf(machine),
     claims: claims.map(({ kind, name, doc, span }): ClaimOutline => {

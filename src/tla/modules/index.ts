@@ -175,6 +175,7 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
     },
     source: files.source,
     pluscal: loader.pluscal,
+    isCorrected: [...loader.algorithms.values()].some((each) => each.isCorrected),
     notes: [...loader.algorithms.values()].flatMap(({ notes = [] }) => notes),
     order: internOrder(loader, root, [interned, ...given.map((each) => each.interned)]),
     constants: root.declarations.filter(({ kind }) => kind === "constant"),

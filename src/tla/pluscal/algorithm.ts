@@ -19,6 +19,8 @@ export interface Chosen {
   readonly state: TranslationState;
   /** The file with a new translation, if that is to be checked. */
   readonly copy?: string;
+  /** True if the copy corrects a fault of `pcal.trans`. */
+  readonly isCorrected?: boolean;
   /** The place of the translation that is to be checked, in the file table. */
   readonly place?: Span;
   readonly origins: readonly Origin[];
@@ -90,6 +92,7 @@ function chooseIn(file: File, choice: PlusCalChoice): Chosen {
     return {
       state,
       ...copyWith(file, body, translation),
+      isCorrected: translation.corrections.length > 0,
       notes: translation.notes,
       diagnostics: [...warnings, ...diagnostics, ...renamedNames(translation)],
     };
