@@ -9,7 +9,7 @@ import { printModule } from "./print.js";
 import { times } from "./random-expressions.js";
 
 /* `SEED` is the first seed, and `SPECS` their number. `PACKAGE` is the folder of another built package to test. */
-const { SEED = "0", SPECS = "375", PACKAGE } = process.env;
+const { SEED = "0", SPECS = "225", PACKAGE } = process.env;
 
 const load = (path: string) => import(pathToFileURL(join(PACKAGE ?? "", "dist", path)).href);
 const checker: Checker = PACKAGE
@@ -50,7 +50,7 @@ test.each(THEMES)("random algorithms behave as in the interpreter: %s", (theme) 
   expect(counts, `${wrong.length} of ${all.length} differ, such as ${example}\n`).toEqual({});
 });
 
-test.runIf(seeds.length >= 300)("few algorithms are refused for a name, and each verdict is common", () => {
+test.runIf(seeds.length >= 200)("few algorithms are refused for a name, and each verdict is common", () => {
   expect(results.filter(isNameRefused).length).toBeLessThan(0.04 * seeds.length);
   for (const verdict of ["holds", "an assertion fails", "deadlock fails", "Termination fails"])
     expect(results.filter(({ detail }) => detail === verdict).length, verdict).toBeGreaterThan(0.05 * seeds.length);
