@@ -1,5 +1,5 @@
 import type { StepperState, StepperStep } from "everystep";
-import type { CompileTlaOptions } from "../src/languages.js";
+import type { SpecData } from "../src/base/spec-data.js";
 
 /* Types that the page and its workers share. */
 
@@ -25,7 +25,7 @@ export interface SpecInput {
   /** True if the states are those of the algorithm, in a module whose differing translation is checked too. */
   readonly isRenewed?: boolean | undefined;
   /** The data files and variables that the command has read for a TLA+ module. */
-  readonly data?: CompileTlaOptions["data"];
+  readonly data?: SpecData | undefined;
 }
 
 /** An initial state and the steps that were taken from it. */

@@ -1,6 +1,7 @@
 import { readdirSync, statSync } from "node:fs";
 import { basename, dirname, relative, sep } from "node:path";
 import { type Read, ReadLog, type StoredFile } from "../base/sources/read-log.js";
+import type { SpecData } from "../base/spec-data.js";
 import type { Outline } from "../engine/outline.js";
 import { attempt } from "../node/attempt.js";
 import {
@@ -21,7 +22,7 @@ export interface ExplorerSpec extends NamedFiles {
   readonly model: string | undefined;
   readonly pluscal?: "algorithm" | "file";
   readonly isRenewed?: boolean;
-  readonly data?: NonNullable<FileCompilation["input"]>["data"];
+  readonly data?: SpecData;
   readonly constants: Readonly<Record<string, string>>;
 }
 

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import type { Outline } from "../engine/outline.js";
 import { languageOf } from "../languages.js";
-import { COUNT, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "../node/check-file.js";
+import { CHECK_RULES, COUNT, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "../node/check-file.js";
 import { compileAnyFile, type SpecOptions } from "../node/compile-file.js";
 import { isIdleVariable } from "../node/data-variables.js";
 import { CallError } from "../node/errors.js";
@@ -32,6 +32,8 @@ export interface TestOptions
   readonly skip?: ((step: Pick<UncoveredStep, "action" | "args" | "from">) => boolean) | undefined;
   /** Makes only these calls. A `ConformanceError` lists them. */
   readonly replay?: readonly string[] | undefined;
+  /** Receives the warnings about `env`. Default: `console.warn`. */
+  readonly onNotice?: ((text: string) => void) | undefined;
 }
 
 const TIMEOUT_MS = 1000;
@@ -43,6 +45,7 @@ const RULES: Readonly<Record<keyof TestOptions, Rule>> = {
   maxSteps: COUNT,
   maxStates: COUNT,
   attempts: COUNT,
+  onNotice: CHECK_RULES.onNotice,
   skip: ["a function", (value) => typeof value === "function"],
   pairs: ["a boolean", (value) => typeof value === "boolean"],
   seconds: ["a positive number", (value) => typeof value === "number" && value > 0],
@@ -108,7 +111,8 @@ async function load(spec: string | URL | Outline, options: TestOptions): Promise
     const isUrl = typeof spec !== "string" || spec.startsWith("file:");
     const { model, diagnostics, source } = await compileAnyFile(isUrl ? fileURLToPath(spec) : spec, options);
     if (model === undefined) throw new SpecError(diagnostics, source);
-    for (const { message } of diagnostics.filter(isIdleVariable)) console.warn(`everystep: ${message}`);
+    const { onNotice = (text) => console.warn(`everystep: ${text}`) } = options;
+    for (const { message } of diagnostics.filter(isIdleVariable)) onNotice(message);
     return model;
   }
   if (spec?.claims === undefined) throw new TypeError("the spec must be a path, a URL or a compiled model");

@@ -6,7 +6,7 @@ import type { Count, Datum } from "./datum.js";
 import type { Finding, UnplacedFinding } from "./finding.js";
 import type { LanguageName } from "./notation.js";
 import type { CheckNote } from "./note.js";
-import type { ReductionUsed } from "./reduction.js";
+import type { ReductionUsed, SymmetryUsed } from "./reduction.js";
 import type { Fault, Part } from "./transition-system.js";
 import type { Type } from "./types.js";
 
@@ -90,14 +90,7 @@ export interface CheckResult {
   readonly reduction?: ReductionUsed | undefined;
 }
 
-/** The symmetric types, and whether the search visited one state of each orbit. */
-export interface SymmetryUsed {
-  readonly types: readonly string[];
-  /** Number of permutations, which is the maximum size of an orbit. */
-  readonly permutations: Count;
-  /** Why every state was visited, as a clause. Undefined if the counts are of orbits. */
-  readonly unreduced: string | undefined;
-}
+export type { SymmetryUsed };
 
 export type ClaimStatus =
   | "holds"

@@ -7,6 +7,7 @@ import type { CheckResult, Trace } from "../engine/result.js";
 import type { SpecInput } from "../tla/core.js";
 import { damagedRun, newerRun, notARun } from "./errors.js";
 import { readBytes, writeOutput } from "./files.js";
+import { decodeLoneSurrogates, encodeLoneSurrogates } from "./lone-surrogates.js";
 import { describeError, loadValidators, type SavedRun } from "./saved-file-types.js";
 
 /*
@@ -48,7 +49,7 @@ export function saveRun(path: string, { result, source, files, input }: Run): vo
   };
   const ofSteps = others.length === 0 ? FORMAT_OF_ONE_TEXT : FORMAT_OF_STEPS;
   const format = result.language === "tla" ? FORMAT : ofSteps;
-  writeOutput(path, Buffer.concat([MAGIC, Buffer.of(format), gzipSync(packr.pack(content))]));
+  writeOutput(path, Buffer.concat([MAGIC, Buffer.of(format), gzipSync(packr.pack(encodeLoneSurrogates(content)))]));
 }
 
 /** @throws CallError if the file does not exist, is no saved run, is too new or damaged */
@@ -80,7 +81,7 @@ export function loadRun(path: string): Run {
 
 function unpack(path: string, bytes: Uint8Array): unknown {
   try {
-    return packr.unpack(gunzipSync(bytes, { maxOutputLength: MAX_BYTES }));
+    return decodeLoneSurrogates(packr.unpack(gunzipSync(bytes, { maxOutputLength: MAX_BYTES })));
   } catch {
     throw damagedRun(path, "its bytes are not those that were saved");
   }

@@ -357,6 +357,16 @@ describe("data as input", () => {
     expect((await check(present(model))).counts.states).toBe(4);
   });
 
+  test("a saved run keeps half of a surrogate pair", async () => {
+    put("d", String.raw`"a\ud83d"`);
+    const checked = await run(
+      `VARIABLE x  Init == x = ${JSON_FILE}  Next == x' = x  Inv == x = ""`,
+      `${STEPS}INVARIANT Inv`,
+    );
+    saveRun(at("run"), checked);
+    expect(loadRun(at("run")).result.claims[1]?.trace?.states[0]?.values).toEqual([{ string: "a\ud83d" }]);
+  });
+
   test("a checkpoint needs the same data", async () => {
     const resume = (seconds?: number) => run(counter(`x < ${JSON_FILE}`), STEPS, { checkpoint: at("saved"), seconds });
     put("d", "5000");
