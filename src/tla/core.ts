@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import type { OldValueNote, PlusCalChoice, PlusCalUsed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
+import type { SpecData } from "../base/spec-data.js";
 
 /*
  * A root module with its configuration, after names are resolved. Each use of a name points to its declaration, so the
@@ -216,16 +217,7 @@ export interface Spec {
   readonly checksDeadlock: boolean;
 }
 
-/** What a spec has read from files and from the environment. */
-export interface SpecData {
-  /** By the path that the spec gave. A missing file has no text. */
-  readonly files: { readonly path: string; readonly text?: string | undefined }[];
-  environment?: Readonly<Record<string, string>> | undefined;
-  /** The strings that were read before the search. They continue `Spec.order`. */
-  readonly strings: string[];
-  /** That of the host. */
-  readonly isLenient?: boolean | undefined;
-}
+export type { SpecData };
 
 export interface WriteMode {
   /** What happens to a file that exists. `overwrite` keeps what lies beyond the new text. */
