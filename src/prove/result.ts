@@ -26,8 +26,10 @@ export interface ProofResult {
   readonly lemmas: FoundInvariant | undefined;
   /** Lemmas that were found but are not proved, because the absence of errors is undecided. They may be false. */
   readonly conjectures?: FoundInvariant | undefined;
-  /** Deadlock, and the claims of the spec that are neither among `claims` nor used by their proofs. */
+  /** What a check of the model covers and a proof does not: deadlock, and claims of other kinds. */
   readonly notProved: readonly { readonly kind: ClaimKind | "deadlock"; readonly name: string }[];
+  /** Names of the other claims that the model or the option `claims` leaves out, and that no proof uses. */
+  readonly notSelected?: readonly string[] | undefined;
   /** Names of the spec's constraints. The verdicts also cover the states outside them. */
   readonly ignoredConstraints: readonly string[];
   /** The time limit or an interrupt, if it left a verdict undecided. */

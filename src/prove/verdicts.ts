@@ -66,7 +66,11 @@ export class Verdicts {
     const errors = this.of("errors");
     const first = (status: string) => [...claims, errors].find((each) => each.status === status);
     const used = [...claims, errors].flatMap(({ uses = [] }) => uses);
-    const others = model.claims.filter(({ name }, claim) => !this.selected.includes(claim) && !used.includes(name));
+    const open = model.claims.filter(({ name }, claim) => !this.selected.includes(claim) && !used.includes(name));
+    const others = checkedClaims(model).flatMap((claim) =>
+      isProvable(claim, model) ? [] : present(model.claims[claim]),
+    );
+    const notSelected = open.filter((claim) => !others.includes(claim)).map(({ name }) => name);
     return {
       spec: model.name,
       file: model.source.name,
@@ -76,6 +80,7 @@ export class Verdicts {
       claims,
       errors,
       notProved: [{ kind: "deadlock", name: "deadlock" }, ...others.map(({ kind, name }) => ({ kind, name }))],
+      ...(notSelected.length > 0 && { notSelected }),
       ignoredConstraints: model.constraints.map(({ name }) => name),
       seconds: (performance.now() - this.#start) / 1000,
       ...parts,

@@ -69,7 +69,8 @@ function formatConclusion(result: ProofResult, style: Style): string[] {
   const names = listNames(result, result.status);
   switch (result.status) {
     case "proved": {
-      const others = result.notProved.flatMap(({ kind, name }) => (kind === "deadlock" ? [] : sanitize(name)));
+      const claims = result.notProved.flatMap(({ kind, name }) => (kind === "deadlock" ? [] : name));
+      const others = [...(result.notSelected ?? []), ...claims].map(sanitize);
       const rest = others.length === 0 ? "" : ` Not proved: ${joinWords(others)}.`;
       return result.claims.length === 0
         ? titled("No claim was proved", style.caution, `, only that ${NO_ERRORS}${formatScope(result)}.${rest}`)
