@@ -145,6 +145,7 @@ describe("every folder", () => {
       "steps/language",
       "steps/metamorphic",
       "steps/random",
+      "tla/pluscal/interpreter",
       "tla/random",
       "tla/verdicts",
     ]);

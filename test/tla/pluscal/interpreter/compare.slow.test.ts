@@ -30,7 +30,7 @@ beforeAll(async () => {
 function isNameRefused({ kind, detail, sample: { awkward, algorithm } }: (typeof results)[number]): boolean {
   if (kind !== "refused" || awkward === undefined || awkward.role === "macro parameter") return false;
   const { name, role } = awkward;
-  if (name === "Lbl_1" || (name === "stack" && algorithm.procedures.length === 0)) return false;
+  if (name === "Lbl_1" || (["stack", "Head", "Tail"].includes(name) && algorithm.procedures.length === 0)) return false;
   if ((name === "Done" || name === "Error") && role !== "label") return false;
   return /^E(0903|1403|1405)/.test(detail) && detail.includes(`\`${name}\``);
 }

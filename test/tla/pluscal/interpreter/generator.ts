@@ -153,7 +153,8 @@ class Generator {
       const own = this.#variables("local", identifier ? random(2) + (themes.has("dependent locals") ? 2 : 0) : 0, []);
       // The manual defines `self` only in procedures and in sets of processes.
       const inner = identifier?.isChoice ? withSelf : place;
-      const locals = this.#locals(own, inner, 3);
+      // A translation can evaluate the set after `\in` for some process, which fails if there is none.
+      const locals = this.#locals(own, inner, identifier === NO_PROCESSES ? 0 : 3);
       const fairness = oneOf(random, ["", "fair", "fair", "fair", "fair+"] as const);
       const process = { name: identifier ? this.#name("process") : "", identifier, fairness, locals, body: [] };
       // One endless loop makes a translation treat termination as a deadlock, even if no process runs that loop.

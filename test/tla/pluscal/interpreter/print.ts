@@ -166,7 +166,7 @@ export function printModule(
   const labels = [...procedures, ...processes].flatMap(({ body }) => labelsIn(body));
   return [
     "---- MODULE M ----",
-    "EXTENDS Integers, Sequences, TLC",
+    `EXTENDS Integers, TLC${procedures.length > 0 ? ", Sequences" : ""}`,
     ...(labels.some((label) => label.startsWith(UNWRITTEN)) ? ["\\* PlusCal options (-label)"] : []),
     `(* --${isFair ? "fair " : ""}algorithm M${isP ? "" : " {"}${variables(globals)}`,
     ...(defined === "" ? [] : [isP ? `define\n${defined}\nend define;` : `define {\n${defined}\n}`]),
