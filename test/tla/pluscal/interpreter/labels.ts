@@ -60,9 +60,9 @@ export function addLabels(
       const own = assignedIn(whole.slice(0, 1), macros);
       if (procedure !== undefined && statementsIn(whole).some(leavesFrame)) own.push(...variablesOf(procedure));
       const isForced = statement === body[0] || isLabelForced(statement, block[at - 1]);
-      // A macro can be empty, and then leaves no statement for the translator to label.
+      // The translator adds no label to an empty macro, nor to the jump in `if (p) call F(); return`.
       if (isForced || own.some((name) => assigned.includes(name)))
-        statement.label ??= newLabel(isForced && statement.kind !== "macro");
+        statement.label ??= newLabel(isForced && !["macro", "goto", "return"].includes(statement.kind));
       if (statement.label !== undefined) assigned = [];
       const inner = blocks.flatMap((each) => visit(each, assigned));
       assigned = statement.kind === "while" || statement.kind === "call" ? [] : [...assigned, ...own, ...inner];
