@@ -12,7 +12,7 @@ export interface ColumnOptions {
 
 /** Prints the errors in `--column`, so that no search runs in vain. Returns true if there are none. */
 export function acceptColumns(model: Outline, { column = [] }: ColumnOptions): boolean {
-  return reportColumnError(() => refuseWrongColumns(model, column));
+  return model.dataError !== undefined || reportColumnError(() => refuseWrongColumns(model, column));
 }
 
 /** Prints a trace, or the errors in `--column`. Returns true if there are none. */

@@ -5,7 +5,13 @@ export type Cut =
   | { readonly kind: "max-states" | "max-depth"; readonly limit: Count }
   | { readonly kind: "time"; readonly seconds: number }
   /** `limit`: the limit in bytes, if that was reached. `disk`: true if the run could use a disk. */
-  | { readonly kind: "memory"; readonly limit?: number | undefined; readonly disk?: boolean | undefined }
+  | {
+      readonly kind: "memory";
+      readonly limit?: number | undefined;
+      readonly disk?: boolean | undefined;
+      /** Which data file does not fit, as a clause. */
+      readonly reason?: string | undefined;
+    }
   /** `reason`: the error code of the operating system, like `ENOSPC`. */
   | { readonly kind: "disk"; readonly reason: string }
   /** `reason`: why a job has failed, or a file of the store cannot be used, as a clause. */

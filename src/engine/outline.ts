@@ -1,3 +1,4 @@
+import type { CallError } from "../base/call-error.js";
 import type { ChosenModel, ClaimKind, Site } from "../base/claims.js";
 import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
@@ -30,6 +31,8 @@ export interface Outline {
   readonly isDeadlockAllowed?: boolean;
   /** True if the model names no behaviour, and so has neither states nor claims. */
   readonly hasOnlyAssumptions?: boolean;
+  /** Present if the data of the model does not fit into memory. Its language then throws this error. */
+  readonly dataError?: CallError;
   /** Present in a result of `Language.reduce`. */
   readonly reduction?: ReductionUsed & { readonly original: Outline };
   /** True if that result differs from the one with `hasOldResets`. The states of the two must not be mixed. */

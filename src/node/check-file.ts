@@ -2,6 +2,7 @@ import { limits } from "../base/limits.js";
 import { present } from "../base/present.js";
 import type { StoredFile } from "../base/sources/read-log.js";
 import { suggest } from "../base/suggest.js";
+import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckOptions, CheckResult, Compilation, Diagnostic, Model, Source } from "../index.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
@@ -181,6 +182,8 @@ export async function checkFile(path: string, options: CheckFileOptions = {}): P
   const heap = new HeapWatch(options.signal);
   try {
     refuseOverridden(options, check);
+    // The data of a module needs room already.
+    if (languageOfFile(check.file) === "tla") await check.reclaim();
     const compiled = await check.compile();
     if (compiled.model === undefined) throw new SpecError(compiled.diagnostics, compiled.source);
     await check.reclaim();

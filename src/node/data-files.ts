@@ -23,8 +23,8 @@ export interface DataOptions {
 }
 
 const MAX_LINKS = 40;
-/** A text is in memory this many times: as bytes, as a string, and in the fingerprints of a search. */
-const TEXT_COPIES = 5;
+/** While it is read, a text is in memory as bytes and as a string. */
+const TEXT_COPIES = 2;
 /** Bytes of a file that is read without a look at the memory. */
 const SMALL_FILE = 2 ** 16;
 const { O_APPEND, O_CREAT, O_EXCL, O_NOFOLLOW, O_TRUNC, O_WRONLY } = constants;

@@ -3,15 +3,12 @@ import { callError } from "./errors.js";
 import { defaultMemory } from "./free-memory.js";
 import { collectGarbage } from "./heap-watch.js";
 
-/** The share of the limit that stays free for growth between two measurements, and for the error. */
-const SLACK = 0.08;
-
 /** Returns `DataHost.reserve` for a limit on the resident bytes of the process, by default that of `--memory`. */
 export function reserveWithin(memory: number | undefined): (path: string, bytes: number) => void {
   let limit = memory;
   return (path, bytes) => {
     limit ??= defaultMemory().bytes;
-    const most = (1 - SLACK) * limit - bytes;
+    const most = limit - bytes;
     if (process.memoryUsage.rss() <= most) return;
     collectGarbage();
     if (process.memoryUsage.rss() <= most) return;

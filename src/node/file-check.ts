@@ -61,7 +61,8 @@ export class FileCheck {
     const options = { ...this.settings, isStored: this.saved?.from !== undefined };
     const compilation = await compileAnyFile(this.file, options, this.#host.readSpec);
     // A model that was refused its data has not changed.
-    const isRefused = compilation.diagnostics.some(({ code }) => code.startsWith("E144"));
+    const isRefused =
+      compilation.model?.dataError !== undefined || compilation.diagnostics.some(({ code }) => code.startsWith("E144"));
     if (!isRefused) this.saved?.begin(compilation.texts, compilation.paths);
     return compilation;
   }
@@ -84,7 +85,7 @@ export class FileCheck {
     const { writer, from } = this.saved ?? {};
     let saving = { keeper: writer, from };
     const check = ({ model }: FileCompilation<Outline>, seconds: number | undefined) =>
-      this.#searchOne(present(model), { ...run, ...saving, seconds }, onCluster);
+      this.#searchOne(present(model), { ...run, ...saving, seconds }, model?.dataError ? undefined : onCluster);
     const { renewed } = compiled;
     if (renewed !== undefined && from?.fileHead.asked.hasFileHeld) {
       writer?.noteFileHeld();

@@ -1,11 +1,14 @@
+import { CallError, exceedsMemory } from "../base/call-error.js";
 import { limits } from "../base/limits.js";
 import type { InternalOptions } from "../check/check.js";
 import { type CheckOptions, check } from "../check/check.js";
 import { graphClaims, selectClaims } from "../check/select-claims.js";
+import { undecidedResult } from "../check/undecided-result.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../index.js";
 import { languageOf } from "../languages.js";
 import { unsupported } from "./compile-file.js";
+import { reserveWithin } from "./data-memory.js";
 import { unsupportedOption } from "./errors.js";
 import { refuseUnwritableFolder } from "./files.js";
 import { countCores, defaultMemory, measureFreeMemory, readAddressLimit } from "./free-memory.js";
@@ -32,6 +35,9 @@ const GRAPH_MEMORY = 32 * 2 ** 20;
 const MEMORY_PER_WORKER = 16 * 2 ** 20;
 /** Each worker gets the texts of the data files, and parses them. */
 const MEMORY_PER_DATA_BYTE = 12;
+/** The fingerprint of a search copies these texts this many times. That matters only above `SMALL_DATA` bytes. */
+const FINGERPRINT_COPIES = 3;
+const SMALL_DATA = 2 ** 20;
 
 /** Addresses for each worker under a limit: V8 reserves 4 GiB for a part of the visited set, and more for a thread. */
 const ADDRESSES_PER_WORKER = 10e9;
@@ -88,9 +94,15 @@ export async function checkWithin(
   // eighth stays free for JavaScript heaps, which vary.
   const heaps = free.bytes / 8;
   const available = memory === undefined ? () => Math.max(0, measureFreeMemory().bytes - heaps) / 2 : undefined;
+  const start = performance.now();
   try {
+    if (model.dataError !== undefined) throw model.dataError;
     const hasGraph = graphClaims(model, selectClaims(model, options.claims)).length > 0;
-    const dataBytes = (languageOf(model).dataFiles?.(model) ?? []).reduce((sum, { size }) => sum + size, 0);
+    const files = languageOf(model).dataFiles?.(model) ?? [];
+    const dataBytes = files.reduce((sum, { size }) => sum + size, 0);
+    const largest = files.toSorted((one, other) => other.size - one.size)[0];
+    if (largest !== undefined && dataBytes > SMALL_DATA && !model.hasOnlyAssumptions)
+      reserveWithin(limit)(largest.path, FINGERPRINT_COPIES * dataBytes);
     const bounded: InternalOptions = {
       ...options,
       collectGarbage,
@@ -103,7 +115,9 @@ export async function checkWithin(
     };
     return await check(model, bounded);
   } catch (error) {
-    throw unsupported(error, model.source);
+    if (!(error instanceof CallError && exceedsMemory(error))) throw unsupported(error, model.source);
+    const cut = { kind: "memory", limit, reason: error.diagnostic.message } as const;
+    return undecidedResult(model, options.claims, cut, (performance.now() - start) / 1000);
   } finally {
     threads.end();
     disk?.close();

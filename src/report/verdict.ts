@@ -181,6 +181,7 @@ function formatNoInitialState({ counts, cut, constraints }: CheckResult): string
 
 function formatCut({ cut, unexplored, exact, isCutAmongInitial }: CheckResult): string | undefined {
   if (cut === undefined) return undefined;
+  if (cut.kind === "memory" && cut.reason !== undefined) return `cut off because ${sanitize(cut.reason)}`;
   if (isCutAmongInitial)
     return `${formatCutReason(cut)} while listing the initial states, with ${groupDigits(unexplored)} found so far`;
   const then = exact ? "after every state was found" : `with ${pluralize(unexplored, "state")} found but not explored`;

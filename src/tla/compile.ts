@@ -18,6 +18,7 @@ import { tla } from "./language.js";
 import { type Loaded, type LoadOptions, loadSpec, withData } from "./modules/index.js";
 import { withRenewed } from "./renewal.js";
 import { livenessOf } from "./temporal/liveness.js";
+import { unreadModel } from "./unread-model.js";
 import { Heap } from "./values/index.js";
 
 export interface CompileTlaOptions
@@ -119,8 +120,9 @@ function compileLoaded(
     };
   } catch (error) {
     if (error instanceof Refusal) return refuse([error.diagnostic]);
-    if (error instanceof CallError && !exceedsMemory(error)) return { ...refuse([]), diagnostics: [error.diagnostic] };
-    throw error;
+    if (!(error instanceof CallError)) throw error;
+    if (exceedsMemory(error)) return { ...refuse(diagnostics), model: unreadModel(loaded, error) };
+    return { ...refuse([]), diagnostics: [error.diagnostic] };
   }
 }
 

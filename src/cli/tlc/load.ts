@@ -99,6 +99,7 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
   // TLC takes a comma for a name.
   if (wrong !== undefined) return refuse(compilation, wrong.sign === "," ? 151 : 255, out);
   if (model === undefined) return refuse(compilation, statusOfRefusal(diagnostics), out);
+  if (model.dataError !== undefined) throw model.dataError;
   for (const each of diagnostics) out.warning(describe([each], source).replace(/^warning /, ""));
   return { flags, out, model, view: new TlcView(model) };
 }

@@ -15,10 +15,11 @@ import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import { simulate } from "../../../src/check/simulate.js";
 import { FollowedModule } from "../../../src/cli/explorer-spec.js";
+import { acceptColumns } from "../../../src/cli/figures.js";
 import { reportFailure } from "../../../src/cli/report-failure.js";
 import { runTlc } from "../../../src/cli/tlc/run.js";
 import { type CheckFileOptions, checkFile } from "../../../src/node/check-file.js";
-import { startsAt } from "../../../src/node/data-files.js";
+import { confinedHost, startsAt } from "../../../src/node/data-files.js";
 import { reserveWithin } from "../../../src/node/data-memory.js";
 import { loadRun, saveRun } from "../../../src/node/saved-run.js";
 import { compileTlaInput } from "../../../src/node/tla-files.js";
@@ -280,10 +281,37 @@ test.each([
 });
 
 describe("memory", () => {
-  test("a large file is refused before it is read, with the status of a limit", async () => {
+  const runLarge = (units: string, options: CheckFileOptions = {}) => {
     put("d", "");
     truncateSync(at("d"), 2 ** 26);
-    const error = await run(`ASSUME ${LINES} = <<>>`, "", { memory: 2 ** 27 }).catch((thrown) => thrown);
+    return run(counter("x < 3") + units, `${STEPS}INVARIANT I`, { memory: 2 ** 27, ...options });
+  };
+
+  test.each([`ASSUME ${LINES} = <<>>\nI == x < 9`, `I == Len(${LINES}) > x`])(
+    "a large file leaves %s incomplete",
+    async (units) => {
+      const { result, report, model } = await runLarge(units, { checkpoint: at("saved") });
+      expect(result).toMatchObject({ status: "incomplete", cut: { kind: "memory", limit: 2 ** 27 } });
+      expect(result.claims[1]).toMatchObject({ name: "I", status: "undecided" });
+      expect(report).toContain("the data of `d` does not fit into 128 MiB");
+      expect(acceptColumns(model, {})).toBe(true);
+    },
+  );
+
+  test("a file is read if its bytes and its text fit", () => {
+    put("d", `1${" ".repeat(2 ** 21)}`);
+    vi.spyOn(process.memoryUsage, "rss").mockReturnValue(2 ** 30 - 5 * 2 ** 20);
+    expect(confinedHost(at("M.tla"), { memory: 2 ** 30 }).read("d")).toHaveLength(2 ** 21 + 1);
+  });
+
+  test("a large file that the search reads leaves it incomplete", async () => {
+    const { result } = await runLarge('I == x < 2 \\/ ndJsonDeserialize(IF x = 2 THEN "d" ELSE "e") = <<>>');
+    expect(result).toMatchObject({ status: "incomplete", cut: { kind: "memory" } });
+  });
+
+  test("any other use of the model ends with the status of a limit", async () => {
+    const { model } = await runLarge(`ASSUME ${LINES} = <<>>\nI == x < 9`);
+    const error = await check(model).catch((thrown) => thrown);
     expect(error).toMatchObject({ diagnostic: { code: "E1444" } });
     vi.spyOn(process.stderr, "write").mockReturnValue(true);
     expect(reportFailure(error, [])).toBe(3);
@@ -296,7 +324,9 @@ describe("memory", () => {
   ])("%s stops while it parses", (call, text) => {
     const host = { read: () => text, write: () => true, environment: () => ({}), reserve: reserveWithin(1) };
     const options = { name: "M.tla", config: { name: "M.cfg", text: "" }, host };
-    expect(() => compileTla(moduleOf(`ASSUME Len(${call}) > 0`), options)).toThrow("does not fit");
+    expect(compileTla(moduleOf(`ASSUME Len(${call}) > 0`), options).model?.dataError?.message).toContain(
+      "does not fit",
+    );
   });
 });
 

@@ -1,0 +1,45 @@
+import { dataFilesMember, languageMember, type Outline } from "../engine/outline.js";
+import type { CheckResult, ClaimResult, Cut } from "../engine/result.js";
+import type { Progress } from "./check.js";
+import { selectClaims } from "./select-claims.js";
+
+/** Returns the result of a check whose search is lost, or has not begun. */
+export function undecidedResult(
+  model: Outline,
+  claims: readonly string[] | undefined,
+  cut: Cut,
+  seconds: number,
+  progress?: Progress,
+): CheckResult {
+  const selected = selectClaims(model, claims);
+  const open = { within: [], reason: undefined, trace: undefined, why: undefined };
+  const deadlock = { ...open, kind: "deadlock", name: "deadlock", doc: undefined, span: undefined } as const;
+  const { states = 0, steps = 0, depth = 0, queue = 0, isAmongInitial = false } = progress ?? {};
+  return {
+    ...languageMember(model),
+    spec: model.name,
+    file: model.source.name,
+    ...dataFilesMember(model),
+    model: model.chosen?.name || undefined,
+    constants: [],
+    status: "incomplete",
+    exact: false,
+    counts: { states, initial: isAmongInitial ? states : 0, steps, depth, outside: 0 },
+    cut,
+    ...(isAmongInitial && { isCutAmongInitial: true }),
+    unexplored: queue,
+    seconds,
+    claims: [
+      { ...deadlock, status: model.isDeadlockAllowed ? "not selected" : "undecided" },
+      ...model.claims.map(({ kind, name, doc, span }, index): ClaimResult => {
+        return { ...open, kind, name, doc, span, status: selected.includes(index) ? "undecided" : "not selected" };
+      }),
+    ],
+    faults: [],
+    findings: [],
+    constraints: [],
+    engine: { name: "generated", refused: undefined },
+    spilled: 0,
+    symmetry: undefined,
+  };
+}

@@ -1,0 +1,24 @@
+import type { CallError } from "../base/call-error.js";
+import type { ClaimOutline, Outline } from "../engine/outline.js";
+import type { Named, Spec } from "./core.js";
+
+/** Returns the outline of a spec whose data does not fit into memory. It evaluates nothing. */
+export function unreadModel(spec: Spec, dataError: CallError): Outline {
+  const refuse = (): never => {
+    throw dataError;
+  };
+  const claimsOf = (kind: ClaimOutline["kind"], named: readonly Named[]): ClaimOutline[] =>
+    named.map(({ name, doc, span }) => ({ kind, name, doc, span, predicate: undefined }));
+  return {
+    language: { name: "tla", engine: refuse, compile: refuse },
+    dataError,
+    name: spec.name,
+    source: spec.source,
+    chosen: undefined,
+    constants: [],
+    claims: [...claimsOf("invariant", spec.invariants), ...claimsOf("property", spec.properties)],
+    constraints: [],
+    sites: [],
+    isDeadlockAllowed: !spec.checksDeadlock,
+  };
+}
