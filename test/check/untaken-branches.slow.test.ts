@@ -189,6 +189,14 @@ describe("PlusCal", () => {
       ["5: b never takes the `else` of `if (t < 7)`"],
     ],
     ["a branch that only tests", "a: if (x = 1) { assert x > 0 }", []],
+    ["an assertion that never runs", "a: if (x = 7) { assert x > 0 }", ["4: a never takes the branch `if (x = 7)`"]],
+    [
+      "nested tests",
+      "a: with (y = x) { if (y > 0) { if (y = 7) { await x > 0 } else { assert x > 0 } } }",
+      ["4: a never takes the branch `if (y = 7)`"],
+    ],
+    ["a test in a choice", "a: with (y \\in {1, 2}) { if (x = y) { assert x > 0 } }", []],
+    ["tests of constants", "a: with (y = 1) { if (y = 1) { skip } else { skip } }", []],
   ])("%s", async (_, body, notes) => {
     expect(await notesOf(withBody(body))).toEqual(notes);
     expect(await notesOf(withBody(body), { reduce: true })).toEqual(notes);

@@ -53,7 +53,7 @@ export function action(term: Term, context: Context, outer: Goal, rest: Step): S
   const isAction = (each: Term): boolean => run.analysis.facts(each).level >= outer.level;
   const goal = trail === undefined ? outer : { ...outer, trail: { ...trail, ...nestingIn(term, trail, isAction) } };
   const asGuard = (): Step => guard(truth(term, context), rest);
-  const isGuard = run.analysis.facts(term).level < goal.level;
+  const isGuard = !isAction(term) && (goal.countsWitnesses || !goal.arms?.hasIfStatement(expr));
   if (isGuard && (!goal.countsWitnesses || isRecursiveCall(term, run))) return asGuard();
   const compile: Compile<boolean> = (inner, deeper) => action(inner, deeper, goal, rest);
   const arms = isGuard ? undefined : goal.arms;

@@ -25,7 +25,7 @@ export class Arms {
   /** The number of the first arm of each fork. The copies that `--reduce` makes of a fork have its key. */
   readonly #firsts = new Map<string, number>();
 
-  constructor(spec: Spec) {
+  constructor(private readonly spec: Spec) {
     this.forks = forksOf(spec);
     let count = 0;
     for (const expr of this.forks) {
@@ -42,11 +42,19 @@ export class Arms {
     return first === undefined ? [] : [first + index];
   }
 
+  /** True for PlusCal statements with an `if` outside any choice. Its arms count even if they assign nothing. */
+  hasIfStatement(expr: Expr): boolean {
+    const { source } = this.spec;
+    if (expr.kind === "and") return expr.items.some((item) => this.hasIfStatement(item));
+    if (expr.kind === "let") return this.hasIfStatement(expr.body);
+    return expr.kind === "if" && /^(if|elsif)\b/.test(source.slice(source.origin(expr.span)));
+  }
+
   /** Returns all arms in an action. If it is only tested, because all variables have values, they count together. */
   inside(action: Term, run: Runtime): readonly number[] {
     const found: number[] = [];
     traverse(action, run, (term) => {
-      if (run.analysis.facts(term).level < Level.action) return false;
+      if (run.analysis.facts(term).level < Level.action && !this.hasIfStatement(term.expr)) return false;
       for (const index of armsOf(term.expr).keys()) found.push(...this.at(term.expr, index));
       return true;
     });

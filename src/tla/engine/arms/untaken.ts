@@ -67,7 +67,7 @@ class ArmWalk {
   }
 
   #visit(term: Term, name: string, outer: EnteredArm | undefined, depth: number): void {
-    if (this.machine.evaluator.level(term) < Level.action || !this.#constants.spend(depth)) return;
+    if (!this.#hasArms(term) || !this.#constants.spend(depth)) return;
     const { expr } = term;
     const arms = armsOf(expr);
     for (const [index, arm] of arms.entries()) {
@@ -79,6 +79,15 @@ class ArmWalk {
     const definition = calledDefinition(term);
     const inner = definition === undefined || definition.isInLet ? name : definition.name;
     for (const each of this.#actionsIn(term)) this.#visit(each, inner, outer, depth + 1);
+  }
+
+  #hasArms(term: Term): boolean {
+    const { evaluator, options } = this.machine;
+    const { expr } = term;
+    if (evaluator.level(term) >= Level.action) return true;
+    if (options.countsWitnesses || !evaluator.arms.hasIfStatement(expr)) return false;
+    // Another call of its macro may be in a choice that assigns nothing, where no arms are recorded.
+    return !evaluator.arms.forks.some((other) => other !== expr && this.#placeOf(other) === this.#placeOf(expr));
   }
 
   #actionsIn(term: Term): readonly Term[] {

@@ -104,7 +104,9 @@ export class Solver {
   }
 
   #isGuard(term: Term): boolean {
-    return this.context.run.analysis.facts(term).level < Level.action;
+    const { arms, countsWitnesses } = this.options;
+    const { level } = this.context.run.analysis.facts(term);
+    return level < Level.action && (countsWitnesses || !arms?.hasIfStatement(term.expr));
   }
 
   #action(term: Term, frame: Frame, rest: Rest): Step {
