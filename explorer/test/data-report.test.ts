@@ -28,6 +28,7 @@ describe.skipIf(chromium === undefined)("the report of a module with data", () =
     const page = await opened.browser.newPage();
     const expectCounterexample = async () => {
       await expectVerdict(page).toMatch(/^Fails/);
+      await expectText(page, ".result").toContain("Data: log.json");
       await expectState(page).toBe("State 1 of 1");
       await expectText(page, "main").toContain("</script><b id=mine>");
       expect(await page.locator("#mine").count()).toBe(0);

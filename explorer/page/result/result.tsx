@@ -1,5 +1,5 @@
-import { formatDuration, pluralize } from "../../../src/report/phrases.js";
-import { truncate } from "../../../src/report/printable-text.js";
+import { formatDuration, joinWords, pluralize } from "../../../src/report/phrases.js";
+import { sanitize, truncate } from "../../../src/report/printable-text.js";
 import { ComparisonButton } from "../../diagrams/two-runs-window.jsx";
 import type { SpecInput } from "../../types.js";
 import type { CheckReport, Outcome } from "../../worker/check.js";
@@ -135,6 +135,7 @@ function Done({ session, spec, report }: DoneProps) {
           </p>
         )}
         {!comment && isBrief && isNarrow.value && <Requirement outcome={session.shown.value?.outcome} />}
+        <DataFiles spec={spec} />
         {caveat && !isBrief && <p class="surprise muted">{caveat}</p>}
         {labOf(spec) === undefined && <UncheckedOffer session={session} claims={report.unchecked} />}
         <ComparisonButton session={session} />
@@ -190,6 +191,13 @@ function Requirement({ outcome }: { readonly outcome: Outcome | undefined }) {
   const text = truncate(outcome?.doc || outcome?.formula || "", MAX_REQUIREMENT);
   if (outcome?.status !== "fails" || text === "") return null;
   return <p class="comment">Required: {outcome.doc ? <Prose text={text} /> : <code>{text}</code>}</p>;
+}
+
+const MAX_PATHS_LENGTH = 300;
+
+function DataFiles({ spec }: { readonly spec: SpecInput }) {
+  const paths = (spec.data?.files ?? []).flatMap(({ path, text }) => (text === undefined ? [] : sanitize(path)));
+  return paths.length === 0 ? null : <p class="comment">Data: {truncate(joinWords(paths), MAX_PATHS_LENGTH)}</p>;
 }
 
 /** Joins the claims that are undecided for the same reason into one line. */
