@@ -15,7 +15,8 @@ function modelOf(text: string, config: string) {
     config: { name: "M.cfg", text: config },
     findModule: (name) => (name === "Flags" ? { name: "Flags.tla", text: FLAGS } : undefined),
   });
-  expect(diagnostics).toEqual([]);
+  // Till has a renamed label on purpose.
+  expect(diagnostics.filter(({ code }) => code !== "W0221")).toEqual([]);
   return present(model);
 }
 
