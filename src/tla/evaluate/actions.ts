@@ -3,6 +3,7 @@ import { UNSET, type Value } from "../values/index.js";
 import type { Arms } from "./arms.js";
 import { assignment, equation, guard, keep, partAssignment, targetOf } from "./assignments.js";
 import { enumerated, loop, loops } from "./binders.js";
+import { hasAssertingChoice } from "./choices.js";
 import { type Compile, truth, value } from "./compile.js";
 import { type Cell, type Context, deferred, Frame, failing, type StateCells, type Step, type Test } from "./context.js";
 import { bodyAt, formulaOf } from "./functions.js";
@@ -29,6 +30,8 @@ export interface Goal {
   readonly level: Level;
   /** True if guards branch, too. */
   readonly countsWitnesses: boolean;
+  /** True in an `ENABLED`, which ends at its first solution. */
+  readonly isTest?: boolean;
   /** Defined where an action can be a site: no variable has a value yet, and the rest is the same on each call. */
   readonly fresh?: Fresh | undefined;
   readonly trail?: Trail | undefined;
@@ -46,15 +49,34 @@ export interface Fresh {
 
 const STOP: Step = () => false;
 
-export function action(term: Term, context: Context, outer: Goal, rest: Step): Step {
+export function action(term: Term, context: Context, goal: Goal, rest: Step): Step {
+  const { run } = context;
+  const isGuard =
+    run.analysis.facts(term).level < goal.level && (goal.countsWitnesses || !goal.arms?.hasIfStatement(term.expr));
+  if (!isGuard || (goal.countsWitnesses && !isRecursiveCall(term, run)))
+    return byForm(term, context, goal, rest, isGuard);
+  const isChoice = !goal.isTest && hasAssertingChoice(term, run);
+  return guard(isChoice ? hasWitness(term, context, goal) : truth(term, context), rest);
+}
+
+/** The truth of a guard, after all its branches have run: see choices.ts. */
+function hasWitness(term: Term, context: Context, { state, level }: Goal): Test {
+  let count = 0;
+  const branches = byForm(term, context, { state, level, countsWitnesses: false }, () => ++count > 0, true);
+  return () => {
+    count = 0;
+    branches();
+    return count > 0;
+  };
+}
+
+function byForm(term: Term, context: Context, outer: Goal, rest: Step, isGuard: boolean): Step {
   const { expr, scope } = term;
   const { run } = context;
   const { trail } = outer;
   const isAction = (each: Term): boolean => run.analysis.facts(each).level >= outer.level;
   const goal = trail === undefined ? outer : { ...outer, trail: { ...trail, ...nestingIn(term, trail, isAction) } };
   const asGuard = (): Step => guard(truth(term, context), rest);
-  const isGuard = !isAction(term) && (goal.countsWitnesses || !goal.arms?.hasIfStatement(expr));
-  if (isGuard && (!goal.countsWitnesses || isRecursiveCall(term, run))) return asGuard();
   const compile: Compile<boolean> = (inner, deeper) => action(inner, deeper, goal, rest);
   const arms = isGuard ? undefined : goal.arms;
   const asArm = (code: Step, index: number): Step => arms?.marking(arms.at(expr, index), code) ?? code;
@@ -268,7 +290,7 @@ export function enabled(term: Term, context: Context): Test {
   if (mixture !== undefined) return failing("limit", mixture.span, describeMixture(mixture));
   const inner = insideEnabled(context, instance);
   const state = inner.next;
-  const goal = { state, level: Level.action, countsWitnesses: false };
+  const goal = { state, level: Level.action, countsWitnesses: false, isTest: true };
   return not(
     afresh(
       state,

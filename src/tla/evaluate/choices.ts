@@ -5,11 +5,13 @@ import { childrenOf } from "./children.js";
 import type { Runtime } from "./context.js";
 import { bodyOf, reachedFrom } from "./reach.js";
 import { part, type Term } from "./scope.js";
+import { isRecursiveCall, unfold } from "./unfold.js";
 
 /*
  * A `\/` or `\E` that assigns nothing is a test, and stops at its first witness. That is wrong for a choice between
- * branches of a step, such as `with (k \in S) assert k = 0`, because a later branch can fail. A choice is a `with` or
- * `either` of PlusCal, or a formula of their shape that reaches an `Assert`. `p \/ Assert(…)` stays a test.
+ * branches of a step, such as `with (k \in S) assert k = 0`, because a later branch can fail. A `with` or `either` of
+ * PlusCal always evaluates all branches. A guard of TLA+ does so if they reach an `Assert`, and only where TLC does:
+ * while a variable of the step has no value. `p \/ Assert(…)` stays a test.
  */
 
 type Choice = ExprNode<"or" | "exists">;
@@ -18,8 +20,9 @@ type Choice = ExprNode<"or" | "exists">;
 const STATEMENT = { or: /^either\b/, exists: /^(with\b|\w+\s*(\\in|∈))/ };
 
 const testsBySpec = new WeakMap<Spec, ReadonlyMap<Expr, Expr>>();
+const assertingBySpec = new WeakMap<Spec, ReadonlySet<Expr>>();
 
-/** For a choice, returns a formula with the same truth that evaluates all its branches. */
+/** For a choice of PlusCal, returns a formula with the same truth that evaluates all its branches. */
 export function withAllBranches(term: Term, { spec, countsWitnesses }: Runtime): Term | undefined {
   // If witnesses count, guards branch exactly where they do in TLC.
   if (countsWitnesses || (term.expr.kind !== "or" && term.expr.kind !== "exists")) return undefined;
@@ -27,22 +30,45 @@ export function withAllBranches(term: Term, { spec, countsWitnesses }: Runtime):
   return test && part(term, test);
 }
 
+/** True if a guard has a choice of TLA+ whose branches reach an `Assert`. */
+export function hasAssertingChoice(term: Term, run: Runtime): boolean {
+  const { expr } = term;
+  const asserting = cached(assertingBySpec, run.spec, assertingOf);
+  if (asserting.has(expr)) return !isTestBeforeAssertion(expr) && !isRecursiveCall(term, run);
+  const isArgument = asserting.size > 0 && expr.kind === "call" && expr.target.kind === "parameter";
+  const argument = isArgument ? unfold(term, run)?.term : undefined;
+  return argument !== undefined && hasAssertingChoice(argument, run);
+}
+
+function rootsOf({ specification, init, next }: Spec): readonly Expr[] {
+  return [specification, init, next].flatMap((each) => each?.expr ?? []);
+}
+
 function testsOf(spec: Spec): ReadonlyMap<Expr, Expr> {
-  const { specification, init, next, source } = spec;
-  const formulas = new Set([specification, init, next].flatMap((each) => each?.expr ?? []));
-  const hasAssertions = reachesAssertion([...formulas]);
-  const isStatement = ({ kind, span }: Choice) => STATEMENT[kind].test(source.slice(source.origin(span)));
-  const tests = new Map<Expr, Expr>();
-  for (const expr of formulas) {
-    for (const inner of formulasIn(expr)) formulas.add(inner);
-    if (hasShapeOfChoice(expr) && (isStatement(expr) || (hasAssertions && reachesAssertion([expr]))))
-      tests.set(expr, testOf(expr));
-  }
-  return tests;
+  const formulas = new Set(rootsOf(spec));
+  for (const expr of formulas) for (const inner of formulasIn(expr)) formulas.add(inner);
+  const statements = [...formulas].filter((expr) => isStatement(expr, spec));
+  return new Map(statements.map((expr) => [expr, testOf(expr)]));
+}
+
+function assertingOf(spec: Spec): ReadonlySet<Expr> {
+  const reached = [...reachedFrom(rootsOf(spec))];
+  const assertions = reached.filter((expr) => expr.kind === "native" && isAssertion(expr));
+  if (assertions.length === 0) return new Set();
+  const users = new Map<Expr | undefined, Expr[]>();
+  for (const expr of reached)
+    for (const inner of [...childrenOf(expr), bodyOf(expr)]) cached(users, inner, (): Expr[] => []).push(expr);
+  const around = (exprs: readonly Expr[]): ReadonlySet<Expr> => {
+    const found = new Set(exprs);
+    for (const expr of found) for (const user of users.get(expr) ?? []) found.add(user);
+    return found;
+  };
+  const choices = [...around(assertions)].filter(({ kind }) => kind === "or" || kind === "exists");
+  return around(choices.filter((expr) => !cached(testsBySpec, spec, testsOf).has(expr)));
 }
 
 /** Returns the parts of a formula that can branch. Conditions and values cannot. */
-function formulasIn(expr: Expr): readonly Expr[] {
+export function formulasIn(expr: Expr): readonly Expr[] {
   switch (expr.kind) {
     case "and":
     case "or":
@@ -66,12 +92,20 @@ function formulasIn(expr: Expr): readonly Expr[] {
   }
 }
 
-function hasShapeOfChoice(expr: Expr): expr is Choice {
-  return expr.kind === "exists" || (expr.kind === "or" && expr.items.every(({ kind }) => kind === "and"));
+function isStatement(expr: Expr, { source }: Spec): expr is Choice {
+  const hasShape = expr.kind === "exists" || (expr.kind === "or" && expr.items.every(({ kind }) => kind === "and"));
+  return hasShape && STATEMENT[expr.kind].test(source.slice(source.origin(expr.span)));
 }
 
-function reachesAssertion(roots: readonly Expr[]): boolean {
-  return [...reachedFrom(roots)].some((expr) => expr.kind === "native" && expr.name === "Assert");
+/** True for `Assert(…)`, also under another name. */
+function isAssertion(expr: Expr): boolean {
+  const chain = new Set([expr]);
+  for (const each of chain) chain.add(bodyOf(each) ?? each);
+  return [...chain].some((each) => each.kind === "native" && each.name === "Assert");
+}
+
+function isTestBeforeAssertion(expr: Expr): boolean {
+  return expr.kind === "or" && expr.items.findIndex(isAssertion) > 0;
 }
 
 /** `{A, B} \ {FALSE} # {}`. A conjunction around each branch rejects a value that is not a Boolean. */

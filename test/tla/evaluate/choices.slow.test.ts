@@ -38,6 +38,9 @@ describe.each([
   ["a macro", "division", algorithm(`Divide(); ${COUNT}`)],
   ["\\E in TLA+", "assert", guarded("\\E k \\in {1, 2} : Small(k * x)")],
   ["\\/ in TLA+", "assert", guarded("(x >= 0 /\\ Small(x)) \\/ (x > 0 /\\ Small(2 * x))")],
+  ["a disjunction of calls", "assert", guarded("LET A(n) == n >= 0 /\\ Small(n) IN A(x) \\/ A(2 * x)")],
+  ["a disjunction of assertions", "assert", guarded("Small(x) \\/ Small(2 * x)")],
+  ["an argument", "assert", guarded("LET Do(A) == A /\\ x' = (x + 1) % 50 IN Do(\\E k \\in {1, 2} : Small(k * x))")],
 ])("a later branch of %s fails", (_, kind, text) => {
   const failure = { status: "fails", faults: [{ fault: { kind } }] };
 
@@ -54,6 +57,16 @@ test.each([
   ["a disjunction in an await", algorithm(`with (k \\in {1, 2}) await x = 0 \\/ k \\div x < 3; ${COUNT}`)],
   ["a test before an assertion", guarded('x < 50 \\/ Assert(FALSE, "large")')],
   ["a quantifier in a condition", guarded("IF \\E k \\in {1, 2} : Small(k * x) THEN TRUE ELSE FALSE")],
+  ["a guard with two witnesses", guarded("\\E k \\in {0, 1} : Small(k * x)")],
+  ["ENABLED", guarded("ENABLED ((\\E k \\in {1, 2} : Small(k * x)) /\\ x' = 0)")],
+  [
+    "a test after the last assignment",
+    guarded("x' = (x + 1) % 50 /\\ ((x >= 0 /\\ x < 50) \\/ (x > 0 /\\ Small(60)))"),
+  ],
+  [
+    "a guard that is also a condition",
+    guarded("LET G(n) == \\E k \\in {1, 2} : Small(k * n) IN IF G(x) THEN G(0) ELSE FALSE"),
+  ],
 ])("%s that cannot fail is one step", async (_, text) => {
   expect(await checkForced(() => modelOf(text))).toMatchObject({
     status: "holds",

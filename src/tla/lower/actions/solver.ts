@@ -3,6 +3,7 @@ import { Unsupported } from "../../../engine/abi/unsupported.js";
 import { insideEnabled } from "../../evaluate/actions.js";
 import type { Arms } from "../../evaluate/arms.js";
 import { targetOf } from "../../evaluate/assignments.js";
+import { hasAssertingChoice } from "../../evaluate/choices.js";
 import type { Context } from "../../evaluate/context.js";
 import { formulaOf } from "../../evaluate/functions.js";
 import { Level, part, type Term, type TermOf } from "../../evaluate/index.js";
@@ -31,6 +32,8 @@ const STOP: Rest = () => END;
 export interface SolverOptions {
   readonly expressions: Expressions;
   readonly countsWitnesses: boolean;
+  /** See `Goal.isTest`. */
+  readonly isTest?: boolean;
   /** True if a choice outside guards may become a loop. */
   readonly hasLoops?: boolean;
   /** See `Goal.arms`. */
@@ -44,7 +47,7 @@ export function enabled(term: Term, frame: Frame, options: SolverOptions): Node 
   const { context, now } = frame;
   const { instance, mixture } = solvedBy(term, context.run, context.now);
   if (mixture !== undefined) throw new Unsupported("`ENABLED` of variables of several modules", mixture.span);
-  const solver = new Solver({ ...options, countsWitnesses: false }, insideEnabled(context, instance));
+  const solver = new Solver({ ...options, countsWitnesses: false, isTest: true }, insideEnabled(context, instance));
   const { value, failure } = hasBranch(solver.solve(term, now, STOP));
   frame.run.fail(failure);
   return value;
@@ -112,7 +115,9 @@ export class Solver {
   #action(term: Term, frame: Frame, rest: Rest): Step {
     frame.run.graph.tick();
     if (!this.#isGuard(term)) return this.#byForm(term, frame, rest);
-    if (!this.options.countsWitnesses || isSolved(frame) || isRecursiveCall(term, this.context.run))
+    const { countsWitnesses, isTest } = this.options;
+    const hasBranches = countsWitnesses || (!isTest && hasAssertingChoice(term, this.context.run));
+    if (!hasBranches || isSolved(frame) || isRecursiveCall(term, this.context.run))
       return this.#guard(term, frame, rest);
     const witnesses = this.#byForm(term, frame, () => END);
     return this.#forEachOf(witnesses, frame, rest);
@@ -121,7 +126,8 @@ export class Solver {
   /** The branches of a guard assign nothing, so only their number matters. */
   #forEachOf(witnesses: Step, frame: Frame, rest: Rest): Step {
     return this.#unlessFailed(countBranches(witnesses), (times) => {
-      if (times.high <= 1) return this.#if(hasBranch(witnesses).value, () => rest(frame));
+      if (times.high <= 1 || !this.options.countsWitnesses)
+        return this.#if(hasBranch(witnesses).value, () => rest(frame));
       return this.#if(less(literal(0), times), () => ({ kind: "repeat", times, rest: rest(frame) }));
     });
   }
