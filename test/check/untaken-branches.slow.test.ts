@@ -117,6 +117,11 @@ Init == x = 0  Go == x' = (x + 1) % 3  Next == Go \/ A  Spec == Init /\ [][Next]
       raw`A == \E m \in {x} : IF m = 7 THEN x' = 9 ELSE x' = 0`,
       ["1: A never takes the `THEN` of `IF m = 7`"],
     ],
+    [
+      "a definition that is also a guard",
+      raw`G(v) == IF v = 1 THEN v > 0 ELSE v < 5  A == G(x) /\ x' = 1 /\ G(x')`,
+      [],
+    ],
     ["a guard", raw`A == (x < 7 \/ x = 1) /\ x' = 0`, []],
     ["a disjunction that only tests", raw`A == x' \in 0..1 /\ (x' < 2 \/ (IF x = 0 THEN x' = 1 ELSE x' = 0))`, []],
     ["an action as an argument", raw`Both(a, b) == a /\ (b \/ x' = 2)  A == Both(x' \in 0..1, x' = 0 \/ x' = 1)`, []],

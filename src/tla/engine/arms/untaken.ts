@@ -3,6 +3,7 @@ import { present } from "../../../base/present.js";
 import { hasArm, type Taken, type UntakenArm } from "../../../engine/arms.js";
 import type { Expr } from "../../core.js";
 import { armsOf } from "../../evaluate/arms.js";
+import { formulasIn } from "../../evaluate/choices.js";
 import { bodyOf, is, Level, part, type Term } from "../../evaluate/index.js";
 import type { ActionInstance } from "../actions.js";
 import type { Machine } from "../machine.js";
@@ -25,7 +26,9 @@ export function findUntakenArms(model: TlaModel, taken: Taken): readonly Untaken
     if (!idle.has(machine.transitions[instance.transition]?.name ?? "")) walk.visitInstance(instance);
   // What only the walk has evaluated must not cause a finding.
   for (const key of warnings.keys()) if (!earlier.has(key)) warnings.delete(key);
-  return [...walk.found.values()];
+  const { found, guards } = walk;
+  for (const guard of guards) for (const inner of formulasIn(guard)) guards.add(inner);
+  return [...found.values()].flatMap(({ fork, ...arm }) => (guards.has(fork) ? [] : [arm]));
 }
 
 const MAX_INSTANCES = 32;
@@ -39,7 +42,9 @@ interface EnteredArm {
 
 /** Goes through actions as evaluate/actions.ts does, and stops at each arm that was not taken. */
 class ArmWalk {
-  readonly found = new Map<string, UntakenArm>();
+  readonly found = new Map<string, UntakenArm & { readonly fork: Expr }>();
+  /** They record no arms. With other arguments, a definition in them can be an action. */
+  readonly guards = new Set<Expr>();
   readonly #constants: ConstantFlow;
   readonly #places = new Map<Expr, string>();
   /** How many more instances of each action are visited. They differ only if constants turn an arm off. */
@@ -67,7 +72,9 @@ class ArmWalk {
   }
 
   #visit(term: Term, name: string, outer: EnteredArm | undefined, depth: number): void {
-    if (!this.#hasArms(term) || !this.#constants.spend(depth)) return;
+    const hasArms = this.#hasArms(term);
+    if (!hasArms) this.guards.add(term.expr);
+    if (!hasArms || !this.#constants.spend(depth)) return;
     const { expr } = term;
     const arms = armsOf(expr);
     for (const [index, arm] of arms.entries()) {
@@ -117,7 +124,7 @@ class ArmWalk {
     const key = `${this.#placeOf(fork)} ${index}`;
     const arm = this.found.has(key) ? undefined : describeArm(this.machine.evaluator, fork, index);
     if (arm === undefined) return;
-    if (isOpen()) this.found.set(key, { ...arm, name });
+    if (isOpen()) this.found.set(key, { ...arm, name, fork });
     else this.#turnedOff += 1;
   }
 
