@@ -62,9 +62,9 @@ class Finder {
       const inner = blocks.map((branch) => this.visit(branch, start, isInWith || kind === "with"));
       pending = reasonAfter(each, inner);
       if (kind === "while") continue;
+      const earlier = this.isExact && hasLabel ? assigned : before;
       if (blocks.length > 0) assigned = new Set(inner.flatMap((flow) => [...flow.assigned]));
-      if (kind === "with" && !isInWith && !(this.isExact && hasLabel))
-        startStep(each, reasonOfConflict([...before], assigned));
+      if (kind === "with" && !isInWith) startStep(each, reasonOfConflict([...earlier], assigned));
       const names = this.#assignedBy(each);
       startStep(each, reasonOfConflict(names, assigned));
       for (const name of names) assigned.add(name);

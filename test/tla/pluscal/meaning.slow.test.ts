@@ -62,6 +62,7 @@ test.each([
   ["procedure F() { f: if (out < 2) { out := out + 1; call F(); return } else return } { a: call F() }", [2]],
   ["procedure F() variable v = self; { f: out := v; return } process (P = 1 + 2) { a: call F() }", [3]],
   ["{ a: out := 1; if (TRUE) { b: skip; with (i = 2) out := i } }", [2]],
+  ["(* PlusCal options (label) *) { a: out := 1; if (TRUE) { b: out := 2; with (i = 3) out := i } }", [3]],
   ["procedure Terminating(Tail = 0) { Head: out := Tail; return } { a: call Terminating(4) }", [4]],
   ["x = 0; { x := 1\n = 1; if (x) out := 1 }", [1]],
   ['{ Init: out := 1; "Next": out := 2; Spec: skip }', [2]],
