@@ -58,7 +58,11 @@ const shared = {
   env: withoutCertificates,
 };
 
-const ofSource = { ...shared, setupFiles: ["test/support/small-batches.ts"], execArgv: forSmallSpecs };
+const ofSource = {
+  ...shared,
+  setupFiles: ["test/support/small-batches.ts", "test/support/notation.ts"],
+  execArgv: forSmallSpecs,
+};
 
 /** The stack, in KiB, has room for the largest recursive definitions of random specs. Other tests have that of a user. */
 const withLargeStack = { ...ofSource, execArgv: [...forSmallSpecs, "--stack-size=3000"] };

@@ -78,7 +78,7 @@ it("says in the verdict that the translation differs from the algorithm", async 
   writeFiles(folder, { "edited/Race.cfg": raceConfig(1) });
   const text = RACE.replace("Counted", `\\* BEGIN TRANSLATION\n${edited}\n\\* END TRANSLATION\nCounted`);
   await editor.open(uriOf("edited/Race.tla"), text);
-  expect((await checkDocument("edited/Race.tla")).text).toMatch(/^✓ Holds\. .* differs from the algorithm/);
+  expect((await checkDocument("edited/Race.tla")).text).toMatch(/^✓ Holds\. .* its translation differ, and both hold/);
 });
 
 it("names a predicate that is not checked in the verdict, and marks its place", async () => {
