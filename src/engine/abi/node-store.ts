@@ -24,6 +24,8 @@ export interface NodeStore {
   isShared: boolean;
   /** The most units. */
   limit: number;
+  /** The most bytes for any one cache of an evaluator that uses the store. */
+  readonly cacheBytes: number;
 }
 
 export const UNIT_WORDS = 4;
@@ -54,10 +56,15 @@ const FIRST_BUCKETS = 1 << 12;
 const UNITS_PER_BUCKET = 4;
 const NODES_PER_COUNT = 1 << 10;
 
+/** The share of a worker's memory that one cache may take. */
+const CACHE_SHARE = 1 / 48;
+const MIN_CACHE_BYTES = 1 << 20;
+
 /** @param maxBytes the most bytes of nodes */
-export function createStore(maxBytes = DEFAULT_BYTES): NodeStore {
+export function createStore(maxBytes = DEFAULT_BYTES, workers = 1): NodeStore {
+  const cacheBytes = Math.max(MIN_CACHE_BYTES, 2 ** Math.floor(Math.log2((CACHE_SHARE * maxBytes) / workers)));
   const limit = Math.max(FIRST_UNITS, Math.floor(Math.min(maxBytes, MAX_STORE_BYTES) / UNIT_BYTES));
-  const store = { ...arraysOf(FIRST_UNITS, false), isShared: false, limit };
+  const store = { ...arraysOf(FIRST_UNITS, false), isShared: false, limit, cacheBytes };
   store.words[cell.end] = FIRST_CHUNK;
   store.words[cell.mask] = FIRST_BUCKETS - 1;
   return store;

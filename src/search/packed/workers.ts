@@ -84,7 +84,7 @@ export class Workers {
     const needs = { words, transitions, constraints, hasPredicates, hasSleepSets, isProfiled: model.isProfiled };
     this.plan = planOf({ ...needs, keyWords64, isHosted, workers, shards, memory, sizes });
     const { plan } = this;
-    this.store = isHosted ? createStore(storeBytes) : undefined;
+    this.store = isHosted ? createStore(storeBytes, workers) : undefined;
     const code = this.#withStore(workerCode(model, plan, plan.end));
     // The workers' codes differ only in addresses, so all need equally much memory.
     const size = addressAfter(code.end) - plan.end;

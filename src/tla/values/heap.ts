@@ -56,6 +56,11 @@ export class Heap {
     return bytesIn(this.#store);
   }
 
+  /** The most bytes for any one cache: a power of two, or infinite. */
+  get cacheBytes(): number {
+    return this.#store.cacheBytes;
+  }
+
   get emptySet(): Value {
     if (this.#emptySet === UNSET) {
       const at = this.begin(1);
