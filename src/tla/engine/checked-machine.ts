@@ -29,7 +29,14 @@ export function asymmetryOf({ symmetry }: Spec, { span, message }: Fault): strin
 }
 
 export function watchOf(orbits: Orbits): AsymmetryWatch {
-  return { events: 0, isMoved: (value) => orbits.isMoved(value), comparesFields: !isSwitchedOff("chosen-fields") };
+  return {
+    events: 0,
+    cause: undefined,
+    permutations: orbits.group.length,
+    otherOrders: (set) => orbits.otherOrders(set),
+    isMoved: (value) => orbits.isMoved(value),
+    comparesFields: !isSwitchedOff("chosen-fields"),
+  };
 }
 
 class CheckedMachine extends Machine {

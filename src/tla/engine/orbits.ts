@@ -5,6 +5,7 @@ import type { Spec } from "../core.js";
 import { Evaluator } from "../evaluate/index.js";
 import {
   compare,
+  elementsOf,
   type Heap,
   Permutation,
   permute,
@@ -27,6 +28,7 @@ import { SetImages } from "./set-images.js";
 /** A set with fewer elements is quickly hashed and sorted, and likely to be in a cache. */
 const MIN_LARGE_SET = 6;
 const RECENT_BITS = 12;
+const MAX_ORDER_WORDS = 1 << 18;
 
 const known = new WeakMap<Heap, Orbits>();
 
@@ -49,6 +51,8 @@ export class Orbits {
   readonly #reuses = !isSwitchedOff("known-images");
   /** A direct-mapped cache of states, each followed by its representative. */
   #recent: Int32Array | undefined;
+  readonly #orders = new Map<Value, readonly (readonly Value[])[]>();
+  #orderWords = 0;
 
   /**
    * Returns undefined if the configuration has no `SYMMETRY`.
@@ -85,6 +89,27 @@ export class Orbits {
     const row = this.hashes.rowOf(value);
     for (let at = 1; at < group.length; at++) if (table[row + at] !== table[row]) return true;
     return group.some((permutation) => permute(this.#heap, value, permutation) !== value);
+  }
+
+  /** Returns the elements of a storable set in each other order in which their images are sorted. */
+  otherOrders(set: Value): readonly (readonly Value[])[] {
+    return cached(this.#orders, set, () => {
+      const elements = elementsOf(this.#heap, set);
+      const orders = new Map<string, Value[]>();
+      for (let permutation = 0; permutation < this.group.length; permutation++) {
+        const order = elements
+          .map((element) => ({ element, image: this.image(element, permutation) }))
+          .sort((one, other) => compare(this.#heap, one.image, other.image))
+          .map(({ element }) => element);
+        orders.set(order.join(), order);
+      }
+      if (this.#orderWords > MAX_ORDER_WORDS) {
+        this.#orders.clear();
+        this.#orderWords = 0;
+      }
+      this.#orderWords += orders.size * (elements.length + 8);
+      return [...orders.values()].slice(1);
+    });
   }
 
   image(value: Value, permutation: number): Value {

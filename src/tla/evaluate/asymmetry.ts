@@ -1,5 +1,7 @@
+import type { Span } from "../../base/source.js";
 import { catchFault } from "../../engine/transition-system.js";
-import { type Native, nativeOf } from "../library/index.js";
+import type { ExprNode } from "../core.js";
+import type { Native } from "../library/index.js";
 import { domainOf, type Heap, indexIn, isStorable, UNSET, type Value, valueAt } from "../values/index.js";
 import { FUNCTION, HAS_LAZY, INHERITED, INTERVAL, TAG } from "../values/nodes.js";
 import type { Code, Runtime } from "./context.js";
@@ -10,10 +12,20 @@ import type { Term } from "./scope.js";
 export interface AsymmetryWatch {
   /** Uses of a permuted model value by its name, and results that depend on the order of such values. */
   events: number;
+  /** The expression of the latest event that no kept result has repeated. */
+  cause: Span | undefined;
+  readonly permutations: number;
+  /** Returns the elements of a storable set in each other order in which their images are sorted. */
+  otherOrders(set: Value): readonly (readonly Value[])[];
   /** True if some permutation changes the storable value. */
   isMoved(value: Value): boolean;
   /** True if `(CHOOSE …).f` is no event as long as all candidates have the same `f`. */
   readonly comparesFields: boolean;
+}
+
+export function countEvent(watch: AsymmetryWatch, cause: Span): void {
+  watch.events += 1;
+  watch.cause = cause;
 }
 
 export function mayHaveModelValues(heap: Heap, value: Value): boolean {
@@ -25,24 +37,27 @@ export function mayHaveModelValues(heap: Heap, value: Value): boolean {
 const SYMMETRIC_MODULES = new Set(["Naturals", "Integers", "Sequences", "FiniteSets", "Bags", "Relation"]);
 const SYMMETRIC_OPERATORS = new Set(
   `:> @@ Permutations SortSeq Assert TLCEval Range IsInjective kSubset SetToSeqs SeqOf Contains IsPrefix FoldLeft
-   FoldRight LongestCommonPrefix SelectInSubSeq SelectLastInSubSeq ApaFoldSeqLeft`.split(/\s+/),
+   FoldRight LongestCommonPrefix SelectInSubSeq SelectLastInSubSeq ApaFoldSeqLeft IndexFirstSubSeq
+   ReplaceFirstSubSeq ReplaceAllSubSeqs SimplePath AreConnectedIn IsStronglyConnected ConnectedComponents`.split(/\s+/),
 );
 
 export function isSymmetricNative(module: string, name: string): boolean {
   return SYMMETRIC_MODULES.has(module) || SYMMETRIC_OPERATORS.has(name);
 }
 
-/** Like `nativeOf`. Any other operator counts an event if it receives or returns a model value. */
-export function watchedNative(module: string, name: string, { watch, heap }: Runtime): Native | undefined {
-  const found = nativeOf(module, name);
-  if (watch === undefined || found === undefined) return found;
-  if (isSymmetricNative(module, name)) return found;
+/** Any other operator counts an event if it receives or returns a model value. */
+export function watchedNative(
+  { module, name, span }: ExprNode<"native">,
+  found: Native,
+  { watch, heap }: Runtime,
+): Native {
+  if (watch === undefined || isSymmetricNative(module, name)) return found;
   const isSuspect = (value: unknown): boolean => typeof value === "number" && mayHaveModelValues(heap, value);
   return {
     ...found,
     run: (context, ...args) => {
       const result = found.run(context, ...args);
-      if (isSuspect(result) || args.some(isSuspect)) watch.events += 1;
+      if (isSuspect(result) || args.some(isSuspect)) countEvent(watch, span);
       return result;
     },
   };

@@ -5,6 +5,7 @@ import { watchedNative } from "./asymmetry.js";
 import { lazy, value } from "./compile.js";
 import { type Cell, type Code, type Context, failing, located, type Test } from "./context.js";
 import { type Binding, is, part, type Term, type TermOf } from "./scope.js";
+import { watchedFold } from "./symmetry/folds.js";
 
 /* Calls of the operators that the library implements. Arithmetic on small integers, the odd ids, is inline. */
 
@@ -85,9 +86,17 @@ function inNextState(get: Native): Native {
   return { ...get, run };
 }
 
+/** Like `nativeOf`, with the events of `Runtime.watch`. */
+function watched(term: TermOf<"native">, context: Context): Native | undefined {
+  const found = nativeOf(term.expr.module, term.expr.name);
+  if (found === undefined || context.run.watch === undefined) return found;
+  const run = watchedFold(term, found, context);
+  return run === undefined ? watchedNative(term.expr, found, context.run) : { ...found, run };
+}
+
 export function native(term: TermOf<"native">, context: Context, isForced = false): Code {
   const { module, name, args, span } = term.expr;
-  const own = watchedNative(module, name, context.run);
+  const own = watched(term, context);
   const found = own && context.isPrimed && name === "TLCGet" ? inNextState(own) : own;
   if (found === undefined) return failing("limit", span, `\`${name}\` of the module ${module} is not supported`);
   const { run } = context;
