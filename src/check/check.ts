@@ -1,5 +1,7 @@
+import type { Span } from "../base/source.js";
 import type { Engine, EngineFactory } from "../engine/engine.js";
 import type { LoweredModel, Lowering, LoweringLimits } from "../engine/language.js";
+import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, EngineUsed } from "../engine/result.js";
 import type { Signal } from "../engine/time-slices.js";
@@ -105,6 +107,8 @@ export interface Search<S> extends SearchResult<S> {
 export interface StartedSearch<S> {
   readonly search: Search<S>;
   readonly engine: EngineUsed;
+  /** The place of `engine.refused`. */
+  readonly refusedAt?: Span | undefined;
   /** Defined if the language can lower the model. */
   readonly lowerable?: Lowerable<S> | undefined;
 }
@@ -135,6 +139,8 @@ export type StartSearch<S> = (
 export interface InternalOptions extends CheckOptions {
   /** Called if the check has ended by itself, before its traces are replayed. `violated`: see `violatedInSearch`. */
   readonly onDecided?: ((violated: readonly string[]) => void) | undefined;
+  /** Called as soon as the check loses speed, workers or the disk. The result has the same note. */
+  readonly onSlowdown?: ((note: CheckNote, model: Outline) => void) | undefined;
   /** See `ReduceOptions`. */
   readonly reduced?: Outline | undefined;
   /** Looks for no violation of a temporal claim during the search. */

@@ -39,11 +39,16 @@ export type BeginRemote = (expander: Expander, isReduced: boolean) => Promise<Re
 
 /** @throws Unsupported */
 export function checkOnCluster(model: Outline, options: CheckOptions, begin: BeginRemote): Promise<CheckResult> {
-  return checkWith(engineFactoryOf(model), model, options, (engine, limits, claims, isReduced) => {
-    const expander = expanderOf(engine, limits.selected, claims, isReduced);
-    const search = new ClusterSearch(engine, limits, expander, () => begin(expander, isReduced));
-    return { search, engine: { name: "generated", refused: undefined } };
-  });
+  return checkWith(
+    engineFactoryOf(model),
+    model,
+    { ...options, engine: "generated" },
+    (engine, limits, claims, isReduced) => {
+      const expander = expanderOf(engine, limits.selected, claims, isReduced);
+      const search = new ClusterSearch(engine, limits, expander, () => begin(expander, isReduced));
+      return { search, engine: { name: "generated", refused: undefined } };
+    },
+  );
 }
 
 /** Returns the code that `checkOnCluster` has for a search. */

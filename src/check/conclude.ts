@@ -63,7 +63,7 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
   const hasAdvanced = result.counts.states > (options.from?.head.search.counts.states ?? 0);
   const growth =
     hasAdvanced || result.cut?.kind === "max-states" ? growingVariables(engine, searchResult, concluded) : [];
-  return withNotes(concluded, [...omissions, ...growth]);
+  return withNotes(concluded, [...omissions, ...growth, ...check.slowdowns.notes]);
 }
 
 function cutOf(

@@ -4,6 +4,7 @@ import { languageOf } from "../languages.js";
 import type { InternalOptions } from "./check.js";
 import { type Clock, ProgressReporter, startClock } from "./progress.js";
 import { searchedClaims, selectClaims } from "./select-claims.js";
+import { Slowdowns } from "./slowdowns.js";
 import { refutable } from "./temporal/early-refutation.js";
 import { MappedInitialStates } from "./temporal/mapped-initial-states.js";
 
@@ -21,6 +22,7 @@ export interface PreparedCheck<S> {
   /** The engine of the spec itself, without reduction. */
   readonly engine: Engine<S>;
   readonly initialStates: MappedInitialStates<S>;
+  readonly slowdowns: Slowdowns;
   readonly clock: Clock;
   readonly progress: ProgressReporter;
   /** True if the check is aborted or its time is up. */
@@ -35,7 +37,10 @@ export function prepare<S>(make: EngineFactory<S>, model: Outline, options: Inte
     throw new RangeError("inductive steps are checked only for .steps specs, whose variables have types");
   const claims = searchedClaims(model, selected);
   const engine = make(model, claims);
+  const slowdowns = new Slowdowns((note) => options.onSlowdown?.(note, model));
+  engine.reportSlowdowns?.(slowdowns.add);
   return {
+    slowdowns,
     make,
     model,
     options,

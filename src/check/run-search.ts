@@ -61,10 +61,15 @@ export async function runSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>)
   const begun = clock.elapsed();
   if (!options.continue) initialStates.endIfWrong(first.search, stop);
   await first.search.follow?.(report);
-  await inTimeSlices(moving ?? first, () => {
-    report();
-    if (options.keeper?.due()) saveSnapshot(check, leader().search);
-  });
+  try {
+    await inTimeSlices(moving ?? first, () => {
+      report();
+      if (options.keeper?.due()) saveSnapshot(check, leader().search);
+    });
+  } catch (error) {
+    first.abandon();
+    throw error;
+  }
   const { search, engineUsed, early } = leader();
   const prepared = begun + (moving?.overhead ?? 0);
   return { ...check, plan, search, engineUsed, early, prepared, notLowered: obstacle ?? moving?.notLowered };

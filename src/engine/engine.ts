@@ -1,8 +1,10 @@
 import type { Diagnostic } from "../base/diagnostic.js";
+import type { Unsupported } from "./abi/unsupported.js";
 import type { ArmSet, Taken, UntakenArm } from "./arms.js";
 import type { Calls } from "./calls.js";
 import type { Datum } from "./datum.js";
 import type { Language } from "./language.js";
+import type { Slowdown } from "./note.js";
 import type { Outline } from "./outline.js";
 import type { Permutation } from "./permutations.js";
 import type { CheckResult, Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
@@ -67,6 +69,10 @@ export interface Engine<S> {
   identity?(): readonly unknown[];
   /** Receives the counters of a search of `system` before it starts, if the spec can read them or end the search. */
   watch?(counters: SearchCounters): void;
+  /** Defined if the language has effects, such as output. */
+  readonly effects?: EngineEffects;
+  /** Sets the function that receives what the language finds to slow a search. */
+  reportSlowdowns?(listener: (slowdown: Slowdown) => void): void;
   /** While it is on, steps are only taken again: they neither print nor write files. */
   setReplaying?(isOn: boolean): void;
   /**
@@ -134,3 +140,12 @@ export interface Counters {
 
 /** `claims`: indices into `Outline.claims` of the claims about single states and steps to evaluate. */
 export type EngineFactory<S> = Language<Outline, S>["engine"];
+
+export interface EngineEffects {
+  /** Begins a search by compiled code. Until `Engine.watch` is called, the system has no effects. */
+  mute(): void;
+  /** Evaluates with effects, as a part of the search with these counters. */
+  run<T>(counters: SearchCounters, evaluate: () => T): T;
+  /** Describes the effect at an offset of the source. */
+  refusalAt(offset: number): Unsupported;
+}

@@ -9,12 +9,18 @@ export interface UnplacedNote {
     | "predicate not checked"
     | "variable grows"
     | "one element guessed"
-    | "definition reads old value";
+    | "definition reads old value"
+    | "search slowed";
   /** The step, definition or variable that the note is about. */
   readonly name: string;
   readonly message: string;
   /** For a predicate that is not checked, the line of a configuration that checks it. */
   readonly entry?: string | undefined;
+}
+
+/** Something that costs a search its speed, its workers or its disk. `span` is the expression that causes it. */
+export interface Slowdown extends Pick<UnplacedNote, "name" | "message"> {
+  readonly span?: Span | undefined;
 }
 
 export function withNotes<R extends { readonly notes?: readonly CheckNote[] | undefined }>(

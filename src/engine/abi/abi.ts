@@ -125,6 +125,8 @@ export interface CompiledModel extends MayBeHosted {
   readonly hasSleepSets?: boolean | undefined;
   /** What the evaluators of hosted code in this thread have warned about, by offset. */
   readonly warnings?: { readonly found: ReadonlyMap<number, Warning>; add(warning: Warning): void } | undefined;
+  /** True if hosted code can reach an effect: see `EffectMode`. */
+  readonly hasEffects?: boolean | undefined;
   /** @throws Unsupported */
   write(target: EmitTarget): EmittedFunctions;
   /** Undefined if this is not a spec; then only the same code can continue with its states. */

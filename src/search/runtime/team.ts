@@ -1,3 +1,4 @@
+import { Unsupported } from "../../engine/abi/unsupported.js";
 import { type Memory, MemoryViews } from "../../wasm/memory.js";
 import {
   countReady,
@@ -89,6 +90,7 @@ export class Team {
     }
     const why = failureOf(this.#views);
     if (why === undefined) return;
+    if (why.startsWith("Unsupported")) throw new Unsupported("an effect in a temporal formula", undefined);
     const message = `a worker failed: ${why}`;
     throw why.startsWith("RangeError") ? new RangeError(message) : new Error(message);
   }

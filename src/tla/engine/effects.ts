@@ -1,7 +1,9 @@
 import { cached } from "../../base/cached.js";
 import type { Span } from "../../base/source.js";
 import type { Datum } from "../../engine/datum.js";
+import type { Slowdown } from "../../engine/note.js";
 import { SearchCounters } from "../../engine/search-counters.js";
+import type { Definition } from "../core.js";
 import type { Hooks } from "../library/index.js";
 import {
   brief,
@@ -53,6 +55,12 @@ export class Effects {
   /** The first warning at each offset. */
   readonly warnings = new Map<number, { readonly span: Span; readonly message: string }>();
   onPrint: ((text: string) => void) | undefined;
+  onSlowdown: (slowdown: Slowdown) => void = () => {};
+  /** The constant definitions whose effects have taken place. */
+  readonly evaluatedConstants = new Set<Definition>();
+  readonly onConstant = (definition: Definition): void => {
+    if (this.#isLive) this.evaluatedConstants.add(definition);
+  };
   /** The state in `Machine.now`; undefined for constants and the initial predicate. */
   state: State | undefined;
   /** The state in `Machine.next`; undefined while `Next` makes it. */
@@ -99,6 +107,23 @@ export class Effects {
     this.#initialBranches = 0;
     this.#startTime = Date.now();
     this.#written.clear();
+  }
+
+  /** Starts a search by compiled code, whose states are only replayed here. */
+  mute(): void {
+    this.watch(Object.assign(new SearchCounters(), { end: "stopped" }));
+  }
+
+  /** Evaluates as a part of that search. */
+  unmuted<T>(counters: SearchCounters, evaluate: () => T): T {
+    const muted = this.#counters;
+    this.#counters = counters;
+    this.#initialBranches = counters.initial;
+    try {
+      return evaluate();
+    } finally {
+      this.#counters = muted;
+    }
   }
 
   /** True while a search runs. A simulation is none. */

@@ -38,7 +38,7 @@ function isMeantToStutter({ instances, transitions }: Machine, action: string): 
 
 /**
  * Returns the calls of operators with an effect that a search can evaluate. Threads have neither the registers nor the
- * level of a state, and a batch may be evaluated twice. So only the reference search runs them.
+ * level of a state, and a batch may be evaluated twice. So compiled code stops before them (packed/effect-gate.ts).
  */
 export function effectsInSearch(machine: Machine): readonly ExprNode<"call">[] {
   const { behaviour, spec } = machine;
@@ -91,6 +91,13 @@ export function hasVolatileConstraints(machine: Machine): boolean {
     (each) =>
       keysIn([each]).some((key) => !CONSTANT_KEYS.includes(key)) && !boundsLevel(machine, evaluator.term(each.expr)),
   );
+}
+
+/** Returns an effect of the constraints if they are volatile. */
+export function volatileCall(machine: Machine): ExprNode<"call"> | undefined {
+  const { constraints, actionConstraints } = machine.spec;
+  if (!hasVolatileConstraints(machine)) return undefined;
+  return effectsIn([...constraints, ...actionConstraints], machine).find((call) => !isPrint(call));
 }
 
 /** True for `TLCGet("level") < n` and the like. The least level of a state decides, and it comes first. */

@@ -11,12 +11,15 @@ const MAX_LISTED = 4096;
  * If they are too many, or the search replaces states by others, it is evaluated in every state. The claim is false
  * then, and a breadth-first search finds that among the initial states.
  *
- * An effect in the predicate or in `Init` can give another result in a list than in the search. Only the reference
- * engine runs effects, and its states have their level.
+ * An effect in the predicate or in `Init` can give another result in a list than in the search. The states of the
+ * reference engine have their level for that. In compiled code, the gate throws if the list reaches an effect.
  */
 export function initialClaimCode(machine: Machine, terms: readonly Term[], predicate: Predicate): Predicate {
   const { now, spec, evaluator, effects, behaviour } = machine;
-  if ([...terms, ...(behaviour?.initial ?? [])].some((term) => evaluator.hasEffect(term)))
+  if (
+    evaluator.gate === undefined &&
+    [...terms, ...(behaviour?.initial ?? [])].some((term) => evaluator.hasEffect(term))
+  )
     return () => effects.state?.level !== 1 || predicate();
   const listed = new Set<string>();
   const isComplete = machine.initial({

@@ -93,9 +93,17 @@ export class Machine {
     watch: AsymmetryWatch | undefined = undefined,
   ) {
     this.effects = new Effects(this);
-    const { hooks, onWarning } = this.effects;
+    const { hooks, onWarning, onConstant } = this.effects;
     const { countsWitnesses, seed, memoises } = options;
-    this.evaluator = new Evaluator(spec, heap, { hooks, onWarning, countsWitnesses, seed, memoises, watch });
+    this.evaluator = new Evaluator(spec, heap, {
+      hooks,
+      onWarning,
+      onConstant,
+      countsWitnesses,
+      seed,
+      memoises,
+      watch,
+    });
     this.now = this.evaluator.now;
     this.next = this.evaluator.next;
     this.behaviour = behaviourOf(this.evaluator);

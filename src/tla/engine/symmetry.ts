@@ -32,6 +32,7 @@ export function symmetryOf(
     const checked = machineOf(spec, machine.heap, { ...machine.options, symmetry: "verified" });
     checked.effects.onFirstWarning = machine.effects.onWarning;
     checked.effects.onPrint = machine.effects.onPrint;
+    checked.effects.onSlowdown = (slowdown) => machine.effects.onSlowdown(slowdown);
     return checked;
   };
   let eager: Engine<State> | undefined;

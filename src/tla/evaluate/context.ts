@@ -2,7 +2,7 @@ import { CallError } from "../../base/call-error.js";
 import type { Span } from "../../base/source.js";
 import { locateDiagnostic } from "../../base/sources/locate.js";
 import { EvaluationFault, type FaultKind, type Part } from "../../engine/transition-system.js";
-import type { Declaration, Expr, Spec } from "../core.js";
+import type { Declaration, Definition, Expr, ExprNode, Spec } from "../core.js";
 import { missingVariable, type NativeContext } from "../library/index.js";
 import type { Branches, Memo, Patches, Probe } from "../memo/index.js";
 import { brief, type Heap, isExplicit, isStorable, toDatum, UNSET, type Value, ValueError } from "../values/index.js";
@@ -87,6 +87,14 @@ export interface StateCells {
 }
 
 /** What all code of an evaluator shares. */
+/** Decides on each effect when it is reached. It must throw if a result that is kept would leave the effect out. */
+export interface Gate {
+  /** Precedes each call that has an effect or reads data. */
+  before(call: ExprNode<"native">): void;
+  /** Surrounds the evaluation of a constant definition that has such calls. */
+  inConstant?(definition: Definition, evaluate: () => Value): Value;
+}
+
 export interface Runtime {
   readonly spec: Spec;
   readonly heap: Heap;
@@ -97,6 +105,8 @@ export interface Runtime {
   readonly seed: number;
   readonly watch: AsymmetryWatch | undefined;
   readonly warn: (span: Span, message: string) => void;
+  readonly onConstant: ((definition: Definition) => void) | undefined;
+  gate: Gate | undefined;
   /** Recursive calls in progress, and the errors in their arguments. */
   depth: number;
   readonly failedArguments: EvaluationFault[];

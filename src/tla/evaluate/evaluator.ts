@@ -13,7 +13,16 @@ import { loops } from "./binders.js";
 import { traverse } from "./children.js";
 import { type Compile, keptTruth, truth, value } from "./compile.js";
 import { stateTruth } from "./conjuncts.js";
-import { type Context, deferred, Frame, fault, type Runtime, type StateCells, type Step } from "./context.js";
+import {
+  type Context,
+  deferred,
+  Frame,
+  fault,
+  type Gate,
+  type Runtime,
+  type StateCells,
+  type Step,
+} from "./context.js";
 import { accessOf, isWriting, storeOf } from "./data.js";
 import { Analysis } from "./facts.js";
 import { truthOnLog } from "./long-logs.js";
@@ -34,6 +43,8 @@ export interface EvaluatorOptions {
   /** True to keep results between states: see memo/memo.ts. The results are the same. */
   readonly memoises?: boolean | undefined;
   readonly watch?: AsymmetryWatch | undefined;
+  /** Called after a constant definition that may have effects was evaluated. */
+  readonly onConstant?: Runtime["onConstant"];
   /** Called for an `EXCEPT` outside the domain. */
   readonly onWarning?: ((span: Span, message: string) => void) | undefined;
 }
@@ -73,7 +84,7 @@ export class Evaluator {
   constructor(
     readonly spec: Spec,
     readonly heap: Heap,
-    { hooks, countsWitnesses = false, seed = 0, memoises, watch, onWarning = () => {} }: EvaluatorOptions,
+    { hooks, countsWitnesses = false, seed = 0, memoises, watch, onConstant, onWarning = () => {} }: EvaluatorOptions,
   ) {
     this.now = new Int32Array(spec.variables.length);
     this.next = new Int32Array(spec.variables.length);
@@ -98,6 +109,8 @@ export class Evaluator {
       seed,
       watch,
       warn: onWarning,
+      onConstant,
+      gate: undefined,
       depth: 0,
       failedArguments: [],
       cachedByKey: new Map(),
@@ -112,6 +125,15 @@ export class Evaluator {
     const given = { id: 3, values: this.next, probes: memo.variablesOf(this.next) };
     this.#kept = { run: this.#run, memo: { memo, patcher, branches }, now, next: given };
     this.#solved = { id: 4, values: this.next, base: now, patches: branches.patches };
+  }
+
+  get gate(): Gate | undefined {
+    return this.#run.gate;
+  }
+
+  /** Must be set before any code runs. */
+  set gate(gate: Gate) {
+    this.#run.gate = gate;
   }
 
   get arms(): Arms {
@@ -136,6 +158,10 @@ export class Evaluator {
   /** True if the term can print, draw a random value or use a register. */
   hasEffect(term: Term): boolean {
     return this.#run.analysis.hasEffect(term);
+  }
+
+  hasUngatedEffect(term: Term): boolean {
+    return this.gate === undefined && this.hasEffect(term);
   }
 
   /** True if the term has an effect other than printing and drawing. */
@@ -262,7 +288,12 @@ export class Evaluator {
     const [kept, state] = [this.#kept, this.#solved];
     const plain = (each: Step): Step =>
       arms.marking(around, this.#solver([term], this.#next, Level.action, each, { arms }));
-    if (kept?.memo === undefined || state === undefined || this.hasEffect(term) || this.level(term) < Level.action) {
+    if (
+      kept?.memo === undefined ||
+      state === undefined ||
+      this.hasUngatedEffect(term) ||
+      this.level(term) < Level.action
+    ) {
       return new WholeAction(emit, plain);
     }
     const { memo, branches } = kept.memo;
@@ -292,7 +323,7 @@ export class Evaluator {
   #memoised<T>(term: Term, compile: Compile<T>, compileKept = compile): () => T {
     const plain = this.#compiled(term, (context) => compile(term, context));
     const kept = this.#kept;
-    if (kept === undefined || this.level(term) === Level.constant || this.hasEffect(term)) return plain;
+    if (kept === undefined || this.level(term) === Level.constant || this.hasUngatedEffect(term)) return plain;
     const code = deferred(() => compileKept(term, contextOf(kept)));
     return () => {
       if (this.isPlain) return plain();

@@ -3,7 +3,7 @@ import { UNSET } from "../values/index.js";
 import { type Compile, computed, computedLazily, folded, keptValue, lazy, truth, value } from "./compile.js";
 import { Cell, type Code, type Context, deferred, Frame, failing, fault } from "./context.js";
 import { accessOf } from "./data.js";
-import { cachedByKey, withOwnRandomness } from "./once.js";
+import { cachedByKey, ofConstant } from "./once.js";
 import { noteVariable } from "./reads.js";
 import { isCalledByValue, limited, readArgument, recursiveCall } from "./recursion.js";
 import { type Cache, is, part, type Term, type TermBinding, type TermOf } from "./scope.js";
@@ -183,7 +183,7 @@ function shared(call: TermOf<"call">, definition: Definition, context: Context, 
   const own = { ...context, frame: new Frame(), site: context.memo && new Frame(), procedures: [], depth: 0 };
   if (!isConstant) code = deferred(() => keptValue(term, own, isLazyUse ? lazy : value));
   else if (isPlain(traits)) code = folded(term, own, isLazyUse ? computedLazily : computed);
-  else code = folded(term, own, () => withOwnRandomness(() => definition.span.start, value(term, own), run));
+  else code = folded(term, own, () => ofConstant(definition, value(term, own), run));
   codes.set(key, code);
   return code;
 }

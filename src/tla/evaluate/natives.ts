@@ -94,10 +94,19 @@ function watched(term: TermOf<"native">, context: Context): Native | undefined {
   return run === undefined ? watchedNative(term.expr, found, context.run) : { ...found, run };
 }
 
+function gated(found: Native, { expr }: TermOf<"native">, context: Context): Native {
+  if (found.hasEffect === undefined && found.access === undefined) return found;
+  const run: Native["run"] = (...operands) => {
+    context.run.gate?.before(expr);
+    return found.run(...operands);
+  };
+  return { ...found, run };
+}
+
 export function native(term: TermOf<"native">, context: Context, isForced = false): Code {
   const { module, name, args, span } = term.expr;
   const own = watched(term, context);
-  const found = own && context.isPrimed && name === "TLCGet" ? inNextState(own) : own;
+  const found = own && gated(context.isPrimed && name === "TLCGet" ? inNextState(own) : own, term, context);
   if (found === undefined) return failing("limit", span, `\`${name}\` of the module ${module} is not supported`);
   const { run } = context;
   const { heap, natives } = run;

@@ -1,4 +1,4 @@
-import type { Expr } from "../core.js";
+import type { Definition, Expr } from "../core.js";
 import { show, UNSET, type Value } from "../values/index.js";
 import { value } from "./compile.js";
 import type { Code, Context, Runtime } from "./context.js";
@@ -6,8 +6,18 @@ import { part, type TermOf } from "./scope.js";
 
 /* Effects that take place once in a check: those of constant definitions, and of `TLCCache`. */
 
+/** Wraps the code of a constant definition. */
+export function ofConstant(definition: Definition, body: Code, run: Runtime): Code {
+  const code = withOwnRandomness(() => definition.span.start, body, run);
+  return () => {
+    const found = run.gate?.inConstant?.(definition, code) ?? code();
+    run.onConstant?.(definition);
+    return found;
+  };
+}
+
 /** Makes random values depend on `salt` alone, so that all threads and all evaluations of a state agree on them. */
-export function withOwnRandomness(salt: () => number, code: Code, { natives, seed }: Runtime): Code {
+function withOwnRandomness(salt: () => number, code: Code, { natives, seed }: Runtime): Code {
   return () => {
     const { random } = natives;
     let state = seed ^ salt();

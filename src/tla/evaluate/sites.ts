@@ -15,7 +15,8 @@ const SHORT_LOOP = 56;
 export function maySite(term: Term, context: Context): boolean {
   if (context.memo === undefined) return false;
   const { level, traits, hasCells } = context.run.analysis.facts(term);
-  if ((traits & (Trait.once | Trait.registers)) !== 0 || (level === Level.constant && !hasCells)) return false;
+  if ((traits & (Trait.once | Trait.registers)) !== 0 && context.run.gate === undefined) return false;
+  if (level === Level.constant && !hasCells) return false;
   // A site inside a recursion could be entered again, and would not see the reads behind a kept result.
   if (hasCells && context.procedures.length > 0) return false;
   if (level >= Level.state && context.now.probes === undefined) return false;

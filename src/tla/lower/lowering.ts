@@ -1,12 +1,14 @@
 import { present } from "../../base/present.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { CompileModelOptions, LoweredModel, Lowering, LoweringLimits } from "../../engine/language.js";
-import { resultOrFault } from "../../engine/transition-system.js";
+import { EvaluationFault, resultOrFault } from "../../engine/transition-system.js";
+import type { ExprNode } from "../core.js";
 import { watchOf } from "../engine/checked-machine.js";
 import { Machine, type Predicate } from "../engine/machine.js";
 import { Orbits } from "../engine/orbits.js";
 import type { State } from "../engine/state.js";
 import type { AsymmetryWatch } from "../evaluate/index.js";
+import { nativeOf } from "../library/index.js";
 import { fromDatum, toDatum } from "../values/index.js";
 import { UnrolledSpec } from "./actions/unrolled.js";
 import { draftActions, lowerCode, refuseWarnings } from "./code.js";
@@ -51,6 +53,7 @@ export class TlaLowering implements Lowering<State> {
     refuseKeys(given);
     const watch = options.isReduced ? watchOf(present(Orbits.of(given))) : undefined;
     this.#machine = new Machine(given.spec, given.heap, { ...given.options, memoises: true }, watch);
+    this.#machine.evaluator.gate = { before: failAtEffect };
     const events = watch?.events ?? 0;
     this.#claims = claims;
     this.#options = options;
@@ -159,6 +162,11 @@ export class TlaLowering implements Lowering<State> {
       );
     if (this.#options.isOver(share)) throw new Unsupported("a spec that takes so long to lower", undefined);
   };
+}
+
+/** Lowered code fails at an effect, which leaves it to the first search. */
+function failAtEffect({ module, name, span }: ExprNode<"native">): void {
+  if (nativeOf(module, name)?.hasEffect) throw new EvaluationFault({ kind: "limit", span, message: name, parts: [] });
 }
 
 function initialClaimsOf(machine: Machine, claims: readonly number[]): readonly Predicate[] {
