@@ -8,7 +8,7 @@ import { blockModule, graphCode } from "../search/graph/batch-code.js";
 import { mappedStepsCode } from "../search/graph/mapped-steps.js";
 import { predicateTableCode } from "../search/graph/step-predicates.js";
 import { hasOldStepChecks } from "../search/packed/snapshot.js";
-import type { CheckOptions, SearchOptions, StartedSearch, StartSearch } from "./check.js";
+import type { CheckOptions, InternalOptions, SearchOptions, StartedSearch, StartSearch } from "./check.js";
 import { CompiledSearch, type CompiledSearchOptions } from "./compiled-search.js";
 import { ReferenceSearch } from "./reference-search.js";
 import { requestedPredicates } from "./temporal/compiled-graph.js";
@@ -20,10 +20,11 @@ import { refinementChecks } from "./temporal/refinement.js";
  * it is unsupported, the reference interpreter runs the check.
  */
 
-export function chooseEngine<S>(options: CheckOptions): StartSearch<S> {
+export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
   if (options.engine === "reference") return startReference;
-  const { memory, resident, available, disk, threads } = options;
-  const resources = { memory, resident, available, disk, threads, workers: threads ? options.workers : 1 };
+  const { memory, resident, available, disk, threads, collectGarbage } = options;
+  const workers = threads ? options.workers : 1;
+  const resources = { memory, resident, available, disk, threads, workers, collectGarbage };
   const isRequired = isCompiledEngineRequired(options);
   const isProfiled = options.onProfile !== undefined;
   return (engine, limits, claims, isReduced) => {

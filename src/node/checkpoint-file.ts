@@ -23,8 +23,9 @@ import { describeError, loadValidators, type SavedHead } from "./saved-file-type
  */
 
 const MAGIC = Buffer.from("everystep checkpoint\n", "latin1");
-const FORMAT = 7;
-/** The format of a search that is not lowered, which earlier releases can read. */
+const FORMAT = 8;
+/** The formats of a search without an archive, which earlier releases can read. */
+const LOWERED_FORMAT = 7;
 const UNLOWERED_FORMAT = 6;
 /** The format of release 0.1.0. Its search has no checksum, names or layout. */
 const OLDEST_FORMAT = 5;
@@ -47,7 +48,7 @@ export function spareOf(path: string): string {
 export function saveCheckpoint(path: string, head: Omit<SavedHead, "search">, search: Snapshot): string | undefined {
   try {
     const write = (file: number): void => {
-      writeAll(file, { ...head, search: search.head }, search.pieces());
+      writeAll(file, { ...head, search: search.head }, search.pieces(true));
       fsyncSync(file);
     };
     replaceFile(path, write, { mode: 0o600, spare: spareOf(path) });
@@ -82,7 +83,8 @@ function hasMagic(file: number): boolean {
 }
 
 function writeAll(file: number, head: SavedHead, pieces: Iterable<Uint8Array>): void {
-  writeSync(file, Buffer.concat([MAGIC, Buffer.of(head.search.shapes === undefined ? UNLOWERED_FORMAT : FORMAT)]));
+  const older = head.search.shapes === undefined ? UNLOWERED_FORMAT : LOWERED_FORMAT;
+  writeSync(file, Buffer.concat([MAGIC, Buffer.of(head.search.search.archive === undefined ? older : FORMAT)]));
   const packed = packr.pack(head);
   const length = Buffer.alloc(4);
   length.writeUInt32LE(packed.length);

@@ -62,10 +62,19 @@ export const rows: Readonly<Record<string, Row>> = {
   /** Instances of compiled code, and their threads. */
   "search/runtime": { folders: compiled },
   "search/visited": { folders: ["wasm", "search/runtime", "search/storage"] },
+  "search/archive": { folders: ["engine/abi", "search/storage"] },
   "search/caches": { folders: [...compiled, "search/visited"] },
   "search/packed/worker": { folders: [...compiled, "search/runtime", "search/visited", "search/caches"] },
   "search/packed": {
-    folders: [...outline, ...compiled, "search/runtime", "search/storage", "search/visited", "search/packed/worker"],
+    folders: [
+      ...outline,
+      ...compiled,
+      "search/runtime",
+      "search/storage",
+      "search/visited",
+      "search/archive",
+      "search/packed/worker",
+    ],
   },
   "search/graph": {
     folders: [

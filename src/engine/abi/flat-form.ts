@@ -9,6 +9,12 @@ export interface FlatForm {
   read(from: FlatReader, address: number): void;
 }
 
+/** A flat form for one search, which may refer to the nodes that it has sealed (node-store.ts). */
+export interface ArchiveForm extends Pick<FlatForm, "write" | "read"> {
+  /** Writes only the part that identifies the state. */
+  writeKey(address: number, to: FlatWriter): void;
+}
+
 const CACHE_BITS = 15;
 const CACHED_BYTES = 1 << 21;
 /** A loop copies up to this many bytes faster than `set`, which needs a new view. */

@@ -1,7 +1,7 @@
 import type { Callee } from "../../wasm/function-builder.js";
 import type { Memory } from "../../wasm/memory.js";
 import type { Module } from "../../wasm/module-builder.js";
-import type { FlatForm } from "./flat-form.js";
+import type { ArchiveForm, FlatForm } from "./flat-form.js";
 import type { NodeStore } from "./node-store.js";
 
 /*
@@ -65,6 +65,8 @@ export interface HostEvaluator {
   recorder?: StepRecorder | undefined;
   sampling?: Sampling | undefined;
   flatForm(): FlatForm;
+  /** @param sealed the `sealedEnd` of the store */
+  archiveForm(sealed: number): ArchiveForm;
 }
 
 export type EvaluatorFactory = (data: unknown, instance: HostedInstance) => HostEvaluator;

@@ -1,8 +1,8 @@
 /*
  * THE INTERNED VALUES OF HOSTED CODE
  *
- * Like the heap of typed/compiler/values/intern.ts, a store has each distinct list of words once, and never removes
- * one. It is not in a WebAssembly memory, which ends at 4 GiB. It is one array of units of 16 bytes:
+ * Like the heap of typed/compiler/values/intern.ts, a store has each distinct list of words once. It is not in a
+ * WebAssembly memory, which ends at 4 GiB. It is one array of units of 16 bytes:
  *
  *   cells    see `cell`
  *   chunks   a unit with the numbers of units that the chunk has and that it uses, then nodes
@@ -15,6 +15,9 @@
  *
  * A small store grows by copying. A large or shared one reserves all that it may need. The system provides a page only
  * when it is written to.
+ *
+ * The first chunks can be sealed. They get no more nodes, so none of theirs refers to a later chunk. A search can then
+ * drop all later chunks at once.
  */
 
 /** Plain data. After `share`, another thread can `reopen` a clone. */
@@ -38,8 +41,8 @@ export const NODE_WORDS = 2;
 /** The word offset in a chunk of the units in use. Its first word has all units. Both include the first unit. */
 const USED = 1;
 
-/** Indices of words: the first free unit, the number of nodes (roughly), and that of buckets minus one. */
-const cell = { end: 0, count: 1, mask: 2 } as const;
+/** Indices of words: the first free unit, the number of nodes (roughly), that of buckets minus one, and `sealedEnd`. */
+const cell = { end: 0, count: 1, mask: 2, sealed: 3 } as const;
 const FIRST_CHUNK = 4;
 
 /** Twice the number of a node fits 31 bits, and an array has at most 2^32 elements. */
@@ -48,6 +51,8 @@ const DEFAULT_BYTES = 2 ** 32;
 const FIRST_UNITS = 1 << 17;
 /** Reserving causes a garbage collection. A random walk stays below this size. */
 const MAX_COPIED_UNITS = 1 << 21;
+/** The arrays that a store leaves behind stay resident for a while. */
+const MAX_COPIED_SHARE = 1 / 64;
 const CHUNK_UNITS = 1 << 12;
 /** A chunk has room for this many nodes like its first one, unless it would exceed `MAX_CHUNK_UNITS`. */
 const NODES_PER_CHUNK = 32;
@@ -66,6 +71,7 @@ export function createStore(maxBytes = DEFAULT_BYTES, workers = 1): NodeStore {
   const limit = Math.max(FIRST_UNITS, Math.floor(Math.min(maxBytes, MAX_STORE_BYTES) / UNIT_BYTES));
   const store = { ...arraysOf(FIRST_UNITS, false), isShared: false, limit, cacheBytes };
   store.words[cell.end] = FIRST_CHUNK;
+  store.words[cell.sealed] = FIRST_CHUNK;
   store.words[cell.mask] = FIRST_BUCKETS - 1;
   return store;
 }
@@ -83,6 +89,32 @@ export function endOf({ words }: NodeStore): number {
 /** Bytes of the chunks and of the buckets in use. */
 export function bytesIn(store: NodeStore): number {
   return endOf(store) * UNIT_BYTES + 4 * ((store.words[cell.mask] as number) + 1);
+}
+
+export function capacityOf({ limit }: NodeStore): number {
+  return limit * UNIT_BYTES;
+}
+
+export function tableOf({ words }: NodeStore): { readonly nodes: number; readonly buckets: number } {
+  return { nodes: words[cell.count] as number, buckets: (words[cell.mask] as number) + 1 };
+}
+
+/** The first unit that is not sealed. */
+export function sealedEnd({ words }: NodeStore): number {
+  return words[cell.sealed] as number;
+}
+
+/** Seals all chunks, or those that a saved store had sealed. No other thread may use the store. */
+export function seal(store: NodeStore, end = endOf(store)): void {
+  store.words[cell.sealed] = end;
+}
+
+/** No other thread may use the store. Its writers must not be used again. */
+export function dropUnsealed(store: NodeStore): void {
+  const { nodes, buckets } = tableOf(store);
+  store.words[cell.count] = (nodes * sealedEnd(store)) / endOf(store);
+  store.words[cell.end] = sealedEnd(store);
+  link(store, buckets);
 }
 
 /** True if the store ends below this many bytes. */
@@ -111,7 +143,8 @@ function move(store: NodeStore, least: number, units: number, isShared: boolean)
 function makeRoom(store: NodeStore, units: number): boolean {
   if (units * UNIT_WORDS <= store.words.length) return true;
   const wanted = 4 * Math.max(units / 2, store.words.length / UNIT_WORDS);
-  return move(store, units, wanted > MAX_COPIED_UNITS ? store.limit : Math.min(wanted, store.limit), false);
+  const isCopied = wanted <= Math.min(MAX_COPIED_UNITS, store.limit * MAX_COPIED_SHARE);
+  return move(store, units, isCopied ? wanted : store.limit, false);
 }
 
 /**
@@ -196,9 +229,10 @@ function linkChunk({ words, buckets }: NodeStore, start: number, end: number, ma
   }
 }
 
-/** Returns the bytes for `loadStore`. */
-export function* saveStore(store: NodeStore): Generator<Uint8Array, void, undefined> {
-  for (const [start, end] of chunksOf(store)) yield new Uint8Array(store.words.buffer, 4 * start, 4 * (end - start));
+/** Returns the bytes for `loadStore`, of the chunks before the unit `last`. */
+export function* saveStore(store: NodeStore, last = endOf(store)): Generator<Uint8Array, void, undefined> {
+  for (const [start, end] of chunksOf(store))
+    if (start < last * UNIT_WORDS) yield new Uint8Array(store.words.buffer, 4 * start, 4 * (end - start));
 }
 
 /**
@@ -260,7 +294,8 @@ export class NodeWriter {
 
   /** Starts a node of at most `length` words. Returns the index to write them at. It may replace `store.words`. */
   begin(length: number): number {
-    if (this.#free + unitsOf(length) > this.#end) this.#takeChunk(unitsOf(length));
+    if (this.#free + unitsOf(length) > this.#end || this.#chunk < sealedEnd(this.#store))
+      this.#takeChunk(unitsOf(length));
     return this.#free * UNIT_WORDS + NODE_WORDS;
   }
 

@@ -7,6 +7,7 @@ import type { InitialSearch } from "./initial-search.js";
 import { type Frontier, MAX_NARROW, NarrowLevels } from "./narrow-levels.js";
 import { DuplicateResolver } from "./resolve-duplicates.js";
 import type { SearchContext, SlowPath } from "./slow-path.js";
+import type { ValueBudget } from "./value-budget.js";
 import { block, cell, MAX_BATCH_ALONE, own } from "./worker/memory-map.js";
 import type { Workers } from "./workers.js";
 
@@ -66,10 +67,10 @@ export class BatchSearch {
 
   /** Searches several levels if they are narrow: see `NarrowLevels.search`. */
   expandNarrow(frontier: Frontier, end: number, maxDepth: number): void {
-    const { workers, counters, delayed } = this.#context;
+    const { workers, counters, delayed, foundStates } = this.#context;
     const { next, levelEnd } = frontier;
     if (counters.level < MIN_NARROW_DEPTH || levelEnd - next > MAX_NARROW) return;
-    if (delayed.isActive || workers.plan.isProfiled) return;
+    if (delayed.isActive || foundStates.archive !== undefined || workers.plan.isProfiled) return;
     if (workers.isWorthSharing(levelEnd - next, this.#stateTime)) return;
     const last = Math.min(end, next + Math.min(this.#size, MAX_NARROW_BATCH));
     this.#endIfExhausted(() => this.#narrow.search(frontier, last, maxDepth, performance.now() + MAX_DURATION));
@@ -180,6 +181,12 @@ export class BatchSearch {
     if (this.#context.delayed.batches.length > 0) this.#endIfExhausted(() => this.#resolver.resolve());
   }
 
+  /** Makes room for the values of the next batch, after one of `count` states. */
+  relieveValues(budget: ValueBudget, count: number, resolve: () => void): void {
+    if (count > 0) this.#size = Math.min(this.#size, budget.batchAfter(count));
+    this.#endIfExhausted(() => budget.relieve(resolve));
+  }
+
   #chooseSize(left: number): number {
     const { workers } = this.#context;
     return Math.min(
@@ -243,7 +250,7 @@ export class Batch {
     views.put(cell.count, count);
     views.put(cell.block, size);
     views.put(cell.blockPositions, 64 * Math.floor(plan.positions / 64 / blocks));
-    views.put(cell.isDelayed, this.#delayed.isActive ? 1 : 0);
+    views.put(cell.isDelayed, this.#delayed.isActive || this.#foundStates.archive !== undefined ? 1 : 0);
     views.put(cell.stop, 0);
   }
 
@@ -262,6 +269,7 @@ export class Batch {
   /** Looks up all successors in the visited set, and adds them. Returns how many are new: see `countNew`. */
   lookUp(): number | undefined {
     this.#workers.run("probe");
+    this.#foundStates.archive?.addBatch();
     return this.countNew();
   }
 

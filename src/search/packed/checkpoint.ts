@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import type { CompiledModel } from "../../engine/abi/abi.js";
 import { armsIn, joinArms } from "../../engine/abi/arm-sets.js";
 import { heap } from "../../engine/abi/heap-layout.js";
-import { endOf, loadStore, saveStore } from "../../engine/abi/node-store.js";
+import { endOf, loadStore, saveStore, seal, sealedEnd } from "../../engine/abi/node-store.js";
 import type { StoredLayout } from "../../engine/abi/stored-layout.js";
 import type { Count, Integer } from "../../engine/datum.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
@@ -12,6 +12,8 @@ import type { DelayedDuplicates } from "./delayed-duplicates.js";
 import type { FoundStates } from "./found-states.js";
 import { type AddressRange, withoutGaps } from "./heap-gaps.js";
 import { rebuild } from "./rebuild.js";
+import { archiveBytes, archiveHead, restoreArchive, type SavedArchive } from "./saved-archive.js";
+import type { ValueBudget } from "./value-budget.js";
 import { planOf } from "./worker/memory-map.js";
 import { workerCode } from "./worker/worker-code.js";
 import type { Workers } from "./workers.js";
@@ -57,6 +59,10 @@ export interface SavedSearch {
   readonly gaps?: readonly AddressRange[] | undefined;
   /** The end of the `NodeStore` of hosted code. Undefined if its values are in the heap. */
   readonly store?: Count | undefined;
+  /** The `sealedEnd` of that store. Releases up to 0.4.0 seal nothing. */
+  readonly sealed?: Count | undefined;
+  /** See saved-archive.ts. */
+  readonly archive?: SavedArchive | undefined;
 }
 
 /**
@@ -87,6 +93,8 @@ export interface SearchParts {
   readonly counters: SearchCounters;
   readonly foundStates: FoundStates;
   readonly delayed: DelayedDuplicates;
+  /** Undefined if the search cannot have an archive. */
+  readonly valueBudget: ValueBudget | undefined;
 }
 
 /** Moves lists of the search, and these ones, to disk if memory is short. */
@@ -94,10 +102,8 @@ export type RelieveMemory = (more?: readonly Rows[]) => void;
 
 export type Position = Pick<SavedSearch, "next" | "levelEnd">;
 
-export function headOf(
-  { model, workers, counters, foundStates, delayed }: SearchParts,
-  { next, levelEnd }: Position,
-): SavedSearch {
+export function headOf(parts: SearchParts, { next, levelEnd }: Position): SavedSearch {
+  const { model, workers, counters, foundStates, delayed } = parts;
   const { states, initial, outside, steps, depth, expanded, level } = counters;
   const { words } = workers.worker.views;
   const cells = heapCells.map((at) => (words[at >>> 2] ?? 0) >>> 0);
@@ -117,12 +123,16 @@ export function headOf(
     heap: workers.heapStart === undefined ? undefined : [workers.heapStart, ...cells],
     gaps: workers.heapGaps.all,
     store: workers.store && endOf(workers.store),
+    sealed: workers.store && sealedEnd(workers.store),
+    ...(foundStates.archive && archiveHead(parts, foundStates.archive)),
   };
 }
 
 /** Returns the bytes of a checkpoint. Each piece is valid until the next one is read. */
-export function* bytesOf({ workers, foundStates, delayed }: SearchParts): Generator<Uint8Array, void, undefined> {
+export function* bytesOf(parts: SearchParts): Generator<Uint8Array, void, undefined> {
+  const { workers, foundStates, delayed } = parts;
   for (const list of foundStates.lists) yield* list.save();
+  if (foundStates.archive !== undefined) return yield* archiveBytes(parts, foundStates.archive);
   if (workers.heapStart !== undefined) {
     const { views, heapEnd } = workers.worker.instance;
     for (const part of withoutGaps([workers.heapStart, heapEnd], workers.heapGaps.all))
@@ -149,6 +159,8 @@ export function restore(
   if (!isValid(parts, saved)) throw from.damaged("its search is stored in another form");
   Object.assign(counters, saved.counts);
   restoreArms(workers, saved);
+  const { archive } = saved;
+  if (archive !== undefined) return restoreArchive(parts, { ...saved, archive }, from, relieveMemory);
   if (!hasSameLayout(parts, saved)) return rebuild(parts, saved, from, relieveMemory);
   const take = (into: Uint8Array): void => from.take(into);
   for (const [at, list] of foundStates.lists.entries()) {
@@ -176,7 +188,9 @@ function loadHeap(workers: Workers, saved: SavedSearch, from: SavedBytes): boole
 
 /** Loads the store of hosted code, if one is saved. Returns false if there is not enough memory. */
 export function loadValues({ store }: Workers, saved: SavedSearch, from: SavedBytes): boolean {
-  return store === undefined || saved.store === undefined || loadStore(store, saved.store, from);
+  if (store === undefined || saved.store === undefined) return true;
+  if (saved.sealed !== undefined) seal(store, saved.sealed);
+  return loadStore(store, saved.store, from);
 }
 
 /** True if the code that saved the search has the same layout in memory. */
@@ -196,7 +210,8 @@ function isValid({ model, workers, foundStates }: SearchParts, saved: SavedSearc
   const addresses = [cells?.[0] ?? 0, ...(saved.gaps ?? []).flat(), cells?.[1] ?? 0];
   const [states, predecessors] = [lists[0], lists.at(-2)];
   return (
-    saved.shards.length === workers.shards.length &&
+    (saved.archive !== undefined || saved.shards.length === workers.shards.length) &&
+    (saved.sealed ?? 0) <= (saved.store ?? 0) &&
     (saved.store === undefined || workers.store !== undefined) &&
     lists.every(([first, length]) => first <= length) &&
     counters.every((each) => counted[each].length === saved.counted[each].length) &&
@@ -251,8 +266,11 @@ export interface Names {
 
 export interface Snapshot {
   readonly head: SearchHead;
-  /** Returns the bytes. They must be read before the search goes on. The caller may keep each piece. */
-  pieces(): Iterable<Uint8Array>;
+  /**
+   * Returns the bytes. They must be read before the search goes on. The caller may keep each piece, unless it passes
+   * true: then a piece is valid until the next one is read, and needs no memory.
+   */
+  pieces(isBorrowed?: boolean): Iterable<Uint8Array>;
 }
 
 export interface Checkpoint extends SavedBytes {

@@ -37,6 +37,7 @@ export class DelayedDuplicates {
   #runs: readonly Runs[] | undefined;
   #batches: CandidateBatch[] = [];
   #hasSpilledShard = false;
+  #isCache = false;
   /** The shards that had no room for the successors of the last batch. */
   #fullShards: readonly number[] = [];
   #staging = new Int32Array(0);
@@ -59,6 +60,14 @@ export class DelayedDuplicates {
 
   get hasSpilledShard(): boolean {
     return this.#hasSpilledShard;
+  }
+
+  /** Removes the runs. An archive has all states, so a full shard is only emptied from now on. */
+  becomeCache(): void {
+    for (const runs of this.#runs ?? []) runs.remove();
+    this.#runs = [];
+    this.#hasSpilledShard = false;
+    this.#isCache = true;
   }
 
   /** The batches with unresolved candidates. */
@@ -201,7 +210,9 @@ export class DelayedDuplicates {
   #spillShard(index: number): boolean {
     const shard = this.#workers.shards[index];
     const runs = this.#runs?.[index];
-    if (shard === undefined || runs === undefined || shard.size <= 1) return false;
+    if (shard === undefined || shard.size <= 1) return false;
+    if (this.#isCache) shard.clearTable();
+    if (runs === undefined) return this.#isCache;
     shard.notes.fill(255);
     runs.mark();
     runs.spill();

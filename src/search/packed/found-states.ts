@@ -1,6 +1,7 @@
 import { NOWHERE, Predecessors, STEP, WIDE } from "../storage/predecessors.js";
 import { type Chunks, Rows } from "../storage/row-file.js";
-import { RowSample } from "../storage/state-sample.js";
+import { RowSample, type SampledRows } from "../storage/state-sample.js";
+import type { Archive } from "./archive.js";
 import type { Workers } from "./workers.js";
 
 const ROWS_AT_ONCE = 1 << 16;
@@ -27,6 +28,8 @@ interface PendingStates {
  */
 export class FoundStates {
   readonly sample = new RowSample();
+  /** If defined, it has the states, and the list `states` is empty. */
+  archive: Archive | undefined;
   readonly #states: Rows;
   readonly #excluded: Rows | undefined;
   readonly #sleepSets: Rows | undefined;
@@ -72,7 +75,8 @@ export class FoundStates {
     const { plan, worker } = workers;
     const { bytes } = worker.views;
     if (hasWideBranch || firstBranch > 0) this.#addWideBranches(workers, count, firstBranch);
-    this.#states.append(bytes.subarray(plan.newStates, plan.newStates + count * plan.state));
+    if (this.archive !== undefined) this.archive.queue.append(plan.newStates, count);
+    else this.#states.append(bytes.subarray(plan.newStates, plan.newStates + count * plan.state));
     this.#excluded?.append(bytes.subarray(plan.newExcluded, plan.newExcluded + count));
     this.#sleepSets?.append(bytes.subarray(plan.newSleepSets, plan.newSleepSets + count));
     this.#predecessors.append(bytes.subarray(plan.predecessors, plan.predecessors + count * STEP));
@@ -102,6 +106,19 @@ export class FoundStates {
     return this.#states;
   }
 
+  /** The packed states, wherever they are. They can be read one at a time, between two batches. */
+  get rows(): SampledRows {
+    this.flush();
+    return this.#addedRows;
+  }
+
+  get #addedRows(): SampledRows {
+    const { archive } = this;
+    if (archive === undefined) return this.#states;
+    const { first, length } = archive.queue.starts;
+    return { first, length, width: this.#states.width, read: (number, into) => archive.readRow(number, into) };
+  }
+
   get excluded(): Rows | undefined {
     this.flush();
     return this.#excluded;
@@ -126,7 +143,7 @@ export class FoundStates {
   /** The same lists without pending states. */
   get addedLists(): readonly Rows[] {
     const bytes = [this.#excluded, this.#sleepSets].filter((list) => list !== undefined);
-    return [this.#states, ...bytes, ...this.#predecessors.lists];
+    return [this.archive?.queue.starts ?? this.#states, ...bytes, ...this.#predecessors.lists];
   }
 
   get length(): number {
@@ -136,23 +153,26 @@ export class FoundStates {
   /** Returns a copy of a state that is not dropped. */
   wordsOf(number: number): Uint32Array {
     const row = new Uint32Array(this.states.width / 4);
-    this.states.read(number, new Uint8Array(row.buffer));
+    this.rows.read(number, new Uint8Array(row.buffer));
     return row;
   }
 
   /** Copies `count` states from the number `first` on into the memory of the workers. */
   copyToBatch({ plan, worker }: Workers, first: number, count: number): void {
-    if (first + count > this.#states.length) this.flush();
+    if (first + count > this.#predecessors.length) this.flush();
+    this.archive?.read(first, count, plan.states);
     const { bytes } = worker.views;
-    this.#states.read(first, bytes.subarray(plan.states, plan.states + count * plan.state));
+    if (this.archive === undefined)
+      this.#states.read(first, bytes.subarray(plan.states, plan.states + count * plan.state));
     this.#excluded?.read(first, bytes.subarray(plan.excluded, plan.excluded + count));
     this.#sleepSets?.read(first, bytes.subarray(plan.sleepSets, plan.sleepSets + count));
   }
 
-  /** Adds one state, with an empty sleep set. `pushExcluded` must follow. */
+  /** Adds one state from the memory of the workers, with an empty sleep set. `pushExcluded` must follow. */
   push(state: Uint8Array, predecessor: number, branch: number): void {
     this.predecessors.push(predecessor, branch);
-    this.states.append(state);
+    if (this.archive !== undefined) this.archive.queue.append(state.byteOffset, 1);
+    else this.states.append(state);
     this.sleepSets?.append(Uint8Array.of(0));
   }
 
@@ -200,10 +220,10 @@ export class FoundStates {
 
   /** Drops what only the expansion of earlier states needs. */
   dropBefore(number: number): void {
-    this.sample.addBefore(number, this.#states);
+    this.sample.addBefore(number, this.#addedRows);
     this.#sleepSets?.dropBefore(number);
     if (this.#retainStates) return;
-    this.#states.dropBefore(number);
+    (this.archive?.queue ?? this.#states).dropBefore(number);
     this.#excluded?.dropBefore(number);
   }
 }

@@ -2,6 +2,7 @@ import type { Threads } from "../runtime/team.js";
 import type { Bounds, Purpose } from "../storage/memory-budget.js";
 import type { SavedBytes, SavedSearch } from "./checkpoint.js";
 import type { Sizes } from "./worker/memory-map.js";
+import type { WorkersOptions } from "./workers.js";
 
 export interface PackedOptions extends Bounds, Purpose {
   readonly maxStates?: number | undefined;
@@ -16,6 +17,9 @@ export interface PackedOptions extends Bounds, Purpose {
   readonly sizes?: Sizes | undefined;
   /** Called for each shard and batch. Returns true to move the shard to disk although it is not full. */
   readonly spillNow?: (() => boolean) | undefined;
+  /** Called after each batch. Returns true to drop the interned values although memory is not short. */
+  readonly archiveNow?: (() => boolean) | undefined;
+  readonly collectGarbage?: (() => void) | undefined;
   /** A saved search of the same spec, to resume. */
   readonly from?: (SavedBytes & { readonly head: { readonly search: SavedSearch } }) | undefined;
   /** True if step invariants are to be checked on the steps that `from` has taken. This needs `retainStates`. */
@@ -33,4 +37,14 @@ const VISITED_SHARE = 0.6;
 /** Returns a multiple of the workers, and enough shards to use all memory. */
 export function shardsFor({ workers = 1, memory = 0 }: PackedOptions): number {
   return workers * Math.max(1, Math.ceil((VISITED_SHARE * memory) / SHARD_BYTES / workers));
+}
+
+export function workersOptions(options: PackedOptions): WorkersOptions {
+  const saved = options.from?.head.search;
+  const shards = saved && !saved.archive ? saved.shards.length : (options.shards ?? shardsFor(options));
+  // Interned values keep their addresses only with the same number of workers and the same batch sizes.
+  const { workers = 1, sizes } = saved?.heap === undefined ? options : saved;
+  const memory = saved?.heap === undefined ? options.memory : undefined;
+  const { threads, recordedAtoms, memory: storeBytes } = options;
+  return { workers, shards, sizes, memory, storeBytes, threads, recordedAtoms };
 }

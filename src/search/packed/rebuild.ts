@@ -92,7 +92,12 @@ function rebuildFrom(parts: SearchParts, saved: SavedSearch, from: SavedBytes, r
 }
 
 /** Loads the lists that follow the states. */
-function loadLists({ foundStates }: SearchParts, saved: SavedSearch, take: Take, relieveMemory: RelieveMemory): void {
+export function loadLists(
+  { foundStates }: SearchParts,
+  saved: SavedSearch,
+  take: Take,
+  relieveMemory: RelieveMemory,
+): void {
   const { excluded, sleepSets, predecessors } = foundStates;
   const behind = saved.lists.slice(1);
   const load = (list: typeof predecessors.rows): void => {

@@ -3,6 +3,7 @@ import type { Loadable } from "../runtime/instance.js";
 import type { MoreThreads } from "../runtime/team.js";
 import type { GraphMemory } from "../storage/graph-memory.js";
 import type { Rows } from "../storage/row-file.js";
+import type { SearchParts } from "./checkpoint.js";
 import type { StepLog } from "./step-log.js";
 
 /** The states that a search has found, for passes over their graph. The search must not go on meanwhile. */
@@ -39,6 +40,37 @@ export interface RetainedStates {
    * @throws RangeError if there is not enough memory
    */
   load<T extends Loadable>(write: (base: number, maxPages: number | undefined) => T, isShared?: boolean): LoadedCode<T>;
+}
+
+/** See `PackedSearch.retained`. */
+export function retainedStatesOf(
+  { model, workers, counters, foundStates }: SearchParts,
+  log: StepLog | undefined,
+  memory: GraphMemory,
+): RetainedStates | undefined {
+  const { states, excluded, initial, length, archive } = foundStates;
+  const { end, steps } = counters;
+  if (end === "violation" || end === "memory" || end === "disk" || states.first > 0 || archive) return undefined;
+  const finished = end === "exhausted" ? length : foundStates.positionAfter(counters.expanded);
+  memory.lists = foundStates.lists;
+  // After the search, the graph reuses the memory of the visited set, unless a checkpoint may need that.
+  if (end !== undefined) memory.onSearchEnd(end === "stopped" ? [] : workers.shards.map(({ table }) => table));
+  return {
+    words: workers.plan.words,
+    keyWords64: model.keyWords64,
+    states,
+    excluded,
+    initial,
+    finished,
+    expanded: end === "max-states" ? Math.min(finished + 1, length) : finished,
+    isComplete: end === "exhausted",
+    steps,
+    log,
+    memory,
+    workers: workers.plan.workers,
+    helpers: end === undefined ? undefined : workers.helpersFor(length),
+    load: (write, isShared) => workers.load(write, isShared),
+  };
 }
 
 /** Limits the number of states that a graph has steps from. */

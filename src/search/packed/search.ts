@@ -3,7 +3,6 @@ import type { CompiledModel } from "../../engine/abi/abi.js";
 import { endsBelow } from "../../engine/abi/node-store.js";
 import type { Datum } from "../../engine/datum.js";
 import { type End, SearchCounters } from "../../engine/search-counters.js";
-import type { GraphMemory } from "../storage/graph-memory.js";
 import { MemoryBudget, reasonOf } from "../storage/memory-budget.js";
 import type { Predecessors } from "../storage/predecessors.js";
 import type { Rows } from "../storage/row-file.js";
@@ -22,12 +21,14 @@ import { FoundStates } from "./found-states.js";
 import { InitialSearch } from "./initial-search.js";
 import { nodesOf } from "./interned-nodes.js";
 import type { Frontier } from "./narrow-levels.js";
-import { type PackedOptions, SHARD_BYTES, shardsFor } from "./options.js";
-import type { RetainedStates } from "./retained-states.js";
+import { type PackedOptions, SHARD_BYTES, workersOptions } from "./options.js";
+import { type RetainedStates, retainedStatesOf } from "./retained-states.js";
 import { SampledExpansions } from "./sampled-expansions.js";
 import type { SearchListener } from "./search-listener.js";
 import { type SearchContext, SlowPath } from "./slow-path.js";
 import { StepLog } from "./step-log.js";
+import { ValueBudget } from "./value-budget.js";
+import { ValueHeap } from "./value-heap.js";
 import { type Profile, Workers } from "./workers.js";
 
 /** State numbers have 32 bits, and the last one means "none". */
@@ -54,6 +55,7 @@ export class PackedSearch {
   readonly #batches: BatchSearch;
   readonly #initial: InitialSearch;
   readonly #budget: MemoryBudget;
+  readonly #valueBudget: ValueBudget | undefined;
   readonly #log: StepLog | undefined;
   readonly #samples: SampledExpansions | undefined;
   readonly #frontier: Frontier = { next: 0, levelEnd: 0 };
@@ -68,21 +70,14 @@ export class PackedSearch {
     this.#options = options;
     this.#listener = listener;
     this.#model = model;
-    const saved = options.from?.head.search;
-    const shards = saved?.shards.length ?? options.shards ?? shardsFor(options);
-    // Interned values keep their addresses only with the same number of workers and the same batch sizes.
-    const sizing = saved?.heap === undefined ? { workers: options.workers ?? 1, sizes: options.sizes } : saved;
-    const memory = saved?.heap === undefined ? options.memory : undefined;
-    const { threads, recordedAtoms, memory: storeBytes } = options;
-    const workers = new Workers(
-      model,
-      { workers: sizing.workers, shards, sizes: sizing.sizes, memory, storeBytes, threads, recordedAtoms },
-      (...verdict) => slowPath.onVerdict(...verdict),
-    );
+    const workers = new Workers(model, workersOptions(options), (...verdict) => slowPath.onVerdict(...verdict));
+    const mayArchive = options.disk && model.storage && !options.retainStates && workers.heapStart !== undefined;
+    const values = mayArchive ? new ValueHeap(workers, model) : undefined;
+    const heldByValues = (): number => values?.held ?? workers.worker.instance.storeBytes;
     const { plan } = workers;
     this.#budget = new MemoryBudget(
       options,
-      () => workers.shards.reduce((sum, { bytes }) => sum + bytes, workers.worker.instance.storeBytes),
+      () => workers.shards.reduce((sum, { bytes }) => sum + bytes, heldByValues()),
       plan.bytes,
     );
     this.#workers = workers;
@@ -108,9 +103,10 @@ export class PackedSearch {
       maxStates: options.maxStates ?? Number.POSITIVE_INFINITY,
       stop: () => options.stop?.() ?? false,
       onLevel: (first, end) => this.#samples?.onLevel(first, end),
-      relieveMemory: () => this.#relieveMemory(),
+      relieveMemory: (more) => this.#relieveMemory(more),
     };
     const slowPath = new SlowPath(context);
+    this.#valueBudget = values && new ValueBudget(context, values, this.#budget, options);
     this.#samples = listener.onSample && model.storage && new SampledExpansions(context, model.storage());
     this.#batches = new BatchSearch(context, slowPath);
     this.#initial = new InitialSearch(model, context, slowPath, () => this.#observeLimits());
@@ -175,35 +171,7 @@ export class PackedSearch {
    * All states found so far. Undefined unless `retainStates` is set, or if the search ended in the middle of a batch.
    */
   get retained(): RetainedStates | undefined {
-    const { states, excluded, initial } = this.#foundStates;
-    const { end } = this.counters;
-    if (end === "violation" || end === "memory" || end === "disk" || states.first > 0) return undefined;
-    const finished = end === "exhausted" ? this.found : this.#foundStates.positionAfter(this.counters.expanded);
-    return {
-      words: this.#workers.plan.words,
-      keyWords64: this.#model.keyWords64,
-      states,
-      excluded,
-      initial,
-      finished,
-      expanded: end === "max-states" ? Math.min(finished + 1, this.found) : finished,
-      isComplete: this.counters.end === "exhausted",
-      steps: this.counters.steps,
-      log: this.#log,
-      memory: this.#graphMemory,
-      workers: this.#workers.plan.workers,
-      helpers: end === undefined ? undefined : this.#workers.helpersFor(this.found),
-      load: (write, isShared) => this.#workers.load(write, isShared),
-    };
-  }
-
-  /** After the search, the graph reuses the memory of the visited set, unless a checkpoint may need that. */
-  get #graphMemory(): GraphMemory {
-    const { graph } = this.#budget;
-    const { end } = this.counters;
-    graph.lists = this.#foundStates.lists;
-    if (end !== undefined) graph.onSearchEnd(end === "stopped" ? [] : this.#workers.shards.map(({ table }) => table));
-    return graph;
+    return retainedStatesOf(this.#parts, this.#log, this.#budget.graph);
   }
 
   /** Returns the content of a checkpoint. Undefined if the search has ended. Read `pieces` before it goes on. */
@@ -248,6 +216,8 @@ export class PackedSearch {
           frontier.next = this.#batches.expand(next, Math.min(frontier.levelEnd, this.pauseAt));
         if (counters.end === undefined) this.#samples?.afterBatch(next, frontier.next);
         this.#foundStates.dropBefore(this.#delayed.batches[0]?.first ?? frontier.next);
+        if (counters.end === undefined && this.#valueBudget !== undefined)
+          this.#batches.relieveValues(this.#valueBudget, frontier.next - next, () => this.resolveDuplicates());
       });
       this.#observeLimits();
       if (counters.end === undefined && this.#options.stop?.()) this.end("stopped");
@@ -274,6 +244,7 @@ export class PackedSearch {
       counters: this.counters,
       foundStates: this.#foundStates,
       delayed: this.#delayed,
+      valueBudget: this.#valueBudget,
     };
   }
 
@@ -284,8 +255,10 @@ export class PackedSearch {
 
   /** Returns a sample of the states in the order of their numbers. Each function decodes one. */
   sample(isByNumber = false): readonly (() => readonly Datum[])[] {
-    const { states, sample } = this.#foundStates;
+    const { rows: states, sample, archive } = this.#foundStates;
     this.#endIfDiskFails(() => {
+      // The archive may be loaded in part.
+      if (archive !== undefined && (this.counters.end === "memory" || this.counters.end === "disk")) return;
       sample.addBefore(this.found, states);
       sample.add(this.found - 1, states);
     });
@@ -312,7 +285,8 @@ export class PackedSearch {
   #relieveMemory(more: readonly Rows[] = []): void {
     this.#log?.relieveMemory();
     this.#endIfDiskFails(() => {
-      const lists = [...this.#foundStates.addedLists, ...this.#delayed.candidates, ...more];
+      const { addedLists, archive } = this.#foundStates;
+      const lists = [...addedLists, ...(archive ? [archive.queue.forms] : []), ...this.#delayed.candidates, ...more];
       if (!this.#budget.spillIfNeeded(lists)) this.counters.end ??= "memory";
     });
   }
@@ -385,8 +359,8 @@ export class PackedSearch {
     this.#frontier.levelEnd = this.found;
     counters.level += 1;
     this.#samples?.onLevel(this.#frontier.next, this.found);
-    const { states, sample } = this.#foundStates;
-    this.#endIfDiskFails(() => sample.addLevel(counters.level, this.#frontier.next, states));
+    const { rows, sample } = this.#foundStates;
+    this.#endIfDiskFails(() => sample.addLevel(counters.level, this.#frontier.next, rows));
     if (counters.end !== undefined) return false;
     if (this.#frontier.next === this.#frontier.levelEnd) counters.end = "exhausted";
     else if (this.#atDepthLimit()) counters.end = "max-depth";

@@ -1,6 +1,7 @@
 import { STEP_INVARIANT } from "../../engine/abi/abi.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
 import { NOWHERE } from "../storage/predecessors.js";
+import type { Rows } from "../storage/row-file.js";
 import type { Shard } from "../visited/shard.js";
 import type { Batch } from "./batch.js";
 import type { DelayedDuplicates } from "./delayed-duplicates.js";
@@ -25,7 +26,7 @@ export interface SearchContext {
   /** Called when a batch enters a further level, with the range of its states. */
   readonly onLevel: (first: number, end: number) => void;
   /** Called repeatedly in long work. Moves data to disk if memory is short, or ends the search. */
-  readonly relieveMemory: () => void;
+  readonly relieveMemory: (more?: readonly Rows[]) => void;
 }
 
 /** Branches of hosted code between two checks of the limits. */
@@ -180,13 +181,14 @@ export class SlowPath {
 
   /** Adds a record's state to the visited set. Returns true if it is new. Ends the search if there is no memory. */
   #addIfNew(record: number): boolean {
-    const { workers, counters, delayed } = this.#context;
+    const { workers, counters, delayed, foundStates } = this.#context;
     const { plan, worker } = workers;
     const index = plan.shards === 1 ? 0 : worker.call.shardOf(record);
     delayed.makeRoom(index);
     const shard = worker.shardAt(index);
     const added = shard.reserve(1) ? this.#lookUp(shard, record) : -1;
     if (added < 0) counters.end = "memory";
+    if (added > 0 && foundStates.archive !== undefined) return foundStates.archive.add(record);
     return added > 0 && !delayed.isOnDisk(index, worker.views.bytes.subarray(record, record + plan.state));
   }
 

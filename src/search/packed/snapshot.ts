@@ -15,12 +15,12 @@ export function createSnapshot(
   const sum = sumOf(head);
   return {
     head: { ...head, sum },
-    *pieces() {
+    *pieces(isBorrowed) {
       const checksum = new Checksum().add(bytesOf(sum));
       for (const piece of pieces()) {
         if (!isCurrent()) throw new Error("the search has gone on: a snapshot is to be saved before `keep` returns");
         checksum.add(piece);
-        yield piece.slice();
+        yield isBorrowed ? piece : piece.slice();
       }
       yield checksum.end();
     },

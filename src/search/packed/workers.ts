@@ -12,7 +12,14 @@ import { recorderSetups } from "./step-log.js";
 import { type Cost, costsOf } from "./transition-costs.js";
 import { type Area, cell, own, type Plan, planOf, type Sizes } from "./worker/memory-map.js";
 import type { RecorderSetup } from "./worker/step-recorder.js";
-import { type Phase, phases, type SearchThreadSetup, SearchWorker, type VerdictListener } from "./worker/worker.js";
+import {
+  type Phase,
+  phases,
+  RESTART,
+  type SearchThreadSetup,
+  SearchWorker,
+  type VerdictListener,
+} from "./worker/worker.js";
 import { type WorkerCode, workerCode } from "./worker/worker-code.js";
 
 /** Several threads build a state graph as large as this many wide levels. A smaller one is ready before they start. */
@@ -179,6 +186,14 @@ export class Workers {
     } finally {
       worker.views.put(heap.isContended, 0);
     }
+  }
+
+  /** Starts the code of all workers anew, between two batches. Decided claims stay so. */
+  restart(): void {
+    if (this.#codes.length === 1) this.worker.restart();
+    else this.#team?.run(RESTART, () => this.worker.restart());
+    this.clearRecentStates();
+    for (const index of this.#decidedClaims) this.markDecided(index);
   }
 
   /** Returns the threads that help with the graph of this many states. They are free only after the search. */

@@ -26,25 +26,35 @@ const modules = new WeakMap<Uint8Array, WebAssembly.Module>();
 export class Instance {
   readonly views: MemoryViews;
   /** Undefined unless the code is hosted. */
-  readonly evaluator: HostEvaluator | undefined;
+  evaluator: HostEvaluator | undefined;
   readonly #store: NodeStore | undefined;
   readonly #memory: Memory;
-  readonly #exports: Readonly<Record<string, unknown>>;
-  readonly #rehash: ExportedFunction | undefined;
+  readonly #module: WebAssembly.Module;
+  readonly #imports: HostImports;
+  #exports: Readonly<Record<string, unknown>> = {};
+  #rehash: ExportedFunction | undefined;
 
   /** @param code is compiled once for all its instances */
-  constructor(code: Uint8Array<ArrayBuffer>, memory: Memory, { hosted, ...host }: HostImports = {}) {
-    const module = modules.get(code) ?? new WebAssembly.Module(code);
-    modules.set(code, module);
-    const store = hosted && (hosted.store === undefined ? createStore() : reopen(hosted.store));
+  constructor(code: Uint8Array<ArrayBuffer>, memory: Memory, imports: HostImports = {}) {
+    const { hosted } = imports;
+    this.#module = modules.get(code) ?? new WebAssembly.Module(code);
+    modules.set(code, this.#module);
+    this.#imports = imports;
+    this.#store = hosted && (hosted.store === undefined ? createStore() : reopen(hosted.store));
+    this.#memory = memory;
+    this.views = new MemoryViews(memory);
+    this.restart();
+  }
+
+  /** Writes the data of the code again, and replaces its functions and its evaluator. */
+  restart(): void {
+    const { hosted, ...host } = this.#imports;
+    const [memory, store] = [this.#memory, this.#store];
     const evaluator =
       hosted && store && createEvaluator(hosted, { memory, store, function: (name) => this.function(name) });
     const env = { ...host, memory, now: () => performance.now(), ...(evaluator && { evaluate: evaluator.evaluate }) };
     this.evaluator = evaluator;
-    this.#exports = new WebAssembly.Instance(module, { env }).exports;
-    this.#store = store;
-    this.#memory = memory;
-    this.views = new MemoryViews(memory);
+    this.#exports = new WebAssembly.Instance(this.#module, { env }).exports;
     this.#rehash = "rehash" in this.#exports ? this.function("rehash") : undefined;
   }
 

@@ -83,6 +83,8 @@ export class MemoryBudget {
   readonly disk: Disk | undefined;
   /** Bytes for the search and its graph. */
   readonly total: number;
+  /** Bytes that the visited set and the queues leave free for another use. */
+  promised = 0;
   readonly #limit: number;
   readonly #resident: (() => number) | undefined;
   readonly #available: (() => number) | undefined;
@@ -135,7 +137,8 @@ export class MemoryBudget {
 
   /** Bytes that the visited set may still take. */
   get room(): number {
-    return this.#limit === Number.POSITIVE_INFINITY ? this.#limit : Math.max(0, this.free - RESERVE * this.#limit);
+    if (this.#limit === Number.POSITIVE_INFINITY) return this.#limit;
+    return Math.max(0, this.free - Math.max(RESERVE * this.#limit, this.promised));
   }
 
   /** Bytes written to disk so far. */
@@ -159,7 +162,7 @@ export class MemoryBudget {
   }
 
   #isTight(free: number): boolean {
-    return Math.max(0, free) + this.chunks.spare < Math.min(SLACK * this.#limit, MAX_QUEUE_GROWTH);
+    return Math.max(0, free - this.promised) + this.chunks.spare < Math.min(SLACK * this.#limit, MAX_QUEUE_GROWTH);
   }
 
   get #all(): number {

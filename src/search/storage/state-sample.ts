@@ -47,7 +47,7 @@ export class RowSample {
   }
 }
 
-interface SampledRows {
+export interface SampledRows {
   readonly first: number;
   readonly length: number;
   readonly width: number;

@@ -85,6 +85,11 @@ export class Runs {
   }
 
   /** @throws DiskError */
+  remove(): void {
+    for (const { file } of this.#runs.splice(0)) file.remove();
+  }
+
+  /** @throws DiskError */
   has(state: Uint8Array): boolean {
     const wanted = state.slice();
     this.#shard.packed(0, 1).set(wanted);

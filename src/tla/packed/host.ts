@@ -11,6 +11,7 @@ import type { BranchVisitor, Machine, Predicate } from "../engine/machine.js";
 import { Orbits } from "../engine/orbits.js";
 import { specWithResets } from "../reduce/reset-locals.js";
 import { Heap } from "../values/index.js";
+import { ArchivedValues } from "./archived-values.js";
 import { FlatValues } from "./flat-values.js";
 import { type Layout, layoutOf } from "./layout.js";
 import { type ProgramData, written } from "./stubs.js";
@@ -154,6 +155,10 @@ export function evaluatorOf<P>(program: Program<P>, data: ProgramData, instance:
     evaluate: (operation, first, second) => {
       operations ??= program(hostOf(), data.parameters as P);
       return (operations[operation] as Operation)(first, second);
+    },
+    archiveForm: (sealed) => {
+      const { machine, views, layout } = hostOf();
+      return new ArchivedValues(machine.heap, views, layout, sealed);
     },
     flatForm: () => {
       const { machine, views, layout } = hostOf();

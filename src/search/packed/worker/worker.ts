@@ -26,6 +26,9 @@ export type VerdictListener = (kind: number, index: number, truth: number, numbe
 export const phases = ["expand", "probe", "accept"] as const;
 export type Phase = (typeof phases)[number];
 
+/** The number of a phase between two batches, in which each worker calls `restart`. */
+export const RESTART = phases.length;
+
 /** The exports of a worker's module (worker-code.ts). */
 interface Calls {
   readonly initial: () => void;
@@ -47,7 +50,7 @@ interface Calls {
  */
 export class SearchWorker {
   readonly instance: Instance;
-  readonly call: Calls;
+  call: Calls;
   /** The memory up to the heap of interned values. */
   readonly views: MemoryViews;
   readonly #setup: WorkerSetup;
@@ -60,7 +63,19 @@ export class SearchWorker {
     this.instance = new Instance(setup.code.code, setup.memory, { verdict, hosted: setup.code.hosted });
     this.call = callsOf(this.instance);
     this.#recorder = setup.recorder && new BatchRecorder(setup.recorder, setup.plan, this.views);
+    this.#connectEvaluator();
+  }
+
+  /** See `Instance.restart`. */
+  restart(): void {
+    this.instance.restart();
+    this.call = callsOf(this.instance);
+    this.#connectEvaluator();
+  }
+
+  #connectEvaluator(): void {
     const { views, instance } = this;
+    const setup = this.#setup;
     if (instance.evaluator === undefined) return;
     instance.evaluator.sampling = {
       numberOf: (state) => (views.get(cell.first) >>> 0) + (state - setup.plan.states) / setup.plan.state,
@@ -273,6 +288,10 @@ export function searchThread(setup: WorkerSetup): RunPhase {
   return (phase, index, workers) => {
     const name = phases[phase];
     if (name !== undefined) worker.run(name, index, workers);
+    if (phase !== RESTART) return;
+    worker.restart();
+    // The old evaluator has large tables.
+    (globalThis as { gc?: () => void }).gc?.();
   };
 }
 

@@ -1,0 +1,120 @@
+import { isForced } from "../../base/shortcuts.js";
+import { seal } from "../../engine/abi/node-store.js";
+import type { MemoryBudget } from "../storage/memory-budget.js";
+import { Archive } from "./archive.js";
+import type { PackedOptions } from "./options.js";
+import type { SearchContext } from "./slow-path.js";
+import type { ValueHeap } from "./value-heap.js";
+
+/*
+ * Decides when a search opens its archive, and when it drops its values. No result depends on these moments.
+ *
+ * Memory does not return to the system, so the archive's has to be kept free in advance. The visited set and the queues
+ * leave a reserve that grows with the values. If the values grow into it, the archive opens. Values that have stopped
+ * growing never do, so such a search keeps the faster runs of the visited set.
+ */
+
+const MIB = 2 ** 20;
+
+/** Shares of the reserve: free when the archive opens, taken by its index, and kept free from then on. */
+const OPENING = 0.8;
+const INDEX = 0.55;
+const MARGIN = 0.25;
+const MAX_RESERVE = 4096 * MIB;
+
+/** Shares of the budget. Fewer new values are not worth dropping, and a batch should not add more. */
+const MIN_DROPPED = 1 / 32;
+const MAX_GROWTH = 1 / 64;
+
+/** The first values of a store are sealed, up to this share of the budget and this size. */
+const SEALED_SHARE = 1 / 16;
+const MAX_SEALED = 64 * MIB;
+
+/** The share of its capacity at which a heap counts as full. */
+const FULL = 0.85;
+
+/** With `EVERYSTEP_FORCE=archive`, values are dropped each time that the states have grown by this factor. */
+const FORCED_GROWTH = 1.5;
+
+export class ValueBudget {
+  readonly #context: SearchContext;
+  readonly #values: ValueHeap;
+  readonly #budget: MemoryBudget;
+  readonly #options: PackedOptions;
+  readonly #total: number;
+  /** Bytes of the values: after the last batch, when last sealed, and after the first batch since they were dropped. */
+  #before = 0;
+  #sealed = 0;
+  #needed: number | undefined = 0;
+  #forcedAt = isForced("archive") ? 0 : Number.POSITIVE_INFINITY;
+
+  constructor(context: SearchContext, values: ValueHeap, budget: MemoryBudget, options: PackedOptions) {
+    this.#context = context;
+    this.#values = values;
+    this.#budget = budget;
+    this.#options = options;
+    this.#total = Math.min(Math.max(MIB, budget.total), 4 * values.capacity);
+  }
+
+  get #fullReserve(): number {
+    return Math.min(0.25 * this.#total, 64 * MIB + 0.08 * this.#total, MAX_RESERVE);
+  }
+
+  /** @param bytes of the values or of the saved keys, so that a small search gets a small index */
+  createArchive(bytes: number): Archive {
+    const reserve = Math.min(this.#fullReserve, 2 * bytes);
+    this.#budget.promised = MARGIN * reserve;
+    return new Archive(this.#context.workers, this.#values, this.#budget, Math.ceil(INDEX * reserve));
+  }
+
+  /** Returns the most states for the batch after one of `count` states. */
+  batchAfter(count: number): number {
+    return Math.ceil((count * MAX_GROWTH * this.#total) / Math.max(1, this.#values.bytes - this.#before));
+  }
+
+  /**
+   * Makes room for the values of the next batch.
+   *
+   * @param resolve resolves the candidates
+   * @throws DiskError, RangeError
+   */
+  relieve(resolve: () => void): void {
+    const { foundStates, delayed, counters, relieveMemory } = this.#context;
+    const values = this.#values;
+    this.#needed ??= values.bytes;
+    if (foundStates.archive === undefined) this.#prepare();
+    if (this.#isShort() || foundStates.length >= this.#forcedAt || this.#options.archiveNow?.()) {
+      resolve();
+      foundStates.flush();
+      if (counters.end !== undefined) return;
+      const archive = foundStates.archive ?? this.createArchive(values.bytes);
+      if (foundStates.archive === undefined) archive.takeOver(delayed, foundStates, relieveMemory);
+      archive.dropValues(foundStates.sample.rows);
+      if (foundStates.length < this.#forcedAt) this.#options.collectGarbage?.();
+      this.#forcedAt = Math.max(this.#forcedAt, FORCED_GROWTH * foundStates.length);
+      this.#needed = undefined;
+    }
+    this.#before = values.bytes;
+  }
+
+  #prepare(): void {
+    const { store } = this.#context.workers;
+    const { bytes } = this.#values;
+    this.#budget.promised = Math.min(this.#fullReserve, 2 * bytes);
+    if (store === undefined || bytes < 1.25 * this.#sealed) return;
+    if (bytes > Math.min(SEALED_SHARE * this.#total, MAX_SEALED)) return;
+    // Sealing wastes the rest of each chunk.
+    this.#sealed = bytes + MIB / 4;
+    seal(store);
+  }
+
+  #isShort(): boolean {
+    const { bytes, peak, capacity, tableGrowth } = this.#values;
+    const { free, promised } = this.#budget;
+    const next = bytes + tableGrowth;
+    if (next > FULL * capacity) return true;
+    if (bytes - (this.#needed ?? 0) < MIN_DROPPED * this.#total) return false;
+    if (this.#context.foundStates.archive === undefined) return free - tableGrowth < OPENING * promised;
+    return next + (bytes - this.#before) > peak + Math.max(0, free - promised);
+  }
+}

@@ -1,0 +1,121 @@
+import { present } from "../../base/present.js";
+import { COST_ROW_BYTES, type CompiledModel } from "../../engine/abi/abi.js";
+import { type ArchiveForm, FlatWriter } from "../../engine/abi/flat-form.js";
+import { heap, initializeHeap, MAX_ADDRESS } from "../../engine/abi/heap-layout.js";
+import { capacityOf, dropUnsealed, sealedEnd, tableOf } from "../../engine/abi/node-store.js";
+import { FlatState } from "../runtime/flat-state.js";
+import type { WorkerCode } from "./worker/worker-code.js";
+import type { Workers } from "./workers.js";
+
+/** From this many nodes for each bucket on, the next batch may enlarge the table. */
+const HIGH_LOAD = 0.8;
+const PAGE_WORDS = 1 << 10;
+
+/** The interned values of a search, whether they are in the memory of compiled code or in a store. */
+export class ValueHeap {
+  /** Bytes of the index of the archive. */
+  indexBytes = 0;
+  readonly #workers: Workers;
+  readonly #model: CompiledModel;
+  readonly #start: number;
+  #form: ArchiveForm | undefined;
+  #writer: FlatWriter | undefined;
+  #peak = 0;
+
+  constructor(workers: Workers, model: CompiledModel) {
+    this.#workers = workers;
+    this.#model = model;
+    this.#start = present(workers.heapStart);
+  }
+
+  get bytes(): number {
+    const { storeBytes, heapEnd } = this.#workers.worker.instance;
+    return storeBytes + heapEnd - this.#start;
+  }
+
+  /** The most `bytes` so far. They stay resident. */
+  get peak(): number {
+    return Math.max(this.#peak, this.bytes);
+  }
+
+  get held(): number {
+    return this.peak + this.indexBytes;
+  }
+
+  get capacity(): number {
+    const { store } = this.#workers;
+    return store === undefined ? MAX_ADDRESS - this.#start : capacityOf(store);
+  }
+
+  /** Bytes that a larger hash table is about to take. */
+  get tableGrowth(): number {
+    const { store, worker } = this.#workers;
+    const { nodes, buckets } = store
+      ? tableOf(store)
+      : { nodes: worker.views.get(heap.count), buckets: worker.views.get(heap.mask) + 1 };
+    return nodes < HIGH_LOAD * buckets || buckets === store?.buckets.length ? 0 : (store ? 12 : 16) * buckets;
+  }
+
+  /** For the memory of the first worker. After its first use, no more nodes may be sealed. */
+  get form(): ArchiveForm {
+    this.#form ??= this.#createForm();
+    return this.#form;
+  }
+
+  get writer(): FlatWriter {
+    this.#writer ??= new FlatWriter();
+    return this.#writer;
+  }
+
+  #createForm(): ArchiveForm {
+    const { store, worker } = this.#workers;
+    if (store !== undefined) return present(worker.instance.evaluator).archiveForm(sealedEnd(store));
+    const flat = new FlatState(worker.instance, present(this.#model.storage?.()).layout);
+    return { write: flat.write.bind(flat), writeKey: flat.write.bind(flat), read: flat.read.bind(flat) };
+  }
+
+  /**
+   * Drops all values that are not sealed. Any cache of the workers' code may refer to them, so that code starts anew,
+   * and keeps only its counters.
+   */
+  clear(): void {
+    const workers = this.#workers;
+    const { views, heapEnd } = workers.worker.instance;
+    const counters = workers.codes
+      .flatMap((code) => this.#countersOf(code))
+      .map(([address, bytes]) => ({ address, saved: views.bytes.slice(address, address + bytes) }));
+    this.#peak = this.peak;
+    this.#form = undefined;
+    this.#writer?.reset();
+    for (const { area, end } of workers.codes) clearRange(views.words, area.base, end);
+    clearRange(views.words, this.#start, heapEnd);
+    initializeHeap(views.words, this.#start);
+    workers.heapGaps.restore([]);
+    if (workers.store !== undefined) dropUnsealed(workers.store);
+    workers.restart();
+    for (const { address, saved } of counters) views.bytes.set(saved, address);
+  }
+
+  #countersOf(code: WorkerCode): readonly (readonly [address: number, bytes: number])[] {
+    const { transitions, sites, constraints } = this.#model;
+    const ranges = [
+      [code.tried, 4 * transitions],
+      [code.evaluated, 4 * sites],
+      [code.witnessed, 4 * sites],
+      [code.excluded, 8 * constraints],
+      [code.moved, transitions],
+      [code.arms?.address, 4 * (code.arms?.words ?? 0)],
+      [code.profile, COST_ROW_BYTES * (transitions + 1)],
+    ] as const;
+    return ranges.flatMap(([address, bytes]) => (address === undefined ? [] : [[address, bytes] as const]));
+  }
+}
+
+/** Sets the bytes between two addresses to 0. Pages that were never written to do not become resident. */
+function clearRange(words: Int32Array, from: number, to: number): void {
+  for (let at = from / 4, end = Math.ceil(to / 4); at < end; ) {
+    const next = words[at] === 0 ? at + 1 : Math.min(end, (at | (PAGE_WORDS - 1)) + 1);
+    if (words[at] !== 0) words.fill(0, at, next);
+    at = next;
+  }
+}
