@@ -82,17 +82,23 @@ export function pairsTable(results) {
   });
   const means = Object.keys(groups).flatMap((group) => {
     const chosen = results.filter(({ model }) => model.group === group);
-    const ratios = chosen.map(({ outcomes }) => speedup(outcomes)).filter((ratio) => ratio !== undefined);
-    if (ratios.length === 0) return [];
-    const mean = Math.exp(ratios.reduce((sum, ratio) => sum + Math.log(ratio), 0) / ratios.length);
-    const models = `${ratios.length} of ${groups[group].length} ${group} models`;
-    return [`Geometric mean of ${models}: ${mean.toFixed(1)} ×. The lowest is ${Math.min(...ratios).toFixed(1)} ×.`];
+    const ratios = chosen.map(({ outcomes }) => speedup(outcomes));
+    return meanLine(ratios, `${groups[group].length} ${group} models`);
   });
   return [markdown(head, rows, 1), ...means].join("\n\n");
 }
 
+/** Returns a line with the geometric mean of the ratios that are defined, or no line. */
+export function meanLine(all, models) {
+  const ratios = all.filter((ratio) => ratio !== undefined);
+  if (ratios.length === 0) return [];
+  const mean = Math.exp(ratios.reduce((sum, ratio) => sum + Math.log(ratio), 0) / ratios.length);
+  const lowest = Math.min(...ratios).toFixed(1);
+  return [`Geometric mean of ${ratios.length} of ${models}: ${mean.toFixed(1)} ×. The lowest is ${lowest} ×.`];
+}
+
 /** TLC's processor time divided by ours: the median over the rounds. */
-function speedup([ours, tlc]) {
+export function speedup([ours, tlc]) {
   if (ours.processor === undefined || tlc.processor === undefined) return undefined;
   return median(tlc.allProcessor.map((seconds, round) => seconds / ours.allProcessor[round]));
 }

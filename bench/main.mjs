@@ -2,10 +2,12 @@
 // states. Each run is a process of its own, measured from its start to its end. If a number differs from that in
 // models.mjs, nothing is printed. The tables go to standard output, the progress to standard error.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { resolve } from "node:path";
+import { delimiter, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { examples, inPairs, missingFile, pairsTable } from "./examples.mjs";
+import { industrial, industrialTables, runIndustrial } from "./industrial.mjs";
+import { missingSource } from "./industrial-models.mjs";
 import { models, reducedModels } from "./models.mjs";
 import { largestModule } from "./modules.mjs";
 import { ours } from "./ours.mjs";
@@ -28,6 +30,9 @@ npm run bench -- --tlc tla2tools.jar --examples FOLDER --community MODULES
                                            MODULES is the jar of tlaplus/CommunityModules, or its folder modules/
 npm run bench -- --against CLONE --examples FOLDER --long
                                            these and five long ones, beside another built clone of Everystep
+npm run bench -- --industrial FOLDER --tlc CLASSPATH
+                                           instead: industrial models, from the clones in FOLDER (bench/README.md);
+                                           also without TLC, with --against, and with --only search or --only memory
 npm run bench -- --json bench.json         the figures for programs as well
 npm run bench -- --write bench/README.md   puts the tables between the two marks in this file`;
 
@@ -43,34 +48,49 @@ const options = {
   tlc: { type: "string" },
   tla: { type: "boolean", default: false },
   examples: { type: "string" },
+  industrial: { type: "string" },
   against: { type: "string" },
   community: { type: "string" },
   json: { type: "string" },
   write: { type: "string" },
 };
 
+/** The models of other repositories, by the option that names their folder. */
+const suites = {
+  examples: { models: examples, missing: missingFile, run: inPairs, tables: pairsTable },
+  industrial: { models: industrial, missing: missingSource, run: runIndustrial, tables: industrialTables },
+};
+
 async function main(given) {
-  const { help, only, runs, long, tlc: jar, examples: clone, community, against, json, write } = given;
+  const { help, only, runs, long, tlc: jar, community, against, json, write } = given;
   if (help) {
     console.log(usage);
     return;
   }
   const rounds = Number(runs);
   if (!Number.isInteger(rounds) || rounds < 1) throw new UsageError("--runs takes a number from 1 on");
-  const known = clone === undefined ? [...models, ...reducedModels] : examples;
+  const [option, second] = Object.keys(suites).filter((name) => given[name] !== undefined);
+  if (second !== undefined) throw new UsageError(`--${option} cannot be used with --${second}`);
+  const [suite, clone] = [suites[option], given[option]];
+  const known = suite?.models ?? [...models, ...reducedModels];
   const chosen = known.filter((model) => (long || !model.long) && isNamed(model, only));
   if (chosen.length === 0) throw new UsageError(`no such model; there are ${known.map(({ name }) => name).join("; ")}`);
-  if (clone !== undefined && (jar === undefined) === (against === undefined))
+  if (option === "examples" && (jar === undefined) === (against === undefined))
     throw new UsageError("--examples needs either --tlc or --against");
-  if (clone === undefined && against !== undefined) throw new UsageError("--against needs --examples");
-  if (clone === undefined && community !== undefined) throw new UsageError("--community needs --examples");
-  if (clone !== undefined && write !== undefined) throw new UsageError("--write cannot be used with --examples");
-  const absent = [jar, community, against].find((path) => path !== undefined && !existsSync(path));
-  const missing = absent ?? (clone === undefined ? undefined : missingFile(clone, chosen));
+  if (clone === undefined && against !== undefined) throw new UsageError("--against needs --examples or --industrial");
+  if (clone === undefined && community !== undefined)
+    throw new UsageError("--community needs --examples or --industrial");
+  if (clone !== undefined && write !== undefined) throw new UsageError(`--write cannot be used with --${option}`);
+  const absent = [...entriesOf(jar), ...entriesOf(community), against].find(
+    (path) => path !== undefined && !existsSync(path),
+  );
+  const missing = absent ?? suite?.missing(clone, chosen);
   if (missing !== undefined) throw new UsageError(`there is no file ${missing}`);
   if (jar !== undefined && !isInstalled("java")) throw new UsageError("--tlc needs java on the PATH");
   const around = write && aroundMarks(write);
-  const { parts, ...figures } = await (clone === undefined ? measureModels : measureExamples)(chosen, rounds, given);
+  const { parts, ...figures } = await (suite === undefined
+    ? measureModels(chosen, rounds, given)
+    : measureSuite(suite, clone, chosen, rounds, given));
   const args = process.argv.slice(2);
   const command = ["npm run bench", ...(args.length > 0 ? ["--", ...args.map(quoted)] : [])];
   const text = [about(machine(), command.join(" "), rounds), ...parts].join("\n\n");
@@ -87,7 +107,7 @@ async function measureModels(chosen, rounds, { only, peers: wanted, tla, tlc: ja
       ...ours(root, model),
       ...peers(root, model, wanted),
       ...(tla && !model.isReduced ? oursOnModule(root, model) : []),
-      ...(jar && !model.isReduced ? tlc(root, model, resolve(jar)) : []),
+      ...(jar && !model.isReduced ? tlc(root, model, absolute(jar)) : []),
     ];
     results.push({ model, outcomes: await inTurns(model, contenders, rounds, report) });
     clear();
@@ -97,14 +117,22 @@ async function measureModels(chosen, rounds, { only, peers: wanted, tla, tlc: ja
   return { parts, results, module };
 }
 
-async function measureExamples(chosen, rounds, given) {
-  const [clone, jar, community, against] = [given.examples, given.tlc, given.community, given.against].map(
-    (path) => path && resolve(path),
-  );
-  const paths = { root, clone, jar, community, against };
+async function measureSuite({ run, tables }, clone, chosen, rounds, given) {
+  const [jar, community] = [given.tlc, given.community].map((path) => path && absolute(path));
+  const paths = { root, clone: resolve(clone), jar, community, against: given.against && resolve(given.against) };
   const results = [];
-  for (const model of chosen) results.push({ model, outcomes: await inPairs(model, paths, rounds, report) });
-  return { parts: [pairsTable(results)], results };
+  for (const model of chosen) results.push({ model, outcomes: await run(model, paths, rounds, report) });
+  return { parts: [tables(results)], results };
+}
+
+function entriesOf(classPath = "") {
+  return classPath.split(delimiter).filter((entry) => entry !== "");
+}
+
+function absolute(classPath) {
+  return entriesOf(classPath)
+    .map((entry) => resolve(entry))
+    .join(delimiter);
 }
 
 const marks = ["<!-- what the benchmark printed -->\n", "\n<!-- until here -->"];

@@ -35,6 +35,8 @@ export function ours(root, model) {
  * @property {string} config the name of the file, without `.cfg`
  * @property {number} workers
  * @property {number} seconds the time limit
+ * @property {number} [mebibytes] the memory limit of Everystep
+ * @property {readonly string[]} [options] further ones for `everystep check`
  */
 
 /**
@@ -43,8 +45,9 @@ export function ours(root, model) {
  * @param {Job} job
  * @returns {Promise<import("./rounds.mjs").Run>}
  */
-export async function checkModule(root, cwd, { module, config, workers, seconds }) {
-  const options = ["--config", `${config}.cfg`, "--workers", String(workers), "--format", "json"];
+export async function checkModule(root, cwd, { module, config, workers, seconds, mebibytes, options: further = [] }) {
+  const options = ["--config", `${config}.cfg`, "--workers", String(workers), "--format", "json", ...further];
+  if (mebibytes !== undefined) options.push("--memory", `${mebibytes}m`);
   const args = [builtCommand(root), "check", `${module}.tla`, ...options];
   const result = await measured(process.execPath, args, { cwd, seconds });
   if (result.seconds >= seconds) return { refused: `not finished after ${seconds} s` };
@@ -52,7 +55,7 @@ export async function checkModule(root, cwd, { module, config, workers, seconds 
   return run.refused === undefined ? { ...run, counts: { states: run.counts.states } } : run;
 }
 
-function builtCommand(root) {
+export function builtCommand(root) {
   const command = join(root, "dist/cli/main.js");
   if (!existsSync(command)) throw new Error("there is no dist/: npm run build");
   return command;

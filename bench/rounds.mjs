@@ -20,6 +20,7 @@
  * @typedef {object} Outcome
  * @property {string} name
  * @property {string} [skipped] why there are no figures
+ * @property {number} [states] those that the runs found, if the model names none
  * @property {readonly number[]} [all] the seconds of each round
  * @property {number} [seconds] their median
  * @property {readonly number[]} [allProcessor] the processor seconds of each round
@@ -38,17 +39,23 @@
  */
 export async function inTurns(model, contenders, rounds, report) {
   const entries = contenders.map(({ name, run, missing }) => ({ name, run, skipped: missing, runs: [] }));
+  // If the number of states is not known, all runs have to agree with the first.
+  let { states } = model;
   for (let round = 0; round < rounds; round++) {
     for (const entry of entries) {
       if (entry.skipped !== undefined) continue;
       const result = await entry.run();
-      if (result.refused === undefined) compare(model, entry.name, result.counts);
+      states ??= result.counts?.states;
+      if (result.refused === undefined) compare({ ...model, states }, entry.name, result.counts);
       entry.skipped = result.refused;
       entry.runs.push(result);
       report(`${model.name}, ${entry.name}: ${result.refused ?? `${result.seconds.toFixed(2)} s`}`);
     }
   }
-  return entries.map(({ name, skipped, runs }) => (skipped === undefined ? figures(name, runs) : { name, skipped }));
+  const found = states === model.states ? {} : { states };
+  return entries.map(({ name, skipped, runs }) =>
+    skipped === undefined ? { ...figures(name, runs), ...found } : { name, skipped },
+  );
 }
 
 /** Throws when a number is not the one that is known. */

@@ -2,7 +2,7 @@
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, delimiter, join } from "node:path";
-import { checkModule, nameOfRun } from "./ours.mjs";
+import { builtCommand, checkModule, nameOfRun } from "./ours.mjs";
 import { measured } from "./processes.mjs";
 
 /** The kinds of claims that TLC checks as a PROPERTY. It has nothing for `reachable` and `always possible`. */
@@ -18,7 +18,7 @@ const MAX_SECONDS = 600;
  *
  * @param {string} root the project's folder
  * @param {import("./models.mjs").Model} model
- * @param {string} jar the absolute path of tla2tools.jar
+ * @param {string} jar the absolute path of tla2tools.jar, or a class path
  * @returns {readonly import("./rounds.mjs").Contender[]}
  */
 export function tlc(root, model, jar) {
@@ -68,6 +68,17 @@ export async function runTlc({ jar, community }, cwd, { module, config, workers,
   const options = ["-workers", String(workers), "-checkpoint", "0", "-config", `${config}.cfg`];
   const args = [...JAVA_OPTIONS, `-Djava.io.tmpdir=${cwd}`, "-cp", classes, "tlc2.TLC", ...options, module];
   return readRun(await measured("java", args, { cwd, seconds }), seconds);
+}
+
+/**
+ * Runs `everystep tlc`.
+ *
+ * @param {import("./ours.mjs").Job} job
+ */
+export async function runOurTlc(root, cwd, { module, config, workers, seconds, mebibytes }) {
+  const limit = mebibytes === undefined ? [] : [`-Xmx${mebibytes}m`];
+  const args = [builtCommand(root), "tlc", ...limit, "-workers", String(workers), "-config", `${config}.cfg`, module];
+  return readRun(await measured(process.execPath, args, { cwd, seconds }), seconds);
 }
 
 /** Deadlock is not checked, because TLA+ has no `done when`. */

@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, delimiter, join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -108,6 +108,42 @@ describe("the benchmark", () => {
     expect(text).toContain("| a | 1,000 | 2.00 | 4.00 | 2.0 | 100 | 500 | 5.0 |");
     expect(text).toContain("| c | 1,000 | 2.00 | no result |  | 100 |  |  |");
     expect(text).toContain("Geometric mean of 2 of 9 safety models: 4.0 ×. The lowest is 2.0 ×.");
+  });
+
+  it("measures an industrial model on a patched copy of its clone", async () => {
+    builtCommand();
+    const { industrial, runIndustrial, industrialTables } = await import(
+      new URL("../../bench/industrial.mjs", import.meta.url).href
+    );
+    const clone = mkdtempSync(join(tmpdir(), "everystep-"));
+    onTestFinished(() => rmSync(clone, { recursive: true }));
+    const raft = { ...industrial[0], constants: { MessageLimit: 3, Kinds: 2 }, states: 15 };
+    const folder = join(clone, raft.folder);
+    const config = "CONSTANT Kinds = 9\nINIT Init\nNEXT Next";
+    const module = `---- MODULE Raft ----
+      EXTENDS Naturals, Sequences, FiniteSets
+      CONSTANT Kinds
+      VARIABLE messages
+      Init == messages = <<>>
+      Next == \\E kind \\in 1..Kinds : messages' = Append(messages, kind)
+      ====`;
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, "Raft.tla"), module);
+    writeFileSync(join(folder, "Raft.cfg"), config);
+    const tables = async (model: object): Promise<string> =>
+      industrialTables([{ model, outcomes: await runIndustrial(model, { root, clone }, 1, () => {}) }]);
+    const text = await tables(raft);
+    expect(text.match(/`.*(?= \| 15 \|)/g)).toEqual(["`tlc`", "`check`", "`check`, 2 workers"]);
+    expect(text).toContain("Geometric mean of 1 of 5 models, 2 workers against 1, by the clock: ");
+    expect(await tables({ ...raft, group: "memory", command: "tlc", mebibytes: 1024, states: undefined })).toMatch(
+      /`tlc`, 1024 MiB \| 15 \|.* \| 0\.\d\d \| \d+\.\d\d \|\n.*`tlc` \| 15 \|/,
+    );
+    expect(readFileSync(join(folder, "Raft.cfg"), "utf8")).toBe(config);
+  });
+
+  it("stops if two runs differ on a model without known counts", async () => {
+    const finding = (states: number) => ({ name: "a", run: async () => ({ counts: { states }, seconds: 1 }) });
+    await expect(inTurns({}, [finding(1), finding(2)], 1, () => {})).rejects.toThrow("2 states, and there are 1");
   });
 
   it("has a TLA+ version of every model", async () => {

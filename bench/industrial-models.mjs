@@ -1,0 +1,96 @@
+// Industrial TLA+ models, as paths into clones of their repositories. README.md names the commits.
+import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { inCopyOf } from "./tlc.mjs";
+
+const OUR_MODULES = fileURLToPath(new URL("models/industrial", import.meta.url));
+
+/**
+ * @typedef {object} Source
+ * @property {string} module one of the clone, or of models/industrial
+ * @property {string} [folder] of the modules, starting with the name of the clone
+ * @property {string} [config] the configuration, from that folder; by default ours, with the name of the module
+ * @property {Record<string, number | string>} [constants] replace those of the configuration, or are added
+ * @property {string} [constraint] is added to the configuration
+ * @property {readonly string[]} [options] of `everystep check`
+ */
+
+/** @type {Record<string, Source>} The models at their full size. */
+export const sources = {
+  Raft: { folder: "raft-tlaplus/specifications/standard-raft", module: "Raft", config: "Raft.cfg" },
+  etcd: { folder: "raft/tla", module: "MCetcdraft", config: "MCetcdraft.cfg" },
+  Zab: { folder: "zookeeper-tla-spec/high-level-spec", module: "BoundedZab" },
+  Mongo: { folder: "logless-reconfig", module: "MCMongoRaftReconfig", config: "models/MCMongoRaftReconfig.cfg" },
+  // The file's translation differs from its algorithm. TLC checks the first, and `check` would check both.
+  qspinlock: { folder: "kernel-tla", module: "qspinlock", config: "qspinlock.cfg", options: ["--pluscal", "file"] },
+  KRaft: { folder: "kafka-tlaplus/kraft/kip_996", module: "kraft_kip_996", config: "kraft_kip_996.cfg" },
+  WideView: { module: "WideView" },
+};
+
+/** Complete searches, with the states that TLC finds. */
+export const searches = [
+  {
+    name: "Raft",
+    module: "BoundedRaft",
+    constraint: "FewMessages",
+    constants: { MessageLimit: 11 },
+    states: undefined,
+  },
+  {
+    name: "etcd",
+    module: "BoundedEtcd",
+    constraint: "FewMessages",
+    constants: { ReconfigurationLimit: 0, MaxTermLimit: 2, RequestLimit: 0, MessageLimit: 1 },
+    states: undefined,
+  },
+  { name: "Zab", constants: { Writes: 2 }, states: undefined },
+  { name: "Mongo", constants: { MaxTerm: 2, MaxLogLen: 2, MaxConfigVersion: 2 }, states: undefined },
+  {
+    name: "qspinlock",
+    module: "BoundedSpinlock",
+    constraint: "ShortQueue",
+    constants: { QueueLimit: 1 },
+    states: undefined,
+  },
+].map((model) => ({ ...sources[model.name], ...model, name: `${model.name} search`, group: "search" }));
+
+/** Searches within `mebibytes` of memory. Those without `states` are also run without a limit. */
+export const limits = [
+  { name: "WideView", command: "check", mebibytes: 200, states: 120 ** 3 },
+  { name: "qspinlock", command: "tlc", mebibytes: 200 },
+  { name: "Raft", command: "check", mebibytes: 1024, long: true },
+].map((model) => ({ ...sources[model.name], ...model, name: `${model.name} memory`, group: "memory" }));
+
+/** Returns the first file or folder of these models that the folder of the clones lacks. */
+export function missingSource(clones, models) {
+  const paths = models.flatMap(({ folder, config = "" }) => (folder === undefined ? [] : join(clones, folder, config)));
+  return paths.find((path) => !existsSync(path));
+}
+
+/**
+ * Calls `use` with a temporary folder that has the modules of a model, and its configuration as MODULE.cfg.
+ *
+ * @param {Source} source
+ */
+export function inFolderOf(source, clones, use) {
+  const { folder, module, config } = source;
+  return inCopyOf(OUR_MODULES, (copy) => {
+    const files = folder === undefined ? [] : readdirSync(join(clones, folder));
+    for (const file of files) if (file.endsWith(".tla")) copyFileSync(join(clones, folder, file), join(copy, file));
+    const target = join(copy, `${module}.cfg`);
+    const text = readFileSync(config === undefined ? target : join(clones, folder, config), "utf8");
+    writeFileSync(target, patched(text, source));
+    return use(copy);
+  });
+}
+
+function patched(original, { constants = {}, constraint }) {
+  let text = `${original}\n`;
+  for (const [name, value] of Object.entries(constants)) {
+    const line = new RegExp(String.raw`^(\s*(?:CONSTANTS?\s+)?${name}\s*=).*`, "m");
+    text = line.test(text) ? text.replace(line, `$1 ${value}`) : `${text}CONSTANT ${name} = ${value}\n`;
+  }
+  if (constraint !== undefined) text += `CONSTRAINT ${constraint}\n`;
+  return /^\s*CHECK_DEADLOCK/m.test(text) ? text : `${text}CHECK_DEADLOCK FALSE\n`;
+}

@@ -1,0 +1,99 @@
+// Measures the industrial models: complete searches beside TLC or another build, and searches under a memory limit.
+import { meanLine, speedup } from "./examples.mjs";
+import { inFolderOf, limits, searches } from "./industrial-models.mjs";
+import { checkModule } from "./ours.mjs";
+import { inTurns, ratio } from "./rounds.mjs";
+import { grouped, markdown } from "./table.mjs";
+import { runOurTlc, runTlc } from "./tlc.mjs";
+
+const MAX_SECONDS = 4 * 3600;
+const TWO_WORKERS = "`check`, 2 workers";
+const commands = { tlc: runOurTlc, check: checkModule };
+
+/** `contenders` returns the runs of a model in its folder, and `tables` the texts for the results of the group. */
+const groups = {
+  search: { models: searches, contenders: searchRuns, tables: searchTables },
+  memory: { models: limits, contenders: limitRuns, tables: limitTables },
+};
+
+export const industrial = Object.values(groups).flatMap(({ models }) => models);
+
+/** @param {{ root: string, clone: string, jar?: string, community?: string, against?: string }} paths all absolute */
+export function runIndustrial(model, paths, rounds, report) {
+  const { module, options, group } = model;
+  const job = { module, config: module, options, workers: 1, seconds: MAX_SECONDS };
+  return inFolderOf(model, paths.clone, (cwd) =>
+    inTurns(model, groups[group].contenders(paths, cwd, job, model), rounds, report),
+  );
+}
+
+export function industrialTables(results) {
+  const parts = Object.entries(groups).flatMap(([group, { tables }]) => {
+    const chosen = results.filter(({ model }) => model.group === group);
+    return chosen.length === 0 ? [] : tables(chosen);
+  });
+  return parts.join("\n\n");
+}
+
+function searchRuns({ root, jar, community, against }, cwd, job) {
+  const ofBuild = (build, suffix) =>
+    Object.entries(commands).map(([name, run]) => ({ name: `\`${name}\`${suffix}`, run: () => run(build, cwd, job) }));
+  return [
+    ...(jar === undefined ? [] : [{ name: "TLC", run: () => runTlc({ jar, community }, cwd, job) }]),
+    ...(against === undefined ? [] : ofBuild(against, " of the other build")),
+    ...ofBuild(root, ""),
+    { name: TWO_WORKERS, run: () => checkModule(root, cwd, { ...job, workers: 2 }) },
+  ];
+}
+
+/** Each is a title, our run, the other run, and how many times as fast ours is. */
+const comparisons = [
+  ...["`tlc`", "`check`"].flatMap((ours) => [
+    [`${ours} against TLC`, ours, "TLC", speedup],
+    [`${ours} against the other build`, ours, `${ours} of the other build`, speedup],
+  ]),
+  ["2 workers against 1, by the clock", TWO_WORKERS, "`check`", ([two, one]) => two.all && one.all && ratio(one, two)],
+];
+
+function searchTables(results) {
+  const columns = comparisons.flatMap(([title, ours, other, compare]) => {
+    const pairs = results.map(({ outcomes }) => [ours, other].map((run) => outcomes.find(({ name }) => name === run)));
+    return pairs[0].includes(undefined) ? [] : { title, ratios: pairs.map(compare) };
+  });
+  const rows = results.map(({ model }, at) => [model.name, ...columns.map(({ ratios }) => ratios[at]?.toFixed(1))]);
+  const runs = results.flatMap(({ model, outcomes }) => outcomes.map((outcome) => cellsOf(model, outcome)));
+  return [
+    markdown(HEAD, runs, 2),
+    markdown(["times as fast", ...columns.map(({ title }) => title)], rows, 1),
+    ...columns.flatMap(({ title, ratios }) => meanLine(ratios, `${searches.length} models, ${title}`)),
+  ];
+}
+
+function limitRuns({ root }, cwd, job, { command, mebibytes, states }) {
+  const run = (limit) => commands[command](root, cwd, { ...job, mebibytes: limit });
+  const limited = { name: `\`${command}\`, ${mebibytes} MiB`, run: () => run(mebibytes) };
+  return states === undefined ? [limited, { name: `\`${command}\``, run }] : [limited];
+}
+
+function limitTables(results) {
+  const rows = results.flatMap(({ model, outcomes: [limited, free] }) => {
+    const share = limited.memory && limited.memory / (model.mebibytes * 2 ** 20);
+    const first = [...cellsOf(model, limited), share?.toFixed(2), free && speedup([free, limited])?.toFixed(2)];
+    return free === undefined ? [first] : [first, [...cellsOf(model, free), "", ""]];
+  });
+  return [markdown([...HEAD, "peak / limit", "× the time without a limit"], rows, 2)];
+}
+
+const HEAD = ["model", "checked by", "states", "seconds", "processor s", "peak MB"];
+
+function cellsOf(model, { name, skipped, states = model.states, seconds, processor, memory }) {
+  if (skipped !== undefined) return [model.name, name, skipped.split("\n")[0], "", "", ""];
+  return [
+    model.name,
+    name,
+    grouped(states),
+    seconds.toFixed(2),
+    processor?.toFixed(2),
+    grouped(memory && memory / 1e6),
+  ];
+}
