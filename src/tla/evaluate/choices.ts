@@ -5,7 +5,6 @@ import { childrenOf } from "./children.js";
 import type { Runtime } from "./context.js";
 import { bodyOf, reachedFrom } from "./reach.js";
 import { part, type Term } from "./scope.js";
-import { isRecursiveCall, unfold } from "./unfold.js";
 
 /*
  * A `\/` or `\E` that assigns nothing is a test, and stops at its first witness. That is wrong for a choice between
@@ -20,7 +19,14 @@ type Choice = ExprNode<"or" | "exists">;
 const STATEMENT = { or: /^either\b/, exists: /^(with\b|\w+\s*(\\in|∈))/ };
 
 const testsBySpec = new WeakMap<Spec, ReadonlyMap<Expr, Expr>>();
-const assertingBySpec = new WeakMap<Spec, ReadonlySet<Expr>>();
+const assertingBySpec = new WeakMap<Spec, Asserting>();
+
+interface Asserting {
+  /** The expressions that reach an `Assert` by their own text. */
+  readonly assertions: ReadonlySet<Expr>;
+  /** Those that reach a choice which reaches one, for some meaning of their names. */
+  readonly choices: ReadonlySet<Expr>;
+}
 
 /** For a choice of PlusCal, returns a formula with the same truth that evaluates all its branches. */
 export function withAllBranches(term: Term, { spec, countsWitnesses }: Runtime): Term | undefined {
@@ -33,11 +39,21 @@ export function withAllBranches(term: Term, { spec, countsWitnesses }: Runtime):
 /** True if a guard has a choice of TLA+ whose branches reach an `Assert`. */
 export function hasAssertingChoice(term: Term, run: Runtime): boolean {
   const { expr } = term;
-  const asserting = cached(assertingBySpec, run.spec, assertingOf);
-  if (asserting.has(expr)) return !isTestBeforeAssertion(expr) && !isRecursiveCall(term, run);
-  const isArgument = asserting.size > 0 && expr.kind === "call" && expr.target.kind === "parameter";
-  const argument = isArgument ? unfold(term, run)?.term : undefined;
-  return argument !== undefined && hasAssertingChoice(argument, run);
+  const { choices, assertions } = cached(assertingBySpec, run.spec, assertingOf);
+  return choices.has(expr) && !isTestBeforeAssertion(expr) && reachesAny(term, assertions, run);
+}
+
+/** True if the term, or what one of its free names stands for here, is among the expressions. */
+function reachesAny(term: Term, exprs: ReadonlySet<Expr>, { analysis }: Runtime): boolean {
+  const terms = new Set([term]);
+  for (const { expr, scope } of terms) {
+    if (exprs.has(expr)) return true;
+    for (const name of analysis.of(expr).free.keys()) {
+      const binding = analysis.bindingOf(name, scope);
+      if (binding?.kind === "term") terms.add(binding.term);
+    }
+  }
+  return false;
 }
 
 function rootsOf({ specification, init, next }: Spec): readonly Expr[] {
@@ -51,20 +67,44 @@ function testsOf(spec: Spec): ReadonlyMap<Expr, Expr> {
   return new Map(statements.map((expr) => [expr, testOf(expr)]));
 }
 
-function assertingOf(spec: Spec): ReadonlySet<Expr> {
+function assertingOf(spec: Spec): Asserting {
   const reached = [...reachedFrom(rootsOf(spec))];
-  const assertions = reached.filter((expr) => expr.kind === "native" && isAssertion(expr));
-  if (assertions.length === 0) return new Set();
+  const natives = reached.filter((expr) => expr.kind === "native" && isAssertion(expr));
+  if (natives.length === 0) return { assertions: new Set(), choices: new Set() };
   const users = new Map<Expr | undefined, Expr[]>();
-  for (const expr of reached)
-    for (const inner of [...childrenOf(expr), bodyOf(expr)]) cached(users, inner, (): Expr[] => []).push(expr);
+  const addUses = (partsOf: (expr: Expr) => readonly (Expr | undefined)[]): void => {
+    for (const expr of reached) for (const inner of partsOf(expr)) cached(users, inner, (): Expr[] => []).push(expr);
+  };
   const around = (exprs: readonly Expr[]): ReadonlySet<Expr> => {
     const found = new Set(exprs);
     for (const expr of found) for (const user of users.get(expr) ?? []) found.add(user);
     return found;
   };
-  const choices = [...around(assertions)].filter(({ kind }) => kind === "or" || kind === "exists");
-  return around(choices.filter((expr) => !cached(testsBySpec, spec, testsOf).has(expr)));
+  addUses((expr) => [...childrenOf(expr), bodyOf(expr)]);
+  const assertions = around(natives);
+  const meanings = meaningsIn(reached);
+  addUses((expr) => (expr.kind === "call" && meanings.get(expr.target)) || []);
+  const choices = [...around(natives)].filter(({ kind }) => kind === "or" || kind === "exists");
+  return { assertions, choices: around(choices.filter((expr) => !cached(testsBySpec, spec, testsOf).has(expr))) };
+}
+
+/** Returns all that each parameter, and each name that an instance replaces, can stand for. */
+function meaningsIn(exprs: readonly Expr[]): ReadonlyMap<unknown, readonly Expr[]> {
+  const meanings = new Map<unknown, Expr[]>();
+  const add = (name: unknown, meaning: Expr) => cached(meanings, name, (): Expr[] => []).push(meaning);
+  // Any `LAMBDA` may be the operator that these are passed to.
+  const passed: Expr[] = [];
+  for (const expr of exprs) {
+    if (expr.kind === "lambda") for (const parameter of expr.parameters) meanings.set(parameter, passed);
+    if (expr.kind === "instance") for (const each of expr.instance.substitutions) add(each.declaration, each.expr);
+    if (expr.kind !== "call") continue;
+    const { target, args } = expr;
+    if (target.kind !== "definition") passed.push(...args);
+    if (target.kind === "parameter") continue;
+    const definition = target.kind === "definition" ? target : target.definition;
+    for (const [at, argument] of args.entries()) add(definition?.parameters[at], argument);
+  }
+  return meanings;
 }
 
 /** Returns the parts of a formula that can branch. Conditions and values cannot. */

@@ -19,6 +19,10 @@ const translated = (text: string) => present(rewriteModule(text).rewritten).modu
 const guarded = (guard: string) =>
   moduleOf(`VARIABLE x
 Small(n) == Assert(n < 60, "large")
+Some(P(_)) == \\E k \\in {1, 2} : P(k * x)
+Apply(F(_), a) == F(a)
+RECURSIVE Down(_)
+Down(n) == IF n = 0 THEN \\E k \\in {1, 2} : Small(k * x) ELSE Down(n - 1)
 Spec == x = 0 /\\ [][(${guard}) /\\ x' = (x + 1) % 50]_x`);
 
 // In each, the first branch is enabled and never fails.
@@ -41,6 +45,11 @@ describe.each([
   ["a disjunction of calls", "assert", guarded("LET A(n) == n >= 0 /\\ Small(n) IN A(x) \\/ A(2 * x)")],
   ["a disjunction of assertions", "assert", guarded("Small(x) \\/ Small(2 * x)")],
   ["an argument", "assert", guarded("LET Do(A) == A /\\ x' = (x + 1) % 50 IN Do(\\E k \\in {1, 2} : Small(k * x))")],
+  ["an operator parameter", "assert", guarded("Some(Small)")],
+  ["an operator that is passed on", "assert", guarded("LET Via(Q(_)) == Some(LAMBDA n : Q(n)) IN Via(Small)")],
+  ["a disjunction of parameters", "assert", guarded("LET Or(A, B) == A \\/ B IN Or(Small(x), Small(2 * x))")],
+  ["the parameter of a LAMBDA", "assert", guarded("Apply(LAMBDA A : x >= 0 \\/ A, Small(2 * x))")],
+  ["a recursive operator", "assert", guarded("Down(2)")],
 ])("a later branch of %s fails", (_, kind, text) => {
   const failure = { status: "fails", faults: [{ fault: { kind } }] };
 
@@ -58,6 +67,10 @@ test.each([
   ["a test before an assertion", guarded('x < 50 \\/ Assert(FALSE, "large")')],
   ["a quantifier in a condition", guarded("IF \\E k \\in {1, 2} : Small(k * x) THEN TRUE ELSE FALSE")],
   ["a guard with two witnesses", guarded("\\E k \\in {0, 1} : Small(k * x)")],
+  [
+    "another use of an operator with an asserting argument",
+    guarded("Some(LAMBDA n : Small(0)) /\\ Some(LAMBDA n : 1 \\div (60 - n) < 2)"),
+  ],
   ["ENABLED", guarded("ENABLED ((\\E k \\in {1, 2} : Small(k * x)) /\\ x' = 0)")],
   [
     "a test after the last assignment",

@@ -116,9 +116,11 @@ export class Solver {
     frame.run.graph.tick();
     if (!this.#isGuard(term)) return this.#byForm(term, frame, rest);
     const { countsWitnesses, isTest } = this.options;
-    const hasBranches = countsWitnesses || (!isTest && hasAssertingChoice(term, this.context.run));
-    if (!hasBranches || isSolved(frame) || isRecursiveCall(term, this.context.run))
-      return this.#guard(term, frame, rest);
+    const { run } = this.context;
+    const isCounted = countsWitnesses && !isRecursiveCall(term, run);
+    const hasBranches = isCounted || (!isTest && hasAssertingChoice(term, run));
+    if (!hasBranches || isSolved(frame)) return this.#guard(term, frame, rest);
+    if (countsWitnesses && !isCounted) throw new Unsupported("an `Assert` in a recursive guard", term.expr.span);
     const witnesses = this.#byForm(term, frame, () => END);
     return this.#forEachOf(witnesses, frame, rest);
   }
