@@ -139,8 +139,10 @@ export type StartSearch<S> = (
 export interface InternalOptions extends CheckOptions {
   /** Called if the check has ended by itself, before its traces are replayed. `violated`: see `violatedInSearch`. */
   readonly onDecided?: ((violated: readonly string[]) => void) | undefined;
-  /** Called as soon as the check loses speed, workers or the disk. The result has the same note. */
+  /** Called as soon as the check loses speed, workers or the disk. */
   readonly onSlowdown?: ((note: CheckNote, model: Outline) => void) | undefined;
+  /** The workers that the user has asked for, which may be more than `workers`. */
+  readonly wantedWorkers?: number | undefined;
   /** See `ReduceOptions`. */
   readonly reduced?: Outline | undefined;
   /** Looks for no violation of a temporal claim during the search. */

@@ -34,7 +34,13 @@ export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
       const refined = refinementChecks(engine, limits.selected);
       const refinements = refined.map(({ mapping }) => mapping.spec);
       const { isUnmemoised } = limits;
-      const compiled = language.compile(model, claims, { isProfiled, isReduced, isUnmemoised, refinements });
+      const compiled = language.compile(model, claims, {
+        isProfiled,
+        isReduced,
+        isUnmemoised,
+        refinements,
+        effects: "ordered",
+      });
       const onGraph = graphClaims(engine.model, limits.selected);
       const isRestarted =
         !refinements.every((each) => language.refinement?.isPlain(model, each)) &&
@@ -71,7 +77,7 @@ export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
       const ofStates = [...engine.invariants, ...engine.reachables];
       const hasOthers = limits.selected.length > ofStates.length;
       if (isRequired && !(hasOthers && isSupported(() => language.compile(model, ofStates)))) throw refused;
-      return startReferenceFor<S>(refused.construct)(engine, limits, claims, isReduced);
+      return startReferenceFor<S>(refused)(engine, limits, claims, isReduced);
     }
   };
 }
@@ -81,8 +87,12 @@ export function isCompiledEngineRequired({ engine, keeper, from }: CheckOptions)
 }
 
 /** Starts the interpreter in place of the compiled engine, which does not support the construct `refused`. */
-export function startReferenceFor<S>(refused: string): StartSearch<S> {
-  return (engine, limits) => ({ ...startReference(engine, limits), engine: { name: "reference", refused } });
+export function startReferenceFor<S>({ construct: refused, span }: Unsupported): StartSearch<S> {
+  return (engine, limits) => ({
+    ...startReference(engine, limits),
+    engine: { name: "reference", refused },
+    refusedAt: span,
+  });
 }
 
 export function startReference<S>(engine: Engine<S>, limits: SearchOptions): StartedSearch<S> {

@@ -1,5 +1,8 @@
+import { present } from "../base/present.js";
 import { claimKinds, FALSE, FAULT } from "../engine/abi/abi.js";
+import { EFFECT, LATE } from "../engine/abi/hosted.js";
 import type { Engine } from "../engine/engine.js";
+import type { SearchCounters } from "../engine/search-counters.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
 import { OrbitSystem } from "../search/orbit-system.js";
 import type { SearchEvent } from "../search/packed/checkpoint.js";
@@ -40,12 +43,15 @@ export abstract class ReplayedEvents<S> implements SearchListener {
 
   constructor(engine: Engine<S>, options: EventOptions) {
     this.#engine = engine;
+    engine.effects?.mute();
     this.#continueAfterViolation = options.continueAfterViolation;
     this.#isDecidedByLevel = options.isDecidedByLevel ?? false;
     this.replay = new PathReplay(engine.system);
     this.verdicts = new Verdicts(engine.system);
     this.refinedSteps = new Map(options.refinements?.map((claim) => [claim, undefined]));
   }
+
+  abstract readonly counters: SearchCounters;
 
   protected abstract arrival(number: number): Arrival;
 
@@ -57,6 +63,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
   }
 
   onVerdict(kindIndex: number, index: number, value: number, number: number): boolean {
+    if (value >= FAULT + EFFECT && this.#engine.effects) return this.#onEffect(value - FAULT - EFFECT, number);
     const kind = claimKinds[kindIndex] ?? "constraint";
     const event: SearchEvent = ["verdict", kindIndex, index, value, number];
     if (value >= FAULT) {
@@ -73,6 +80,32 @@ export abstract class ReplayedEvents<S> implements SearchListener {
       this.#markDecided(this.#engine.system.invariants + index);
     }
     return this.#isOver();
+  }
+
+  /**
+   * Ends a long search at an invariant that has an effect just before it fails.
+   *
+   * @throws Unsupported otherwise
+   */
+  #onEffect(offset: number, number: number): boolean {
+    const { system, effects } = this.#engine;
+    if (this.counters.states >= LATE && !this.#continueAfterViolation) {
+      const state = this.state(number);
+      for (let index = 0; index < system.invariants; index++) {
+        if (this.verdicts.violations[index] !== undefined) continue;
+        const truth = this.withEffects(() => system.invariant(index, state));
+        if (truth === false) this.verdicts.violated(index, number);
+        else if (truth !== true) this.verdicts.fault(truth, { kind: "invariant", index }, number);
+      }
+      if (this.#isOver()) return true;
+    }
+    throw present(effects).refusalAt(offset);
+  }
+
+  /** Lets the engine evaluate something in place of compiled code. */
+  withEffects<T>(evaluate: () => T): T {
+    const { effects } = this.#engine;
+    return effects === undefined ? evaluate() : effects.run(this.counters, evaluate);
   }
 
   onStepVerdict(index: number, value: number, from: number, branch: number): boolean {
@@ -116,6 +149,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
   }
 
   onError(number: number, branch: number, transition: number, location: number): boolean {
+    if (location >= EFFECT && this.#engine.effects) throw this.#engine.effects.refusalAt(location - EFFECT);
     const from = number < 0 ? undefined : number;
     const during: During = from === undefined ? { kind: "init" } : { kind: "step", transition, branch };
     const evaluate = (): Truth => {

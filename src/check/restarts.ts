@@ -1,3 +1,4 @@
+import { Unsupported } from "../engine/abi/unsupported.js";
 import type { StartSearch } from "./check.js";
 import { isCompiledEngineRequired, startReferenceFor } from "./choose-engine.js";
 import { isBaseCaseCut } from "./induction.js";
@@ -17,6 +18,7 @@ import { reductionOf } from "./symmetry-reduction.js";
  * A check may need several searches. Each has the plan of the one before, with one change:
  *
  *   the compiled engine exhausts its stack            the reference interpreter searches
+ *   it reaches an effect other than printing          the same
  *   a memoised value is wrong                         nothing is memoised
  *   lowered code fails on the state graph             nothing is lowered
  *   symmetry invalidates the search or a claim        all states are searched
@@ -61,6 +63,15 @@ async function exploreUntilValid<S>(check: PreparedCheck<S>, plan: SearchPlan<S>
 type Attempt<S> = { readonly valid: ExploredCheck<S> } | { readonly next: SearchPlan<S> };
 
 async function exploreOnce<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<Attempt<S>> {
+  try {
+    return await searchAndDecide(check, plan);
+  } catch (error) {
+    if (!(error instanceof Unsupported) || isCompiledEngineRequired(check.options)) throw error;
+    return { next: restart(plan, { startSearch: startReferenceFor(error) }) };
+  }
+}
+
+async function searchAndDecide<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<Attempt<S>> {
   const searched = await runSearch(check, plan);
   const next = restartAfterSearch(searched);
   if (next !== undefined) return { next };
@@ -76,7 +87,9 @@ async function exploreOnce<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Pro
 /** Returns the plan of the next search; undefined if the results of this one are valid. */
 function restartAfterSearch<S>({ options, plan, search }: SearchedCheck<S>): SearchPlan<S> | undefined {
   if (search.counters.isStackExhausted && !isCompiledEngineRequired(options))
-    return restart(plan, { startSearch: startReferenceFor("a `for` with this many choices") });
+    return restart(plan, {
+      startSearch: startReferenceFor(new Unsupported("a `for` with this many choices", undefined)),
+    });
   if (search.counters.hasWrongMemo) return restart(plan, { isUnmemoised: true });
   const reduction = plan.reduction.retryAfter(search) ?? plan.reduction.verify(search);
   return reduction === undefined ? undefined : restart(plan, { reduction });

@@ -4,6 +4,7 @@ import { inTimeSlices } from "../engine/time-slices.js";
 import type { BreadthOptions } from "../search/breadth-first.js";
 import type { Checkpoint } from "../search/packed/checkpoint.js";
 import type { Search, StartedSearch, StartSearch } from "./check.js";
+import { reportHeldValues, reportLosses } from "./find-slowdowns.js";
 import { loweringBudget } from "./lowered/budget.js";
 import { CANNOT_RESUME, MovingSearch, type Run } from "./lowered/move.js";
 import type { SearchResult } from "./outcome/search-result.js";
@@ -49,6 +50,7 @@ export interface ExploredCheck<S> extends SearchedCheck<S> {
 export async function runSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<SearchedCheck<S>> {
   const { options, initialStates, clock, progress, stop } = check;
   const started = start(check, plan);
+  reportLosses(check, plan, started);
   const first = runOf(check, started);
   const obstacle = started.lowerable && obstacleToLowering(check, plan);
   const moving = obstacle === undefined ? movingSearch(check, plan, first, started) : undefined;
@@ -57,6 +59,8 @@ export async function runSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>)
   const report = (workers?: number): void => {
     const { counters } = leader().search;
     progress.report(counters, counters.unexplored, workers);
+    check.slowdowns.onProgress(counters);
+    reportHeldValues(check, leader());
   };
   const begun = clock.elapsed();
   if (!options.continue) initialStates.endIfWrong(first.search, stop);
@@ -71,6 +75,7 @@ export async function runSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>)
     throw error;
   }
   const { search, engineUsed, early } = leader();
+  reportHeldValues(check, leader());
   const prepared = begun + (moving?.overhead ?? 0);
   return { ...check, plan, search, engineUsed, early, prepared, notLowered: obstacle ?? moving?.notLowered };
 }
@@ -116,6 +121,7 @@ function movingSearch<S>(
     from: isLowered(plan.from) ? plan.from : undefined,
     onRestart,
     collectGarbage,
+    onSlowdown: check.slowdowns.announce,
     lowering: lowerable.lowering,
     start: (lowered, from) => runOf(check, lowerable.start(lowered, { from, stop })),
     freeMemory: () => memory - (resident?.() ?? 0),

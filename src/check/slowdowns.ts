@@ -1,15 +1,46 @@
-import type { CheckNote, Slowdown } from "../engine/note.js";
+import { type CheckNote, NO_PLACE, type Slowdown } from "../engine/note.js";
+import type { SearchCounters } from "../engine/search-counters.js";
+import { workOf } from "./lowered/pace.js";
 
-/** Collects what costs a check its speed, its workers or its disk. Reports the first of each name at once. */
+/** A shorter search ends before anybody waits for it. */
+const NOTICEABLE_WORK = 20_000;
+
+/** Collects what costs a check its speed, its workers or its disk. Only the first of each name counts. */
 export class Slowdowns {
   readonly notes: CheckNote[] = [];
+  readonly #onSlowdown: (note: CheckNote) => void;
+  readonly #names = new Set<string>();
+  /** Undefined once a search is noticeable. */
+  #waiting: CheckNote[] | undefined = [];
 
-  constructor(private readonly onSlowdown: ((note: CheckNote) => void) | undefined) {}
+  constructor(onSlowdown: (note: CheckNote) => void) {
+    this.#onSlowdown = onSlowdown;
+  }
 
-  readonly add = ({ name, message, span = { start: 0, end: 0 } }: Slowdown): void => {
-    if (this.notes.some((note) => note.name === name)) return;
-    const note = { kind: "search slowed", name, message, span } as const;
-    this.notes.push(note);
-    this.onSlowdown?.(note);
+  /** Reports it at once, and adds a note to the result. */
+  readonly add = (slowdown: Slowdown): void => {
+    if (!this.notes.some(({ name }) => name === slowdown.name)) this.notes.push(noteOf(slowdown));
+    if (this.#isNew(slowdown)) this.#onSlowdown(noteOf(slowdown));
   };
+
+  /** Reports it as soon as a search is noticeable. For what the result says elsewhere, or depends on the machine. */
+  readonly announce = (slowdown: Slowdown): void => {
+    if (!this.#isNew(slowdown)) return;
+    if (this.#waiting === undefined) this.#onSlowdown(noteOf(slowdown));
+    else this.#waiting.push(noteOf(slowdown));
+  };
+
+  onProgress(counters: SearchCounters): void {
+    if (this.#waiting === undefined || workOf(counters) < NOTICEABLE_WORK) return;
+    for (const note of this.#waiting) this.#onSlowdown(note);
+    this.#waiting = undefined;
+  }
+
+  #isNew({ name }: Slowdown): boolean {
+    return this.#names.size < this.#names.add(name).size;
+  }
+}
+
+function noteOf({ name, message, span = NO_PLACE }: Slowdown): CheckNote {
+  return { kind: "search slowed", name, message, span };
 }

@@ -1,7 +1,11 @@
+import type { CheckNote } from "../engine/note.js";
+import type { Outline } from "../engine/outline.js";
 import type { InductionProgress, Progress } from "../index.js";
+import { formatSlowdown } from "../report/findings.js";
 import { formatTypeCorrect } from "../report/induction.js";
 import { groupDigits, pluralize } from "../report/phrases.js";
 import { send } from "./supervisor/supervisor-messages.js";
+import { styleFor, writeError } from "./terminal.js";
 
 /** Decides when the progress line changes. The main thread shows it. */
 export class ThrottledLine {
@@ -25,6 +29,10 @@ export class ThrottledLine {
 /** Shows the current phase of a command if it takes longer than a moment. */
 export function showPhase(text: string): void {
   send({ kind: "line", line: { text, seconds: 0 }, isImmediate: false });
+}
+
+export function onSlowdown(note: CheckNote, { source }: Outline): void {
+  writeError(`${formatSlowdown(note, source, styleFor(process.stderr))}\n`);
 }
 
 export class ProgressLine extends ThrottledLine {

@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import type { Span } from "../base/source.js";
 import type { CompiledModel } from "./abi/abi.js";
+import type { EffectMode } from "./abi/hosted.js";
 import type { InductionCode } from "./abi/induction.js";
 import type { Engine, Query } from "./engine.js";
 import type { CheckNote } from "./note.js";
@@ -74,6 +75,8 @@ export interface CompileModelOptions {
   readonly isReduced?: boolean | undefined;
   /** True to keep no results between states. Only TLA+ has such code. */
   readonly isUnmemoised?: boolean | undefined;
+  /** Without it, a model that can print or have another effect is unsupported. */
+  readonly effects?: EffectMode | undefined;
   /** The refinements to check on each step, after the step invariants. */
   readonly refinements?: readonly RefinedSpec[] | undefined;
 }

@@ -3,6 +3,9 @@ import type { Span } from "../base/source.js";
 /** A remark on a check. Unlike a finding, it changes no exit status, even with `--strict`. */
 export type CheckNote = UnplacedNote & { readonly span: Span };
 
+/** The span of a note about the whole spec. */
+export const NO_PLACE: Span = { start: 0, end: 0 };
+
 export interface UnplacedNote {
   readonly kind:
     | "branch never taken"

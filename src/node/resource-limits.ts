@@ -106,6 +106,7 @@ export async function checkWithin(
     const bounded: InternalOptions = {
       ...options,
       collectGarbage,
+      wantedWorkers: workers,
       workers: workersWithin(hasGraph ? limit - GRAPH_MEMORY : limit, workers ?? countCores(), dataBytes),
       threads,
       memory: limit,

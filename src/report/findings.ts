@@ -1,4 +1,5 @@
 import type { Source, Span } from "../base/source.js";
+import type { CheckNote } from "../engine/note.js";
 import type { CheckResult, Finding } from "../engine/result.js";
 import { quote } from "./explain-violation.js";
 import { formatAfterSteps, pluralize } from "./phrases.js";
@@ -31,8 +32,15 @@ export function formatNoteLines(
   return hidden.size === 0 ? lines : [...lines, `  - ${hidden.size} more branches are never taken; --full lists them`];
 }
 
+/** The line that reports a slowdown while the search runs. */
+export function formatSlowdown({ message, span }: CheckNote, source: Source, style: Style): string {
+  return `${style.caution("Slow search:")} ${sanitize(message)}${formatPlace(span, source, style)}`;
+}
+
 function formatPlace(span: Span, source: Source | undefined, style: Style): string {
-  return source === undefined ? "" : style.faint(`  (${formatPosition(source, source.origin(span).start)})`);
+  return source === undefined || span.end === 0
+    ? ""
+    : style.faint(`  (${formatPosition(source, source.origin(span).start)})`);
 }
 
 export function formatFinding(finding: Finding): string {

@@ -1,14 +1,14 @@
 import { provideEvaluator } from "../engine/abi/hosted.js";
-import { Unsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
 import type { Language } from "../engine/language.js";
 import { lateAccess } from "./engine/data.js";
 import { engineOf } from "./engine/engine.js";
-import { effectsInSearch, unrepeatableCall } from "./engine/findings.js";
+import { unrepeatableCall } from "./engine/findings.js";
 import type { TlaModel } from "./engine/model.js";
 import { guessedElements } from "./engine/notes/guesses.js";
 import { unboundedVariables } from "./engine/notes/unbounded.js";
 import { uncheckedPredicates } from "./engine/notes/unchecked.js";
+import { planEffects, refusalAt } from "./engine/run-time-effects.js";
 import type { State } from "./engine/state.js";
 import { createTlaEvaluator } from "./hosted.js";
 import { TlaLowering } from "./lower/lowering.js";
@@ -36,14 +36,14 @@ export const tla: Language<TlaModel, State> = {
     };
     return { ...engine, recordingSystem };
   },
-  compile: (model, claims, { isProfiled = false, isReduced, isUnmemoised } = {}) => {
-    refuseEffects(model);
+  compile: (model, claims, { isProfiled = false, isReduced, isUnmemoised, effects: mode } = {}) => {
+    const effectPlan = planEffects(model.machine, mode);
     provideEvaluator("tla", createTlaEvaluator);
     const { spec, options, effects, transitions, evaluator } = model.machine;
     const armWords = evaluator.arms.taken.length;
     const ofKind = (kind: string) => claims.filter((claim) => model.claims[claim]?.kind === kind);
     const parts = { invariants: ofKind("invariant"), stepInvariants: ofKind("step invariant") };
-    const packed = { spec, options, effects, isReduced, isUnmemoised };
+    const packed = { spec, options, effects, isReduced, isUnmemoised, effectPlan };
     return {
       ...compileSearch(packed, { ...parts, transitions: transitions.length, armWords, isProfiled }),
       statePredicates: (atoms) => statePredicates(packed, atoms),
@@ -51,16 +51,7 @@ export const tla: Language<TlaModel, State> = {
     };
   },
   lowering: (model, claims, options) => {
-    refuseEffects(model);
+    if (lateAccess(model.spec) !== undefined) throw refusalAt(model.machine, undefined);
     return new TlaLowering(model.machine, claims, options);
   },
 };
-
-function refuseEffects({ machine }: TlaModel): void {
-  const [possible] = machine.spec.possible;
-  if (possible !== undefined) throw new Unsupported("`_POSSIBLE`", possible.expr.span);
-  const [call] = effectsInSearch(machine);
-  if (call !== undefined) throw new Unsupported(`\`${call.target.name}\` during the search`, call.span);
-  const late = lateAccess(machine.spec);
-  if (late !== undefined) throw new Unsupported("access to files during the search", late.span);
-}

@@ -1,4 +1,4 @@
-import { claimKinds, FAULT } from "../../engine/abi/abi.js";
+import { claimKinds, FALSE, FAULT } from "../../engine/abi/abi.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Truth } from "../../engine/transition-system.js";
 import { OrbitSystem } from "../../search/orbit-system.js";
@@ -17,6 +17,7 @@ export interface GuardedSearch<S> extends SearchListener {
   readonly verdicts: Verdicts<S, number>;
   /** Replays the path to a state. */
   state(number: number): S;
+  withEffects<T>(evaluate: () => T): T;
 }
 
 /**
@@ -36,8 +37,9 @@ export class LoweredGuard<S> implements SearchListener {
 
   onVerdict(kind: number, index: number, truth: number, number: number): boolean {
     const state = this.#search.state(number);
-    this.#confirm(truth, this.#engine.system[claimKinds[kind] ?? "constraint"](index, state), state);
-    return this.#search.onVerdict(kind, index, truth, number);
+    const name = claimKinds[kind] ?? "constraint";
+    const confirmed = this.#confirm(truth, () => this.#engine.system[name](index, state), state, name === "invariant");
+    return this.#search.onVerdict(kind, index, confirmed, number);
   }
 
   onStepVerdict(index: number, truth: number, from: number, branch: number): boolean {
@@ -45,22 +47,25 @@ export class LoweredGuard<S> implements SearchListener {
     const state = this.#search.state(from);
     const step = stepTo(system instanceof OrbitSystem ? system.original : system, state, branch);
     if (step === undefined || "fault" in step) throw difference("a step");
-    this.#confirm(truth, system.stepInvariant(index, state, step.state), state);
-    return this.#search.onStepVerdict(index, truth, from, branch);
+    const confirmed = this.#confirm(truth, () => system.stepInvariant(index, state, step.state), state, true);
+    return this.#search.onStepVerdict(index, confirmed, from, branch);
   }
 
   onError(number: number, branch: number, transition: number, location: number): boolean {
     if (number < 0) throw difference("the initial states");
     const state = this.#search.state(number);
-    let [branches, found]: [number, Truth] = [0, true];
-    this.#engine.system.successors(state, {
-      step: () => branches++ < branch,
-      fault: (fault, failed) => {
-        if (branches === branch && failed === transition) found = fault;
-        return false;
-      },
-    });
-    this.#confirm(FAULT, found, state);
+    const evaluate = (): Truth => {
+      let [branches, found]: [number, Truth] = [0, true];
+      this.#engine.system.successors(state, {
+        step: () => branches++ < branch,
+        fault: (fault, failed) => {
+          if (branches === branch && failed === transition) found = fault;
+          return false;
+        },
+      });
+      return found;
+    };
+    this.#confirm(FAULT, evaluate, state);
     return this.#search.onError(number, branch, transition, location);
   }
 
@@ -69,7 +74,7 @@ export class LoweredGuard<S> implements SearchListener {
     if (this.#search.verdicts.deadlock === undefined) {
       const state = this.#search.state(number);
       if (stepTo(system, state, 0) !== undefined) throw difference("a deadlock");
-      this.#confirm(truth, system.mayTerminate(state), state);
+      this.#confirm(truth, () => system.mayTerminate(state), state);
     }
     return this.#search.onDeadlock(number, truth);
   }
@@ -105,10 +110,19 @@ export class LoweredGuard<S> implements SearchListener {
     if (branch !== successors.length) throw difference("a step");
   }
 
-  /** An error may end the search. To continue after it, lowered code would have to tell errors apart. */
-  #confirm(lowered: number, evaluated: Truth, state: S): void {
-    if (lowered >= FAULT && (typeof evaluated === "boolean" || this.#continues)) throw new LoweredFailure(state);
+  /**
+   * Returns the truth to pass on. A failure may end the search, with an error or a false claim, and then the effects
+   * before it take place. To continue after it, lowered code would have to tell errors apart.
+   */
+  #confirm(lowered: number, evaluate: () => Truth, state: S, isClaim = false): number {
+    const evaluated = evaluate();
     if (lowered < FAULT && evaluated !== Boolean(lowered)) throw difference("a violation");
+    if (lowered < FAULT) return lowered;
+    const isFinal = !this.#continues && evaluated !== true && (evaluated !== false || isClaim);
+    // Only this evaluation reads the counters of the search.
+    const again = isFinal ? this.#search.withEffects(evaluate) : true;
+    if (again === true || typeof again !== typeof evaluated) throw new LoweredFailure(state);
+    return again === false ? FALSE : lowered;
   }
 }
 

@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import { isForced } from "../../base/shortcuts.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { LoweredModel, Lowering, LoweringLimits } from "../../engine/language.js";
+import type { Slowdown } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Work } from "../../engine/time-slices.js";
 import type { Checkpoint } from "../../search/packed/checkpoint.js";
@@ -30,6 +31,7 @@ export interface MoveOptions<S, R> {
   readonly from: Checkpoint | undefined;
   readonly onRestart: ((reason: string) => void) | undefined;
   readonly collectGarbage: (() => void) | undefined;
+  onSlowdown(slowdown: Slowdown): void;
   lowering(limits: LoweringLimits): Lowering<S>;
   start(lowered: LoweredModel, from: Checkpoint | undefined): R;
   freeMemory(): number;
@@ -42,6 +44,8 @@ const CLEAR_GAIN = 3;
 const MIN_GAIN = 1.2;
 /** The memory of a discarded search is freed at once if it has this many states. */
 const MANY_STATES = 1 << 20;
+/** The loss of this much work of lowered code is reported. */
+const LOST_WORK = 1 << 24;
 /** Phases that do one piece at a time make the caller ask for ever more. */
 const MAX_PIECES = 4;
 /** Lowering reads its stopwatch very often. */
@@ -219,6 +223,11 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
   /** Gives up lowering. */
   #stay(reason: string): void {
     this.#discard();
+    if (this.#reach > LOST_WORK + workOf(this.#first.search.counters))
+      this.#options.onSlowdown({
+        name: "lowering",
+        message: `the search goes back to the evaluator, because ${reason}`,
+      });
     this.#lowering = undefined;
     this.notLowered = reason;
     this.#phase = (pieces) => this.#first.advance(pieces);

@@ -4,6 +4,7 @@ import type { Outline } from "../../engine/outline.js";
 import type { Checkpoint, CheckResult, Progress } from "../../index.js";
 import { isStepsModel } from "../../languages.js";
 import { checkWithin, type Resources } from "../../node/resource-limits.js";
+import { onSlowdown } from "../progress.js";
 import { withLessOptimising } from "./optimiser.js";
 import { send, termination } from "./supervisor-messages.js";
 
@@ -29,7 +30,7 @@ export async function checkSupervised(
     send({ kind: "decided" });
     options.onDecided?.(violated);
   };
-  const supervised: InternalOptions = { ...options, onProgress, onDecided };
+  const supervised: InternalOptions = { ...options, onProgress, onDecided, onSlowdown };
   const run = (): Promise<CheckResult> => check(model, supervised, resources);
   return isStepsModel(model) ? run() : withLessOptimising(run);
 }

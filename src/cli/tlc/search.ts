@@ -3,7 +3,8 @@ import { simulate } from "../../check/simulate.js";
 import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
 import { affordableWorkers } from "../../node/resource-limits.js";
 import { NodeThreads } from "../../node/search-threads.js";
-import { formatFinding } from "../../report/findings.js";
+import { formatFinding, formatSlowdown } from "../../report/findings.js";
+import { plain } from "../../report/style.js";
 import { listCaveats, UNMEMOISED } from "../../report/verdict.js";
 import { Interrupt } from "../supervisor/interrupt.js";
 import { checkSupervised } from "../supervisor/supervised-check.js";
@@ -133,9 +134,11 @@ function printVerdict({ out, view }: Job, result: CheckResult, hasFailed: boolea
 }
 
 /** Scripts read the last lines and the traces, so this comes before both. `-tool` has no code for it. */
-function printEngine({ out }: Job, { engine }: CheckResult): void {
+function printEngine({ out, model }: Job, { engine, notes = [] }: CheckResult): void {
   const name = engine.name === "reference" ? "the reference interpreter" : "the compiled engine";
-  if (!out.isFramed) out.line(`Searched by ${name}${engine.isLowered ? ", with the model lowered" : ""}.`);
+  if (out.isFramed) return;
+  for (const note of notes) if (note.kind === "search slowed") out.line(formatSlowdown(note, model.source, plain));
+  out.line(`Searched by ${name}${engine.isLowered ? ", with the model lowered" : ""}.`);
 }
 
 function printInitial({ out }: Job, generated: number, distinct: number): void {

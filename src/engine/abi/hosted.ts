@@ -54,6 +54,25 @@ export interface Sampling {
   onDifference(): void;
 }
 
+/**
+ * What hosted code does when it reaches an effect. `ordered`: it prints on the slow path, and reports an error at
+ * `EFFECT` elsewhere and for other effects. `silent`: the same without any output. `thrown`: it throws `Unsupported`.
+ */
+export type EffectMode = "ordered" | "silent" | "thrown";
+
+/** From here on, the location of an error is this plus the offset of an effect that only the engine can run. */
+export const EFFECT = 2 ** 30;
+
+/** A search with this many states avoids starting again in the reference engine. */
+export const LATE = 50_000;
+
+export interface SlowPathAccess {
+  /** See `LATE`. */
+  readonly isLate: boolean;
+  /** Calls `act` when the search checks the step that is emitted next. */
+  atStep(act: () => void): void;
+}
+
 export interface HostEvaluator {
   readonly evaluate: (operation: number, first: number, second: number) => number;
   /**
@@ -64,6 +83,8 @@ export interface HostEvaluator {
   /** If set, the evaluator gives it the steps of `expand`. */
   recorder?: StepRecorder | undefined;
   sampling?: Sampling | undefined;
+  /** Set while states are evaluated for good, in their order. */
+  slowPath?: SlowPathAccess | undefined;
   flatForm(): FlatForm;
   /** @param sealed the `sealedEnd` of the store */
   archiveForm(sealed: number): ArchiveForm;

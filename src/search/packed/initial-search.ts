@@ -95,9 +95,11 @@ export class InitialSearch {
   #searchHosted(evaluator: HostEvaluator): void {
     let branches = 0;
     evaluator.afterBranch = () => {
-      if (++branches % this.#piece > 0) return true;
+      const isFull = ++branches % this.#piece === 0;
+      // The output of `Init` and that of the claims take turns.
+      if (!isFull && !(this.#model.hasEffects && branches < this.#piece)) return true;
       this.#endPiece();
-      if (!this.#goesOn()) return false;
+      if (isFull ? !this.#goesOn() : this.#hasEnded) return false;
       this.#beginPiece();
       return true;
     };

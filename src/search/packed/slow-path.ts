@@ -1,4 +1,5 @@
 import { STEP_INVARIANT } from "../../engine/abi/abi.js";
+import { LATE, type SlowPathAccess } from "../../engine/abi/hosted.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
 import { NOWHERE } from "../storage/predecessors.js";
 import type { Rows } from "../storage/row-file.js";
@@ -37,7 +38,7 @@ export const HOSTED_PIECE = 1 << 12;
  * this path if the fast path (batch.ts) encounters an event. So the first event, and the counters if the search ends
  * there, are those of a sequential search.
  */
-export class SlowPath {
+export class SlowPath implements SlowPathAccess {
   readonly #context: SearchContext;
   /** If false, a verdict only stops the batch. */
   #isListening = false;
@@ -47,6 +48,27 @@ export class SlowPath {
 
   constructor(context: SearchContext) {
     this.#context = context;
+  }
+
+  get isLate(): boolean {
+    return this.#context.counters.states >= LATE;
+  }
+
+  atStep(act: () => void): void {
+    const { worker, area } = this.#context.workers;
+    this.#stepVerdicts?.push({ act, branch: worker.views.get(area.start + own.key) });
+  }
+
+  /** Calls code that may print. */
+  #inOrder<T>(call: () => T): T {
+    const { evaluator } = this.#context.workers.worker.instance;
+    if (evaluator === undefined || evaluator.slowPath !== undefined) return call();
+    evaluator.slowPath = this;
+    try {
+      return call();
+    } finally {
+      evaluator.slowPath = undefined;
+    }
   }
 
   /** Receives every verdict of the compiled code. */
@@ -133,7 +155,7 @@ export class SlowPath {
       };
       if (evaluator !== undefined) evaluator.afterBranch = this.#inPieces(() => searchRecords(true));
       try {
-        call();
+        this.#inOrder(call);
       } finally {
         if (evaluator !== undefined) evaluator.afterBranch = undefined;
         views.put(area.start + own.isOnSlowPath, 0);
@@ -161,8 +183,10 @@ export class SlowPath {
   #reportSteps(from: number, record: number, verdicts: readonly StepVerdict[]): void {
     const { counters, listener } = this.#context;
     const [branch] = this.#halvesOfKey(record);
-    for (const { index, truth, branch: at } of verdicts) {
-      if (at === branch && listener.onStepVerdict(index, truth, from, branch)) counters.end = "violation";
+    for (const each of verdicts) {
+      if (each.branch !== branch) continue;
+      if ("act" in each) each.act();
+      else if (listener.onStepVerdict(each.index, each.truth, from, branch)) counters.end = "violation";
     }
   }
 
@@ -210,7 +234,7 @@ export class SlowPath {
     this.#isListening = true;
     this.#isEndedByListener = false;
     try {
-      const isInside = !plan.hasPredicates || worker.call.checkState(record, number) !== 0;
+      const isInside = !plan.hasPredicates || this.#inOrder(() => worker.call.checkState(record, number)) !== 0;
       foundStates.pushExcluded(!isInside);
       counters.addFound(1, isInside ? 1 : 0);
     } finally {
@@ -287,11 +311,7 @@ export class SlowPath {
   }
 }
 
-interface StepVerdict {
-  readonly index: number;
-  readonly truth: number;
-  readonly branch: number;
-}
+type StepVerdict = { readonly branch: number } & ({ readonly index: number; readonly truth: number } | { act(): void });
 
 interface NewRecord {
   readonly address: number;

@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
-import type { Counters, Engine } from "../../engine/engine.js";
+import type { Counters, Engine, EngineEffects } from "../../engine/engine.js";
 import { withNotes } from "../../engine/note.js";
 import { dataFilesMember } from "../../engine/outline.js";
 import type { CheckResult, Explanation } from "../../engine/result.js";
@@ -18,6 +18,7 @@ import { identified } from "./identity.js";
 import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
 import { type CompiledQuery, compileAlias, compileQuery } from "./query.js";
+import { refusalAt } from "./run-time-effects.js";
 import { load, type State } from "./state.js";
 import { reductionFindings, symmetryOf } from "./symmetry.js";
 import { TlaSystem } from "./system.js";
@@ -68,6 +69,7 @@ export function engineOf(
         model: { ...model, machine: checked } as TlaModel,
         system: new TlaSystem(checked, invariants, stepInvariants),
         counters: countersOf(checked),
+        effects: effectsOf(checked, machine),
         watch: (counters) => {
           for (const { effects } of [machine, checked]) effects.watch(counters);
         },
@@ -75,6 +77,10 @@ export function engineOf(
     counters: countersOf(machine),
     untakenArms: (taken) => findUntakenArms(model, taken),
     watch: (counters) => machine.effects.watch(counters),
+    effects: effectsOf(machine),
+    reportSlowdowns: (listener) => {
+      machine.effects.onSlowdown = listener;
+    },
     setReplaying: (isOn) => {
       machine.effects.isReplaying = isOn;
     },
@@ -83,6 +89,16 @@ export function engineOf(
     identity: () => fingerprintOf(machine),
   };
   return engine;
+}
+
+function effectsOf(searching: Machine, describing = searching): EngineEffects {
+  return {
+    mute: () => {
+      for (const { effects } of [searching, describing]) effects.mute();
+    },
+    run: (counters, evaluate) => searching.effects.unmuted(counters, evaluate),
+    refusalAt: (offset) => refusalAt(searching, offset),
+  };
 }
 
 function countersOf({ transitions, evaluator }: Machine): Counters {

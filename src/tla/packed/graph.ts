@@ -71,7 +71,8 @@ export function labelsOf(host: Host, numbers: readonly number[]): Labels {
 }
 
 export function graphProgram(host: Host, parameters: GraphParameters): readonly Operation[] {
-  const { machine, views } = host;
+  const { machine, views, gate } = host;
+  if (gate !== undefined) gate.isSilent = true;
   const labels = labelsOf(host, parameters.atoms);
   const visitor = host.visitor(() => views.put(parameters.actor, labels.actor()));
   const { steps } = livenessOf(machine).atoms;

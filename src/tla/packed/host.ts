@@ -12,6 +12,7 @@ import { Orbits } from "../engine/orbits.js";
 import { specWithResets } from "../reduce/reset-locals.js";
 import { Heap } from "../values/index.js";
 import { ArchivedValues } from "./archived-values.js";
+import { EffectGate } from "./effect-gate.js";
 import { FlatValues } from "./flat-values.js";
 import { type Layout, layoutOf } from "./layout.js";
 import { type ProgramData, written } from "./stubs.js";
@@ -29,8 +30,10 @@ export class Host {
   /** The memory of the code. An array is valid until something is evaluated. */
   readonly views: MemoryViews;
   readonly verdict: (kind: number, index: number, truth: number, number: number) => void;
+  readonly fault: (transition: number, location: number) => number;
+  /** Defined if the code can reach an effect. */
+  readonly gate: EffectGate | undefined;
   readonly #emit: (state: number, transition: number) => number;
-  readonly #fault: (transition: number, location: number) => number;
   readonly #identifier: Identifier;
   readonly #orbits: Orbits | undefined;
   readonly #evaluator: HostEvaluator;
@@ -48,11 +51,14 @@ export class Host {
     };
     const heap = Heap.attach(instance.store, { isAlone, noRoom }, spec.order);
     this.machine = machineOf(spec, heap, { ...options, memoises });
+    const origin = written.get(data)?.effects;
+    this.gate = data.effectPlan && new EffectGate(this, data.effectPlan, evaluator, origin);
+    this.machine.effects.onSlowdown = (slowdown) => origin?.onSlowdown(slowdown);
     this.layout = layoutOf(spec, options);
     this.views = views;
     this.verdict = instance.function("host.verdict");
     this.#emit = instance.function("host.emit");
-    this.#fault = instance.function("host.fault");
+    this.fault = instance.function("host.fault");
     this.#identifier = new Identifier(this.machine);
     this.#orbits = isReduced ? Orbits.of(this.machine) : undefined;
     this.#evaluator = evaluator;
@@ -60,7 +66,7 @@ export class Host {
     this.#saved = new Int32Array(spec.variables.length);
     this.#representative = new Int32Array(spec.variables.length);
     // In another thread, any verdict makes the first worker repeat the batch, and find the warning there.
-    this.machine.effects.onFirstWarning = written.get(data)?.effects.onWarning ?? (() => this.verdict(0, 0, FALSE, 0));
+    this.machine.effects.onFirstWarning = origin?.onWarning ?? (() => this.verdict(0, 0, FALSE, 0));
   }
 
   get recorder(): HostEvaluator["recorder"] {
@@ -68,7 +74,7 @@ export class Host {
   }
 
   get sampling(): HostEvaluator["sampling"] {
-    return this.machine.options.memoises ? this.#evaluator.sampling : undefined;
+    return this.machine.options.memoises && !this.machine.evaluator.isPlain ? this.#evaluator.sampling : undefined;
   }
 
   /** Copies the values of a packed state to `now`, or to another array. */
@@ -94,7 +100,7 @@ export class Host {
         onPacked?.(this.#out);
         return this.#emit(this.#out, transition) === 0 && this.#goesOn();
       },
-      fault: (fault, transition) => this.#fault(transition, this.#locationOf(fault)) === 0 && this.#goesOn(),
+      fault: (fault, transition) => this.fault(transition, this.#locationOf(fault)) === 0 && this.#goesOn(),
     };
   }
 

@@ -45,6 +45,7 @@ export function compileSearch(packed: PackedSpec, parts: SearchedParts): Compile
   const storage = storageOf(spec, layout);
   return {
     isHosted: true,
+    hasEffects: packed.effectPlan !== undefined,
     words: layout.words,
     keyWords64: layout.isKeyed ? 1 : undefined,
     transitions: parts.transitions,
@@ -100,15 +101,25 @@ export function searchProgram(host: Host, parameters: SearchedParts & Addresses)
   const visitor = host.visitor();
   const initial = (): number => Number(machine.initial(visitor));
   const mayTerminate = (): number => (machine.checksDeadlock ? FALSE : TRUE);
-  return [initial, expansion(host, parameters), stateCheck(host, parameters), mayTerminate];
+  const [expand, checkState] = [expansion(host, parameters), stateCheck(host, parameters)];
+  const { gate } = host;
+  if (gate === undefined) return [initial, expand, checkState, mayTerminate];
+  return [
+    gate.guard("initial", initial),
+    gate.guard("expand", expand),
+    gate.guard("checkState", checkState),
+    mayTerminate,
+  ];
 }
 
 function expansion(host: Host, parameters: SearchedParts & Addresses): Operation {
   const { machine, views } = host;
   const { transitions, invariants, stepInvariants, tried, moved, profile } = parameters;
   const { now, next } = machine;
-  const claims = stepInvariants.map((claim) => machine.claim(claim));
   const undecided = parameters.undecided + invariants.length;
+  const claims = stepInvariants
+    .map((claim) => machine.claim(claim))
+    .map((code, index) => host.gate?.ofStep(code, () => views.bytes[undecided + index] !== 0) ?? code);
   const onStep = (transition: number): void => {
     for (let index = 0; index < claims.length; index++) {
       if (views.bytes[undecided + index] === 0) continue;

@@ -3,6 +3,7 @@ import type { EmitTarget, EmittedCode } from "../../engine/abi/abi.js";
 import type { Callee } from "../../wasm/function-builder.js";
 import type { SpecInput } from "../core.js";
 import type { Machine, MachineOptions } from "../engine/machine.js";
+import type { EffectPlan } from "../engine/run-time-effects.js";
 import { layoutOf } from "./layout.js";
 
 /** A spec, and how it is run. */
@@ -12,6 +13,7 @@ export interface PackedSpec extends Pick<Machine, "spec" | "options"> {
   /** True if states are replaced by the representatives of their orbits. */
   readonly isReduced?: boolean | undefined;
   readonly isUnmemoised?: boolean | undefined;
+  readonly effectPlan?: EffectPlan | undefined;
 }
 
 /** `HostedCode.data` of a module. */
@@ -23,6 +25,7 @@ export interface ProgramData {
   readonly options: MachineOptions;
   readonly isReduced: boolean;
   readonly memoises: boolean;
+  readonly effectPlan: EffectPlan | undefined;
   /** The address of the state that is emitted. */
   readonly out: number;
 }
@@ -78,6 +81,7 @@ export class Stubs {
       options,
       isReduced,
       memoises: !isUnmemoised,
+      effectPlan: this.#packed.effectPlan,
       out,
     };
     written.set(data, this.#packed);

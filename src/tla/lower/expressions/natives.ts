@@ -29,9 +29,10 @@ export function native(term: TermOf<"native">, frame: Frame): Symbolic {
     return boolean(run, ALWAYS);
   }
   const found = nativeOf(module, name);
+  if (found?.hasEffect) return run.failed();
   const fold = FOLDS[key];
   const takesCode = found?.arguments.some((kind) => kind === "deferred" || kind === "operator");
-  if (found === undefined || found.hasEffect || found.access !== undefined || (takesCode && fold === undefined))
+  if (found === undefined || found.access !== undefined || (takesCode && fold === undefined))
     throw new Unsupported(`\`${name}\``, span);
   const operators: Operator[] = [];
   const values: Symbolic[] = [];

@@ -1,0 +1,51 @@
+import type { Span } from "../base/source.js";
+import type { Outline } from "../engine/outline.js";
+import { languageOf } from "../languages.js";
+import type { StartedSearch } from "./check.js";
+import { claimOf } from "./outcome/claim-outcome.js";
+import type { PreparedCheck } from "./prepare.js";
+import type { SearchedCheck, SearchPlan } from "./run-search.js";
+import { DISABLED } from "./symmetry-reduction.js";
+import { graphClaims } from "./temporal/graph-claims.js";
+
+const MAX_QUOTED = 60;
+
+/** Reports what a search lacks from its start. */
+export function reportLosses<S>(check: PreparedCheck<S>, plan: SearchPlan<S>, started: StartedSearch<S>): void {
+  const { model, options, slowdowns } = check;
+  const { search, engine, refusedAt: span } = started;
+  if (engine.refused !== undefined) {
+    const cause = span === undefined ? engine.refused : `${engine.refused}, in \`${quote(span, model)}\`,`;
+    const message = `${cause} needs the reference interpreter, which is slow and has one worker, no disk and no checkpoints`;
+    slowdowns.add({ name: "interpreter", message, span });
+  }
+  const { types, unreduced = DISABLED } = plan.reduction.describe(search) ?? {};
+  const { workers = 1, wantedWorkers = 1 } = options;
+  const messages = {
+    symmetry: unreduced !== DISABLED && `symmetry reduction of ${types?.join(", ")} is off, ${unreduced}`,
+    memoisation: plan.isUnmemoised && "the search starts again without memoisation, because a kept result was wrong",
+    lowering: plan.notLowered && `the search starts again without lowered code, because ${plan.notLowered}`,
+    workers: workers < wantedWorkers && `the memory has room for only ${workers} of ${wantedWorkers} workers`,
+  };
+  for (const [name, message] of Object.entries(messages)) if (message) slowdowns.announce({ name, message });
+}
+
+/** Reports the claim that keeps values from the disk, once half of the memory is used. */
+export function reportHeldValues<S>(
+  { model, selected, options, slowdowns }: PreparedCheck<S>,
+  { search, engineUsed }: Pick<SearchedCheck<S>, "search" | "engineUsed">,
+): void {
+  const { memory = Number.POSITIVE_INFINITY, resident, disk } = options;
+  const [claim] = graphClaims(model, selected);
+  const isHosted = languageOf(model).lowering !== undefined && engineUsed.name === "generated" && !engineUsed.isLowered;
+  if (claim === undefined || disk === undefined || !isHosted) return;
+  const { name, span } = claimOf(claim, model);
+  const message = `the temporal claim ${name} keeps all values in memory. A check without it can move them to disk`;
+  if (search.counters.end === "memory") slowdowns.add({ name: "disk", message, span });
+  else if (2 * (resident?.() ?? 0) > memory) slowdowns.announce({ name: "disk", message, span });
+}
+
+function quote(span: Span, { source }: Outline): string {
+  const text = source.slice(span).replace(/\s+/g, " ");
+  return text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}…` : text;
+}

@@ -1,0 +1,58 @@
+import type { EffectMode } from "../../engine/abi/hosted.js";
+import { Unsupported } from "../../engine/abi/unsupported.js";
+import type { ExprNode } from "../core.js";
+import { accessOf, reachedFrom, searchedIn } from "../evaluate/index.js";
+import { nativeOf } from "../library/index.js";
+import { lateAccess } from "./data.js";
+import { CONSTANT_KEYS } from "./effects.js";
+import { effectsInSearch, unrepeatableCall, volatileCall } from "./findings.js";
+import type { Machine } from "./machine.js";
+
+/* Decides whether compiled code can run until it reaches an effect: see packed/effect-gate.ts. */
+
+export interface EffectPlan {
+  readonly mode: EffectMode;
+  readonly isOnlyPrinting: boolean;
+  /** True if reading data is an effect, because not all of it was read before the search. */
+  readonly hasLateAccess: boolean;
+}
+
+/**
+ * Returns undefined if the search can reach no effect.
+ *
+ * @throws Unsupported if the mere presence of one changes the search, or if the caller has no `mode` for it
+ */
+export function planEffects(machine: Machine, mode: EffectMode | undefined): EffectPlan | undefined {
+  const { spec, options } = machine;
+  const [possible] = spec.possible;
+  if (possible !== undefined) throw new Unsupported("`_POSSIBLE`", possible.expr.span);
+  const hasLateAccess = lateAccess(spec) !== undefined;
+  if (effectsInSearch(machine).length === 0 && !hasLateAccess) return undefined;
+  const unrepeatable = unrepeatableCall(machine);
+  const decisive = volatileCall(machine) ?? (options.isNewestFirst ? unrepeatable : undefined);
+  // The values of a `TLCCache` depend on the order of evaluation.
+  const hasCache = callsOf(machine).some(({ target }) => /(^|!)TLCCache$/.test(target.name));
+  if (mode === undefined || decisive !== undefined || hasCache) throw refusalAt(machine, decisive?.span.start);
+  return { mode, isOnlyPrinting: unrepeatable === undefined && !hasLateAccess, hasLateAccess };
+}
+
+function callsOf({ spec }: Machine): readonly ExprNode<"call">[] {
+  return [...reachedFrom(searchedIn(spec).map(({ expr }) => expr))].filter((expr) => expr.kind === "call");
+}
+
+/** Describes the effect at an offset, or else the first one. */
+export function refusalAt(machine: Machine, offset: number | undefined): Unsupported {
+  const calls = effectsInSearch(machine);
+  const isAccess = callsOf(machine).some((call) => call.span.start === offset && accessOf(call) !== undefined);
+  const call =
+    calls.find(({ span }) => span.start === offset) ?? (isAccess ? undefined : (unrepeatableCall(machine) ?? calls[0]));
+  if (call !== undefined) return new Unsupported(`\`${call.target.name}\` during the search`, call.span);
+  return new Unsupported("access to files during the search", lateAccess(machine.spec)?.span);
+}
+
+/** True if a call that reaches outside the spec changes nothing, and has the same result in every thread. */
+export function isPure({ module, name, args: [key] }: ExprNode<"native">, plan: EffectPlan, isInConstant = false) {
+  if (name === "TLCGet") return key?.kind === "string" && CONSTANT_KEYS.includes(key.value);
+  if (name.startsWith("Random")) return isInConstant;
+  return nativeOf(module, name)?.hasEffect !== true && !plan.hasLateAccess;
+}
