@@ -95,14 +95,18 @@ export function settleConstants({ spec, evaluator, effects }: Machine): void {
 /** @throws CallError if the first state or its first step needs data that it cannot have */
 export function refuseMissingData({ spec, options }: Machine): void {
   if (lateAccess(spec) === undefined || isWriting(spec)) return;
-  const trial = new Machine(spec, Heap.create(spec.order), options);
+  takeFirstStep(new Machine(spec, Heap.create(spec.order), options));
+}
+
+/** Evaluates the first initial state, and its first step unless a constraint may exclude the state. */
+export function takeFirstStep(trial: Machine): void {
   let first: Int32Array | undefined;
   const keep = (): boolean => {
     first = trial.now.slice();
     return false;
   };
   trial.initial({ state: keep, fault: () => false });
-  if (first === undefined || spec.constraints.length > 0) return;
+  if (first === undefined || trial.spec.constraints.length > 0) return;
   load(trial, { values: first, level: 1 });
   trial.successors({ state: () => false, fault: () => false });
 }

@@ -75,6 +75,8 @@ export class Effects {
   isWritingOnly = false;
   /** True while a walk is taken again, which writes only registers. */
   isReplaying = false;
+  /** See `mute`. */
+  isMuted = false;
 
   readonly #machine: Machine;
   /** The values of `TLCGet("spec")`, and of `TLCGet("action")` by instance. */
@@ -107,11 +109,13 @@ export class Effects {
     this.#initialBranches = 0;
     this.#startTime = Date.now();
     this.#written.clear();
+    this.isMuted = false;
   }
 
   /** Starts a search by compiled code, whose states are only replayed here. */
   mute(): void {
     this.watch(Object.assign(new SearchCounters(), { end: "stopped" }));
+    this.isMuted = true;
   }
 
   /** Evaluates as a part of that search. */

@@ -116,7 +116,7 @@ function stateOf(machine: Machine, data: readonly Datum[]): State {
   const { length } = spec.variables;
   if (data.length !== length) throw new RangeError(`a state of ${spec.name} has ${length} values, not ${data.length}`);
   try {
-    const state = { values: Int32Array.from(data, (datum) => fromDatum(heap, datum)), level: 1 };
+    const state = { values: Int32Array.from(data, (datum) => fromDatum(heap, datum)), level: 1, isDecoded: true };
     load(machine, state);
     return identified(machine, state, true);
   } catch (error) {

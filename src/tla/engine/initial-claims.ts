@@ -20,7 +20,7 @@ export function initialClaimCode(machine: Machine, terms: readonly Term[], predi
     evaluator.gate === undefined &&
     [...terms, ...(behaviour?.initial ?? [])].some((term) => evaluator.hasEffect(term))
   )
-    return () => effects.state?.level !== 1 || predicate();
+    return () => effects.state?.level !== 1 || (effects.isMuted && effects.state.isDecoded === true) || predicate();
   const listed = new Set<string>();
   const isComplete = machine.initial({
     state: () => {

@@ -3,10 +3,11 @@ import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { ExprNode } from "../core.js";
 import { accessOf, reachedFrom, searchedIn } from "../evaluate/index.js";
 import { nativeOf } from "../library/index.js";
-import { lateAccess } from "./data.js";
+import { Heap } from "../values/index.js";
+import { lateAccess, takeFirstStep } from "./data.js";
 import { CONSTANT_KEYS } from "./effects.js";
 import { effectsInSearch, unrepeatableCall, volatileCall } from "./findings.js";
-import type { Machine } from "./machine.js";
+import { Machine } from "./machine.js";
 
 /* Decides whether compiled code can run until it reaches an effect: see packed/effect-gate.ts. */
 
@@ -33,7 +34,21 @@ export function planEffects(machine: Machine, mode: EffectMode | undefined): Eff
   // The values of a `TLCCache` depend on the order of evaluation.
   const hasCache = callsOf(machine).some(({ target }) => /(^|!)TLCCache$/.test(target.name));
   if (mode === undefined || decisive !== undefined || hasCache) throw refusalAt(machine, decisive?.span.start);
-  return { mode, isOnlyPrinting: unrepeatable === undefined && !hasLateAccess, hasLateAccess };
+  const plan = { mode, isOnlyPrinting: unrepeatable === undefined && !hasLateAccess, hasLateAccess };
+  if (mode === "silent") refuseFirstEffect(machine, plan);
+  return plan;
+}
+
+/** A spec whose first step has an effect relies on it. */
+function refuseFirstEffect(machine: Machine, plan: EffectPlan): void {
+  const { spec, options } = machine;
+  const trial = new Machine(spec, Heap.create(spec.order), options);
+  trial.evaluator.gate = {
+    before: (call) => {
+      if (!isPure(call, plan)) throw refusalAt(machine, call.span.start);
+    },
+  };
+  takeFirstStep(trial);
 }
 
 function callsOf({ spec }: Machine): readonly ExprNode<"call">[] {

@@ -7,6 +7,8 @@ export interface State {
   readonly values: Int32Array;
   /** The number of states on the path by which it was found, for `TLCGet("level")`. */
   readonly level: number;
+  /** True if it was made of values alone, so that its level is a guess. */
+  readonly isDecoded?: boolean;
   /** The state before it on that path. */
   readonly before?: State | undefined;
   /** The index into `Machine.instances` of the action that led here on that path. */

@@ -25,7 +25,8 @@ export function actionGroupsOf(
 
 function actionGroupOf(machine: Machine, atom: Term): ActionGroup | undefined {
   const { evaluator } = machine;
-  if (atom.expr.kind !== "angle" || evaluator.hasEffect(atom) || !evaluator.solvesForRoot(atom)) return undefined;
+  if (atom.expr.kind !== "angle" || evaluator.hasUngatedEffect(atom) || !evaluator.solvesForRoot(atom))
+    return undefined;
   const groupOf = (action: Term, guard?: Term): ActionGroup | undefined => {
     const instances = originsOf(machine).instancesOf(action);
     return instances && { guard, instances };

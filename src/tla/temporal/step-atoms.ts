@@ -56,7 +56,9 @@ export class StepAtoms {
     const tests = evaluator.stepTests();
     if (tests === undefined) return undefined;
     const atoms = all.filter(({ isStep }) => isStep);
-    return atoms.some(({ term }) => evaluator.hasEffect(term)) ? undefined : new StepAtoms(machine, tests, atoms);
+    return atoms.some(({ term }) => evaluator.hasUngatedEffect(term))
+      ? undefined
+      : new StepAtoms(machine, tests, atoms);
   }
 
   private constructor(machine: Machine, tests: StepTests, atoms: readonly StepAtom[]) {

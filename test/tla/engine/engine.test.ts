@@ -255,7 +255,7 @@ describe("effects", () => {
     const result = await check(modelOf(units, `${INIT_NEXT} INVARIANT Inv`, { onPrint: (line) => lines.push(line) }));
     expect(failed(result).trace?.states).toHaveLength(3);
     expect(lines).toEqual(["0", "1", '"bad"  FALSE']);
-    expect(result.engine).toEqual({ name: "reference", refused: "`PrintT` during the search" });
+    expect(result.engine).toEqual({ name: "generated", refused: undefined });
   });
 
   test("Print leaves the reduction by symmetry on, and its verification prints nothing", async () => {
