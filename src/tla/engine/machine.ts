@@ -2,7 +2,6 @@ import { present } from "../../base/present.js";
 import { EvaluationFault, type Fault, resultOrFault, type Transition } from "../../engine/transition-system.js";
 import type { Named, Spec } from "../core.js";
 import { type AsymmetryWatch, Evaluator, Level, type Term, type WholeAction } from "../evaluate/index.js";
-import { DisabledActions } from "../memo/index.js";
 import { type Heap, show } from "../values/index.js";
 import { type ActionInstance, armsAround, splitNext } from "./actions.js";
 import { type Behaviour, behaviourOf } from "./behaviour.js";
@@ -79,7 +78,6 @@ export class Machine {
   #transition = -1;
   #initial: (() => boolean) | undefined;
   #actions: readonly WholeAction[] | undefined;
-  readonly #disabled: DisabledActions;
   /** By instance. The objects in `instances` have many shapes, which makes reading them slow. */
   readonly #transitionOf: readonly number[];
   readonly #claims = new Map<number, Predicate>();
@@ -111,7 +109,6 @@ export class Machine {
     this.transitions = transitions;
     this.instances = instances;
     this.#transitionOf = instances.map(({ transition }) => transition);
-    this.#disabled = new DisabledActions(this.now, instances.length);
     this.claims = this.behaviour === undefined ? [] : claimsOf(this.evaluator);
     this.checksDeadlock = options.checksDeadlock ?? spec.checksDeadlock;
   }
@@ -132,26 +129,27 @@ export class Machine {
 
   /** Enumerates the successors of `now`, without regard to any constraint. Returns false if the visitor stopped. */
   successors(visitor: BranchVisitor): boolean {
-    this.#actions ??= this.instances.map((each) =>
-      this.evaluator.action(each.term, this.#emit, armsAround(each, this.evaluator)),
+    this.#actions ??= this.instances.map((each, at) =>
+      this.evaluator.action(each.term, this.#emit, armsAround(each, this.evaluator), at),
     );
     const actions = this.#actions;
     this.#visitor = visitor;
     this.effects.beginState();
-    const disabled = this.#disabled;
-    const { isPlain } = this.evaluator;
+    const { isPlain, guards } = this.evaluator;
     const { isSkipped } = visitor;
-    disabled.look();
+    guards?.beginState(actions.length);
     for (let at = 0; at < actions.length; at++) {
+      const open = guards === undefined ? at : guards.nextAction(at);
+      if (visitor.begin === undefined) at = open;
+      if (at === actions.length) break;
       const transition = this.#transitionOf[at] as number;
       visitor.begin?.(transition);
-      if ((disabled.has(at) && !isPlain) || isSkipped?.(at)) continue;
+      if (at !== open || isSkipped?.(at)) continue;
       const action = actions[at] as WholeAction;
       this.instance = at;
       this.#transition = transition;
       try {
         if (!action.run(isPlain)) return false;
-        if (action.disabledBy >= 0) disabled.add(at, action.disabledBy);
       } catch (error) {
         if (!this.#fail(error, transition, visitor)) return false;
       }

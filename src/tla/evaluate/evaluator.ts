@@ -4,7 +4,7 @@ import type { Span } from "../../base/source.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Declaration, Expr, Spec } from "../core.js";
 import type { Hooks } from "../library/index.js";
-import { Branches, Memo, Patches, Site } from "../memo/index.js";
+import { Branches, Memo, Patches, type SharedGuards, Site } from "../memo/index.js";
 import { type Heap, UNSET, type Value } from "../values/index.js";
 import { action, type Goal, MISS_COST } from "./actions.js";
 import { Arms } from "./arms.js";
@@ -134,6 +134,11 @@ export class Evaluator {
   /** Must be set before any code runs. */
   set gate(gate: Gate) {
     this.#run.gate = gate;
+  }
+
+  /** Undefined if no results are kept. */
+  get guards(): SharedGuards | undefined {
+    return this.isPlain ? undefined : this.#kept?.memo?.branches.guards;
   }
 
   get arms(): Arms {
@@ -283,7 +288,7 @@ export class Evaluator {
   }
 
   /** @param around the arms of `Next` that contain the term */
-  action(term: Term, emit: Step, around: readonly number[] = []): WholeAction {
+  action(term: Term, emit: Step, around: readonly number[], index: number): WholeAction {
     const { arms } = this;
     const [kept, state] = [this.#kept, this.#solved];
     const plain = (each: Step): Step =>
@@ -299,6 +304,7 @@ export class Evaluator {
     const { memo, branches } = kept.memo;
     const { next } = this;
     const site = memo.register(new Site([], MISS_COST.inner));
+    site.bit = index;
     const compile = (count: Step): Step => {
       const complete = (): boolean => {
         for (let at = 0; at < next.length; at++) if (next[at] === UNSET) throw this.#unassigned(term, state);

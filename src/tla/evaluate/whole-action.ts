@@ -13,8 +13,6 @@ export interface KeptCode {
 
 /** Enumerates the successors of one disjunct of `Next`. */
 export class WholeAction {
-  /** After `run`: the index of a variable whose value alone disables the action, or -1. */
-  disabledBy = -1;
   #emitted = 0;
   readonly #kept: KeptCode | undefined;
   readonly #code: Step;
@@ -36,12 +34,9 @@ export class WholeAction {
   run(isPlain: boolean): boolean {
     const kept = this.#kept;
     this.#emitted = 0;
-    this.disabledBy = -1;
     if (kept === undefined || isPlain) return this.#plain();
     try {
-      const goesOn = kept.branches.runWhole(kept.site, this.#code, this.#count);
-      this.disabledBy = kept.branches.disabledBy;
-      return goesOn;
+      return kept.branches.runWhole(kept.site, this.#code, this.#count);
     } catch (error) {
       if (!(error instanceof EvaluationFault || isStackOverflow(error))) throw error;
       // The plain code finds the error at its place among the successors.

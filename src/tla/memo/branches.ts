@@ -1,10 +1,12 @@
 import { UNSET, type Value } from "../values/index.js";
 import type { Memo } from "./memo.js";
 import { NO_CHANGE, type Patch, type Patches } from "./patches.js";
+import { SharedGuards } from "./shared-guards.js";
 import type { Site } from "./site.js";
 
 /*
- * The sites of actions. A result is a list of branches. A branch is its number of changes, and two words for each:
+ * The sites of actions. A result is its number of words and a list of branches, in the array of trees.ts.
+ * A branch is its number of changes, and two words for each:
  * twice the index of a variable and its value, or twice the index plus one and a patch. The number `DEAD` starts one
  * change that led to no successor. It is applied all the same, because it can fail.
  *
@@ -14,7 +16,6 @@ import type { Site } from "./site.js";
 
 const DEAD = -1;
 const MAX_BRANCH_WORDS = 1 << 12;
-const MAX_WORDS = 1 << 22;
 
 type Step = () => boolean;
 
@@ -23,16 +24,13 @@ export class Branches {
   readonly patches: Int32Array;
   /** The number of successors that were collected or emitted. */
   count = 0;
-  /** After `runWhole`: the index of a variable whose value alone disables the action, or -1. */
-  disabledBy = -1;
+  readonly guards: SharedGuards;
   readonly #memo: Memo;
   readonly #patcher: Patches;
   readonly #now: Int32Array;
   readonly #next: Int32Array;
-  readonly #collected: number[] = [];
-  /** The kept results. Each starts with its number of words. The empty one is first. */
-  #kept = new Int32Array(1 << 10);
-  #keptEnd = 1;
+  #collected = new Int32Array(1 << 10);
+  #length = 0;
 
   constructor(memo: Memo, patcher: Patches, now: Int32Array, next: Int32Array) {
     this.#memo = memo;
@@ -40,89 +38,98 @@ export class Branches {
     this.#now = now;
     this.#next = next;
     this.patches = new Int32Array(now.length);
-    // A result that is being emitted stays in the old array.
-    memo.onClear = () => {
-      this.#kept = new Int32Array(1 << 10);
-      this.#keptEnd = 1;
-    };
+    this.guards = new SharedGuards(memo);
   }
 
   /** Collects the successor in `next`. */
   collect(): void {
-    const collected = this.#collected;
-    const start = collected.push(0) - 1;
-    for (let index = 0; index < this.patches.length; index++) {
-      const patch = this.patches[index] as Patch;
-      if (patch === UNSET) collected.push(2 * index, this.#next[index] as Value);
-      else if (patch !== NO_CHANGE) collected.push(2 * index + 1, patch);
+    const { patches } = this;
+    const collected = this.#withRoom(1 + 2 * patches.length);
+    const start = this.#length;
+    let end = start + 1;
+    for (let index = 0; index < patches.length; index++) {
+      const patch = patches[index] as Patch;
+      if (patch === NO_CHANGE) continue;
+      collected[end++] = patch === UNSET ? 2 * index : 2 * index + 1;
+      collected[end++] = patch === UNSET ? (this.#next[index] as Value) : patch;
     }
-    collected[start] = (collected.length - start - 1) / 2;
+    collected[start] = (end - start) >> 1;
+    this.#length = end;
     this.count += 1;
   }
 
   collectDead(index: number, patch: Patch): void {
-    this.#collected.push(DEAD, 2 * index + 1, patch);
+    const collected = this.#withRoom(3);
+    collected[this.#length++] = DEAD;
+    collected[this.#length++] = 2 * index + 1;
+    collected[this.#length++] = patch;
+  }
+
+  #withRoom(words: number): Int32Array {
+    if (this.#length + words > this.#collected.length) {
+      const larger = new Int32Array(2 * (this.#length + words));
+      larger.set(this.#collected);
+      this.#collected = larger;
+    }
+    return this.#collected;
   }
 
   /**
    * Runs an action in which no variable has a value yet. `emit` receives the successors, unless a site is recording.
    */
   run(site: Site, code: Step, emit: Step): boolean {
+    const { bit, input } = site;
+    const isSkipped = bit >= 0 && input !== undefined && !this.#memo.isOn && this.guards.isDisabled(bit, input.value);
+    return isSkipped || this.#run(site, code, emit, false);
+  }
+
+  /** Like `run` for a whole action. It may find and leave values in `next`. */
+  runWhole(site: Site, code: Step, emit: Step): boolean {
+    return this.#run(site, code, emit, true);
+  }
+
+  #run(site: Site, code: Step, emit: Step, isWhole: boolean): boolean {
     const memo = this.#memo;
     if (site.resting > 0) {
       site.resting -= 1;
-      return this.#reset() && code();
+      return (!isWhole || this.#reset()) && code();
     }
+    const events = memo.watch?.events;
     if (!memo.find(site, memo.isOn)) return this.#record(site, code, emit);
     site.hit();
     const { leaf } = memo;
-    if (leaf === 0) return true;
-    const kept = this.#kept;
-    const end = leaf + 1 + (kept[leaf] as number);
-    if (!memo.isOn) return this.#emit(kept, leaf + 1, end, emit) && this.#reset();
-    for (let at = leaf + 1; at < end; at++) this.#collected.push(kept[at] as number);
+    const { words } = memo.trees;
+    const length = words[leaf] as number;
+    if (length === 0) {
+      if (leaf !== 0 && memo.watch?.events === events) this.guards.disable(site, leaf);
+      return true;
+    }
+    if (!memo.isOn) return this.#emit(words, leaf + 1, leaf + 1 + length, emit) && (isWhole || this.#reset());
+    const collected = this.#withRoom(length);
+    for (let at = 1; at <= length; at++) collected[this.#length++] = words[leaf + at] as number;
     this.count += 1;
-    return true;
-  }
-
-  /** Like `run` for a whole action. It may leave values in `next`. */
-  runWhole(site: Site, code: Step, emit: Step): boolean {
-    const memo = this.#memo;
-    this.disabledBy = -1;
-    if (site.resting > 0) return this.run(site, code, emit);
-    if (!memo.findAction(site, this.#now)) return this.#record(site, code, emit);
-    site.hit();
-    const { leaf } = memo;
-    if (leaf !== 0) return this.#emit(this.#kept, leaf + 1, leaf + 1 + (this.#kept[leaf] as number), emit);
-    this.disabledBy = memo.decidedBy;
     return true;
   }
 
   #record(site: Site, code: Step, emit: Step): boolean {
     const memo = this.#memo;
-    const collected = this.#collected;
-    if (!memo.isOn) collected.length = 0;
-    const start = collected.length;
+    if (!memo.isOn) this.#length = 0;
+    const start = this.#length;
     this.#reset();
-    memo.record(site, code, () => this.#keep(start), memo.isOn);
-    if (memo.isOn || collected.length === 0) return true;
-    return this.#emit(Int32Array.from(collected), 0, collected.length, emit) && this.#reset();
+    memo.record(site, code, () => this.#keep(site, start), memo.isOn);
+    if (memo.isOn || this.#length === 0) return true;
+    return this.#emit(this.#collected, 0, this.#length, emit) && this.#reset();
   }
 
-  #keep(start: number): number | undefined {
-    const words = this.#collected.length - start;
-    if (words === 0) return 0;
-    if (words > MAX_BRANCH_WORDS) return undefined;
-    if (this.#keptEnd > MAX_WORDS) this.#memo.clear();
-    const at = this.#keptEnd;
-    this.#keptEnd += words + 1;
-    if (this.#keptEnd > this.#kept.length) {
-      const larger = new Int32Array(2 * this.#keptEnd);
-      larger.set(this.#kept);
-      this.#kept = larger;
-    }
-    this.#kept[at] = words;
-    for (let index = 0; index < words; index++) this.#kept[at + 1 + index] = this.#collected[start + index] as number;
+  #keep(site: Site, start: number): number | undefined {
+    const length = this.#length - start;
+    if (length === 0) return this.guards.join(site);
+    if (length > MAX_BRANCH_WORDS) return undefined;
+    const { trees } = this.#memo;
+    const at = trees.allocate(1 + length);
+    const { words } = trees;
+    words[at] = length;
+    for (let index = 0; index < length; index++) words[at + 1 + index] = this.#collected[start + index] as number;
     return at;
   }
 

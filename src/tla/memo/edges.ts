@@ -1,24 +1,24 @@
 import type { Value } from "../values/index.js";
 
-/*
- * The edges of all decision trees, in one hash table with linear probing. An entry is a node, an answer, the next node
- * and the id of the probe there. If that id is 0, the next node is a leaf, and its number is the result. Nodes and
- * answers are compared in full.
- */
+/* A hash table with linear probing. An entry is a node, an answer, the next node and one unused word. */
 
 export const TARGET = 2;
-export const PROBE = 3;
 
-const FIRST_BITS = 10;
+const FIRST_BITS = 6;
 const MAX_BITS = 21;
 
 export class Edges {
   table = new Int32Array(4 << FIRST_BITS);
   #shift = 32 - FIRST_BITS;
   #count = 0;
+  readonly #maxBits: number;
+
+  constructor(maxBytes = Number.POSITIVE_INFINITY) {
+    this.#maxBits = Math.min(MAX_BITS, Math.log2(maxBytes / 16));
+  }
 
   get isFull(): boolean {
-    return this.#count > (1 << MAX_BITS) * 0.6;
+    return this.#count > (1 << this.#maxBits) * 0.6;
   }
 
   /** Returns the index of an entry in `table`, or the complement of the index where it belongs. */
@@ -31,9 +31,9 @@ export class Edges {
   }
 
   /** Adds an edge that is not there. */
-  add(node: number, answer: Value, target: number, probe: number): void {
-    if (++this.#count * 8 > this.table.length && this.#shift > 32 - MAX_BITS) this.#grow();
-    this.#put(node, answer, target, probe);
+  add(node: number, answer: Value, target: number): void {
+    if (++this.#count * 8 > this.table.length && this.#shift > 32 - this.#maxBits) this.#grow();
+    this.#put(node, answer, target);
   }
 
   clear(): void {
@@ -41,13 +41,12 @@ export class Edges {
     this.#count = 0;
   }
 
-  #put(node: number, answer: Value, target: number, probe: number): void {
+  #put(node: number, answer: Value, target: number): void {
     const { table } = this;
     const at = ~this.find(node, answer);
     table[at] = node;
     table[at + 1] = answer;
     table[at + TARGET] = target;
-    table[at + PROBE] = probe;
   }
 
   #grow(): void {
@@ -56,7 +55,7 @@ export class Edges {
     this.#shift -= 1;
     for (let at = 0; at < old.length; at += 4) {
       const node = old[at] as number;
-      if (node !== 0) this.#put(node, old[at + 1] as Value, old[at + TARGET] as number, old[at + PROBE] as number);
+      if (node !== 0) this.#put(node, old[at + 1] as Value, old[at + TARGET] as number);
     }
   }
 }

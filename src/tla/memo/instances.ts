@@ -5,9 +5,8 @@ import type { Input, ValueSite } from "./site.js";
 
 /** The site of an expression, with a value for each of its inputs. */
 export class Instance {
-  /** Its part of the tree, like that of a `Site`. -1 if it has to be looked up. */
-  node = 0;
-  probe = -1;
+  /** The root of its own tree. */
+  root = 0;
   readonly inputs: readonly Value[];
   /** If the site reaches several variables: their values when the last answer was found. */
   readonly seen: Value[];
@@ -21,9 +20,13 @@ export class Instance {
 /** Finds the probe of an instance by the values in the inputs of its site. */
 export class Instances {
   /** Leads from the number of a site to an index into `#probes`. Inner nodes are negative. */
-  readonly #edges = new Edges();
+  readonly #edges: Edges;
   readonly #probes: Probe[] = [];
   #inner = 0;
+
+  constructor(maxBytes: number) {
+    this.#edges = new Edges(maxBytes);
+  }
 
   get isFull(): boolean {
     return this.#edges.isFull;
@@ -53,7 +56,7 @@ export class Instances {
     let node = site.number;
     for (const [index, { value }] of inputs.entries()) {
       const at = edges.find(node, value);
-      if (at < 0) edges.add(node, value, index === inputs.length - 1 ? this.#probes.push(probe) - 1 : --this.#inner, 0);
+      if (at < 0) edges.add(node, value, index === inputs.length - 1 ? this.#probes.push(probe) - 1 : --this.#inner);
       node = edges.table[edges.find(node, value) + TARGET] as number;
     }
     return probe;

@@ -1,11 +1,11 @@
 import { EvaluationFault } from "../../engine/transition-system.js";
 import { type Heap, isStorable, TRUE, UNSET, type Value } from "../values/index.js";
-import { Edges, PROBE, TARGET } from "./edges.js";
 import { type Instance, Instances } from "./instances.js";
 import { derive, Probe, ProbeKind, wholeOf } from "./probes.js";
 import { Recent } from "./recent.js";
 import { Elements } from "./selection.js";
 import type { Input, Site, ValueSite } from "./site.js";
+import { BOXED, GIVEN, Trees, targetOf } from "./trees.js";
 
 /*
  * MEMOISATION BY WHAT AN EVALUATION READS
@@ -19,27 +19,32 @@ import type { Input, Site, ValueSite } from "./site.js";
  */
 
 const MAX_PROBES = 1 << 17;
+const PROBE_BYTES = 256;
 const MAX_CHILDREN = 1 << 12;
 /** If more elements of a variable are tested, its values become masks of bits. */
 const MANY_TESTS = 12;
 /** The most probes on a path. */
 const MAX_PATH = 256;
-/** Numbers of nodes and recordings stay below this. After it, nothing more is kept. */
+/** Numbers of recordings stay below this. After it, nothing more is kept. */
 const MAX_NUMBER = 2 ** 30;
+
+const NO_INPUTS: readonly Input[] = [];
 
 export class Memo {
   /** True if the innermost site is recording. */
   isOn = false;
   /** The result of the last successful `find`. */
   leaf = 0;
-  /** After `findAction`: the index of the variable that alone led to the leaf, or -1. */
-  decidedBy = -1;
+  /** While a result is being kept: its inputs and reads, as for `Trees.add`. */
+  readonly path: number[] = [];
+  pathLength = 0;
   /** Called when all trees are dropped. */
   onClear: (() => void) | undefined = undefined;
   readonly sites: Site[] = [];
-  readonly #edges = new Edges();
+  readonly trees: Trees;
   readonly #recent = new Recent();
-  readonly #instances = new Instances();
+  readonly #instances: Instances;
+  readonly #maxProbes: number;
   readonly #probes: Probe[] = [];
   readonly #event: Probe;
   /** Marks a log that lacks a read. */
@@ -49,12 +54,15 @@ export class Memo {
   #length = 0;
   #recording = 0;
   #recordings = 0;
-  #nodes = 0;
+  #clears = 0;
 
   constructor(
     readonly heap: Heap,
     readonly watch: { events: number } | undefined,
   ) {
+    this.trees = new Trees(heap.cacheBytes);
+    this.#instances = new Instances(heap.cacheBytes);
+    this.#maxProbes = Math.min(MAX_PROBES, heap.cacheBytes / PROBE_BYTES);
     this.#spoiled = this.#add(ProbeKind.event, undefined, UNSET);
     this.#event = this.#add(ProbeKind.event, undefined, UNSET);
   }
@@ -138,69 +146,41 @@ export class Memo {
    * Follows the tree of a site. Returns true if it reaches a leaf. `isLogged`: the site that is recording reads along.
    */
   find(site: Site, isLogged: boolean): boolean {
-    const id = this.#enter(site);
-    return id >= 0 && this.#walk(this.leaf, id, isLogged);
-  }
-
-  /** Like `find` for a site without inputs, outside any recording. It also sets `decidedBy`, to an index into `now`. */
-  findAction(site: Site, now: Int32Array): boolean {
-    const { node, probe: id } = site;
-    this.decidedBy = -1;
-    if (id <= 0) return this.find(site, false);
-    const { watch } = this;
-    const events = watch?.events;
-    const probe = this.#probes[id] as Probe;
-    const at = this.#edges.find(node, this.read(probe));
-    if (at < 0) return false;
-    const { table } = this.#edges;
-    const next = table[at + PROBE] as number;
-    if (next === 0 && probe.source === now && watch?.events === events) this.decidedBy = probe.index;
-    return this.#walk(table[at + TARGET] as number, next, false);
-  }
-
-  /** Follows the inputs of a site to a node, which it puts in `leaf`. Returns the probe there, or -1. */
-  #enter(site: Site): number {
-    const edges = this.#edges;
     const { inputs } = site;
-    let { node, probe: id } = site;
-    if (id < 0) return -1;
-    for (let index = 0; index < inputs.length; index++) {
-      const at = edges.find(node, (inputs[index] as Input).value);
-      if (at < 0) return -1;
-      node = edges.table[at + TARGET] as number;
-      id = edges.table[at + PROBE] as number;
-    }
-    this.leaf = node;
-    return id;
+    let node = site.root;
+    for (let at = 0; at < inputs.length && node !== 0; at++)
+      node = targetOf(this.trees.words, node, (inputs[at] as Input).value);
+    return this.#walk(node, isLogged);
   }
 
-  #walk(start: number, first: number, isLogged: boolean): boolean {
-    const edges = this.#edges;
+  #walk(start: number, isLogged: boolean): boolean {
+    const { words } = this.trees;
+    const probes = this.#probes;
+    const clears = this.#clears;
     let node = start;
-    let id = first;
-    while (id !== 0) {
-      const probe = this.#probes[id] as Probe;
+    while (node > 0) {
+      const id = words[node] as number;
+      if (id === BOXED) break;
+      const probe = probes[id] as Probe;
       const answer = this.read(probe);
       if (isLogged && probe.loggedIn !== this.#recording) this.#push(probe, answer);
-      const at = edges.find(node, answer);
-      if (at < 0) return false;
-      const { table } = edges;
-      node = table[at + TARGET] as number;
-      id = table[at + PROBE] as number;
+      node = targetOf(words, node, answer);
     }
-    this.leaf = node;
-    return true;
+    this.leaf = node > 0 ? (words[node + 1] as number) : ~node;
+    return node !== 0 && clears === this.#clears;
   }
 
   /**
-   * Runs code with a log, and adds the log to the tree of a site.
+   * Runs code with a log, and adds the log to the tree of a site, or to that of one of its instances.
    *
    * @param leafOf returns the number to keep for the result, or undefined to keep nothing
    * @param isLogged true if the reads also stay in the log of the site that is recording
    */
-  record<T>(site: Site, code: () => T, leafOf: (result: T) => number | undefined, isLogged: boolean): T {
-    const { isOn, watch } = this;
-    const [outer, start, events] = [this.#recording, this.#length, watch?.events];
+  record<T>(site: Site, code: () => T, leafOf: (result: T) => number | undefined, isLogged: boolean, of?: Instance): T {
+    const { isOn, watch, trees } = this;
+    const outer = this.#recording;
+    const start = this.#length;
+    const events = watch?.events;
     if (this.#recordings < MAX_NUMBER) this.#recordings += 1;
     this.#recording = this.#recordings;
     this.isOn = true;
@@ -208,9 +188,11 @@ export class Memo {
     try {
       const result = code();
       if (watch?.events !== events) this.#push(this.#event, TRUE);
-      if (this.#edges.isFull) this.clear();
-      const leaf = this.#recordings < MAX_NUMBER && this.#nodes < MAX_NUMBER ? leafOf(result) : undefined;
-      if (leaf !== undefined) this.#store(site, start, leaf);
+      if (this.#recordings === MAX_NUMBER || !this.#writePath(of ? NO_INPUTS : site.inputs, start)) return result;
+      if (trees.isFull) this.#clear();
+      const leaf = leafOf(result);
+      const tree = of ?? site;
+      if (leaf !== undefined) tree.root = trees.add(tree.root, this.path, this.pathLength, leaf);
       return result;
     } finally {
       this.isOn = isOn;
@@ -219,9 +201,11 @@ export class Memo {
     }
   }
 
-  clear(): void {
-    this.#edges.clear();
-    for (const site of this.sites) site.probe = -1;
+  #clear(): void {
+    this.#clears += 1;
+    this.trees.clear();
+    for (const site of this.sites) site.root = 0;
+    for (const { instance } of this.#probes) if (instance !== undefined) instance.root = 0;
     this.onClear?.();
   }
 
@@ -303,8 +287,8 @@ export class Memo {
 
   /** Returns the value at the leaf that an instance reaches, or `UNSET`. */
   #follow(instance: Instance): Value {
-    const { site, probe } = instance;
-    if (probe < 0 || site.resting > 0 || !this.#walk(instance.node, probe, false)) return UNSET;
+    const { site, root } = instance;
+    if (site.resting > 0 || !this.#walk(root, false)) return UNSET;
     site.hit();
     return this.leaf;
   }
@@ -320,12 +304,8 @@ export class Memo {
       input.value = values[at] as Value;
     }
     try {
-      const hasMissed = instance.probe >= 0 && site.resting === 0;
-      const value = hasMissed ? this.record(site, site.code, this.#ifStorable, false) : this.#evaluate(site);
-      if (site.isDirect || site.resting > 0) return value;
-      instance.probe = this.#enter(site);
-      instance.node = this.leaf;
-      return value;
+      if (site.isDirect || site.resting > 0) return this.#evaluate(site);
+      return this.record(site, site.code, this.#ifStorable, false, instance);
     } finally {
       for (let at = this.#saved.length - start - 1; at >= 0; at--)
         (inputs[at] as Input).value = this.#saved.pop() as Value;
@@ -335,7 +315,7 @@ export class Memo {
   readonly #saved: Value[] = [];
 
   #hasRoom(siblings: number): boolean {
-    return siblings < MAX_CHILDREN && this.#probes.length < MAX_PROBES;
+    return siblings < MAX_CHILDREN && this.#probes.length < this.#maxProbes;
   }
 
   #add(kind: ProbeKind, parent: Probe | undefined, key: Value): Probe {
@@ -350,48 +330,26 @@ export class Memo {
     this.#answers[this.#length++] = answer;
   }
 
-  /** Removes repeated probes from the log after `start`. Returns false if the log cannot be kept. */
-  #compact(start: number): boolean {
-    const [log, answers] = [this.#log, this.#answers];
-    let end = start;
-    let isWhole = true;
+  /** Fills `path` with the log after `start`, less the reads that earlier ones decide. False if it cannot be kept. */
+  #writePath(inputs: readonly Input[], start: number): boolean {
+    const { path } = this;
+    const recording = this.#recording;
+    let length = 0;
+    for (let at = 0; at < inputs.length; at++) {
+      path[length++] = GIVEN;
+      path[length++] = (inputs[at] as Input).value;
+    }
     for (let at = start; at < this.#length; at++) {
-      const probe = log[at] as Probe;
-      isWhole &&= probe !== this.#spoiled;
-      if (probe.storedIn === this.#recording) continue;
-      probe.storedIn = this.#recording;
-      log[end] = probe;
-      answers[end++] = answers[at] as Value;
+      const probe = this.#log[at] as Probe;
+      if (probe === this.#spoiled || length > 2 * MAX_PATH) return false;
+      let known: Probe | undefined = probe;
+      while (known !== undefined && known.storedIn !== recording) known = known.parent;
+      if (known !== undefined) continue;
+      probe.storedIn = recording;
+      path[length++] = probe.id;
+      path[length++] = this.#answers[at] as Value;
     }
-    this.#length = end;
-    return isWhole && end - start <= MAX_PATH;
-  }
-
-  #store(site: Site, start: number, leaf: number): void {
-    if (!this.#compact(start)) return;
-    const edges = this.#edges;
-    const { inputs } = site;
-    const steps = inputs.length + this.#length - start;
-    // An edge to a further input names the probe for events, which is not read there.
-    const probeAt = (step: number): number =>
-      step === steps
-        ? 0
-        : step < inputs.length
-          ? this.#event.id
-          : (this.#log[start + step - inputs.length] as Probe).id;
-    if (site.probe < 0) {
-      site.probe = probeAt(0);
-      site.node = steps === 0 ? leaf : ++this.#nodes;
-    }
-    let { node, probe } = site;
-    for (let step = 0; step < steps && probe === probeAt(step); step++) {
-      const answer =
-        step < inputs.length ? (inputs[step] as Input).value : (this.#answers[start + step - inputs.length] as Value);
-      const at = edges.find(node, answer);
-      probe = at < 0 ? probeAt(step + 1) : (edges.table[at + PROBE] as number);
-      const target = at >= 0 ? (edges.table[at + TARGET] as number) : probe === 0 ? leaf : ++this.#nodes;
-      if (at < 0) edges.add(node, answer, target, probe);
-      node = target;
-    }
+    this.pathLength = length;
+    return true;
   }
 }

@@ -6,10 +6,13 @@ import type { ValueSite } from "./site.js";
 /*
  * Recent values of sites, by the values of the whole variables that they reach. It takes one step where a tree takes
  * several, and it serves a site that rests. Each probe has its last answer. Those with one or two variables also share
- * a direct-mapped table, whose entry is the id of a probe, the two values, and the answer.
+ * a direct-mapped table, whose entry is the id of a probe, the two values, and the answer. A second table has wider
+ * entries, for sites without inputs: an invariant mostly reaches several variables, but not the messages.
  */
 
 const BITS = 15;
+const WIDE_BITS = 13;
+const WIDE_WORDS = 16;
 
 /** A miss in the table costs a site one credit. A hit earns one, or more if there is no tree to fall back on. */
 const RESTING_HIT = 8;
@@ -20,6 +23,8 @@ const PAUSE = 32_768;
 
 export class Recent {
   readonly #table = new Int32Array(4 << BITS);
+  /** An entry is the id of a probe, the answer, and the values. */
+  readonly #wide = new Int32Array(WIDE_WORDS << WIDE_BITS);
 
   /** Returns the answer of the probe of a site if it was found for the present values of its variables, or `UNSET`. */
   get(probe: Probe): Value {
@@ -32,7 +37,7 @@ export class Recent {
     let at = 0;
     while (at < seen.length && seen[at] === wholeOf(variables[at] as Probe)) at++;
     if (at === seen.length) return probe.value;
-    if (seen.length > 2) return UNSET;
+    if (seen.length > 2) return isWide(site) ? this.#lookWide(site, probe.id) : UNSET;
     return this.#look(site, probe.id, wholeOf(variables[0] as Probe), wholeOf(variables[1] as Probe));
   }
 
@@ -42,7 +47,15 @@ export class Recent {
     probe.value = answer;
     if (variables.length === 1) probe.seen = wholeOf(probe);
     for (let at = 0; at < seen.length; at++) seen[at] = wholeOf(variables[at] as Probe);
-    if (seen.length > 2 || site.tableCredit < MIN_CREDIT) return;
+    if (site.tableCredit < MIN_CREDIT) return;
+    if (seen.length > 2) {
+      if (!isWide(site)) return;
+      const entry = locateWide(probe.id, variables);
+      this.#wide[entry] = probe.id;
+      this.#wide[entry + 1] = answer;
+      for (let at = 0; at < seen.length; at++) this.#wide[entry + 2 + at] = seen[at] as Value;
+      return;
+    }
     const first = variables.length === 1 ? probe.seen : (seen[0] as Value);
     const second = variables.length === 1 ? UNSET : (seen[1] as Value);
     const table = this.#table;
@@ -54,19 +67,47 @@ export class Recent {
   }
 
   #look(site: ValueSite, id: number, first: Value, second: Value): Value {
-    if (site.tableCredit < MIN_CREDIT) {
-      if (++site.tableCredit === MIN_CREDIT) site.tableCredit = 0;
-      return UNSET;
-    }
+    if (isPaused(site)) return UNSET;
     const table = this.#table;
     const at = locate(id, first, second);
-    if (table[at] === id && table[at + 1] === first && table[at + 2] === second) {
-      if (site.tableCredit < MAX_CREDIT) site.tableCredit += site.resting > 0 ? RESTING_HIT : 1;
-      return table[at + 3] as Value;
-    }
-    if (--site.tableCredit < MIN_CREDIT) site.tableCredit -= PAUSE;
-    return UNSET;
+    if (table[at] !== id || table[at + 1] !== first || table[at + 2] !== second) return miss(site);
+    if (site.tableCredit < MAX_CREDIT) site.tableCredit += site.resting > 0 ? RESTING_HIT : 1;
+    return table[at + 3] as Value;
   }
+
+  #lookWide(site: ValueSite, id: number): Value {
+    if (isPaused(site)) return UNSET;
+    const { variables } = site;
+    const table = this.#wide;
+    const entry = locateWide(id, variables);
+    if (table[entry] !== id) return miss(site);
+    for (let at = 0; at < variables.length; at++)
+      if (table[entry + 2 + at] !== wholeOf(variables[at] as Probe)) return miss(site);
+    if (site.tableCredit < MAX_CREDIT) site.tableCredit += site.resting > 0 ? RESTING_HIT : 2;
+    return table[entry + 1] as Value;
+  }
+}
+
+function isPaused(site: ValueSite): boolean {
+  if (site.tableCredit >= MIN_CREDIT) return false;
+  if (++site.tableCredit === MIN_CREDIT) site.tableCredit = 0;
+  return true;
+}
+
+function miss(site: ValueSite): Value {
+  if (--site.tableCredit < MIN_CREDIT) site.tableCredit -= PAUSE;
+  return UNSET;
+}
+
+function isWide({ inputs, variables }: ValueSite): boolean {
+  return inputs.length === 0 && variables.length <= WIDE_WORDS - 2;
+}
+
+function locateWide(id: number, variables: readonly Probe[]): number {
+  let hash = id;
+  for (let at = 0; at < variables.length; at++)
+    hash = Math.imul((hash ^ (hash >>> 15)) + wholeOf(variables[at] as Probe), 0x9e37_79b1);
+  return (hash >>> (32 - WIDE_BITS)) * WIDE_WORDS;
 }
 
 function locate(id: number, first: Value, second: Value): number {

@@ -21,6 +21,7 @@ import type { Input } from "./site.js";
 
 const MAX_WORDS = 32;
 const MAX_ELEMENTS = 32 * MAX_WORDS;
+const MAX_NODES = 2 ** 30;
 const MAX_CONDITIONS = 1 << 12;
 
 /** The elements that have occurred in the values of one variable. */
@@ -31,6 +32,9 @@ export class Elements {
   words = 0;
   /** The greatest element of that set; `UNSET` if it is empty. */
   last: Value = UNSET;
+  /** Leads from the words of a mask to its set. The root is 1. */
+  readonly subsets: Edges;
+  nodes = 1;
   readonly #heap: Heap;
   readonly #numbers = new Edges();
   #loaded: Value = UNSET;
@@ -38,6 +42,7 @@ export class Elements {
 
   constructor(heap: Heap) {
     this.#heap = heap;
+    this.subsets = new Edges(heap.cacheBytes);
   }
 
   /** True if the set that was loaded last has an element. */
@@ -65,7 +70,7 @@ export class Elements {
       if (at < 0) {
         this.#isFull = number === MAX_ELEMENTS;
         if (this.#isFull) return false;
-        numbers.add(1, element, number, 0);
+        numbers.add(1, element, number);
         this.words = (list.push(element) + 31) >> 5;
       }
       mask[number >> 5] = (mask[number >> 5] as number) | (1 << (number & 31));
@@ -85,9 +90,7 @@ class Condition {
 
 export class Selection {
   readonly #root = new Condition();
-  readonly #results = new Edges();
   #conditions = 0;
-  #nodes = 1;
 
   constructor(
     readonly heap: Heap,
@@ -98,11 +101,11 @@ export class Selection {
   ) {}
 
   of(set: Value): Value {
-    const condition = this.elements.load(set) ? this.#condition() : undefined;
+    const condition = this.elements.nodes < MAX_NODES && this.elements.load(set) ? this.#condition() : undefined;
     if (condition === undefined) return this.#build(set);
     const { mask, words } = this.elements;
     const { bits } = condition;
-    const results = this.#results;
+    const results = this.elements.subsets;
     if (results.isFull) results.clear();
     while (bits.length < 2 * words) bits.push(0);
     if (condition.hasEvents && this.watch !== undefined) this.watch.events += 1;
@@ -117,16 +120,16 @@ export class Selection {
     const at = results.find(node, -1);
     if (at >= 0) return results.table[at + TARGET] as Value;
     const result = this.#build(set);
-    results.add(node, -1, result, 0);
+    results.add(node, -1, result);
     return result;
   }
 
   #step(node: number, key: number): number {
-    const results = this.#results;
+    const results = this.elements.subsets;
     const at = results.find(node, key);
     if (at >= 0) return results.table[at + TARGET] as number;
-    results.add(node, key, ++this.#nodes, 0);
-    return this.#nodes;
+    results.add(node, key, ++this.elements.nodes);
+    return this.elements.nodes;
   }
 
   #condition(): Condition | undefined {

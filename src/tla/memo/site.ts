@@ -17,9 +17,12 @@ const VALUE_MISS_COST = 3;
  * A piece of code whose results are kept in a decision tree. If its credit runs out, it rests: it only runs the code.
  */
 export class Site {
-  /** The root of its tree, and the probe there: -1 if the tree is empty, 0 if the root is a leaf. */
-  node = 0;
-  probe = -1;
+  /** The root of its tree: see trees.ts. */
+  root = 0;
+  /** For an action: its bit in shared-guards.ts, or -1. */
+  bit = -1;
+  /** Its input, if it has exactly one. */
+  readonly input: Input | undefined;
   /** The number of calls until it stops resting. */
   resting = 0;
   credit = START_CREDIT;
@@ -28,7 +31,9 @@ export class Site {
   constructor(
     readonly inputs: readonly Input[],
     public missCost: number,
-  ) {}
+  ) {
+    this.input = inputs.length === 1 ? inputs[0] : undefined;
+  }
 
   hit(): void {
     if (this.credit < MAX_CREDIT) this.credit += 1;
