@@ -33,6 +33,8 @@ export interface Resources {
 const BASE_MEMORY = 96 * 2 ** 20;
 const GRAPH_MEMORY = 32 * 2 ** 20;
 const MEMORY_PER_WORKER = 16 * 2 ** 20;
+/** A thread with an evaluator of TLA+ takes about half of this. The rest is left for states. */
+const MEMORY_PER_EVALUATOR = 160 * 2 ** 20;
 /** Each worker gets the texts of the data files, and parses them. */
 const MEMORY_PER_DATA_BYTE = 12;
 /** The fingerprint of a search copies these texts this many times. That matters only above `SMALL_DATA` bytes. */
@@ -61,10 +63,10 @@ export function checkResources(engine: EngineName | undefined, { workers, memory
 }
 
 /** Returns the number of workers that fit into memory, at most `wanted`. It does not affect the result. */
-function workersWithin(memory: number, wanted: number, dataBytes = 0): number {
+function workersWithin(memory: number, wanted: number, bytesEach = MEMORY_PER_WORKER): number {
   const max = Math.min(
     limits.workers.value,
-    Math.floor((memory - BASE_MEMORY) / (MEMORY_PER_WORKER + MEMORY_PER_DATA_BYTE * dataBytes)),
+    Math.floor((memory - BASE_MEMORY) / bytesEach),
     Math.floor(readAddressLimit() / ADDRESSES_PER_WORKER),
   );
   return Math.max(1, Math.min(wanted, max));
@@ -103,11 +105,14 @@ export async function checkWithin(
     const largest = files.toSorted((one, other) => other.size - one.size)[0];
     if (largest !== undefined && dataBytes > SMALL_DATA && !model.hasOnlyAssumptions)
       reserveWithin(limit)(largest.path, FINGERPRINT_COPIES * dataBytes);
+    const each =
+      (languageOf(model).name === "tla" ? MEMORY_PER_EVALUATOR : MEMORY_PER_WORKER) + MEMORY_PER_DATA_BYTE * dataBytes;
+    const affordable = workersWithin(hasGraph ? limit - GRAPH_MEMORY : limit, workers ?? countCores(), each);
     const bounded: InternalOptions = {
       ...options,
       collectGarbage,
       wantedWorkers: workers,
-      workers: workersWithin(hasGraph ? limit - GRAPH_MEMORY : limit, workers ?? countCores(), dataBytes),
+      workers: affordable,
       threads,
       memory: limit,
       resident,

@@ -111,9 +111,9 @@ describe("a checkpoint", () => {
   it("of a newer format is refused", () => {
     const path = saved();
     const bytes = readFileSync(path);
-    bytes[21] = 8;
+    bytes[21] = 9;
     writeFileSync(path, bytes);
-    expect(() => opened(path)).toThrow("has format 8, but this everystep reads only formats up to 7");
+    expect(() => opened(path)).toThrow("has format 9, but this everystep reads only formats up to 8");
   });
 
   it("is refused when it is something else", () => {

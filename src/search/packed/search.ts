@@ -34,6 +34,9 @@ import { type Profile, Workers } from "./workers.js";
 /** State numbers have 32 bits, and the last one means "none". */
 const MAX_STATES = limits.states.value;
 
+/** A shard in front of an archive may always take this much, so that it has room for a batch. */
+const MIN_CACHE_BYTES = 2 ** 20;
+
 /** The `failure` of a search that runs out of state numbers. */
 export const NUMBERS_EXHAUSTED = "no number is left";
 
@@ -305,8 +308,9 @@ export class PackedSearch {
   #setMemoryLimits(): void {
     const { shards } = this.#workers;
     const each = this.#delayed.hasSpilledShard ? 0 : this.#budget.room / shards.length;
+    const least = this.#foundStates.archive === undefined ? 0 : MIN_CACHE_BYTES;
     shards.forEach((shard, index) => {
-      this.#workers.setMemoryLimits(index, Math.min(SHARD_BYTES, Math.floor(shard.bytes + each)));
+      this.#workers.setMemoryLimits(index, Math.min(SHARD_BYTES, Math.max(least, Math.floor(shard.bytes + each))));
     });
   }
 

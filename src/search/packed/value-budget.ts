@@ -62,7 +62,9 @@ export class ValueBudget {
 
   /** @param bytes of the values or of the saved keys, so that a small search gets a small index */
   createArchive(bytes: number): Archive {
-    const reserve = Math.min(this.#fullReserve, 2 * bytes);
+    // A search that resumes a checkpoint may have no reserve.
+    const left = Math.max(this.#budget.free / OPENING, MARGIN * this.#fullReserve);
+    const reserve = Math.min(this.#fullReserve, 2 * bytes, left);
     this.#budget.promised = MARGIN * reserve;
     return new Archive(this.#context.workers, this.#values, this.#budget, Math.ceil(INDEX * reserve));
   }

@@ -27,6 +27,7 @@ export interface Bounds {
   readonly available?: (() => number) | undefined;
   /** Stores what does not fit. Without it, the search ends when memory is full. */
   readonly disk?: Disk | undefined;
+  readonly collectGarbage?: (() => void) | undefined;
 }
 
 /** What a check does besides the search. */
@@ -88,6 +89,9 @@ export class MemoryBudget {
   readonly #limit: number;
   readonly #resident: (() => number) | undefined;
   readonly #available: (() => number) | undefined;
+  readonly #collectGarbage: (() => void) | undefined;
+  /** Resident bytes from which garbage is collected. */
+  #collectAt: number;
   readonly #held: () => number;
   /** Resident memory before the search, without what the search holds. */
   readonly #base: number;
@@ -108,6 +112,8 @@ export class MemoryBudget {
     this.#limit = memory;
     this.#resident = resident;
     this.#held = held;
+    this.#collectGarbage = bounds.collectGarbage;
+    this.#collectAt = (1 + SLACK) * memory;
     this.disk = disk;
     this.#base = resident === undefined ? 0 : Math.max(0, resident() - this.#all);
     const initial = Math.max(0, memory - this.#base);
@@ -177,6 +183,10 @@ export class MemoryBudget {
       this.#latest = { at, maxBytes: (this.#resident?.() ?? held) + this.#available() };
     if (this.#resident !== undefined && at - this.#sample.at >= RESIDENT_INTERVAL)
       this.#sample = { at, resident: this.#resident(), held };
+    if (this.#sample.resident <= this.#collectAt || this.#resident === undefined) return;
+    this.#collectGarbage?.();
+    this.#sample = { at, resident: this.#resident(), held };
+    this.#collectAt = Math.max(this.#limit, this.#sample.resident) + SLACK * this.#limit;
   }
 
   #move(queues: readonly Movable[], wanted: number, disk: Disk): void {
