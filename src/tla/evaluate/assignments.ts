@@ -88,7 +88,8 @@ export function assignment(index: number, code: Code, { expr }: Term, context: C
 
 /** `x' = e`. While a site records, a change of a part of `x` is a patch. */
 export function equation(index: number, right: Term, term: Term, context: Context, goal: Goal, rest: Step): Step {
-  const plain = assignment(index, value(right, context), term, context, goal, rest);
+  const compile = () => value(right, context);
+  const plain = assignment(index, context.memo ? deferred(compile) : compile(), term, context, goal, rest);
   const { values, patches, base } = goal.state;
   if (context.memo === undefined || patches === undefined || base !== context.now) return plain;
   if (!isUpdate(right, index, context)) return plain;

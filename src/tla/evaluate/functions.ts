@@ -8,10 +8,12 @@ import {
   elementsOf,
   equal,
   explicit,
+  explicitDomain,
   force,
   fromString,
   functionOf,
   type Heap,
+  indexIn,
   indexOfKey,
   isEnumerable,
   isExplicit,
@@ -21,6 +23,7 @@ import {
   setOf,
   sizeOf,
   tupleOf,
+  UNSET,
   type Value,
   valueAt,
 } from "../values/index.js";
@@ -212,9 +215,17 @@ export function application(term: TermOf<"apply">, context: Context): Code {
 function lookUp(code: Code, key: Code, { expr }: Term, { run }: Context): Code {
   const { heap } = run;
   const operands = expr.kind === "apply" ? [expr.function, expr.key] : [];
+  // The index of the last key. That of a field rarely changes.
+  let index = 0;
   return () => {
     const found = code();
     const argument = key();
+    const domain = explicitDomain(heap, found);
+    if (domain !== UNSET) {
+      if (index < 0 || index >= sizeOf(heap, domain) || elementAt(heap, domain, index) !== argument)
+        index = indexIn(heap, domain, argument);
+      if (index >= 0) return valueAt(heap, found, index);
+    }
     try {
       return apply(heap, found, argument);
     } catch (error) {

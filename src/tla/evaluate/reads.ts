@@ -1,12 +1,14 @@
-import { type Memo, type Probe, ProbeKind } from "../memo/index.js";
+import { Keys, type Memo, NO_CHANGE, type Probe, ProbeKind } from "../memo/index.js";
 import { apply, contains, domainOf, fromInteger, tupleLength, UNSET, type Value } from "../values/index.js";
 import { value } from "./compile.js";
-import { type Code, type Context, deferred, located, type StateCells } from "./context.js";
+import { type Code, type Context, deferred, located, type Memoising, type StateCells } from "./context.js";
 import { is, part, type Term } from "./scope.js";
 import { type Place, placeOf, primed, resolve } from "./unfold.js";
+import { patchOf, updatedBy } from "./updates.js";
 
 /*
  * Logs the reads of the state while a site records. `x[k].f`, `e \in x[k]` and `DOMAIN x` read only that much of `x`.
+ * So does `e \in DOMAIN x`, and in an action the same reads of `x` with some changes.
  */
 
 /** Returns the probe whose answer decides the value of a variable. Undefined if reads that are logged decide it. */
@@ -22,6 +24,8 @@ export function noteVariable(state: StateCells, index: number, memo: Memo): void
 
 interface Path {
   readonly place: Place;
+  /** Defined if the path starts at this update of the variable. */
+  readonly update?: Term | undefined;
   readonly keys: readonly { readonly term: Term; readonly context: Context }[];
 }
 
@@ -33,15 +37,20 @@ function pathOf(given: Term, context: Context): Path | undefined {
     const inner = primed(context);
     return inner && pathOf(part(term, term.expr.operand), inner);
   }
-  const head = is(term, "apply") ? pathOf(part(term, term.expr.function), context) : undefined;
-  if (head === undefined || !is(term, "apply")) return undefined;
-  return { place: head.place, keys: [...head.keys, { term: part(term, term.expr.key), context }] };
+  if (is(term, "apply")) {
+    const head = pathOf(part(term, term.expr.function), context);
+    return head && { ...head, keys: [...head.keys, { term: part(term, term.expr.key), context }] };
+  }
+  const { memo, now, next, site, procedures } = context;
+  const isInAction = next?.base === now && next.patches === memo?.branches.patches;
+  const index = isInAction && site === undefined && procedures.length === 0 ? updatedBy(term, context) : undefined;
+  return index === undefined ? undefined : { place: { state: now, index }, update: term, keys: [] };
 }
 
 /** What is read of the value at the end of a path. */
 export type Read =
   | { readonly kind: "value" | "domain" | "length" }
-  | { readonly kind: "member"; readonly element: Term };
+  | { readonly kind: "member" | "key"; readonly element: Term };
 
 /**
  * Returns code that runs `plain` if no site is recording. Otherwise it logs the read of `subject`, if that is a part of
@@ -53,11 +62,15 @@ export function logged<T>(
   context: Context,
   plain: () => T,
   from: (value: Value | boolean) => T,
-) {
+): () => T {
   const memo = context.memo?.memo;
-  const path = memo && pathOf(subject, context);
-  if (memo === undefined || path === undefined) return plain;
-  const recorded = deferred(() => reader(path, read, subject, context, memo));
+  if (memo === undefined) return plain;
+  const set = read.kind === "member" ? resolve(subject, context) : subject;
+  if (read.kind === "member" && is(set, "unary") && set.expr.operator === "domain")
+    return logged(part(set, set.expr.operand), { ...read, kind: "key" }, context, plain, from);
+  const path = pathOf(subject, context);
+  if (path === undefined || (path.update && read.kind === "member" && path.keys.length === 0)) return plain;
+  const recorded = deferred(() => reader(path, read, subject, context));
   return (): T => {
     if (!memo.isOn) return plain();
     const result = recorded();
@@ -66,39 +79,51 @@ export function logged<T>(
 }
 
 /** The code returns `UNSET` if the read is no ordinary one. The plain code then reads the whole variable. */
-function reader({ place, keys }: Path, read: Read, subject: Term, context: Context, memo: Memo): () => Value | boolean {
+function reader({ place, keys, update }: Path, read: Read, subject: Term, context: Context): () => Value | boolean {
+  const { memo, patcher, branches } = context.memo as Memoising;
   const { run } = context;
   const { heap } = run;
   const { state, index } = place;
+  const { values, patches } = state;
+  const given = state.probes?.[index];
+  const { kind } = read;
   const codes: Code[] = keys.map((key) => value(key.term, key.context));
-  const element = read.kind === "member" ? value(read.element, context) : undefined;
+  const element = "element" in read ? value(read.element, context) : undefined;
+  const change = update && patchOf(update, index, context);
   return () => {
-    const item = element?.() ?? UNSET;
-    let found = state.values[index] as Value;
+    const item = element === undefined ? UNSET : element();
+    let found = values[index] as Value;
     if (found === UNSET) return UNSET;
-    let probe = probeOf(state, index);
-    let isExact = true;
-    const narrow = (kind: ProbeKind, key: Value): void => {
-      const child = isExact && probe !== undefined ? memo.child(probe, kind, key) : undefined;
-      isExact = child !== undefined;
-      probe = child ?? probe;
-    };
+    let patch = patches?.[index] || NO_CHANGE;
+    if (change !== undefined) {
+      patch = change();
+      found = patcher.apply(found, patch);
+      branches.collectDead(index, patch);
+    }
+    let probe = given ?? probeOf(state, index);
+    // Undefined as soon as `probe` stands for more than `found`.
+    let exact = probe;
     try {
-      for (const code of codes) {
-        const key = code();
+      for (let at = 0; at < codes.length; at++) {
+        const key = (codes[at] as Code)();
         found = apply(heap, found, key);
-        narrow(ProbeKind.key, key);
+        exact &&= memo.child(exact, ProbeKind.key, key);
+        probe = exact ?? probe;
       }
-      if (read.kind === "value") return found;
-      if (read.kind === "length" && tupleLength(heap, found) < 0) return UNSET;
-      const result =
-        read.kind === "member"
-          ? contains(heap, found, item)
-          : read.kind === "domain"
-            ? domainOf(heap, found)
-            : fromInteger(heap, tupleLength(heap, found));
-      narrow(read.kind === "member" ? ProbeKind.member : ProbeKind.domain, item);
-      return result;
+      if (kind === "value") return found;
+      if (kind === "length" && tupleLength(heap, found) < 0) return UNSET;
+      const after = patcher.keysAfter(patch);
+      if (kind !== "member") {
+        found = kind === "length" ? fromInteger(heap, tupleLength(heap, found)) : domainOf(heap, found);
+        exact = exact && after !== Keys.byValues ? memo.child(exact, ProbeKind.domain, UNSET) : undefined;
+        probe = exact ?? probe;
+        if (kind !== "key") return found;
+      }
+      const isIn = contains(heap, found, item);
+      // A missing key is compared with the greatest one, which the patch may have changed.
+      const isNarrow = kind === "member" || after === Keys.same || (after === Keys.byKey && isIn);
+      if (exact !== undefined && isNarrow) probe = memo.child(exact, ProbeKind.member, item) ?? probe;
+      return isIn;
     } catch (error) {
       throw located(error, run, subject.expr.span);
     } finally {

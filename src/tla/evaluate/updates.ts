@@ -1,11 +1,11 @@
-import type { Update } from "../core.js";
+import type { Binder, Declaration, Expr, Update } from "../core.js";
 import { NATIVE_OPERATIONS, NO_CHANGE, noPatch, Operation, type Patch, type Probe, ProbeKind } from "../memo/index.js";
 import { indexOfKey, isExplicit, kindOf, type Value, valueAt } from "../values/index.js";
 import { value } from "./compile.js";
 import type { Context, Memoising } from "./context.js";
 import { valuesOf } from "./functions.js";
 import { conditional } from "./names.js";
-import { is, part, type Term } from "./scope.js";
+import { is, part, type Term, type TermOf } from "./scope.js";
 import { isLazy } from "./sets.js";
 import { placeOf, resolve } from "./unfold.js";
 
@@ -13,6 +13,8 @@ import { placeOf, resolve } from "./unfold.js";
 
 /** Bounds the nodes that `isUpdate` visits. */
 const MAX_VISITED = 64;
+/** The same for a read. Each read computes the patch again, which is exponential in the depth. */
+const MAX_READ_THROUGH = 5;
 
 /** Returns the operand that may be the variable, the operation on it, and the other operand. */
 function operationsOf(term: Term): readonly (readonly [subject: Term, Operation, operand: Term])[] {
@@ -25,10 +27,23 @@ function operationsOf(term: Term): readonly (readonly [subject: Term, Operation,
       [right, Operation.add, left],
     ];
   }
+  if (is(term, "function")) return removalOf(term);
   if (!is(term, "native")) return [];
-  const [first, second] = term.expr.args;
-  const found = NATIVE_OPERATIONS.find(({ module, name }) => module === term.expr.module && name === term.expr.name);
-  return found && first && second ? [[part(term, first), found.operation, part(term, second)]] : [];
+  const { module, name, args } = term.expr;
+  return NATIVE_OPERATIONS.filter((each) => each.module === module && each.name === name).map(
+    ({ operation, subject }) => [part(term, args[subject] as Expr), operation, part(term, args[1 - subject] as Expr)],
+  );
+}
+
+/** Matches `[k \in DOMAIN f \ S |-> f[k]]` for a name `f`. */
+function removalOf(term: TermOf<"function">): ReturnType<typeof operationsOf> {
+  const { binders, body } = term.expr;
+  const { set, names, isTuple } = binders[0] as Binder;
+  if (binders.length > 1 || isTuple || body.kind !== "apply" || set?.kind !== "binary") return [];
+  if (set.operator !== "difference" || set.left.kind !== "unary" || set.left.operator !== "domain") return [];
+  const nameOf = (expr: Expr) => (expr.kind === "call" && expr.args.length === 0 ? expr.target : expr);
+  const isCopy = nameOf(body.key) === names[0] && nameOf(body.function) === nameOf(set.left.operand);
+  return isCopy ? [[part(term, body.function), Operation.removeKeys, part(term, set.right)]] : [];
 }
 
 export function isUpdate(given: Term, index: number, context: Context, budget = { left: MAX_VISITED }): boolean {
@@ -47,6 +62,16 @@ export function isUpdate(given: Term, index: number, context: Context, budget = 
 /** True if the operand may be a set that is not to be built. */
 function isHuge(operand: Term, context: Context): boolean {
   return isLazy(operand, context) && !is(resolve(operand, context), "unary");
+}
+
+/** Returns the index of the variable of which a term is a short update, such as `WithMessage(m, messages)`. */
+export function updatedBy(term: Term, context: Context): number | undefined {
+  if (!is(term, "if") && !is(term, "except") && !is(term, "native")) return undefined;
+  const { analysis, indices } = context.run;
+  const variables = new Set<Declaration>();
+  analysis.addFree(term, variables);
+  const all = [...variables].map((variable) => indices.get(variable) as number);
+  return all.find((index) => isUpdate(term, index, context, { left: MAX_READ_THROUGH }));
 }
 
 export function patchOf(given: Term, index: number, context: Context): () => Patch {

@@ -1,15 +1,25 @@
 import {
+  Draft,
+  domainOf,
+  elementAt,
   expected,
   force,
   fromBoolean,
   fromInteger,
   functionFrom,
   type Heap,
+  indexIn,
+  isPlainBag,
   isStorable,
   kindOf,
+  Overlap,
   setOf,
+  sizeOf,
   toInteger,
+  UNSET,
   type Value,
+  ValueError,
+  valueAt,
 } from "../values/index.js";
 import { type LibraryModule, native } from "./native.js";
 import { keysOf, membersOf, rangeOf, requireRoom } from "./operands.js";
@@ -31,7 +41,7 @@ function countsOf(h: Heap, bag: Value): Counts {
 }
 
 function checked(h: Heap, bag: Value): Value {
-  if (!isBag(h, bag)) throw expected(h, "a bag, whose values are positive integers", bag);
+  if (!isPlainBag(h, bag) && !isBag(h, bag)) throw expected(h, "a bag, whose values are positive integers", bag);
   return bag;
 }
 
@@ -49,6 +59,31 @@ function bagOf(h: Heap, counts: Counts): Value {
 function sum(h: Heap, first: Counts, others: readonly Value[], sign: number): Value {
   for (const bag of others) for (const [element, copies] of countsOf(h, bag)) add(first, element, sign * copies);
   return bagOf(h, first);
+}
+
+const draft = new Draft();
+
+function plus(h: Heap, a: Value, b: Value): Value {
+  try {
+    if (isPlainBag(h, a) && isPlainBag(h, b)) return draft.load(h, a).join(h, b, Overlap.add).finish(h);
+  } catch (error) {
+    // The general code names the elements that cannot be compared.
+    if (!(error instanceof ValueError)) throw error;
+  }
+  return sum(h, countsOf(h, checked(h, a)), [checked(h, b)], 1);
+}
+
+function minus(h: Heap, a: Value, b: Value): Value {
+  if (!isPlainBag(h, a) || !isPlainBag(h, b)) return sum(h, countsOf(h, a), [b], -1);
+  const { domain, values } = draft.load(h, a);
+  const keys = domainOf(h, b);
+  for (let at = 0; at < sizeOf(h, keys); at++) {
+    const index = indexIn(h, domain, elementAt(h, keys, at));
+    if (index < 0) continue;
+    const left = toInteger(h, values[index] as Value) - toInteger(h, valueAt(h, b, at));
+    values[index] = left > 0 ? fromInteger(h, left) : UNSET;
+  }
+  return draft.prune(h).finish(h);
 }
 
 function subBags(h: Heap, bag: Value): Value {
@@ -87,10 +122,8 @@ BagCardinality(B) == NATIVE
 `,
   natives: {
     IsABag: native(["value"], ({ heap }, value) => fromBoolean(isBag(heap, value))),
-    "\\oplus": native(["value", "value"], ({ heap: h }, a, b) =>
-      sum(h, countsOf(h, checked(h, a)), [checked(h, b)], 1),
-    ),
-    "\\ominus": native(["value", "value"], ({ heap: h }, a, b) => sum(h, countsOf(h, a), [b], -1)),
+    "\\oplus": native(["value", "value"], ({ heap }, a, b) => plus(heap, a, b)),
+    "\\ominus": native(["value", "value"], ({ heap }, a, b) => minus(heap, a, b)),
     BagUnion: native(["value"], ({ heap: h }, bags) => sum(h, new Map(), membersOf(h, bags), 1)),
     SubBag: native(["value"], ({ heap }, bag) => subBags(heap, bag)),
     BagOfAll: native(["operator", "value"], ({ heap: h }, map, bag) => {
@@ -123,7 +156,11 @@ ProductBag(B) == FoldBag(LAMBDA total, x : total * x, 1, B)
   natives: {
     FoldBag: native(["operator", "value", "value"], ({ heap: h }, op, base, bag) => {
       let result = base;
-      for (const [element, copies] of countsOf(h, checked(h, bag))) {
+      if (!isStorable(h, checked(h, bag))) throw expected(h, "a bag", bag);
+      const keys = domainOf(h, bag);
+      for (let at = 0; at < sizeOf(h, keys); at++) {
+        const element = elementAt(h, keys, at);
+        const copies = toInteger(h, valueAt(h, bag, at));
         for (let i = 0; i < copies; i++) result = force(h, op(result, element));
       }
       return result;

@@ -2,6 +2,7 @@ import { EvaluationFault } from "../../engine/transition-system.js";
 import {
   anything,
   cardinality,
+  Draft,
   elementAt,
   explicit,
   FALSE,
@@ -11,8 +12,10 @@ import {
   functionOf,
   type Heap,
   indexOfKey,
+  isPlainFunction,
   kindOf,
   modelValue,
+  Overlap,
   randomElement,
   setOf,
   show,
@@ -37,10 +40,12 @@ function printed(h: Heap, value: Value): string {
   return /^-?\d/.test(text) || force(h, value) === value ? text : show(h, force(h, value));
 }
 
+const draft = new Draft();
 const buffer: Value[] = [];
 
 /** `f @@ g` */
 function combine(h: Heap, f: Value, g: Value): Value {
+  if (isPlainFunction(h, f) && isPlainFunction(h, g)) return draft.load(h, g).join(h, f, Overlap.replace).finish(h);
   const domain = union(h, finiteDomainOf(h, f), finiteDomainOf(h, g));
   for (let i = 0, size = sizeOf(h, domain); i < size; i++) {
     const key = elementAt(h, domain, i);

@@ -1,20 +1,25 @@
 import { EvaluationFault } from "../../engine/transition-system.js";
 import { type NativeContext, nativeOf } from "../library/index.js";
 import {
+  Draft,
   difference,
   elementAt,
   force,
   fromInteger,
   type Heap,
+  indexIn,
   indexOfKey,
   isExplicit,
+  isPlainFunction,
   isStorable,
   kindOf,
+  Overlap,
   replaceAt,
   sizeOf,
   TRUE,
   tupleLength,
   tupleOf,
+  UNSET,
   union,
   type Value,
   ValueError,
@@ -26,25 +31,44 @@ import { type Probe, ProbeKind } from "./probes.js";
 /*
  * A patch says how an action changes a variable, without reading the rest of it. It is `NO_CHANGE`, or the tuple of an
  * earlier patch, an operation, its operand and, for `replace`, a path. Any part of a patched value follows from the
- * patch and the same part of the old value, if the old value has that part.
+ * patch and the same part of the old value, if the old value has that part. For domains, see `keysAfter`.
  */
 
 export type Patch = Value;
 
 export const NO_CHANGE: Patch = TRUE;
 
-export const Operation = { replace: 0, add: 1, remove: 2, append: 3, concatenate: 4, merge: 5 } as const;
+export const Operation = {
+  replace: 0,
+  add: 1,
+  remove: 2,
+  removeKeys: 3,
+  append: 4,
+  concatenate: 5,
+  merge: 6,
+  override: 7,
+  plus: 8,
+  plusTo: 9,
+  minus: 10,
+} as const;
 export type Operation = (typeof Operation)[keyof typeof Operation];
 
-/** The library operators that are operations on their first argument. */
+/** The library operators that are operations, in their order, with the index of the argument that they change. */
 export const NATIVE_OPERATIONS = [
-  { operation: Operation.append, module: "Sequences", name: "Append" },
-  { operation: Operation.concatenate, module: "Sequences", name: "\\o" },
-  { operation: Operation.merge, module: "TLC", name: "@@" },
+  { operation: Operation.append, module: "Sequences", name: "Append", subject: 0 },
+  { operation: Operation.concatenate, module: "Sequences", name: "\\o", subject: 0 },
+  { operation: Operation.merge, module: "TLC", name: "@@", subject: 0 },
+  { operation: Operation.override, module: "TLC", name: "@@", subject: 1 },
+  { operation: Operation.plus, module: "Bags", name: "\\oplus", subject: 0 },
+  { operation: Operation.plusTo, module: "Bags", name: "\\oplus", subject: 1 },
+  { operation: Operation.minus, module: "Bags", name: "\\ominus", subject: 0 },
 ] as const;
 
+/** What decides that a patched function has a key: the keys are the same, that old key, all old keys, or all values. */
+export const Keys = { same: 0, byKey: 1, byDomain: 2, byValues: 3 } as const;
+
 const [EARLIER, OPERATION, OPERAND, PATH] = [0, 1, 2, 3];
-const CACHE_BITS = 17;
+const CACHE_BITS = 16;
 
 /** Makes the evaluator run the action again without patches. That reports the error or the warning, if there is one. */
 export function noPatch(): EvaluationFault {
@@ -61,6 +85,8 @@ export class Patches {
   readonly #natives: NativeContext;
   /** Direct-mapped entries of an old value, a patch, the new value and one unused word. */
   readonly #results = new Int32Array(4 << CACHE_BITS);
+  readonly #draft = new Draft();
+  readonly #operators = NATIVE_OPERATIONS.map(({ module, name }) => nativeOf(module, name));
 
   constructor(natives: NativeContext) {
     this.#heap = natives.heap;
@@ -68,7 +94,9 @@ export class Patches {
   }
 
   extend(earlier: Patch, operation: Operation, operand: Value, path: readonly Value[] = []): Patch {
-    const patch = tupleOf(this.#heap, [earlier, fromInteger(this.#heap, operation), operand, ...path]);
+    const items = [earlier, fromInteger(this.#heap, operation), operand];
+    for (let at = 0; at < path.length; at++) items.push(path[at] as Value);
+    const patch = tupleOf(this.#heap, items);
     if (!isStorable(this.#heap, patch)) throw noPatch();
     return patch;
   }
@@ -107,20 +135,68 @@ export class Patches {
     }
   }
 
+  /** Returns one of `Keys`. */
+  keysAfter(patch: Patch): number {
+    if (patch === NO_CHANGE) return Keys.same;
+    const operation = valueAt(this.#heap, patch, OPERATION) >> 1;
+    if (operation === Operation.minus) return Keys.byValues;
+    const own = !this.#isOfKeys(patch) ? Keys.byDomain : operation === Operation.replace ? Keys.same : Keys.byKey;
+    return Math.max(own, this.keysAfter(valueAt(this.#heap, patch, EARLIER)));
+  }
+
+  /** True if the last operation of a patch changes, adds or removes given keys of a function. */
+  #isOfKeys(patch: Patch): boolean {
+    const heap = this.#heap;
+    const operation = valueAt(heap, patch, OPERATION) >> 1;
+    if (operation === Operation.replace) return tupleLength(heap, patch) > PATH;
+    if (operation !== Operation.merge && operation !== Operation.override) return operation === Operation.removeKeys;
+    return isPlainFunction(heap, valueAt(heap, patch, OPERAND));
+  }
+
   #compute(old: Value, patch: Patch): Value {
     const heap = this.#heap;
-    const before = this.apply(old, valueAt(heap, patch, EARLIER));
+    const earlier = valueAt(heap, patch, EARLIER);
     const operation = valueAt(heap, patch, OPERATION) >> 1;
     const operand = valueAt(heap, patch, OPERAND);
     try {
-      if (operation === Operation.replace) return this.#replace(before, patch, PATH);
+      if (operation === Operation.replace && earlier === NO_CHANGE) return this.#replace(old, patch, PATH);
+      if (this.#isOfKeys(patch)) return this.#drafted(old, patch).finish(heap);
+      const before = this.apply(old, earlier);
+      if (operation === Operation.replace) return operand;
       if (operation === Operation.add) return union(heap, before, operand);
       if (operation === Operation.remove) return difference(heap, before, operand);
-      const { module, name } = NATIVE_OPERATIONS[operation - Operation.append] ?? NATIVE_OPERATIONS[0];
-      return force(heap, nativeOf(module, name)?.run(this.#natives, before, operand) as Value);
+      const isFirst = NATIVE_OPERATIONS[operation - Operation.append]?.subject === 0;
+      const operator = this.#operators[operation - Operation.append];
+      return force(heap, operator?.run(this.#natives, isFirst ? before : operand, isFirst ? operand : before) as Value);
     } catch (error) {
       throw error instanceof ValueError ? noPatch() : error;
     }
+  }
+
+  /** Applies a patch without interning the functions between its last operations. */
+  #drafted(old: Value, patch: Patch): Draft {
+    const heap = this.#heap;
+    if (patch === NO_CHANGE || !this.#isOfKeys(patch)) {
+      const first = this.apply(old, patch);
+      if (!isPlainFunction(heap, first)) throw noPatch();
+      return this.#draft.load(heap, first);
+    }
+    const draft = this.#drafted(old, valueAt(heap, patch, EARLIER));
+    const { domain, values } = draft;
+    const operation = valueAt(heap, patch, OPERATION) >> 1;
+    const operand = valueAt(heap, patch, OPERAND);
+    if (operation === Operation.merge) return draft.join(heap, operand, Overlap.keep);
+    if (operation === Operation.override) return draft.join(heap, operand, Overlap.replace);
+    if (operation === Operation.removeKeys) {
+      const left = difference(heap, domain, operand);
+      for (let at = 0, size = sizeOf(heap, domain); at < size; at++)
+        if (indexIn(heap, left, elementAt(heap, domain, at)) < 0) values[at] = UNSET;
+      return draft.prune(heap);
+    }
+    const index = indexIn(heap, domain, valueAt(heap, patch, PATH));
+    if (index < 0) throw noPatch();
+    values[index] = this.#replace(values[index] as Value, patch, PATH + 1);
+    return draft;
   }
 
   #replace(whole: Value, patch: Patch, at: number): Value {

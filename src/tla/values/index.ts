@@ -1,4 +1,5 @@
 export { fromDatum, toDatum } from "./datum.js";
+export { Draft, isPlainBag, isPlainFunction, Overlap } from "./drafts.js";
 export {
   cardinality,
   explicit,

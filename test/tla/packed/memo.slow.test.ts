@@ -3,6 +3,7 @@ import { resultOrFault } from "../../../src/engine/transition-system.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import { loadSpec } from "../../../src/tla/modules/index.js";
 import { Heap } from "../../../src/tla/values/index.js";
+import { randomBags } from "./random-bags.js";
 import { RANDOM_CONFIG, randomUpdates } from "./random-updates.js";
 
 /*
@@ -15,7 +16,7 @@ const MAX_STATES = 300;
 
 /** Returns the number of states that were compared. */
 function compare(body: string, config: string, countsWitnesses = false): number {
-  const text = `---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\n${body}\n====`;
+  const text = `---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets, TLC, Bags, BagsExt\n${body}\n====`;
   const files = { name: "M.tla", text, config: { name: "M.cfg", text: `INIT Init NEXT Next ${config}` } };
   const { spec, diagnostics } = loadSpec({ ...files, findModule: () => undefined });
   if (spec === undefined) throw new Error(`${diagnostics[0]?.message}\n${text}`);
@@ -48,6 +49,11 @@ function compare(body: string, config: string, countsWitnesses = false): number 
 test("random modules have the same branches and claims", { timeout: 600_000 }, () => {
   const sizes = Array.from({ length: SEEDS }, (_, seed) => compare(randomUpdates(seed), RANDOM_CONFIG, seed % 4 === 0));
   expect(sizes.filter((size) => size === MAX_STATES).length).toBeGreaterThan(SEEDS / 3);
+});
+
+test("random modules with a bag have the same branches and claims", { timeout: 600_000 }, () => {
+  const sizes = Array.from({ length: SEEDS }, (_, seed) => compare(randomBags(seed), "INVARIANT Inv", seed % 4 === 0));
+  expect(sizes.filter((size) => size > 50).length).toBeGreaterThan(SEEDS / 3);
 });
 
 /** Each action reads x in a way that is easy to miss. y makes the same values of x recur, and other values of y too. */
