@@ -1,4 +1,5 @@
 import { present } from "../base/present.js";
+import { PLAIN_DRAW, withDraw } from "../engine/draws.js";
 import type { Engine } from "../engine/engine.js";
 import { languageMember } from "../engine/outline.js";
 import type { ClaimResult, FaultResult, Trace, TraceState } from "../engine/result.js";
@@ -6,7 +7,7 @@ import type { SimulationResult } from "../engine/simulation-result.js";
 import type { Signal, TimeSliced } from "../engine/time-slices.js";
 import type { PathState } from "../search/path.js";
 import { locationOf, type Verdicts } from "../search/verdicts.js";
-import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
+import { InterpretedWalker, type WalkState } from "../search/walk/interpreted-walker.js";
 import { Walk, type WalkSettings } from "../search/walk/random-walk.js";
 import type { Simulation, WalkSummary } from "../search/walk/simulation.js";
 import { claimResult, type Outcome } from "./outcome/claim-outcome.js";
@@ -21,11 +22,18 @@ const DEADLOCK = -1;
 
 export type WalkDescriptions = Pick<SimulationResult, "claims" | "faults" | "shortened" | "sample" | "sampleSteps">;
 
+/**
+ * `failures`: only the shortened counterexamples, which are then in `claims` and `faults`. `report`: these, or else the
+ * sample. A sample without states is always described.
+ */
+export type DescribedWalks = "all" | "report" | "failures";
+
 /** Repeats the failing walks and the last walk of a simulation with the engine, to describe them. */
 export function* describeWalks<S>(
   engine: Engine<S>,
-  { failing, last }: Simulation,
+  { failing, last: lastWalk }: Simulation,
   settings: WalkSettings,
+  described: DescribedWalks = "all",
   signal?: Signal,
 ): TimeSliced<WalkDescriptions> {
   const [asFound, shortened] = [new Failures(engine), new Failures(engine)];
@@ -35,11 +43,14 @@ export function* describeWalks<S>(
   for (const walk of failing) {
     const whole = yield* replay(engine, walk, settings);
     const short = yield* shortenWalk(engine, whole, signal);
-    yield* asFound.add(whole, walk.draws - whole.path.length);
-    if (short === whole) shortened.addMissing(asFound);
+    const kept = described === "all" ? whole : short;
+    yield* asFound.add(kept, kept === whole ? walk.draws - whole.path.length : 0);
+    if (short === kept) shortened.addMissing(asFound);
     else yield* shortened.add(short, 0);
-    isShortened ||= short !== whole;
+    isShortened ||= short !== kept;
   }
+  const hasSample = described === "all" || (described === "report" && failing.length === 0);
+  const last = hasSample || lastWalk?.draws === 0 ? lastWalk : undefined;
   const isLong = last !== undefined && last.draws - 1 > SAMPLE_STEPS;
   const shown = isLong ? { start: last.start, rewind: last.rewind, draws: SAMPLE_STEPS + 1, ending: undefined } : last;
   const sample = shown && (yield* describe(engine, (yield* replay(engine, shown, settings)).path, 0));
@@ -65,7 +76,7 @@ class Failures<S> {
     return { claims, faults: [...this.faults.values()] };
   }
 
-  *add({ path, verdicts }: InterpretedWalker<S>, omitted: number): TimeSliced<void> {
+  *add({ path, verdicts, draws }: InterpretedWalker<S>, omitted: number): TimeSliced<void> {
     const { engine, claims, faults } = this;
     const trace = yield* describe(engine, path, omitted);
     for (const [claim, reasons] of explainViolations(engine, verdicts, path)) {
@@ -75,7 +86,8 @@ class Failures<S> {
     for (const found of verdicts.faults) {
       const where = found.during.kind === "step invariant" ? path.slice(-2, -1) : path.slice(-1);
       const key = locationOf(found.fault);
-      if (!faults.has(key)) faults.set(key, { ...faultResult(engine, found, where), trace });
+      if (faults.has(key)) continue;
+      faults.set(key, { ...withDraw(engine.system, draws.last, () => faultResult(engine, found, where)), trace });
     }
   }
 
@@ -98,10 +110,10 @@ function* replay<S>(engine: Engine<S>, { start, draws, ending, rewind }: WalkSum
   return walker;
 }
 
-function* describe<S>(engine: Engine<S>, path: readonly PathState<S>[], omitted: number): TimeSliced<Trace> {
+function* describe<S>(engine: Engine<S>, path: readonly WalkState<S>[], omitted: number): TimeSliced<Trace> {
   const states: TraceState[] = [];
   for (const [at, state] of path.entries()) {
-    states.push(traceStateOf(engine, state, path[at - 1], path[at + 1]));
+    states.push(withDraw(engine.system, state.draw, () => traceStateOf(engine, state, path[at - 1], path[at + 1])));
     yield undefined;
   }
   return {
@@ -119,7 +131,7 @@ function* explainViolations<S>(
   path: readonly PathState<S>[],
 ): Generator<readonly [number, Pick<Outcome, "why" | "waits">]> {
   const stateAt = (at: number): S => present(path.at(at)).state;
-  if (deadlock) yield [DEADLOCK, { waits: engine.blocked(stateAt(-1)) }];
+  if (deadlock) yield [DEADLOCK, { waits: withDraw(engine.system, PLAIN_DRAW, () => engine.blocked(stateAt(-1))) }];
   for (const [index, claim] of engine.invariants.entries()) {
     if (violations[index]) yield [claim, { why: engine.explain(claim, stateAt(-1)) }];
   }

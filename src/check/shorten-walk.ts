@@ -1,10 +1,11 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
+import { ALL_ACTIONS, type Draw, withDraw } from "../engine/draws.js";
 import type { Engine } from "../engine/engine.js";
 import type { Signal, TimeSliced } from "../engine/time-slices.js";
-import type { PathState } from "../search/path.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
-import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
+import { InterpretedWalker, type WalkState } from "../search/walk/interpreted-walker.js";
+import { expandUntilCertain } from "../search/walk/random-walk.js";
 
 /*
  * Shortens a failing walk by delta debugging (Zeller and Hildebrandt, 2002). A trial leaves some steps out, and takes
@@ -21,6 +22,8 @@ interface Move {
   /** The action or process with its arguments. */
   readonly call: string;
   readonly choices: string;
+  /** It tries the same values of a wide set in any state. */
+  readonly draw: Draw;
 }
 
 /** A move, and its position among those of its state that have the same call and choices. */
@@ -51,9 +54,9 @@ class Trials<S> {
   /** The steps of `best`. */
   moves: readonly RankedMove[] = [];
   readonly #engine: Engine<S>;
-  readonly #first: PathState<S>;
+  readonly #first: WalkState<S>;
   readonly #states: VisitedSet<S>;
-  readonly #enabled = new Map<number, readonly Move[]>();
+  readonly #enabled = new Map<string, readonly Move[]>();
   readonly #deadline = performance.now() + MAX_MS;
   readonly #signal: Signal | undefined;
   #branches = 0;
@@ -81,7 +84,8 @@ class Trials<S> {
     const moves: RankedMove[] = [];
     for (let at = 0; at < numbers.length && this.hasBudget; at++) {
       at = present(lastVisits.get(present(numbers[at])));
-      moves.push(ranked(this.#movesIn(present(path[at]).state), present(path[at + 1]).branch));
+      const { branch, draw } = present(path[at + 1]);
+      moves.push(ranked(this.#movesIn(present(path[at]).state, draw), branch));
       yield undefined;
     }
     this.moves = moves;
@@ -92,37 +96,54 @@ class Trials<S> {
   *attempt(moves: readonly RankedMove[]): TimeSliced<boolean> {
     const walker = new InterpretedWalker(this.#engine.system, MAX_STEPS);
     const taken: RankedMove[] = [];
-    let isOpen = this.hasBudget && walker.enter(this.#first) && this.#expand(walker);
+    let isOpen = this.hasBudget && walker.enter(this.#first);
+    let expanded: Draw | undefined;
     for (const move of moves) {
-      if (!isOpen || !this.hasBudget) break;
-      const enabled = this.#movesIn(walker.state);
+      if (!isOpen || !this.hasBudget || walker.violations.length > 0) break;
+      if (expanded !== move.draw) this.#expand(walker, move.draw);
+      expanded = move.draw;
+      if (walker.violations.length > 0) break;
+      const enabled = this.#movesIn(walker.state, move.draw);
       const branch = closestTo(move, enabled);
       if (branch === undefined) continue;
       taken.push(ranked(enabled, branch));
-      isOpen = walker.take(branch) && this.#expand(walker);
+      isOpen = walker.check(branch);
+      walker.move(branch);
+      expanded = undefined;
       yield undefined;
     }
+    if (isOpen && walker.violations.length === 0) this.#checkEnd(walker);
     if (walker.violations.join() !== this.best.violations.join()) return false;
     [this.best, this.moves] = [walker, taken];
     return true;
   }
 
-  /** Returns true if the walk can go on. */
-  #expand(walker: InterpretedWalker<S>): boolean {
-    if (walker.violations.length > 0) return false;
-    const branches = walker.expand();
+  #expand(walker: InterpretedWalker<S>, draw: Draw): void {
+    walker.draws.set(draw);
+    this.#branches += walker.expand() + 1;
+  }
+
+  /** Looks for the deadlock, or the error in a step, with which the best walk ends. */
+  #checkEnd(walker: InterpretedWalker<S>): void {
+    const { verdicts, draws } = this.best;
+    if (verdicts.deadlock === undefined && verdicts.faults.every(({ during }) => during.kind !== "end")) {
+      this.#expand(walker, draws.last);
+      return;
+    }
+    walker.draws.set({ ...draws.last, round: 0, action: ALL_ACTIONS });
+    const branches = expandUntilCertain(walker);
     this.#branches += branches + 1;
     if (branches === 0 && walker.violations.length === 0) walker.checkDeadlock();
-    return branches > 0 && walker.violations.length === 0;
   }
 
   #numberOf(state: S): number {
     return this.#states.add(state, NOWHERE, 0);
   }
 
-  #movesIn(state: S): readonly Move[] {
-    return cached(this.#enabled, this.#numberOf(state), () =>
-      this.#engine.branches(state, true).map(({ step }) => ({
+  #movesIn(state: S, draw: Draw): readonly Move[] {
+    return cached(this.#enabled, `${this.#numberOf(state)} ${draw.position}`, () =>
+      withDraw(this.#engine.system, draw, () => this.#engine.branches(state, true)).map(({ step }) => ({
+        draw,
         call: JSON.stringify([step.process?.name ?? step.name, step.arguments]),
         choices: JSON.stringify([step.name, step.to, step.bindings, step.messages]),
       })),

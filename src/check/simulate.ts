@@ -8,13 +8,15 @@ import { engineFactoryOf, languageOf } from "../languages.js";
 import type { Threads } from "../search/runtime/team.js";
 import { CompiledWalker } from "../search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
-import { Simulation } from "../search/walk/simulation.js";
+import { Simulation, type SimulationProgress } from "../search/walk/simulation.js";
 import { walkCode } from "../search/walk/walk-code.js";
 import { headOf } from "./build-result.js";
-import { describeWalks } from "./describe-walks.js";
+import { type DescribedWalks, describeWalks } from "./describe-walks.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import { selectClaims } from "./select-claims.js";
 import { type LivenessListener, WalkLiveness } from "./walk-liveness.js";
+
+export type { SimulationProgress };
 
 export interface SimulateOptions {
   /** Determines all choices; the lowest 32 bits count. Default 1. */
@@ -41,6 +43,12 @@ interface InternalOptions extends SimulateOptions {
   readonly isEndedByViolation?: boolean;
   /** If given, the properties of a TLA+ model are checked too, by the interpreter. A violation ends the simulation. */
   readonly liveness?: LivenessListener;
+  /** See `WalkSettings`. */
+  readonly picksActionFirst?: boolean;
+  /** Default `all`. */
+  readonly described?: DescribedWalks;
+  /** Called after each time slice, and after the last walk. */
+  readonly onProgress?: (progress: SimulationProgress) => void;
 }
 
 const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "step invariant"]);
@@ -94,6 +102,7 @@ export async function simulateWith<S>(
     length: steps,
     runs,
     helpers,
+    picksActionFirst: options.picksActionFirst,
     isEndedByViolation: options.isEndedByViolation ?? (options.runs === undefined && runs === Infinity),
   };
   const properties = selected.filter((claim) => claimOf(claim, model).kind === "property");
@@ -105,8 +114,9 @@ export async function simulateWith<S>(
     ? new Simulation(liveness.walker, undefined, settings)
     : new Simulation(new InterpretedWalker(engine.system), makeWalker(checked), settings);
   const stopped = await runWithinLimits(simulation, liveness, options);
+  options.onProgress?.(simulation.progress);
   if (liveness && simulation.failing.length === 0 && stopped !== "interrupted") await finish(liveness.conclude());
-  const described = await finish(describeWalks(engine, simulation, settings, options.signal));
+  const described = await finish(describeWalks(engine, simulation, settings, options.described, options.signal));
   const isChecked = (claim: number) => checked.includes(claim) || liveness?.checked.has(claim);
   const namesOf = (claims: readonly number[]) =>
     claims.map((claim) => claimOf(claim, model)).map(({ kind, name }) => ({ kind, name }));
@@ -135,7 +145,7 @@ export async function simulateWith<S>(
 async function runWithinLimits<S>(
   simulation: Simulation,
   liveness: WalkLiveness<S> | undefined,
-  { seconds = Infinity, signal }: SimulateOptions,
+  { seconds = Infinity, signal, onProgress }: InternalOptions,
 ): Promise<SimulationResult["stopped"]> {
   const deadline = performance.now() + 1000 * seconds;
   const advance = (draws: number) =>
@@ -143,7 +153,7 @@ async function runWithinLimits<S>(
     (liveness?.advance(simulation, draws) ?? simulation.advance(draws)) &&
     performance.now() < deadline;
   try {
-    await inTimeSlices({ advance }, () => {});
+    await inTimeSlices({ advance }, () => onProgress?.(simulation.progress));
   } finally {
     simulation.endThreads();
   }

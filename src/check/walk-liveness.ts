@@ -1,14 +1,14 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
+import { withDraw } from "../engine/draws.js";
 import type { Engine } from "../engine/engine.js";
 import type { ClaimResult, FaultResult } from "../engine/result.js";
 import type { TemporalSemantics, WalkSemantics } from "../engine/temporal.js";
 import type { TimeSliced, Work } from "../engine/time-slices.js";
 import { Exploration } from "../liveness/explore.js";
 import type { EachStep, StateGraph } from "../liveness/state-graph.js";
-import type { PathState } from "../search/path.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
-import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
+import { InterpretedWalker, type WalkState } from "../search/walk/interpreted-walker.js";
 import { claimOf, claimResult } from "./outcome/claim-outcome.js";
 import { faultIn } from "./outcome/trace.js";
 import { InterpretedPredicates } from "./temporal/interpreted-predicates.js";
@@ -27,21 +27,27 @@ export interface LivenessListener {
   onSkipped(name: string, reason: string): void;
 }
 
-type Path<S> = readonly PathState<S>[];
+type Path<S> = readonly WalkState<S>[];
 
 class RecordingWalker<S> extends InterpretedWalker<S> {
   /** The states inside the constraints. The last walk is the current one. */
-  readonly walks: PathState<S>[][] = [];
+  readonly walks: WalkState<S>[][] = [];
+  /** By branch. */
+  readonly #isInside: boolean[] = [];
 
   override restart(): void {
     super.restart();
     this.walks.push([]);
   }
 
-  override enter(next: PathState<S>): boolean {
-    const isInside = super.enter(next);
-    if (isInside) present(this.walks.at(-1)).push(next);
-    return isInside;
+  override check(branch: number): boolean {
+    this.#isInside[branch] = super.check(branch);
+    return this.#isInside[branch];
+  }
+
+  override move(branch: number): void {
+    super.move(branch);
+    if (this.#isInside[branch]) present(this.walks.at(-1)).push(present(this.path.at(-1)));
   }
 }
 
@@ -115,8 +121,15 @@ export class WalkLiveness<S> {
 
   *#check(walks: readonly Path<S>[]): TimeSliced<void> {
     if (this.checked.size === 0 || walks.every(({ length }) => length === 0)) return;
-    const engine = this.#engine;
-    const graph = yield* graphOf(walks, this.#ofWalks);
+    const stepsFrom = stepsOf(walks, this.#ofWalks);
+    const engine: Engine<S> = {
+      ...this.#engine,
+      describeStep: (state, index) => {
+        const { draw, branch } = present(stepsFrom(state)[index]);
+        return withDraw(engine.system, draw, () => this.#engine.describeStep(state, branch));
+      },
+    };
+    const graph = yield* graphOf(walks, stepsFrom, this.#ofWalks);
     const predicates = new InterpretedPredicates(this.#semantics, graph);
     for (const claim of this.checked) {
       const outline = claimOf(claim, engine.model);
@@ -129,18 +142,26 @@ export class WalkLiveness<S> {
   }
 }
 
+/** Returns a function that lists the steps of the walks from a state, one for each successor. */
+function stepsOf<S>(walks: readonly Path<S>[], { hash, equals }: WalkSemantics<S>): (state: S) => Path<S> {
+  const states = new VisitedSet({ hash, equals });
+  const numberOf = (state: S): number => states.add(state, NOWHERE, 0);
+  const successors = new Map<number, Map<number, WalkState<S>>>();
+  const takenFrom = (state: S) => cached(successors, numberOf(state), () => new Map<number, WalkState<S>>());
+  for (const walk of walks)
+    for (const [at, next] of walk.slice(1).entries())
+      takenFrom(present(walk[at]).state).set(numberOf(next.state), next);
+  return (state) => [...takenFrom(state).values()];
+}
+
+/** A branch of the graph is an index into the result of `stepsFrom`. */
 function* graphOf<S>(
   walks: readonly Path<S>[],
+  stepsFrom: (state: S) => Path<S>,
   { hash, equals, actorOf }: WalkSemantics<S>,
 ): TimeSliced<StateGraph<S>> {
-  const states = new VisitedSet({ hash, equals });
-  const successors = new Map<number, Map<number, S>>();
-  const takenFrom = (state: S) => cached(successors, states.add(state, NOWHERE, 0), () => new Map<number, S>());
-  for (const walk of walks)
-    for (const [at, { state, branch }] of walk.slice(1).entries())
-      takenFrom(present(walk[at]).state).set(branch, state);
   const steps: EachStep<S> = (state, visit) =>
-    [...takenFrom(state)].every(([branch, next]) => visit(next, branch, actorOf(state, next)));
+    stepsFrom(state).every(({ state: next }, index) => visit(next, index, actorOf(state, next)));
   const graph = new Exploration<S>(
     {
       hash,

@@ -45,7 +45,8 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   const resources = { workers: affordableWorkers(command.workers), threads: new NodeThreads() };
   const options = { seed, runs, steps, engine, claims, seconds, signal: interrupt.signal, ...resources };
   send({ kind: "begun", seconds, isResumed: false });
-  const result = await simulate(model, options).catch((error) => {
+  const described = format === "json" ? "all" : "report";
+  const result = await simulate(model, { ...options, described }).catch((error) => {
     throw unsupported(error, model.source);
   });
   // The time limit does not apply to the report.

@@ -1,5 +1,6 @@
 import type { Span } from "../base/source.js";
 import type { Datum } from "./datum.js";
+import type { Draws } from "./draws.js";
 
 /*
  * The interface between the engines and the searches. An engine provides a `TransitionSystem`, and search/ explores it.
@@ -118,6 +119,8 @@ export interface TransitionSystem<S> {
   readonly isNewestFirst?: boolean;
   /** True if evaluating a state again can have another result. */
   readonly hasEffects?: boolean;
+  /** While it is set, the system may leave branches out, and so do the descriptions of its engine. */
+  draws?: Draws | undefined;
   /** Returns a function that undoes the later effects of the spec, so that a walk can be taken again. */
   save?(): () => void;
 }

@@ -69,7 +69,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     query: (text, kind) => queries.compile(text, kind),
     code: stepCodeOf(system, (step, executed) => executedSpans(model, step, executed)),
     explain: (claim, state) => explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state)),
-    blocked: (state) => blockedIn(system.frame(state)),
+    blocked: (state) => blockedIn(system.frame(state), undefined, undefined, system.draws),
     whyNoInitialState: () => blockedAtStart(program),
     temporal: () => new InterpretedSemantics(system, engineOf),
     symmetry: (selected = claims) => symmetryOf(program, selected),

@@ -1,5 +1,6 @@
 import { present } from "../base/present.js";
-import type { EvaluatorFactory } from "../engine/abi/hosted.js";
+import type { EvaluatorFactory, HostEvaluator } from "../engine/abi/hosted.js";
+import type { Drawing } from "../engine/draws.js";
 import { graphProgram } from "./packed/graph.js";
 import { evaluatorOf, type Program } from "./packed/host.js";
 import { searchProgram } from "./packed/search.js";
@@ -12,5 +13,13 @@ const programs: Readonly<Record<string, Program<never>>> = {
 };
 
 /** Builds the evaluator of an instance, in any thread. */
-export const createTlaEvaluator: EvaluatorFactory = (data, instance) =>
-  evaluatorOf(present(programs[(data as ProgramData).program]), data as ProgramData, instance);
+export const createTlaEvaluator: EvaluatorFactory = (data, instance) => {
+  const program: Program<never> = (host, parameters) => {
+    // The operations may list all initial states while they are made.
+    const operations = present(programs[(data as ProgramData).program])(host, parameters);
+    host.machine.evaluator.wideSets.draws = evaluator.draws;
+    return operations;
+  };
+  const evaluator: HostEvaluator & Drawing = evaluatorOf(program, data as ProgramData, instance);
+  return evaluator;
+};

@@ -35,7 +35,7 @@ describe.each(["reference", "generated"] as const)("the %s engine", (engine) => 
   });
 
   test("checks the branch that it takes, among very many", async () => {
-    const wide = "spec T\nvar x: 0..1999 = 0\naction A(y in 0..1999) { x := y }\n";
+    const wide = "spec T\nvar x: 0..1999 = 0\naction A(y in 0..39, z in 0..49) { x := 50 * y + z }\n";
     const [ofStep, ofState] = [
       await run(`${wide}step invariant S: x' < 1700`),
       await run(`${wide}invariant S: x < 1700`),

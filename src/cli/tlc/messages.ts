@@ -33,6 +33,7 @@ export const codes = {
   progress: 2200,
   coverageStart: 2201,
   coverageEnd: 2202,
+  simulationProgress: 2209,
   simulationCounts: 2210,
   state: 2217,
   stuttering: 2218,

@@ -8,21 +8,23 @@ import { writeOut } from "../terminal.js";
 import { FlagError, parseFlags, type TlcFlags } from "./flags.js";
 import { describe, loadJob } from "./load.js";
 import { codes, formatElapsed, formatNow, Messages } from "./messages.js";
-import { runSearch, runSimulation } from "./search.js";
+import { runSearch } from "./search.js";
+import { printSimulationCounts, runSimulation } from "./simulation.js";
 
 /** Runs `everystep tlc`, and returns TLC's exit status. */
 export async function runTlc(args: readonly string[], write: (text: string) => void = writeOut): Promise<number> {
-  const start = performance.now();
+  const ended = termination();
+  const start = performance.now() - 1000 * (ended?.seconds ?? 0);
   let out = new Messages(write, { switches: new Set(args.includes("-tool") ? ["-tool"] : []), suppressed: new Set() });
   let status = 255;
   try {
     const flags = parseFlags(args);
     out = new Messages(write, flags);
-    const ended = termination();
     if (ended === undefined) status = await run(flags, out);
     else {
       const reason = ended.cut === "memory" ? "ran out of memory" : "was stopped in the middle of an evaluation";
       out.error(codes.general, `The search ${reason}, so there is no verdict.`);
+      if (flags.simulation !== undefined) printSimulationCounts(out, ended.progress?.states ?? 0, flags.seed);
     }
   } catch (error) {
     if (error instanceof FlagError) {

@@ -1,22 +1,18 @@
 import type { Progress } from "../../check/check.js";
-import { simulate } from "../../check/simulate.js";
 import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
-import { affordableWorkers } from "../../node/resource-limits.js";
-import { NodeThreads } from "../../node/search-threads.js";
 import { formatFinding, formatSlowdown } from "../../report/findings.js";
 import { plain } from "../../report/style.js";
 import { listCaveats, UNMEMOISED } from "../../report/verdict.js";
 import { Interrupt } from "../supervisor/interrupt.js";
 import { checkSupervised } from "../supervisor/supervised-check.js";
-import { send } from "../supervisor/supervisor-messages.js";
 import { printCoverage, writeDump } from "./dumps.js";
 import { type Failure, failuresOf, isOfPostcondition, printFailures, printPostconditions } from "./failures.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation, formatNow } from "./messages.js";
 
 const SUCCESS = "Model checking completed. No error has been found.";
-const FIRST_PROGRESS_SECONDS = 3;
-const PROGRESS_SECONDS = 60;
+export const FIRST_PROGRESS_SECONDS = 3;
+export const PROGRESS_SECONDS = 60;
 
 /** Checks the model, prints the result, and returns the exit status. */
 export async function runSearch(job: Job): Promise<number> {
@@ -70,7 +66,7 @@ export async function runSearch(job: Job): Promise<number> {
 }
 
 /** Evaluates the postconditions where a check does not. */
-function conclude({ view, out }: Job, counts: Counts, failures: readonly Failure[]): readonly FaultResult[] {
+export function conclude({ view, out }: Job, counts: Counts, failures: readonly Failure[]): readonly FaultResult[] {
   if (failures.length === 0 || !view.readsCounterExample()) return view.checkPostconditions(counts);
   out.caution("The postconditions are not evaluated, because `CounterExample` is not supported after a violation.");
   return [];
@@ -159,36 +155,4 @@ function formatCounts({ steps, states, queue }: Progress, format: (count: number
 function printProgress({ out }: Job, now: Progress): void {
   const counts = formatCounts(now, (count) => count.toLocaleString("en-US"));
   out.note(codes.progress, `Progress(${now.depth}) at ${formatNow()}: ${counts}`);
-}
-
-/** Simulates the model, prints the result, and returns the exit status. */
-export async function runSimulation(job: Job): Promise<number> {
-  const { flags, out, model } = job;
-  const { seed, depth, simulation, seconds = Number.POSITIVE_INFINITY } = flags;
-  const interrupt = new Interrupt();
-  send({ kind: "begun", seconds: flags.seconds, isResumed: false });
-  const result = await simulate(model, {
-    seed,
-    runs: simulation?.runs && simulation.runs * flags.workers,
-    steps: depth < 0 ? 2 ** 31 - 1 : depth - 1,
-    seconds,
-    isEndedByViolation: true,
-    liveness: { onSkipped: (name, reason) => out.caution(`The liveness of ${name} is not checked: ${reason}.`) },
-    signal: interrupt.signal,
-    workers: affordableWorkers(flags.workers),
-    threads: new NodeThreads(),
-  }).finally(() => interrupt.release());
-  send({ kind: "begun", seconds: undefined, isResumed: false });
-  const failures = failuresOf(job, { ...result, ...result.shortened });
-  const last = printFailures(job, failures);
-  const { runs, steps } = result;
-  const isFalse = printPostconditions(
-    job,
-    conclude(job, { states: 0, initial: runs, steps, depth, outside: 0 }, failures),
-  );
-  if (last === undefined && !result.sample?.states.length)
-    out.caution("There is no initial state, so nothing was checked. `everystep check` shows why.");
-  if (flags.switches.has("-coverage")) out.caution("A simulation has no coverage.");
-  out.note(codes.simulationCounts, `The number of states generated: ${runs + steps}\nSimulation using seed ${seed}`);
-  return last?.status ?? (isFalse ? 10 : result.stopped === "interrupted" ? 255 : 0);
 }

@@ -48,6 +48,8 @@ export interface HostFunctions {
   readonly now?: Callee | undefined;
   /** See hosted.ts. Undefined unless the code `isHosted`. */
   readonly evaluate?: Callee | undefined;
+  /** Defined in a walk: `open(size - 1: i64, isBlocked)` and `next() → i64` of engine/draws.ts. */
+  readonly draws?: { readonly open: Callee; readonly next: Callee } | undefined;
   /** Undefined if every branch is to be emitted. */
   readonly sleepSets?: SleepSetCells | undefined;
 }

@@ -55,7 +55,7 @@ function interpreted(system: Interpreter, from?: State): Branches {
 }
 
 function compiled(program: Program): () => Branches {
-  const code = walkCode(compileModel(program, []));
+  const code = walkCode(compileModel(program, []), false);
   const { plan } = code;
   const layout = layoutOf(program);
   const instance = new Instance(code.code, createMemory(code), { fault: () => 0, verdict: () => {} });

@@ -1,5 +1,7 @@
 import { FALSE, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
+import type { HostEvaluator } from "../../engine/abi/hosted.js";
+import { type Drawing, Draws } from "../../engine/draws.js";
 import { copyRange, type Memory } from "../../wasm/memory.js";
 import { FlatState } from "../runtime/flat-state.js";
 import { clearMemory, createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
@@ -15,10 +17,13 @@ const GARBAGE_STEPS = 8;
 /** Walks with compiled code. Its heap is cleared regularly, and only the current state is kept. */
 export class CompiledWalker implements Walker {
   readonly code: WalkCode;
+  readonly draws = new Draws();
   violations: string[] = [];
   readonly #memory: Memory;
   #loaded: Loaded;
   #hasState = false;
+  /** The first branch whose successor is stored. */
+  #firstStored = 0;
   /** The violations of step invariants by the branches of the current state. */
   readonly #violationsByBranch = new Map<number, string[]>();
   /** Bytes in the heap before the last step, and the most that a step has added. */
@@ -49,15 +54,18 @@ export class CompiledWalker implements Walker {
     return this.#expandFrom(0);
   }
 
-  take(branch: number): boolean {
-    const { current, successors, state } = this.code.plan;
-    if (branch >= STORED_BRANCHES) this.#expandFrom(branch);
-    const from = successors + (branch < STORED_BRANCHES ? branch * state : 0);
+  check(branch: number): boolean {
+    const successor = this.#addressOf(branch);
+    if (this.#violationsByBranch.size > 0) this.violations.push(...(this.#violationsByBranch.get(branch) ?? []));
+    return this.#loaded.checkState(successor, 0) !== 0;
+  }
+
+  move(branch: number): void {
+    const { current, state } = this.code.plan;
+    const from = this.#addressOf(branch);
     const { words } = this.#loaded.instance.views;
     copyRange(words, from >>> 2, words, current >>> 2, state >>> 2);
     this.#hasState = true;
-    if (this.#violationsByBranch.size > 0) this.violations.push(...(this.#violationsByBranch.get(branch) ?? []));
-    return this.#loaded.checkState(current, 0) !== 0;
   }
 
   checkDeadlock(): Ending {
@@ -71,6 +79,7 @@ export class CompiledWalker implements Walker {
   recoverFrom(error: unknown): void {
     if (!this.#loaded.instance.isFull && !(error instanceof RangeError)) throw error;
     this.restart();
+    this.draws.closeAll();
     this.collectGarbage();
   }
 
@@ -116,12 +125,19 @@ export class CompiledWalker implements Walker {
     }
   }
 
+  #addressOf(branch: number): number {
+    const { successors, state } = this.code.plan;
+    if (branch < this.#firstStored || branch >= this.#firstStored + STORED_BRANCHES) this.#expandFrom(branch);
+    return successors + (branch - this.#firstStored) * state;
+  }
+
   /** Returns the number of branches, and stores the successors from `first` on. */
   #expandFrom(first: number): number {
     const { branches, firstStored, current } = this.code.plan;
     const { instance, initial, expand } = this.#loaded;
     instance.views.put(branches, 0);
     instance.views.put(firstStored, first);
+    this.#firstStored = first;
     if (this.#violationsByBranch.size > 0) this.#violationsByBranch.clear();
     if (this.#hasState) expand(current);
     else initial();
@@ -139,7 +155,16 @@ export class CompiledWalker implements Walker {
       if (kind !== STEP_INVARIANT) this.violations.push(violation);
       else this.#violationsByBranch.set(branch, [...(this.#violationsByBranch.get(branch) ?? []), violation]);
     };
-    const instance = new Instance(this.code.code, this.#memory, { fault, verdict, hosted: this.code.hosted });
+    const counted = (): Draws => {
+      this.draws.successors = instance.views.get(this.code.plan.branches);
+      return this.draws;
+    };
+    const openDraw = (last: bigint, isBlocked: number): void => counted().open(Number(last) + 1, isBlocked !== 0);
+    const nextDraw = (): bigint => BigInt(counted().next());
+    const imports = { fault, verdict, openDraw, nextDraw, hosted: this.code.hosted };
+    const instance = new Instance(this.code.code, this.#memory, imports);
+    const evaluator: (HostEvaluator & Drawing) | undefined = instance.evaluator;
+    if (evaluator !== undefined) evaluator.draws = this.draws;
     const [initial, expand] = [instance.function("initial"), instance.function("expand")];
     return { instance, initial, expand, checkState: instance.function("checkState") };
   }

@@ -1,16 +1,23 @@
 import { present } from "../../base/present.js";
+import { type Draw, Draws, withDraw } from "../../engine/draws.js";
 import type { Fault, TransitionSystem } from "../../engine/transition-system.js";
 import type { PathState } from "../path.js";
 import { locationOf, Verdicts } from "../verdicts.js";
 import type { Ending, Walker } from "./random-walk.js";
 
+/** A state of a walk. Its branch counts those that the draw leaves. */
+export interface WalkState<S> extends PathState<S> {
+  readonly draw: Draw;
+}
+
 /** Walks through a transition system. Reachables are not evaluated. */
 export class InterpretedWalker<S> implements Walker {
+  readonly draws = new Draws();
   /** Always about the last state, or the step to it. */
   verdicts: Verdicts<S, "last">;
   readonly #system: TransitionSystem<S>;
   readonly #keptStates: number;
-  #path: PathState<S>[] = [];
+  #path: WalkState<S>[] = [];
   #successors: PathState<S>[] = [];
 
   constructor(system: TransitionSystem<S>, keptStates = 1) {
@@ -20,7 +27,7 @@ export class InterpretedWalker<S> implements Walker {
   }
 
   /** The last `keptStates` states of the walk. */
-  get path(): readonly PathState<S>[] {
+  get path(): readonly WalkState<S>[] {
     return this.#path.slice(-this.#keptStates);
   }
 
@@ -58,21 +65,31 @@ export class InterpretedWalker<S> implements Walker {
       branch += 1;
       return true;
     };
-    if (last === undefined) this.#system.initial({ state: add, fault });
-    else this.#system.successors(last.state, { step: add, fault });
+    withDraw(this.#system, this.draws, () => {
+      if (last === undefined) this.#system.initial({ state: add, fault });
+      else this.#system.successors(last.state, { step: add, fault });
+    });
     return this.#successors.length;
   }
 
-  take(branch: number): boolean {
-    const next = this.#successors[branch];
-    if (next === undefined) throw new Error("internal error: no such branch");
-    return this.enter(next);
+  check(branch: number): boolean {
+    return this.#check(present(this.#successors[branch]));
   }
 
-  /** Like `take`, for a successor that is known already. */
-  enter(next: PathState<S>): boolean {
-    const before = this.#path.at(-1);
+  move(branch: number): void {
+    const next = { ...present(this.#successors[branch]), draw: this.draws.last };
     if (this.#path.push(next) > 2 * this.#keptStates) this.#path.splice(0, this.#keptStates);
+  }
+
+  /** Checks a known initial state, and moves to it. */
+  enter(first: WalkState<S>): boolean {
+    const isInside = this.#check(first);
+    this.#path.push(first);
+    return isInside;
+  }
+
+  #check(next: PathState<S>): boolean {
+    const before = this.#path.at(-1);
     if (before !== undefined) this.verdicts.step(before.state, next.state, { from: "last", branch: next.branch });
     this.verdicts.invariants(next.state, "last");
     return this.verdicts.isInside(next.state, "last");

@@ -1,3 +1,5 @@
+import { ALL_ACTIONS, ANY_ACTION, type Draws } from "../../engine/draws.js";
+
 /** The reasons why a random walk ends. If no step is enabled, that is `done` or `deadlock`. */
 export const endings = ["length", "deadlock", "done", "constraint", "violation"] as const;
 export type Ending = (typeof endings)[number];
@@ -6,12 +8,15 @@ export type Ending = (typeof endings)[number];
 export interface Walker {
   /** The violations and errors since `restart`. Equal texts mean the same claim, or an error at the same location. */
   readonly violations: readonly string[];
+  /** Selects the branches of `expand`. */
+  readonly draws: Draws;
   /** Leaves the current state. The successors are then the initial states. */
   restart(): void;
   /** Computes the successors, and returns their number. */
   expand(): number;
-  /** Moves to a successor, and checks the step and the state. Returns true if it is inside all constraints. */
-  take(branch: number): boolean;
+  /** Checks a successor and the step to it. Returns true if it is inside all constraints. */
+  check(branch: number): boolean;
+  move(branch: number): void;
   /** Checks a state without a successor. */
   checkDeadlock(): Ending;
   /** See `TransitionSystem.save`. */
@@ -24,12 +29,27 @@ export interface WalkSettings {
   readonly seed: number;
   /** The most steps in a walk. */
   readonly length: number;
+  /**
+   * True to step as TLC does: try the actions in random order, check all their successors, and stop at the first action
+   * with some inside the constraints. Only for TLA+.
+   */
+  readonly picksActionFirst?: boolean | undefined;
+}
+
+/** Like `Walker.expand`, but returns 0 only after an error, or if no value of a wide set leads to a successor. */
+export function expandUntilCertain(walker: Walker): number {
+  const { draws } = walker;
+  for (;;) {
+    const branches = walker.expand();
+    if (branches > 0 || draws.cuts === 0 || walker.violations.length > 0) return branches;
+    draws.beginRound(draws.round + 1);
+  }
 }
 
 /**
- * Takes random steps from a random initial state. Each branch has the same probability. The walk ends with a step that
- * violates a step invariant. It also ends at a state that violates an invariant, has a branch that ends in an error,
- * is outside a constraint, or has no enabled step. Claims are checked before constraints.
+ * Takes random steps from a random initial state. Each branch that `Draws` leaves has the same probability. The walk
+ * ends with a step that violates a step invariant. It also ends at a state that violates an invariant, has a branch
+ * that ends in an error, is outside a constraint, or has no enabled step. Claims are checked before constraints.
  */
 export class Walk {
   readonly walker: Walker;
@@ -42,13 +62,17 @@ export class Walk {
   readonly rewind: (() => void) | undefined;
   readonly #length: number;
   readonly #random: Random;
+  readonly #picksActionFirst: boolean;
 
-  constructor(walker: Walker, { seed, length }: WalkSettings, start: number) {
+  constructor(walker: Walker, { seed, length, picksActionFirst = false }: WalkSettings, start: number) {
     this.walker = walker;
     this.start = start;
     this.#length = Math.max(0, length);
     this.#random = new Random(seed, start);
     this.rewind = walker.save?.();
+    this.#picksActionFirst = picksActionFirst;
+    walker.draws.seed = seed;
+    walker.draws.start = start;
     walker.restart();
   }
 
@@ -61,14 +85,41 @@ export class Walk {
 
   #step(): Ending | undefined {
     const { walker } = this;
-    const branches = walker.expand();
+    const isByAction = this.#picksActionFirst && this.draws > 0;
+    walker.draws.position = this.start + this.draws;
+    walker.draws.action = isByAction ? ANY_ACTION : ALL_ACTIONS;
+    walker.draws.beginRound(0);
+    const branches = expandUntilCertain(walker);
     if (walker.violations.length > 0) return "violation";
     if (branches === 0) return this.draws === 0 ? "done" : walker.checkDeadlock();
     if (this.draws > this.#length) return "length";
+    if (isByAction) return this.#stepByAction(branches);
+    const branch = this.#random.below(branches);
+    const isInside = walker.check(branch);
+    return this.#move(branch) ?? (isInside ? undefined : "constraint");
+  }
+
+  /** @param first the number of successors of the first enabled action */
+  #stepByAction(first: number): Ending | undefined {
+    const { walker } = this;
+    const inside: number[] = [];
+    for (let branches = first; branches > 0; ) {
+      for (let branch = 0; branch < branches; branch++) {
+        if (walker.check(branch)) inside.push(branch);
+        if (walker.violations.length > 0) return this.#move(branch);
+      }
+      if (inside.length > 0) return this.#move(inside[this.#random.below(inside.length)] as number);
+      walker.draws.action = ANY_ACTION;
+      branches = walker.expand();
+      if (walker.violations.length > 0) return "violation";
+    }
+    return "constraint";
+  }
+
+  #move(branch: number): Ending | undefined {
     this.draws += 1;
-    const isInside = walker.take(this.#random.below(branches));
-    if (walker.violations.length > 0) return "violation";
-    return isInside ? undefined : "constraint";
+    this.walker.move(branch);
+    return this.walker.violations.length > 0 ? "violation" : undefined;
   }
 }
 

@@ -21,6 +21,15 @@ export interface SimulationSettings extends WalkSettings {
 
 export type WalkSummary = Pick<Walk, "start" | "draws" | "ending"> & Partial<Pick<Walk, "rewind">>;
 
+export interface SimulationProgress {
+  /** The states of all walks, with the current one. */
+  readonly states: number;
+  /** The walks that have ended, and the mean and the variance of their numbers of states. */
+  readonly runs: number;
+  readonly mean: number;
+  readonly variance: number;
+}
+
 /** Takes consecutive random walks, and counts them. The result is the same with any number of workers. */
 export class Simulation {
   runs = 0;
@@ -39,6 +48,7 @@ export class Simulation {
   readonly #known = new Set<string | number>([0]);
   /** The start of the current walk, or of the next one. */
   #position = 0;
+  #sumOfSquares = 0;
   #hasExited = false;
   #walk: Walk | undefined;
   #ahead: WalksAhead | undefined;
@@ -53,6 +63,13 @@ export class Simulation {
   get isComplete(): boolean {
     const { runs, isEndedByViolation = false } = this.#settings;
     return !(this.runs < runs) || this.#hasExited || (isEndedByViolation && this.failing.length > 0);
+  }
+
+  get progress(): SimulationProgress {
+    const { runs } = this;
+    const mean = this.#position / Math.max(1, runs);
+    const variance = Math.max(0, this.#sumOfSquares / Math.max(1, runs) - mean ** 2);
+    return { states: this.#position + (this.#walk?.draws ?? 0), runs, mean, variance };
   }
 
   /** Lets each worker draw about this many numbers. Returns false at the end. */
@@ -84,12 +101,12 @@ export class Simulation {
 
   /** Starts the threads and a round of ranges when it is time. Returns undefined while this worker is alone. */
   #assignRanges(): WalksAhead | undefined {
-    const { helpers, seed, length, runs } = this.#settings;
+    const { helpers, seed, length, picksActionFirst, runs } = this.#settings;
     const position = this.#position;
     if (this.#ahead !== undefined && (this.#ahead.isBusy || position < this.#ahead.end)) return this.#ahead;
     if (helpers === undefined || this.#compiled === undefined || this.last === undefined) return undefined;
     if (position < DRAWS_ALONE || runs - this.runs < 2) return undefined;
-    this.#ahead ??= new WalksAhead(helpers, this.#compiled.code, { seed, length });
+    this.#ahead ??= new WalksAhead(helpers, this.#compiled.code, { seed, length, picksActionFirst });
     if (!this.#ahead.team.isReady) return undefined;
     const walks = Math.min(Math.min(ROUND_SHARE * this.runs, runs - this.runs) / (helpers.count + 1), LOGGED_WALKS / 2);
     const size = this.last.draws * Math.ceil((walks * position) / this.runs / this.last.draws);
@@ -138,6 +155,7 @@ export class Simulation {
     this.steps += Math.max(0, walk.draws - 1);
     if (walk.ending !== undefined) this.endings[walk.ending] += 1;
     this.last = walk;
+    this.#sumOfSquares += walk.draws * walk.draws;
     this.#position += walk.draws;
     this.#walk = undefined;
   }

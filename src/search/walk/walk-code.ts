@@ -35,9 +35,10 @@ export interface WalkCode extends Loadable {
  * It imports `env.memory`, `env.fault(transition, location)` and `env.verdict`, and exports `initial`, `expand`,
  * `checkState` and `mayTerminate` of engine/abi/abi.ts. If it has a heap, it exports `intern` and `rehash`, too.
  *
+ * @param isDrawing true to draw from wide ranges, with the imports `env.openDraw` and `env.nextDraw`
  * @throws Unsupported
  */
-export function walkCode(model: CompiledModel): WalkCode {
+export function walkCode(model: CompiledModel, isDrawing = true): WalkCode {
   const layout = model.storage?.().layout;
   if (layout === undefined) throw new Error("internal error: the model has no layout");
   const words64 = Math.ceil(model.words / 2);
@@ -56,9 +57,15 @@ export function walkCode(model: CompiledModel): WalkCode {
   const fault = module.import("env", "fault", signature);
   const verdict = module.import("env", "verdict", { parameters: ["i32", "i32", "i32", "i32"], results: [] });
   const evaluate = importEvaluate(module, model);
+  const draws = isDrawing
+    ? {
+        open: module.import("env", "openDraw", { parameters: ["i64", "i32"], results: [] }),
+        next: module.import("env", "nextDraw", { parameters: [], results: ["i64"] }),
+      }
+    : undefined;
   const emit = module.function(signature);
   writeEmit(emit.code, model.words, plan);
-  const host: HostFunctions = { emit, fault, verdict, evaluate };
+  const host: HostFunctions = { emit, fault, verdict, evaluate, draws };
   const target: EmitTarget = { module, host, base: plan.successors + STORED_BRANCHES * state };
   const { initial, expand, checkState, mayTerminate, end, heap, hosted }: EmittedFunctions = model.write(target);
   for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap }))

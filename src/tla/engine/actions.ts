@@ -1,4 +1,5 @@
 import { cover, type Span } from "../../base/source.js";
+import { MAX_LISTED } from "../../engine/draws.js";
 import type { Transition } from "../../engine/transition-system.js";
 import type { Definition, Expr, ExprNode } from "../core.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
@@ -29,6 +30,8 @@ export interface NamedAction {
   readonly choices?: readonly number[];
   /** Its disjunct in each `\/` from `Next` on, with the name of the action there. */
   readonly disjuncts?: readonly { readonly fork: Expr; readonly index: number; readonly name: string }[] | undefined;
+  /** True if an `\E` around it ranges over a wide set: see engine/draws.ts. */
+  readonly isOfWideSet?: boolean | undefined;
   /** The names of the instances around it: `Buffer!`. */
   readonly prefix: string;
   /** The definitions that were entered, outermost first. */
@@ -105,7 +108,14 @@ function disjunctsOf(evaluator: Evaluator, action: NamedAction, room: number): r
   if (expr.kind === "exists") {
     const cases = constantCases(evaluator, term, room + 1) ?? [];
     if (cases.length === 0 || cases.length > room) return undefined;
-    return cases.map((each) => ({ ...action, term: each.term, bindings: [...bindings, ...each.bindings] }));
+    const widthAt = (at: number): number => new Set(cases.map((each) => each.bindings[at]?.value)).size;
+    const isOfWideSet = action.isOfWideSet || cases[0]?.bindings.some((_, at) => widthAt(at) > MAX_LISTED);
+    return cases.map((each) => ({
+      ...action,
+      isOfWideSet,
+      term: each.term,
+      bindings: [...bindings, ...each.bindings],
+    }));
   }
   const isFixed = (each: Term): boolean => each.expr.kind === "lambda" || isConstant(evaluator, each);
   if (expr.kind === "call" && !expr.args.every((each) => isFixed(partOf(term, each)))) return undefined;
@@ -139,6 +149,7 @@ export function named(action: NamedAction): NamedAction {
     call: term.expr,
     outer: action,
     disjuncts: action.disjuncts,
+    isOfWideSet: action.isOfWideSet,
     doc,
     arguments: values,
     bindings: [],

@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { ALL_ACTIONS } from "../../engine/draws.js";
 import { EvaluationFault, type Fault, resultOrFault, type Transition } from "../../engine/transition-system.js";
 import type { Named, Spec } from "../core.js";
 import { type AsymmetryWatch, Evaluator, Level, type Term, type WholeAction } from "../evaluate/index.js";
@@ -6,6 +7,7 @@ import { type Heap, show } from "../values/index.js";
 import { type ActionInstance, armsAround, splitNext } from "./actions.js";
 import { type Behaviour, behaviourOf } from "./behaviour.js";
 import { claimsOf, type TlaClaim } from "./claims.js";
+import { DrawnActions } from "./drawn-actions.js";
 import { Effects } from "./effects.js";
 import { initialClaimCode } from "./initial-claims.js";
 
@@ -78,10 +80,11 @@ export class Machine {
   #transition = -1;
   #initial: (() => boolean) | undefined;
   #actions: readonly WholeAction[] | undefined;
+  #drawn: DrawnActions | undefined;
   /** By instance. The objects in `instances` have many shapes, which makes reading them slow. */
   readonly #transitionOf: readonly number[];
   readonly #claims = new Map<number, Predicate>();
-  readonly #emit = (): boolean => (this.#visitor as BranchVisitor).state(this.#transition);
+  readonly #emit = (): boolean => this.#visit(this.#visitor as BranchVisitor, this.#transition);
 
   /** @throws Refusal if the specification or a claim has a form that cannot be checked */
   constructor(
@@ -116,10 +119,11 @@ export class Machine {
   /** Enumerates the initial states, with repetitions. Returns false if the visitor stopped. */
   initial(visitor: BranchVisitor): boolean {
     if (this.behaviour === undefined) return true;
-    const emit = (): boolean => (this.#initialVisitor as BranchVisitor).state(-1);
+    const emit = (): boolean => this.#visit(this.#initialVisitor as BranchVisitor, -1);
     this.#initial ??= this.evaluator.initial(this.behaviour.initial, emit);
     this.#initialVisitor = visitor;
     this.effects.beginInitial();
+    this.evaluator.wideSets.beginEnumeration();
     try {
       return this.#initial();
     } catch (error) {
@@ -135,9 +139,14 @@ export class Machine {
     const actions = this.#actions;
     this.#visitor = visitor;
     this.effects.beginState();
-    const { isPlain, guards } = this.evaluator;
+    const { guards, wideSets } = this.evaluator;
     const { isSkipped } = visitor;
     guards?.beginState(actions.length);
+    if (wideSets.draws !== undefined) {
+      wideSets.beginEnumeration();
+      this.#drawn ??= new DrawnActions(this.instances);
+      return this.#drawn.each(wideSets.draws, this.#runDrawn);
+    }
     for (let at = 0; at < actions.length; at++) {
       const open = guards === undefined ? at : guards.nextAction(at);
       if (visitor.begin === undefined) at = open;
@@ -145,16 +154,34 @@ export class Machine {
       const transition = this.#transitionOf[at] as number;
       visitor.begin?.(transition);
       if (at !== open || isSkipped?.(at)) continue;
-      const action = actions[at] as WholeAction;
-      this.instance = at;
-      this.#transition = transition;
-      try {
-        if (!action.run(isPlain)) return false;
-      } catch (error) {
-        if (!this.#fail(error, transition, visitor)) return false;
-      }
+      if (!this.#run(at, visitor)) return false;
     }
     return true;
+  }
+
+  #run(instance: number, visitor: BranchVisitor): boolean {
+    const action = this.#actions?.[instance] as WholeAction;
+    this.instance = instance;
+    this.#transition = this.#transitionOf[instance] as number;
+    try {
+      return action.run(this.evaluator.isPlain);
+    } catch (error) {
+      return this.#fail(error, this.#transition, visitor);
+    }
+  }
+
+  readonly #runDrawn = (instance: number): boolean => {
+    const { guards, wideSets } = this.evaluator;
+    if (guards !== undefined && guards.nextAction(instance) !== instance) return true;
+    // An action that is picked has the same random values when it runs again alone.
+    if (wideSets.draws?.action !== ALL_ACTIONS) this.effects.beginState();
+    return this.#run(instance, this.#visitor as BranchVisitor);
+  };
+
+  #visit(visitor: BranchVisitor, transition: number): boolean {
+    const { draws } = this.evaluator.wideSets;
+    if (draws !== undefined) draws.successors += 1;
+    return visitor.state(transition);
   }
 
   /**
@@ -219,6 +246,7 @@ export class Machine {
 
   #fail(error: unknown, transition: number, visitor: BranchVisitor): boolean {
     if (!(error instanceof EvaluationFault)) throw error;
+    this.evaluator.wideSets.draws?.abandon();
     return visitor.fault(error.fault, transition);
   }
 }

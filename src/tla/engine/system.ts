@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import type { Draws } from "../../engine/draws.js";
 import {
   type Fault,
   resultOrFault,
@@ -119,6 +120,14 @@ export class TlaSystem implements TransitionSystem<State> {
       return goesOn;
     };
     effects.live(() => forEachEnding(machine, state, visitAtOnce));
+  }
+
+  get draws(): Draws | undefined {
+    return this.#machine.evaluator.wideSets.draws;
+  }
+
+  set draws(draws: Draws | undefined) {
+    this.#machine.evaluator.wideSets.draws = draws;
   }
 
   get hasEffects(): boolean {

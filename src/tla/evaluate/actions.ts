@@ -11,7 +11,7 @@ import { componentsOf, not, unchanged } from "./logic.js";
 import { LoopGuard } from "./loop-guards.js";
 import { conditional, expand } from "./names.js";
 import { limited } from "./recursion.js";
-import { part, type Term, type TermOf } from "./scope.js";
+import { part, type Scope, type Term, type TermOf } from "./scope.js";
 import { describeMixture, type Solved, solvedBy } from "./solved-variables.js";
 import { Level } from "./summary.js";
 import { nestingIn, parameterNames, recorded, type Trail } from "./trail.js";
@@ -37,6 +37,8 @@ export interface Goal {
   readonly trail?: Trail | undefined;
   /** Defined if a solution is a step of `Next`. */
   readonly arms?: Arms | undefined;
+  /** Compiles a choice from a set, if a walk may draw it. */
+  readonly choice?: typeof loop | undefined;
 }
 
 export interface Fresh {
@@ -91,7 +93,7 @@ function byForm(term: Term, context: Context, outer: Goal, rest: Step, isGuard: 
     case "or":
       return branching(each(expr.items.map((item) => keptAction(part(term, item), context, goal, rest)).map(asArm)));
     case "exists":
-      return branching(exists({ expr, scope }, context, goal, rest));
+      return branching(exists({ expr, scope }, context, isGuard ? { ...goal, choice: undefined } : goal, rest));
     case "forall":
       return branching(forall({ expr, scope }, context, { ...goal, fresh: undefined }, rest));
     case "if":
@@ -150,7 +152,7 @@ function keptAction(term: Term, context: Context, goal: Goal, rest: Step): Step 
 function exists(term: TermOf<"exists">, context: Context, goal: Goal, rest: Step): Step {
   const { binders, body } = term.expr;
   const loopGuard = LoopGuard.of(context, goal.level);
-  const all = loops(binders, term, context, (scope) => {
+  const eachCase = (scope: Scope): Step => {
     const bound = binders.flatMap(({ names }) => names.map((name) => scope.get(name)));
     const cells = bound.flatMap((binding) => (binding.kind === "cell" ? [binding.cell] : []));
     const fresh = goal.fresh && { ...goal.fresh, inputs: [...goal.fresh.inputs, ...cells] };
@@ -167,7 +169,8 @@ function exists(term: TermOf<"exists">, context: Context, goal: Goal, rest: Step
       { definition: undefined, isShown: false, isInHelper: goal.trail.isInHelper, values },
       code,
     );
-  });
+  };
+  const all = loops(binders, term, context, eachCase, goal.choice);
   return loopGuard?.whole(all) ?? all;
 }
 
@@ -202,7 +205,7 @@ function binary(term: TermOf<"binary">, context: Context, goal: Goal, rest: Step
   const cell = context.frame.add();
   const set = operator === "in" ? right : part(term, { kind: "unary", operator: "subsets", operand: right.expr, span });
   const assign = assignment(index, () => cell.value, term, context, goal, rest);
-  const choices = loop(enumerated(set, context), { cell, split: undefined }, assign, right, context);
+  const choices = (goal.choice ?? loop)(enumerated(set, context), { cell, split: undefined }, assign, right, context);
   const test = deferred(() => guard(truth(term, context), rest));
   const { values } = goal.state;
   return () => (values[index] === UNSET ? choices() : test());

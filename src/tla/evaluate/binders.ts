@@ -132,7 +132,13 @@ export function loop(set: Code, { cell, split }: Omit<Pattern, "scope">, body: S
 }
 
 /** Compiles nested loops. `body` receives the scope with the bound names. */
-export function loops(binders: readonly Binder[], term: Term, context: Context, body: (scope: Scope) => Step): Step {
+export function loops(
+  binders: readonly Binder[],
+  term: Term,
+  context: Context,
+  body: (scope: Scope) => Step,
+  eachLoop = loop,
+): Step {
   const patterns = patternsOf(binders, term, context);
   const sets = binders.map((binder) => rangeOf(binder, term, context));
   const cells = binders.length === 1 ? [] : binders.map(() => context.frame.add());
@@ -140,7 +146,7 @@ export function loops(binders: readonly Binder[], term: Term, context: Context, 
     (inner, pattern, at) => {
       const cell = cells[at];
       const where = part(term, binders[at]?.set ?? term.expr);
-      return loop(cell === undefined ? (sets[at] as Code) : () => cell.value, pattern, inner, where, context);
+      return eachLoop(cell === undefined ? (sets[at] as Code) : () => cell.value, pattern, inner, where, context);
     },
     body(patterns.at(-1)?.scope ?? term.scope),
   );

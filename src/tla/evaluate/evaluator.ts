@@ -32,6 +32,7 @@ import { StepTests, stepTruth } from "./step-tests.js";
 import { Level, Trait } from "./summary.js";
 import type { Trail } from "./trail.js";
 import { isRecursiveCall, unfold } from "./unfold.js";
+import { WideSets } from "./walks/wide-sets.js";
 import { WholeAction } from "./whole-action.js";
 
 export interface EvaluatorOptions {
@@ -71,6 +72,7 @@ export class Evaluator {
   readonly next: Int32Array;
   /** While this is true, all code runs without memoisation. */
   isPlain = false;
+  readonly wideSets: WideSets;
   readonly #root = new ModuleScope(undefined, new Map());
   readonly #run: Runtime;
   readonly #now: StateCells;
@@ -88,6 +90,7 @@ export class Evaluator {
   ) {
     this.now = new Int32Array(spec.variables.length);
     this.next = new Int32Array(spec.variables.length);
+    this.wideSets = new WideSets(heap);
     this.#now = { id: 0, values: this.now };
     this.#next = { id: 1, values: this.next };
     const data = storeOf(spec);
@@ -249,19 +252,21 @@ export class Evaluator {
     const { binders, body } = term.expr;
     const names = binders.flatMap((binder) => binder.names);
     const cases: Case[] = [];
+    const eachCase = (scope: Term["scope"], context: Context): Step => {
+      const codes = names.map((target) =>
+        value({ expr: { kind: "call", target, args: [], span: target.span }, scope }, context),
+      );
+      const test = deferred(() => truth({ expr: body, scope }, context));
+      return () => {
+        if (wanted !== undefined && test() !== wanted) return true;
+        const bound = names.map((name, at) => [name, { kind: "value", value: codes[at]?.() as Value }] as const);
+        const bindings = bound.map(([{ name }, binding]) => ({ name, value: binding.value }));
+        return cases.push({ term: { expr: body, scope: term.scope.with(bound) }, bindings }) < most;
+      };
+    };
+    const { loopOverTaken } = this.wideSets;
     this.#compiled(term, (context) =>
-      loops(binders, term, context, (scope) => {
-        const codes = names.map((target) =>
-          value({ expr: { kind: "call", target, args: [], span: target.span }, scope }, context),
-        );
-        const test = deferred(() => truth({ expr: body, scope }, context));
-        return () => {
-          if (wanted !== undefined && test() !== wanted) return true;
-          const bound = names.map((name, at) => [name, { kind: "value", value: codes[at]?.() as Value }] as const);
-          const bindings = bound.map(([{ name }, binding]) => ({ name, value: binding.value }));
-          return cases.push({ term: { expr: body, scope: term.scope.with(bound) }, bindings }) < most;
-        };
-      }),
+      loops(binders, term, context, (scope) => eachCase(scope, context), loopOverTaken),
     )();
     return cases;
   }
@@ -314,7 +319,14 @@ export class Evaluator {
         return true;
       };
       const fresh = { inputs: [], outer: site, emit: count };
-      const goal = { state, level: Level.action, countsWitnesses: this.#run.countsWitnesses, fresh, arms };
+      const goal = {
+        state,
+        level: Level.action,
+        countsWitnesses: this.#run.countsWitnesses,
+        fresh,
+        arms,
+        choice: this.wideSets.loop,
+      };
       return deferred(() => arms.marking(around, action(term, contextOf({ ...kept, next: state }), goal, complete)));
     };
     return new WholeAction(emit, plain, { branches, site, compile });
@@ -356,7 +368,7 @@ export class Evaluator {
       if (arms !== undefined) arms.successors += 1;
       return emit();
     };
-    const goal = { state, level, countsWitnesses: this.#run.countsWitnesses, trail, arms };
+    const goal = { state, level, countsWitnesses: this.#run.countsWitnesses, trail, arms, choice: this.wideSets.loop };
     const code = this.#compiled(last, (context) =>
       terms.reduceRight((rest, term) => action(term, context, goal, rest), complete),
     );

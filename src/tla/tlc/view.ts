@@ -3,12 +3,13 @@ import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Outline } from "../../engine/outline.js";
-import type { Counts, FaultResult, NamedValue, Trace } from "../../engine/result.js";
+import type { Counts, FaultResult, NamedValue, Trace, TraceStep } from "../../engine/result.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { Traversal } from "../../search/traversal.js";
 import type { Named, Spec } from "../core.js";
 import type { TlaClaim } from "../engine/claims.js";
 import { checkPostconditions } from "../engine/conditions.js";
+import { walkedInstances } from "../engine/explain/steps.js";
 import type { Machine } from "../engine/machine.js";
 import type { TlaModel } from "../engine/model.js";
 import { datumCode } from "../engine/query.js";
@@ -106,12 +107,12 @@ export class TlcView {
     for (const { values, step } of described) {
       const ids = Int32Array.from(values, (datum) => fromDatum(heap, datum));
       const before = states.at(-1);
-      const instance = before && this.#instanceBetween(before, ids, step?.name);
+      const instance = before && this.#instanceBetween(before, ids, step);
       states.push({ values: ids, level: omitted + states.length + 1, before, instance });
     }
     const last = states.at(-1);
     const start = loop && states[loop.start];
-    const back = loop?.back && this.#instanceBetween(present(last), present(start).values, loop.back.name);
+    const back = loop?.back && this.#instanceBetween(present(last), present(start).values, loop.back);
     const end = start && { ...start, instance: back ?? start.instance };
     const problems: string[] = [];
     const shown = states.map((state, at) => ({
@@ -176,7 +177,10 @@ export class TlcView {
   }
 
   /** An action that reads registers may have other successors now than during the search. Then its name decides. */
-  #instanceBetween(before: State, after: Int32Array, name: string | undefined): number {
+  #instanceBetween(before: State, after: Int32Array, step: TraceStep | undefined): number {
+    const walked = step && walkedInstances.get(step);
+    if (walked !== undefined) return walked;
+    const name = step?.name;
     const { instances } = this.#machine;
     const endings = endingsOf(this.#machine, before).filter(({ next }) => next && haveSameValues(next.values, after));
     const ending = endings.find(({ instance }) => instances[instance]?.name === name) ?? endings[0];

@@ -131,7 +131,8 @@ describe("a simulation", () => {
     const walker = new CompiledWalker(walkCode(present(model.language).compile(model, [0])));
     const violations = [0, 0, 1, 2].map((branch) => {
       walker.expand();
-      walker.take(branch);
+      walker.check(branch);
+      walker.move(branch);
       walker.collectGarbage();
       return walker.violations.length;
     });

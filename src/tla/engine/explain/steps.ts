@@ -23,6 +23,9 @@ import { witnessesOf } from "./witnesses.js";
 const MAX_BLOCKED_BRANCHES = 3;
 const MAX_BLOCKED_VISITS = 10_000;
 
+/** The instance of each described step of a walk. Without its draw, finding it again could list a wide set. */
+export const walkedInstances = new WeakMap<TraceStep, number>();
+
 /** Describes the steps of a machine, and why there are none. */
 export class StepDescriber {
   readonly processes: Processes;
@@ -41,7 +44,9 @@ export class StepDescriber {
     // An action that reads registers may have other branches now than during the search.
     if (instance === undefined) return this.#describe(this.#whole());
     const own = endings.filter((each) => each.instance === instance);
-    return this.#withEffects(present(this.#stepsOf(state, instance, own).at(-1))).step;
+    const { step } = this.#withEffects(present(this.#stepsOf(state, instance, own).at(-1)));
+    if (this.#machine.evaluator.wideSets.draws !== undefined) walkedInstances.set(step, instance);
+    return step;
   }
 
   branches(state: State, isBrief = false): readonly ExecutedBranch<State>[] {
@@ -73,6 +78,7 @@ export class StepDescriber {
   /** Lists the first false guard of each branch, once for each action and place in the text. */
   blocked(state: State, only?: readonly NamedAction[]): readonly Wait[] {
     const { evaluator, instances } = this.#machine;
+    evaluator.wideSets.beginEnumeration();
     const waits = new Map<string, Wait>();
     let process: Wait["process"];
     const blocked = (trail: Trail, guard: Term, emptySet: Term | undefined): boolean => {

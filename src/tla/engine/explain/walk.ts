@@ -257,7 +257,8 @@ export class Walk {
     };
     const value = node.part(right).value();
     if (operator === "equal") return visit(value);
-    if (!forEach(heap, operator === "in" ? value : subsets(heap, value), visit)) return false;
+    const set = operator === "in" ? value : subsets(heap, value);
+    if (!forEach(heap, this.#evaluator.wideSets.takenFrom(set, right), visit)) return false;
     return !isEmpty || (this.#visitor.blocked?.(reading, node.term, partOf(node.term, right)) ?? true);
   }
 

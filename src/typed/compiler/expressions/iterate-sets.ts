@@ -1,6 +1,6 @@
 import { present } from "../../../base/present.js";
 import type { Local } from "../../../wasm/function-builder.js";
-import type { Binder, Expr, ExprNode, Type } from "../../ir/ir.js";
+import type { Binder, Expr, ExprNode, Pattern, Type } from "../../ir/ir.js";
 import { boundsOf, join, type TypeOf, withBounds } from "../../values/bounded-types.js";
 import { isEnumerable, MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
 import { isLazy } from "../../values/evaluation-rules.js";
@@ -221,13 +221,19 @@ export interface Choice {
   readonly local: Local;
 }
 
+/** An iteration that also receives the pattern of its values. */
+export interface ChoiceIteration {
+  readonly type: Type;
+  readonly each: (body: (value: Local) => void, pattern?: Pattern) => void;
+}
+
 export interface ChoiceOptions {
   /** Wraps the code that follows a single choice. */
   readonly alternative?: (body: () => void) => void;
   /** Restricts choices to these values, by position. */
   readonly wanted?: readonly (Choice | undefined)[];
   /** Replaces `elementsIn`. */
-  readonly elements?: (set: Expr, f: FunctionContext) => SetIteration;
+  readonly elements?: (set: Expr, f: FunctionContext) => ChoiceIteration;
 }
 
 /** Writes nested loops over all choices of the binders, and binds their names. */
@@ -250,14 +256,14 @@ export function forEachChoice(
         fromBinder(at + 1, chosen);
         return;
       }
-      each((local) =>
+      const body = (local: Local): void =>
         ifWanted(wanted[chosen.length], { type, local }, f, () =>
           alternative(() => {
             bindPattern(pattern, type, local, f);
             fromPattern([...chosen, { type, local }]);
           }),
-        ),
-      );
+        );
+      each(body, pattern);
     };
     fromPattern(before);
   };

@@ -6,11 +6,11 @@ import { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { memberPlace, variablePlace } from "../expressions/access.js";
 import { evaluateAs } from "../expressions/expressions.js";
-import { elementsIn } from "../expressions/iterate-sets.js";
 import { pushConstant } from "../values/constants.js";
 import { convert } from "../values/convert.js";
 import { type Place, write } from "../values/places.js";
 import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
+import { drawnFrom } from "./drawn-choices.js";
 import { writeStatements } from "./statements.js";
 
 /**
@@ -96,7 +96,7 @@ function writeInitialChoices(
     return;
   }
   const all: Expr = { kind: "domain", of: declared, type: { kind: "set", of: declared }, span };
-  const elements = elementsIn(initial.kind === "in" ? initial.set : all, f);
+  const elements = drawnFrom(initial.kind === "in" ? initial.set : all, f);
   elements.each((value) =>
     writeAlternative(f, branch, (inner) =>
       onCopy(f, () => {

@@ -5,6 +5,7 @@ import type { Local } from "../../../wasm/function-builder.js";
 import type { Block, Expr, Statement, StatementNode } from "../../ir/ir.js";
 import { blocksOf } from "../../ir/visit.js";
 import { isSparse } from "../../values/domain.js";
+import { guardsBefore } from "../../values/drawn-ranges.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { findKey, popPositionIndex, valueAtKey, variablePlace } from "../expressions/access.js";
@@ -18,6 +19,7 @@ import { copyValue, writeValue } from "../values/sparse-maps.js";
 import { enterArm } from "./arms.js";
 import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
 import { receive, send } from "./channels.js";
+import { drawnFrom } from "./drawn-choices.js";
 import { writeBranchingLoop } from "./for-with-choices.js";
 import { withJoinPoint } from "./join-points.js";
 import { mayBranch } from "./sleep-sets.js";
@@ -162,7 +164,7 @@ function writeBranching(statement: Statement, f: FunctionContext, branch: Branch
       }
       return;
     case "pick":
-      chooseBranches(statement.binders, f, branch, (inner) =>
+      chooseBranches(statement, f, branch, (inner) =>
         onCopy(f, () => writeStatements(statement.body, f, inner, after)),
       );
       return;
@@ -179,7 +181,7 @@ function writeBranching(statement: Statement, f: FunctionContext, branch: Branch
 
 /** Writes one branch for each choice of the binders. */
 export function chooseBranches(
-  binders: StatementNode<"pick">["binders"],
+  { binders, body: block }: Pick<StatementNode<"pick">, "binders" | "body">,
   f: FunctionContext,
   branch: Branch,
   visit: (branch: Branch, chosen: readonly Choice[]) => void,
@@ -194,7 +196,10 @@ export function chooseBranches(
     });
     current = outer;
   };
-  forEachChoice(binders, f, (chosen) => visit(current, chosen), { alternative, wanted });
+  const elements = (set: Expr) => drawnFrom(set, f, (pattern) => guardsBefore(pattern, binders, block));
+  // `enabled` and `taken` need all values.
+  const options = { alternative, wanted, ...(branch.transition !== undefined && { elements }) };
+  forEachChoice(binders, f, (chosen) => visit(current, chosen), options);
 }
 
 /** Assigns to the part of a place that the path leads to, from `depth` on. */

@@ -184,7 +184,7 @@ export function writeAction(
     onCopy(f, () => writeStatements(body, f, branch, endBranch));
   };
   writeAlternative(f, branchOf(transition, stepContext, undefined), (branch) =>
-    chooseBranches(parameters, f, branch, visit, given),
+    chooseBranches({ binders: parameters, body }, f, branch, visit, given),
   );
   f.code.i32(0);
   return defined;

@@ -2,6 +2,7 @@ import { present } from "../../../base/present.js";
 import { cover, type Span } from "../../../base/source.js";
 import { lineAt } from "../../../base/sources/locate.js";
 import { datumText, keyText } from "../../../engine/datum-text.js";
+import type { Draws } from "../../../engine/draws.js";
 import type { TraceStep, Wait } from "../../../engine/result.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Binder, Expr } from "../../ir/ir.js";
@@ -28,11 +29,17 @@ const MAX_BRANCHES = 3;
 const MAX_INITIAL_BRANCHES = 10_000;
 
 /** `isWanted` selects branches by their step up to the point at which it is blocked. */
-export function blockedIn(frame: Frame, isWanted?: (step: TraceStep) => boolean, only?: Instance): readonly Wait[] {
+export function blockedIn(
+  frame: Frame,
+  isWanted?: (step: TraceStep) => boolean,
+  only?: Instance,
+  draws?: Draws,
+): readonly Wait[] {
   const model = only === undefined ? frame.program.model : { ...frame.program.model, steppers: [only.stepper] };
   const sources = transitionSources(model);
   const blockedSteps = new BlockedSteps();
   const visitor: SuccessorVisitor = {
+    draws,
     end: () => true,
     fault: () => true,
     blocked: (point, at, transition, running) => {

@@ -219,5 +219,5 @@ function eachDescribableBranch(
       executed: frame.accesses?.executed() ?? [],
     }));
   const end: SuccessorVisitor["end"] = (frame, transition, running) => visitEnd(undefined, frame, transition, running);
-  eachBranch(model, system.frame(state).startTrail(), { end, fault: visitEnd }, only?.arguments);
+  eachBranch(model, system.frame(state).startTrail(), { end, fault: visitEnd, draws: system.draws }, only?.arguments);
 }

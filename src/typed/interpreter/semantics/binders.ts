@@ -1,8 +1,11 @@
 import { present } from "../../../base/present.js";
+import type { Draws } from "../../../engine/draws.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
-import type { Binder, Binding, Pattern } from "../../ir/ir.js";
+import type { Binder, Binding, Block, Pattern } from "../../ir/ir.js";
+import { guardsBefore } from "../../values/drawn-ranges.js";
 import { bindingsOf } from "../../values/evaluation-rules.js";
 import { Product, same, type Value } from "../../values/value.js";
+import { drawnFrom } from "./drawn-choices.js";
 import type { Frame, StepEvent } from "./frame.js";
 import { type Elements, elementsIn, iterate } from "./sets.js";
 import { withoutWitnessesOf } from "./witnesses.js";
@@ -76,6 +79,25 @@ export function choicePointsOf(
     }
   }
   return points;
+}
+
+/** Like `choicePointsOf`, for the choices before a block. A walk draws from those that are wide ranges. */
+export function branchPointsOf(
+  binders: readonly Binder[],
+  body: Block,
+  frame: Frame,
+  draws: Draws | undefined,
+  required?: readonly (Value | undefined)[],
+): readonly ChoicePoint[] {
+  const points = choicePointsOf(binders, frame, required);
+  if (draws === undefined) return points;
+  return binders
+    .flatMap(({ set, patterns }) => patterns.map((pattern) => ({ set, pattern })))
+    .map(({ set, pattern }, at) => {
+      const { elements, accept } = present(points[at]);
+      const guards = () => guardsBefore(pattern, binders, body);
+      return { elements: () => drawnFrom(set, frame, draws, guards) ?? elements(), accept };
+    });
 }
 
 function isInterval(set: Binder["set"]): boolean {

@@ -1,4 +1,5 @@
 import type { Span } from "../../../base/source.js";
+import type { Draws } from "../../../engine/draws.js";
 import { EvaluationFault, type Fault } from "../../../engine/transition-system.js";
 import type { Binder, Initialisation, Process, StatementNode } from "../../ir/ir.js";
 import type { Value } from "../../values/value.js";
@@ -38,6 +39,7 @@ export interface BranchVisitor {
   readonly running?: RunningProcess | undefined;
   /** If defined, it holds the arms that the current branch has entered. */
   readonly arms?: number[] | undefined;
+  readonly draws?: Draws | undefined;
   /** Called before the branches for one choice of parameters, one member or one message are enumerated. */
   tried?(): void;
   /** Called at the end of a branch. Returns false to stop the enumeration, as `fault` does. */

@@ -1,12 +1,14 @@
 import { present } from "../../../base/present.js";
+import type { Draws } from "../../../engine/draws.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
-import type { Initialisation, Type } from "../../ir/ir.js";
+import type { Expr, Initialisation, Type } from "../../ir/ir.js";
 import { membersOf, type Program } from "../../program/program.js";
 import { MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { denseFunction, type Value } from "../../values/value.js";
 import { choicesAt } from "./binders.js";
 import { alternativesOf, type BranchVisitor, exploreBranches, type Progress } from "./branches.js";
 import { emptyMailboxes } from "./channels.js";
+import { drawnFrom } from "./drawn-choices.js";
 import { tooLarge } from "./errors.js";
 import { evaluate } from "./expressions.js";
 import { Frame, type StepEvent } from "./frame.js";
@@ -21,7 +23,7 @@ export function eachInitialBranch(program: Program, visitor: BranchVisitor, trai
     const initialisation = initialisations[at];
     if (initialisation === undefined) return runBlock(model.init, frame, visitor, visitor.end);
     const point = { kind: "first value", initialisation, span: initialisation.span } as const;
-    return alternativesOf(valuesFor(initialisation, frame), point, frame, visitor, ([value]) => {
+    return alternativesOf(valuesFor(initialisation, frame, visitor.draws), point, frame, visitor, ([value]) => {
       const next = frame.assign(initialisation.slot, present(value));
       return { frame: next, run: () => initialiseFrom(at + 1, next) };
     });
@@ -50,18 +52,22 @@ function initialFrame(blank: Frame): Frame {
 }
 
 /** Members of a process choose the initial value of a local independently, the last changing fastest. */
-function* valuesFor(initialisation: Initialisation, frame: Frame): Generator<readonly [Value]> {
+function* valuesFor(
+  initialisation: Initialisation,
+  frame: Frame,
+  draws: Draws | undefined,
+): Generator<readonly [Value]> {
   const { slot, parameter } = initialisation;
   const { type, role } = present(frame.program.model.variables[slot]);
   if (parameter === undefined || role.kind !== "local" || type.kind !== "function") {
-    for (const value of iterate(initialValues(initialisation, type, frame))) yield [value];
+    for (const value of iterate(initialValues(initialisation, type, frame, draws))) yield [value];
     return;
   }
   const members = present(frame.program.members[role.process]).map(present);
   const points = members.map((member) => ({
     elements: () => {
       frame.bind(parameter, member);
-      return initialValues(initialisation, type.value, frame);
+      return initialValues(initialisation, type.value, frame, draws);
     },
     accept: () => true,
   }));
@@ -71,14 +77,20 @@ function* valuesFor(initialisation: Initialisation, frame: Frame): Generator<rea
   }
 }
 
-function initialValues({ initial, span }: Initialisation, type: Type, frame: Frame): Elements {
+function initialValues(
+  { initial, span }: Initialisation,
+  type: Type,
+  frame: Frame,
+  draws: Draws | undefined,
+): Elements {
   switch (initial.kind) {
     case "value":
       return [evaluate(initial.value, frame)];
     case "in":
-      return elementsIn(initial.set, frame);
+      return (draws && drawnFrom(initial.set, frame, draws)) ?? elementsIn(initial.set, frame);
     case "any": {
-      const elements = valuesIn(type);
+      const all: Expr = { kind: "domain", of: type, type: { kind: "set", of: type }, span };
+      const elements = (draws && drawnFrom(all, frame, draws)) ?? valuesIn(type);
       if (elements === undefined) throw tooLarge(span, frame);
       return elements;
     }

@@ -1,5 +1,6 @@
 import { present } from "../../../base/present.js";
 import { addArms, wordsFor } from "../../../engine/arms.js";
+import type { Draws } from "../../../engine/draws.js";
 import {
   type Fault,
   resultOrFault,
@@ -28,6 +29,7 @@ export class Interpreter implements TransitionSystem<State> {
   readonly tried: Uint32Array;
   readonly siteCounters: SiteCounters;
   readonly arms: Uint32Array;
+  draws: Draws | undefined;
   readonly #model: Model;
   /** Shared by all predicates, which are evaluated one at a time. */
   readonly #environment: Value[];
@@ -52,8 +54,13 @@ export class Interpreter implements TransitionSystem<State> {
   }
 
   initial(visitor: { state(state: State): boolean; fault(fault: Fault): boolean }): void {
+    const { draws } = this;
     eachInitialBranch(this.program, {
-      end: (frame) => visitor.state(new State(frame.values)),
+      draws,
+      end: (frame) => {
+        if (draws !== undefined) draws.successors += 1;
+        return visitor.state(new State(frame.values));
+      },
       fault: (fault) => visitor.fault(fault),
     });
   }
@@ -63,6 +70,7 @@ export class Interpreter implements TransitionSystem<State> {
     const arms: number[] = [];
     eachBranch(this.#model, this.frame(state), {
       arms,
+      draws: this.draws,
       tried: (transition) => {
         tried[transition] = (tried[transition] ?? 0) + 1;
       },

@@ -7,7 +7,7 @@ import { statementsIn } from "../../program/program.js";
 import { unwrapped } from "../../values/bounded-types.js";
 import { asProduct, entriesOf, FunctionValue, type Value } from "../../values/value.js";
 import { update } from "./access.js";
-import { choicePointsOf, choicesAt, matches, recordNames } from "./binders.js";
+import { branchPointsOf, choicesAt, matches, recordNames } from "./binders.js";
 import { type Alternative, alternativesOf, type BranchVisitor, type Progress, reportBlocked } from "./branches.js";
 import { receive, send } from "./channels.js";
 import { assertionFailed, noneInPath } from "./errors.js";
@@ -159,7 +159,7 @@ function runPick(
 ): Progress {
   const patterns = statement.binders.flatMap((binder) => binder.patterns);
   return alternativesOf(
-    choicesAt(choicePointsOf(statement.binders, frame), true),
+    choicesAt(branchPointsOf(statement.binders, statement.body, frame, visitor.draws), true),
     statement,
     frame,
     visitor,

@@ -2,7 +2,7 @@ import { present } from "../../../base/present.js";
 import { EvaluationFault, type Fault, type Transition } from "../../../engine/transition-system.js";
 import type { ExprNode, Model, Stepper, StepReference } from "../../ir/ir.js";
 import { asProduct, entriesOf, same, type Value } from "../../values/value.js";
-import { choicePointsOf, choicesAt } from "./binders.js";
+import { branchPointsOf, choicesAt } from "./binders.js";
 import {
   alternativesOf,
   type BlockingPoint,
@@ -27,8 +27,9 @@ function eachActionBranch(
 ): boolean {
   const { parameters, body, span } = present(frame.program.model.actions[index]);
   const point = { kind: "parameters", binders: parameters, span } as const;
+  const points = branchPointsOf(parameters, body, frame, visitor.draws, required);
   return exploreBranches(frame, visitor, () =>
-    alternativesOf(choicesAt(choicePointsOf(parameters, frame, required), true), point, frame, visitor, (values) => {
+    alternativesOf(choicesAt(points, true), point, frame, visitor, (values) => {
       visitor.tried?.();
       const start = frame.record(...values.map((value) => ({ kind: "argument" as const, value })));
       return { frame: start, run: () => runBlock(body, start, visitor, visitor.end) };
@@ -103,7 +104,7 @@ function hasBranchTo(
 }
 
 /** Receives the branches out of a state, each with the index of its transition. */
-export interface SuccessorVisitor extends Pick<BranchVisitor, "arms"> {
+export interface SuccessorVisitor extends Pick<BranchVisitor, "arms" | "draws"> {
   tried?(transition: number): void;
   end(frame: Frame, transition: number, running: RunningProcess | undefined): boolean;
   fault(fault: Fault, frame: Frame, transition: number, running: RunningProcess | undefined): boolean;
@@ -162,6 +163,8 @@ function memberRunningAlone({ steppers, processes }: Model, frame: Frame) {
 /** Enumerates all branches out of a state in their fixed order. */
 export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor, required?: RequiredArguments): void {
   const alone = memberRunningAlone(model, frame);
+  const { draws } = visitor;
+  draws?.closeAll();
   let first = 0;
   for (const stepper of model.steppers) {
     if (alone !== undefined && alone.stepper !== stepper) {
@@ -172,8 +175,12 @@ export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor
     const visitorAt = (label: number, running: RunningProcess | undefined): BranchVisitor => ({
       running,
       arms: visitor.arms,
+      draws,
       tried: () => visitor.tried?.(base + label),
-      end: (after) => visitor.end(after, base + label, running),
+      end: (after) => {
+        if (draws !== undefined) draws.successors += 1;
+        return visitor.end(after, base + label, running);
+      },
       fault: (fault, at) => visitor.fault(fault, at, base + label, running),
       blocked: visitor.blocked && ((point, at) => visitor.blocked?.(point, at, base + label, running) !== false),
     });

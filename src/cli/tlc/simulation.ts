@@ -1,0 +1,80 @@
+import { type SimulationProgress, simulate } from "../../check/simulate.js";
+import { affordableWorkers } from "../../node/resource-limits.js";
+import { NodeThreads } from "../../node/search-threads.js";
+import { Interrupt } from "../supervisor/interrupt.js";
+import { send } from "../supervisor/supervisor-messages.js";
+import { failuresOf, printFailures, printPostconditions } from "./failures.js";
+import type { Job } from "./load.js";
+import { codes, formatNow, type Messages } from "./messages.js";
+import { conclude, FIRST_PROGRESS_SECONDS, PROGRESS_SECONDS } from "./search.js";
+
+/** Simulates the model, prints the result, and returns the exit status. */
+export async function runSimulation(job: Job): Promise<number> {
+  const { flags, out, model } = job;
+  const { seed, depth, simulation, seconds = Number.POSITIVE_INFINITY } = flags;
+  const interrupt = new Interrupt();
+  const progress = new ProgressLines(out);
+  send({ kind: "begun", seconds: flags.seconds, isResumed: false });
+  const result = await simulate(model, {
+    seed,
+    runs: simulation?.runs && simulation.runs * flags.workers,
+    steps: depth < 0 ? 2 ** 31 - 1 : depth - 1,
+    seconds,
+    isEndedByViolation: true,
+    picksActionFirst: true,
+    described: "failures",
+    onProgress: (now) => progress.update(now),
+    liveness: { onSkipped: (name, reason) => out.caution(`The liveness of ${name} is not checked: ${reason}.`) },
+    signal: interrupt.signal,
+    workers: affordableWorkers(flags.workers),
+    threads: new NodeThreads(),
+  }).finally(() => interrupt.release());
+  send({ kind: "decided" });
+  const failures = failuresOf(job, result);
+  const last = printFailures(job, failures);
+  const { runs, steps } = result;
+  const isFalse = printPostconditions(
+    job,
+    conclude(job, { states: 0, initial: runs, steps, depth, outside: 0 }, failures),
+  );
+  if (last === undefined && result.sample?.states.length === 0)
+    out.caution("There is no initial state, so nothing was checked. `everystep check` shows why.");
+  if (flags.switches.has("-coverage")) out.caution("A simulation has no coverage.");
+  progress.print();
+  printSimulationCounts(out, runs + steps, seed);
+  return last?.status ?? (isFalse ? 10 : result.stopped === "interrupted" ? 255 : 0);
+}
+
+export function printSimulationCounts(out: Messages, states: number, seed: number | undefined): void {
+  const ofSeed = seed === undefined ? "" : `\nSimulation using seed ${seed}`;
+  out.note(codes.simulationCounts, `The number of states generated: ${states}${ofSeed}`);
+}
+
+class ProgressLines {
+  readonly #start = performance.now();
+  #due = FIRST_PROGRESS_SECONDS;
+  #now: SimulationProgress = { states: 0, runs: 0, mean: 0, variance: 0 };
+
+  constructor(readonly out: Messages) {}
+
+  update(now: SimulationProgress): void {
+    const seconds = (performance.now() - this.#start) / 1000;
+    this.#now = now;
+    // The main thread reports these counts if it has to end an evaluation.
+    send({ kind: "progress", progress: { states: now.states, steps: now.states, depth: 0, queue: 0, seconds } });
+    if (seconds < this.#due) return;
+    this.#due = seconds + PROGRESS_SECONDS;
+    this.print();
+  }
+
+  /** With `-tool`, the line has the form of a search, which editors read. */
+  print(): void {
+    const { states, runs, mean, variance } = this.#now;
+    const lengths = `mean=${Math.round(mean)}, var(x)=${Math.round(variance)}, sd=${Math.round(Math.sqrt(variance))}`;
+    const unknown = "-1 distinct states found, -1 states left on queue.";
+    const text = this.out.isFramed
+      ? `Progress(${runs}) at ${formatNow()}: ${states} states generated, ${unknown}`
+      : `Progress: ${states} states checked, ${runs} traces generated (trace length: ${lengths})`;
+    this.out.note(codes.simulationProgress, text);
+  }
+}

@@ -1,0 +1,197 @@
+/*
+ * A walk needs one successor, so an engine with `Draws` leaves branches out. Those that remain depend only on the state
+ * and a `Draw`. They are the same in both engines, and are numbered from 0.
+ *
+ * A choice from a wide set tries values until one leads to a successor. The first are random, and the others mostly
+ * ascend. If it gives up before it has tried them all, it is *cut*. A state without a successor is then expanded again,
+ * in a round with more tries.
+ */
+
+/** A set with more elements is wide. */
+export const MAX_LISTED = 256;
+
+/** Values of `Draw.action`. For `ANY_ACTION`, the engine tries those of `nextAction` until one has a branch. */
+export const ALL_ACTIONS = -1;
+export const ANY_ACTION = -2;
+
+const MIN_TRIES = 512;
+const RANDOM_TRIES = 64;
+/** A round has this many times the tries of the one before it. */
+const ROUND_FACTOR = 16;
+
+export interface Draw {
+  /** The seed of the simulation, and the positions of the walk and of its step in the sequence of that seed. */
+  readonly seed: number;
+  readonly start: number;
+  readonly position: number;
+  readonly round: number;
+  /** The index of the only action instance that runs. Only TLA+ reads it. */
+  readonly action: number;
+}
+
+/** Stands for any draw that has left nothing out. */
+export const PLAIN_DRAW: Draw = { seed: 0, start: 0, position: 0, round: 0, action: ALL_ACTIONS };
+
+/** A choice from a wide set that is in progress. */
+interface Choice {
+  readonly size: number;
+  /** `Draws.successors` at its start. */
+  readonly successors: number;
+  readonly maxTries: number;
+  readonly isBlocked: boolean;
+  /** The state of its random numbers. */
+  key: number;
+  tries: number;
+  /** All indices below this one have been tried. */
+  swept: number;
+}
+
+export class Draws implements Draw {
+  seed = 0;
+  start = 0;
+  position = 0;
+  round = 0;
+  action = ALL_ACTIONS;
+  /** The engine adds each successor that it finds. */
+  successors = 0;
+  /** The choices that were cut in this round. */
+  cuts = 0;
+  #isUsed = false;
+  readonly #open: Choice[] = [];
+  /** A Fisher-Yates shuffle in progress, and the index with which each place has been swapped. */
+  readonly #order: number[] = [];
+  readonly #swaps: number[] = [];
+  #shuffled = 0;
+
+  /** The draw that repeats the last expansion. */
+  get last(): Draw {
+    const { seed, start, position, round, action } = this;
+    if (!this.#isUsed && action < 0) return PLAIN_DRAW;
+    return { seed, start, position, round, action: Math.max(action, ALL_ACTIONS) };
+  }
+
+  set(draw: Draw): this {
+    Object.assign(this, draw);
+    this.beginRound(draw.round);
+    return this;
+  }
+
+  beginRound(round: number): void {
+    this.round = round;
+    this.cuts = 0;
+    this.#isUsed = false;
+    if (this.#shuffled > 0) this.resetActions();
+  }
+
+  /** Discards the choices of an enumeration that has ended early. */
+  closeAll(): void {
+    if (this.#open.length > 0) this.#open.length = 0;
+  }
+
+  /** Follows an error that ends all choices. It counts like a successor, so its action is the one that is picked. */
+  abandon(): void {
+    this.closeAll();
+    this.successors += 1;
+  }
+
+  /**
+   * Begins a choice from a wide set. Inside another one it has few tries, because each try of that one draws anew.
+   *
+   * @param isBlocked true if all values end like the first
+   */
+  open(size: number, isBlocked = false): void {
+    const outer = this.#open.at(-1);
+    const maxTries = (outer === undefined ? this.#triesOfWalk() : 1) * ROUND_FACTOR ** this.round;
+    const key = mix(outer?.key ?? this.#keyAt(this.position), -1);
+    this.#isUsed = true;
+    this.#open.push({ size, successors: this.successors, maxTries, isBlocked, key, tries: 0, swept: 0 });
+  }
+
+  /** Returns the index of the value that the innermost choice tries next. At its end, closes it and returns -1. */
+  next(): number {
+    const choice = this.#open[this.#open.length - 1] as Choice;
+    const { size, tries } = choice;
+    const isSettled = this.successors > choice.successors || choice.swept >= size || (choice.isBlocked && tries > 0);
+    if (isSettled || tries >= choice.maxTries) {
+      if (!isSettled) this.cuts += 1;
+      this.close();
+      return -1;
+    }
+    choice.tries += 1;
+    choice.key = mix(choice.key, tries);
+    if (tries >= RANDOM_TRIES && tries % 8 !== 0) return choice.swept++;
+    const side = choice.key & 7;
+    if (side > 1) return this.below(size);
+    // A quarter of the values is near an end, where guards and mistakes often are.
+    const distance = this.below(Math.min(size, 2 ** this.below(Math.ceil(Math.log2(size)))));
+    return side === 0 ? distance : size - 1 - distance;
+  }
+
+  close(): void {
+    this.#open.pop();
+  }
+
+  /** Returns a random integer in 0..bound-1 for the innermost choice. */
+  below(bound: number): number {
+    const choice = this.#open[this.#open.length - 1] as Choice;
+    choice.key = mix(choice.key, -2);
+    return Math.floor((((choice.key >>> 0) * 2 ** 21 + (mix(choice.key, -3) >>> 11)) / 2 ** 53) * bound);
+  }
+
+  /** Returns each number below `count` once, in random order, and then -1. */
+  nextAction(count: number): number {
+    const order = this.#order;
+    const at = this.#shuffled;
+    if (at >= count) return -1;
+    while (order.length < count) order.push(order.length);
+    const other = at + ((mix(this.#keyAt(this.position), at) >>> 1) % (count - at));
+    const action = order[other] as number;
+    order[other] = order[at] as number;
+    this.#swaps[this.#shuffled++] = other;
+    this.#isUsed = true;
+    return action;
+  }
+
+  resetActions(): void {
+    while (this.#shuffled > 0) {
+      const other = this.#swaps[--this.#shuffled] as number;
+      this.#order[other] = other;
+    }
+  }
+
+  /**
+   * One walk in n has n times the tries, so a long simulation also takes sequences of steps that only one value
+   * enables. The steps before the walk bound that cost.
+   */
+  #triesOfWalk(): number {
+    const fraction = ((mix(this.#keyAt(this.start), -4) >>> 0) + 1) / 2 ** 32;
+    return Math.min(MIN_TRIES / fraction, MIN_TRIES + this.start);
+  }
+
+  #keyAt(position: number): number {
+    return mix(mix(this.seed, position / 2 ** 32), position);
+  }
+}
+
+/** Hashes the lowest 32 bits of two numbers, with the finaliser of MurmurHash3. */
+function mix(key: number, salt: number): number {
+  let bits = key ^ Math.imul((salt | 0) + 8, 0x9e3779b9);
+  bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
+  bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
+  return bits ^ (bits >>> 16);
+}
+
+/** A transition system, or the evaluator of hosted code before its first call. */
+export interface Drawing {
+  draws?: Draws | undefined;
+}
+
+/** Runs code for which a system, and its engine, have only the branches of a draw. */
+export function withDraw<T>(system: Drawing, draw: Draw, run: () => T): T {
+  system.draws = draw instanceof Draws ? draw : new Draws().set(draw);
+  try {
+    return run();
+  } finally {
+    system.draws = undefined;
+  }
+}

@@ -1,0 +1,45 @@
+import { cached } from "../../base/cached.js";
+import { ALL_ACTIONS, ANY_ACTION, type Draws } from "../../engine/draws.js";
+import type { Expr } from "../core.js";
+import type { ActionInstance } from "./actions.js";
+
+/** Runs an instance. Returns false if the visitor stopped. */
+type RunInstance = (instance: number) => boolean;
+
+/** Selects the instances of actions that run in a step of a walk. */
+export class DrawnActions {
+  readonly #count: number;
+  readonly #narrow: number[] = [];
+  /** The instances into which `\E` over a wide set has split an action. Only one enabled instance of each runs. */
+  readonly #wide = new Map<Expr, number[]>();
+
+  constructor(instances: readonly ActionInstance[]) {
+    this.#count = instances.length;
+    for (const [at, { isOfWideSet, term }] of instances.entries())
+      (isOfWideSet ? cached(this.#wide, term.expr, () => []) : this.#narrow).push(at);
+  }
+
+  /** `run` has to add each branch to `draws.successors`. */
+  each(draws: Draws, run: RunInstance): boolean {
+    if (draws.action === ANY_ACTION) return this.#untilEnabled(draws, run);
+    if (draws.action !== ALL_ACTIONS) return run(draws.action);
+    for (const instance of this.#narrow) if (!run(instance)) return false;
+    for (const group of this.#wide.values()) {
+      draws.resetActions();
+      if (!this.#untilEnabled(draws, run, group)) return false;
+    }
+    return true;
+  }
+
+  #untilEnabled(draws: Draws, run: RunInstance, group?: readonly number[]): boolean {
+    const count = group?.length ?? this.#count;
+    const { successors } = draws;
+    for (let at = draws.nextAction(count); at >= 0; at = draws.nextAction(count)) {
+      if (!run(group?.[at] ?? at)) return false;
+      if (draws.successors === successors) continue;
+      if (group === undefined) draws.action = at;
+      break;
+    }
+    return true;
+  }
+}

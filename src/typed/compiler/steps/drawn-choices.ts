@@ -1,0 +1,59 @@
+import { MAX_LISTED } from "../../../engine/draws.js";
+import type { Local } from "../../../wasm/function-builder.js";
+import type { Expr, Pattern } from "../../ir/ir.js";
+import { sizeOf } from "../../values/domain.js";
+import { intervalOf } from "../../values/drawn-ranges.js";
+import type { FunctionContext } from "../context/function-context.js";
+import { evaluate } from "../expressions/expressions.js";
+import { type ChoiceIteration, elementsIn, elementsOfInterval } from "../expressions/iterate-sets.js";
+
+/** Like `elementsIn`, but the code of a walk draws from a wide range. The guards do not depend on the value. */
+export function drawnFrom(
+  set: Expr,
+  f: FunctionContext,
+  guardsOf: (pattern: Pattern) => readonly Expr[] = () => [],
+): ChoiceIteration {
+  const { code, context } = f;
+  const { draws } = context.host;
+  const interval = draws && intervalOf(set, context.model);
+  if (draws === undefined || interval === undefined) return elementsIn(set, f);
+  const all = elementsOfInterval(interval, f);
+  const { type, low, high } = all;
+  if (sizeOf(type) <= MAX_LISTED) return all;
+  const each = (body: (value: Local) => void, pattern?: Pattern): void => {
+    const [last, index, value, isWide] = f.locals("i64", "i64", "i64", "i32");
+    code.i64(-1).set(index);
+    code.get(high).get(low).op("i64.sub").tee(last).i64(MAX_LISTED).op("i64.ge_s").tee(isWide);
+    code.if("none", () => {
+      const isBlocked = evaluateBlocked(pattern === undefined ? [] : guardsOf(pattern), f);
+      code.get(last).get(isBlocked).call(draws.open);
+    });
+    code.repeat((done) => {
+      code.get(isWide).if(
+        "i64",
+        () => code.call(draws.next),
+        () => code.get(index).i64(1).op("i64.add"),
+      );
+      code.tee(index).i64(0).op("i64.lt_s").get(index).get(last).op("i64.gt_s", "i32.or").brIf(done);
+      code.get(low).get(index).op("i64.add").set(value);
+      body(value);
+    });
+  };
+  return { type, each };
+}
+
+/** Returns a local that is 1 if a guard is false. An error is left to the branch, which evaluates the guards again. */
+function evaluateBlocked(guards: readonly Expr[], f: FunctionContext): Local {
+  const { code } = f;
+  const isBlocked = f.local("i32");
+  code.i32(0).set(isBlocked);
+  code.block("none", (end) =>
+    f.catching(end, () => {
+      for (const guard of guards) {
+        f.scoped(() => evaluate(guard, f));
+        code.op("i32.eqz").tee(isBlocked).brIf(end);
+      }
+    }),
+  );
+  return isBlocked;
+}
