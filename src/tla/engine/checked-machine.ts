@@ -115,13 +115,13 @@ class CheckedMachine extends Machine {
   }
 
   #compileDescription(): () => string {
-    const identifier = new Identifier(this);
+    const identifier = new Identifier(this, true);
     const orbits = this.#orbits;
     const claims = this.claims.flatMap(({ part }, index) => (part === "step" ? [this.claim(index)] : []));
     const least = new Int32Array(this.next.length);
     return () => {
       const identity = identifier.identify(false);
-      const orbit = this.spec.view === undefined ? orbits.least(this.next, least).join() : orbits.leastOf(identity.key);
+      const orbit = this.spec.view === undefined ? orbits.least(this.next, least).join() : identity.key;
       const truths = claims.map((claim) => resultOrFault(claim) === true);
       return `${orbit} ${identity.dropped} ${identity.isOutside} ${truths}`;
     };

@@ -1,11 +1,13 @@
 import { cached } from "../../base/cached.js";
-import { catchFault, EvaluationFault, resultOrFault, type Truth } from "../../engine/transition-system.js";
-import type { Named, Spec } from "../core.js";
-import { fromInteger, isStorable, tupleOf, UNSET, type Value } from "../values/index.js";
+import { catchFault, resultOrFault, type Truth } from "../../engine/transition-system.js";
+import type { Spec } from "../core.js";
+import { fromInteger, UNSET, type Value } from "../values/index.js";
 import { hasVolatileConstraints } from "./findings.js";
 import type { Machine, MachineOptions, Predicate } from "./machine.js";
 import { Orbits } from "./orbits.js";
 import type { State } from "./state.js";
+import { TupleKeys } from "./tuple-keys.js";
+import { compileView } from "./view.js";
 
 /*
  * What tells the states of a search apart, besides their values.
@@ -59,14 +61,16 @@ export class Identifier {
   readonly #machine: Machine;
   readonly #actionConstraints: readonly Predicate[];
   readonly #exclusionOf: (() => Exclusion | null) | undefined;
-  readonly #keyOf: (() => Value) | undefined;
+  readonly #keyOf: ((isInitial: boolean, state: State | undefined) => Value) | undefined;
   readonly #saved: Int32Array;
 
-  constructor(machine: Machine) {
+  /** @param isReduced true if a key stands for its orbit, as it always does under a trusted symmetry */
+  constructor(machine: Machine, isReduced = false) {
+    const orbits = isReduced || machine.options.symmetry === "trusted" ? Orbits.of(machine) : undefined;
     this.#machine = machine;
     this.#actionConstraints = machine.actionConstraints();
     this.#exclusionOf = hasVolatileConstraints(machine) ? compileExclusion(machine) : undefined;
-    this.#keyOf = hasKeys(machine.spec, machine.options) ? this.#compileKey() : undefined;
+    this.#keyOf = hasKeys(machine.spec, machine.options) ? this.#compileKey(orbits) : undefined;
     this.#saved = new Int32Array(machine.now.length);
     this.isNeeded = this.#actionConstraints.length > 0 || this.#exclusionOf !== undefined || this.#keyOf !== undefined;
   }
@@ -84,7 +88,7 @@ export class Identifier {
     if (this.#exclusionOf !== undefined) identity.excluded = this.#inState(this.#exclusionOf, isInitial, state);
     for (let at = 0; at < constraints.length && !isInitial && !identity.excluded && identity.dropped === 0; at++)
       if (!(constraints[at] as Predicate)()) identity.dropped = at + 1;
-    if (this.#keyOf !== undefined) identity.key = this.#inState(this.#keyOf, isInitial, state);
+    if (this.#keyOf !== undefined) identity.key = this.#keyOf(isInitial, state);
     return identity;
   }
 
@@ -102,21 +106,28 @@ export class Identifier {
     }
   }
 
-  #compileKey(): () => Value {
+  #compileKey(orbits: Orbits | undefined): (isInitial: boolean, state: State | undefined) => Value {
     const machine = this.#machine;
     const identity = this.#identity;
-    const { spec, heap, now, options } = machine;
+    const { heap, now, next } = machine;
     const constraints = machine.constraints();
-    const view = spec.view === undefined ? () => tupleOf(heap, now) : compileView(machine, spec.view);
-    const orbits = options.symmetry === "trusted" ? Orbits.of(machine) : undefined;
+    const view = compileView(machine, orbits);
+    const marked = new Int32Array(now.length + 1);
+    let outside: TupleKeys | undefined;
     const isInside = (): boolean =>
       identity.excluded === undefined ? constraints.every((constraint) => constraint()) : identity.excluded === null;
     const onFault = (): boolean => false;
-    return () => {
-      identity.isOutside = identity.dropped > 0 || !catchFault(isInside, onFault);
-      const key = identity.isOutside ? tupleOf(heap, [...now, fromInteger(heap, identity.dropped)]) : view();
-      return orbits === undefined ? key : orbits.leastOf(key);
+    const keyOf = (values: Int32Array): Value => {
+      identity.isOutside = identity.dropped > 0 || (constraints.length > 0 && !catchFault(isInside, onFault));
+      if (!identity.isOutside) return view.keyOf(values);
+      marked.set(values);
+      marked[values.length] = fromInteger(heap, identity.dropped);
+      outside ??= new TupleKeys(heap, Array.from({ length: marked.length }), orbits);
+      return outside.keyOf(marked);
     };
+    if (constraints.length === 0 && !view.isEvaluated) return (isInitial) => keyOf(isInitial ? now : next);
+    const keyOfNow = (): Value => keyOf(now);
+    return (isInitial, state) => this.#inState(keyOfNow, isInitial, state);
   }
 }
 
@@ -128,15 +139,5 @@ function compileExclusion(machine: Machine): () => Exclusion | null {
       if (truth !== true) return { index, truth };
     }
     return null;
-  };
-}
-
-function compileView({ evaluator, heap }: Machine, { name, expr, span }: Named): () => Value {
-  const code = evaluator.value(evaluator.term(expr));
-  return () => {
-    const view = code();
-    if (isStorable(heap, view)) return view;
-    const message = `the view \`${name}\` has an infinite value, so it cannot identify a state`;
-    throw new EvaluationFault({ kind: "limit", span, message, parts: [] });
   };
 }

@@ -1,10 +1,10 @@
 import {
-  compare,
   domainOf,
   elementAt,
   type Heap,
   type Permutation,
   sizeOf,
+  UNSET,
   type Value,
   valueAt,
 } from "../values/index.js";
@@ -21,6 +21,10 @@ import { FUNCTION, HAS_MODEL, HEADER, LENGTH, MODEL, nodeAt, SET, TAG, TRUE } fr
 const TABLE_WORDS = 1 << 22;
 const MAX_ROWS = 1 << 17;
 const MIN_ROWS = 1 << 4;
+const FIRST_BITS = 10;
+/** A value with fewer words is as quickly hashed anew. */
+const MIN_LARGE = 6;
+const LOOKAHEAD = 16;
 const FIXED_ENTRIES = 1 << 14;
 
 export class ImageHashes {
@@ -30,20 +34,27 @@ export class ImageHashes {
   readonly #group: readonly Permutation[];
   /** The value of each row. */
   readonly #owners: Int32Array;
-  readonly #shift: number;
+  /** Selects the rows in use, which double with the misses. The system provides no pages for the others. */
+  #shift: number;
+  readonly #leastShift: number;
+  #misses = 0;
+  readonly #reuses: boolean;
   /** Pairs of a value and its own hash. */
   readonly #fixed = new Int32Array(2 * FIXED_ENTRIES);
   /** For each depth of the recursion, a row of sums and a row for a key. */
   readonly #buffers: Int32Array[] = [];
-  /** By variable: the last set that `rowOfSet` has computed, and its row. */
-  readonly #recent: { set: Value; readonly sums: Int32Array }[] = [];
+  /** By variable: the last value that `rowIn` has computed, and its row. */
+  readonly #recent: { value: Value; readonly sums: Int32Array }[] = [];
 
-  constructor(heap: Heap, group: readonly Permutation[]) {
-    const bits = Math.floor(Math.log2(Math.max(MIN_ROWS, Math.min(MAX_ROWS, TABLE_WORDS / group.length))));
+  constructor(heap: Heap, group: readonly Permutation[], reuses: boolean) {
+    const words = Math.min(TABLE_WORDS, heap.cacheBytes / 4);
+    const bits = Math.floor(Math.log2(Math.max(MIN_ROWS, Math.min(MAX_ROWS, words / group.length))));
     this.#heap = heap;
     this.#group = group;
     this.#owners = new Int32Array(2 ** bits);
-    this.#shift = 32 - bits;
+    this.#shift = 32 - Math.min(bits, FIRST_BITS);
+    this.#leastShift = 32 - bits;
+    this.#reuses = reuses;
     this.table = new Int32Array(2 ** bits * group.length);
   }
 
@@ -55,55 +66,87 @@ export class ImageHashes {
   rowOf(value: Value, depth = 0): number {
     const slot = Math.imul(value, 0x9e37_79b1) >>> this.#shift;
     const size = this.#group.length;
+    return this.#owners[slot] === value ? slot * size : this.#keep(value, this.#compute(value, depth));
+  }
+
+  /** Like `rowOf`, for the value of a variable. A large one starts from the previous one, which is nearly the same. */
+  rowIn(value: Value, variable: number): number {
+    const slot = Math.imul(value, 0x9e37_79b1) >>> this.#shift;
+    const size = this.#group.length;
     if (this.#owners[slot] === value) return slot * size;
-    const sums = this.#compute(value, depth);
+    const heap = this.#heap;
+    const tag = heap.header(value) & TAG;
+    if (tag === MODEL || !this.#reuses || sizeOf(heap, value) < MIN_LARGE) return this.rowOf(value);
+    this.#recent[variable] ??= { value: UNSET, sums: new Int32Array(2 * size) };
+    const recent = this.#recent[variable];
+    const { sums } = recent;
+    if (recent.value !== UNSET && (heap.header(recent.value) & TAG) === tag)
+      this.#addDifference(sums, recent.value, value);
+    else sums.set(this.#compute(value, 0));
+    recent.value = value;
+    return this.#keep(value, sums);
+  }
+
+  #keep(value: Value, sums: Int32Array): number {
     const { table } = this;
+    const size = this.#group.length;
+    // A row in its old slot is still that of its owner.
+    if (this.#shift > this.#leastShift && ++this.#misses >>> (32 - this.#shift) > 0) this.#shift -= 1;
+    const slot = Math.imul(value, 0x9e37_79b1) >>> this.#shift;
     for (let at = 0, row = slot * size; at < size; at++) table[row + at] = sums[at] as number;
     this.#owners[slot] = value;
     return slot * size;
   }
 
-  /** Like `rowOf`, for the set in a variable. Starts from the previous one, which has nearly the same elements. */
-  rowOfSet(set: Value, variable: number): number {
-    const slot = Math.imul(set, 0x9e37_79b1) >>> this.#shift;
-    const size = this.#group.length;
-    if (this.#owners[slot] === set) return slot * size;
-    this.#recent[variable] ??= { set: this.#heap.emptySet, sums: new Int32Array(size).fill(SET) };
-    const recent = this.#recent[variable];
-    this.#addDifference(recent.sums, recent.set, set);
-    recent.set = set;
-    this.table.set(recent.sums, slot * size);
-    this.#owners[slot] = set;
-    return slot * size;
-  }
-
+  /** Takes two sets or two functions. An entry that is not matched with its twin is subtracted and added again. */
   #addDifference(sums: Int32Array, before: Value, after: Value): void {
     const heap = this.#heap;
-    const oldSize = sizeOf(heap, before);
-    const newSize = sizeOf(heap, after);
-    let from = 0;
+    const isSet = (heap.header(after) & TAG) === SET;
+    const oldKeys = isSet ? before : domainOf(heap, before);
+    const newKeys = isSet ? after : domainOf(heap, after);
+    const newSize = sizeOf(heap, newKeys);
     let to = 0;
-    while (from < oldSize && to < newSize) {
-      const old = elementAt(heap, before, from);
-      const fresh = elementAt(heap, after, to);
-      const side = old === fresh ? 0 : compare(heap, old, fresh);
-      if (side !== 0) this.addElement(sums, side < 0 ? old : fresh, side < 0 ? -1 : 1);
-      if (side <= 0) from += 1;
-      if (side >= 0) to += 1;
+    for (let from = 0, oldSize = sizeOf(heap, oldKeys); from < oldSize; from++) {
+      const key = elementAt(heap, oldKeys, from);
+      const end = Math.min(newSize, to + LOOKAHEAD);
+      let twin = to;
+      while (twin < end && elementAt(heap, newKeys, twin) !== key) twin += 1;
+      while (twin < end && to < twin) this.#addEntry(sums, after, newKeys, to++, 1, 0);
+      if (twin < end && (isSet || valueAt(heap, before, from) === valueAt(heap, after, to))) to += 1;
+      else this.#addEntry(sums, before, oldKeys, from, -1, 0);
     }
-    while (from < oldSize) this.addElement(sums, elementAt(heap, before, from++), -1);
-    while (to < newSize) this.addElement(sums, elementAt(heap, after, to++), 1);
+    while (to < newSize) this.#addEntry(sums, after, newKeys, to++, 1, 0);
   }
 
   /** Adds or subtracts what an element contributes to the row of a set. */
   addElement(sums: Int32Array, element: Value, sign: 1 | -1): void {
+    this.#addPair(sums, TRUE, element, sign, 0);
+  }
+
+  /** @param keys the domain of a function, or the set itself */
+  #addEntry(sums: Int32Array, whole: Value, keys: Value, index: number, sign: 1 | -1, depth: number): void {
+    const key = elementAt(this.#heap, keys, index);
+    const isSet = whole === keys;
+    this.#addPair(sums, isSet ? TRUE : key, isSet ? key : valueAt(this.#heap, whole, index), sign, depth);
+  }
+
+  /** If both have model values, `sums` needs room for a second row. */
+  #addPair(sums: Int32Array, key: Value, part: Value, sign: 1 | -1, depth: number): void {
     const { table } = this;
-    if (this.hasModelValues(element)) {
-      for (let at = 0, row = this.rowOf(element); at < sums.length; at++)
-        sums[at] = (sums[at] as number) + Math.imul(sign, pair(TRUE, table[row + at] as number));
+    const size = this.#group.length;
+    const isKeyMoved = this.hasModelValues(key);
+    const isPartMoved = this.hasModelValues(part);
+    if (isKeyMoved && isPartMoved) {
+      for (let at = 0, row = this.rowOf(key, depth); at < size; at++) sums[size + at] = table[row + at] as number;
+      for (let at = 0, row = this.rowOf(part, depth); at < size; at++)
+        sums[at] = (sums[at] as number) + Math.imul(sign, pair(sums[size + at] as number, table[row + at] as number));
+    } else if (isKeyMoved || isPartMoved) {
+      const fixed = this.hashOf(isKeyMoved ? part : key);
+      for (let at = 0, row = this.rowOf(isKeyMoved ? key : part, depth); at < size; at++)
+        sums[at] = (sums[at] as number) + Math.imul(sign, pair(fixed, table[row + at] as number));
     } else {
-      const common = Math.imul(sign, pair(TRUE, this.hashOf(element)));
-      for (let at = 0; at < sums.length; at++) sums[at] = (sums[at] as number) + common;
+      const common = Math.imul(sign, pair(this.hashOf(key), this.hashOf(part)));
+      for (let at = 0; at < size; at++) sums[at] = (sums[at] as number) + common;
     }
   }
 
@@ -118,27 +161,10 @@ export class ImageHashes {
       for (let at = 0; at < size; at++) sums[at] = this.hashOf((group[at] as Permutation).imageOf(value));
       return sums;
     }
-    const { table } = this;
     const keys = tag === SET ? value : domainOf(heap, value);
-    // Pairs without model values add the same to each sum.
-    let common = tag;
-    sums.fill(0, 0, size);
-    for (let index = 0, count = sizeOf(heap, keys); index < count; index++) {
-      const key = tag === SET ? TRUE : elementAt(heap, keys, index);
-      const part = tag === SET ? elementAt(heap, value, index) : valueAt(heap, value, index);
-      const isKeyMoved = this.hasModelValues(key);
-      const isPartMoved = this.hasModelValues(part);
-      if (isKeyMoved && isPartMoved) {
-        for (let at = 0, row = this.rowOf(key, depth + 1); at < size; at++) sums[size + at] = table[row + at] as number;
-        for (let at = 0, row = this.rowOf(part, depth + 1); at < size; at++)
-          sums[at] = (sums[at] as number) + pair(sums[size + at] as number, table[row + at] as number);
-      } else if (isKeyMoved || isPartMoved) {
-        const fixed = this.hashOf(isKeyMoved ? part : key);
-        for (let at = 0, row = this.rowOf(isKeyMoved ? key : part, depth + 1); at < size; at++)
-          sums[at] = (sums[at] as number) + pair(fixed, table[row + at] as number);
-      } else common = (common + pair(this.hashOf(key), this.hashOf(part))) | 0;
-    }
-    for (let at = 0; at < size; at++) sums[at] = (sums[at] as number) + common;
+    for (let at = 0; at < size; at++) sums[at] = tag;
+    for (let index = 0, count = sizeOf(heap, keys); index < count; index++)
+      this.#addEntry(sums, value, keys, index, 1, depth + 1);
     return sums;
   }
 
@@ -162,7 +188,7 @@ export class ImageHashes {
   }
 }
 
-function pair(first: number, second: number): number {
+export function pair(first: number, second: number): number {
   const sum = (Math.imul(first, 0x9e37_79b1) + second + 0x632b_e5ab) | 0;
   const mixed = Math.imul(sum ^ (sum >>> 16), 0x85eb_ca6b);
   const again = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2_ae35);

@@ -9,14 +9,13 @@ import {
   type Heap,
   Permutation,
   permute,
-  sizeOf,
   symmetryGroup,
   UNSET,
   type Value,
   ValueError,
 } from "../values/index.js";
-import { HAS_MODEL, SET } from "../values/nodes.js";
 import { ImageHashes } from "./image-hashes.js";
+import { RecentRows } from "./recent-rows.js";
 import { SetImages } from "./set-images.js";
 
 /*
@@ -25,9 +24,6 @@ import { SetImages } from "./set-images.js";
  * one. Only the images with the least hashes are built, and these are nearly always one state.
  */
 
-/** A set with fewer elements is quickly hashed and sorted, and likely to be in a cache. */
-const MIN_LARGE_SET = 6;
-const RECENT_BITS = 12;
 const MAX_ORDER_WORDS = 1 << 18;
 
 const known = new WeakMap<Heap, Orbits>();
@@ -47,10 +43,10 @@ export class Orbits {
   /** Indices of the permutations whose images may still be the least. */
   readonly #candidates: Int32Array;
   readonly #single = new Int32Array(1);
-  readonly #sets: SetImages;
+  readonly #sets: SetImages | undefined;
   readonly #reuses = !isSwitchedOff("known-images");
-  /** A direct-mapped cache of states, each followed by its representative. */
-  #recent: Int32Array | undefined;
+  /** States with their representatives. */
+  #recent: RecentRows | undefined;
   readonly #orders = new Map<Value, readonly (readonly Value[])[]>();
   #orderWords = 0;
 
@@ -76,8 +72,8 @@ export class Orbits {
   private constructor(heap: Heap, others: readonly Permutation[]) {
     this.group = [new Permutation([]), ...others];
     this.#heap = heap;
-    this.hashes = new ImageHashes(heap, this.group);
-    this.#sets = new SetImages(heap, this.group);
+    this.hashes = new ImageHashes(heap, this.group, this.#reuses);
+    this.#sets = this.#reuses ? new SetImages(heap) : undefined;
     this.#candidates = new Int32Array(this.group.length);
   }
 
@@ -103,7 +99,7 @@ export class Orbits {
           .map(({ element }) => element);
         orders.set(order.join(), order);
       }
-      if (this.#orderWords > MAX_ORDER_WORDS) {
+      if (this.#orderWords > Math.min(MAX_ORDER_WORDS, this.#heap.cacheBytes / 16)) {
         this.#orders.clear();
         this.#orderWords = 0;
       }
@@ -114,12 +110,7 @@ export class Orbits {
 
   image(value: Value, permutation: number): Value {
     if (permutation === 0) return value;
-    const image = this.#isLargeSet(value) ? this.#sets.imageOf(value, permutation) : undefined;
-    return image ?? permute(this.#heap, value, this.group[permutation] as Permutation);
-  }
-
-  #isLargeSet(value: Value): boolean {
-    return this.#heap.header(value) === (SET | HAS_MODEL) && sizeOf(this.#heap, value) >= MIN_LARGE_SET && this.#reuses;
+    return permute(this.#heap, value, this.group[permutation] as Permutation, this.#sets);
   }
 
   leastOf(value: Value): Value {
@@ -130,45 +121,51 @@ export class Orbits {
   /** Writes the representative of a state to `into`, which may be the same array, and returns that. */
   least(values: Int32Array, into: Int32Array): Int32Array {
     const { length } = values;
-    this.#recent ??= new Int32Array((2 * length) << RECENT_BITS);
-    const recent = this.#recent;
-    let hash = 0;
-    for (let at = 0; at < length; at++) hash = Math.imul(hash ^ (hash >>> 15) ^ (values[at] as Value), 0x9e37_79b1);
-    const entry = 2 * length * (hash >>> (32 - RECENT_BITS));
-    let same = 0;
-    while (same < length && recent[entry + same] === values[same]) same += 1;
-    if (same < length || !this.#reuses) {
+    this.#recent ??= new RecentRows(2 * length, this.#heap.cacheBytes);
+    const entry = this.#recent.find(values);
+    const { words } = this.#recent;
+    if (words[entry] === UNSET || !this.#reuses) {
       const best = this.#leastPermutation(values);
       // Building an image can fail.
-      recent[entry] = UNSET;
-      for (let at = 0; at < length; at++) recent[entry + length + at] = this.image(values[at] as Value, best);
-      for (let at = 0; at < length; at++) recent[entry + at] = values[at] as Value;
+      for (let at = length - 1; at >= 0; at--) words[entry + at] = this.image(values[at] as Value, best);
     }
-    for (let at = 0; at < length; at++) into[at] = recent[entry + length + at] as Value;
+    for (let at = 0; at < length; at++) into[at] = words[entry + at] as Value;
     return into;
   }
 
+  /** Returns the permutation with the least of the hashes, and then with the least images of the values. */
+  leastByHashes(values: Int32Array, hashes: Int32Array): number {
+    return this.#leastCandidate(values, this.#keepLeast(hashes, 0, this.group.length));
+  }
+
   #leastPermutation(values: Int32Array): number {
+    const { hashes } = this;
+    let count = this.group.length;
+    let isMoved = false;
+    for (let at = 0; at < values.length && count > 1; at++) {
+      if (!hashes.hasModelValues(values[at] as Value)) continue;
+      count = this.#keepLeast(hashes.table, hashes.rowIn(values[at] as Value, at), count);
+      isMoved = true;
+    }
+    return isMoved ? this.#leastCandidate(values, count) : 0;
+  }
+
+  #leastCandidate(values: Int32Array, count: number): number {
     const candidates = this.#candidates;
-    let count = candidates.length;
-    for (let at = 0; at < count; at++) candidates[at] = at;
-    for (let at = 0; at < values.length && count > 1; at++)
-      count = this.#keepLeastHashes(values[at] as Value, at, count);
     let best = candidates[0] as number;
     for (let at = 1; at < count; at++)
       if (this.#isLess(values, candidates[at] as number, best)) best = candidates[at] as number;
     return best;
   }
 
-  #keepLeastHashes(value: Value, variable: number, count: number): number {
-    if (!this.hashes.hasModelValues(value)) return count;
+  /** Keeps those of `count` candidates that have the least hash in a row, and returns their number. */
+  #keepLeast(table: Int32Array, row: number, count: number): number {
     const candidates = this.#candidates;
-    const { table } = this.hashes;
-    const row = this.#isLargeSet(value) ? this.hashes.rowOfSet(value, variable) : this.hashes.rowOf(value);
+    const areAll = count === candidates.length;
     let least = 0x7fff_ffff;
     let kept = 0;
     for (let at = 0; at < count; at++) {
-      const candidate = candidates[at] as number;
+      const candidate = areAll ? at : (candidates[at] as number);
       const hash = table[row + candidate] as number;
       if (hash > least) continue;
       if (hash < least) kept = 0;

@@ -1,69 +1,65 @@
-import { compare, elementAt, type Heap, type Permutation, permute, sizeOf, type Value } from "../values/index.js";
+import { compare, type Heap, type Value } from "../values/index.js";
+import type { ImageSorter } from "../values/permute.js";
 
 /*
- * Builds the images of sets without comparing values. The sets of a search, such as those of messages, are many, but
+ * Sorts the images of sets and domains without comparing values. The sets and bags of messages are many, but
  * have few different elements. These get numbers and ranks, so a bitset of ranks sorts them.
  */
 
 const MAX_ELEMENTS = 1 << 12;
-const MAX_IMAGES = 1 << 22;
+/** Full tables start anew after this many sets, which pay for ranking the elements again. */
+const MIN_USES = 1 << 17;
 const TABLE_BITS = 14;
 
-export class SetImages {
+export class SetImages implements ImageSorter {
   readonly #heap: Heap;
-  readonly #group: readonly Permutation[];
-  readonly #capacity: number;
   /** A hash table of the numbers of elements, which start at 1. */
   readonly #numbers = new Uint16Array(1 << TABLE_BITS);
   /** By number. */
   readonly #elements = new Int32Array(MAX_ELEMENTS);
   readonly #ranks = new Uint16Array(MAX_ELEMENTS);
-  /** By permutation and number: the number of the image, or 0 if it is not known. */
-  readonly #images: Uint16Array;
   /** The numbers, by rank. */
   readonly #sorted: number[] = [];
   readonly #members = new Uint16Array(MAX_ELEMENTS);
+  /** By rank: the index among the items. */
+  readonly #origins = new Uint16Array(MAX_ELEMENTS);
   readonly #bits = new Int32Array(MAX_ELEMENTS / 32);
+  /** The number of sets since the tables were empty. */
+  #uses = 0;
 
-  constructor(heap: Heap, group: readonly Permutation[]) {
+  constructor(heap: Heap) {
     this.#heap = heap;
-    this.#group = group;
-    this.#capacity = Math.min(MAX_ELEMENTS, Math.floor(MAX_IMAGES / group.length));
-    this.#images = new Uint16Array(this.#capacity * group.length);
   }
 
-  /** Returns undefined if there may be no room for the elements of the storable set, and their images. */
-  imageOf(set: Value, permutation: number): Value | undefined {
-    const heap = this.#heap;
-    const size = sizeOf(heap, set);
-    if (this.#sorted.length + 2 * size >= this.#capacity) return undefined;
-    const images = this.#images;
-    for (let at = 0, row = permutation * this.#capacity; at < size; at++) {
-      const element = elementAt(heap, set, at);
-      const entry = row + this.#numberOf(element);
-      images[entry] ||= this.#numberOf(permute(heap, element, this.#group[permutation] as Permutation));
-      this.#members[at] = images[entry] as number;
+  sort(items: Value[], count: number, origins: number[]): boolean {
+    if (this.#uses < MIN_USES) this.#uses += 1;
+    if (this.#sorted.length + count >= MAX_ELEMENTS) {
+      if (this.#uses === MIN_USES) this.#clear();
+      return false;
     }
-    return this.#setOfMembers(size, heap.header(set));
-  }
-
-  #setOfMembers(size: number, header: number): Value {
-    const start = this.#heap.begin(size + 1);
-    const { words } = this.#heap;
+    const members = this.#members;
     const bits = this.#bits;
-    for (let at = 0; at < size; at++) {
-      const rank = this.#ranks[this.#members[at] as number] as number;
+    for (let at = 0; at < count; at++) members[at] = this.#numberOf(items[at] as Value);
+    for (let at = 0; at < count; at++) {
+      const rank = this.#ranks[members[at] as number] as number;
       bits[rank >> 5] = (bits[rank >> 5] as number) | (1 << rank);
+      this.#origins[rank] = at;
     }
-    words[start] = header;
-    for (let word = 0, count = 0; count < size; word++) {
+    for (let word = 0, done = 0; done < count; word++) {
       for (let rest = bits[word] as number; rest !== 0; rest &= rest - 1) {
-        const rank = 32 * word + 31 - Math.clz32(rest & -rest);
-        words[start + ++count] = this.#elements[this.#sorted[rank] as number] as Value;
+        const origin = this.#origins[32 * word + 31 - Math.clz32(rest & -rest)] as number;
+        origins[done] = origin;
+        items[done++] = this.#elements[members[origin] as number] as Value;
       }
       bits[word] = 0;
     }
-    return this.#heap.finish(size + 1);
+    return true;
+  }
+
+  #clear(): void {
+    this.#numbers.fill(0);
+    this.#sorted.length = 0;
+    this.#uses = 0;
   }
 
   #numberOf(element: Value): number {

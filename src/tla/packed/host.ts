@@ -59,7 +59,7 @@ export class Host {
     this.verdict = instance.function("host.verdict");
     this.#emit = instance.function("host.emit");
     this.fault = instance.function("host.fault");
-    this.#identifier = new Identifier(this.machine);
+    this.#identifier = new Identifier(this.machine, isReduced);
     this.#orbits = isReduced ? Orbits.of(this.machine) : undefined;
     this.#evaluator = evaluator;
     this.#out = out;
@@ -127,12 +127,11 @@ export class Host {
   #pack(given: Int32Array, identity: Identity): void {
     const { layout } = this;
     const orbits = this.#orbits;
-    const key = orbits !== undefined && layout.isKeyed ? orbits.leastOf(identity.key) : identity.key;
     const values = orbits === undefined || layout.isKeyed ? given : orbits.least(given, this.#representative);
     const { words } = this.views;
     const out = this.#out >>> 2;
     if (layout.isKeyed) {
-      words[out] = key;
+      words[out] = identity.key;
       words[out + 1] = identity.isOutside ? 1 : 0;
     }
     for (let at = 0, to = out + layout.values; at < values.length; at++) words[to + at] = values[at] as number;

@@ -1,9 +1,9 @@
 import { explicit } from "./enumerate.js";
-import { domainOf, functionOf, valueAt, valuesOf } from "./functions.js";
+import { domainOf, valueAt, valuesOf } from "./functions.js";
 import type { Heap } from "./heap.js";
-import { HAS_MODEL, MODEL, SET, TAG, UNSET, type Value } from "./nodes.js";
+import { HAS_MODEL, MODEL, SET, TAG, type Value } from "./nodes.js";
 import { kindOf } from "./scalars.js";
-import { elementAt, elementsOf, indexIn, setOf, sizeOf } from "./sets.js";
+import { elementAt, elementsOf, indexIn, setOf, sizeOf, sortedSetOf } from "./sets.js";
 import { brief } from "./show.js";
 import { ValueError } from "./value-error.js";
 
@@ -12,14 +12,22 @@ import { ValueError } from "./value-error.js";
  * its size does not depend on the size of the group. An entry is a value, the number of a permutation, and the image.
  */
 
-const ENTRY = 3;
+const ENTRY = 4;
 const MIN_ENTRIES = 1 << 12;
-const MAX_ENTRIES = 1 << 22;
+const MAX_ENTRIES = 1 << 20;
+/** A set with fewer elements is quickly sorted, and likely to be in the cache. */
+const MIN_RANKED = 6;
 const MAX_GROUP_SIZE = 500_000;
 
+interface Buffers {
+  readonly keys: Value[];
+  readonly parts: Value[];
+  readonly origins: number[];
+}
+
 let permutations = 0;
-/** A buffer for each depth of the recursion. */
-const buffers: Value[][] = [];
+/** For each depth of the recursion. */
+const buffers: Buffers[] = [];
 
 /** A permutation of the model values of one heap. */
 export class Permutation {
@@ -36,53 +44,71 @@ export class Permutation {
   }
 }
 
+/** A faster way to sort the images of the elements of large sets and domains. */
+export interface ImageSorter {
+  /**
+   * Writes the first `count` items, which are distinct, in their order to `items`, and the former index of each to
+   * `origins`. Returns false if it leaves that to the caller.
+   */
+  sort(items: Value[], count: number, origins: number[]): boolean;
+}
+
 /** Returns the image of a storable value. */
-export function permute(h: Heap, value: Value, permutation: Permutation): Value {
-  return imageAt(h, value, permutation, 0);
+export function permute(h: Heap, value: Value, permutation: Permutation, sorter?: ImageSorter, depth = 0): Value {
+  if (value & 1) return value;
+  const { images } = h;
+  const slot = slotOf(images, value, permutation);
+  const isKnown = images.length > 0 && images[slot] === value && images[slot + 1] === permutation.number;
+  if (isKnown) return images[slot + 2] as Value;
+  return h.header(value) & HAS_MODEL ? newImage(h, value, permutation, sorter, depth) : value;
 }
 
+/** The images of one value are neighbours. */
 function slotOf(images: Int32Array, value: Value, { number }: Permutation): number {
-  const hash = Math.imul(value ^ Math.imul(number, 0x85eb_ca6b), 0x9e37_79b1);
-  return ((hash >>> 10) & (images.length / ENTRY - 1)) * ENTRY;
+  return (((Math.imul(value, 0x9e37_79b1) >>> 10) + number) * ENTRY) & (images.length - 1);
 }
 
-function imageAt(h: Heap, value: Value, permutation: Permutation, depth: number): Value {
-  const header = h.header(value);
-  if ((header & HAS_MODEL) === 0) return value;
-  if (h.images.length === 0) h.images = new Int32Array(MIN_ENTRIES * ENTRY);
-  let slot = slotOf(h.images, value, permutation);
-  if (h.images[slot] === value && h.images[slot + 1] === permutation.number) return h.images[slot + 2] as Value;
-  const image = (header & TAG) === MODEL ? permutation.imageOf(value) : imageOfParts(h, value, permutation, depth);
+function newImage(h: Heap, value: Value, permutation: Permutation, sorter: ImageSorter | undefined, depth: number) {
+  const isModel = (h.header(value) & TAG) === MODEL;
+  const image = isModel ? permutation.imageOf(value) : imageOfParts(h, value, permutation, sorter, depth);
   const entries = h.images.length / ENTRY;
-  if (entries < MAX_ENTRIES && ++h.imageMisses > entries) {
-    h.images = new Int32Array(4 * entries * ENTRY);
+  if (++h.imageMisses > entries) {
+    if (entries < MAX_ENTRIES && 4 * h.images.byteLength <= h.cacheBytes)
+      h.images = new Int32Array(Math.max(MIN_ENTRIES, 4 * entries) * ENTRY);
     h.imageMisses = 0;
   }
-  slot = slotOf(h.images, value, permutation);
+  const slot = slotOf(h.images, value, permutation);
   h.images[slot] = value;
   h.images[slot + 1] = permutation.number;
   h.images[slot + 2] = image;
   return image;
 }
 
-function imageOfParts(h: Heap, value: Value, permutation: Permutation, depth: number): Value {
-  if (depth === buffers.length) buffers.push([]);
-  const parts = buffers[depth] as Value[];
-  if ((h.header(value) & TAG) === SET) {
-    const size = sizeOf(h, value);
-    for (let i = 0; i < size; i++) parts[i] = imageAt(h, elementAt(h, value, i), permutation, depth + 1);
-    return setOf(h, parts, size);
-  }
-  const domain = domainOf(h, value);
+function imageOfParts(h: Heap, value: Value, permutation: Permutation, sorter: ImageSorter | undefined, depth: number) {
+  if (depth === buffers.length) buffers.push({ keys: [], parts: [], origins: [] });
+  const { keys, parts, origins } = buffers[depth] as Buffers;
+  const header = h.header(value);
+  const isSet = (header & TAG) === SET;
+  const domain = isSet ? value : domainOf(h, value);
   const size = sizeOf(h, domain);
-  const keys = imageAt(h, domain, permutation, depth + 1);
+  while (origins.length < size) origins.push(0);
+  let image = domain;
   const keysMove = (h.header(domain) & HAS_MODEL) !== 0;
-  while (parts.length < size) parts.push(UNSET);
-  for (let i = 0; i < size; i++) {
-    const to = keysMove ? indexIn(h, keys, imageAt(h, elementAt(h, domain, i), permutation, depth + 1)) : i;
-    parts[to] = imageAt(h, valueAt(h, value, i), permutation, depth + 1);
+  if (keysMove) {
+    for (let i = 0; i < size; i++) keys[i] = permute(h, elementAt(h, domain, i), permutation, sorter, depth + 1);
+    const isRanked = size >= MIN_RANKED && sorter?.sort(keys, size, origins) === true;
+    if (isSet) return isRanked ? sortedSetOf(h, keys, size) : setOf(h, keys, size);
+    image = isRanked ? sortedSetOf(h, keys, size) : permute(h, domain, permutation, sorter, depth + 1);
+    for (let i = 0; i < size && !isRanked; i++) origins[indexIn(h, image, keys[i] as Value)] = i;
   }
-  return functionOf(h, keys, parts);
+  for (let i = 0; i < size; i++)
+    parts[i] = permute(h, valueAt(h, value, keysMove ? (origins[i] as number) : i), permutation, sorter, depth + 1);
+  const start = h.begin(size + 2);
+  const { words } = h;
+  words[start] = header;
+  words[start + 1] = image;
+  for (let i = 0; i < size; i++) words[start + 2 + i] = parts[i] as Value;
+  return h.finish(size + 2);
 }
 
 /** Returns the group that a set of permutations of model values generates, without the identity, in a fixed order. */
