@@ -34,7 +34,7 @@ export const searches = [
     name: "Raft",
     module: "BoundedRaft",
     constraint: "FewMessages",
-    constants: { MessageLimit: 11 },
+    constants: { MessageLimit: 12 },
     states: undefined,
   },
   {

@@ -1,6 +1,6 @@
 import { present } from "../base/present.js";
 import type { CompiledModel } from "../engine/abi/abi.js";
-import { asUnsupported, Unsupported } from "../engine/abi/unsupported.js";
+import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { Counters, Engine } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
@@ -64,8 +64,6 @@ function expanderOf<S>(engine: Engine<S>, selected: readonly number[], claims: r
   const refinements = refinementChecks(engine, selected).map(({ mapping }) => mapping.spec);
   try {
     const compiled: CompiledModel = languageOf(engine.model).compile(engine.model, claims, { isReduced, refinements });
-    // The result would depend on which state with a view is found first.
-    if (compiled.keyWords64 !== undefined) throw new Unsupported("a `VIEW`", undefined);
     const expander = new Expander(compiled);
     new WebAssembly.Module(expander.code.code);
     return expander;

@@ -5,6 +5,8 @@
 
 /** Converts between flat forms and the packed states in the memory of one instance. */
 export interface FlatForm {
+  /** Writes the key of a state that has one (`CompiledModel.keyWords64`). `write` and `read` leave the key out. */
+  writeKey?(address: number, to: FlatWriter): void;
   write(address: number, to: FlatWriter): void;
   read(from: FlatReader, address: number): void;
 }

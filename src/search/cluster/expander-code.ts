@@ -4,7 +4,7 @@ import type { Callee, Code, Local } from "../../wasm/function-builder.js";
 import { Module } from "../../wasm/module-builder.js";
 import { CELLS_END } from "../runtime/barrier.js";
 import { addressAfter, type Loadable } from "../runtime/instance.js";
-import { differ, highestOf, inLocals, inMemory, loadPacked, mixOf, storeWords } from "../visited/hash.js";
+import { differ, highestOf, inLocals, inMemory, type Load, loadPacked, mixOf, storeWords } from "../visited/hash.js";
 
 /** Addresses of 32-bit cells. */
 export const cell = {
@@ -31,6 +31,8 @@ const FRONT_BYTES = 1 << 12;
 export interface ExpanderPlan {
   readonly words: number;
   readonly words64: number;
+  /** The words of a key, which the states of a batch leave unset. */
+  readonly keyWords64: number;
   /** Bytes of a state, and the most states of a batch. */
   readonly state: number;
   readonly batch: number;
@@ -54,7 +56,7 @@ export interface ExpanderCode extends Loadable {
   >;
 }
 
-function planOf({ words, transitions }: CompiledModel): ExpanderPlan {
+function planOf({ words, keyWords64 = 0, transitions }: CompiledModel): ExpanderPlan {
   const words64 = Math.max(1, Math.ceil(words / 2));
   const state = 8 * words64;
   const batch = Math.ceil(BATCH_BYTES / Math.max(state, 16));
@@ -65,7 +67,20 @@ function planOf({ words, transitions }: CompiledModel): ExpanderPlan {
   const front = addressAfter(recordsEnd);
   const isTaken = front + 2 ** frontBits * (state + 8);
   const isChanged = isTaken + transitions + 1;
-  return { words, words64, state, batch, states, records, recordsEnd, front, frontBits, isTaken, isChanged };
+  return {
+    words,
+    words64,
+    keyWords64,
+    state,
+    batch,
+    states,
+    records,
+    recordsEnd,
+    front,
+    frontBits,
+    isTaken,
+    isChanged,
+  };
 }
 
 /**
@@ -111,7 +126,11 @@ function store(code: Code, address: number, value: () => unknown): void {
 function writeEmit(code: Code<["i32", "i32"]>, plan: ExpanderPlan, drain: Callee): void {
   const [state, transition] = code.parameters;
   const [branch, at, turn] = code.locals("i32", "i32", "i32");
-  const { words64 } = plan;
+  const { words64, keyWords64 } = plan;
+  const afterKey =
+    (all: Load): Load =>
+    (word) =>
+      all(keyWords64 + word);
   const goOn = (): void => void code.i32(0).op("return");
   store(code, cell.branch, () => load(code, cell.branch).tee(branch).i32(1).op("i32.add"));
   load(code.get(branch), cell.firstBranch).op("i32.lt_u").if("none", goOn);
@@ -120,7 +139,8 @@ function writeEmit(code: Code<["i32", "i32"]>, plan: ExpanderPlan, drain: Callee
   code.if("none", () => {
     code.get(transition).i32(1).memory("i32.store8", plan.isTaken);
     load(code, cell.index).elementAddress(plan.state, plan.states).set(at).get(transition);
-    differ(code, successor, inMemory(code, at), words64).memory("i32.store8", plan.isChanged);
+    differ(code, afterKey(successor), afterKey(inMemory(code, at)), words64 - keyWords64);
+    code.memory("i32.store8", plan.isChanged);
   });
   load(code, cell.turn).tee(turn);
   code.if("none", () => {

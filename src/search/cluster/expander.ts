@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import { type CompiledModel, STEP_INVARIANT, type Warning } from "../../engine/abi/abi.js";
 import { armsIn, joinArms } from "../../engine/abi/arm-sets.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
@@ -5,7 +6,7 @@ import type { Sampling } from "../../engine/abi/hosted.js";
 import { FlatState, needsFlatForm } from "../runtime/flat-state.js";
 import { createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
 import { cell, type ExpanderCode, expanderCode, STUCK } from "./expander-code.js";
-import { bytesOf, sizeAt } from "./words.js";
+import { bytesOf, KEY, sizeAt } from "./words.js";
 
 /** What compiled code reports about a state. For the numbers, see engine/abi/abi.ts. */
 export type Happening =
@@ -44,7 +45,7 @@ const NO_STATE = -1;
 
 /**
  * Must change with all that `identity` does not show: the meaning of a layout, the representatives of orbits, the order
- * of TLA+ tokens, the numbers of arms, and which states or verdicts a spec has.
+ * of TLA+ tokens, the numbers of arms, the state that stands for a view, and which states or verdicts a spec has.
  * test/compat/cluster.test.ts notices most of these.
  */
 const RULES = 1;
@@ -62,6 +63,8 @@ export class Expander {
   readonly code: ExpanderCode;
   /** The words of a portable state, or 0 if they vary. */
   readonly width: number;
+  /** True if a portable state has a key. */
+  readonly isKeyed: boolean;
   readonly #reader = new FlatReader();
   #loaded: Loaded | undefined;
   #receiver: Receiver | undefined;
@@ -79,6 +82,7 @@ export class Expander {
     const layout = model.storage?.().layout;
     const isFlat = model.isHosted === true || (layout !== undefined && needsFlatForm(layout));
     this.width = isFlat ? 0 : 2 * this.code.plan.words64;
+    this.isKeyed = model.keyWords64 !== undefined;
   }
 
   /** Expanders for the same texts and options may share a search if this is equal, whatever their code is. */
@@ -135,7 +139,7 @@ export class Expander {
     const reader = this.#reader;
     reader.bytes = bytesOf(words);
     for (let index = 0, at = 0; index < count; index++, at += sizeAt(words, at, 0)) {
-      reader.at = 4 * (at + 1);
+      reader.at = 4 * (at + 1 + (this.isKeyed ? (words[at + KEY] as number) : 0));
       flat.read(reader, states + index * state);
     }
   }
@@ -252,14 +256,24 @@ export class Expander {
         continue;
       }
       writer.length = 4;
+      if (this.isKeyed) {
+        writer.length += 4;
+        present(flat.writeKey).call(flat, 4 * at, writer);
+        closeWords(writer, KEY);
+      }
       flat.write(4 * at, writer);
-      writer.reserve(4);
-      while ((writer.length & 3) !== 0) writer.bytes[writer.length++] = 0;
-      writer.words[0] = writer.length >>> 2;
+      closeWords(writer, 0);
       receiver.successor(writer.words, 0, writer.length >>> 2, index, branch);
     }
     instance.views.put(cell.write, records);
   }
+}
+
+/** Fills up the last word, and puts the number of words from `start` on into that word. */
+function closeWords(writer: FlatWriter, start: number): void {
+  writer.reserve(4);
+  while ((writer.length & 3) !== 0) writer.bytes[writer.length++] = 0;
+  writer.words[start] = (writer.length >>> 2) - start;
 }
 
 /** States of a cluster have no numbers, so each heap counts its own. Other workers have used their results already. */

@@ -3,9 +3,10 @@ import type { Disk } from "../storage/disk.js";
 import { decidedBy, keyOf } from "./events.js";
 import type { Expander, Flags, Happening, Receiver, Tally } from "./expander.js";
 import type { BatchPlace, ClusterEvent, JobFiles, SearchFiles } from "./files.js";
+import { LeastStates } from "./least-states.js";
 import { appendBatch, readBatches, writeBatches } from "./new-files.js";
-import { Outbox, readSections } from "./out-files.js";
-import { MAX_RECORDS, type VisitedStates, visitedStates } from "./visited-states.js";
+import { type Group, Outbox, readSections } from "./out-files.js";
+import { MAX_RECORDS, PartitionFull, type VisitedStates, visitedStates } from "./visited-states.js";
 import { sizeAt } from "./words.js";
 
 /*
@@ -48,9 +49,6 @@ export interface PartitionDisk extends Disk {
   close(): void;
 }
 
-/** A partition does not fit into memory, and may not use a disk. */
-export class PartitionFull extends Error {}
-
 /** The visited states of a partition, up to a level. The `new` files can restore them. */
 interface Cache {
   readonly visited: VisitedStates;
@@ -76,7 +74,8 @@ export class JobRunner {
     readonly expander: Expander,
     readonly createDisk: () => PartitionDisk | undefined,
   ) {
-    this.#buffers = { outbox: new Outbox(plan.partitions), staged: new Words(), fresh: new Words(), file: new Words() };
+    const outbox = new Outbox(plan.partitions, expander.isKeyed);
+    this.#buffers = { outbox, least: new Words(), staged: new Words(), fresh: new Words(), file: new Words() };
   }
 
   /** Frees the memory of a partition. */
@@ -95,13 +94,13 @@ export class JobRunner {
       if (cache === undefined || !isKept) {
         this.release(partition);
         const disk = this.createDisk();
-        cache = { visited: visitedStates(this.expander.width, visitedBytes, disk), disk, level: 0 };
+        cache = { visited: visitedStates(this.expander, visitedBytes, disk), disk, level: 0 };
         this.#caches.set(partition, cache);
       }
       cache.visited.maxBytes = visitedBytes;
       const spilled = cache.disk?.written ?? 0;
       const isReloaded = cache.level < level - 1;
-      const result = await new Job(this, this.#buffers, request, cache.visited).run(cache.level);
+      const result = await new Job(this, this.#buffers, request, cache).run(cache.level);
       cache.level = level;
       return { ...result, spilled: (cache.disk?.written ?? 0) - spilled, isReloaded };
     } catch (error) {
@@ -116,6 +115,8 @@ export class JobRunner {
 /** They are reused, because the memory of garbage would count against the limit. */
 interface Buffers {
   readonly outbox: Outbox;
+  /** The entries of `LeastStates`. */
+  readonly least: Words;
   /** Records that wait to be looked up, records of new states, and the next `new` file. */
   readonly staged: Words;
   readonly fresh: Words;
@@ -128,6 +129,7 @@ class Job implements Receiver {
   readonly #outbox: Outbox;
   readonly #request: JobRequest;
   readonly #visited: VisitedStates;
+  readonly #disk: Disk | undefined;
   readonly #partBytes: number;
   readonly #written = { new: [] as number[], out: [] as number[] };
   readonly #tally: Tally = { inside: 0, steps: 0, outside: [] };
@@ -139,12 +141,13 @@ class Job implements Receiver {
   #found = 0;
   #isReloading = true;
 
-  constructor(runner: JobRunner, buffers: Buffers, request: JobRequest, visited: VisitedStates) {
+  constructor(runner: JobRunner, buffers: Buffers, request: JobRequest, { visited, disk }: Cache) {
     this.#runner = runner;
     this.#buffers = buffers;
     this.#outbox = buffers.outbox;
     this.#request = request;
     this.#visited = visited;
+    this.#disk = disk;
     this.#partBytes = Math.min(MAX_PART_BYTES, request.workBytes / 8);
     this.#batch = [request.partition, 0, 0];
     buffers.outbox.clear();
@@ -198,14 +201,27 @@ class Job implements Receiver {
     const before = await files.manifest(level - 1);
     this.#isReloading = false;
     expander.begin(this, decidedBy(before.events, expander.model), true);
-    for await (const groups of readSections(files, before, partition, this.#partBytes)) {
-      for (const { origin, words } of groups) {
-        this.#origins.push(origin);
-        await this.#stage(words);
-      }
-    }
+    const sections = readSections(files, before, partition, this.#partBytes);
+    if (expander.isKeyed) await this.#stageLeast(sections);
+    else for await (const groups of sections) await this.#stageGroups(groups);
     await this.#lookUp();
     await this.#searchFresh();
+  }
+
+  async #stageLeast(sections: AsyncIterable<readonly Group[]>): Promise<void> {
+    // Without a disk, it borrows from the visited states. An array that grows needs 2.5 times its size.
+    const spare = this.#disk === undefined ? (this.#request.visitedBytes - this.#visited.bytes) / 2.5 : 0;
+    const least = new LeastStates(this.#buffers.least, Math.max(this.#request.workBytes / 8, spare), this.#disk);
+    for await (const groups of sections) for (const group of groups) least.add(group);
+    await this.#stageGroups(least.drain());
+    this.#received += least.dropped;
+  }
+
+  async #stageGroups(groups: Iterable<Group>): Promise<void> {
+    for (const { origin, words } of groups) {
+      if (origin !== this.#origins.at(-1)) this.#origins.push(origin);
+      await this.#stage(words);
+    }
   }
 
   async #stage(words: Int32Array): Promise<void> {

@@ -1,6 +1,6 @@
 import { Words } from "../runtime/word-list.js";
 import { type BatchPlace, damaged, type Manifest, type SearchFiles, seedOf } from "./files.js";
-import { bytesOf, hashAt, wordsOf } from "./words.js";
+import { bytesOf, hashAt, KEY, wordsOf } from "./words.js";
 
 /*
  * An `out` file has successors, by partition. It starts with three words for each partition: the offset, the bytes and
@@ -27,7 +27,10 @@ export class Outbox {
   #part = 0;
   #offset = 0;
 
-  constructor(partitions: number) {
+  constructor(
+    partitions: number,
+    readonly isKeyed: boolean,
+  ) {
     this.#sections = Array.from({ length: partitions }, () => new Words());
     this.#groups = new Int32Array(partitions).fill(-1);
   }
@@ -40,7 +43,8 @@ export class Outbox {
   }
 
   add(words: Int32Array, at: number, size: number): void {
-    const partition = ((hashAt(words, at, size) >>> 12) * this.#groups.length) >>> 20;
+    const hash = this.isKeyed ? hashAt(words, at + KEY, words[at + KEY] as number) : hashAt(words, at, size);
+    const partition = ((hash >>> 12) * this.#groups.length) >>> 20;
     const section = this.#sections[partition] as Words;
     const array = section.reserve(size + GROUP_HEADER);
     let { length } = section;

@@ -2,7 +2,7 @@ import { Words } from "../runtime/word-list.js";
 import type { Disk, DiskFile } from "../storage/disk.js";
 import { Runs } from "../visited/disk-runs.js";
 import { Shard } from "../visited/shard.js";
-import { bytesOf, hashAt, isSameAt } from "./words.js";
+import { bytesOf, hashAt, isSameAt, KEY } from "./words.js";
 
 /*
  * The visited states of one partition, compared in full. What does not fit into memory moves to a local disk. A state
@@ -21,10 +21,17 @@ export interface VisitedStates {
   spill(): boolean;
 }
 
+/** A partition does not fit into memory, and may not use a disk. */
+export class PartitionFull extends Error {}
+
 export const MAX_RECORDS = 1 << 12;
 
-export function visitedStates(width: number, maxBytes: number, disk: Disk | undefined): VisitedStates {
-  const visited = width === 0 ? new FlatStates(disk) : new PackedStates(width, disk);
+export function visitedStates(
+  { width, isKeyed }: { readonly width: number; readonly isKeyed: boolean },
+  maxBytes: number,
+  disk: Disk | undefined,
+): VisitedStates {
+  const visited = width === 0 ? new FlatStates(isKeyed ? KEY : 0, disk) : new PackedStates(width, disk);
   visited.maxBytes = maxBytes;
   return visited;
 }
@@ -97,9 +104,11 @@ const FIRST_SLOTS = 1 << 10;
 /** Set in the first word of a stored state that is also on the disk. */
 const MARK = 1 << 30;
 
-/** States of varying length, in pages. A slot is the hash of a state, and its place plus one. */
+/** States of varying length, or only their keys, in pages. A slot is the hash of a state, and its place plus one. */
 class FlatStates implements VisitedStates {
   maxBytes = 0;
+  /** The index in a record of the part that is stored. */
+  readonly #key: number;
   readonly #disk: Disk | undefined;
   #file: DiskFile | undefined;
   /** The words of each page on the disk. */
@@ -111,7 +120,8 @@ class FlatStates implements VisitedStates {
   #used = 0;
   #usedBytes = 0;
 
-  constructor(disk: Disk | undefined) {
+  constructor(key: number, disk: Disk | undefined) {
+    this.#key = key;
     this.#disk = disk;
   }
 
@@ -131,14 +141,15 @@ class FlatStates implements VisitedStates {
     if (words > this.#slots.length) this.#grow(words);
     const slots = this.#slots;
     for (let at = 0; at < length; at += (array[at] as number) + 2) {
-      const size = array[at] as number;
-      const hash = hashAt(array, at, size);
-      const slot = this.#find(array, at, size, hash);
+      const key = at + this.#key;
+      const size = array[key] as number;
+      const hash = hashAt(array, key, size);
+      const slot = this.#find(array, key, size, hash);
       if (slots[slot + 1] !== 0) continue;
       slots[slot] = hash;
-      slots[slot + 1] = this.#store(array, at, size) + 1;
+      slots[slot + 1] = this.#store(array, key, size) + 1;
       this.#size += 1;
-      fresh.append(array, at, size + 2);
+      fresh.append(array, at, (array[at] as number) + 2);
     }
     return true;
   }
@@ -157,7 +168,7 @@ class FlatStates implements VisitedStates {
     fresh.length = 0;
     for (let at = 0, size = 0; at < length; at += size) {
       size = (array[at] as number) + 2;
-      if ((this.#firstWord(array, at, 0) & MARK) === 0) fresh.append(array, at, size);
+      if ((this.#firstWord(array, at + this.#key, 0) & MARK) === 0) fresh.append(array, at, size);
     }
   }
 
@@ -237,6 +248,6 @@ class FlatStates implements VisitedStates {
 }
 
 /** The high bits of a hash are the same in a whole partition. */
-function homeOf(hash: number, mask: number): number {
+export function homeOf(hash: number, mask: number): number {
   return ((hash ^ (hash >>> 16)) << 1) & mask;
 }

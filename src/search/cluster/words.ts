@@ -11,7 +11,13 @@ export function wordsOf(bytes: Uint8Array): Int32Array {
  * A portable state is the same words in every process. If `width` is not 0, it is a packed state of that many words.
  * Otherwise it is its number of words, and then its flat form, filled up with zeros. A record is a portable state and
  * two more words.
+ *
+ * Under a view, a key precedes the flat form, and alone identifies the state. A key is also its number of words, and
+ * then bytes that are filled up with zeros.
  */
+
+/** The index of the key in a portable state that has one. */
+export const KEY = 1;
 
 export function sizeAt(words: Int32Array, at: number, width: number): number {
   return width === 0 ? (words[at] as number) : width;

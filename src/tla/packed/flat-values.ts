@@ -49,6 +49,11 @@ export class FlatValues implements FlatForm {
     this.#tokens = [...heap.ranks.keys()];
   }
 
+  writeKey(address: number, to: FlatWriter): void {
+    this.#write(this.#views.get(address), to);
+    to.number(this.#views.get(address + 4));
+  }
+
   write(address: number, to: FlatWriter): void {
     const { values, dropped } = this.#layout;
     const { words } = this.#views;

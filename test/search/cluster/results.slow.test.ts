@@ -214,14 +214,13 @@ Counted == TLCGet("distinct") = 0`;
   });
 
   test.each([
-    ['TLCGet("level") < 3', "", "`TLCGet` during the search"],
-    ["TLCSet(1, x)", "", "`TLCSet` during the search"],
-    ["PrintT(x)", "", "`PrintT` during the search"],
-    ["RandomElement({1, 2}) = 1", "", "`RandomElement` during the search"],
-    ["TRUE", "VIEW Seen", "a `VIEW`"],
-  ])("is refused before the search with %s %s", async (guard, config, construct) => {
+    ['TLCGet("level") < 3', "`TLCGet` during the search"],
+    ["TLCSet(1, x)", "`TLCSet` during the search"],
+    ["PrintT(x)", "`PrintT` during the search"],
+    ["RandomElement({1, 2}) = 1", "`RandomElement` during the search"],
+  ])("is refused before the search with %s", async (guard, construct) => {
     const store = new MemoryStore();
-    const model = tla(`VARIABLE x\nInit == x = 0\nNext == x' = 1 - x /\\ ${guard}\nSeen == x`, config);
+    const model = tla(`VARIABLE x\nInit == x = 0\nNext == x' = 1 - x /\\ ${guard}`, "");
     const error = await checkOnLocalCluster(model, {}, { partitions: 1, store }).catch((thrown) => thrown);
     expect(error).toBeInstanceOf(Unsupported);
     expect([error.construct, store.files.size]).toEqual([construct, 0]);
