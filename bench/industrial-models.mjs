@@ -35,7 +35,7 @@ export const searches = [
     module: "BoundedRaft",
     constraint: "FewMessages",
     constants: { MessageLimit: 12 },
-    states: undefined,
+    states: 315_856,
   },
   {
     name: "etcd",
@@ -44,14 +44,14 @@ export const searches = [
     constants: { ReconfigurationLimit: 0, MaxTermLimit: 2, RequestLimit: 0, MessageLimit: 1 },
     states: undefined,
   },
-  { name: "Zab", constants: { Writes: 2 }, states: undefined },
-  { name: "Mongo", constants: { MaxTerm: 2, MaxLogLen: 2, MaxConfigVersion: 2 }, states: undefined },
+  { name: "Zab", constants: { Writes: 2 }, states: 129_347 },
+  { name: "Mongo", constants: { MaxTerm: 4, MaxLogLen: 1, MaxConfigVersion: 2 }, states: 241_569 },
   {
     name: "qspinlock",
     module: "BoundedSpinlock",
     constraint: "ShortQueue",
-    constants: { QueueLimit: 1 },
-    states: undefined,
+    constants: { PENDING_LOOPS: 2, QueueLimit: 1 },
+    states: 702_520,
   },
 ].map((model) => ({ ...sources[model.name], ...model, name: `${model.name} search`, group: "search" }));
 
