@@ -88,7 +88,9 @@ export class Identifier {
     if (this.#exclusionOf !== undefined) identity.excluded = this.#inState(this.#exclusionOf, isInitial, state);
     for (let at = 0; at < constraints.length && !isInitial && !identity.excluded && identity.dropped === 0; at++)
       if (!(constraints[at] as Predicate)()) identity.dropped = at + 1;
-    if (this.#keyOf !== undefined) identity.key = this.#keyOf(isInitial, state);
+    // A walk compares no states.
+    if (this.#machine.evaluator.wideSets.draws !== undefined) identity.key = UNSET;
+    else if (this.#keyOf !== undefined) identity.key = this.#keyOf(isInitial, state);
     return identity;
   }
 
