@@ -14,6 +14,8 @@ export interface AsymmetryWatch {
   events: number;
   /** The expression of the latest event that no kept result has repeated. */
   cause: Span | undefined;
+  /** How many times the evaluation in progress is being repeated, in other orders or images. */
+  repeats: number;
   readonly permutations: number;
   /** Returns the elements of a storable set in each other order in which their images are sorted. */
   otherOrders(set: Value): readonly (readonly Value[])[];
@@ -66,18 +68,19 @@ export function watchedNative(
 /** Like `folded`. Each use repeats the events, unless no permutation changes the term or its value. */
 export function watchedConstant({ expr, scope }: Term, code: Code, run: Runtime, watch: AsymmetryWatch): Code {
   let known = UNSET;
-  let events = 0;
+  let hasEvent = false;
   return () => {
     if (known === UNSET) {
-      const before = watch.events;
+      const { events: before, cause } = watch;
       known = code();
       const free = [...run.analysis.of(expr).free.keys()];
       const isClosed = scope.module === scope.module.root && free.every(({ kind }) => kind !== "parameter");
       const isHarmless = watch.events === before || (isClosed && isStorable(run.heap, known) && !watch.isMoved(known));
-      events = isHarmless ? 0 : 1;
+      hasEvent = !isHarmless;
       watch.events = before;
+      watch.cause = cause;
     }
-    watch.events += events;
+    if (hasEvent) countEvent(watch, expr.span);
     return known;
   };
 }
@@ -90,7 +93,7 @@ export function fieldOf(heap: Heap, record: Value, name: Value): Value {
 }
 
 /**
- * Returns a function that counts an event if a `CHOOSE` has several candidates, and a permutation changes one of them.
+ * Returns a test of whether a `CHOOSE` has several candidates, and a permutation changes one of them.
  *
  * @param search visits each element of the set that satisfies the condition, until `visit` returns false
  * @param partOf returns all that is used of a candidate, or `UNSET`. Candidates with the same part count as one.
@@ -111,7 +114,7 @@ export function watchedChoice(
     return count < 2 || !isAnyMoved;
   });
   const onFault = (): boolean => false;
-  return (): void => {
+  return (): boolean => {
     // The condition may call this `CHOOSE` again.
     const outerCount = count;
     const wasAnyMoved = isAnyMoved;
@@ -119,9 +122,10 @@ export function watchedChoice(
     count = 0;
     last = UNSET;
     isAnyMoved = false;
-    if (!catchFault(isUnambiguous, onFault)) watch.events += 1;
+    const isAmbiguous = !catchFault(isUnambiguous, onFault);
     count = outerCount;
     last = outerLast;
     isAnyMoved = wasAnyMoved;
+    return isAmbiguous;
   };
 }

@@ -17,6 +17,7 @@ import { folded, keptTruth, lazy } from "./compile.js";
 import { type Cell, type Code, type Context, failing, fault, guarded, located, type Step } from "./context.js";
 import { type Binding, part, type Scope, type Term, type TermOf } from "./scope.js";
 import { selected } from "./selections.js";
+import { ambiguousChoice } from "./symmetry/recursive-folds.js";
 
 /* Loops over the values of binders. As in TLC, the first binder varies fastest. */
 
@@ -182,13 +183,14 @@ export function choose(term: TermOf<"choose">, context: Context, field?: Value):
       context,
     );
   const partOf = (found: Value): Value => (field === undefined ? found : fieldOf(run.heap, found, field));
-  const watchOthers = run.watch && watchedChoice(run.watch, eachCandidate, partOf);
+  const isAmbiguous = run.watch && watchedChoice(run.watch, eachCandidate, partOf);
+  const preferred = run.watch && ambiguousChoice(term, context, run.watch, eachCandidate);
   return () => {
     set.value = range();
     if (!search()) {
       const found = cell.value;
-      if (watchOthers !== undefined && mayHaveModelValues(run.heap, set.value)) watchOthers();
-      return found;
+      const isOpen = preferred !== undefined && mayHaveModelValues(run.heap, set.value) && isAmbiguous?.();
+      return isOpen ? preferred(set.value, found) : found;
     }
     throw fault(
       "the",

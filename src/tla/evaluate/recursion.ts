@@ -7,6 +7,7 @@ import { bodyFor, formulaOf, valuesOf } from "./functions.js";
 import { componentsOf } from "./logic.js";
 import { type Binding, is, meaningOf, part, type Term, type TermOf } from "./scope.js";
 import { Level, Trait } from "./summary.js";
+import { type Choices, isInBody, watchedCall } from "./symmetry/recursive-folds.js";
 import { bindingOf, definitionOf, homeOf, isRecursiveCall, placeOf, resolve } from "./unfold.js";
 
 /*
@@ -30,6 +31,7 @@ export interface Procedure {
   readonly body: Code;
   /** True if one of its kept results came with an event of `Runtime.watch`. */
   hasEvents?: boolean;
+  choices?: Choices | undefined;
 }
 
 export function isCalledByValue(term: TermOf<"call">, context: Context): boolean {
@@ -147,6 +149,8 @@ export function recursiveCall(term: TermOf<"call">, context: Context): Code {
     const scope = home.with(definition.parameters.map((parameter, at) => [parameter, bind(named[at])]));
     return value({ expr: definition.body, scope }, inner);
   });
+  const isDirect = run.watch === undefined || isInBody(term, procedure, context);
+  const watched = watchedCall(term, procedure, context, (values: Value[]) => invoke(procedure, values, term, run));
   const failed = run.failedArguments;
   return () => {
     const before = failed.length;
@@ -159,7 +163,7 @@ export function recursiveCall(term: TermOf<"call">, context: Context): Code {
         values.push(-2 * failed.push(error));
       }
     }
-    const result = invoke(procedure, values, term, run);
+    const result = isDirect ? invoke(procedure, values, term, run) : watched(values);
     if (failed.length > before) failed.length = before;
     return result;
   };
@@ -212,8 +216,7 @@ export function keptApplication(
     return result;
   };
   if (isKept) return () => lookUp(key());
-  return () => {
-    const argument = key();
+  const outermost = watchedCall(formula, procedure, context, (argument: Value) => {
     const { results } = frame;
     frame.results = undefined;
     try {
@@ -221,5 +224,6 @@ export function keptApplication(
     } finally {
       frame.results = results;
     }
-  };
+  });
+  return () => outermost(key());
 }

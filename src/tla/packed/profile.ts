@@ -1,4 +1,5 @@
 import { COST_ROW_BYTES, costColumns } from "../../engine/abi/abi.js";
+import { profileImages } from "../engine/checked-machine.js";
 import type { BranchVisitor } from "../engine/machine.js";
 import type { Host } from "./host.js";
 
@@ -7,6 +8,7 @@ const INTERVAL = 13;
 
 /** Returns a function that expands `now`, and adds the costs to the rows at an address (`costColumns`). */
 export function profiled({ machine, views }: Host, visitor: BranchVisitor, rows: number): () => void {
+  profileImages(machine);
   const clock = machine.transitions.length;
   const add = (row: number, column: keyof typeof costColumns, amount = 1): void => {
     const { doubles } = views;

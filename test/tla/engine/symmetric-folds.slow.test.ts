@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
+import type { CheckResult } from "../../../src/engine/result.js";
 import { watchOf } from "../../../src/tla/engine/checked-machine.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
@@ -16,6 +17,10 @@ function counters(definitions: string, initial = "{0}") {
     Bag == [p \in P |-> n[p] + 1]
     Pick(S) == CHOOSE x \in S : TRUE
     Larger(x, y) == IF x > y THEN x ELSE y
+    RECURSIVE Reduce(_, _, _)
+    Reduce(Op(_, _), S, m) == IF S = {} THEN m ELSE LET x == Pick(S) IN Reduce(Op, S \ {x}, Op(x, m))
+    Folded(Op(_, _), S) ==
+      LET f[T \in SUBSET S] == IF T = {} THEN 0 ELSE Op(Pick(T), f[T \ {Pick(T)}]) IN f[S]
     Init == n \in [P -> ${initial}]
     Next == \E p \in P : n[p] < 2 /\ n' = [n EXCEPT ![p] = @ + 1]
     ${definitions}`;
@@ -46,6 +51,9 @@ describe("a fold under SYMMETRY", () => {
     "Inv == MapThenFoldBag(Larger, 0, LAMBDA p : n[p], Pick, Bag) = Max(Range(n))",
     "Inv == FoldSeq(LAMBDA f, s : Append(s, f), <<>>, <<n, Bag>>) = <<n, Bag>>",
     "Inv == SetToSeq({<<1, n>>, <<2, n>>})[2][1] = 2",
+    "Inv == Reduce(LAMBDA p, m : n[p] + m, P, 0) = SumFunction(n)",
+    "Inv == Reduce(LAMBDA p, m : Reduce(LAMBDA q, k : n[q] + k, P, m), P, 0) = 3 * SumFunction(n)",
+    "Inv == Folded(LAMBDA p, m : n[p] + m, P) = SumFunction(n)",
     "Inv == IndexFirstSubSeq(<<n>>, <<Bag, n>>) = 2",
   ])("needs no image of a state: %s", (definitions) => {
     expect([eventsOf(definitions, false), eventsOf(definitions, true)]).toEqual([0, 0]);
@@ -64,6 +72,9 @@ describe("a fold under SYMMETRY", () => {
     "Inv == MapThenFoldSet(LAMBDA k, m : k, 0, LAMBDA p : n[p], LAMBDA S : CHOOSE p \\in S : n[p] < 9, P) < 2",
     "Inv == n[SetToSeq(P)[2]] < 2",
     'Inv == Quantify(P, LAMBDA p : ToString(p) = "b" /\\ n[p] = 2) = 0',
+    "Inv == Reduce(LAMBDA p, m : n[p], P, 0) < 2",
+    "Inv == Folded(LAMBDA p, m : n[p], P) < 2",
+    "Inv == Reduce(LAMBDA p, m : m + n[Pick({e \\in Pairs : e[1] = p})[2]], P, 0) < 6",
     // Only some orders have an error.
     "Inv == FoldFunction(LAMBDA k, m : IF k = 1 /\\ m = 2 THEN 1 \\div 0 ELSE Larger(k, m), 0, n) >= 0",
     "Inv == Range(n) = 0..2 => FoldFunction(LAMBDA k, m : m + (k - 1) * 1000000000, 2000000000, n) > 0",
@@ -74,5 +85,40 @@ describe("a fold under SYMMETRY", () => {
     expect(result.claims.map(({ status }) => status)).toEqual(all.claims.map(({ status }) => status));
     // An error in a representative is real, whatever its images give.
     if (!/div|000/.test(definitions)) expect(result.findings.map(({ kind }) => kind)).toContain("symmetry broken");
+  });
+});
+
+describe("an action with an event", () => {
+  const modelWith = (definitions: string, members = "a, b, c") =>
+    modelOf(
+      String.raw`CONSTANT P VARIABLE n
+      Perms == Permutations(P)
+      Init == n = [p \in P |-> 0]
+      Inc(p) == n[p] < 7 /\ n' = [n EXCEPT ![p] = @ + 1]
+      Grow == \E p \in P : Inc(p)
+      ${definitions}`,
+      `CONSTANT P = {${members}} SYMMETRY Perms CHECK_DEADLOCK FALSE`,
+    );
+  const RESET = String.raw`Reset == (\A p \in P : n[p] > 1) /\ n' = [n EXCEPT ![CHOOSE p \in P : n[p] > 1] = 0]`;
+  const LEAST = String.raw`CHOOSE p \in P : \A q \in P : n[p] <= n[q]`;
+  const slowdowns = ({ notes = [] }: CheckResult) =>
+    notes.flatMap(({ kind, message }) => (kind === "search slowed" ? [message] : []));
+
+  test.each(["Reset \\/ Grow", "Grow \\/ Reset"])("breaks the symmetry in %s", async (next) => {
+    const { symmetry } = await checkBoth(modelWith(`${RESET} Next == ${next}`));
+    expect(symmetry?.unreduced).toContain("`Reset` tells the values apart");
+  });
+
+  test("keeps the symmetry if another action has the steps that it lacks", async () => {
+    const next = String.raw`Next == Grow \/ Reset \/ \E p \in P : n' = [n EXCEPT ![p] = 0]`;
+    expect((await checkBoth(modelWith(`${RESET} ${next}`))).counts.states).toBe(120);
+  });
+
+  test("is reported with its cause if it is costly, and in a profile", async () => {
+    const next = `Drop == n' = [n EXCEPT ![${LEAST}] = 0] Next == Grow \\/ Drop`;
+    const named = [expect.stringContaining(`\`${LEAST}\` may tell symmetric values apart, so \`Drop\``)];
+    expect(slowdowns(await check(modelWith(next)))).toEqual([]);
+    expect(slowdowns(await check(modelWith(next), { profile: true }))).toEqual(named);
+    expect(slowdowns(await check(modelWith(next, "a, b, c, d, e, f"), { maxStates: 250 }))).toEqual(named);
   });
 });

@@ -1,5 +1,4 @@
 import { present } from "../../../base/present.js";
-import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
 import type { Native, Operator } from "../../library/index.js";
 import {
@@ -14,12 +13,12 @@ import {
   toInteger,
   UNSET,
   type Value,
-  ValueError,
 } from "../../values/index.js";
 import { type AsymmetryWatch, countEvent, mayHaveModelValues } from "../asymmetry.js";
 import { Cell, type Context } from "../context.js";
 import { type Binding, is, part, type Term, type TermOf } from "../scope.js";
 import { bindingOf, resolve } from "../unfold.js";
+import { inOtherOrders, repeated } from "./repeats.js";
 
 /*
  * Native operators that visit the elements of a set in order. In an image of the state, they visit the images of these
@@ -59,12 +58,12 @@ export function watchedFold(term: TermOf<"native">, found: Native, context: Cont
     if (!mayHaveModelValues(heap, given)) return;
     const set = explicit(heap, given);
     if (sizeOf(heap, set) < 2) return;
-    if (!(mayRepeat && isStorable(heap, set) && succeeds(() => agrees(set)))) countEvent(watch, span);
+    if (!(mayRepeat && isStorable(heap, set) && agrees(set))) countEvent(watch, span);
   };
   if (name === "SetToSeq") {
     return (natives, given) => {
       const result = found.run(natives, given);
-      verify(given as Value, (set) => watch.otherOrders(set).length === 0);
+      verify(given as Value, (set) => inOtherOrders(watch, set, () => false));
       return result;
     };
   }
@@ -79,7 +78,7 @@ export function watchedFold(term: TermOf<"native">, found: Native, context: Cont
         given as Value,
         (set) =>
           commutes(heap, watch, set, step, base as Value) ||
-          watch.otherOrders(set).every((order) => inOrder(order) === result),
+          inOtherOrders(watch, set, (order) => inOrder(order) === result),
       );
       return result;
     };
@@ -104,7 +103,7 @@ export function watchedFold(term: TermOf<"native">, found: Native, context: Cont
       given,
       (set) =>
         commutes(heap, watch, set, step, base) ||
-        watch.otherOrders(set).every((order) => order.reduce(step, base) === result),
+        inOtherOrders(watch, set, (order) => order.reduce(step, base) === result),
     );
     return result;
   };
@@ -115,19 +114,14 @@ function distance(one: Value, other: Value): number {
   return one & other & 1 ? Math.abs(one - other) / 2 : Infinity;
 }
 
-export function succeeds(test: () => boolean): boolean {
-  try {
-    return test();
-  } catch (error) {
-    if (error instanceof EvaluationFault || error instanceof ValueError) return false;
-    throw error;
-  }
+/** True if all orders have the same result. False if trying those of the images is cheaper. */
+function commutes(heap: Heap, watch: AsymmetryWatch, set: Value, step: Step, base: Value): boolean {
+  const times = 2 ** (sizeOf(heap, set) - 1);
+  return times <= watch.permutations && repeated(watch, times, () => subsetsAgree(elementsOf(heap, set), step, base));
 }
 
-/** True if each subset has one result, whichever element comes last. False if trying each order is cheaper. */
-function commutes(heap: Heap, watch: AsymmetryWatch, set: Value, step: Step, base: Value): boolean {
-  if (2 ** (sizeOf(heap, set) - 1) > watch.permutations) return false;
-  const elements = elementsOf(heap, set);
+/** True if each subset has one result, whichever element comes last. */
+function subsetsAgree(elements: readonly Value[], step: Step, base: Value): boolean {
   const results = [base];
   for (let subset = 1; subset < 1 << elements.length; subset++) {
     let known = UNSET;
