@@ -118,7 +118,7 @@ describe("an action with an event", () => {
     const next = `Drop == n' = [n EXCEPT ![${LEAST}] = 0] Next == Grow \\/ Drop`;
     const named = [expect.stringContaining(`\`${LEAST}\` may tell symmetric values apart, so \`Drop\``)];
     expect(slowdowns(await check(modelWith(next)))).toEqual([]);
-    expect(slowdowns(await check(modelWith(next), { profile: true }))).toEqual(named);
+    expect(slowdowns(await check(modelWith(next), { onProfile: () => {} }))).toEqual(named);
     expect(slowdowns(await check(modelWith(next, "a, b, c, d, e, f"), { maxStates: 250 }))).toEqual(named);
   });
 });
