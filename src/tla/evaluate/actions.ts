@@ -12,6 +12,7 @@ import { LoopGuard } from "./loop-guards.js";
 import { conditional, expand } from "./names.js";
 import { limited } from "./recursion.js";
 import { part, type Scope, type Term, type TermOf } from "./scope.js";
+import { sharedFilter } from "./shared-filters.js";
 import { describeMixture, type Solved, solvedBy } from "./solved-variables.js";
 import { Level } from "./summary.js";
 import { nestingIn, parameterNames, recorded, type Trail } from "./trail.js";
@@ -170,7 +171,8 @@ function exists(term: TermOf<"exists">, context: Context, goal: Goal, rest: Step
       code,
     );
   };
-  const all = loops(binders, term, context, eachCase, goal.choice);
+  const filter = sharedFilter(term, context, goal);
+  const all = loops(binders, term, context, eachCase, filter ? (_, ...others) => loop(filter, ...others) : goal.choice);
   return loopGuard?.whole(all) ?? all;
 }
 

@@ -1,0 +1,79 @@
+import { cached } from "../../base/cached.js";
+import { isSwitchedOff } from "../../base/shortcuts.js";
+import type { Expr } from "../core.js";
+import { sortedSetOf, UNSET, type Value } from "../values/index.js";
+import { action, type Goal } from "./actions.js";
+import { loop, patternOf, rangeOf } from "./binders.js";
+import { type Code, type Context, Frame } from "./context.js";
+import { is, type ModuleScope, part, type TermOf } from "./scope.js";
+import { site } from "./sites.js";
+import { isPlain, Level } from "./summary.js";
+import { placeOf, resolve } from "./unfold.js";
+
+/*
+ * In `Handle(s, peer) == \E m \in messages : IsReceivable(m) /\ s = m.dest /\ …`, the first guard is the same for all
+ * instances. One site filters the set by it, and each instance ranges over the result, which is mostly empty. After an
+ * error in the filter, the plain code decides. A simulation of KRaft is 1.8 times as fast with it.
+ */
+
+/** Each evaluator has its own scopes. */
+const filters = new WeakMap<ModuleScope, Map<Expr, Code>>();
+
+/** Returns the code of the elements that pass the guards which all instances of an action share, if there are any. */
+export function sharedFilter(term: TermOf<"exists">, context: Context, goal: Goal): Code | undefined {
+  const { expr, scope } = term;
+  const { analysis } = context.run;
+  const [binder, other] = expr.binders;
+  if (goal.fresh === undefined || binder?.set === undefined || other !== undefined) return undefined;
+  if (expr.body.kind !== "and" || scope.isInLet) return undefined;
+  const withGuards = (items: readonly Expr[]): TermOf<"exists"> => ({
+    expr: { ...expr, body: { kind: "and", items, span: expr.body.span } },
+    scope: scope.module.scope,
+  });
+  const hasParameters = (each: Expr) => [...analysis.of(each).free.keys()].some(({ kind }) => kind === "parameter");
+  const isShared = (guard: Expr): boolean => {
+    const alone = withGuards([guard]);
+    if (hasParameters(alone.expr) || goal.arms?.hasIfStatement(guard)) return false;
+    const { level, traits, hasCells } = analysis.facts(alone);
+    return level === Level.state && isPlain(traits) && !hasCells;
+  };
+  const set = resolve(part(term, binder.set), context);
+  const isOfState = placeOf(set, context) !== undefined || (is(set, "unary") && set.expr.operator === "domain");
+  if (!isOfState || analysis.isFixed(set) || !hasParameters(expr)) return undefined;
+  const guards = expr.body.items.slice(
+    0,
+    Math.max(
+      0,
+      expr.body.items.findIndex((item) => !isShared(item)),
+    ),
+  );
+  // For guards that read no state, selections.ts does better.
+  const readsState = guards.some((guard) =>
+    [...analysis.of(guard).free.keys()].some(({ kind }) => kind === "variable"),
+  );
+  if (!readsState || isSwitchedOff("shared-filters")) return undefined;
+  const filter = withGuards(guards);
+  const compile = (own: Context): Code => {
+    const pattern = patternOf(binder, filter, own);
+    const passed: Value[] = [];
+    const add = (): boolean => passed.at(-1) === pattern.cell.value || passed.push(pattern.cell.value) > 0;
+    // The guards branch as they do at the start of the action, so they meet the same errors.
+    const start = {
+      state: { id: -1, values: Int32Array.of(UNSET) },
+      level: goal.level,
+      countsWitnesses: goal.countsWitnesses,
+    };
+    const body = guards.reduceRight(
+      (rest, guard) => action({ expr: guard, scope: pattern.scope }, own, start, rest),
+      add,
+    );
+    const all = loop(rangeOf(binder, filter, own), pattern, body, set, own);
+    return () => {
+      passed.length = 0;
+      all();
+      return sortedSetOf(own.run.heap, passed);
+    };
+  };
+  const known = cached(filters, scope.module, () => new Map<Expr, Code>());
+  return cached(known, expr, () => site(filter, { ...context, frame: new Frame() }, (_, own) => compile(own)));
+}
