@@ -60,6 +60,15 @@ export const limits = [
   { name: "WideView", command: "check", mebibytes: 200, states: 120 ** 3 },
   { name: "qspinlock", command: "tlc", mebibytes: 200 },
   { name: "Raft", command: "check", mebibytes: 1024, long: true },
+  {
+    name: "Copies",
+    module: "Copies",
+    command: "check",
+    mebibytes: 4096,
+    states: 11 ** 8,
+    killedAfter: 300,
+    long: true,
+  },
 ].map((model) => ({ ...sources[model.name], ...model, name: `${model.name} memory`, group: "memory" }));
 
 /** Returns the first file or folder of these models that the folder of the clones lacks. */

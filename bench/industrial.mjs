@@ -69,8 +69,8 @@ function searchTables(results) {
   ];
 }
 
-function limitRuns({ root }, cwd, job, { command, mebibytes, states }) {
-  const run = (limit) => commands[command](root, cwd, { ...job, mebibytes: limit });
+function limitRuns({ root }, cwd, job, { command, mebibytes, states, killedAfter }) {
+  const run = (limit) => commands[command](root, cwd, { ...job, mebibytes: limit, killedAfter });
   const limited = { name: `\`${command}\`, ${mebibytes} MiB`, run: () => run(mebibytes) };
   return states === undefined ? [limited, { name: `\`${command}\``, run }] : [limited];
 }

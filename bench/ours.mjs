@@ -36,6 +36,7 @@ export function ours(root, model) {
  * @property {number} workers
  * @property {number} seconds the time limit
  * @property {number} [mebibytes] the memory limit of Everystep
+ * @property {number} [killedAfter] seconds until the first checkpoint. The check is then killed, and resumed.
  * @property {readonly string[]} [options] further ones for `everystep check`
  */
 
@@ -45,14 +46,27 @@ export function ours(root, model) {
  * @param {Job} job
  * @returns {Promise<import("./rounds.mjs").Run>}
  */
-export async function checkModule(root, cwd, { module, config, workers, seconds, mebibytes, options: further = [] }) {
+export async function checkModule(root, cwd, job) {
+  const { module, config, workers, seconds, mebibytes, killedAfter, options: further = [] } = job;
   const options = ["--config", `${config}.cfg`, "--workers", String(workers), "--format", "json", ...further];
   if (mebibytes !== undefined) options.push("--memory", `${mebibytes}m`);
   const args = [builtCommand(root), "check", `${module}.tla`, ...options];
-  const result = await measured(process.execPath, args, { cwd, seconds });
+  const result = await (killedAfter ? killedOnce(args, cwd, job) : measured(process.execPath, args, { cwd, seconds }));
   if (result.seconds >= seconds) return { refused: `not finished after ${seconds} s` };
   const run = readRun(result, {});
   return run.refused === undefined ? { ...run, counts: { states: run.counts.states } } : run;
+}
+
+/** Measures both runs together. */
+async function killedOnce(check, cwd, { seconds, killedAfter }) {
+  const args = [...check, "--checkpoint", "saved", "--every", `${killedAfter}s`];
+  const isKilled = () => existsSync(join(cwd, "saved"));
+  const first = await measured(process.execPath, args, { cwd, seconds, isKilled });
+  if (first.status !== null) return { ...first, status: 1, stderr: first.stderr || "it ended before it was killed" };
+  const second = await measured(process.execPath, args, { cwd, seconds });
+  const memory = first.memory && Math.max(first.memory, second.memory);
+  const processor = first.processor && first.processor + second.processor;
+  return { ...second, seconds: first.seconds + second.seconds, processor, memory };
 }
 
 export function builtCommand(root) {

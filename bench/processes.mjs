@@ -8,13 +8,13 @@ const interval = 10;
 /**
  * @param {string} program
  * @param {readonly string[]} args
- * @param {{ cwd?: string, seconds?: number }} [options] `seconds`: the time limit
+ * @param {{ cwd?: string, seconds?: number, isKilled?: () => boolean }} [options] `seconds`: the time limit
  * @returns {Promise<{
  *   status: number | null, stdout: string, stderr: string, seconds: number,
  *   processor: number | undefined, memory: number | undefined
  * }>} `processor`: seconds, `memory`: bytes; undefined if the system has no /proc
  */
-export function measured(program, args, { cwd, seconds = 1800 } = {}) {
+export function measured(program, args, { cwd, seconds = 1800, isKilled } = {}) {
   return new Promise((resolve, reject) => {
     const start = performance.now();
     const child = spawn(program, args, { cwd, stdio: ["ignore", "pipe", "pipe"], timeout: seconds * 1000 });
@@ -28,6 +28,7 @@ export function measured(program, args, { cwd, seconds = 1800 } = {}) {
     const sample = () => {
       used.processor = processorTime(child.pid) ?? used.processor;
       used.memory = peak(child.pid) ?? used.memory;
+      if (isKilled?.()) child.kill("SIGKILL");
     };
     sample();
     const timer = setInterval(sample, interval);

@@ -1,4 +1,3 @@
-import { setTimeout } from "node:timers/promises";
 import { present } from "../base/present.js";
 import { type Checked, checkBothVersions, withVerdicts } from "../check/both-versions.js";
 import type { Outline } from "../engine/outline.js";
@@ -6,7 +5,7 @@ import type { CheckOptions, CheckResult } from "../index.js";
 import { describeGrowth, suggestReduction } from "../report/formats/format-result.js";
 import { compileAnyFile, type FileCompilation, refuseUnknownClaims } from "./compile-file.js";
 import { CallError, checkpointMissing } from "./errors.js";
-import { collectGarbage } from "./heap-watch.js";
+import { reclaimMemory } from "./heap-watch.js";
 import { checkResources, type checkWithin, explainDefaultLimit, type Resources } from "./resource-limits.js";
 import type { CheckFlags } from "./result-options.js";
 import type { CheckpointListener, CheckpointOptions, ResumableCheck } from "./resumable-check.js";
@@ -24,9 +23,6 @@ export interface Host extends CheckpointListener {
 }
 
 type RunOptions = Pick<CheckOptions, "seconds" | "signal" | "onProgress" | "onProfile">;
-
-/** Milliseconds before each collection. The threads of a search end a little after the search. */
-const COLLECTION_DELAYS_MS = [0, 20, 100, 200];
 
 /** The phases of a check: `open`, `compile`, `search`, `saved.finish` and `close`. Each may throw a `CallError`. */
 export class FileCheck {
@@ -67,13 +63,9 @@ export class FileCheck {
     return compilation;
   }
 
-  /** Frees the memory of earlier searches. Until V8 collects it, it counts against the limit of the next one. */
-  async reclaim(): Promise<void> {
-    for (const delay of COLLECTION_DELAYS_MS) {
-      if (process.memoryUsage.rss() <= (this.settings.memory ?? Number.POSITIVE_INFINITY) / 2) return;
-      await setTimeout(delay);
-      collectGarbage();
-    }
+  /** See `reclaimMemory`. */
+  reclaim(): Promise<void> {
+    return reclaimMemory(this.settings.memory);
   }
 
   /** Searches a compilation without errors, and its `renewed` one. The store of a cluster has room for one search. */

@@ -1,4 +1,5 @@
 import { constants, type PerformanceEntry, PerformanceObserver } from "node:perf_hooks";
+import { setTimeout } from "node:timers/promises";
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
@@ -31,6 +32,18 @@ export function collectGarbage(): void {
     if (!isExposed) setFlagsFromString("--no-expose-gc");
   }
   collect?.();
+}
+
+/** Milliseconds before each collection. The threads of a search end a little after the search. */
+const COLLECTION_DELAYS_MS = [0, 20, 100, 200];
+
+/** Frees the memory of earlier searches. Until V8 collects it, it counts against the limit of the next one. */
+export async function reclaimMemory(limit = Number.POSITIVE_INFINITY): Promise<void> {
+  for (const delay of COLLECTION_DELAYS_MS) {
+    if (process.memoryUsage.rss() <= limit / 2) return;
+    await setTimeout(delay);
+    collectGarbage();
+  }
 }
 
 /*

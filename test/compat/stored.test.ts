@@ -11,7 +11,7 @@ const here = join(root, "test/compat");
 const folders = readdirSync(here, { withFileTypes: true })
   .flatMap((entry) => (entry.isDirectory() ? entry.name : []))
   .filter((name) => name !== "cluster");
-const releases = folders.filter((name) => name !== "tla");
+const releases = folders.filter((name) => name !== "tla" && name !== "archive");
 
 /** The files of a release with this ending, without it. */
 function stored(folder: string, ending: string): string[] {

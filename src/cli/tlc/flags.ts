@@ -63,9 +63,6 @@ const REFUSED: ReadonlyMap<string, string> = new Map([
 
 const DOT_OPTIONS = ["dot", "actionlabels", "colorize", "constrained", "strict", "snapshot"];
 
-/** The process itself needs memory that Java does not count as heap. */
-const MEMORY_BESIDE_HEAP = 128 * 2 ** 20;
-
 /** @throws FlagError */
 export function parseFlags(args: readonly string[]): TlcFlags {
   const flags: TlcFlags = {
@@ -125,7 +122,7 @@ function readWord(word: string, rest: string[], flags: TlcFlags): void {
   else if (word === "-dump") flags.dump = dumpOf(/^(dot|class)(,|$)/.test(rest[0] ?? "") ? text() : undefined, text());
   else if (lowerCase === "-dumptrace") addTraceFile(text().toLowerCase(), text(), flags);
   else if (["-cp", "-classpath", "--class-path"].includes(word)) flags.classPath.push(...text().split(delimiter));
-  else if (word.startsWith("-Xmx")) flags.memory = heapSizeOf(word) + MEMORY_BESIDE_HEAP;
+  else if (word.startsWith("-Xmx")) flags.memory = heapSizeOf(word);
   else if (word.startsWith("-D")) readProperty(word, flags);
   else if (IGNORED_WITH_TEXT.includes(word)) text();
   else if (IGNORED_WITH_NUMBER.includes(word)) matching(/^-?[\d.]+$/, "a number");

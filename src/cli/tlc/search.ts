@@ -7,6 +7,7 @@ import { Interrupt } from "../supervisor/interrupt.js";
 import { checkSupervised } from "../supervisor/supervised-check.js";
 import { printCoverage, writeDump } from "./dumps.js";
 import { type Failure, failuresOf, isOfPostcondition, printFailures, printPostconditions } from "./failures.js";
+import { withinHeapSize } from "./heap-size.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation, formatNow } from "./messages.js";
 
@@ -73,7 +74,7 @@ export function conclude({ view, out }: Job, counts: Counts, failures: readonly 
 }
 
 async function search(job: Job): Promise<{ readonly result: CheckResult; readonly isInterrupted: boolean }> {
-  const { workers, memory, seconds, switches, isTemporalAtEnd } = job.flags;
+  const { workers, seconds, switches, isTemporalAtEnd } = job.flags;
   const interrupt = new Interrupt();
   let due = FIRST_PROGRESS_SECONDS;
   const onProgress = (now: Progress): void => {
@@ -89,7 +90,7 @@ async function search(job: Job): Promise<{ readonly result: CheckResult; readonl
       onProgress,
       isTemporalAtEnd,
     };
-    const result = await checkSupervised(job.model, options, { workers, memory });
+    const result = await withinHeapSize(job, (memory) => checkSupervised(job.model, options, { workers, memory }));
     return { result, isInterrupted: interrupt.signal.aborted };
   } finally {
     interrupt.release();

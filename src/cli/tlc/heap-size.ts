@@ -1,0 +1,24 @@
+import { graphClaims, selectClaims } from "../../check/select-claims.js";
+import type { CheckResult } from "../../engine/result.js";
+import { reclaimMemory } from "../../node/heap-watch.js";
+import type { Job } from "./load.js";
+
+/** The process itself needs memory that Java does not count as heap. */
+const BESIDE_HEAP = 128 * 2 ** 20;
+/** Less leaves a search hardly any room. */
+const LEAST = 200 * 2 ** 20;
+
+/** Runs a check within `-Xmx`. That bounds the whole process, unless the check needs the memory beside the heap. */
+export async function withinHeapSize(
+  { flags: { memory }, model, out }: Job,
+  check: (memory: number | undefined) => Promise<CheckResult>,
+): Promise<CheckResult> {
+  if (memory === undefined) return check(undefined);
+  const [tight, wide] = [Math.max(memory, LEAST), memory + BESIDE_HEAP];
+  if (tight >= wide || graphClaims(model, selectClaims(model, undefined)).length > 0) return check(wide);
+  const result = await check(tight);
+  if (result.status !== "incomplete" || result.cut?.kind !== "memory" || result.cut.limit === undefined) return result;
+  out.caution("The process does not fit -Xmx. The search starts again with 128 MiB beside that size.");
+  await reclaimMemory(wide);
+  return check(wide);
+}
