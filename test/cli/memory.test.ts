@@ -53,6 +53,23 @@ describe("--memory", () => {
     expect(Number(stderr) / 1024).toBeLessThan(1.1 * 150);
   });
 
+  it.each([
+    [["check", "Wide.tla", "--memory", "200m"], "160,000 states"],
+    [["tlc", "-Xmx200m", "Wide"], "160000 distinct states found, 0 states left"],
+    [["check", "wide.steps", "--memory", "200m"], "160,000 states"],
+  ])("bounds %j, whose values go to disk", { timeout: 120_000 }, (args, count) => {
+    const cwd = folderWith({
+      "Wide.tla": `---- MODULE Wide ----\nEXTENDS Naturals VARIABLE row Init == row = [i \\in 1..250 |-> 0]
+        Next == \\E i \\in 1..2 : row' = [row EXCEPT ![i] = (@ + 1) % 400]\nSeen == <<row>>\n====\n`,
+      "Wide.cfg": "INIT Init NEXT Next VIEW Seen",
+      "wide.steps": `spec Wide\nvar row: seq of int = [${Array(250).fill(0)}]
+        action Turn(i in 1..2) { row[i] := (row[i] + 1) % 400 }\n`,
+    });
+    const { stdout, stderr, status } = everystep(args, { cwd, env: { NODE_OPTIONS: printPeak } });
+    expect([status, stdout]).toEqual([0, expect.stringContaining(count)]);
+    expect(Number(stderr) / 1024).toBeLessThan(1.1 * 200);
+  });
+
   it("is a size, and so much at least that the process can begin", () => {
     const wrong = (size: string) => everystep(["check", "specs/dijkstra.steps", "--memory", size]);
     expect(wrong("12").stderr).toContain("It must be a size such as 300m, 12g or 1.5g.");

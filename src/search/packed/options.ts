@@ -1,10 +1,10 @@
 import type { Threads } from "../runtime/team.js";
-import type { Bounds, Purpose } from "../storage/memory-budget.js";
+import type { Bounds, Collector, Purpose } from "../storage/memory-budget.js";
 import type { SavedBytes, SavedSearch } from "./checkpoint.js";
 import type { Sizes } from "./worker/memory-map.js";
 import type { WorkersOptions } from "./workers.js";
 
-export interface PackedOptions extends Bounds, Purpose {
+export interface PackedOptions extends Bounds, Collector, Purpose {
   readonly maxStates?: number | undefined;
   readonly maxDepth?: number | undefined;
   /** Called after every batch. Returns true to end the search. */

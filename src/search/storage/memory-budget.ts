@@ -27,6 +27,9 @@ export interface Bounds {
   readonly available?: (() => number) | undefined;
   /** Stores what does not fit. Without it, the search ends when memory is full. */
   readonly disk?: Disk | undefined;
+}
+
+export interface Collector {
   readonly collectGarbage?: (() => void) | undefined;
 }
 
@@ -106,7 +109,7 @@ export class MemoryBudget {
    * @param held returns the bytes that the search holds in memory, without `chunks`
    * @param coming bytes that it will take besides
    */
-  constructor(bounds: Bounds & Purpose, held: () => number, coming = 0) {
+  constructor(bounds: Bounds & Collector & Purpose, held: () => number, coming = 0) {
     const { memory = Number.POSITIVE_INFINITY, resident, available, disk } = bounds;
     this.#available = available;
     this.#limit = memory;
