@@ -141,6 +141,8 @@ export interface InternalOptions extends CheckOptions {
   readonly onDecided?: ((violated: readonly string[]) => void) | undefined;
   /** Called as soon as the check loses speed, workers or the disk. */
   readonly onSlowdown?: ((note: CheckNote, model: Outline) => void) | undefined;
+  /** Frees the memory of a discarded search, before the next one starts. */
+  readonly reclaimMemory?: (() => Promise<void>) | undefined;
   /** The workers that the user has asked for, which may be more than `workers`. */
   readonly wantedWorkers?: number | undefined;
   /** See `ReduceOptions`. */

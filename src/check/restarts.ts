@@ -55,7 +55,10 @@ function restart<S>(plan: SearchPlan<S>, change: Partial<SearchPlan<S>>): Search
 
 async function exploreUntilValid<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<ExploredCheck<S>> {
   let attempt = await exploreOnce(check, plan);
-  while ("next" in attempt) attempt = await exploreOnce(check, attempt.next);
+  while ("next" in attempt) {
+    await check.options.reclaimMemory?.();
+    attempt = await exploreOnce(check, attempt.next);
+  }
   return attempt.valid;
 }
 

@@ -12,7 +12,7 @@ import { reserveWithin } from "./data-memory.js";
 import { unsupportedOption } from "./errors.js";
 import { refuseUnwritableFolder } from "./files.js";
 import { countCores, defaultMemory, measureFreeMemory, readAddressLimit } from "./free-memory.js";
-import { collectGarbage } from "./heap-watch.js";
+import { collectGarbage, reclaimMemory } from "./heap-watch.js";
 import { NodeThreads } from "./search-threads.js";
 import { SpillFiles } from "./spill-files.js";
 
@@ -111,6 +111,7 @@ export async function checkWithin(
     const bounded: InternalOptions = {
       ...options,
       collectGarbage,
+      reclaimMemory: () => reclaimMemory(limit),
       wantedWorkers: workers,
       workers: affordable,
       threads,

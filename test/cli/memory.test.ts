@@ -63,7 +63,7 @@ describe("--memory", () => {
         Next == \\E i \\in 1..2 : row' = [row EXCEPT ![i] = (@ + 1) % 400]\nSeen == <<row>>\n====\n`,
       "Wide.cfg": "INIT Init NEXT Next VIEW Seen",
       "wide.steps": `spec Wide\nvar row: seq of int = [${Array(250).fill(0)}]
-        action Turn(i in 1..2) { row[i] := (row[i] + 1) % 400 }\n`,
+        action Turn(i in 1..2) { row[i] := (row[i] + 1) mod 400 }\n`,
     });
     const { stdout, stderr, status } = everystep(args, { cwd, env: { NODE_OPTIONS: printPeak } });
     expect([status, stdout]).toEqual([0, expect.stringContaining(count)]);
