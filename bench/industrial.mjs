@@ -3,6 +3,7 @@ import { meanLine, speedup } from "./examples.mjs";
 import { inFolderOf, limits, searches } from "./industrial-models.mjs";
 import { checkModule } from "./ours.mjs";
 import { inTurns, ratio } from "./rounds.mjs";
+import { simulations } from "./simulations.mjs";
 import { grouped, markdown } from "./table.mjs";
 import { runOurTlc, runTlc } from "./tlc.mjs";
 
@@ -14,6 +15,7 @@ const commands = { tlc: runOurTlc, check: checkModule };
 const groups = {
   search: { models: searches, contenders: searchRuns, tables: searchTables },
   memory: { models: limits, contenders: limitRuns, tables: limitTables },
+  simulation: simulations,
 };
 
 export const industrial = Object.values(groups).flatMap(({ models }) => models);

@@ -10,6 +10,7 @@
  * @property {number} [memory] most bytes resident
  * @property {number} [spilled] bytes written to disk
  * @property {number} [reduced] states that a search with partial-order reduction stored
+ * @property {number} [walked] steps of a simulation
  * @property {string} [refused] why the run has no result
  *
  * @typedef {object} Contender
@@ -26,6 +27,7 @@
  * @property {readonly number[]} [allProcessor] the processor seconds of each round
  * @property {number} [processor] their median
  * @property {number} [reduced] states that a search with partial-order reduction stored
+ * @property {number} [walked] steps of a simulation
  * @property {number} [memory] the largest of the peaks
  * @property {number} [spilled] the most that was written to disk
  */
@@ -78,6 +80,7 @@ function figures(name, runs) {
     allProcessor: known("processor").length > 0 ? known("processor") : undefined,
     processor: median(known("processor")),
     reduced: largest("reduced"),
+    walked: largest("walked"),
     memory: largest("memory"),
     spilled: largest("spilled"),
   };

@@ -63,11 +63,16 @@ export async function inCopyOf(folder, use) {
  * @param {string} cwd
  * @param {import("./ours.mjs").Job} job
  */
-export async function runTlc({ jar, community }, cwd, { module, config, workers, seconds }) {
-  const classes = community === undefined ? jar : jar + delimiter + community;
+export async function runTlc(paths, cwd, { module, config, workers, seconds }) {
   const options = ["-workers", String(workers), "-checkpoint", "0", "-config", `${config}.cfg`];
-  const args = [...JAVA_OPTIONS, `-Djava.io.tmpdir=${cwd}`, "-cp", classes, "tlc2.TLC", ...options, module];
+  const args = [...tlcArguments(paths, cwd), ...options, module];
   return readRun(await measured("java", args, { cwd, seconds }), seconds);
+}
+
+/** Returns the arguments of `java` that start TLC. */
+export function tlcArguments({ jar, community }, cwd) {
+  const classes = community === undefined ? jar : jar + delimiter + community;
+  return [...JAVA_OPTIONS, `-Djava.io.tmpdir=${cwd}`, "-cp", classes, "tlc2.TLC"];
 }
 
 /**

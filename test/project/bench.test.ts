@@ -138,6 +138,11 @@ describe("the benchmark", () => {
     expect(await tables({ ...raft, group: "memory", command: "tlc", mebibytes: 1024, states: undefined })).toMatch(
       /`tlc`, 1024 MiB \| 15 \|.* \| 0\.\d\d \| \d+\.\d\d \|\n.*`tlc` \| 15 \|/,
     );
+    const walks = { ...raft, group: "simulation", walks: 2 };
+    const outcomes = await runIndustrial(walks, { root, clone }, 1, () => {});
+    expect(outcomes).toMatchObject([{ walked: 6 }, { walked: 18 }]);
+    const timed = [1, 2, 4, 8].map((processor, at) => ({ ...outcomes[at % 2], processor }));
+    expect(industrialTables([{ model: walks, outcomes: timed }])).toContain("| 9 | 12 | 4.0 |");
     expect(readFileSync(join(folder, "Raft.cfg"), "utf8")).toBe(config);
   });
 

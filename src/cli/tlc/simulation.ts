@@ -2,6 +2,7 @@ import { type SimulationProgress, simulate } from "../../check/simulate.js";
 import { affordableWorkers } from "../../node/resource-limits.js";
 import { NodeThreads } from "../../node/search-threads.js";
 import { Interrupt } from "../supervisor/interrupt.js";
+import { withLessOptimising } from "../supervisor/optimiser.js";
 import { send } from "../supervisor/supervisor-messages.js";
 import { failuresOf, printFailures, printPostconditions } from "./failures.js";
 import type { Job } from "./load.js";
@@ -15,7 +16,7 @@ export async function runSimulation(job: Job): Promise<number> {
   const interrupt = new Interrupt();
   const progress = new ProgressLines(out);
   send({ kind: "begun", seconds: flags.seconds, isResumed: false });
-  const result = await simulate(model, {
+  const options: Parameters<typeof simulate>[1] = {
     seed,
     runs: simulation?.runs && simulation.runs * flags.workers,
     steps: depth < 0 ? 2 ** 31 - 1 : depth - 1,
@@ -28,7 +29,8 @@ export async function runSimulation(job: Job): Promise<number> {
     signal: interrupt.signal,
     workers: affordableWorkers(flags.workers),
     threads: new NodeThreads(),
-  }).finally(() => interrupt.release());
+  };
+  const result = await withLessOptimising(() => simulate(model, options)).finally(() => interrupt.release());
   send({ kind: "decided" });
   const failures = failuresOf(job, result);
   const last = printFailures(job, failures);

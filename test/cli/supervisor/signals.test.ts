@@ -64,6 +64,25 @@ describe("the first signal", () => {
     expect(stdout()).toMatch(/ so far, in \d/);
   });
 
+  it.each([
+    ["between two steps", "TRUE"],
+    [
+      "in a long evaluation",
+      'TLCGet("duration") < 2 \\/ (PrintT("stuck") /\\ \\A a, b, c \\in 1..9999 : a + b + c + x > 0)',
+    ],
+  ])("ends `tlc -simulate` %s with its counts and its time", async (_, claim) => {
+    const module = `---- MODULE M ----\nEXTENDS Naturals, TLC\nVARIABLE x\nInit == x = 0\nNext == x' = 1 - x\nI == ${claim}\n====`;
+    const child = start(
+      ["tlc", "-simulate", "M"],
+      folderWith({ "M.tla": module, "M.cfg": "INIT Init NEXT Next INVARIANT I" }),
+    );
+    const stdout = textOf(child.stdout);
+    await shows(stdout, claim === "TRUE" ? "Progress: " : "stuck");
+    child.kill("SIGINT");
+    expect((await once(child, "close"))[0]).toBe(255);
+    expect(stdout()).toMatch(/The number of states generated: [1-9].*Finished in (?!00s)/s);
+  });
+
   it("ends what has no time to listen, too, with a report", async () => {
     const runs = Object.entries(busy).map(async ([what, spec]) => {
       const child = start(["check", "a.steps", "--format", "json", "--progress"], folderWith({ "a.steps": spec }));

@@ -185,6 +185,17 @@ test("a primed level is that of the successor", async () => {
   expect([status, /\d+ distinct states found/.exec(text)?.[0]]).toEqual([0, "3 distinct states found"]);
 });
 
+test("-simulate names the actions of a trace through a wide range, and prints its progress", async () => {
+  const body =
+    "VARIABLE x\nInit == x = 0\nAdd == \\E n \\in 1..1000000000 : x' = x + n\nNext == x' = x \\/ Add\nI == x < 9";
+  const name = write("Drawn", body, "INIT Init NEXT Next INVARIANT I");
+  expect((await tlc(name, "-simulate", "-seed", "1")).text).toMatch(
+    /State 2: <Add .*\nProgress: \d+ states checked, 1 traces/s,
+  );
+  const { text } = await tlc(name, "-simulate", "num=4", "-depth", "1", "-tool");
+  expect(text).toMatch(/ 2209:0 .*\nProgress\(4\) at .*: 4 states generated, -1 distinct/);
+});
+
 describe("-simulate with liveness", () => {
   const actions = String.raw`VARIABLE x
 Turn == x < 3 /\ x' = (x + 1) % 3
