@@ -101,7 +101,7 @@ function obstacleToLowering<S>({ options }: PreparedCheck<S>, { from, notLowered
   const { threads, workers = 1 } = options;
   if (isSwitchedOff("lowering")) return "it is switched off";
   if (threads !== undefined && workers > 1 && threads.fork === undefined) return "`threads` has no `fork`";
-  if (from !== undefined && !isLowered(from) && 1000 * from.seconds > loweringBudget.time)
+  if (from !== undefined && !isLowered(from) && 1000 * from.seconds > loweringBudget.resumed)
     return "the search of the checkpoint was not";
   return notLowered;
 }

@@ -85,14 +85,18 @@ export interface LoweringLimits {
   /** `LoweredModel.shapes` of a search that is resumed. */
   readonly shapes?: string | undefined;
   readonly maxNodes: number;
-  /** True once this share of the time for one translation is used, by default all of it. */
-  readonly isOver: (share?: number) => boolean;
+  /** The steps and expansions of the search so far. Sampling takes no more than that. */
+  readonly searched?: number | undefined;
+  /** True to give up at once. */
+  readonly isOver: () => boolean;
 }
 
 /** See docs/internals/lowering.md. Each method may throw `Unsupported`. */
 export interface Lowering<S> {
   /** Lets the shapes cover these reachable states. */
   learn(states: readonly S[]): void;
+  /** Estimates from these states how many steps and expansions of a search justify an attempt. 0 if it is cheap. */
+  price(): number;
   lower(): LoweredModel;
   /** Widens the shapes after lowered code has failed in a state. Returns false if the engine fails or warns there. */
   widen(state: S): boolean;

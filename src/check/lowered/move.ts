@@ -7,7 +7,7 @@ import type { Outline } from "../../engine/outline.js";
 import type { Work } from "../../engine/time-slices.js";
 import type { Checkpoint } from "../../search/packed/checkpoint.js";
 import type { SearchResult } from "../outcome/search-result.js";
-import { isLong, loweringBudget, WIDE_BUDGET } from "./budget.js";
+import { hasEarned, isLong, loweringBudget, WIDE_BUDGET } from "./budget.js";
 import { LoweredFailure } from "./guard.js";
 import { Pace, startStopwatch, workOf } from "./pace.js";
 
@@ -42,6 +42,10 @@ export interface MoveOptions<S, R> {
 const CLEAR_GAIN = 3;
 /** The least gain that pays for starting again. */
 const MIN_GAIN = 1.2;
+/** The same after a long first search, all of which is repeated. */
+const MIN_LATE_GAIN = 2;
+/** Lowered code is far ahead if it has done this many times the work of the first search. */
+const LEAD = 4;
 /** The memory of a discarded search is freed at once if it has this many states. */
 const MANY_STATES = 1 << 20;
 /** The loss of this much work of lowered code is reported. */
@@ -65,6 +69,8 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
   #lowered: R | undefined;
   #loweredPace = new Pace();
   #restarts = 0;
+  /** See `Lowering.price`. Undefined until the search is long. */
+  #price: number | undefined;
   /** The most work that a lowered search has done. */
   #reach = 0;
   #hasGarbage = false;
@@ -109,6 +115,7 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
     advanceTimed(this.#first, this.#firstPace);
     const { counters, verdicts } = this.#first.search;
     if (counters.end !== undefined || !isLong(counters, this.#firstPace.time, this.#options.maxStates)) return;
+    if (!hasEarned(this.#price ?? 0, counters, this.#firstPace.time)) return;
     if (verdicts.faults.length > 0) this.#stay(HAS_ERROR);
     else if (this.#options.freeMemory() < loweringBudget.memory) this.#stay("there is no memory for a second search");
     else this.#phase = () => this.#lower();
@@ -119,7 +126,10 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
     this.#elapsed = startStopwatch(RESOLUTION);
     try {
       this.#lowering ??= this.#beginLowering();
-      if (failure !== undefined && !this.#lowering.widen(failure.state)) this.#stay(HAS_ERROR);
+      if (this.#isTooEarly(this.#lowering)) {
+        this.#lowering = undefined;
+        this.#phase = this.#wait;
+      } else if (failure !== undefined && !this.#lowering.widen(failure.state)) this.#stay(HAS_ERROR);
       else this.#begin(this.#options.start(this.#lowering.lower(), undefined));
     } catch (error) {
       this.#stay(this.#isOver() ? "lowering took too long" : reasonOf(error, this.#options.model));
@@ -128,26 +138,27 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
     this.#elapsed = undefined;
   }
 
+  #isTooEarly(lowering: Lowering<S>): boolean {
+    if (this.#isForced || this.#price !== undefined) return false;
+    this.#price = lowering.price();
+    return this.#price > 0;
+  }
+
   #beginLowering(): Lowering<S> {
-    const lowering = this.#options.lowering({ maxNodes: this.#budget.nodes, isOver: this.#isUsedUp });
+    const searched = this.#isForced ? undefined : workOf(this.#first.search.counters);
+    const lowering = this.#options.lowering({ maxNodes: this.#budget.nodes, searched, isOver: this.#isOver });
     if (!this.#isForced) lowering.learn(this.#first.search.sample().map((make) => make()));
     return lowering;
   }
 
   /** Only `#lower` gives up. While resuming, or compiling for the state graph, that would lose a search. */
-  readonly #isUsedUp = (share = 1): boolean => this.#elapsed !== undefined && this.#isOver(this.#elapsed() / share);
-
-  /** The budget grows by half of the time that the first search would need to catch up. */
-  #isOver(elapsed = this.#elapsed?.() ?? 0): boolean {
-    const lead = this.#reach - workOf(this.#first.search.counters);
-    const credit = lead > 0 ? (lead * this.#firstPace.cost) / 2 : 0;
-    return this.#options.stop() || this.#spent + elapsed > this.#budget.time + credit;
-  }
+  readonly #isOver = (): boolean =>
+    this.#elapsed !== undefined && (this.#options.stop() || this.#elapsed() > this.#budget.time);
 
   #resume(from: Checkpoint): void {
     let lowered: LoweredModel | undefined;
     try {
-      const limits = { shapes: from.head.shapes, maxNodes: this.#budget.nodes, isOver: this.#isUsedUp };
+      const limits = { shapes: from.head.shapes, maxNodes: this.#budget.nodes, isOver: this.#isOver };
       this.#lowering = this.#options.lowering(limits);
       lowered = this.#lowering.lower();
     } catch (error) {
@@ -170,10 +181,10 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
     if (this.#lowered === undefined || this.#lowered.search.counters.end !== undefined) return;
     const { time } = this.#loweredPace;
     // The first levels are slow in both searches.
-    const mayCatchUp = this.leader === this.#first && time < this.#firstPace.time;
-    if (time < loweringBudget.trial || (mayCatchUp && this.#gain < CLEAR_GAIN && !this.#isOver(time))) return;
+    const mayCatchUp = this.leader === this.#first && time < Math.min(this.#firstPace.time, 2 * loweringBudget.trial);
+    if (time < loweringBudget.trial || (mayCatchUp && this.#gain < CLEAR_GAIN)) return;
     const until = this.#firstPace.time + loweringBudget.trial;
-    if (this.#gain < MIN_GAIN) this.#stay(IS_SLOWER);
+    if (this.#gain < this.#minGain) this.#stay(IS_SLOWER);
     else this.#phase = this.#gain >= CLEAR_GAIN ? this.#search : () => this.#compare(until);
   }
 
@@ -186,8 +197,12 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
     advanceTimed(this.#first, this.#firstPace);
     if (this.#first.search.counters.end !== undefined) this.#stay(IS_SLOWER);
     else if (this.#firstPace.time < until) return;
-    else if (this.#gain < MIN_GAIN) this.#stay(IS_SLOWER);
+    else if (this.#gain < this.#minGain) this.#stay(IS_SLOWER);
     else this.#phase = this.#search;
+  }
+
+  get #minGain(): number {
+    return this.#price ? MIN_LATE_GAIN : MIN_GAIN;
   }
 
   get #gain(): number {
@@ -210,9 +225,10 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
 
   #recover(error: unknown): void {
     this.#discard();
+    const { restarts, earlyRestarts } = this.#budget;
+    const hasLed = this.#reach > LEAD * workOf(this.#first.search.counters);
     if (!(error instanceof LoweredFailure)) this.#stay(reasonOf(error, this.#options.model));
-    else if (++this.#restarts > this.#budget.restarts || this.#isOver())
-      this.#stay("its values keep taking new shapes");
+    else if (++this.#restarts > (hasLed ? restarts : earlyRestarts)) this.#stay("its values keep taking new shapes");
     else {
       // The stack of the error refers to the discarded search.
       const { state } = error;

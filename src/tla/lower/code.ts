@@ -90,6 +90,16 @@ export function draftActions(spec: UnrolledSpec, maxNodes: number): void {
   for (const { term } of spec.machine.instances) blockOf(spec.action(term), writer, []);
 }
 
+/** Returns the nodes of all actions, or infinity once the first ones take much more than their share. */
+export function measureDraft(spec: UnrolledSpec, maxNodes: number): number {
+  const writer = new Writer(span, maxNodes);
+  const fits = spec.machine.instances.every(({ term }, at, { length }) => {
+    blockOf(spec.action(term), writer, []);
+    return writer.size <= maxNodes * (1 / 3 + (at + 1) / length);
+  });
+  return fits ? writer.size : Number.POSITIVE_INFINITY;
+}
+
 /** The evaluator computes the constants of lowered code, which cannot repeat their warnings. */
 export function refuseWarnings({ effects }: Machine): void {
   const [warning] = effects.warnings.values();

@@ -7,24 +7,33 @@ import { watchOf } from "../engine/checked-machine.js";
 import { Machine, type Predicate } from "../engine/machine.js";
 import { Orbits } from "../engine/orbits.js";
 import type { State } from "../engine/state.js";
-import type { AsymmetryWatch } from "../evaluate/index.js";
+import { type AsymmetryWatch, expressionsOf } from "../evaluate/index.js";
 import { nativeOf } from "../library/index.js";
 import { fromDatum, toDatum } from "../values/index.js";
 import { UnrolledSpec } from "./actions/unrolled.js";
-import { draftActions, lowerCode, refuseWarnings } from "./code.js";
+import { draftActions, lowerCode, measureDraft, refuseWarnings } from "./code.js";
 import { compileLowered } from "./compile.js";
-import { encode, placeOf } from "./shapes/places.js";
+import { type Cell, encode, placeOf } from "./shapes/places.js";
 import { Sample } from "./shapes/sample.js";
 import { mapShape, type SavedShapes, type Shape } from "./shapes/shape.js";
 import { pooled, withMargins } from "./shapes/widen.js";
 import { representativeOf } from "./symmetry/representative.js";
+import { TOO_LARGE } from "./terms/nodes.js";
 
 const FIRST_DEPTH = 4;
 const MAX_DEPTH = 32;
 /** Walks start from about this many initial states. */
 const STARTS = 256;
-/** Of the time that is left. */
-const SHARE_OF_WALKS = 0.28;
+/**
+ * The limits of a cheap attempt: the expressions of the spec times the parts of its states, and the nodes and the work
+ * of a draft. The models of the benchmark that gain within seconds reach 60,000, 3,000 and 12,500.
+ */
+const CHEAP = { weight: 120_000, nodes: 3500, work: 14_000 };
+/** The nodes of a draft grow about with this power of its cells. */
+const GROWTH = 1.5;
+/** Any other attempt takes about a second or more. A search does this much work in five to ten. */
+const MIN_PRICE = 1 << 22;
+const PRICE_OF_WEIGHT = 16;
 /** Of the nodes that the code may have. Claims and the margins of shapes need the rest. */
 const SHARE_OF_DRAFT = 0.7;
 /** The most work (see `Graph.tick`) for each of these nodes. The code also has claims and the atoms of properties. */
@@ -75,6 +84,28 @@ export class TlaLowering implements Lowering<State> {
     }
   }
 
+  price(): number {
+    const weight = expressionsOf(this.#machine.spec).length * this.#sample.parts;
+    return weight <= CHEAP.weight && this.#hasSmallDraft() ? 0 : Math.max(MIN_PRICE, PRICE_OF_WEIGHT * weight);
+  }
+
+  #hasSmallDraft(): boolean {
+    try {
+      const draft = new UnrolledSpec(this.#machine, this.#observedShapes(), this.#depth, this.#poll, CHEAP.work);
+      const nodes = measureDraft(draft, CHEAP.nodes);
+      const staysSmall = (): boolean => {
+        const cells: Cell[] = [];
+        for (const shape of this.#observedShapes()) placeOf(shape, cells);
+        return nodes * ((cells.length + 1) / (draft.cells.length + 1)) ** GROWTH <= CHEAP.nodes;
+      };
+      if (nodes <= CHEAP.nodes) this.#sample.walk(this.#starts.splice(0), this.#options.searched, staysSmall);
+      return staysSmall();
+    } catch (error) {
+      if (error instanceof Unsupported && error.construct === TOO_LARGE) return false;
+      throw error;
+    }
+  }
+
   lower(): LoweredModel {
     const machine = this.#machine;
     const { maxNodes, isProfiled = false } = this.#options;
@@ -83,8 +114,7 @@ export class TlaLowering implements Lowering<State> {
     const lowered = lowerCode(spec, this.#claims, maxNodes);
     const representative = this.#watch && representativeOf(lowered);
     const compiled = compileLowered(lowered, { representative, initial: this.#initial, isProfiled });
-    // Finished code is kept even if it is late.
-    this.#poll(Number.POSITIVE_INFINITY);
+    this.#poll();
     const variables = this.#shapes.map((shape) => mapShape(shape, (value) => toDatum(machine.heap, value)));
     return { compiled, shapes: JSON.stringify({ variables, depth: this.#depth } satisfies SavedShapes) };
   }
@@ -125,7 +155,7 @@ export class TlaLowering implements Lowering<State> {
 
   #infer(): readonly Shape[] {
     const machine = this.#machine;
-    this.#sample.walk(this.#starts, () => this.#options.isOver(SHARE_OF_WALKS));
+    this.#sample.walk(this.#starts, this.#options.searched);
     this.#starts = [];
     const { maxNodes } = this.#options;
     const draft = new UnrolledSpec(machine, this.#observedShapes(), this.#depth, this.#poll, WORK_OF_DRAFT * maxNodes);
@@ -153,14 +183,14 @@ export class TlaLowering implements Lowering<State> {
     for (const [at, shape] of this.#shapes.entries()) this.#sample.variables[at]?.include(shape);
   }
 
-  readonly #poll = (share = 1): void => {
+  readonly #poll = (): void => {
     refuseWarnings(this.#machine);
     if (this.#watch?.events)
       throw new Unsupported(
         "a spec that names or orders the values of its `SYMMETRY`",
         this.#machine.spec.symmetry?.span,
       );
-    if (this.#options.isOver(share)) throw new Unsupported("a spec that takes so long to lower", undefined);
+    if (this.#options.isOver()) throw new Unsupported("a spec that takes so long to lower", undefined);
   };
 }
 

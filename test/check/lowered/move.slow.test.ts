@@ -69,6 +69,25 @@ describe("a search", () => {
     expect(isOver.mock.calls.length).toBeLessThan(2000);
   });
 
+  test("puts off a costly attempt until it has done the work that this is worth", async () => {
+    for (const price of [1000, 2 ** 40]) {
+      const spy = vi.spyOn(tla, "lowering").mockClear();
+      spy.mockImplementation((...given) => Object.assign(lowering(...given), { price: () => price }));
+      expect(await move()).toEqual(price === 1000 ? undefined : expect.stringContaining("too short"));
+      expect(spy).toHaveBeenCalledTimes(price === 1000 ? 2 : 1);
+    }
+  });
+
+  test("knows a costly attempt by a small draft", () => {
+    const priceOf = (size: number) => {
+      const body = `VARIABLE s
+        Init == s \\in {{}, 1..${size}}
+        Next == s' = {a \\in s : \\E b, c \\in s : a = b + c}`;
+      return lowering(modelOf(body, OPEN) as TlaModel, [], { maxNodes: 20_000, isOver: () => false }).price();
+    };
+    expect([priceOf(4), priceOf(60)]).toEqual([0, 2 ** 22]);
+  });
+
   test("has no budget once it has moved", async () => {
     const spy = vi.spyOn(tla, "lowering");
     const controller = new AbortController();

@@ -12,7 +12,6 @@ const MAX_INITIAL_VALUES = 1 << 23;
 /** Walks end after this much work without a new shape, or in all. A branch counts as 1. */
 const QUIET_WORK = 4000;
 const MAX_WORK = 30_000;
-/** Costly states end the walks sooner, so that time is left to lower. */
 const MIN_WORK = 1000;
 const WORK_OF_STATE = 10;
 const MAX_BRANCHES = 4096;
@@ -43,6 +42,11 @@ export class Sample {
     this.variables = machine.spec.variables.map(() => new Observed(this.#tally));
     this.#constraints = machine.constraints();
     this.#actionConstraints = machine.actionConstraints();
+  }
+
+  /** The keys, atoms and elements of all variables. */
+  get parts(): number {
+    return this.#tally.parts;
   }
 
   /** Returns the values of all initial states in a row, with repetitions. The claims must hold in them. */
@@ -97,13 +101,21 @@ export class Sample {
     return successors;
   }
 
-  /** Walks from some reachable states until the shapes stop growing. */
-  walk(starts: readonly Int32Array[], isLate: () => boolean): void {
+  /**
+   * Walks from some reachable states until the shapes stop growing.
+   *
+   * @param mayGoOn is called each time that the work has doubled
+   */
+  walk(starts: readonly Int32Array[], maxWork = MAX_WORK, mayGoOn = () => true): void {
+    const limit = Math.max(MIN_WORK, Math.min(MAX_WORK, maxWork));
     const passed = [...starts];
-    let [state, steps, lastGrowth] = [starts[0], 0, 0];
-    for (this.#work = 0; state !== undefined && this.#work < Math.min(MAX_WORK, 2 * lastGrowth + QUIET_WORK); ) {
+    let [state, steps, lastGrowth, due] = [starts[0], 0, 0, MIN_WORK];
+    for (this.#work = 0; state !== undefined && this.#work < Math.min(limit, 2 * lastGrowth + QUIET_WORK); ) {
       this.#poll();
-      if (this.#work >= MIN_WORK && isLate()) return;
+      if (this.#work >= due) {
+        if (!mayGoOn()) return;
+        due *= 2;
+      }
       const { changes } = this.#tally;
       const next = this.#step(state);
       if (this.#tally.changes > changes) lastGrowth = this.#work;

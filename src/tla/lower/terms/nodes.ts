@@ -80,6 +80,8 @@ export function isLiteral(node: Node): boolean {
 
 const POLL_INTERVAL = 1024;
 
+export const TOO_LARGE = "a spec that is so large when it is unrolled";
+
 /** Owns the nodes of one lowering. */
 export class Graph {
   readonly #cells = new Map<string, Node>();
@@ -97,7 +99,7 @@ export class Graph {
   /** Counts one small piece of work. */
   tick(): void {
     if (++this.#work % POLL_INTERVAL !== 0) return;
-    if (this.#work > this.maxWork) throw new Unsupported("a spec that is so large when it is unrolled", undefined);
+    if (this.#work > this.maxWork) throw new Unsupported(TOO_LARGE, undefined);
     this.poll();
   }
 

@@ -4,7 +4,7 @@ import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Type } from "../../../engine/types.js";
 import type { Binding, Expr } from "../../../typed/ir/expressions.js";
 import { balanced } from "./conditions.js";
-import { ALWAYS, literal, type Node } from "./nodes.js";
+import { ALWAYS, literal, type Node, TOO_LARGE } from "./nodes.js";
 
 /* Writes nodes as IR. A shared node gets a `let` at the innermost node that contains all its uses. */
 
@@ -72,7 +72,7 @@ export class Writer {
   }
 
   #write(node: Node, names: Names): Expr {
-    if (++this.size > this.maxSize) throw new Unsupported("a spec that is so large when it is unrolled", undefined);
+    if (++this.size > this.maxSize) throw new Unsupported(TOO_LARGE, undefined);
     const binding = names.get(node);
     if (binding !== undefined) return { kind: "binding", type: binding.type, span: this.span, binding };
     const owner = this.#owners.get(node);
