@@ -1,3 +1,4 @@
+import type { Expr } from "../core.js";
 import { Site } from "../memo/index.js";
 import { UNSET, type Value } from "../values/index.js";
 import type { Arms } from "./arms.js";
@@ -5,7 +6,17 @@ import { assignment, equation, guard, keep, partAssignment, targetOf } from "./a
 import { enumerated, loop, loops } from "./binders.js";
 import { hasAssertingChoice } from "./choices.js";
 import { type Compile, truth, value } from "./compile.js";
-import { type Cell, type Context, deferred, Frame, failing, type StateCells, type Step, type Test } from "./context.js";
+import {
+  type Cell,
+  type Context,
+  deferred,
+  Frame,
+  failing,
+  located,
+  type StateCells,
+  type Step,
+  type Test,
+} from "./context.js";
 import { bodyAt, formulaOf } from "./functions.js";
 import { componentsOf, not, unchanged } from "./logic.js";
 import { LoopGuard } from "./loop-guards.js";
@@ -89,7 +100,15 @@ function byForm(term: Term, context: Context, outer: Goal, rest: Step, isGuard: 
     case "and": {
       const first = expr.items.findIndex((item) => run.analysis.facts(part(term, item)).level >= goal.level);
       const goalAt = (at: number): Goal => (first < 0 || at <= first ? goal : { ...goal, fresh: undefined });
-      return expr.items.reduceRight((later, item, at) => action(part(term, item), context, goalAt(at), later), rest);
+      const from = (at: number, items: readonly Expr[], last: Step): Step =>
+        items.reduceRight((later, item, index) => action(part(term, item), context, goalAt(at + index), later), last);
+      if (first <= 0) return from(0, expr.items, rest);
+      // Many instances of an action never pass their guards.
+      return from(
+        0,
+        expr.items.slice(0, first),
+        deferred(() => from(first, expr.items.slice(first), rest)),
+      );
     }
     case "or":
       return branching(each(expr.items.map((item) => keptAction(part(term, item), context, goal, rest)).map(asArm)));
@@ -137,8 +156,11 @@ function recordedCall(term: Term, context: Context, trail: Trail, code: Step): S
 /** A miss costs this many hits: more if the sites inside can stand in. */
 export const MISS_COST = { inner: 1, outer: 4 };
 
+/** `forEach` is `Branches.runEach`, if the step is a site with one input. */
+type KeptStep = Step & { readonly forEach?: ((set: Value) => boolean | undefined) | undefined };
+
 /** Like `action`. If it can be a site, its successors are kept. */
-function keptAction(term: Term, context: Context, goal: Goal, rest: Step): Step {
+function keptAction(term: Term, context: Context, goal: Goal, rest: Step): KeptStep {
   const { fresh } = goal;
   if (fresh === undefined || context.memo === undefined || context.run.analysis.facts(term).level < goal.level) {
     return action(term, context, goal, rest);
@@ -147,7 +169,28 @@ function keptAction(term: Term, context: Context, goal: Goal, rest: Step): Step 
   const site = memo.register(new Site(fresh.inputs, MISS_COST.inner));
   fresh.outer.missCost = MISS_COST.outer;
   const code = action(term, context, { ...goal, fresh: { ...fresh, outer: site } }, rest);
-  return () => branches.run(site, code, fresh.emit);
+  const { emit } = fresh;
+  const forEach = site.input && ((set: Value) => branches.runEach(site, set, code, emit));
+  return Object.assign(() => branches.run(site, code, emit), { forEach });
+}
+
+/** Leaves a small set to the site of its body. */
+function keptLoop(eachLoop: typeof loop): typeof loop {
+  return (set, pattern, body: KeptStep, at, context) => {
+    const { forEach } = body;
+    if (forEach === undefined || pattern.split !== undefined) return eachLoop(set, pattern, body, at, context);
+    const { run } = context;
+    let elements = UNSET;
+    const general = eachLoop(() => elements, pattern, body, at, context);
+    return () => {
+      elements = set();
+      try {
+        return forEach(elements) ?? general();
+      } catch (error) {
+        throw located(error, run, at.expr.span);
+      }
+    };
+  };
 }
 
 function exists(term: TermOf<"exists">, context: Context, goal: Goal, rest: Step): Step {
@@ -172,7 +215,13 @@ function exists(term: TermOf<"exists">, context: Context, goal: Goal, rest: Step
     );
   };
   const filter = sharedFilter(term, context, goal);
-  const all = loops(binders, term, context, eachCase, filter ? (_, ...others) => loop(filter, ...others) : goal.choice);
+  const all = loops(
+    binders,
+    term,
+    context,
+    eachCase,
+    filter ? (_, ...others) => loop(filter, ...others) : keptLoop(goal.choice ?? loop),
+  );
   return loopGuard?.whole(all) ?? all;
 }
 

@@ -1,4 +1,4 @@
-import type { Declaration } from "../core.js";
+import type { Declaration, Expr } from "../core.js";
 import { ValueSite } from "../memo/index.js";
 import { TRUE } from "../values/index.js";
 import { booleanOf, truth } from "./compile.js";
@@ -6,7 +6,7 @@ import type { Context, Memoising, Test } from "./context.js";
 import { is, part, type Term } from "./scope.js";
 import { isCostly, maySite, needsSite, valueSite } from "./sites.js";
 import { Level } from "./summary.js";
-import { isRecursiveCall, unfold } from "./unfold.js";
+import { isRecursiveCall, placeOf, resolve, unfold } from "./unfold.js";
 
 /*
  * Compiles an invariant or a constraint as a list of sites. One tree for `A /\ B` would be the product of the trees of
@@ -26,12 +26,24 @@ function conjunctsOf(term: Term, context: Context, depth: number): Term[] {
   return unfolded === undefined || unfolded.bound.length > 0 ? [term] : conjunctsOf(unfolded.term, context, depth + 1);
 }
 
+const SIZES = new Set(["Cardinality", "BagCardinality", "Len"]);
+
+/** True for arithmetic on the sizes of variables. That is quicker than a look into a table of their many values. */
+function isOfSizes(given: Term, context: Context, depth = 0): boolean {
+  const term = resolve(given, context);
+  if (context.run.analysis.isFixed(term) || placeOf(term, context) !== undefined) return true;
+  const test = (each: Expr): boolean => depth < MAX_DEPTH && isOfSizes(part(term, each), context, depth + 1);
+  if (is(term, "unary")) return term.expr.operator === "domain" && test(term.expr.operand);
+  if (!is(term, "native")) return false;
+  return (term.expr.module === "Naturals" || SIZES.has(term.expr.name)) && term.expr.args.every(test);
+}
+
 export function stateTruth(term: Term, context: Context): Test {
   const { memo } = context.memo as Memoising;
   const sites = conjunctsOf(term, context, 0).map((each) => {
     const variables = new Set<Declaration>();
     context.run.analysis.addFree(each, variables);
-    const isCheap = !isCostly(each, context);
+    const isCheap = !isCostly(each, context) && !isOfSizes(each, context);
     if (needsSite(each, context) || (isCheap && variables.size <= FEW_VARIABLES && maySite(each, context)))
       return valueSite(each, context, (inner, own) => booleanOf(truth(inner, own)));
     return new ValueSite(0, [], [], booleanOf(truth(each, context)), true);

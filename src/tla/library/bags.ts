@@ -45,6 +45,11 @@ function checked(h: Heap, bag: Value): Value {
   return bag;
 }
 
+function keysOfBag(h: Heap, bag: Value): Value {
+  if (!isStorable(h, checked(h, bag))) throw expected(h, "a bag", bag);
+  return domainOf(h, bag);
+}
+
 function add(counts: Counts, element: Value, copies: number): Counts {
   return counts.set(element, (counts.get(element) ?? 0) + copies);
 }
@@ -132,7 +137,8 @@ BagCardinality(B) == NATIVE
       return bagOf(h, counts);
     }),
     BagCardinality: native(["value"], ({ heap: h }, bag) => {
-      const total = [...countsOf(h, checked(h, bag)).values()].reduce((a, b) => a + b, 0);
+      let total = 0;
+      for (let at = sizeOf(h, keysOfBag(h, bag)) - 1; at >= 0; at--) total += toInteger(h, valueAt(h, bag, at));
       return fromInteger(h, total);
     }),
   },
@@ -156,8 +162,7 @@ ProductBag(B) == FoldBag(LAMBDA total, x : total * x, 1, B)
   natives: {
     FoldBag: native(["operator", "value", "value"], ({ heap: h }, op, base, bag) => {
       let result = base;
-      if (!isStorable(h, checked(h, bag))) throw expected(h, "a bag", bag);
-      const keys = domainOf(h, bag);
+      const keys = keysOfBag(h, bag);
       for (let at = 0; at < sizeOf(h, keys); at++) {
         const element = elementAt(h, keys, at);
         const copies = toInteger(h, valueAt(h, bag, at));

@@ -1,8 +1,8 @@
-import { UNSET, type Value } from "../values/index.js";
+import { elementAt, isExplicit, kindOf, sizeOf, UNSET, type Value } from "../values/index.js";
 import type { Memo } from "./memo.js";
 import { NO_CHANGE, type Patch, type Patches } from "./patches.js";
 import { SharedGuards } from "./shared-guards.js";
-import type { Site } from "./site.js";
+import type { Input, Site } from "./site.js";
 
 /*
  * The sites of actions. A result is its number of words and a list of branches, in the array of trees.ts.
@@ -15,6 +15,8 @@ import type { Site } from "./site.js";
  */
 
 const DEAD = -1;
+/** No walk draws from a set of this size. */
+const MAX_LOOP = 256;
 const MAX_BRANCH_WORDS = 1 << 12;
 
 type Step = () => boolean;
@@ -81,6 +83,23 @@ export class Branches {
     const { bit, input } = site;
     const isSkipped = bit >= 0 && input !== undefined && !this.#memo.isOn && this.guards.isDisabled(bit, input.value);
     return isSkipped || this.#run(site, code, emit, false);
+  }
+
+  /** Like `run`, with each element of a set in the only input. Returns undefined if the caller has to do that. */
+  runEach(site: Site, set: Value, code: Step, emit: Step): boolean | undefined {
+    const { heap, isOn } = this.#memo;
+    const { guards } = this;
+    const { bit, input } = site;
+    if (isOn || !isExplicit(heap, set) || kindOf(heap, set) !== "set") return undefined;
+    const size = sizeOf(heap, set);
+    if (size > MAX_LOOP) return undefined;
+    for (let at = 0; at < size; at++) {
+      const element = elementAt(heap, set, at);
+      if (bit >= 0 && guards.isDisabled(bit, element)) continue;
+      (input as Input).value = element;
+      if (!this.#run(site, code, emit, false)) return false;
+    }
+    return true;
   }
 
   /** Like `run` for a whole action. It may find and leave values in `next`. */

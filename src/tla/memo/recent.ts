@@ -1,6 +1,6 @@
 import { UNSET, type Value } from "../values/index.js";
 import type { Instance } from "./instances.js";
-import { type Probe, wholeOf } from "./probes.js";
+import { NEVER, type Probe, wholeOf } from "./probes.js";
 import type { ValueSite } from "./site.js";
 
 /*
@@ -32,13 +32,16 @@ export class Recent {
     const { variables } = site;
     if (variables.length === 1) {
       const whole = wholeOf(probe);
-      return whole === probe.seen ? probe.value : this.#look(site, probe.id, whole, UNSET);
+      if (whole === probe.seen) return probe.value;
+      const found = this.#look(site, probe.id, whole, UNSET);
+      probe.seen = found === UNSET ? NEVER : whole;
+      probe.value = found;
+      return found;
     }
-    let at = 0;
-    while (at < seen.length && seen[at] === wholeOf(variables[at] as Probe)) at++;
-    if (at === seen.length) return probe.value;
-    if (seen.length > 2) return isWide(site) ? this.#lookWide(site, probe.id) : UNSET;
-    return this.#look(site, probe.id, wholeOf(variables[0] as Probe), wholeOf(variables[1] as Probe));
+    if (update(seen, variables)) return probe.value;
+    if (seen.length === 2) probe.value = this.#look(site, probe.id, seen[0] as Value, seen[1] as Value);
+    else probe.value = isWide(site) ? this.#lookWide(site, probe.id, seen) : UNSET;
+    return probe.value;
   }
 
   set(probe: Probe, answer: Value): void {
@@ -46,11 +49,11 @@ export class Recent {
     const { variables } = site;
     probe.value = answer;
     if (variables.length === 1) probe.seen = wholeOf(probe);
-    for (let at = 0; at < seen.length; at++) seen[at] = wholeOf(variables[at] as Probe);
+    else update(seen, variables);
     if (site.tableCredit < MIN_CREDIT) return;
     if (seen.length > 2) {
       if (!isWide(site)) return;
-      const entry = locateWide(probe.id, variables);
+      const entry = locateWide(probe.id, seen);
       this.#wide[entry] = probe.id;
       this.#wide[entry + 1] = answer;
       for (let at = 0; at < seen.length; at++) this.#wide[entry + 2 + at] = seen[at] as Value;
@@ -75,17 +78,26 @@ export class Recent {
     return table[at + 3] as Value;
   }
 
-  #lookWide(site: ValueSite, id: number): Value {
+  #lookWide(site: ValueSite, id: number, seen: readonly Value[]): Value {
     if (isPaused(site)) return UNSET;
-    const { variables } = site;
     const table = this.#wide;
-    const entry = locateWide(id, variables);
+    const entry = locateWide(id, seen);
     if (table[entry] !== id) return miss(site);
-    for (let at = 0; at < variables.length; at++)
-      if (table[entry + 2 + at] !== wholeOf(variables[at] as Probe)) return miss(site);
+    for (let at = 0; at < seen.length; at++) if (table[entry + 2 + at] !== seen[at]) return miss(site);
     if (site.tableCredit < MAX_CREDIT) site.tableCredit += site.resting > 0 ? RESTING_HIT : 2;
     return table[entry + 1] as Value;
   }
+}
+
+/** Copies the values of variables to `seen`. Returns true if they were there. */
+function update(seen: Value[], variables: readonly Probe[]): boolean {
+  let differences = 0;
+  for (let at = 0; at < seen.length; at++) {
+    const whole = wholeOf(variables[at] as Probe);
+    differences |= whole ^ (seen[at] as Value);
+    seen[at] = whole;
+  }
+  return differences === 0;
 }
 
 function isPaused(site: ValueSite): boolean {
@@ -103,10 +115,9 @@ function isWide({ inputs, variables }: ValueSite): boolean {
   return inputs.length === 0 && variables.length <= WIDE_WORDS - 2;
 }
 
-function locateWide(id: number, variables: readonly Probe[]): number {
+function locateWide(id: number, seen: readonly Value[]): number {
   let hash = id;
-  for (let at = 0; at < variables.length; at++)
-    hash = Math.imul((hash ^ (hash >>> 15)) + wholeOf(variables[at] as Probe), 0x9e37_79b1);
+  for (let at = 0; at < seen.length; at++) hash = Math.imul((hash ^ (hash >>> 15)) + (seen[at] as Value), 0x9e37_79b1);
   return (hash >>> (32 - WIDE_BITS)) * WIDE_WORDS;
 }
 
