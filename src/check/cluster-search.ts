@@ -63,7 +63,11 @@ export function workerExpander(model: Outline, names: readonly string[] | undefi
 function expanderOf<S>(engine: Engine<S>, selected: readonly number[], claims: readonly number[], isReduced: boolean) {
   const refinements = refinementChecks(engine, selected).map(({ mapping }) => mapping.spec);
   try {
-    const compiled: CompiledModel = languageOf(engine.model).compile(engine.model, claims, { isReduced, refinements });
+    const compiled: CompiledModel = languageOf(engine.model).compile(engine.model, claims, {
+      isReduced,
+      refinements,
+      effects: "silent",
+    });
     const expander = new Expander(compiled);
     new WebAssembly.Module(expander.code.code);
     return expander;

@@ -1,4 +1,6 @@
 import type { Span } from "../base/source.js";
+import type { Unsupported } from "../engine/abi/unsupported.js";
+import type { Slowdown } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import { languageOf } from "../languages.js";
 import type { StartedSearch } from "./check.js";
@@ -15,9 +17,8 @@ export function reportLosses<S>(check: PreparedCheck<S>, plan: SearchPlan<S>, st
   const { model, options, slowdowns } = check;
   const { search, engine, refusedAt: span } = started;
   if (engine.refused !== undefined) {
-    const cause = span === undefined ? engine.refused : `${engine.refused}, in \`${quote(span, model)}\`,`;
-    const message = `${cause} needs the reference interpreter, which is slow and has one worker, no disk and no checkpoints`;
-    slowdowns.add({ name: "interpreter", message, span });
+    const slowdown = interpreterFor({ construct: engine.refused, span }, model);
+    slowdowns.add({ ...slowdown, message: `${slowdown.message}, no disk and no checkpoints` });
   }
   const { types, unreduced = DISABLED } = plan.reduction.describe(search) ?? {};
   const { workers = 1, wantedWorkers = 1 } = options;
@@ -43,6 +44,11 @@ export function reportHeldValues<S>(
   const message = `the temporal claim ${name} keeps all values in memory. A check without it can move them to disk`;
   if (search.counters.end === "memory") slowdowns.add({ name: "disk", message, span });
   else if (2 * (resident?.() ?? 0) > memory) slowdowns.announce({ name: "disk", message, span });
+}
+
+export function interpreterFor({ construct, span }: Pick<Unsupported, "construct" | "span">, model: Outline): Slowdown {
+  const cause = span === undefined ? construct : `${construct}, in \`${quote(span, model)}\`,`;
+  return { name: "interpreter", message: `${cause} needs the slow reference interpreter, with one worker`, span };
 }
 
 function quote(span: Span, { source }: Outline): string {

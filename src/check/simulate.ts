@@ -1,6 +1,7 @@
 import type { ClaimKind } from "../base/claims.js";
-import { asUnsupported } from "../engine/abi/unsupported.js";
+import { asUnsupported, type Unsupported } from "../engine/abi/unsupported.js";
 import type { EngineFactory } from "../engine/engine.js";
+import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { inTimeSlices, type Signal, type TimeSliced } from "../engine/time-slices.js";
@@ -12,8 +13,10 @@ import { Simulation, type SimulationProgress } from "../search/walk/simulation.j
 import { walkCode } from "../search/walk/walk-code.js";
 import { headOf } from "./build-result.js";
 import { type DescribedWalks, describeWalks } from "./describe-walks.js";
+import { interpreterFor } from "./find-slowdowns.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import { selectClaims } from "./select-claims.js";
+import { Slowdowns } from "./slowdowns.js";
 import { type LivenessListener, WalkLiveness } from "./walk-liveness.js";
 
 export type { SimulationProgress };
@@ -49,7 +52,11 @@ interface InternalOptions extends SimulateOptions {
   readonly described?: DescribedWalks;
   /** Called after each time slice, and after the last walk. */
   readonly onProgress?: (progress: SimulationProgress) => void;
+  /** As for `check`. */
+  readonly onSlowdown?: (note: CheckNote, model: Outline) => void;
 }
+
+type OnRefused = (cause: Pick<Unsupported, "construct" | "span">) => void;
 
 const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "step invariant"]);
 
@@ -60,8 +67,8 @@ const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invar
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
 export function simulate(model: Outline, options: InternalOptions = {}): Promise<SimulationResult> {
-  return simulateWith(engineFactoryOf(model, options.engine), model, options, (claims) =>
-    compileWalker(model, claims, options),
+  return simulateWith(engineFactoryOf(model, options.engine), model, options, (claims, onRefused) =>
+    compileWalker(model, claims, options, onRefused),
   );
 }
 
@@ -69,14 +76,18 @@ function compileWalker(
   model: Outline,
   claims: readonly number[],
   options: SimulateOptions,
+  onRefused?: OnRefused,
 ): CompiledWalker | undefined {
   if (options.engine === "reference") return undefined;
   try {
-    return new CompiledWalker(walkCode(languageOf(model).compile(model, claims)));
+    return new CompiledWalker(walkCode(languageOf(model).compile(model, claims, { effects: "thrown" })));
   } catch (error) {
     const refused = asUnsupported(error);
     if (refused === undefined && !(error instanceof RangeError)) throw error;
-    if (options.engine !== "generated") return undefined;
+    if (options.engine !== "generated") {
+      if (refused !== undefined) onRefused?.(refused);
+      return undefined;
+    }
     // As in `check`, the option refuses an unsupported spec, but not an unsupported claim about steps.
     const ofStates = claims.filter((claim) => claimOf(claim, model).kind !== "step invariant");
     if (ofStates.length === claims.length) throw refused ?? error;
@@ -89,7 +100,7 @@ export async function simulateWith<S>(
   make: EngineFactory<S>,
   model: Outline,
   options: InternalOptions,
-  makeWalker: (claims: readonly number[]) => CompiledWalker | undefined = () => undefined,
+  makeWalker: (claims: readonly number[], onRefused: OnRefused) => CompiledWalker | undefined = () => undefined,
 ): Promise<SimulationResult> {
   const { seed = 1, steps = 100, seconds, runs = seconds === undefined ? 100 : Infinity } = options;
   const { threads, workers = 1 } = options;
@@ -97,7 +108,11 @@ export async function simulateWith<S>(
   const checked = selected.filter((claim) => SIMULATED.has(claimOf(claim, model).kind));
   const engine = make(model, checked);
   const helpers = threads !== undefined && workers > 1 ? { threads, count: workers - 1 } : undefined;
+  // The result has no such note, because it is the same with both engines.
+  const slowdowns = new Slowdowns((note) => options.onSlowdown?.(note, model));
+  const onInterpreted: OnRefused = (cause) => slowdowns.add(interpreterFor(cause, model));
   const settings = {
+    onInterpreted,
     seed,
     length: steps,
     runs,
@@ -110,9 +125,11 @@ export async function simulateWith<S>(
     options.liveness && properties.length > 0
       ? new WalkLiveness(engine, properties, steps, options.liveness)
       : undefined;
+  for (const { name } of liveness ? properties.map((claim) => claimOf(claim, model)) : [])
+    onInterpreted({ construct: `the liveness of ${name}`, span: undefined });
   const simulation = liveness
     ? new Simulation(liveness.walker, undefined, settings)
-    : new Simulation(new InterpretedWalker(engine.system), makeWalker(checked), settings);
+    : new Simulation(new InterpretedWalker(engine.system), makeWalker(checked, onInterpreted), settings);
   const stopped = await runWithinLimits(simulation, liveness, options);
   options.onProgress?.(simulation.progress);
   if (liveness && simulation.failing.length === 0 && stopped !== "interrupted") await finish(liveness.conclude());

@@ -11,6 +11,7 @@ import { limitAssumptions, loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
 import type { EngineName } from "./option-values.js";
+import { onSlowdown } from "./progress.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { send, termination } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
@@ -46,7 +47,7 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   const options = { seed, runs, steps, engine, claims, seconds, signal: interrupt.signal, ...resources };
   send({ kind: "begun", seconds, isResumed: false });
   const described = format === "json" ? "all" : "report";
-  const result = await simulate(model, { ...options, described }).catch((error) => {
+  const result = await simulate(model, { ...options, described, onSlowdown }).catch((error) => {
     throw unsupported(error, model.source);
   });
   // The time limit does not apply to the report.

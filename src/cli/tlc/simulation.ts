@@ -1,6 +1,7 @@
 import { type SimulationProgress, simulate } from "../../check/simulate.js";
 import { affordableWorkers } from "../../node/resource-limits.js";
 import { NodeThreads } from "../../node/search-threads.js";
+import { onSlowdown } from "../progress.js";
 import { Interrupt } from "../supervisor/interrupt.js";
 import { withLessOptimising } from "../supervisor/optimiser.js";
 import { send } from "../supervisor/supervisor-messages.js";
@@ -30,7 +31,9 @@ export async function runSimulation(job: Job): Promise<number> {
     workers: affordableWorkers(flags.workers),
     threads: new NodeThreads(),
   };
-  const result = await withLessOptimising(() => simulate(model, options)).finally(() => interrupt.release());
+  const result = await withLessOptimising(() => simulate(model, { ...options, onSlowdown })).finally(() =>
+    interrupt.release(),
+  );
   send({ kind: "decided" });
   const failures = failuresOf(job, result);
   const last = printFailures(job, failures);

@@ -1,6 +1,7 @@
 import { FALSE, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import type { HostEvaluator } from "../../engine/abi/hosted.js";
+import { Unsupported } from "../../engine/abi/unsupported.js";
 import { type Drawing, Draws } from "../../engine/draws.js";
 import { copyRange, type Memory } from "../../wasm/memory.js";
 import { FlatState } from "../runtime/flat-state.js";
@@ -75,12 +76,13 @@ export class CompiledWalker implements Walker {
     return truth === FALSE ? "deadlock" : "violation";
   }
 
-  /** Prepares for the next walk after a call has exhausted the heap or the stack. Throws any other error again. */
+  /** Prepares for the next walk after an effect, or an exhausted heap or stack. Throws any other error again. */
   recoverFrom(error: unknown): void {
-    if (!this.#loaded.instance.isFull && !(error instanceof RangeError)) throw error;
+    const isEffect = error instanceof Unsupported;
+    if (!isEffect && !this.#loaded.instance.isFull && !(error instanceof RangeError)) throw error;
     this.restart();
     this.draws.closeAll();
-    this.collectGarbage();
+    if (!isEffect) this.collectGarbage();
   }
 
   /** Drops all interned values but those of the current state. Its successors become invalid. */

@@ -1,3 +1,4 @@
+import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { MoreThreads } from "../runtime/team.js";
 import type { CompiledWalker } from "./compiled-walker.js";
 import { type Ending, Walk, type Walker, type WalkSettings } from "./random-walk.js";
@@ -9,6 +10,8 @@ const DRAWS_ALONE = 1 << 15;
 /** The ranges of a round have at most this share of the positions before them. A stop discards one round at most. */
 const ROUND_SHARE = 1 / 4;
 
+const FEW_WALKS = 4;
+
 /** Steps that a stop leaves the current walk, so that a short one is complete. */
 const STEPS_AFTER_STOP = 128;
 
@@ -16,6 +19,8 @@ export interface SimulationSettings extends WalkSettings {
   readonly runs: number;
   /** True if the first walk with a violation is the last walk. */
   readonly isEndedByViolation?: boolean;
+  /** Called if so many walks have effects that the interpreter takes all further ones. */
+  readonly onInterpreted?: (cause: Unsupported) => void;
   readonly helpers?: MoreThreads | undefined;
 }
 
@@ -43,7 +48,8 @@ export class Simulation {
   skipped = 0;
   readonly #settings: SimulationSettings;
   readonly #interpreted: Walker;
-  readonly #compiled: CompiledWalker | undefined;
+  #compiled: CompiledWalker | undefined;
+  #walksWithEffects = 0;
   /** The violations of `failing`, as texts of a walker and as numbers of `LoggedWalk`. */
   readonly #known = new Set<string | number>([0]);
   /** The start of the current walk, or of the next one. */
@@ -53,7 +59,7 @@ export class Simulation {
   #walk: Walk | undefined;
   #ahead: WalksAhead | undefined;
 
-  /** `interpreted` takes the walks for which `compiled` has too little memory or stack, or all if there is none. */
+  /** `interpreted` takes the walks that have effects or exhaust the memory of `compiled`, or all if there is none. */
   constructor(interpreted: Walker, compiled: CompiledWalker | undefined, settings: SimulationSettings) {
     this.#interpreted = interpreted;
     this.#compiled = compiled;
@@ -138,6 +144,10 @@ export class Simulation {
     } catch (error) {
       if (this.#compiled === undefined || walk.walker !== this.#compiled) throw error;
       this.#compiled.recoverFrom(error);
+      if (error instanceof Unsupported && ++this.#walksWithEffects > FEW_WALKS + this.runs / 4) {
+        this.#compiled = undefined;
+        this.#settings.onInterpreted?.(error);
+      }
       this.#walk = new Walk(this.#interpreted, this.#settings, walk.start);
       return 0;
     }

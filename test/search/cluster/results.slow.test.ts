@@ -225,4 +225,15 @@ Counted == TLCGet("distinct") = 0`;
     expect(error).toBeInstanceOf(Unsupported);
     expect([error.construct, store.files.size]).toEqual([construct, 0]);
   });
+
+  test("goes on after a later Print, and is refused only if another effect runs", async () => {
+    const withEffectAt = (x: number) =>
+      tla(
+        `VARIABLE x\nInit == x = 0\nNext == x' = (x + 1) % 4 /\\ (x # 2 \\/ PrintT(x)) /\\ (x # ${x} \\/ TLCSet(1, x))`,
+        "",
+      );
+    const result = await checkOnLocalCluster(withEffectAt(4), {}, { partitions: 1 });
+    expect(result).toMatchObject({ status: "holds", counts: { states: 4 } });
+    await expect(checkOnLocalCluster(withEffectAt(3), {}, { partitions: 1 })).rejects.toThrow("`TLCSet` during");
+  });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check, type InternalOptions } from "../../../src/check/check.js";
+import { simulate } from "../../../src/check/simulate.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { checkSwitched } from "../../check/lowered/both.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
@@ -126,4 +127,20 @@ test.each([
   const { lines, result } = await run(parts, { from: restored(present(saved)) }, lowering);
   expect(result).toMatchObject({ status: "fails", counts: { states: 64_000 }, engine: { name: "generated" } });
   expect(lines).toEqual([line]);
+});
+
+test.each([
+  ["never", at(7, "PrintT(x)"), false],
+  ["in few walks", at(4, "PrintT(y)"), false],
+  ["in few walks, with a register", at(4, "TLCSet(1, TLCGet(1) + 1) /\\ PrintT(TLCGet(1))"), false],
+  ["in most walks", at(1, "PrintT(y)"), true],
+])("a simulation that prints %s has the output of the interpreter", async (_, step, isSlowed) => {
+  for (const picksActionFirst of [false, true]) {
+    const [fast, slow] = [0, 1].map(() => grid({ before: "ASSUME TLCSet(1, 0)", step }));
+    const causes: string[] = [];
+    const options = { runs: 100, steps: 7, picksActionFirst };
+    const result = await simulate(present(fast).model, { ...options, onSlowdown: ({ name }) => causes.push(name) });
+    expect(result).toEqual(await simulate(present(slow).model, { ...options, engine: "reference" }));
+    expect([fast?.lines, causes]).toEqual([slow?.lines, isSlowed ? ["interpreter"] : []]);
+  }
 });
