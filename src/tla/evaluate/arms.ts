@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { addArms, wordsFor } from "../../engine/arms.js";
 import type { Expr, Spec } from "../core.js";
 import { traverse } from "./children.js";
@@ -24,6 +25,7 @@ export class Arms {
   successors = 0;
   /** The number of the first arm of each fork. The copies that `--reduce` makes of a fork have its key. */
   readonly #firsts = new Map<string, number>();
+  readonly #isStatement = new Map<Expr, boolean>();
 
   constructor(private readonly spec: Spec) {
     this.forks = forksOf(spec);
@@ -47,7 +49,8 @@ export class Arms {
     const { source } = this.spec;
     if (expr.kind === "and") return expr.items.some((item) => this.hasIfStatement(item));
     if (expr.kind === "let") return this.hasIfStatement(expr.body);
-    return expr.kind === "if" && /^(if|elsif)\b/.test(source.slice(source.origin(expr.span)));
+    if (expr.kind !== "if") return false;
+    return cached(this.#isStatement, expr, () => /^(if|elsif)\b/.test(source.slice(source.origin(expr.span))));
   }
 
   /** Returns all arms in an action. If it is only tested, because all variables have values, they count together. */

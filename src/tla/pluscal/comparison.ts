@@ -3,7 +3,7 @@
  * count, but the alignment of bullets does. Versions of `pcal.trans` differ in the order of the variables, in `x' = x`
  * for `UNCHANGED x`, and in whether `Terminating` has a name. These do not count, nor do the lines of assertions.
  */
-import { cover, isInside, type Origin, type Span } from "../../base/source.js";
+import { cover, type Origin, type Span } from "../../base/source.js";
 import type { Expression, Unit } from "../syntax/ast.js";
 import { type Token, tokenize } from "../syntax/lexer.js";
 import { parseModules } from "../syntax/parse.js";
@@ -30,7 +30,10 @@ export function partsOf(translation: string, start: number): Parts {
     return [
       [
         unit === terminating ? TERMINATING : meaningOf(unit, terminating?.body),
-        tokens.filter((token) => isInside(token, unit.span)),
+        tokens.slice(
+          countWhile(tokens, ({ start }) => start < unit.span.start),
+          countWhile(tokens, ({ end }) => end <= unit.span.end),
+        ),
       ],
     ];
   };
@@ -42,7 +45,9 @@ function wordsOf(tokens: readonly Token[]): Span[] {
   const words: Span[] = [];
   for (const [at, token] of tokens.entries()) {
     if (token.start < (words.at(-1)?.end ?? token.start)) continue;
-    const [second, third, fourth] = tokens.slice(at + 1, at + 4);
+    const second = tokens[at + 1];
+    const third = tokens[at + 2];
+    const fourth = tokens[at + 3];
     const isKept = second?.kind === "'" && third?.kind === "=" && fourth?.text === token.text;
     words.push(cover(token, (isKept ? fourth : token.kind === "UNCHANGED" ? second : undefined) ?? token));
   }
@@ -89,9 +94,20 @@ export function moveOrigins(origins: readonly Origin[], made: Parts, written: Pa
     if (to?.length !== from.length) return [];
     const own = origins.filter((origin) => origin.start < end && start < origin.end);
     return [{ start, end, source: keyword }, ...own].flatMap((origin) => {
-      const first = to[from.findIndex((token) => token.end > origin.start)];
-      const last = to[from.findLastIndex((token) => token.start < origin.end)];
+      const first = to[countWhile(from, (token) => token.end <= origin.start)];
+      const last = to[countWhile(from, (token) => token.start < origin.end) - 1];
       return first && last && first.start < last.end ? [{ ...origin, start: first.start, end: last.end }] : [];
     });
   });
+}
+
+/** Counts the tokens before a place, by bisection. A generated algorithm has hundreds of thousands. */
+function countWhile(tokens: readonly Span[], isBefore: (token: Span) => boolean): number {
+  let low = 0;
+  for (let high = tokens.length; low < high; ) {
+    const middle = (low + high) >> 1;
+    if (isBefore(tokens[middle] as Span)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }

@@ -125,7 +125,13 @@ export function formulasOf({ formulas, assignments }: Statement): Formula[] {
 
 /** Returns the statements with all that are nested in them, in the order of the text. */
 export function allStatements(statements: readonly Statement[]): Statement[] {
-  return statements.flatMap((each) => [each, ...allStatements(each.blocks.flat())]);
+  const all: Statement[] = [];
+  const add = (each: Statement): void => {
+    all.push(each);
+    for (const block of each.blocks) block.forEach(add);
+  };
+  statements.forEach(add);
+  return all;
 }
 
 /** Splits statements into those before the first label, and a group for each label. */
