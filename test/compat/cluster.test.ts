@@ -23,7 +23,7 @@ function load(path: string): MemoryStore {
   return store;
 }
 
-test.each(["steps", "tla"])("a half-finished search of format 1 (%s) is finished", async (name) => {
+test.each(["steps", "tla", "view"])("a half-finished search of format 1 (%s) is finished", async (name) => {
   const store = load(`cluster/${name}`);
   const run = present(await readRun(store));
   const model = present(await modelOf(run));
