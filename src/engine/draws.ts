@@ -2,9 +2,9 @@
  * A walk needs one successor, so an engine with `Draws` leaves branches out. Those that remain depend only on the state
  * and a `Draw`. They are the same in both engines, and are numbered from 0.
  *
- * A choice from a wide set tries values until one leads to a successor. The first are random, and the others mostly
- * ascend. If it gives up before it has tried them all, it is *cut*. A state without a successor is then expanded again,
- * in a round with more tries.
+ * A choice from a wide set tries values until one leads to a successor. The first are random. Then runs of ascending
+ * values alternate with random ones. If it gives up before it has tried them all, it is *cut*. A state without a
+ * successor is then expanded again, in a round with more tries.
  */
 
 /** A set with more elements is wide. */
@@ -16,6 +16,7 @@ export const ANY_ACTION = -2;
 
 const MIN_TRIES = 512;
 const RANDOM_TRIES = 64;
+const RUN_LENGTH = 128;
 /** A round has this many times the tries of the one before it. */
 const ROUND_FACTOR = 16;
 
@@ -44,6 +45,8 @@ interface Choice {
   tries: number;
   /** All indices below this one have been tried. */
   swept: number;
+  /** The indices that are left in its run; -1 after a random one. */
+  left: number;
 }
 
 export class Draws implements Draw {
@@ -104,7 +107,7 @@ export class Draws implements Draw {
     const maxTries = (outer === undefined ? this.#triesOfWalk() : 1) * ROUND_FACTOR ** this.round;
     const key = mix(outer?.key ?? this.#keyAt(this.position), -1);
     this.#isUsed = true;
-    this.#open.push({ size, successors: this.successors, maxTries, isBlocked, key, tries: 0, swept: 0 });
+    this.#open.push({ size, successors: this.successors, maxTries, isBlocked, key, tries: 0, swept: 0, left: -1 });
   }
 
   /** Returns the index of the value that the innermost choice tries next. At its end, closes it and returns -1. */
@@ -112,6 +115,10 @@ export class Draws implements Draw {
     const choice = this.#open[this.#open.length - 1] as Choice;
     const { size, tries } = choice;
     const isSettled = this.successors > choice.successors || choice.swept >= size || (choice.isBlocked && tries > 0);
+    if (!isSettled && choice.left > 0) {
+      choice.left -= 1;
+      return choice.swept++;
+    }
     if (isSettled || tries >= choice.maxTries) {
       if (!isSettled) this.cuts += 1;
       this.close();
@@ -119,12 +126,26 @@ export class Draws implements Draw {
     }
     choice.tries += 1;
     choice.key = mix(choice.key, tries);
-    if (tries >= RANDOM_TRIES && tries % 8 !== 0) return choice.swept++;
+    if (choice.left < 0 && tries >= Math.min(RANDOM_TRIES, size / 16)) {
+      choice.left = Math.min(RUN_LENGTH, size - choice.swept) - 1;
+      choice.tries += choice.left;
+      return choice.swept++;
+    }
+    choice.left = -1;
     const side = choice.key & 7;
     if (side > 1) return this.below(size);
     // A quarter of the values is near an end, where guards and mistakes often are.
     const distance = this.below(Math.min(size, 2 ** this.below(Math.ceil(Math.log2(size)))));
     return side === 0 ? distance : size - 1 - distance;
+  }
+
+  /** Returns the number of indices that follow the last one in its run. The caller tries them up to a successor. */
+  takeRun(): number {
+    const choice = this.#open[this.#open.length - 1] as Choice;
+    const taken = Math.max(0, choice.left);
+    choice.swept += taken;
+    choice.left -= taken;
+    return taken;
   }
 
   close(): void {

@@ -3,7 +3,6 @@ import { affordableWorkers } from "../../node/resource-limits.js";
 import { NodeThreads } from "../../node/search-threads.js";
 import { onSlowdown } from "../progress.js";
 import { Interrupt } from "../supervisor/interrupt.js";
-import { withLessOptimising } from "../supervisor/optimiser.js";
 import { send } from "../supervisor/supervisor-messages.js";
 import { failuresOf, printFailures, printPostconditions } from "./failures.js";
 import type { Job } from "./load.js";
@@ -31,9 +30,7 @@ export async function runSimulation(job: Job): Promise<number> {
     workers: affordableWorkers(flags.workers),
     threads: new NodeThreads(),
   };
-  const result = await withLessOptimising(() => simulate(model, { ...options, onSlowdown })).finally(() =>
-    interrupt.release(),
-  );
+  const result = await simulate(model, { ...options, onSlowdown }).finally(() => interrupt.release());
   send({ kind: "decided" });
   const failures = failuresOf(job, result);
   const last = printFailures(job, failures);

@@ -48,10 +48,16 @@ export interface HostFunctions {
   readonly now?: Callee | undefined;
   /** See hosted.ts. Undefined unless the code `isHosted`. */
   readonly evaluate?: Callee | undefined;
-  /** Defined in a walk: `open(size - 1: i64, isBlocked)` and `next() → i64` of engine/draws.ts. */
-  readonly draws?: { readonly open: Callee; readonly next: Callee } | undefined;
+  /** Defined in a walk. */
+  readonly draws?: DrawFunctions | undefined;
   /** Undefined if every branch is to be emitted. */
   readonly sleepSets?: SleepSetCells | undefined;
+}
+
+/** `open(size - 1: i64, isBlocked)`, `next() → i64` and `takeRun() → i32` of engine/draws.ts. */
+export interface DrawFunctions extends Readonly<Record<"open" | "next" | "takeRun", Callee>> {
+  /** The address of the number of successors so far. */
+  readonly successors: number;
 }
 
 /** The largest number of processes in a sleep set: one bit each, in one byte. */

@@ -163,7 +163,14 @@ export class CompiledWalker implements Walker {
     };
     const openDraw = (last: bigint, isBlocked: number): void => counted().open(Number(last) + 1, isBlocked !== 0);
     const nextDraw = (): bigint => BigInt(counted().next());
-    const imports = { fault, verdict, openDraw, nextDraw, hosted: this.code.hosted };
+    const imports = {
+      fault,
+      verdict,
+      openDraw,
+      nextDraw,
+      takeRun: () => this.draws.takeRun(),
+      hosted: this.code.hosted,
+    };
     const instance = new Instance(this.code.code, this.#memory, imports);
     const evaluator: (HostEvaluator & Drawing) | undefined = instance.evaluator;
     if (evaluator !== undefined) evaluator.draws = this.draws;

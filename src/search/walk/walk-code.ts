@@ -35,7 +35,7 @@ export interface WalkCode extends Loadable {
  * It imports `env.memory`, `env.fault(transition, location)` and `env.verdict`, and exports `initial`, `expand`,
  * `checkState` and `mayTerminate` of engine/abi/abi.ts. If it has a heap, it exports `intern` and `rehash`, too.
  *
- * @param isDrawing true to draw from wide ranges, with the imports `env.openDraw` and `env.nextDraw`
+ * @param isDrawing true to draw from wide ranges, with imports for the `DrawFunctions`
  * @throws Unsupported
  */
 export function walkCode(model: CompiledModel, isDrawing = true): WalkCode {
@@ -61,6 +61,8 @@ export function walkCode(model: CompiledModel, isDrawing = true): WalkCode {
     ? {
         open: module.import("env", "openDraw", { parameters: ["i64", "i32"], results: [] }),
         next: module.import("env", "nextDraw", { parameters: [], results: ["i64"] }),
+        takeRun: module.import("env", "takeRun", { parameters: [], results: ["i32"] }),
+        successors: plan.branches,
       }
     : undefined;
   const emit = module.function(signature);

@@ -73,3 +73,15 @@ test("two workers take the random runs of one", async () => {
     await simulate(model, options),
   );
 });
+
+test("workers draw the same actions and values", async () => {
+  const body = `VARIABLE x
+    Init == x = 0
+    Jump == x < 900000 /\\ \\E k \\in 1..2 : x' \\in 0..(k * 500000)
+    Next == Jump \\/ (x < 500000 /\\ x' = x + 1)`;
+  const model = modelOf(body, "CHECK_DEADLOCK FALSE");
+  const options = { runs: 8000, steps: 20, picksActionFirst: true };
+  expect(await withThreads((workers) => simulate(model, { ...workers, ...options }))).toEqual(
+    await simulate(model, options),
+  );
+});

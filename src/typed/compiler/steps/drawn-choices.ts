@@ -21,20 +21,24 @@ export function drawnFrom(
   const { type, low, high } = all;
   if (sizeOf(type) <= MAX_LISTED) return all;
   const each = (body: (value: Local) => void, pattern?: Pattern): void => {
-    const [last, index, value, isWide] = f.locals("i64", "i64", "i64", "i32");
+    // `last` is the last index of a run. A range that is not wide is one run.
+    const [last, index, value, isWide, before] = f.locals("i64", "i64", "i64", "i32", "i32");
+    const pushSuccessors = () => code.i32(0).memory("i32.load", draws.successors);
     code.i64(-1).set(index);
     code.get(high).get(low).op("i64.sub").tee(last).i64(MAX_LISTED).op("i64.ge_s").tee(isWide);
     code.if("none", () => {
       const isBlocked = evaluateBlocked(pattern === undefined ? [] : guardsOf(pattern), f);
-      code.get(last).get(isBlocked).call(draws.open);
+      code.get(last).get(isBlocked).call(draws.open).i64(-1).set(last);
+      pushSuccessors().set(before);
     });
     code.repeat((done) => {
-      code.get(isWide).if(
-        "i64",
-        () => code.call(draws.next),
-        () => code.get(index).i64(1).op("i64.add"),
-      );
-      code.tee(index).i64(0).op("i64.lt_s").get(index).get(last).op("i64.gt_s", "i32.or").brIf(done);
+      code.get(index).i64(1).op("i64.add").tee(index).get(last).op("i64.gt_s");
+      pushSuccessors().get(before).op("i32.ne").get(isWide).op("i32.and", "i32.or");
+      code.if("none", () => {
+        code.get(isWide).op("i32.eqz").brIf(done);
+        code.call(draws.next).tee(index).i64(0).op("i64.lt_s").brIf(done);
+        code.get(index).call(draws.takeRun).op("i64.extend_i32_u", "i64.add").set(last);
+      });
       code.get(low).get(index).op("i64.add").set(value);
       body(value);
     });
