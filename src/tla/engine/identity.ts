@@ -6,7 +6,7 @@ import { hasVolatileConstraints } from "./findings.js";
 import type { Machine, MachineOptions, Predicate } from "./machine.js";
 import { Orbits } from "./orbits.js";
 import type { State } from "./state.js";
-import { TupleKeys } from "./tuple-keys.js";
+import { compileKeys, type Key } from "./tuple-keys.js";
 import { compileView } from "./view.js";
 
 /*
@@ -115,7 +115,7 @@ export class Identifier {
     const constraints = machine.constraints();
     const view = compileView(machine, orbits);
     const marked = new Int32Array(now.length + 1);
-    let outside: TupleKeys | undefined;
+    let outside: Key | undefined;
     const isInside = (): boolean =>
       identity.excluded === undefined ? constraints.every((constraint) => constraint()) : identity.excluded === null;
     const onFault = (): boolean => false;
@@ -124,8 +124,8 @@ export class Identifier {
       if (!identity.isOutside) return view.keyOf(values);
       marked.set(values);
       marked[values.length] = fromInteger(heap, identity.dropped);
-      outside ??= new TupleKeys(heap, Array.from({ length: marked.length }), orbits);
-      return outside.keyOf(marked);
+      outside ??= compileKeys(heap, Array.from({ length: marked.length }), orbits);
+      return outside(marked);
     };
     if (constraints.length === 0 && !view.isEvaluated) return (isInitial) => keyOf(isInitial ? now : next);
     const keyOfNow = (): Value => keyOf(now);

@@ -122,7 +122,7 @@ export class Orbits {
   least(values: Int32Array, into: Int32Array): Int32Array {
     const { length } = values;
     this.#recent ??= new RecentRows(2 * length, this.#heap.cacheBytes);
-    const entry = this.#recent.find(values);
+    const entry = this.#recent.find(values, 0, length);
     const { words } = this.#recent;
     if (words[entry] === UNSET || !this.#reuses) {
       const best = this.#leastPermutation(values);

@@ -1,161 +1,199 @@
 import { isSwitchedOff } from "../../base/shortcuts.js";
-import { type Heap, tupleDomain, UNSET, type Value } from "../values/index.js";
-import { BODY, FUNCTION, HAS_MODEL, IS_TUPLE, nodeAt } from "../values/nodes.js";
+import { type Heap, tupleDomain, tupleOf, UNSET, type Value } from "../values/index.js";
+import { FUNCTION, HAS_MODEL, IS_TUPLE } from "../values/nodes.js";
 import { pair } from "./image-hashes.js";
 import type { Orbits } from "./orbits.js";
 import { RecentRows } from "./recent-rows.js";
 
 /*
  * Most keys are nested tuples of variables, the *leaves*. This file finds `Orbits.leastOf` such a tuple, and builds
- * only that image. Consecutive successors differ in few leaves. So each part keeps its share of the hashes of its
- * tuple, and its latest image under each permutation.
+ * only that image. Each part has few values, and consecutive successors differ in few parts. So a part keeps, for its
+ * recent leaves, its share of the hashes of its tuple, and the images that were needed.
  */
 
 /** The components of a tuple, or undefined for a leaf. */
 export type Nesting = readonly Nesting[] | undefined;
 
+export type Key = (leaves: Int32Array) => Value;
+
+/** The words of an entry: `FIXED` or `MOVED`, `ImageHashes.hashOf` if it is fixed, the shares, and then the images. */
+const HASH = 1;
+const SHARES = 2;
+const FIXED = 1;
+const MOVED = FIXED | HAS_MODEL;
+
+const MAX_PART_BYTES = 1 << 22;
+
 class Part {
-  readonly items: Part[] = [];
-  /** Of a leaf: its latest value. Of a tuple: its domain. */
-  value: Value = UNSET;
-  isStale = false;
-  /** `HAS_MODEL` or 0. */
-  flags = 0;
-  /** Its `ImageHashes.hashOf`, if it has no model value. */
-  fixed = 0;
+  /** Index into `recent.words` of the entry whose shares are in the sums of its tuple, or 0. */
+  entry = 0;
 
   /**
-   * @param row its place in the arrays that have a word for each part and permutation
-   * @param index its index in `outer`, as a value
+   * @param first the index of its first leaf
+   * @param domain `UNSET` for a leaf
+   * @param sums the hashes of the images of a tuple, for the present entries of its items
    */
   constructor(
-    readonly row: number,
-    readonly outer: Part | undefined,
-    readonly index: Value,
+    readonly first: number,
+    readonly end: number,
+    readonly items: readonly Part[],
+    readonly domain: Value,
+    readonly sums: Int32Array,
+    readonly recent: RecentRows,
   ) {}
 }
 
-export class TupleKeys {
-  readonly #heap: Heap;
-  readonly #orbits: Orbits | undefined;
-  readonly #size: number;
-  readonly #leaves: Part[] = [];
-  /** Inner tuples come first. */
-  readonly #tuples: Part[] = [];
-  /** For a tuple: the hashes of its images. For a leaf: the values whose images are in `#images`. */
-  readonly #rows: Int32Array;
-  readonly #shares: Int32Array;
-  readonly #images: Int32Array;
-  readonly #recent: RecentRows | undefined;
+function countParts(nesting: Nesting): number {
+  return nesting?.reduce((sum, item) => sum + countParts(item), 1) ?? 1;
+}
 
-  /** Without `orbits`, the key is the tuple itself. */
-  constructor(heap: Heap, nesting: readonly Nesting[], orbits: Orbits | undefined) {
-    const size = orbits?.group.length ?? 1;
-    let parts = 0;
-    const add = (items: Nesting, outer: Part | undefined, index: number): Part => {
-      const part = new Part(size * parts++, outer, 2 * index + 1);
-      for (const item of items ?? []) part.items.push(add(item, part, part.items.length + 1));
-      if (items !== undefined) part.value = tupleDomain(heap, items.length);
-      (items === undefined ? this.#leaves : this.#tuples).push(part);
-      return part;
+class TupleKeys {
+  readonly #heap: Heap;
+  readonly #orbits: Orbits;
+  readonly #size: number;
+  /** Its entries are just the keys. */
+  readonly #root: Part;
+
+  constructor(heap: Heap, nesting: readonly Nesting[], orbits: Orbits) {
+    const size = orbits.group.length;
+    const bytes = isSwitchedOff("known-images") ? 0 : Math.min(MAX_PART_BYTES, heap.cacheBytes / countParts(nesting));
+    let leaves = 0;
+    const partOf = (inner: Nesting, isOnlyItem: boolean): Part => {
+      const first = leaves;
+      const items = inner?.map((item) => partOf(item, inner.length === 1)) ?? [];
+      if (inner === undefined) leaves += 1;
+      const width = leaves - first + (inner === nesting ? 1 : SHARES + 2 * size);
+      const domain = inner === undefined ? UNSET : tupleDomain(heap, inner.length);
+      const sums = new Int32Array(inner === undefined ? 0 : size).fill(FUNCTION);
+      return new Part(first, leaves, items, domain, sums, new RecentRows(width, isOnlyItem ? 0 : bytes));
     };
-    add(nesting, undefined, 0);
     this.#heap = heap;
     this.#orbits = orbits;
     this.#size = size;
-    this.#rows = new Int32Array(size * parts);
-    this.#shares = new Int32Array(size * parts);
-    this.#images = new Int32Array(size * parts);
-    for (const { row } of this.#tuples) this.#rows.fill(FUNCTION, row, row + size);
-    const reuses = orbits !== undefined && !isSwitchedOff("known-images");
-    this.#recent = reuses ? new RecentRows(this.#leaves.length + 1, heap.cacheBytes) : undefined;
+    this.#root = partOf(nesting, false);
   }
 
   /** @param leaves storable values, from left to right */
   keyOf(leaves: Int32Array): Value {
-    const recent = this.#recent;
-    if (recent === undefined) return this.#compute(leaves);
-    const entry = recent.find(leaves);
-    if (recent.words[entry] === UNSET) recent.words[entry] = this.#compute(leaves);
-    return recent.words[entry] as Value;
-  }
-
-  #compute(values: Int32Array): Value {
-    const leaves = this.#leaves;
-    const tuples = this.#tuples;
-    for (let at = 0; at < leaves.length; at++)
-      if ((leaves[at] as Part).value !== values[at]) this.#updateLeaf(at, values[at] as Value);
-    for (let at = 0; at < tuples.length; at++) if ((tuples[at] as Part).isStale) this.#updateTuple(tuples[at] as Part);
-    const orbits = this.#orbits;
-    const rows = this.#rows;
-    const images = this.#images;
-    const isFixed = orbits === undefined || (tuples[tuples.length - 1] as Part).flags === 0;
-    const permutation = isFixed ? 0 : orbits.leastByHashes(values, rows);
-    for (let at = 0; at < leaves.length; at++) {
-      const { row, value, flags } = leaves[at] as Part;
-      if (rows[row + permutation] === value) continue;
-      images[row + permutation] = isFixed || flags === 0 ? value : orbits.image(value, permutation);
-      rows[row + permutation] = value;
+    const root = this.#root;
+    const entry = root.recent.find(leaves, 0, leaves.length);
+    const { words } = root.recent;
+    if (words[entry] === UNSET) {
+      const kind = this.#update(root, leaves);
+      words[entry] = this.#build(
+        root,
+        leaves,
+        kind,
+        kind === MOVED ? this.#orbits.leastByHashes(leaves, root.sums) : 0,
+      );
     }
-    for (let at = 0; at < tuples.length; at++) this.#build(tuples[at] as Part, permutation);
-    return images[permutation] as Value;
+    return words[entry] as Value;
   }
 
-  #updateLeaf(at: number, value: Value): void {
-    const leaf = this.#leaves[at] as Part;
-    leaf.value = value;
-    leaf.flags = this.#heap.header(value) & HAS_MODEL;
-    (leaf.outer as Part).isStale = true;
-    const hashes = this.#orbits?.hashes;
-    if (hashes === undefined) return;
-    if (leaf.flags === 0) leaf.fixed = hashes.hashOf(value);
-    this.#share(leaf, hashes.table, leaf.flags === 0 ? 0 : hashes.rowIn(value, at));
-  }
-
-  #updateTuple(tuple: Part): void {
-    const { items, outer } = tuple;
-    let flags = 0;
-    for (let at = 0; at < items.length && flags === 0; at++) flags = (items[at] as Part).flags;
-    tuple.flags = flags;
-    tuple.isStale = false;
-    if (outer === undefined) return;
-    outer.isStale = true;
-    const hashes = this.#orbits?.hashes;
-    if (hashes === undefined) return;
-    if (flags === 0)
-      tuple.fixed = items.reduce((hash, { fixed }) => pair(hash, fixed), pair(FUNCTION, hashes.hashOf(tuple.value)));
-    this.#share(tuple, this.#rows, tuple.row);
-  }
-
-  /** Replaces the share of a part in the hashes of its tuple. If it has model values, its own are in `table`. */
-  #share({ row, outer, index, flags, fixed }: Part, table: Int32Array, from: number): void {
-    const rows = this.#rows;
-    const shares = this.#shares;
-    const to = (outer as Part).row;
-    for (let at = 0, size = this.#size; at < size; at++) {
-      const share = pair(index, flags === 0 ? fixed : (table[from + at] as number));
-      rows[to + at] = (rows[to + at] as number) + share - (shares[row + at] as number);
-      shares[row + at] = share;
+  /** Gives the items of a tuple the entries for these leaves. Returns `FIXED` or `MOVED`. */
+  #update({ items, sums }: Part, leaves: Int32Array): number {
+    let kind = FIXED;
+    for (let index = 0; index < items.length; index++) {
+      const item = items[index] as Part;
+      const { entry, end } = item;
+      const { words } = item.recent;
+      let at = item.first;
+      if (entry > 0) while (at < end && words[entry - end + at] === leaves[at]) at += 1;
+      kind |= at === end ? (words[entry] as number) : this.#replace(item, index, sums, leaves);
     }
+    return kind;
   }
 
-  #build({ row, items, value, flags }: Part, permutation: number): void {
+  #replace(item: Part, index: number, sums: Int32Array, leaves: Int32Array): number {
+    const { recent } = item;
+    if (item.entry > 0) add(sums, recent.words, item.entry + SHARES, -1);
+    const entry = recent.find(leaves, item.first, item.end);
+    const { words } = recent;
+    item.entry = entry;
+    if (words[entry] === UNSET) this.#fill(item, 2 * index + 3, leaves);
+    add(sums, words, entry + SHARES, 1);
+    return words[entry] as number;
+  }
+
+  /** @param key the index of the item in its tuple, as a value */
+  #fill(item: Part, key: Value, leaves: Int32Array): void {
+    const { entry, domain, first } = item;
+    const { words } = item.recent;
+    const { hashes } = this.#orbits;
+    const size = this.#size;
+    const isLeaf = domain === UNSET;
+    const isMoved = isLeaf ? hashes.hasModelValues(leaves[first] as Value) : this.#update(item, leaves) === MOVED;
+    const table = isLeaf ? hashes.table : item.sums;
+    const row = isLeaf && isMoved ? hashes.rowIn(leaves[first] as Value, first) : 0;
+    const hash = isMoved ? 0 : this.#fixedHash(item, leaves);
+    for (let at = 0; at < size; at++) {
+      words[entry + SHARES + at] = pair(key, isMoved ? (table[row + at] as number) : hash);
+      words[entry + SHARES + size + at] = UNSET;
+    }
+    words[entry + HASH] = hash;
+    words[entry] = isMoved ? MOVED : FIXED;
+  }
+
+  #fixedHash({ domain, items, first }: Part, leaves: Int32Array): number {
+    const { hashes } = this.#orbits;
+    if (domain === UNSET) return hashes.hashOf(leaves[first] as Value);
+    let hash = pair(FUNCTION, hashes.hashOf(domain));
+    for (const { recent, entry } of items) hash = pair(hash, recent.words[entry + HASH] as number);
+    return hash;
+  }
+
+  /** Returns an image of a tuple that is up to date. */
+  #build({ items, domain }: Part, leaves: Int32Array, kind: number, permutation: number): Value {
     const heap = this.#heap;
-    const images = this.#images;
     const { length } = items;
+    const offset = SHARES + this.#size + permutation;
+    for (let at = 0; at < length; at++) {
+      const item = items[at] as Part;
+      item.recent.words[item.entry + offset] ||= this.#imageOf(item, leaves, permutation);
+    }
     const start = heap.begin(length + 2);
     const { words } = heap;
-    const known = images[row + permutation] as Value;
-    const old = nodeAt(known) + BODY + 1;
-    let isSame = known !== UNSET && row > 0;
+    words[start] = FUNCTION | IS_TUPLE | (kind & HAS_MODEL);
+    words[start + 1] = domain;
     for (let at = 0; at < length; at++) {
-      const image = images[(items[at] as Part).row + permutation] as Value;
-      words[start + 2 + at] = image;
-      isSame &&= words[old + at] === image;
+      const { recent, entry } = items[at] as Part;
+      words[start + 2 + at] = recent.words[entry + offset] as Value;
     }
-    if (isSame) return;
-    words[start] = FUNCTION | IS_TUPLE | flags;
-    words[start + 1] = value;
-    images[row + permutation] = heap.finish(length + 2);
+    return heap.finish(length + 2);
   }
+
+  #imageOf(item: Part, leaves: Int32Array, permutation: number): Value {
+    if (item.domain === UNSET) return this.#orbits.image(leaves[item.first] as Value, permutation);
+    return this.#build(item, leaves, this.#update(item, leaves), permutation);
+  }
+}
+
+function add(sums: Int32Array, words: Int32Array, from: number, sign: 1 | -1): void {
+  for (let at = 0; at < sums.length; at++)
+    sums[at] = (sums[at] as number) + Math.imul(sign, words[from + at] as number);
+}
+
+/** Returns a function from the leaves to their tuple, or to its least image. */
+export function compileKeys(heap: Heap, nesting: readonly Nesting[], orbits: Orbits | undefined): Key {
+  if (orbits !== undefined) {
+    const keys = new TupleKeys(heap, nesting, orbits);
+    return (leaves) => keys.keyOf(leaves);
+  }
+  let count = 0;
+  const compile = (items: readonly Nesting[]): Key => {
+    const parts = items.map((item) => (item === undefined ? count++ : compile(item)));
+    const values = new Int32Array(parts.length);
+    let known = UNSET;
+    return (leaves) => {
+      for (let at = 0; at < parts.length; at++) {
+        const part = parts[at] as number | Key;
+        const value = typeof part === "number" ? (leaves[part] as Value) : part(leaves);
+        if (values[at] !== value) known = UNSET;
+        values[at] = value;
+      }
+      known ||= tupleOf(heap, values);
+      return known;
+    };
+  };
+  return compile(nesting);
 }

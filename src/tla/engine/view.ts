@@ -4,7 +4,7 @@ import { part, type Term } from "../evaluate/index.js";
 import { isStorable, type Value } from "../values/index.js";
 import type { Machine } from "./machine.js";
 import type { Orbits } from "./orbits.js";
-import { type Nesting, TupleKeys } from "./tuple-keys.js";
+import { compileKeys, type Nesting } from "./tuple-keys.js";
 
 /** Bounds the work on definitions that are recursive, or use each other many times. */
 const MAX_UNFOLDED = 1000;
@@ -21,8 +21,8 @@ export function compileView(machine: Machine, orbits: Orbits | undefined): View 
   const { spec, heap, evaluator } = machine;
   const { view, variables } = spec;
   if (view === undefined) {
-    const keys = new TupleKeys(heap, Array.from({ length: variables.length }), orbits);
-    return { keyOf: (state) => keys.keyOf(state), isEvaluated: false };
+    const keys = compileKeys(heap, Array.from({ length: variables.length }), orbits);
+    return { keyOf: keys, isEvaluated: false };
   }
   const whole = evaluator.term(view.expr);
   const { nesting, leaves } = split(machine, whole);
@@ -30,7 +30,7 @@ export function compileView(machine: Machine, orbits: Orbits | undefined): View 
     const code = compileLeaf(machine, view, whole);
     return { keyOf: orbits === undefined ? code : () => orbits.leastOf(code()), isEvaluated: true };
   }
-  const keys = new TupleKeys(heap, nesting, orbits);
+  const keys = compileKeys(heap, nesting, orbits);
   const places = Int32Array.from(leaves, ({ variable }) => variable);
   const codes = leaves.map(({ term, variable }) => (variable < 0 ? compileLeaf(machine, view, term) : undefined));
   const values = new Int32Array(leaves.length);
@@ -39,7 +39,7 @@ export function compileView(machine: Machine, orbits: Orbits | undefined): View 
       const place = places[at] as number;
       values[at] = place < 0 ? (codes[at] as () => Value)() : (state[place] as Value);
     }
-    return keys.keyOf(values);
+    return keys(values);
   };
   return { keyOf, isEvaluated: places.includes(-1) };
 }
