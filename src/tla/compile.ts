@@ -91,6 +91,7 @@ function compileLoaded(
       seed,
       mode,
       staysInConstraints,
+      hasFlatKeys: options.hasFlatKeys,
       isNewestFirst: options.isNewestFirst,
       symmetry,
     });

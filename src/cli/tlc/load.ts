@@ -80,6 +80,7 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
       countsWitnesses: true,
       staysInConstraints: true,
       symmetry: "trusted",
+      hasFlatKeys: true,
       pluscal: "tlc",
     });
   if (!out.isFramed) start();

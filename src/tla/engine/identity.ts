@@ -124,7 +124,7 @@ export class Identifier {
       if (!identity.isOutside) return view.keyOf(values);
       marked.set(values);
       marked[values.length] = fromInteger(heap, identity.dropped);
-      outside ??= compileKeys(heap, Array.from({ length: marked.length }), orbits);
+      outside ??= compileKeys(machine, Array.from({ length: marked.length }), orbits);
       return outside(marked);
     };
     if (constraints.length === 0 && !view.isEvaluated) return (isInitial) => keyOf(isInitial ? now : next);

@@ -5,7 +5,7 @@ import type { Machine } from "./machine.js";
 const MIN_WORK = 20_000;
 const MAX_QUOTED = 60;
 
-/** Reports the actions and claims whose evaluation in the images of states costs more than half of the search itself. */
+/** Reports the actions and claims whose evaluation in the images of states costs more than half of the search. */
 export class ImageCosts {
   /** The states so far. */
   expanded = 0;

@@ -36,6 +36,8 @@ export interface MachineOptions {
    * `SYMMETRY`. `verified`: see checked-machine.ts.
    */
   readonly symmetry?: "trusted" | "verified" | undefined;
+  /** Gives orbits smaller keys, which are found sooner. A checkpoint must be resumed with the same value. */
+  readonly hasFlatKeys?: boolean | undefined;
 }
 
 /** Receives branches in their fixed order. Either function returns false to stop. */

@@ -14,6 +14,7 @@ import {
   type Value,
   ValueError,
 } from "../values/index.js";
+import { Candidates } from "./candidates.js";
 import { ImageHashes } from "./image-hashes.js";
 import { RecentRows } from "./recent-rows.js";
 import { SetImages } from "./set-images.js";
@@ -40,8 +41,7 @@ export class Orbits {
   readonly group: readonly Permutation[];
   readonly #heap: Heap;
   readonly hashes: ImageHashes;
-  /** Indices of the permutations whose images may still be the least. */
-  readonly #candidates: Int32Array;
+  readonly candidates: Candidates;
   readonly #single = new Int32Array(1);
   readonly #sets: SetImages | undefined;
   readonly #reuses = !isSwitchedOff("known-images");
@@ -74,7 +74,7 @@ export class Orbits {
     this.#heap = heap;
     this.hashes = new ImageHashes(heap, this.group, this.#reuses);
     this.#sets = this.#reuses ? new SetImages(heap) : undefined;
-    this.#candidates = new Int32Array(this.group.length);
+    this.candidates = new Candidates(heap, this, this.group.length, this.#reuses);
   }
 
   /** True if some permutation changes the value. */
@@ -115,7 +115,7 @@ export class Orbits {
 
   leastOf(value: Value): Value {
     this.#single[0] = value;
-    return this.image(value, this.#leastPermutation(this.#single));
+    return this.image(value, this.candidates.least(this.#single));
   }
 
   /** Writes the representative of a state to `into`, which may be the same array, and returns that. */
@@ -125,62 +125,11 @@ export class Orbits {
     const entry = this.#recent.find(values, 0, length);
     const { words } = this.#recent;
     if (words[entry] === UNSET || !this.#reuses) {
-      const best = this.#leastPermutation(values);
+      const best = this.candidates.least(values);
       // Building an image can fail.
       for (let at = length - 1; at >= 0; at--) words[entry + at] = this.image(values[at] as Value, best);
     }
     for (let at = 0; at < length; at++) into[at] = words[entry + at] as Value;
     return into;
-  }
-
-  /** Returns the permutation with the least of the hashes, and then with the least images of the values. */
-  leastByHashes(values: Int32Array, hashes: Int32Array): number {
-    return this.#leastCandidate(values, this.#keepLeast(hashes, 0, this.group.length));
-  }
-
-  #leastPermutation(values: Int32Array): number {
-    const { hashes } = this;
-    let count = this.group.length;
-    let isMoved = false;
-    for (let at = 0; at < values.length && count > 1; at++) {
-      if (!hashes.hasModelValues(values[at] as Value)) continue;
-      count = this.#keepLeast(hashes.table, hashes.rowIn(values[at] as Value, at), count);
-      isMoved = true;
-    }
-    return isMoved ? this.#leastCandidate(values, count) : 0;
-  }
-
-  #leastCandidate(values: Int32Array, count: number): number {
-    const candidates = this.#candidates;
-    let best = candidates[0] as number;
-    for (let at = 1; at < count; at++)
-      if (this.#isLess(values, candidates[at] as number, best)) best = candidates[at] as number;
-    return best;
-  }
-
-  /** Keeps those of `count` candidates that have the least hash in a row, and returns their number. */
-  #keepLeast(table: Int32Array, row: number, count: number): number {
-    const candidates = this.#candidates;
-    const areAll = count === candidates.length;
-    let least = 0x7fff_ffff;
-    let kept = 0;
-    for (let at = 0; at < count; at++) {
-      const candidate = areAll ? at : (candidates[at] as number);
-      const hash = table[row + candidate] as number;
-      if (hash > least) continue;
-      if (hash < least) kept = 0;
-      least = hash;
-      candidates[kept++] = candidate;
-    }
-    return kept;
-  }
-
-  #isLess(values: Int32Array, one: number, other: number): boolean {
-    for (let at = 0; at < values.length; at++) {
-      const left = this.image(values[at] as Value, one);
-      const right = this.image(values[at] as Value, other);
-      if (left !== right) return compare(this.#heap, left, right) < 0;
-    }
-    return false;
   }
 }

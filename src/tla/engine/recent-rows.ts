@@ -15,9 +15,9 @@ export class RecentRows {
   #debt = 0;
 
   /** @param width the words of a list and of its result */
-  constructor(width: number, maxBytes: number) {
+  constructor(width: number, maxBytes: number, maxEntries = MAX_ENTRIES) {
     this.#width = width;
-    this.#maxBytes = maxBytes;
+    this.#maxBytes = Math.min(maxBytes, 4 * width * maxEntries);
     this.words = new Int32Array(FIRST_ENTRIES * width);
   }
 
@@ -42,7 +42,7 @@ export class RecentRows {
 
   #grow(): void {
     this.#debt = 0;
-    if (this.#entries >= MAX_ENTRIES || 2 * this.words.byteLength > this.#maxBytes) return;
+    if (2 * this.words.byteLength > this.#maxBytes) return;
     this.#entries *= 2;
     this.words = new Int32Array(this.#entries * this.#width);
   }

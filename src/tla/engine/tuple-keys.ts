@@ -2,6 +2,7 @@ import { isSwitchedOff } from "../../base/shortcuts.js";
 import { type Heap, tupleDomain, tupleOf, UNSET, type Value } from "../values/index.js";
 import { FUNCTION, HAS_MODEL, IS_TUPLE } from "../values/nodes.js";
 import { pair } from "./image-hashes.js";
+import type { Machine } from "./machine.js";
 import type { Orbits } from "./orbits.js";
 import { RecentRows } from "./recent-rows.js";
 
@@ -43,8 +44,8 @@ class Part {
   ) {}
 }
 
-function countParts(nesting: Nesting): number {
-  return nesting?.reduce((sum, item) => sum + countParts(item), 1) ?? 1;
+function countLeaves(nesting: Nesting): number {
+  return nesting?.reduce((sum, item) => sum + countLeaves(item), 0) ?? 1;
 }
 
 class TupleKeys {
@@ -56,7 +57,7 @@ class TupleKeys {
 
   constructor(heap: Heap, nesting: readonly Nesting[], orbits: Orbits) {
     const size = orbits.group.length;
-    const bytes = isSwitchedOff("known-images") ? 0 : Math.min(MAX_PART_BYTES, heap.cacheBytes / countParts(nesting));
+    const bytes = isSwitchedOff("known-images") ? 0 : Math.min(MAX_PART_BYTES, heap.cacheBytes / countLeaves(nesting));
     let leaves = 0;
     const partOf = (inner: Nesting, isOnlyItem: boolean): Part => {
       const first = leaves;
@@ -84,7 +85,7 @@ class TupleKeys {
         root,
         leaves,
         kind,
-        kind === MOVED ? this.#orbits.leastByHashes(leaves, root.sums) : 0,
+        kind === MOVED ? this.#orbits.candidates.leastByHashes(leaves, root.sums) : 0,
       );
     }
     return words[entry] as Value;
@@ -173,8 +174,25 @@ function add(sums: Int32Array, words: Int32Array, from: number, sign: 1 | -1): v
     sums[at] = (sums[at] as number) + Math.imul(sign, words[from + at] as number);
 }
 
-/** Returns a function from the leaves to their tuple, or to its least image. */
-export function compileKeys(heap: Heap, nesting: readonly Nesting[], orbits: Orbits | undefined): Key {
+/** The key is one tuple: `Orbits.least` of the leaves. The first of them nearly always select the permutation. */
+function flatKeys(heap: Heap, length: number, orbits: Orbits): Key {
+  const recent = new RecentRows(length + 1, heap.cacheBytes);
+  const images = new Int32Array(length);
+  return (leaves) => {
+    const entry = recent.find(leaves, 0, length);
+    const { words } = recent;
+    if (words[entry] === UNSET) {
+      const permutation = orbits.candidates.least(leaves);
+      for (let at = 0; at < length; at++) images[at] = orbits.image(leaves[at] as Value, permutation);
+      words[entry] = tupleOf(heap, images);
+    }
+    return words[entry] as Value;
+  };
+}
+
+/** Returns a function from the leaves to their tuple, or to the key of its orbit. */
+export function compileKeys({ heap, options }: Machine, nesting: readonly Nesting[], orbits: Orbits | undefined): Key {
+  if (orbits !== undefined && options.hasFlatKeys) return flatKeys(heap, countLeaves(nesting), orbits);
   if (orbits !== undefined) {
     const keys = new TupleKeys(heap, nesting, orbits);
     return (leaves) => keys.keyOf(leaves);

@@ -10,7 +10,7 @@ import { compileKeys, type Nesting } from "./tuple-keys.js";
 const MAX_UNFOLDED = 1000;
 
 export interface View {
-  /** Returns the view of a state, or its least image. */
+  /** Returns the view of a state, or the key of its orbit. */
   readonly keyOf: (state: Int32Array) => Value;
   /** True if the state has to be in `Machine.now`. */
   readonly isEvaluated: boolean;
@@ -18,10 +18,10 @@ export interface View {
 
 /** Without a `VIEW`, the view is the tuple of all variables. */
 export function compileView(machine: Machine, orbits: Orbits | undefined): View {
-  const { spec, heap, evaluator } = machine;
+  const { spec, evaluator } = machine;
   const { view, variables } = spec;
   if (view === undefined) {
-    const keys = compileKeys(heap, Array.from({ length: variables.length }), orbits);
+    const keys = compileKeys(machine, Array.from({ length: variables.length }), orbits);
     return { keyOf: keys, isEvaluated: false };
   }
   const whole = evaluator.term(view.expr);
@@ -30,7 +30,7 @@ export function compileView(machine: Machine, orbits: Orbits | undefined): View 
     const code = compileLeaf(machine, view, whole);
     return { keyOf: orbits === undefined ? code : () => orbits.leastOf(code()), isEvaluated: true };
   }
-  const keys = compileKeys(heap, nesting, orbits);
+  const keys = compileKeys(machine, nesting, orbits);
   const places = Int32Array.from(leaves, ({ variable }) => variable);
   const codes = leaves.map(({ term, variable }) => (variable < 0 ? compileLeaf(machine, view, term) : undefined));
   const values = new Int32Array(leaves.length);

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
+import { Candidates } from "../../../src/tla/engine/candidates.js";
 import { ImageHashes } from "../../../src/tla/engine/image-hashes.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { Orbits } from "../../../src/tla/engine/orbits.js";
@@ -63,3 +64,27 @@ test.each(["<<small, <<bag, <<>>, n + 1>>, mixed>>", "<<small>>", "mixed"])(
     }
   },
 );
+
+test("all images of a state have one flat key, and one least image even if all hashes collide", () => {
+  const config = "CONSTANT P = {a, b, c, d, e} SYMMETRY Perms VIEW Seen";
+  const { machine } = modelOf(`${BODY} Seen == <<small, bag, mixed>>`, config, { hasFlatKeys: true }) as TlaModel;
+  const { heap, now, next } = machine;
+  const orbits = present(Orbits.of(machine));
+  const { keyOf } = compileView(machine, orbits);
+  const uncached = new Candidates(heap, orbits, 120, false);
+  const random = seeded(2);
+  const states: Int32Array[] = [];
+  machine.initial({ state: () => states.push(now.slice()) > 0, fault: () => false });
+  for (let step = 0; step < 8; step++) {
+    now.set(oneOf(random, states.splice(0)));
+    const images = orbits.group.map((each) => now.map((value) => imageOf(heap, value, each)));
+    const results = images.map((image) => {
+      const tied = orbits.candidates.leastByHashes(image, new Int32Array(120));
+      expect(orbits.candidates.least(image)).toBe(uncached.least(image));
+      return `${keyOf(image)} ${image.map((value) => orbits.image(value, tied))}`;
+    });
+    expect(new Set(results).size).toBe(1);
+    expect(valuesOf(heap, keyOf(now))).toHaveLength(5);
+    machine.successors({ state: () => states.push(next.slice()) > 0, fault: () => false });
+  }
+});

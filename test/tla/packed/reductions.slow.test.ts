@@ -83,6 +83,10 @@ describe("SYMMETRY", () => {
       Next == \\E p, q \\in P : p # q /\\ edges' = edges \\cup {<<p, q>>}`;
     const { counts } = await check(modelOf(body, "CONSTANT P = {a, b, c, d} SYMMETRY Perms"));
     expect(counts.states).toBe(218);
+    for (const hasFlatKeys of [false, true]) {
+      const trusted = modelOf(body, "CONSTANT P = {a, b, c, d} SYMMETRY Perms", { symmetry: "trusted", hasFlatKeys });
+      expect((await check(trusted)).counts.states).toBe(218);
+    }
   });
 
   test("shows a trace of real states", async () => {
