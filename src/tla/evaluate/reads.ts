@@ -1,5 +1,14 @@
 import { Keys, type Memo, NO_CHANGE, type Probe, ProbeKind } from "../memo/index.js";
-import { apply, contains, domainOf, fromInteger, tupleLength, UNSET, type Value } from "../values/index.js";
+import {
+  apply,
+  contains,
+  domainOf,
+  explicitDomain,
+  fromInteger,
+  tupleLength,
+  UNSET,
+  type Value,
+} from "../values/index.js";
 import { value } from "./compile.js";
 import { type Code, type Context, deferred, located, type Memoising, type StateCells } from "./context.js";
 import { is, part, type Term } from "./scope.js";
@@ -71,9 +80,12 @@ export function logged<T>(
   const path = pathOf(subject, context);
   if (path === undefined || (path.update && read.kind === "member" && path.keys.length === 0)) return plain;
   const recorded = deferred(() => reader(path, read, subject, context));
+  const isDomain = read.kind === "domain" && path.keys.length === 0 && path.update === undefined;
+  const { heap } = context.run;
+  const { values } = path.place.state;
+  const { index } = path.place;
   return (): T => {
-    if (!memo.isOn) return plain();
-    const result = recorded();
+    const result = memo.isOn ? recorded() : isDomain ? explicitDomain(heap, values[index] as Value) : UNSET;
     return result === UNSET ? plain() : from(result);
   };
 }

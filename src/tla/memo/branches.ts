@@ -1,4 +1,5 @@
 import { elementAt, isExplicit, kindOf, sizeOf, UNSET, type Value } from "../values/index.js";
+import { IdleElements } from "./idle-elements.js";
 import type { Memo } from "./memo.js";
 import { NO_CHANGE, type Patch, type Patches } from "./patches.js";
 import { SharedGuards } from "./shared-guards.js";
@@ -17,6 +18,8 @@ import type { Input, Site } from "./site.js";
 const DEAD = -1;
 /** No walk draws from a set of this size. */
 const MAX_LOOP = 256;
+const MIN_IDLE_SIZE = 3;
+const MAX_IDLE_SITES = 128;
 const MAX_BRANCH_WORDS = 1 << 12;
 
 type Step = () => boolean;
@@ -93,7 +96,11 @@ export class Branches {
     if (isOn || !isExplicit(heap, set) || kindOf(heap, set) !== "set") return undefined;
     const size = sizeOf(heap, set);
     if (size > MAX_LOOP) return undefined;
+    if (size >= MIN_IDLE_SIZE && bit >= 0 && bit < MAX_IDLE_SITES) site.idle ??= new IdleElements(heap, this.#now);
+    const { idle } = site;
     for (let at = 0; at < size; at++) {
+      if (idle !== undefined) at = idle.skip(set, at);
+      if (at === size) break;
       const element = elementAt(heap, set, at);
       if (bit >= 0 && guards.isDisabled(bit, element)) continue;
       (input as Input).value = element;

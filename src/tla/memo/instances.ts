@@ -9,11 +9,12 @@ export class Instance {
   root = 0;
   readonly inputs: readonly Value[];
   /** If the site reaches several variables: their values when the last answer was found. */
-  readonly seen: Value[];
+  readonly seen: Value[] = [];
 
   constructor(readonly site: ValueSite) {
     this.inputs = site.inputs.map(({ value }) => value);
-    this.seen = site.variables.length > 1 ? site.variables.map(() => NEVER) : [];
+    // The arrays of `map` have several shapes in V8.
+    if (site.variables.length > 1) while (this.seen.length < site.variables.length) this.seen.push(NEVER);
   }
 }
 

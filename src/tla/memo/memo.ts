@@ -79,6 +79,10 @@ export class Memo {
     );
   }
 
+  probeAt(id: number): Probe {
+    return this.#probes[id] as Probe;
+  }
+
   elementsOf(variable: Probe): Elements {
     variable.elements ??= new Elements(this.heap);
     return variable.elements;

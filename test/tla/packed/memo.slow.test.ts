@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { createStore } from "../../../src/engine/abi/node-store.js";
 import { resultOrFault } from "../../../src/engine/transition-system.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import { loadSpec } from "../../../src/tla/modules/index.js";
@@ -15,12 +16,12 @@ const SEEDS = Number(process.env.MEMO_SEEDS ?? 25);
 const MAX_STATES = 300;
 
 /** Returns the number of states that were compared. */
-function compare(body: string, config: string, countsWitnesses = false): number {
+function compare(body: string, config: string, countsWitnesses = false, cacheBytes = 2 ** 30): number {
   const text = `---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets, TLC, Bags, BagsExt\n${body}\n====`;
   const files = { name: "M.tla", text, config: { name: "M.cfg", text: `INIT Init NEXT Next ${config}` } };
   const { spec, diagnostics } = loadSpec({ ...files, findModule: () => undefined });
   if (spec === undefined) throw new Error(`${diagnostics[0]?.message}\n${text}`);
-  const heap = Heap.create(spec.order);
+  const heap = Heap.attach({ ...createStore(), cacheBytes }, { isAlone: () => true, noRoom: Error }, spec.order);
   const [plain, kept] = [false, true].map((memoises) => new Machine(spec, heap, { memoises, countsWitnesses })) as [
     Machine,
     Machine,
@@ -38,7 +39,7 @@ function compare(body: string, config: string, countsWitnesses = false): number 
     });
     return [...lines, ...machine.effects.warnings.keys()];
   };
-  plain.initial({ state: () => add(plain.now), fault: () => false });
+  plain.initial({ state: () => states.set(plain.now.join(), plain.now.slice()).size > 0, fault: () => false });
   for (const state of states.values()) {
     const [wanted, found] = [describe(plain, state), describe(kept, state)];
     if (JSON.stringify(found) !== JSON.stringify(wanted)) expect(found, text).toEqual(wanted);
@@ -127,4 +128,43 @@ Next == \\E k \\in 0..23 :
   \\/ y = k % 4 /\\ x[2] # k % 9 /\\ Step(k + 1)
   \\/ (\\E j \\in 1..2 : x[j] = y + k) /\\ Step(k + 2)`;
   expect(compare(body, "")).toBe(MAX_STATES);
+});
+
+test("results stay the same if the trees are dropped often", () => {
+  for (let seed = 0; seed < 6; seed++) compare(randomBags(seed), "INVARIANT Inv", false, 1 << (12 + (seed % 3)));
+  expect(compare(randomUpdates(1), RANDOM_CONFIG, false, 1 << 14)).toBeGreaterThan(1);
+});
+
+test("a loop skips only the elements that its reads disable", () => {
+  // Each action reads y first, which is new in each state. So its site soon rests, and leaves the work to the loop.
+  const guards = [
+    "b[m] > 0",
+    "b[m] > 0 /\\ m # 2",
+    "b[m] > 0 /\\ t = m",
+    "b[m] = 16",
+    "b[5 - m] > 0",
+    "c[m] > 0",
+    "(IF m < 3 THEN b[m] ELSE c[m]) > 0",
+    "t < m",
+  ];
+  const body = `VARIABLES b, c, t, y
+Counts(n) == [m \\in 1..4 |-> <<0, 1, 16>>[1 + ((n \\div m) % 3)]]
+Init == y \\in 1..1200 /\\ b = Counts(y) /\\ c = Counts(y \\div 7) /\\ t = (y \\div 5) % 4
+Take(m) == t' = m /\\ UNCHANGED <<b, c, y>>
+Next == \\E k \\in {0, 2} :
+${guards.map((guard) => `  \\/ y > 0 /\\ \\E m \\in DOMAIN b \\ {k} : ${guard} /\\ Take(m)`).join("\n")}`;
+  expect(compare(body, "")).toBe(1200);
+});
+
+test.each([
+  ["a change that is only read can fail", "([b EXCEPT ![2] = 5])[1] = 1 /\\ UNCHANGED b /\\ y' = 1"],
+  ["the keys of a difference depend on counts", "b' = b (-) (1 :> 1) /\\ y' = Cardinality(DOMAIN b')"],
+  ["a key of a longer sequence depends on others", "b' = Append(b, 1) /\\ y' = IF 3 \\in DOMAIN b' THEN 1 ELSE 0"],
+  ["a key cannot be compared with some domains", `"a" \\notin DOMAIN b /\\ UNCHANGED b /\\ y' = 1`],
+  ["a sum needs positive counts", "b' = b (+) (1 :> 1) /\\ y' = 1"],
+])("%s", (_, action) => {
+  const body = `VARIABLES b, y
+Init == y = 0 /\\ (b = <<1, 1>> \\/ b = <<>> \\/ b = <<1>> \\/ b = <<2>> \\/ b = <<1, 0>>)
+Next == y = 0 /\\ ${action}`;
+  expect(compare(body, "")).toBeGreaterThan(5);
 });
