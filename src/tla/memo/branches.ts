@@ -6,10 +6,10 @@ import { SharedGuards } from "./shared-guards.js";
 import type { Input, Site } from "./site.js";
 
 /*
- * The sites of actions. A result is its number of words and a list of branches, in the array of trees.ts.
- * A branch is its number of changes, and two words for each:
- * twice the index of a variable and its value, or twice the index plus one and a patch. The number `DEAD` starts one
- * change that led to no successor. It is applied all the same, because it can fail.
+ * The sites of actions. A result is its number of words and a list of branches, in the array of trees.ts. A branch is
+ * its number of changes, and two words for each: twice the index of a variable and its value, or twice the index plus
+ * one and a patch. The number `DEAD` starts one change that led to no successor, or was only read. It is applied all
+ * the same, because it can fail.
  *
  * While a site records, successors are only collected. An inner site of the same action adds its reads and its branches
  * to those of the outer one.

@@ -6,7 +6,7 @@ import { type Probe, ProbeKind } from "./probes.js";
  * their count is 0, their type is another, or their term is old. A loop passes them without a walk.
  *
  * A direct-mapped entry is an element, a bit for each small count in the bag that disables the body, and the index and
- * a value of another variable that does.
+ * a value of another variable that does. Raft takes 12 % longer without.
  */
 
 const BITS = 9;

@@ -132,7 +132,7 @@ Next == \\E k \\in 0..23 :
 
 test("results stay the same if the trees are dropped often", () => {
   for (let seed = 0; seed < 6; seed++) compare(randomBags(seed), "INVARIANT Inv", false, 1 << (12 + (seed % 3)));
-  expect(compare(randomUpdates(1), RANDOM_CONFIG, false, 1 << 14)).toBeGreaterThan(1);
+  expect(compare(randomUpdates(1), RANDOM_CONFIG, false, 1 << 16)).toBeGreaterThan(1);
 });
 
 test("a loop skips only the elements that its reads disable", () => {
