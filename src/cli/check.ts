@@ -171,7 +171,7 @@ async function search(
   const interrupt = new Interrupt();
   let profile: Profile | undefined;
   const progress = isProgressShown(command) ? new ProgressLine() : undefined;
-  if (progress !== undefined) showPhase("finding the initial states");
+  if (progress !== undefined) showPhase(check.saved?.from ? "reading the checkpoint" : "finding the initial states");
   try {
     const options = {
       seconds: command.time,
