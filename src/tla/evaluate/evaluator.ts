@@ -319,14 +319,8 @@ export class Evaluator {
         return true;
       };
       const fresh = { inputs: [], outer: site, emit: count };
-      const goal = {
-        state,
-        level: Level.action,
-        countsWitnesses: this.#run.countsWitnesses,
-        fresh,
-        arms,
-        choice: this.wideSets.loop,
-      };
+      const { countsWitnesses } = this.#run;
+      const goal = { state, level: Level.action, countsWitnesses, fresh, arms, choice: this.wideSets.loop };
       return deferred(() => arms.marking(around, action(term, contextOf({ ...kept, next: state }), goal, complete)));
     };
     return new WholeAction(emit, plain, { branches, site, compile });
