@@ -33,12 +33,13 @@ export const HEAP_BYTES = INITIAL_BUCKETS * 4;
  * Writes an empty heap into zeroed memory.
  *
  * @param words the whole memory at its present size
- * @param start a multiple of 4, followed by at least `HEAP_BYTES` free bytes
+ * @param start a multiple of 4, followed by four free bytes for each bucket
+ * @param buckets a power of two. The default takes `HEAP_BYTES`.
  */
-export function initializeHeap(words: Int32Array | Uint32Array, start: number): void {
+export function initializeHeap(words: Int32Array | Uint32Array, start: number, buckets = INITIAL_BUCKETS): void {
   words[heap.buckets / 4] = start;
-  words[heap.mask / 4] = INITIAL_BUCKETS - 1;
-  words[heap.next / 4] = start + HEAP_BYTES;
+  words[heap.mask / 4] = buckets - 1;
+  words[heap.next / 4] = start + 4 * buckets;
   words[heap.end / 4] = Math.min(words.byteLength, MAX_ADDRESS);
   words[heap.count / 4] = 0;
   words[heap.full / 4] = 0;

@@ -88,6 +88,8 @@ export interface HostEvaluator {
   flatForm(): FlatForm;
   /** @param sealed the `sealedEnd` of the store */
   archiveForm(sealed: number): ArchiveForm;
+  /** See `sealFirstChunks`. */
+  readonly lastPartOf: (node: number) => number;
 }
 
 export type EvaluatorFactory = (data: unknown, instance: HostedInstance) => HostEvaluator;

@@ -25,6 +25,8 @@ export interface NodeStore {
   words: Int32Array;
   buckets: Int32Array;
   isShared: boolean;
+  /** If true, a large store is in shared memory before `share`, where a copy would double its resident memory. */
+  readonly mayBeShared: boolean;
   /** The most units. */
   limit: number;
   /** The most bytes for any one cache of an evaluator that uses the store. */
@@ -69,7 +71,7 @@ const MIN_CACHE_BYTES = 1 << 20;
 export function createStore(maxBytes = DEFAULT_BYTES, workers = 1): NodeStore {
   const cacheBytes = Math.max(MIN_CACHE_BYTES, 2 ** Math.floor(Math.log2((CACHE_SHARE * maxBytes) / workers)));
   const limit = Math.max(FIRST_UNITS, Math.floor(Math.min(maxBytes, MAX_STORE_BYTES) / UNIT_BYTES));
-  const store = { ...arraysOf(FIRST_UNITS, false), isShared: false, limit, cacheBytes };
+  const store = { ...arraysOf(FIRST_UNITS, false), isShared: false, mayBeShared: workers > 1, limit, cacheBytes };
   store.words[cell.end] = FIRST_CHUNK;
   store.words[cell.sealed] = FIRST_CHUNK;
   store.words[cell.mask] = FIRST_BUCKETS - 1;
@@ -109,6 +111,24 @@ export function seal(store: NodeStore, end = endOf(store)): void {
   store.words[cell.sealed] = end;
 }
 
+/**
+ * If nothing is sealed, seals the most chunks within `maxBytes` that refer to no later one.
+ *
+ * @param lastPartOf returns the greatest number of a node that a node refers to
+ */
+export function sealFirstChunks(store: NodeStore, maxBytes: number, lastPartOf: (node: number) => number): void {
+  if (sealedEnd(store) > FIRST_CHUNK) return;
+  const { words } = store;
+  let last = 0;
+  for (const [start, end] of chunksOf(store)) {
+    const next = start / UNIT_WORDS + (words[start] as number);
+    if (next * UNIT_BYTES > maxBytes) return;
+    for (let at = start + UNIT_WORDS; at < end; at += UNIT_WORDS * unitsOf(words[at + NODE_LENGTH] as number))
+      last = Math.max(last, lastPartOf(at / UNIT_WORDS));
+    if (last < next) seal(store, next);
+  }
+}
+
 /** No other thread may use the store. Its writers must not be used again. */
 export function dropUnsealed(store: NodeStore): void {
   const { nodes, buckets } = tableOf(store);
@@ -130,7 +150,7 @@ function move(store: NodeStore, least: number, units: number, isShared: boolean)
       words.set(store.words.subarray(0, FIRST_CHUNK * UNIT_WORDS));
       for (const [start, end] of chunksOf(store)) words.set(store.words.subarray(start, end), start);
       buckets.set(store.buckets.subarray(0, (words[cell.mask] as number) + 1));
-      Object.assign(store, { words, buckets, isShared, limit: size < units ? size : store.limit });
+      Object.assign(store, { words, buckets, limit: size < units ? size : store.limit });
       return true;
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
@@ -144,7 +164,7 @@ function makeRoom(store: NodeStore, units: number): boolean {
   if (units * UNIT_WORDS <= store.words.length) return true;
   const wanted = 4 * Math.max(units / 2, store.words.length / UNIT_WORDS);
   const isCopied = wanted <= Math.min(MAX_COPIED_UNITS, store.limit * MAX_COPIED_SHARE);
-  return move(store, units, isCopied ? wanted : store.limit, false);
+  return move(store, units, isCopied ? wanted : store.limit, !isCopied && store.mayBeShared);
 }
 
 /**
@@ -153,8 +173,9 @@ function makeRoom(store: NodeStore, units: number): boolean {
  * @throws RangeError if there is no memory
  */
 export function share(store: NodeStore): void {
-  if (store.isShared) return;
-  if (!move(store, store.words.length / UNIT_WORDS, store.limit, true)) throw new RangeError("no memory for values");
+  const { buffer, length } = store.words;
+  store.isShared = buffer instanceof SharedArrayBuffer || move(store, length / UNIT_WORDS, store.limit, true);
+  if (!store.isShared) throw new RangeError("no memory for values");
 }
 
 /** Returns a store that may have been cloned. Cloning cuts the byte length of an array to 32 bits. */

@@ -1,5 +1,6 @@
+import { present } from "../../base/present.js";
 import { isForced } from "../../base/shortcuts.js";
-import { seal } from "../../engine/abi/node-store.js";
+import { seal, sealFirstChunks } from "../../engine/abi/node-store.js";
 import type { MemoryBudget } from "../storage/memory-budget.js";
 import { Archive } from "./archive.js";
 import type { PackedOptions } from "./options.js";
@@ -25,6 +26,9 @@ const MAX_RESERVE = 4096 * MIB;
 /** Shares of the budget. Fewer new values are not worth dropping, and a batch should not add more. */
 const MIN_DROPPED = 1 / 32;
 const MAX_GROWTH = 1 / 64;
+
+/** The share of the queues beside an archive. Moving them to disk costs less than dropping values more often. */
+const QUEUE_SHARE = 1 / 16;
 
 /** The first values of a store are sealed, up to this share of the budget and this size. */
 const SEALED_SHARE = 1 / 16;
@@ -66,6 +70,7 @@ export class ValueBudget {
     const left = Math.max(this.#budget.free / OPENING, MARGIN * this.#fullReserve);
     const reserve = Math.min(this.#fullReserve, 2 * bytes, left);
     this.#budget.promised = MARGIN * reserve;
+    this.#budget.queueShare = QUEUE_SHARE;
     return new Archive(this.#context.workers, this.#values, this.#budget, Math.ceil(INDEX * reserve));
   }
 
@@ -100,14 +105,16 @@ export class ValueBudget {
   }
 
   #prepare(): void {
-    const { store } = this.#context.workers;
+    const { store, worker } = this.#context.workers;
     const { bytes } = this.#values;
     this.#budget.promised = Math.min(this.#fullReserve, 2 * bytes);
     if (store === undefined || bytes < 1.25 * this.#sealed) return;
-    if (bytes > Math.min(SEALED_SHARE * this.#total, MAX_SEALED)) return;
+    const maxBytes = Math.min(SEALED_SHARE * this.#total, MAX_SEALED);
     // Sealing wastes the rest of each chunk.
     this.#sealed = bytes + MIB / 4;
-    seal(store);
+    if (bytes <= maxBytes) seal(store);
+    // A search may begin with more values. Its flat forms would then spell out each string.
+    else sealFirstChunks(store, maxBytes, present(worker.instance.evaluator).lastPartOf);
   }
 
   #isShort(): boolean {

@@ -89,7 +89,8 @@ export class ValueHeap {
     this.#writer?.reset();
     for (const { area, end } of workers.codes) clearRange(views.words, area.base, end);
     clearRange(views.words, this.#start, heapEnd);
-    initializeHeap(views.words, this.#start);
+    // The table cannot grow during the next batch.
+    initializeHeap(views.words, this.#start, views.get(heap.mask) + 1);
     workers.heapGaps.restore([]);
     if (workers.store !== undefined) dropUnsealed(workers.store);
     workers.restart();

@@ -89,6 +89,7 @@ export class MemoryBudget {
   readonly total: number;
   /** Bytes that the visited set and the queues leave free for another use. */
   promised = 0;
+  queueShare = QUEUE_SHARE;
   readonly #limit: number;
   readonly #resident: (() => number) | undefined;
   readonly #available: (() => number) | undefined;
@@ -166,7 +167,7 @@ export class MemoryBudget {
     if (this.#isTight(free)) this.graph.pool.spill();
     const isTight = this.#isTight(free);
     if (this.disk === undefined) return !isTight;
-    if (isTight || inUse > QUEUE_SHARE * this.total) this.#move(queues, SPILLED_SHARE * inUse, this.disk);
+    if (isTight || inUse > this.queueShare * this.total) this.#move(queues, SPILLED_SHARE * inUse, this.disk);
     return Math.min(free + this.#setAside, this.unused) > -EXCESS * this.#limit;
   }
 

@@ -93,6 +93,14 @@ export class ArchivedValues implements ArchiveForm {
   }
 }
 
+/** Returns the greatest number of a node in a set or function, or 0. Lazy nodes are in no state. */
+export function lastPartOf(nodes: Int32Array, number: number): number {
+  const node = nodeAt(2 * number);
+  if (!hasParts(nodes[node + HEADER] as number)) return 0;
+  const parts = nodes.subarray(node + BODY, node + HEADER + (nodes[node + LENGTH] as number));
+  return parts.reduce((last, part) => (part & 1 ? last : Math.max(last, part >> 1)), 0);
+}
+
 function hasParts(header: number): boolean {
   return (header & TAG) === SET || (header & TAG) === FUNCTION;
 }

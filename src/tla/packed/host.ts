@@ -11,7 +11,7 @@ import type { BranchVisitor, Machine, Predicate } from "../engine/machine.js";
 import { Orbits } from "../engine/orbits.js";
 import { specWithResets } from "../reduce/reset-locals.js";
 import { Heap } from "../values/index.js";
-import { ArchivedValues } from "./archived-values.js";
+import { ArchivedValues, lastPartOf } from "./archived-values.js";
 import { EffectGate } from "./effect-gate.js";
 import { FlatValues } from "./flat-values.js";
 import { type Layout, layoutOf } from "./layout.js";
@@ -165,6 +165,7 @@ export function evaluatorOf<P>(program: Program<P>, data: ProgramData, instance:
       const { machine, views, layout } = hostOf();
       return new ArchivedValues(machine.heap, views, layout, sealed);
     },
+    lastPartOf: (node) => lastPartOf(instance.store.words, node),
     flatForm: () => {
       const { machine, views, layout } = hostOf();
       return new FlatValues(machine.heap, views, layout, spec.variables.length);

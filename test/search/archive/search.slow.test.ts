@@ -118,3 +118,13 @@ test.each([0, 1, 2, 5, 9, 40])("a disk that fails after %i calls makes the check
   const result = await checkArchived(modelOf(BITS, ""), [6, 4], { disk: { create, written: 0 } }, { keeper });
   expect([result.status, result.cut]).toEqual(["incomplete", { kind: "disk", reason: "ENOSPC" }]);
 });
+
+test("a search that begins with many values does not write its first strings into each state", async () => {
+  const text = `VARIABLES s, n Next == n < 3000 /\\ n' = n + 1 /\\ s' = s
+    Init == s = "${"long".repeat(500)}" /\\ n \\in {Len([j \\in 1..100 |-> i]) : i \\in 1..4000}`;
+  const disk = new Shelf();
+  const result = await checkArchived(modelOf(text, ""), [2, 1000], { disk, memory: 2 ** 24 }, { continue: true });
+  expect(result.counts.states).toBe(2901);
+  expect(disk.files.size).toBeGreaterThan(0);
+  expect(disk.written).toBeLessThan(100 * 2901);
+});

@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import {
+  createStore,
+  endOf,
+  type NodeStore,
+  sealedEnd,
+  sealFirstChunks,
+  share,
+  takeChunk,
+} from "../../../src/engine/abi/node-store.js";
+import { lastPartOf } from "../../../src/tla/packed/archived-values.js";
+import { Heap, type Value } from "../../../src/tla/values/index.js";
+import { SET } from "../../../src/tla/values/nodes.js";
+
+const attach = (store: NodeStore) => Heap.attach(store, { isAlone: () => true, noRoom: () => new Error("full") }, []);
+
+function singleton(heap: Heap, element: Value): Value {
+  const at = heap.begin(2);
+  heap.words.set([SET, element], at);
+  return heap.finish(2);
+}
+
+test.each([
+  [1, 1],
+  [2, 1],
+  [3, 3],
+])("a chunk is not sealed without one that it refers to: room for %i seals %i", (room, sealed) => {
+  const store = createStore();
+  const [first, second, third] = [attach(store), attach(store), attach(store)] as const;
+  const ends = [first, second, third].map((heap, at) => {
+    singleton(heap, 1_000_001 + 2 * at);
+    return endOf(store);
+  });
+  singleton(second, third.emptySet);
+  sealFirstChunks(store, 16 * (ends[room - 1] as number), (node) => lastPartOf(store.words, node));
+  expect(sealedEnd(store)).toBe(ends[sealed - 1]);
+});
+
+test("threads that start late need no copy of a large store", () => {
+  const store = createStore(2 ** 24, 2);
+  takeChunk(store, 2 ** 18);
+  const { words } = store;
+  expect(store.isShared).toBe(false);
+  share(store);
+  expect([store.isShared, store.words === words]).toEqual([true, true]);
+});
