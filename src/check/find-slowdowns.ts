@@ -1,5 +1,5 @@
 import type { Span } from "../base/source.js";
-import type { Unsupported } from "../engine/abi/unsupported.js";
+import type { Refused } from "../engine/engine.js";
 import type { Slowdown } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import { languageOf } from "../languages.js";
@@ -46,7 +46,7 @@ export function reportHeldValues<S>(
   else if (2 * (resident?.() ?? 0) > memory) slowdowns.announce({ name: "disk", message, span });
 }
 
-export function interpreterFor({ construct, span }: Pick<Unsupported, "construct" | "span">, model: Outline): Slowdown {
+export function interpreterFor({ construct, span }: Refused, model: Outline): Slowdown {
   const cause = span === undefined ? construct : `${construct}, in \`${quote(span, model)}\`,`;
   return { name: "interpreter", message: `${cause} needs the slow reference interpreter, with one worker`, span };
 }

@@ -1,6 +1,7 @@
 import { present } from "../base/present.js";
 import { claimKinds, FALSE, FAULT } from "../engine/abi/abi.js";
 import { EFFECT, LATE } from "../engine/abi/hosted.js";
+import { Unsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
 import type { SearchCounters } from "../engine/search-counters.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
@@ -88,7 +89,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
    * @throws Unsupported otherwise
    */
   #onEffect(offset: number, number: number): boolean {
-    const { system, effects } = this.#engine;
+    const { system } = this.#engine;
     if (this.counters.states >= LATE && !this.#continueAfterViolation) {
       const state = this.state(number);
       for (let index = 0; index < system.invariants; index++) {
@@ -99,7 +100,12 @@ export abstract class ReplayedEvents<S> implements SearchListener {
       }
       if (this.#isOver()) return true;
     }
-    throw present(effects).refusalAt(offset);
+    throw this.#refusalAt(offset);
+  }
+
+  #refusalAt(offset: number): Unsupported {
+    const { construct, span } = present(this.#engine.effects).refusalAt(offset);
+    return new Unsupported(construct, span);
   }
 
   /** Lets the engine evaluate something in place of compiled code. */
@@ -149,7 +155,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
   }
 
   onError(number: number, branch: number, transition: number, location: number): boolean {
-    if (location >= EFFECT && this.#engine.effects) throw this.#engine.effects.refusalAt(location - EFFECT);
+    if (location >= EFFECT && this.#engine.effects) throw this.#refusalAt(location - EFFECT);
     const from = number < 0 ? undefined : number;
     const during: During = from === undefined ? { kind: "init" } : { kind: "step", transition, branch };
     const evaluate = (): Truth => {

@@ -75,6 +75,7 @@ export async function runSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>)
     throw error;
   }
   const { search, engineUsed, early } = leader();
+  check.slowdowns.onProgress(search.counters);
   reportHeldValues(check, leader());
   const prepared = begun + (moving?.overhead ?? 0);
   return { ...check, plan, search, engineUsed, early, prepared, notLowered: obstacle ?? moving?.notLowered };

@@ -141,11 +141,14 @@ export interface Counters {
 /** `claims`: indices into `Outline.claims` of the claims about single states and steps to evaluate. */
 export type EngineFactory<S> = Language<Outline, S>["engine"];
 
+/** A construct that compiled code does not run. */
+export type Refused = Pick<Unsupported, "construct" | "span">;
+
 export interface EngineEffects {
   /** Begins a search by compiled code. Until `Engine.watch` is called, the system has no effects. */
   mute(): void;
   /** Evaluates with effects, as a part of the search with these counters. */
   run<T>(counters: SearchCounters, evaluate: () => T): T;
   /** Describes the effect at an offset of the source. */
-  refusalAt(offset: number): Unsupported;
+  refusalAt(offset: number): Refused;
 }

@@ -1,4 +1,5 @@
 import { provideEvaluator } from "../engine/abi/hosted.js";
+import { Unsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
 import type { Language } from "../engine/language.js";
 import { lateAccess } from "./engine/data.js";
@@ -8,7 +9,7 @@ import type { TlaModel } from "./engine/model.js";
 import { guessedElements } from "./engine/notes/guesses.js";
 import { unboundedVariables } from "./engine/notes/unbounded.js";
 import { uncheckedPredicates } from "./engine/notes/unchecked.js";
-import { planEffects, refusalAt } from "./engine/run-time-effects.js";
+import { planEffects } from "./engine/run-time-effects.js";
 import type { State } from "./engine/state.js";
 import { createTlaEvaluator } from "./hosted.js";
 import { TlaLowering } from "./lower/lowering.js";
@@ -38,6 +39,8 @@ export const tla: Language<TlaModel, State> = {
   },
   compile: (model, claims, { isProfiled = false, isReduced, isUnmemoised, effects: mode } = {}) => {
     const effectPlan = planEffects(model.machine, mode);
+    if (effectPlan !== undefined && "construct" in effectPlan)
+      throw new Unsupported(effectPlan.construct, effectPlan.span);
     provideEvaluator("tla", createTlaEvaluator);
     const { spec, options, effects, transitions, evaluator } = model.machine;
     const armWords = evaluator.arms.taken.length;
@@ -51,7 +54,8 @@ export const tla: Language<TlaModel, State> = {
     };
   },
   lowering: (model, claims, options) => {
-    if (lateAccess(model.spec) !== undefined) throw refusalAt(model.machine, undefined);
+    const late = lateAccess(model.spec);
+    if (late !== undefined) throw new Unsupported("access to files during the search", late.span);
     return new TlaLowering(model.machine, claims, options);
   },
 };

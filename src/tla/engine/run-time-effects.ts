@@ -1,5 +1,5 @@
-import type { EffectMode } from "../../engine/abi/hosted.js";
-import { Unsupported } from "../../engine/abi/unsupported.js";
+import type { Refused } from "../../engine/engine.js";
+import type { CompileModelOptions } from "../../engine/language.js";
 import type { ExprNode } from "../core.js";
 import { accessOf, reachedFrom, searchedIn } from "../evaluate/index.js";
 import { nativeOf } from "../library/index.js";
@@ -11,6 +11,8 @@ import { Machine } from "./machine.js";
 
 /* Decides whether compiled code can run until it reaches an effect: see packed/effect-gate.ts. */
 
+type EffectMode = NonNullable<CompileModelOptions["effects"]>;
+
 export interface EffectPlan {
   readonly mode: EffectMode;
   readonly isOnlyPrinting: boolean;
@@ -19,36 +21,36 @@ export interface EffectPlan {
 }
 
 /**
- * Returns undefined if the search can reach no effect.
- *
- * @throws Unsupported if the mere presence of one changes the search, or if the caller has no `mode` for it
+ * Returns undefined if the search can reach no effect. Refuses one whose mere presence changes the search, or for
+ * which the caller has no `mode`.
  */
-export function planEffects(machine: Machine, mode: EffectMode | undefined): EffectPlan | undefined {
+export function planEffects(machine: Machine, mode: EffectMode | undefined): EffectPlan | Refused | undefined {
   const { spec, options } = machine;
   const [possible] = spec.possible;
-  if (possible !== undefined) throw new Unsupported("`_POSSIBLE`", possible.expr.span);
+  if (possible !== undefined) return { construct: "`_POSSIBLE`", span: possible.expr.span };
   const hasLateAccess = lateAccess(spec) !== undefined;
   if (effectsInSearch(machine).length === 0 && !hasLateAccess) return undefined;
   const unrepeatable = unrepeatableCall(machine);
   const decisive = volatileCall(machine) ?? (options.isNewestFirst ? unrepeatable : undefined);
   // The values of a `TLCCache` depend on the order of evaluation.
   const hasCache = callsOf(machine).some(({ target }) => /(^|!)TLCCache$/.test(target.name));
-  if (mode === undefined || decisive !== undefined || hasCache) throw refusalAt(machine, decisive?.span.start);
+  if (mode === undefined || decisive !== undefined || hasCache) return refusalAt(machine, decisive?.span.start);
   const plan = { mode, isOnlyPrinting: unrepeatable === undefined && !hasLateAccess, hasLateAccess };
-  if (mode === "silent") refuseFirstEffect(machine, plan);
-  return plan;
+  return (mode === "silent" && firstEffect(machine, plan)) || plan;
 }
 
 /** A spec whose first step has an effect relies on it. */
-function refuseFirstEffect(machine: Machine, plan: EffectPlan): void {
+function firstEffect(machine: Machine, plan: EffectPlan): Refused | undefined {
+  let found: Refused | undefined;
   const { spec, options } = machine;
   const trial = new Machine(spec, Heap.create(spec.order), options);
   trial.evaluator.gate = {
     before: (call) => {
-      if (!isPure(call, plan)) throw refusalAt(machine, call.span.start);
+      if (!isPure(call, plan)) found ??= refusalAt(machine, call.span.start);
     },
   };
   takeFirstStep(trial);
+  return found;
 }
 
 function callsOf({ spec }: Machine): readonly ExprNode<"call">[] {
@@ -56,13 +58,13 @@ function callsOf({ spec }: Machine): readonly ExprNode<"call">[] {
 }
 
 /** Describes the effect at an offset, or else the first one. */
-export function refusalAt(machine: Machine, offset: number | undefined): Unsupported {
+export function refusalAt(machine: Machine, offset: number | undefined): Refused {
   const calls = effectsInSearch(machine);
   const isAccess = callsOf(machine).some((call) => call.span.start === offset && accessOf(call) !== undefined);
   const call =
     calls.find(({ span }) => span.start === offset) ?? (isAccess ? undefined : (unrepeatableCall(machine) ?? calls[0]));
-  if (call !== undefined) return new Unsupported(`\`${call.target.name}\` during the search`, call.span);
-  return new Unsupported("access to files during the search", lateAccess(machine.spec)?.span);
+  if (call !== undefined) return { construct: `\`${call.target.name}\` during the search`, span: call.span };
+  return { construct: "access to files during the search", span: lateAccess(machine.spec)?.span };
 }
 
 /** True if a call that reaches outside the spec changes nothing, and has the same result in every thread. */

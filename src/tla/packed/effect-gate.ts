@@ -5,7 +5,6 @@ import type { Definition, ExprNode } from "../core.js";
 import type { Effects } from "../engine/effects.js";
 import type { Predicate } from "../engine/machine.js";
 import { type EffectPlan, isPure } from "../engine/run-time-effects.js";
-import type { Gate } from "../evaluate/context.js";
 import type { Value } from "../values/index.js";
 import type { Host, Operation } from "./host.js";
 
@@ -27,7 +26,7 @@ const MANY_CALLS = 100;
 
 const INVARIANT = claimKinds.indexOf("invariant");
 
-export class EffectGate implements Gate {
+export class EffectGate {
   /** While it is true, `Print` does nothing. */
   isSilent: boolean;
   readonly #host: Host;

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check, type InternalOptions } from "../../../src/check/check.js";
 import { simulate } from "../../../src/check/simulate.js";
+import { SpillFiles } from "../../../src/node/spill-files.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { checkSwitched } from "../../check/lowered/both.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
@@ -34,8 +35,7 @@ function grid({ before = "", init = "TRUE", step = "TRUE", claim = "TRUE", confi
 async function run(parts: Parts, options: InternalOptions = {}, lowering: "OFF" | "FORCE" = "OFF") {
   const { lines, model } = grid(parts);
   const result = await checkSwitched(lowering, model, options);
-  const notes = result.notes?.filter(({ kind }) => kind !== "search slowed") ?? [];
-  return { lines, result, seen: { lines, result: comparable({ ...result, notes }) } };
+  return { lines, result, seen: { lines, result: comparable(result) } };
 }
 
 async function expectAsInterpreted(parts: Parts, options: InternalOptions = {}, lowering?: "FORCE") {
@@ -143,4 +143,25 @@ test.each([
     expect(result).toEqual(await simulate(present(slow).model, { ...options, engine: "reference" }));
     expect([fast?.lines, causes]).toEqual([slow?.lines, isSlowed ? ["interpreter"] : []]);
   }
+});
+
+test("a long search says at once that it lacks symmetry, workers and the disk", async () => {
+  const body = `CONSTANT P VARIABLE c
+    Init == c = [p \\in P |-> 0]
+    Next == \\E p \\in P : c' = [c EXCEPT ![p] = (@ + 1) % 30]
+    Perms == Permutations(P)
+    Stays == <>[](\\A p \\in P : c[p] < 30)`;
+  const seen: string[] = [];
+  const disk = new SpillFiles(undefined);
+  const options: InternalOptions = {
+    wantedWorkers: 2,
+    disk,
+    memory: 2 ** 30,
+    resident: () => 0.6 * 2 ** 30,
+    onSlowdown: ({ name }) => seen.push(name),
+    onDecided: () => seen.push("end"),
+  };
+  const model = modelOf(body, "CONSTANT P = {a, b, d} SYMMETRY Perms PROPERTY Stays");
+  await checkSwitched("OFF", model, options).finally(() => disk.close());
+  expect(seen).toEqual(["symmetry", "workers", "disk", "end"]);
 });

@@ -21,7 +21,8 @@ export function modelOf(body: string, config: string, options: Partial<CompileTl
 
 /** A result without what depends on the engine or the machine. */
 export function comparable(result: CheckResult): unknown {
-  return { ...result, seconds: 0, engine: undefined, spilled: undefined };
+  const notes = result.notes?.filter(({ name }) => name !== "interpreter" && name !== "printing") ?? [];
+  return { ...result, notes, seconds: 0, engine: undefined, spilled: undefined };
 }
 
 /** Checks a model with both searches, and returns their common result. */
