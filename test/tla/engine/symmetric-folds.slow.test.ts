@@ -88,6 +88,11 @@ describe("a fold under SYMMETRY", () => {
   });
 });
 
+test("a profile names the operator of a fold that depends on the order", async () => {
+  const { notes } = await check(counters("Inv == FoldFunction(LAMBDA k, m : k, 0, n) < 9"), { onProfile: () => {} });
+  expect(notes?.map(({ message }) => message).join()).toContain("`LAMBDA k, m : k` may tell symmetric values apart");
+});
+
 describe("an action with an event", () => {
   const modelWith = (definitions: string, members = "a, b, c") =>
     modelOf(

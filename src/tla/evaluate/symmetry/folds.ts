@@ -1,4 +1,5 @@
 import { present } from "../../../base/present.js";
+import type { Span } from "../../../base/source.js";
 import type { Expr } from "../../core.js";
 import type { Native, Operator } from "../../library/index.js";
 import {
@@ -50,7 +51,7 @@ const FROM_LEFT = new Set(["ApaFoldSet", "FoldBag"]);
 
 /** Returns the operator with a test of the other orders, if it is one of this kind. */
 export function watchedFold(term: TermOf<"native">, found: Native, context: Context): Native["run"] | undefined {
-  const { name, span } = term.expr;
+  const { name } = term.expr;
   const { heap, analysis } = context.run;
   const watch = present(context.run.watch);
   const mayRepeat = !analysis.hasEffect(term);
@@ -58,7 +59,7 @@ export function watchedFold(term: TermOf<"native">, found: Native, context: Cont
     if (!mayHaveModelValues(heap, given)) return;
     const set = explicit(heap, given);
     if (sizeOf(heap, set) < 2) return;
-    if (!(mayRepeat && isStorable(heap, set) && agrees(set))) countEvent(watch, span);
+    if (!(mayRepeat && isStorable(heap, set) && agrees(set))) countEvent(watch, causeOf(term));
   };
   if (name === "SetToSeq") {
     return (natives, given) => {
@@ -107,6 +108,20 @@ export function watchedFold(term: TermOf<"native">, found: Native, context: Cont
     );
     return result;
   };
+}
+
+/** A built-in definition such as `FoldFunction` only passes its operator on. The text of that operator says more. */
+function causeOf(term: TermOf<"native">): Span {
+  let { span } = term.expr;
+  for (let given = part(term, present(term.expr.args[0])); is(given, "lambda"); span = given.expr.span) {
+    const { body, parameters } = given.expr;
+    const target = body.kind === "call" ? body.target : undefined;
+    const isPassedOn = target?.kind === "parameter" && target.arity === parameters.length;
+    const binding: Binding | undefined = isPassedOn ? given.scope.find(target) : undefined;
+    if (binding?.kind !== "term") break;
+    given = binding.term;
+  }
+  return span;
 }
 
 /** Returns the distance between two small integers, whose ids are odd. */
