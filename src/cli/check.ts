@@ -143,8 +143,7 @@ function printResumeHint(
 ): void {
   if (writer === undefined) return;
   const { path } = writer;
-  const ended = termination();
-  const isSaved = writer.hasSaved || (ended !== undefined && (ended.isSaved || from?.path === path));
+  const isSaved = writer.hasSaved || termination()?.isSaved || from?.path === path;
   // A checkpoint grants no access.
   const lists = Object.entries({ "--allow-read": allowRead, "--allow-write": allowWrite, "--env": env });
   const access = lists.flatMap(([name, list]) => list.map((each) => ` ${name} ${quoteForShell(each)}`)).join("");

@@ -197,7 +197,8 @@ export async function checkFile(path: string, options: CheckFileOptions = {}): P
     const display = { style: plain, source, why: options.why, ...selectionOf(model, check.settings.claims) };
     const report = formatCheck(result, display) + check.explainCut(result, model);
     const writer = check.saved?.writer;
-    if (result.cut !== undefined && writer && !writer.hasSaved && !writer.hasFailed) onNotice(writer.describeUnsaved());
+    const isUnsaved = writer && !writer.hasSaved && !writer.hasFailed && check.saved?.from?.path !== writer.path;
+    if (result.cut !== undefined && isUnsaved) onNotice(writer.describeUnsaved());
     check.saved?.finish(result);
     const { files = [], input } = filesOf(compilation);
     return { result, report, model, source, files, ...(input && { input }), warnings: compiled.diagnostics };

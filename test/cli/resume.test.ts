@@ -172,6 +172,11 @@ describe("a check that is stopped", () => {
     expect(result(goOn("--format", "json").stdout)).toEqual(result(whole.stdout));
   });
 
+  it("points to its checkpoint if it then ends without saving another", () => {
+    const { status, stderr } = stopped(digits, "--max-states", "9000").goOn();
+    expect([status, stderr]).toEqual([3, "To resume the search: everystep check --resume a.saved\n"]);
+  });
+
   it("says that a limit leaves nothing to go on from", () => {
     const folder = folderWith({ "a.steps": digits });
     const args = ["check", "a.steps", "--checkpoint", "a.saved", "--max-states", "9"];

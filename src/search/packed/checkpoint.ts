@@ -22,7 +22,7 @@ import type { Workers } from "./workers.js";
  * A checkpoint is a head and bytes. The bytes are the lists of found-states.ts, the heap of interned values, the
  * store of hosted code, and the states in each shard of the visited set, on disk too. Packed states hold addresses of
  * interned values, so these must return to the same addresses. A search that has any resumes with the same number of
- * workers and the same batch sizes.
+ * workers and the same batch sizes, unless they are in a store.
  *
  * The same code loads the bytes as they are. Other code, of another release or build, reads the states by the layout in
  * the head and packs them again (rebuild.ts).

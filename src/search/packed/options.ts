@@ -42,8 +42,10 @@ export function workersOptions(options: PackedOptions): WorkersOptions {
   const saved = options.from?.head.search;
   const shards = saved && !saved.archive ? saved.shards.length : (options.shards ?? shardsFor(options));
   // Interned values keep their addresses only with the same number of workers and the same batch sizes.
-  const { workers = 1, sizes } = saved?.heap === undefined ? options : saved;
-  const memory = saved?.heap === undefined ? options.memory : undefined;
+  // Those of a store have no addresses, and each worker's evaluator needs memory.
+  const isFree = saved?.heap === undefined || (saved.store !== undefined && (options.workers ?? 1) !== saved.workers);
+  const { workers = 1, sizes } = isFree ? options : saved;
+  const memory = isFree ? options.memory : undefined;
   const { threads, recordedAtoms, memory: storeBytes } = options;
   return { workers, shards, sizes, memory, storeBytes, threads, recordedAtoms };
 }

@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
+import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { compile } from "../../../src/steps/compile.js";
+import { restored, type Saved } from "../../support/checkpoints.js";
 import { ReadyThreads } from "../../support/threads.js";
 import { comparable, modelOf } from "../../tla/packed/modules.js";
 import { checkArchived, POST, POST_CONFIG, WORDS } from "./archived.js";
@@ -15,4 +17,19 @@ test.each([
   const result = await checkArchived(model(), [5, 6], packed, { continue: true }).finally(() => threads.end());
   expect(threads.started).toBe(1);
   expect(comparable(result)).toEqual(comparable(await check(model(), { continue: true })));
+});
+
+test("TLA+ resumes with the workers that it is given, not with those of its checkpoint", async () => {
+  const model = () => modelOf(POST, `${POST_CONFIG} VIEW Seen SYMMETRY Perms`);
+  let saved: Saved | undefined;
+  const keep = ({ head, pieces }: Snapshot): void => {
+    saved = { head: structuredClone(head), bytes: Buffer.concat([...pieces()]) };
+  };
+  for (const workers of [3, 1, 2]) {
+    const options = { continue: true, keeper: { due: () => false, keep }, from: saved && restored(saved) };
+    await checkArchived(model(), [100, 1], { workers, stop: () => true }, options);
+    expect(saved?.head.search.workers).toBe(workers);
+  }
+  const resumed = await check(model(), { continue: true, from: restored(present(saved)) });
+  expect(comparable(resumed)).toEqual(comparable(await check(model(), { continue: true })));
 });
