@@ -59,6 +59,8 @@ export class Draws implements Draw {
   successors = 0;
   /** The choices that were cut in this round. */
   cuts = 0;
+  /** True if a choice has ended at a successor in this round, so another seed may give other successors. */
+  hasAlternatives = false;
   #isUsed = false;
   readonly #open: Choice[] = [];
   /** A Fisher-Yates shuffle in progress, and the index with which each place has been swapped. */
@@ -73,6 +75,10 @@ export class Draws implements Draw {
     return { seed, start, position, round, action: Math.max(action, ALL_ACTIONS) };
   }
 
+  get isInChoice(): boolean {
+    return this.#open.length > 0;
+  }
+
   set(draw: Draw): this {
     Object.assign(this, draw);
     this.beginRound(draw.round);
@@ -82,6 +88,7 @@ export class Draws implements Draw {
   beginRound(round: number): void {
     this.round = round;
     this.cuts = 0;
+    this.hasAlternatives = false;
     this.#isUsed = false;
     if (this.#shuffled > 0) this.resetActions();
   }
@@ -121,6 +128,7 @@ export class Draws implements Draw {
     }
     if (isSettled || tries >= choice.maxTries) {
       if (!isSettled) this.cuts += 1;
+      if (this.successors > choice.successors) this.hasAlternatives = true;
       this.close();
       return -1;
     }

@@ -144,6 +144,8 @@ export interface Wait {
   /** The first branches that are blocked there. `untold` counts the others. */
   readonly ways: readonly WaitingWay[];
   readonly untold: Count;
+  /** True if a simulation has tried only some values of a wide range, so that `untold` counts its tries. */
+  readonly isSampled?: boolean | undefined;
 }
 
 export interface WaitingWay {

@@ -117,7 +117,8 @@ function isAtOtherLabel({ name, text }: Wait): boolean {
 function formatGroup(wait: Wait, processes: readonly string[]): string {
   const { kind, name, from, text, untold } = wait;
   if (processes.length === 0) {
-    const branches = `${groupDigits(untold)} more ${untold === 1 ? "branch" : "branches"}`;
+    const counted = `${groupDigits(untold)} more ${untold === 1 ? "branch" : "branches"}`;
+    const branches = wait.isSampled ? "more branches" : counted;
     return `${kind === "start" ? "other initial values" : `${branches} of ${sanitize(name)}`}, ${formatLine(wait)}`;
   }
   const at = kind === "label" ? ` at ${sanitize(from ?? "")}` : "";

@@ -42,7 +42,7 @@ export async function runSimulation(job: Job): Promise<number> {
   if (last === undefined && result.sample?.states.length === 0)
     out.caution("There is no initial state, so nothing was checked. `everystep check` shows why.");
   if (flags.switches.has("-coverage")) out.caution("A simulation has no coverage.");
-  progress.print();
+  progress.print(runs + steps);
   printSimulationCounts(out, runs + steps, seed);
   return last?.status ?? (isFalse ? 10 : result.stopped === "interrupted" ? 255 : 0);
 }
@@ -70,8 +70,8 @@ class ProgressLines {
   }
 
   /** With `-tool`, the line has the form of a search, which editors read. */
-  print(): void {
-    const { states, runs, mean, variance } = this.#now;
+  print(states = this.#now.states): void {
+    const { runs, mean, variance } = this.#now;
     const lengths = `mean=${Math.round(mean)}, var(x)=${Math.round(variance)}, sd=${Math.round(Math.sqrt(variance))}`;
     const unknown = "-1 distinct states found, -1 states left on queue.";
     const text = this.out.isFramed

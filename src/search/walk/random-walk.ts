@@ -1,4 +1,4 @@
-import { ALL_ACTIONS, ANY_ACTION, type Draws } from "../../engine/draws.js";
+import { ALL_ACTIONS, ANY_ACTION, type Draws, MAX_LISTED } from "../../engine/draws.js";
 
 /** The reasons why a random walk ends. If no step is enabled, that is `done` or `deadlock`. */
 export const endings = ["length", "deadlock", "done", "constraint", "violation"] as const;
@@ -61,6 +61,7 @@ export class Walk {
   /** Undoes the effects of the spec since its start. */
   readonly rewind: (() => void) | undefined;
   readonly #length: number;
+  readonly #seed: number;
   readonly #random: Random;
   readonly #picksActionFirst: boolean;
 
@@ -71,7 +72,7 @@ export class Walk {
     this.#random = new Random(seed, start);
     this.rewind = walker.save?.();
     this.#picksActionFirst = picksActionFirst;
-    walker.draws.seed = seed;
+    this.#seed = seed;
     walker.draws.start = start;
     walker.restart();
   }
@@ -86,6 +87,7 @@ export class Walk {
   #step(): Ending | undefined {
     const { walker } = this;
     const isByAction = this.#picksActionFirst && this.draws > 0;
+    walker.draws.seed = this.#seed;
     walker.draws.position = this.start + this.draws;
     walker.draws.action = isByAction ? ANY_ACTION : ALL_ACTIONS;
     walker.draws.beginRound(0);
@@ -99,21 +101,30 @@ export class Walk {
     return this.#move(branch) ?? (isInside ? undefined : "constraint");
   }
 
-  /** @param first the number of successors of the first enabled action */
+  /**
+   * If all successors are outside the constraints, and some are from a wide set, it draws again with other seeds.
+   *
+   * @param first the number of successors of the first enabled action
+   */
   #stepByAction(first: number): Ending | undefined {
     const { walker } = this;
     const inside: number[] = [];
-    for (let branches = first; branches > 0; ) {
+    const { draws } = walker;
+    for (let branches = first, redraws = 0; ; ) {
       for (let branch = 0; branch < branches; branch++) {
         if (walker.check(branch)) inside.push(branch);
         if (walker.violations.length > 0) return this.#move(branch);
       }
       if (inside.length > 0) return this.#move(inside[this.#random.below(inside.length)] as number);
-      walker.draws.action = ANY_ACTION;
+      if (branches === 0) {
+        if (!draws.hasAlternatives || ++redraws > MAX_LISTED) return "constraint";
+        draws.seed = (draws.seed + 1) | 0;
+        draws.beginRound(0);
+      }
+      draws.action = ANY_ACTION;
       branches = walker.expand();
       if (walker.violations.length > 0) return "violation";
     }
-    return "constraint";
   }
 
   #move(branch: number): Ending | undefined {

@@ -233,6 +233,7 @@ export class Effects {
 
   /** A Weyl sequence with the finaliser of MurmurHash3. */
   #random(bound: number): number {
+    this.#machine.evaluator.wideSets.effects += 1;
     this.volatileReads += 1;
     this.#stream ??= this.#startOfStream();
     this.#stream = (this.#stream + 0x9e3779b9) | 0;
@@ -257,6 +258,7 @@ export class Effects {
   }
 
   #set(key: Value, value: Value): void {
+    this.#machine.evaluator.wideSets.effects += 1;
     const name = this.#nameOf("TLCSet", key);
     if (name === undefined && this.#isLive) this.#written.add(key);
     if (name === undefined) (this.#isLive ? this.#registers : this.#passing).set(key, value);

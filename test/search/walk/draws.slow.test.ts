@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { simulate } from "../../../src/check/simulate.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { SimulationResult } from "../../../src/engine/simulation-result.js";
+import { formatBlocked } from "../../../src/report/blocked-steps.js";
 import { modelOf } from "../../support/spec.js";
 import { modelOf as tlaModelOf } from "../../tla/packed/modules.js";
 
@@ -52,6 +53,14 @@ describe("a wide range in .steps", () => {
     "action A(m, n in Wide) { when x < 2 and n > 0  x := x + 1 }",
   ])("a deadlock is found: %s", async (text) => {
     expect(await run(text)).toMatchObject({ steps: 12, claims: [{ kind: "deadlock", waits: [{ name: "A" }] }] });
+  });
+
+  test.each([
+    ["0..2000", "1,998 more branches of A, line 4"],
+    ["0..25000", "more branches of A, line 4"],
+  ])("the blocked branches of %s have their real number, or none", async (range, line) => {
+    const { claims } = await run(`action A(n in ${range}) { when n < x }`, { runs: 1 });
+    expect(formatBlocked(claims[0]?.waits ?? []).at(-1)).toBe(line);
   });
 
   test("`enabled` and `exists` see all values", async () => {
@@ -116,6 +125,15 @@ describe.each([false, true])("a wide set in TLA+, with the action first: %s", (p
     expect(result).toMatchObject({ steps: 12, claims: [{ kind: "deadlock" }] });
   });
 
+  test.each(["RandomElement(1..20) = 1", "TLCSet(1, TLCGet(1) + 1) /\\ TLCGet(1) > 5"])(
+    "a guard with an effect is tried again, though it reads no drawn value: %s",
+    async (guard) => {
+      const body = `VARIABLE x\nInit == x = 0\nNext == TLCSet(1, x - x) /\\ \\E n \\in 0..999 : ${guard} /\\ x' = n`;
+      const result = await simulate(tlaModelOf(body, ""), { picksActionFirst, runs: 1, steps: 5 });
+      expect(result).toMatchObject({ status: "no violation found", steps: 5 });
+    },
+  );
+
   test("an error has its step", async () => {
     const next = "Set(1) \\/ \\E n \\in Wide : x' = 7 \\div (n % 5)";
     const { faults } = await runTla(next, "TRUE", { picksActionFirst }, "", "x \\in Wide");
@@ -141,6 +159,14 @@ describe("with the action first", () => {
   test("all successors of the action are checked", async () => {
     const next = "x = 0 /\\ \\E m, n \\in 0..39 : Set(40 * m + n)";
     expect(lastOf(await runTla(next, "x # 1100", { ...options, steps: 1 }))?.values).toEqual([1100]);
+  });
+
+  test("a value of a wide set that leaves the constraints is drawn again", async () => {
+    const next = "\\E n \\in Wide : Set(IF n % 20 = 7 THEN x - 1 ELSE 9)";
+    const last = lastOf(await runTla(next, "x > -6", options, "CONSTRAINT Small"));
+    expect(last?.values).toEqual([-6]);
+    const outside = await runTla(`x' \\in 3..${HUGE}`, "TRUE", options, "CONSTRAINT Small");
+    expect(outside).toMatchObject({ steps: 0, endings: { constraint: 1 } });
   });
 
   test("a walk stays inside the constraints while it can, and then has no deadlock", async () => {

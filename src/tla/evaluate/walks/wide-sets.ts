@@ -16,6 +16,8 @@ const NOT_MEMOISED = fault("limit", { start: 0, end: 0 }, "a draw is not memoise
 export class WideSets {
   /** Code that memoises reads this when it is compiled. */
   draws: Draws | undefined;
+  /** Counts the random numbers and the writes of registers, after which the same guards can have another result. */
+  effects = 0;
   /** The values that have led to a successor or to an error in the last enumeration, by the text of their set. */
   readonly #taken = new Map<Expr, Value[]>();
 
@@ -77,7 +79,7 @@ export class WideSets {
     draws.open(Math.min(size, Number.MAX_SAFE_INTEGER));
     for (let index = draws.next(); index >= 0; index = draws.next()) {
       const { successors, cuts } = draws;
-      const { count } = reads;
+      const count = reads.count + this.effects;
       const element =
         isNumbered || draws.below(4) === 0
           ? elementNumbered(this.heap, set, index)
@@ -86,7 +88,7 @@ export class WideSets {
       if (!visit(element)) return false;
       if (draws.successors === successors) taken.pop();
       // Any other value would end in the same way.
-      if (reads.count === count && draws.cuts === cuts) {
+      if (reads.count + this.effects === count && draws.cuts === cuts) {
         draws.close();
         break;
       }

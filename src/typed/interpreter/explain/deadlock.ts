@@ -27,6 +27,8 @@ import { bindingsIn, describeStep, type Instance } from "./step.js";
 
 const MAX_BRANCHES = 3;
 const MAX_INITIAL_BRANCHES = 10_000;
+/** With more blocked branches, the deadlock of a walk is explained by the values of a draw. */
+const MAX_COUNTED_BRANCHES = 20_000;
 
 /** `isWanted` selects branches by their step up to the point at which it is blocked. */
 export function blockedIn(
@@ -37,11 +39,15 @@ export function blockedIn(
 ): readonly Wait[] {
   const model = only === undefined ? frame.program.model : { ...frame.program.model, steppers: [only.stepper] };
   const sources = transitionSources(model);
-  const blockedSteps = new BlockedSteps();
+  let blockedSteps = new BlockedSteps();
+  let remaining = draws === undefined ? Infinity : MAX_COUNTED_BRANCHES;
   const visitor: SuccessorVisitor = {
-    draws,
     end: () => true,
-    fault: () => true,
+    fault: () => {
+      // A walk has met no error here, so a range is too wide to be listed.
+      if (remaining < Infinity) remaining = 0;
+      return remaining > 0;
+    },
     blocked: (point, at, transition, running) => {
       if (isWanted?.(describeStep(present(sources[transition]), at, running, false)) === false) return true;
       const member = running?.instance === undefined ? "" : datumText(toDatum(running.instance));
@@ -49,10 +55,13 @@ export function blockedIn(
         const step = describeStep(present(sources[transition]), at, running, false);
         return { ...step, kind: step.kind === "label" ? "label" : "action" };
       });
-      return true;
+      return --remaining > 0;
     },
   };
   eachBranch(model, frame.startTrail(), visitor, only?.arguments);
+  if (remaining > 0) return blockedSteps.list;
+  [blockedSteps, remaining] = [new BlockedSteps(draws), Infinity];
+  eachBranch(model, frame.startTrail(), { ...visitor, draws }, only?.arguments);
   return blockedSteps.list;
 }
 
@@ -89,6 +98,8 @@ type BlockedStep = Pick<Wait, "kind" | "name" | "from"> & Pick<TraceStep, "argum
 class BlockedSteps {
   readonly #byPoint = new Map<string, Wait>();
 
+  constructor(readonly draws?: Draws) {}
+
   get list(): readonly Wait[] {
     return [...this.#byPoint.values()];
   }
@@ -97,15 +108,16 @@ class BlockedSteps {
   add(owner: string, point: BlockingPoint, frame: Frame, describe: () => BlockedStep): void {
     const key = `${owner} ${point.span.start}`;
     const found = this.#byPoint.get(key);
+    const sampled = this.draws?.isInChoice ? { isSampled: true } : {};
     if (found !== undefined && found.ways.length >= MAX_BRANCHES) {
-      this.#byPoint.set(key, { ...found, untold: found.untold + 1 });
+      this.#byPoint.set(key, { ...found, ...sampled, untold: found.untold + 1 });
       return;
     }
     const { kind, name, from, arguments: values, bindings } = describe();
     const { reason, span, text, parts } = describePoint(point, frame);
     const place = lineAt(frame.program.model.source, span.start);
     const wait = found ?? { kind, name, from, reason, ...place, text, ways: [], untold: 0 };
-    this.#byPoint.set(key, { ...wait, ways: [...wait.ways, { arguments: values, bindings, parts }] });
+    this.#byPoint.set(key, { ...wait, ...sampled, ways: [...wait.ways, { arguments: values, bindings, parts }] });
   }
 }
 
