@@ -109,8 +109,8 @@ export class Memo {
 
   read(probe: Probe): Value {
     const whole = wholeOf(probe);
-    if (probe.kind === ProbeKind.variable) return whole;
-    return whole === probe.seen ? probe.value : this.#answer(probe, whole);
+    if (whole === probe.seen) return probe.value;
+    return probe.kind === ProbeKind.variable ? whole : this.#answer(probe, whole);
   }
 
   #answer(probe: Probe, whole: Value): Value {
@@ -216,6 +216,8 @@ export class Memo {
   /** Returns the value of a site, and logs it as one read. */
   valueOf(site: ValueSite): Value {
     if (this.isOn) return this.#loggedValue(site);
+    const { only } = site;
+    if (only !== undefined && !site.isDirect) return wholeOf(only) === only.seen ? only.value : this.#valueAt(only);
     const probe = site.variables.length === 0 || site.isDirect ? undefined : this.#instanceOf(site);
     return probe === undefined ? this.#evaluate(site) : this.#valueAt(probe);
   }

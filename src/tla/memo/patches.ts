@@ -68,7 +68,7 @@ export const NATIVE_OPERATIONS = [
 export const Keys = { same: 0, byKey: 1, byDomain: 2, byValues: 3 } as const;
 
 const [EARLIER, OPERATION, OPERAND, PATH] = [0, 1, 2, 3];
-const CACHE_BITS = 16;
+const MAX_CACHE_BITS = 17;
 
 /** Makes the evaluator run the action again without patches. That reports the error or the warning, if there is one. */
 export function noPatch(): EvaluationFault {
@@ -84,13 +84,17 @@ export class Patches {
   readonly #heap: Heap;
   readonly #natives: NativeContext;
   /** Direct-mapped entries of an old value, a patch, the new value and one unused word. */
-  readonly #results = new Int32Array(4 << CACHE_BITS);
+  readonly #results: Int32Array;
+  readonly #shift: number = 0;
   readonly #draft = new Draft();
   readonly #operators = NATIVE_OPERATIONS.map(({ module, name }) => nativeOf(module, name));
 
   constructor(natives: NativeContext) {
     this.#heap = natives.heap;
     this.#natives = natives;
+    const bits = Math.min(MAX_CACHE_BITS, Math.log2(natives.heap.cacheBytes / 16));
+    this.#results = new Int32Array(4 << bits);
+    this.#shift = 32 - bits;
   }
 
   extend(earlier: Patch, operation: Operation, operand: Value, path: readonly Value[] = []): Patch {
@@ -104,7 +108,7 @@ export class Patches {
   apply(old: Value, patch: Patch): Value {
     if (patch === NO_CHANGE) return old;
     const results = this.#results;
-    const at = (Math.imul(Math.imul(patch, 0x85eb_ca6b) + old, 0x9e37_79b1) >>> (32 - CACHE_BITS)) << 2;
+    const at = (Math.imul(Math.imul(patch, 0x85eb_ca6b) + old, 0x9e37_79b1) >>> this.#shift) << 2;
     if (results[at] === old && results[at + 1] === patch) return results[at + 2] as Value;
     const result = this.#compute(old, patch);
     results[at] = old;

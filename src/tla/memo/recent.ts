@@ -44,12 +44,12 @@ export class Recent {
     return probe.value;
   }
 
+  /** Follows a `get` in the same state. */
   set(probe: Probe, answer: Value): void {
     const { site, seen } = probe.instance as Instance;
     const { variables } = site;
     probe.value = answer;
     if (variables.length === 1) probe.seen = wholeOf(probe);
-    else update(seen, variables);
     if (site.tableCredit < MIN_CREDIT) return;
     if (seen.length > 2) {
       if (!isWide(site)) return;

@@ -23,11 +23,15 @@ const MAX_WORDS = 1 << 23;
 /** The words before this index stay 0. */
 const START = 2;
 
+function slotOf(answer: number, shape: number): number {
+  return (Math.imul(answer, 0x9e37_79b1) >>> 1) >> shape;
+}
+
 /** Returns the index of the entry for an answer or of a free one. Returns 0 if there is neither. */
 function entryOf(words: Int32Array, node: number, answer: number): number {
   const shape = words[node + SHAPE] as number;
   const mask = 0x7fff_ffff >> shape;
-  const first = (Math.imul(answer, 0x9e37_79b1) >>> 1) >> shape;
+  const first = slotOf(answer, shape);
   for (let tried = 0; tried <= mask; tried++) {
     const at = node + ENTRIES + (((first + tried) & mask) << 1);
     if (words[at] === answer || words[at + 1] === 0) return at;
@@ -36,6 +40,8 @@ function entryOf(words: Int32Array, node: number, answer: number): number {
 }
 
 export function targetOf(words: Int32Array, node: number, answer: number): number {
+  const at = node + ENTRIES + (slotOf(answer, words[node + SHAPE] as number) << 1);
+  if (words[at] === answer) return words[at + 1] as number;
   return words[entryOf(words, node, answer) + 1] as number;
 }
 
@@ -123,11 +129,13 @@ export class Trees {
   #withRoom(node: number): number {
     const shape = this.words[node + SHAPE] as number;
     const slots = (0x7fff_ffff >> shape) + 1;
-    if (shape >> 5 < slots - (slots >> 2) - (slots >> 3)) return node;
-    const larger = this.allocate(ENTRIES + 4 * slots);
+    if (shape >> 5 < slots >> 1) return node;
+    // A collision costs a mispredicted branch, so a node is at most half full.
+    const growth = slots === 1 ? 2 : 1;
+    const larger = this.allocate(ENTRIES + ((2 * slots) << growth));
     const { words } = this;
     words[larger] = words[node] as number;
-    words[larger + SHAPE] = (shape & ONE_SLOT) - 1;
+    words[larger + SHAPE] = (shape & ONE_SLOT) - growth;
     for (let at = node + ENTRIES; at < node + ENTRIES + 2 * slots; at += 2)
       if (words[at + 1] !== 0) this.#put(larger, words[at] as number, words[at + 1] as number);
     return larger;
