@@ -77,19 +77,21 @@ function memberOf(set: Term, context: Context, isNamed: boolean): Member {
 
 /**
  * Keeps the ids for which a test against a constant set was true. An id stands for one value for ever. A test with an
- * event of `Runtime.watch` is not kept, because each use has to repeat the event.
+ * event of `Runtime.watch` is not kept, because each use has to repeat the event. Nor is one with a choice that
+ * a recursion repeats in other orders.
  */
 function kept(test: Member, set: Term, context: Context): Member {
   if (!context.run.analysis.isFixed(set)) return test;
-  const { watch } = context.run;
+  const { watch, heap } = context.run;
   let known: Int32Array | undefined;
   return (element) => {
     if ((element & 1) === 1) return test(element);
     const at = Math.imul(element, 0x9e37_79b1) >>> (32 - KEPT_BITS);
     if (known?.[at] === element) return true;
     const events = watch?.events;
+    const { unrepeatable } = heap;
     if (!test(element)) return false;
-    if (watch?.events !== events) return true;
+    if (watch?.events !== events || heap.unrepeatable !== unrepeatable) return true;
     known ??= new Int32Array(1 << KEPT_BITS);
     known[at] = element;
     return true;

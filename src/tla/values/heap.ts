@@ -18,7 +18,7 @@ export class Heap {
   /** The closures of filtered sets and of lazy functions. */
   readonly tests: ((element: Value) => boolean)[] = [];
   readonly mappings: ((key: Value) => Value)[] = [];
-  /** Counts the calls of these closures that each use has to repeat. A value that needs one is not in `forced`. */
+  /** Counts closure calls and choices that each use has to repeat. A value that needs one is not in `forced`. */
   unrepeatable = 0;
   /** The cache of permute.ts, and the misses since it last grew. */
   images = new Int32Array(0);

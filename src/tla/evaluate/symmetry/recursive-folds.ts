@@ -9,7 +9,7 @@ import { inOtherOrders, succeeds } from "./repeats.js";
  * A fold by `RECURSIVE` and `CHOOSE`. If the candidates of its choices all lie in one set, an image of the state only
  * prefers them in another order. So the outermost call runs again in each such order, and is no event if all have the
  * same result. This covers the choices in the body of the procedure itself that use a bound name. No result that
- * depends on one of these is kept beyond the outermost call.
+ * depends on one of these is kept beyond the outermost call: `Heap.unrepeatable` tells the caches.
  */
 
 /** The choices of one outermost call. */
@@ -72,6 +72,7 @@ export function ambiguousChoice(
     const candidates: Value[] = [];
     if (choices !== undefined && isStorable(heap, set) && succeeds(search((found) => candidates.push(found) > 0))) {
       choices.set ||= set;
+      heap.unrepeatable += 1;
       if (candidates.every((each) => indexIn(heap, choices.set, each) >= 0))
         return choices.order?.find((each) => candidates.includes(each)) ?? first;
     }
