@@ -17,9 +17,9 @@ export class Slowdowns {
     this.#onSlowdown = onSlowdown;
   }
 
-  /** Reports it at once, and adds a note to the result. */
+  /** Reports it at once, and adds a note to the result unless it may vary. */
   readonly add = (slowdown: Slowdown): void => {
-    if (!this.notes.some(({ name }) => name === slowdown.name)) this.notes.push(noteOf(slowdown));
+    if (!slowdown.mayVary && !this.notes.some(({ name }) => name === slowdown.name)) this.notes.push(noteOf(slowdown));
     if (this.#isNew(slowdown)) this.#onSlowdown(noteOf(slowdown));
   };
 

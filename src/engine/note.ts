@@ -24,6 +24,8 @@ export interface UnplacedNote {
 /** Something that costs a search its speed, its workers or its disk. `span` is the expression that causes it. */
 export interface Slowdown extends Pick<UnplacedNote, "name" | "message"> {
   readonly span?: Span | undefined;
+  /** True if it depends on the workers, the memory or a profile. Then the result has no note of it. */
+  readonly mayVary?: boolean;
 }
 
 export function withNotes<R extends { readonly notes?: readonly CheckNote[] | undefined }>(

@@ -36,6 +36,6 @@ export class ImageCosts {
     const quoted = text && `\`${text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED).trimEnd()} …` : text}\``;
     const reason = `${quoted ?? "an expression"} may tell symmetric values apart`;
     const message = `${reason}, so \`${name}\` is also evaluated in each permuted state`;
-    effects.onSlowdown({ name: `SYMMETRY ${name}`, span: span ?? spec.symmetry?.span, message });
+    effects.onSlowdown({ name: `SYMMETRY ${name}`, span: span ?? spec.symmetry?.span, message, mayVary: true });
   }
 }

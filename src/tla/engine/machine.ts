@@ -36,7 +36,7 @@ export interface MachineOptions {
    * `SYMMETRY`. `verified`: see checked-machine.ts.
    */
   readonly symmetry?: "trusted" | "verified" | undefined;
-  /** Gives orbits smaller keys, which are found sooner. A checkpoint must be resumed with the same value. */
+  /** Gives orbits smaller keys, which are found sooner. A checkpoint with another value is refused. */
   readonly hasFlatKeys?: boolean | undefined;
 }
 

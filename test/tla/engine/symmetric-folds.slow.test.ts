@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { check } from "../../../src/check/check.js";
-import type { CheckResult } from "../../../src/engine/result.js";
+import { check, type InternalOptions } from "../../../src/check/check.js";
+import type { Outline } from "../../../src/engine/outline.js";
 import { watchOf } from "../../../src/tla/engine/checked-machine.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
@@ -37,6 +37,15 @@ function eventsOf(definitions: string, memoises: boolean): number {
   machine.initial({ state: () => truths.push(holds()) > 0, fault: () => false });
   expect(truths).toEqual(new Array(27).fill(true));
   return watch.events;
+}
+
+/** Returns what a check announces. None of it may be in the result. */
+async function slowdowns(model: Outline, given: InternalOptions = {}): Promise<string[]> {
+  const messages: string[] = [];
+  const options: InternalOptions = { ...given, onSlowdown: ({ message }) => messages.push(message) };
+  const { notes = [] } = await check(model, options);
+  expect(notes.map(({ kind }) => kind)).not.toContain("search slowed");
+  return messages;
 }
 
 describe("a fold under SYMMETRY", () => {
@@ -88,9 +97,28 @@ describe("a fold under SYMMETRY", () => {
   });
 });
 
+describe.each([0, 1])("a kept result hides no choice of a recursion, if the first counter has to be %i", (first) => {
+  test.each([
+    // The set has no value as a whole, so its condition runs as a part of `R`.
+    String.raw`Good == {f \in [P -> -1..2] : (\A p \in P : 6 \div (f[p] + 1) > 0) /\ f[Pick(DOMAIN f)] = ${first}}
+      RECURSIVE R(_, _)
+      R(v, k) == IF k = 0 THEN {v} \subseteq Good ELSE R(v, k - 1)
+      Inv == SumFunction(n) = 1 => R(n, 1)`,
+    // The infinite function of one call keeps `f[0]` during the next one.
+    String.raw`Step(last, j) ==
+        LET f[k \in 0..2] == CASE k = 0 -> n[CHOOSE p \in P : k = 0]
+          [] k = 1 -> [i \in Nat |-> f[0]] [] OTHER -> last[1]
+        IN f[j]
+      Inv == SumFunction(n) = 1 => FoldLeft(Step, <<0>>, <<1, 2>>) = ${first}`,
+  ])("%s", async (definitions) => {
+    const { status, symmetry } = await checkBoth(counters(definitions));
+    expect([status, symmetry?.unreduced]).toEqual(["fails", expect.stringContaining("`Inv` tells the values apart")]);
+  });
+});
+
 test("a profile names the operator of a fold that depends on the order", async () => {
-  const { notes } = await check(counters("Inv == FoldFunction(LAMBDA k, m : k, 0, n) < 9"), { onProfile: () => {} });
-  expect(notes?.map(({ message }) => message).join()).toContain("`LAMBDA k, m : k` may tell symmetric values apart");
+  const messages = await slowdowns(counters("Inv == FoldFunction(LAMBDA k, m : k, 0, n) < 9"), { onProfile: () => {} });
+  expect(messages.join()).toContain("`LAMBDA k, m : k` may tell symmetric values apart");
 });
 
 describe("an action with an event", () => {
@@ -106,8 +134,6 @@ describe("an action with an event", () => {
     );
   const RESET = String.raw`Reset == (\A p \in P : n[p] > 1) /\ n' = [n EXCEPT ![CHOOSE p \in P : n[p] > 1] = 0]`;
   const LEAST = String.raw`CHOOSE p \in P : \A q \in P : n[p] <= n[q]`;
-  const slowdowns = ({ notes = [] }: CheckResult) =>
-    notes.flatMap(({ kind, message }) => (kind === "search slowed" ? [message] : []));
 
   test.each(["Reset \\/ Grow", "Grow \\/ Reset"])("breaks the symmetry in %s", async (next) => {
     const { symmetry } = await checkBoth(modelWith(`${RESET} Next == ${next}`));
@@ -122,8 +148,8 @@ describe("an action with an event", () => {
   test("is reported with its cause if it is costly, and in a profile", async () => {
     const next = `Drop == n' = [n EXCEPT ![${LEAST}] = 0] Next == Grow \\/ Drop`;
     const named = [expect.stringContaining(`\`${LEAST}\` may tell symmetric values apart, so \`Drop\``)];
-    expect(slowdowns(await check(modelWith(next)))).toEqual([]);
-    expect(slowdowns(await check(modelWith(next), { onProfile: () => {} }))).toEqual(named);
-    expect(slowdowns(await check(modelWith(next, "a, b, c, d, e, f"), { maxStates: 250 }))).toEqual(named);
+    expect(await slowdowns(modelWith(next))).toEqual([]);
+    expect(await slowdowns(modelWith(next), { onProfile: () => {} })).toEqual(named);
+    expect(await slowdowns(modelWith(next, "a, b, c, d, e, f"), { maxStates: 250 })).toEqual(named);
   });
 });

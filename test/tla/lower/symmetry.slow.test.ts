@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../../src/check/check.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
-import type { CheckResult } from "../../../src/engine/result.js";
 import { comparable, modelOf } from "../packed/modules.js";
 
 afterEach(() => vi.unstubAllEnvs());
@@ -21,11 +20,7 @@ async function checkLowered(body: string, config = "") {
     return check(modelOf(`${HEAD}\n${body}`, `${CONFIG} ${config}`), { continue: true, onProfile });
   };
   const result = await run("", "lowering");
-  const plain = await run("lowering,known-images,chosen-fields", "");
-  // A profile names the events that the shortcuts avoid.
-  const facts = ({ notes = [], ...rest }: CheckResult) =>
-    comparable({ ...rest, notes: notes.filter(({ kind }) => kind !== "search slowed") });
-  expect(facts(result)).toEqual(facts(plain));
+  expect(comparable(result)).toEqual(comparable(await run("lowering,known-images,chosen-fields", "")));
   return { ...result, notLowered: reasons[0] };
 }
 

@@ -77,13 +77,14 @@ describe("the packed search of a TLA+ model", () => {
     });
   });
 
-  test("refuses a checkpoint of another module, configuration or constant", async () => {
+  test("refuses a checkpoint of another module, configuration, constant or kind of keys", async () => {
     const config = "CONSTANT N = 6 INVARIANT Few";
     const saved = await savedAfter(2, modelOf(LAMPS, config));
     const others = [
       modelOf(LAMPS.replace("<= N", "<= N + 1"), config),
       modelOf(LAMPS, config.replace("6", "7")),
       modelOf(LAMPS, config, { constants: { N: "5" } }),
+      modelOf(LAMPS, config, { hasFlatKeys: true }),
     ];
     for (const other of others) await expect(check(other, { from: restored(saved) })).rejects.toThrow("another text");
     const moved = await check(modelOf(LAMPS, config, { name: "elsewhere/M.tla" }), { from: restored(saved) });
