@@ -40,7 +40,9 @@ describe("--memory", () => {
     const { stdout, stderr, status } = everystep([...args, "--workers", "64"], { env: { NODE_OPTIONS: printPeak } });
     expect(status).toBe(3);
     expect(Number(/(\d+) states /.exec(stdout.replaceAll(",", ""))?.[1])).toBeGreaterThan(100_000);
-    expect(Number(stderr) / 1024).toBeLessThan(1.1 * 128);
+    const [notice, peak] = stderr.split("\n");
+    expect(notice).toMatch(/^Slow search: the memory has room for only \d of 64 workers$/);
+    expect(Number(peak) / 1024).toBeLessThan(1.1 * 128);
     const { stderr: tooMany } = everystep([...args, "--workers", "65"]);
     expect(tooMany).toContain("error: option '--workers <n>' argument '65' is invalid. It must be at most 64.\n");
   });
