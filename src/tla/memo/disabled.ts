@@ -23,8 +23,11 @@ export class DisabledActions {
   readonly #mask: Int32Array;
   readonly #tables: Table[] = [];
   readonly #byVariable: (Table | undefined)[];
+  /** The words by which all tables together may still grow. */
+  #room: number;
 
-  constructor(now: Int32Array, actions: number) {
+  constructor(now: Int32Array, actions: number, maxBytes: number) {
+    this.#room = maxBytes / 4;
     this.#now = now;
     this.#byVariable = Array.from(now, () => undefined);
     this.#mask = new Int32Array((actions + 31) >> 5);
@@ -53,7 +56,7 @@ export class DisabledActions {
   add(action: number, variable: number): void {
     const size = this.#mask.length + 1;
     const table = this.#byVariable[variable] ?? this.#addTable(variable, size);
-    if (table.replaced > 1 << table.bits) grow(table);
+    if (table.replaced > 1 << table.bits) this.#grow(table);
     const { bits, entries } = table;
     const value = this.#now[variable] as Value;
     const at = slotOf(value, bits) * size;
@@ -70,15 +73,16 @@ export class DisabledActions {
     this.#byVariable[variable] = table;
     return table;
   }
-}
 
-/** A larger table starts empty. */
-function grow(table: Table): void {
-  const words = table.entries.length << GROWTH_BITS;
-  table.replaced = 0;
-  if (words > MAX_WORDS) return;
-  table.bits += GROWTH_BITS;
-  table.entries = new Int32Array(words);
+  /** A larger table starts empty. */
+  #grow(table: Table): void {
+    const words = table.entries.length << GROWTH_BITS;
+    table.replaced = 0;
+    if (words > MAX_WORDS || words > this.#room) return;
+    this.#room -= words - table.entries.length;
+    table.bits += GROWTH_BITS;
+    table.entries = new Int32Array(words);
+  }
 }
 
 function slotOf(value: Value, bits: number): number {

@@ -64,7 +64,7 @@ export class StepAtoms {
   private constructor(machine: Machine, tests: StepTests, atoms: readonly StepAtom[]) {
     this.#machine = machine;
     this.#tests = tests;
-    this.#disabled = new DisabledActions(machine.now, atoms.length);
+    this.#disabled = new DisabledActions(machine.now, atoms.length, machine.heap.cacheBytes);
     const keepsGuards = !isSwitchedOff("first-guards");
     const groups = actionGroupsOf(machine, atoms);
     const subscripts = new Map<StepTest, Subscript>();
