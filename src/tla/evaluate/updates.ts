@@ -75,7 +75,7 @@ export function updatedBy(term: Term, context: Context): number | undefined {
 }
 
 export function patchOf(given: Term, index: number, context: Context): () => Patch {
-  const { patcher } = context.memo as Memoising;
+  const { memo, patcher } = context.memo as Memoising;
   if (!isUpdate(given, index, context)) {
     const code = value(given, context);
     return () => patcher.extend(NO_CHANGE, Operation.replace, code());
@@ -91,7 +91,12 @@ export function patchOf(given: Term, index: number, context: Context): () => Pat
   if (found === undefined) return () => NO_CHANGE;
   const [subject, operation, operand] = found;
   const [earlier, code] = [patchOf(subject, index, context), value(operand, context)];
-  return () => patcher.extend(earlier(), operation, code());
+  const appends = operation === Operation.append || operation === Operation.concatenate;
+  return () => {
+    const patch = earlier();
+    if (appends && patcher.removesKeys(patch)) memo.note(context.now.probes?.[index] as Probe);
+    return patcher.extend(patch, operation, code());
+  };
 }
 
 function replacement(earlier: () => Patch, update: Update, term: Term, index: number, context: Context): () => Patch {

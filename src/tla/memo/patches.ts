@@ -32,6 +32,7 @@ import { type Probe, ProbeKind } from "./probes.js";
  * A patch says how an action changes a variable, without reading the rest of it. It is `NO_CHANGE`, or the tuple of an
  * earlier patch, an operation, its operand and, for `replace`, a path. Any part of a patched value follows from the
  * patch and the same part of the old value, if the old value has that part. For domains, see `keysAfter`.
+ * The exception is an item that is appended after `removesKeys`: other parts decide which removed key it takes.
  */
 
 export type Patch = Value;
@@ -146,6 +147,13 @@ export class Patches {
     if (operation === Operation.minus) return Keys.byValues;
     const own = !this.#isOfKeys(patch) ? Keys.byDomain : operation === Operation.replace ? Keys.same : Keys.byKey;
     return Math.max(own, this.keysAfter(valueAt(this.#heap, patch, EARLIER)));
+  }
+
+  removesKeys(patch: Patch): boolean {
+    if (patch === NO_CHANGE) return false;
+    const operation = valueAt(this.#heap, patch, OPERATION) >> 1;
+    if (operation === Operation.removeKeys || operation === Operation.minus) return true;
+    return this.removesKeys(valueAt(this.#heap, patch, EARLIER));
   }
 
   /** True if the last operation of a patch changes, adds or removes given keys of a function. */

@@ -168,3 +168,16 @@ Init == y = 0 /\\ (b = <<1, 1>> \\/ b = <<>> \\/ b = <<1>> \\/ b = <<2>> \\/ b =
 Next == y = 0 /\\ ${action}`;
   expect(compare(body, "")).toBeGreaterThan(5);
 });
+
+test.each([
+  "(b (-) <<1, 1>>) \\o <<7, 8>>",
+  "[k \\in DOMAIN b \\ {2} |-> b[k]] \\o <<7, 8>>",
+  "Append(Append(b (-) <<1, 1>>, 7), 8)",
+])("other keys decide which item takes a removed key in %s", (changed) => {
+  const body = `VARIABLES b, y
+Init == y = 0 /\\ b \\in {<<1, 1>>, <<2, 1>>, 2 :> 1}
+Next == \\/ y = 0 /\\ b' = ${changed} /\\ y' = b'[2]
+        \\/ y = 0 /\\ b' = b /\\ y' = (${changed})[2]
+        \\/ y = 0 /\\ b' = [${changed} EXCEPT ![2] = @ + 1] /\\ y' = 1`;
+  expect(compare(body, "")).toBeGreaterThan(6);
+});
