@@ -6,13 +6,13 @@ import { grouped, markdown } from "./table.mjs";
 import { tlcArguments } from "./tlc.mjs";
 
 /** The long run has this many times the walks of the short one. */
-const LONGER = 3;
+const LONGER = 2;
 
-/** TLC takes about a minute for `walks`, and is warm by then. */
+/** TLC takes over half a minute for `walks`, and is warm by then. */
 const models = [
-  { name: "Raft", walks: 30_000 },
-  { name: "etcd", walks: 2500 },
-  { name: "KRaft", walks: 500 },
+  { name: "Raft", walks: 20_000 },
+  { name: "etcd", walks: 2000 },
+  { name: "KRaft", walks: 400 },
 ].map((model) => ({ ...sources[model.name], ...model, name: `${model.name} simulation`, group: "simulation" }));
 
 export const simulations = { models, contenders, tables };
