@@ -94,7 +94,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
       const state = this.state(number);
       for (let index = 0; index < system.invariants; index++) {
         if (this.verdicts.violations[index] !== undefined) continue;
-        const truth = this.withEffects(() => system.invariant(index, state));
+        const truth = this.withEffects(() => system.invariant(index, state), offset);
         if (truth === false) this.verdicts.violated(index, number);
         else if (truth !== true) this.verdicts.fault(truth, { kind: "invariant", index }, number);
       }
@@ -103,15 +103,18 @@ export abstract class ReplayedEvents<S> implements SearchListener {
     throw this.#refusalAt(offset);
   }
 
-  #refusalAt(offset: number): Unsupported {
+  #refusalAt(offset: number | undefined): Unsupported {
     const { construct, span } = present(this.#engine.effects).refusalAt(offset);
     return new Unsupported(construct, span);
   }
 
-  /** Lets the engine evaluate something in place of compiled code. */
-  withEffects<T>(evaluate: () => T): T {
+  /** Lets the engine evaluate something in place of compiled code. Throws `Unsupported` if it cannot. */
+  withEffects<T>(evaluate: () => T, offset?: number): T {
     const { effects } = this.#engine;
-    return effects === undefined ? evaluate() : effects.run(this.counters, evaluate);
+    if (effects === undefined) return evaluate();
+    return effects.run(this.counters, evaluate, () => {
+      throw this.#refusalAt(offset);
+    });
   }
 
   onStepVerdict(index: number, value: number, from: number, branch: number): boolean {

@@ -147,8 +147,12 @@ export type Refused = Pick<Unsupported, "construct" | "span">;
 export interface EngineEffects {
   /** Begins a search by compiled code. Until `Engine.watch` is called, the system has no effects. */
   mute(): void;
-  /** Evaluates with effects, as a part of the search with these counters. */
-  run<T>(counters: SearchCounters, evaluate: () => T): T;
-  /** Describes the effect at an offset of the source. */
-  refusalAt(offset: number): Refused;
+  /**
+   * Evaluates with effects, as a part of the search with these counters.
+   *
+   * @param refuse called before a read of a count that lags behind in a batch, or a write that must not be repeated
+   */
+  run<T>(counters: SearchCounters, evaluate: () => T, refuse: () => never): T;
+  /** Describes the effect at an offset of the source, or else the first one. */
+  refusalAt(offset: number | undefined): Refused;
 }

@@ -4,7 +4,7 @@ import type { Engine } from "../engine/engine.js";
 import type { Language } from "../engine/language.js";
 import { lateAccess } from "./engine/data.js";
 import { engineOf } from "./engine/engine.js";
-import { unrepeatableCall } from "./engine/findings.js";
+import { levelCall, unrepeatableCall } from "./engine/findings.js";
 import type { TlaModel } from "./engine/model.js";
 import { guessedElements } from "./engine/notes/guesses.js";
 import { unboundedVariables } from "./engine/notes/unbounded.js";
@@ -56,6 +56,8 @@ export const tla: Language<TlaModel, State> = {
   lowering: (model, claims, options) => {
     const late = lateAccess(model.spec);
     if (late !== undefined) throw new Unsupported("access to files during the search", late.span);
+    const level = levelCall(model.machine);
+    if (level !== undefined) throw new Unsupported("a constraint on the level", level.span);
     return new TlaLowering(model.machine, claims, options);
   },
 };

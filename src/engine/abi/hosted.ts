@@ -83,6 +83,8 @@ export interface HostEvaluator {
   /** If set, the evaluator gives it the steps of `expand`. */
   recorder?: StepRecorder | undefined;
   sampling?: Sampling | undefined;
+  /** Returns the level of the states that the search finds now, 1 for initial ones. 0 if it must not be used. */
+  newLevel?: (() => number) | undefined;
   /** Set while states are evaluated for good, in their order. */
   slowPath?: SlowPathAccess | undefined;
   flatForm(): FlatForm;

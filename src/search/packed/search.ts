@@ -29,6 +29,7 @@ import { type SearchContext, SlowPath } from "./slow-path.js";
 import { StepLog } from "./step-log.js";
 import { ValueBudget } from "./value-budget.js";
 import { ValueHeap } from "./value-heap.js";
+import { cell } from "./worker/memory-map.js";
 import { type Profile, Workers } from "./workers.js";
 
 /** State numbers have 32 bits, and the last one means "none". */
@@ -105,7 +106,7 @@ export class PackedSearch {
       listener,
       maxStates: options.maxStates ?? Number.POSITIVE_INFINITY,
       stop: () => options.stop?.() ?? false,
-      onLevel: (first, end) => this.#samples?.onLevel(first, end),
+      onLevel: (first, end) => this.#onLevel(first, end),
       relieveMemory: (more) => this.#relieveMemory(more),
     };
     const slowPath = new SlowPath(context);
@@ -115,6 +116,7 @@ export class PackedSearch {
     this.#initial = new InitialSearch(model, context, slowPath, () => this.#observeLimits());
     this.#setMemoryLimits();
     if (options.from !== undefined) this.#restore(options.from.head.search, options.from);
+    this.#shareLevel();
   }
 
   /** States found, including those outside the constraints. */
@@ -319,6 +321,7 @@ export class PackedSearch {
     this.#endIfDiskFails(() => this.#batches.findInitial(this.#initial));
     this.#listener.onLevelEnd();
     counters.enterFirstLevel();
+    this.#shareLevel();
     this.#frontier.levelEnd = this.found;
     if (this.#atDepthLimit()) counters.end ??= "max-depth";
   }
@@ -362,13 +365,23 @@ export class PackedSearch {
     if (counters.end !== undefined) return false;
     this.#frontier.levelEnd = this.found;
     counters.level += 1;
-    this.#samples?.onLevel(this.#frontier.next, this.found);
+    this.#onLevel(this.#frontier.next, this.found);
     const { rows, sample } = this.#foundStates;
     this.#endIfDiskFails(() => sample.addLevel(counters.level, this.#frontier.next, rows));
     if (counters.end !== undefined) return false;
     if (this.#frontier.next === this.#frontier.levelEnd) counters.end = "exhausted";
     else if (this.#atDepthLimit()) counters.end = "max-depth";
     return counters.end === undefined;
+  }
+
+  #onLevel(first: number, end: number): void {
+    this.#shareLevel();
+    this.#samples?.onLevel(first, end);
+  }
+
+  /** Retained states are expanded again later, when their levels are not known. */
+  #shareLevel(): void {
+    if (!this.#options.retainStates) this.#workers.worker.views.put(cell.newLevel, this.counters.level + 1);
   }
 
   #atDepthLimit(): boolean {

@@ -35,13 +35,18 @@ export const CONSTANT_KEYS = ["config", "spec", "revision"];
 /** Keys whose values depend only on the state. */
 export const STABLE_KEYS = ["level", "trace", "action", ...CONSTANT_KEYS];
 const COUNTS = ["queue", "distinct", "initial", "generated", "diameter", "duration"] as const;
+/** A compiled search brings these up to date only after a batch. */
+const LAGGING_KEYS = ["queue", "generated", "stats"];
 
 export class Effects {
   readonly hooks: Hooks = {
     print: (text) => {
       if (this.#isLive && !this.isReplaying) this.onPrint?.(text);
     },
-    mayWrite: () => (this.#isLive && !this.isReplaying) || this.isWritingOnly,
+    mayWrite: (isRepeatable) => {
+      if (!isRepeatable) this.#refuse?.();
+      return (this.#isLive && !this.isReplaying) || this.isWritingOnly;
+    },
     random: (bound) => this.#random(bound),
     get: (key) => this.#get(key),
     set: (key, value) => this.#set(key, value),
@@ -83,6 +88,8 @@ export class Effects {
   readonly #descriptions = new Map<number | "spec" | undefined, Value>();
   #isLive = false;
   #isInAlias = false;
+  /** Defined during `unmuted`. */
+  #refuse: (() => never) | undefined;
   #counters = new SearchCounters();
   #initialBranches = 0;
   #startTime = Date.now();
@@ -118,15 +125,16 @@ export class Effects {
     this.isMuted = true;
   }
 
-  /** Evaluates as a part of that search. */
-  unmuted<T>(counters: SearchCounters, evaluate: () => T): T {
+  /** Evaluates as a part of that search: see `EngineEffects.run`. */
+  unmuted<T>(counters: SearchCounters, evaluate: () => T, refuse: () => never): T {
     const muted = this.#counters;
     this.#counters = counters;
-    this.#initialBranches = counters.initial;
+    this.#refuse = refuse;
     try {
       return evaluate();
     } finally {
       this.#counters = muted;
+      this.#refuse = undefined;
     }
   }
 
@@ -278,6 +286,7 @@ export class Effects {
   #named(name: string): Value {
     const { heap, options, checksDeadlock } = this.#machine;
     const record = (fields: Record<string, Datum>): Value => fromDatum(heap, { record: Object.entries(fields) });
+    if (LAGGING_KEYS.includes(name)) this.#refuse?.();
     const counts = this.#counts();
     const count = COUNTS.find((each) => each === name);
     if (count !== undefined) return fromInteger(heap, counts[count]);

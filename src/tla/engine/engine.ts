@@ -96,7 +96,7 @@ function effectsOf(searching: Machine, describing = searching): EngineEffects {
     mute: () => {
       for (const { effects } of [searching, describing]) effects.mute();
     },
-    run: (counters, evaluate) => searching.effects.unmuted(counters, evaluate),
+    run: (counters, evaluate, refuse) => searching.effects.unmuted(counters, evaluate, refuse),
     refusalAt: (offset) => refusalAt(searching, offset),
   };
 }

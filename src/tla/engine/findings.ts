@@ -5,8 +5,8 @@ import type { Term } from "../evaluate/index.js";
 import { bodyOf, reachedFrom, searchedIn } from "../evaluate/index.js";
 import { nativeOf } from "../library/index.js";
 import { CONSTANT_KEYS, STABLE_KEYS } from "./effects.js";
+import { levelBoundOf } from "./level-bounds.js";
 import type { Machine } from "./machine.js";
-import { MAX_DEPTH, partOf, unfolded } from "./terms.js";
 
 /** Adapts the findings of a check to TLA+, and adds the warnings of the evaluator. */
 export function findingsOf(machine: Machine, found: readonly Finding[]): readonly Finding[] {
@@ -89,7 +89,7 @@ export function hasVolatileConstraints(machine: Machine): boolean {
     return true;
   return spec.constraints.some(
     (each) =>
-      keysIn([each]).some((key) => !CONSTANT_KEYS.includes(key)) && !boundsLevel(machine, evaluator.term(each.expr)),
+      keysIn([each]).some((key) => !CONSTANT_KEYS.includes(key)) && !levelBoundOf(evaluator, evaluator.term(each.expr)),
   );
 }
 
@@ -100,21 +100,11 @@ export function volatileCall(machine: Machine): ExprNode<"call"> | undefined {
   return effectsIn([...constraints, ...actionConstraints], machine).find((call) => !isPrint(call));
 }
 
-/** True for `TLCGet("level") < n` and the like. The least level of a state decides, and it comes first. */
-function boundsLevel(machine: Machine, given: Term, depth = 0): boolean {
-  const { evaluator } = machine;
-  if (!evaluator.hasEffect(given)) return true;
-  const term = unfolded(evaluator, given);
-  const { expr } = term;
-  if (expr.kind === "and" || expr.kind === "or")
-    return depth < MAX_DEPTH && expr.items.every((item) => boundsLevel(machine, partOf(term, item), depth + 1));
-  if (expr.kind !== "native" || expr.module !== "Naturals" || !/^[<>]=?$/.test(expr.name)) return false;
-  const [less, greater] = (expr.name.startsWith("<") ? expr.args : [...expr.args].reverse()).map((each) =>
-    partOf(term, each),
+/** Returns a `TLCGet("level")` of the constraints. */
+export function levelCall(machine: Machine): ExprNode<"call"> | undefined {
+  return effectsIn(machine.spec.constraints, machine).find(
+    ({ args: [key] }) => key?.kind === "string" && key.value === "level",
   );
-  const level = less && unfolded(evaluator, less).expr;
-  const [key] = level?.kind === "native" && level.name === "TLCGet" ? level.args : [];
-  return key?.kind === "string" && key.value === "level" && greater !== undefined && !evaluator.hasEffect(greater);
 }
 
 function isPrint({ target }: ExprNode<"call">): boolean {

@@ -10,6 +10,7 @@ import { claimsOf, type TlaClaim } from "./claims.js";
 import { DrawnActions } from "./drawn-actions.js";
 import { Effects } from "./effects.js";
 import { initialClaimCode } from "./initial-claims.js";
+import { compileLevelBound, levelBoundOf } from "./level-bounds.js";
 
 /** Plain data. Machines with equal specs and options have the same branches, in the same order. */
 export interface MachineOptions {
@@ -76,6 +77,8 @@ export class Machine {
   readonly checksDeadlock: boolean;
   /** Index into `instances` of the one whose branch is being visited. */
   instance = 0;
+  /** Behind a gate: the level of the states whose constraints are evaluated. 0 or less if it is not known. */
+  level = 0;
 
   #visitor: BranchVisitor | undefined;
   #initialVisitor: BranchVisitor | undefined;
@@ -204,7 +207,7 @@ export class Machine {
 
   /** Compiles each of `Spec.constraints`. As in TLC, a false one guards those after it against errors. */
   constraints(): readonly Predicate[] {
-    const codes = this.spec.constraints.map((each) => this.#constraint(each));
+    const codes = this.spec.constraints.map((each) => this.#stateConstraint(each));
     return codes.map((code, at) => (at === 0 ? code : unlessExcluded(code, () => isAnyFalse(codes.slice(0, at)))));
   }
 
@@ -227,6 +230,15 @@ export class Machine {
         return isOutside;
       });
     return this.spec.actionConstraints.map((each) => unlessExcluded(this.#constraint(each), isNextOutside));
+  }
+
+  #stateConstraint(named: Named): Predicate {
+    const { evaluator } = this;
+    const whole = this.#constraint(named);
+    const bound = evaluator.gate && levelBoundOf(evaluator, evaluator.term(named.expr));
+    if (bound === undefined || bound.kind === "pure") return whole;
+    const isWithin = compileLevelBound(evaluator, bound);
+    return () => (this.level > 0 ? isWithin(this.level) : whole());
   }
 
   #constraint({ name, expr }: Named): Predicate {

@@ -101,7 +101,7 @@ export class Evaluator {
       natives: {
         heap,
         data,
-        write: (path, text, mode) => !hooks.mayWrite?.() || data.write(path, text, mode),
+        write: (path, text, mode) => !hooks.mayWrite?.(mode.existing === "replace") || data.write(path, text, mode),
         print: (text) => hooks.print(text),
         random: (bound) => hooks.random(bound),
         get: (key) => hooks.get(key),

@@ -11,8 +11,8 @@ export interface NativeContext extends Hooks {
 
 /** The effects that a check provides. */
 export interface Hooks {
-  /** True if files are written now. Default: never. */
-  mayWrite?(): boolean;
+  /** True if files are written now. Default: never. `isRepeatable`: doing it twice leaves the same file. */
+  mayWrite?(isRepeatable: boolean): boolean;
   /** Shows a line of output. */
   print(text: string): void;
   /** Returns a whole number from 0 to `bound - 1`. */

@@ -63,7 +63,7 @@ export class EffectGate {
     }
     if (++this.#calls !== MANY_CALLS) return;
     const message = `\`${call.name}\` runs often, and the states around each call are searched slowly, by one worker`;
-    this.#origin?.onSlowdown({ name: "printing", span: call.span, message });
+    this.#origin?.onSlowdown({ name: "printing", span: call.span, message, mayVary: true });
   }
 
   inConstant(definition: Definition, evaluate: () => Value): Value {
@@ -82,9 +82,11 @@ export class EffectGate {
   guard(name: "initial" | "expand" | "checkState", operation: Operation): Operation {
     const { mode, isOnlyPrinting } = this.#plan;
     if (mode === "thrown") return operation;
-    const { evaluator, effects } = this.#host.machine;
+    const { machine } = this.#host;
+    const { evaluator, effects } = machine;
     return (first, second) => {
-      const { slowPath } = this.#evaluator;
+      const { slowPath, newLevel } = this.#evaluator;
+      machine.level = newLevel?.() ?? 0;
       const isInOrder = mode === "ordered" && (slowPath !== undefined || name === "initial");
       const { isPlain } = evaluator;
       const mayPrint = this.#mayPrint;

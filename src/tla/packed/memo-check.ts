@@ -65,6 +65,7 @@ export function memoCheck(machine: Machine, invariants: readonly number[], stepI
     };
     const found: number[] = [];
     let steps = 0;
+    const { level } = machine;
     evaluator.isPlain = isPlain;
     try {
       (isPlain ? machine : atoms.steps).successors({
@@ -77,9 +78,11 @@ export function memoCheck(machine: Machine, invariants: readonly number[], stepI
         // Memoised code may test the symmetry in more states than it has to.
         fault: (fault) => asymmetryOf(spec, fault) !== undefined || found.push(-1 - machine.instance) < MAX_RESULTS,
       });
+      machine.level = level - 1;
       return [...found, ...[...ofStates, ...indices(false).map((atom) => atoms.code(atom))].map(truthOf)];
     } finally {
       evaluator.isPlain = false;
+      machine.level = level;
     }
   };
   return (number: number): boolean => {

@@ -342,6 +342,12 @@ describe("writes", () => {
     expect([result.status, textOf("o")]).toEqual(["fails", 'x\n"a",0\n"a",1\n']);
   });
 
+  test("a long search that starts again for one appends once", async () => {
+    const units = `VARIABLE x\nInit == x \\in 1..50010\nNext == x' = x\nInv == x = 50005 => CSVWrite("%s", <<x>>, "o")`;
+    const { result } = await run(units, `${STEPS}INVARIANT Inv`, { allowWrite: [folder] });
+    expect([result.status, textOf("o")]).toEqual(["holds", "50005\n"]);
+  });
+
   test("constant definitions read before assumptions write", async () => {
     const units = 'Old == CSVRecords("d")\nASSUME ndJsonSerialize("d", <<1, {2}>>) /\\ Old = 0 /\\ CSVRecords("d") = 2';
     await run(units, "", { allowWrite: [folder] });

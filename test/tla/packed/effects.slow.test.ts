@@ -130,6 +130,22 @@ test.each([
 });
 
 test.each([
+  ["generated", 40, "OFF"],
+  ["queue", 9, "FORCE"],
+  ["stats", 9, "FORCE"],
+] as const)("an invariant never reads a value of %s that lags behind", async (key, size, lowering) => {
+  const shown = `TLCGet("${key}")${key === "stats" ? ".generated" : ""}`;
+  const parts = { size, claim: `x + y < ${2 * size - 2} \\/ z < 5 \\/ ~PrintT(${shown})` };
+  await expectAsInterpreted(parts, {}, lowering === "FORCE" ? lowering : undefined);
+});
+
+test("frequent output is announced without a note", async () => {
+  const names: string[] = [];
+  await expectAsInterpreted({ step: "PrintT(x)" }, { onSlowdown: ({ name }) => names.push(name) });
+  expect(names).toEqual(["printing"]);
+});
+
+test.each([
   ["never", at(7, "PrintT(x)"), false],
   ["in few walks", at(4, "PrintT(y)"), false],
   ["in few walks, with a register", at(4, "TLCSet(1, TLCGet(1) + 1) /\\ PrintT(TLCGet(1))"), false],

@@ -21,7 +21,7 @@ export function modelOf(body: string, config: string, options: Partial<CompileTl
 
 /** A result without what depends on the engine or the machine. */
 export function comparable(result: CheckResult): unknown {
-  const notes = result.notes?.filter(({ name }) => name !== "interpreter" && name !== "printing") ?? [];
+  const notes = result.notes?.filter(({ name }) => name !== "interpreter") ?? [];
   return { ...result, notes, seconds: 0, engine: undefined, spilled: undefined };
 }
 

@@ -43,6 +43,8 @@ export const cell = {
   expectedStates: 572,
   /** Not zero if a memoised result has differed from a plain evaluation. */
   hasWrongMemo: 508,
+  /** See `HostEvaluator.newLevel`. */
+  newLevel: 504,
 } as const;
 
 /** Addresses in a worker's area, relative to its start. */

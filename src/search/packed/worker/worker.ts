@@ -77,6 +77,7 @@ export class SearchWorker {
     const { views, instance } = this;
     const setup = this.#setup;
     if (instance.evaluator === undefined) return;
+    instance.evaluator.newLevel = () => views.get(cell.newLevel);
     instance.evaluator.sampling = {
       numberOf: (state) => (views.get(cell.first) >>> 0) + (state - setup.plan.states) / setup.plan.state,
       onDifference: () => views.put(cell.hasWrongMemo, 1),
