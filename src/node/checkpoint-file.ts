@@ -24,7 +24,7 @@ import { describeError, loadValidators, type SavedHead } from "./saved-file-type
 
 const MAGIC = Buffer.from("everystep checkpoint\n", "latin1");
 const FORMAT = 8;
-/** The formats of a search without an archive, which earlier releases can read. */
+/** The formats of a search without an archive. */
 const LOWERED_FORMAT = 7;
 const UNLOWERED_FORMAT = 6;
 /** The format of release 0.1.0. Its search has no checksum, names or layout. */

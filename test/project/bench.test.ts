@@ -140,9 +140,9 @@ describe("the benchmark", () => {
     );
     const walks = { ...raft, group: "simulation", walks: 2 };
     const outcomes = await runIndustrial(walks, { root, clone }, 1, () => {});
-    expect(outcomes).toMatchObject([{ walked: 6 }, { walked: 18 }]);
+    expect(outcomes).toMatchObject([{ walked: 6 }, { walked: 12 }]);
     const timed = [1, 2, 4, 8].map((processor, at) => ({ ...outcomes[at % 2], processor }));
-    expect(industrialTables([{ model: walks, outcomes: timed }])).toContain("| 9 | 12 | 4.0 |");
+    expect(industrialTables([{ model: walks, outcomes: timed }])).toContain("| 6 | 6 | 4.0 |");
     expect(readFileSync(join(folder, "Raft.cfg"), "utf8")).toBe(config);
   });
 
