@@ -40,6 +40,12 @@ export function supervise(script: URL): void {
   new Supervisor(script).run(undefined);
 }
 
+/** V8 keeps 32 MiB for young objects, which a limit below 400m needs for states. It cannot change that later. */
+function youngGeneration(): { readonly maxYoungGenerationSizeMb?: number } {
+  const isTight = / (--memory[ =]|-Xmx)[1-3]?\d\dm/i.test(process.argv.join(" "));
+  return isTight ? { maxYoungGenerationSizeMb: 12 } : {};
+}
+
 /** Does not create the stream for a file or a pipe, so that the command's thread starts earlier. */
 function isTerminalStream(name: "stdout" | "stderr", descriptor: number): boolean {
   const stats = attempt(() => fstatSync(descriptor));
@@ -84,7 +90,7 @@ class Supervisor {
     const worker = new Worker(this.#script, {
       argv: process.argv.slice(2),
       workerData,
-      resourceLimits: { stackSizeMb: STACK_MIB },
+      resourceLimits: { stackSizeMb: STACK_MIB, ...youngGeneration() },
       // The thread sends its output as messages. Without these, Node would create both streams before it starts.
       stdout: true,
       stderr: true,

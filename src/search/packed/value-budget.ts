@@ -17,11 +17,16 @@ import type { ValueHeap } from "./value-heap.js";
 
 const MIB = 2 ** 20;
 
-/** Shares of the reserve: free when the archive opens, taken by its index, and kept free from then on. */
-const OPENING = 0.8;
-const INDEX = 0.55;
-const MARGIN = 0.25;
+/** The share of the reserve that is free when the archive opens. */
+const OPENING = 0.85;
+const RESERVE_PER_BYTE = 3;
 const MAX_RESERVE = 4096 * MIB;
+
+/**
+ * Of that, a margin stays free, and the index takes the rest. New evaluators and their optimised code make the runtime
+ * grow. The margin is these bytes and this share, and at most the greater share.
+ */
+const MARGIN = { bytes: 24 * MIB, share: 0.15, maxShare: 0.75 };
 
 /** Shares of the budget. Fewer new values are not worth dropping, and a batch should not add more. */
 const MIN_DROPPED = 1 / 32;
@@ -31,7 +36,7 @@ const MAX_GROWTH = 1 / 64;
 const QUEUE_SHARE = 1 / 16;
 
 /** The first values of a store are sealed, up to this share of the budget and this size. */
-const SEALED_SHARE = 1 / 16;
+const SEALED_SHARE = 1 / 24;
 const MAX_SEALED = 64 * MIB;
 
 /** The share of its capacity at which a heap counts as full. */
@@ -61,17 +66,18 @@ export class ValueBudget {
   }
 
   get #fullReserve(): number {
-    return Math.min(0.25 * this.#total, 64 * MIB + 0.08 * this.#total, MAX_RESERVE);
+    return Math.min(0.35 * this.#total, 64 * MIB + 0.08 * this.#total, MAX_RESERVE);
   }
 
   /** @param bytes of the values or of the saved keys, so that a small search gets a small index */
   createArchive(bytes: number): Archive {
     // A search that resumes a checkpoint may have no reserve.
-    const left = Math.max(this.#budget.free / OPENING, MARGIN * this.#fullReserve);
-    const reserve = Math.min(this.#fullReserve, 2 * bytes, left);
-    this.#budget.promised = MARGIN * reserve;
+    const left = Math.max(this.#budget.free, this.#fullReserve / 4);
+    const free = Math.min(OPENING * this.#fullReserve, RESERVE_PER_BYTE * bytes, left);
+    const margin = Math.min(MARGIN.bytes + MARGIN.share * free, MARGIN.maxShare * free);
+    this.#budget.promised = margin;
     this.#budget.queueShare = QUEUE_SHARE;
-    return new Archive(this.#context.workers, this.#values, this.#budget, Math.ceil(INDEX * reserve));
+    return new Archive(this.#context.workers, this.#values, this.#budget, Math.ceil(free - margin));
   }
 
   /** Returns the most states for the batch after one of `count` states. */
@@ -107,7 +113,7 @@ export class ValueBudget {
   #prepare(): void {
     const { store, worker } = this.#context.workers;
     const { bytes } = this.#values;
-    this.#budget.promised = Math.min(this.#fullReserve, 2 * bytes);
+    this.#budget.promised = Math.min(this.#fullReserve, RESERVE_PER_BYTE * bytes);
     if (store === undefined || bytes < 1.25 * this.#sealed) return;
     const maxBytes = Math.min(SEALED_SHARE * this.#total, MAX_SEALED);
     // Sealing wastes the rest of each chunk.
