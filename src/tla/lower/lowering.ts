@@ -26,9 +26,11 @@ const MAX_DEPTH = 32;
 const STARTS = 256;
 /**
  * The limits of a cheap attempt: the expressions of the spec times the parts of its states, and the nodes and the work
- * of a draft. The models of the benchmark that gain within seconds reach 60,000, 3,000 and 12,500.
+ * of a draft. The models of the benchmark that gain within seconds reach 82,000, 9,100 and 32,000.
  */
-const CHEAP = { weight: 120_000, nodes: 3500, work: 14_000 };
+const CHEAP = { weight: 120_000, nodes: 12_000, work: 45_000 };
+/** If walks multiply the cells by more than this, restarts are likely. Then only so many nodes are cheap. */
+const UNSETTLED = { factor: 1.4, nodes: 3500 };
 /** The nodes of a draft grow about with this power of its cells. */
 const GROWTH = 1.5;
 /** Any other attempt takes about a second or more. A search does this much work in five to ten. */
@@ -96,7 +98,8 @@ export class TlaLowering implements Lowering<State> {
       const staysSmall = (): boolean => {
         const cells: Cell[] = [];
         for (const shape of this.#observedShapes()) placeOf(shape, cells);
-        return nodes * ((cells.length + 1) / (draft.cells.length + 1)) ** GROWTH <= CHEAP.nodes;
+        const factor = (cells.length + 1) / (draft.cells.length + 1);
+        return nodes * factor ** GROWTH <= (factor > UNSETTLED.factor ? UNSETTLED : CHEAP).nodes;
       };
       if (nodes <= CHEAP.nodes) this.#sample.walk(this.#starts.splice(0), this.#options.searched, staysSmall);
       return staysSmall();
