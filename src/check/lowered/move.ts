@@ -181,7 +181,8 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
     if (this.#lowered === undefined || this.#lowered.search.counters.end !== undefined) return;
     const { time } = this.#loweredPace;
     // The first levels are slow in both searches.
-    const mayCatchUp = this.leader === this.#first && time < Math.min(this.#firstPace.time, 2 * loweringBudget.trial);
+    const mayCatchUp =
+      this.leader === this.#first && time < 2 * Math.min(this.#firstPace.time, 2 * loweringBudget.trial);
     if (time < loweringBudget.trial || (mayCatchUp && this.#gain < CLEAR_GAIN)) return;
     const until = this.#firstPace.time + loweringBudget.trial;
     if (this.#gain < this.#minGain) this.#stay(IS_SLOWER);
