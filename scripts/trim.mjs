@@ -12,7 +12,8 @@ const HASH = "$hash$";
 
 /**
  * Removes the modules and declarations that no export reaches. Removes the comments of the other modules, because
- * editors show those of the declarations. Lines stay, because Node prints the line of an uncaught error.
+ * editors show those of the declarations, and shortens their local variables. Lines stay, because Node prints the line
+ * of an uncaught error.
  */
 export function trimLibrary(dist) {
   const entries = Object.values(manifest.exports).filter((entry) => entry.types !== undefined);
@@ -28,20 +29,21 @@ export function trimLibrary(dist) {
 
 /** Removes white space and shortens variables. Functions, classes and methods keep their names for stack traces. */
 export function minify(script) {
-  if (script.includes(HASH)) throw new Error(`a script must not contain ${HASH}`);
-  const masked = script.replace(/#(?=[a-z])/g, () => HASH);
-  return reprint("script.cjs", masked, { mangle: { toplevel: true, keepNames: true } }).replaceAll(HASH, "#");
+  return reprint("script.cjs", script, { mangle: { toplevel: true, keepNames: true } });
 }
 
 function withoutComments(name, module) {
-  return reprint(name, module, { module: true, mangle: false, codegen: { removeWhitespace: false } });
+  const mangle = { toplevel: false, keepNames: true };
+  return reprint(name, module, { module: true, mangle, codegen: { removeWhitespace: false } });
 }
 
 /** Prints a script anew. It rewrites no expression, so the package runs the code that the unit tests run. */
 function reprint(name, script, options) {
-  const { code, errors } = minifySync(name, script, { compress: false, ...options });
+  if (script.includes(HASH)) throw new Error(`a script must not contain ${HASH}`);
+  const masked = script.replace(/#(?=[a-z])/g, () => HASH);
+  const { code, errors } = minifySync(name, masked, { compress: false, ...options });
   if (errors.length > 0) throw new Error(`${name}: ${errors[0].message}`);
-  return code;
+  return code.replaceAll(HASH, "#");
 }
 
 /** Returns these files and all that they import. Declarations import declarations. */
