@@ -183,7 +183,8 @@ export class MovingSearch<S, R extends Run<S>> implements Work {
     // The first levels are slow in both searches.
     const mayCatchUp =
       this.leader === this.#first && time < 2 * Math.min(this.#firstPace.time, 2 * loweringBudget.trial);
-    if (time < loweringBudget.trial || (mayCatchUp && this.#gain < CLEAR_GAIN)) return;
+    const isYoung = time < 2 * loweringBudget.trial;
+    if (time < loweringBudget.trial || ((mayCatchUp || isYoung) && this.#gain < CLEAR_GAIN)) return;
     const until = this.#firstPace.time + loweringBudget.trial;
     if (this.#gain < this.#minGain) this.#stay(IS_SLOWER);
     else this.#phase = this.#gain >= CLEAR_GAIN ? this.#search : () => this.#compare(until);
