@@ -29,7 +29,7 @@ const STARTS = 256;
  * of a draft. The models of the benchmark that gain within seconds reach 82,000, 9,100 and 32,000.
  */
 const CHEAP = { weight: 120_000, nodes: 12_000, work: 45_000 };
-/** If walks multiply the cells by more than this, restarts are likely. Then only so many nodes are cheap. */
+/** If walks multiply the cells by more than this, restarts are likely. Then this lower limit on nodes applies. */
 const UNSETTLED = { factor: 1.4, nodes: 3500 };
 /** The nodes of a draft grow about with this power of its cells. */
 const GROWTH = 1.5;
