@@ -1,0 +1,55 @@
+import type { Count, Datum } from "./datum.js";
+
+export interface NamedValue {
+  readonly name: string;
+  readonly value: Datum;
+}
+
+/** A process of a PlusCal algorithm. An algorithm without processes counts as one, which has no `self`. */
+export interface AlgorithmProcess {
+  readonly name: string;
+  /** Has `self` if the process is one of a set. */
+  readonly arguments: readonly Datum[];
+  readonly self: Datum | undefined;
+}
+
+export interface TraceStep {
+  readonly kind: "action" | "label" | "lose";
+  /** Name of the action or process; for `lose`, of the channel. */
+  readonly name: string;
+  /** Parameter values; for `lose`, the key of the mailbox. */
+  readonly arguments: readonly Datum[];
+  readonly from: string | undefined;
+  readonly to: string | undefined;
+  readonly says: string | undefined;
+  /** What a step without a sentence did, in order, apart from its messages: `reads number[1] = 0`, `got := db (0)`. */
+  readonly effects?: readonly string[] | undefined;
+  /** The text with which the spec marks this step: `lie`. */
+  readonly mark?: string | undefined;
+  /** The names of the branches of `either` that the step takes, in order: `timeout`. */
+  readonly branches?: readonly string[] | undefined;
+  /** Present if the step is the `on crash` of its process. The process stops if `to` is `done`. */
+  readonly isCrash?: true | undefined;
+  /** The participant that takes the step, if the spec names it: `lock service`. */
+  readonly actor?: string | undefined;
+  /** For an action that translates a label of PlusCal: its process, and the labels before and after the step. */
+  readonly process?: (AlgorithmProcess & { readonly from: string; readonly to: string | undefined }) | undefined;
+  readonly doc: string | undefined;
+  /** Names bound by `pick`, `let` and `receive`, in order. */
+  readonly bindings: readonly NamedValue[];
+  /** Messages sent, received and lost, in order. */
+  readonly messages: readonly MessageEvent[];
+  /** Records and variants that the step found in sets by `in`, `exists`, `pick` or a filter, each with its variable. */
+  readonly witnesses?: readonly NamedValue[] | undefined;
+  /** For an action without parameters: the variables that it reads or assigns, which decide its participant. */
+  readonly variables?: readonly string[] | undefined;
+  /** Positions of the arguments that are data by their names, such as a key. Present if the first is among them. */
+  readonly dataArguments?: readonly Count[] | undefined;
+}
+
+export interface MessageEvent {
+  readonly kind: "send" | "receive" | "lose";
+  readonly channel: string;
+  readonly key: Datum | undefined;
+  readonly message: Datum;
+}
