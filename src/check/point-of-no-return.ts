@@ -64,7 +64,10 @@ export async function findPointsOfNoReturn<S>(
 }
 
 export function forbiddenDeadlock<S>({ system }: Engine<S>): Forbidden<S> {
-  return { state: (state) => stepTo(system, state, 0) === undefined && system.mayTerminate(state) === false };
+  return {
+    state: (state) =>
+      (system.hasCrashes || stepTo(system, state, 0) === undefined) && system.mayTerminate(state) === false,
+  };
 }
 
 function forbiddenError<S>({ system }: Engine<S>, fault: Fault, during: During): Forbidden<S> | undefined {

@@ -133,7 +133,7 @@ class Trials<S> {
     walker.draws.set({ ...draws.last, round: 0, action: ALL_ACTIONS });
     const branches = expandUntilCertain(walker);
     this.#branches += branches + 1;
-    if (branches === 0 && walker.violations.length === 0) walker.checkDeadlock();
+    if ((branches === 0 || walker.hasCrashes) && walker.violations.length === 0) walker.checkDeadlock();
   }
 
   #numberOf(state: S): number {

@@ -219,7 +219,9 @@ class OrbitSearchResult<S> implements SearchResult<S> {
     verdicts.constraints.forEach(({ example }, index) => {
       this.#verify(example, (state) => system.constraint(index, state) !== true);
     });
-    this.#verify(verdicts.deadlock, (state) => stepTo(system, state, 0) === undefined);
+    this.#verify(verdicts.deadlock, (state) =>
+      system.hasCrashes ? system.mayTerminate(state) === false : stepTo(system, state, 0) === undefined,
+    );
     this.verdicts = verdicts.mapFaults((found) => this.#translateFault(found));
     for (const [index, found] of verdicts.violatingSteps.entries()) {
       if (found === undefined) continue;

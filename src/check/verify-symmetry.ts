@@ -116,7 +116,10 @@ class SymmetryCheck<S> {
     }
     if (ours.some(({ hasFault }) => hasFault)) return undefined;
     const successors = ours.flatMap((each) => each.successors);
-    if (successors.length === 0 && !isSame(system.mayTerminate(state), system.mayTerminate(image)))
+    if (
+      (successors.length === 0 || system.hasCrashes) &&
+      !isSame(system.mayTerminate(state), system.mayTerminate(image))
+    )
       return "`done when`";
     const ofSteps = this.#selected.find((each) => !this.#isSameOnSteps(each, state, image, successors, by));
     if (ofSteps !== undefined) return claimOf(ofSteps, model).name;

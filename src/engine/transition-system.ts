@@ -113,6 +113,11 @@ export interface TransitionSystem<S> {
   stepInvariant(index: number, before: S, after: S): Truth;
   /** True if the run may stop in this state: `done when` is true, or all processes are at `done`. */
   mayTerminate(state: S): Truth;
+  /**
+   * True if a state with successors can be a deadlock, because they are all crashes. Each expanded state must then pass
+   * `mayTerminate`, which is also true if the state has any other branch.
+   */
+  readonly hasCrashes?: boolean | undefined;
   /** True if the spec has asked to end the search after the state that is being expanded. */
   isExitRequested?(): boolean;
   /** True if the reference search must expand the state that it has found last. */

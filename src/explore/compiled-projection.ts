@@ -43,6 +43,8 @@ export async function projectCompiled(
   const { model: copy, parts } = grouping;
   const [language, engine] = [languageOf(copy), engineOf(copy)];
   const { system, stepInvariants } = engine;
+  // Compiled views know only the deadlocks without successors.
+  if (system.hasCrashes) throw new Unsupported("a spec with crashes", undefined);
   const compiled = language.compile(copy, stepInvariants);
   const stop = (): boolean => signal?.aborted === true;
   const options = { continueAfterViolation: true, retainStates: true, stop, workers: threads && workers, threads };

@@ -225,6 +225,7 @@ export class StepMatcher {
     const unavailable = this.#choices.describeUnavailable(old, branches);
     if (unavailable !== undefined) return unavailable;
     if (old.kind === "action" && this.#engine.code === undefined) return `${formatStep(old)} is not enabled`;
+    if (old.isCrash) return `${formatActor(old)} cannot crash here`;
     return old.kind === "lose" ? `${sanitize(old.name)} cannot lose this message here` : `${formatActor(old)} is done`;
   }
 

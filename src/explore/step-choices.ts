@@ -156,9 +156,12 @@ export class ChoiceComparison {
   }
 }
 
-/** True if two steps are of the same process, action or channel. The arguments of an action are among its choices. */
+/**
+ * True if two steps are of the same process, action or channel, and both or neither are crashes. The arguments of an
+ * action are among its choices.
+ */
 export function isSameActor(one: TraceStep, other: TraceStep): boolean {
-  if (one.kind !== other.kind || one.name !== other.name) return false;
+  if (one.kind !== other.kind || one.name !== other.name || one.isCrash !== other.isCrash) return false;
   return one.kind !== "label" || valueKey({ seq: one.arguments }) === valueKey({ seq: other.arguments });
 }
 

@@ -5,7 +5,9 @@ import { engineOf } from "./engine-of.js";
 
 /** Compares steps without the members that a run of an earlier release lacks. */
 export function isSameStep(one: TraceStep, other: TraceStep): boolean {
-  const identityOf = ({ kind, name, arguments: values, from, to, says, bindings, messages }: TraceStep) => [
+  const identityOf = ({ kind, name, arguments: values, from, to, says, bindings, messages, ...rest }: TraceStep) => [
+    rest.isCrash,
+    rest.branches,
     kind,
     name,
     values,

@@ -178,7 +178,9 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
   blocked(state: StepperState): readonly BlockedStep[] {
     const from = this.#stateOf(state);
     const enabled = new Set(
-      this.#engine.branches(from, true).flatMap(({ step }) => [step, asLabelStep(step)].map(actorKey)),
+      this.#engine
+        .branches(from, true)
+        .flatMap(({ step }) => (step.isCrash ? [] : [step, asLabelStep(step)].map(actorKey))),
     );
     return this.#engine
       .blocked(from)
@@ -191,7 +193,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     const from = this.#stateOf(state);
     const outside = model.constraints.find((_, index) => system.constraint(index, from) === false);
     if (outside !== undefined) return { outside: outside.name };
-    if (this.#engine.branches(from, true).length > 0) return undefined;
+    if (this.#engine.branches(from, true).some(({ step }) => !step.isCrash)) return undefined;
     const mayTerminate = system.mayTerminate(from);
     if (typeof mayTerminate !== "boolean") return { fault: mayTerminate };
     return mayTerminate ? "done" : "deadlock";

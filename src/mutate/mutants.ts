@@ -176,8 +176,9 @@ function statementMutants(s: ast.Statement, context: Context): readonly Mutant[]
         ...within([condition]),
       ]);
     case "either":
+    case "crash":
       // The branch stays in the text, because claims may name its labels.
-      return s.branches.map(({ span }) => ({
+      return (s.kind === "crash" ? [s.body] : s.branches).map(({ span }) => ({
         span: characterAt(span.start),
         replacement: "{ when false;",
         focus: span,

@@ -11,16 +11,22 @@ export function formatStep(step: TraceStep): string {
   const name = sanitize(step.name);
   switch (step.kind) {
     case "action":
-      return name + formatArguments(step.arguments);
+      return name + formatArguments(step.arguments) + formatBranches(step);
     case "label": {
       const to = step.to === undefined ? "" : ` → ${sanitize(step.to)}`;
-      return `${name}${formatArguments(step.arguments)}: ${sanitize(step.from ?? "")}${to}`;
+      return `${name}${formatArguments(step.arguments)}: ${sanitize(step.from ?? "")}${to}${formatBranches(step)}`;
     }
     case "lose": {
       const lost = step.messages.map(({ message }) => formatDatum(message)).join(", ");
       return `lose ${formatMailbox(step.name, step.arguments[0])}${lost === "" ? "" : `: ${lost}`}`;
     }
   }
+}
+
+/** Formats the crash and the named branches of a step: ` (timeout)`. */
+export function formatBranches({ isCrash, branches = [] }: TraceStep): string {
+  const names = new Set(isCrash ? ["crash", ...branches] : branches);
+  return names.size === 0 ? "" : ` (${[...names].map(sanitize).join(", ")})`;
 }
 
 /** Returns the actor of a step: `P(2)`, the first parameter of an action, or `system` without one. */

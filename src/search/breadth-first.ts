@@ -170,7 +170,7 @@ export class BreadthFirst<S> {
     const expansion = this.#expansion.of(id, state);
     this.system.successors(state, expansion);
     if (this.counters.end !== undefined) return;
-    if (expansion.branches === 0) this.verdicts.checkDeadlock(state, id);
+    if (expansion.branches === 0 || this.system.hasCrashes) this.verdicts.checkDeadlock(state, id);
     this.counters.expanded += 1;
     this.#endIfFailed();
   }

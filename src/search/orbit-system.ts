@@ -16,12 +16,14 @@ export class OrbitSystem<S> implements TransitionSystem<S> {
   readonly reachables: number;
   readonly constraints: number;
   readonly stepInvariants: number;
+  readonly hasCrashes: boolean | undefined;
   readonly original: TransitionSystem<S>;
   readonly #representative: Representative<S>;
 
   constructor(system: TransitionSystem<S>, representative: Representative<S>) {
     this.original = system;
     this.#representative = representative;
+    this.hasCrashes = system.hasCrashes;
     this.transitions = system.transitions;
     this.invariants = system.invariants;
     this.reachables = system.reachables;

@@ -1,4 +1,5 @@
 import { isInside, type Span } from "../base/source.js";
+import type { TraceStep } from "../engine/result.js";
 import type { Block, Executed, Statement } from "../typed/ir/ir.js";
 import type { Model } from "./model.js";
 import type * as ast from "./syntax/ast.js";
@@ -15,9 +16,10 @@ import { blocksOf, declarationsOf, labelsIn } from "./syntax/visit.js";
  */
 export function executedSpans(
   { tree, source }: Model,
-  { name, from }: { readonly name: string; readonly from: string | undefined },
+  step: Pick<TraceStep, "name" | "from" | "isCrash">,
   executed: readonly Executed[],
 ): readonly Span[] {
+  const { name, from, isCrash = false } = step;
   const { declarations } = tree.spec;
   const steppers = [...declarationsOf(declarations, "action"), ...declarationsOf(declarations, "process")];
   const declaration = steppers.find((each) => each.name.text === name);
@@ -35,7 +37,10 @@ export function executedSpans(
     let isReached = isEntered;
     for (const statement of statements) {
       if (statement.kind === "label") {
-        isReached = statement === label;
+        isReached = statement === label && !isCrash;
+      } else if (statement.kind === "crash") {
+        if (isCrash) mark({ start: statement.span.start, end: (statement.body.name ?? statement).span.end });
+        visit(statement.body, isCrash);
       } else if (statement.kind === "skip" || statement.kind === "macro") {
         if (isReached) mark(statement.span);
         if (isReached && statement.kind === "macro") visitMacro(statement.name.text);
@@ -50,7 +55,8 @@ export function executedSpans(
           );
         }
         // A step that begins inside a loop leaves it only through its condition.
-        const beginsInside = statement.kind !== "while" && label !== undefined && isInside(label.span, statement.span);
+        const beginsInside =
+          !isCrash && statement.kind !== "while" && label !== undefined && isInside(label.span, statement.span);
         const endsInside = reached.some(({ kind, span }) => kind === "goto" && isInside(span, statement.span));
         isReached = (own.length > 0 || beginsInside) && !endsInside;
       }

@@ -277,6 +277,8 @@ export interface EmittedFunctions {
   /** The bits of a state that `checkState` reads. Undefined if its results are not to be cached. */
   readonly checkedBits?: bigint | undefined;
   readonly mayTerminate: Callee;
+  /** See `TransitionSystem.hasCrashes`. */
+  readonly hasCrashes?: boolean | undefined;
   /** The first address after its own memory. */
   readonly end: number;
   /** Addresses of 32-bit counters: see `Counters` in engine/. */

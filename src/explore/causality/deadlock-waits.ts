@@ -45,7 +45,7 @@ export function withWaits(causality: Causality, trace: Trace, model: Outline, fi
     return false;
   };
   engine.system.successors(state, { step: stop, fault: stop });
-  if (isEnabled || engine.system.mayTerminate(state) !== false) return causality;
+  if ((isEnabled && !engine.system.hasCrashes) || engine.system.mayTerminate(state) !== false) return causality;
   const waits = causality.columns.map(() => new Map<string, readonly string[]>());
   (engine.code ?? engine.actions)?.eachBlocked(state, (branch) => {
     const step = asLabelStep(branch.step);
@@ -84,7 +84,9 @@ export function findBlockedSince(
     1 +
     states.findLastIndex(({ values }, at) => {
       if (at < Math.max(earliest, states.length - MAX_STATES)) return true;
-      enabled[at] ??= engine.branches(engine.stateOf(values), true).map(({ step }) => findColumn(participantOf(step)));
+      enabled[at] ??= engine
+        .branches(engine.stateOf(values), true)
+        .flatMap(({ step }) => (step.isCrash ? [] : findColumn(participantOf(step))));
       return enabled[at].includes(column);
     });
 }

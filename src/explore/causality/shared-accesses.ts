@@ -63,8 +63,8 @@ export function findSharedAccesses(
 }
 
 /** Equal for steps with the same arguments, bindings and messages. */
-function identityOf({ kind, name, arguments: values, bindings, messages }: TraceStep): string {
-  return JSON.stringify([kind, name, values, bindings, messages]);
+function identityOf({ kind, name, arguments: values, bindings, messages, branches, isCrash }: TraceStep): string {
+  return JSON.stringify([kind, name, values, bindings, messages, branches, isCrash]);
 }
 
 interface SlotAccess {

@@ -33,7 +33,7 @@ export function findStarvation(trace: Trace, model: Outline, why: Explanation): 
   const last = trace.states.at(-1);
   if (due === undefined || last === undefined) return undefined;
   const engine = engineOf(model);
-  const enabled = engine.branches(engine.stateOf(last.values), true).map(({ step }) => step);
+  const enabled = engine.branches(engine.stateOf(last.values), true).flatMap(({ step }) => (step.isCrash ? [] : step));
   const steps = [...enabled, ...listBlocked(trace, model)];
   const named = steps.filter((step) => isNamedIn(due.goal, step));
   // The parameter of an action names a participant only if the diagram takes it for one.
@@ -64,7 +64,7 @@ function describeWait({ states, loop }: Trace, model: Outline, next: TraceStep):
   const engine = engineOf(model);
   const conditions = states.slice(loop.start, loop.start + MAX_STATES).map(({ values }) => {
     const state = engine.stateOf(values);
-    if (engine.branches(state, true).some(({ step }) => isOwn(step))) return "";
+    if (engine.branches(state, true).some(({ step }) => !step.isCrash && isOwn(step))) return "";
     const texts = engine.blocked(state).flatMap(({ name, from, text, ways }) => {
       const way = ways.find((each) => isSameDatum(each.arguments, next.arguments));
       return way && name === next.name && from === next.from

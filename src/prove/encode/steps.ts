@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import { type TransitionSource, transitionSources } from "../../typed/interpreter/semantics/successors.js";
-import type { ExprNode, Stepper, StepReference } from "../../typed/ir/ir.js";
+import { withoutCrash } from "../../typed/ir/crashes.js";
+import type { Block, ExprNode, Stepper, StepReference } from "../../typed/ir/ir.js";
 import { unwrapped } from "../../typed/values/bounded-types.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
 import { and, not, some, type Term } from "../terms/term.js";
@@ -33,14 +34,14 @@ export function branchesOf(last: Flow): Branches {
   };
 }
 
-/** Encodes the steps from the state of a scope: all, or those of one action or process. */
+/** Encodes the steps from the state of a scope: all, or those of one action or process without its crash. */
 export function stepsFrom(scope: Scope, only?: StepReference, required: RequiredArguments = []): SymbolicStep[] {
   const { model } = scope.spec;
   return transitionSources(model).flatMap((source, transition) => {
     if (only !== undefined && !isReferenced(source.stepper, only)) return [];
     const { name, span } = source.transition;
     return locate(span, model.source, () =>
-      runTransition(source, scope, required).map(({ flow, values }) => {
+      runTransition(source, scope, required, only !== undefined).map(({ flow, values }) => {
         return { ...branchesOf(flow), transition, name, span, arguments: values };
       }),
     );
@@ -56,7 +57,12 @@ interface Run {
   readonly values: SymbolicStep["arguments"];
 }
 
-function runTransition(source: TransitionSource, scope: Scope, required: RequiredArguments): readonly Run[] {
+function runTransition(
+  source: TransitionSource,
+  scope: Scope,
+  required: RequiredArguments,
+  omitsCrash: boolean,
+): readonly Run[] {
   const { stepper, label, transition } = source;
   const { model } = scope.spec;
   switch (stepper.kind) {
@@ -72,17 +78,19 @@ function runTransition(source: TransitionSource, scope: Scope, required: Require
       const members = scope.spec.membersOf(stepper.process);
       const isListed = members !== undefined && required[0] === undefined && isConstant(members);
       const wanted = isListed ? members.members().map(({ value }) => value) : [required[0]];
-      return wanted.map((member) => runLabel(stepper.process, label, member, newFlow(scope)));
+      const { body } = present(model.processes[stepper.process]?.labels[label]);
+      const block = omitsCrash ? withoutCrash(body) : body;
+      return wanted.map((member) => runLabel(stepper.process, label, block, member, newFlow(scope)));
     }
     case "lose":
       return [{ flow: lose(present(model.channels[stepper.channel]), transition.span, newFlow(scope)), values: [] }];
   }
 }
 
-function runLabel(process: number, label: number, required: SymbolicValue | undefined, start: Flow): Run {
-  const { pc, parameter, labels } = present(start.spec.model.processes[process]);
+function runLabel(process: number, label: number, body: Block, required: SymbolicValue | undefined, start: Flow): Run {
+  const { pc, parameter } = present(start.spec.model.processes[process]);
   const run = (flow: Flow, current: SymbolicValue, member?: SymbolicValue): Flow =>
-    runBlock(present(labels[label]).body, { ...under(flow, isAt(current, [label])), running: { pc, member } });
+    runBlock(body, { ...under(flow, isAt(current, [label])), running: { pc, member } });
   const all = present(start.state[pc]);
   if (parameter === undefined) return { flow: run(start, all), values: [] };
   const [member, flow] = pick(present(start.spec.membersOf(process)), start, required);

@@ -167,7 +167,7 @@ function writeEmit(code: Code<["i32", "i32"]>, plan: ExpanderPlan, drain: Callee
 function writeSearch(
   code: Code<["i32", "i32", "i32"]>,
   plan: ExpanderPlan,
-  { checkState, expand, mayTerminate }: EmittedFunctions,
+  { checkState, expand, mayTerminate, hasCrashes }: EmittedFunctions,
   verdict: Callee,
 ): void {
   const [index, end, isExpanded] = code.parameters;
@@ -183,7 +183,7 @@ function writeSearch(
       code.get(state).call(expand);
       code.i32(0).i32(0).memory("i64.load", cell.branches);
       load(code, cell.branch).op("i64.extend_i32_u", "i64.add").memory("i64.store", cell.branches);
-      load(code, cell.branch).brIf(next);
+      if (!hasCrashes) load(code, cell.branch).brIf(next);
       code.get(state).call(mayTerminate).tee(truth).i32(TRUE).op("i32.eq").brIf(next);
       code.i32(STUCK).i32(0).get(truth).get(index).call(verdict);
     });

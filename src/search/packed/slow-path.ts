@@ -103,7 +103,7 @@ export class SlowPath implements SlowPathAccess {
       const branches = this.#search(first + at, at, state, () => worker.call.expand(state));
       if (counters.end !== undefined) return;
       counters.expanded += 1;
-      const truth = branches === 0 ? worker.call.mayTerminate(state) : 1;
+      const truth = branches === 0 || worker.hasCrashes ? worker.call.mayTerminate(state) : 1;
       if (truth !== 1 && listener.onDeadlock(first + at, truth)) counters.end = "violation";
     }
   }

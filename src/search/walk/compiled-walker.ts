@@ -45,6 +45,10 @@ export class CompiledWalker implements Walker {
     return this.#memory.buffer.byteLength + this.#loaded.instance.storeBytes;
   }
 
+  get hasCrashes(): boolean | undefined {
+    return this.code.hasCrashes;
+  }
+
   restart(): void {
     this.#hasState = false;
     if (this.violations.length > 0) this.violations = [];

@@ -95,6 +95,10 @@ export class InterpretedWalker<S> implements Walker {
     return this.verdicts.isInside(next.state, "last");
   }
 
+  get hasCrashes(): boolean | undefined {
+    return this.#system.hasCrashes;
+  }
+
   checkDeadlock(): Ending {
     const last = this.#path.at(-1);
     if (last === undefined || this.verdicts.checkDeadlock(last.state, "last")) return "done";

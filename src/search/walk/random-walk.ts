@@ -17,7 +17,9 @@ export interface Walker {
   /** Checks a successor and the step to it. Returns true if it is inside all constraints. */
   check(branch: number): boolean;
   move(branch: number): void;
-  /** Checks a state without a successor. */
+  /** See `TransitionSystem.hasCrashes`. */
+  readonly hasCrashes?: boolean | undefined;
+  /** Checks a state without a successor, or any state if there are crashes. */
   checkDeadlock(): Ending;
   /** See `TransitionSystem.save`. */
   save?(): (() => void) | undefined;
@@ -94,6 +96,8 @@ export class Walk {
     const branches = expandUntilCertain(walker);
     if (walker.violations.length > 0) return "violation";
     if (branches === 0) return this.draws === 0 ? "done" : walker.checkDeadlock();
+    const ending = this.draws > 0 && walker.hasCrashes ? walker.checkDeadlock() : "done";
+    if (ending !== "done") return ending;
     if (this.draws > this.#length) return "length";
     if (isByAction) return this.#stepByAction(branches);
     const branch = this.#random.below(branches);

@@ -23,7 +23,7 @@ export interface WalkPlan {
   readonly successors: number;
 }
 
-export interface WalkCode extends Loadable {
+export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes"> {
   readonly plan: WalkPlan;
   readonly code: Uint8Array<ArrayBuffer>;
   readonly layout: StoredLayout;
@@ -69,10 +69,11 @@ export function walkCode(model: CompiledModel, isDrawing = true): WalkCode {
   writeEmit(emit.code, model.words, plan);
   const host: HostFunctions = { emit, fault, verdict, evaluate, draws };
   const target: EmitTarget = { module, host, base: plan.successors + STORED_BRANCHES * state };
-  const { initial, expand, checkState, mayTerminate, end, heap, hosted }: EmittedFunctions = model.write(target);
+  const { initial, expand, checkState, mayTerminate, hasCrashes, end, heap, hosted }: EmittedFunctions =
+    model.write(target);
   for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap }))
     module.export(name, callee);
-  return { plan, layout, code: module.encode(), end, hasHeap: heap !== undefined, hosted };
+  return { plan, layout, code: module.encode(), end, hasHeap: heap !== undefined, hosted, hasCrashes };
 }
 
 function writeEmit(code: Code<["i32", "i32"]>, words: number, plan: WalkPlan): void {

@@ -1,4 +1,5 @@
 import type { Span } from "../../base/source.js";
+import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Binder, Block, Expr, FairnessGroup, Process, Statement, StepReference } from "../../typed/ir/ir.js";
 import { blocksOf, eachBinding, eachExpr, hasPart } from "../../typed/ir/visit.js";
 import type { Model } from "../model.js";
@@ -32,7 +33,7 @@ export function findStutteringBranches(model: Model): StutteringBranch[] {
         process.fairness === "none" ? groupOf(model, "process", index, label)?.strength : process.fairness;
       if (strength === undefined) return [];
       const about = { name: `${process.name}.${name}`, instead: fairnessWithout(name, process, strength, model) };
-      return new Step(model, label).find(body).map((span) => ({ ...about, span }));
+      return new Step(model, label).find(withoutCrash(body)).map((span) => ({ ...about, span }));
     }),
   );
   return [...inActions, ...inProcesses].sort((one, other) => one.span.start - other.span.start);

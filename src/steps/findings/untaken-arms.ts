@@ -18,6 +18,8 @@ const PHRASES: Readonly<Record<WrittenArm["kind"], (text: string) => string>> = 
   else: (text) => `the branch ${quoteStart(`else ${text}`)}`,
   while: (text) => `the body of ${quoteStart(`while ${text}`)}`,
   either: (text) => `the branch ${quoteStart(text)} of an \`either\``,
+  label: (text) => `the code at ${quoteStart(text)}`,
+  crash: () => "`on crash`",
   match: (text) => `the arm ${quoteStart(text)} of a \`match\``,
 };
 

@@ -1,9 +1,11 @@
 import { cached } from "../../base/cached.js";
 import type { DeclaredComparison } from "../../base/claims.js";
+import { isInside } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
 import type * as ast from "../syntax/ast.js";
 import { narratedName, narratedSteps } from "../syntax/narration.js";
 import { lineOf } from "../syntax/print/expressions.js";
+import { declarationsOf, labelsIn } from "../syntax/visit.js";
 import type { Context } from "./context.js";
 import { lowerTemplate } from "./expressions.js";
 
@@ -28,6 +30,29 @@ export function lowerNarration(
   const templates = cached(templatesBySpec, context.typed.resolved.spec, templatesIn);
   const find = (word: ast.NarrationWord) =>
     templates.get(`${narratedName(owner, label)} ${word}`) ?? templates.get(`${owner.text} ${word}`);
+  return lowerClauses(find, inline, context);
+}
+
+/** Returns undefined for a branch without a name and a sentence. */
+export function lowerNamedBranch(branch: ast.Branch, context: Context): ir.NamedBranch | undefined {
+  const { name, says, span } = branch;
+  if (name === undefined && says === undefined) return undefined;
+  const { spec } = context.typed.resolved;
+  const steppers = [...declarationsOf(spec.declarations, "action"), ...declarationsOf(spec.declarations, "process")];
+  const owner = steppers.find((each) => isInside(span, each.span));
+  // If a label has the same name, the entry is the label's.
+  const hasEntry = owner && name && labelsIn(owner.body).every((label) => label.name.text !== name.text);
+  const templates = cached(templatesBySpec, spec, templatesIn);
+  const find = (word: ast.NarrationWord) =>
+    hasEntry ? templates.get(`${narratedName(owner.name, name)} ${word}`) : undefined;
+  return { name: name?.text, ...lowerClauses(find, says, context) };
+}
+
+function lowerClauses(
+  find: (word: ast.NarrationWord) => ast.Template | undefined,
+  inline: ast.Template | undefined,
+  context: Context,
+): ir.Narration {
   return context.inDisplay(() => ({
     says: lowerTemplate(inline ?? find("says"), context),
     marks: lowerTemplate(find("marks"), context),

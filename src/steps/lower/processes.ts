@@ -1,11 +1,12 @@
 import type { Span } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
 import type { ProcessSymbol } from "../names/symbols.js";
+import { crashOf } from "../processes/labels.js";
 import type * as ast from "../syntax/ast.js";
 import { blocksOf } from "../syntax/visit.js";
 import { type Context, lookUp } from "./context.js";
 import { lowerValue } from "./expressions.js";
-import { lowerNarration } from "./narration.js";
+import { lowerNamedBranch, lowerNarration } from "./narration.js";
 import { labelIndex } from "./references.js";
 import { lowerBlock, ownLabel } from "./statements.js";
 
@@ -35,7 +36,7 @@ export function lowerProcess(declaration: ast.ProcessDeclaration, pc: number, co
   const positions: LabelPosition[] = [];
   collectLabels(declaration.body, undefined, positions);
   const labels = positions.map(({ label, after }): ir.Label => {
-    const body = lowerFrom(after, process, declaration.span, context);
+    const body = withCrash(lowerFrom(after, process, declaration.span, context), label, process, context);
     const narration = lowerNarration(declaration.name, label.name, label.says, context);
     return { name: label.name.text, body, ...narration, span: label.name.span };
   });
@@ -51,6 +52,23 @@ export function lowerProcess(declaration: ast.ProcessDeclaration, pc: number, co
     labels: [...labels, { name: "done", body: [], says: undefined, span: declaration.name.span }],
     span: declaration.span,
   };
+}
+
+/** Returns `either { step } or { crash }` if the process can crash. */
+function withCrash(
+  step: ir.Block,
+  label: ast.StatementNode<"label">,
+  process: ProcessSymbol,
+  context: Context,
+): ir.Block {
+  const crash = crashOf(process.declaration);
+  if (crash === undefined) return step;
+  const { span, body } = crash;
+  const branches = [step, lowerBlock(body, 0, process, context)];
+  const marks = [context.arms.of({ span: label.name.span, statements: [] }, "label"), context.arms.of(body, "crash")];
+  return [
+    { kind: "either", span, branches, marks, names: [undefined, lowerNamedBranch(body, context)], hasCrash: true },
+  ];
 }
 
 /** Collects the labels of a block and of nested blocks, in source order, with the continuation of each. */

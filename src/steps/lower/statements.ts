@@ -6,6 +6,7 @@ import { asKind, type Context, lookUp } from "./context.js";
 import { asArgument, lowerChecked, lowerExpr, lowerLet, lowerValue } from "./expressions.js";
 import { lowerFor } from "./loops.js";
 import { lowerMailbox, lowerReceive } from "./messages.js";
+import { lowerNamedBranch } from "./narration.js";
 import { lowerBinders, lowerPattern, namingBlock } from "./patterns.js";
 import { currentInstance, labelIndex } from "./references.js";
 import { bindVarParameter, type Target } from "./var-parameters.js";
@@ -46,6 +47,7 @@ function lowerStatement(
   });
   switch (statement.kind) {
     case "skip":
+    case "crash":
       return [];
     case "label":
       return jumpTo(statement.name);
@@ -69,7 +71,9 @@ function lowerStatement(
     }
     case "either": {
       const marks = statement.branches.map((body) => context.arms.of(body, "either"));
-      return { kind: "either", span, branches: statement.branches.map(inner), marks };
+      const branches = statement.branches.map(inner);
+      const names = statement.branches.map((branch) => lowerNamedBranch(branch, context));
+      return { kind: "either", span, branches, marks, ...(names.some(Boolean) && { names }) };
     }
     case "pick":
       return { kind: "pick", span, binders: lowerBinders(statement.binders, context), body: inner(statement.body) };

@@ -1,15 +1,16 @@
 import { listedTwice, unknownConstant, unknownInModel } from "../errors/claims.js";
+import { sentenceOutsideStep } from "../errors/crashes.js";
 import { nameShadows, repeatedName } from "../errors/names.js";
 import { labelTaken } from "../errors/steps.js";
 import { varParameterOfDefinition } from "../errors/var-parameters.js";
 import { controlFlowOf, findUnreachable } from "../processes/control-flow.js";
-import { checkProcess, checkSingleStep } from "../processes/labels.js";
+import { checkProcess, checkSingleStep, crashOf } from "../processes/labels.js";
 import type * as ast from "../syntax/ast.js";
 import { localNamedAt } from "../syntax/errors.js";
-import { narratedName } from "../syntax/narration.js";
+import { describedBranchesOf, narratedName } from "../syntax/narration.js";
 import { declarationExpressions, labelsIn, repeatedNames, statementsIn, typesIn } from "../syntax/visit.js";
 import { resolveBinders, resolveExpression } from "./expressions.js";
-import { declareStep, resolveComparison } from "./narration.js";
+import { declareBranches, declareStep, resolveComparison } from "./narration.js";
 import { resolvePattern } from "./patterns.js";
 import { resolveStep } from "./processes.js";
 import { bind, globalContext, type NameContext, type NameResolver, nestedContext, type Scope } from "./scope.js";
@@ -19,6 +20,9 @@ import { resolveType } from "./types.js";
 
 export function resolveDeclaration(r: NameResolver, globals: Scope, d: ast.Declaration): void {
   const context = globalContext(globals);
+  if (d.kind === "macro" || d.kind === "init")
+    for (const { says } of statementsIn(d.body).flatMap(describedBranchesOf))
+      if (says !== undefined) r.report(sentenceOutsideStep(says.span));
   switch (d.kind) {
     case "init":
       r.diagnostics.push(...checkSingleStep(d.body, "`init`"));
@@ -88,6 +92,7 @@ function resolveAction(r: NameResolver, context: NameContext, d: ast.ActionDecla
   const within = resolveBinders(r, context, d.parameters);
   resolveBlock(r, within, d.body);
   declareStep(r, within, d.name.text, d.says, statementsIn(d.body));
+  declareBranches(r, within, d, [new Set(statementsIn(d.body))]);
 }
 
 function resolveProcessBody(r: NameResolver, globals: Scope, process: ProcessSymbol): void {
@@ -106,6 +111,8 @@ function resolveProcessBody(r: NameResolver, globals: Scope, process: ProcessSym
     if (other !== undefined) r.report(labelTaken(label, other));
   }
   resolveBlock(r, within, d.body);
+  const crash = crashOf(d);
+  if (crash !== undefined) resolveBlock(r, { ...within, passed: { latest: undefined } }, crash.body);
   declareSteps(r, { ...within, passed: { latest: undefined } }, d);
 }
 
@@ -130,6 +137,7 @@ function declareLocals(r: NameResolver, context: NameContext): void {
 function declareSteps(r: NameResolver, context: NameContext, d: ast.ProcessDeclaration): void {
   const flow = controlFlowOf(d);
   declareStep(r, context, d.name.text, undefined, []);
+  declareBranches(r, context, d, [...flow.statements.values()]);
   for (const { name, says } of labelsIn(d.body))
     declareStep(r, context, narratedName(d.name, name), says, flow.statements.get(name.text) ?? []);
 }

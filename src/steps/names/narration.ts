@@ -2,8 +2,15 @@ import type { Span } from "../../base/source.js";
 import { unknownModel } from "../errors/claims.js";
 import { labelOfAction, labelWithoutProcess, narratedTwice } from "../errors/narration.js";
 import type * as ast from "../syntax/ast.js";
-import { narratedName, narratedSteps } from "../syntax/narration.js";
-import { declarationsOf, definedOnly, namesIn, patternsBoundBy, templateExpressions } from "../syntax/visit.js";
+import { describedBranchesOf, narratedName, narratedSteps } from "../syntax/narration.js";
+import {
+  declarationsOf,
+  definedOnly,
+  namesIn,
+  patternsBoundBy,
+  statementsIn,
+  templateExpressions,
+} from "../syntax/visit.js";
 import { resolveExpression } from "./expressions.js";
 import { checkLabel, labelIn, resolveStepName } from "./processes.js";
 import { type NameContext, type NameResolver, nestedContext } from "./scope.js";
@@ -30,6 +37,24 @@ export function declareStep(
   r.steps.set(name, { context: within, says });
 }
 
+/** Like `declareStep`, for the branches of an action or a process. `steps`: the statements of each of its steps. */
+export function declareBranches(
+  r: NameResolver,
+  context: NameContext,
+  { name: owner, body }: ast.ActionDeclaration | ast.ProcessDeclaration,
+  steps: readonly ReadonlySet<ast.Statement>[],
+): void {
+  for (const statement of statementsIn(body)) {
+    for (const branch of describedBranchesOf(statement)) {
+      const around = steps.flatMap((step) => (step.has(statement) ? [...step] : []));
+      declareStep(r, context, `${owner.text}.${branch.name?.text ?? ""}`, branch.says, [
+        ...statementsIn(branch),
+        ...around,
+      ]);
+    }
+  }
+}
+
 /** Requires that all actions and processes are resolved. */
 export function resolveNarration(r: NameResolver, globals: NameContext): void {
   const written = new Map<string, Span>();
@@ -41,11 +66,13 @@ export function resolveNarration(r: NameResolver, globals: NameContext): void {
     }
     const symbol = resolveStepName(r, globals, owner);
     if (symbol === undefined) continue;
-    if (label !== undefined && symbol.kind === "action") r.report(labelOfAction(label, symbol.name));
-    if (label !== undefined && symbol.kind === "process") checkLabel(r, label, symbol);
     const name = narratedName(owner, label);
     const step = r.steps.get(name);
-    if (step === undefined) continue;
+    if (step === undefined) {
+      if (label !== undefined && symbol.kind === "action") r.report(labelOfAction(label, symbol.name));
+      if (label !== undefined && symbol.kind === "process") checkLabel(r, label, symbol);
+      continue;
+    }
     if (step.says !== undefined) written.set(`${name} says`, step.says.span);
     for (const clause of clauses) {
       const first = written.get(`${name} ${clause.word}`);

@@ -1,11 +1,12 @@
 import { suggest } from "../../base/suggest.js";
+import { branchNamedLikeValue, crashMisplaced, crashTwice } from "../errors/crashes.js";
 import { unknownMacro } from "../errors/imports.js";
 import { assignedFromOutside, notAChannel, notAssignable, targetNotAssignable, unknownName } from "../errors/names.js";
 import { quote, shortText } from "../errors/quote-expression.js";
 import { gotoUnknown } from "../errors/steps.js";
 import { processUse } from "../errors/suggested-uses.js";
 import { argumentNotAssignable, valueParameterAssigned } from "../errors/var-parameters.js";
-import { pathsOf, pathsThrough } from "../processes/labels.js";
+import { crashOf, pathsOf, pathsThrough } from "../processes/labels.js";
 import type * as ast from "../syntax/ast.js";
 import { declarationsOf } from "../syntax/visit.js";
 import { checkArgumentCount, resolveBinders, resolveExpression } from "./expressions.js";
@@ -49,9 +50,20 @@ function resolveStatement(r: NameResolver, context: NameContext, s: ast.Statemen
       endStepWithin(r, context, s);
       return;
     case "either":
-      for (const branch of s.branches) resolveBranch(r, context, branch);
+      for (const branch of s.branches) {
+        checkBranchName(r, context, branch);
+        resolveBranch(r, context, branch);
+      }
       endStepWithin(r, context, s);
       return;
+    case "crash": {
+      const placed = context.process && crashOf(context.process.declaration);
+      // It is resolved apart from the body, whose names it cannot use.
+      if (s === placed) return;
+      r.report(placed ? crashTwice(s, placed) : crashMisplaced(s));
+      resolveBranch(r, context, s.body);
+      return;
+    }
     case "pick":
     case "for":
       resolveBlock(r, withinStep(resolveBinders(r, context, s.binders)), s.body);
@@ -83,6 +95,13 @@ function resolveStatement(r: NameResolver, context: NameContext, s: ast.Statemen
       resolveMacro(r, context, s);
       return;
   }
+}
+
+/** `either ready { … }` would look like a condition if `ready` were a value. */
+function checkBranchName(r: NameResolver, context: NameContext, { name }: ast.Branch): void {
+  const other = name && context.scope.find(name.text);
+  if (name && other && ["variable", "local", "const", "definition", "binding"].includes(other.kind))
+    r.report(branchNamedLikeValue(name, other));
 }
 
 /** Resolves a block that may contain labels. Names become unavailable after a label, but only within this block. */

@@ -2,6 +2,7 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import { labelNeverReached, statementNeverReached } from "../errors/warnings.js";
 import type * as ast from "../syntax/ast.js";
 import { binderExpressions, blocksOf, statementExpressions, statementsIn } from "../syntax/visit.js";
+import { firstStatementOf } from "./labels.js";
 
 /** The callbacks of a data-flow analysis over the steps of a process; `S` is the state of the analysis. */
 export interface FlowAnalysis<S> {
@@ -31,6 +32,9 @@ export function followSteps<S>(process: ast.ProcessDeclaration, analysis: FlowAn
 }
 
 const MAX_STATES = 100;
+
+/** Stands for the label at which a crash starts. */
+const CRASH = "on crash";
 
 class FlowSolver<S> {
   constructor(readonly analysis: FlowAnalysis<S>) {}
@@ -68,6 +72,9 @@ class FlowSolver<S> {
         const here = this.transfer(from, s, []);
         return this.union(s.branches.map((branch) => this.followBlock(branch, here)));
       }
+      case "crash":
+        this.followBlock(s.body, this.transfer(this.collect([this.analysis.start(CRASH)]), s, []));
+        return from;
       case "match": {
         const here = this.transfer(from, s, [s.subject]);
         return this.union(s.arms.map((arm) => this.followBlock(arm.body, here)));
@@ -152,14 +159,14 @@ function entryOf<T>(map: Map<string, Set<T>>, key: string): Set<T> {
 }
 
 function reachableLabels(flow: ControlFlow, first: string): ReadonlySet<string> {
-  const found = new Set([first]);
+  const found = new Set([first, CRASH]);
   // Iteration over a set includes the elements added meanwhile.
   for (const label of found) for (const next of flow.next.get(label) ?? []) found.add(next);
   return found;
 }
 
 export function findUnreachable(process: ast.ProcessDeclaration): readonly Diagnostic[] {
-  const first = process.body.statements[0];
+  const first = firstStatementOf(process);
   if (first?.kind !== "label") return [];
   const flow = controlFlowOf(process);
   const labels = reachableLabels(flow, first.name.text);

@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
+import { crashWithoutGoto } from "../errors/crashes.js";
 import {
   afterGoto,
   gotoOutside,
@@ -70,13 +71,31 @@ function anyOf(paths: readonly Paths[]): Paths {
   };
 }
 
+/** Returns the `on crash` of a process. It is the last statement or, if it has no labels, the first. */
+export function crashOf({ body: { statements } }: ast.ProcessDeclaration): ast.StatementNode<"crash"> | undefined {
+  const [first, last] = [statements[0], statements.at(-1)];
+  if (first?.kind === "crash" && !hasLabel(first)) return first;
+  return last?.kind === "crash" ? last : undefined;
+}
+
+export function firstStatementOf({ body }: ast.ProcessDeclaration): ast.Statement | undefined {
+  return body.statements.find(({ kind }) => kind !== "crash");
+}
+
 /** Checks that a process starts at a label, and that labels and loops are where a step can end. */
 export function checkProcess(process: ast.ProcessDeclaration): readonly Diagnostic[] {
   const found: Diagnostic[] = [];
-  const first = process.body.statements[0];
+  const first = firstStatementOf(process);
   if (first === undefined) found.push(noSteps(process.name));
   else if (first.kind !== "label") found.push(noFirstLabel(first.span, process.name));
   const labels = labelsIn(process.body).map(({ name }) => name);
+  const crash = crashOf(process);
+  if (crash !== undefined) {
+    const { hasUnlabelled, label } = pathsThrough(crash.body);
+    if (hasUnlabelled || label) found.push(crashWithoutGoto(crash, labels[0]?.text ?? "start"));
+    // `P.crash` names the crash in narration and in a driver.
+    if (crash.body.name) labels.unshift(crash.body.name);
+  }
   for (const { name, first } of repeatedNames(labels)) found.push(labelTwice(name, first.span));
   checkBlock(process.body, undefined, found);
   return found;
@@ -87,7 +106,8 @@ function checkBlock(block: ast.Block, within: string | undefined, found: Diagnos
   block.statements.forEach((statement, index) => {
     if (statement.kind === "label" && within !== undefined) found.push(labelNotAllowed(statement.name, within));
     const before = block.statements[index - 1];
-    if (before?.kind === "goto" && statement.kind !== "label") found.push(afterGoto(statement.span, before.span));
+    if (before?.kind === "goto" && statement.kind !== "label" && statement.kind !== "crash")
+      found.push(afterGoto(statement.span, before.span));
     if (statement.kind === "while" && before?.kind !== "label" && pathsThrough(statement.body).hasUnlabelled) {
       found.push(loopWithoutLabel(loopHead(statement), unlabelledPath(statement.body)));
     }
@@ -120,6 +140,8 @@ function hasLabel(statement: ast.Statement): boolean {
 
 /** Checks an action or `init`, which is one step: no labels, no `goto`, no `while`. `where`: "an action", "`init`". */
 export function checkSingleStep(body: ast.Block, where: string): readonly Diagnostic[] {
+  // Moving that block to its process also moves its `goto`.
+  if (statementsIn(body).some(({ kind }) => kind === "crash")) return [];
   return statementsIn(body).flatMap((statement) => {
     if (statement.kind === "label") return labelNotAllowed(statement.name, where);
     if (statement.kind === "goto") return gotoOutside(statement.span, where);

@@ -267,6 +267,12 @@ export interface Block extends Node {
   readonly statements: readonly Statement[];
 }
 
+/** A branch of `either`, or the block of `on crash`, whose name is `crash`. Its span is that of its braces. */
+export interface Branch extends Block {
+  readonly name?: Name | undefined;
+  readonly says?: Template | undefined;
+}
+
 export interface StatementOf {
   /** A label belongs to the next statement of its block. Another label or the end of the block may follow it. */
   label: { readonly name: Name; readonly says: Template | undefined };
@@ -280,7 +286,9 @@ export interface StatementOf {
     readonly branches: readonly { readonly condition: Expr; readonly body: Block }[];
     readonly else: Block | undefined;
   };
-  either: { readonly branches: readonly Block[] };
+  either: { readonly branches: readonly Branch[] };
+  /** A further branch at each label of its process. Control passes by the statement itself. */
+  crash: { readonly body: Branch };
   pick: { readonly binders: readonly Binder[]; readonly body: Block };
   for: { readonly binders: readonly Binder[]; readonly body: Block };
   while: { readonly condition: Expr; readonly body: Block };

@@ -9,3 +9,14 @@ export function narratedSteps({ declarations }: ast.Spec): readonly ast.Narrated
 export function narratedName(owner: ast.Name, label?: ast.Name): string {
   return label === undefined ? owner.text : `${owner.text}.${label.text}`;
 }
+
+/** Returns the blocks of a statement that have a name or a sentence. */
+export function describedBranchesOf(s: ast.Statement): readonly ast.Branch[] {
+  if (s.kind === "crash") return [s.body];
+  return s.kind === "either" ? s.branches.filter(({ name, says }) => name ?? says) : [];
+}
+
+/** Returns the sentences that stand at a label or at the branches of a statement. */
+export function sentencesOf(s: ast.Statement): readonly ast.Template[] {
+  return (s.kind === "label" ? [s] : describedBranchesOf(s)).flatMap(({ says }) => says ?? []);
+}

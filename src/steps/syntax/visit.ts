@@ -1,4 +1,5 @@
 import type * as ast from "./ast.js";
+import { sentencesOf } from "./narration.js";
 
 export function subexpressions(e: ast.Expr): readonly ast.Expr[] {
   switch (e.kind) {
@@ -181,9 +182,10 @@ export function subtypes(t: ast.TypeExpr): readonly ast.TypeExpr[] {
 export function statementExpressions(s: ast.Statement): readonly ast.Expr[] {
   switch (s.kind) {
     case "label":
-      return templateExpressions(s.says);
-    case "skip":
     case "either":
+    case "crash":
+      return sentencesOf(s).flatMap(templateExpressions);
+    case "skip":
     case "goto":
       return [];
     case "assign":
@@ -220,6 +222,7 @@ export function blocksOf(s: ast.Statement): readonly ast.Block[] {
     case "pick":
     case "for":
     case "while":
+    case "crash":
       return [s.body];
     case "match":
       return s.arms.map((arm) => arm.body);

@@ -1,7 +1,8 @@
 import { type Diagnostic, isError } from "../../base/diagnostic.js";
 import { isInside } from "../../base/source.js";
 import type * as ast from "../syntax/ast.js";
-import { declarationExpressions, labelsIn, templateExpressions } from "../syntax/visit.js";
+import { sentencesOf } from "../syntax/narration.js";
+import { declarationExpressions, statementsIn, templateExpressions } from "../syntax/visit.js";
 import { reachedFrom } from "./reached.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
 import { BOOL, Unifier } from "./unify.js";
@@ -20,9 +21,9 @@ export function displayedIn(d: ast.Declaration): readonly ast.Expr[] {
     case "model":
       return declarationExpressions({ ...d, constants: [] });
     case "action":
-      return templateExpressions(d.says);
+      return [d.says, ...statementsIn(d.body).flatMap(sentencesOf)].flatMap(templateExpressions);
     case "process":
-      return labelsIn(d.body).flatMap(({ says }) => templateExpressions(says));
+      return statementsIn(d.body).flatMap(sentencesOf).flatMap(templateExpressions);
     default:
       return [];
   }

@@ -2,6 +2,7 @@ import { quote } from "../errors/quote-expression.js";
 import { channelKey } from "../errors/types.js";
 import { varArgumentsOf } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { sentencesOf } from "../syntax/narration.js";
 import { requireAssignable } from "./access.js";
 import { inferUse } from "./calls.js";
 import { inferBinders } from "./collections.js";
@@ -17,11 +18,10 @@ export function inferBlock(t: Inference, block: ast.Block): void {
 }
 
 function inferStatement(t: Inference, s: ast.Statement): void {
+  // A sentence may use names that its step binds further on.
+  t.labelTemplates.push(...sentencesOf(s));
   switch (s.kind) {
     case "label":
-      // The sentence may use names that its step binds further on.
-      if (s.says !== undefined) t.labelTemplates.push(s.says);
-      return;
     case "skip":
     case "goto":
       return;
@@ -48,6 +48,9 @@ function inferStatement(t: Inference, s: ast.Statement): void {
       return;
     case "either":
       for (const branch of s.branches) inferBlock(t, branch);
+      return;
+    case "crash":
+      inferBlock(t, s.body);
       return;
     case "pick":
     case "for":

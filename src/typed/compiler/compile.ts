@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import type { CompiledModel, EmittedFunctions } from "../../engine/abi/abi.js";
 import { wordsFor } from "../../engine/arms.js";
 import type { CompileModelOptions } from "../../engine/language.js";
+import { hasCrashes } from "../ir/crashes.js";
 import type { ExprAtom, ExprPart, RefinedModel } from "../program/atoms.js";
 import type { Program } from "../program/program.js";
 import { stateSymmetryOf } from "../symmetry/orbits.js";
@@ -101,6 +102,7 @@ function emitFunctions(
       context,
     ),
     mayTerminate: writeMayTerminate(evaluation),
+    hasCrashes: hasCrashes(context.model),
   };
   const { counting, excluded } = evaluation;
   return {

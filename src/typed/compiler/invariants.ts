@@ -3,6 +3,7 @@ import { FAULT, STEP_INVARIANT } from "../../engine/abi/abi.js";
 import { withSpan } from "../../engine/abi/unsupported.js";
 import type { Code, Local } from "../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../wasm/module-builder.js";
+import { hasCrashes } from "../ir/crashes.js";
 import type { Binding, Expr, Type } from "../ir/ir.js";
 import type { RefinedModel } from "../program/atoms.js";
 import type { Value } from "../values/value.js";
@@ -12,6 +13,8 @@ import type { ModuleContext } from "./context/module-context.js";
 import { memberPlace } from "./expressions/access.js";
 import { evaluate } from "./expressions/expressions.js";
 import { writeRefinedStep } from "./refinement.js";
+import { stopIf } from "./steps/branches.js";
+import { testOrdinaryBranch } from "./steps/enabled.js";
 import { unpackState } from "./steps/pack-states.js";
 import { discardAll } from "./values/heap-nodes.js";
 import { read } from "./values/places.js";
@@ -146,7 +149,7 @@ export function writeTruth(
   return defined;
 }
 
-/** `mayTerminate(state)` returns whether `done when` holds, or the spec has processes and all are at `done`. */
+/** See `TransitionSystem.mayTerminate`. */
 export function writeMayTerminate(evaluation: EvaluationContext): DefinedFunction {
   const { context, frame } = evaluation;
   const { processes, done } = context.model;
@@ -156,6 +159,10 @@ export function writeMayTerminate(evaluation: EvaluationContext): DefinedFunctio
   const f = new FunctionContext(context, code, undefined);
   unpackState(code.parameters[0], frame, f);
   f.frame = frame;
+  if (hasCrashes(context.model)) {
+    testOrdinaryBranch(f);
+    stopIf(f);
+  }
   if (processes.length > 0) {
     code.i32(1);
     processes.forEach((_, index) => {

@@ -3,6 +3,7 @@ import type { Span } from "../../base/source.js";
 import { type CallBranch, type Calls, keepingLast, type Parameter, type WantedCall } from "../../engine/calls.js";
 import type { NamedValue, TraceStep } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
+import { crashBlockOf, withoutCrash } from "../ir/crashes.js";
 import type { Binding, Block, Model, Pattern, Statement, Stepper } from "../ir/ir.js";
 import { statementsIn } from "../program/program.js";
 import { fromDatum, toDatum } from "../values/datum.js";
@@ -19,7 +20,7 @@ interface Source {
   readonly stepper: Stepper;
   /** A model without the other sources. */
   readonly alone: Model;
-  /** One entry for each of its transitions. */
+  /** One entry for each of its transitions, and a last one for `on crash`. */
   readonly signatures: Calls<State>["signatures"];
   readonly bindings: readonly Binding[];
   /** For each argument of a step, its binding, if it has a single name. */
@@ -50,7 +51,8 @@ export function callsOf(system: Interpreter, definitions: readonly string[]): Ca
       const source = present(byName.get(wanted.name));
       const instance = instanceOf(source, wanted);
       if (!addBranches([], source, instance, state, system, MAX_EXPLAINED)) return [];
-      const isWanted = ({ name, from }: TraceStep): boolean => [name, `${name}.${from}`].includes(wanted.name);
+      const isWanted = ({ name, from, isCrash }: TraceStep): boolean =>
+        (isCrash ? [`${name}.crash`] : [name, `${name}.${from}`]).includes(wanted.name);
       return blockedIn(system.frame(state), isWanted, instance);
     },
     value: (state, slot) => datumOf(present(state.values[slot]), slot),
@@ -82,7 +84,7 @@ function addBranches(
     branches.push({
       next: fault === undefined ? new State(frame.values, state) : undefined,
       fault,
-      calls: present(signatures[transition]).map(({ name }) => ({ name, args })),
+      calls: present(signatures.at(frame.isCrash ? -1 : transition)).map(({ name }) => ({ name, args })),
       describe: () => present(describeBranches(system, state, instance)[length - first]).step,
       choices() {
         const names = trail.filter((event) => event.kind === "name");
@@ -91,7 +93,7 @@ function addBranches(
     });
     return --left > 0;
   };
-  const hasTrail = stepper.kind === "lose" || signatures.some(([names]) => names?.choices.length);
+  const hasTrail = system.hasCrashes || stepper.kind === "lose" || signatures.some(([names]) => names?.choices.length);
   const frame = hasTrail ? system.frame(state).startTrail() : system.frame(state);
   const end = (at: Frame, transition: number): boolean => add(undefined, at, transition);
   const visitor = most === Infinity ? { end, fault: add } : { end, fault: add, blocked: () => --left > 0 };
@@ -130,13 +132,16 @@ function sourceOf(stepper: Stepper, model: Model): Source {
       return { ...common, signatures, bindings, positions, own: boundWithin(span, body) };
     }
     case "process": {
-      const { name, parameter, labels, span } = present(model.processes[stepper.process]);
+      const process = present(model.processes[stepper.process]);
+      const { name, parameter, labels, span } = process;
       const parameters = parameter === undefined ? [] : [parameter];
       const ofLabels = labels
         .slice(0, -1)
-        .map((label) => ({ name: `${name}.${label.name}`, parameters, choices: choicesIn(label.body) }));
+        .map((label) => ({ name: `${name}.${label.name}`, parameters, choices: choicesIn(withoutCrash(label.body)) }));
       const choices = ofLabels.flatMap((label) => label.choices.map((each) => ({ ...each, isOptional: true })));
       const signatures = ofLabels.map((label) => [label, { name, parameters, choices }]);
+      const crash = crashBlockOf(process);
+      if (crash !== undefined) signatures.push([{ name: `${name}.crash`, parameters, choices: choicesIn(crash) }]);
       const own = boundWithin(
         span,
         labels.flatMap(({ body }) => body),

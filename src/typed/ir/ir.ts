@@ -113,6 +113,11 @@ export interface Narration {
   readonly by?: Template | undefined;
 }
 
+/** A branch of `either`. Its clauses take precedence over those of its step. */
+export interface NamedBranch extends Narration {
+  readonly name: string | undefined;
+}
+
 export interface Action extends Narration {
   readonly name: string;
   readonly doc: string | undefined;
@@ -299,7 +304,7 @@ export type Block = readonly Statement[];
 export type Executed = Statement | Block;
 
 export interface WrittenArm {
-  readonly kind: "if" | "else" | "while" | "either" | "match";
+  readonly kind: "if" | "else" | "while" | "either" | "match" | "label" | "crash";
   /** Its condition or pattern, or else its block. */
   readonly span: Span;
 }
@@ -319,7 +324,12 @@ export interface StatementOf {
   /** `isParameter`: binds a parameter of a macro or the name of a `for`, which a trace does not list. */
   let: { readonly pattern: Pattern; readonly value: Expr; readonly isParameter?: boolean };
   if: Forking & { readonly condition: Expr; readonly then: Block; readonly else: Block };
-  either: Forking & { readonly branches: readonly Block[] };
+  /** `hasCrash`: it is the whole body of a label, and its second branch is `on crash`. See crashes.ts. */
+  either: Forking & {
+    readonly branches: readonly Block[];
+    readonly names?: readonly (NamedBranch | undefined)[];
+    readonly hasCrash?: true;
+  };
   /** One branch for each choice of all binders. Later statements of the surrounding block follow each branch. */
   pick: { readonly binders: readonly Binder[]; readonly body: Block };
   for: { readonly binders: readonly Binder[]; readonly body: Block };

@@ -111,7 +111,7 @@ function writeExpandBlock(
   { code }: DefinedFunction<["i32", "i32", "i32"]>,
   plan: Plan,
   area: Area,
-  { expand, mayTerminate, transitions, route }: WorkerFunctions,
+  { expand, mayTerminate, hasCrashes, transitions, route }: WorkerFunctions,
 ): void {
   const [first, end, entry] = code.parameters;
   const [at, position, last] = code.locals("i32", "i32", "i32");
@@ -135,7 +135,8 @@ function writeExpandBlock(
       state().call(expand);
       code.i32(area.start).memory("i64.load", own.hasEvent).i64(0).op("i64.ne");
       stopIf();
-      code.i32(area.start).memory("i32.load", own.key).tee(branches).brIf(done);
+      code.i32(area.start).memory("i32.load", own.key).set(branches);
+      if (!hasCrashes) code.get(branches).brIf(done);
       state().call(mayTerminate).i32(1).op("i32.eq").brIf(done);
       code.i32(area.start).i32(1).memory("i32.store", own.hasEvent).op("return");
     });

@@ -66,6 +66,10 @@ export class SearchWorker {
     this.#connectEvaluator();
   }
 
+  get hasCrashes(): boolean {
+    return this.#setup.code.hasCrashes === true;
+  }
+
   /** See `Instance.restart`. */
   restart(): void {
     this.instance.restart();

@@ -1,5 +1,5 @@
 import type { Node } from "ohm-js";
-import type { Block, Expr, Statement, StatementOf } from "../ast.js";
+import type { Block, Branch, Expr, Statement, StatementOf } from "../ast.js";
 import type { EverystepActionDict } from "../generated/everystep.ohm-bundle.js";
 import { applyPostfix, armsOf, templateOf } from "./expressions.js";
 import { bindersOf, blockOf, exprOf, listOf, nameOf, optional, patternOf, spanOf, statementOf } from "./ohm-nodes.js";
@@ -17,6 +17,14 @@ function mailboxOf(mailbox: Node): Expr {
     span: spanOf(mailbox),
   });
   return optional(mailbox.child(1), key) ?? channel;
+}
+
+function branchOf(branch: Node): Branch {
+  const head = optional(branch.child(0), (phrase) => ({
+    name: optional(phrase.child(0), nameOf),
+    says: optional(phrase.child(1), templateOf),
+  }));
+  return { ...blockOf(branch.child(1)), ...head };
 }
 
 export const blocks: EverystepActionDict<Block> = {
@@ -57,8 +65,11 @@ export const statements: EverystepActionDict<Statement> = {
     });
   },
   Statement_either(_either, first, rest) {
-    const others = rest.children.map((branch) => blockOf(branch.child(1)));
-    return statement(this, "either", { branches: [blockOf(first), ...others] });
+    const others = rest.children.map((branch) => branchOf(branch.child(1)));
+    return statement(this, "either", { branches: [branchOf(first), ...others] });
+  },
+  Statement_crash(_on, body) {
+    return statement(this, "crash", { body: branchOf(body) });
   },
   Statement_pick(_pick, binders, body) {
     return statement(this, "pick", { binders: bindersOf(binders), body: blockOf(body) });

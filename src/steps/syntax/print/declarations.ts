@@ -14,6 +14,7 @@ import type {
   Template,
   VarDeclaration,
 } from "../ast.js";
+import { labelsIn } from "../visit.js";
 import type { PrintContext } from "./context.js";
 import { bindersDoc, conditionDoc, exprDoc, saysLines, stepReferenceDoc, valueAfterSign } from "./expressions.js";
 import { braced, bracketed, commaSeparated, type SequenceItem, sequence } from "./lists.js";
@@ -130,7 +131,9 @@ function processDoc(process: ProcessDeclaration, ctx: PrintContext): Doc {
   const isFlat = ctx.source !== undefined && ctx.isOnOneLine(body.span) && !ctx.hasComments(body.span.end);
   const declared = locals.map((local) => declarationItem(local, ctx));
   const indent = bodyIndent(body.statements) - 2;
-  const items = [...declared, ...statementItems(body.statements, ctx).map((item) => ({ ...item, indent }))];
+  const isOutdented = body.statements.map((each) => each.kind === "crash" && labelsIn(each.body).length === 0);
+  const steps = statementItems(body.statements, ctx).map((item, at) => (isOutdented[at] ? item : { ...item, indent }));
+  const items = [...declared, ...steps];
   return group(!isFlat, head, braced(sequence(items, inside(body.span), ctx, isFlat), isFlat));
 }
 

@@ -1,5 +1,5 @@
 import type { Span } from "../../../base/source.js";
-import type { Arm, Block, Name, Statement, Template } from "../ast.js";
+import type { Arm, Block, Name, Branch as NamedBlock, Statement, Template } from "../ast.js";
 import { blocksOf } from "../visit.js";
 import type { PrintContext } from "./context.js";
 import { bindersDoc, exprDoc, patternText, saysLines, valueAfterSign } from "./expressions.js";
@@ -36,7 +36,7 @@ export function statementItems(statements: readonly Statement[], ctx: PrintConte
 
 /** A short label has its statement beside it; a longer one only if the author put it there. */
 function joinOf(statement: Statement, next: Statement | undefined, ctx: PrintContext): Pick<SequenceItem, "joins"> {
-  if (statement.kind !== "label" || next === undefined || next.kind === "label") return {};
+  if (statement.kind !== "label" || next === undefined || next.kind === "label" || next.kind === "crash") return {};
   if (!isLong(statement)) return { joins: "always" };
   const isBeside = ctx.source !== undefined && !ctx.hasLineBreak(statement.span.end, next.span.start);
   return isBeside ? { joins: "if it fits" } : {};
@@ -110,9 +110,14 @@ function statementDoc(statement: Statement, ctx: PrintContext): Doc {
       );
     case "either":
       return branchesDoc(
-        statement.branches.map((body, index) => ({ head: () => (index === 0 ? "either " : "or "), body })),
+        statement.branches.map((body, index) => ({
+          head: () => [headOf(index === 0 ? "either" : "or", body, ctx), " "],
+          body,
+        })),
         ctx,
       );
+    case "crash":
+      return withBody(headOf("on", statement.body, ctx), statement.body, ctx);
     case "pick":
     case "for":
       return withBody([statement.kind, " ", bindersDoc(statement.binders, ctx)], statement.body, ctx);
@@ -132,6 +137,10 @@ function statementDoc(statement: Statement, ctx: PrintContext): Doc {
       return [name.text, bracketed("(", given, ")", { start: name.span.end, end: span.end }, ctx, exprDoc)];
     }
   }
+}
+
+function headOf(word: string, { name, says }: NamedBlock, ctx: PrintContext): string {
+  return [word, name?.text ?? [], says ? saysLines(says, ctx) : []].flat().join(" ");
 }
 
 interface Branch {

@@ -25,6 +25,8 @@ export interface Branch {
   readonly checkStep?: Callee | undefined;
   /** Address of `Counters.arms`, if they are counted. */
   readonly arms?: number | undefined;
+  /** Defined if the actor of each branch is needed. */
+  readonly actors?: { setOther(f: FunctionContext): void } | undefined;
   /** The process that takes the step. Its parameter is a bound name. */
   readonly running: Process | undefined;
 }

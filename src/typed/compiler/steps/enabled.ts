@@ -6,8 +6,9 @@ import { FunctionContext, stackType } from "../context/function-context.js";
 import { evaluateToLocal } from "../expressions/expressions.js";
 import { ifWanted } from "../expressions/iterate-sets.js";
 import { pushConstant } from "../values/constants.js";
+import { discardAll } from "../values/heap-nodes.js";
 import { defineDiffers } from "./branches.js";
-import { callCurrentLabel, type StepContext, writeAction, writeLabels } from "./successors.js";
+import { callCurrentLabel, type StepContext, writeAction, writeLabels, writeLosses } from "./successors.js";
 
 /*
  * Evaluates `enabled A(e, _)` with functions that execute the branches of the step and return 1 at the end of the first
@@ -35,7 +36,13 @@ function testBranch(step: StepReference, search: Pick<StepContext, "isStrict" | 
   const { code, context } = f;
   const wanted = step.arguments.map((argument) => argument && evaluateToLocal(argument, f));
   const types = wanted.map((each) => each?.type);
-  const probing: StepContext = { context, frames: context.enabledFrames, tried: undefined, ...search };
+  const probing: StepContext = {
+    context,
+    frames: context.enabledFrames,
+    tried: undefined,
+    omitsCrashes: true,
+    ...search,
+  };
   const probe =
     step.kind === "action" ? writeAction(step.index, 0, probing, types) : probeProcess(step.index, probing, types[0]);
   f.copyState(f.frame, context.enabledFrames.at(0));
@@ -46,6 +53,27 @@ function testBranch(step: StepReference, search: Pick<StepContext, "isStrict" | 
   code.call(probe);
   if (search.isStrict) f.failIfCalleeFailed();
   if (top) code.i32(context.heap.top).get(top).memory("i32.store");
+}
+
+/** Pushes whether the state has a branch that is no crash. One that ends in an error counts. */
+export function testOrdinaryBranch(f: FunctionContext): void {
+  const { code, context } = f;
+  const { processes, actions, channels } = context.model;
+  const probing = { context, frames: context.enabledFrames, tried: undefined, omitsCrashes: true, isStrict: true };
+  const probes = [
+    ...processes.map((_, index) => probeProcess(index, probing, undefined)),
+    ...channels.filter(({ lossy }) => lossy).map((channel) => writeLosses(channel, 0, probing)),
+    ...actions.map((_, index) => writeAction(index, 0, probing, [])),
+  ];
+  const isFound = f.local("i32");
+  f.copyState(f.frame, context.enabledFrames.at(0));
+  code.block("none", (found) => {
+    for (const probe of probes) code.call(probe).tee(isFound).brIf(found);
+  });
+  // `expand` reports the errors.
+  code.i32(context.calleeError).i32(0).memory("i32.store");
+  if (context.heap.functions !== undefined) discardAll(f);
+  code.get(isFound);
 }
 
 /** Returns a function that tries the process's members, or only the wanted one. */

@@ -1,5 +1,6 @@
 import { present } from "../../../base/present.js";
 import { type CacheableMember, MAX_CACHED_MEMBERS, MAX_CACHED_WORDS } from "../../../engine/abi/abi.js";
+import { hasCrashes } from "../../ir/crashes.js";
 import type { Expr } from "../../ir/ir.js";
 import type { Value } from "../../values/value.js";
 import type { ModuleContext } from "../context/module-context.js";
@@ -23,6 +24,8 @@ export function cacheableMembers(
   const { model, program } = context;
   if (!isSmall(context) || context.symmetry !== undefined) return undefined;
   if (model.processes.some(({ runsAlone }) => runsAlone)) return undefined;
+  // A state whose steps come from the cache is tested for deadlock only if it has none.
+  if (hasCrashes(model)) return undefined;
   const all: Omit<CacheableMember, "expand">[] = [];
   let transition = 0;
   for (const [index, steps] of stepsOf(model).entries()) {

@@ -159,6 +159,8 @@ function writeBranching(statement: Statement, f: FunctionContext, branch: Branch
       for (const [index, body] of statement.branches.entries()) {
         writeAlternative(f, branch, (inner) => {
           enterArm(statement, index, branch.arms, f);
+          // The crash is the last branch of its member, so the actor need not be restored.
+          if (statement.hasCrash && index > 0) branch.actors?.setOther(f);
           onCopy(f, () => writeStatements(body, f, inner, after));
         });
       }

@@ -2,6 +2,7 @@ import { present } from "../../../base/present.js";
 import type { EmittedFunctions } from "../../../engine/abi/abi.js";
 import type { Callee, Label, Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
+import { withoutCrash } from "../../ir/crashes.js";
 import type { Channel, Process, Type } from "../../ir/ir.js";
 import { sizeOf } from "../../values/domain.js";
 import type { Value } from "../../values/value.js";
@@ -9,15 +10,14 @@ import { FunctionContext, stackType } from "../context/function-context.js";
 import type { Frames, ModuleContext } from "../context/module-context.js";
 import { memberPlace } from "../expressions/access.js";
 import type { Choice } from "../expressions/iterate-sets.js";
-import { testAfter, testDifferent } from "../values/compare.js";
 import { pushConstant } from "../values/constants.js";
 import { read } from "../values/places.js";
-import type { SequenceView } from "../values/sequences.js";
 import type { Actors } from "./actor-numbers.js";
 import { deferArms } from "./arms.js";
 import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
 import { ifDistinct, mailboxAt, removeMessage } from "./channels.js";
 import { cacheableMembers } from "./footprint-masks.js";
+import { forEachByMessage } from "./message-order.js";
 import { unpackSource } from "./pack-states.js";
 import { writeRunningAlone } from "./run-alone.js";
 import { type SleepSetEntry, type SleepSetPlan, SleepSets } from "./sleep-sets.js";
@@ -35,6 +35,7 @@ export interface StepContext {
   readonly checkStep?: Callee | undefined;
   /** True if an error ends `enabled`, which then fails with it. */
   readonly isStrict?: boolean | undefined;
+  readonly omitsCrashes?: boolean;
   /** See `Branch.target`. */
   readonly target?: number | undefined;
   /** Defined if the actor of each branch is needed. */
@@ -155,10 +156,18 @@ function countTried(transition: number, { tried }: StepContext, f: FunctionConte
 
 function branchOf(
   transition: number,
-  { tried, isStrict, checkStep, target, arms }: StepContext,
+  { tried, isStrict, checkStep, target, arms, actors }: StepContext,
   running: Process | undefined,
 ): Omit<Branch, "next"> {
-  return { transition: tried === undefined ? undefined : transition, running, isStrict, checkStep, target, arms };
+  return {
+    transition: tried === undefined ? undefined : transition,
+    running,
+    isStrict,
+    checkStep,
+    target,
+    arms,
+    actors,
+  };
 }
 
 /** Returns a function that executes the branches of an action. Its parameters are the wanted arguments, if any. */
@@ -310,7 +319,8 @@ function writeLabel(
     if (member !== undefined) f.bindConstant(parameter, keys, member);
     else f.bind(parameter, keys, present(defined.code.parameters[0]));
   }
-  const { body } = present(process.labels[label]);
+  const whole = present(process.labels[label]).body;
+  const body = stepContext.omitsCrashes ? withoutCrash(whole) : whole;
   deferArms(body, stepContext.arms, f);
   countTried(transition, stepContext, f);
   writeAlternative(f, branchOf(transition, stepContext, process), (branch) =>
@@ -321,7 +331,7 @@ function writeLabel(
 }
 
 /** Emits a branch for each mailbox and distinct message, by message, then by position. */
-function writeLosses(channel: Channel, transition: number, stepContext: StepContext): DefinedFunction {
+export function writeLosses(channel: Channel, transition: number, stepContext: StepContext): DefinedFunction {
   const { context } = stepContext;
   const defined = context.function([], ["i32"]);
   const f = createContext(stepContext, defined);
@@ -347,50 +357,4 @@ function writeLosses(channel: Channel, transition: number, stepContext: StepCont
   else loseFrom(undefined);
   code.i32(0);
   return defined;
-}
-
-/** Visits each index whose message differs from the one before it, by message, then by index. */
-function forEachByMessage(mailbox: SequenceView, f: FunctionContext, body: (at: Local) => void): void {
-  const { code } = f;
-  const [last, best] = f.locals("i32", "i32");
-  code.i32(-1).set(last);
-  code.loop("none", (again) => {
-    code.i32(-1).set(best);
-    f.forEachIndex(mailbox.length, (at) =>
-      ifDistinct(mailbox, at, f, () => {
-        testUnset(last, f);
-        code.if(
-          "i32",
-          () => code.i32(1),
-          () => testFollows(mailbox, at, last, f),
-        );
-        testUnset(best, f);
-        code.if(
-          "i32",
-          () => code.i32(1),
-          () => testAfter(mailbox.element(best), mailbox.element(at), f),
-        );
-        code.op("i32.and").if("none", () => code.get(at).set(best));
-      }),
-    );
-    testUnset(best, f);
-    code.op("i32.eqz").if("none", () => {
-      code.get(best).set(last);
-      body(best);
-      code.br(again);
-    });
-  });
-}
-
-function testUnset(at: Local, f: FunctionContext): void {
-  f.code.get(at).i32(-1).op("i32.eq");
-}
-
-/** Pushes whether a message is after another one, or equal to it and later. */
-function testFollows(mailbox: SequenceView, at: Local, other: Local, f: FunctionContext): void {
-  const { code } = f;
-  testAfter(mailbox.element(at), mailbox.element(other), f);
-  code.get(at).get(other).op("i32.gt_u");
-  testDifferent(mailbox.element(at), mailbox.element(other), f);
-  code.op("i32.eqz", "i32.and", "i32.or");
 }

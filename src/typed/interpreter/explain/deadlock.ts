@@ -42,6 +42,7 @@ export function blockedIn(
   let blockedSteps = new BlockedSteps();
   let remaining = draws === undefined ? Infinity : MAX_COUNTED_BRANCHES;
   const visitor: SuccessorVisitor = {
+    omitsCrashes: isWanted === undefined,
     end: () => true,
     fault: () => {
       // A walk has met no error here, so a range is too wide to be listed.

@@ -31,6 +31,7 @@ export function stepCodeOf(system: Interpreter, spansOf: SpansOf): StepCode<Stat
     eachBlocked(state, visit) {
       const sources = transitionSources(model);
       eachBranch(model, system.frame(state).startTrail(), {
+        omitsCrashes: true,
         end: () => true,
         fault: () => true,
         blocked(point, frame, transition, running) {

@@ -3,7 +3,7 @@ import type { Datum } from "../../../engine/datum.js";
 import { datumText } from "../../../engine/datum-text.js";
 import type { MessageEvent, TraceStep } from "../../../engine/result.js";
 import { EvaluationFault, type Fault } from "../../../engine/transition-system.js";
-import type { Action, Binder, Executed, Expr, Label, Stepper, Template } from "../../ir/ir.js";
+import type { Action, Binder, Executed, Expr, Label, Narration, Stepper, Template } from "../../ir/ir.js";
 import { eachExpr, eachTemplateExpr } from "../../ir/visit.js";
 import { toDatum } from "../../values/datum.js";
 import type { Value } from "../../values/value.js";
@@ -33,17 +33,26 @@ export function describeStep(
 ): TraceStep {
   const { model } = frame.program;
   const events = frame.trail ?? [];
+  const named = events.flatMap((event) => ("branch" in event ? event.branch : []));
+  const branches = events.flatMap((event) => (event.kind === "branch" ? (event.branch.name ?? []) : []));
   const trail = {
+    ...(branches.length > 0 && { branches }),
+    ...(frame.isCrash && { isCrash: true as const }),
     bindings: bindingsIn(events),
     messages: events.flatMap((event) => messageEvent(event, frame)),
     ...witnessesOf(frame),
   };
   const values = events.flatMap((event) => (event.kind === "argument" ? [event.value] : []));
-  const narrate = ({ says, marks, by }: Action | Label, binders: readonly Binder[]) => {
-    const format = (template: Template | undefined) =>
-      template && formatSays(template, binders, values, running, frame);
-    const [mark, actor] = [isComplete ? format(marks) : undefined, format(by)];
-    return { says: isComplete ? format(says) : undefined, ...(mark && { mark }), ...(actor && { actor }) };
+  const narrate = (step: Action | Label, binders: readonly Binder[]) => {
+    // The innermost text applies. A crash does not do what its label says.
+    const narrations: readonly Narration[] = [frame.isCrash ? { says: undefined, by: step.by } : step, ...named];
+    const format = (word: keyof Narration) =>
+      narrations.reduceRight<string | undefined>(
+        (text, { [word]: template }) => text ?? (template && formatSays(template, binders, values, running, frame)),
+        undefined,
+      );
+    const [mark, actor] = [isComplete ? format("marks") : undefined, format("by")];
+    return { says: isComplete ? format("says") : undefined, ...(mark && { mark }), ...(actor && { actor }) };
   };
   const data = values.map(toDatum);
   const noLabels = { from: undefined, to: undefined };
@@ -96,7 +105,7 @@ function witnessesOf({ accesses, program }: Frame): Pick<TraceStep, "witnesses">
 }
 
 function messageEvent(event: StepEvent, frame: Frame): readonly MessageEvent[] {
-  if (event.kind === "argument" || event.kind === "name") return [];
+  if (!("message" in event)) return [];
   const channel = present(frame.program.model.channels[event.channel]).name;
   const key = event.key === undefined ? undefined : toDatum(event.key);
   return [{ kind: event.kind, channel, key, message: toDatum(event.message) }];

@@ -40,6 +40,7 @@ export interface BranchVisitor {
   /** If defined, it holds the arms that the current branch has entered. */
   readonly arms?: number[] | undefined;
   readonly draws?: Draws | undefined;
+  readonly omitsCrashes?: boolean | undefined;
   /** Called before the branches for one choice of parameters, one member or one message are enumerated. */
   tried?(): void;
   /** Called at the end of a branch. Returns false to stop the enumeration, as `fault` does. */

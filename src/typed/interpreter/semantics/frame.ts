@@ -1,7 +1,7 @@
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { NamedValue } from "../../../engine/result.js";
-import type { Binding, Executed, Expr } from "../../ir/ir.js";
+import type { Binding, Executed, Expr, NamedBranch } from "../../ir/ir.js";
 import type { ExprAtom } from "../../program/atoms.js";
 import type { Program, SiteCounters } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
@@ -12,6 +12,7 @@ import type { Activation } from "./recursion.js";
 /** An event on a branch through a step. Events are recorded only if the branch is described. */
 export type StepEvent =
   | { readonly kind: "argument"; readonly value: Value }
+  | { readonly kind: "branch" | "crash"; readonly branch: NamedBranch }
   | { readonly kind: "name"; readonly binding: Binding; readonly value: Value }
   | {
       readonly kind: "send" | "receive" | "lose";
@@ -191,6 +192,11 @@ export class Frame {
     const { program, values, environment, next, siteCounters, trail, accesses } = this;
     if (trail === undefined) return this;
     return new Frame(program, values, environment, next, siteCounters, [...trail, ...events], new AccessLog(accesses));
+  }
+
+  /** True if the branch is a crash. Requires a trail. */
+  get isCrash(): boolean {
+    return this.trail?.some(({ kind }) => kind === "crash") === true;
   }
 
   value(slot: number): Value {

@@ -9,6 +9,7 @@ import {
   type TransitionSystem,
   type Truth,
 } from "../../../engine/transition-system.js";
+import { hasCrashes } from "../../ir/crashes.js";
 import type { Expr, Model } from "../../ir/ir.js";
 import type { Program, SiteCounters } from "../../program/program.js";
 import type { Value } from "../../values/value.js";
@@ -25,6 +26,7 @@ export class Interpreter implements TransitionSystem<State> {
   readonly reachables: number;
   readonly constraints: number;
   readonly stepInvariants: number;
+  readonly hasCrashes: boolean;
   /** By transition: see `Counters`. */
   readonly tried: Uint32Array;
   readonly siteCounters: SiteCounters;
@@ -47,6 +49,7 @@ export class Interpreter implements TransitionSystem<State> {
     this.reachables = claims.reachables.length;
     this.constraints = model.constraints.length;
     this.stepInvariants = claims.stepInvariants.length;
+    this.hasCrashes = hasCrashes(model);
     this.tried = new Uint32Array(this.transitions.length);
     this.arms = new Uint32Array(wordsFor(model.arms?.length ?? 0));
     const { length } = model.sites;
@@ -107,7 +110,7 @@ export class Interpreter implements TransitionSystem<State> {
   }
 
   mayTerminate(state: State): Truth {
-    if (this.#isDone(state)) return true;
+    if (this.#isDone(state) || (this.hasCrashes && this.#hasOrdinaryBranch(state))) return true;
     return this.#model.done === undefined ? false : this.evaluate(this.#model.done, state);
   }
 
@@ -123,6 +126,16 @@ export class Interpreter implements TransitionSystem<State> {
   evaluate(predicate: Expr, state: State, after?: State | undefined): Truth {
     const frame = new Frame(this.program, state.values, this.#environment, after?.values, this.siteCounters);
     return resultOrFault(() => holds(predicate, frame));
+  }
+
+  #hasOrdinaryBranch(state: State): boolean {
+    let isFound = false;
+    const stop = (): boolean => {
+      isFound = true;
+      return false;
+    };
+    eachBranch(this.#model, this.frame(state), { omitsCrashes: true, end: stop, fault: stop });
+    return isFound;
   }
 
   #isDone(state: State): boolean {

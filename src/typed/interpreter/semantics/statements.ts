@@ -146,7 +146,8 @@ function* branchesOf(
   continuation: Continuation,
 ): Generator<Alternative> {
   for (const index of statement.branches.keys()) {
-    const chosen = frame.record();
+    const branch = statement.names?.[index];
+    const chosen = branch ? frame.record({ kind: statement.hasCrash ? "crash" : "branch", branch }) : frame.record();
     yield { frame: chosen, run: () => runArm(statement, index, chosen, visitor, continuation) };
   }
 }

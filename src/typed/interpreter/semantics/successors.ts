@@ -1,5 +1,6 @@
 import { present } from "../../../base/present.js";
 import { EvaluationFault, type Fault, type Transition } from "../../../engine/transition-system.js";
+import { withoutCrash } from "../../ir/crashes.js";
 import type { ExprNode, Model, Stepper, StepReference } from "../../ir/ir.js";
 import { asProduct, entriesOf, same, type Value } from "../../values/value.js";
 import { branchPointsOf, choicesAt } from "./binders.js";
@@ -57,8 +58,9 @@ function eachProcessBranch(
     if (instance !== undefined && process.parameter !== undefined) frame.bind(process.parameter, instance);
     const start = instance === undefined ? frame.record() : frame.record({ kind: "argument", value: instance });
     visitor.tried?.();
+    const { body } = present(process.labels[label]);
     return exploreBranches(start, visitor, () =>
-      runBlock(present(process.labels[label]).body, start, visitor, visitor.end),
+      runBlock(visitor.omitsCrashes ? withoutCrash(body) : body, start, visitor, visitor.end),
     );
   });
 }
@@ -89,6 +91,7 @@ function hasBranchTo(
   for (const slot of frame.values.keys()) frame.accesses?.add("read", slot, undefined);
   let hasBranch = false;
   const visitor: BranchVisitor = {
+    omitsCrashes: true,
     end: (after) => {
       hasBranch = isWanted(after);
       return !hasBranch;
@@ -104,7 +107,7 @@ function hasBranchTo(
 }
 
 /** Receives the branches out of a state, each with the index of its transition. */
-export interface SuccessorVisitor extends Pick<BranchVisitor, "arms" | "draws"> {
+export interface SuccessorVisitor extends Pick<BranchVisitor, "arms" | "draws" | "omitsCrashes"> {
   tried?(transition: number): void;
   end(frame: Frame, transition: number, running: RunningProcess | undefined): boolean;
   fault(fault: Fault, frame: Frame, transition: number, running: RunningProcess | undefined): boolean;
@@ -176,6 +179,7 @@ export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor
       running,
       arms: visitor.arms,
       draws,
+      omitsCrashes: visitor.omitsCrashes,
       tried: () => visitor.tried?.(base + label),
       end: (after) => {
         if (draws !== undefined) draws.successors += 1;

@@ -33,7 +33,9 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     this.fairnessFault = this.fairness.fault && { fault: this.fairness.fault, state: undefined };
     this.#origins = transitionSources(program.model);
     this.#mayBeFair = this.#origins.map(({ stepper }) => this.fairness.mayBeFair(stepper));
-    this.#isRecorded = this.#origins.some(({ stepper }, at) => stepper.kind === "action" && this.#mayBeFair[at]);
+    this.#isRecorded = this.#origins.some(
+      ({ stepper }, at) => (stepper.kind === "action" || system.hasCrashes) && this.#mayBeFair[at],
+    );
   }
 
   /** A condition is evaluated when a step needs it. One about a state is evaluated once. */
@@ -117,7 +119,7 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
   }
 
   #actor(after: Frame, transition: number, running: RunningProcess | undefined): number {
-    if (!this.#mayBeFair[transition]) return NO_ACTOR;
+    if (!this.#mayBeFair[transition] || after.isCrash) return NO_ACTOR;
     const { stepper } = present(this.#origins[transition]);
     if (running !== undefined) {
       return this.fairness.actor(stepper, running.instance === undefined ? [] : [running.instance]);

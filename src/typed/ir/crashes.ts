@@ -1,0 +1,26 @@
+import type { Block, Model, Process } from "./ir.js";
+
+/*
+ * `on crash` is the second branch of an `either` around the body of each label. So the states, and all analyses of
+ * steps, are those of the form that is written out. The crash differs in two ways:
+ *
+ * - It is no step of its process for fairness, `enabled` and `taken`.
+ * - A state in which only crashes are enabled is a deadlock: see `TransitionSystem.hasCrashes`.
+ */
+
+function branchesIn([first]: Block): readonly Block[] {
+  return first?.kind === "either" && first.hasCrash ? first.branches : [];
+}
+
+/** Returns the body of a label as it is written. */
+export function withoutCrash(body: Block): Block {
+  return branchesIn(body)[0] ?? body;
+}
+
+export function crashBlockOf({ labels: [first] }: Process): Block | undefined {
+  return first && branchesIn(first.body)[1];
+}
+
+export function hasCrashes({ processes }: Model): boolean {
+  return processes.some(crashBlockOf);
+}
