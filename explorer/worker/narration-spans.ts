@@ -1,7 +1,8 @@
 import { Source, type Span } from "../../src/base/source.js";
 import type { Declaration, Template } from "../../src/steps/syntax/ast.js";
+import { sentencesOf } from "../../src/steps/syntax/narration.js";
 import { parse } from "../../src/steps/syntax/parse.js";
-import { labelsIn } from "../../src/steps/syntax/visit.js";
+import { statementsIn } from "../../src/steps/syntax/visit.js";
 
 /**
  * Returns the parts of a spec that only describe its steps: each inline `says` with the blanks before it, and the
@@ -20,8 +21,9 @@ export function narrationSpans(text: string): readonly Span[] {
 }
 
 function sentencesIn(declaration: Declaration): readonly Template[] {
-  if (declaration.kind === "process") return labelsIn(declaration.body).flatMap(({ says }) => says ?? []);
-  return declaration.kind === "action" && declaration.says !== undefined ? [declaration.says] : [];
+  if (declaration.kind !== "process" && declaration.kind !== "action") return [];
+  const own = declaration.kind === "action" && declaration.says !== undefined ? [declaration.says] : [];
+  return [...own, ...statementsIn(declaration.body).flatMap(sentencesOf)].sort((a, b) => a.span.start - b.span.start);
 }
 
 function endOf({ span, condition, otherwise }: Template): number {

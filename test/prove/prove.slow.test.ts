@@ -39,6 +39,16 @@ describe("the checker", () => {
     expect(provedIn(...SUM, "invariant Y: y > 0", "invariant No: false", "invariant X: x >= 0")).toEqual([]);
   });
 
+  it("takes a crash as a step, but not as one that enables its process", () => {
+    const lines = ["var x: int = 0", "process P { a: when x > 0  on crash { x := x + 1  goto a } }"];
+    const claims = [
+      "invariant Zero: x == 0",
+      "invariant Idle: enabled P => x > 0",
+      "invariant Busy: P at a => enabled P",
+    ];
+    expect(provedIn(...lines, ...claims)).toEqual(["Idle"]);
+  });
+
   it("proves step invariants from invariants", () => {
     const claims = ["step invariant Up: x' >= x", "step invariant Strictly: x' > x"];
     expect(provedIn(...SUM, ...claims, "invariant Y: y >= 0")).toEqual(["Up", "Y"]);

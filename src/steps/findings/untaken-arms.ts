@@ -18,7 +18,7 @@ const PHRASES: Readonly<Record<WrittenArm["kind"], (text: string) => string>> = 
   else: (text) => `the branch ${quoteStart(`else ${text}`)}`,
   while: (text) => `the body of ${quoteStart(`while ${text}`)}`,
   either: (text) => `the branch ${quoteStart(text)} of an \`either\``,
-  label: (text) => `the code at ${quoteStart(text)}`,
+  label: (text) => `the step at ${quoteStart(text)}`,
   crash: () => "`on crash`",
   match: (text) => `the arm ${quoteStart(text)} of a \`match\``,
 };
@@ -38,7 +38,8 @@ export function findUntakenArms(program: Program, taken: Taken): readonly Untake
         if (arm === undefined || hasArm(taken.arms, arm)) visit(inner, name);
         else if (!found.has(arm) && !constants.isBlocked(inner)) {
           const { kind, span } = present(arms[arm]);
-          found.set(arm, { name, phrase: PHRASES[kind](frame.text(span)), span });
+          const owner = kind === "label" || kind === "crash" ? name.slice(0, name.indexOf(".")) : name;
+          found.set(arm, { name: owner, phrase: PHRASES[kind](frame.text(span)), span });
         }
       }
       if (constants.isBlocked([statement])) return;

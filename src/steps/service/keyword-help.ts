@@ -63,7 +63,11 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["when", "`when p`: the step is enabled only if p is true here. After `x in S`, it selects the elements with p."],
   ["assert", "`assert p` claims that p is true here."],
   ["skip", "`skip` does nothing."],
-  ["either", "`either { … } or { … }` gives one step for each branch."],
+  ["either", "`either { … } or { … }` gives one step for each branch. A branch can have a name: `or timeout { … }`."],
+  [
+    "on crash",
+    "`on crash { … goto L }` lets the process crash at every label. It keeps the values that are not assigned here.",
+  ],
   ["pick", "`pick x in S { … }` gives one step for each element. If S is empty, the step is not enabled."],
   ["for", "`for x in S` ranges over a set or a sequence, in order. A `for` statement runs within one step."],
   ["while", "`while p { … }` repeats while p is true. Each iteration must reach a label."],

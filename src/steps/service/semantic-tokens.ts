@@ -78,6 +78,7 @@ function typeOf({ kind, text }: Token, before: string | undefined, after: string
       if (isReserved(text)) return "keyword";
       if (text === "as" && before?.startsWith('"')) return "keyword";
       if (text === "every" && before === "for") return "keyword";
+      if ((text === "on" && after === "crash") || (text === "crash" && before === "on")) return "keyword";
       if (BEFORE_STRINGS.includes(text) && after?.startsWith('"')) return "keyword";
       if (after === ":" && before !== "done" && before !== "fairness") return "property";
       return WORDS.has(text) || (["view", "ends"].includes(text) && !DECLARING.has(before ?? ""))
