@@ -1,4 +1,5 @@
 import { limits } from "../../base/limits.js";
+import { addFastPaths } from "./fast-paths.js";
 import grammar from "./generated/everystep.ohm-bundle.js";
 import { referencesAmong } from "./references.js";
 import { KEYWORD_NAMES, type Token } from "./tokens.js";
@@ -6,6 +7,8 @@ import { KEYWORD_NAMES, type Token } from "./tokens.js";
 /* The grammar, with rules that it cannot express itself: a limit of nesting, and which names are macros or aliases. */
 
 export default grammar;
+
+addFastPaths(grammar);
 
 /**
  * The part of Ohm's parsing expressions and of their state that its types leave out (ohm-js 17.5.0, pexprs-eval.js).
