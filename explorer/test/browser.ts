@@ -26,6 +26,19 @@ export const QUIET_FLAGS = [
   "--disable-sync",
 ];
 
+const DISABLED_FEATURES = [
+  // Each new profile would load these pages of the address bar, for more than a second of processor time.
+  ...["WebUIOmniboxPopup", "WebUIOmniboxAimPopup"],
+  // Chromium reads only the last list, so this one has to name what Playwright disables. These contact other hosts:
+  ...["AimEnabled", "LensOverlay", "MediaRouter", "NetworkTimeServiceQuerying", "OptimizationHints"],
+  "PreconnectToSearch",
+  // These disturb automation:
+  ...["AvoidCorsURLLoaderRestartOnRedirect", "AvoidUnnecessaryBeforeUnloadCheckSync", "DestroyProfileOnBrowserClose"],
+  ...["HttpsFirstBalancedModeAutoEnable", "HttpsUpgrades", "PaintHolding", "SuppressFullscreenFromUnfocusedView"],
+  ...["TcpPortRandomizationWin", "ThirdPartyStoragePartitioning"],
+];
+
 export function launch(executablePath: string): Promise<Browser> {
-  return chromium.launch({ executablePath, args: ["--disable-gpu", ...QUIET_FLAGS] });
+  const args = ["--disable-gpu", `--disable-features=${DISABLED_FEATURES.join()}`, ...QUIET_FLAGS];
+  return chromium.launch({ executablePath, args });
 }
