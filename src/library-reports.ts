@@ -5,9 +5,9 @@ import type { Outline } from "./engine/outline.js";
 import type { CheckResult, Trace } from "./engine/result.js";
 import type { SimulationResult } from "./engine/simulation-result.js";
 import { formatFigure } from "./pictures/figures.js";
+import { describeGrowth } from "./report/advice/after-check.js";
 import { formatDiagnostics as formatAsText, formatDiagnosticsJson } from "./report/diagnostics.js";
 import {
-  describeGrowth,
   formatForTool,
   formatResult,
   formatSimulationResult,

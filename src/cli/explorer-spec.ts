@@ -121,7 +121,7 @@ export class FollowedModule {
   ) {}
 
   async readIfChanged(): Promise<ExplorerSpec | undefined> {
-    const names = String(attempt(() => readdirSync(dirname(this.path)).filter((name) => name.endsWith(".tla"))));
+    const names = String(attempt(() => readdirSync(dirname(this.path)).filter((name) => /\.(tla|cfg)$/.test(name))));
     const isSame = [...this.#texts].every(([path, known]) => attempt(() => readSpec(path)) === known);
     const hasSameData = this.#stamps.every(([path, known]) => stampOf(path) === known);
     if (names === this.#names && isSame && hasSameData) return undefined;
@@ -139,7 +139,7 @@ export class FollowedModule {
       this.#texts.set(path, text);
       return text;
     };
-    const compilation = await compileAnyFile(this.path, this.options, read);
+    const compilation = await compileAnyFile(this.path, { ...this.options, mayLackConfig: true }, read);
     this.#stamps = (compilation.dataPaths ?? []).map((path) => [path, stampOf(path)]);
     // The page has neither the options nor the disk, so it cannot find these.
     const diagnostics = compilation.diagnostics.filter((each) => isIdleVariable(each) || /^E(144|070)/.test(each.code));

@@ -30,7 +30,8 @@ export async function runTrace(path: string, { format, ...display }: TraceComman
   useLanguage(result.language);
   if (format === "html") return printPage(run);
   if (isFigureFormat(format)) return printRunFigure(path, run, format, display);
-  const hasModel = format === "text" && result.language !== "tla" && result.model !== undefined;
+  const hasDeadlock = result.claims.some(({ kind, status }) => kind === "deadlock" && status === "fails");
+  const hasModel = format === "text" && result.language !== "tla" && (result.model !== undefined || hasDeadlock);
   const options = {
     style: styleFor(process.stdout),
     ...display,

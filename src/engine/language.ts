@@ -3,10 +3,11 @@ import type { Span } from "../base/source.js";
 import type { CompiledModel } from "./abi/abi.js";
 import type { EffectMode } from "./abi/hosted.js";
 import type { InductionCode } from "./abi/induction.js";
+import type { Ending } from "./ending.js";
 import type { Engine, Query } from "./engine.js";
 import type { CheckNote } from "./note.js";
 import type { Outline } from "./outline.js";
-import type { Finding, LanguageName } from "./result.js";
+import type { Finding, LanguageName, Trace, Wait } from "./result.js";
 import type { InductionChoices, RefinedSpec, ViewPart } from "./temporal.js";
 
 /**
@@ -62,6 +63,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   unrelated?(model: M): readonly Finding[];
   /** Returns the variables that have no declared bound and that no constraint reads. */
   unbounded?(model: M): readonly { readonly name: string; readonly span: Span }[];
+  /** Describes the deadlock at the end of a trace. Throws a `RangeError` for a trace of another model. */
+  ending?(model: M, trace: Trace, waits: readonly Wait[]): Ending;
   /** Returns the data files that the model has read so far. `size` counts characters. */
   dataFiles?(model: M): readonly { readonly path: string; readonly size: number }[];
   /** Returns notes on what any check of the model leaves out. A result has them unless it fails. */

@@ -26,20 +26,34 @@ export async function compileTlaFile(
   refuseOptionsOfSteps(options);
   const name = isConfig(path) ? moduleBeside(path, options) : path;
   const text = readText(name);
-  const configPath = isConfig(path) ? path : configOf(name, options);
-  const config = { name: configPath, text: readConfig(configPath, readText) };
   const folders = [dirname(name), ...libraryOf(options)];
   const findModule = (module: string) => {
     const found = folders.map((folder) => join(folder, `${module}.tla`)).find((each) => existsSync(each));
     return found === undefined ? undefined : { name: found, text: readText(found) };
   };
+  const { proposeConfig } = await loadTla();
+  const propose = (): string | undefined => {
+    const lines = proposeConfig(text, { name, findModule, pluscal: options.pluscal });
+    // A configuration needs no line breaks, but a comment would hide the rest.
+    const entries = lines.filter((line) => !line.startsWith("\\*"));
+    return entries.length === 0 ? undefined : `start from this proposal: \`${entries.join("  ")}\``;
+  };
+  const isNamed = options.config !== undefined || options.model !== undefined;
+  const own = withEnding(name, ".cfg");
+  const isLacking = options.mayLackConfig && !isNamed && !isConfig(path) && !existsSync(own);
+  const configPath = isConfig(path) ? path : isLacking ? own : configOf(name, options, propose);
+  const config = { name: configPath, text: isLacking ? "" : readConfig(configPath, readText) };
   const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
   const { constants = {}, pluscal = "auto", onPrint, isStored, simulationSeed: seed } = options;
   const mode = seed === undefined ? "bfs" : "simulate";
   const host = confinedHost(name, options);
   const others = { host, folders, findJavaClass: javaClassFinder(folders), onPrint, isStored, seed, mode } as const;
   const compilation = await compileModules({ name, text, config, constants, claims, pluscal }, findModule, others);
-  return { ...compilation, dataPaths: [...host.readPaths] };
+  const diagnostics = compilation.diagnostics.map((each) => {
+    const hint = each.code === "E0911" && config.text.trim() === "" ? propose() : undefined;
+    return hint === undefined ? each : { ...each, hint };
+  });
+  return { ...compilation, diagnostics, dataPaths: [...host.readPaths] };
 }
 
 /** Returns a function that finds the compiled class, or else the Java source, with the name of a module. */
@@ -139,7 +153,7 @@ function likelyConfig(path: string): string | undefined {
 }
 
 /** As in TLC, the ending of a configuration can be left out, and one that is not here can be beside the module. */
-function configOf(module: string, { model, config }: SpecOptions): string {
+function configOf(module: string, { model, config }: SpecOptions, propose: () => string | undefined): string {
   const ended = (name: string): string => (isConfig(name) ? name : `${name}.cfg`);
   const beside = (name: string): string => join(dirname(module), ended(name));
   const own = model === undefined ? withEnding(module, ".cfg") : beside(model);
@@ -147,10 +161,11 @@ function configOf(module: string, { model, config }: SpecOptions): string {
   const found = wanted.find((path) => existsSync(path));
   if (found !== undefined) return found;
   const others = filesBeside(module, ".cfg");
+  const proposal = config === undefined && model === undefined ? propose() : undefined;
   const hint =
     others.length > 0
-      ? `choose one with \`--config\`: the folder of the module has ${list(others)}`
-      : "write one with lines such as `SPECIFICATION Spec`, `CONSTANT N = 3` and `INVARIANT TypeOK`";
+      ? `choose one with \`--config\`: the folder of the module has ${list(others)}${proposal ? `; or ${proposal}` : ""}`
+      : (proposal ?? "write one with lines such as `SPECIFICATION Spec`, `CONSTANT N = 3` and `INVARIANT TypeOK`");
   throw callError("E0771", `there is no configuration \`${config ?? own}\` for \`${module}\``, hint);
 }
 

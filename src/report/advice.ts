@@ -5,8 +5,6 @@ import { currentLanguage } from "./values.js";
 interface Advice {
   /** Follows "state 4 has no enabled step". */
   readonly deadlock: string;
-  /** Follows the steps that are blocked in a deadlock. */
-  readonly allowDeadlock: readonly string[];
   readonly noFairness: string;
   /** The text that lists the claims. */
   readonly claimsOwner: string;
@@ -15,13 +13,11 @@ interface Advice {
 const ADVICE: Readonly<Record<LanguageName, Advice>> = {
   steps: {
     deadlock: ", and no `done when` condition allows stopping there",
-    allowDeadlock: [],
     noFairness: "no action or process is declared `fair`",
     claimsOwner: "spec",
   },
   tla: {
     deadlock: "",
-    allowDeadlock: ["", "If a behaviour may end there, add `CHECK_DEADLOCK FALSE` to the configuration."],
     noFairness: "the specification has no `WF_` or `SF_` condition",
     claimsOwner: "configuration",
   },

@@ -1,5 +1,4 @@
 import type { Trace, Wait, WaitingWay } from "../engine/result.js";
-import { advice } from "./advice.js";
 import { DONE, formatProcess, positionsIn } from "./algorithm-state.js";
 import { formatOneLine } from "./explain-violation.js";
 import { groupDigits, joinWords } from "./phrases.js";
@@ -68,24 +67,10 @@ function isTermination({ text }: Wait): boolean {
 }
 
 /** Returns the lines that follow the blocked steps of a deadlock. */
-export function formatDeadlockNotes(waits: readonly Wait[], trace: Trace): readonly string[] {
+export function formatDeadlockNotes(trace: Trace): readonly string[] {
   const positions = positionsIn(trace, trace.states.at(-1)?.values ?? []);
   const done = positions.flatMap((position) => (position.label === DONE ? formatProcess(position.process) : []));
-  const lost = positions.flatMap(({ process, label, calls: [call] }) =>
-    label === "Error" && call
-      ? `${formatProcess(process)} has reached the end of ${call.procedure}: add \`return\`.`
-      : [],
-  );
-  const contradictions = waits.flatMap(({ name, contradicted }) =>
-    contradicted
-      ? `${name} both assigns \`${contradicted}\` and has it under \`UNCHANGED\`: remove one of the two.`
-      : [],
-  );
-  const mistakes = [...new Set([...lost, ...contradictions])].map(sanitize);
-  return [
-    ...(done.length === 0 ? [] : [`     ${joinWords(done)} ${done.length === 1 ? "is" : "are"} done`]),
-    ...(mistakes.length === 0 ? advice().allowDeadlock : ["", ...mistakes]),
-  ];
+  return done.length === 0 ? [] : [`     ${joinWords(done)} ${done.length === 1 ? "is" : "are"} done`];
 }
 
 function groupByCondition(waits: readonly Wait[]): readonly BlockedGroup[] {

@@ -2,6 +2,7 @@ import type { ChosenModel, Expectation } from "../base/claims.js";
 import { compareExpectations } from "../check/expectations.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
+import { adviseOnModel } from "./advice/after-check.js";
 import { joinWords } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 import type { Style } from "./style.js";
@@ -72,6 +73,7 @@ export function formatSurprises(result: CheckResult, model: Outline, style: Styl
   if (sentences.length === 0) return "";
   const title = style.caution(style.strong("Not as expected"));
   const lines = [`${title}: ${sentences.join(" ")}`, ...comment.map((line) => `  ${sanitize(line)}`.trimEnd())];
+  lines.push(...adviseOnModel(result, model).map(({ text }) => text));
   return `${lines.join("\n")}\n`;
 }
 

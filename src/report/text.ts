@@ -1,11 +1,12 @@
 import { type ChosenModel, isRefinement } from "../base/claims.js";
 import type { CheckResult, ClaimResult, Explanation, Trace } from "../engine/result.js";
+import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines, formatDeadlockNotes } from "./blocked-steps.js";
 import { type ClaimSelection, formatClaimLines, formatClaimName } from "./claims.js";
 import { failsAsExpected, listExpectedBounds } from "./expected-result.js";
 import { formatFailing, formatWhyLines, type LoopExplanation, positionOfParts } from "./explain-violation.js";
-import { fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
+import { fillLines, fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
 import { formatFindingLines, formatNoteLines } from "./findings.js";
 import { formatFairnessLines, formatWhen } from "./loop-fairness.js";
 import { formatAfterSteps, joinBlocks, joinWords } from "./phrases.js";
@@ -18,7 +19,7 @@ import { formatTraceLines, isBrief, type SourceDisplay, type TraceOptions } from
 import { formatBrief, inLanguage } from "./values.js";
 import { formatVerdictLines, hasOnlyAssumptions } from "./verdict.js";
 
-export interface ReportOptions extends ClaimSelection, SourceDisplay {
+export interface ReportOptions extends ClaimSelection, SourceDisplay, Pick<AdviceOptions, "outline"> {
   /** True if the traces of `reachable` claims that hold are shown. */
   readonly hasWitnesses: boolean;
   /** The model, if its comment and its expectations apply. */
@@ -131,7 +132,11 @@ function isShown({ status, kind, trace }: ClaimResult, { hasWitnesses: witnesses
 }
 
 /** Formats a claim with its counterexample or witness, and the reasons. `comment` is that of the model. */
-export function formatClaimBlock(claim: ClaimResult, options: TraceOptions, comment?: string): string[] {
+export function formatClaimBlock(
+  claim: ClaimResult,
+  options: TraceOptions & AdviceOptions,
+  comment?: string,
+): string[] {
   const { style } = options;
   const name = formatClaimName(claim);
   if (claim.trace === undefined) return [];
@@ -151,6 +156,10 @@ export function formatClaimBlock(claim: ClaimResult, options: TraceOptions, comm
   const display = { ...options, marked, choices, causes: claim.why && [claim.why, ...claim.why.parts] };
   const traceText = formatTraceLines(claim.trace, display, claim.induction?.error?.step);
   const noReturn = choices === undefined ? [] : formatNoReturnLines(choices, states, describeAvoidance(claim), style);
+  // Code stays on one line, to be copied.
+  const suggested = adviseOnClaim(claim, options).flatMap(({ text }) =>
+    fillLines(text.match(/(?:`[^`]*`|\S)+/g) ?? [], " ", REPORT_WIDTH),
+  );
   const induction = formatInductionLines(claim, style);
   return [
     formatTitle(claim, claim.trace, style),
@@ -162,7 +171,8 @@ export function formatClaimBlock(claim: ClaimResult, options: TraceOptions, comm
     ...fair,
     ...deadlock,
     ...formatBlockedLines(claim.waits ?? [], style),
-    ...(claim.kind === "deadlock" ? formatDeadlockNotes(claim.waits ?? [], claim.trace) : []),
+    ...(claim.kind === "deadlock" ? formatDeadlockNotes(claim.trace) : []),
+    ...(suggested.length === 0 ? [] : ["", ...suggested]),
     ...noReturn,
     ...induction,
   ];

@@ -14,6 +14,7 @@ import type { Program } from "../typed/program/program.js";
 import { magnitudeOf } from "../typed/values/domain.js";
 import { engineOf, interpret } from "./engine.js";
 import { findUnrelated } from "./findings/cone-of-influence.js";
+import { endingOf } from "./findings/ending.js";
 import { findStutteringBranches } from "./findings/stuttering-branches.js";
 import { findMergedSums } from "./findings/sums-over-sets.js";
 import { compileGrouping, labelsIn } from "./grouping.js";
@@ -48,6 +49,7 @@ export const steps: Language<Model> = {
   ],
   unrelated: findUnrelated,
   unbounded,
+  ending: (model, trace, waits) => endingOf(model, interpret(model, []), trace, waits),
 };
 
 function hasAbstractFairness({ kind, refinement }: Claim): boolean {

@@ -4,9 +4,6 @@ import { reduceModel } from "../../check/reduce/reduce.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { SimulationResult } from "../../engine/simulation-result.js";
-import { languageOf } from "../../languages.js";
-import { joinWords } from "../phrases.js";
-import { sanitize } from "../printable-text.js";
 import { formatProfile, type TimedProfile } from "../profile.js";
 import { formatReductionHint } from "../reduction.js";
 import { formatSimulation } from "../simulation.js";
@@ -71,6 +68,7 @@ export function selectionOf(model: Outline | undefined, claims: readonly string[
   const hasOtherConstants = model?.source.others.some(({ path }) => path === undefined);
   return {
     chosen: hasOtherConstants ? undefined : model?.chosen,
+    outline: model,
     hasWitnesses: isSelectedByName,
     expectedToFail: model ? expectedToFail(model) : new Set<string>(),
     isSelectedByName,
@@ -97,17 +95,4 @@ export function suggestReduction(result: CheckResult, model: Outline): string | 
   const options = { reduce: true, claims, maxDepth: result.cut?.kind === "max-depth" ? result.cut.limit : undefined };
   const { reduction } = partialOrdersOf(model, options)[0] ?? reduceModel(model, options).model;
   return reduction && formatReductionHint(reduction);
-}
-
-/** Names the variables and channels that may grow for ever and that no constraint reads, if the search hit a limit. */
-export function describeGrowth({ cut, language, notes }: CheckResult, model: Outline): string | undefined {
-  if (cut === undefined || cut.kind === "max-depth") return undefined;
-  if (language === "tla" || notes?.some(({ kind }) => kind === "variable grows")) return undefined;
-  const names = (languageOf(model).unbounded?.(model) ?? []).map(({ name }) => sanitize(name));
-  if (names.length === 0) return undefined;
-  const verb = names.length === 1 ? "has" : "have";
-  return (
-    `${joinWords(names)} ${verb} no declared bound. If such a value grows for ever, the search never ends: ` +
-    "declare a range or `max`, or add a `constraint`."
-  );
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/check/check.js";
-import { describeGrowth } from "../../../src/report/formats/format-result.js";
+import { describeGrowth } from "../../../src/report/advice/after-check.js";
 import { compile } from "../../../src/steps/compile.js";
 import { agree } from "../../support/compiled.js";
 import { actionSpec, claimSpec, graph, refusal, run } from "../../support/meaning.js";

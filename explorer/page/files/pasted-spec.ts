@@ -1,0 +1,29 @@
+import { completeModule, moduleNameIn, specNameIn } from "../../../src/base/pasted-text.js";
+import { isConfig, isTla } from "../../spec-texts.js";
+import type { SpecInput } from "../../types.js";
+
+/**
+ * Returns the spec that a pasted text opens: one in the other language, or another module. Undefined if the paste is
+ * an ordinary edit.
+ *
+ * @param isWhole true if the text replaces all of the main file
+ */
+export function pastedSpec(open: SpecInput, text: string, isWhole: boolean): SpecInput | undefined {
+  if (open.lab !== undefined) return undefined;
+  const settings = { model: undefined, constants: {} };
+  const name = specNameIn(text);
+  if (name !== undefined) return isTla(open) ? { ...settings, file: `${name.toLowerCase()}.steps`, text } : undefined;
+  const module = completeModule(text);
+  if (module === undefined) return undefined;
+  const file = `${module.name}.tla`;
+  if (!isTla(open)) return { ...settings, file, text: module.text, files: {} };
+  const header = moduleNameIn(text);
+  if (header === undefined ? !isWhole : file === open.file || header === moduleNameIn(open.text)) return undefined;
+  // The new module may extend those that are open.
+  const modules = Object.entries({ ...open.files, [open.file]: open.text }).filter(
+    ([other]) => !isConfig(other) && other !== file,
+  );
+  const words = new Set(text.match(/\w+/g));
+  const isNeeded = modules.some(([other]) => words.has(other.replace(/\.tla$/, "")));
+  return { ...settings, file, text: module.text, files: isNeeded ? Object.fromEntries(modules) : {} };
+}

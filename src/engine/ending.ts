@@ -1,0 +1,24 @@
+import type { Span } from "../base/source.js";
+import type { Datum } from "./datum.js";
+import type { Trace, Wait } from "./result.js";
+
+/** A guess whether a deadlock is only the end of the work. It leads to advice, and never to a verdict. */
+export interface Ending {
+  /** The waits of those processes and actions that are in the middle of their work. */
+  readonly stuck: readonly Wait[];
+  /** True if each stuck process waits for a message, and another one of its kind has finished. */
+  readonly isOutrun?: boolean;
+  /** A declaration that allows the state, and the text that it replaces or, if that is empty, its place. */
+  readonly allowance?: { readonly text: string; readonly span: Span } | undefined;
+}
+
+/** True if a step finds a collection empty, or the variables of its guard as they were at the start. */
+export function isWaitingForWork({ reason, text, ways }: Wait, { variables, states }: Trace): boolean {
+  const isEmpty = (value: Datum): boolean => /^\{"\w+":\[\]\}$/.test(JSON.stringify(value));
+  if (reason === "empty" || ways.every(({ parts }) => parts.some(({ value }) => isEmpty(value)))) return true;
+  const words = new Set([text, ...ways.flatMap(({ parts }) => parts.map((part) => part.text))].join(" ").match(/\w+/g));
+  const valuesIn = (at: number) => states.at(at)?.values.filter((_, slot) => words.has(variables[slot]?.name ?? ""));
+  return (
+    reason === "false" && valuesIn(0)?.length !== 0 && JSON.stringify(valuesIn(0)) === JSON.stringify(valuesIn(-1))
+  );
+}

@@ -1,0 +1,63 @@
+import type { Source } from "../../base/source.js";
+import type { Outline } from "../../engine/outline.js";
+import type { CheckResult, ClaimResult } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import { joinWords } from "../phrases.js";
+import { sanitize } from "../printable-text.js";
+import { adviseOnStepsDeadlock, adviseOnTlaDeadlock } from "./deadlock.js";
+import type { Suggestion } from "./suggestion.js";
+
+/* What to change in a spec after a check. The terminal prints each part in its place, and the page shows them all. */
+
+export interface AdviceOptions {
+  readonly source?: Source | undefined;
+  /** Without it, a `.steps` spec gets no advice. */
+  readonly outline?: Outline | undefined;
+}
+
+export function listAdvice(result: CheckResult, outline: Outline): readonly Suggestion[] {
+  const growing = (result.notes ?? []).flatMap(({ kind, message }) => (kind === "variable grows" ? `${message}.` : []));
+  const all = [
+    ...result.claims.flatMap((claim) => adviseOnClaim(claim, { outline, source: outline.source })),
+    ...[...growing, describeGrowth(result, outline)].flatMap((text) => (text === undefined ? [] : { text })),
+  ];
+  return [...new Map(all.map((each) => [each.text, each])).values()];
+}
+
+export function adviseOnClaim(claim: ClaimResult, { source, outline }: AdviceOptions): readonly Suggestion[] {
+  const { kind, status, trace, waits = [] } = claim;
+  if (status !== "fails" || trace === undefined) return [];
+  if (kind === "deadlock" && trace.language === "tla") return adviseOnTlaDeadlock(trace, waits, source);
+  if (kind === "deadlock") return outline ? adviseOnStepsDeadlock(trace, waits, outline) : [];
+  if (trace.loop?.fairness.length !== 0) return [];
+  const isAlgorithm = trace.variables.some(({ processes }) => processes !== undefined);
+  const inTla = isAlgorithm ? "write `fair process` or `--fair algorithm`" : "add `WF_vars(Next)` to the specification";
+  const cure = trace.language === "tla" ? inTla : "write `fair` before their `process` or `action`";
+  return [{ text: `If enabled steps must eventually be taken, ${cure}.` }];
+}
+
+/** Offers to record that a claim holds, if the model still expects it to fail. */
+export function adviseOnModel({ claims }: CheckResult, { chosen }: Outline): readonly Suggestion[] {
+  return (chosen?.expectations ?? []).flatMap((expected) => {
+    const claim = claims.find(({ name }) => expected.kind === "fails" && name === expected.claim);
+    if (!claim?.status.startsWith("holds")) return [];
+    const text = `holds ${claim.name}${claim.within.length === 0 ? "" : ` within ${claim.within.join(", ")}`}`;
+    return {
+      text: sanitize(`If you have repaired it, write \`${text}\` in the model.`),
+      repair: { label: "Update the model", span: expected.span, text },
+    };
+  });
+}
+
+/** Names the variables and channels that may grow for ever and that no constraint reads, if the search hit a limit. */
+export function describeGrowth({ cut, language, notes }: CheckResult, model: Outline): string | undefined {
+  if (cut === undefined || cut.kind === "max-depth") return undefined;
+  if (language === "tla" || notes?.some(({ kind }) => kind === "variable grows")) return undefined;
+  const names = (languageOf(model).unbounded?.(model) ?? []).map(({ name }) => sanitize(name));
+  if (names.length === 0) return undefined;
+  const verb = names.length === 1 ? "has" : "have";
+  return (
+    `${joinWords(names)} ${verb} no declared bound. If such a value grows for ever, the search never ends: ` +
+    "declare a range or `max`, or add a `constraint`."
+  );
+}

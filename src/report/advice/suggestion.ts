@@ -1,0 +1,22 @@
+import type { Span } from "../../base/source.js";
+
+/** Sentences that say what to do, with code in backquotes. */
+export interface Suggestion {
+  readonly text: string;
+  readonly repair?: Repair | undefined;
+}
+
+/** The edit that a suggestion describes. */
+export interface Repair {
+  /** The text of a button. */
+  readonly label: string;
+  /** What it replaces in the spec. Without a span, the text is a line for the configuration. */
+  readonly span?: Span;
+  readonly text: string;
+}
+
+/** Returns the text of the spec, or of the configuration, after a repair. */
+export function applyRepair(old: string, { span, text }: Repair): string {
+  if (span !== undefined) return old.slice(0, span.start) + text + old.slice(span.end);
+  return `${old.replace(/\bCHECK_DEADLOCK\s+TRUE\b/g, "").trimEnd()}\n${text}\n`;
+}

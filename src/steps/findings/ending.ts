@@ -1,0 +1,193 @@
+import { present } from "../../base/present.js";
+import type { Span } from "../../base/source.js";
+import { type Ending, isWaitingForWork } from "../../engine/ending.js";
+import type { Engine } from "../../engine/engine.js";
+import type { Trace, Wait } from "../../engine/result.js";
+import type { Action, Block, Expr, Process, Statement } from "../../typed/ir/ir.js";
+import { blocksOf, hasPart } from "../../typed/ir/visit.js";
+import type { Model } from "../model.js";
+
+/*
+ * Proposes a `done when` for a deadlock. A process has finished if it is done, or waits for work at the head of its
+ * endless loop. An action is stuck if the run has made one of its guards true, which the action would reset, and
+ * something else blocks it. The condition says that nothing is stuck, so it keeps other deadlocks visible.
+ */
+
+/** Each guard that is evaluated compiles the spec again. */
+const MAX_ACTIONS = 24;
+const MAX_STARTERS = 3;
+
+export function endingOf<S>(model: Model, engine: Engine<S>, trace: Trace, waits: readonly Wait[]): Ending {
+  const states = [0, -1].map((at) => engine.stateOf(present(trace.states.at(at)).values));
+  const evaluate: Evaluate = (text) => {
+    const query = engine.query(text, "condition");
+    const results = "valueIn" in query ? states.map((state) => query.valueIn(state)) : [];
+    const [atStart, atEnd] = results.map((each) => ("value" in each ? each.value === true : undefined));
+    return { atStart, atEnd };
+  };
+  const processes = model.processes.map((process) => describeProcess(model, process, trace, waits, evaluate));
+  const hasClient = processes.some(({ isServer }) => !isServer);
+  const considered = hasClient ? [] : model.actions.slice(0, MAX_ACTIONS);
+  const actions = considered.map((action) => describeAction(model, action, waits, evaluate));
+  const clauses = [
+    ...processes.flatMap(({ clause, isImplied }) => (hasClient && isImplied ? [] : clause)),
+    ...actions.flatMap(({ spent }) => spent ?? []).slice(0, MAX_STARTERS),
+    ...actions.flatMap(({ settled }) => settled ?? []),
+  ];
+  const condition = conjoin([...new Set(clauses)]);
+  const stuck = [...processes, ...actions].flatMap((each) => each.stuck);
+  const isAllowed = trace.states.length > 1 && condition !== "" && evaluate(condition).atEnd;
+  return {
+    stuck,
+    isOutrun: hasClient && processes.every((each) => each.stuck.length === 0 || each.isOutrun),
+    allowance: isAllowed ? allowanceOf(model, condition) : undefined,
+  };
+}
+
+type Evaluate = (condition: string) => { readonly atStart: boolean | undefined; readonly atEnd: boolean | undefined };
+
+function describeProcess(model: Model, process: Process, trace: Trace, all: readonly Wait[], evaluate: Evaluate) {
+  const { name, parameter, set, labels } = process;
+  const head = labels[loopHeadOf(model, process)];
+  const bounds = guardsOf(head?.body ?? []).flatMap((each) => (isBound(model, each) ? textOf(model, each) : []));
+  const isSpent = ({ ways }: Wait): boolean =>
+    ways.every(({ parts }) => parts.some(({ text }) => bounds.some((bound) => bound.includes(text))));
+  const waits = all.filter((wait) => wait.kind === "label" && wait.name === name);
+  const stuck = waits.filter((wait) => wait.from !== head?.name || !(isWaitingForWork(wait, trace) || isSpent(wait)));
+  const at = (quantifier: string, places: readonly string[]): string => {
+    const place = places.length === 1 ? places[0] : `{${places.join(", ")}}`;
+    if (!parameter || !set) return `${name} at ${place}`;
+    return `${quantifier} ${parameter.name} in ${textOf(model, set)}: ${name}(${parameter.name}) at ${place}`;
+  };
+  const isUnanswered = stuck.length > 0 && stuck.every(({ reason }) => reason === "no message");
+  const isOutrun = isUnanswered && evaluate(at("exists", ["done"])).atEnd === true;
+  const mayEnd = !head || evaluate(at("exists", ["done"])).atEnd;
+  const places = [
+    ...(head ? [head.name] : []),
+    ...stuck.flatMap(({ from }) => from ?? []),
+    ...(mayEnd ? ["done"] : []),
+  ];
+  const mayBlock = labels.some((each) => each !== head && each.body.some(isBlocking));
+  return {
+    stuck,
+    isOutrun,
+    isServer: head !== undefined,
+    isImplied: head !== undefined && !mayBlock,
+    clause: isOutrun ? at("exists", ["done"]) : at("forall", [...new Set(places)]),
+  };
+}
+
+/** Returns the first label of an endless loop, or -1. A loop around the whole process may have a `goto done`. */
+function loopHeadOf(model: Model, { labels }: Process): number {
+  const jumps = labels.map(({ body }) => statementsOf(body).filter((each) => each.kind === "goto"));
+  return labels.findIndex((_, head) => {
+    const reached = new Set(jumps[head]);
+    for (const { label } of reached) for (const next of jumps[label] ?? []) reached.add(next);
+    const exits = [...reached].filter(({ label }) => label === labels.length - 1);
+    const isEndless = exits.every((exit) => head === 0 && /^(goto )?done$/.test(textOf(model, exit)));
+    return isEndless && [...reached].some(({ label }) => label === head);
+  });
+}
+
+/** `spent`: an action that starts work is disabled. `settled`: one that continues work has none left. */
+function describeAction(model: Model, { name, body, parameters }: Action, waits: readonly Wait[], evaluate: Evaluate) {
+  const binders = model.tree.spec.declarations
+    .flatMap((each) => (each.kind === "action" && each.name.text === name ? each.parameters : []))
+    .map((each) => textOf(model, each));
+  const never = (...guards: readonly Expr[]): string =>
+    (binders.length > 0 ? `forall ${binders.join(", ")}: ` : "") +
+    guards.map((each) => negate(model, each)).join(" or ");
+  const [guards, statements] = [guardsOf(body), statementsOf(body)];
+  const isSimple = guards.length === 1 && statements.filter(isBlocking).length === 1;
+  const blanks = parameters.flatMap(({ patterns }) => patterns.map(() => "_")).join(", ");
+  const disabled = `not enabled ${name}${blanks && `(${blanks})`}`;
+  if (evaluate(disabled).atStart === false)
+    return { stuck: [], spent: isSimple && evaluate(never(...guards)).atEnd ? never(...guards) : disabled };
+  const isWritten = (part: Expr): boolean =>
+    part.kind === "variable" && statements.some((each) => each.kind === "assign" && each.slot === part.slot);
+  const isBegun = (guard: Expr) => hasPart(guard, model.definitions, isWritten) && evaluate(never(guard)).atStart;
+  const begun = guards.find(isBegun);
+  if (begun === undefined) return { stuck: [] };
+  const settled = never(begun, ...guards.filter((each) => each !== begun && isBound(model, each)));
+  return evaluate(settled).atEnd ? { stuck: [], settled } : { stuck: waits.filter((wait) => wait.name === name) };
+}
+
+/** True for `n < e` if steps only add to `n`, and for `n > e` if they only subtract. */
+function isBound({ actions, processes }: Model, guard: Expr): boolean {
+  if (guard.kind !== "compare") return false;
+  const counter = guard.left.kind === "apply" ? guard.left.target : guard.left;
+  if (counter.kind !== "variable") return false;
+  const steps = [...actions, ...processes.flatMap(({ labels }) => labels)];
+  return statementsOf(steps.flatMap(({ body }) => body)).every((each) => {
+    if (each.kind !== "assign" || each.slot !== counter.slot) return true;
+    const value = each.value.kind === "check" ? each.value.operand : each.value;
+    return value.kind === "arithmetic" && value.operator === (guard.operator.startsWith("<") ? "+" : "-");
+  });
+}
+
+function isBlocking({ kind }: Statement): boolean {
+  return kind === "when" || kind === "receive" || kind === "pick";
+}
+
+/** Includes nested statements, but not the exit of `while true`. */
+function statementsOf(block: Block): readonly Statement[] {
+  return block.flatMap((each) => {
+    const isAlways = each.kind === "if" && each.condition.kind === "literal" && each.condition.value === true;
+    return [each, ...(isAlways ? [each.then] : blocksOf(each)).flatMap(statementsOf)];
+  });
+}
+
+function guardsOf(block: Block): readonly Expr[] {
+  const split = (expr: Expr): Expr[] => (expr.kind === "and" ? [expr.left, expr.right].flatMap(split) : [expr]);
+  return statementsOf(block).flatMap((each) => (each.kind === "when" ? split(each.condition) : []));
+}
+
+const OPPOSITES: Readonly<Record<string, string>> = {
+  "<": ">=",
+  "<=": ">",
+  ">": "<=",
+  ">=": "<",
+  "==": "!=",
+  "!=": "==",
+};
+
+function negate(model: Model, guard: Expr): string {
+  const text = textOf(model, guard);
+  const [left, operator = "", right, ...more] = text.split(/ ([<>]=?|[=!]=) /);
+  if ((guard.kind === "compare" || guard.kind === "equal") && right && more.length === 0)
+    return `${left} ${OPPOSITES[operator]} ${right}`;
+  return /^not \S+$/.test(text) ? text.slice("not ".length) : text.includes(" ") ? `not (${text})` : `not ${text}`;
+}
+
+function textOf({ source }: Model, { span }: { readonly span: Span }): string {
+  return source.slice(span).replace(/(\s|\/\/.*)+/g, " ");
+}
+
+function enclose(text: string): string {
+  return /:|=>|\b(or|if|let)\b/.test(text) ? `(${text})` : text;
+}
+
+/** Clauses with the same quantifier share it. */
+function conjoin(clauses: readonly string[]): string {
+  const prefixOf = (clause: string): string => /^forall [^:{[]*: /.exec(clause)?.[0] ?? "";
+  const join = (parts: readonly string[]): string => (parts.length === 1 ? parts : parts.map(enclose)).join(" and ");
+  const groups = [...new Set(clauses.map(prefixOf))].flatMap((prefix) => {
+    const bodies = clauses.filter((each) => prefixOf(each) === prefix).map((each) => each.slice(prefix.length));
+    return prefix === "" ? bodies : prefix + join(bodies);
+  });
+  return join(groups);
+}
+
+function allowanceOf({ tree, source }: Model, condition: string): Ending["allowance"] {
+  const own = tree.spec.declarations.filter(({ span }) => span.end <= source.text.length);
+  const old = own.find((each) => each.kind === "done");
+  if (old !== undefined) {
+    const written = source.slice(old.span).replace(/^done\s+when\s*/, "");
+    const added = condition.includes(" and ") ? `(${condition})` : enclose(condition);
+    return { text: `done when ${enclose(written)} or ${added}`, span: old.span };
+  }
+  const steps = own.filter(({ kind }) => kind === "action" || kind === "process" || kind === "claim");
+  const last = Math.max(0, ...steps.map(({ span }) => span.end));
+  const end = last + (/^[ \t]*\/\/.*/.exec(source.text.slice(last))?.[0].length ?? 0);
+  return { text: `done when ${condition}`, span: { start: end, end } };
+}

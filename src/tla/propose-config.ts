@@ -1,0 +1,123 @@
+import type { Outline } from "../engine/outline.js";
+import { type CompileTlaOptions, compileTla } from "./compile.js";
+import type { Declaration, Definition } from "./core.js";
+import { writtenConjuncts } from "./engine/notes/conjuncts.js";
+import { guessValues, namesIn } from "./engine/notes/constant-values.js";
+import { listFormulas } from "./modules/formulas.js";
+import { guarded } from "./modules/index.js";
+import { Levels } from "./modules/levels.js";
+import { Loader } from "./modules/loader.js";
+import { Level } from "./modules/uses.js";
+
+type Options = Pick<CompileTlaOptions, "name" | "findModule" | "pluscal">;
+type Values = ReadonlyMap<Declaration, string | undefined>;
+
+/** Bounds the compilations in search of values that satisfy the assumptions. */
+const MAX_ATTEMPTS = 60;
+const CLAIM_NAME = /Type|^(?!Ind).*Inv|Safe|Correct|Consisten|Valid|^No(t|[A-Z])|^Never/;
+const CONDITION_NAME = /^([Ii]s|[Cc]an|[Hh]as)[A-Z]|(Empty|Full|Idle|Free|Ready|Done|Quiet|Quiescent|Running)$/;
+const CONSTRAINT_NAME = /Constraint$|^(Constr|StateBound|StateLimit)$/i;
+
+/**
+ * Returns the lines of a configuration for a module: its behaviour, small constants, and the predicates that look like
+ * invariants. A check names the other candidates as not checked. There are no lines if the module has errors.
+ */
+export function proposeConfig(text: string, options: Options): readonly string[] {
+  // An algorithm may only illustrate definitions that are written by hand.
+  const read = readModule(text, options, []) ?? readModule(text, options, [options.name]);
+  if (read === undefined) return [];
+  const { levels, assumptions, guesses } = read;
+  const definitions = [...levels.keys()];
+  const constraints = definitions.filter((each) => levels.get(each) === Level.state && CONSTRAINT_NAME.test(each.name));
+  const linesOf = (values: Values): string[] => [
+    ...behaviourOf(levels),
+    ...[...values].map(([{ name }, value]) =>
+      value
+        ? `CONSTANT ${name} = ${value}`
+        : `\\* Define My${name} in the module, and add: CONSTANT ${name} <- My${name}`,
+    ),
+    ...definitions.flatMap(replacementOf),
+    ...constraints.map(({ name }) => `CONSTRAINT ${name}`),
+  ];
+  // Breadth first: each further attempt changes one constant of the assumption that has failed.
+  const first: Values = new Map([...guesses].map(([constant, [value]]) => [constant, value]));
+  let [best, satisfied, pending] = [first, -1, [first]];
+  const tried = new Set<string>();
+  for (let values = pending.shift(); values && tried.size < MAX_ATTEMPTS; values = pending.shift()) {
+    const config = { name: "proposal.cfg", text: linesOf(values).join("\n") };
+    if (tried.has(config.text)) continue;
+    tried.add(config.text);
+    const { model, assumption, source } = compileTla(text, { ...options, config });
+    if (model !== undefined) return [...linesOf(values), ...invariantsOf(model)];
+    const failed = assumptions.findIndex(({ texts }) => assumption && texts.includes(source.slice(assumption)));
+    if (failed > satisfied) [best, satisfied, pending] = [values, failed, []];
+    for (const [constant, others] of guesses) {
+      if (!assumptions[failed]?.names.has(constant)) continue;
+      for (const other of others) pending.push(new Map(values).set(constant, other));
+    }
+  }
+  return linesOf(best);
+}
+
+function readModule(text: string, { name, findModule = () => undefined, pluscal }: Options, byHand: readonly string[]) {
+  const loader = new Loader({ name, text }, { findModule, pluscal, byHand });
+  return guarded(loader.problems, 0, () => {
+    const root = loader.loadRoot();
+    if (root === undefined || loader.problems.hasError) return undefined;
+    if (byHand.length > 0 && !root.declarations.some(({ kind }) => kind === "variable")) return undefined;
+    const levels = listFormulas(loader, root, new Levels(loader, loader.problems)).definitions;
+    const assumed = [...root.assumptions];
+    const guesses = guessValues(
+      root.declarations.filter(({ kind }) => kind === "constant"),
+      assumed.map(({ expr }) => expr),
+      [...levels.keys()].map(({ body }) => body),
+      (definition) => loader.homeOf(definition)?.isBuiltIn !== true,
+    );
+    // Offsets depend on the configuration, so an assumption is recognised by its text.
+    const { source } = loader.files;
+    const assumptions = assumed.map(({ expr, span }) => ({
+      texts: [source.slice(span), source.slice(expr.span)],
+      names: namesIn(expr),
+    }));
+    return { levels, assumptions, guesses };
+  });
+}
+
+function behaviourOf(levels: ReadonlyMap<Definition, number>): readonly string[] {
+  const at = (level: number) => [...levels.keys()].filter((each) => levels.get(each) === level);
+  const named = (among: readonly Definition[], word: string) =>
+    among.find(({ name }) => name === word) ?? among.find(({ name }) => new RegExp(word, "i").test(name));
+  const specifications = at(Level.temporal).filter(({ body }) => {
+    const conjuncts = writtenConjuncts(body);
+    return conjuncts.some(({ expr }) => expr.kind === "box") && conjuncts.some(({ isAlways }) => !isAlways);
+  });
+  const specification = named(specifications, "Spec") ?? specifications[0];
+  if (specification !== undefined) return [`SPECIFICATION ${specification.name}`];
+  const init = named(at(Level.state), "Init") ?? named(at(Level.state), "Start");
+  const next = named(at(Level.action), "Next") ?? at(Level.action).at(-1);
+  return init && next ? [`INIT ${init.name}`, `NEXT ${next.name}`] : [];
+}
+
+/** Replaces what no check can evaluate: `None == CHOOSE v : v \notin S`, and `Ballot == Nat`. */
+function replacementOf({ name, body }: Definition): readonly string[] {
+  if (body.kind === "choose" && body.binder.set === undefined) return [`CONSTANT ${name} = ${name}`];
+  return body.kind === "call" && body.target.name === "Nat" ? [`CONSTANT ${name} = {0, 1, 2}`] : [];
+}
+
+/** Leaves out a predicate that is false at the start, like a goal, or that is named like a condition. */
+function invariantsOf(model: Outline): readonly string[] {
+  if (model.language === undefined || model.hasOnlyAssumptions) return [];
+  const engine = model.language.engine(model, []);
+  const starts: unknown[] = [];
+  engine.system.initial({ state: (state) => starts.push(state) < 20, fault: () => false });
+  const isTrueAtStart = (name: string): boolean => {
+    const query = engine.query(name, "condition");
+    return (
+      "valueIn" in query && starts.map((each) => query.valueIn(each)).every((each) => "value" in each && each.value)
+    );
+  };
+  return (model.language.omissions?.(model) ?? []).flatMap(({ name, entry }) => {
+    if (!entry?.startsWith("INVARIANT")) return [];
+    return CLAIM_NAME.test(name) || (!CONDITION_NAME.test(name) && isTrueAtStart(name)) ? entry : [];
+  });
+}
