@@ -13,6 +13,7 @@ import type { MenuGroup, MenuItem } from "./menu.js";
 
 const groups = [
   { title: "Tutorial", folder: "examples" },
+  { title: "TLA+ and PlusCal", folder: "examples/tla", ending: ".tla" },
   { title: "Exercises", folder: "docs/teaching/labs" },
   { title: "More algorithms", folder: "specs" },
   { title: "Algorithms without bounds", folder: "specs/proofs" },
@@ -34,7 +35,7 @@ export function menuPlugin(): Plugin {
       return `export default ${JSON.stringify(listGroups())}`;
     },
     generateBundle() {
-      const listed = groups.flatMap(({ folder }) => pathsIn(folder));
+      const listed = groups.flatMap(({ folder, ending }) => pathsIn(folder, ending));
       for (const path of new Set([...listed, ...listed.flatMap(neededBy)]))
         this.emitFile({ type: "asset", fileName: path, source: textOf(path) });
     },
@@ -47,9 +48,9 @@ function listGroups(): readonly MenuGroup[] {
   const itemOf = (path: string): MenuItem => ({ path, line: lineOf(path), page: pages.get(path) });
   return [
     { title: "Four algorithms, and what breaks them", items: [...main.keys()].map(itemOf) },
-    ...groups.map(({ title, folder }) => ({
+    ...groups.map(({ title, folder, ending }) => ({
       title,
-      items: pathsIn(folder)
+      items: pathsIn(folder, ending)
         .filter((path) => !main.has(path))
         .map(itemOf),
     })),
@@ -77,6 +78,7 @@ function neededBy(name: string): string[] {
 }
 
 function lineOf(path: string): string {
+  if (path.endsWith(".tla")) return /^\\\* (.*)/.exec(textOf(path))?.[1] ?? "";
   const comment = /^(?:\/\/\/.*\n)*/.exec(textOf(path))?.[0] ?? "";
   return firstSentence(
     comment

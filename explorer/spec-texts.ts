@@ -26,6 +26,23 @@ export function configOf(spec: SpecInput): string {
   return spec.model ?? configsOf(spec)[0];
 }
 
+/** The first line of a proposed configuration. */
+export const PROPOSED = "\\* A proposal. Delete this line once it has your claims.";
+
+export function isProposed(spec: SpecInput): boolean {
+  return isTla(spec) && textOf(spec, configOf(spec)).startsWith(PROPOSED);
+}
+
+/** True if the configuration has nothing that the user wrote. */
+export function mayPropose(spec: SpecInput): boolean {
+  const text = textOf(spec, configOf(spec));
+  return isTla(spec) && (text.trim() === "" || text === spec.proposal);
+}
+
+export function withProposal(spec: SpecInput, proposal: string): SpecInput {
+  return mayPropose(spec) ? { ...withText(spec, configOf(spec), proposal), proposal } : spec;
+}
+
 /** Returns the names of the files that the editor offers, the main file first. */
 export function editableFiles(spec: SpecInput): readonly string[] {
   if (!isTla(spec)) return [spec.file];

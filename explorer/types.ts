@@ -20,6 +20,8 @@ export interface SpecInput {
   readonly files?: Readonly<Record<string, string>> | undefined;
   /** Maps each further path of a file, as a symbolic link gives it, to its path in `files`. */
   readonly sameFiles?: Readonly<Record<string, string>> | undefined;
+  /** The configuration that the page has proposed. While its text is unchanged, it follows the module. */
+  readonly proposal?: string | undefined;
   /** The value of `--pluscal`. */
   readonly pluscal?: "algorithm" | "file" | undefined;
   /** True if the states are those of the algorithm, in a module whose differing translation is checked too. */

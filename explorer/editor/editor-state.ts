@@ -2,10 +2,12 @@ import { closeBrackets, closeBracketsKeymap, closeCompletion, completionKeymap }
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { bracketMatching } from "@codemirror/language";
 import { lintGutter, lintKeymap } from "@codemirror/lint";
-import { EditorState } from "@codemirror/state";
+import { Annotation, EditorState, type Transaction } from "@codemirror/state";
 import { drawSelection, EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import { pastedSpec } from "../page/files/pasted-spec.js";
+import { openPasted } from "../page/session/navigation.js";
 import type { Session } from "../page/session/session.js";
-import { isTla } from "../spec-texts.js";
+import { isConfig, isTla } from "../spec-texts.js";
 import { expectationMarks } from "./expectation-marks.js";
 import { highlighting } from "./highlighting.js";
 import { indentation, tlaIndentation } from "./indentation.js";
@@ -15,6 +17,9 @@ import { narrationFolds } from "./narration-folds.js";
 import { stepMarkers } from "./step-markers.js";
 import { theme } from "./theme.js";
 import { walkMarkers } from "./walk-markers.js";
+
+/** Marks a change that the session already has. */
+export const isFromSession = Annotation.define<true>();
 
 /** Returns the state of an editor with this text of a file and an empty undo history. */
 export function createEditorState(doc: string, session: Session, file: string): EditorState {
@@ -40,8 +45,10 @@ export function createEditorState(doc: string, session: Session, file: string): 
         ...historyKeymap,
         ...defaultKeymap,
       ]),
+      EditorState.transactionFilter.of((change) => (openIfOtherSpec(change, session, file) ? [] : change)),
       EditorView.updateListener.of((update) => {
-        if (update.docChanged) session.edit(file, update.state.doc.toString());
+        if (update.docChanged && !update.transactions.some((each) => each.annotation(isFromSession)))
+          session.edit(file, update.state.doc.toString());
       }),
       languageFeatures(session, file),
       highlighting(session, file),
@@ -50,6 +57,19 @@ export function createEditorState(doc: string, session: Session, file: string): 
       theme,
     ],
   });
+}
+
+/** Opens a pasted spec in place of the edit, so that the old text stays in its draft. Returns true if it does. */
+function openIfOtherSpec(change: Transaction, session: Session, file: string): boolean {
+  const open = session.spec.peek();
+  if (!change.isUserEvent("input") || (file !== open.file && !isConfig(file))) return false;
+  let text = "";
+  change.changes.iterChanges((...[, , , , inserted]) => {
+    text = inserted.toString();
+  });
+  const spec = text.includes("\n") && pastedSpec(open, text, text.trim() === change.newDoc.toString().trim());
+  if (spec) queueMicrotask(() => openPasted(session, spec));
+  return Boolean(spec);
 }
 
 function checkText(view: EditorView, session: Session): true {

@@ -5,7 +5,7 @@ import { openTab } from "../page/layout.js";
 import { isSourceVisible } from "../page/panels.js";
 import type { Session } from "../page/session/session.js";
 import { editableFiles, isConfig, textOf } from "../spec-texts.js";
-import { createEditorState } from "./editor-state.js";
+import { createEditorState, isFromSession } from "./editor-state.js";
 import { markState } from "./walk-markers.js";
 
 /** The source of the spec. The editor has a shadow root of its own, so that its styles need no inline style sheet. */
@@ -17,7 +17,11 @@ export function Editor({ session }: { readonly session: Session }) {
   const { spec: shownSpec, view } = session.shown.value ?? {};
   const ofShown = session.shownHint.value?.editorText ?? (shownSpec && textOf(shownSpec, file));
   /** The file whose state the editor has, and the states of the others, with their undo histories. */
-  const open = useRef({ file: "", others: new Map<string, EditorState>() }).current;
+  const open = useRef({
+    file: "",
+    original: session.edits.origin.peek()?.original,
+    others: new Map<string, EditorState>(),
+  }).current;
   const shown = ofShown === text ? session.shown.value : undefined;
   const request = session.line.value;
   const isVisible = isSourceVisible.value;
@@ -35,6 +39,13 @@ export function Editor({ session }: { readonly session: Session }) {
     const latest = textOf(session.spec.peek(), file);
     const isCurrent = (state: EditorState): boolean => state.doc.eq(state.toText(latest));
     if (editor === undefined || (open.file === file && isCurrent(editor.state))) return;
+    // A button has changed the text. As a change of the editor, that can be undone.
+    if (open.file === file && open.original === session.edits.origin.peek()?.original && session.edits.isUnsaved.peek())
+      return editor.dispatch({
+        changes: { from: 0, to: editor.state.doc.length, insert: latest },
+        annotations: isFromSession.of(true),
+      });
+    open.original = session.edits.origin.peek()?.original;
     open.others.set(open.file, editor.state);
     open.file = file;
     const earlier = open.others.get(file);
@@ -55,13 +66,15 @@ export function Editor({ session }: { readonly session: Session }) {
 
   useEffect(() => {
     if (editor === undefined || request === undefined) return;
-    if (!isVisible) return openTab("Spec");
+    if (!isVisible) return request.isQuiet ? undefined : openTab("Spec");
     session.line.value = undefined;
-    editor.focus();
+    if (!request.isQuiet) editor.focus();
     if (request.line === 0) return;
     const { from, to } = editor.state.doc.line(Math.min(request.line, editor.state.doc.lines));
     const anchor = request.isAtEnd ? to : from;
-    editor.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(from, { y: "center" }) });
+    const effects = EditorView.scrollIntoView(from, { y: "center" });
+    // The cursor of a user who is typing stays.
+    editor.dispatch(request.isQuiet ? { effects } : { selection: { anchor }, effects });
   }, [editor, request, isVisible]);
 
   return <div class="editor" ref={host} />;

@@ -6,6 +6,8 @@ import { check } from "../../src/check/check.js";
 import type { CheckNote } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Failure } from "../../src/explore/failure.js";
+import { adviseOnModel, listAdvice } from "../../src/report/advice/after-check.js";
+import type { Suggestion } from "../../src/report/advice/suggestion.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
 import { formatClaimName, formatOutcome, wholeClaims } from "../../src/report/claims.js";
 import { findSurprises, listUnconfirmed } from "../../src/report/expected-result.js";
@@ -13,12 +15,13 @@ import { formatFailing, formatOneLine, quote } from "../../src/report/explain-vi
 import { formatFinding } from "../../src/report/findings.js";
 import { formatFairnessLines } from "../../src/report/loop-fairness.js";
 import { formatAfterSteps, joinWords } from "../../src/report/phrases.js";
-import { formatFaultTitle } from "../../src/report/runtime-errors.js";
+import { formatFaultMessage, formatFaultTitle } from "../../src/report/runtime-errors.js";
 import { isDoubt } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
 import { holdsWithoutClaim, listForgotten, listUnchecked } from "../../src/report/unchecked-claims.js";
 import { formatBindings, formatDatum, useLanguage } from "../../src/report/values.js";
 import { formatBasis, formatHeadline } from "../../src/report/verdict.js";
+import { mayPropose } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import { compileSpec, specError } from "./compile.js";
@@ -26,7 +29,8 @@ import { compileSpec, specError } from "./compile.js";
 /* Checks a spec, and describes the result in words. */
 
 export type CheckReport =
-  | { readonly errors: readonly SpecError[] }
+  /** `proposal`: the configuration with which the page has to ask again. */
+  | { readonly errors: readonly SpecError[]; readonly proposal?: string }
   | {
       readonly errors?: undefined;
       readonly status: CheckResult["status"];
@@ -48,7 +52,12 @@ export type CheckReport =
       readonly noStart: readonly string[];
       /** The result, if its traces need the opposite `SpecInput.isRenewed`. The outcomes then have none. */
       readonly ofOtherVersion?: CheckResult;
-      readonly findings: readonly string[];
+      /** The first error in evaluating the spec, or failed assertion. */
+      readonly fault: SpecError | undefined;
+      readonly advice: readonly Suggestion[];
+      /** Applies if an edit has removed a failure that the model expects. */
+      readonly modelAdvice: readonly Suggestion[];
+      readonly findings: readonly SpecError[];
       readonly notes: readonly SpecError[];
       /** The claims that the headline names as not checked. */
       readonly unchecked: readonly Unchecked[];
@@ -97,6 +106,8 @@ export async function checkSpec(
   { spec, seconds, result: saved }: CheckRequest,
   { signal, progress }: Context,
 ): Promise<CheckReport> {
+  const proposal = !saved && mayPropose(spec) ? await (await import("./tla.js")).newProposal(spec) : undefined;
+  if (proposal !== undefined) return { errors: [], proposal };
   const compiled = await compileSpec(saved ? spec : { ...spec, isRenewed: false });
   if (compiled.model === undefined)
     return { errors: compiled.diagnostics.map((each) => specError(each, compiled.source, spec)) };
@@ -123,6 +134,7 @@ export async function checkSpec(
   const { notes = [] } = result;
   const doubts = result.language === "tla" ? [] : compiled.diagnostics.filter(isDoubt);
   const outcomes = [...faults(result, source), ...claims.map((claim) => outcomeOf(claim, result, named))];
+  const fault = result.faults[0]?.fault;
   return {
     status: result.status,
     isTimedOut: result.cut?.kind === "time",
@@ -132,7 +144,10 @@ export async function checkSpec(
     basis: formatBasis(result),
     outcomes: isOfOther ? outcomes.map((each) => ({ ...each, trace: undefined })) : outcomes,
     ...(isOfOther && { ofOtherVersion: result }),
-    findings: result.findings.map(formatFinding),
+    fault: fault && placeNote({ message: formatFaultMessage(fault, source), span: fault.span }, source),
+    advice: listAdvice(result, model),
+    modelAdvice: verdict.surprises === undefined ? [] : adviseOnModel(result, model),
+    findings: result.findings.map((each) => placeNote({ message: formatFinding(each), span: each.span }, source)),
     notes: [...doubts.map((each) => specError(each, source, spec)), ...notes.map((note) => placeNote(note, source))],
     unchecked: listUnchecked(result).map((name) => ({
       name,
@@ -142,7 +157,8 @@ export async function checkSpec(
   };
 }
 
-function placeNote({ message, span }: CheckNote, table: Source): SpecError {
+function placeNote({ message, span }: Pick<CheckNote, "message" | "span">, table: Source): SpecError {
+  if (span.end === 0) return { message, line: undefined };
   const { source } = table.locate(span);
   return { message, line: table.lineOf(span.start), ...(source.name !== table.name && { file: source.name }) };
 }

@@ -6,7 +6,7 @@ import type { SpecInput } from "../types.js";
 
 /* The bundled specs are files of the site, under their paths in the repository. */
 
-const BUNDLED = /^(specs|examples|docs\/teaching\/labs)(\/\w+)*\/[\w-]+\.steps$/;
+const BUNDLED = /^(specs|examples|docs\/teaching\/labs)(\/\w+)*\/[\w-]+\.(steps|tla)$/;
 const texts = new Map<string, string | undefined>();
 
 /** Returns the text of a bundled spec; undefined if there is none. */

@@ -1,7 +1,7 @@
 import { rangeOf } from "../../src/base/editor/positions.js";
 import { locateDiagnostic } from "../../src/base/sources/locate.js";
 import { loadTla } from "../../src/languages.js";
-import { configOf, configsOf, textOf } from "../spec-texts.js";
+import { configOf, configsOf, PROPOSED, textOf } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { type Compilation, compileSpec } from "./compile.js";
 import type { Diagnosed } from "./language-service.js";
@@ -10,14 +10,12 @@ import type { Diagnosed } from "./language-service.js";
 
 export async function compileModule(spec: SpecInput): Promise<Compilation> {
   const { compileTla } = await loadTla();
-  const { file: name, text, constants, files = {} } = spec;
-  const fileOf = (name: string) => ({ name, text: textOf(spec, name) });
-  const findModule = (module: string) => (Object.hasOwn(files, `${module}.tla`) ? fileOf(`${module}.tla`) : undefined);
+  const { file: name, text, constants } = spec;
   const compiled = compileTla(text, {
     name,
-    config: fileOf(configOf(spec)),
+    config: fileOf(spec, configOf(spec)),
     constants,
-    findModule,
+    findModule: moduleFinder(spec),
     pluscal: spec.pluscal,
     data: spec.data,
   });
@@ -25,6 +23,22 @@ export async function compileModule(spec: SpecInput): Promise<Compilation> {
   const { diagnostics } = compiled;
   const configs = configsOf(spec);
   return { model, diagnostics, source, renewed, models: configs.length > 1 ? configs : [] };
+}
+
+function fileOf(spec: SpecInput, name: string) {
+  return { name, text: textOf(spec, name) };
+}
+
+function moduleFinder(spec: SpecInput) {
+  return (name: string) => (Object.hasOwn(spec.files ?? {}, `${name}.tla`) ? fileOf(spec, `${name}.tla`) : undefined);
+}
+
+/** Returns a configuration for the module, if it differs from the present one. */
+export async function newProposal(spec: SpecInput): Promise<string | undefined> {
+  const { proposeConfig } = await loadTla();
+  const lines = proposeConfig(spec.text, { name: spec.file, findModule: moduleFinder(spec), pluscal: spec.pluscal });
+  const text = `${[PROPOSED, ...lines].join("\n")}\n`;
+  return lines.length === 0 || text === textOf(spec, configOf(spec)) ? undefined : text;
 }
 
 /** Returns the diagnostics that are in one file of a model. */

@@ -30,6 +30,8 @@ export interface SpecOptions extends DataOptions {
   /** The configuration of a TLA+ module, and the folders with further modules. */
   readonly config?: string | undefined;
   readonly library?: readonly string[] | undefined;
+  /** True to give a module without a configuration an empty one. */
+  readonly mayLackConfig?: boolean | undefined;
   /** What to check of a module with PlusCal. */
   readonly pluscal?: PlusCalChoice | undefined;
   /** True if a saved search of these texts is resumed. */

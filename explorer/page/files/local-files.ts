@@ -24,6 +24,22 @@ export function newSpec(): SpecInput {
   return { file, text: TEMPLATE, model: undefined, constants: {} };
 }
 
+const MODULE = `---- MODULE New ----
+EXTENDS Integers
+VARIABLE count
+
+Init == count = 0
+Next == count' = (count + 1) % 3
+Spec == Init /\\ [][Next]_count
+
+Small == count < 3
+====
+`;
+
+export function newModule(): SpecInput {
+  return { file: "New.tla", text: MODULE, model: undefined, constants: {}, files: {} };
+}
+
 /** Reads a spec and its other files. The main file is the one that leads to the most others. */
 export async function readFiles(chosen: readonly File[]): Promise<SpecInput | undefined> {
   const texts = await readTexts(chosen);

@@ -8,7 +8,7 @@ import { navigate, openDraft } from "../session/navigation.js";
 import type { Session } from "../session/session.js";
 import { closeDialog, Dialog, MENU } from "../widgets/dialog.jsx";
 import { Prose } from "../widgets/prose.jsx";
-import { newSpec, readFiles, readFolder, stemOf } from "./local-files.js";
+import { newModule, newSpec, readFiles, readFolder, stemOf } from "./local-files.js";
 
 interface Group {
   readonly title: string;
@@ -51,8 +51,9 @@ function Specs({ session }: { readonly session: Session }) {
     if (typeof chosen !== "string" && "origin" in chosen) openDraft(session, chosen);
     else navigate(session, chosen);
   };
-  const openNew = (): void => {
-    open(newSpec());
+  const openNew = (spec: SpecInput): void => {
+    closeDialog();
+    navigate(session, spec, undefined, "Spec");
     session.focusEditor();
   };
   const openFiles = (): void => {
@@ -84,8 +85,11 @@ function Specs({ session }: { readonly session: Session }) {
           value={typed.value}
           onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
         />
-        <button type="button" onClick={openNew}>
+        <button type="button" onClick={() => openNew(newSpec())}>
           New spec
+        </button>
+        <button type="button" onClick={() => openNew(newModule())}>
+          New TLA+ module
         </button>
         <button type="button" onClick={() => picker.current?.click()}>
           Open file …
@@ -98,7 +102,8 @@ function Specs({ session }: { readonly session: Session }) {
       </form>
       {typed.value === "" && (
         <p class="advice">
-          For TLA+, choose <b>Open file …</b> and select the .tla and .cfg files together.
+          Paste TLA+ or PlusCal into the editor, or choose <b>Open file …</b> and select the .tla and .cfg files
+          together.
         </p>
       )}
       {found.length === 0 && <p>No spec has these words.</p>}

@@ -14,11 +14,15 @@ export function ReplayOffer({ session }: { readonly session: Session }) {
   const isInTab = activeTab.value === "Two runs" && isTabVisible.value;
   if (earlier === undefined || !isOffered.value || isInTab || session.verdict.value === "hidden") return null;
   const isSameModel = earlier.first.spec.model === earlier.second?.spec.model;
+  const isBesideOther = session.shown.value?.outcome?.status === "fails";
+  // After an edit, the replay would seem to describe the new counterexample. The tab "Two runs" still has it.
+  if (isBesideOther && isSameModel) return null;
   const name = isSameModel ? "the earlier run" : `the run of ${earlier.runs.titles[0].name}`;
   return (
     <section class="replay-offer" aria-label="Replay">
       <p role="status">
         <strong>Replay of {name}:</strong> <Prose text={earlier.runs.headline} />
+        {isBesideOther && " The counterexample below is a new one."}
       </p>
       <button type="button" onClick={() => openTab("Two runs")}>
         Side by side

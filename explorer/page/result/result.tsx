@@ -1,13 +1,18 @@
 import { formatDuration, joinWords, pluralize } from "../../../src/report/phrases.js";
 import { sanitize, truncate } from "../../../src/report/printable-text.js";
 import { ComparisonButton } from "../../diagrams/two-runs-window.jsx";
+import { changedFiles, isProposed } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { CheckReport, Outcome } from "../../worker/check.js";
 import type { LabReport } from "../../worker/lab.js";
+import { pastedSpec } from "../files/pasted-spec.js";
 import { hasDetails, isNarrow } from "../layout.js";
+import { isEmbedded } from "../session/embedded.js";
 import { labOf } from "../session/lab.js";
+import { openPasted } from "../session/navigation.js";
 import type { Session } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
+import { Advice, Proposal } from "./advice.jsx";
 import { LabResult } from "./lab-result.jsx";
 import { SpecErrors } from "./spec-errors.jsx";
 import { UncheckedOffer } from "./unchecked-offer.jsx";
@@ -92,10 +97,17 @@ interface DoneProps {
 
 function Done({ session, spec, report }: DoneProps) {
   if (report.errors !== undefined) {
+    const other = isEmbedded || session.isStale.value ? undefined : pastedSpec(spec, spec.text, true);
     return (
       <div class="verdict bad" role="status">
         <strong>{report.errors.length === 1 ? "The spec has an error" : "The spec has errors"}</strong>
         <SpecErrors session={session} errors={report.errors} />
+        <Proposal session={session} spec={spec} />
+        {other && (
+          <button type="button" onClick={() => openPasted(session, other)}>
+            Check it as {other.file}
+          </button>
+        )}
         {spec.model !== undefined && !session.settings.value.models.includes(spec.model) && (
           <button type="button" onClick={() => session.configure({ model: undefined, constants: {} })}>
             Use the default model
@@ -106,9 +118,13 @@ function Done({ session, spec, report }: DoneProps) {
   }
   if (session.verdict.value === "hidden") return <Hidden session={session} />;
   const { status, isTimedOut, noStart, headline, surprises, caveat, comment, basis, outcomes, findings } = report;
-  const isExpected = surprises === undefined ? status === "holds" : surprises.length === 0;
+  const original = session.edits.origin.value?.original;
+  // The model describes the text before the edit, so another result is no surprise.
+  const isOutdated = Boolean(surprises?.length) && original !== undefined && changedFiles(spec, original).length > 0;
+  const isExpected = surprises === undefined || isOutdated ? status === "holds" : surprises.length === 0;
+  const remark = isOutdated ? undefined : report.remark;
   const tones = isExpected
-    ? { holds: report.hasGap ? "warn" : "good", fails: "expected" }
+    ? { holds: report.hasGap ? "warn" : isProposed(spec) ? "expected" : "good", fails: "expected" }
     : { holds: "warn", fails: "bad" };
   // Only the grade of a lab has a colour.
   const tone = labOf(spec) !== undefined ? "expected" : status === "incomplete" ? "warn" : tones[status];
@@ -122,14 +138,15 @@ function Done({ session, spec, report }: DoneProps) {
     <>
       <div class={`verdict ${tone}`} role="status">
         <div class="headline">
-          <strong>{headline}</strong> {report.remark && <span class="remark">{report.remark}</span>}
+          <strong>{headline}</strong> {remark && <span class="remark">{remark}</span>}
+          {report.fault && <SpecErrors session={session} errors={[report.fault]} class="errors fault" />}
         </div>
         {[...(surprises ?? []), ...noStart].map((line) => (
           <p key={line} class="surprise">
             <Prose text={line} />
           </p>
         ))}
-        {comment && (
+        {comment && !isOutdated && (
           <p class="comment">
             <Prose text={comment} />
           </p>
@@ -137,6 +154,10 @@ function Done({ session, spec, report }: DoneProps) {
         {!comment && isBrief && isNarrow.value && <Requirement outcome={session.shown.value?.outcome} />}
         <DataFiles spec={spec} />
         {caveat && !isBrief && <p class="surprise muted">{caveat}</p>}
+        {labOf(spec) === undefined && (
+          <Advice session={session} advice={[...report.advice, ...(isOutdated ? report.modelAdvice : [])]} />
+        )}
+        <Proposal session={session} spec={spec} />
         {labOf(spec) === undefined && <UncheckedOffer session={session} claims={report.unchecked} />}
         <ComparisonButton session={session} />
       </div>
@@ -161,13 +182,7 @@ function Done({ session, spec, report }: DoneProps) {
         {findings.length > 0 && (
           <details class="notes">
             <summary>{pluralize(findings.length, "finding")}</summary>
-            <ul>
-              {findings.map((finding) => (
-                <li key={finding}>
-                  <Prose text={finding} />
-                </li>
-              ))}
-            </ul>
+            <SpecErrors session={session} errors={findings} class="places" />
           </details>
         )}
         {report.notes.length > 0 && (

@@ -13,7 +13,7 @@ export class Edits {
   /** The names of the files with edits. */
   readonly unsaved = computed(() => {
     const original = this.origin.value?.original;
-    return original === undefined ? [] : changedFiles(this.spec.value, original);
+    return original === undefined ? [] : editedFiles(this.spec.value, original);
   });
   readonly isUnsaved = computed(() => this.unsaved.value.length > 0);
 
@@ -87,7 +87,7 @@ export function mergeFile(
   const isOtherCommand = original.model !== file.model || !isSameDatum(original.constants, file.constants);
   const { model, constants } = isOtherCommand ? file : page;
   const [differing, saved] = [changedFiles(page, file), changedFiles(original, file)];
-  const edited = changedFiles(page, original).filter((name) => differing.includes(name));
+  const edited = editedFiles(page, original).filter((name) => differing.includes(name));
   const lab = page.lab === file.lab ? {} : { lab: file.lab };
   const same = page.sameFiles === file.sameFiles ? {} : { sameFiles: file.sameFiles };
   const followed: SpecInput = {
@@ -106,6 +106,12 @@ export function mergeFile(
     spec: edited.reduce((spec, name) => withText(spec, name, textOf(page, name)), followed),
     hasConflict: edited.some((name) => hasConflict || saved.includes(name)),
   };
+}
+
+/** A configuration that the page has proposed is no edit of an empty one. */
+function editedFiles(spec: SpecInput, original: SpecInput): readonly string[] {
+  const isProposal = (name: string) => textOf(spec, name) === spec.proposal && textOf(original, name).trim() === "";
+  return changedFiles(spec, original).filter((name) => !isProposal(name));
 }
 
 function isSameText(one: SpecInput, other: SpecInput): boolean {

@@ -52,7 +52,7 @@ export function whyLocal(address: string): string | undefined {
 export async function readLink(hash: string): Promise<string | Snapshot | undefined> {
   const text = hash.replace(/^#/, "");
   if (text === "") return undefined;
-  if (/\.steps(\?model=.+)?$/.test(text)) return decodeURIComponent(text);
+  if (/\.(steps|tla)(\?model=.+)?$/.test(text)) return decodeURIComponent(text);
   const [version, packed] = text.split(".");
   if (version !== VERSION || packed === undefined) throw new Error("This version of Everystep cannot open this link.");
   try {
@@ -118,6 +118,7 @@ export function parseSpec(spec: unknown): SpecInput {
     allClaims,
     files,
     sameFiles,
+    proposal,
     pluscal,
     isRenewed,
     data,
@@ -130,6 +131,7 @@ export function parseSpec(spec: unknown): SpecInput {
     constants: stringsByName(constants),
     allClaims: allClaims === true,
     files: optional(files, stringsByName),
+    ...(proposal === undefined ? {} : { proposal: string(proposal) }),
     ...(sameFiles === undefined ? {} : { sameFiles: stringsByName(sameFiles) }),
     ...((pluscal === "algorithm" || pluscal === "file") && { pluscal }),
     ...(isRenewed === true && { isRenewed }),

@@ -1,10 +1,10 @@
 import { effect } from "@preact/signals";
 import { isSameDatum } from "../../../src/report/plain-data.js";
-import { withTextsOf } from "../../spec-texts.js";
+import { isTla, withTextsOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import { bundledText } from "../../worker/spec-files.js";
-import { newSpec } from "../files/local-files.js";
-import { activeTab, isTabChosen, openTab, restoreTab } from "../layout.js";
+import { nameOf, newSpec } from "../files/local-files.js";
+import { activeTab, isTabChosen, openTab, restoreTab, type Tab } from "../layout.js";
 import { MENU, openDialog } from "../widgets/dialog.jsx";
 import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
 import { mergeFile } from "./edits.js";
@@ -59,11 +59,16 @@ export function startNavigation(session: Session): void {
 }
 
 /** Opens a spec, or the bundled spec with this path, in a new history entry. */
-export function navigate(session: Session, spec: SpecInput | string, origin?: Origin): void {
+export function navigate(session: Session, spec: SpecInput | string, origin?: Origin, tab?: Tab): void {
   save(session);
   if (typeof spec === "string") history.pushState(null, "", `#${spec}`);
-  else history.pushState({ spec, origin }, "", "#draft");
+  else history.pushState({ spec, origin, tab }, "", "#draft");
   openEntry(session).catch(session.reportError);
+}
+
+/** Opens a text that is in no file, so that it becomes a draft at once. */
+export function openPasted(session: Session, spec: SpecInput): void {
+  navigate(session, spec, { original: { ...spec, text: "" } }, "Spec");
 }
 
 /** Opens a draft. One of the given file takes the place of the text, so that the page still follows the file. */
@@ -206,7 +211,7 @@ async function readEntry(): Promise<Entry> {
   const [file = "", model] = linked.split("?model=");
   const text = await bundledText(file);
   if (text === undefined) throw new Error(`There is no spec ${file}.`);
-  return { spec: { file, text, model, constants: {} } };
+  return { spec: { file: isTla({ file }) ? nameOf(file) : file, text, model, constants: {} } };
 }
 
 function parseEntry(data: { readonly origin?: unknown }): Entry {

@@ -5,7 +5,7 @@ import { languageOfFile } from "../../../src/engine/language.js";
 import { isSameDatum } from "../../../src/report/plain-data.js";
 import { useLanguage } from "../../../src/report/values.js";
 import { checksumsOf } from "../../fingerprints.js";
-import { isTla, withText } from "../../spec-texts.js";
+import { isTla, withProposal, withText } from "../../spec-texts.js";
 import type { SpecInput, Walk } from "../../types.js";
 import type { CheckReport, Outcome } from "../../worker/check.js";
 import type { Settings } from "../../worker/compile.js";
@@ -63,8 +63,8 @@ export class Session {
   readonly groupBy = signal<readonly string[] | undefined>(undefined);
   /** The comparison that fills the window. */
   readonly comparison = signal<DeclaredComparison | undefined>(undefined);
-  /** The line that the editor has to show. 0 only moves the focus there. */
-  readonly line = signal<{ readonly line: number; readonly isAtEnd?: boolean } | undefined>(undefined);
+  /** The line that the editor has to show. 0 only moves the focus there. A quiet request only scrolls. */
+  readonly line = signal<Readonly<{ line: number; isAtEnd?: boolean; isQuiet?: boolean }> | undefined>(undefined);
   readonly verdict = signal<VerdictMode>("shown");
   readonly edits = new Edits(this.spec);
 
@@ -273,6 +273,11 @@ export class Session {
       const isGraded = lab === undefined || lab.status === "right" || lab.status === "wrong";
       const report = isGraded ? await this.workers.search.call("checkSpec", request, options) : { errors: [] };
       if (!isCurrent()) return undefined;
+      if ("proposal" in report) {
+        this.spec.value = withProposal(this.spec.peek(), report.proposal);
+        await this.check(seconds);
+        return undefined;
+      }
       this.run.value = { kind: "done", spec, report, ...(lab && { lab }) };
       if (report.errors === undefined) return report.outcomes;
       if (lab?.run !== undefined && this.verdict.peek() !== "hidden") return [lab.run.outcome];

@@ -67,7 +67,7 @@ function describeProcess(model: Model, process: Process, trace: Trace, all: read
     ...stuck.flatMap(({ from }) => from ?? []),
     ...(mayEnd ? ["done"] : []),
   ];
-  const mayBlock = labels.some((each) => each !== head && each.body.some(isBlocking));
+  const mayBlock = labels.some((each) => each !== head && isBlockable(each.body));
   return {
     stuck,
     isOutrun,
@@ -129,9 +129,17 @@ function isBlocking({ kind }: Statement): boolean {
   return kind === "when" || kind === "receive" || kind === "pick";
 }
 
-/** Includes nested statements, but not the exit of `while true`. */
+function isBlockable(block: Block): boolean {
+  return block.some((each) => {
+    if (each.kind !== "either") return isBlocking(each) || blocksOf(each).some(isBlockable);
+    return each.branches.slice(0, each.hasCrash ? 1 : undefined).every(isBlockable);
+  });
+}
+
+/** Includes nested statements, but neither a crash nor the exit of `while true`. */
 function statementsOf(block: Block): readonly Statement[] {
   return block.flatMap((each) => {
+    if (each.kind === "either" && each.hasCrash) return statementsOf(present(each.branches[0]));
     const isAlways = each.kind === "if" && each.condition.kind === "literal" && each.condition.value === true;
     return [each, ...(isAlways ? [each.then] : blocksOf(each)).flatMap(statementsOf)];
   });

@@ -1,0 +1,104 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
+import { check } from "../../src/check/check.js";
+import type { Outline } from "../../src/engine/outline.js";
+import { adviseOnModel, listAdvice } from "../../src/report/advice/after-check.js";
+import { applyRepair } from "../../src/report/advice/suggestion.js";
+import { selectionOf } from "../../src/report/formats/format-result.js";
+import { plain } from "../../src/report/style.js";
+import { formatCheck } from "../../src/report/text.js";
+import { compileTla } from "../../src/tla/index.js";
+import { modelOf } from "../support/spec.js";
+
+const run = (model: Outline) => check(model, { engine: "reference" });
+
+/** Returns the advice of the page, which the terminal has to print too. */
+async function advise(model: Outline) {
+  const result = await run(model);
+  const advice = listAdvice(result, model);
+  const text = advice.map((each) => each.text).join(" ");
+  const report = formatCheck(result, { style: plain, source: model.source, ...selectionOf(model, undefined) });
+  expect(report.replaceAll("\n", " ")).toContain(text);
+  return { text, repair: advice.find((each) => each.repair)?.repair };
+}
+
+const service = (lossy: string, crash = "") => `channel asks of bool  channel replies of bool${lossy}
+process Client { ask: send true to asks  wait: receive _ from replies }
+process Server { idle: receive _ from asks  reply: send true to replies  goto idle  ${crash} }`;
+
+const jobs = (release: string) => `type Phase = fresh | queued | over
+var phase: 1..2 -> Phase = [_: fresh]  var free: bool = true
+action Queue(j in 1..2) { when phase[j] == fresh  phase[j] := queued }
+action Run(j in 1..2) { when free and phase[j] == queued  phase[j] := over  free := ${release} }`;
+
+describe("a deadlock of a .steps spec", () => {
+  it.each([
+    ["Client at done", service("")],
+    ["(exists b in {false}: b) or Client at done", `${service("")}\ndone when exists b in {false}: b // why`],
+    ["n >= 3", "var n: 0..3 = 0  action Up { when n < 3  n := n + 1 } // last"],
+    ["forall j in 1..2: phase[j] != fresh and phase[j] != queued", jobs("true")],
+    ["P at up", "var n: 0..3 = 0  process P { up: when n < 3  n := n + 1  goto up }"],
+    [
+      "Maker at done",
+      `var n: 0..1 = 0  process Maker { make: n := 1 }
+      process User { use: while true { when n > 0  n := 0 } }`,
+    ],
+    [
+      "exists i in 1..2: P(i) at done",
+      "channel c of bool  process Q { a: send true to c }  process P(i in 1..2) { get: receive _ from c }",
+    ],
+  ])("ends with one repair: %s", async (condition, body) => {
+    const spec = `spec S\n${body}`;
+    const { text, repair } = await advise(modelOf(spec));
+    expect(text).toContain(condition);
+    expect((await run(modelOf(applyRepair(spec, present(repair))))).status).toBe("holds");
+  });
+
+  it.each([
+    [/^Client is stuck at wait, .* `replies` lost a message\. .* timeout/, service(", lossy")],
+    [/^Client is stuck at wait, .* Server crashed\./, service("", "on crash { goto done }")],
+    [/^Client is stuck at wait, .* Server crashed\./, service("", "on crash { goto idle }")],
+    [/^Run is stuck/, jobs("false")],
+    [
+      /^P\(0\) and P\(1\) are stuck at two, waiting for `when free\[1 - i\]`/,
+      `var free: 0..1 -> bool = [_: true]
+      process P(i in 0..1) { one: when free[i]  free[i] := false  two: when free[1 - i]  free[i] := true  goto one }`,
+    ],
+    [/^B is stuck at b/, "var free: bool = true  process A { a: free := false }  process B { b: when free  goto b }"],
+    [/correct its condition/, "var n: 0..3 = 0  action Up { when n > 0  n := 0 }"],
+  ])("has no repair if it is real: %s", async (message, body) => {
+    expect(await advise(modelOf(`spec S\n${body}`))).toEqual({
+      text: expect.stringMatching(message),
+      repair: undefined,
+    });
+  });
+
+  it("stays visible after the repair of a harmless one", async () => {
+    const { repair } = await advise(modelOf(`spec S\n${jobs("true")}`));
+    expect((await run(modelOf(`spec S\n${jobs("false")}${repair?.text}`))).status).toBe("fails");
+  });
+});
+
+it("tells an idle server of PlusCal from a waiting client", async () => {
+  const module = (last: string) => `---- MODULE M ----
+(* --algorithm M { variable asked = FALSE;
+process (Client = 1) { ask: asked := TRUE; wait: ${last} }
+process (Server = 2) { serve: while (TRUE) { await asked; asked := FALSE } } } *)
+====`;
+  const compile = (last: string, text = "SPECIFICATION Spec CHECK_DEADLOCK TRUE") =>
+    present(compileTla(module(last), { name: "M.tla", config: { name: "M.cfg", text } }).model);
+  const { repair } = await advise(compile("skip"));
+  const config = applyRepair("SPECIFICATION Spec CHECK_DEADLOCK TRUE", present(repair));
+  expect((await run(compile("skip", config))).status).toBe("holds");
+  const text = expect.stringMatching(/^Client is stuck at wait/);
+  expect(await advise(compile("await asked"))).toEqual({ text, repair: undefined });
+});
+
+it("says how to add fairness, and then how to update the model", async () => {
+  const spec = "spec S  process P { a: skip }  property Ends: eventually P at done  model m { fails Ends }";
+  expect((await advise(modelOf(spec, "m"))).text).toContain("write `fair` before");
+  const fair = spec.replace("process", "fair process");
+  const model = modelOf(fair, "m");
+  const [advice] = adviseOnModel(await run(model), model);
+  expect(applyRepair(fair, present(advice?.repair))).toContain("model m { holds Ends }");
+});
