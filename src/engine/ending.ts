@@ -6,6 +6,8 @@ import type { Trace, Wait } from "./result.js";
 export interface Ending {
   /** The waits of those processes and actions that are in the middle of their work. */
   readonly stuck: readonly Wait[];
+  /** True if a process has no endless loop, so that its end shows the work to be complete. */
+  readonly hasClient?: boolean;
   /** True if each stuck process waits for a message, and another one of its kind has finished. */
   readonly isOutrun?: boolean;
   /** A declaration that allows the state, and the text that it replaces or, if that is empty, its place. */

@@ -16,7 +16,7 @@ export function ReplayOffer({ session }: { readonly session: Session }) {
   const isSameModel = earlier.first.spec.model === earlier.second?.spec.model;
   const isBesideOther = session.shown.value?.outcome?.status === "fails";
   // After an edit, the replay would seem to describe the new counterexample. The tab "Two runs" still has it.
-  if (isBesideOther && isSameModel) return null;
+  if ((isBesideOther && isSameModel) || session.shown.value === undefined) return null;
   const name = isSameModel ? "the earlier run" : `the run of ${earlier.runs.titles[0].name}`;
   return (
     <section class="replay-offer" aria-label="Replay">

@@ -37,14 +37,20 @@ export function adviseOnClaim(claim: ClaimResult, { source, outline }: AdviceOpt
 }
 
 /** Offers to record that a claim holds, if the model still expects it to fail. */
-export function adviseOnModel({ claims }: CheckResult, { chosen }: Outline): readonly Suggestion[] {
+export function adviseOnModel({ claims }: CheckResult, { chosen, source }: Outline): readonly Suggestion[] {
   return (chosen?.expectations ?? []).flatMap((expected) => {
     const claim = claims.find(({ name }) => expected.kind === "fails" && name === expected.claim);
     if (!claim?.status.startsWith("holds")) return [];
     const text = `holds ${claim.name}${claim.within.length === 0 ? "" : ` within ${claim.within.join(", ")}`}`;
+    // The claim may be one of a list: `fails A, B in 4 steps, C`.
+    const { start, end } = expected.span;
+    const head = source.text.slice(0, start).trimEnd();
+    const [tail = "", comma] = /^(?:\s+in\s+[\d_]+\s+steps?)?(\s*,)?/.exec(source.text.slice(end)) ?? [];
+    const span = { start: head.replace(/(fails|,)$/, "").length, end: end + tail.length };
+    const written = `${head.endsWith(",") ? "  " : ""}${text}${comma ? "  fails" : ""}`;
     return {
       text: sanitize(`If you have repaired it, write \`${text}\` in the model.`),
-      repair: { label: "Update the model", span: expected.span, text },
+      repair: { label: "Update the model", span, text: written },
     };
   });
 }

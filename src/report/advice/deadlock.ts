@@ -18,7 +18,7 @@ const UNBLOCK = "Let another step make the condition true, take locks in one ord
 const TIMEOUT = "Send the message that is missing, or add a timeout: `either { receive … } or timeout { … }`.";
 
 export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], model: Outline): readonly Suggestion[] {
-  const { stuck, isOutrun, allowance } = findEnding(trace, waits, model);
+  const { stuck, hasClient, isOutrun, allowance } = findEnding(trace, waits, model);
   const line = allowance && `\`${sanitize(formatOneLine(allowance.text))}\``;
   const isNew = allowance?.span.start === allowance?.span.end;
   const write = `${isNew ? "add" : "write"} ${line}.`;
@@ -30,9 +30,8 @@ export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], mode
   const mishap = describeMishap(trace);
   if (stuck.length === 0) {
     if (line === undefined) return [{ text: "If a step should be enabled here, correct its condition." }];
-    // Without a process that ends, nothing shows that the work is complete.
     const text =
-      isNew && line.includes(" at done")
+      isNew && hasClient
         ? `Every process is done or waits for new work. If the run may end like this, ${write}`
         : `No step is left.${mishap} If work remains, a step is missing. If the run may end here, ${write}`;
     return [{ text, repair }];
@@ -46,7 +45,13 @@ export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], mode
   }
   const has = (wanted: Wait["reason"]): boolean => stuck.some(({ reason }) => reason === wanted);
   const cure = has("full") ? "Receive from the mailbox, or raise its `max`." : has("no message") ? TIMEOUT : UNBLOCK;
-  return [{ text: waiting }, { text: cure + (line ? ` Only if waiting for ever is acceptable, ${write}` : "") }];
+  return [
+    { text: waiting },
+    {
+      text:
+        cure + (line && (has("no message") || hasClient) ? ` Only if waiting for ever is acceptable, ${write}` : ""),
+    },
+  ];
 }
 
 function findEnding(trace: Trace, waits: readonly Wait[], model: Outline): Ending {

@@ -39,6 +39,7 @@ export function endingOf<S>(model: Model, engine: Engine<S>, trace: Trace, waits
   const isAllowed = trace.states.length > 1 && condition !== "" && evaluate(condition).atEnd;
   return {
     stuck,
+    hasClient,
     isOutrun: hasClient && processes.every((each) => each.stuck.length === 0 || each.isOutrun),
     allowance: isAllowed ? allowanceOf(model, condition) : undefined,
   };
@@ -138,10 +139,17 @@ function isBlockable(block: Block): boolean {
 
 /** Includes nested statements, but neither a crash nor the exit of `while true`. */
 function statementsOf(block: Block): readonly Statement[] {
-  return block.flatMap((each) => {
-    if (each.kind === "either" && each.hasCrash) return statementsOf(present(each.branches[0]));
-    const isAlways = each.kind === "if" && each.condition.kind === "literal" && each.condition.value === true;
-    return [each, ...(isAlways ? [each.then] : blocksOf(each)).flatMap(statementsOf)];
+  const endless = block.findIndex(
+    (each) => each.kind === "if" && each.condition.kind === "literal" && each.condition.value === true,
+  );
+  return block.slice(0, endless < 0 ? undefined : endless + 1).flatMap((each, at) => {
+    const isFirstOnly = at === endless || (each.kind === "either" && each.hasCrash);
+    return [
+      each,
+      ...blocksOf(each)
+        .slice(0, isFirstOnly ? 1 : undefined)
+        .flatMap(statementsOf),
+    ];
   });
 }
 

@@ -1,5 +1,6 @@
 import { type Diagnostic, inTextOrder } from "../../../base/diagnostic.js";
 import { limits } from "../../../base/limits.js";
+import { completeModule } from "../../../base/pasted-text.js";
 import type { Source, Span } from "../../../base/source.js";
 import {
   bracesAroundSpec,
@@ -45,6 +46,8 @@ export function recover(source: Source, rule: "Spec" | "Expr", declared?: Readon
       repaired: undefined,
     };
   }
+  if (rule === "Spec" && !/^\s*spec\s/m.test(source.text) && completeModule(source.text) !== undefined)
+    return { diagnostics: [foreignModule({ start: 0, end: 0 }, "TLA+")], repaired: undefined };
   const { text, diagnostics, doubts } = repairCharacters(source.text, rule === "Spec");
   const doubtful = new Set(doubts.map((offset) => source.position(offset).line));
   const tokens = scan(text.text).tokens;

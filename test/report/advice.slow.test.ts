@@ -55,7 +55,10 @@ describe("a deadlock of a .steps spec", () => {
   });
 
   it.each([
-    [/^Client is stuck at wait, .* `replies` lost a message\. .* timeout/, service(", lossy")],
+    [
+      /^Client is stuck at wait, .* `replies` lost a message\. .* timeout/,
+      `${service(", lossy")} done when Client at done`,
+    ],
     [/^Client is stuck at wait, .* Server crashed\./, service("", "on crash { goto done }")],
     [/^Client is stuck at wait, .* Server crashed\./, service("", "on crash { goto idle }")],
     [/^Run is stuck/, jobs("false")],
