@@ -24,7 +24,11 @@ model first { fails Low }`;
 async function paste(page: Page, text: string): Promise<void> {
   await page.locator(".cm-content").focus();
   await page.keyboard.press("Control+a");
-  await page.keyboard.insertText(text);
+  await page.locator(".cm-content").evaluate((element, pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", pasted);
+    element.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
+  }, text);
 }
 
 describe.skipIf(chromium === undefined)("the advice of the page", () => {

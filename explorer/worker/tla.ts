@@ -1,12 +1,15 @@
+import { isError } from "../../src/base/diagnostic.js";
 import { rangeOf } from "../../src/base/editor/positions.js";
 import { locateDiagnostic } from "../../src/base/sources/locate.js";
 import { loadTla } from "../../src/languages.js";
-import { configOf, configsOf, PROPOSED, textOf } from "../spec-texts.js";
+import { configOf, configsOf, mayPropose, PROPOSED, textOf } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { type Compilation, compileSpec } from "./compile.js";
 import type { Diagnosed } from "./language-service.js";
 
 /* TLA+ modules. A page with a `.steps` spec never loads this file. */
+
+const OPEN_TOGETHER = "open both files together, or paste its text below the `====` of this module";
 
 export async function compileModule(spec: SpecInput): Promise<Compilation> {
   const { compileTla } = await loadTla();
@@ -20,7 +23,11 @@ export async function compileModule(spec: SpecInput): Promise<Compilation> {
     data: spec.data,
   });
   const { model, source, renewed } = (spec.isRenewed && compiled.renewed?.compilation) || compiled;
-  const { diagnostics } = compiled;
+  // A proposal follows once the module has no error, so errors of the configuration would only distract.
+  const ofModule = compiled.diagnostics.filter(({ code }) => code !== "E0910" && code !== "E0911");
+  const diagnostics = (mayPropose(spec) && ofModule.some(isError) ? ofModule : compiled.diagnostics).map((each) =>
+    each.hint?.includes("--library") ? { ...each, hint: `${OPEN_TOGETHER}; in a terminal, ${each.hint}` } : each,
+  );
   const configs = configsOf(spec);
   return { model, diagnostics, source, renewed, models: configs.length > 1 ? configs : [] };
 }

@@ -162,9 +162,10 @@ function configOf(module: string, { model, config }: SpecOptions, propose: () =>
   if (found !== undefined) return found;
   const others = filesBeside(module, ".cfg");
   const proposal = config === undefined && model === undefined ? propose() : undefined;
+  const otherwise = proposal === undefined ? "" : `; or ${proposal}`;
   const hint =
     others.length > 0
-      ? `choose one with \`--config\`: the folder of the module has ${list(others)}${proposal ? `; or ${proposal}` : ""}`
+      ? `choose one with \`--config\`: the folder of the module has ${list(others)}${otherwise}`
       : (proposal ?? "write one with lines such as `SPECIFICATION Spec`, `CONSTANT N = 3` and `INVARIANT TypeOK`");
   throw callError("E0771", `there is no configuration \`${config ?? own}\` for \`${module}\``, hint);
 }

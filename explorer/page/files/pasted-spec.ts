@@ -19,6 +19,9 @@ export function pastedSpec(open: SpecInput, text: string, isWhole: boolean): Spe
   if (!isTla(open)) return { ...settings, file, text: module.text, files: {} };
   const header = moduleNameIn(text);
   if (header === undefined ? !isWhole : file === open.file || header === moduleNameIn(open.text)) return undefined;
+  // A file can have the modules that it needs behind its own.
+  if (!isWhole && new RegExp(`\\b(EXTENDS|INSTANCE)\\s+(\\w+\\s*,\\s*)*${module.name}\\b`).test(open.text))
+    return undefined;
   // The new module may extend those that are open.
   const modules = Object.entries({ ...open.files, [open.file]: open.text }).filter(
     ([other]) => !isConfig(other) && other !== file,

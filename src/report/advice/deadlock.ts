@@ -133,5 +133,6 @@ function describeMishap({ states }: Trace): string {
   const step = states[at]?.step;
   if (step === undefined) return "";
   const name = sanitize(step.name);
-  return ` In step ${at}, ${step.isCrash ? `${name}${formatArguments(step.arguments)} crashed` : `\`${name}\` lost a message`}.`;
+  const what = step.isCrash ? `${name}${formatArguments(step.arguments)} crashed` : `\`${name}\` lost a message`;
+  return ` In step ${at}, ${what}.`;
 }
