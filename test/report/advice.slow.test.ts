@@ -37,6 +37,10 @@ describe("a deadlock of a .steps spec", () => {
     ["(exists b in {false}: b) or Client at done", `${service("")}\ndone when exists b in {false}: b // why`],
     ["n >= 3", "var n: 0..3 = 0  action Up { when n < 3  n := n + 1 } // last"],
     ["forall j in 1..2: phase[j] != fresh and phase[j] != queued", jobs("true")],
+    [
+      "A at done",
+      "var n: 0..1 = 0  var m: 0..1 = 0  process A { a: n := 1 }  process B { b: when m < n  m := n  goto b }",
+    ],
     ["P at up", "var n: 0..3 = 0  process P { up: when n < 3  n := n + 1  goto up }"],
     [
       "Maker at done",
@@ -61,7 +65,7 @@ describe("a deadlock of a .steps spec", () => {
     ],
     [/^Client is stuck at wait, .* Server crashed\./, service("", "on crash { goto done }")],
     [/^Client is stuck at wait, .* Server crashed\./, service("", "on crash { goto idle }")],
-    [/^Run is stuck/, jobs("false")],
+    [/^Run is stuck.* Only if .* not enabled Run/, jobs("false")],
     [
       /^P\(0\) and P\(1\) are stuck at two, waiting for `when free\[1 - i\]`/,
       `var free: 0..1 -> bool = [_: true]

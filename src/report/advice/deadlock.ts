@@ -45,13 +45,7 @@ export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], mode
   }
   const has = (wanted: Wait["reason"]): boolean => stuck.some(({ reason }) => reason === wanted);
   const cure = has("full") ? "Receive from the mailbox, or raise its `max`." : has("no message") ? TIMEOUT : UNBLOCK;
-  return [
-    { text: waiting },
-    {
-      text:
-        cure + (line && (has("no message") || hasClient) ? ` Only if waiting for ever is acceptable, ${write}` : ""),
-    },
-  ];
+  return [{ text: waiting }, { text: cure + (line ? ` Only if waiting for ever is acceptable, ${write}` : "") }];
 }
 
 function findEnding(trace: Trace, waits: readonly Wait[], model: Outline): Ending {

@@ -25,7 +25,9 @@ export function endingOf<S>(model: Model, engine: Engine<S>, trace: Trace, waits
     const [atStart, atEnd] = results.map((each) => ("value" in each ? each.value === true : undefined));
     return { atStart, atEnd };
   };
-  const processes = model.processes.map((process) => describeProcess(model, process, trace, waits, evaluate));
+  const unmet = engine.blocked(present(states[0])).flatMap(({ reason, text }) => (reason === "false" ? text : []));
+  const isIdle = (wait: Wait): boolean => unmet.includes(wait.text) || isWaitingForWork(wait, trace);
+  const processes = model.processes.map((process) => describeProcess(model, process, isIdle, waits, evaluate));
   const hasClient = processes.some(({ isServer }) => !isServer);
   const considered = hasClient ? [] : model.actions.slice(0, MAX_ACTIONS);
   const actions = considered.map((action) => describeAction(model, action, waits, evaluate));
@@ -47,14 +49,20 @@ export function endingOf<S>(model: Model, engine: Engine<S>, trace: Trace, waits
 
 type Evaluate = (condition: string) => { readonly atStart: boolean | undefined; readonly atEnd: boolean | undefined };
 
-function describeProcess(model: Model, process: Process, trace: Trace, all: readonly Wait[], evaluate: Evaluate) {
+function describeProcess(
+  model: Model,
+  process: Process,
+  isIdle: (wait: Wait) => boolean,
+  all: readonly Wait[],
+  evaluate: Evaluate,
+) {
   const { name, parameter, set, labels } = process;
   const head = labels[loopHeadOf(model, process)];
   const bounds = guardsOf(head?.body ?? []).flatMap((each) => (isBound(model, each) ? textOf(model, each) : []));
   const isSpent = ({ ways }: Wait): boolean =>
     ways.every(({ parts }) => parts.some(({ text }) => bounds.some((bound) => bound.includes(text))));
   const waits = all.filter((wait) => wait.kind === "label" && wait.name === name);
-  const stuck = waits.filter((wait) => wait.from !== head?.name || !(isWaitingForWork(wait, trace) || isSpent(wait)));
+  const stuck = waits.filter((wait) => wait.from !== head?.name || !(isIdle(wait) || isSpent(wait)));
   const at = (quantifier: string, places: readonly string[]): string => {
     const place = places.length === 1 ? places[0] : `{${places.join(", ")}}`;
     if (!parameter || !set) return `${name} at ${place}`;
@@ -110,7 +118,9 @@ function describeAction(model: Model, { name, body, parameters }: Action, waits:
   const begun = guards.find(isBegun);
   if (begun === undefined) return { stuck: [] };
   const settled = never(begun, ...guards.filter((each) => each !== begun && isBound(model, each)));
-  return evaluate(settled).atEnd ? { stuck: [], settled } : { stuck: waits.filter((wait) => wait.name === name) };
+  return evaluate(settled).atEnd
+    ? { stuck: [], settled }
+    : { stuck: waits.filter((wait) => wait.name === name), settled: disabled };
 }
 
 /** True for `n < e` if steps only add to `n`, and for `n > e` if they only subtract. */
