@@ -38,7 +38,7 @@ interface State {
 }
 
 export function addFastPaths(grammar: Grammar): void {
-  for (const [rule, { body }] of Object.entries(grammar.rules)) speedUp(body as Expression, rule);
+  for (const [rule, { body }] of Object.entries(grammar.rules)) speedUp(body as object as Expression, rule);
   Object.assign(grammar, {
     _matchStateInitializer(state: State) {
       state.skipSpaces = skipperOf(state.inputStream);
