@@ -42,6 +42,7 @@ const withoutCertificates = { NODE_EXTRA_CA_CERTS: "", REGISTRY_CA_CERTS: proces
 const forSmallSpecs = [
   "--min-semi-space-size=32",
   "--max-semi-space-size=32",
+  "--initial-old-space-size=512",
   "--single-threaded-gc",
   "--no-turbo-inlining",
   ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : []),
