@@ -6,7 +6,16 @@
 // one as it was, two builds at once do not meet, and the command is never seen without its executable bit.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { createRequire } from "node:module";
 import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
@@ -59,10 +68,17 @@ async function buildPackage() {
   renameSync(join(workshop, "site"), join(dist, "site"));
   renameSync(join(workshop, "manual"), join(dist, "site/manual"));
   writeFileSync(join(dist, "site/.nojekyll"), ""); // GitHub Pages then serves the files as they are.
+  compressScripts(join(dist, "site/assets"));
   const page = readFileSync(join(workshop, "site.html"));
   writeFileSync(join(dist, "site.html.gz"), gzipSync(page)); // The package has only this copy.
   writeFileSync(join(dist, "site.html"), page);
   replace(join(root, "dist"), dist);
+}
+
+/** The package has only these copies, which `everystep explore` serves. */
+function compressScripts(folder) {
+  for (const name of readdirSync(folder).filter((each) => each.endsWith(".js")))
+    writeFileSync(join(folder, `${name}.gz`), gzipSync(readFileSync(join(folder, name))));
 }
 
 async function buildValidators() {

@@ -44,7 +44,7 @@ export interface PageServer {
 }
 
 /**
- * Serves the files of a folder. Port 0 means a free one.
+ * Serves the files of a folder, with `a.js.gz` in the place of `a.js`. Port 0 means a free one.
  *
  * @param others further files on the disk, by their paths in the address
  */
@@ -54,6 +54,7 @@ export async function servePage(
   others: ReadonlyMap<string, string> = new Map(),
 ): Promise<PageServer> {
   let files = filesIn(folder);
+  const find = (path: string) => files.get(`${path}.gz`) ?? files.get(path);
   const pages = new Set<ServerResponse>();
   let latest = "";
   const server = createServer((request, response) => {
@@ -71,8 +72,8 @@ export async function servePage(
       response.writeHead(302, { ...HEADERS, location: `${path}/` }).end();
     } else {
       // A new build removes files, and adds others.
-      if (!files.has(path)) files = attempt(() => filesIn(folder)) ?? files;
-      const file = files.get(path) ?? others.get(path);
+      if (find(path) === undefined) files = attempt(() => filesIn(folder)) ?? files;
+      const file = find(path) ?? others.get(path);
       const content = file === undefined ? undefined : attempt(() => readFileSync(file));
       const type = TYPES[extname(path)] ?? "application/octet-stream";
       if (content !== undefined && file?.endsWith(".gz")) response.setHeader("content-encoding", "gzip");

@@ -1,3 +1,5 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { appendFileSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it, type TestContext } from "vitest";
@@ -136,6 +138,19 @@ describe("a clone of the project, with the settings of Git for Windows", () => {
       const page = npx(context, elsewhere, "check", "light.steps", "--format", "html");
       expect(page.slice(0, 15)).toBe("<!doctype html>");
       expect(page.includes("invariant Known: on or not on")).toBe(true);
+    });
+
+    it("serves every page and script of the site", async (context) => {
+      needsPackage(context);
+      write("light.steps", spec);
+      const command = ["node_modules/everystep/dist/cli/main.js", "explore", "--no-open", "light.steps"];
+      const server = spawn(process.execPath, command, { cwd: elsewhere });
+      context.onTestFinished(() => void server.kill());
+      const address = String(await once(server.stdout, "data")).trim();
+      for (const [name, text] of siteOf(clone)) {
+        const served = await (await fetch(new URL(name, address))).text();
+        expect(served.replace(/\s+/g, " ") === text, name).toBe(true);
+      }
     });
 
     it.for(releases)("runs on Node %s", (release, context) => {
