@@ -7,6 +7,10 @@ export interface Algorithm {
   readonly spec: string;
   /** A spec whose first model has the counterexample. */
   readonly failing: string;
+  /** The link from that counterexample to `spec`: its text, and a model that lacks the fault. */
+  readonly correct: { readonly text: string; readonly model?: string };
+  /** True if the steps need the code beside them to be understood. */
+  readonly hasCodeBeside?: boolean;
   /** Its page of the manual, from the root of the site. */
   readonly page: string;
 }
@@ -17,6 +21,7 @@ export const GENERALS: Algorithm = {
   fault: "With only three generals, one traitor can make a loyal one disobey.",
   spec: "specs/byzantine.steps",
   failing: "specs/byzantine.steps",
+  correct: { text: "See the algorithm succeed with four generals", model: "four" },
   page: "manual/algorithms/generals.html",
 };
 
@@ -27,6 +32,8 @@ export const ALGORITHMS: readonly Algorithm[] = [
     fault: "Skip the last check, and two processes are in the critical section at once.",
     spec: "specs/dijkstra.steps",
     failing: "specs/broken/dijkstra_no_question.steps",
+    correct: { text: "See the correct algorithm", model: "as_promised" },
+    hasCodeBeside: true,
     page: "manual/algorithms/dijkstra.html",
   },
   {
@@ -35,6 +42,7 @@ export const ALGORITHMS: readonly Algorithm[] = [
     fault: "Go ahead while another process still chooses its number, and both get in.",
     spec: "specs/bakery.steps",
     failing: "specs/broken/bakery_no_choosing.steps",
+    correct: { text: "See the correct algorithm" },
     page: "manual/algorithms/bakery.html",
   },
   {
@@ -43,7 +51,13 @@ export const ALGORITHMS: readonly Algorithm[] = [
     fault: "Forget one tick, and a message arrives at the very time it was sent.",
     spec: "specs/clocks.steps",
     failing: "specs/broken/clocks_same_time.steps",
+    correct: { text: "See the correct algorithm" },
     page: "manual/algorithms/clocks.html",
   },
   GENERALS,
 ];
+
+/** Returns the algorithm that the bundled spec with this path is, or breaks. */
+export function algorithmOf(path: string): Algorithm | undefined {
+  return ALGORITHMS.find(({ spec, failing }) => path === spec || path === failing);
+}

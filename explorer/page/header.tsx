@@ -5,6 +5,7 @@ import { PageMenu } from "./page-menu.jsx";
 import { isSourceVisible, isVisible } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session } from "./session/session.js";
+import { isInSite } from "./site-links.jsx";
 import { TabBar } from "./tabs.jsx";
 import { MENU, openDialog } from "./widgets/dialog.jsx";
 
@@ -20,7 +21,7 @@ export function Header({ session }: { readonly session: Session }) {
   };
   return (
     <header>
-      <h1>Everystep</h1>
+      <h1>{isInSite ? <a href="index.html">Everystep</a> : "Everystep"}</h1>
       {isEmbedded ? (
         <span class="file">{nameOf(file)}</span>
       ) : (

@@ -14,6 +14,9 @@ const TABS_WITHOUT_STEPS: readonly Tab[] = ["Spec", "State graph"];
 /** The panels that the user has shown or hidden, and sizes in percent. */
 const choices = signal<Readonly<Record<string, unknown>>>(readChoices());
 
+/** True if the open spec has its source beside the space-time diagram, unless the user hides it. */
+export const hasCodeBeside = signal(false);
+
 /** The panels that the user can show or hide beside the active tab. */
 export const optionalPanels = computed<readonly Panel[]>(() => [
   "Result",
@@ -55,7 +58,13 @@ export function resetPanels(): void {
 }
 
 function isChosen(panel: Panel): boolean {
-  return (choices.value[panel] ?? panel !== "Source") === true;
+  return (choices.value[panel] ?? isDefault(panel)) === true;
+}
+
+/** In the overview, code that belongs beside the diagram takes the room of the state. */
+function isDefault(panel: Panel): boolean {
+  if (panel === "Source") return hasCodeBeside.value && activeTab.value === "Space-time";
+  return !(panel === "State" && hasCodeBeside.value && isOverview.value && isChosen("Source"));
 }
 
 function choose(next: Readonly<Record<string, unknown>>): void {
