@@ -1,6 +1,7 @@
 import type { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { algorithmOf } from "../algorithms.js";
 import { openTab } from "../page/layout.js";
 import { isSourceVisible } from "../page/panels.js";
 import type { Session } from "../page/session/session.js";
@@ -19,6 +20,7 @@ export function Editor({ session }: { readonly session: Session }) {
   /** The file whose state the editor has, and the states of the others, with their undo histories. */
   const open = useRef({
     file: "",
+    isUnseen: false,
     original: session.edits.origin.peek()?.original,
     others: new Map<string, EditorState>(),
   }).current;
@@ -51,6 +53,7 @@ export function Editor({ session }: { readonly session: Session }) {
     const earlier = open.others.get(file);
     editor.setState(earlier && isCurrent(earlier) ? earlier : createEditorState(latest, session, file));
     editor.scrollDOM.scrollTop = 0;
+    open.isUnseen = true;
   }, [editor, file, text]);
 
   // The editor follows a step to its module, unless the user is editing or reads the configuration.
@@ -61,7 +64,10 @@ export function Editor({ session }: { readonly session: Session }) {
   }, [view]);
 
   useEffect(() => {
-    if (editor !== undefined && isVisible) markState(editor, shown, file);
+    if (editor === undefined || !isVisible) return;
+    markState(editor, shown, file);
+    if (open.isUnseen && algorithmOf(file) !== undefined) scrollToAlgorithm(editor);
+    open.isUnseen = false;
   }, [editor, shown, isVisible, file]);
 
   useEffect(() => {
@@ -78,4 +84,12 @@ export function Editor({ session }: { readonly session: Session }) {
   }, [editor, request, isVisible]);
 
   return <div class="editor" ref={host} />;
+}
+
+/** Scrolls past the declarations, to the first process or action with its comment. */
+function scrollToAlgorithm(editor: EditorView): void {
+  const { doc } = editor.state;
+  let line = doc.lineAt(Math.max(0, doc.toString().search(/^(fair )?(process|action) /m)));
+  while (line.number > 1 && doc.line(line.number - 1).text.startsWith("//")) line = doc.line(line.number - 1);
+  editor.dispatch({ selection: { anchor: line.from }, effects: EditorView.scrollIntoView(line.from, { y: "start" }) });
 }

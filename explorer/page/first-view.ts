@@ -1,7 +1,9 @@
 import { computed } from "@preact/signals";
+import { algorithmOf } from "../algorithms.js";
 import { editableFiles } from "../spec-texts.js";
 import type { SpecError } from "../worker/check.js";
 import { isAtFailure, suggestTab } from "./layout.js";
+import { hasCodeBeside } from "./panels.js";
 import { labOf } from "./session/lab.js";
 import type { Session } from "./session/session.js";
 
@@ -22,6 +24,9 @@ export function followResults({ shown, run, spec, edits, line, isStale }: Sessio
     const latest = run.peek();
     if (latest.kind === "done" && latest.report.errors === undefined && outcome === latest.report.outcomes[0])
       scrollTo(latest.report.fault);
+  });
+  spec.subscribe(({ file }) => {
+    hasCodeBeside.value = algorithmOf(file)?.hasCodeBeside === true;
   });
   run.subscribe((latest) => {
     if (latest.kind !== "done") return;

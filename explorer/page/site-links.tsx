@@ -1,4 +1,5 @@
 import groups from "virtual:menu";
+import { algorithmOf } from "../algorithms.js";
 import { isEmbedded } from "./session/embedded.js";
 import { ownDocument } from "./session/saved-run.js";
 
@@ -14,5 +15,17 @@ export function SiteLinks({ file }: { readonly file: string }) {
       <a href="manual/index.html">Manual</a>
       {page && <a href={page}>Read about this spec</a>}
     </nav>
+  );
+}
+
+/** Links from a failure of one of the four algorithms to the model in which it is correct. */
+export function CorrectLink({ file }: { readonly file: string }) {
+  const algorithm = algorithmOf(file);
+  if (!isInSite || algorithm?.failing !== file) return null;
+  const { text, model } = algorithm.correct;
+  return (
+    <a class="correct" href={`#${algorithm.spec}${model === undefined ? "" : `?model=${model}`}`}>
+      {text}
+    </a>
   );
 }

@@ -14,19 +14,31 @@ import {
 describe.skipIf(chromium === undefined)("the front page", () => {
   const opened = openBrowser("/front/path/");
 
-  it("leads to the picture of each algorithm, and back", async () => {
+  it("leads to the picture of each algorithm, on to its correct code, and back", async () => {
     const page = await opened.open("", { reducedMotion: "reduce" });
-    for (const [hasText, steps, sentence] of [
-      ["Dijkstra’s mutex", 11, "computer 2 takes the turn"],
-      ["The bakery", 18, "processor 1 chooses number 1"],
-      ["Logical clocks", 2, "ClockCondition is violated"],
-      ["Byzantine generals", 4, "Zoe hears from Michael"],
+    for (const [hasText, steps, sentence, meaning, code] of [
+      ["Dijkstra’s mutex", 11, "P(2) takes the turn", "At most one process", "Li6:"],
+      ["The bakery", 18, "P(1) chooses number 1", "At most one process", "out:"],
+      ["Logical clocks", 2, "Alice sends Bob", "A cause has an earlier time than its effect.”", "IR2 (b)"],
+      ["Byzantine generals", 4, "Zoe hears from Michael", "obeys a loyal commander", "action Hear"],
     ] as const) {
       const card = page.locator(".card", { hasText });
       expect(await card.locator(".open").textContent()).toBe(`See it fail in ${steps} steps`);
       await card.click();
       await expectText(page, ".space-time:visible").toContain(sentence);
       await expectState(page).toBe(`State ${steps} of ${steps}`);
+      await expectText(page, ".headline").toContain(meaning);
+      expect(await page.locator(".source-pane").isVisible()).toBe(hasText === "Dijkstra’s mutex");
+      expect(await page.getByRole("link", { name: "Everystep" }).getAttribute("href")).toBe("index.html");
+      await page.locator("a.correct").click();
+      await expectVerdict(page).toMatch(/^Holds/);
+      const line = page.locator(".cm-line", { hasText: code });
+      await poll(async () => {
+        const top = (await line.boundingBox())?.y ?? 0;
+        return top > 100 && top < 700;
+      }).toBe(true);
+      await page.goBack();
+      await expectVerdict(page).toMatch(/^Fails/);
       await page.goBack();
       // The explorer saves its entry as it unloads, which ends `goBack` early.
       await page.waitForURL(opened.address);

@@ -11,9 +11,11 @@ import { isEmbedded } from "../session/embedded.js";
 import { labOf } from "../session/lab.js";
 import { openPasted } from "../session/navigation.js";
 import type { Session } from "../session/session.js";
+import { CorrectLink } from "../site-links.jsx";
 import { Prose } from "../widgets/prose.jsx";
 import { Advice, Proposal } from "./advice.jsx";
 import { LabResult } from "./lab-result.jsx";
+import { Meaning } from "./meaning.jsx";
 import { SpecErrors } from "./spec-errors.jsx";
 import { UncheckedOffer } from "./unchecked-offer.jsx";
 
@@ -138,7 +140,8 @@ function Done({ session, spec, report }: DoneProps) {
     <>
       <div class={`verdict ${tone}`} role="status">
         <div class="headline">
-          <strong>{headline}</strong> {remark && <span class="remark">{remark}</span>}
+          <strong>{headline}</strong> <Meaning outcomes={outcomes} shown={session.shown.value?.outcome} />{" "}
+          {remark && <span class="remark">{remark}</span>}
           {report.fault && <SpecErrors session={session} errors={[report.fault]} class="errors fault" />}
         </div>
         {[...(surprises ?? []), ...noStart].map((line) => (
@@ -148,7 +151,7 @@ function Done({ session, spec, report }: DoneProps) {
         ))}
         {comment && !isOutdated && (
           <p class="comment">
-            <Prose text={comment} />
+            <Prose text={comment} /> {status === "fails" && <CorrectLink file={spec.file} />}
           </p>
         )}
         {!comment && isBrief && isNarrow.value && <Requirement outcome={session.shown.value?.outcome} />}
@@ -201,11 +204,15 @@ const MAX_OPEN_NOTES = 3;
 /** About three lines on a phone. */
 const MAX_REQUIREMENT = 120;
 
-/** Says what the violated claim requires. A wide screen has this beside the diagram. */
+/** Shows the formula of a violated claim without a comment. A wide screen has this beside the diagram. */
 function Requirement({ outcome }: { readonly outcome: Outcome | undefined }) {
-  const text = truncate(outcome?.doc || outcome?.formula || "", MAX_REQUIREMENT);
-  if (outcome?.status !== "fails" || text === "") return null;
-  return <p class="comment">Required: {outcome.doc ? <Prose text={text} /> : <code>{text}</code>}</p>;
+  const text = truncate(outcome?.formula ?? "", MAX_REQUIREMENT);
+  if (outcome?.status !== "fails" || outcome.doc || text === "") return null;
+  return (
+    <p class="comment">
+      Required: <code>{text}</code>
+    </p>
+  );
 }
 
 const MAX_PATHS_LENGTH = 300;
