@@ -86,6 +86,8 @@ describe.skipIf(chromium === undefined)("the site", () => {
       await input.fill(query);
       await poll(async () => (await results(page).locator("mark").first().innerText()).toLowerCase()).toBe(found);
     }
+    await input.fill("lasso");
+    await expectText(page, "[aria-selected=true] small").toBe("Glossary");
     await input.fill("qqqqzzzz");
     await expectText(page, "[role=status]").toBe("No section has these words.");
     await input.fill("e0601");
@@ -100,6 +102,7 @@ describe.skipIf(chromium === undefined)("the site", () => {
     ["a quote", "tutorial/01-a-race", ".steps .open", /^Fails: Two/],
     ["a link with a model", "project/specs/index", 'a[href$="byzantine.steps?model=three"]', /^Fails: IC2/],
     ["a whole spec with an import", "language", '.bar:has-text("ballot.steps") .open', /^Holds/],
+    ["a TLA+ module with its data", "tla", '.bar:has-text("LockLog.tla") .open', /^Fails: Mutex/],
     ["a TLA+ module with its configuration", "errors/index", "#W0301 ~ .tla .open", /^Holds/],
   ])("opens %s in the explorer", async (_, name, link, verdict) => {
     const page = await site.open(`manual/${name}.html`);
@@ -152,6 +155,13 @@ describe("the link of a block", () => {
     const link = await lastLinkOf("tla B.tla\nb", "tla A.tla\nEXTENDS B", "cfg A.cfg\nINIT I");
     expect(link).toMatchObject({ spec: { file: "A.tla", files: { "B.tla": "b\n", "A.cfg": "INIT I\n" } } });
   });
+
+  it.each(["pcal A.tla", "check A.tla --env LOG=a", "check A.tla\nerror E1440: the spec may not write"])(
+    "is missing if the example needs a terminal: %s",
+    async (command) => {
+      expect(await lastLinkOf("tla A.tla\na", "cfg A.cfg\nINIT I", `console\n$ everystep ${command}`)).toBeUndefined();
+    },
+  );
 
   it("is missing for a part of a spec", async () => {
     expect(await lastLinkOf("steps\nvar n: 0..3 = 0")).toBeUndefined();

@@ -8,6 +8,9 @@ import { isBundled, read } from "./repository.js";
 
 type Files = ReadonlyMap<string, string>;
 
+/** Matches commands and output about the translator, the environment or access to files, which a browser lacks. */
+const NEEDS_TERMINAL = /^\$ .* (pcal|--pluscal|--env|--allow-read|--allow-write) |^error (E0771|E1440|E1442)/;
+
 /** Returns the fragment for each block that has a spec, by the `start` of the block. */
 export function specLinksOf(page: string): ReadonlyMap<number, string | undefined> {
   const [fences, files] = [fencesOf(page), filesOf(page)];
@@ -20,6 +23,7 @@ export function specLinksOf(page: string): ReadonlyMap<number, string | undefine
     if (own === undefined || (own.name.endsWith(".steps") && !/^spec /m.test(own.text))) return undefined;
     // A page can show several versions of a file. The next command sees the last one before it.
     const next = fences.find((fence) => fence.start > start && fence.language === "console");
+    if (!own.name.endsWith(".steps") && next?.lines.some((line) => NEEDS_TERMINAL.test(line))) return undefined;
     const earlier = files.filter((file) => file.start < (next?.start ?? start));
     const texts = new Map([...files.toReversed(), ...earlier, own].map(({ name, text }) => [name, text]));
     const command = next?.lines.find((line) => line.startsWith("$ ") && line.split(" ").includes(own.name)) ?? "";
@@ -66,5 +70,12 @@ function tlaSpec(name: string, texts: Files, command: string): SpecInput | undef
   const needed = new Set([file, model]);
   for (const each of needed) for (const word of texts.get(each)?.match(/\w+/g) ?? []) needed.add(`${word}.tla`);
   const files = Object.fromEntries([...texts].filter(([other]) => other !== file && needed.has(other)));
-  return { file, text, model: texts.has(model) ? model : undefined, constants: {}, files };
+  const data = dataOf([text, ...Object.values(files)].join("\n"), texts);
+  return { file, text, model: texts.has(model) ? model : undefined, constants: {}, files, data };
+}
+
+/** Returns the files of the page that the modules name in a string, because a browser cannot read them. */
+function dataOf(modules: string, texts: Files): SpecInput["data"] {
+  const files = [...texts].filter(([path]) => modules.includes(`"${path}"`)).map(([path, text]) => ({ path, text }));
+  return files.length > 0 ? { files, strings: [] } : undefined;
 }
