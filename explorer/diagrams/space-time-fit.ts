@@ -5,13 +5,13 @@ import { type Layout, layOut, type Room, type Story } from "../../src/pictures/s
 
 /** Height that stays free, against rounding. */
 const SLACK = 4;
-const [MAX_ZOOM, MIN_ZOOM] = [1.2, 0.78];
+const MAX_ZOOM = 1.2;
 /** A magnified diagram keeps this height for each row, and this width, before it is magnified. */
 const [ROOMY_ROW, MIN_MAGNIFIED] = [48, 540];
 /** The height of the caption below a diagram without sentences. */
 const CAPTION = 100;
-/** A longer trace fits no room, so it is shrunk only for its width. */
-const MAX_FITTED_ROWS = 30;
+/** A longer trace fits no room. */
+const MAX_FITTED_ROWS = 40;
 
 export interface Fit {
   /** Before the zoom. */
@@ -39,12 +39,12 @@ export function useRoom(frame: RefObject<HTMLElement | null>, hasHeight: boolean
 }
 
 /**
- * Magnifies a short trace, and shrinks a diagram that is a little too large. If the sentences have no room beside the
- * lanes, it leaves them out.
+ * Magnifies a short trace, and tightens one that is too high. Text never shrinks. If the sentences have no room
+ * beside the lanes, it leaves them out.
  */
 export function fitInto(story: Story, { width, height }: Room): Fit {
-  const fitAt = (zoom: number, isBare = false): Fit => {
-    const room = { width: width / zoom, height: height && (height - (isBare ? CAPTION : 0)) / zoom, isBare };
+  const fitAt = (zoom: number, isBare = false, isTight = false): Fit => {
+    const room = { width: width / zoom, height: height && (height - (isBare ? CAPTION : 0)) / zoom, isBare, isTight };
     return { room, zoom, layout: layOut(story, room) };
   };
   const across = ({ layout }: Fit): number => width / layout.width;
@@ -55,14 +55,8 @@ export function fitInto(story: Story, { width, height }: Room): Fit {
   const large = isShort && width >= MIN_MAGNIFIED * MAX_ZOOM ? fitAt(MAX_ZOOM) : undefined;
   if (large && whole(large) >= MAX_ZOOM) return large;
   const plain = fitAt(1);
-  if (whole(plain) >= 1 || (across(plain) >= 1 && plain.layout.rows.length > MAX_FITTED_ROWS)) return plain;
-  let small = plain;
-  for (const zoom of [0.9, MIN_ZOOM]) {
-    small = fitAt(zoom);
-    if (whole(small) >= zoom) return small;
-  }
-  if (across(plain) >= 1 && whole(small) < MIN_ZOOM / 1.5) return plain;
-  if (across(small) >= MIN_ZOOM) return small;
-  const bare = fitAt(1, true);
-  return { ...bare, zoom: Math.max(MIN_ZOOM, Math.min(1, across(bare))) };
+  if (across(plain) < 1) return fitAt(1, true);
+  if (whole(plain) >= 1 || width < MIN_MAGNIFIED || plain.layout.rows.length > MAX_FITTED_ROWS) return plain;
+  const tight = fitAt(1, false, true);
+  return across(tight) >= 1 && whole(tight) > whole(plain) ? tight : plain;
 }

@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useMemo, useRef } from "preact/hooks";
 import { type Layout, layOut, type PlacedRow, type Story } from "../../src/pictures/space-time/layout.js";
-import { notesOf, numberOf, sentenceOf } from "../../src/pictures/space-time/row-texts.js";
+import { changesOf, notesOf, numberOf, sentenceOf } from "../../src/pictures/space-time/row-texts.js";
 import { drawHeader, drawLegend, drawRowText, SAMPLE } from "../../src/pictures/space-time/shapes.js";
 import "./space-time.css";
 import { PALETTE } from "../palette.js";
@@ -15,6 +15,9 @@ import { render } from "./space-time-shapes.jsx";
  * A space-time diagram: a column for each participant, time going down, and an arrow for each message. Its rows are the
  * options of one list box. Pointing at an event marks its causal past and future.
  */
+
+/** The width and height that are kept free for the details of a step. */
+const DETAILS_SIZE = 220;
 
 export interface SpaceTimeProps {
   readonly story: Story;
@@ -43,9 +46,9 @@ export function SpaceTime(props: SpaceTimeProps) {
         {fit && <Diagram {...props} fit={fit} />}
       </div>
       <div class="space-time-legend">
-        {legend.map(({ text, sample }) => (
+        {legend.map(({ text, sample, width }) => (
           <span key={text}>
-            <svg {...SAMPLE} aria-hidden="true">
+            <svg width={width} height={SAMPLE.height} aria-hidden="true">
               {sample.map(render)}
             </svg>
             {text}
@@ -80,6 +83,8 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
   const isAtEnd = position === undefined || position >= states - 1;
   const lastDrawn = hidesFuture && !isAtEnd && currentRow >= 0 ? currentRow : rows.length - 1;
   const pointed = useSignal<number | undefined>(undefined);
+  /** The event whose details the user has opened. */
+  const inspected = useSignal<number | undefined>(undefined);
   const selected = rows[pointed.value ?? 0]?.last ?? -1;
   const relations = useMemo(() => relationsOf(causality, selected), [causality, selected]);
   const [id, list] = [useId(), useRef<HTMLDivElement>(null)];
@@ -95,18 +100,23 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
     pointed.value = row;
   };
   const choose = (row: number): void => {
+    inspected.value = rows[row]?.first;
     const state = events[rows[row]?.first ?? -1]?.state ?? first;
     go?.(row === rows.length - 1 ? (loop ?? Math.min(state, states - 1)) : state);
   };
   const active = Math.min(lastDrawn, pointed.value ?? Math.max(0, currentRow));
   const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== "Enter" && event.key !== " ") inspected.value = undefined;
     const offset = { ArrowDown: 1, ArrowUp: -1, Enter: 0, " ": 0 }[event.key];
     if (offset === undefined) return;
     event.preventDefault();
     pointed.value = Math.max(0, Math.min(lastDrawn, active + offset));
+    inspected.value = rows[pointed.value]?.last;
     if (offset === 0) choose(active);
     else reveal(pointed.value);
   };
+  const isCurrentCut = !isAtEnd && !hidesFuture && rows[currentRow]?.whole !== undefined;
+  const detailed = rows.find(({ last }) => last === (inspected.value ?? (isCurrentCut ? current : undefined)));
   return (
     <>
       <div
@@ -128,6 +138,9 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
             onKeyDown={onKeyDown}
             onClick={({ currentTarget, target }) => choose([...currentTarget.children].indexOf(target as Element))}
             onBlur={point(undefined)}
+            onFocusOut={() => {
+              inspected.value = undefined;
+            }}
             onPointerLeave={point(undefined)}
           >
             {rows.slice(0, lastDrawn + 1).map((row, at) => (
@@ -154,6 +167,7 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
             relations={relations}
             until={hidesFuture ? rows[lastDrawn]?.bottom : undefined}
           />
+          {detailed && !fit.room.isBare && <Details story={story} row={detailed} layout={layout} />}
         </div>
       </div>
       {fit.room.isBare && <Caption story={story} event={isAtEnd ? events.length - 1 : current} />}
@@ -164,12 +178,38 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
   );
 }
 
+/** All that a step did. It lies over the neighbouring sentences, so that no row moves. */
+function Details({ story, row, layout }: { readonly story: Story; readonly row: PlacedRow; readonly layout: Layout }) {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    box.current?.scrollIntoView({ block: "nearest" });
+  }, [row]);
+  const phrases = story.details?.[row.last] ?? [];
+  if (phrases.length === 0 && row.whole === undefined) return null;
+  const isAbove = row.top > Math.max(DETAILS_SIZE, layout.height - DETAILS_SIZE);
+  const side = isAbove ? { bottom: `${layout.height - row.top}px` } : { top: `${row.bottom}px` };
+  const left = `min(${layout.numbersX}px, 100% - ${DETAILS_SIZE}px)`;
+  return (
+    <div ref={box} class="step-details" style={{ ...side, left }}>
+      <strong>{sentenceOf(story, row.last)}</strong>
+      {phrases.map((phrase, at) => (
+        <div key={at}>{phrase}</div>
+      ))}
+    </div>
+  );
+}
+
 /** The texts of one row, below a diagram that has no room for them. */
 function Caption({ story, event }: { readonly story: Story; readonly event: number }) {
   return (
     <div class="caption" aria-live="polite">
       <span class="muted">{numberOf(story, { first: event, last: event })}</span> {sentenceOf(story, event)}{" "}
       <span class="muted">{story.causality.events[event]?.effects?.join(", ")}</span>
+      {changesOf(story, event).map((part) => (
+        <strong key={part} class="broken">
+          ◆ {part}
+        </strong>
+      ))}
       {event === story.sentences.length - 1 && (
         <div class={story.failure && "broken"}>
           <strong>{notesOf(story).join(" ")}</strong> {story.reason}
@@ -182,7 +222,8 @@ function Caption({ story, event }: { readonly story: Story; readonly event: numb
 function describeRow(story: Story, { number, last }: PlacedRow): string {
   const { causality, marks, reason } = story;
   const end = last === causality.events.length - 1 ? [...notesOf(story), reason] : [];
-  const texts = [number, sentenceOf(story, last), marks?.[last], ...(causality.events[last]?.effects ?? []), ...end];
+  const effects = causality.events[last]?.effects ?? [];
+  const texts = [number, sentenceOf(story, last), marks?.[last], ...effects, ...changesOf(story, last), ...end];
   return texts.filter((text) => text).join(", ");
 }
 

@@ -38,6 +38,8 @@ const MARGIN = 20;
 const ROOM = { width: 1000, height: 460 };
 /** A crowded diagram gets this width for each lane, and this height for each arrow. */
 const [LANE, ARROW] = [190, 56];
+/** With its title and legend, a diagram of this height fits a screen of 720 pixels. */
+const MAX_HEIGHT = 580;
 const MIN_WIDTH = 600;
 
 /** Returns an SVG document with a title, the paragraphs of a caption, the diagram and its legend. */
@@ -45,7 +47,7 @@ export function formatStorySvg(story: Story, title: string, captions: readonly s
   const { columns, arrows } = story.causality;
   const layout = layOut(story, {
     width: Math.max(ROOM.width, LANE * (columns.length + 2)),
-    height: Math.max(ROOM.height, ARROW * Math.min(arrows.length, story.sentences.length)),
+    height: Math.max(ROOM.height, Math.min(MAX_HEIGHT, ARROW * Math.min(arrows.length, story.sentences.length))),
   });
   const width = Math.max(MIN_WIDTH, layout.width, wrap([title], TITLE, ROOM.width).width);
   const [heading, caption] = [wrap([title], TITLE, width), wrap(captions, CAPTION, width)];
@@ -83,7 +85,8 @@ export function drawDiagram(layout: Layout, palette: Palette, width = layout.wid
     const fill = isFailure ? palette.badSoft : row.emphasis === "marked" ? palette.markSoft : undefined;
     const look = fill ? { fill } : { fill: palette.hover, "fill-opacity": 0.35 * (at % 2) };
     const ground: Shape = { tag: "rect", attributes: { y: row.top, width, height: row.bottom - row.top, ...look } };
-    return group("row", [ground, ...drawRowText(row, layout, palette)]);
+    const title: readonly Shape[] = row.whole ? [{ tag: "title", attributes: {}, content: row.whole }] : [];
+    return group("row", [...title, ground, ...drawRowText(row, layout, palette)]);
   });
   return [
     group("header", drawHeader(layout, palette)),
@@ -102,15 +105,12 @@ export function drawLegendLines(
   palette = PALETTE,
 ): { readonly shapes: readonly Shape[]; readonly height: number } {
   let [x, y] = [0, 0];
-  const shapes = drawLegend(story, palette).map(({ text, sample }) => {
+  const shapes = drawLegend(story, palette).map(({ text, sample, width: start }) => {
     const meaning = wrap([text], LEGEND, width);
-    const own = SAMPLE.width + 6 + meaning.width;
+    const own = start + 6 + meaning.width;
     if (x + own > width) [x, y] = [0, y + LEGEND.lineHeight];
     const top = (SAMPLE.height - meaning.height) / 2;
-    const entry = moved("entry", x, y, [
-      group("sample", sample),
-      ...drawText(meaning, SAMPLE.width + 6, top, palette.muted),
-    ]);
+    const entry = moved("entry", x, y, [group("sample", sample), ...drawText(meaning, start + 6, top, palette.muted)]);
     x += own + 20;
     return entry;
   });

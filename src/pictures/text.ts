@@ -33,7 +33,7 @@ const WIDTHS: ReadonlyMap<string, number> = new Map(
     KABCRVXZ: 0.7,
     "UHN&DGOQ": 0.79,
     "w#+<=>^~M→←✗↺": 0.87,
-    "%m@W": 1,
+    "%m@W…◆": 1,
   }).flatMap(([characters, width]) => [...characters].map((character) => [character, width] as const)),
 );
 const OTHER_LETTER = 1.1;
@@ -70,6 +70,13 @@ export function wrapEvenly(paragraphs: readonly string[], font: Font, width: num
     text = narrower;
   }
   return text;
+}
+
+/** Returns the words that fit one line, with `…` for the others. */
+export function abridge(text: string, font: Font, width: number): Text {
+  const whole = wrap([text], font, width);
+  if (whole.lines.length <= 1) return whole;
+  return wrap([`${wrap([text], font, width - measure(" …", font)).lines[0]} …`], font, Infinity);
 }
 
 function wrapParagraph(text: string, font: Font, width: number): readonly string[] {

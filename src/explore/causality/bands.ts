@@ -27,6 +27,8 @@ interface Scene {
   readonly trace: Trace;
   readonly causality: Causality;
   readonly findColumn: ColumnFinder;
+  /** For each state, the parts of the claim that change there. They replace the label of a compound value. */
+  readonly changes?: readonly (readonly string[])[] | undefined;
 }
 
 const [MAX_LABELS, MAX_VALUE] = [3, 30];
@@ -122,6 +124,8 @@ function faultOf(scene: Scene, column: number, causes: readonly Cause[], lines: 
   const from = causes[0]?.since;
   if (from === undefined) return undefined;
   const plain = causes.filter((cause) => isScalar(cause) || cause.shows.some((line) => lines.includes(line)));
+  const parts = plain.length > 0 ? [] : (scene.changes?.[from] ?? []).filter(({ length }) => length <= MAX_VALUE);
+  if (parts.length > 0) return { column, from, to: undefined, labels: parts.slice(0, MAX_LABELS), isFault: true };
   const labels = (plain.length > 0 ? plain : causes).flatMap((cause) => {
     const own = cause.shows.filter((line) => lines.includes(line));
     const shown = shownIn(scene.trace, from, own);

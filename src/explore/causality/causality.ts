@@ -22,6 +22,9 @@ import { withVariables } from "./variable-order.js";
  * state.
  */
 
+/** A message that has no meaning without the name of its channel: `1`, `(1, 2)`, `true`, `j1`, `Job#1`. */
+const BARE_VALUE = /^(-?\d+|true|false|TRUE|FALSE|none|([a-z]+|\w+#)\d+)$|^[([{<]/;
+
 export type CausalOrder = "messages" | "variables";
 
 export interface Causality {
@@ -93,13 +96,12 @@ export function orderSteps(
   model: Outline,
   options: CausalityOptions,
   idle: readonly string[] = [],
-): { readonly causality: Causality; readonly findColumn: ColumnFinder; readonly steps: SpaceTimeDiagram["steps"] } {
+): { readonly causality: Causality; readonly findColumn: ColumnFinder } & Pick<SpaceTimeDiagram, "steps" | "slots"> {
   const { participants: columns, steps, inTransit, slots, aliases } = drawSpaceTime(trace, options.failing, idle);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));
   const eventOf = (sent: number | undefined) => (sent === undefined ? undefined : eventAt.get(sent - 1));
   const channelOf = (mailbox: string): string => mailbox.replace(/\[.*/, "");
-  const channels = new Set(taken.flatMap(({ step }) => step.arrows.map(({ mailbox }) => channelOf(mailbox))));
   const arrow = (
     kind: CausalArrow["kind"],
     { from, to, mailbox, message, label, sent }: Arrow,
@@ -111,8 +113,7 @@ export function orderSteps(
     fromColumn: columns.indexOf(from),
     toColumn: columns.indexOf(to),
     text: message,
-    // Among several channels, a bare number has no meaning without the name of its channel.
-    label: channels.size > 1 && /^(-?\d+|true|false)$/.test(label) ? `${channelOf(mailbox)} ${label}` : label,
+    label: BARE_VALUE.test(label) ? `${channelOf(mailbox)} ${label}` : label,
   });
   const messages = [
     ...taken.flatMap(({ step }, event) =>
@@ -140,6 +141,6 @@ export function orderSteps(
   const findColumn = columnFinder(columns, trace, aliases);
   const labelled = withLabels({ order, columns, events, arrows: messages }, trace, findColumn);
   const own = withWaits(labelled, trace, model, findColumn);
-  if (order === "messages") return { causality: own, findColumn, steps };
-  return { causality: withVariables(own, findSharedAccesses(trace, model, options.failing)), findColumn, steps };
+  if (order === "messages") return { causality: own, findColumn, steps, slots };
+  return { causality: withVariables(own, findSharedAccesses(trace, model, options.failing)), findColumn, steps, slots };
 }

@@ -49,10 +49,8 @@ export function formatErrorReason(trace: Trace, model: Outline, failing: TraceSt
   return values === "" ? text : `${text}, with ${values}`;
 }
 
-/** `P(1) at cs and P(2) at cs`, or `used = 3 and Limit = 2, so used <= Limit is false`. */
-export function formatReason(why: Explanation, trace: Trace, { constants }: Outline): string {
-  const failings = listFailings(why).map((each) => formatFailing(each, trace).replaceAll("`", ""));
-  if (failings.length > 0) return failings.slice(0, 2).join("; ");
+/** Returns the parts that are not divided further, and the innermost condition, with values for bound names. */
+export function selectParts(why: Explanation, { constants }: Outline) {
   const isBound = (word: string): boolean => why.bindings.some(({ name }) => name === word);
   const parts = why.parts
     .filter(({ text }) => text.includes(".") || !(text.match(NAME) ?? []).every(isBound))
@@ -65,10 +63,20 @@ export function formatReason(why: Explanation, trace: Trace, { constants }: Outl
   const leaves = parts
     .filter(({ text }) => !isAside(text))
     .filter(({ text, value }) => typeof value !== "boolean" || !hasOperands(text));
-  const texts = leaves.map(({ text, value }) => {
-    if (typeof value !== "boolean") return `${text} = ${formatBrief(value, MAX_VALUE)}`;
-    return value && text.includes(" ") ? text : `${text} is ${value}`;
-  });
+  return { leaves, test };
+}
+
+export function formatPart(text: string, value: Datum, maxValue: number): string {
+  if (typeof value !== "boolean") return `${text} = ${formatBrief(value, maxValue)}`;
+  return value && text.includes(" ") ? text : `${text} is ${value}`;
+}
+
+/** `P(1) at cs and P(2) at cs`, or `used = 3 and Limit = 2, so used <= Limit is false`. */
+export function formatReason(why: Explanation, trace: Trace, model: Outline): string {
+  const failings = listFailings(why).map((each) => formatFailing(each, trace).replaceAll("`", ""));
+  if (failings.length > 0) return failings.slice(0, 2).join("; ");
+  const { leaves, test } = selectParts(why, model);
+  const texts = leaves.map(({ text, value }) => formatPart(text, value, MAX_VALUE));
   const shown = [...new Set(texts)].filter((_, at, { length }) => at === 0 || at > length - MAX_PARTS);
   const list = [shown.slice(0, -1).join(", "), ...shown.slice(-1)].filter((each) => each !== "").join(" and ");
   const isEvident = test?.text.split(/ ==? /).every((side) => leaves.some(({ text }) => text === side));

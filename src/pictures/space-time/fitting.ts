@@ -9,7 +9,7 @@ import { SENTENCE } from "./row-texts.js";
 /** Widths at which labels can wrap, and what each gap between lanes can get beyond its need. */
 const [LABEL_WIDTHS, GAPS] = [
   [200, 160, 124, 96, 68],
-  [110, 45, 0],
+  [180, 110, 70, 35, 0],
 ];
 /** With more events or arrows, only one division of the width is tried. */
 const MANY = 40;
@@ -25,6 +25,8 @@ const BONUSES = [64, 40, 24];
 const WIDE_LANE = 170;
 /** Costs in pixels of height: for a unit of clutter, a pixel of a label's height, and a pixel less for the lanes. */
 const [CLUTTER_COST, LABEL_COST, NARROW_COST] = [2, 0.2, 0.1];
+/** The cost of a pixel of text that does not fit the line of its step. */
+const LACK_COST = 0.04;
 
 /** `opened`: an event that has a row of its own. The other rows fold as they do without it. */
 export function fitPlan(
@@ -58,7 +60,7 @@ function choosePlan(story: Story, room: Room, folds: readonly Fold[]): Plan {
   const distinct = new Map(plans.map((plan) => [`${plan.lanes} ${labelHeightOf(plan)}`, plan]));
   const rated = [...distinct.values()].map((plan) => {
     if (plan.width > widest) return { plan, cost: Infinity };
-    const placement = stack(plan, { width: room.width }, 0);
+    const placement = stack(plan, { width: room.width, isTight: room.isTight }, 0);
     const height = heightOf(plan, placement);
     const excess = Math.max(0, plan.width / Math.max(1, room.width) - 1);
     const size = (height / 5 + Math.max(height, room.height ?? 0)) * (excess > 0 ? 1.3 + 4 * excess : 1);
@@ -68,6 +70,7 @@ function choosePlan(story: Story, room: Room, folds: readonly Fold[]): Plan {
       cost:
         size +
         clutter +
+        LACK_COST * plan.texts.reduce((sum, { lack }) => sum + lack, 0) +
         LABEL_COST * labelHeightOf(plan) -
         NARROW_COST * Math.min(plan.numbersX, WIDE_LANE * plan.lanes.length),
     };

@@ -1,6 +1,6 @@
 import type { Story } from "./layout.js";
 
-/* Bookkeeping is a step without an arrow, a mark or a change of a band. Several of one participant can share a row. */
+/* Bookkeeping is a step without an arrow, a tag, or a change of a band or the claim. Several can share a row. */
 
 /** The events of one row, by their indices. */
 export interface Fold {
@@ -17,7 +17,8 @@ export function findBookkeeping(story: Story): readonly boolean[] {
   const changes = new Set([...bands.flatMap(({ from, to }) => [from, to]), ...decisive]);
   return causality.events.map(({ state, labels = [] }, event, { length }) => {
     const isNotable = ends.has(event) || changes.has(event + 1) || labels.length > 0 || marks?.[event] !== undefined;
-    return causality.columns.length > 1 && !isNotable && state !== loop && event < length - 1;
+    const isOfClaim = Boolean(story.changes?.[event]?.length);
+    return causality.columns.length > 1 && !isNotable && !isOfClaim && state !== loop && event < length - 1;
   });
 }
 

@@ -1,8 +1,10 @@
 import type { Band } from "../../explore/causality/bands.js";
 import type { Causality } from "../../explore/causality/causality.js";
+import type { Crash } from "../../report/messages/step-tags.js";
 import { type Box, type Line, roundCorners } from "../geometry.js";
 import type { Text } from "../text.js";
 import { fitPlan } from "./fitting.js";
+import { findBreaks, type Stretch, withoutGaps } from "./lane-breaks.js";
 import type { Extent, Link, Node, Row } from "./parts.js";
 import { boxOf } from "./placement.js";
 import { footHeightOf, headerOf, LOOP_WIDTH } from "./plan.js";
@@ -10,8 +12,8 @@ import type { RowText } from "./row-texts.js";
 
 /*
  * The layout of a space-time diagram, for the explorer and for SVG files: a lane for each participant, a row for each
- * event with its sentence on the right, and a label on each arrow. No text is cut, and no label touches another label
- * or an event. Bookkeeping folds until the diagram fits its room. If that is not enough, the diagram grows.
+ * event with its sentence on the right, and a label on each arrow. No label is cut, or touches another label or an
+ * event. Bookkeeping folds until the diagram fits its room. If that is not enough, the diagram grows.
  */
 
 export interface Story {
@@ -36,8 +38,13 @@ export interface Story {
   readonly bands?: readonly Band[] | undefined;
   /** The states after a rare action or a change of a cause, counted from `first`. Their rows never fold. */
   readonly decisive?: readonly number[] | undefined;
-  /** For each event, the text with which the spec marks it. */
+  /** For each event, its tags: `crash`, the names of its branches, its mark. */
   readonly marks?: readonly (string | undefined)[] | undefined;
+  readonly crashes?: readonly (Crash | undefined)[] | undefined;
+  /** For each event, the parts of the claim that it changes: `charges = 2`. */
+  readonly changes?: readonly (readonly string[])[] | undefined;
+  /** For each event, all its messages, reads and assignments. */
+  readonly details?: readonly (readonly string[])[] | undefined;
   /** For each column, the index of its colour. Default: that of the column. */
   readonly colours?: readonly number[] | undefined;
   /** The labels of all messages that are to be told apart. Default: those of this story. */
@@ -55,6 +62,8 @@ export interface Room {
   readonly rows?: readonly (Extent | undefined)[] | undefined;
   /** True if the rows have numbers but no texts. */
   readonly isBare?: boolean | undefined;
+  /** True if long sentences are cut instead of wrapped, and the arrows of a broadcast share one label. */
+  readonly isTight?: boolean | undefined;
 }
 
 export interface PlacedLabel {
@@ -83,6 +92,8 @@ interface PlacedColumn {
   readonly x: number;
   readonly colour: number;
   readonly isHighlighted: boolean;
+  /** The pieces of its line between crashes. */
+  readonly pieces: readonly Stretch[];
   readonly name: PlacedLabel;
   readonly label: PlacedLabel;
 }
@@ -124,10 +135,17 @@ export function layOut(story: Story, room: Room, opened = -1): Layout {
   const waits = parts.headers.flatMap(({ wait: { text, width, height } }, column) =>
     width === 0 ? [] : [{ text, box: { x: lanes[column] ?? 0, y: foot + height / 2, width, height } }],
   );
+  const boxes = rows.slice(1).flatMap(({ first, last, y }, at) => {
+    const half = (parts.events[at + 1]?.height ?? 0) / 2;
+    return Array.from({ length: last - first + 1 }, () => ({ top: y - half, bottom: y + half }));
+  });
+  const breaks = lanes.map((_, column) => findBreaks(story, column, boxes));
   const columns = parts.headers.map(({ name, label }, column) => {
     const x = lanes[column] ?? 0;
+    const down = (breaks[column] ?? []).map(({ top, restart }) => ({ top, bottom: restart }));
     return {
       x,
+      pieces: withoutGaps({ top: 0, bottom: height }, down),
       colour: colourOf(column),
       isHighlighted: column === story.highlighted,
       name: { text: name, box: { x, y: nameHeight - 2 - name.height / 2, width: name.width, height: name.height } },
@@ -152,13 +170,11 @@ export function layOut(story: Story, room: Room, opened = -1): Layout {
     rows,
     events: parts.events.flatMap((node, row) => (node ? [placeNode(node, row)] : [])),
     tags: parts.tags.flatMap((nodes, row) => nodes.map((node) => placeNode(node, row))),
-    bands: (story.bands ?? []).map(({ column, from, to = -1, isFault }) => ({
-      x: lanes[column] ?? 0,
-      top: from === 0 && !isFault ? 0 : (yOfState.get(from) ?? 0),
-      bottom: yOfState.get(to) ?? foot,
-      colour: colourOf(column),
-      isFault,
-    })),
+    bands: (story.bands ?? []).flatMap(({ column, from, to = -1, isFault }) => {
+      const whole = { top: from === 0 && !isFault ? 0 : (yOfState.get(from) ?? 0), bottom: yOfState.get(to) ?? foot };
+      const look = { x: lanes[column] ?? 0, colour: colourOf(column), isFault };
+      return withoutGaps(whole, breaks[column] ?? []).map((piece) => ({ ...piece, ...look }));
+    }),
     arrows: placement.finish().map(({ link: { style, tone, label }, pieces, label: box }) => {
       return { style, tone, pieces, label: { box, text: label.text } };
     }),

@@ -8,11 +8,9 @@ import type { Story } from "./layout.js";
 
 const NAME: Font = { size: 14, lineHeight: 18, isBold: true };
 const LABEL: Font = { size: 12, lineHeight: 15, isBold: false };
-const [DOT, SMALL_DOT, FOLD_HEIGHT] = [12, 7, 17];
+const [DOT, SMALL_DOT, DIAMOND, FOLD_HEIGHT] = [12, 7, 16, 17];
 /** How far before the lane of its receiver a message is lost. */
 const LOSS_OFFSET = 22;
-/** The number of looks that tell messages apart. */
-const TONES = 4;
 
 /** A text with the size of the box around it. */
 export interface Label extends Size {
@@ -23,7 +21,7 @@ export type ArrowStyle = "message" | "in transit" | "lost" | "variable" | NonNul
 
 export interface Link {
   readonly style: ArrowStyle;
-  /** Equal for messages with the same contents, or of the same kind. Undefined for a variable. */
+  /** 1 for the second of two kinds of messages, and otherwise 0. Undefined for a variable. */
   readonly tone: number | undefined;
   readonly fromRow: number;
   /** Undefined for a message in transit. */
@@ -35,7 +33,7 @@ export interface Link {
 
 /** What stands on a lane: a dot, a box around labels, the cross of a loss, or the dots of a fold. */
 export interface Node extends Label {
-  readonly kind: "step" | "fold" | "loss" | "marked" | "fault";
+  readonly kind: "step" | "fold" | "loss" | "marked" | "crash" | "change" | "fault";
   readonly column: number;
   /** Of its centre from the lane. */
   readonly offset: number;
@@ -64,20 +62,23 @@ export interface Row {
 }
 
 /** `width`: that at which labels wrap. */
-export function measureParts(story: Story, rows: readonly Fold[], width: number): Parts {
+export function measureParts(story: Story, rows: readonly Fold[], width: number, isTight = false): Parts {
   const { causality, bands = [], marks } = story;
   const rowOf = new Map(rows.map(({ last }, row) => [last, row]));
-  const toneOf = tonesOf(story);
-  const links = causality.arrows.map((arrow): Link => {
+  const [, dark] = kindsOf(story);
+  const links = causality.arrows.map((arrow, _, all): Link => {
     const { kind, from = -1, to, fromColumn, toColumn, label = arrow.text } = arrow;
+    const isCopy = (other: CausalArrow): boolean => other.from === from && (other.label ?? other.text) === label;
+    const siblings = isTight ? all.filter((other) => other.from === from) : [];
+    const isRepeated = siblings.length > 1 && siblings.every(isCopy) && siblings[0] !== arrow;
     return {
       style: styleOf(arrow),
-      tone: kind === "variable" ? undefined : toneOf(label),
+      tone: kind === "variable" ? undefined : Number(firstWordOf(label) === dark),
       fromRow: rowOf.get(from) ?? 0,
       toRow: to === undefined ? undefined : rowOf.get(to),
       fromColumn,
       toColumn,
-      label: labelOf([label], width, kind === "variable" ? 2 : 5, 1),
+      label: labelOf(isRepeated ? [] : [label], width, kind === "variable" ? 2 : 5, 1),
     };
   });
   const boxOf = (labels: readonly string[] = []): Label => labelOf(labels, Math.min(170, 0.85 * width), 6, 2);
@@ -97,6 +98,9 @@ export function measureParts(story: Story, rows: readonly Fold[], width: number)
     const mark = marks?.[last];
     const lasting = band?.labels.filter((text) => !labels.includes(text)) ?? [];
     const box = boxOf([...(mark === undefined ? [] : [mark]), ...labels, ...lasting]);
+    if (story.crashes?.[last]) return { ...dot, ...box, width: box.width + 12, height: box.height + 4, kind: "crash" };
+    if (box.width === 0 && story.changes?.[last]?.length)
+      return { ...dot, width: DIAMOND, height: DIAMOND, kind: "change" };
     return { ...dot, ...(box.width > 0 && box), kind: band?.isFault ? "fault" : mark ? "marked" : "step" };
   });
   const tags = rows.map(({ last }, row) =>
@@ -123,15 +127,17 @@ export function styleOf({ kind, access }: CausalArrow): ArrowStyle {
   return kind === "received" ? "message" : kind === "variable" ? (access ?? kind) : kind;
 }
 
-/** Tells messages apart by their first words, or else by their whole labels, if there are enough looks for that. */
-function tonesOf({ causality, contents }: Story): (label: string) => number {
+/** Returns the first words of the messages if there are just two, such as `attack` and `retreat`. Each has its look. */
+export function kindsOf({ causality, contents, crashes }: Story): readonly string[] {
   const labels =
     contents ?? causality.arrows.flatMap(({ kind, label, text }) => (kind === "variable" ? [] : (label ?? text)));
-  for (const keyOf of [(label: string) => label.replace(/[ ,].*/, ""), (label: string) => label]) {
-    const keys = [...new Set(labels.map(keyOf))].sort();
-    if (keys.length > 1 && keys.length <= TONES) return (label) => Math.max(0, keys.indexOf(keyOf(label)));
-  }
-  return () => 0;
+  const kinds = [...new Set(labels.map(firstWordOf))].sort();
+  // Dark labels would hide a crash among them.
+  return kinds.length === 2 && (contents || !crashes?.some(Boolean)) ? kinds : [];
+}
+
+function firstWordOf(label: string): string {
+  return label.replace(/[ ,].*/, "");
 }
 
 function labelOf(paragraphs: readonly string[], width: number, padX: number, padY: number): Label {

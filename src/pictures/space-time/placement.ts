@@ -33,6 +33,8 @@ const PLACES = 14;
 const MAX_TIDY = 80;
 /** The clutter of a line that touches an event, and so seems to be relayed there. */
 const RELAY = 10;
+/** The clutter of a label that covers another arrow, and so seems to belong to it. */
+const COVER = 8;
 const STRIP = 64;
 
 interface Route {
@@ -147,7 +149,7 @@ class Placer {
           count += crosses(line, grow(box, 2)) ? RELAY : 1;
       const probes = [0.3, 0.5, 0.7].map((share) => squareAt(pointAt(line, share * lengthOf(line)), 12));
       for (const other of routes.filter((each) => each.link !== link)) {
-        if (crosses(other.line, grow(label, 1))) count += 2;
+        if (label.width > 0 && crosses(other.line, grow(label, 1))) count += COVER;
         if (probes.filter((box) => crosses(other.line, box)).length > 1) count += 2;
       }
     }
@@ -232,6 +234,10 @@ class Placer {
   }
 
   #tryRoute(link: Link, line: Line): boolean {
+    if (link.label.width === 0) {
+      this.#routes.set(link, { link, line, label: squareAt(pointAt(line, 0), 0) });
+      return true;
+    }
     const [label] = this.#freePlaces(link, line);
     if (label === undefined) return false;
     this.#routes.set(link, { link, line, label });
@@ -261,11 +267,11 @@ class Placer {
     const costOf = (box: Box): number => {
       const room = grow(box, 2);
       const lanes = this.lanes.filter((lane) => 2 * Math.abs(lane - box.x) < box.width + 16).length;
-      return lanes + 2 * routes.filter((other) => other !== route && crosses(other.line, room)).length;
+      return lanes + COVER * routes.filter((other) => other !== route && crosses(other.line, room)).length;
     };
     const bottom = Math.max(this.bottom, this.#events.at(-1)?.y ?? 0);
     let least = costOf(route.label);
-    if (least === 0) return;
+    if (least === 0 || route.label.width === 0) return;
     this.#labels.delete(route.label);
     for (const box of this.#freePlaces(route.link, route.line)) {
       if (least === 0) break;

@@ -3,13 +3,13 @@ import { type Fold, groupRows } from "./folds.js";
 import type { Room, Story } from "./layout.js";
 import { type Extent, gapsOf, measureParts, type Parts } from "./parts.js";
 import { type Placement, place } from "./placement.js";
-import { measureRows, numberOf, type RowText, SENTENCE } from "./row-texts.js";
+import { EFFECTS, measureRows, numberOf, type RowText, SENTENCE } from "./row-texts.js";
 
 /* One candidate for the layout of a space-time diagram: how it divides its width, and how high its rows are. */
 
 const [MIN_SENTENCE, MAX_SENTENCE] = [190, 560];
 /** In a room narrower than `PHONE`, sentences can be as narrow as this. */
-const [PHONE, NARROW_SENTENCE] = [520, 140];
+const [PHONE, NARROW_SENTENCE] = [520, 110];
 /** Spare room widens the gaps between lanes up to this size. */
 const ROOMY_GAP = 220;
 const ROW_PADDING = 3;
@@ -38,16 +38,16 @@ export interface Plan {
 
 export function planOf(story: Story, room: Room, folds: readonly Fold[], division: Division): Plan {
   const rows = groupRows(story.causality.events.length, folds);
-  const parts = measureParts(story, rows, division.labels);
+  const parts = measureParts(story, rows, division.labels, room.isTight);
   const least = gapsOf(parts);
   const numbers = rows.map((row) => numberOf(story, row));
-  const numbersWidth = wrap(numbers, { ...SENTENCE, size: 11 }, MAX_SENTENCE).width + 14;
+  const numbersWidth = wrap(numbers, EFFECTS, MAX_SENTENCE).width + 14;
   const left = story.loop === undefined ? 0 : LOOP_WIDTH;
   const free = Math.floor(room.width - (left + sum(least) + numbersWidth + 6));
   const wanted = parts.links.length > 0 ? division.gap * (least.length - 2) : 0;
   const narrowest = room.width < PHONE ? NARROW_SENTENCE : MIN_SENTENCE;
   const wrapAt = Math.min(MAX_SENTENCE, Math.max(narrowest, Math.min(free, WIDE_SENTENCE), free - wanted));
-  const texts = measureRows(story, rows, room.isBare ? 0 : wrapAt);
+  const texts = measureRows(story, rows, room.isBare ? 0 : wrapAt, room);
   const textWidth = texts.reduce((most, { width }) => Math.max(most, width), 0);
   const gaps = widen(least, free - textWidth, parts);
   const numbersX = left + sum(gaps);
@@ -93,9 +93,13 @@ export function stack(
   const extents = texts.map(({ sentence, tail, emphasis }, row): Extent => {
     const nodes = [parts.events[row] ?? [], parts.tags[row] ?? []].flat();
     const node = Math.max(0, ...nodes.map(({ height }) => height));
-    const half = Math.max(SENTENCE.lineHeight, sentence.height, node) / 2 + ROW_PADDING;
+    const half = Math.max(SENTENCE.lineHeight, sentence.height, node) / 2 + (room.isTight ? 0.5 : 1.5);
     const isFault = row === texts.length - 1 && nodes.some(({ kind }) => kind === "fault");
-    const under = Math.max(half, sentence.height / 2 + tail + ROW_PADDING, isFault ? node / 2 + OVERLAP : 0);
+    const under = Math.max(
+      half,
+      sentence.height / 2 + tail + (tail > 0 ? ROW_PADDING : 0),
+      isFault ? node / 2 + OVERLAP : 0,
+    );
     const own = row === 0 ? 0 : emphasis === "bookkeeping" ? 0.7 * pitch : pitch;
     const spare = Math.max(0, own - half - (row === texts.length - 1 ? half : under)) / 2;
     const after = row === texts.length - 1 ? Math.min(spare, 2 * ROW_PADDING) : spare + (extra[row + 1] ?? 0) / 2;

@@ -1,19 +1,19 @@
 import { type Box, between, distance, type Line, type Point, pointAt } from "../geometry.js";
 import type { Text } from "../text.js";
 import type { Layout, PlacedArrow, PlacedLabel, PlacedNode, PlacedRow, Story } from "./layout.js";
-import { type ArrowStyle, styleOf } from "./parts.js";
-import { INLINE_GAP } from "./row-texts.js";
+import { type ArrowStyle, kindsOf, styleOf } from "./parts.js";
+import { changesOf, EFFECTS, INLINE_GAP } from "./row-texts.js";
 
 /*
  * The SVG elements of a layout, as plain data. The explorer renders them, and `formatSpaceTimeSvg` prints them. They
  * carry their look in attributes, because presentation programs ignore style sheets.
  *
- * A colour has one meaning: red is the fault, yellow a step that the spec marks, and any other a participant. Arrows
+ * A colour has one meaning: red is the fault, yellow a step that has a tag, and any other a participant. Arrows
  * are black or grey.
  */
 
 export interface Shape {
-  readonly tag: "g" | "path" | "rect" | "text" | "tspan";
+  readonly tag: "g" | "path" | "rect" | "text" | "tspan" | "title";
   readonly attributes: Readonly<Record<string, string | number>>;
   /** A string is text, never markup. */
   readonly content?: string | readonly Shape[];
@@ -41,16 +41,14 @@ const LOOKS: Readonly<Record<ArrowStyle, Look>> = {
   "write-write": { legend: "write, then write", colour: "muted", dashes: "1 4", head: "open" },
   variable: { legend: "shared variable", colour: "muted", head: "open" },
 };
-/** The looks of messages with different contents: their labels, and the widths of their lines. */
+/** The looks of two kinds of messages: their labels, and the widths of their lines. */
 const TONES = [
   { fill: "panel", edge: "text", ink: "text", rx: 3, weight: 1.3 },
   { fill: "text", edge: "text", ink: "panel", rx: 3, weight: 2.2 },
-  { fill: "line", edge: "line", ink: "text", rx: 3, weight: 1.3 },
-  { fill: "muted", edge: "muted", ink: "panel", rx: 9, weight: 1.3 },
 ] as const;
 const HEAD_LENGTH = 9;
 const [BAND, FAULT_BAND, HIGHLIGHT] = [16, 24, 64];
-export const SAMPLE = { width: 36, height: 14 } as const;
+export const SAMPLE = { width: 28, height: 14 } as const;
 
 export function drawHeader({ columns }: Layout, palette: Palette): readonly Shape[] {
   return columns.map(({ name, label, colour }) => {
@@ -71,10 +69,10 @@ export function drawLanes(layout: Layout, palette: Palette): readonly Shape[] {
   const strip = (x: number, width: number, fill: string, opacity: number, top = 0, bottom = height) =>
     drawBox({ x, y: (top + bottom) / 2, width, height: bottom - top }, { fill, "fill-opacity": opacity });
   return [
-    ...columns.map(({ x, colour, isHighlighted }) =>
+    ...columns.map(({ x, colour, isHighlighted, pieces }) =>
       group("lane", [
         ...(isHighlighted ? strip(x, HIGHLIGHT, colourOf(colour, palette), 0.1) : []),
-        ...strip(x, 1.5, colourOf(colour, palette), 0.4),
+        ...pieces.flatMap(({ top, bottom }) => strip(x, 2, colourOf(colour, palette), 0.5, top, bottom)),
       ]),
     ),
     ...bands.map(({ x, top, bottom, colour, isFault }) =>
@@ -106,6 +104,8 @@ function drawNode(node: PlacedNode, palette: Palette): readonly Shape[] {
   const { kind, box, text } = node;
   const own = colourOf(node.colour, palette);
   if (kind === "loss") return [drawCross(box, palette)];
+  if (kind === "change") return [drawDiamond(box, palette)];
+  if (kind === "crash") return [drawTornBox(box, palette), ...drawLabel(node, palette.panel)];
   if (kind === "fold")
     return [-6, 0, 6].flatMap((dy) => drawBox({ x: box.x, y: box.y + dy, width: 5, height: 5 }, { fill: own, rx: 3 }));
   if (text.lines.length === 0) return drawBox(box, { fill: own, stroke: palette.panel, rx: box.width / 2 });
@@ -119,43 +119,85 @@ function drawNode(node: PlacedNode, palette: Palette): readonly Shape[] {
 
 /** Draws the number and the texts of a row. */
 export function drawRowText(row: PlacedRow, { sentencesX: x, isFailure }: Layout, palette: Palette): readonly Shape[] {
-  const { y, number, sentence, effects, isInline, note, reason, emphasis, tail } = row;
+  const { y, number, sentence, changes, effects, isInline, note, reason, emphasis, tail } = row;
   const [top, bottom] = [y - Math.max(sentence.height, sentence.font.lineHeight) / 2, y + sentence.height / 2];
-  const digits = { ...sentence, lines: [number], font: { ...sentence.font, size: 11 } };
+  const digits = { ...sentence, lines: [number], font: { ...sentence.font, size: EFFECTS.size } };
   const lines = drawText(sentence, x, top, emphasis === "bookkeeping" ? palette.muted : palette.text);
-  const look = { dx: INLINE_GAP, fill: palette.muted, "font-size": effects.font.size };
-  const spans: readonly Shape[] = [
-    { tag: "tspan", attributes: {}, content: `${sentence.lines[0]} ` },
-    { tag: "tspan", attributes: look, content: effects.lines.join() },
-  ];
+  const ink = emphasis === "marked" ? palette.text : palette.muted;
+  const spanOf = ({ lines, font }: Text, fill: string) =>
+    lines.map((content): Shape => {
+      const look = { dx: INLINE_GAP, fill, "font-size": font.size, ...(font.isBold && { "font-weight": "bold" }) };
+      return { tag: "tspan", attributes: look, content };
+    });
+  const spans = [...spanOf(changes, palette.bad), ...spanOf(effects, ink)];
+  const head: Shape = { tag: "tspan", attributes: {}, content: `${sentence.lines[0]} ` };
   return [
     group("number", drawText(digits, x - 10, top, palette.muted, "end")),
-    ...(isInline
-      ? lines.map((line) => ({ ...line, content: spans }))
-      : [...lines, ...drawText(effects, x, bottom, palette.muted)]),
+    ...(isInline && spans.length > 0
+      ? lines.map((line) => ({ ...line, content: [head, ...spans] }))
+      : [
+          ...lines,
+          ...drawText(changes, x, bottom, palette.bad),
+          ...drawText(effects, x, bottom + changes.height, ink),
+        ]),
     ...drawText(note, x, bottom + tail - reason.height - note.height, isFailure ? palette.bad : palette.text),
     ...drawText(reason, x, bottom + tail - reason.height, palette.bad),
   ];
 }
 
-/** Returns a sample of the size `SAMPLE` and its meaning, for each style of arrow that occurs and for the fault. */
-export function drawLegend({ causality: { arrows }, bands, failure }: Story, palette: Palette) {
+/** Returns a sample of the height `SAMPLE.height`, its width and its meaning, for each style that occurs. */
+export function drawLegend(story: Story, palette: Palette) {
+  const { causality, bands = [], marks = [], crashes = [], failure } = story;
+  const { arrows, events } = causality;
   const y = SAMPLE.height / 2;
   const styles = (Object.keys(LOOKS) as ArrowStyle[]).filter((each) => arrows.some((arrow) => styleOf(arrow) === each));
-  const entries = styles.map((style) => {
+  const lines = styles.map((style) => {
     const end = { x: SAMPLE.width - (style === "lost" ? 7 : 1), y };
     const line = drawLine(style, [[{ x: 1, y }, end]], palette);
-    return { text: LOOKS[style].legend, sample: style === "lost" ? [...line, drawCross(end, palette)] : line };
+    const sample = style === "lost" ? [...line, drawCross(end, palette)] : line;
+    return { text: LOOKS[style].legend, sample, width: SAMPLE.width };
   });
-  if (!bands?.some(({ isFault }) => isFault)) return entries;
-  const box = { x: SAMPLE.width - FAULT_BAND / 2, y, width: FAULT_BAND, height: 12 };
+  const box = { x: 9, y, width: 16, height: 12 };
+  const entry = (isUsed: boolean, text: string, sample: readonly Shape[]) =>
+    isUsed ? [{ text, sample, width: 18 }] : [];
+  const swatch = (fill: Colour, edge: Colour, rx = 3) =>
+    drawBox(box, { fill: palette[fill], stroke: palette[edge], rx });
+  const hasTag = marks.some((mark, event) => mark !== undefined && crashes[event] === undefined);
+  const hasChange = events.some((_, event) => changesOf(story, event).length > 0);
+  const hasVariable = arrows.some(({ kind }) => kind === "variable");
+  const hasFault = bands.some(({ isFault }) => isFault);
+  const fault = drawBox(box, { fill: palette.bad, "fill-opacity": 0.6 });
   return [
-    ...entries,
-    {
-      text: failure === "deadlock" ? "waits forever" : "breaks the claim",
-      sample: drawBox(box, { fill: palette.bad, "fill-opacity": 0.6 }),
-    },
+    ...lines,
+    ...kindsOf(story).flatMap((kind, tone) => entry(true, `“${kind}”`, swatch(TONES[tone]?.fill ?? "panel", "text"))),
+    ...entry(hasVariable, "variable", swatch("hover", "line")),
+    ...entry(crashes.some(Boolean), "crash", [drawTornBox(box, palette)]),
+    ...entry(hasTag, "named step", swatch("mark", "muted", 6)),
+    ...entry(hasChange, "part of the claim", [drawDiamond({ ...box, width: box.height }, palette)]),
+    ...entry(hasFault, failure === "deadlock" ? "waits forever" : "breaks the claim", fault),
   ];
+}
+
+function drawDiamond({ x, y, width }: Box, palette: Palette): Shape {
+  const half = width / 2;
+  const d = `M${round(x - half)} ${round(y)}l${half} ${-half} ${half} ${half} ${-half} ${half}z`;
+  return { tag: "path", attributes: { d, fill: palette.bad } };
+}
+
+/** Draws a box with teeth along its top and bottom. */
+function drawTornBox({ x, y, width, height }: Box, palette: Palette): Shape {
+  const corners = 2 * Math.round(width / 9);
+  const edges = [-1, 1].flatMap((side) =>
+    Array.from({ length: corners + 1 }, (_, at) => ({
+      x: x + side * width * (0.5 - at / corners),
+      y: y + side * (height / 2 - 4 * (at % 2)),
+    })),
+  );
+  return { tag: "path", attributes: { d: `${pathOf([edges])}z`, fill: palette.text } };
+}
+
+function pathOf(lines: readonly Line[]): string {
+  return lines.map((line) => `M${line.map(({ x, y }) => `${round(x)} ${round(y)}`).join("L")}`).join("");
 }
 
 function colourOf(index: number, { actors, text }: Palette): string {
@@ -216,7 +258,7 @@ function drawCross({ x, y }: Point, palette: Palette): Shape {
 }
 
 function stroke(lines: readonly Line[], colour: string, width: number): Shape {
-  const d = lines.map((line) => `M${line.map(({ x, y }) => `${round(x)} ${round(y)}`).join("L")}`).join("");
+  const d = pathOf(lines);
   const ends = { "stroke-linecap": "round", "stroke-linejoin": "round" };
   return { tag: "path", attributes: { d, fill: "none", stroke: colour, "stroke-width": width, ...ends } };
 }

@@ -1,14 +1,22 @@
 import type { Outline } from "../../engine/outline.js";
 import type { Trace } from "../../engine/result.js";
 import { changesOf, findBands, findStarvedBand, findWaitingBands, isLabel } from "../../explore/causality/bands.js";
-import { type CausalArrow, type CausalityOptions, orderSteps } from "../../explore/causality/causality.js";
+import {
+  type CausalArrow,
+  type CausalEvent,
+  type CausalityOptions,
+  orderSteps,
+} from "../../explore/causality/causality.js";
 import { findCauses } from "../../explore/causality/claim-causes.js";
+import { findClaimChanges } from "../../explore/causality/claim-changes.js";
 import { formatErrorReason, formatReason } from "../../explore/causality/claim-reason.js";
 import { listIdle } from "../../explore/causality/deadlock-waits.js";
 import { findStarvation } from "../../explore/causality/starvation.js";
 import { type Failure, formatFailure } from "../../explore/failure.js";
 import type { DiagramStep } from "../../report/messages/space-time-diagram.js";
 import { describeArrow } from "../../report/messages/step-description.js";
+import { listCrashEffects, listEffects } from "../../report/messages/step-effects.js";
+import { findCrashes, tagsOf } from "../../report/messages/step-tags.js";
 import { groupBy } from "../../report/plain-data.js";
 import { inLanguage } from "../../report/values.js";
 import { formatStorySvg } from "../svg-file.js";
@@ -46,11 +54,17 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
   const { why = options.why, causes = [] } = (options.violated && findCauses(trace, model, options.violated)) || {};
   const starvation = why && findStarvation(trace, model, why);
   const idle = options.violated === "deadlock" ? listIdle(trace, model) : [starvation?.participant ?? []].flat();
-  const { causality: found, findColumn, steps } = orderSteps(trace, model, options, idle);
+  const { causality: found, findColumn, steps, slots } = orderSteps(trace, model, options, idle);
   const starved = why && starvation && findStarvedBand(findColumn, starvation, why);
   const lastSteps = (found.waits ?? []).flatMap((lines, column) =>
     lines.length === 0 ? [] : (found.events.findLast((event) => event.column === column && !event.isLoss)?.state ?? []),
   );
+  const changes = why && findClaimChanges(trace, model, why, causes);
+  const crashes = findCrashes(steps);
+  const effectsOf = ({ state, effects }: CausalEvent): CausalEvent["effects"] => {
+    const { step, actor: owner } = steps[state] ?? {};
+    return step && crashes[state] ? listCrashEffects(trace, state, { step, owner }, slots) : effects;
+  };
   return {
     causality: {
       ...found,
@@ -58,7 +72,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
       events: found.events.map((event) => ({
         ...event,
         state: first + event.state,
-        effects: withMessages(event.effects, steps[event.state]),
+        effects: effectsOf(event),
       })),
       arrows: found.arrows.map((arrow) => withNames(arrow, found.columns)),
     },
@@ -70,7 +84,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     failure: formatFailure(options),
     reason: options.failing ? formatErrorReason(trace, model, options.failing) : why && formatReason(why, trace, model),
     bands: [
-      ...findBands({ trace, causality: found, findColumn }, causes, starved),
+      ...findBands({ trace, causality: found, findColumn, changes }, causes, starved),
       ...(options.violated === "deadlock" ? findWaitingBands({ trace, causality: found, findColumn }, model) : []),
     ],
     decisive: [
@@ -78,7 +92,10 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
       ...findRareActions(steps),
       ...(options.violated === "deadlock" ? lastSteps : []),
     ],
-    marks: found.events.map(({ state }) => steps[state]?.step.mark),
+    marks: found.events.map(({ state }) => (steps[state] && tagsOf(steps[state].step).join(", ")) || undefined),
+    crashes: found.events.map(({ state }) => crashes[state]),
+    changes: found.events.map(({ state }) => changes?.[state] ?? []),
+    details: found.events.map((event) => detailsOf(trace, event, steps[event.state], slots)),
   };
 }
 
@@ -90,15 +107,16 @@ function findRareActions(steps: readonly (DiagramStep | undefined)[]): readonly 
     .flat();
 }
 
-/** A row leaves a longer description of its messages to their arrows. */
-const MAX_MESSAGES_LENGTH = 60;
-
-/** Adds what a step without a sentence receives. If its row would be empty, adds what it sends. */
-function withMessages(effects: readonly string[] | undefined, taken: DiagramStep | undefined) {
-  if (taken === undefined || taken.step.says !== undefined) return effects;
-  const received = taken.arrows.filter(({ kind }) => kind === "receive");
-  const texts = (effects || received.length > 0 ? received : taken.arrows).map(describeArrow);
-  return texts.join().length > MAX_MESSAGES_LENGTH ? effects : [...texts, ...(effects ?? [])];
+/** Lists all that a step did, also if it has a sentence. */
+function detailsOf(trace: Trace, event: CausalEvent, taken: DiagramStep | undefined, slots: readonly number[]) {
+  if (taken === undefined) return [];
+  const { step, arrows } = taken;
+  return [
+    ...(step.says === undefined ? [] : [event.label ?? event.text]),
+    ...arrows.filter(({ kind }) => kind !== "send").map(describeArrow),
+    ...listEffects(trace, event.state, { step: { ...step, says: undefined }, owner: undefined }, slots),
+    ...arrows.filter(({ kind }) => kind === "send").map(describeArrow),
+  ];
 }
 
 /** Names the reader and the writer in the label of a shared variable. */

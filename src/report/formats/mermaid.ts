@@ -1,6 +1,7 @@
 import type { Trace } from "../../engine/result.js";
 import { type Arrow, type DiagramStep, drawSpaceTime, type SpaceTimeDiagram } from "../messages/space-time-diagram.js";
 import { listEffects } from "../messages/step-effects.js";
+import { tagsOf } from "../messages/step-tags.js";
 import { groupDigits, pluralize } from "../phrases.js";
 import { sanitize, truncate } from "../printable-text.js";
 import { formatStep } from "../step.js";
@@ -93,11 +94,9 @@ function formatStepLines(
   const number = state >= trace.states.length ? "" : `${state}. `;
   const name = step.kind === "label" ? `${step.from} → ${step.to}` : formatStep(step);
   const effects = step.effects === undefined ? [] : listEffects(trace, state, { step, owner: undefined }, slots);
+  const tags = tagsOf(step).join(", ");
   const caption = step.says ?? (effects.length === 0 ? name : `${name}: ${effects.join(", ")}`);
-  return [
-    ...received,
-    `Note over ${idOf(actor)}:${formatLabel(number + caption, step.mark ? ` ← ${sanitize(step.mark)}` : "")}`,
-  ];
+  return [...received, `Note over ${idOf(actor)}:${formatLabel(number + caption, tags && ` ← ${tags}`)}`];
 }
 
 function formatInTransitLines(inTransit: readonly Arrow[], idOf: (name: string) => string): Line[] {

@@ -5,11 +5,12 @@ import { padToWidth, widthOf } from "../printable-text.js";
 import type { Style } from "../style.js";
 import { type Arrow, drawSpaceTime, type SpaceTimeDiagram, SYSTEM } from "./space-time-diagram.js";
 import { describeStep, receiverOf, type StepPhrase } from "./step-description.js";
+import { type Crash, findCrashes } from "./step-tags.js";
 
 /*
  * The space-time diagram beside the text of a trace: a lane for each participant, with time going down. The line of a
  * step has a dot in the lane of its actor. The line of a message has an arrow: `├─▷` is sent,
- * `├───►│` is received, starting at the lane of the sender, and `├──✗│` is lost.
+ * `├───►│` is received, starting at the lane of the sender, and `├──✗│` is lost. A crash has `╳` for its dot.
  */
 
 /** Columns from one lane to the next. */
@@ -63,6 +64,7 @@ export class Lanes {
   /** A line for each message that is neither received nor lost. */
   readonly inTransit: readonly { readonly lanes: string; readonly text: string }[];
   readonly #diagram: SpaceTimeDiagram;
+  readonly #crashes: readonly (Crash | undefined)[];
   readonly #style: Style;
   readonly #empty: string;
   readonly #columns: readonly number[];
@@ -72,6 +74,7 @@ export class Lanes {
   constructor(diagram: SpaceTimeDiagram, hasInTransitLines: boolean, style: Style, isBrief: boolean) {
     const { participants, steps, inTransit } = diagram;
     this.#diagram = diagram;
+    this.#crashes = findCrashes(steps);
     this.#style = style;
     const { head, widths } = layOutNames(participants, isBrief, style);
     this.head = head;
@@ -100,7 +103,10 @@ export class Lanes {
     );
     if (received !== undefined && (received.sent === undefined || this.#routes.get(routeOf(received))?.length !== 1))
       texts.unshift(`receives ${received.label}${this.formatSent(index, arrows.indexOf(received))}`);
-    const heading = this.#drawSigns(received === undefined ? [] : [received]).with(this.#column(actor), "●");
+    const heading = this.#drawSigns(received === undefined ? [] : [received]).with(
+      this.#column(actor),
+      this.#signOf(index),
+    );
     const sends = sent.length === 0 ? undefined : this.#drawArrows(sent);
     return { heading: heading.join(""), sends, texts };
   }
@@ -111,7 +117,7 @@ export class Lanes {
     if (step === undefined) return this.idle;
     if (step.actor === undefined) return step.step.kind === "lose" ? this.drawMessages(index, [0]) : this.idle;
     const signs = [...this.#empty];
-    signs[this.#column(step.actor)] = "●";
+    signs[this.#column(step.actor)] = this.#signOf(index);
     return signs.join("");
   }
 
@@ -144,6 +150,10 @@ export class Lanes {
   formatSent(index: number, at: number): string {
     const arrow = this.#diagram.steps[index]?.arrows[at];
     return arrow?.kind === "send" || arrow?.sent === undefined ? "" : `, sent in step ${arrow.sent - 1}`;
+  }
+
+  #signOf(index: number): string {
+    return this.#crashes[index] === undefined ? "●" : "╳";
   }
 
   #drawArrows(arrows: readonly Arrow[]): string {

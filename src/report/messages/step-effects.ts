@@ -1,11 +1,12 @@
 import type { Datum } from "../../engine/datum.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
+import { joinWords } from "../phrases.js";
 import { hasForm, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { withSameKeys } from "../sparse-maps.js";
 import { partsOf } from "../state.js";
 import { findChanges, formatChange } from "../state-changes.js";
-import { formatDatum } from "../values.js";
+import { formatBrief, formatDatum } from "../values.js";
 import { keysOf } from "./diagram-actors.js";
 
 /*
@@ -49,6 +50,20 @@ export function listEffects(trace: Trace, state: number, { step, owner }: Mover,
   return abridge([...effects].map((effect) => withoutIndex(effect, owner)));
 }
 
+/** Like `listEffects`. A place that the crash sets back to its first value comes first, as `forgets term = 2`. */
+export function listCrashEffects(trace: Trace, state: number, mover: Mover, hidden: readonly number[]): string[] {
+  const lasting = listChanges(trace, state, hidden, 0);
+  const lost = listChanges(trace, state, hidden)
+    .filter(({ place }) => !lasting.some((other) => isWithin(place, other.place) || isWithin(other.place, place)))
+    .map(({ path, before }) => ({ path: withoutIndex(path, mover.owner), value: formatBrief(before, MAX_VALUE) }));
+  const others = listEffects(trace, state, mover, hidden).filter(
+    (effect) => !lost.some(({ path }) => isWithin(path, effect.split(/ :=|: /)[0] ?? "")),
+  );
+  const texts = lost.slice(0, MAX_READS).map(({ path, value }) => `${path} = ${value}`);
+  if (lost.length > MAX_READS) texts.push(`${lost.length - MAX_READS} more`);
+  return lost.length === 0 ? others : [`forgets ${joinWords(texts)}`, ...others];
+}
+
 function variableOf(effect: string): string | undefined {
   return effect
     .replace(READS, "")
@@ -83,9 +98,9 @@ function abridge(effects: readonly string[]): string[] {
   return kept.length < effects.length ? [...texts, `and ${effects.length - kept.length} more`] : texts;
 }
 
-function listChanges(trace: Trace, state: number, hidden: readonly number[]) {
+function listChanges(trace: Trace, state: number, hidden: readonly number[], since = state - 1) {
   const { states, variables, loop } = trace;
-  const [before, after] = [states[state - 1], states[state] ?? (loop && states[loop.start])];
+  const [before, after] = [states[since], states[state] ?? (loop && states[loop.start])];
   if (before === undefined || after === undefined) return [];
   return variables.flatMap((variable, slot) => {
     if (variable.role === "pc" || variable.role === "channel" || hidden.includes(slot)) return [];
@@ -97,7 +112,7 @@ function listChanges(trace: Trace, state: number, hidden: readonly number[]) {
     );
     return found.map((change) => {
       const path = variable.role === "local" ? localPath(change.path, variable.name) : change.path;
-      return { path, text: formatEffect(path, change.before, change.after) };
+      return { path, place: change.path, before: change.before, text: formatEffect(path, change.before, change.after) };
     });
   });
 }

@@ -1,0 +1,70 @@
+import type { Datum } from "../../engine/datum.js";
+import type { Outline } from "../../engine/outline.js";
+import type { Explanation, Trace } from "../../engine/result.js";
+import { isSameDatum } from "../../report/plain-data.js";
+import { sanitize } from "../../report/printable-text.js";
+import { isCompound } from "../../report/untyped-values.js";
+import { engineOf } from "../engine-of.js";
+import type { Cause } from "./claim-causes.js";
+import { formatPart, listFailings, selectParts } from "./claim-reason.js";
+
+/*
+ * Follows the parts of a false claim back through its trace. Each part is evaluated as a query, with the witnesses of
+ * its quantifiers in place of their names. If no part can be followed, the variables that cause the failure stand in.
+ */
+
+const [MAX_PARTS, MAX_VALUE] = [5, 24];
+/** Only this many of the last states are evaluated, and only the last changes of each part are kept. */
+const [MAX_STATES, MAX_CHANGES] = [101, 4];
+
+interface Course {
+  readonly text: string;
+  /** By state; undefined if it has no value there, as `log[2]` in a shorter log. */
+  readonly history: readonly (Datum | undefined)[];
+}
+
+/** Returns for each state the parts that have a new value in it: `chosen(red) is true`, `charges = 2`. */
+export function findClaimChanges(
+  trace: Trace,
+  model: Outline,
+  why: Explanation,
+  causes: readonly Cause[],
+): readonly (readonly string[])[] {
+  const first = Math.max(0, trace.states.length - MAX_STATES);
+  const changesOf = ({ history }: Course): readonly number[] =>
+    [...history.keys()]
+      .filter((at) => at > first && history[at] !== undefined && !isSameDatum(history[at], history[at - 1]))
+      .slice(-MAX_CHANGES);
+  const parts = followParts(trace, model, why, first).filter((part) => changesOf(part).length > 0);
+  const cells = causes
+    .filter(({ variable }) => variable.role === "variable")
+    .map(({ variable, selectors, history }) => ({ text: sanitize(variable.name) + selectors.join(""), history }));
+  // `log` adds nothing to `log[1]`.
+  const isOperand = ({ text, history }: Course): boolean =>
+    isCompound(history.at(-1) ?? null) && parts.some((other) => other.text !== text && other.text.includes(text));
+  const changes = trace.states.map((): string[] => []);
+  for (const course of parts.length > 0 ? parts.filter((part) => !isOperand(part)) : cells.slice(0, MAX_PARTS))
+    for (const at of changesOf(course))
+      changes[at]?.push(formatPart(course.text, course.history[at] ?? null, MAX_VALUE));
+  return changes;
+}
+
+function followParts({ states }: Trace, model: Outline, why: Explanation, first: number): readonly Course[] {
+  const engine = engineOf(model);
+  const temporal = listFailings(why).flatMap((each) =>
+    "left" in each ? [each.left, each.right] : "text" in each ? [each.text] : [],
+  );
+  const leaves = temporal.length > 0 ? [] : selectParts(why, model).leaves;
+  const known = states.map(({ values }, at) => (at < first ? undefined : engine.stateOf(values)));
+  return [...new Set([...temporal, ...leaves.map(({ text }) => text)])].slice(-MAX_PARTS).flatMap((text) => {
+    const query = engine.query(text, "value");
+    if ("diagnostics" in query) return [];
+    const history = known.map((state) => {
+      const result = state === undefined ? undefined : query.valueIn(state);
+      return result && "value" in result ? result.value : undefined;
+    });
+    // Outside its definition or its module, the same text can mean something else.
+    const isOther = leaves.some((leaf) => leaf.text === text && !isSameDatum(leaf.value, history.at(-1)));
+    return isOther ? [] : [{ text, history }];
+  });
+}
