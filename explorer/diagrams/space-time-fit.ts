@@ -9,7 +9,7 @@ const MAX_ZOOM = 1.2;
 /** A magnified diagram keeps this height for each row, and this width, before it is magnified. */
 const [ROOMY_ROW, MIN_MAGNIFIED] = [48, 540];
 /** The height of the caption below a diagram without sentences. */
-const CAPTION = 100;
+const CAPTION = 160;
 /** A longer trace fits no room. */
 const MAX_FITTED_ROWS = 40;
 

@@ -18,6 +18,7 @@ import { render } from "./space-time-shapes.jsx";
 
 /** The width and height that are kept free for the details of a step. */
 const DETAILS_SIZE = 220;
+const CAPTION_ROWS = 4;
 
 export interface SpaceTimeProps {
   readonly story: Story;
@@ -199,16 +200,20 @@ function Details({ story, row, layout }: { readonly story: Story; readonly row: 
   );
 }
 
-/** The texts of one row, below a diagram that has no room for them. */
+/** The texts of one row, below a diagram that has no room for them. At the end, also those of the steps with tags. */
 function Caption({ story, event }: { readonly story: Story; readonly event: number }) {
+  const { sentences, marks, causality } = story;
+  const earlier = [...sentences.keys()].filter(
+    (at) => at < event && (sentences.length <= CAPTION_ROWS || (event === sentences.length - 1 && marks?.[at])),
+  );
   return (
     <div class="caption" aria-live="polite">
-      <span class="muted">{numberOf(story, { first: event, last: event })}</span> {sentenceOf(story, event)}{" "}
-      <span class="muted">{story.causality.events[event]?.effects?.join(", ")}</span>
-      {changesOf(story, event).map((part) => (
-        <strong key={part} class="broken">
-          ◆ {part}
-        </strong>
+      {[...earlier, event].slice(-CAPTION_ROWS).map((at) => (
+        <div key={at}>
+          <span class="muted">{numberOf(story, { first: at, last: at })}</span> {sentenceOf(story, at)}{" "}
+          <b class="broken">{changesOf(story, at).map((part) => `◆ ${part} `)}</b>
+          <span class="muted">{causality.events[at]?.effects?.join(", ")}</span>
+        </div>
       ))}
       {event === story.sentences.length - 1 && (
         <div class={story.failure && "broken"}>

@@ -50,7 +50,8 @@ async function findCounterexample(path: string): Promise<Story> {
   const figure = model && figureOf(await check(model));
   if (model === undefined || figure?.violated === undefined)
     throw new Error(`The front page shows a counterexample of ${path}, but its first model has none.`);
-  return storyOf(figure.trace, model, figure);
+  // These diagrams have no text that could say which part of the claim changes.
+  return { ...storyOf(figure.trace, model, figure), changes: undefined };
 }
 
 function formatSvg({ failure }: Story, layout: Layout, body: readonly Shape[]): string {

@@ -36,6 +36,12 @@ function isAtLastRow(diagram: Element): boolean {
   return bottom <= diagram.getBoundingClientRect().bottom + 1;
 }
 
+/** Runs in the browser. Returns pixels on the screen. */
+function smallestText(diagram: Element): number {
+  const texts = [...diagram.querySelectorAll("text, tspan, .relation")];
+  return Math.min(...texts.map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * text.currentCSSZoom));
+}
+
 function expectReadable({ flaws, arrows, numbers, rows }: Inspection, { causality, sentences }: Story): void {
   expect(flaws).toEqual([]);
   const events = numbers
@@ -64,8 +70,8 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", () =
     return blank.locator("svg").evaluate(inspectDiagram);
   }
 
-  async function openDiagram(link: string): Promise<Page> {
-    const page = await opened.open(link, { viewport: { width: 1440, height: 900 } });
+  async function openDiagram(link: string, width = 1440, height = 900): Promise<Page> {
+    const page = await opened.open(link, { viewport: { width, height } });
     await expectState(page).toMatch(/ of /);
     await page.getByRole("button", { name: "Space-time" }).click();
     await page.locator(".space-time .row.failure").waitFor();
@@ -109,10 +115,32 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", () =
         // After a new layout, the page scrolls to the current row.
         await poll(() => diagram.evaluate(isAtLastRow)).toBe(true);
         await diagram.evaluate((element) => element.scrollTo(0, 0));
-        expectReadable(await diagram.evaluate(inspectDiagram), storyOf(trace, model, {}));
+        const story = storyOf(trace, model, {});
+        // On a phone, the sentences are below the lanes.
+        const isBare = width === 390 && (await diagram.locator(".bare").count()) > 0;
+        if (isBare) expect(await diagram.locator(".caption").textContent()).toContain(story.sentences.at(-1));
+        const sentences = story.sentences.map((sentence) => (isBare ? "" : sentence));
+        expectReadable(await diagram.evaluate(inspectDiagram), { ...story, sentences });
+        expect(await diagram.evaluate(smallestText)).toBeGreaterThanOrEqual(12);
       }
     },
   );
+
+  it("fit 19 steps into a small screen, and open the details of a step by keyboard", async () => {
+    const page = await openDiagram(linkTo(textOf("test/pictures/space-time/reboot.steps")), 1280, 720);
+    const diagram = page.locator(".space-time");
+    await poll(() => diagram.evaluate((element) => element.scrollHeight - element.clientHeight)).toBe(0);
+    expect(await diagram.evaluate(smallestText)).toBe(12);
+    const { flaws, rows } = await diagram.evaluate(inspectDiagram);
+    expect(flaws).toEqual([]);
+    expect(rows[16]).toContain("◆chosen(blue)istrue");
+    expect(rows[18]).toContain("forgetspromised=2");
+    expect(rows.join()).not.toContain("receives");
+    for (const key of ["ArrowUp", "ArrowUp"]) await diagram.getByRole("listbox").press(key);
+    await poll(() => diagram.locator(".step-details").textContent()).toContain("receives Accept(bal: 1, val: red)");
+    await page.keyboard.press("Escape");
+    await diagram.locator(".step-details").waitFor({ state: "detached" });
+  });
 
   it("are found unreadable if a label or an event is in the way", async () => {
     const model = failing.find(({ file }) => file === "specs/byzantine.steps")?.model;

@@ -94,10 +94,21 @@ function translateLinks(tokens: readonly Token[], from: string): string[] {
     if (token.type === "image" && path !== undefined) {
       for (const [name, value] of Object.entries(sizeOf(path))) token.attrSet(name, String(value));
       const image = markdown.renderer.renderInline([token], markdown.options, {});
-      if (!isInLink) replace(token, `<a class="picture" href="${href}">${image}</a>`);
+      if (!isInLink) replace(token, `<a class="picture" href="${href}">${image}</a>${listRowsOf(path)}`);
     }
     return path ?? [];
   });
+}
+
+/** Repeats the rows of a space-time diagram as text, for a screen that shows only its lanes. SVG has escaped them. */
+function listRowsOf(path: string): string {
+  const groups = path.endsWith(".svg") ? read(path).matchAll(/<g class="number">(.*?)<\/g>(.*?)<\/g>/gs) : [];
+  const textOf = (markup = ""): string => markup.replace(/(\s|<[^>]*>)+/g, " ").trim();
+  const rows = [...groups].map(
+    ([, number, texts]) =>
+      `<b>${textOf(number)}</b><span>${textOf(texts?.replaceAll("<tspan dx", "· <tspan dx"))}</span>`,
+  );
+  return rows.length === 0 ? "" : `<span class="picture-rows">${rows.join("")}</span>`;
 }
 
 /** With the size of a picture, the text does not move when it loads. */

@@ -1,6 +1,7 @@
 import type { StepperStep, TraceStep } from "everystep";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { sanitize, truncate } from "../../../src/report/printable-text.js";
+import { tagsOf } from "../../../src/report/messages/step-tags.js";
+import { truncate } from "../../../src/report/printable-text.js";
 import type { Session, Shown } from "../session/session.js";
 import { moveFocus, rovingItem } from "../widgets/roving-focus.js";
 import { colourByParticipant } from "./actors.js";
@@ -98,11 +99,12 @@ export function TraceList({ session }: { readonly session: Session }) {
   );
 }
 
-function Mark({ step: { mark } }: { readonly step: TraceStep }) {
+function Mark({ step }: { readonly step: TraceStep }) {
+  const mark = tagsOf(step).join(", ");
   return mark ? (
     <>
       {" "}
-      <mark>{sanitize(mark)}</mark>
+      <mark>{mark}</mark>
     </>
   ) : null;
 }

@@ -1,6 +1,6 @@
 import { type Fold, findFolds } from "./folds.js";
 import type { Room, Story } from "./layout.js";
-import type { Placement } from "./placement.js";
+import { COVER, type Placement } from "./placement.js";
 import { heightOf, type Plan, planOf, stack } from "./plan.js";
 import { SENTENCE } from "./row-texts.js";
 
@@ -25,8 +25,9 @@ const BONUSES = [64, 40, 24];
 const WIDE_LANE = 170;
 /** Costs in pixels of height: for a unit of clutter, a pixel of a label's height, and a pixel less for the lanes. */
 const [CLUTTER_COST, LABEL_COST, NARROW_COST] = [2, 0.2, 0.1];
-/** The cost of a pixel of text that does not fit the line of its step. */
-const LACK_COST = 0.04;
+/** The cost of a pixel of text that does not fit the line of its step, and the most that count in a row. */
+const [LACK_COST, MAX_LACK] = [0.08, 100];
+const SCROLL_COST = 200;
 
 /** `opened`: an event that has a row of its own. The other rows fold as they do without it. */
 export function fitPlan(
@@ -43,11 +44,26 @@ export function fitPlan(
   }
   const closed = folds.filter(({ first, last }) => opened < first || opened > last);
   if (closed.length < folds.length) plan = planOf(story, room, closed, plan.division);
+  let best = spendHeight(plan, room);
+  // A narrower label may find a place beside the arrow that it covers.
+  for (const labels of LABEL_WIDTHS.filter((width) => width < plan.division.labels).slice(0, 2)) {
+    if (plan.parts.links.length > FEW_ARROWS / 2 || best.placement.clutter() < COVER) break;
+    const other = spendHeight(
+      planOf(story, room, closed, { labels, gap: plan.division.gap + plan.division.labels - labels }),
+      room,
+    );
+    const isWithin = heightOf(other.plan, other.placement) <= (room.height ?? 0) && other.plan.width <= room.width;
+    if (isWithin && other.placement.clutter() + COVER / 2 < best.placement.clutter()) best = other;
+  }
+  return best;
+}
+
+function spendHeight(plan: Plan, room: Room): ReturnType<typeof fitPlan> {
   const even = stretch(plan, room, []);
   if (heightOf(plan, even) > (room.height ?? 0) || plan.parts.links.length > FEW_ARROWS || even.clutter() === 0)
     return { plan, placement: even };
   const uneven = untangle(plan, room);
-  return { plan, placement: uneven.clutter() < even.clutter() ? uneven : even };
+  return { plan, placement: uneven.clutter() + 1 < even.clutter() ? uneven : even };
 }
 
 /** Returns the plan that fits the room best. Of those that fit, it prefers wide lanes and labels of one line. */
@@ -70,7 +86,8 @@ function choosePlan(story: Story, room: Room, folds: readonly Fold[]): Plan {
       cost:
         size +
         clutter +
-        LACK_COST * plan.texts.reduce((sum, { lack }) => sum + lack, 0) +
+        (height > (room.height ?? Infinity) ? SCROLL_COST : 0) +
+        LACK_COST * plan.texts.reduce((sum, { lack }) => sum + Math.min(lack, MAX_LACK), 0) +
         LABEL_COST * labelHeightOf(plan) -
         NARROW_COST * Math.min(plan.numbersX, WIDE_LANE * plan.lanes.length),
     };

@@ -6,20 +6,17 @@ export interface Stretch {
   readonly bottom: number;
 }
 
-/** A lane is missing for this far above and below the box of a crash. */
+/** A lane is missing for this far above the box of a crash. */
 const GAP = 7;
 
-/**
- * Returns the gaps that crashes leave in a lane: `bottom` is just below the crash, and `restart` is the y of the
- * participant's next step. `boxes`: the place of each event.
- */
+/** Returns the gaps in a lane, each from a crash to the participant's next step. `boxes`: the place of each event. */
 export function findBreaks({ causality: { events }, crashes = [] }: Story, column: number, boxes: readonly Stretch[]) {
   const own = [...events.keys()].filter((event) => events[event]?.column === column && !events[event].isLoss);
   return own.flatMap((event, at) => {
     const [crash, box, next] = [crashes[event], boxes[event], boxes[own[at + 1] ?? -1]];
     if (crash === undefined || box === undefined) return [];
     const restart = next?.top ?? (crash === "stops" ? Infinity : box.bottom + 2 * GAP);
-    return [{ top: box.top - GAP, bottom: box.bottom + GAP, restart }];
+    return [{ top: box.top - GAP, bottom: restart }];
   });
 }
 

@@ -142,10 +142,9 @@ export function layOut(story: Story, room: Room, opened = -1): Layout {
   const breaks = lanes.map((_, column) => findBreaks(story, column, boxes));
   const columns = parts.headers.map(({ name, label }, column) => {
     const x = lanes[column] ?? 0;
-    const down = (breaks[column] ?? []).map(({ top, restart }) => ({ top, bottom: restart }));
     return {
       x,
-      pieces: withoutGaps({ top: 0, bottom: height }, down),
+      pieces: withoutGaps({ top: 0, bottom: height }, breaks[column] ?? []),
       colour: colourOf(column),
       isHighlighted: column === story.highlighted,
       name: { text: name, box: { x, y: nameHeight - 2 - name.height / 2, width: name.width, height: name.height } },

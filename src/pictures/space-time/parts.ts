@@ -70,7 +70,8 @@ export function measureParts(story: Story, rows: readonly Fold[], width: number,
     const { kind, from = -1, to, fromColumn, toColumn, label = arrow.text } = arrow;
     const isCopy = (other: CausalArrow): boolean => other.from === from && (other.label ?? other.text) === label;
     const siblings = isTight ? all.filter((other) => other.from === from) : [];
-    const isRepeated = siblings.length > 1 && siblings.every(isCopy) && siblings[0] !== arrow;
+    const carrier = siblings.findLast((other) => other.kind === "received") ?? siblings[0];
+    const isRepeated = siblings.length > 1 && siblings.every(isCopy) && carrier !== arrow;
     return {
       style: styleOf(arrow),
       tone: kind === "variable" ? undefined : Number(firstWordOf(label) === dark),

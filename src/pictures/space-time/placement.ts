@@ -34,7 +34,7 @@ const MAX_TIDY = 80;
 /** The clutter of a line that touches an event, and so seems to be relayed there. */
 const RELAY = 10;
 /** The clutter of a label that covers another arrow, and so seems to belong to it. */
-const COVER = 8;
+export const COVER = 8;
 const STRIP = 64;
 
 interface Route {
@@ -229,8 +229,17 @@ class Placer {
     const from = this.#sourceOf(link);
     const control = { x: from.x + link.label.width + Math.max(from.width, to.width) + 24, y: (from.y + to.y) / 2 };
     const line =
-      link.fromColumn === link.toColumn && link.toRow !== undefined ? curve(from, control, to, 12) : [from, to];
+      link.fromColumn === link.toColumn && link.toRow !== undefined
+        ? curve(from, control, to, 12)
+        : [from, this.#aim(link, from, to)];
     return cutOut(cutOut(line, grow(from, 2)).at(-1) ?? line, grow(to, 2))[0] ?? line;
+  }
+
+  /** An arrow goes to the near end of a wide event if it would otherwise seem to end at the event above. */
+  #aim({ fromRow, toRow = 0 }: Link, from: Box, to: Box): Point {
+    const above = toRow - 1 > fromRow ? this.#events[toRow - 1] : undefined;
+    if (above?.x !== to.x || !crosses([from, to], grow(above, PASSING))) return to;
+    return { x: to.x + (Math.sign(from.x - to.x) * Math.max(0, to.width - to.height)) / 2, y: to.y };
   }
 
   #tryRoute(link: Link, line: Line): boolean {
@@ -247,7 +256,7 @@ class Placer {
   }
 
   /** Yields the places on a line at which its label touches nothing, from the middle outwards. */
-  *#freePlaces({ label: { width, height } }: Link, line: Line): Generator<Box> {
+  *#freePlaces({ label: { width, height } }: Link, line: Line, shift = 0): Generator<Box> {
     const length = lengthOf(line);
     const middle = Math.max(length / 2, length - NEAR_HEAD);
     const ends = [0, TAIL, length - HEAD, length].map((at) => squareAt(pointAt(line, at), 0));
@@ -256,13 +265,13 @@ class Placer {
         line,
         middle + ((at % 2 === 0 ? -middle : length - middle) * Math.ceil(at / 2)) / PLACES,
       );
-      const box = { x, y, width, height };
+      const box = { x, y: y + shift, width, height };
       if (2 * Math.min(x, this.width - x) < width || 2 * y < height || ends.some((end) => overlaps(box, end))) continue;
       if (!this.#kept.touches(box) && !this.#labels.touches(grow(box, 3)) && !this.#tips.touches(box)) yield box;
     }
   }
 
-  /** Moves a label to where it covers the fewest other lines and lanes. */
+  /** Moves a label to where it covers the fewest other lines and lanes. Its own line may then be off centre. */
   #moveLabel(route: Route, routes: readonly Route[]): void {
     const costOf = (box: Box): number => {
       const room = grow(box, 2);
@@ -273,10 +282,13 @@ class Placer {
     let least = costOf(route.label);
     if (least === 0 || route.label.width === 0) return;
     this.#labels.delete(route.label);
-    for (const box of this.#freePlaces(route.link, route.line)) {
-      if (least === 0) break;
-      const cost = costOf(box);
-      if (cost < least && box.y + box.height / 2 <= bottom) [least, route.label] = [cost, box];
+    const aside = route.label.height / 2 - 3;
+    for (const shift of [0, -aside, aside]) {
+      for (const box of shift === 0 || least >= COVER ? this.#freePlaces(route.link, route.line, shift) : []) {
+        if (least === 0) break;
+        const cost = costOf(box);
+        if (cost < least && box.y + box.height / 2 <= bottom) [least, route.label] = [cost, box];
+      }
     }
     this.#labels.add(route.label);
   }

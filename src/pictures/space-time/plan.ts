@@ -9,7 +9,7 @@ import { EFFECTS, measureRows, numberOf, type RowText, SENTENCE } from "./row-te
 
 const [MIN_SENTENCE, MAX_SENTENCE] = [190, 560];
 /** In a room narrower than `PHONE`, sentences can be as narrow as this. */
-const [PHONE, NARROW_SENTENCE] = [520, 110];
+const [PHONE, NARROW_SENTENCE] = [520, 120];
 /** Spare room widens the gaps between lanes up to this size. */
 const ROOMY_GAP = 220;
 const ROW_PADDING = 3;
@@ -72,7 +72,9 @@ export function footHeightOf({ headers }: Parts): number {
 
 /** Spreads spare width over the gaps between lanes, the narrowest first. */
 function widen(gaps: readonly number[], spare: number, { links }: Parts): readonly number[] {
-  const limit = links.reduce((most, { label }) => Math.max(most, 2 * label.width, ROOMY_GAP), ROOMY_GAP / 2);
+  // Arrows between only two lanes cross, and their labels need room beside the crossing.
+  const roomy = gaps.length === 3 && links.length > 2 ? 1.6 * ROOMY_GAP : ROOMY_GAP;
+  const limit = links.reduce((most, { label }) => Math.max(most, 2 * label.width, roomy), ROOMY_GAP / 2);
   return [...gaps.slice(0, 1), ...raise(gaps.slice(1, -1), spare, limit), ...gaps.slice(1).slice(-1)];
 }
 
@@ -93,7 +95,8 @@ export function stack(
   const extents = texts.map(({ sentence, tail, emphasis }, row): Extent => {
     const nodes = [parts.events[row] ?? [], parts.tags[row] ?? []].flat();
     const node = Math.max(0, ...nodes.map(({ height }) => height));
-    const half = Math.max(SENTENCE.lineHeight, sentence.height, node) / 2 + (room.isTight ? 0.5 : 1.5);
+    const padding = parts.events[row]?.kind === "crash" ? 2 * ROW_PADDING : room.isTight ? 0.5 : ROW_PADDING;
+    const half = Math.max(SENTENCE.lineHeight, sentence.height, node) / 2 + padding;
     const isFault = row === texts.length - 1 && nodes.some(({ kind }) => kind === "fault");
     const under = Math.max(
       half,

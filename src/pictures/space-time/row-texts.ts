@@ -24,7 +24,7 @@ export interface RowText extends Fold {
   readonly isInline: boolean;
   /** The whole text of a row that had to be cut. */
   readonly whole: string | undefined;
-  /** How much wider the row would have to be for its sentence, changes and assignments in one line. */
+  /** How much wider the row would have to be for its sentence, changes and first effects in one line. */
   readonly lack: number;
   /** In the last row: how the trace ends, and why the claim is false. */
   readonly note: Text;
@@ -96,7 +96,7 @@ function measureStep(story: Story | undefined, row: Fold, width: number, room: R
     effects,
     isInline,
     whole: isCut ? [text, ...all].join(", ") : undefined,
-    lack: Math.max(0, widthWith(format(ranked.slice(0, 2)), unbroken) - width),
+    lack: Math.max(0, widthWith(format(ranked.slice(0, 3)), unbroken) - width),
     width: isInline ? widthWith(effects) : Math.max(sentence.width, changes.width, effects.width),
   };
 }
@@ -106,10 +106,10 @@ function isMinor(effect: string): boolean {
 }
 
 /** The red box of a fault speaks for a single change in its row. */
-export function changesOf({ changes, bands = [] }: Story, event: number): readonly string[] {
+export function changesOf({ changes, crashes, bands = [] }: Story, event: number): readonly string[] {
   const own = changes?.[event] ?? [];
   const boxed = bands.flatMap(({ from, isFault, labels }) => (isFault && from === event + 1 ? labels : []));
-  return own.length === 1 && boxed.length > 0 ? [] : own.filter((text) => !boxed.includes(text));
+  return own.length === 1 && boxed.length > 0 && !crashes?.[event] ? [] : own.filter((text) => !boxed.includes(text));
 }
 
 /** A fold lists the last assignment to each variable. */

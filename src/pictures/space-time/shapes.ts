@@ -173,7 +173,7 @@ export function drawLegend(story: Story, palette: Palette) {
     ...entry(hasVariable, "variable", swatch("hover", "line")),
     ...entry(crashes.some(Boolean), "crash", [drawTornBox(box, palette)]),
     ...entry(hasTag, "named step", swatch("mark", "muted", 6)),
-    ...entry(hasChange, "part of the claim", [drawDiamond({ ...box, width: box.height }, palette)]),
+    ...entry(hasChange, "part of claim changes", [drawDiamond({ ...box, width: box.height }, palette)]),
     ...entry(hasFault, failure === "deadlock" ? "waits forever" : "breaks the claim", fault),
   ];
 }
@@ -190,7 +190,7 @@ function drawTornBox({ x, y, width, height }: Box, palette: Palette): Shape {
   const edges = [-1, 1].flatMap((side) =>
     Array.from({ length: corners + 1 }, (_, at) => ({
       x: x + side * width * (0.5 - at / corners),
-      y: y + side * (height / 2 - 4 * (at % 2)),
+      y: y + side * (height / 2 - (height / 6) * (at % 2)),
     })),
   );
   return { tag: "path", attributes: { d: `${pathOf([edges])}z`, fill: palette.text } };

@@ -157,9 +157,14 @@ describe("the rows and arrows of a diagram", () => {
     ]);
   });
 
+  it("keep each label off the other arrows", () => {
+    const { arrows } = layOut(bakery, { width: 863, height: 563 });
+    expect(arrows.map(({ pieces }) => pieces.length)).toEqual([2, 2, 2]);
+  });
+
   it("set the lie apart", () => {
     const { events, arrows } = layOut(generals, room);
-    expect(events.map(({ kind }) => kind)).toEqual(["step", "step", "marked", "fault"]);
+    expect(events.map(({ kind }) => kind)).toEqual(["step", "change", "marked", "fault"]);
     expect(events[2]?.text.lines).toEqual(["lie"]);
     expect(arrows.map(({ label, tone }) => `${label.text.lines} ${tone}`)).toEqual([
       "attack 0",
