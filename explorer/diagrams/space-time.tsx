@@ -211,7 +211,7 @@ function Caption({ story, event }: { readonly story: Story; readonly event: numb
       {[...earlier, event].slice(-CAPTION_ROWS).map((at) => (
         <div key={at}>
           <span class="muted">{numberOf(story, { first: at, last: at })}</span> {sentenceOf(story, at)}{" "}
-          <b class="broken">{changesOf(story, at).map((part) => `◆ ${part} `)}</b>
+          <b class="broken">{changesOf(story, at).map((part) => `◆\u00a0${part} `)}</b>
           <span class="muted">{causality.events[at]?.effects?.join(", ")}</span>
         </div>
       ))}

@@ -44,11 +44,7 @@ const MIN_WIDTH = 600;
 
 /** Returns an SVG document with a title, the paragraphs of a caption, the diagram and its legend. */
 export function formatStorySvg(story: Story, title: string, captions: readonly string[]): string {
-  const { columns, arrows } = story.causality;
-  const layout = layOut(story, {
-    width: Math.max(ROOM.width, LANE * (columns.length + 2)),
-    height: Math.max(ROOM.height, Math.min(MAX_HEIGHT, ARROW * Math.min(arrows.length, story.sentences.length))),
-  });
+  const layout = layOutForFile(story);
   const width = Math.max(MIN_WIDTH, layout.width, wrap([title], TITLE, ROOM.width).width);
   const [heading, caption] = [wrap([title], TITLE, width), wrap(captions, CAPTION, width)];
   const headerTop = heading.height + caption.height + 16;
@@ -62,6 +58,20 @@ export function formatStorySvg(story: Story, title: string, captions: readonly s
     moved("legend", 0, legendTop, legend.shapes),
   ];
   return formatDocument(shapes, width, legendTop + legend.height, title);
+}
+
+/** A diagram that is too high is tightened, if it then fits with whole sentences. */
+function layOutForFile(story: Story): Layout {
+  const { columns, arrows } = story.causality;
+  const room = {
+    width: Math.max(ROOM.width, LANE * (columns.length + 1)),
+    height: Math.max(ROOM.height, Math.min(MAX_HEIGHT, ARROW * Math.min(arrows.length, story.sentences.length))),
+  };
+  const fits = ({ headerHeight, height }: Layout): boolean => headerHeight + height <= MAX_HEIGHT;
+  const plain = layOut(story, room);
+  if (fits(plain) || plain.rows.length * LEGEND.lineHeight > MAX_HEIGHT) return plain;
+  const tight = layOut(story, { ...room, height: MAX_HEIGHT, isTight: true });
+  return fits(tight) && !tight.rows.some(({ sentence }) => sentence.lines[0]?.endsWith("…")) ? tight : plain;
 }
 
 /** Returns an SVG document with a margin around shapes of this size. */

@@ -87,12 +87,12 @@ action Hear(p in {2}) { receive _ from post[p] }`)("First(1)", "First(2)");
   });
 });
 
-it("labels a bare number with its channel if there are several", () => {
+it("labels a bare number with its channel", () => {
   const walk = walker(`spec Echo
 channel ask of 1..2
 channel ack of 1..2
 process Client { go: send 2 to ask }
 process Server { go: receive n from ask  send n to ack }`);
-  expect(walk("Client").causal.arrows.map(({ label }) => label)).toEqual(["2"]);
+  expect(walk("Client").causal.arrows.map(({ label }) => label)).toEqual(["ask 2"]);
   expect(walk("Client", "Server").causal.arrows.map(({ label }) => label)).toEqual(["ask 2", "ack 2"]);
 });

@@ -19,7 +19,7 @@ const [MAX_STATES, MAX_CHANGES] = [101, 4];
 
 interface Course {
   readonly text: string;
-  /** By state; undefined if it has no value there, as `log[2]` in a shorter log. */
+  /** By state; undefined if it has no value there, as `log[2]` in a shorter log. Empty if it is no query. */
   readonly history: readonly (Datum | undefined)[];
 }
 
@@ -35,9 +35,11 @@ export function findClaimChanges(
     [...history.keys()]
       .filter((at) => at > first && history[at] !== undefined && !isSameDatum(history[at], history[at - 1]))
       .slice(-MAX_CHANGES);
-  const parts = followParts(trace, model, why, first).filter((part) => changesOf(part).length > 0);
+  const followed = followParts(trace, model, why, first);
+  const parts = followed.filter((part) => changesOf(part).length > 0);
+  const isFollowed = followed.length > 0 && followed.every(({ history }) => history.length > 0);
   const cells = causes
-    .filter(({ variable }) => variable.role === "variable")
+    .filter(({ variable }) => variable.role === "variable" && !isFollowed)
     .map(({ variable, selectors, history }) => ({ text: sanitize(variable.name) + selectors.join(""), history }));
   // `log` adds nothing to `log[1]`.
   const isOperand = ({ text, history }: Course): boolean =>
@@ -56,15 +58,15 @@ function followParts({ states }: Trace, model: Outline, why: Explanation, first:
   );
   const leaves = temporal.length > 0 ? [] : selectParts(why, model).leaves;
   const known = states.map(({ values }, at) => (at < first ? undefined : engine.stateOf(values)));
-  return [...new Set([...temporal, ...leaves.map(({ text }) => text)])].slice(-MAX_PARTS).flatMap((text) => {
+  return [...new Set([...temporal, ...leaves.map(({ text }) => text)])].slice(-MAX_PARTS).map((text) => {
     const query = engine.query(text, "value");
-    if ("diagnostics" in query) return [];
+    if ("diagnostics" in query) return { text, history: [] };
     const history = known.map((state) => {
       const result = state === undefined ? undefined : query.valueIn(state);
       return result && "value" in result ? result.value : undefined;
     });
     // Outside its definition or its module, the same text can mean something else.
     const isOther = leaves.some((leaf) => leaf.text === text && !isSameDatum(leaf.value, history.at(-1)));
-    return isOther ? [] : [{ text, history }];
+    return { text, history: isOther ? [] : history };
   });
 }

@@ -9,7 +9,7 @@ import { SENTENCE } from "./row-texts.js";
 /** Widths at which labels can wrap, and what each gap between lanes can get beyond its need. */
 const [LABEL_WIDTHS, GAPS] = [
   [200, 160, 124, 96, 68],
-  [180, 110, 70, 35, 0],
+  [140, 70, 35, 0],
 ];
 /** With more events or arrows, only one division of the width is tried. */
 const MANY = 40;
@@ -24,7 +24,7 @@ const BONUSES = [64, 40, 24];
 /** A wider lane is no easier to read. */
 const WIDE_LANE = 170;
 /** Costs in pixels of height: for a unit of clutter, a pixel of a label's height, and a pixel less for the lanes. */
-const [CLUTTER_COST, LABEL_COST, NARROW_COST] = [2, 0.2, 0.1];
+const [CLUTTER_COST, LABEL_COST, NARROW_COST] = [2, 0.4, 0.1];
 /** The cost of a pixel of text that does not fit the line of its step, and the most that count in a row. */
 const [LACK_COST, MAX_LACK] = [0.08, 100];
 const SCROLL_COST = 200;

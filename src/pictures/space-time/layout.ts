@@ -62,7 +62,7 @@ export interface Room {
   readonly rows?: readonly (Extent | undefined)[] | undefined;
   /** True if the rows have numbers but no texts. */
   readonly isBare?: boolean | undefined;
-  /** True if long sentences are cut instead of wrapped, and the arrows of a broadcast share one label. */
+  /** True if all rows have the smallest font, long sentences are cut, and the arrows of a broadcast share one label. */
   readonly isTight?: boolean | undefined;
 }
 

@@ -117,7 +117,7 @@ export function measureParts(story: Story, rows: readonly Fold[], width: number,
       ),
   );
   const headers = causality.columns.map((name, column) => ({
-    name: wrap([name], NAME, Math.min(170, width)),
+    name: wrap([name], isTight ? { ...NAME, size: LABEL.size } : NAME, Math.min(170, width)),
     label: boxOf(causality.columnLabels?.[column]),
     wait: boxOf(causality.waits?.[column]),
   }));

@@ -266,7 +266,8 @@ class Placer {
         middle + ((at % 2 === 0 ? -middle : length - middle) * Math.ceil(at / 2)) / PLACES,
       );
       const box = { x, y: y + shift, width, height };
-      if (2 * Math.min(x, this.width - x) < width || 2 * y < height || ends.some((end) => overlaps(box, end))) continue;
+      if (2 * Math.min(x, this.width - x) < width || 2 * box.y < height || ends.some((end) => overlaps(box, end)))
+        continue;
       if (!this.#kept.touches(box) && !this.#labels.touches(grow(box, 3)) && !this.#tips.touches(box)) yield box;
     }
   }

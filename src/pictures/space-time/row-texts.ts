@@ -65,7 +65,8 @@ function measureStep(story: Story | undefined, row: Fold, width: number, room: R
   const text = story ? sentenceOf(story, last) : "";
   const parts = story ? changesOf(story, last) : [];
   const mayCut = room.isTight && !story?.marks?.[last];
-  const sentence = mayCut ? abridge(text, SENTENCE, width) : wrapEvenly([text], SENTENCE, width);
+  const font = room.isTight ? EFFECTS : SENTENCE;
+  const sentence = mayCut ? abridge(text, font, width) : wrapEvenly([text], font, width);
   const changes = wrap([parts.map((part) => `◆\u00a0${part}`).join(" ")], CHANGES, width);
   const all = (story ? effectsOf(story, row) : []).filter((effect) => !parts.includes(effect.replace(":=", "=")));
   const count = story && first < last ? ` (${last - first + 1}\u00a0steps)` : "";
@@ -88,7 +89,7 @@ function measureStep(story: Story | undefined, row: Fold, width: number, room: R
     changes.lines.length <= 1 &&
     effects.lines.length <= 1 &&
     widthWith(effects) <= width;
-  const unbroken = wrap([text], SENTENCE, Infinity);
+  const unbroken = wrap([text], font, Infinity);
   const isCut = kept.length < all.length || (mayCut && sentence.width < unbroken.width);
   return {
     sentence,
@@ -96,7 +97,10 @@ function measureStep(story: Story | undefined, row: Fold, width: number, room: R
     effects,
     isInline,
     whole: isCut ? [text, ...all].join(", ") : undefined,
-    lack: Math.max(0, widthWith(format(ranked.slice(0, 3)), unbroken) - width),
+    lack: Math.max(
+      0,
+      widthWith(format(all.filter((effect) => !isMinor(effect)).slice(0, room.isTight ? 1 : 3)), unbroken) - width,
+    ),
     width: isInline ? widthWith(effects) : Math.max(sentence.width, changes.width, effects.width),
   };
 }

@@ -95,6 +95,14 @@ describe("the changes of a claim", () => {
     expect(story.changes).toEqual([["log[1] = 2"], ["log[2] = 1"]]);
   });
 
+  it("follow the variables if a witness cannot be written", async () => {
+    const { story } = await draw(
+      compile(`spec S type N = symmetric 2  var x: N -> 0..2 = [n in N: 0]  action Up(n in N) { x[n] := x[n] + 1 }
+        invariant I: forall n in N: x[n] < 2`),
+    );
+    expect(story.changes).toEqual([["x[N#1] = 1"], ["x[N#1] = 2"]]);
+  });
+
   it("follow TLA+, where a restart ends a crash", async () => {
     const text = `---- MODULE M ----
 VARIABLE s

@@ -164,7 +164,7 @@ describe("the rows and arrows of a diagram", () => {
 
   it("set the lie apart", () => {
     const { events, arrows } = layOut(generals, room);
-    expect(events.map(({ kind }) => kind)).toEqual(["step", "change", "marked", "fault"]);
+    expect(events.map(({ kind }) => kind)).toEqual(["step", "step", "marked", "fault"]);
     expect(events[2]?.text.lines).toEqual(["lie"]);
     expect(arrows.map(({ label, tone }) => `${label.text.lines} ${tone}`)).toEqual([
       "attack 0",

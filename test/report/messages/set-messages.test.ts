@@ -137,7 +137,7 @@ process P(i in Proc) {
   wait: pick n in inbox[i] { inbox[i] := inbox[i] \\ {n} }
 }`);
   const { arrows } = walk("P(1)", "P(2)", "P(2)");
-  expect(arrows).toEqual(["received 0→2 P(1)→P(2): 1", "in transit 1→ P(2)→P(3): 2"]);
+  expect(arrows).toEqual(["received 0→2 P(1)→P(2): inbox 1", "in transit 1→ P(2)→P(3): inbox 2"]);
 });
 
 it("takes the participant from the index that a step writes, unless that is a key", () => {
