@@ -14,6 +14,8 @@ export interface Fault {
   readonly span: Span;
   /** Sub-expressions of the failing one with their values. */
   readonly parts: readonly Part[];
+  /** What to write instead. */
+  readonly hint?: string | undefined;
 }
 
 /** A sub-expression as written, with its value. */

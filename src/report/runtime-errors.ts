@@ -39,7 +39,8 @@ export function formatCauseLines(fault: FaultResult["fault"], { style, source }:
     const margin = Math.max(4, marginOf(source, fault.span));
     lines.push(...formatLocatedLines(source, fault.span, { style, margin, mark: "^", paint: style.bad }));
   }
-  return [...lines, ...formatPartLines(fault, style)];
+  const hint = fault.hint === undefined ? [] : [`${style.strong("hint:")} ${sanitize(fault.hint)}`];
+  return [...lines, ...formatPartLines(fault, style), ...hint];
 }
 
 /** Returns names for a verdict: `an assertion in Add(1)`, `2 assertions`, `an error of the spec`. */

@@ -1,5 +1,5 @@
 import type { Diagnostic } from "../base/diagnostic.js";
-import type { Source, Span } from "../base/source.js";
+import { Source, type Span } from "../base/source.js";
 import { withBitOperators } from "./errors/bit-operators.js";
 import { resolveNames } from "./names/resolve-names.js";
 import type { RepairedSpec } from "./syntax/parse.js";
@@ -24,7 +24,7 @@ export function errorsInRepairedSpec(
   source: Source,
   found: readonly Diagnostic[],
 ): readonly Diagnostic[] {
-  const { resolved, diagnostics } = resolveNames(spec);
+  const { resolved, diagnostics } = resolveNames(spec, undefined, new Source("", text.text));
   const declaring = text.broken.map((piece) => source.slice(originalSpan(text, piece))).filter(mayDeclareNames);
   const claims = text.broken.filter((piece) =>
     /^\s*(\w+ )?(invariant|property|reachable|possible)\b/m.test(source.slice(originalSpan(text, piece))),

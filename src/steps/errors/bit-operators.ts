@@ -2,7 +2,7 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import { isOverlapping, type Source, type Span } from "../../base/source.js";
 import { originalSpan, type RepairedText } from "../syntax/recovery/repaired-text.js";
 import { subexpressions } from "../syntax/visit.js";
-import type { TypedSpec } from "../typing/typed-spec.js";
+import type { Type, TypedSpec } from "../typing/typed-spec.js";
 import { isNumeric } from "../typing/unify.js";
 
 /** What does the work of each sign on a set of flags. */
@@ -13,19 +13,22 @@ const ON_SETS = new Map([
   ["xor", "(a \\ b) union (b \\ a)"],
 ]);
 
-/** Replaces the advice to write `and`, `or`, `not` or `!=` for a sign whose operand is a number. */
+/** Replaces the advice to write `and`, `or`, `not` or `!=` for a sign whose operand is a number or a set. */
 export function withBitOperators(found: readonly Diagnostic[], typed: TypedSpec, text: RepairedText, source: Source) {
-  const isOnNumber = (sign: Span): boolean =>
+  const isOn = (sign: Span, test: (type: Type) => boolean): boolean =>
     [...typed.typeOf.keys()].some((e) => {
       if (e.kind !== "binary" && e.kind !== "unary") return false;
       const [start, end] =
         e.kind === "unary" ? [e.span.start, e.operand.span.start] : [e.left.span.end, e.right.span.start];
       const types = subexpressions(e).map((operand) => typed.typeOf.get(operand));
-      return isOverlapping(sign, originalSpan(text, { start, end })) && types.some((type) => type && isNumeric(type));
+      return isOverlapping(sign, originalSpan(text, { start, end })) && types.some((type) => type && test(type));
     });
   return found.map((each): Diagnostic => {
     const instead = each.span && ON_SETS.get(source.slice(each.span));
-    if (each.span === undefined || instead === undefined || !isOnNumber(each.span)) return each;
+    if (each.span === undefined || instead === undefined) return each;
+    if (isOn(each.span, ({ kind }) => kind === "set"))
+      return { ...each, message: `there is no \`${source.slice(each.span)}\` for sets`, hint: `write \`${instead}\`` };
+    if (!isOn(each.span, isNumeric)) return each;
     const hint = `store a \`set of Flag\` with \`type Flag = ready | locked\`, and write \`${instead}\``;
     return { ...each, message: "Everystep has no bit operators", hint };
   });

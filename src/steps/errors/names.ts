@@ -107,6 +107,8 @@ export function unknownLabel(label: ast.Name, process: ProcessSymbol, owner: Pro
 }
 
 function labelsHint(label: ast.Name, process: ProcessSymbol): string | undefined {
+  if (/^(crash(ed)?|down|dead)$/.test(label.text))
+    return "give a crashed process a label, as in `on crash { …  down: goto L }`, and use `down` here";
   const labels = [...process.labels.map(({ text }) => text), "done"];
   return suggestionHint(label.text, labels) ?? (labels.length > 9 ? undefined : `its labels are ${joinCode(labels)}`);
 }
@@ -118,7 +120,7 @@ export function unknownLocal(
   suggestion: string | undefined,
   instance = processUse(process),
 ): Diagnostic {
-  const isLabel = process.labelIndices.has(name.text);
+  const isLabel = process.labelIndices.has(name.text) || name.text === "done";
   return error("E0206", name.span, `\`${process.name}\` has no local variable \`${name.text}\``, {
     hint: isLabel
       ? `\`${name.text}\` is a label: write \`${instance} at ${name.text}\``
@@ -321,7 +323,7 @@ export function notAChannel(
       didYouMean(suggestion, text.replaceAll("`", "")) ??
       (symbol?.kind === "variable"
         ? `declare it as a channel: \`channel ${symbol.name} of T\`, or with keys \`channel ${symbol.name}: K of T\``
-        : undefined),
+        : "messages go through a channel: declare `channel c of T`, and write `c` here"),
   });
 }
 
@@ -361,13 +363,17 @@ export function stepArguments(span: Span, symbol: AnySymbol, parameters: readonl
 
 export function argumentCount(span: Span, symbol: AnySymbol, use: string, expected: string, given: number): Diagnostic {
   const hides = symbol.kind !== "builtin" && symbol.kind !== "macro" && builtins.has(symbol.name);
+  const isBare = symbol.kind === "variant" && given === 0;
+  const test = isBare
+    ? `; to test whether m is one, \`match m { ${use.replace(/\w+(?=[,)])/g, "_")}: true, _: false }\``
+    : "";
   return error(
     "E0221",
     span,
     `\`${symbol.name}\` takes ${expected}, and ${given === 0 ? "none" : given} ${given === 1 ? "is" : "are"} given`,
     {
       notes: declarationNote(symbol),
-      hint: `write \`${use}\`${hides ? "; to call the built-in function, give yours another name" : ""}`,
+      hint: `write \`${use}\`${hides ? "; to call the built-in function, give yours another name" : test}`,
     },
   );
 }

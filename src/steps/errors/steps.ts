@@ -13,9 +13,12 @@ import { unknownLabel } from "./names.js";
 
 /* E05xx: labels, goto, while. */
 
-export function noFirstLabel(span: Span, process: ast.Name): Diagnostic {
+export function noFirstLabel({ kind, span }: ast.Statement, process: ast.Name): Diagnostic {
   return error("E0501", span, `the first statement of \`${process.text}\` needs a label: a process starts at a label`, {
-    hint: "write a label before it, such as `start:`",
+    hint:
+      kind === "let"
+        ? "for a local variable, write `var x: T = e`; otherwise, put a label before it"
+        : "write a label before it, such as `start:`",
   });
 }
 
@@ -28,7 +31,9 @@ export function noSteps(process: ast.Name): Diagnostic {
 /** `where`: "a `pick`", "an action". */
 export function labelNotAllowed(label: ast.Name, where: string): Diagnostic {
   return error("E0502", label.span, `${where} cannot contain labels: it runs within one step`, {
-    hint: "labels are allowed in the body of a process, and in its `if`, `either` and `while`",
+    hint: where.startsWith("a `")
+      ? "move the label and its statements after the block, and keep the values that they need in a local `var`"
+      : "labels are allowed in the body of a process, and in its `if`, `either` and `while`",
   });
 }
 
@@ -54,7 +59,7 @@ export function gotoUnknown(label: ast.Name, process: ProcessSymbol, owner: Proc
 
 export function gotoOutside(span: Span, where: string): Diagnostic {
   return error("E0506", span, `${where} is one step: \`goto\` is allowed only in processes`, {
-    hint: "to restart a process from outside, let it choose at its labels: `either { … } or { goto start }`",
+    hint: "to leave out the rest of a step, use `if`; to restart a process, end it with `on crash { goto start }`",
   });
 }
 
@@ -89,6 +94,5 @@ export function loopInStep(span: Span, where: string): Diagnostic {
 export function nameAcrossLabel(span: Span, symbol: AnySymbol, label: ast.Name): Diagnostic {
   return error("E0511", span, `\`${symbol.name}\` goes out of scope at the label \`${label.text}\``, {
     notes: [...declarationNote(symbol), { message: "a new step starts here", span: label.span }],
-    hint: "only variables keep their values from step to step: use a local `var` of the process",
   });
 }

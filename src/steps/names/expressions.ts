@@ -115,7 +115,7 @@ function resolveName(r: NameResolver, context: NameContext, e: ast.ExprNode<"nam
   }
   if (r.isAmbiguous(symbol)) return;
   const label = labelSinceBinding(r, context, symbol);
-  if (label !== undefined) r.report(nameAcrossLabel(e.span, symbol, label));
+  if (label !== undefined && symbol.kind === "binding") r.reportLost(symbol, nameAcrossLabel(e.span, symbol, label));
   else if (symbol.kind === "macro") r.report(macroAsValue(e.span, symbol));
   else if (!isValue(symbol)) r.report(notAValue(e.span, symbol));
   else if (parametersOf(symbol).length > 0) checkArgumentCount(r, { span: e.span, arguments: [] }, symbol);
@@ -209,6 +209,9 @@ function resolveAt(r: NameResolver, context: NameContext, e: ast.ExprNode<"at">)
 function reportNoProcess(r: NameResolver, context: NameContext, at: ast.ExprNode<"at">): void {
   const e = at.process;
   const processes = [...r.processes.values()];
+  if (e.kind === "index" && processes.some((p) => p.name === shortText(e.target) && !processIn(context, e.target)))
+    // The process shares its name with another declaration, which is reported.
+    return;
   const name = e.kind === "name" ? e.text : e.kind === "call" ? e.callee.text : undefined;
   const named = name === undefined ? undefined : context.scope.find(name);
   if (name !== undefined && named === undefined) {

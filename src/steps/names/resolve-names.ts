@@ -13,6 +13,7 @@ import { resolveNarration } from "./narration.js";
 import { orderDeclarations } from "./order-declarations.js";
 import { findRecursion } from "./recursion.js";
 import { readAbstract, resolveMappings } from "./refinement.js";
+import { joinRestartErrors } from "./restarts.js";
 import { globalContext, NameResolver, type Scope } from "./scope.js";
 import { StateUses } from "./state-uses.js";
 import type { Resolution, ResolvedSpec } from "./symbols.js";
@@ -62,6 +63,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
     spec,
     symbolOf,
     doubtfulNames: r.doubtfulNames,
+    lostNames: r.lostNames,
     globals: r.globals,
     processes,
     order: order ?? [],
@@ -73,7 +75,9 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
     files: files.stored,
   };
   if (loaded.diagnostics.length > 0) return { resolved, isIncomplete: true, diagnostics: loaded.diagnostics };
-  const found = r.diagnostics.map((each) => (parts.length > 1 ? explainUnknown(each, parts, source) : each));
+  const found = joinRestartErrors(r, source).map((each) =>
+    parts.length > 1 ? explainUnknown(each, parts, source) : each,
+  );
   return { resolved, isIncomplete: false, diagnostics: withoutDoubtfulWarnings([...found, ...levels, ...unused]) };
 }
 

@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { nameShadows } from "../errors/names.js";
+import { findBindingStatement, storingText } from "../errors/stored-names.js";
 import type * as ast from "../syntax/ast.js";
 import type { AnySymbol, BindingSymbol, DoubtfulName, ProcessSymbol } from "./symbols.js";
 
@@ -53,6 +54,7 @@ export class NameResolver {
   readonly quantified = new Set<ast.Node>();
   readonly patternNames = new Map<BindingSymbol, PatternPlace>();
   readonly doubtfulNames = new Map<BindingSymbol, DoubtfulName>();
+  readonly lostNames = new Map<BindingSymbol, Diagnostic>();
   /** Symbols that share their name with another one. That is reported, and a use may mean either of them. */
   readonly #ambiguous = new Set<AnySymbol>();
 
@@ -71,6 +73,12 @@ export class NameResolver {
   reportClash(symbol: AnySymbol, diagnostic: Diagnostic): void {
     this.#ambiguous.add(symbol);
     this.report(diagnostic);
+  }
+
+  /** Keeps the first error about a name that is used after its end. See `ResolvedSpec.lostNames`. */
+  reportLost(symbol: BindingSymbol, diagnostic: Diagnostic): void {
+    this.read.add(symbol);
+    if (!this.lostNames.has(symbol)) this.lostNames.set(symbol, diagnostic);
   }
 
   isAmbiguous(symbol: AnySymbol | undefined): boolean {
@@ -130,7 +138,15 @@ export function bind(
   const label = context.process?.labels[context.process.labelIndices.get(name) ?? -1];
   if (other !== undefined && labelSinceBinding(r, context, other) === undefined) {
     const isQuantified = other.kind === "binding" && r.quantified.has(other.node);
-    r.reportClash(symbol, nameShadows(node.span, other, { mayCompare, isQuantified }));
+    const statement = findBindingStatement(r.spec, symbol);
+    const shadows = nameShadows(node.span, other, {
+      mayCompare: mayCompare || statement?.kind === "receive",
+      isQuantified,
+    });
+    const isVariable = other.kind === "local" || other.kind === "variable";
+    const storing = isVariable && statement && storingText(statement, [name], (word) => !!context.scope.find(word));
+    const hint = `to store the value in it, write \`${storing}\`. Otherwise, ${shadows.hint}`;
+    r.reportClash(symbol, storing ? { ...shadows, hint } : shadows);
   } else if (label !== undefined)
     r.reportClash(symbol, nameShadows(node.span, { kind: "label", name, span: label.span }));
   context.scope.add(symbol);

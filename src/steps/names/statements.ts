@@ -166,7 +166,9 @@ function resolveAssigned(r: NameResolver, context: NameContext, target: ast.Expr
     if (owner === undefined) {
       const assignable = [...context.scope.visible()].filter(isAssignable);
       const candidates = assignable.map(({ name }) => name);
-      r.report(unknownName(target.span, target.text, suggest(target.text, candidates)));
+      const similar = suggest(target.text, candidates);
+      const hint = `declare \`var ${target.text}: T = …\`; for one block of a step, \`let ${target.text} = …\``;
+      r.report(unknownName(target.span, target.text, similar, similar === undefined ? hint : undefined));
     } else {
       r.report(assignedFromOutside(target.span, owner, target.text, false));
     }

@@ -91,6 +91,8 @@ export interface ResolvedSpec {
   readonly spec: ast.Spec;
   readonly symbolOf: ReadonlyMap<ast.Node, AnySymbol>;
   readonly doubtfulNames: ReadonlyMap<BindingSymbol, DoubtfulName>;
+  /** Errors for names that are used after their step or block. `inferTypes` reports them: the advice needs types. */
+  readonly lostNames: ReadonlyMap<BindingSymbol, Diagnostic>;
   readonly globals: ReadonlyMap<string, AnySymbol>;
   readonly processes: ReadonlyMap<ast.ProcessDeclaration, ProcessSymbol>;
   /** Type declarations, constants, definitions and macros, each after those that it uses. */

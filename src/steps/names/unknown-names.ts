@@ -1,12 +1,27 @@
 import { suggest } from "../../base/suggest.js";
 import { bareLocal, notAValue, unknownName } from "../errors/names.js";
-import { shortText } from "../errors/quote-expression.js";
+import { boundText, shortText } from "../errors/quote-expression.js";
 import type * as ast from "../syntax/ast.js";
+import { declarationsOf } from "../syntax/visit.js";
 import { builtinNamed, builtins } from "./builtin-names.js";
 import type { NameContext, NameResolver } from "./scope.js";
-import { type AnySymbol, isValue } from "./symbols.js";
+import { type AnySymbol, type BindingSymbol, isValue } from "./symbols.js";
 
 export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast.ExprNode<"name">): void {
+  const ended = findEnded(r, context, e.text);
+  if (ended !== undefined) {
+    const keep = "to keep its value, use a local `var` of the process";
+    r.reportLost(
+      ended,
+      unknownName(e.span, e.text, undefined, `\`${e.text}\` ends with the block that binds it: ${keep}`),
+    );
+    return;
+  }
+  const enumeration = findEnumeration(r, e);
+  if (enumeration !== undefined) {
+    if (enumeration.first === e) r.report(unknownName(e.span, e.text, undefined, enumeration.hint));
+    return;
+  }
   for (const process of r.processes.values()) {
     const local = process.locals.find((l) => l.name === e.text);
     if (local !== undefined) {
@@ -15,13 +30,13 @@ export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast
     }
   }
   const builtin = builtinNamed(e.text);
-  if (builtin !== undefined && outOfScopeHint(r, context, e.text) === undefined) {
+  if (builtin !== undefined) {
     r.report(notAValue(e.span, builtin));
     return;
   }
   const candidates = [...context.scope.visible()].filter(isValue).map((symbol) => symbol.name);
   const suggestion = foreignValue(e.text) ?? suggest(e.text, [...candidates, "true", "false", "none"]);
-  const advice = outOfScopeHint(r, context, e.text) ?? parameterHint(r, context, e.text) ?? valueHint(e.text);
+  const advice = parameterHint(r, context, e.text) ?? valueHint(e.text);
   r.report(unknownName(e.span, e.text, suggestion, advice));
 }
 
@@ -37,18 +52,28 @@ export function reportUnknownFunction(r: NameResolver, context: NameContext, e: 
 function functionHint(name: string): string | undefined {
   if (/^(subseq|slice|take|drop)$/i.test(name))
     return "for the elements at positions a to b, write `s[a..b]`; positions start at 1";
+  if (/^(choose|choice|random|rand|randint|oneof)$/i.test(name))
+    return "to try each element of a set, write the statement `pick x in S { … }`";
+  if (/^(is_?)?empty$/i.test(name)) return "for a sequence or a channel, write `s == []`; for a set, `s == {}`";
   if (name === "taken") return "write `taken A` without parentheses, and `taken A or taken B` for several actions";
   return /^abs$/i.test(name) ? "for the distance of two numbers, write `max(a - b, b - a)`" : undefined;
 }
 
-/** Returns what to do if an earlier block of the same process binds the name. */
-function outOfScopeHint(r: NameResolver, context: NameContext, name: string): string | undefined {
+/** Finds the name in an earlier block of the same process. */
+function findEnded(r: NameResolver, context: NameContext, name: string): BindingSymbol | undefined {
   const { start, end } = context.process?.declaration.span ?? { start: 0, end: 0 };
-  for (const symbol of r.boundBefore.keys()) {
-    if (symbol.kind !== "binding" || symbol.name !== name) continue;
-    const { span } = symbol.node;
-    if (span.start > start && span.end < end)
-      return `\`${name}\` ends with the block that binds it: to keep its value, use a local \`var\` of the process`;
+  return [...r.boundBefore.keys()]
+    .filter((symbol) => symbol.kind === "binding")
+    .findLast((symbol) => symbol.name === name && symbol.node.span.start > start && symbol.node.span.end < end);
+}
+
+/** Returns the type that `const Node = {a, b}` is meant as, and its first name. */
+function findEnumeration(r: NameResolver, e: ast.Expr): { first: ast.Expr | undefined; hint: string } | undefined {
+  for (const { name, value } of declarationsOf(r.spec.declarations, "const")) {
+    if (value.kind !== "set" || value.elements.length < 2 || !value.elements.includes(e)) continue;
+    if (value.elements.some((each) => each.kind !== "name" || r.globals.has(each.text))) continue;
+    const hint = `to declare these names, write \`type ${name.text} = ${value.elements.map(boundText).join(" | ")}\``;
+    return { first: value.elements[0], hint };
   }
   return undefined;
 }
@@ -65,6 +90,7 @@ function parameterHint(r: NameResolver, context: NameContext, name: string): str
 function valueHint(name: string): string | undefined {
   if (/^(null|nil|undefined)$/i.test(name)) return "for a missing value, write `none`, and declare the type as `T?`";
   if (name === "taken") return "`taken` needs an action or a process after it: `taken A(p, _)`";
+  if (name === "timeout") return "a timeout is a branch that can be taken at any time: `either { … } or timeout { … }`";
   if (["Nat", "Int"].includes(name)) return "a set of numbers must be finite: write a range, such as `0..9`";
   return ["self", "pid", "_pid", "this"].includes(name)
     ? "a process refers to itself by its parameter: `i` in `process P(i in S)`"

@@ -87,7 +87,7 @@ export function checkProcess(process: ast.ProcessDeclaration): readonly Diagnost
   const found: Diagnostic[] = [];
   const first = firstStatementOf(process);
   if (first === undefined) found.push(noSteps(process.name));
-  else if (first.kind !== "label") found.push(noFirstLabel(first.span, process.name));
+  else if (first.kind !== "label") found.push(noFirstLabel(first, process.name));
   const labels = labelsIn(process.body).map(({ name }) => name);
   const crash = crashOf(process);
   if (crash !== undefined) {

@@ -159,8 +159,9 @@ export function isReserved(word: string): boolean {
 }
 
 export function reservedWord(span: Span, word: string): Diagnostic {
+  const optional = word === "none" ? ". For a T or `none`, write the type `T?`" : "";
   return error("E0117", span, `${quote(word)} is a reserved word and cannot be a name`, {
-    hint: `choose another name, such as \`${word}_\``,
+    hint: `choose another name, such as \`${word}_\`, here and wherever you use this name${optional}`,
   });
 }
 

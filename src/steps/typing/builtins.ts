@@ -9,7 +9,7 @@ import { symmetricTypeIn } from "./infinite-types.js";
 import { inferElements, type MismatchHint, reportUnlike } from "./operators.js";
 import { operandType, requireOrdered } from "./order.js";
 import type { Type } from "./typed-spec.js";
-import { ERROR_TYPE, INT, seqOf, setOf } from "./unify.js";
+import { ERROR_TYPE, INT, isNumeric, seqOf, setOf } from "./unify.js";
 
 export function inferBuiltin(t: Inference, e: ast.ExprNode<"call">, name: string, hint: Type | undefined): Type {
   const [first, second] = e.arguments;
@@ -153,7 +153,8 @@ function inferRangeOrDomain(t: Inference, name: "range" | "domain", e: ast.Expr)
         t.settlePart(e, of, name === "range" ? t.types.nonOptional(resolved.value) : resolved.key);
       else {
         t.types.unify(of, ERROR_TYPE);
-        t.report(mismatch(e, t.describe.value(resolved), `\`${name}\` needs a function or a sequence`));
+        const hint = isNumeric(resolved) ? "for the numbers from a to b, write `a..b`" : undefined;
+        t.report(mismatch(e, t.describe.value(resolved), `\`${name}\` needs a function or a sequence`, hint));
       }
     },
     () => t.report(undeterminedType(e, quote(e), "declare its type: a function `K -> V` or a `seq of T`")),

@@ -4,7 +4,7 @@ import { patternText } from "../syntax/print/expressions.js";
 import type { Inference } from "./context.js";
 import { symmetricTypeIn, whyInfinite } from "./infinite-types.js";
 import type { Type } from "./typed-spec.js";
-import { isNumeric } from "./unify.js";
+import { ERROR_TYPE, isNumeric } from "./unify.js";
 
 /*
  * Hints that use each value of a function or a sequence. They avoid `range(f)`, because a set has equal values only
@@ -82,9 +82,12 @@ export function conversionHint(t: Inference, e: ast.Expr, actual: Type, expected
         t.types.unify(given.key, key)
       )
         return `the keys differ; to copy the entries, write \`[${k} in domain(${text}): ${targetText(e)}[${k}]]\``;
-      return sameValueHint(t, e, given, needed);
+      const eachHint = isSet && e.kind === "set" ? `write a value for each key: \`[${k} in ${keys}: …]\`` : undefined;
+      return sameValueHint(t, e, given, needed) ?? eachHint;
     }
     default:
+      if (needed.kind === "bool" && (given.kind === "set" || given.kind === "seq"))
+        return `to test whether it has elements, write \`${text} != ${given.kind === "set" ? "{}" : "[]"}\``;
       if (isNumeric(needed) && given.kind === "set") return `for its number of elements, write \`size(${text})\``;
       if (isNumeric(needed) && given.kind === "seq") return `for its length, write \`len(${text})\``;
       return indexHint(t, e, given, needed);
@@ -100,6 +103,7 @@ export function sameValueHint(t: Inference, e: ast.Expr, given: Type, needed: Ty
   const literal = (type: Type, taken: IsTaken): string | undefined => {
     if (type.kind !== "function" || whyInfinite(t, type.key) !== undefined) return undefined;
     const [key, value, name] = [t.types.prune(type.key), t.types.prune(type.value), freeName(KEY_NAMES, taken)];
+    if (value === ERROR_TYPE) return undefined;
     const fits = e.kind === "none" ? value.kind === "option" : t.types.unify(given, value);
     const inner = fits ? (shortText(e) ?? "…") : literal(value, (word) => word === name || taken(word));
     return inner && `[${isSetByName(t, key) ? `${name} in ${t.describe.text(key)}` : "_"}: ${inner}]`;

@@ -6,6 +6,7 @@ import { type GivenNumbers, Inference, type LatePart } from "./context.js";
 import { declareState, inferDeclaration } from "./declarations.js";
 import { displayedIn, typesWithoutDisplay } from "./display.js";
 import { orderFields } from "./field-order.js";
+import { lostNameErrors } from "./lost-names.js";
 import { type LateMaps, nextLateMaps } from "./maps.js";
 import { settleOrdered } from "./order.js";
 import { namesLikeVariants } from "./pattern-variants.js";
@@ -28,7 +29,7 @@ export function inferTypes(
   readonly diagnostics: readonly Diagnostic[];
 } {
   const t = inferAll(resolved, numbers, true);
-  const [typed, diagnostics] = [toTypedSpec(t), [...t.diagnostics, ...namesLikeVariants(t)]];
+  const [typed, diagnostics] = [toTypedSpec(t), [...lostNameErrors(t), ...t.diagnostics, ...namesLikeVariants(t)]];
   if (diagnostics.some(isError) || !mayDependOnDisplay(t)) return { typed, diagnostics };
   const bare = inferAll(resolved, numbers, false);
   // An error has ended the passes early.

@@ -84,13 +84,24 @@ function inferAddition(t: Inference, e: ast.ExprNode<"binary">, but: string): Ty
     if (hint === undefined) {
       t.reportMismatch(side, type, INT, but);
     } else {
-      t.report(mismatch(side, t.describe.value(type), but, hint));
       // The hint for one side also applies to the other.
       for (const other of sides.slice(sides.indexOf(side) + 1)) infer(t, other);
+      t.report(mismatch(side, t.describe.value(type), but, rewrittenHint(t, e) ?? hint));
       return INT;
     }
   }
   return INT;
+}
+
+/** Returns `a + b` or `a - b` with the operator for the collection `a`. Undefined if it is too long to quote. */
+function rewrittenHint(t: Inference, e: ast.ExprNode<"binary">): string | undefined {
+  const [left, right] = [e.left, e.right].map((side) => t.types.nonOptional(t.typeOf.get(side) ?? ERROR_TYPE));
+  const [a, b] = [shortText(e.left), shortText(e.right)];
+  if ((left?.kind !== "set" && left?.kind !== "seq") || a === undefined || b === undefined) return undefined;
+  if (t.types.nonOptional(left.of).kind === left.kind || right?.kind === "unknown") return undefined;
+  const isWhole = right?.kind === left.kind;
+  if (left.kind === "set") return `write \`${a} ${e.operator === "+" ? "union" : "\\"} ${isWhole ? b : `{${b}}`}\``;
+  return e.operator === "+" ? `write \`${isWhole ? `${a} ++ ${b}` : `append(${a}, ${b})`}\`` : undefined;
 }
 
 function collectionHint(t: Inference, operator: ast.BinaryOperator, type: Type): string | undefined {

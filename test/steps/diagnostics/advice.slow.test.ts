@@ -7,9 +7,11 @@ import { compareExpectations } from "../../../src/check/expectations.js";
 import { formatFinding } from "../../../src/report/findings.js";
 import { compile } from "../../../src/steps/compile.js";
 import { parseMistake } from "../../../src/steps/syntax/recovery/mistake-patterns.js";
+import { CRASHES } from "../../../src/steps/syntax/recovery/mistake-tables/crashes.js";
 import { BODIES, DECLARATIONS, NO_VALUES } from "../../../src/steps/syntax/recovery/mistake-tables/declarations.js";
 import { PHRASES } from "../../../src/steps/syntax/recovery/mistake-tables/phrases.js";
 import { SIGNS } from "../../../src/steps/syntax/recovery/mistake-tables/signs.js";
+import { STATEMENTS } from "../../../src/steps/syntax/recovery/mistake-tables/statements.js";
 import { TYPES, VARIANTS } from "../../../src/steps/syntax/recovery/mistake-tables/types.js";
 import { WORDS } from "../../../src/steps/syntax/recovery/mistake-tables/words.js";
 import { root } from "../../support/command.js";
@@ -25,6 +27,8 @@ import { projectFiles } from "../../support/files.js";
  * - The advice is a part of a message about this spec: a form in backquotes, or some words.
  * - The form replaces the text in `«…»`. If it has placeholders, the third field fills them in. If there are several
  *   `«…»`, that field has a text for each, separated by `‖`.
+ *
+ * - A row that begins with `1 ` has exactly one error.
  *
  * The result must compile, lose the message, meet its claims and assertions, and have no error in a step.
  */
@@ -69,7 +73,7 @@ async function messagesAbout(text: string): Promise<{ all: string[]; failures: s
   if (model === undefined) return { all: said, failures: said };
   const result = await check(model, { engine: "reference", continue: true });
   const failures = [
-    ...result.faults.map(({ fault }) => fault.message),
+    ...result.faults.map(({ fault }) => `${fault.message}\n${fault.hint ?? ""}`),
     ...result.claims.flatMap(({ kind, name, status }) =>
       kind === "deadlock" || /^(holds|not selected)/.test(status) ? [] : [`${name} ${status}`],
     ),
@@ -89,7 +93,7 @@ const rows = readFileSync(join(root, "test/steps/diagnostics/advice.txt"), "utf8
   .split("\n")
   .filter((line) => line !== "" && !line.startsWith("//"))
   .map((line) => {
-    const [wrong = "", advice = "", written] = line.split(/ ¦ ?/);
+    const [wrong = "", advice = "", written] = line.replace(/^1 /, "").split(/ ¦ ?/);
     const form = /^`([^`]+)`$/.exec(advice)?.[1];
     return { line, wrong, advice, form, written: written ?? form ?? "" };
   });
@@ -103,10 +107,11 @@ function messagesAboutWrong(wrong: string): Promise<string[]> {
 }
 
 describe("following the advice works", () => {
-  test.each(rows.map((row) => [row.line, row] as const))("%s", async (_, { wrong, advice, form, written }) => {
+  test.each(rows.map((row) => [row.line, row] as const))("%s", async (line, { wrong, advice, form, written }) => {
     const messages = await messagesAboutWrong(wrong);
     const message = messages.findLast((each) => each.includes(advice));
     expect(message, messages.join("\n")).toBeDefined();
+    if (line.startsWith("1 ")) expect(messages).toEqual([message]);
     if (form !== undefined) expect(written).toMatch(patternOf(form.split(PLACEHOLDER)));
 
     const texts = written.split("‖");
@@ -175,7 +180,7 @@ test("each hint with code has a row", async () => {
     .filter((path) => SOURCES.test(path) && !TESTED_ELSEWHERE.test(path))
     .flatMap((path) => hintsIn(parseAst(readFileSync(join(root, path), "utf8"), { lang: "ts" })));
   // The tests of the tables apply `$ours`, the replacement of a row.
-  const inTables = [BODIES, DECLARATIONS, NO_VALUES, PHRASES, SIGNS, TYPES, VARIANTS, WORDS]
+  const inTables = [BODIES, CRASHES, DECLARATIONS, NO_VALUES, PHRASES, SIGNS, STATEMENTS, TYPES, VARIANTS, WORDS]
     .flat()
     .flatMap((row) => parseMistake(row).hint ?? [])
     .filter((hint) => hint.includes("`") && !hint.includes("$ours"))

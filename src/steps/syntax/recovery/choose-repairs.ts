@@ -3,11 +3,14 @@ import * as errors from "../errors.js";
 import { lineEnd, type Token } from "../tokens.js";
 import { missingSigns, reportExpected } from "./expected-phrases.js";
 import { type CommonMistake, parseMistake, repairsOf } from "./mistake-patterns.js";
+import { CRASHES } from "./mistake-tables/crashes.js";
 import { BODIES, DECLARATIONS, NO_VALUES } from "./mistake-tables/declarations.js";
 import { PHRASES } from "./mistake-tables/phrases.js";
 import { SIGNS } from "./mistake-tables/signs.js";
-import { TYPES, VARIANTS } from "./mistake-tables/types.js";
+import { STATEMENTS } from "./mistake-tables/statements.js";
+import { OPTIONAL_TYPES, TYPES, VARIANTS } from "./mistake-tables/types.js";
 import { WORDS } from "./mistake-tables/words.js";
+import { foreignArms, indentedBlocks, restartsFromOutside } from "./mistakes/blocks.js";
 import { narratedSteps } from "./mistakes/narrated-steps.js";
 import {
   bodiesWithoutBraces,
@@ -129,7 +132,7 @@ function isCertain({ code }: Diagnostic): boolean {
 
 /** True for words and signs of another language. A line of TLA+ has several, and is still understood. */
 function isForeign({ code }: Diagnostic): boolean {
-  return ["E0107", "E0122", "E0123", "E0135", "E0140"].includes(code);
+  return ["E0107", "E0122", "E0123", "E0124", "E0135", "E0140", "E0147"].includes(code);
 }
 
 function expectationErrors(draft: Draft): readonly Diagnostic[] {
@@ -298,8 +301,14 @@ function placeholdersFor(line: readonly Token[]): readonly Edit[] {
 
 /** Tables of phrases, and code for what no pattern of tokens describes. Where two get equally far, the first wins. */
 const RULES: readonly (readonly string[] | ((failure: ParseFailure) => readonly Repair[]))[] = [
+  OPTIONAL_TYPES,
   reservedWordsDeclared,
   narratedSteps,
+  restartsFromOutside,
+  foreignArms,
+  indentedBlocks,
+  CRASHES,
+  STATEMENTS,
   PHRASES,
   foreignComments,
   namedFields,

@@ -15,10 +15,12 @@ import type { Edit } from "./repaired-text.js";
  *     when  :=  ::      these tokens; within a part, no blank separates them, nor before a `~`
  *     pick/for          one of several tokens; `x` is any name, `1` any number, `""` any string
  *     …  ⋮              any tokens with balanced brackets: on one line, on several
+ *     →  ‥              a name with its keys and fields; the tokens of one simple expression
  *     $x  $w=pick/for  $p…   a name, a token, tokens that the other fields may repeat; `$p|`: with bars for commas
  *     ^  ^^             zero tokens, at the start of a statement, of a declaration
  *     &                 zero tokens, not at the start of a line
  *     !                 zero tokens, where parsing fails; otherwise it fails in the phrase or directly after it
+ *     ¶                 zero tokens, at the end of a line or a block
  *     «…»               the message is about this part of the phrase
  *
  * After ` ‖ ` the replacement has other texts to try, which no message shows. In the message, `$0` is the part in
@@ -53,7 +55,17 @@ export function parseMistake(row: string): CommonMistake {
 }
 
 interface PatternPart {
-  readonly kind: "token" | "line" | "lines" | "statement" | "declaration" | "inline" | "failure";
+  readonly kind:
+    | "token"
+    | "line"
+    | "lines"
+    | "path"
+    | "value"
+    | "statement"
+    | "declaration"
+    | "inline"
+    | "end"
+    | "failure";
   readonly texts: readonly string[];
   readonly name: string | undefined;
   /** True if no blank may separate it from the part before. */
@@ -70,6 +82,7 @@ const ANCHORS: Readonly<Record<string, PatternPart["kind"]>> = {
   "^": "statement",
   "^^": "declaration",
   "&": "inline",
+  "¶": "end",
   "!": "failure",
 };
 
@@ -93,6 +106,7 @@ function partsOf(piece: string): readonly PatternPart[] {
   if (anchor !== undefined) return [{ ...part, kind: anchor }];
   if (rest === "") return [{ ...part, kind: "token" }];
   if (rest === "…" || rest === "⋮") return [{ ...part, kind: rest === "…" ? "line" : "lines" }];
+  if (rest === "→" || rest === "‥") return [{ ...part, kind: rest === "→" ? "path" : "value" }];
   const texts = rest.split("/");
   if (texts.length > 1) return [{ ...part, kind: "token", texts }];
   const { tokens } = scan(rest);
@@ -148,6 +162,12 @@ function endsOf(failure: ParseFailure, part: PatternPart, index: number, isLast:
       return failure.isFirstOnLine(distance) && failure.depthAt(distance) === 0 ? [index] : [];
     case "inline":
       return failure.isFirstOnLine(distance) ? [] : [index];
+    case "end":
+      return failure.isFirstOnLine(distance) || ["}", ";", ""].includes(failure.at(distance).text) ? [index] : [];
+    case "path":
+      return pathEnds(failure, distance);
+    case "value":
+      return valueEnds(failure, index);
     case "failure":
       return distance === 0 ? [index] : [];
     case "token":
@@ -169,6 +189,34 @@ function isTokenMatch(wanted: string, failure: ParseFailure, distance: number): 
   if (wanted === "1") return kind === "int";
   if (wanted === '""') return kind === "string";
   return (wanted === text || wanted === text.toLowerCase()) && !failure.declaredNames.has(text);
+}
+
+/** Returns the ends of `a`, `a[k]` and `a[k].f`. */
+function pathEnds(failure: ParseFailure, first: number): readonly number[] {
+  if (!isTokenMatch("x", failure, first) || failure.at(first - 1).text === ".") return [];
+  const ends: number[] = [];
+  for (let last: number | undefined = first; last !== undefined; ) {
+    ends.push(failure.index + last + 1);
+    const next: string = failure.at(last + 1).text;
+    last = next === "[" ? failure.partner(last + 1) : next === "." ? last + 2 : undefined;
+  }
+  return ends;
+}
+
+const INFIX_WORDS = "and or not in subset of union intersect div mod with at then else".split(" ");
+
+/** Returns the end of an expression: that of its line, or of the first operand that no operator follows. */
+function valueEnds(failure: ParseFailure, start: number): readonly number[] {
+  if (failure.isFirstOnLine(start - failure.index)) return [];
+  const ends = balancedRunEnds(failure, start, false).slice(1);
+  const found = ends.find((end) => {
+    const [last, next] = [failure.at(end - 1 - failure.index), failure.at(end - failure.index)];
+    const isField = failure.at(end - 2 - failure.index).text === ".";
+    const isOperand = last.kind === "symbol" ? nestingOf(last) < 0 : ![...INFIX_WORDS, "if"].includes(last.text);
+    const isEnd = next.kind === "word" ? !INFIX_WORDS.includes(next.text) : [";", ",", "{", ":"].includes(next.text);
+    return (isField || isOperand) && isEnd;
+  });
+  return found === undefined ? ends.slice(-1) : [found];
 }
 
 /** Returns the ends of balanced runs of tokens, shortest first. */
@@ -200,7 +248,10 @@ class MatchedPhrase {
     const next = this.failure.at((this.starts[from] ?? 0) - this.failure.index).span.start;
     const isBelow = from === to && this.failure.slice({ start: this.#span(from, to).end, end: next }).includes("\n");
     const span = isBelow ? { start: next, end: next } : this.#span(from, to);
-    const wanted = /«(.*)»/.exec(ours)?.[1] ?? ours;
+    // An operand without operators needs no parentheses.
+    const wanted = (/«(.*)»/.exec(ours)?.[1] ?? ours).replace(/(?<=\$o )\((\$\w+)\)/, (whole, name: string) =>
+      /^[\w.[\]()]+$/.test(this.#fill(name)) ? name : whole,
+    );
     const fill = (text: string): string =>
       this.#fill(text.replace("$ours", () => wanted)).replace("$0", () =>
         this.failure.slice(span).replace(/\s+/g, " "),

@@ -11,7 +11,7 @@ import { DECLARING, lineEnd, lineStart, nestingOf, SECOND_WORDS, type Token } fr
 const WORDS_BEFORE_NAMES = new Set([...DECLARING, "spec", "refines"].filter((word) => word !== "possible"));
 
 /** Words that begin a declaration of another language, in any case. */
-const FOREIGN_WORDS = new Set(["constant", "constants", "variable", "variables", "enum"]);
+const FOREIGN_WORDS = new Set(["constant", "constants", "variable", "variables", "enum", "func", "function", "struct"]);
 
 export function isDeclarationStart(first: Token, second: Token | undefined): boolean {
   if (first.kind !== "word" || second === undefined) return false;

@@ -19,13 +19,34 @@ function fault(kind: FaultKind, message: string, span: Span, operands: readonly 
   return new EvaluationFault({ kind, message, span, parts: informativePartsOf(operands, frame) });
 }
 
+function withHint(error: EvaluationFault, hint: string | undefined): EvaluationFault {
+  return hint === undefined ? error : new EvaluationFault({ ...error.fault, hint });
+}
+
 export function outsideType(operand: Expr, value: Value, type: Type, frame: Frame): EvaluationFault {
   const text = frame.text(operand.span);
   const subject = text === expressionText(toDatum(value)) ? `\`${text}\`` : `\`${text}\` is ${valueText(value)}, which`;
   const outside = findOutsideType(value, type);
   const why = outside === undefined ? "" : `: ${outside.value} is not ${typeText(outside.type)}`;
   const message = `${subject} is not ${typeText(type)}${why}${rangeHint(outside ?? { value, type })}`;
-  return fault("range", message, operand.span, [operand], frame);
+  return withHint(fault("range", message, operand.span, [operand], frame), boundHint(text, value, type));
+}
+
+/** Returns how to keep a number in its range, or a sequence within its `max`. */
+function boundHint(text: string, value: Value, type: Type): string | undefined {
+  if (type.kind === "option") return boundHint(text, value, type.of);
+  const guard = (condition: string) =>
+    `to let a step wait at the bound, write \`when ${condition}\` before this statement`;
+  const outside = findOutsideType(value, type);
+  if (outside === undefined && type.kind === "seq" && type.max !== undefined)
+    return `if the value is right, raise the \`max\`; ${guard(`len(${text}) <= ${type.max}`)}`;
+  const { value: number, type: range } = outside ?? { value, type };
+  if (typeof number !== "number" || range.kind !== "range") return undefined;
+  const wider = `${Math.min(range.low, number)}..${range.isOpen ? "" : Math.max(range.high, number)}`;
+  const widen = `if the value is right, declare a wider range, such as \`${wider}\``;
+  if (typeof value !== "number" || text === String(value)) return widen;
+  const operand = /\b(if|let|fold|the)\b/.test(text) ? `(${text})` : text;
+  return `${guard(value < range.low ? `${operand} >= ${range.low}` : `${operand} <= ${range.high}`)}; ${widen}`;
 }
 
 /** An `int` that is too large for a variable may be declared as a range, which has no such limit. */
@@ -67,7 +88,12 @@ export function noSuchProcess(process: string, key: Value, expr: Expr, operands:
 }
 
 export function emptyOperand(builtin: string, kind: "sequence" | "set", expr: Expr, operand: Expr, frame: Frame) {
-  return fault("empty", `\`${builtin}\` of an empty ${kind}`, expr.span, [operand], frame);
+  const hint = testFirstHint(`${frame.text(operand.span)} != ${kind === "set" ? "{}" : "[]"}`);
+  return withHint(fault("empty", `\`${builtin}\` of an empty ${kind}`, expr.span, [operand], frame), hint);
+}
+
+function testFirstHint(condition: string): string {
+  return `test \`${condition}\` first, with \`when\` or \`if\` in a step, or with \`=>\` in a claim`;
 }
 
 export function noneUsed(operand: Expr, frame: Frame): EvaluationFault {
@@ -87,7 +113,15 @@ export function noneInPath(target: string, span: Span, frame: Frame): Evaluation
 
 export function notExactlyOne(found: "none" | "several", expr: Expr, set: Expr, frame: Frame): EvaluationFault {
   const count = found === "none" ? "no element" : "more than one element";
-  return fault("the", `${count} satisfies \`${frame.text(expr.span)}\``, expr.span, [set], frame);
+  const text = frame.text(expr.span);
+  const filter = text.replace(/^the\s*/, "");
+  const colon = filter.indexOf(":", filter.indexOf(` ${frame.text(set.span)}`) + frame.text(set.span).length);
+  const pick = `pick ${filter.slice(0, colon)} when ${filter.slice(colon + 1).trim()} { … }`;
+  const hint =
+    found === "none"
+      ? testFirstHint(`(exists ${filter})`)
+      : `for the smallest of them, write \`min({${filter}})\`; to try each in a step, \`${pick}\``;
+  return withHint(fault("the", `${count} satisfies \`${text}\``, expr.span, [set], frame), hint);
 }
 
 export function noMatch(value: Value, span: Span, operand: Expr, frame: Frame): EvaluationFault {

@@ -22,6 +22,9 @@ export const DECLARATIONS: readonly string[] = [
     "E0129 each `$w` declares one name # write one declaration for each",
   "$w=var/const $x… «,» $y… # $w $x # var x: T = 1, y: T = 1 # " +
     "E0129 each `$w` declares one name # write one declaration for each",
+  "model $m { «$c =» $e‥ # model $m with $c = $e { # model M { N = 3 } # " +
+    "E0146 a model sets its constants before the braces # write `$ours … }`",
+  "^ «! $c $w=holds/fails» # $w $c # model M { I fails } # E0146 the result comes before the claim # write `$ours`",
   "let $x «: $t…» = # let $x = # let x: T = 1 # E0129 `let` has no type: Everystep infers it",
 
   "$f «( )» # $f # n := f() # E0131 `$f` has no parameters: write it without parentheses",
@@ -87,6 +90,8 @@ export const BODIES: readonly string[] = [
     "E0115 the model `$m` needs braces # write `{ holds I }` with the claims to check",
   "model $m «» ! # model $m { } # model Small # " +
     "E0115 the model `$m` needs braces # write `{ holds I }` with the claims to check",
+  "channel $c : «$t» ; # channel $c of $t # channel d: T; # " +
+    "E0114 `of` is missing before the type of the messages # write `$ours`",
   "$e=holds/fails/proved/deadlock/states/steps/depth «:» # $e # model M { holds: I } # " +
     "E0116 there is no `:` after `$e`",
   "channel $c : «$t» # channel $c of $t # channel d: T # " +

@@ -34,10 +34,14 @@ export const PHRASES: readonly string[] = [
   "when $p… «,» # when $p «and» # when n < 3, n > 1  n := 1",
 
   "«wait until» # when # wait until n == 1 # E0135 # to wait for a condition, write `when p`",
-  "^ «loop/repeat» { ⋮ } # skip # loop { n := 1 } # " +
+  "^ «loop/repeat» { # while true { # loop { n := 1 } # " +
     "E0135 # for an endless loop, write `while true { … }` with a label inside",
 
   // Definitions
+  "^^ «def $f ( ) :» # def $f = # def f(): n > 0 # E0131 `$f` has no parameters: write it without parentheses # " +
+    "write `$ours …`",
+  "^^ «function/func/fn» $f ( ) … { return $e‥ … } # def $f = $e # func f() bool { return n > 0 } # E0135 # " +
+    "write `$ours`",
   "^^ «$x ( $p… ) ==» # def $x($p) = # Next(i) == n < i # E0135 there is no `$x(…) == …` in the language # " +
     "for a definition, write `def $x($p) = e`; for a step, `action $x(p in S) { … }`",
   "^^ «theorem/lemma» $p… # property X: true # THEOREM n < 4 # " +
@@ -50,6 +54,8 @@ export const PHRASES: readonly string[] = [
     "E0122 a definition has its type after `:` and its value after `=` # write `def f(x: T): U = e`",
   "def $f ( $d… ) «->» $t… : # def $f($d): $t = # def f(x: T) -> int: x # " +
     "E0122 a definition has its type after `:` and its value after `=` # write `def f(x: T): U = e`",
+  "var «$x» =/:= $v=true/false # var $x: bool = $v # var x = true # E0127 the variable `$x` needs a type # " +
+    "write `$ours`",
   "var «$x» =/:= # var $x: bool = # var x = 0 # " +
     "E0127 the variable `$x` needs a type # write `var $x: T = …`, for example `var $x: 0..3 = 0`",
   "var «$x» # var $x: bool = true # var x # " +
@@ -64,7 +70,8 @@ export const PHRASES: readonly string[] = [
   "«$f=count/size/len/cardinality ( $x in $s… $o=where/when/if/:/| $p… )» # size({$x in $s: $p}) # " +
     "n := count(x in S where x < 2)",
   "«choose» $x $o=in/\\ … : $p… # 1 # n := CHOOSE x \\in S: x < 2 # E0135 # " +
-    "for the only element with p, write `the x in S: p`; for the smallest one, `min({x in S: p})`",
+    "to try each element with p, write `pick x in S when p { … }`; " +
+    "for the only one, `the x in S: p`; for the smallest one, `min({x in S: p})`",
   "$s . $o=filter ( $x => $p… ) # {$x in $s: $p} # s := s.filter(x => x < 2)",
   "$s . $o=map ( $x => $e… ) # {$e for $x in $s} # s := s.map(x => x + 1)",
   "$s . $o=forall/every ( $x => $p… ) # forall $x in $s: $p # invariant I: S.forall(x => x < 2)",
@@ -75,13 +82,21 @@ export const PHRASES: readonly string[] = [
   "for all # forall # invariant I: for all x in S: x < 2",
   "there exists # exists # invariant I: there exists x in S: x < 2",
   "$q=forall/exists $b… «,» $p… # $q $b: $p # invariant I: forall x in S, x < 2 # E0122",
+  "«exists $x in $s→» ! # $s != {} # invariant I: exists x in S # " +
+    "E0114 `:` and a condition are missing after `$0` # to test whether it has elements, write `$ours`",
   "$q=forall/exists «( $b… )» : # $q $b: # invariant I: forall (x in S): x < 2 # " +
     "E0131 `$q` has no parentheses around its names and sets # write `$q i in S: p`",
   "$q=forall/exists «( $b… )» # $q $b:  # invariant I: forall (x in S) x < 2 # " +
     "E0131 `$q` has no parentheses around its names and sets # write `$q i in S: p`",
-  "$s [ $a… «:» $b… ] # $s[$a..$b] ‖ $s # n := len(q[1:2]) # " +
+  "$s→ [ $a… «:» $b… ] # $s[$a..$b] ‖ $s # n := len(q[1:2]) # " +
     "E0124 there is no `:` between two positions # " +
     "for the elements at positions a to b, write `s[a..b]`; positions start at 1",
+  "$s→ [ $a… «..» ] # $s[$a..len($s)] # q := q[2..] # E0114 the last position is missing after `..` # " +
+    "write `$ours`",
+  "{ $k : $e… for $x in $s… } # [$x in $s: $e] # f := {k: 0 for k in S} # " +
+    "E0124 a function has square brackets, and its keys come first # write `$ours`",
+  "{ ... $r , $f… } # $r with {$f} # r := {...r, at: 2}",
+  "$q=forall/exists $x in $s→ «=>» $p… # $q $x in $s: $p # invariant I: forall x in S => x < 2 # E0122",
   "^^ type $t = «[ $f : $b… ]» # type $t = {$f: $b} ‖ type $t = {x: int} # type M = [at: int] # " +
     "E0147 a record type has braces # " +
     "write `{$f: $b}`; for several kinds of messages, `type Message = Ask(at: 0..9) | Ok`",
@@ -110,6 +125,8 @@ export const PHRASES: readonly string[] = [
   "channel $c… «» ! $o=fifo/lossy/duplicating # channel $c, $o # channel d of T max 1 fifo # " +
     "E0114 `,` is missing before `$o`",
   "channel $c : $k… «->» $v… # channel $c: $k «of» $v # channel d: S -> T max 1",
+  "channel «$c [/( x in $k… ]/)» # channel «$c: $k» # channel d[i in S] of T",
+  "channel $c… «capacity/size/bounded/buffer» $n=1/x # channel $c «max» $n # channel d of T, capacity 2",
   "channel «$c [ $k… ]» # channel «$c: $k» # channel d[S] of T max 1",
   "$w=action/process/def «$c [ $k… ]» # $w «$c($k)» # action Up[x in S] { n := 1 }",
   "^ $c «?» # $c := # c ? n # E0124 `?` does not receive a message # write `receive m from c`",
@@ -117,37 +134,43 @@ export const PHRASES: readonly string[] = [
   "$w=to/from $c «( $k… )» # $w $c[$k] # send 1 to d(2) # E0141 for an element of `$c`, write square brackets: `$c[…]`",
 
   // Methods
-  "$c «. $m=send ( $a… )» # send $a to $c ‖ x # c.send(1) # E0124 # write `send m to c`",
-  "$c [ $k… ] «. $m=send ( $a… )» # send $a to $c[$k] ‖ x # d[1].send(2) # E0124 # write `send m to c`",
-  "$c [ $k… ] «. $m=receive/pop ( $a… )» # skip ‖ x # n := d[1].pop() # E0124 # write `receive m from c`",
-  "$q «. $m=append/push ( $a… )» # $q := append($q, $a) ‖ x # q.push(1) # E0124 # write `$ours`",
-  "$q «. $m=pop/shift ( $a… )» # $q := tail($q) ‖ x # q.pop() # E0124 # write `$ours`",
-  "$q «. $m=add/insert ( $a… )» # $q := $q union {$a} ‖ x # s.add(1) # E0124 # write `$ours`",
-  "$q «. $m=remove/delete ( $a… )» # $q := $q \\ {$a} ‖ x # s.remove(1) # E0124 # write `$ours`",
-  "$q «. $m=contains/includes/has ( $a… )» # $a in $q ‖ skip # when s.has(1) # E0124 # write `$ours`",
-  "$q «. $m=length/len ( $a… )» # len($q) ‖ skip # n := q.length() # E0124 # write `$ours`",
-  "$q «. $m=size/head/tail ( $a… )» # $m($q) ‖ skip # n := q.head() # E0124 # write `$ours`",
-  "$q «. $m=keys ( $a… )» # domain($q) ‖ skip # s := f.keys() # E0124 # write `$ours`",
-  "$q «. $m=values ( $a… )» # range($q) ‖ skip # s := f.values() # E0124 # write `$ours`",
-  "$q «. $m ( $a… )» # skip ‖ x # q.reverse() # E0124 # " +
+  "$c→ «. $m=send ( $a… )» # send $a to $c ‖ x # d[1].send(2) # E0124 # write `$ours`",
+  "$c→ «. $m=receive/recv ( $a… )» # skip ‖ x # n := d[1].receive() # E0124 # write `receive m from $c`",
+  "$o=:=/= $q→ «. $m=pop/shift/popleft/dequeue ( $a… )» # $o head($q) # n := q.pop() # E0124 # " +
+    "to take the first element, write `head($q)  $q := tail($q)`; for a channel, `receive m from $q`",
+  "$q→ «. $m=isempty/empty/is_empty ( )» # true # when q.isEmpty() # E0124 # " +
+    "for a sequence or a channel, write `$q == []`; for a set, `$q == {}`",
+  "$q→ «. $m=get ( $a‥ )» # $q[$a] # n := f.get(1) # E0124 # write `$ours`",
+  "$q→ «. $m=set/put ( $k‥ , $a‥ )» # $q[$k] := $a # f.set(1, 2) # E0124 # write `$ours`",
+  "$q→ «. $m=append/push ( $a… )» # $q := append($q, $a) ‖ x # q.push(1) # E0124 # write `$ours`",
+  "$q→ «. $m=pop/shift ( $a… )» # $q := tail($q) ‖ x # q.pop() # E0124 # write `$ours`",
+  "$q→ «. $m=add/insert ( $a… )» # $q := $q union {$a} ‖ x # s.add(1) # E0124 # write `$ours`",
+  "$q→ «. $m=remove/delete ( $a… )» # $q := $q \\ {$a} ‖ x # s.remove(1) # E0124 # write `$ours`",
+  "$q→ «. $m=contains/includes/has ( $a… )» # $a in $q ‖ skip # when s.has(1) # E0124 # write `$ours`",
+  "$q→ «. $m=length/len ( $a… )» # len($q) ‖ skip # n := q.length() # E0124 # write `$ours`",
+  "$q→ «. $m=size/head/tail ( $a… )» # $m($q) ‖ skip # n := q.head() # E0124 # write `$ours`",
+  "$q→ «. $m=keys ( $a… )» # domain($q) ‖ skip # s := f.keys() # E0124 # write `$ours`",
+  "$q→ «. $m=values ( $a… )» # range($q) ‖ skip # s := f.values() # E0124 # write `$ours`",
+  "$q→ «. $m ( $a… )» # skip ‖ x # q.reverse() # E0124 # " +
     "write built-in functions before their argument: `len(s)`, `append(s, x)`",
 
   // Assignments
   "«$x '» =/:=/== # $x := # n' = n + 1 # " + "E0124 in a step, write an assignment instead of `'` # write `$x := …`",
-  "^ $x… «$o=+/-/* ~=» # $x := $x $o # g[1] += 1 # E0124 there is no `$0` # write `$ours (…)`",
-  "$x «$o=+/-/* ~=» # $x := $x $o # when n < 3  n += 1 # E0124 there is no `$0` # write `$ours (…)`",
-  "] «$o=+/-/* ~=» # ] :=  # when n < 3  f[1] += 1 # E0124 there is no `$0` # write `x := x $o (…)`",
-  "^ $x… «++» # $x := $x + 1 # f[1]++ # E0124 there is no `$0` # write `$ours`",
-  "^ $x… «--» # $x := $x - 1 # f[1]-- # E0124 there is no `$0` # write `$ours`",
-  "$x «++» # $x := $x + 1 # n++ # E0124 there is no `$0` # write `$ours`",
-  "$x «--» # $x := $x - 1 # n-- # E0124 there is no `$0` # write `$ours`",
+  "$x→ «+/| ~=» { $e… } # $x := $x union {$e} # s += {1} # E0124 there is no `$0` # write `$ours`",
+  "$x→ «- ~=» { $e… } # $x := $x \\ {$e} # s -= {1} # E0124 there is no `$0` # write `$ours`",
+  "$x→ «+/++ ~=» [ $e… ] # $x := $x ++ [$e] # q += [1] # E0124 there is no `$0` # write `$ours`",
+  "$x→ «+ ~=» $e‥ # $x := $x + $e # g[1] += 1 # E0124 there is no `$0` # write `$ours`",
+  "$x→ «$o=-/* ~=» $e‥ # $x := $x $o ($e) # when n < 3  n -= 1 # E0124 there is no `$0` # write `$ours`",
+  "$x→ «$o=+/-/* ~=» # $x := $x $o # n +=\n1 # E0124 there is no `$0` # write `$ours (…)`",
+  "$x→ «++» # $x := $x + 1 # f[1]++ # E0124 there is no `$0` # write `$ours`",
+  "$x→ «--» # $x := $x - 1 # f[1]-- # E0124 there is no `$0` # write `$ours`",
   "^ «$x , … := …» # skip # n, m := m, n # " +
     "E0129 an assignment can have only one variable on its left # " +
-    "to swap two values, write `let old = x  x := y  y := old`",
+    "assign one after the other; to swap two values, write `let old = x  x := y  y := old`",
 
   "^ «( $x… , $y… ) := …» # skip # (n, m) := (m, n) # " +
     "E0129 an assignment can have only one variable on its left # " +
-    "to swap two values, write `let old = x  x := y  y := old`",
+    "assign one after the other; to swap two values, write `let old = x  x := y  y := old`",
   "x := $a… & «if» $p… # x := $a # n := 1 if n == 2 # " +
     "E0124 there is no `if` after a statement # write `if p { x := e }`",
 

@@ -1,6 +1,17 @@
 /* Types in the syntax of other languages, and variants. */
 
+export const OPTIONAL_TYPES: readonly string[] = [
+  "$c=:/of/-> «$t=x/int/bool |/or none/null/nil/undefined» $z==/,/}/) # $c «$t?» $z # var x: T | null = none # " +
+    "E0147",
+  "$c=:/of/->/= «$a=1/x .. $b=1/x |/or none/null/nil/undefined» # $c «$a..$b?» # var x: 0..3 or none = none # " +
+    "E0147",
+  "$c=:/of/->/= «optional/option/maybe/? $t=x/int/bool» # $c «$t?» # var x: optional T = none # E0147",
+];
+
 export const VARIANTS: readonly string[] = [
+  "^^ type $t = «record/struct {» # type $t = «{» # type R = record { a: T }",
+  "^^ type $t… $v «( $a→ , $b… )» # type $t $v(field: $a) # type M = Vote(S, bool) | Ack # " +
+    "E0149 each field of the variant `$v` needs a name # put a name before each type: `$v(a: $a, b: …)`",
   "^^ type $t = «enum { $v=x , $w… }» # type $t = «$v | $w|» # type C = enum { red, green } # " +
     "E0147 variants are separated by `|` # write `type $t = $v | $w|`",
   "^^ type $t = «{ $v=x , $w… }» # type $t = «$v | $w|» # type C = {red, green} # " +
@@ -11,7 +22,7 @@ export const VARIANTS: readonly string[] = [
   "$t :: $v # $v # c := C::red # E0149 write a variant without its type: `$v`",
   "$v «{ $f : $a… }» # $v($f: $a) ‖ $v($a) # type M = Req {n: int} # E0149 write the fields of `$v` in parentheses",
   "^^ type $t… $v «( $a… )» # type $t $v(field: $a) # type M = Req(S) | Ack # " +
-    "E0149 each field of the variant `$v` needs a name # write `$v(field: T)`",
+    "E0149 each field of the variant `$v` needs a name # write `$v(field: $a)`",
 ];
 
 export const TYPES: readonly string[] = [
@@ -34,7 +45,14 @@ export const TYPES: readonly string[] = [
   "$w=type/channel/var $t… «to» # $w $t «..» # var x: 1 to 3 = 1",
   "$t=x/int/bool [] # seq of $t # var x: int[] = [] # E0147",
   "$w=type/channel/var $d… «$t=x/int/bool [ $k… ]» # $w $d «$k -> $t» # var x: int[S] = [k in S: 1] # E0147",
-  "list/array/sequence of # seq of # var x: list of T = [] # E0147 write this type as `seq of T`",
+  "list/array/sequence/queue/stack of $t=x/int/bool # seq of $t # var x: list of T = [] # E0147",
+  "list/array/sequence/queue/stack of # seq of # var x: list of 0..3 = [] # E0147 write `seq of`, not `$0`",
+  "$c=:/of/->/= «[] $t=~x/int/bool» # $c «seq of $t» # var x: []T = [] # E0147",
+  "$c=:/of/->/= «[ $k‥ ] $t=~x/int/bool» # $c «$k -> $t» # var x: [S]int = any # E0147",
+  "map [ $k‥ ] $t=x/int/bool # $k -> $t # var x: map[S]bool = any # E0147",
+  "map/dict/array of/from $k to/-> # $k -> # var x: map of S to T = any # E0147 write `$ours`, not `$0`",
+  "map/dict $k to/-> # $k -> # var x: map S to T = any # E0147 write `$ours`, not `$0`",
+  "array [ $k‥ ] of # $k -> # var x: array[S] of T = any # E0147 write `$ours`, not `$0`",
   "$c=:/of/-> «{ true , false }» # $c «bool» # var x: {true, false} = true # E0147",
   "$c=:/of/->/= «[ $k… -> $v… ]» # $c «$k -> $v» # var x: [S -> T] = [k in S: 1] # E0147",
   "$c=:/of/->/= «[/{ $a… .. $b… ]/}» # $c «$a..$b» # var x: {0..3} = 1 # E0147",

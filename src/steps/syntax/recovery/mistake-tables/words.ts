@@ -24,6 +24,9 @@ export const WORDS: readonly string[] = [
   "^^ «mtype» = { $v , $w… } # type Message = $v | $w| # mtype = { req, ack } # " +
     "E0135 # for an enumeration, write `type Message = $v | $w|`",
   "^^ «chan» $c… # channel $c # chan c = [1] of { byte } # E0135 # for a channel, write `channel c of T max 1`",
+  "^^ «enum» $t { $v… } # type $t = $v| # enum C { red, green } # E0135 # write `$ours`",
+  "^^ «struct/interface/record/class» $t { # type $t = { # struct R { a: T } # E0135 # " +
+    "for a record, write `type $t = {f: T, …}`",
   "enum # type # enum C = red | green # E0135 # for an enumeration, write `type T = a | b`",
   "proctype/proc # process # proctype P { skip } # E0135 # for a process, write `process P(i in S) { … }`",
   "ltl/temporal/liveness # property # ltl F: always n < 4 # E0135 # " +
@@ -32,7 +35,7 @@ export const WORDS: readonly string[] = [
   "chan # channel # chan d of T max 1 # E0135 # for a channel, write `channel c of T`",
   "elif/elsif/elseif # else if # if n == 1 { skip } elif n == 2 { skip } # E0135 # write `else if`",
   "foreach # for # foreach x in S { skip } # E0135 # to iterate over a set, write `for x in S { … }`",
-  "switch # match # switch n { 1: skip, _: skip } # E0135 # " +
+  "switch # match # switch n { _: { skip } } # E0135 # " +
     "to distinguish cases, write `match e { red: { … }, _: { … } }`",
   "choose # pick # choose x in S { n := x } # " +
     "E0135 # to choose any element in a step, write `pick x in S { … }`; for the only element with p, `the x in S: p`",
@@ -51,8 +54,8 @@ export const WORDS: readonly string[] = [
   "«return» $e… # $e ‖ skip # return 1 # " +
     "E0135 # a definition is one expression, without `return`; a step has no result: assign it, or end the step " +
     "with `goto`",
-  "«break» $e… # skip # break # E0135 # to leave a loop, write `goto` and a label after it",
-  "«continue» $e… # skip # continue # E0135 # to continue a loop, write `goto` and its label",
+  "«break» # skip # break # E0135 # to leave a loop, write `goto` and a label after it",
+  "«continue» # skip # continue # E0135 # to continue a loop, write `goto` and its label",
   "«end $w=if/while/with/either/process/algorithm/macro/define» #  # if n == 1 { skip } end if # " +
     "E0135 # a block ends with `}`",
   "«print» $e… # skip # print n # " +
@@ -66,8 +69,8 @@ export const WORDS: readonly string[] = [
     "leave it out: a variable keeps its value unless a step assigns it",
   "«call» $e… # skip # call f(1) # " + "E0135 # to use a macro, write its name alone: `Crash(s)`",
 
-  "is not empty # != {} # when s is not empty",
-  "is empty # == {} # when s is empty",
+  "is not empty # != {} # when s is not empty # E0107 # for a sequence or a channel, write `!= []`",
+  "is empty # == {} # when s is empty # E0107 # for a sequence or a channel, write `== []`",
   "is not # != # when n is not 1",
   "is/equals # == # when n is 1",
   "isnt/xor # != # when n isnt 1",

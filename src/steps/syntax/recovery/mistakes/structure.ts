@@ -94,7 +94,9 @@ export function bodiesWithoutBraces(failure: ParseFailure): readonly Repair[] {
     const diagnostic = errors.missingBraces(failure.gap, word.text);
     const open = insert(token.span.start, "{ ");
     if (failure.balance < 0) repairs.push({ diagnostic, edits: [open] });
-    for (const end of ends) repairs.push({ diagnostic, edits: [open, insert(end, " }")] });
+    // After such a sign, the braces would be read as a set.
+    if (![":=", "="].includes(before.text))
+      for (const end of ends) repairs.push({ diagnostic, edits: [open, insert(end, " }")] });
   }
   if (["if", "while"].includes(failure.tokens[head]?.text ?? "") && before.text !== "then") {
     repairs.push({ diagnostic: errors.ifWithoutElse(failure.gap), edits: [insert(failure.gap.start, " else none ")] });
@@ -120,6 +122,7 @@ export function incompleteMessages(failure: ParseFailure): readonly Repair[] {
   const head = failure.lastIndexOf(["send", "receive"], 1);
   const word = failure.tokens[head];
   if (word === undefined || failure.text.slice(word.span.start, failure.gap.end).includes("\n")) return [];
+  if ([":", "says"].includes(failure.tokens[head + 1]?.text ?? "")) return [];
   if (failure.tokens.slice(head, failure.index).some(({ text }) => text === "to" || text === "from")) return [];
   const span = { start: word.span.start, end: failure.phraseEnd(word.span.start) };
   return [{ diagnostic: errors.incompleteMessage(span, word.text), edits: [replace(span, "skip")] }];

@@ -136,6 +136,8 @@ const AFTER_DECLARED: ReadonlySet<string> = new Set([":", "=", "(", "{", "with",
 const OPENING: ReadonlySet<string> = new Set(["(", "[", "{", ",", "forall", "exists", "pick", "for", "the"]);
 /** The parts of patterns besides names. */
 const IN_PATTERNS: ReadonlySet<string> = new Set(["(", ")", "{", "}", ",", ":", "_"]);
+/** Reserved words that people choose for labels and branches. */
+const VERBS: ReadonlySet<string> = new Set(["send", "receive", "pick", "set", "skip", "match", "assert"]);
 /** Words that are patterns. */
 const LITERALS: ReadonlySet<string> = new Set(["true", "false", "none"]);
 
@@ -147,7 +149,9 @@ export function reservedWordsDeclared(failure: ParseFailure): readonly Repair[] 
     if (binding === undefined) continue;
     const diagnostic = errors.reservedWord(binding.span, text);
     const used = failure.tokens.filter(
-      (token, index) => token.text === text && isOperand(failure, index - failure.index),
+      (token, index) =>
+        token.text === text &&
+        (failure.tokens[index - 1]?.text === "goto" || isOperand(failure, index - failure.index)),
     );
     const edits = [...new Set([binding, ...used])].map(({ span }) => replace(span, "x"));
     return [{ diagnostic, edits }];
@@ -179,6 +183,9 @@ function isBinding(failure: ParseFailure, distance: number): boolean {
   const isInParameters = failure.head?.text === "def" && failure.depthAt(distance) === 1;
   if (isInParameters && ["(", ","].includes(before.text) && after.text === ":") return true;
   if (LITERALS.has(failure.at(distance).text)) return false;
+  const isAtLabel = failure.isFirstOnLine(distance) && after.text === ":" && failure.head?.text === "process";
+  const isAtBranch = ["either", "or"].includes(before.text) && ["{", "says"].includes(after.text);
+  if ((isAtLabel || isAtBranch) && VERBS.has(failure.at(distance).text)) return true;
   return (OPENING.has(before.text) && isBeforeSet(failure, distance)) || isInPattern(failure, distance);
 }
 

@@ -1,0 +1,63 @@
+/* Guesses at statements: choices, messages, and the end of a process. */
+
+export const STATEMENTS: readonly string[] = [
+  // Choices
+  "let $y = «choose» $x in $s… :/where/when $p… # let $y = 1 # let y = choose x in S: x < 2 # E0135 # " +
+    "to try each such element, write `pick $x in $s when $p { let $y = $x  … }` around the rest of the step; " +
+    "for the smallest one, `let $y = min({$x in $s: $p})`",
+  "$y→ := «choose» $x in $s… :/where/when $p… # $y := 1 # n := choose x in S: x < 2 # E0135 # " +
+    "to try each such element, write `pick $x in $s when $p { $y := $x }`; " +
+    "for the smallest one, `$y := min({$x in $s: $p})`",
+  "$y→ := «choose/random/oneof/some» $x in $s‥ # pick $x in $s { $y := $x } # n := choose x in S # E0135 # " +
+    "to try each element, write `$ours`",
+  "$y→ := «choose/random/oneof/some» from/in/of $s‥ # pick value in $s { $y := value } # n := choose from S # " +
+    "E0135 # to try each element, write `$ours`",
+  "$y→ := «choose/random/oneof/some» $s‥ # pick value in $s { $y := value } # n := choose {1, 2} # E0135 # " +
+    "to try each element, write `$ours`",
+  "let $y = «choose/random/oneof/some» & $s… # let $y = 1 # let y = choose S # E0135 # " +
+    "to try each element of a set S, write `pick $y in S { … }` around the rest of the step",
+  "$y→ := «any/pick» $x in $s‥ # pick $x in $s { $y := $x } # n := any x in S # E0145 # " +
+    "to try each element, write `$ours`",
+  "^ «maybe/optionally» { $b⋮ } # either { $b } or { skip } # maybe { n := 1 } # E0135 # " +
+    "write `either { … } or { skip }`",
+  "«either» $x→ := … # skip # either n := 1 or n := 2 # E0115 each branch of `either` needs braces # " +
+    "write `either { … } or { … }`",
+  "if $e→ «is/matches» $v ( $a… ) { # if true { # if m is Ask(t) { skip } # E0135 # " +
+    "to test for a variant, write `match $e { $v($a): { … }, _: { … } }`",
+  "$e→ ==/is $v ( «_» $a… ) # match $e { $v(_$a): true, _: false } # when m == Ask(_) # E0145 # " +
+    "to test for a variant, write `$ours`",
+
+  // Loops
+  "^ «forall» $b… : $s→ := $e‥ # for $b { $s := $e } # forall x in S: f[x] := 0 # " +
+    "E0143 `forall` is a condition, not a statement # write `$ours`",
+  "^ «! forall» $b… : send $s… # for $b { send $s } # forall x in S: send 1 to d[x] # " +
+    "E0143 `forall` is a condition, not a statement # write `$ours`",
+  "^ «! forall» $b… { # «for» $b { # forall x in S { skip }",
+  "$w=for/pick $x «of/from» # $w $x «in» # for x of S { skip }",
+  "^ «for/forever» { $b⋮ } # «while true» { $b } # for { n := 1 }",
+
+  // Messages
+  "^ «broadcast» $m… to $c # for each in domain($c) { send $m to $c[each] } # broadcast 1 to d # E0135 # " +
+    "to send to each mailbox, write `$ours`",
+  "receive $m… from $c→ «where» # receive $m from $c «when» # receive m from c where m > 1",
+  "receive «» from $c→ # receive _ from $c # receive from c # " +
+    "E0114 a name or pattern is missing after `receive` # for any message, write `$ours`",
+  "let/const/var $x =/:= «receive» from $c→ # receive $x from $c # let m = receive from c # E0145 # write `$ours`",
+  "let/const/var $x =/:= «receive» $c→ # receive $x from $c # let m = receive c # E0145 # write `$ours`",
+  "$x→ := «receive» from $c→ # receive message from $c  $x := message # n := receive from c # E0145 # " +
+    "write `$ours`",
+  "$x→ := «< ~-» $c→ # receive message from $c  $x := message # n := <-c # " +
+    "E0124 `<-` does not receive a message # write `$ours`",
+  "if «receive» $m… { # if true { # if receive m from c { skip } # E0145 # " +
+    "to receive or give up, write `either { receive $m  … } or timeout { … }`",
+  "^ «select» { ⋮ } # skip # select { case m := <-c: skip } # E0135 # " +
+    "write `either { receive m from c  … } or timeout { … }`",
+
+  // Others
+  "«$w=var/const» ! $x =/:= # let $x = # skip  var x = 1 # E0137 `$w` cannot be declared among statements # " +
+    "for a value within one step, write `let $x = …`",
+  "^ «pass/noop/nothing» ¶ # skip # pass",
+  "^ «! done» # goto done # if n == 1 { done }",
+  'assert $p… «, ""» # assert $p # assert n < 3, "large" # E0140 an assertion has no text # write `$ours`',
+  "^ «del/delete» $m [ $k… ] # $m[$k] := none # del f[1] # E0135 # to remove an entry of a map, write `$ours`",
+];

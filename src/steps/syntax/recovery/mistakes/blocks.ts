@@ -1,0 +1,106 @@
+import { error } from "../../../../base/diagnostic.js";
+import { isReserved, missingBraces } from "../../errors.js";
+import { findRestarted, restartHint } from "../../restart-advice.js";
+import { lineBefore, nestingOf } from "../../tokens.js";
+import { insert, type ParseFailure, type Repair, remove, replace } from "../parse-failure.js";
+
+/* Mistakes that run through a whole block. Each gets one message, however many lines it affects. */
+
+/** The distances of an arm's first token, of its pattern, and of the token after its pattern. */
+interface ArmHead {
+  readonly first: number;
+  readonly pattern: number;
+  readonly sign: number;
+}
+
+/** A `match` or `switch` with `case`, arrows, or arms without braces or commas. */
+export function foreignArms(failure: ParseFailure): readonly Repair[] {
+  const word = failure.lastIndexOf(["match", "switch"], 1) - failure.index;
+  const open = failure.tokens.findIndex(({ text }, at) => at > failure.index + word && text === "{") - failure.index;
+  const close = failure.at(word).kind === "word" && open > word + 1 ? failure.partner(open) : undefined;
+  if (close === undefined || close < 0 || failure.declaredNames.has(failure.at(word).text)) return [];
+  const heads = armHeads(failure, open, close);
+  const [head] = heads;
+  if (head?.first !== open + 1) return [];
+  const isSwitch = failure.at(word).text === "switch";
+  const hasCase = head.first < head.pattern;
+  const isStatement =
+    failure.depthAt(word) > 0 &&
+    ![":=", "=", "(", "when", "send"].includes(failure.at(word - 1).text) &&
+    ["action", "process", "init", "def"].includes(failure.head?.text ?? "");
+  const edits = isSwitch ? [replace(failure.at(word).span, "match")] : [];
+  const arms = heads.map(({ first, pattern, sign }, index) => {
+    const body = failure.at(sign).text === "{" ? sign : sign + 1;
+    const end = (heads[index + 1]?.first ?? close) - 1;
+    const last = [",", ";"].includes(failure.at(end).text) ? end - 1 : end;
+    const isBare = isStatement && failure.at(body).text !== "{";
+    const isDefault = ["default", "else"].includes(failure.at(pattern).text);
+    if (first < pattern) edits.push(remove(failure.at(first).span));
+    if (isDefault) edits.push(replace(failure.at(pattern).span, "_"));
+    if (body === sign) edits.push(insert(failure.at(sign).span.start, ":"));
+    else if (isBare || failure.at(sign).text !== ":") edits.push(replace(failure.at(sign).span, isBare ? ": {" : ":"));
+    const gap = { start: failure.at(last).span.end, end: failure.at(end).span.end };
+    const ending = `${isBare ? " }" : ""}${index < heads.length - 1 ? "," : ""}`;
+    if (failure.slice(gap).trim() !== ending) edits.push(replace(gap, ending));
+    return `${isDefault ? "_" : failure.slice(failure.span(pattern, sign - 1))}: ${isStatement ? "{ … }" : "…"}`;
+  });
+  // A single slip has a more exact message.
+  if (edits.length < 2) return [];
+  const subject = failure.slice(failure.span(word + 1, open - 1));
+  const hint = `write \`match ${subject} { ${arms.join(", ")} }\``;
+  const foreign = failure.at(isSwitch ? word : head.first);
+  const result = isStatement ? "statements in braces" : "a value";
+  const form = `each arm of a \`match\` is a pattern, \`:\` and ${result}, with commas between the arms`;
+  const diagnostic =
+    isSwitch || hasCase
+      ? error("E0135", foreign.span, `there is no \`${foreign.text}\` in the language`, { hint })
+      : error(["=>", "->"].includes(failure.token.text) ? "E0122" : "E0114", failure.token.span, form, { hint });
+  return [{ diagnostic, edits }];
+}
+
+function armHeads(failure: ParseFailure, open: number, close: number): readonly ArmHead[] {
+  const after = (at: number): number => (nestingOf(failure.at(at)) > 0 ? (failure.partner(at) ?? close) : at) + 1;
+  const heads: ArmHead[] = [];
+  for (let first = open + 1; first < close; first = after(first)) {
+    const pattern = failure.at(first).text === "case" ? first + 1 : first;
+    const { text } = failure.at(pattern);
+    const sign = after(text !== "(" && failure.at(pattern + 1).text === "(" ? pattern + 1 : pattern);
+    const isAtStart = failure.isFirstOnLine(first) || ["{", "}", ",", ";"].includes(failure.at(first - 1).text);
+    const signs = isReserved(text) ? [":", "=>", "->"] : [":", "=>", "->", "{"];
+    if ((isAtStart || first < pattern) && signs.includes(failure.at(sign).text)) heads.push({ first, pattern, sign });
+  }
+  return heads;
+}
+
+/** `if p:` with indented lines below it, as in Python. */
+export function indentedBlocks(failure: ParseFailure): readonly Repair[] {
+  const at = failure.token.text === "crash" ? 1 : 0;
+  const colon = failure.at(at);
+  if (colon.text !== ":" || !failure.isFirstOnLine(at + 1)) return [];
+  const line = lineBefore(failure.text, colon.span.start);
+  const [word] = /\b(if|else|while|for|pick(?= )|either|or|on crash)\b/.exec(line) ?? [];
+  if (word === undefined) return [];
+  const indentOf = (token: number): number => lineBefore(failure.text, failure.at(token).span.start).search(/\S|$/);
+  const close = failure.closing(at + 1) ?? 0;
+  let last = at + 1;
+  while (last + 1 < close && indentOf(last + 1) >= indentOf(at + 1)) last++;
+  const edits = [replace(colon.span, " {"), insert(failure.at(last).span.end, " }")];
+  const hint = "write `{` instead of the colon, and `}` after the indented lines";
+  return [{ diagnostic: { ...missingBraces(colon.span, word), hint }, edits }];
+}
+
+/** An action that moves a process or assigns its locals: `Server goto idle`, `Node(n).leader := false`. */
+export function restartsFromOutside(failure: ParseFailure): readonly Repair[] {
+  if (failure.head?.text !== "action" || failure.depth === 0) return [];
+  let open = 0;
+  while (failure.depthAt(open) > 0) open--;
+  const close = failure.at(open).text === "{" ? failure.partner(open) : undefined;
+  if (close === undefined) return [];
+  const body = failure.span(open + 1, close - 1);
+  const found = findRestarted(failure.slice(body), failure.declaredNames);
+  if (found === undefined || body.start + found.start > failure.offset) return [];
+  const span = { start: body.start + found.start, end: body.start + found.end };
+  const message = `only \`${found.process}\` itself can change its label and its local variables`;
+  const hint = restartHint(failure.slice(body), found.process);
+  return [{ diagnostic: error("E0142", span, message, { hint }), edits: [replace(body, "skip")] }];
+}
