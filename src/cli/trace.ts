@@ -30,8 +30,8 @@ export async function runTrace(path: string, { format, ...display }: TraceComman
   useLanguage(result.language);
   if (format === "html") return printPage(run);
   if (isFigureFormat(format)) return printRunFigure(path, run, format, display);
-  const hasDeadlock = result.claims.some(({ kind, status }) => kind === "deadlock" && status === "fails");
-  const hasModel = format === "text" && result.language !== "tla" && (result.model !== undefined || hasDeadlock);
+  const hasAdvice = result.claims.some(({ kind, trace }) => trace && (kind === "deadlock" || trace.loop));
+  const hasModel = format === "text" && result.language !== "tla" && (result.model !== undefined || hasAdvice);
   const options = {
     style: styleFor(process.stdout),
     ...display,

@@ -71,6 +71,15 @@ describe("a TLA+ module", () => {
     expect(JSON.parse(stdout)).toMatchObject({ language: "tla", status: "holds", constants: [{ value: 4 }] });
   });
 
+  it("proposes a configuration that works in place of a missing or empty one", () => {
+    const module = { "A.tla": "---- MODULE A ----\nCONSTANT N\nVARIABLE x\nSpec == x = N /\\ [][x' = x]_x\n====" };
+    const proposal = "SPECIFICATION Spec  CONSTANT N = N";
+    const run = (config: Record<string, string>) => inFolder(folderWith({ ...module, ...config }))("check A.tla");
+    for (const config of [{}, { "A.cfg": "" }])
+      expect(run(config)).toMatchObject({ status: 2, stderr: expect.stringContaining(proposal) });
+    expect(run({ "A.cfg": proposal }).status).toBe(0);
+  });
+
   it.each([
     ["check Limit.tla", "E0771: there is no configuration `Limit.cfg`", "`Count.cfg`, `short.cfg`"],
     ["check short.cfg", "E0771", "no module `short.tla`"],

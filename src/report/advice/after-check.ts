@@ -11,7 +11,7 @@ import type { Suggestion } from "./suggestion.js";
 
 export interface AdviceOptions {
   readonly source?: Source | undefined;
-  /** Without it, a `.steps` spec gets no advice. */
+  /** Without it, a `.steps` spec gets no advice. The hint of a lab must not give the answer away. */
   readonly outline?: Outline | undefined;
 }
 
@@ -29,7 +29,7 @@ export function adviseOnClaim(claim: ClaimResult, { source, outline }: AdviceOpt
   if (status !== "fails" || trace === undefined) return [];
   if (kind === "deadlock" && trace.language === "tla") return adviseOnTlaDeadlock(trace, waits, source);
   if (kind === "deadlock") return outline ? adviseOnStepsDeadlock(trace, waits, outline) : [];
-  if (trace.loop?.fairness.length !== 0) return [];
+  if (trace.loop?.fairness.length !== 0 || (trace.language !== "tla" && outline === undefined)) return [];
   const isAlgorithm = trace.variables.some(({ processes }) => processes !== undefined);
   const inTla = isAlgorithm ? "write `fair process` or `--fair algorithm`" : "add `WF_vars(Next)` to the specification";
   const cure = trace.language === "tla" ? inTla : "write `fair` before their `process` or `action`";
