@@ -93,6 +93,24 @@ export class Draws implements Draw {
     if (this.#shuffled > 0) this.resetActions();
   }
 
+  /** Repeats a test in further rounds until it gives `found`, or no choice is cut. Leaves the draw as it was. */
+  untilCertain<T>(test: () => T, found: T): T {
+    const { round, cuts, hasAlternatives } = this;
+    const isUsed = this.#isUsed;
+    let result: T;
+    do {
+      this.cuts = 0;
+      result = test();
+      this.closeAll();
+      this.round += 1;
+    } while (result !== found && this.cuts > 0);
+    this.round = round;
+    this.cuts = cuts;
+    this.hasAlternatives = hasAlternatives;
+    this.#isUsed = isUsed;
+    return result;
+  }
+
   /** Discards the choices of an enumeration that has ended early. */
   closeAll(): void {
     if (this.#open.length > 0) this.#open.length = 0;

@@ -58,6 +58,8 @@ export interface ProcessOutline {
   readonly pc: number;
   /** The last one is `done`. */
   readonly labels: readonly { readonly name: string; readonly span: Span }[];
+  /** True if it has `on crash`. */
+  readonly mayCrash?: true;
   /** The set of its members; undefined if it has no parameter. */
   readonly set: { readonly span: Span } | undefined;
   readonly span: Span;

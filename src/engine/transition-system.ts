@@ -79,6 +79,8 @@ export type Truth = boolean | Fault;
 
 /** Receives the successors of one state in their fixed order. */
 export interface StepVisitor<S> {
+  /** True to leave out crashes. A system of orbits ignores it. */
+  readonly omitsCrashes?: boolean;
   /**
    * Receives a step by an index into `TransitionSystem.transitions`. If states stand for orbits, `next` is the
    * representative of `successor`. Returns false to stop.

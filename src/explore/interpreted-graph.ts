@@ -28,10 +28,9 @@ export async function buildInterpretedGraph(
       isStuck = false;
       return false;
     };
-    if (isStuck) system.successors(state, { step: onBranch, fault: onBranch });
-    const mayTerminate =
-      isStuck || (system.hasCrashes && !traversal.isOutside(id)) ? system.mayTerminate(state) : undefined;
-    return { isEnd: isStuck && mayTerminate === true, isDeadlock: mayTerminate === false };
+    if (isStuck) system.successors(state, { omitsCrashes: true, step: onBranch, fault: onBranch });
+    const mayTerminate = isStuck ? system.mayTerminate(state) : undefined;
+    return { isEnd: mayTerminate === true, isDeadlock: mayTerminate === false };
   };
   const expand = (state: unknown, id: number): void => {
     const from = present(nodeOf[id]);

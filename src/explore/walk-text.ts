@@ -102,7 +102,7 @@ function formatRemarkLines(
     .filter(({ kind, process }) => kind === "label" || process || steps.length === 0);
   const waiting =
     blocked.length === 0 ? [] : ["", style.strong("Blocked"), ...formatBlockedLines(blocked, style).map(outdent)];
-  const remarks = [...formatEnding(stepper.ending(state), style), ...formatClaims(stepper, state, style)];
+  const remarks = [...formatEnding(stepper.ending(state), steps, style), ...formatClaims(stepper, state, style)];
   return [...waiting, ...(remarks.length === 0 ? [] : ["", ...remarks])];
 }
 
@@ -110,12 +110,15 @@ function outdent(line: string): string {
   return line.slice(3);
 }
 
-function formatEnding(ending: Ending | undefined, style: Style): readonly string[] {
+function formatEnding(ending: Ending | undefined, steps: readonly StepperStep[], style: Style): readonly string[] {
   if (ending === undefined) return [];
-  if (ending === "done") return ["No step is enabled, and the run may end here."];
-  if (ending === "deadlock") return [style.bad("✗ Deadlock: no step is enabled, and the run may not end here.")];
+  const step = steps.length === 0 ? "step" : "step but a crash";
+  if (ending === "done") return [`No ${step} is enabled, and the run may end here.`];
+  if (ending === "deadlock") return [style.bad(`✗ Deadlock: no ${step} is enabled, and the run may not end here.`)];
   if ("fault" in ending)
-    return [style.bad(`✗ No step is enabled, and \`done when\` has no value here: ${sanitize(ending.fault.message)}`)];
+    return [
+      style.bad(`✗ No ${step} is enabled, and \`done when\` has no value here: ${sanitize(ending.fault.message)}`),
+    ];
   return [style.caution(`The constraint ${sanitize(ending.outside)} is false here: a check takes no step from here.`)];
 }
 

@@ -149,7 +149,7 @@ export function formatClaimBlock(
   const reason = why === undefined ? formatReasonLines(claim, style) : ["", ...why];
   const note = claim.kind === "always possible" && claim.reason !== undefined ? [sanitize(claim.reason)] : [];
   const deadlock =
-    claim.why === undefined && claim.kind === "deadlock" ? ["", formatDeadlock(claim, states - 1, style)] : [];
+    claim.why === undefined && claim.kind === "deadlock" ? ["", formatDeadlock(claim, states - 1, options)] : [];
   const marked = formatMark(claim, claim.trace);
   const fair = formatFairnessLines(claim.trace, style);
   const { choices } = claim;
@@ -208,8 +208,13 @@ function formatWhere({ kind, status, trace }: ClaimResult, last: number): string
   return `in state ${last}`;
 }
 
-function formatDeadlock({ waits = [] }: ClaimResult, last: number, style: Style): string {
-  const why = `state ${last} has no enabled step${advice().deadlock}`;
+function formatDeadlock(
+  { waits = [] }: ClaimResult,
+  last: number,
+  { style, outline }: AdviceOptions & { style: Style },
+): string {
+  const crashes = outline?.processes?.some(({ mayCrash }) => mayCrash) ? " (crashes do not count)" : "";
+  const why = `state ${last} has no enabled step${crashes}${advice().deadlock}`;
   return `${style.strong("Why:")} ${why}${waits.length === 0 ? "" : ":"}`;
 }
 

@@ -128,12 +128,17 @@ export class Avoidance<S> {
 
   /**
    * Returns the successors by allowed steps that change something. Returns YES if a behaviour may end here: no step
-   * changes anything, and nothing is forbidden.
+   * changes anything, and nothing is forbidden. Crashes do not count for that, because nothing forces them.
    */
   #allowed(state: S): readonly number[] | typeof YES {
+    return this.#system.hasCrashes && this.#successorsOf(state, true) === YES ? YES : this.#successorsOf(state, false);
+  }
+
+  #successorsOf(state: S, omitsCrashes: boolean): readonly number[] | typeof YES {
     const next = new Set<number>();
     let isEnd = true;
     this.#system.successors(state, {
+      omitsCrashes,
       step: (after) => {
         const isForbidden = this.#forbidden.step?.(state, after) === true;
         if (isForbidden || !this.#system.equals(state, after)) isEnd = false;

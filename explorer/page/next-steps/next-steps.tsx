@@ -64,7 +64,7 @@ function Steps({ session, shown }: { readonly session: Session; readonly shown: 
       </div>
       {ending && (
         <p class={ending === "deadlock" ? "ending bad" : "ending"}>
-          <Prose text={endingText(ending)} />
+          <Prose text={endingText(ending, steps.length > 0)} />
         </p>
       )}
       {sorted.map(([actor, group]) => (
@@ -154,9 +154,10 @@ function Step({ session, step: given, changes, number, violated }: StepProps) {
   );
 }
 
-function endingText(ending: Ending): string {
+function endingText(ending: Ending, mayCrash: boolean): string {
   if (ending === "done") return "The run may stop here.";
-  if (ending === "deadlock") return "Deadlock: no step is enabled, and the run may not stop here.";
+  if (ending === "deadlock")
+    return `Deadlock: no step${mayCrash ? " but a crash" : ""} is enabled, and the run may not stop here.`;
   if ("outside" in ending)
     return `This state is outside the constraint ${ending.outside}. A check takes no steps from here.`;
   return `\`done when\` has no value here: ${ending.fault.message}`;

@@ -37,7 +37,7 @@ export function Why({ session, shown: { outcome, view } }: { readonly session: S
         </p>
       )}
       {outcome.formula && <code class="formula">{cut(outcome.formula)}</code>}
-      {blocked.length > 0 && <p>No step is enabled in this state.</p>}
+      {blocked.length > 0 && <p>No step{view.steps.length > 0 && " but a crash"} is enabled in this state.</p>}
       <ul>
         {listed.map(({ text, values }) => (
           <li key={text + values}>

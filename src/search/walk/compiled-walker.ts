@@ -74,7 +74,8 @@ export class CompiledWalker implements Walker {
   }
 
   checkDeadlock(): Ending {
-    const truth = this.#loaded.instance.call("mayTerminate", this.code.plan.current);
+    const mayTerminate = () => this.#loaded.instance.call("mayTerminate", this.code.plan.current);
+    const truth = this.draws.untilCertain(mayTerminate, TRUE);
     if (truth === TRUE) return "done";
     this.violations.push(`end ${truth}`);
     return truth === FALSE ? "deadlock" : "violation";

@@ -101,7 +101,8 @@ export class InterpretedWalker<S> implements Walker {
 
   checkDeadlock(): Ending {
     const last = this.#path.at(-1);
-    if (last === undefined || this.verdicts.checkDeadlock(last.state, "last")) return "done";
+    if (last === undefined) return "done";
+    if (withDraw(this.#system, this.draws, () => this.verdicts.checkDeadlock(last.state, "last"))) return "done";
     return this.verdicts.deadlock === undefined ? "violation" : "deadlock";
   }
 }

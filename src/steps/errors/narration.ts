@@ -1,4 +1,4 @@
-import { type Diagnostic, error } from "../../base/diagnostic.js";
+import { type Diagnostic, error, joinCode, suggestionHint } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { firstNote } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -9,6 +9,13 @@ export function narratedTwice({ word, span }: ast.NarrationClause, step: string,
 
 export function labelOfAction(label: ast.Name, action: string): Diagnostic {
   return error("E0205", label.span, `\`${action}\` is an action, which is one step and has no labels`);
+}
+
+export function unknownBranch({ text, span }: ast.Name, owner: string, known: readonly ast.Name[]): Diagnostic {
+  const names = [...new Set(known.map((name) => name.text))];
+  return error("E0205", span, `\`${owner}\` has no label or branch \`${text}\``, {
+    hint: suggestionHint(text, names) ?? `it has ${joinCode(names)}`,
+  });
 }
 
 export function labelWithoutProcess({ text, span }: ast.Name, process: string): Diagnostic {

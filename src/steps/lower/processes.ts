@@ -45,6 +45,7 @@ export function lowerProcess(declaration: ast.ProcessDeclaration, pc: number, co
     name: process.name,
     doc: declaration.doc,
     fairness: declaration.fairness,
+    ...(crashOf(declaration) && { mayCrash: true }),
     parameter: parameter === undefined ? undefined : context.binding(parameter),
     set: declaration.parameter === undefined ? undefined : lowerValue(declaration.parameter.set, context),
     pc,

@@ -1,8 +1,8 @@
 import type { Span } from "../../base/source.js";
 import { unknownModel } from "../errors/claims.js";
-import { labelOfAction, labelWithoutProcess, narratedTwice } from "../errors/narration.js";
+import { labelOfAction, labelWithoutProcess, narratedTwice, unknownBranch } from "../errors/narration.js";
 import type * as ast from "../syntax/ast.js";
-import { describedBranchesOf, narratedName, narratedSteps } from "../syntax/narration.js";
+import { branchNamesOf, describedBranchesOf, narratedName, narratedSteps } from "../syntax/narration.js";
 import {
   declarationsOf,
   definedOnly,
@@ -44,13 +44,17 @@ export function declareBranches(
   { name: owner, body }: ast.ActionDeclaration | ast.ProcessDeclaration,
   steps: readonly ReadonlySet<ast.Statement>[],
 ): void {
+  const namesakes = new Map<string, ast.Statement[]>();
   for (const statement of statementsIn(body)) {
     for (const branch of describedBranchesOf(statement)) {
       const around = steps.flatMap((step) => (step.has(statement) ? [...step] : []));
-      declareStep(r, context, `${owner.text}.${branch.name?.text ?? ""}`, branch.says, [
-        ...statementsIn(branch),
-        ...around,
-      ]);
+      const name = `${owner.text}.${branch.name?.text ?? ""}`;
+      const own = [...statementsIn(branch), ...around];
+      declareStep(r, context, name, branch.says, own);
+      // One entry of `narration` describes all branches of this name.
+      const all = [...(namesakes.get(name) ?? []), ...own];
+      if (namesakes.has(name)) declareStep(r, context, name, undefined, all);
+      namesakes.set(name, all);
     }
   }
 }
@@ -69,8 +73,13 @@ export function resolveNarration(r: NameResolver, globals: NameContext): void {
     const name = narratedName(owner, label);
     const step = r.steps.get(name);
     if (step === undefined) {
-      if (label !== undefined && symbol.kind === "action") r.report(labelOfAction(label, symbol.name));
-      if (label !== undefined && symbol.kind === "process") checkLabel(r, label, symbol);
+      if (label === undefined) continue;
+      const branches = statementsIn(symbol.declaration.body).flatMap(branchNamesOf);
+      const labels = symbol.kind === "process" ? symbol.labels : [];
+      if (branches.length > 0 && label.text !== "done")
+        r.report(unknownBranch(label, symbol.name, [...labels, ...branches]));
+      else if (symbol.kind === "action") r.report(labelOfAction(label, symbol.name));
+      else checkLabel(r, label, symbol);
       continue;
     }
     if (step.says !== undefined) written.set(`${name} says`, step.says.span);

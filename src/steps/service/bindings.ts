@@ -43,8 +43,8 @@ function inBlock({ statements }: ast.Block, offset: number): readonly string[] {
   let names: readonly string[] = [];
   for (const s of statements) {
     if (s.span.start >= offset) break;
-    if (s.kind === "label") names = [];
-    else if (!hasOffset(s.span, offset))
+    if (s.kind === "label" || s.kind === "crash") names = [];
+    if (!hasOffset(s.span, offset))
       names = s.kind === "let" || s.kind === "receive" ? [...names, ...textsIn([s.pattern])] : names;
     else names = [...names, ...inStatement(s, offset)];
   }

@@ -96,13 +96,12 @@ export function closersOf(tokens: readonly Token[]): string {
   };
   for (const [index, { kind, text }] of tokens.entries()) {
     const top = open.at(-1);
-    const before = tokens[index - 1]?.text ?? "";
     if (kind === "symbol" && "([{".includes(text)) {
       const isBody =
         text === "{" && top !== undefined && top.text in NEEDED && (top.isStatement || top.text === "match");
       if (isBody) open.pop();
       if (text === "{" && open.length === 0) hasBlock = true;
-      const end = { "(": ")", "[": "]", "{": before === "either" ? "} or { skip }" : "}" }[text] ?? "";
+      const end = { "(": ")", "[": "]", "{": isFirstBranch(tokens, index) ? "} or { skip }" : "}" }[text] ?? "";
       open.push({ text, isStatement: false, missing: ` ${end}` });
     } else if (kind === "symbol" && ")]}".includes(text)) close((opened) => "([{".includes(opened.text));
     else if (text === ":" && ["forall", "exists", "fold"].includes(top?.text ?? "")) open.pop();
@@ -118,6 +117,12 @@ export function closersOf(tokens: readonly Token[]): string {
     .map(({ missing }) => missing)
     .toReversed()
     .join("")}${hasBlock ? "" : (block ?? "")}\n`;
+}
+
+/** True if a brace follows `either`, with an optional name and sentence. */
+function isFirstBranch(tokens: readonly Token[], brace: number): boolean {
+  const last = brace - (tokens[brace - 2]?.text === "says" ? 3 : 1);
+  return tokens[last]?.text === "either" || (tokens[last]?.kind === "word" && tokens[last - 1]?.text === "either");
 }
 
 function openConstruct(text: string, isStatement: boolean): OpenConstruct {

@@ -3,8 +3,9 @@ import { builtins, hidesBuiltin } from "../names/builtin-names.js";
 import { type AnySymbol, type ProcessSymbol, processNamedBy, type ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { isReserved } from "../syntax/errors.js";
+import { branchNamesOf } from "../syntax/narration.js";
 import type { Token } from "../syntax/tokens.js";
-import { expressionsIn, variantsIn } from "../syntax/visit.js";
+import { blocksOf, expressionsIn, statementsIn, variantsIn } from "../syntax/visit.js";
 import type { Type } from "../typing/typed-spec.js";
 import { boundAt, boundIn } from "./bindings.js";
 import { closersOf } from "./brackets.js";
@@ -36,8 +37,8 @@ const PATTERNS = "none true false _";
 /** A name that no spec has. It stands where the next name will, so that the text around it has a tree. */
 const PLACEHOLDER = "zzz9";
 
-/** What can follow a sentence: the rest of an action, or of a statement with a label. */
-const SENTENCE_ENDS = ["", ": skip"];
+/** What can follow a sentence: the rest of an action, of a statement with a label, or of a branch. */
+const SENTENCE_ENDS = ["", ": skip", " { skip }", " { skip } or { skip }"];
 
 /** Returns what can stand at an offset. The editor selects from it by the letters that are already there. */
 export function completionAt(document: SpecDocument, offset: number): readonly CompletionItem[] {
@@ -157,6 +158,7 @@ class Completion {
     if (typeof expected === "object") {
       if ("words" in expected) return keywords(expected.words);
       if ("labelOf" in expected) return this.#labels(this.#process(expected.labelOf));
+      if ("stepOf" in expected) return this.#narratable(expected.stepOf);
       if ("fieldBeside" in expected) return this.#recordFields(expected.fieldBeside);
       const process = this.#abstract()?.globals.get(expected.of);
       if (process?.kind !== "process") return [];
@@ -209,7 +211,12 @@ class Completion {
       case "branch or statement":
         return [...keywords("else or"), ...this.items("statement")];
       case "statement":
-        return [...this.#bound(boundAt), ...this.#symbols("variable", "macro"), ...keywords(STATEMENTS)];
+        return [
+          ...this.#bound(boundAt),
+          ...this.#symbols("variable", "macro"),
+          ...keywords(STATEMENTS),
+          ...this.#crash(),
+        ];
       case "element":
         return [...this.items("expression"), ...this.#recordFields([])];
       case "sentence":
@@ -266,6 +273,26 @@ class Completion {
   #labels(process: ProcessSymbol | undefined): readonly CompletionItem[] {
     const names = process?.labels.map(({ text }) => text).filter((name) => name !== PLACEHOLDER) ?? [];
     return [...new Set([...names, "done"])].map((label) => ({ label, kind: KIND.constant, detail: "a label" }));
+  }
+
+  /** The labels and branches that can follow the dot in an entry of a `narration`. */
+  #narratable(owner: string): readonly CompletionItem[] {
+    const symbol = this.analysis.resolved.globals.get(owner);
+    if (symbol?.kind !== "action" && symbol?.kind !== "process") return [];
+    const names = statementsIn(symbol.declaration.body).flatMap(branchNamesOf);
+    const labels = symbol.kind === "process" ? this.#labels(symbol) : [];
+    const branches = new Set(names.map(({ text }) => text));
+    for (const { label } of labels) branches.delete(label);
+    return [...labels, ...[...branches].map((label) => ({ label, kind: KIND.constant, detail: "a branch" }))];
+  }
+
+  /** `on crash`, directly in a process that has none. */
+  #crash(): readonly CompletionItem[] {
+    const around = this.#declaration();
+    const isInTheWay = (s: ast.Statement): boolean =>
+      s.kind === "crash" || blocksOf(s).some(({ span }) => span.start < this.start && this.start < span.end);
+    if (around?.kind !== "process" || around.body.statements.some(isInTheWay)) return [];
+    return [{ label: "on crash", kind: KIND.keyword }];
   }
 
   /** The locals of a process, or the fields of a record or of every variant. */

@@ -43,6 +43,8 @@ export type Expected =
   | "mapped name"
   | { readonly words: string }
   | { readonly labelOf: string }
+  /** A label or a branch, in an entry of a `narration`. */
+  | { readonly stepOf: string }
   /** A field of a record that has these fields already. */
   | { readonly fieldBeside: readonly string[] }
   /** The names of a process of the refined spec. */
@@ -69,7 +71,7 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   if (open < 0 && isFirst && !OPEN.has(last))
     return source.text[start - 1] === "\n" ? "declaration" : "operator or declaration";
   if (kind === "import") return before.length === 2 ? { words: "as" } : "new name";
-  if (kind === "narration" && last === ".") return { labelOf: before.at(-2)?.text ?? "" };
+  if (kind === "narration" && last === ".") return { stepOf: before.at(-2)?.text ?? "" };
   if (kind === "narration") return isFirst || last === "{" ? "step or clause" : { words: "says marks by if else" };
   const bracket = open < 0 ? "other" : bracketAt(before, open, kind);
   if (kind === "refines" && bracket === "mappings") return expectedInMapping(before.slice(open + 1));

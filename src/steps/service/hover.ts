@@ -34,6 +34,7 @@ export function hoverAt(analysis: Analysis, offset: number): Hover | undefined {
 
 export function kindText(named: Named): string {
   if (named.kind === "label") return `a label of \`${named.process.name}\``;
+  if (named.kind === "branch") return "the name of a branch: traces show it, and it changes no verdict";
   if (named.kind === "field") return "a field";
   if (named.kind === "alias") return "the alias of an import";
   if (named.kind === "binding" && isVarParameter(named))
@@ -55,6 +56,7 @@ export function headOf(analysis: Analysis, named: Named): string {
     case "builtin":
       return (builtins.get(named.name)?.usage ?? named.name).replace("` or `", "\n");
     case "label":
+    case "branch":
       return named.name;
     case "binding": {
       const type = analysis.typed.bindingType.get(named);

@@ -7,7 +7,7 @@ import {
   type ResolvedSpec,
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
-import { narratedSteps } from "../syntax/narration.js";
+import { branchNamesOf, narratedSteps } from "../syntax/narration.js";
 import { declarationsOf, expressionsIn, mappedLabels, statementsIn, variantsIn } from "../syntax/visit.js";
 import type { Type, TypedSpec } from "../typing/typed-spec.js";
 import { isOwn } from "./imports.js";
@@ -20,6 +20,13 @@ export interface LabelSymbol {
   readonly declaration: { readonly name: ast.Name };
 }
 
+/** The branches of one name in an action or a process. */
+export interface BranchSymbol {
+  readonly kind: "branch";
+  readonly name: string;
+  readonly declaration: { readonly name: ast.Name };
+}
+
 /** The `Q` of `import "a.steps" as Q`. */
 export interface AliasSymbol {
   readonly kind: "alias";
@@ -27,7 +34,7 @@ export interface AliasSymbol {
   readonly declaration: ast.ImportDeclaration & { readonly name: ast.Name };
 }
 
-export type Named = AnySymbol | LabelSymbol | FieldSymbol | AliasSymbol;
+export type Named = AnySymbol | LabelSymbol | BranchSymbol | FieldSymbol | AliasSymbol;
 
 /** How an editor shows each kind of name: as a semantic token, and as an item of a completion. */
 export const NAME_KINDS = {
@@ -46,6 +53,7 @@ export const NAME_KINDS = {
   action: { token: "event", item: "event" },
   process: { token: "class", item: "class" },
   label: { token: "label" },
+  branch: { token: "label" },
   field: { token: "property" },
   alias: { token: "namespace" },
 } as const;
@@ -60,11 +68,33 @@ export interface Occurrence {
 /** Returns the occurrences of all names in a spec's own text, in its order. `Q.x` is two: the alias and the name. */
 export function occurrencesIn(resolved: ResolvedSpec): readonly Occurrence[] {
   const { source } = resolved;
-  const all = [...usesIn(resolved), ...declarationsIn(resolved), ...new LabelOccurrences(resolved).occurrences];
+  const all = [
+    ...usesIn(resolved),
+    ...declarationsIn(resolved),
+    ...new LabelOccurrences(resolved).occurrences,
+    ...branchesIn(resolved),
+  ];
   const aliases = aliasesIn(resolved);
   const own = all.filter(({ span }) => isOwn(span, source));
   const found = aliases.length === 0 ? own : [...aliases, ...own.flatMap((each) => splitAtDot(each, aliases, source))];
   return found.toSorted((left, right) => left.span.start - right.span.start);
+}
+
+function branchesIn({ globals, spec, symbolOf }: ResolvedSpec): readonly Occurrence[] {
+  return [...globals.values()].flatMap((owner) => {
+    if (owner.kind !== "action" && owner.kind !== "process") return [];
+    const written = statementsIn(owner.declaration.body).flatMap((s) => (s.kind === "either" ? branchNamesOf(s) : []));
+    const symbols = new Map<string, BranchSymbol>(
+      written.toReversed().map((name) => [name.text, { kind: "branch", name: name.text, declaration: { name } }]),
+    );
+    const entries = narratedSteps(spec)
+      .flatMap((step) => (symbolOf.get(step.owner) === owner ? (step.label ?? []) : []))
+      .filter(({ text }) => owner.kind === "action" || !owner.labelIndices.has(text));
+    return [...written, ...entries].flatMap((name) => {
+      const named = symbols.get(name.text);
+      return named ? { span: name.span, named, isDeclaration: named.declaration.name === name } : [];
+    });
+  });
 }
 
 function aliasesIn({ spec }: ResolvedSpec): readonly Occurrence[] {
@@ -96,7 +126,8 @@ function usesIn({ symbolOf }: ResolvedSpec): readonly Occurrence[] {
 
 /** Returns the span of a name where it is declared; undefined for a built-in function. */
 export function spanOfDeclaration(named: Named): Span | undefined {
-  if (named.kind === "label" || named.kind === "field" || named.kind === "alias") return named.declaration.name.span;
+  if (named.kind === "label" || named.kind === "branch" || named.kind === "field" || named.kind === "alias")
+    return named.declaration.name.span;
   return named.kind === "binding" ? nameSpan(named.node) : declarationSpan(named);
 }
 

@@ -16,6 +16,10 @@ export function describedBranchesOf(s: ast.Statement): readonly ast.Branch[] {
   return s.kind === "either" ? s.branches.filter(({ name, says }) => name ?? says) : [];
 }
 
+export function branchNamesOf(s: ast.Statement): readonly ast.Name[] {
+  return describedBranchesOf(s).flatMap(({ name }) => name ?? []);
+}
+
 /** Returns the sentences that stand at a label or at the branches of a statement. */
 export function sentencesOf(s: ast.Statement): readonly ast.Template[] {
   return (s.kind === "label" ? [s] : describedBranchesOf(s)).flatMap(({ says }) => says ?? []);

@@ -141,6 +141,8 @@ export interface Process {
   readonly name: string;
   readonly doc: string | undefined;
   readonly fairness: Fairness;
+  /** True if it has `on crash`. */
+  readonly mayCrash?: true;
   /** Undefined for a single process. */
   readonly parameter: Binding | undefined;
   /** The members of the process; uses only constants. Undefined exactly if `parameter` is. */

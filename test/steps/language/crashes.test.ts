@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { compile, format, Source, simulate } from "../../../src/index.js";
+import { check, compile, format, formatReport, Source, simulate, stateGraph } from "../../../src/index.js";
 import { formatStep } from "../../../src/report/step.js";
 import { engineOf, modelOf, onlyInitial } from "../../support/spec.js";
 import { checkWithBoth, statusesOf } from "../../support/statuses.js";
@@ -37,6 +37,37 @@ describe("on crash", () => {
   it.each(["reference", "generated"] as const)("hides no deadlock from the walks of the %s engine", async (engine) => {
     const { claims } = await simulate(modelOf(specOf(stuck)), { engine, seed: 1 });
     expect(claims[0]).toMatchObject({ kind: "deadlock", status: "fails" });
+  });
+
+  it.each([
+    ["pick k in 1..1000000000000 { when k > 500000000000 }", false],
+    ["pick k in 1..1000000000000 { when x == 1 }", true],
+    ["pick k in 1..5000 { when k == 4321 }", false],
+    ["pick k in 1..5000 { when k == x }", true],
+  ])("a walk draws from the wide set of %s, and finds a deadlock: %s", async (step, isDeadlock) => {
+    const model = modelOf(specOf(`process P { a: ${step}  on crash { goto done } }`));
+    for (const engine of ["reference", "generated"] as const) {
+      const { claims, faults } = await simulate(model, { engine, seed: 1, runs: 2 });
+      expect([claims[0]?.status === "fails", faults]).toEqual([isDeadlock, []]);
+    }
+  });
+
+  it("is named in the report of a deadlock", async () => {
+    const model = modelOf(specOf(stuck));
+    expect(formatReport(await check(model), { model })).toContain("no enabled step (crashes do not count)");
+  });
+
+  it("lets a run end, so a violation behind it can be avoided", async () => {
+    const model = modelOf(specOf(`${stuck} done when x == 0 invariant Zero: x == 0`));
+    expect((await check(model, { why: true })).claims[1]?.choices?.pointOfNoReturn).toBe(0);
+    expect((await stateGraph(model)).graph?.nodes.map(({ isEnd }) => isEnd)).toEqual([true, false, true]);
+  });
+
+  it("hides no deadlock from a process that runs alone", async () => {
+    const text = specOf(`channel c of bool max 1, fifo
+      process P { var ready: bool = false  a: when ready  send true to c  on crash { goto done } }
+      process Q { q: x := 1 }`);
+    expect(statusesOf(await checkWithBoth(text, "", { reduce: true }))).toEqual({ deadlock: "fails" });
   });
 
   it("makes no deadlock of a step that ends in an error", async () => {
@@ -113,7 +144,8 @@ describe("named branches", () => {
   it("have narration that replaces that of the step", () => {
     const steps = firstSteps(`process P {
         a says "waits": let n = 2
-        either { skip } or says "inline {n}" { skip } or timeout { let m = 3  x := m } or late says "no" if false { skip }
+        either { skip } or says "inline {n}" { skip } or timeout { let m = 3  x := m }
+        or late says "no" if false { skip }
         on crash { goto a }
       }
       narration { P.timeout says "{n} {m} {x}" marks "slow"  P by "host"  P.crash marks "down" }`);
@@ -126,6 +158,18 @@ describe("named branches", () => {
     ]);
   });
 
+  it("of one name share an entry, which can use the names of each", () => {
+    const [step] = firstSteps(`process P {
+      a: either late { let n = 1 } or { skip }  b: either late { skip } or { skip } }
+      narration { P.late says "{n}" }`);
+    expect(step?.says).toBe("1");
+  });
+
+  it("are suggested for a misspelt entry", () => {
+    const text = specOf('action A { either timeout { x := x } or { skip } } narration { A.timout says "" }');
+    expect(compile(text).diagnostics).toMatchObject([{ code: "E0205", hint: "did you mean `timeout`?" }]);
+  });
+
   it("keep their form in `fmt`, as crashes do", () => {
     const text = specOf(`process P {
   wait: either reply { skip } or timeout says "at {x}" { goto wait }
@@ -136,6 +180,6 @@ describe("named branches", () => {
     goto wait
   }
 }`).replace("spec S", "spec S\n");
-    expect(format(new Source("s.steps", text)).text).toBe(text);
+    expect(format(new Source("s.steps", text))).toMatchObject({ text });
   });
 });

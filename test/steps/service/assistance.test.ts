@@ -129,3 +129,36 @@ it("finds symbols in open documents and in files, by some of their letters", () 
   expect(find("agree")).toEqual([["P", "agree", other]]);
   expect(find("")).toHaveLength(17);
 });
+
+describe("crashes and named branches", () => {
+  const process = "process P { a: either reply { skip } or late { skip }  on crash { goto a } }\n";
+
+  it.each([
+    ["process P {\n  a: skip\n  ‸\n}", "on crash", true],
+    ["process P {\n  a: count := 1\n  o‸", "on crash", true],
+    ["process P { a: if ready { ‸ } }", "on crash", false],
+    ["process P { a: skip ‸ on crash { goto a } }", "on crash", false],
+    ["action A { ‸ }", "on crash", false],
+    [`${process}narration { P.‸ }`, "late", true],
+    [`${process}narration {\n  P.‸`, "crash", true],
+    [`${process}invariant I: P at ‸`, "late", false],
+    ["action A { either late { skip } or { skip } }\nnarration { A.‸ }", "late", true],
+    ["process P { a: let n = 1\n  on crash { count := ‸  goto a } }", "n", false],
+    ["process P { a: skip\n  on crash { goto ‸", "a", true],
+    ["action A { either late { count := car.‸", "sees", true],
+    ['action A { either late says "{car.‸', "sees", true],
+  ])("completion in %j offers %s: %s", (text, word, isOffered) => {
+    const { service, position } = opened(spec + text);
+    expect(service.completion(uri, position).some(({ label }) => label === word)).toBe(isOffered);
+  });
+
+  it("a branch is renamed with its entry, and apart from those of other steps", () => {
+    const { service, position } = opened(
+      `spec S\n${process}action A { either late { skip } or { skip } }\nnarration { P.la‸te says "late" }`,
+    );
+    const edits = [1, 3].map((line) => ({ range: { start: { line } }, newText: "slow" }));
+    expect(service.rename(uri, position, "slow")).toMatchObject({ changes: { [uri]: edits } });
+    for (const taken of ["a", "reply"]) expect(service.rename(uri, position, taken)).toHaveProperty("refused");
+    expect(service.hover(uri, position)?.contents.value).toContain("the name of a branch");
+  });
+});

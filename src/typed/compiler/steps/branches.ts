@@ -17,6 +17,8 @@ export interface Branch {
   readonly transition: number | undefined;
   /** True if an error stops the function, which returns it to the caller. */
   readonly isStrict?: boolean | undefined;
+  /** True if the code of a walk draws from wide sets although nothing is emitted. */
+  readonly mayDraw?: boolean | undefined;
   /** Address of a state. If nothing is emitted, only a branch that ends in it stops the function. */
   readonly target?: number | undefined;
   /** The target at the end of a branch, or if it is blocked. */

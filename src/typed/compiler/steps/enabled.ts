@@ -55,11 +55,15 @@ function testBranch(step: StepReference, search: Pick<StepContext, "isStrict" | 
   if (top) code.i32(context.heap.top).get(top).memory("i32.store");
 }
 
-/** Pushes whether the state has a branch that is no crash. One that ends in an error counts. */
+/**
+ * Pushes whether the state has a branch that is no crash. One that ends in an error counts. A walk must call this code
+ * through `Draws.untilCertain`.
+ */
 export function testOrdinaryBranch(f: FunctionContext): void {
   const { code, context } = f;
   const { processes, actions, channels } = context.model;
-  const probing = { context, frames: context.enabledFrames, tried: undefined, omitsCrashes: true, isStrict: true };
+  const frames = context.enabledFrames;
+  const probing = { context, frames, tried: undefined, omitsCrashes: true, isStrict: true, mayDraw: true };
   const probes = [
     ...processes.map((_, index) => probeProcess(index, probing, undefined)),
     ...channels.filter(({ lossy }) => lossy).map((channel) => writeLosses(channel, 0, probing)),

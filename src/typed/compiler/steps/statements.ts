@@ -200,7 +200,7 @@ export function chooseBranches(
   };
   const elements = (set: Expr) => drawnFrom(set, f, (pattern) => guardsBefore(pattern, binders, block));
   // `enabled` and `taken` need all values.
-  const options = { alternative, wanted, ...(branch.transition !== undefined && { elements }) };
+  const options = { alternative, wanted, ...((branch.transition !== undefined || branch.mayDraw) && { elements }) };
   forEachChoice(binders, f, (chosen) => visit(current, chosen), options);
 }
 

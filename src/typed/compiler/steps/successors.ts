@@ -36,6 +36,8 @@ export interface StepContext {
   /** True if an error ends `enabled`, which then fails with it. */
   readonly isStrict?: boolean | undefined;
   readonly omitsCrashes?: boolean;
+  /** See `Branch.mayDraw`. */
+  readonly mayDraw?: boolean;
   /** See `Branch.target`. */
   readonly target?: number | undefined;
   /** Defined if the actor of each branch is needed. */
@@ -156,13 +158,14 @@ function countTried(transition: number, { tried }: StepContext, f: FunctionConte
 
 function branchOf(
   transition: number,
-  { tried, isStrict, checkStep, target, arms, actors }: StepContext,
+  { tried, isStrict, mayDraw, checkStep, target, arms, actors }: StepContext,
   running: Process | undefined,
 ): Omit<Branch, "next"> {
   return {
     transition: tried === undefined ? undefined : transition,
     running,
     isStrict,
+    mayDraw,
     checkStep,
     target,
     arms,

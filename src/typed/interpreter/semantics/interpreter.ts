@@ -74,6 +74,7 @@ export class Interpreter implements TransitionSystem<State> {
     eachBranch(this.#model, this.frame(state), {
       arms,
       draws: this.draws,
+      omitsCrashes: visitor.omitsCrashes,
       tried: (transition) => {
         tried[transition] = (tried[transition] ?? 0) + 1;
       },
@@ -134,8 +135,12 @@ export class Interpreter implements TransitionSystem<State> {
       isFound = true;
       return false;
     };
-    eachBranch(this.#model, this.frame(state), { omitsCrashes: true, end: stop, fault: stop });
-    return isFound;
+    const { draws } = this;
+    const search = (): boolean => {
+      eachBranch(this.#model, this.frame(state), { omitsCrashes: true, draws, end: stop, fault: stop });
+      return isFound;
+    };
+    return draws === undefined ? search() : draws.untilCertain(search, true);
   }
 
   #isDone(state: State): boolean {
