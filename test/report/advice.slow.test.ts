@@ -109,3 +109,8 @@ it("says how to add fairness, and then how to update the model", async () => {
   const [advice] = adviseOnModel(await run(model), model);
   expect(applyRepair(fair, present(advice?.repair))).toContain("model m { holds Ends }");
 });
+
+it("has the hint of a value outside its range", async () => {
+  const model = modelOf("spec S  var n: 0..1 = 0  action Up { n := n + 1 }");
+  expect(listAdvice(await run(model), model)).toEqual([{ text: expect.stringMatching(/^Hint: .*`when/) }]);
+});

@@ -18,6 +18,7 @@ export interface AdviceOptions {
 export function listAdvice(result: CheckResult, outline: Outline): readonly Suggestion[] {
   const growing = (result.notes ?? []).flatMap(({ kind, message }) => (kind === "variable grows" ? `${message}.` : []));
   const all = [
+    ...result.faults.slice(0, 1).flatMap(({ fault: { hint } }) => (hint ? { text: `Hint: ${sanitize(hint)}.` } : [])),
     ...result.claims.flatMap((claim) => adviseOnClaim(claim, { outline, source: outline.source })),
     ...[...growing, describeGrowth(result, outline)].flatMap((text) => (text === undefined ? [] : { text })),
   ];

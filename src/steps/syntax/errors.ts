@@ -29,6 +29,11 @@ export function missingSpecLine(span: Span): Diagnostic {
 
 /** The file is written in another language, so nothing after its first line is reported. */
 export function foreignModule(span: Span, language: string): Diagnostic {
+  if (language === "TLA+") {
+    return error("E0103", span, "this is TLA+, but the name of the file does not end in `.tla`", {
+      hint: "Everystep checks TLA+ and PlusCal too; save `MODULE Name` as `Name.tla`, and check that file",
+    });
+  }
   return error("E0103", span, `this is a ${language} module, not an Everystep spec`, {
     hint: "`everystep new Name` writes a first spec, and docs/tla.md in the manual compares the languages",
   });
