@@ -21,7 +21,7 @@ export const GENERALS: Algorithm = {
   fault: "With only three generals, one traitor can make a loyal one disobey.",
   spec: "specs/byzantine.steps",
   failing: "specs/byzantine.steps",
-  correct: { text: "See it work with four", model: "four" },
+  correct: { text: "See the algorithm work with four generals", model: "four" },
   page: "manual/algorithms/generals.html",
 };
 

@@ -98,10 +98,10 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     expect(await page.locator(".claims .violated").textContent()).toContain("counter == 2false");
   });
 
-  it("opens a failure on its diagram, with the verdict once and at most 15 controls", async () => {
+  it("opens a failure on its diagram, with the verdict once, two links and at most 15 controls", async () => {
     const page = await open("#specs/byzantine.steps", { viewport: { width: 1280, height: 720 } });
     const controls = page
-      .locator("button, a[href], input, select, summary, [role=tab], [role=listbox], .splitter")
+      .locator("button, input, select, summary, [role=tab], [role=listbox], .splitter")
       .filter({ visible: true });
     await expectText(page, ".space-time").toContain("Zoe hears from Michael");
     const text = (await page.locator(".result, .side").allInnerTexts()).join();
@@ -111,6 +111,7 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     expect(room?.width).toBeGreaterThanOrEqual(880);
     expect(room?.height).toBeGreaterThanOrEqual(520);
     expect(await controls.count()).toBeLessThanOrEqual(15);
+    expect(await page.getByRole("link").count()).toBe(2);
 
     await resize(page, 390, 844);
     await page.getByRole("button", { name: "Run", exact: true }).waitFor();
@@ -118,6 +119,7 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await poll(() => page.evaluate(bottom)).toBeLessThan(844);
     expect(await page.locator(".verdict .comment").isVisible()).toBe(true);
     expect(await controls.count()).toBeLessThanOrEqual(15);
+    expect(await page.getByRole("link").count()).toBe(2);
     await showTab(page, "Run");
     await expectText(page, ".trace mark").toBe("lie");
   });

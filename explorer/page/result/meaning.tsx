@@ -19,7 +19,7 @@ export function Meaning({ outcomes, shown }: MeaningProps) {
   const [sentence = ""] = outcome.doc.replace(/\s+/g, " ").split(/(?<=[^\s.]{2}[.?!]) (?=\p{Lu})/u);
   return (
     <span class="meaning">
-      {failing.length > 1 ? outcome.name : "It"} claims: “<Prose text={truncate(sentence, MAX_LENGTH)} />”
+      {failing.length > 1 ? outcome.name : "It"} claims: “<Prose text={truncate(sentence, MAX_LENGTH)} />”{" "}
     </span>
   );
 }

@@ -140,7 +140,7 @@ function Done({ session, spec, report }: DoneProps) {
     <>
       <div class={`verdict ${tone}`} role="status">
         <div class="headline">
-          <strong>{headline}</strong> <Meaning outcomes={outcomes} shown={session.shown.value?.outcome} />{" "}
+          <strong>{headline}</strong> <Meaning outcomes={outcomes} shown={session.shown.value?.outcome} />
           {remark && <span class="remark">{remark}</span>}
           {report.fault && <SpecErrors session={session} errors={[report.fault]} class="errors fault" />}
         </div>
