@@ -48,7 +48,15 @@ function expectReadable({ flaws, arrows, numbers, rows }: Inspection, { causalit
     .slice(1)
     .map((text) => (text.startsWith("↺") ? sentences.length : Number(text.split("–").at(-1))) - 1);
   expect(events.at(-1) ?? -1).toBe(sentences.length - 1);
-  expect(arrows.map(({ label, from, to }) => ({ label, from: events[from] ?? -1, to: events[to] ?? -1 }))).toEqual(
+  // The arrows of a broadcast can share one label.
+  const sharedBy = (from: number) => arrows.flatMap((other) => (other.from === from ? other.label : [])).join("");
+  expect(
+    arrows.map(({ label, from, to }) => ({
+      label: label || sharedBy(from),
+      from: events[from] ?? -1,
+      to: events[to] ?? -1,
+    })),
+  ).toEqual(
     causality.arrows.map(({ label, text, from = -1, to = -1 }) => ({ label: squeeze(label ?? text), from, to })),
   );
   expect(rows.slice(1)).toEqual(events.map((event) => expect.stringContaining(squeeze(sentences[event] ?? "?"))));
