@@ -24,8 +24,11 @@ export function CorrectLink({ file }: { readonly file: string }) {
   if (!isInSite || algorithm?.failing !== file) return null;
   const { text, model } = algorithm.correct;
   return (
-    <a class="correct" href={`#${algorithm.spec}${model === undefined ? "" : `?model=${model}`}`}>
-      {text}
-    </a>
+    <>
+      {" "}
+      <a class="correct" href={`#${algorithm.spec}${model === undefined ? "" : `?model=${model}`}`}>
+        {text}
+      </a>
+    </>
   );
 }

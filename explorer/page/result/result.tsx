@@ -151,7 +151,8 @@ function Done({ session, spec, report }: DoneProps) {
         ))}
         {comment && !isOutdated && (
           <p class="comment">
-            <Prose text={comment} /> {status === "fails" && <CorrectLink file={spec.file} />}
+            <Prose text={comment} />
+            {status === "fails" && <CorrectLink file={spec.file} />}
           </p>
         )}
         {!comment && isBrief && isNarrow.value && <Requirement outcome={session.shown.value?.outcome} />}

@@ -33,7 +33,7 @@ describe("names in an editor", () => {
     expect(declaredAt(at("L3} =>"))).toEqual(at("L3:"));
     expect(declaredAt(at("L3   says"))).toEqual(at("L3:"));
     expect(declaredAt(at("ticket == 0)"))).toEqual(at("ticket: Ticket"));
-    expect(declaredAt(at("i} enters the doorway"))).toEqual(at("i in Proc) {"));
+    expect(declaredAt(at("i}) enters the doorway"))).toEqual(at("i in Proc) {"));
     expect(declaredAt(at("other, j)"))).toEqual(at("other = number"));
     expect(declaredAt(at("Told within"))).toEqual(at("Told:"));
     expect(declaredAt(at("FewTickets\n"))).toEqual(at("FewTickets:"));
@@ -114,7 +114,7 @@ describe("hover", () => {
       "```everystep\nvar number: Proc -> Ticket = [i in Proc: 0]\n```\n\na variable\n\n0 for a process that is not in the bakery.",
     );
     expect(hover("other, j)")).toBe("```everystep\nother: Ticket\n```\n\na bound name");
-    expect(hover("i} enters")).toBe("```everystep\ni: Proc\n```\n\na bound name");
+    expect(hover("i}) enters")).toBe("```everystep\ni: Proc\n```\n\na bound name");
   });
 
   it("shows the value of a constant in the chosen model", () => {
