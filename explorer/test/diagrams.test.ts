@@ -56,7 +56,7 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", () => {
     const rows = page.locator(".space-time .row");
     await resize(page, 1440, 1200);
     await poll(() => rows.count()).toBe(16);
-    expect(await rows.last().textContent()).toContain("↺ 1computer 2 comes back");
+    expect(await rows.last().textContent()).toContain("↺ 1P(2) comes back");
     expect(await page.locator(".trace li").last().textContent()).toContain("back to state 1, for ever");
     await page.getByRole("button", { name: "Forward" }).click();
     await expectState(page).toBe("State 1 of 14");
