@@ -12,6 +12,10 @@ export interface Ending {
   readonly isOutrun?: boolean;
   /** A declaration that allows the state, and the text that it replaces or, if that is empty, its place. */
   readonly allowance?: { readonly text: string; readonly span: Span } | undefined;
+  /** True if the form of the steps shows that the allowance is true wherever none is enabled. */
+  readonly allowsAll?: boolean;
+  /** The processes for which the allowance accepts `done`, although a crash leads there too. */
+  readonly stoppable?: readonly string[];
 }
 
 /** True if a step finds a collection empty, or the variables of its guard as they were at the start. */

@@ -28,7 +28,9 @@ export function proposeConfig(text: string, options: Options): readonly string[]
   if (read === undefined) return [];
   const { levels, assumptions, guesses } = read;
   const definitions = [...levels.keys()];
-  const constraints = definitions.filter((each) => levels.get(each) === Level.state && CONSTRAINT_NAME.test(each.name));
+  const constraints = definitions.filter(
+    (each) => levels.get(each) === Level.state && CONSTRAINT_NAME.test(each.name) && !CLAIM_NAME.test(each.name),
+  );
   const linesOf = (values: Values): string[] => [
     ...behaviourOf(levels),
     ...[...values].map(([{ name }, value]) =>

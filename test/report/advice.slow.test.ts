@@ -80,6 +80,26 @@ describe("a deadlock of a .steps spec", () => {
     });
   });
 
+  it.each([
+    [true, "var n: 0..3 = 0  action Up { when n < 3  n := n + 1 }"],
+    [true, "var n: 0..2 = 0  action A { when n == 0  n := 1 }  action B { when n == 1  n := 2 }"],
+    [true, "channel c of bool  process Mute { a: skip }  process Reader { get: receive _ from c  goto get }"],
+    [true, jobs("false")],
+    [false, jobs("true")],
+    [false, service("")],
+  ])("says whether the line is as weak as `true`: %s for %s", async (isWeak, body) => {
+    expect((await advise(modelOf(`spec S\n${body}`))).text.includes("allows every deadlock")).toBe(isWeak);
+  });
+
+  it("does not take a crash for the end of the work", async () => {
+    const { text } = await advise(
+      modelOf(`spec S  channel asks of bool  channel replies of bool
+      process Client { ask: send true to asks  wait: receive _ from replies  goto wait }
+      process Server { idle: receive _ from asks  reply: send true to replies  on crash { goto done } }`),
+    );
+    expect(text).toMatch(/^No step is left.* Server crashed\. If work remains.* after a crash of Server too/);
+  });
+
   it("stays visible after the repair of a harmless one", async () => {
     const { repair } = await advise(modelOf(`spec S\n${jobs("true")}`));
     expect((await run(modelOf(`spec S\n${jobs("false")}${repair?.text}`))).status).toBe("fails");

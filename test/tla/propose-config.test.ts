@@ -26,6 +26,12 @@ it.each([
   expect(propose(`CONSTANTS ${constants}\n${COUNTER}`)).toBe(`INIT Init; NEXT Next; ${values}`);
 });
 
+it("does not turn a claim into a constraint, which would hide its violations", () => {
+  expect(propose(`${COUNTER}SafetyConstraint == x < 1\nStateConstraint == x < 5`)).toBe(
+    "INIT Init; NEXT Next; CONSTRAINT StateConstraint; INVARIANT SafetyConstraint",
+  );
+});
+
 it("takes neither goals nor helpers as invariants", () => {
   const predicates = "Goal == x = 1\nIsZero == x = 0\nLow == x < 1\nSmall == Low \\/ x = 1\nTypeOK == x \\in {5}";
   expect(propose(COUNTER + predicates)).toBe("INIT Init; NEXT Next; INVARIANT Small; INVARIANT TypeOK");

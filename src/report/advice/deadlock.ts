@@ -18,10 +18,11 @@ const UNBLOCK = "Let another step make the condition true, take locks in one ord
 const TIMEOUT = "Send the message that is missing, or add a timeout: `either { receive … } or timeout { … }`.";
 
 export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], model: Outline): readonly Suggestion[] {
-  const { stuck, hasClient, isOutrun, allowance } = findEnding(trace, waits, model);
+  const ending = findEnding(trace, waits, model);
+  const { stuck, hasClient, isOutrun, allowance } = ending;
   const line = allowance && `\`${sanitize(formatOneLine(allowance.text))}\``;
   const isNew = allowance?.span.start === allowance?.span.end;
-  const write = `${isNew ? "add" : "write"} ${line}.`;
+  const write = `${isNew ? "add" : "write"} ${line}.${describeRisk(ending)}`;
   const repair = allowance && {
     label: isNew ? "Add this line" : "Change the line",
     span: allowance.span,
@@ -31,7 +32,7 @@ export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], mode
   if (stuck.length === 0) {
     if (line === undefined) return [{ text: "If a step should be enabled here, correct its condition." }];
     const text =
-      isNew && hasClient
+      isNew && hasClient && mishap === ""
         ? `Every process is done or waits for new work. If the run may end like this, ${write}`
         : `No step is left.${mishap} If work remains, a step is missing. If the run may end here, ${write}`;
     return [{ text, repair }];
@@ -46,6 +47,15 @@ export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], mode
   const has = (wanted: Wait["reason"]): boolean => stuck.some(({ reason }) => reason === wanted);
   const cure = has("full") ? "Receive from the mailbox, or raise its `max`." : has("no message") ? TIMEOUT : UNBLOCK;
   return [{ text: waiting }, { text: cure + (line ? ` Only if waiting for ever is acceptable, ${write}` : "") }];
+}
+
+/** Says what an allowance hides, after a blank. */
+function describeRisk({ allowsAll, stoppable = [] }: Ending): string {
+  if (!allowsAll && stoppable.length === 0) return "";
+  const hidden = allowsAll
+    ? "every deadlock of this spec"
+    : `a stop after a crash of ${joinWords(stoppable, "or")} too`;
+  return sanitize(` That allows ${hidden}, so extend it with what must be true at the end.`);
 }
 
 function findEnding(trace: Trace, waits: readonly Wait[], model: Outline): Ending {

@@ -10,7 +10,8 @@ import type { Model } from "../model.js";
 /*
  * Proposes a `done when` for a deadlock. A process has finished if it is done, or waits for work at the head of its
  * endless loop. An action is stuck if the run has made one of its guards true, which the action would reset, and
- * something else blocks it. The condition says that nothing is stuck, so it keeps other deadlocks visible.
+ * something else blocks it. The condition says that nothing is stuck. Where that excludes no deadlock, the advice
+ * has to say so.
  */
 
 /** Each guard that is evaluated compiles the spec again. */
@@ -31,8 +32,9 @@ export function endingOf<S>(model: Model, engine: Engine<S>, trace: Trace, waits
   const hasClient = processes.some(({ isServer }) => !isServer);
   const considered = hasClient ? [] : model.actions.slice(0, MAX_ACTIONS);
   const actions = considered.map((action) => describeAction(model, action, waits, evaluate));
+  const named = processes.filter(({ isImplied }) => !(hasClient && isImplied));
   const clauses = [
-    ...processes.flatMap(({ clause, isImplied }) => (hasClient && isImplied ? [] : clause)),
+    ...named.map(({ clause }) => clause),
     ...actions.flatMap(({ spent }) => spent ?? []).slice(0, MAX_STARTERS),
     ...actions.flatMap(({ settled }) => settled ?? []),
   ];
@@ -44,6 +46,8 @@ export function endingOf<S>(model: Model, engine: Engine<S>, trace: Trace, waits
     hasClient,
     isOutrun: hasClient && processes.every((each) => each.stuck.length === 0 || each.isOutrun),
     allowance: isAllowed ? allowanceOf(model, condition) : undefined,
+    allowsAll: ![...named, ...actions].some(({ isSelective }) => isSelective),
+    stoppable: named.flatMap(({ stoppable }) => stoppable),
   };
 }
 
@@ -77,9 +81,21 @@ function describeProcess(
     ...(mayEnd ? ["done"] : []),
   ];
   const mayBlock = labels.some((each) => each !== head && isBlockable(each.body));
+  const leadsToDone = (block: Block): boolean =>
+    statementsOf(block).some((each) => each.kind === "goto" && each.label === labels.length - 1);
+  const bodies = labels.map(({ body }) => body);
+  const mayStop = bodies
+    .flatMap(statementsOf)
+    .some((each) => each.kind === "either" && each.hasCrash && each.branches.slice(1).some(leadsToDone));
+  const rests = [
+    ...labels.flatMap((each) => (isBlockable(each.body) ? each.name : [])),
+    ...(mayStop || bodies.some(leadsToDone) ? ["done"] : []),
+  ];
   return {
     stuck,
     isOutrun,
+    isSelective: isOutrun || rests.some((each) => !places.includes(each)),
+    stoppable: mayStop && mayEnd ? [name] : [],
     isServer: head !== undefined,
     isImplied: head !== undefined && !mayBlock,
     clause: isOutrun ? at("exists", ["done"]) : at("forall", [...new Set(places)]),
@@ -117,9 +133,12 @@ function describeAction(model: Model, { name, body, parameters }: Action, waits:
   const isBegun = (guard: Expr) => hasPart(guard, model.definitions, isWritten) && evaluate(never(guard)).atStart;
   const begun = guards.find(isBegun);
   if (begun === undefined) return { stuck: [] };
-  const settled = never(begun, ...guards.filter((each) => each !== begun && isBound(model, each)));
+  const bounds = guards.filter((each) => each !== begun && isBound(model, each));
+  const settled = never(begun, ...bounds);
+  const isSelective =
+    guards.length > bounds.length + 1 || statements.filter(isBlocking).some(({ kind }) => kind !== "when");
   return evaluate(settled).atEnd
-    ? { stuck: [], settled }
+    ? { stuck: [], settled, isSelective }
     : { stuck: waits.filter((wait) => wait.name === name), settled: disabled };
 }
 
