@@ -190,7 +190,7 @@ function drawTornBox({ x, y, width, height }: Box, palette: Palette): Shape {
   const edges = [-1, 1].flatMap((side) =>
     Array.from({ length: corners + 1 }, (_, at) => ({
       x: x + side * width * (0.5 - at / corners),
-      y: y + side * (height / 2 - (height / 6) * (at % 2)),
+      y: y + side * (height / 2 - Math.min(4, height / 6) * (at % 2)),
     })),
   );
   return { tag: "path", attributes: { d: `${pathOf([edges])}z`, fill: palette.text } };
