@@ -33,7 +33,7 @@ export async function compileTlaFile(
   };
   const { proposeConfig } = await loadTla();
   const propose = (): string | undefined => {
-    const lines = proposeConfig(text, { name, findModule, pluscal: options.pluscal });
+    const lines = proposeConfig(text, { name, findModule, pluscal: options.pluscal }, false);
     // A configuration needs no line breaks, but a comment would hide the rest.
     const entries = lines.filter((line) => !line.startsWith("\\*"));
     return entries.length === 0 ? undefined : `start from this proposal: \`${entries.join("  ")}\``;

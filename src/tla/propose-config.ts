@@ -21,8 +21,10 @@ const CONSTRAINT_NAME = /Constraint$|^(Constr|StateBound|StateLimit)$/i;
 /**
  * Returns the lines of a configuration for a module: its behaviour, small constants, and the predicates that look like
  * invariants. A check names the other candidates as not checked. There are no lines if the module has errors.
+ *
+ * @param mayEvaluate false to go by names alone, because assumptions and initial states can take any time
  */
-export function proposeConfig(text: string, options: Options): readonly string[] {
+export function proposeConfig(text: string, options: Options, mayEvaluate = true): readonly string[] {
   // An algorithm may only illustrate definitions that are written by hand.
   const read = readModule(text, options, []) ?? readModule(text, options, [options.name]);
   if (read === undefined) return [];
@@ -41,8 +43,12 @@ export function proposeConfig(text: string, options: Options): readonly string[]
     ...definitions.flatMap(replacementOf),
     ...constraints.map(({ name }) => `CONSTRAINT ${name}`),
   ];
-  // Breadth first: each further attempt changes one constant of the assumption that has failed.
   const first: Values = new Map([...guesses].map(([constant, [value]]) => [constant, value]));
+  if (!mayEvaluate) {
+    const claims = definitions.filter((each) => levels.get(each) === Level.state && CLAIM_NAME.test(each.name));
+    return [...linesOf(first), ...claims.map(({ name }) => `INVARIANT ${name}`)];
+  }
+  // Breadth first: each further attempt changes one constant of the assumption that has failed.
   let [best, satisfied, pending] = [first, -1, [first]];
   const tried = new Set<string>();
   for (let values = pending.shift(); values && tried.size < MAX_ATTEMPTS; values = pending.shift()) {

@@ -51,3 +51,10 @@ it("leaves other texts alone, and proposes nothing for a module with errors", ()
   expect(completeModule("/// A spec.\nspec S\n---- MODULE A ----")).toBeUndefined();
   expect(proposeConfig("---- MODULE A ----\nInit == y\n====", { name: "A.tla" })).toEqual([]);
 });
+
+it("can go by names alone, and evaluates nothing then", () => {
+  const { name, text } = present(
+    completeModule(`CONSTANT N ASSUME N < 0 /\\ N > 0\n${COUNTER}TypeOK == x < 2 Low == x < 1`),
+  );
+  expect(proposeConfig(text, { name: `${name}.tla` }, false).at(-1)).toBe("INVARIANT TypeOK");
+});
