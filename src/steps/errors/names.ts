@@ -76,8 +76,9 @@ export function unknownType(name: ast.Name, suggestion: string | undefined, isAl
     return error("E0204", name.span, `there is no type \`${name.text}\``, { hint: INSTEAD_OF_STRINGS });
   const variants = `${name.text} | other`;
   const enumeration = `an enumeration needs two variants or more: \`${variants}\`; for one value, write \`1..1\``;
+  const declare = `declare it with its values, as in \`type ${name.text} = 1..2\` or \`type ${name.text} = a | b\``;
   return error("E0204", name.span, `there is no type \`${name.text}\``, {
-    hint: didYouMean(suggestion, name.text) ?? (isAlone ? enumeration : undefined),
+    hint: didYouMean(suggestion, name.text) ?? (isAlone ? enumeration : declare),
   });
 }
 

@@ -2,7 +2,7 @@ import { suggest } from "../../base/suggest.js";
 import { bareLocal, notAValue, unknownName } from "../errors/names.js";
 import { boundText, shortText } from "../errors/quote-expression.js";
 import type * as ast from "../syntax/ast.js";
-import { declarationsOf } from "../syntax/visit.js";
+import { declarationsOf, statementsIn } from "../syntax/visit.js";
 import { builtinNamed, builtins } from "./builtin-names.js";
 import type { NameContext, NameResolver } from "./scope.js";
 import { type AnySymbol, type BindingSymbol, isValue } from "./symbols.js";
@@ -34,10 +34,26 @@ export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast
     r.report(notAValue(e.span, builtin));
     return;
   }
-  const candidates = [...context.scope.visible()].filter(isValue).map((symbol) => symbol.name);
+  const isSent = isMessage(r, e);
+  const candidates = [...context.scope.visible()]
+    .filter((symbol) => isValue(symbol) && !(isSent && symbol.kind === "channel"))
+    .map((symbol) => symbol.name);
   const suggestion = foreignValue(e.text) ?? suggest(e.text, [...candidates, "true", "false", "none"]);
   const advice = parameterHint(r, context, e.text) ?? valueHint(e.text);
-  r.report(unknownName(e.span, e.text, suggestion, advice));
+  const fallback = isSent && suggestion === undefined ? messageHint(e.text) : undefined;
+  r.report(unknownName(e.span, e.text, suggestion, advice ?? fallback));
+}
+
+/** True if the expression is the whole message of a `send`. */
+function isMessage({ spec }: NameResolver, e: ast.Expr): boolean {
+  return [...declarationsOf(spec.declarations, "action"), ...declarationsOf(spec.declarations, "process")]
+    .flatMap(({ body }) => statementsIn(body))
+    .some((statement) => statement.kind === "send" && statement.message === e);
+}
+
+function messageHint(name: string): string {
+  const variant = `make it a variant of the channel's type, as in \`type Message = ${name} | other\``;
+  return `${variant}; if messages carry no data, send \`true\` to a channel \`of bool\``;
 }
 
 export function reportUnknownFunction(r: NameResolver, context: NameContext, e: ast.ExprNode<"call">): void {

@@ -1,5 +1,9 @@
 /* Incomplete declarations and statements, and bodies without braces. */
 
+const NO_MESSAGE_TYPE =
+  "E0114 the channel `$c` needs `of` and the type of its messages # " +
+  "if they carry no data, write `$ours`, and send `true`";
+
 export const DECLARATIONS: readonly string[] = [
   "^^ «$t=bool/int» $x # var $x: $t # bool b = false # E0134 no declaration begins with `$t` # write `var $x: $t = …`",
   "^^ «bit» $x # var $x: 0..1 # bit b = 0 # E0134 no declaration begins with `bit` # write `$ours = …`",
@@ -97,6 +101,10 @@ export const BODIES: readonly string[] = [
   "channel $c : «$t» # channel $c of $t # channel d: T # " +
     "E0114 `of` is missing before the type of the messages # " +
     "for one mailbox, write `channel $c of $t`; for one for each key, `channel $c: K of $t`",
+  `channel «$c» ! , $o=fifo/lossy/duplicating # channel $c of bool, $o # channel d, lossy # ${NO_MESSAGE_TYPE}`,
+  `channel «$c» ! max $n=1/x # channel $c of bool max $n # channel d max 1 # ${NO_MESSAGE_TYPE}`,
+  `channel «$c» ! ¶ # channel $c of bool # channel d # ${NO_MESSAGE_TYPE}`,
+  `channel «$c» ! $o=fifo/lossy/duplicating # channel $c of bool, $o # channel d lossy # ${NO_MESSAGE_TYPE}`,
   '} «says» "" # } # action Up { n := 1 } says "up" # ' +
     'E0136 write the sentence of an action before its braces # write `action A says "…" { … }`',
 

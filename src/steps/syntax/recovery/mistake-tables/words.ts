@@ -69,8 +69,10 @@ export const WORDS: readonly string[] = [
     "leave it out: a variable keeps its value unless a step assigns it",
   "«call» $e… # skip # call f(1) # " + "E0135 # to use a macro, write its name alone: `Crash(s)`",
 
-  "is not empty # != {} # when s is not empty # E0107 # for a sequence or a channel, write `!= []`",
-  "is empty # == {} # when s is empty # E0107 # for a sequence or a channel, write `== []`",
+  "is not empty # != {} # when s is not empty # " +
+    "E0107 write `!= []` for a sequence or a channel, and `$ours` for a set",
+  "is empty # == {} # when s is empty # " +
+    "E0107 write `== []` for a sequence or a channel, and `$ours` for a set",
   "is not # != # when n is not 1",
   "is/equals # == # when n is 1",
   "isnt/xor # != # when n isnt 1",
