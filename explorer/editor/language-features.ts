@@ -5,8 +5,8 @@ import {
   type CompletionResult,
 } from "@codemirror/autocomplete";
 import { type Action, type Diagnostic, linter } from "@codemirror/lint";
-import type { EditorState } from "@codemirror/state";
-import { type EditorView, hoverTooltip } from "@codemirror/view";
+import { type EditorState, StateEffect } from "@codemirror/state";
+import { type EditorView, hoverTooltip, ViewPlugin } from "@codemirror/view";
 import type { CodeAction, CompletionItem, TextEdit } from "everystep";
 import { isSameDatum } from "../../src/report/plain-data.js";
 import type { Session } from "../page/session/session.js";
@@ -17,12 +17,30 @@ import { offsetOf, positionOf } from "./positions.js";
 
 /* Diagnostics with corrections, completion and hovers, from the language service in a worker. TLA+ has diagnostics only. */
 
+const refresh = StateEffect.define<null>();
+
+/** A proposed configuration changes the diagnostics of a module without an edit. */
+function followProposal(session: Session) {
+  return ViewPlugin.define((view) => {
+    let last = session.spec.peek().proposal;
+    const destroy = session.spec.subscribe(({ proposal }) => {
+      // The editor allows no transaction during an update.
+      if (proposal !== last) queueMicrotask(() => view.dispatch({ effects: refresh.of(null) }));
+      last = proposal;
+    });
+    return { destroy };
+  });
+}
+
 export function languageFeatures(session: Session, file: string) {
   const specOf = (state: EditorState): SpecInput => withText(session.spec.peek(), file, state.doc.toString());
   const diagnose = async (view: EditorView) =>
     (await findDiagnostics(view, session, specOf(view.state), file).catch(session.reportError)) ?? [];
-  const diagnostics = linter(diagnose, { delay: 250 });
-  if (isTla({ file })) return diagnostics;
+  const diagnostics = linter(diagnose, {
+    delay: 250,
+    needsRefresh: ({ transactions }) => transactions.some(({ effects }) => effects.some((each) => each.is(refresh))),
+  });
+  if (isTla({ file })) return [diagnostics, followProposal(session)];
   return [
     diagnostics,
     autocompletion({

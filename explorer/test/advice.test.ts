@@ -60,4 +60,13 @@ describe.skipIf(chromium === undefined)("the advice of the page", () => {
     await expectText(page, ".cm-content").toContain("done when n >= 1");
     expect(await page.locator(".proposal").count()).toBe(0);
   });
+
+  it("does not underline constants that the proposed configuration sets", async () => {
+    const page = await opened.open(linkTo(COUNT));
+    await waitForOutcome(page);
+    await focusEditor(page);
+    await paste(page, `---- MODULE Stock ----\nEXTENDS Integers\nCONSTANT N\n(* ${ALGORITHM} *)\n====`);
+    await expectVerdict(page).toBe("Fails: Covered.");
+    await poll(() => page.locator(".cm-lintRange-error").count()).toBe(0);
+  });
 });

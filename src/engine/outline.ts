@@ -26,6 +26,7 @@ export interface Outline {
   readonly sites: readonly Site[];
   /** Missing if the language has none. */
   readonly processes?: readonly ProcessOutline[];
+  readonly receivers?: readonly Receiver[];
   readonly shows?: readonly { readonly name: string }[];
   /** True if deadlock is not checked. `TransitionSystem.mayTerminate` must then be true of every state. */
   readonly isDeadlockAllowed?: boolean;
@@ -50,6 +51,14 @@ export interface ClaimOutline {
   /** True if every model of the spec names claims or counts, and none names this claim. */
   readonly unnamed?: boolean | undefined;
   readonly span: Span;
+}
+
+/** The only process that receives from a channel. */
+export interface Receiver {
+  readonly channel: string;
+  readonly process: string;
+  /** True if the key of a mailbox is the parameter of its receiver. */
+  readonly isByKey: boolean;
 }
 
 export interface ProcessOutline {

@@ -83,7 +83,7 @@ export function TraceList({ session }: { readonly session: Session }) {
                   </>
                 ) : loop?.back ? (
                   <>
-                    <StepName step={loop.back} hasChoices={false} />
+                    <StepName step={withoutTags(loop.back)} hasChoices={false} />
                     <Mark step={loop.back} />
                     <span class="loop"> back to state {loop.start}, for ever</span>
                   </>
@@ -97,6 +97,11 @@ export function TraceList({ session }: { readonly session: Session }) {
       </ol>
     </section>
   );
+}
+
+/** Omits what `Mark` shows. */
+function withoutTags({ isCrash, branches, ...rest }: TraceStep): TraceStep {
+  return rest;
 }
 
 function Mark({ step }: { readonly step: TraceStep }) {
@@ -144,7 +149,7 @@ function Steps({ session, shown, steps, first, current, colourOf, failure }: Ste
               <button type="button" {...rovingItem(at === current)} onClick={() => session.go(at)}>
                 <span class="number">{at}</span>{" "}
                 <span class="what">
-                  <StepName step={step.step} hasChoices={at === current} />
+                  <StepName step={withoutTags(step.step)} hasChoices={at === current} />
                   <Mark step={step.step} />
                   {breaks.length > 0 && <span class="breaks"> ✗ {breaks.join(", ")}</span>}
                   {phrases[index] ? (

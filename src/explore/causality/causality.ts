@@ -97,7 +97,8 @@ export function orderSteps(
   options: CausalityOptions,
   idle: readonly string[] = [],
 ): { readonly causality: Causality; readonly findColumn: ColumnFinder } & Pick<SpaceTimeDiagram, "steps" | "slots"> {
-  const { participants: columns, steps, inTransit, slots, aliases } = drawSpaceTime(trace, options.failing, idle);
+  const diagram = drawSpaceTime(trace, options.failing, idle, model.receivers);
+  const { participants: columns, steps, inTransit, slots, aliases } = diagram;
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));
   const eventOf = (sent: number | undefined) => (sent === undefined ? undefined : eventAt.get(sent - 1));

@@ -51,13 +51,13 @@ export function findClaimChanges(
   return changes;
 }
 
-function followParts({ states }: Trace, model: Outline, why: Explanation, first: number): readonly Course[] {
+function followParts(trace: Trace, model: Outline, why: Explanation, first: number): readonly Course[] {
   const engine = engineOf(model);
   const temporal = listFailings(why).flatMap((each) =>
     "left" in each ? [each.left, each.right] : "text" in each ? [each.text] : [],
   );
-  const leaves = temporal.length > 0 ? [] : selectParts(why, model).leaves;
-  const known = states.map(({ values }, at) => (at < first ? undefined : engine.stateOf(values)));
+  const leaves = temporal.length > 0 ? [] : selectParts(why, trace, model).leaves;
+  const known = trace.states.map(({ values }, at) => (at < first ? undefined : engine.stateOf(values)));
   return [...new Set([...temporal, ...leaves.map(({ text }) => text)])].slice(-MAX_PARTS).map((text) => {
     const query = engine.query(text, "value");
     if ("diagnostics" in query) return { text, history: [] };

@@ -2,7 +2,7 @@ import type { Datum } from "../../engine/datum.js";
 import { excerptOf, type Outline } from "../../engine/outline.js";
 import type { Explanation, Failing, NamedValue, Trace, TraceStep } from "../../engine/result.js";
 import { formatFailing } from "../../report/explain-violation.js";
-import { isSameDatum } from "../../report/plain-data.js";
+import { hasForm, isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
 import { formatBrief, formatDatum } from "../../report/values.js";
 import { engineOf } from "../engine-of.js";
@@ -50,7 +50,7 @@ export function formatErrorReason(trace: Trace, model: Outline, failing: TraceSt
 }
 
 /** Returns the parts that are not divided further, and the innermost condition, with values for bound names. */
-export function selectParts(why: Explanation, { constants }: Outline) {
+export function selectParts(why: Explanation, trace: Trace, { constants }: Outline) {
   const isBound = (word: string): boolean => why.bindings.some(({ name }) => name === word);
   const parts = why.parts
     .filter(({ text }) => text.includes(".") || !(text.match(NAME) ?? []).every(isBound))
@@ -63,7 +63,19 @@ export function selectParts(why: Explanation, { constants }: Outline) {
   const leaves = parts
     .filter(({ text }) => !isAside(text))
     .filter(({ text, value }) => typeof value !== "boolean" || !hasOperands(text));
-  return { leaves, test };
+  return { leaves: [...listMemberships(why, trace), ...leaves], test };
+}
+
+/** Returns `1 in held` for `forall o in held: …`, if `held` is a variable and has the witness in the last state. */
+function listMemberships({ text, bindings }: Explanation, { variables, states }: Trace): Explanation["parts"] {
+  return [...text.matchAll(/\bforall (\w+) in (\w+):/g)].flatMap(([, bound, set]) => {
+    const witness = bindings.find(({ name }) => name === bound)?.value;
+    const value = states.at(-1)?.values[variables.findIndex(({ name }) => name === set)] ?? null;
+    if (witness === undefined || !hasForm(value, "set") || !value.set.some((each) => isSameDatum(each, witness)))
+      return [];
+    const member = formatDatum(witness);
+    return member.length > MAX_VALUE / 2 ? [] : [{ text: `${member} in ${set}`, value: true }];
+  });
 }
 
 export function formatPart(text: string, value: Datum, maxValue: number): string {
@@ -75,7 +87,7 @@ export function formatPart(text: string, value: Datum, maxValue: number): string
 export function formatReason(why: Explanation, trace: Trace, model: Outline): string {
   const failings = listFailings(why).map((each) => formatFailing(each, trace).replaceAll("`", ""));
   if (failings.length > 0) return failings.slice(0, 2).join("; ");
-  const { leaves, test } = selectParts(why, model);
+  const { leaves, test } = selectParts(why, trace, model);
   const texts = leaves.map(({ text, value }) => formatPart(text, value, MAX_VALUE));
   const shown = [...new Set(texts)].filter((_, at, { length }) => at === 0 || at > length - MAX_PARTS);
   const list = [shown.slice(0, -1).join(", "), ...shown.slice(-1)].filter((each) => each !== "").join(" and ");

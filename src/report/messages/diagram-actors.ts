@@ -1,4 +1,5 @@
 import type { Datum } from "../../engine/datum.js";
+import type { Receiver } from "../../engine/outline.js";
 import type { AlgorithmProcess, MessageEvent, Trace, TraceStep } from "../../engine/result.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
@@ -11,7 +12,7 @@ import type { SetEvent, StepMeaning } from "./set-messages.js";
  * Names the participants of a space-time diagram. A message that is lost or in transit has no step that receives it,
  * and an initial message none that sends it. For a channel, the missing end is derived from the mailbox's key. Other
  * messages of the channel show which part of the key names the receiver; without any, it is the last part. A mailbox
- * without such a key has a line of its own.
+ * without such a key has a line of its own. If the spec has only one receiver for a mailbox, that one comes first.
  *
  * A message in a variable has the ends that its fields or its box name. If it names no receiver, it goes to the only
  * participant that receives others of its kind. If there is no such participant, it stays at its sender.
@@ -37,6 +38,7 @@ export class Actors {
     moves: readonly { readonly step: TraceStep }[],
     meanings: readonly StepMeaning[],
     groups: ReadonlyMap<string, string>,
+    readonly known: readonly Receiver[],
   ) {
     this.#trace = trace;
     this.#members = listProcesses(trace);
@@ -70,6 +72,11 @@ export class Actors {
       return event.receiver === undefined ? sender : this.#nameOf(event.receiver, sender);
     }
     const { channel, key } = event;
+    const known = this.known.find((each) => each.channel === channel);
+    if (known !== undefined) {
+      const name = sanitize(known.process) + formatArguments(key === undefined ? [] : [key]);
+      if (!known.isByKey || this.#members.some((member) => member.name === name)) return this.aliases.get(name) ?? name;
+    }
     const parts = splitKey(key);
     const at = this.#receiverAt(channel, parts.length);
     const part = at === undefined ? undefined : parts[at];

@@ -1,4 +1,5 @@
 import { asLabelStep } from "../../engine/label-step.js";
+import type { Receiver } from "../../engine/outline.js";
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { partsOf } from "../state.js";
@@ -64,11 +65,16 @@ export interface SpaceTimeDiagram {
 export { SYSTEM };
 
 /** `failing`: a step that began in the last state and ended in an error. `idle`: participants that need no step. */
-export function drawSpaceTime(trace: Trace, failing?: TraceStep, idle: readonly string[] = []): SpaceTimeDiagram {
+export function drawSpaceTime(
+  trace: Trace,
+  failing?: TraceStep,
+  idle: readonly string[] = [],
+  receivers: readonly Receiver[] = [],
+): SpaceTimeDiagram {
   const moves = listMoves(trace, failing);
   const inVariables = findSetMessages(trace, moves);
   const { slots, initial, steps: meanings } = inVariables;
-  const actors = new Actors(trace, moves, meanings, groupActions(trace, moves, inVariables));
+  const actors = new Actors(trace, moves, meanings, groupActions(trace, moves, inVariables), receivers);
   const messages = new Messages([...listInitialMessages(trace), ...initial]);
   const transfers = moves.map(({ step, state }, at) => {
     const { events = [], duplicates = [] } = meanings[at] ?? {};

@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Source } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
+import { withReceivers } from "../../typed/ir/receivers.js";
 import type { Model } from "../model.js";
 import type * as ast from "../syntax/ast.js";
 import { declarationsOf } from "../syntax/visit.js";
@@ -108,7 +109,7 @@ function lowerSpec(
   const variables = assignSlots(declared, processes, context);
   const claims = lowerClaims(declared, variables, context);
   const hasOtherTypesInDisplay = context.displayTypes !== undefined || context.typed.hasOtherOrderInDisplay;
-  return {
+  return withReceivers<Model>({
     name: spec.name.text,
     doc: spec.doc,
     source,
@@ -161,7 +162,7 @@ function lowerSpec(
     aliases: spec.declarations.flatMap((each) => (each.kind === "import" && each.alias ? [each.alias.text] : [])),
     tree: { spec, chosen, imported, files },
     ...(hasOtherTypesInDisplay && { isCorrected: true }),
-  };
+  });
 }
 
 /** Claims are lowered before steps, so that a definition used by both has its sites in the claim. */

@@ -263,6 +263,8 @@ export interface Model {
   readonly init: Block;
   readonly definitions: readonly Definition[];
   readonly channels: readonly Channel[];
+  /** The channels from which only one process receives. */
+  readonly receivers?: readonly { readonly channel: string; readonly process: string; readonly isByKey: boolean }[];
   readonly actions: readonly Action[];
   readonly processes: readonly Process[];
   readonly steppers: readonly Stepper[];

@@ -133,6 +133,7 @@ const TESTED_ELSEWHERE = /recursi|import|modules|bit-operators|taken|maps|var-pa
 const WITHOUT_ROW: readonly string[] = [
   // They suggest a command, or no form.
   "`everystep ",
+  "save `MODULE Name`",
   "no reachable `goto",
   "`and` binds tighter",
   "`;` is optional",

@@ -71,8 +71,7 @@ export const WORDS: readonly string[] = [
 
   "is not empty # != {} # when s is not empty # " +
     "E0107 write `!= []` for a sequence or a channel, and `$ours` for a set",
-  "is empty # == {} # when s is empty # " +
-    "E0107 write `== []` for a sequence or a channel, and `$ours` for a set",
+  "is empty # == {} # when s is empty # " + "E0107 write `== []` for a sequence or a channel, and `$ours` for a set",
   "is not # != # when n is not 1",
   "is/equals # == # when n is 1",
   "isnt/xor # != # when n isnt 1",

@@ -1,0 +1,40 @@
+import { expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { check } from "../../../src/check/check.js";
+import { causality } from "../../../src/explore/causality/causality.js";
+import { compile } from "../../../src/index.js";
+import { layOut } from "../../../src/pictures/space-time/layout.js";
+import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
+import { figureOf } from "../../../src/report/titled-traces.js";
+
+async function failureOf(text: string) {
+  const model = present(compile(`spec Beats\n${text}`).model);
+  return { model, figure: present(figureOf(await check(model, { engine: "reference" }))) };
+}
+
+const SINGLE = "channel c of bool\nprocess A { go: send true to c }\ninvariant I: A at go\n";
+const KEYED = "channel c: 1..2 of bool\nprocess A(i in 1..2) { go: send true to c[i] }\ninvariant I: A(1) at go\n";
+
+it.each([
+  ["its only receiver", `${SINGLE}process B { go: receive m from c }`, "B"],
+  ["the owner of its mailbox", `${KEYED}process B(i in 1..2) { go: receive m from c[i] }`, "B(1)"],
+  ["a mailbox without an owner", `${KEYED}process B(i in 2..2) { go: receive m from c[i] }`, "c[1]"],
+  ["a mailbox of several processes", `${SINGLE}process B(i in 1..2) { go: receive m from c }`, "c"],
+  [
+    "a mailbox that an action shares",
+    `${SINGLE}process B { go: receive m from c }\naction D { receive m from c }`,
+    "c",
+  ],
+])("a message that is never received points at %s", async (_, text, column) => {
+  const { model, figure } = await failureOf(text);
+  expect(causality(figure.trace, model).columns.slice(1)).toEqual([column]);
+});
+
+it("says that the witness of a claim is in the variable that it ranges over", async () => {
+  const { model, figure } = await failureOf(`var held: set of 1..2 = {}
+var paid: 1..2 -> bool = [o in 1..2: false]
+action Hold { held := {1} }
+invariant Paid: forall o in held: paid[o]`);
+  const { rows } = layOut(storyOf(figure.trace, model, figure), { width: 1200, height: 100 });
+  expect(JSON.stringify(rows)).toContain("1 in held and paid[1] is false");
+});
