@@ -45,6 +45,9 @@ const interpreter = ["typed/interpreter", "typed/interpreter/semantics", "typed/
 const frontEnd = ["base", "steps/syntax", "steps/model", "steps/compile"];
 const tla = [...outline, "tla/core", "tla/modules", "tla/values"];
 const check = [...outline, "check", "check/outcome"];
+const semantics = [...contract, "typed/interpreter/semantics"];
+/** What the parts of the prover that ask the solver start from. */
+const symbolic = [...semantics, "steps/model", "prove/problem", "prove/terms", "prove/encode", "prove/solver"];
 const preact = ["preact", "preact/hooks", "@preact/signals"];
 
 export const rows: Readonly<Record<string, Row>> = {
@@ -285,26 +288,48 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   /** Small changes of a spec, and whether its claims notice them. */
   mutate: { folders: [...frontEnd, ...check, "report", "lab"] },
-  /** Proofs by induction, with an SMT solver. */
-  prove: {
+
+  /** What a proof is asked, what it may spend, and what it answers. */
+  "prove/problem": {
+    also: ["prove/deadline", "prove/errors", "prove/options", "prove/result"],
+    folders: [...frontEnd, ...semantics, "prove/terms", "prove/solver"],
+  },
+  /* A proof trusts the next four rows. They import nothing that finds lemmas or violations. */
+  "prove/terms": { folders: ["base"] },
+  "prove/encode": { folders: [...semantics, "prove/terms"], packages: ["immutable"] },
+  "prove/solver": { folders: ["base", "prove/terms"] },
+  "prove/check": { folders: [...symbolic, "steps", "check/outcome", "prove/guard"] },
+  /** Runs the interpreter at large numbers, for the guard and for the search for violations. */
+  "prove/concrete": { folders: [...symbolic, "steps"] },
+  "prove/guard": { folders: [...symbolic, "search", "prove/concrete"], packages: ["immutable"] },
+  "prove/refute": { folders: [...symbolic, ...check, "check/temporal", "steps", "search", "prove/concrete"] },
+  /** What the samples know of a vocabulary. */
+  "prove/vocabulary/atom": { folders: [] },
+  "prove/samples": {
     folders: [
-      ...frontEnd,
-      ...contract,
-      ...check,
-      ...interpreter,
-      "check/temporal",
-      "typed",
+      ...semantics,
+      "engine/abi",
+      "steps/model",
       "steps",
       "search",
-      "report",
-      "explore",
-      "engine/abi",
       "search/runtime",
       "typed/compiler",
       "typed/compiler/layout",
+      "prove/problem",
+      "prove/vocabulary/atom",
     ],
     packages: ["immutable"],
   },
+  "prove/vocabulary": {
+    folders: [...frontEnd, ...semantics, "search", "prove/problem", "prove/vocabulary/atom", "prove/samples"],
+  },
+  "prove/find": {
+    folders: [...frontEnd, ...symbolic, "prove/check", "prove/samples", "prove/vocabulary/atom", "prove/vocabulary"],
+  },
+  "prove/report": { folders: [...outline, "report", "prove/problem"] },
+  /** The strategy of a proof. */
+  prove: { folders: [...symbolic, "steps", "check", "prove/check", "prove/find", "prove/refute"] },
+
   /** What the package exports. */
   index: {
     also: ["library", "library-reports", "threads"],
@@ -339,6 +364,9 @@ export const rows: Readonly<Record<string, Row>> = {
       "search/packed",
       "check",
       "report",
+      "prove/problem",
+      "prove/solver",
+      "prove/report",
       "prove",
       "index",
     ],
@@ -363,6 +391,8 @@ export const rows: Readonly<Record<string, Row>> = {
       "pictures",
       "lab",
       "mutate",
+      "prove/problem",
+      "prove/report",
       "prove",
       "index",
       "node",

@@ -23,7 +23,18 @@ describe("imports", () => {
     expect(cycle({ a: { folders: ["b"] }, b: { folders: ["c"] }, c: { folders: ["b"] } })).toEqual(["b", "c", "b"]);
   });
 
+  it("lead from what a proof trusts to no heuristic of the prover, by any chain", () => {
+    const reached = new Set(["prove/check"]);
+    for (const row of reached) for (const next of rows[row]?.folders ?? []) reached.add(next);
+    expect([...reached].filter((row) => row.startsWith("prove")).sort()).toEqual(
+      ["check", "concrete", "encode", "guard", "problem", "solver", "terms"].map((name) => `prove/${name}`),
+    );
+  });
+
   it.each([
+    ["src/prove/guard/compare.ts", "../refute/unroll.js"],
+    ["src/prove/check/checker.ts", "../find/lemma.js"],
+    ["src/prove/samples/views.ts", "../vocabulary/vocabulary.js"],
     ["src/base/source.ts", "../steps/syntax/ast.js"],
     ["src/steps/syntax/parse.ts", "../../typed/ir/ir.js"],
     ["src/steps/syntax/parse.ts", "node:fs"],

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
+import { Runner } from "../../src/prove/concrete/runner.js";
 import { Problem } from "../../src/prove/problem.js";
 import { repeatCycles } from "../../src/prove/refute/cycles.js";
 import { byInterpreter, fromFarStates, searchBriefly, searchDeeply } from "../../src/prove/refute/refute.js";
 import { Goals } from "../../src/prove/refute/replay.js";
-import { Runner } from "../../src/prove/refute/runner.js";
 import { climb, walkRandomly } from "../../src/prove/refute/walks.js";
 import type { ProofVerdict } from "../../src/prove/result.js";
 import { State } from "../../src/typed/interpreter/semantics/frame.js";

@@ -8,11 +8,11 @@ import { transitionSources } from "../../typed/interpreter/semantics/successors.
 import type { Model } from "../../typed/ir/ir.js";
 import { toDatum } from "../../typed/values/datum.js";
 import { asInteger } from "../../typed/values/value.js";
+import { decodeStates } from "../concrete/decode-states.js";
+import { numbersIn, thresholdsOf, withNeighbours } from "../concrete/large-numbers.js";
+import { type End, type Expansion, Runner, statesOf } from "../concrete/runner.js";
 import { boundedOverflowsOf } from "../encode/overflows.js";
 import type { Branches, FreshState, SymbolicStep, System, Unknown } from "../encode/system.js";
-import { numbersIn, thresholdsOf, withNeighbours } from "../refute/large-numbers.js";
-import { type End, type Expansion, Runner, statesOf } from "../refute/runner.js";
-import { decodeStates } from "../refute/unroll.js";
 import { type Solver, withSession } from "../solver/session.js";
 import { all, and, eq, type Scalar, some, type Term, type Variable } from "../terms/term.js";
 import { Evaluator } from "./evaluator.js";

@@ -5,7 +5,7 @@ import { State } from "../../typed/interpreter/semantics/frame.js";
 import type { Model, Type } from "../../typed/ir/ir.js";
 import { functionFrom, isSparse, sizeOf, valuesOf } from "../../typed/values/domain.js";
 import { compare, entriesOf, FunctionValue, itemTypes, product, type Value } from "../../typed/values/value.js";
-import { thresholdsOf, withNeighbours } from "../refute/large-numbers.js";
+import { thresholdsOf, withNeighbours } from "../concrete/large-numbers.js";
 
 /** Draws type-correct states. It prefers full mailboxes, the ends of ranges, and numbers that the spec mentions. */
 export class RandomStates {

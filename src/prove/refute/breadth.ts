@@ -2,9 +2,9 @@ import { present } from "../../base/present.js";
 import { check } from "../../check/check.js";
 import type { Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
+import { Runner } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
 import type { Goal, Goals } from "./replay.js";
-import { Runner } from "./runner.js";
 
 /** Searches breadth first with the compiled engine, so its counterexamples are shortest ones. */
 export async function searchBreadthFirst(goals: Goals, maxStates: number, deadline: Deadline): Promise<void> {

@@ -1,9 +1,9 @@
 import { present } from "../../base/present.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
 import type { Value } from "../../typed/values/value.js";
+import { eachNumber } from "../concrete/large-numbers.js";
 import { costOf, type Explorer, type Move, movesOf, pathOf, type Visit } from "./explorer.js";
 import { extrapolate } from "./extrapolate.js";
-import { eachNumber } from "./large-numbers.js";
 
 /*
  * Finds short sequences of steps that can be repeated and move numbers in one direction, and repeats them. That

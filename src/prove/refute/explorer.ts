@@ -1,8 +1,8 @@
 import { State } from "../../typed/interpreter/semantics/frame.js";
+import { eachNumber, thresholdsOf, withNeighbours } from "../concrete/large-numbers.js";
+import { type Actor, Runner, statesOf } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
-import { eachNumber, thresholdsOf, withNeighbours } from "./large-numbers.js";
 import type { Goal, Goals } from "./replay.js";
-import { type Actor, Runner, statesOf } from "./runner.js";
 
 /** A step that can be tried in other states too. `branch` counts the actor's branches that change the state. */
 export interface Move {

@@ -8,8 +8,8 @@ import { interpret } from "../../steps/engine.js";
 import type { Model } from "../../steps/model.js";
 import { State } from "../../typed/interpreter/semantics/frame.js";
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
+import type { Runner } from "../concrete/runner.js";
 import type { ProofVerdict } from "../result.js";
-import type { Runner } from "./runner.js";
 
 /* Every verdict `fails` is made here, from states that the interpreter reaches one after another. */
 

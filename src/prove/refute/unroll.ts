@@ -1,13 +1,13 @@
 import { present } from "../../base/present.js";
-import { State } from "../../typed/interpreter/semantics/frame.js";
+import { decodeStates } from "../concrete/decode-states.js";
+import { numbersIn } from "../concrete/large-numbers.js";
+import { Runner } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
-import type { Branches, FreshState, SymbolicState, System, Unknown } from "../encode/system.js";
+import type { Branches, FreshState, System, Unknown } from "../encode/system.js";
 import type { Session, Solution } from "../solver/session.js";
 import { and, not, type Scalar, some, type Term } from "../terms/term.js";
 import { pathOf, type Visit } from "./explorer.js";
-import { numbersIn } from "./large-numbers.js";
 import type { Goal, Goals } from "./replay.js";
-import { Runner } from "./runner.js";
 
 /*
  * Bounded model checking (Biere, Cimatti, Clarke and Zhu, TACAS 1999). It finds short counterexamples that need
@@ -100,21 +100,5 @@ export class Unrolling {
       ...(this.far?.choices ?? []),
     ]);
     return [...this.goals.open, "errors" as const].filter((goal) => this.goals.offer(goal, path, runner)).length > 0;
-  }
-}
-
-/** Returns undefined if a value is too large for the interpreter. */
-export function decodeStates(
-  system: System,
-  states: readonly SymbolicState[],
-  solution: Solution,
-  integers: readonly number[],
-): State[] | undefined {
-  const valuation = { evaluate: (term: Term) => solution.value(term), integers };
-  try {
-    return states.map((state) => new State(system.decodeState(state, valuation)));
-  } catch (error) {
-    if (error instanceof RangeError) return undefined;
-    throw error;
   }
 }

@@ -1,8 +1,8 @@
 import { present } from "../../base/present.js";
 import { Random } from "../../search/walk/random-walk.js";
+import { eachNumber } from "../concrete/large-numbers.js";
+import type { Actor } from "../concrete/runner.js";
 import type { Explorer, Visit } from "./explorer.js";
-import { eachNumber } from "./large-numbers.js";
-import type { Actor } from "./runner.js";
 
 /*
  * Long random walks, each with weights of its own for the actors (Groce and others, "Swarm testing", ISSTA 2012). With

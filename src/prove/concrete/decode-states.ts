@@ -1,0 +1,20 @@
+import { State } from "../../typed/interpreter/semantics/frame.js";
+import type { SymbolicState, System } from "../encode/system.js";
+import type { Solution } from "../solver/session.js";
+import type { Term } from "../terms/term.js";
+
+/** Returns undefined if a value is too large for the interpreter. */
+export function decodeStates(
+  system: System,
+  states: readonly SymbolicState[],
+  solution: Solution,
+  integers: readonly number[],
+): State[] | undefined {
+  const valuation = { evaluate: (term: Term) => solution.value(term), integers };
+  try {
+    return states.map((state) => new State(system.decodeState(state, valuation)));
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}
