@@ -1,14 +1,22 @@
-/** The time by which some work has to end. */
+import { SECOND, workDone } from "./work.js";
+
+/** The count of work at which a task has to end. All its seconds are seconds of work: see work.ts. */
 export class Deadline {
   readonly #end: number;
 
-  /** `seconds` count from now, and may be infinite. */
-  constructor(seconds: number) {
-    this.#end = performance.now() + 1000 * seconds;
+  /**
+   * @param seconds count from now, and may be infinite
+   * @param stopTime the value of `performance.now()` at which the whole proof stops
+   */
+  constructor(
+    seconds: number,
+    readonly stopTime = Number.POSITIVE_INFINITY,
+  ) {
+    this.#end = workDone() + Math.ceil(SECOND * seconds);
   }
 
   get secondsLeft(): number {
-    return Math.max(0, this.#end - performance.now()) / 1000;
+    return performance.now() >= this.stopTime ? 0 : Math.max(0, this.#end - workDone()) / SECOND;
   }
 
   get isOver(): boolean {
@@ -22,7 +30,7 @@ export class Deadline {
 
   /** Returns the deadline of a part of the work, which gets a fraction of the time left. */
   share(fraction: number, maxSeconds = Number.POSITIVE_INFINITY): Deadline {
-    return new Deadline(Math.min(fraction * this.secondsLeft, maxSeconds));
+    return new Deadline(Math.min(fraction * this.secondsLeft, maxSeconds), this.stopTime);
   }
 
   /** Returns the seconds for work that ends by itself: a fraction of the time left, or `minSeconds` if that is more. */

@@ -47,7 +47,15 @@ const tla = [...outline, "tla/core", "tla/modules", "tla/values"];
 const check = [...outline, "check", "check/outcome"];
 const semantics = [...contract, "typed/interpreter/semantics"];
 /** What the parts of the prover that ask the solver start from. */
-const symbolic = [...semantics, "steps/model", "prove/problem", "prove/terms", "prove/encode", "prove/solver"];
+const symbolic = [
+  ...semantics,
+  "steps/model",
+  "prove/work",
+  "prove/problem",
+  "prove/terms",
+  "prove/encode",
+  "prove/solver",
+];
 const preact = ["preact", "preact/hooks", "@preact/signals"];
 
 export const rows: Readonly<Record<string, Row>> = {
@@ -289,15 +297,16 @@ export const rows: Readonly<Record<string, Row>> = {
   /** Small changes of a spec, and whether its claims notice them. */
   mutate: { folders: [...frontEnd, ...check, "report", "lab"] },
 
-  /** What a proof is asked, what it may spend, and what it answers. */
+  "prove/work": { also: ["prove/deadline"], folders: semantics },
+  /** What a proof is asked, and what it answers. */
   "prove/problem": {
-    also: ["prove/deadline", "prove/errors", "prove/options", "prove/result"],
+    also: ["prove/errors", "prove/options", "prove/result"],
     folders: [...frontEnd, ...semantics, "prove/terms", "prove/solver"],
   },
   /* A proof trusts the next four rows. They import nothing that finds lemmas or violations. */
-  "prove/terms": { folders: ["base"] },
+  "prove/terms": { folders: ["base", "prove/work"] },
   "prove/encode": { folders: [...semantics, "prove/terms"], packages: ["immutable"] },
-  "prove/solver": { folders: ["base", "prove/terms"] },
+  "prove/solver": { folders: ["base", "prove/work", "prove/terms"] },
   "prove/check": { folders: [...symbolic, "steps", "check/outcome", "prove/guard"] },
   /** Runs the interpreter at large numbers, for the guard and for the search for violations. */
   "prove/concrete": { folders: [...symbolic, "steps"] },
@@ -315,6 +324,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "search/runtime",
       "typed/compiler",
       "typed/compiler/layout",
+      "prove/work",
       "prove/problem",
       "prove/vocabulary/atom",
     ],

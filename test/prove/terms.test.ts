@@ -51,7 +51,10 @@ describe("terms", () => {
 
 describe("an answer of the solver", () => {
   const answering = (answer: string, close = () => {}) =>
-    z3Solver("mock", () => ({ run: (commands) => (commands.includes("check-sat") ? answer : ""), close }));
+    z3Solver("mock", () => ({
+      run: (commands) => (commands.includes("check-sat") ? answer : commands.includes("get-info") ? "(:rlimit 1)" : ""),
+      close,
+    }));
 
   it.each(['(error "sort")\nunsat', "unsupported\nunsat", ""])("%j is fatal", (answer) => {
     let closed = 0;

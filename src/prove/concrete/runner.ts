@@ -13,6 +13,7 @@ import { withinWork } from "../../typed/interpreter/semantics/work.js";
 import type { Model, Stepper } from "../../typed/ir/ir.js";
 import type { Value } from "../../typed/values/value.js";
 import { boundedOverflowsOf } from "../encode/overflows.js";
+import { spend } from "../work.js";
 import { withFewChoices, withWideInts } from "./large-numbers.js";
 
 /** The most work of the interpreter for one list of branches or one claim. */
@@ -96,6 +97,7 @@ export class Runner {
       else eachBranch(actor?.model ?? this.model, this.#interpreter.frame(from), visitor, [actor?.member]);
       return left > 0;
     });
+    spend("interpretedBranch", 1 + limit - left);
     return { ends, isComplete: isComplete && hasEnded === true };
   }
 

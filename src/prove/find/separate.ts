@@ -1,4 +1,5 @@
 import type { Atom } from "../vocabulary/vocabulary.js";
+import { spend } from "../work.js";
 import { type Cube, hasBit, type View, type ViewTable } from "./view-table.js";
 
 /*
@@ -37,6 +38,7 @@ export function separate(
     const cost: number = chosen.reduce((sum, atom) => sum + costOf(atom), 0);
     const sample = table.nearest(cube, view);
     if (sample === undefined) return { cube, cost };
+    spend("comparedView", usable.length);
     differences.push({ sample, atoms: usable.filter((atom) => hasBit(sample, atom) !== hasBit(view, atom)) });
     differences.sort((a, b) => a.atoms.length - b.atoms.length);
     chosen = findHittingSet(view, differences, costs, limit);
@@ -52,6 +54,7 @@ function findHittingSet(view: View, differences: readonly Difference[], costs: r
   let bound = limit - TOLERANCE;
   let branches = 0;
   function extend(open: readonly Difference[], taken: readonly number[], cost: number, room: number): void {
+    spend("comparedView", open.length + (open[0]?.atoms.length ?? 0));
     const tried: number[] = [];
     for (const atom of open[0]?.atoms ?? []) {
       const total = cost + (costs[atom] as number);

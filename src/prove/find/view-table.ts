@@ -1,3 +1,5 @@
+import { spend } from "../work.js";
+
 /** The truth of each atom of a scope, for one state and one value of each binder. Atom `a` is bit `a`. */
 export type View = Int32Array;
 
@@ -45,6 +47,7 @@ export class ViewTable {
   /** Returns the first `limit` views that satisfy the cube. */
   select(cube: Cube, limit = Infinity): View[] {
     const literals = cube.map(({ atoms, is }) => ({ columns: atoms.map((atom) => this.#column(atom)), is }));
+    spend("comparedView", (cube.length * this.#views.length) / 32);
     const selected: View[] = [];
     for (let word = 0; word * 32 < this.#views.length; word++) {
       let rows = -1 >>> Math.max(0, word * 32 + 32 - this.#views.length);
@@ -64,7 +67,9 @@ export class ViewTable {
   nearest(cube: Cube, target: View): View | undefined {
     let nearest: View | undefined;
     let least = Infinity;
-    for (const view of this.select(cube)) {
+    const views = this.select(cube);
+    spend("comparedView", views.length * target.length);
+    for (const view of views) {
       const distance = distanceBetween(view, target);
       if (distance < least) [nearest, least] = [view, distance];
     }

@@ -4,6 +4,7 @@ import type { Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { Runner } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
+import { spend } from "../work.js";
 import type { Goal, Goals } from "./replay.js";
 
 /** Searches breadth first with the compiled engine, so its counterexamples are shortest ones. */
@@ -13,7 +14,9 @@ export async function searchBreadthFirst(goals: Goals, maxStates: number, deadli
   // The first search ends at a violation. If claims remain, a second one continues past all violations.
   for (const mayContinue of [false, true]) {
     const options = { claims: goals.open.map(nameOf), continue: mayContinue, maxStates, maxDepth: maxStates / 20 };
-    const { claims, faults, exact, status } = await check(model, { ...options, seconds: deadline.secondsLeft });
+    const { claims, faults, exact, status, counts } = await check(model, { ...options, seconds: deadline.secondsLeft });
+    spend("compilation");
+    spend("compiledStep", Number(counts.steps));
     const confirmed: boolean[] = [];
     for (const claim of goals.open) {
       const trace = claims.find(({ name }) => name === nameOf(claim))?.trace;

@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import { Random } from "../../search/walk/random-walk.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
 import type { Program } from "../../typed/program/program.js";
+import { spend } from "../work.js";
 import { type Branches, type Reached, stateSpaceOf } from "./state-space.js";
 
 export interface Visit {
@@ -88,6 +89,7 @@ export class Sampler {
   #expand(state: Reached | undefined): Branches {
     const branches = state === undefined ? this.#initial() : state.expand();
     this.#work += branches.work;
+    spend("sampledTerm", branches.work);
     return branches;
   }
 
@@ -98,6 +100,7 @@ export class Sampler {
     const { isNovel, work } = sampling.visit(state.decode());
     const isLight = work < HEAVY_SHARE * sampling.work || work < (3 * this.#work) / (this.#states + 1);
     this.#work += work;
+    spend("sampledTerm", work);
     this.#states += 1;
     if (isNovel && isLight) this.#novel.push(state);
     return isLight;

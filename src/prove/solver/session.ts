@@ -4,6 +4,7 @@ import type { FunctionSymbol, Scalar, Term } from "../terms/term.js";
 
 /** The limits of one `check`. If it reaches one, the answer is `unknown`. */
 export interface Limits {
+  /** Of counted work, for all searches together. */
   readonly milliseconds?: number | undefined;
   /** Z3's `rlimit` for each of its searches. It does not depend on the machine. */
   readonly resources?: number | undefined;

@@ -27,6 +27,8 @@ class TooMuchWork extends Error {}
 let work = 0;
 let limit = Number.POSITIVE_INFINITY;
 
+export const interpretedWork = (): number => work;
+
 export function countWork(nodes: number): void {
   work += nodes;
   if (work > limit) throw new TooMuchWork();
