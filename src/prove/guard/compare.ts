@@ -21,7 +21,8 @@ import { RandomStates } from "./random-states.js";
 /*
  * Compares an encoding with the interpreter, on reachable and on random states. It evaluates the terms of an arbitrary
  * state, which are those that a proof uses. Quantifiers and choices over many integers are tried on some of them. A
- * disagreement that this may have caused counts if the solver confirms it.
+ * disagreement that this may have caused counts if the solver confirms it. All budgets count work. A part with a case
+ * that they leave open is reported as unconfirmed.
  */
 
 export interface CompareOptions {
@@ -33,6 +34,8 @@ export interface CompareOptions {
 export interface Comparison {
   /** The first difference, as a clause. */
   readonly difference: string | undefined;
+  /** Names of the steps, claims and other parts with a case that was neither an agreement nor a difference. */
+  readonly unconfirmed: readonly string[];
   readonly states: number;
   /** The number of the interpreter's branches and truth values that the encoding was seen to have too. */
   readonly agreements: number;
@@ -59,7 +62,7 @@ export function compareEncoding(system: System, claims: readonly number[], optio
     if (!(error instanceof Difference)) throw error;
     difference = error.message;
   }
-  return { difference, states: comparer.states, agreements: comparer.agreements };
+  return { difference, unconfirmed: comparer.unconfirmed, states: comparer.states, agreements: comparer.agreements };
 }
 
 class Difference extends Error {}
@@ -93,6 +96,10 @@ class Comparer {
   readonly #fresh: readonly [now: FreshState, next: FreshState];
   readonly #steps: readonly SymbolicStep[];
   readonly #claims = new Map<string, Term>();
+  /** Names of the parts with a result of the interpreter that the encoding was not seen to have. */
+  readonly #open = new Set<string>();
+  /** For each part: true if the interpreter had a result within its budget, in some state. */
+  readonly #hasResult = new Map<string, boolean>();
 
   constructor(
     readonly system: System,
@@ -112,6 +119,15 @@ class Comparer {
     });
     this.#fresh = [system.freshState("now"), system.freshState("next")];
     this.#steps = system.steps(this.#fresh[0]);
+  }
+
+  get unconfirmed(): string[] {
+    const withoutResult = [...this.#hasResult].flatMap(([name, hasResult]) => (hasResult ? [] : name));
+    return [...new Set([...this.#open, ...withoutResult, ...(this.states === 0 ? ["all steps"] : [])])];
+  }
+
+  #record(name: string, hasResult: boolean): void {
+    if (!this.#hasResult.get(name)) this.#hasResult.set(name, hasResult);
   }
 
   /** Compares in the states of a random walk, and after each in a random variation of it. */
@@ -185,6 +201,7 @@ class Comparer {
     for (const sample of samples.filter((each) => each !== undefined)) {
       const { states } = sample;
       const truth = this.#whole.truthOf(claim, states.at(-2), present(states.at(-1)));
+      this.#record(name, truth !== undefined);
       if (truth === undefined) continue;
       const encodeClaim = () => this.system.claim(claim, this.#fresh[0], states[1] && this.#fresh[1]).holds;
       this.#compareTruth(name, cached(this.#claims, `${claim} ${states.length}`, encodeClaim), truth === true, sample);
@@ -217,7 +234,7 @@ class Comparer {
     this.#eachBranch(sample, () => values.add(sample.evaluator.evaluate(term)));
     const isWrong = values.has(!expected);
     if (values.size > 0 && !isWrong) this.agreements += 1;
-    else if ((isWrong && !sample.evaluator.hasGuessed) || this.#isImpossible(() => eq(term, expected), sample))
+    else if ((isWrong && !sample.evaluator.hasGuessed) || this.#isImpossible(name, () => eq(term, expected), sample))
       this.#report(`only the ${expected ? "interpreter" : "encoding"} finds ${name} true`, sample);
   }
 
@@ -239,6 +256,7 @@ class Comparer {
   }
 
   #compareBranches(name: string, steps: readonly Branches[], expansion: Expansion, sample: Sample): void {
+    if (expansion.ends.length > 0 || !expansion.isComplete) this.#record(name, expansion.ends.length > 0);
     const found = this.#outcomesOf(steps, sample);
     // A proof has to show that this state is unreachable.
     if (found.lacksRoom) return;
@@ -246,7 +264,10 @@ class Comparer {
     for (const { result } of expansion.ends) {
       const isState = result instanceof State;
       if (isState ? found.states.some((state) => state.equals(result)) : found.hasError) this.agreements += 1;
-      else if ((found.isComplete && !hasGuessed) || this.#isImpossible(() => this.#leadsTo(steps, result), sample))
+      else if (
+        (found.isComplete && !hasGuessed) ||
+        this.#isImpossible(name, () => this.#leadsTo(steps, result), sample)
+      )
         this.#report(`only in the interpreter, ${name} gives ${isState ? this.#print(result) : "an error"}`, sample);
     }
     // A further branch only makes a proof harder, so it is not worth a query.
@@ -271,15 +292,20 @@ class Comparer {
   }
 
   /** True if the solver shows that a condition is false in the sample, for all choices. */
-  #isImpossible(condition: () => Term, { states }: Sample): boolean {
-    if (this.#queries++ >= MAX_QUERIES) return false;
+  #isImpossible(name: string, condition: () => Term, { states }: Sample): boolean {
+    if (this.#queries++ >= MAX_QUERIES) {
+      this.#open.add(name);
+      return false;
+    }
     const { system } = this;
     const facts = all([
       ...this.#constants.map(([variable, value]) => eq(variable, value)),
       ...states.map(({ values }, at) => system.equalStates(present(this.#fresh[at]), system.liftState(values))),
       ...this.#fresh.slice(0, states.length).map(({ wellFormed }) => wellFormed),
     ]);
-    return withSession(this.solver, (session) => session.check([facts, condition()]), QUERY_LIMITS).kind === "unsat";
+    const answer = withSession(this.solver, (session) => session.check([facts, condition()]), QUERY_LIMITS);
+    if (answer.kind !== "sat" || !answer.isReal) this.#open.add(name);
+    return answer.kind === "unsat";
   }
 
   #print({ values }: State): string {
