@@ -91,3 +91,6 @@ export function inExcerpt(diagnostic: Diagnostic, source: Source, start: number)
   );
   return { ...diagnostic, source, notes, ...(diagnostic.span && { span: move(diagnostic.span) }) };
 }
+
+/** The code for a configuration of TLA+ that does not describe a check. The command adds a proposal to it. */
+export const INCOMPLETE_CONFIG = "E0911";

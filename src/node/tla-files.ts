@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join } from "node:path";
-import { didYouMean } from "../base/diagnostic.js";
+import { didYouMean, INCOMPLETE_CONFIG } from "../base/diagnostic.js";
 import { suggest } from "../base/suggest.js";
 import type { Outline } from "../engine/outline.js";
 import { type CompileTlaOptions, loadTla, type TlaCompilation } from "../languages.js";
@@ -50,7 +50,7 @@ export async function compileTlaFile(
   const others = { host, folders, findJavaClass: javaClassFinder(folders), onPrint, isStored, seed, mode } as const;
   const compilation = await compileModules({ name, text, config, constants, claims, pluscal }, findModule, others);
   const diagnostics = compilation.diagnostics.map((each) => {
-    const hint = each.code === "E0911" && config.text.trim() === "" ? propose() : undefined;
+    const hint = each.code === INCOMPLETE_CONFIG && config.text.trim() === "" ? propose() : undefined;
     return hint === undefined ? each : { ...each, hint };
   });
   return { ...compilation, diagnostics, dataPaths: [...host.readPaths] };

@@ -1,4 +1,4 @@
-import { type Diagnostic, type Extra, error, isError, warning } from "../../base/diagnostic.js";
+import { type Diagnostic, type Extra, error, INCOMPLETE_CONFIG, isError, warning } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 
 export const codes = {
@@ -11,7 +11,7 @@ export const codes = {
   misplaced: "E0907",
   size: "E0908",
   constant: "E0910",
-  config: "E0911",
+  config: INCOMPLETE_CONFIG,
   invariant: "E0912",
   noNext: "E0913",
   moduleName: "W0301",
