@@ -1,0 +1,47 @@
+import type { Term } from "../terms/term.js";
+import type { Assignment } from "./assignment.js";
+import { Counting } from "./counting.js";
+import type { Instances } from "./instances.js";
+
+const MAX_ROUNDS = 400;
+const MAX_WIDE_ROUNDS = 8;
+/** Instances can bring new terms for ever. After so many rounds of them, the counts get a turn. */
+const MAX_DEEP_ROUNDS = 6;
+
+/** Chooses the axioms for each round of one query with counts, the cheap kinds first. */
+export class CountingRounds {
+  readonly #counting = new Counting();
+  #rounds = 0;
+  #deepRounds = 0;
+  #wideRounds = 0;
+
+  constructor(
+    private readonly instances: Instances,
+    private readonly formulas: readonly Term[],
+  ) {}
+
+  /** Returns none if it gives up. The assignment need not be a solution then. */
+  axiomsAgainst(assignment: Assignment): readonly Term[] {
+    if (this.#rounds++ > MAX_ROUNDS) return [];
+    const { instances, formulas } = this;
+    const own = instances.relevantNodes(formulas, assignment);
+    const plain = instances.axiomsAgainst(assignment, own, "query");
+    if (plain.length > 0) return plain;
+    const deep = instances.relevantNodes([...formulas, ...this.#counting.conclusions(assignment)], assignment, true);
+    const instantiate = () => instances.axiomsAgainst(assignment, deep, "query");
+    const count = () => this.#counting.axiomsAgainst(assignment, deep, own, false);
+    const kinds = [
+      ...(this.#deepRounds < MAX_DEEP_ROUNDS ? [instantiate, count] : [count, instantiate]),
+      () => instances.axiomsAgainst(assignment, deep, "query", true),
+      () => this.#counting.axiomsAgainst(assignment, deep, own, true),
+      () => (this.#wideRounds++ < MAX_WIDE_ROUNDS ? instances.axiomsAgainst(assignment, deep, "limits") : []),
+    ];
+    for (const kind of kinds) {
+      const axioms = kind();
+      if (axioms.length === 0) continue;
+      this.#deepRounds = kind === instantiate ? this.#deepRounds + 1 : 0;
+      return axioms;
+    }
+    return [];
+  }
+}
