@@ -1,7 +1,7 @@
 import { differenceOfSizes } from "../../steps/compare-sizes.js";
 import type { Model } from "../../steps/model.js";
 import type { Deadline } from "../deadline.js";
-import { findDifference } from "../guard/compare.js";
+import { compareEncoding } from "../guard/compare.js";
 import type { ProofVerdict } from "../result.js";
 import { withSession } from "../solver/session.js";
 import type { Induction } from "./induction.js";
@@ -32,16 +32,20 @@ export function grantProved(
   const gap = gapIn(induction, claims, deadline);
   if (gap !== undefined) return withheld(gap);
   if (system.constants.size > 0 && sizes.length === 0) return withheld("no fixed size confirms the proof");
+  const unconfirmed = new Set<string>();
+  const compareWith = (model?: Model): string | undefined => {
+    const comparison = compareEncoding(system, claims, { solver, model });
+    for (const name of comparison.unconfirmed) unconfirmed.add(name);
+    return comparison.difference;
+  };
   for (const fixed of sizes) {
-    const doubt =
-      gapIn(fixed.induction, claims, deadline) ?? findDifference(system, claims, { solver, model: fixed.model });
+    const doubt = gapIn(fixed.induction, claims, deadline) ?? compareWith(fixed.model);
     if (doubt !== undefined) return withheld(`for ${[...system.constants.keys()]} = ${fixed.size}, ${doubt}`);
   }
   const difference =
-    sizes.length === 0
-      ? findDifference(system, claims, { solver })
-      : differenceOfSizes(sizes.map((each) => each.symbolic))?.message;
-  return difference === undefined ? { status: "proved" } : withheld(difference);
+    sizes.length === 0 ? compareWith() : differenceOfSizes(sizes.map((each) => each.symbolic))?.message;
+  if (difference !== undefined) return withheld(difference);
+  return { status: "proved", ...(unconfirmed.size > 0 && { unconfirmed: [...unconfirmed] }) };
 }
 
 /** Returns why a proof is incomplete or empty. With a symbolic constant, the fixed sizes show an initial state. */

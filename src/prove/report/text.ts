@@ -17,7 +17,7 @@ export function formatProof(result: ProofResult, display: ProofDisplay): string 
     formatLemmaLines(result),
     formatConjectureLines(result),
     [style.strong("Claims"), ...formatClaimLines(result, style)],
-    [...formatConclusion(result, style), ...listLimits(result).flatMap(wrap)],
+    [...formatConclusion(result, style), ...[...listUnconfirmed(result), ...listLimits(result)].flatMap(wrap)],
     listAdvice(result).flatMap(wrap),
   ]);
 }
@@ -83,6 +83,15 @@ function formatConclusion(result: ProofResult, style: Style): string[] {
       return titled("Undecided", style.caution, `: ${result.cut ? describeCut(result.cut) : open}.`);
     }
   }
+}
+
+function listUnconfirmed({ claims, errors }: ProofResult): string[] {
+  const names = [...new Set([...claims, errors].flatMap(({ unconfirmed = [] }) => unconfirmed))].map(sanitize);
+  if (names.length === 0) return [];
+  return [
+    `The self-check is incomplete for ${joinWords(names)}: it reached a limit while it compared the proof's formulas ` +
+      "with the interpreter. It found no difference.",
+  ];
 }
 
 /** Lists how the verdicts differ from those of a check. */
