@@ -30,6 +30,7 @@ import {
   hasAtLeast,
   hasElement,
   isSubset,
+  listedIfPossible,
   orderedElements,
   setOf,
   setOfValues,
@@ -113,13 +114,16 @@ export function evaluateMap({ binders, element }: ExprNode<"map">, scope: Scope)
 
 export function evaluateFold({ accumulator, initial, binder, body }: ExprNode<"fold">, scope: Scope): SymbolicValue {
   const first = evaluate(initial, scope);
-  return orderedElements(evaluateSet(binder.set, scope), "a `fold` or a sum over").reduce(
-    (before, { guard, value }) => {
-      const inner = bindPattern(present(binder.patterns[0]), value, bind(under(scope, guard), accumulator, before));
-      return merge(guard, evaluate(body, inner), before);
-    },
-    first,
-  );
+  const set = listedIfPossible(evaluateSet(binder.set, scope));
+  const isOne =
+    body.kind === "arithmetic" && body.operator === "+" && body.left.kind === "literal" && body.left.value === 1;
+  // `sum(1 for p in S)` is a size.
+  if (!set.isListed && first === 0 && isOne && body.right.kind === "binding" && body.right.binding === accumulator)
+    return sizeOfSet(set);
+  return orderedElements(set, "a `fold` or a sum over").reduce((before, { guard, value }) => {
+    const inner = bindPattern(present(binder.patterns[0]), value, bind(under(scope, guard), accumulator, before));
+    return merge(guard, evaluate(body, inner), before);
+  }, first);
 }
 
 function functionTypeOf({ type }: Expr): TypeOf<"function"> {

@@ -30,7 +30,9 @@ export function given(known: Term, term: Term): Term {
 }
 
 export function asVariable(unknown: Unknown): Variable {
-  return "operator" in unknown ? unknown : refuse("a quantifier over sets or functions of unbounded size");
+  if ("operator" in unknown) return unknown;
+  const hint = "for a quorum, count its members, as in `2 * size({p in Proc: voted[p]}) > N`, or choose it with `pick`";
+  return refuse("a quantifier over sets or functions of unbounded size", hint);
 }
 
 export function forSome(unknowns: readonly Unknown[], body: Term): Term {
