@@ -32,7 +32,7 @@ export class Obligations {
   readonly initial: Branches;
   /** The arbitrary state in which each step starts. */
   readonly before: FreshState;
-  readonly #steps: readonly SymbolicStep[];
+  readonly steps: readonly SymbolicStep[];
   readonly #hypotheses = new Map<number, Term>();
   readonly #byGoal = new Map<Goal, readonly Obligation[]>();
 
@@ -43,7 +43,7 @@ export class Obligations {
   ) {
     this.initial = system.initial();
     this.before = system.freshState("before");
-    this.#steps = system.steps(this.before);
+    this.steps = system.steps(this.before);
   }
 
   hypothesis(invariant: number): Term {
@@ -53,8 +53,8 @@ export class Obligations {
   /** The obligations of a claim cover only the branches without a fault. `errors` and `room` exclude the others. */
   of(goal: Goal): readonly Obligation[] {
     return cached(this.#byGoal, goal, () =>
-      [undefined, ...this.#steps].flatMap((step) =>
-        casesOf(this.#violation(goal, step), step).map((violation) => ({
+      [undefined, ...this.steps].flatMap((step) =>
+        casesOf(this.violation(goal, step), step).map((violation) => ({
           title: `${this.#titleOf(goal)}: ${step?.name ?? "initial states"}`,
           step,
           violation,
@@ -63,15 +63,20 @@ export class Obligations {
     );
   }
 
-  #violation(goal: Goal, step: SymbolicStep | undefined): Term {
+  /** The disjunction of the obligations of a goal for one step, or for the initial states. */
+  violation(goal: Goal, step: SymbolicStep | undefined): Term {
+    const { faults, unblocked } = step ?? this.initial;
+    if (typeof goal === "number") return and(unblocked, not(this.postcondition(goal, step)));
+    return some(faults.filter(({ kind }) => (kind === "room") === (goal === "room")).map((each) => each.condition));
+  }
+
+  /** What a claim demands of each branch of a step, or of each initial state. */
+  postcondition(claim: number, step: SymbolicStep | undefined): Term {
     const { system } = this;
-    const { faults, unblocked, next } = step ?? this.initial;
-    if (typeof goal !== "number")
-      return some(faults.filter(({ kind }) => (kind === "room") === (goal === "room")).map((each) => each.condition));
-    if (step === undefined && system.model.claims[goal]?.kind === "step invariant") return false;
-    const isAboutState = step === undefined || isInvariant(goal, system.model);
-    const { holds } = isAboutState ? system.claim(goal, next) : system.claim(goal, this.before, next);
-    return and(unblocked, not(holds));
+    const { next } = step ?? this.initial;
+    if (step === undefined && system.model.claims[claim]?.kind === "step invariant") return true;
+    const isAboutState = step === undefined || isInvariant(claim, system.model);
+    return (isAboutState ? system.claim(claim, next) : system.claim(claim, this.before, next)).holds;
   }
 
   #titleOf(goal: Goal): string {

@@ -2,10 +2,11 @@ import { compileConditions } from "../../steps/compile-queries.js";
 import type { Model } from "../../steps/model.js";
 import { evaluateConstants } from "../../typed/interpreter/semantics/abstract-program.js";
 import type { Value } from "../../typed/values/value.js";
+import { isInvariant, Obligations } from "../check/obligations.js";
 import { encode } from "../encode/encode.js";
-import { type Branches, type FreshState, type SymbolicState, type System, Unencodable } from "../encode/system.js";
+import { type Branches, type SymbolicState, type SymbolicStep, Unencodable } from "../encode/system.js";
 import type { Solution } from "../solver/session.js";
-import { all, and, isNode, not, some, type Term } from "../terms/term.js";
+import { all, and, isNode, not, or, type Term } from "../terms/term.js";
 import type { Lemma } from "./lemma.js";
 
 /** A goal or a lemma, as terms. */
@@ -20,40 +21,31 @@ export interface Conjecture {
   readonly breaks: readonly Term[];
 }
 
-/** Encodes conjectures about one model, over one arbitrary state and its successors. */
+/** Makes conjectures from the checker's obligations for one model. */
 export class ConjectureEncoder {
-  readonly system: System;
-  readonly state: FreshState;
-  readonly initial: Branches;
-  readonly steps: readonly Branches[];
+  readonly obligations: Obligations;
 
   constructor(
     readonly model: Model,
     room: number | undefined,
   ) {
-    this.system = encode(model, { room });
-    this.state = this.system.freshState("now");
-    this.initial = this.system.initial();
-    this.steps = this.system.steps(this.state);
+    const system = encode(model, { room });
+    this.obligations = new Obligations(system, system.assumptions);
   }
 
   absenceOfErrors(): Conjecture {
-    const fails = ({ faults }: Branches): Term => some(faults.map(({ condition }) => condition));
-    return { hypothesis: true, failsInitially: fails(this.initial), breaks: this.steps.map(fails) };
+    const { obligations } = this;
+    const fails = (step?: SymbolicStep): Term =>
+      or(obligations.violation("errors", step), obligations.violation("room", step));
+    return { hypothesis: true, failsInitially: fails(), breaks: obligations.steps.map(fails) };
   }
 
   /** Returns undefined if the claim cannot be encoded. */
   claim(claim: number): Conjecture | undefined {
-    const holds = (state: SymbolicState, next?: SymbolicState): Term => this.system.claim(claim, state, next).holds;
-    const kind = this.model.claims[claim]?.kind;
+    const { obligations } = this;
     return unlessUnencodable(() => {
-      if (kind === "invariant" || kind === "inductive invariant") return { claim, ...this.#invariant(holds) };
-      return {
-        claim,
-        hypothesis: true,
-        failsInitially: kind !== "step invariant" && and(this.initial.guard, not(holds(this.initial.next))),
-        breaks: this.steps.map(({ guard, next }) => and(guard, not(holds(this.state, next)))),
-      };
+      const hypothesis = !isInvariant(claim, this.model) || obligations.hypothesis(claim);
+      return { claim, ...this.#conjecture(hypothesis, (step) => obligations.postcondition(claim, step)) };
     });
   }
 
@@ -63,21 +55,28 @@ export class ConjectureEncoder {
     const texts = lemmas.map(({ text }) => text);
     const { model, expressions } = compileConditions(this.model, texts, evaluateConstants);
     if (model === undefined) return lemmas.length === 1 ? [] : lemmas.flatMap((lemma) => this.lemmas([lemma]));
+    const { system, before, initial } = this.obligations;
     return expressions.flatMap((expr, index) => {
-      const holds = (state: SymbolicState): Term => this.system.condition(expr, state, { model }).holds;
-      return unlessUnencodable(() => ({ lemma: lemmas[index] as Lemma, ...this.#invariant(holds) })) ?? [];
+      const holds = (state: SymbolicState): Term => system.condition(expr, state, { model }).holds;
+      return (
+        unlessUnencodable(() => ({
+          lemma: lemmas[index] as Lemma,
+          ...this.#conjecture(holds(before), (step) => holds((step ?? initial).next)),
+        })) ?? []
+      );
     });
   }
 
   /** Returns the arbitrary state, or the one after `branches`. Undefined if it is too large for the interpreter. */
   decode(solution: Solution, branches?: Branches): readonly Value[] | undefined {
-    const unknowns = [...this.state.unknowns.flat(), ...(branches?.choices ?? [])];
+    const { system, before } = this.obligations;
+    const unknowns = [...before.unknowns.flat(), ...(branches?.choices ?? [])];
     const integers = unknowns.flatMap((unknown) => {
       if ("operator" in unknown) return branches === undefined ? [] : [solution.value(unknown)];
       return solution.entries(unknown).flatMap(({ keys }) => keys);
     });
     try {
-      return this.system.decodeState(branches?.next ?? this.state, {
+      return system.decodeState(branches?.next ?? before, {
         evaluate: (term) => solution.value(term),
         integers: [...new Set(integers)].filter((value) => typeof value !== "boolean"),
       });
@@ -87,15 +86,18 @@ export class ConjectureEncoder {
     }
   }
 
-  /** A conjunct that a step leaves alone is the same term afterwards, so it stays out of the query. */
-  #invariant(holds: (state: SymbolicState) => Term): Conjecture {
-    const hypothesis = holds(this.state);
-    const before = new Set(conjunctsOf(hypothesis));
-    const changed = (next: SymbolicState): Term => all(conjunctsOf(holds(next)).filter((part) => !before.has(part)));
+  /**
+   * A conjunct that a step leaves alone is the same term afterwards, so it stays out of the query. So do branches with
+   * a fault, because the next state of a counterexample may become a sample.
+   */
+  #conjecture(hypothesis: Term, postcondition: (step?: SymbolicStep) => Term): Conjecture {
+    const { initial, steps } = this.obligations;
+    const assumed = new Set(conjunctsOf(hypothesis));
+    const changed = (term: Term): Term => all(conjunctsOf(term).filter((part) => !assumed.has(part)));
     return {
       hypothesis,
-      failsInitially: and(this.initial.guard, not(holds(this.initial.next))),
-      breaks: this.steps.map(({ guard, next }) => and(guard, not(changed(next)))),
+      failsInitially: and(initial.guard, not(postcondition())),
+      breaks: steps.map((step) => and(step.guard, not(changed(postcondition(step))))),
     };
   }
 }

@@ -61,10 +61,10 @@ export class LemmaFinder {
     const goals = [errors, ...claims.flatMap((claim) => encoder.claim(claim) ?? [])];
     const start = this.#pool.filter((lemma) => !learner.isRefuted(lemma));
     return withSession(this.solver, (session) => {
-      const { system, state } = encoder;
-      session.assert(system.assumptions);
-      session.assert(state.wellFormed);
-      for (const claim of known) session.assert(system.claim(claim, state).holds);
+      const { obligations } = encoder;
+      session.assert(obligations.assumptions);
+      session.assert(obligations.before.wellFormed);
+      for (const claim of known) session.assert(obligations.hypothesis(claim));
       const graph = new ProofGraph(session);
       const search: Search = {
         encoder,

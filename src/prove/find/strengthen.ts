@@ -46,7 +46,7 @@ export function addLemmas(search: Search, lemmas: readonly Lemma[]): boolean {
   }
   for (const conjecture of conjectures) {
     const answer = graph.add(conjecture, deadline);
-    if (answer.kind === "sat") allow(search, viewsOf(search, answer.solution, encoder.initial));
+    if (answer.kind === "sat") allow(search, viewsOf(search, answer.solution, encoder.obligations.initial));
   }
   return conjectures.some((conjecture) => graph.has(conjecture));
 }
@@ -60,7 +60,7 @@ function advance(search: Search, target: Conjecture): void {
   if (exclude(search, before) || deadline.isOver) return;
   graph.remove(target);
   if (answer.kind !== "sat" || target.lemma === undefined) return;
-  const step = encoder.steps[answer.solution.values(target.breaks).indexOf(true)];
+  const step = encoder.obligations.steps[answer.solution.values(target.breaks).indexOf(true)];
   if (step !== undefined) allow(search, viewsOf(search, answer.solution, step));
 }
 
