@@ -1,12 +1,14 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { check } from "../../src/check/check.js";
 import type { CheckResult } from "../../src/engine/result.js";
+import { FunctionContext } from "../../src/typed/compiler/context/function-context.js";
+import { interpretedWork } from "../../src/typed/interpreter/semantics/work.js";
 import { modelOf } from "../support/spec.js";
 
-/*
- * What depends on no variable is evaluated once. If it were evaluated in every state, most of these searches would take
- * minutes: the test would run out of time.
- */
+/* What depends on no variable is evaluated once. The tests count the rounds of a fold over `limit` numbers. */
+
+const [limit, states] = [10_000, 100];
+const NODES_PER_ROUND = 5;
 
 /** A counter up to `states - 1`, beside what the declarations say. */
 const counter = (states: number, declarations: string, guard = "true"): string => `spec Counter
@@ -20,11 +22,34 @@ function searched(text: string, engine: "reference" | "generated"): Promise<Chec
   return check(modelOf(text), { engine });
 }
 
-/** The fold goes through this many numbers: compiled code is faster. */
-describe.each([
-  ["reference", 300_000, 3000],
-  ["generated", 5_000_000, 6000],
-] as const)("%s", (engine, limit, states) => {
+/** Makes compiled code trap if a fold takes more than `limit` rounds in all. Each round binds `s`. */
+function limitCompiledRounds(): void {
+  const { bind } = FunctionContext.prototype;
+  const spy = vi.spyOn(FunctionContext.prototype, "bind").mockImplementation(function (
+    this: FunctionContext,
+    ...given
+  ) {
+    if (given[0].name === "s") {
+      const [{ code }, rounds] = [this, this.context.module.global("i32")];
+      code.getGlobal(rounds).i32(1).op("i32.add").setGlobal(rounds);
+      code.getGlobal(rounds).i32(limit).op("i32.gt_u");
+      code.if("none", () => code.op("unreachable"));
+    }
+    return bind.apply(this, given);
+  });
+  onTestFinished(() => spy.mockRestore());
+}
+
+/** Fails if either engine repeats the fold. */
+async function searchedWithOneFold(text: string, engine: "reference" | "generated"): Promise<CheckResult> {
+  limitCompiledRounds();
+  const before = interpretedWork();
+  const result = await searched(text, engine);
+  expect(interpretedWork() - before, "evaluated nodes").toBeLessThan(2 * limit * NODES_PER_ROUND);
+  return result;
+}
+
+describe.each(["reference", "generated"] as const)("%s", (engine) => {
   const long = `fold s = 0 for x in 1..${limit}: (s + x) mod 7`;
 
   test.each([
@@ -47,8 +72,13 @@ describe.each([
     ["a claim about behaviours", `property P: always n <= ${states} + (${long})`, "true"],
     ["what another name stands for", `const N = 3\ndef rest = (${long}) + N\ninvariant I: rest > 0`, "rest < 11"],
   ])("%s is evaluated once", async (_, declarations, guard) => {
-    const { status, counts } = await searched(counter(states, declarations, guard), engine);
+    const { status, counts } = await searchedWithOneFold(counter(states, declarations, guard), engine);
     expect([status, counts.states]).toEqual(["holds", states]);
+  });
+
+  test("a fold that reads a variable exceeds the count", async () => {
+    const text = counter(states, `invariant I: (${long.replace("s = 0", "s = n")}) < 7`);
+    await expect(searchedWithOneFold(text, engine)).rejects.toThrow(engine === "reference" ? "nodes" : "unreachable");
   });
 
   test("what is never reached is not evaluated", async () => {
