@@ -52,9 +52,9 @@ function encodeClaim(system: System, claim: number) {
  * Returns the names of the claims whose obligations the solver discharges, with `errors` for their absence. Neither
  * the search for counterexamples nor the comparison can hide a wrong answer here.
  */
-export function dischargedIn(model: Model, solver: Solver, claims = provableClaims(model)): string[] {
+export function dischargedIn(model: Model, solver: Solver, claims = provableClaims(model), room = 4): string[] {
   const names = unlessRefused(() => {
-    const system = encode(model, { room: 4 });
+    const system = encode(model, { room });
     const induction = new Induction(new Obligations(system, system.assumptions), solver);
     const failures = induction.failuresAmong(claims, { deadline: ample(), querySeconds: 300 });
     const left = claims.filter((claim) => !failures.has(claim));

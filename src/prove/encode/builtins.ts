@@ -4,6 +4,7 @@ import { unwrapped } from "../../typed/values/bounded-types.js";
 import { hasCollections } from "../../typed/values/domain.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
 import { all, and, implies, ite, le, max, min, not, or, sum } from "../terms/term.js";
+import { messagesIn } from "./bags.js";
 import { less } from "./compare.js";
 import { refuseUnlisted } from "./errors.js";
 import { evaluate, evaluateSome, evaluateTerm } from "./expressions.js";
@@ -23,7 +24,6 @@ import {
   isSubset,
   lazySet,
   listedIfPossible,
-  setOf,
   setOfValues,
   sizeOfSet,
   unlistedSet,
@@ -31,7 +31,7 @@ import {
 import type { Unknown } from "./system.js";
 import type { Universe } from "./types.js";
 import type { Guarded, SymbolicSequence, SymbolicSet, SymbolicValue } from "./values.js";
-import { asKind, asOption, asTerm, isSequence, merge, NONE } from "./values.js";
+import { asKind, asOption, asTerm, isBag, isSequence, merge, NONE } from "./values.js";
 
 export function evaluateBuiltin(expr: ExprNode<"builtin">, scope: Scope): SymbolicValue {
   const argument = (at: number) => present(expr.arguments[at]);
@@ -92,7 +92,7 @@ function positionsOf(whole: SymbolicSequence): SymbolicSet {
 }
 
 function rangeOf(whole: SymbolicValue): SymbolicSet {
-  if (isSequence(whole)) return setOf(guardedCells(whole));
+  if (isSequence(whole) || isBag(whole)) return messagesIn(whole);
   const map = asKind(whole, "function");
   return image(heldKeys(map), (key) => asOption(map.at(key)).content ?? NONE);
 }

@@ -1,9 +1,11 @@
 import { present } from "../../base/present.js";
 import { all, and, eq, implies, lt, not, or, some, sortOf, type Term } from "../terms/term.js";
+import { equalsBag } from "./bags.js";
+import { refuseOrder } from "./errors.js";
 import { valueOrNone } from "./functions.js";
 import { everyElement, isSubset, sizeOfSet, someElement, union } from "./sets.js";
 import type { SymbolicFunction, SymbolicSet, SymbolicValue } from "./values.js";
-import { asKind, asOption, asTerm, isOption, isTerm } from "./values.js";
+import { asKind, asOption, asTerm, isBag, isOption, isTerm } from "./values.js";
 
 /* Equality and the canonical order, as `same` and `compare` in typed/values/value.ts define them. */
 
@@ -17,6 +19,8 @@ export function equal(left: SymbolicValue, right: SymbolicValue): Term {
     return and(eq(one.isSome, other.isSome), implies(and(one.isSome, other.isSome), isSame));
   }
   if (isTerm(left)) return eq(left, asTerm(right));
+  if (isBag(left)) return equalsBag(left, right);
+  if (isBag(right)) return equalsBag(right, left);
   switch (left.kind) {
     case "product": {
       const other = asKind(right, "product");
@@ -75,6 +79,8 @@ export function less(left: SymbolicValue, right: SymbolicValue): Term {
       const { length, cells } = asKind(right, "sequence");
       return or(lt(left.length, length), and(eq(left.length, length), lessLists(left.cells, cells, length)));
     }
+    case "bag":
+      return refuseOrder();
     case "set": {
       const other = asKind(right, "set");
       const [size, otherSize] = [sizeOfSet(left), sizeOfSet(other)];

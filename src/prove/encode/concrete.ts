@@ -1,9 +1,10 @@
-import { Set as ImmutableSet, List } from "immutable";
+import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { present } from "../../base/present.js";
 import { mapComponents, type Type } from "../../engine/types.js";
 import { hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
 import { functionFrom, isSparse } from "../../typed/values/domain.js";
 import {
+  compare,
   elementsOf,
   FunctionValue,
   itemTypes,
@@ -14,13 +15,24 @@ import {
   type Value,
 } from "../../typed/values/value.js";
 import { isNode, nodesOf, type Scalar, substitute, type Term, type Variable, variablesOf } from "../terms/term.js";
+import { copiesOf, messagesIn } from "./bags.js";
 import { functionOn, heldKeys, tableOn, valueOrNone } from "./functions.js";
 import { asVariable, conjunctsOf, times } from "./logic.js";
 import { sequenceOf } from "./sequences.js";
 import { setOfValues } from "./sets.js";
 import type { Valuation } from "./system.js";
 import type { Universe } from "./types.js";
-import { asKind, asOption, isTerm, NONE, type SymbolicSet, type SymbolicValue, variant } from "./values.js";
+import {
+  asKind,
+  asOption,
+  isBag,
+  isTerm,
+  NONE,
+  type SymbolicBag,
+  type SymbolicSet,
+  type SymbolicValue,
+  variant,
+} from "./values.js";
 
 /* Converts between the values of the interpreter and symbolic ones. */
 
@@ -85,6 +97,7 @@ export class Decoder {
         return ImmutableSet(elements.map(([element, inner]) => this.#decode(element, type.of, inner)));
       }
       case "seq": {
+        if (isBag(content)) return this.#decodeBag(content, type.of, chosen);
         const { length, cells } = asKind(content, "sequence");
         const used = cells.slice(0, Number(this.#scalar(length, chosen)));
         return List(used.map((cell) => this.#decode(cell, type.of, chosen)));
@@ -107,6 +120,15 @@ export class Decoder {
         return product(type, index, values);
       }
     }
+  }
+
+  #decodeBag(bag: SymbolicBag, type: Type, chosen: Chosen): Value {
+    const entries = this.#elements(messagesIn(bag), chosen).map(([message, inner]): [Value, number] => [
+      this.#decode(message, type, inner),
+      Number(this.#scalar(copiesOf(message, bag), inner)),
+    ]);
+    if (entries.some(([, copies]) => copies > MAX_RANGE)) throw new RangeError("a mailbox is too large");
+    return List([...ImmutableMap(entries)].flatMap(([message, copies]) => times(copies, () => message)).sort(compare));
   }
 
   #elements(set: SymbolicSet, chosen: Chosen): (readonly [SymbolicValue, Chosen])[] {

@@ -28,6 +28,7 @@ import type {
   System,
   Valuation,
 } from "./system.js";
+import { BAGS } from "./system.js";
 import { needsRoom, Universe } from "./types.js";
 
 export const DEFAULT_ROOM = 4;
@@ -53,7 +54,12 @@ class EncodedModel implements System {
   ) {
     const symbolic = model.constants.filter(({ isSymbolic }) => isSymbolic);
     this.constants = new Map(symbolic.map(({ name }) => [name, intVariable(name)]));
-    const universe = new Universe(room, this.constants, boundedOverflowsOf(model));
+    const universe = new Universe(
+      room === BAGS ? DEFAULT_ROOM : room,
+      this.constants,
+      boundedOverflowsOf(model),
+      room === BAGS,
+    );
     this.#universe = universe;
     const spec = this.#begin();
     this.usesRoom = spec.types.some(needsRoom);
@@ -69,6 +75,10 @@ class EncodedModel implements System {
     const conditions = model.proof?.conditions ?? [];
     this.boundConditions = conditions.map(({ low, high }) => le(universe.bound(low), universe.bound(high)));
     this.assumptions = and(this.declaredAssumptions, ...this.boundConditions);
+  }
+
+  get hasUnlistedLoop(): boolean {
+    return this.#universe.hasUnlistedLoop;
   }
 
   /** Begins a call, which has its own limit of work. */

@@ -14,6 +14,13 @@ export function refuseUnlisted(construct: string): never {
   );
 }
 
+export function refuseOrder(): never {
+  return refuse(
+    "the order of the messages in an unordered mailbox without `max`",
+    "use `forall`, `exists`, `range(c)`, `c == []` or `sum(1 for pattern in c)`, or give the channel a `max`",
+  );
+}
+
 export function refuseTooLarge(): never {
   return refuse("this, because its formula is too large", "use smaller constants");
 }

@@ -14,6 +14,7 @@ import {
 } from "./comprehensions.js";
 import { locate, refuse } from "./errors.js";
 import { withValue } from "./functions.js";
+import { countMessages } from "./message-counts.js";
 import { contains, evaluateRelation, evaluateSetOperation, evaluateSubset } from "./operators.js";
 import { evaluateQuantifier } from "./quantifiers.js";
 import { bind, demand, demandSafeInteger, lookUp, match, type Scope, under } from "./scope.js";
@@ -81,7 +82,7 @@ function evaluateKind(expr: Expr, scope: Scope): SymbolicValue {
     case "recursiveCall":
       return evaluate(...enterCall(expr, scope));
     case "builtin":
-      return evaluateBuiltin(expr, scope);
+      return countMessages(expr, scope) ?? evaluateBuiltin(expr, scope);
     case "apply":
       return partAt(evaluateSome(expr.target, scope), evaluate(expr.key, scope), expr.span, scope);
     case "element":
@@ -142,7 +143,7 @@ function evaluateKind(expr: Expr, scope: Scope): SymbolicValue {
     case "entries":
       return evaluateEntries(expr, scope);
     case "fold":
-      return evaluateFold(expr, scope);
+      return countMessages(expr, scope) ?? evaluateFold(expr, scope);
     case "at":
       return evaluateAt(expr, scope);
     case "enabled":

@@ -2,13 +2,13 @@ import { present } from "../../base/present.js";
 import type { Initialisation, Type } from "../../typed/ir/ir.js";
 import { slotsWrittenIn } from "../../typed/program/program.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
+import { emptyMailbox } from "./bags.js";
 import { collect, tabulate } from "./comprehensions.js";
 import { locate, refuse } from "./errors.js";
 import { checked, evaluate, evaluateSet, valuesOfType } from "./expressions.js";
 import { functionOn } from "./functions.js";
 import { functionLayout } from "./layout.js";
 import { bind, demand, muted, newScope, report, type Scope, under } from "./scope.js";
-import { sequenceOf } from "./sequences.js";
 import { everyElement, setOfValues } from "./sets.js";
 import type { Spec } from "./spec.js";
 import { type Flow, pick, runBlock, store } from "./statements.js";
@@ -38,7 +38,7 @@ function firstValue(slot: number, spec: Spec): SymbolicValue {
     if (!spec.model.initialisations.some((each) => each.slot === slot)) refuse("a variable without an initial value");
     return NONE;
   }
-  const value = role.kind === "pc" ? variant(0) : sequenceOf([]);
+  const value = role.kind === "pc" ? variant(0) : emptyMailbox(present(spec.model.channels[role.channel]), spec);
   if (type.kind !== "function") return value;
   return functionOn(spec.ownersOf(slot) ?? valuesOfType(type.key, newScope(spec)), () => value);
 }

@@ -16,6 +16,7 @@ import {
   sortOf,
   type Term,
 } from "../terms/term.js";
+import { isBagType, messagesIn, occurrencesOf } from "./bags.js";
 import { refuse } from "./errors.js";
 import { functionOn, tableOn, valueOrNone } from "./functions.js";
 import { times } from "./logic.js";
@@ -85,7 +86,7 @@ export function layoutOf(type: Type, place: Place): Layout {
     case "set":
       return setLayout(place.universe.domainOf(type.of), type.of, place);
     case "seq":
-      return sequenceLayout(type, place);
+      return isBagType(type) ? bagLayout(type.of, place) : sequenceLayout(type, place);
     case "function":
       if (type.value.kind !== "option" && !isFiniteType(type.key)) refuse("a total function on an infinite type");
       return functionLayout(place.universe.domainOf(type.key), type, place);
@@ -144,6 +145,19 @@ function sequenceLayout(type: TypeOf<"seq">, place: Place): Layout {
     write(value, keys, put) {
       length.write(asKind(value, "sequence").length, keys, put);
       writeAll(cells, asKind(value, "sequence").cells, keys, put);
+    },
+  };
+}
+
+function bagLayout(message: Type, place: Place): Layout {
+  const value: Type = { kind: "range", low: 0, high: Number.MAX_SAFE_INTEGER, isOpen: true };
+  const messages = place.universe.domainOf(message);
+  const counts = functionLayout(messages, { kind: "function", key: message, value }, place);
+  return {
+    read: (keys) => ({ kind: "bag", counts: asKind(counts.read(keys), "function") }),
+    write(mailbox, keys, put) {
+      const copies = functionOn(messages, (each) => occurrencesOf(each, mailbox), messagesIn(mailbox));
+      counts.write(copies, keys, put);
     },
   };
 }

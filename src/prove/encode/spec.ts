@@ -1,12 +1,13 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
-import type { Expr, Model, Type, Variable } from "../../typed/ir/ir.js";
+import type { Channel, Expr, Model, Type, Variable } from "../../typed/ir/ir.js";
+import { bagType } from "./bags.js";
 import { lift } from "./concrete.js";
 import { evaluate } from "./expressions.js";
 import { newScope } from "./scope.js";
 import type { SymbolicFault } from "./system.js";
-import type { Universe } from "./types.js";
+import { needsRoom, type Universe } from "./types.js";
 import { asKind, type SymbolicSet, type SymbolicValue } from "./values.js";
 
 /** A model with the symbolic values that depend on its constants alone, like `Program`. */
@@ -22,7 +23,13 @@ export class Spec {
     readonly universe: Universe,
     readonly given: readonly SymbolicValue[] | undefined = undefined,
   ) {
-    this.types = model.variables.map((variable) => storedTypeOf(variable, model));
+    this.types = model.variables.map((variable, slot) => storedTypeOf(variable, model, this.holdsBags(slot)));
+  }
+
+  /** The mailboxes of an abstract spec are sequences, as its mapping computes them. */
+  holdsBags(slot: number): boolean {
+    const { model, universe, given } = this;
+    return universe.hasBags && !given && model.channels.some((each) => each.slot === slot && mayBeBag(each));
   }
 
   /** True if the interpreter has the values of the constants. */
@@ -63,11 +70,17 @@ export class Spec {
   }
 }
 
-function storedTypeOf({ type, role }: Variable, { channels, processes }: Model): Type {
+export function mayBeBag({ fifo, max, message }: Channel): boolean {
+  return !fifo && max === undefined && message.kind !== "option" && !needsRoom(message);
+}
+
+function storedTypeOf({ type, role }: Variable, { channels, processes }: Model, isBag: boolean): Type {
   if (role.kind === "variable") return type;
   if (role.kind !== "channel")
     return type.kind === "function" && processes[role.process]?.set ? { ...type, isDense: true } : type;
   const { key, message, max, maxBound } = present(channels[role.channel]);
-  const mailbox: Type = { kind: "seq", of: message, max, ...(maxBound !== undefined && { maxBound }) };
+  const mailbox: Type = isBag
+    ? bagType(message)
+    : { kind: "seq", of: message, max, ...(maxBound !== undefined && { maxBound }) };
   return key === undefined ? mailbox : { kind: "function", key, value: mailbox };
 }

@@ -1,9 +1,24 @@
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
-import type { Access, Binder, Block, Channel, Statement, StatementNode, Type } from "../../typed/ir/ir.js";
+import type { Access, Binder, Block, Channel, Pattern, Statement, StatementNode, Type } from "../../typed/ir/ir.js";
 import { componentsOf } from "../../typed/ir/ir.js";
 import { unwrapped } from "../../typed/values/bounded-types.js";
-import { and, boolVariable, eq, intVariable, le, lt, not, some, type Term } from "../terms/term.js";
+import type { Term, Variable } from "../terms/term.js";
+import {
+  and,
+  apply,
+  boolVariable,
+  eq,
+  functionSymbol,
+  intVariable,
+  ite,
+  le,
+  lt,
+  not,
+  some,
+  sortOf,
+} from "../terms/term.js";
+import { emptyMailbox, messagesIn, withCopies } from "./bags.js";
 import { locate, refuse } from "./errors.js";
 import {
   bindLet,
@@ -16,13 +31,17 @@ import {
   unwrap,
   withPart,
 } from "./expressions.js";
+import { setUpdateOf } from "./independence.js";
+import { asVariable } from "./logic.js";
+import { type Iteration, runAtOnce } from "./loops.js";
 import { nestLoops } from "./quantifiers.js";
-import { demand, match, type Scope, under } from "./scope.js";
+import { bindPattern, demand, match, muted, type Scope, under } from "./scope.js";
 import { cellAt, concat, insertSorted, sequence, sequenceOf, without } from "./sequences.js";
-import { anyElement, orderedElements } from "./sets.js";
+import { anyElement, filter, listedIfPossible, orderedElements, setOfValues } from "./sets.js";
+import { substituteInMember } from "./substitution.js";
 import type { Unknown } from "./system.js";
-import type { Guarded, SymbolicSequence, SymbolicSet, SymbolicValue } from "./values.js";
-import { asKind, asOption, itemsOf, merge, mergeLists, NONE, variant } from "./values.js";
+import type { Guarded, SymbolicBag, SymbolicSet, SymbolicValue } from "./values.js";
+import { asKind, asOption, isBag, itemsOf, merge, mergeLists, NONE, variant } from "./values.js";
 
 /*
  * Executes all branches through a block at once. Each choice is a new unknown, and branches are joined after their
@@ -36,6 +55,7 @@ export interface Flow extends Scope {
   readonly choices: Unknown[];
   /** Receives the flows that have reached a `goto`. */
   readonly ended: Flow[];
+  readonly iteration?: Iteration;
   readonly running?: { readonly pc: number; readonly member: SymbolicValue | undefined };
 }
 
@@ -71,7 +91,9 @@ function runStatement(statement: Statement, flow: Flow): Flow {
     case "pick":
       return runBlock(statement.body, pickAll(statement.binders, flow)[1]);
     case "for":
-      return nestLoops(statement.binders, flow, evaluateSet, runLoop, (inner) => runBlock(statement.body, inner));
+      return nestLoops(statement.binders, flow, evaluateSet, loopOf(statement), (inner) =>
+        runBlock(statement.body, inner),
+      );
     case "send":
       return send(statement, flow);
     case "receive":
@@ -106,7 +128,14 @@ export function firstState(branches: readonly Guarded<Flow>[]): Flow["state"] | 
     );
 }
 
-function runLoop(set: SymbolicSet, start: Flow, body: (element: SymbolicValue, flow: Flow) => Flow): Flow {
+type Body = (element: SymbolicValue, flow: Flow) => Flow;
+
+function loopOf(loop: StatementNode<"for">) {
+  return (set: SymbolicSet, flow: Flow, body: Body, position: number): Flow =>
+    listedIfPossible(set).isListed ? runInOrder(set, flow, body) : runAtOnce(loop, position, set, flow, body);
+}
+
+function runInOrder(set: SymbolicSet, start: Flow, body: Body): Flow {
   return orderedElements(set, "a `for` over").reduce((flow, { guard, value }) => {
     const taken = runBranch(guard, flow, (inner) => body(value, inner));
     return join([taken, runBranch(not(guard), flow, (inner) => inner)], flow);
@@ -114,18 +143,24 @@ function runLoop(set: SymbolicSet, start: Flow, body: (element: SymbolicValue, f
 }
 
 function chooseUpTo(last: number, name: string, flow: Flow): Term {
-  if (last < 2) return 1;
-  const choice = intVariable(name, 1, last);
-  flow.choices.push(choice);
-  return choice;
+  return last < 2 ? 1 : choose(intVariable(name, 1, last), flow);
+}
+
+/** Returns the term of a new choice. In a loop that runs at once, each iteration has its own. */
+function choose(choice: Variable, { choices, iteration }: Flow): Term {
+  const variables = iteration?.variables ?? [];
+  const symbol = iteration && functionSymbol(choice.name, variables.map(sortOf), choice.sort, choice.low, choice.high);
+  choices.push(symbol ?? choice);
+  return symbol ? apply(symbol, variables) : choice;
 }
 
 /** Chooses any element, or the required one. The flow is blocked if there is none. */
 export function pick(set: SymbolicSet, flow: Flow, required?: SymbolicValue): readonly [SymbolicValue, Flow] {
   if (required !== undefined) return [required, under(flow, set.has(required))];
-  const { unknowns, guard, value } = anyElement(set, "pick");
-  flow.choices.push(...unknowns);
-  return [value, under(flow, guard)];
+  let member = anyElement(set, "pick");
+  if (flow.iteration === undefined) flow.choices.push(...member.unknowns);
+  else member = substituteInMember(member, new Map(member.unknowns.map(asVariable).map((x) => [x, choose(x, flow)])));
+  return [member.value, under(flow, member.guard)];
 }
 
 export type RequiredArguments = readonly (SymbolicValue | undefined)[];
@@ -146,7 +181,8 @@ export function store(slot: number, key: SymbolicValue | undefined, value: Symbo
   return { ...flow, state: flow.state.with(slot, whole) };
 }
 
-function assign({ slot, path, value }: StatementNode<"assign">, flow: Flow): Flow {
+function assign(statement: StatementNode<"assign">, flow: Flow): Flow {
+  const { slot, path, value } = statement;
   const { spec } = flow;
   const { role } = present(spec.model.variables[slot]);
   if (role.kind === "channel") refuse("an assignment to a channel");
@@ -162,13 +198,20 @@ function assign({ slot, path, value }: StatementNode<"assign">, flow: Flow): Flo
     const key = access.kind === "key" ? evaluate(access.key, flow) : evaluateTerm(access.index, flow);
     return withPart(whole, key, change(partAt(whole, key, access.span, flow), partType, rest));
   };
-  return store(slot, undefined, change(present(flow.state[slot]), present(spec.types[slot]), path), flow);
+  const changed = change(present(flow.state[slot]), present(spec.types[slot]), path);
+  const changes = flow.iteration?.changes.get(slot);
+  if (changes === undefined) return store(slot, undefined, changed, flow);
+  const update = present(setUpdateOf(statement));
+  const keys = update.keys.map((key) => evaluate(key, muted(flow)));
+  changes.push({ variables: [], guard: flow.path, keys, elements: evaluateSet(update.operand, muted(flow)) });
+  return flow;
 }
 
-function messagesOf({ slot }: Channel, key: SymbolicValue | undefined, span: Span, flow: Flow): SymbolicSequence {
-  const whole = present(flow.state[slot]);
+function messagesOf(channel: Channel, key: SymbolicValue | undefined, span: Span, flow: Flow) {
+  const whole = present(flow.state[channel.slot]);
   const { content } = asOption(key === undefined ? whole : partAt(whole, key, span, flow));
-  return content === undefined ? sequenceOf([]) : asKind(content, "sequence");
+  const mailbox = content ?? emptyMailbox(channel, flow.spec);
+  return isBag(mailbox) ? mailbox : asKind(mailbox, "sequence");
 }
 
 function send(statement: StatementNode<"send">, flow: Flow): Flow {
@@ -176,6 +219,17 @@ function send(statement: StatementNode<"send">, flow: Flow): Flow {
   const message = checked(evaluate(statement.message, flow), channel.message, statement.message.span, flow);
   const key = statement.key && evaluate(statement.key, flow);
   const messages = messagesOf(channel, key, (statement.key ?? statement).span, flow);
+  const changes = flow.iteration?.changes.get(channel.slot);
+  if (changes !== undefined) {
+    changes.push({
+      variables: [],
+      guard: flow.path,
+      keys: key === undefined ? [] : [key],
+      elements: setOfValues([message]),
+    });
+    return flow;
+  }
+  if (isBag(messages)) return store(channel.slot, key, withCopies(messages, message, 1), flow);
   const most = channel.maxBound ?? channel.max;
   const hasSpace = most === undefined || lt(messages.length, flow.spec.universe.bound(most));
   const { length, cells } = channel.fifo ? concat(messages, sequenceOf([message])) : insertSorted(messages, message);
@@ -187,17 +241,30 @@ function receive(statement: StatementNode<"receive">, flow: Flow): Flow {
   const channel = present(flow.spec.model.channels[statement.channel]);
   const key = statement.key && evaluate(statement.key, flow);
   const messages = messagesOf(channel, key, (statement.key ?? statement).span, flow);
+  const chooseToKeep = () => channel.duplicating && choose(boolVariable("duplicated"), flow);
+  if (isBag(messages)) {
+    const [message, picked] = pickMessage(messages, statement.pattern, flow);
+    const after = withCopies(messages, message, ite(chooseToKeep(), 0, -1));
+    return store(channel.slot, key, after, bindPattern(statement.pattern, message, picked));
+  }
   const position = channel.fifo ? 1 : chooseUpTo(messages.cells.length, "received", flow);
   const [isMatch, inner] = match(statement.pattern, cellAt(messages, position) ?? NONE, flow);
-  const isKept = channel.duplicating && boolVariable("duplicated");
-  if (isKept) flow.choices.push(isKept);
-  const after = merge(isKept, messages, without(messages, position));
+  const after = merge(chooseToKeep(), messages, without(messages, position));
   return store(channel.slot, key, after, under(inner, and(le(position, messages.length), isMatch)));
+}
+
+function pickMessage(bag: SymbolicBag, pattern: Pattern, flow: Flow) {
+  const matching = filter(messagesIn(bag), (message) => match(pattern, message, flow)[0]);
+  return pick({ ...matching, members: () => matching.members().filter(({ guard }) => guard !== false) }, flow);
 }
 
 export function lose(channel: Channel, span: Span, start: Flow): Flow {
   const [key, flow] = channel.key ? pick(start.spec.universe.domainOf(channel.key), start) : [undefined, start];
   const messages = messagesOf(channel, key, span, flow);
+  if (isBag(messages)) {
+    const [message, picked] = pick(messagesIn(messages), flow);
+    return store(channel.slot, key, withCopies(messages, message, -1), picked);
+  }
   const position = chooseUpTo(messages.cells.length, "lost", flow);
   return store(channel.slot, key, without(messages, position), under(flow, le(position, messages.length)));
 }

@@ -10,8 +10,11 @@ import type { SymbolicValue } from "./values.js";
 
 export type { SymbolicValue };
 
+/** As the room, it makes unordered mailboxes without `max` bags of any size. Sequences then have the default room. */
+export const BAGS = Number.POSITIVE_INFINITY;
+
 export interface EncodeOptions {
-  /** The most elements of a stored sequence or mailbox without `max`. */
+  /** The most elements of a stored sequence or mailbox without `max`, or `BAGS`. */
   readonly room?: number | undefined;
 }
 
@@ -103,6 +106,8 @@ export interface System {
   readonly room: number;
   /** True if a variable contains a sequence or mailbox without `max`. */
   readonly usesRoom: boolean;
+  /** True once a `for` over a set that is not listed has been encoded. Its messages rarely fit a fixed room. */
+  readonly hasUnlistedLoop: boolean;
   /** The variables for the constants of `--every`, by name. */
   readonly constants: ReadonlyMap<string, Variable>;
   /** The `assume`s, and the types of those constants. Errors in constants are faults of `initial`. */

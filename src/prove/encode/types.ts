@@ -7,6 +7,7 @@ import { isEnumerable, sizeOf, valuesOf } from "../../typed/values/domain.js";
 import { itemTypes } from "../../typed/values/value.js";
 import type { Term, Variable } from "../terms/term.js";
 import { add, all, and, div, eq, implies, le, lt, max, min, mod, mul, nodeCount, sub } from "../terms/term.js";
+import { isBagType } from "./bags.js";
 import { lift } from "./concrete.js";
 import { refuseTooLarge } from "./errors.js";
 import { functionOn, heldKeys, valueOrNone } from "./functions.js";
@@ -50,7 +51,7 @@ export function isFiniteType(type: Type): boolean {
 }
 
 function isUnboundedSequence(type: Type): boolean {
-  return type.kind === "seq" && (type.max === undefined || type.maxBound !== undefined);
+  return type.kind === "seq" && !isBagType(type) && (type.max === undefined || type.maxBound !== undefined);
 }
 
 export function needsRoom(type: Type): boolean {
@@ -59,6 +60,8 @@ export function needsRoom(type: Type): boolean {
 
 /** The meaning of types, for some room and some symbolic constants. */
 export class Universe {
+  /** See `System.hasUnlistedLoop`. */
+  hasUnlistedLoop = false;
   readonly #domains = new WeakMap<Type, SymbolicSet>();
   readonly #domainsByText = new Map<string, SymbolicSet>();
   #workLimit = nodeCount() + MAX_WORK;
@@ -68,6 +71,7 @@ export class Universe {
     readonly constants: ReadonlyMap<string, Variable>,
     /** The operations whose overflow is a fault: see overflows.ts. */
     readonly overflows: ReadonlySet<Span>,
+    readonly hasBags = false,
   ) {}
 
   restartWork(): void {
@@ -129,6 +133,7 @@ export class Universe {
       case "symmetric":
         return lt(asKind(value, "product").tag, this.bound(type.sizeBound ?? type.size));
       case "seq": {
+        if (isBagType(type)) return asKind(value, "bag").counts.keys === this.domainOf(type.of);
         const most = type.maxBound ?? type.max;
         return and(most === undefined || le(asKind(value, "sequence").length, this.bound(most)), partsFit());
       }

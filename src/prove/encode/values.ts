@@ -1,6 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { isNode, ite, keyOf, type Term } from "../terms/term.js";
+import { refuseOrder } from "./errors.js";
 import { mergeFunctions } from "./functions.js";
 import { times } from "./logic.js";
 import { sequence } from "./sequences.js";
@@ -14,7 +15,7 @@ import type { Unknown } from "./system.js";
  */
 
 export type SymbolicValue = Term | Composite;
-type Composite = SymbolicOption | SymbolicProduct | SymbolicSequence | SymbolicSet | SymbolicFunction;
+type Composite = SymbolicOption | SymbolicProduct | SymbolicSequence | SymbolicBag | SymbolicSet | SymbolicFunction;
 
 export interface SymbolicOption {
   readonly kind: "option";
@@ -37,6 +38,13 @@ export interface SymbolicSequence {
   /** At most the number of cells. */
   readonly length: Term;
   readonly cells: readonly SymbolicValue[];
+}
+
+/** See bags.ts. */
+export interface SymbolicBag {
+  readonly kind: "bag";
+  /** Its keys are all values of the type of the messages. */
+  readonly counts: SymbolicFunction;
 }
 
 export interface Guarded<V = SymbolicValue> {
@@ -86,6 +94,10 @@ export function isSequence(value: SymbolicValue): value is SymbolicSequence {
   return !isTerm(value) && value.kind === "sequence";
 }
 
+export function isBag(value: SymbolicValue): value is SymbolicBag {
+  return !isTerm(value) && value.kind === "bag";
+}
+
 export function option(isSome: Term, content: SymbolicValue | undefined): SymbolicValue {
   if (isSome === false || content === undefined) return NONE;
   return isSome === true ? content : { kind: "option", isSome, content };
@@ -101,6 +113,7 @@ export function asTerm(value: SymbolicValue): Term {
 }
 
 export function asKind<K extends Composite["kind"]>(value: SymbolicValue, kind: K): Extract<Composite, { kind: K }> {
+  if (isBag(value) !== (kind === "bag")) refuseOrder();
   if (isTerm(value) || value.kind !== kind) throw new Error(`internal error: a symbolic value is not a ${kind}`);
   return value as Extract<Composite, { kind: K }>;
 }
@@ -131,6 +144,11 @@ export function merge(condition: Term, left: SymbolicValue, right: SymbolicValue
     case "sequence": {
       const other = asKind(right, "sequence");
       return sequence(ite(condition, left.length, other.length), mergeLists(condition, left.cells, other.cells));
+    }
+    case "bag": {
+      const { counts } = asKind(right, "bag");
+      if (counts.keys !== left.counts.keys) refuseOrder();
+      return { kind: "bag", counts: mergeFunctions(condition, left.counts, counts) };
     }
     case "set":
       return mergeSets(condition, left, asKind(right, "set"));
@@ -178,6 +196,8 @@ function describe(value: Composite): string {
       return `(${keyOf(value.tag)}${[...value.items].map(([tag, items]) => `|${tag}:${items.map(identityOf)}`)})`;
     case "sequence":
       return `<${keyOf(value.length)}:${value.cells.map(identityOf)}>`;
+    case "bag":
+      return `<##${unlisted++}>`;
     case "set":
       return describeMembers(value, (element) => [identityOf(element)]);
     case "function":
