@@ -27,7 +27,10 @@ const RULES: Readonly<Record<keyof ProveFileOptions, Rule>> = {
   why: CHECK_RULES.why,
   signal: CHECK_RULES.signal,
   onProgress: CHECK_RULES.onProgress,
-  every: ["the name of a constant", (value) => typeof value === "string"],
+  every: [
+    "the name of a constant, or an array of names",
+    (value) => [value].flat().every((name) => typeof name === "string"),
+  ],
   smt: ["a boolean", (value) => typeof value === "boolean"],
 };
 

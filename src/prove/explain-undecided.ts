@@ -4,8 +4,9 @@ import { findCounterexample } from "./check/counterexample.js";
 import type { Failure } from "./check/induction.js";
 import type { Deadline } from "./deadline.js";
 import { Unencodable } from "./encode/system.js";
-import { candidatesOf, MAX_SHOWN_SIZE, type ProofState, problemAt, provableSubjects } from "./proof-state.js";
+import { candidatesOf, isSmall, type ProofState, problemAt, provableSubjects } from "./proof-state.js";
 import type { ProofVerdict } from "./result.js";
+import { withSize } from "./scope.js";
 import type { Subject } from "./verdicts.js";
 
 /** Gives each open subject its reason, and a counterexample to induction that all proved invariants allow. */
@@ -39,7 +40,7 @@ function counterexampleOf(goal: Subject, state: ProofState, deadline: Deadline) 
   // One that the unproved invariants allow too shows best what is missing.
   const strong = [...new Set([...assumed, ...candidatesOf(state)])];
   const weak = goal === "errors" ? assumed : [...assumed, goal];
-  const suspects = [...state.suspectSizes].filter((size) => size <= MAX_SHOWN_SIZE);
+  const suspects = [...state.suspectSizes].filter(isSmall);
   for (const size of sizes ? new Set([...sizes.confirming, ...suspects]) : [undefined]) {
     if (deadline.isOver || problemAt(state, size).compilation.model === undefined) continue;
     try {
@@ -48,7 +49,8 @@ function counterexampleOf(goal: Subject, state: ProofState, deadline: Deadline) 
         (strong.length > weak.length &&
           findCounterexample({ induction, goal, deadline: deadline.share(0.6) }, strong)) ||
         findCounterexample({ induction, goal, deadline }, weak);
-      if (found) return { counterexample: { ...found, size }, source: induction.obligations.system.model.source };
+      if (found)
+        return { counterexample: withSize(found, size, state), source: induction.obligations.system.model.source };
     } catch (error) {
       if (!(error instanceof Unencodable)) throw error;
     }

@@ -5,8 +5,8 @@ export const DEFAULT_PROOF_SECONDS = 120;
 export interface ProofOptions {
   /** Default: the invariants, step invariants and `step refines` that the model checks. */
   readonly claims?: readonly string[] | undefined;
-  /** The name of an integer constant. The proof then counts for all its values. */
-  readonly every?: string | undefined;
+  /** The names of constants that are integers or sets. The proof then counts for all their values. */
+  readonly every?: string | readonly string[] | undefined;
   /** The time limit of the whole proof. Default 120. */
   readonly seconds?: number | undefined;
   /** Adds `ProofResult.smt`. */

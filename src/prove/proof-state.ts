@@ -5,13 +5,18 @@ import { type Effort, goalsOf } from "./check/induction.js";
 import { isInvariant } from "./check/obligations.js";
 import type { Deadline } from "./deadline.js";
 import type { ProofOptions } from "./options.js";
-import type { Problem } from "./problem.js";
+import { type Problem, printSize, type Size } from "./problem.js";
 import type { FoundInvariant, ProofResult } from "./result.js";
+import { withSize } from "./scope.js";
 import type { Solver } from "./solver/session.js";
 import type { Subject, Verdicts } from "./verdicts.js";
 
 /** A counterexample with more processes takes too long to encode. */
-export const MAX_SHOWN_SIZE = 16;
+const MAX_SHOWN_SIZE = 16;
+
+export function isSmall(size: Size): boolean {
+  return Object.values(size).every((value) => value <= MAX_SHOWN_SIZE);
+}
 
 /** The checker of the spec with found lemmas, which are then its last claim, or without any. */
 export interface Basis {
@@ -30,7 +35,7 @@ export interface ProofState {
   /** The checker of the spec as written. */
   readonly checker: Checker;
   /** The values of the symbolic constant in the solver's counterexamples. */
-  readonly suspectSizes: Set<number>;
+  readonly suspectSizes: Set<Size>;
   /** The one inductive set behind all verdicts `proved`. Only a set that has all its claims replaces it. */
   proof?: Basis & Attempt;
   /** The latest lemmas that did not suffice for the absence of errors. The checker has not proved them. */
@@ -41,18 +46,18 @@ export interface ProofState {
   doubt?: string | undefined;
 }
 
-export function problemAt({ problem, sizes }: ProofState, size: number | undefined): Problem {
-  return sizes === undefined || size === undefined ? problem : problem.withConstant(sizes.range.name, size);
+export function problemAt({ problem }: ProofState, size: Size | undefined): Problem {
+  return size === undefined ? problem : problem.at(size);
 }
 
-export function announce(state: ProofState, activity: string, size?: number): void {
-  const at = size === undefined ? "" : ` at ${state.options.every} = ${size}`;
+export function announce(state: ProofState, activity: string, size?: Size): void {
+  const at = size === undefined ? "" : ` at ${printSize(size)}`;
   state.options.onProgress?.({ activity: activity + at, result: resultOf(state) });
 }
 
 export function resultOf({ verdicts, sizes, proof, proposal }: ProofState): ProofResult {
   const conjectures = verdicts.open.includes("errors") ? proposal?.lemmas?.declared : undefined;
-  return verdicts.result({ every: sizes?.range, lemmas: proof?.lemmas?.declared, conjectures, cut: undefined });
+  return verdicts.result({ lemmas: proof?.lemmas?.declared, conjectures, cut: undefined }, sizes);
 }
 
 /** Returns the open subjects, without an `inductive invariant` that is known to be true in all reachable states. */
@@ -127,11 +132,11 @@ function checkAlone({ checker, verdicts, sizes, deadline }: ProofState, claim: n
   const goal = failures.has(claim) ? claim : "errors";
   const failure = failures.get(goal);
   const broken = failure?.kind === "broken" ? failure.size : undefined;
-  const size = broken !== undefined && broken <= MAX_SHOWN_SIZE ? broken : sizes?.confirming[0];
+  const size = broken !== undefined && isSmall(broken) ? broken : sizes?.confirming[0];
   const fixed = checker.induction(room, size);
   const found = findCounterexample({ induction: fixed, goal, deadline: effort.deadline.share(0.2) }, [claim]);
   const reason = "it is true in all reachable states, but not shown to be inductive by itself";
-  const counterexample = found && { ...found, size };
+  const counterexample = found && withSize(found, size, { problem: checker.problem, sizes });
   verdicts.set(claim, { status: "undecided", reason, counterexample }, fixed.obligations.system.model.source);
 }
 

@@ -1,15 +1,12 @@
 import { present } from "../base/present.js";
 import type { Source, Span } from "../base/source.js";
 import { selectClaims } from "../check/select-claims.js";
-import type { NamedValue } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
-import { programOf } from "../typed/interpreter/semantics/program.js";
-import { hasSymbolicBound } from "../typed/ir/symbolic-bounds.js";
-import { hasPart } from "../typed/ir/visit.js";
-import { toDatum } from "../typed/values/datum.js";
+import type { Sizes } from "./check/every.js";
 import { isProvable } from "./check/obligations.js";
 import { unprovableClaim } from "./errors.js";
-import type { EveryRange, ProofResult, ProofVerdict } from "./result.js";
+import type { ProofResult, ProofVerdict } from "./result.js";
+import { scopeOf } from "./scope.js";
 
 /** What gets a verdict: a claim by its index, or the absence of errors. */
 export type Subject = number | "errors";
@@ -57,7 +54,7 @@ export class Verdicts {
     this.#verdicts.set(subject, withSpansIn(this.model.source, verdict, source));
   }
 
-  result(parts: Pick<ProofResult, "every" | "lemmas" | "conjectures" | "cut" | "smt">): ProofResult {
+  result(parts: Pick<ProofResult, "lemmas" | "conjectures" | "cut" | "smt">, sizes?: Sizes): ProofResult {
     const { model } = this;
     const claims = this.selected.map((claim) => {
       const { kind, name, doc, span } = present(model.claims[claim]);
@@ -75,7 +72,7 @@ export class Verdicts {
       spec: model.name,
       file: model.source.name,
       model: model.chosen?.name || undefined,
-      constants: fixedConstants(model, parts.every),
+      ...scopeOf(model, sizes),
       status: (first("fails") ?? first("undecided") ?? errors).status,
       claims,
       errors,
@@ -92,17 +89,6 @@ function checkedClaims(model: Model): readonly number[] {
   const { expectations = [], proofs = [] } = model.chosen ?? {};
   const names = [...expectations, ...proofs].flatMap((each) => ("claim" in each ? each.claim : []));
   return selectClaims(model, names.length > 0 ? names : undefined);
-}
-
-function fixedConstants(model: Model, every: EveryRange | undefined): readonly NamedValue[] {
-  const varying = new Set<number>();
-  return model.constants.flatMap(({ name, value, isSymbolic }, index) => {
-    const varies = hasPart(value, model.definitions, (part) =>
-      part.kind === "constant" ? varying.has(part.index) : part.kind === "domain" && hasSymbolicBound(part.of),
-    );
-    if (every !== undefined && (isSymbolic || varies)) varying.add(index);
-    return varying.has(index) ? [] : { name, value: toDatum(present(programOf(model).constants[index])) };
-  });
 }
 
 /** Added lemmas and other constants shift the offsets of imported files. */

@@ -1,9 +1,11 @@
 import type { Deadline } from "./deadline.js";
+import type { Size as Tuple } from "./problem.js";
 import { announce, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
 import { type Refutations, searchBriefly, searchDeeply } from "./refute/refute.js";
+import { withSize } from "./scope.js";
 
 /** Undefined if no constant is symbolic. */
-type Size = number | undefined;
+type Size = Tuple | undefined;
 
 /** Searches for real violations of the open claims. For `--every`, it chooses the sizes. */
 export class ViolationStage {
@@ -61,9 +63,9 @@ export class ViolationStage {
     const { verdicts } = this.state;
     const { source } = problemAt(this.state, size).model;
     if (isExhaustive) this.#exhausted.add(size);
-    for (const [claim, verdict] of claims) verdicts.set(claim, { ...verdict, size }, source);
+    for (const [claim, verdict] of claims) verdicts.set(claim, withSize(verdict, size, this.state), source);
     if (errors === undefined) return;
-    verdicts.set("errors", { ...errors, size }, source);
+    verdicts.set("errors", withSize(errors, size, this.state), source);
     for (const claim of verdicts.open) verdicts.set(claim, { status: "undecided", reason: "a step ends in an error" });
   }
 }

@@ -34,7 +34,7 @@ export interface CompileOptions extends ModelChoice {
 
 /** The library does not export these options. */
 export interface ProofCompileOptions extends CompileOptions {
-  /** Compiles a model for proofs, in which these integer constants stay symbolic. The list may be empty. */
+  /** Compiles a model for proofs, in which these integers and sets stay symbolic. The list may be empty. */
   readonly every?: readonly string[] | undefined;
 }
 

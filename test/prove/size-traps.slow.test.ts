@@ -25,7 +25,8 @@ async function isRightAt(size: number, trap: SizeTrap): Promise<boolean> {
 /** Runs only the induction for every N >= 2, so that no search for violations can hide a wrong proof. */
 async function isInductive(trap: SizeTrap): Promise<boolean> {
   const { files } = present(compileAt(3, trap).model).tree;
-  const sizes = { range: { name: "N", from: 2, conditions: [] }, least: [2, 3], confirming: [2, 3] };
+  const least = [{ N: 2 }, { N: 3 }];
+  const sizes = { range: { name: "N", from: 2, conditions: [] }, least, growing: least, confirming: least };
   const checker = new Checker(new Problem({ text: specOf(trap.text), files }), await testSolver(), { sizes });
   return checker.attempt([0], { deadline: new Deadline(600), querySeconds: 600 }).failures.size === 0;
 }

@@ -41,12 +41,8 @@ async function listUnmet(
 ): Promise<string[]> {
   const scope = every.length === 0 ? "" : ` for every ${every.join(", ")}`;
   const unmet = (claim: string, outcome: string): string => `expected \`proved ${claim}${scope}\`, but ${outcome}`;
-  if (every.length > 1) return claims.map((claim) => unmet(claim, "a proof can vary only one constant"));
   try {
-    const result = await withLessOptimising(
-      () => proveInThread(model, { claims, every: every[0], ...limits }),
-      "solver",
-    );
+    const result = await withLessOptimising(() => proveInThread(model, { claims, every, ...limits }), "solver");
     ranges.push(...listRanges(result).map((range) => `${claims.join(", ")} for ${range}`));
     return claims.flatMap((claim) => {
       const own = result.claims.find(({ name }) => name === claim) ?? { status: "undecided" };

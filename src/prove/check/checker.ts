@@ -2,16 +2,17 @@ import { cached } from "../../base/cached.js";
 import type { Model } from "../../steps/model.js";
 import { encode } from "../encode/encode.js";
 import { Unencodable } from "../encode/system.js";
-import type { Problem } from "../problem.js";
+import type { Problem, Size } from "../problem.js";
 import type { ProofVerdict } from "../result.js";
 import type { Solver } from "../solver/session.js";
-import { assumptionsOf, type Sizes } from "./every.js";
+import type { Sizes } from "./every.js";
 import { type FixedSize, grantProved } from "./grant-proved.js";
 import { type Effort, type Failure, Induction } from "./induction.js";
 import { type Goal, Obligations } from "./obligations.js";
+import { assumptionsOf } from "./restrictions.js";
 
 export interface CheckerOptions {
-  /** Present in a proof for every value of a constant. */
+  /** Present in a proof for every value of some integers. */
   readonly sizes?: Sizes | undefined;
   readonly smt?: boolean | undefined;
 }
@@ -29,6 +30,7 @@ export const MORE_ROOM = [8, 16, 32];
 
 /** Checks the claims of one text by induction. It neither adds lemmas nor searches for violations. */
 export class Checker {
+  readonly #names: readonly string[];
   readonly #model: Model;
   readonly #inductions = new Map<string, Induction>();
 
@@ -37,7 +39,9 @@ export class Checker {
     private readonly solver: Solver,
     private readonly options: CheckerOptions = {},
   ) {
-    this.#model = options.sizes ? problem.modelForEvery(options.sizes.range.name) : problem.model;
+    const range = options.sizes?.range;
+    this.#names = range ? [range, ...(range.others ?? [])].map(({ name }) => name) : [];
+    this.#model = range ? problem.modelForEvery(this.#names) : problem.model;
   }
 
   /**
@@ -71,20 +75,25 @@ export class Checker {
     const { sizes } = this.options;
     if (!sizes || !induction.isDischarged(claims)) return grantProved(induction, claims, [], effort.deadline);
     const fixed = sizes.confirming.map((size): FixedSize => {
-      const problem = this.problem.withConstant(sizes.range.name, size);
+      const problem = this.problem.at(size);
       const atSize = this.induction(induction.obligations.system.room, size);
       atSize.failuresAmong(claims, effort);
-      return { size, model: problem.model, symbolic: problem.modelForEvery(sizes.range.name), induction: atSize };
+      return { size, model: problem.model, symbolic: problem.modelForEvery(this.#names), induction: atSize };
     });
-    return grantProved(induction, claims, fixed, effort.deadline);
+    const further = this.#names.flatMap((name) => {
+      const differs = (size: Size): boolean => size[name] !== sizes.confirming[0]?.[name];
+      const other = sizes.confirming.some(differs) ? undefined : sizes.least.findLast(differs);
+      return other ? this.problem.at(other).modelForEvery(this.#names) : [];
+    });
+    return grantProved(induction, claims, fixed, effort.deadline, further);
   }
 
-  /** `size`: a value for the symbolic constant. */
-  induction(room: number, size?: number): Induction {
-    return cached(this.#inductions, `${room} ${size}`, () => {
+  /** `size`: values for the symbolic integers. */
+  induction(room: number, size?: Size): Induction {
+    return cached(this.#inductions, `${room} ${JSON.stringify(size)}`, () => {
       const range = this.options.sizes?.range;
       const isFixed = range !== undefined && size !== undefined;
-      const system = encode(isFixed ? this.problem.withConstant(range.name, size).model : this.#model, { room });
+      const system = encode(isFixed ? this.problem.at(size).model : this.#model, { room });
       const assumptions = range && !isFixed ? assumptionsOf(system, range) : system.assumptions;
       return new Induction(new Obligations(system, assumptions), this.solver, this.options.smt && !isFixed);
     });

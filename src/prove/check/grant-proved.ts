@@ -2,13 +2,14 @@ import { differenceOfSizes } from "../../steps/compare-sizes.js";
 import type { Model } from "../../steps/model.js";
 import type { Deadline } from "../deadline.js";
 import { compareEncoding } from "../guard/compare.js";
+import { printSize, type Size } from "../problem.js";
 import type { ProofVerdict } from "../result.js";
 import { withSession } from "../solver/session.js";
 import type { Induction } from "./induction.js";
 
 /** The spec at one value of the symbolic constant. */
 export interface FixedSize {
-  readonly size: number;
+  readonly size: Size;
   readonly model: Model;
   /** Compiled with this value as the sample of the symbolic constant. */
   readonly symbolic: Model;
@@ -18,13 +19,15 @@ export interface FixedSize {
 /**
  * Returns the verdict on some claims and on the absence of errors. No other function makes the verdict `proved`.
  *
- * @param sizes empty exactly if no constant is symbolic
+ * @param sizes empty exactly if no integer is symbolic
+ * @param further like `FixedSize.symbolic`, with other values of the constants on which the sizes agree
  */
 export function grantProved(
   induction: Induction,
   claims: readonly number[],
   sizes: readonly FixedSize[],
   deadline: Deadline,
+  further: readonly Model[] = [],
 ): ProofVerdict {
   const { solver, obligations } = induction;
   const { system } = obligations;
@@ -40,10 +43,12 @@ export function grantProved(
   };
   for (const fixed of sizes) {
     const doubt = gapIn(fixed.induction, claims, deadline) ?? compareWith(fixed.model);
-    if (doubt !== undefined) return withheld(`for ${[...system.constants.keys()]} = ${fixed.size}, ${doubt}`);
+    if (doubt !== undefined) return withheld(`for ${printSize(fixed.size)}, ${doubt}`);
   }
   const difference =
-    sizes.length === 0 ? compareWith() : differenceOfSizes(sizes.map((each) => each.symbolic))?.message;
+    sizes.length === 0
+      ? compareWith()
+      : differenceOfSizes([...sizes.map((each) => each.symbolic), ...further])?.message;
   if (difference !== undefined) return withheld(difference);
   return { status: "proved", ...(unconfirmed.size > 0 && { unconfirmed: [...unconfirmed] }) };
 }

@@ -1,6 +1,7 @@
 import type { Deadline } from "../deadline.js";
+import { type Size, sizeFrom } from "../problem.js";
 import type { Session, Solution } from "../solver/session.js";
-import { le, nodesOf, not, type Term, type TermNode, within } from "../terms/term.js";
+import { le, nodesOf, not, sum, type Term, type TermNode, within } from "../terms/term.js";
 
 /** Returns the least value of a term in the solutions of some formulas, or the least one found in time. */
 export function leastValue(
@@ -10,13 +11,36 @@ export function leastValue(
   known: Solution,
   deadline: Deadline,
 ): number {
-  let best = Number(known.value(term));
-  for (let stride = 1; stride >= 1 && Number.isSafeInteger(best - stride) && !deadline.isOver; ) {
-    const answer = session.check([...formulas, le(term, best - stride)], { ...deadline.limits, confirm: false });
-    if (answer.kind === "sat") best = Number(answer.solution.value(term));
-    stride = answer.kind === "sat" ? 2 * stride : stride / 2;
-  }
-  return best;
+  return Number(leastSolution(session, formulas, term, known, deadline).value(term));
+}
+
+/** Like `leastValue`, for the sum of the symbolic constants. */
+export function leastSize(
+  session: Session,
+  formulas: readonly Term[],
+  constants: ReadonlyMap<string, Term>,
+  known: Solution,
+  deadline: Deadline,
+): Size {
+  const solution = leastSolution(session, formulas, sum([...constants.values()]), known, deadline);
+  return sizeFrom([...constants].map(([name, term]) => [name, Number(solution.value(term))]));
+}
+
+/** The solver may name a size of many thousands although a small one exists, so this bound is tried first. */
+const SMALL = 16;
+
+function leastSolution(session: Session, formulas: readonly Term[], term: Term, known: Solution, deadline: Deadline) {
+  let solution = known;
+  const best = (): number => Number(solution.value(term));
+  const lowerTo = (bound: number): boolean => {
+    const answer = session.check([...formulas, le(term, bound)], { ...deadline.limits, confirm: false });
+    if (answer.kind === "sat") solution = answer.solution;
+    return answer.kind === "sat";
+  };
+  if (best() > SMALL) lowerTo(SMALL);
+  for (let stride = 1; stride >= 1 && Number.isSafeInteger(best() - stride) && !deadline.isOver; )
+    stride = lowerTo(best() - stride) ? 2 * stride : stride / 2;
+  return solution;
 }
 
 /** The ranges in which a number is tried, in this order. */

@@ -5,6 +5,8 @@ import { all, and, isNode, not, type Scalar, type Term } from "../terms/term.js"
 import { locate } from "./errors.js";
 import { functionOn } from "./functions.js";
 import { functionLayout, type Layout, layoutOf } from "./layout.js";
+import { holds } from "./quantifiers.js";
+import { newScope } from "./scope.js";
 import { isSorted } from "./sequences.js";
 import { everyElement } from "./sets.js";
 import type { Spec } from "./spec.js";
@@ -13,10 +15,11 @@ import { needsRoom } from "./types.js";
 import { asKind, isSequence, type SymbolicValue } from "./values.js";
 
 /*
- * A proof assumes three things of a state. Each step establishes them again:
+ * A proof assumes four things of a state. Each step establishes them again:
  * - Its values have their types. statements.ts and initial.ts check each value that they store.
  * - Mailboxes that are not `fifo` are sorted. They only change by `insertSorted` and `without`.
  * - Its sequences are within the room. `withinRoom` adds a fault for that.
+ * - The sets of `--every` satisfy their `assume`s. They do so initially, and no step can assign a constant.
  */
 
 const layoutsByState = new WeakMap<FreshState, readonly Layout[]>();
@@ -33,10 +36,14 @@ export function freshState(name: string, spec: Spec): FreshState {
       return { layout, value, unknowns, wellFormed: and(hasType(value, slot, spec), isOrdered(value, slot, spec)) };
     }),
   );
+  const values = slots.map(({ value }) => value);
+  const assumed = (model.proof?.sets?.assumptions ?? []).map(({ condition, span }) =>
+    locate(span, model.source, () => holds(condition, newScope(spec, values))),
+  );
   const state = {
-    values: slots.map(({ value }) => value),
+    values,
     unknowns: slots.map(({ unknowns }) => unknowns),
-    wellFormed: all(slots.map(({ wellFormed }) => wellFormed)),
+    wellFormed: all([...slots.map(({ wellFormed }) => wellFormed), ...assumed]),
   };
   const layouts = slots.map(({ layout }) => layout);
   layoutsByState.set(state, layouts);

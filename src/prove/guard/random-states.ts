@@ -1,11 +1,16 @@
 import { Set as ImmutableSet, List } from "immutable";
 import { present } from "../../base/present.js";
+import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Random } from "../../search/walk/random-walk.js";
-import { State } from "../../typed/interpreter/semantics/frame.js";
+import { holds } from "../../typed/interpreter/semantics/expressions.js";
+import { Frame, State } from "../../typed/interpreter/semantics/frame.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Model, Type } from "../../typed/ir/ir.js";
 import { functionFrom, isSparse, sizeOf, valuesOf } from "../../typed/values/domain.js";
 import { compare, entriesOf, FunctionValue, itemTypes, product, type Value } from "../../typed/values/value.js";
 import { thresholdsOf, withNeighbours } from "../concrete/large-numbers.js";
+
+const MAX_DRAWS = 30;
 
 /** Draws type-correct states. It prefers full mailboxes, the ends of ranges, and numbers that the spec mentions. */
 export class RandomStates {
@@ -26,7 +31,25 @@ export class RandomStates {
 
   /** Replaces each variable of a state with a probability of 1 in `odds`. */
   vary({ values }: State, odds: number): State {
-    return new State(values.map((old, slot) => (this.random.below(odds) === 0 ? this.#variable(slot, old) : old)));
+    const varied = values.map((old, slot) => (this.random.below(odds) === 0 ? this.#variable(slot, old) : old));
+    const slots = this.model.proof?.sets?.slots ?? [];
+    for (let draws = 1; draws <= MAX_DRAWS && !this.#isAssumed(varied); draws++)
+      for (const slot of slots) {
+        const old = present(values[slot]);
+        varied[slot] = draws < MAX_DRAWS ? this.#variable(slot, old) : old;
+      }
+    return new State(varied);
+  }
+
+  /** True if the sets of `--every` satisfy their `assume`s. */
+  #isAssumed(values: readonly Value[]): boolean {
+    const assumptions = this.model.proof?.sets?.assumptions ?? [];
+    try {
+      return assumptions.every(({ condition }) => holds(condition, new Frame(programOf(this.model), values)));
+    } catch (error) {
+      if (error instanceof EvaluationFault) return false;
+      throw error;
+    }
   }
 
   #variable(slot: number, old: Value): Value {

@@ -31,16 +31,16 @@ function formatBlock(
   result: ProofResult,
   display: ProofDisplay,
 ): string[] {
-  const { status, refusal, counterexample, size } = verdict;
-  const withSize = ([title, ...rest]: string[], at: ProofVerdict["size"]): string[] =>
+  const { status, refusal, counterexample } = verdict;
+  const withSize = ([title, ...rest]: string[], at: ProofVerdict | CounterexampleToInduction): string[] =>
     title === undefined ? [] : [title.replace(/:$/, () => `${formatSize(result, at)}:`), ...rest];
-  if (status === "fails") return withSize(formatFailure(verdict, claim, display), size);
+  if (status === "fails") return withSize(formatFailure(verdict, claim, display), verdict);
   if (refusal !== undefined) return [formatDiagnostic(refusal, display.source, display.style).trimEnd()];
   // A real failure may be the reason for the other counterexamples, and would scroll away behind them.
   const isWanted = display.why || (status === "undecided" && result.status !== "fails");
   if (counterexample === undefined || !isWanted) return [];
   const subject = counterexample.error === undefined ? claim : undefined;
-  return withSize(formatInductionBlock(counterexample, subject, status === "proved", display), counterexample.size);
+  return withSize(formatInductionBlock(counterexample, subject, status === "proved", display), counterexample);
 }
 
 function formatFailure(verdict: ProofVerdict, claim: ClaimProof | undefined, display: ProofDisplay): string[] {

@@ -74,7 +74,11 @@ function formatConclusion(result: ProofResult, style: Style): string[] {
       const rest = others.length === 0 ? "" : ` Not proved: ${joinWords(others)}.`;
       return result.claims.length === 0
         ? titled("No claim was proved", style.caution, `, only that ${NO_ERRORS}${formatScope(result)}.${rest}`)
-        : titled("Proved", style.good, `${formatScope(result)}: true in every behaviour.${rest}`);
+        : titled(
+            "Proved",
+            style.good,
+            `${formatScope(result)}${result.scope ? "" : ": true in every behaviour"}.${rest}`,
+          );
     }
     case "fails":
       return titled("Fails", style.bad, `: a run from an initial state refutes ${joinWords(names)}.`);
@@ -98,10 +102,13 @@ function listUnconfirmed({ claims, errors }: ProofResult): string[] {
 function listLimits(result: ProofResult): string[] {
   const ignored = result.ignoredConstraints.map(sanitize);
   const subject = ignored.length === 1 ? `constraint ${ignored[0]} is` : `constraints ${joinWords(ignored)} are`;
-  const sources = ["`int`", "`0..`", ...(result.every ? [sanitize(result.every.name)] : [])];
+  const integers = result.scope?.integers ?? (result.every ? [result.every.name] : []);
+  const sources = ["`int`", "`0..`", ...integers.map(sanitize)];
   const overflow = `Integers that depend on ${joinWords(sources, "or")} are unbounded: their overflow is not covered.`;
   const meaning = `${overflow}${ignored.length === 0 ? "" : ` The ${subject} ignored.`}`;
-  return result.status === "proved" ? [meaning, "Not proved: the absence of deadlock."] : [meaning];
+  if (result.status === "proved") return [meaning, "Not proved: the absence of deadlock."];
+  const hasScope = result.scope !== undefined && listNames(result, "proved").length > 0;
+  return hasScope ? [`The verdict "proved" counts${formatScope(result)}.`, meaning] : [meaning];
 }
 
 function listAdvice({ status, claims, errors, cut }: ProofResult): string[] {

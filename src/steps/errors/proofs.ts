@@ -5,11 +5,34 @@ import type { Span } from "../../base/source.js";
 
 const FIXED_SIZE = "or prove the claim for fixed constants";
 
-/** `integers`: the names of the integer constants of the spec. */
-export function notIntegerConstant(span: Span, name: string, integers: readonly string[]): Diagnostic {
-  const names = integers.map((each) => `\`${each}\``).join(", ");
-  return error("E1310", span, `a proof for every \`${name}\` needs an integer constant of that name`, {
-    hint: names === "" ? "the spec has no integer constants" : `the spec has ${names}`,
+/** `candidates`: the names of the spec's constants that are integers or sets. */
+export function cannotVary(span: Span, name: string, candidates: readonly string[]): Diagnostic {
+  const names = candidates.map((each) => `\`${each}\``).join(", ");
+  return error(
+    "E1310",
+    span,
+    `a proof for every \`${name}\` needs an integer constant or a constant set of that name`,
+    {
+      hint: names === "" ? "the spec has no such constants" : `the spec has ${names}`,
+    },
+  );
+}
+
+export function setWithoutFiniteType(span: Span, name: string): Diagnostic {
+  return error("E1310", span, `a proof for every set \`${name}\` needs a declared type with finitely many values`, {
+    hint: `say which elements it can have: \`const ${name}: set of 1..N = …\``,
+  });
+}
+
+export function membersDependOnSet(span: Span, sets: readonly string[]): Diagnostic {
+  return error("E1313", span, `a proof for every ${sets.join(", ")} needs the same processes for every set`, {
+    hint: "declare a process for each value of the type, and begin its first step with `if p not in … { goto done }`",
+  });
+}
+
+export function refinedSpecUsesSet(span: Span, sets: readonly string[]): Diagnostic {
+  return error("E1313", span, `a proof for every ${sets.join(", ")} cannot vary a constant of a refined spec`, {
+    hint: `make it a variable of the refined spec and map it, ${FIXED_SIZE}`,
   });
 }
 

@@ -18,7 +18,8 @@ import { lowerProcess } from "./processes.js";
 import { lowerConstant, lowerDefinition, lowerStepReference } from "./references.js";
 import { giveNumbers, lowerRefinement } from "./refinement.js";
 import { lowerBlock } from "./statements.js";
-import { integerConstant, SymbolicConstants } from "./symbolic-constants.js";
+import { constantToVary, SymbolicConstants } from "./symbolic-constants.js";
+import { withSymbolicSets } from "./symbolic-sets.js";
 import { assignSlots, lowerChannel, lowerInitialisations, programCounterOf } from "./variables.js";
 
 export interface Lowered {
@@ -42,7 +43,7 @@ export function lowerToIr(
   const context = new Context(typed, valuesOf(typed, chosen), { source, evaluate, modelOf });
   reportConstantErrors(context, () => {
     const expected = chosen?.expectations.flatMap((each) => (each.kind === "proved" ? each.every : [])) ?? [];
-    for (const { text, span } of expected) integerConstant(text, typed, span);
+    for (const { text, span } of expected) constantToVary(text, typed, span);
     if (every !== undefined && every.length > 0) context.symbolic = new SymbolicConstants(every, context);
   });
   checkBounds(context);
@@ -58,7 +59,8 @@ export function lowerToIr(
     if (every === undefined) return lowered;
     lowerUnusedConditions(context);
     const proof = { every, conditions: context.symbolic?.conditions ?? [] };
-    return { ...lowered, definitions: context.definitions, bindings: context.bindingCount, proof };
+    const whole = { ...lowered, definitions: context.definitions, bindings: context.bindingCount, proof };
+    return context.symbolic?.sets.length ? withSymbolicSets(whole, context.symbolic.sets) : whole;
   });
   return { model, diagnostics: [...context.diagnostics, ...context.warnings.values()] };
 }
@@ -114,10 +116,7 @@ function lowerSpec(
     doc: spec.doc,
     source,
     chosen: chosen === undefined ? undefined : lowerChosen(chosen),
-    assumptions: declarationsOf(declared, "assume").map((assume) => ({
-      condition: lowerValue(assume.condition, context),
-      span: assume.condition.span,
-    })),
+    assumptions: lowerAssumptions(declared, context),
     variables,
     claims,
     initialisations: lowerInitialisations(declared, processes, context),
@@ -163,6 +162,17 @@ function lowerSpec(
     tree: { spec, chosen, imported, files },
     ...(hasOtherTypesInDisplay && { isCorrected: true }),
   });
+}
+
+/** With several symbolic constants or a set, each conjunct is an assumption, since they may be about different ones. */
+function lowerAssumptions(declared: readonly ast.Declaration[], context: Context): readonly ir.Assumption[] {
+  const { names = [], sets = [] } = context.symbolic ?? {};
+  const isSplit = names.length > 1 || sets.length > 0;
+  const partsOf = (expr: ast.Expr): readonly ast.Expr[] =>
+    isSplit && expr.kind === "binary" && expr.operator === "and" ? [expr.left, expr.right].flatMap(partsOf) : [expr];
+  return declarationsOf(declared, "assume")
+    .flatMap(({ condition }) => partsOf(condition))
+    .map((part) => ({ condition: lowerValue(part, context), span: part.span }));
 }
 
 /** Claims are lowered before steps, so that a definition used by both has its sites in the claim. */

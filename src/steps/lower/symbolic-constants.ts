@@ -1,13 +1,16 @@
 import type { Span } from "../../base/source.js";
+import { componentsOf } from "../../engine/types.js";
 import type * as ir from "../../typed/ir/ir.js";
+import { sizeOf } from "../../typed/ir/sizes.js";
 import { type BoundOperator, combineBounds } from "../../typed/ir/symbolic-bounds.js";
-import { boundNotArithmetic, notIntegerConstant } from "../errors/proofs.js";
+import { boundNotArithmetic, cannotVary, setWithoutFiniteType } from "../errors/proofs.js";
 import type * as ast from "../syntax/ast.js";
 import { declarationsOf } from "../syntax/visit.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
 import { isNumeric } from "../typing/unify.js";
 import { ConstantError, isRecursive, symbolOfName } from "./bounds.js";
 import { asKind, type Context, lookUp } from "./context.js";
+import { lowerPart } from "./expressions.js";
 
 /*
  * A model for a proof stands for all values of its symbolic constants. Type inference never reads a value, and lowering
@@ -18,20 +21,37 @@ import { asKind, type Context, lookUp } from "./context.js";
 
 const ARITHMETIC: readonly BoundOperator[] = ["+", "-", "*", "div", "mod"];
 
-/** @throws ConstantError if the spec has no integer constant of this name */
-export function integerConstant(name: string, typed: TypedSpec, use?: Span): ast.ConstDeclaration {
+/** @throws ConstantError if the spec has no constant of this name that a proof can vary */
+export function constantToVary(name: string, typed: TypedSpec, use?: Span): ast.ConstDeclaration {
   const { spec } = typed.resolved;
   const constants = declarationsOf(spec.declarations, "const");
-  const integers = constants.filter((each) => isNumeric(lookUp(each, typed.declaredType)));
+  const candidates = constants.filter((each) => isSet(each, typed) || isNumeric(lookUp(each, typed.declaredType)));
   const found = constants.find((each) => each.name.text === name);
-  if (found !== undefined && integers.includes(found)) return found;
-  const names = integers.map((each) => each.name.text);
-  throw new ConstantError(notIntegerConstant(use ?? (found ?? spec).name.span, name, names));
+  const span = use ?? (found ?? spec).name.span;
+  const names = candidates.map((each) => each.name.text);
+  if (found === undefined || !candidates.includes(found)) throw new ConstantError(cannotVary(span, name, names));
+  const type = lookUp(found, typed.declaredType);
+  // An inferred range could come from the default value.
+  if (type.kind === "set" && found.type === undefined && type.of.kind !== "variants")
+    throw new ConstantError(setWithoutFiniteType(span, name));
+  return found;
+}
+
+function isSet(constant: ast.ConstDeclaration, typed: TypedSpec): boolean {
+  return lookUp(constant, typed.declaredType).kind === "set";
+}
+
+function isInfinite(type: ir.Type): boolean {
+  return type.kind === "range"
+    ? type.isOpen === true
+    : sizeOf(type) === Infinity || componentsOf(type).some(isInfinite);
 }
 
 /** Shared by the contexts of a spec, of the specs that it refines, and of their bounds. */
 export class SymbolicConstants {
   readonly conditions: ir.BoundCondition[] = [];
+  /** The names of those that are sets: see symbolic-sets.ts. */
+  readonly sets: readonly string[];
   readonly #declarations: ReadonlySet<ast.ConstDeclaration>;
 
   /** @param root the context of the spec that is proved */
@@ -39,7 +59,8 @@ export class SymbolicConstants {
     readonly names: readonly string[],
     readonly root: Context,
   ) {
-    this.#declarations = new Set(names.map((name) => integerConstant(name, root.typed)));
+    this.#declarations = new Set(names.map((name) => constantToVary(name, root.typed)));
+    this.sets = [...this.#declarations].filter((each) => isSet(each, root.typed)).map(({ name }) => name.text);
   }
 
   has(constant: ast.ConstDeclaration, context: Context): boolean {
@@ -115,6 +136,11 @@ export class SymbolicConstants {
   sampleOf(constant: ast.ConstDeclaration, type: ir.Type, context: Context): ir.Expr {
     const written = context.value(constant);
     const node = { type, span: written.span };
+    if (type.kind === "set") {
+      if (isInfinite(type.of)) throw new ConstantError(setWithoutFiniteType(constant.name.span, constant.name.text));
+      context.usesSymbolic = true;
+      return lowerPart(written, type, context);
+    }
     const operand: ir.Expr = { kind: "literal", ...node, type: { kind: "int" }, value: context.evaluateBound(written) };
     context.usesSymbolic = true;
     if (type.kind !== "range") return operand;

@@ -292,6 +292,16 @@ export interface ProofParts {
   readonly every: readonly string[];
   /** The spec compiles only if these are true: no range is empty, and each `max` or `symmetric` is at least 1. */
   readonly conditions: readonly BoundCondition[];
+  readonly sets?: SymbolicSets;
+}
+
+/** The symbolic constants that are sets. They are the last variables, are initialised first, and never change. */
+export interface SymbolicSets {
+  readonly slots: readonly number[];
+  /** Those that depend on the sets. They are true in all initial states, and are not in `Model.assumptions`. */
+  readonly assumptions: readonly Assumption[];
+  /** The constants that depend on the sets. The model has them as definitions. */
+  readonly derived: readonly Constant[];
 }
 
 /** `low <= high` */

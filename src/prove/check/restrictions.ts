@@ -1,0 +1,71 @@
+import { present } from "../../base/present.js";
+import type { Source, Span } from "../../base/source.js";
+import type { Bound } from "../../engine/types.js";
+import { printBound } from "../../typed/ir/symbolic-bounds.js";
+import type { System } from "../encode/system.js";
+import type { EveryRange } from "../result.js";
+import { add, all, div, ge, le, max, min, mod, mul, sub, type Term } from "../terms/term.js";
+
+/** A condition on the integers of `--every`. */
+export interface Restriction {
+  readonly text: string;
+  readonly term: Term;
+}
+
+/** Returns what a proof assumes about the integers: exactly what its verdict says. */
+export function assumptionsOf(system: System, range: EveryRange): Term {
+  const stated = restrictionsOf(system).filter(({ text }) => range.conditions.includes(text));
+  return allOf([...floorsOf(system, range), ...stated]);
+}
+
+export function allOf(restrictions: Iterable<Restriction>): Term {
+  return all([...restrictions].map(({ term }) => term));
+}
+
+export function floorsOf({ constants }: System, range: EveryRange): readonly Restriction[] {
+  return [range, ...(range.others ?? [])].map(({ name, from }) => ({
+    text: `${name} >= ${from}`,
+    term: ge(present(constants.get(name)), from),
+  }));
+}
+
+/** Returns the declared restrictions, and then those without which the spec does not compile. */
+export function restrictionsOf(system: System): readonly Restriction[] {
+  const conditions = system.model.proof?.conditions ?? [];
+  return [...declaredRestrictions(system), ...conditions.map(({ low, high }) => atMost(low, high, system))];
+}
+
+export function declaredRestrictions(system: System): readonly Restriction[] {
+  const { assumptions, source } = system.model;
+  const assumed = assumptions.map(({ condition, span }) => ({
+    text: quoteOnOneLine(span, source),
+    term: system.condition(condition, { values: [] }).holds,
+  }));
+  return [...[...system.constants.keys()].flatMap((name) => typeRestrictions(system, name)), ...assumed];
+}
+
+export function quoteOnOneLine(span: Span, source: Source): string {
+  return source
+    .slice(span)
+    .replace(/\/\/.*/g, "")
+    .replace(/\s+/g, " ")
+    .trim();
+}
+
+/** Returns the lower and then the upper bound of the constant's type, as far as it has them. */
+export function typeRestrictions(system: System, name: string): readonly Restriction[] {
+  const { type } = present(system.model.constants.find((each) => each.name === name));
+  if (type.kind !== "range") return [];
+  const upper = type.isOpen ? [] : [atMost(name, type.highBound ?? type.high, system)];
+  return [atMost(type.lowBound ?? type.low, name, system), ...upper];
+}
+
+const OPERATORS = { "+": add, "-": sub, "*": mul, div, mod, min, max };
+
+function atMost(low: Bound, high: Bound, { constants }: System): Restriction {
+  const termOf = (bound: Bound): Term => {
+    if (typeof bound === "object") return OPERATORS[bound.operator](termOf(bound.left), termOf(bound.right));
+    return typeof bound === "number" ? bound : present(constants.get(bound));
+  };
+  return { text: `${printBound(low)} <= ${printBound(high)}`, term: le(termOf(low), termOf(high)) };
+}

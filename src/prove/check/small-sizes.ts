@@ -1,0 +1,104 @@
+import { present } from "../../base/present.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
+import { asInteger } from "../../typed/values/value.js";
+import type { Deadline } from "../deadline.js";
+import { type Problem, type Size, sizeFrom } from "../problem.js";
+import type { Session } from "../solver/session.js";
+import { all, eq, ge, le, type Term } from "../terms/term.js";
+import { leastSize, leastValue } from "./small-values.js";
+
+/* Chooses the fixed sizes of a proof for every N. They serve guards and searches: any allowed size would be right. */
+
+export interface SmallSizes {
+  /** In ascending order. Each constant has its least values in them, with the others as small as that value allows. */
+  readonly least: readonly Size[];
+  /** Those in which the main constant grows. If possible, the others are positive and no set has to be empty. */
+  readonly growing: readonly Size[];
+  /** Those at which each proof is repeated without a symbolic constant: two, if the range has two. */
+  readonly confirming: readonly Size[];
+}
+
+export interface SizeSearch {
+  readonly problem: Problem;
+  readonly constants: ReadonlyMap<string, Term>;
+  /** Has the assumptions, and a lower bound for each constant. */
+  readonly session: Session;
+  /** For each set of `--every`, the condition that it has an element. */
+  readonly inhabited: readonly Term[];
+  readonly deadline: Deadline;
+}
+
+/** How many values are listed of the main constant, and of each other one. */
+const [MAIN_VALUES, OTHER_VALUES] = [8, 3];
+
+/** The main constant is the largest one, which usually counts processes. Returns undefined if it finds no size. */
+export function smallSizesOf(search: SizeSearch): (SmallSizes & { readonly main: string }) | undefined {
+  const { problem, constants, inhabited } = search;
+  const isValid = (size: Size): boolean => problem.at(size).compilation.model !== undefined;
+  const isSingle = constants.size === 1;
+  const base = baseOf(search);
+  if (base === undefined) return undefined;
+  const [own, names] = [ownSize(problem, [...constants.keys()]), [...constants.keys()]];
+  const by = (size: Size, one: string, other: string): number => present(size[other]) - present(size[one]);
+  const main = present(names.toSorted((one, other) => by(base, one, other) || by(own, one, other))[0]);
+  const likeBase = [...constants].map(([name, term]) => ge(term, present(base[name])));
+  const along = (name: string, count: number, given: Term): Size[] => {
+    const term = present(constants.get(name));
+    return leastValues(term, count, given, search).flatMap<Size>((value) =>
+      isSingle ? sizeFrom([[name, value]]) : (nearest([eq(term, value), given, ...likeBase], search) ?? []),
+    );
+  };
+  const listed = names.flatMap((name) => along(name, name === main ? MAIN_VALUES : OTHER_VALUES, true));
+  const isPlain = isSingle && inhabited.length === 0;
+  const telling = isPlain ? [] : along(main, 5, all(likeBase)).filter(isValid);
+  const least = [...new Set([...listed, ...telling])].filter(isValid).sort(compareSizes);
+  const growing = telling.length > 0 ? telling : least;
+  const large = growing.filter((size) => present(size[main]) >= 2);
+  const confirming = large.length >= 2 ? large.slice(0, 2) : [...new Set([...telling, ...least.slice(-2)])].slice(0, 2);
+  return least.length === 0 ? undefined : { main, least, growing, confirming };
+}
+
+export function compareSizes(one: Size, other: Size): number {
+  const total = (size: Size): number => Object.values(size).reduce((sum, value) => sum + value, 0);
+  return total(one) - total(other);
+}
+
+/** Returns the values that the model of the problem gives the constants. */
+export function ownSize({ model }: Problem, names: readonly string[]): Size {
+  const indexOf = (name: string): number => model.constants.findIndex((each) => each.name === name);
+  return sizeFrom(names.map((name) => [name, asInteger(present(programOf(model).constants[indexOf(name)]))]));
+}
+
+/** Returns the least size with a traitor, and with two ballots or values if that needs no more processes. */
+function baseOf(search: SizeSearch): Size | undefined {
+  const terms = [...search.constants.values()];
+  const wishes = [...search.inhabited, ...terms.map((term) => ge(term, 1))];
+  const first = nearest(wishes, search);
+  if (first === undefined || terms.length === 1) return first;
+  const limit = Math.max(2, ...Object.values(first));
+  return nearest([...wishes, all(terms.map((term) => le(term, limit))), ...terms.map((term) => ge(term, 2))], search);
+}
+
+/** Returns the least size that satisfies each wish that the earlier ones leave possible. */
+function nearest(wishes: readonly Term[], { session, constants, deadline }: SizeSearch): Size | undefined {
+  const check = (formulas: readonly Term[]) => session.check(formulas, { ...deadline.limits, confirm: false });
+  const whole = check(wishes);
+  if (whole.kind === "sat") return leastSize(session, wishes, constants, whole.solution, deadline);
+  const granted: Term[] = [];
+  for (const wish of wishes) if (check([...granted, wish]).kind === "sat") granted.push(wish);
+  const answer = check(granted);
+  return answer.kind === "sat" ? leastSize(session, granted, constants, answer.solution, deadline) : undefined;
+}
+
+function leastValues(constant: Term, count: number, given: Term, { session, deadline }: SizeSearch): number[] {
+  const values: number[] = [];
+  while (values.length < count) {
+    const last = values.at(-1);
+    if (last !== undefined && !Number.isSafeInteger(last + 1)) break;
+    const formulas = [given, last === undefined || ge(constant, last + 1)];
+    const answer = session.check(formulas, deadline.limits);
+    if (answer.kind !== "sat") break;
+    values.push(leastValue(session, formulas, constant, answer.solution, deadline));
+  }
+  return values;
+}
