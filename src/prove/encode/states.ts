@@ -17,7 +17,7 @@ import { asKind, isSequence, type SymbolicValue } from "./values.js";
 /*
  * A proof assumes four things of a state. Each step establishes them again:
  * - Its values have their types. statements.ts and initial.ts check each value that they store.
- * - Mailboxes that are not `fifo` are sorted. They only change by `insertSorted` and `without`.
+ * - Mailboxes that are neither `fifo` nor bags are sorted. They only change by `insertSorted` and `without`.
  * - Its sequences are within the room. `withinRoom` adds a fault for that.
  * - The sets of `--every` satisfy their `assume`s. They do so initially, and no step can assign a constant.
  */
@@ -61,8 +61,9 @@ function hasType(value: SymbolicValue, slot: number, spec: Spec): Term {
   return everyValue(value, (own) => spec.universe.fits(own, kindOf(type, "function").value));
 }
 
-function isOrdered(value: SymbolicValue, slot: number, { model }: Spec): Term {
-  if (!model.channels.some((channel) => channel.slot === slot && !channel.fifo)) return true;
+function isOrdered(value: SymbolicValue, slot: number, spec: Spec): Term {
+  if (spec.holdsBags(slot) || !spec.model.channels.some((channel) => channel.slot === slot && !channel.fifo))
+    return true;
   return isSequence(value) ? isSorted(value) : everyValue(value, (mailbox) => isSorted(asKind(mailbox, "sequence")));
 }
 

@@ -9,6 +9,8 @@ import type { Model, Type } from "../../typed/ir/ir.js";
 import { functionFrom, isSparse, sizeOf, valuesOf } from "../../typed/values/domain.js";
 import { compare, entriesOf, FunctionValue, itemTypes, product, type Value } from "../../typed/values/value.js";
 import { thresholdsOf, withNeighbours } from "../concrete/large-numbers.js";
+import { DEFAULT_ROOM } from "../encode/encode.js";
+import { BAGS } from "../encode/system.js";
 
 const MAX_DRAWS = 30;
 
@@ -65,7 +67,7 @@ export class RandomStates {
     return hasMembers && type.kind === "function" ? forEachKey(() => this.#value(type.value)) : this.#value(type);
   }
 
-  #elements(type: Type, max = this.room): Value[] {
+  #elements(type: Type, max = this.room === BAGS ? DEFAULT_ROOM : this.room): Value[] {
     const length = sizeOf(type) === 0 ? 0 : this.oneOf([max, Math.min(1, max), this.random.below(max + 1)]);
     return Array.from({ length }, () => this.#value(type));
   }
