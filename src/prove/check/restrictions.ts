@@ -62,10 +62,12 @@ export function typeRestrictions(system: System, name: string): readonly Restric
 
 const OPERATORS = { "+": add, "-": sub, "*": mul, div, mod, min, max };
 
-function atMost(low: Bound, high: Bound, { constants }: System): Restriction {
-  const termOf = (bound: Bound): Term => {
-    if (typeof bound === "object") return OPERATORS[bound.operator](termOf(bound.left), termOf(bound.right));
-    return typeof bound === "number" ? bound : present(constants.get(bound));
-  };
-  return { text: `${printBound(low)} <= ${printBound(high)}`, term: le(termOf(low), termOf(high)) };
+export function termOfBound(bound: Bound, system: System): Term {
+  if (typeof bound !== "object") return typeof bound === "number" ? bound : present(system.constants.get(bound));
+  return OPERATORS[bound.operator](termOfBound(bound.left, system), termOfBound(bound.right, system));
+}
+
+function atMost(low: Bound, high: Bound, system: System): Restriction {
+  const term = le(termOfBound(low, system), termOfBound(high, system));
+  return { text: `${printBound(low)} <= ${printBound(high)}`, term };
 }

@@ -29,7 +29,7 @@ export interface SizeSearch {
 }
 
 /** How many values are listed of the main constant, and of each other one. */
-const [MAIN_VALUES, OTHER_VALUES] = [8, 3];
+const [MAIN_VALUES, OTHER_VALUES] = [8, 4];
 
 /** The main constant is the largest one, which usually counts processes. Returns undefined if it finds no size. */
 export function smallSizesOf(search: SizeSearch): (SmallSizes & { readonly main: string }) | undefined {
@@ -50,8 +50,12 @@ export function smallSizesOf(search: SizeSearch): (SmallSizes & { readonly main:
   };
   const listed = names.flatMap((name) => along(name, name === main ? MAIN_VALUES : OTHER_VALUES, true));
   const isPlain = isSingle && inhabited.length === 0;
-  const telling = isPlain ? [] : along(main, 5, all(likeBase)).filter(isValid);
-  const least = [...new Set([...listed, ...telling])].filter(isValid).sort(compareSizes);
+  const telling = isPlain ? [] : along(main, 5, all([...likeBase, ...possibleAmong(inhabited, search)])).filter(isValid);
+  // A wrong threshold may show only with two traitors, and one process more than they need.
+  const raised = [...constants].flatMap(([name, term]) =>
+    name === main ? [] : along(main, 2, all([...likeBase, ge(term, present(base[name]) + 1)])),
+  );
+  const least = [...new Set([...listed, ...telling, ...raised])].filter(isValid).sort(compareSizes);
   const growing = telling.length > 0 ? telling : least;
   const large = growing.filter((size) => present(size[main]) >= 2);
   const confirming = large.length >= 2 ? large.slice(0, 2) : [...new Set([...telling, ...least.slice(-2)])].slice(0, 2);
@@ -80,14 +84,20 @@ function baseOf(search: SizeSearch): Size | undefined {
 }
 
 /** Returns the least size that satisfies each wish that the earlier ones leave possible. */
-function nearest(wishes: readonly Term[], { session, constants, deadline }: SizeSearch): Size | undefined {
-  const check = (formulas: readonly Term[]) => session.check(formulas, { ...deadline.limits, confirm: false });
-  const whole = check(wishes);
-  if (whole.kind === "sat") return leastSize(session, wishes, constants, whole.solution, deadline);
+function nearest(wishes: readonly Term[], search: SizeSearch): Size | undefined {
+  const { session, constants, deadline } = search;
+  const leastWith = (formulas: readonly Term[]): Size | undefined => {
+    const answer = session.check(formulas, { ...deadline.limits, confirm: false });
+    return answer.kind === "sat" ? leastSize(session, formulas, constants, answer.solution, deadline) : undefined;
+  };
+  return leastWith(wishes) ?? leastWith(possibleAmong(wishes, search));
+}
+
+function possibleAmong(wishes: readonly Term[], { session, deadline }: SizeSearch): readonly Term[] {
   const granted: Term[] = [];
-  for (const wish of wishes) if (check([...granted, wish]).kind === "sat") granted.push(wish);
-  const answer = check(granted);
-  return answer.kind === "sat" ? leastSize(session, granted, constants, answer.solution, deadline) : undefined;
+  for (const wish of wishes)
+    if (session.check([...granted, wish], { ...deadline.limits, confirm: false }).kind === "sat") granted.push(wish);
+  return granted;
 }
 
 function leastValues(constant: Term, count: number, given: Term, { session, deadline }: SizeSearch): number[] {

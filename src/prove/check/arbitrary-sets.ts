@@ -1,0 +1,40 @@
+import { present } from "../../base/present.js";
+import type { Type } from "../../engine/types.js";
+import { hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
+import { times } from "../encode/logic.js";
+import { hasElement, setOf } from "../encode/sets.js";
+import type { SymbolicValue, System } from "../encode/system.js";
+import { asKind } from "../encode/values.js";
+import { add, all, and, boolVariable, le, type Term } from "../terms/term.js";
+import { termOfBound } from "./restrictions.js";
+
+/** A listed set needs no axioms about counts. The sizes of the phase king then take a fifth of the time. */
+const LISTED_ELEMENTS = 6;
+
+/**
+ * Returns the assumptions about arbitrary values of the sets of `--every`, and for each set that it has an element.
+ * They only guide the choice of fixed sizes. If `isNarrow`, a set over `1..N` has none but the first few numbers.
+ */
+export function arbitrarySets(system: System, isNarrow: boolean) {
+  const { slots = [], assumptions = [] } = system.model.proof?.sets ?? {};
+  const values: SymbolicValue[] = [];
+  const guards = slots.map((slot): Term => {
+    const { type } = present(system.model.variables[slot]);
+    const listed = isNarrow ? narrowSet(type, system) : undefined;
+    const { value, guard } = listed ? { value: listed, guard: true } : system.freshValue(type);
+    values[slot] = value;
+    return guard;
+  });
+  return {
+    assumed: all([...guards, ...assumptions.map(({ condition }) => system.condition(condition, { values }).holds)]),
+    inhabited: slots.map((slot) => hasElement(asKind(present(values[slot]), "set"))),
+  };
+}
+
+function narrowSet(type: Type, system: System): SymbolicValue | undefined {
+  if (type.kind !== "set" || type.of.kind !== "range" || !hasSymbolicBound(type)) return undefined;
+  const { low, high, lowBound = low, highBound = high } = type.of;
+  const values = times(LISTED_ELEMENTS, (at) => add(termOfBound(lowBound, system), at));
+  const last = termOfBound(highBound, system);
+  return setOf(values.map((value) => ({ value, guard: and(boolVariable("has"), le(value, last)) })));
+}
