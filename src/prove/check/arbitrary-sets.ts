@@ -8,8 +8,8 @@ import { asKind } from "../encode/values.js";
 import { add, all, and, boolVariable, le, type Term } from "../terms/term.js";
 import { termOfBound } from "./restrictions.js";
 
-/** A listed set needs no axioms about counts. The sizes of the phase king then take a fifth of the time. */
-const LISTED_ELEMENTS = 6;
+/** A listed set needs no axioms about counts. The sizes of the phase king then take about 2 s instead of 7. */
+const LISTED_ELEMENTS = 8;
 
 /**
  * Returns the assumptions about arbitrary values of the sets of `--every`, and for each set that it has an element.
