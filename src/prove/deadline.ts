@@ -1,12 +1,15 @@
 import { SECOND, workDone } from "./work.js";
 
+/** Ends a proof at its time limit. No stage catches it, so the clock cannot change what a stage does. */
+export class OutOfTime extends Error {}
+
 /** The count of work at which a task has to end. All its seconds are seconds of work: see work.ts. */
 export class Deadline {
   readonly #end: number;
 
   /**
    * @param seconds count from now, and may be infinite
-   * @param stopTime the value of `performance.now()` at which the whole proof stops
+   * @param stopTime the value of `performance.now()` from which asking for the work left throws `OutOfTime`
    */
   constructor(
     seconds: number,
@@ -16,25 +19,30 @@ export class Deadline {
   }
 
   get secondsLeft(): number {
-    return performance.now() >= this.stopTime ? 0 : Math.max(0, this.#end - workDone()) / SECOND;
+    this.throwIfOutOfTime();
+    return Math.max(0, this.#end - workDone()) / SECOND;
   }
 
   get isOver(): boolean {
     return this.secondsLeft === 0;
   }
 
-  /** The limits of a query that may take all the time left. */
-  get limits(): { readonly milliseconds: number } {
-    return { milliseconds: Math.min(2 ** 31 - 1, Math.floor(1000 * this.secondsLeft) + 1) };
+  /** The limits of a query that may take all the work left. */
+  get limits(): { readonly milliseconds: number; readonly stopTime: number } {
+    return { milliseconds: Math.floor(1000 * this.secondsLeft) + 1, stopTime: this.stopTime };
   }
 
-  /** Returns the deadline of a part of the work, which gets a fraction of the time left. */
+  /** Returns the deadline of a part of the task, which gets a fraction of the work left. */
   share(fraction: number, maxSeconds = Number.POSITIVE_INFINITY): Deadline {
-    return new Deadline(Math.min(fraction * this.secondsLeft, maxSeconds), this.stopTime);
+    return this.renewed(Math.min(fraction * this.secondsLeft, maxSeconds));
   }
 
-  /** Returns the seconds for work that ends by itself: a fraction of the time left, or `minSeconds` if that is more. */
-  allowance(fraction: number, minSeconds: number): number {
-    return Math.max(fraction * this.secondsLeft, minSeconds);
+  /** Returns the deadline of another task of the same proof. It may be later than this one. */
+  renewed(seconds: number): Deadline {
+    return new Deadline(seconds, this.stopTime);
+  }
+
+  throwIfOutOfTime(): void {
+    if (performance.now() >= this.stopTime) throw new OutOfTime();
   }
 }

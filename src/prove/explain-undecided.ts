@@ -9,12 +9,13 @@ import type { ProofVerdict } from "./result.js";
 import { withSize } from "./scope.js";
 import type { Subject } from "./verdicts.js";
 
+const MAX_SUBJECT_SECONDS = 15;
+
 /** Gives each open subject its reason, and a counterexample to induction that all proved invariants allow. */
 export function explainUndecided(state: ProofState, deadline: Deadline): void {
   const subjects = provableSubjects(state);
-  const seconds = state.deadline.allowance(1 / 8, 15);
   for (const [index, subject] of subjects.entries()) {
-    const found = counterexampleOf(subject, state, deadline.share(1 / (subjects.length - index), seconds));
+    const found = counterexampleOf(subject, state, deadline.share(1 / (subjects.length - index), MAX_SUBJECT_SECONDS));
     const reason = reasonFor(subject, state, found !== undefined);
     state.verdicts.set(subject, { status: "undecided", reason, counterexample: found?.counterexample }, found?.source);
   }

@@ -7,7 +7,7 @@ export interface ProofOptions {
   readonly claims?: readonly string[] | undefined;
   /** The names of constants that are integers or sets. The proof then counts for all their values. */
   readonly every?: string | readonly string[] | undefined;
-  /** The time limit of the whole proof. Default 120. */
+  /** Stops the proof after this time, and has no other effect on it. Default 120. */
   readonly seconds?: number | undefined;
   /** Adds `ProofResult.smt`. */
   readonly smt?: boolean | undefined;

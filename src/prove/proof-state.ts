@@ -7,6 +7,7 @@ import type { Deadline } from "./deadline.js";
 import type { ProofOptions } from "./options.js";
 import { type Problem, printSize, type Size } from "./problem.js";
 import type { FoundInvariant, ProofResult } from "./result.js";
+import type { Schedule } from "./schedule.js";
 import { withSize } from "./scope.js";
 import type { Solver } from "./solver/session.js";
 import type { Subject, Verdicts } from "./verdicts.js";
@@ -29,7 +30,9 @@ export interface ProofState {
   readonly problem: Problem;
   readonly solver: Solver;
   readonly options: ProofOptions;
+  /** It has the time limit, and no limit on work. */
   readonly deadline: Deadline;
+  readonly schedule: Schedule;
   readonly verdicts: Verdicts;
   readonly sizes: Sizes | undefined;
   /** The checker of the spec as written. */
@@ -55,9 +58,12 @@ export function announce(state: ProofState, activity: string, size?: Size): void
   state.options.onProgress?.({ activity: activity + at, result: resultOf(state) });
 }
 
-export function resultOf({ verdicts, sizes, proof, proposal }: ProofState): ProofResult {
+export function resultOf({ verdicts, sizes, proof, proposal, schedule }: ProofState): ProofResult {
   const conjectures = verdicts.open.includes("errors") ? proposal?.lemmas?.declared : undefined;
-  return verdicts.result({ lemmas: proof?.lemmas?.declared, conjectures, cut: undefined }, sizes);
+  return verdicts.result(
+    { lemmas: proof?.lemmas?.declared, conjectures, cut: undefined, stages: schedule.work },
+    sizes,
+  );
 }
 
 /** Returns the open subjects, without an `inductive invariant` that is known to be true in all reachable states. */
@@ -71,6 +77,14 @@ export function provableSubjects(state: ProofState): readonly Subject[] {
   return verdicts.of("errors").status === "fails"
     ? []
     : possiblyFalse(state).filter((each) => !verdicts.of(each).refusal);
+}
+
+export function isOpen(state: ProofState): boolean {
+  return provableSubjects(state).length > 0;
+}
+
+export function lacksAnswer(attempt: Attempt | undefined): boolean {
+  return [...(attempt?.failures.values() ?? [])].some(({ kind }) => kind === "unknown");
 }
 
 /** Returns the selected claims and the other invariants, without those that are false or cannot be encoded. */

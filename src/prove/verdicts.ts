@@ -54,7 +54,7 @@ export class Verdicts {
     this.#verdicts.set(subject, withSpansIn(this.model.source, verdict, source));
   }
 
-  result(parts: Pick<ProofResult, "lemmas" | "conjectures" | "cut" | "smt">, sizes?: Sizes): ProofResult {
+  result(parts: Pick<ProofResult, "lemmas" | "conjectures" | "cut" | "smt" | "stages">, sizes?: Sizes): ProofResult {
     const { model } = this;
     const claims = this.selected.map((claim) => {
       const { kind, name, doc, span } = present(model.claims[claim]);

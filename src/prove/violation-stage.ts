@@ -1,7 +1,9 @@
-import type { Deadline } from "./deadline.js";
+import { cached } from "../base/cached.js";
+import type { Model } from "../steps/model.js";
+import { compareSizes } from "./check/small-sizes.js";
 import type { Size as Tuple } from "./problem.js";
-import { announce, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
-import { type Refutations, searchBriefly, searchDeeply } from "./refute/refute.js";
+import { announce, isSmall, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
+import { DeepSearch, type Refutations, searchBriefly } from "./refute/refute.js";
 import { withSize } from "./scope.js";
 
 /** Undefined if no constant is symbolic. */
@@ -11,52 +13,80 @@ type Size = Tuple | undefined;
 export class ViolationStage {
   /** The sizes at which a search has visited all states. */
   readonly #exhausted = new Set<Size>();
-  readonly #searchedDeeply = new Set<Size>();
+  readonly #deep = new Map<Size, DeepSearch>();
 
   constructor(private readonly state: ProofState) {}
 
-  briefly(deadline: Deadline): Promise<void> {
-    return this.#search([this.state.sizes?.confirming[0]], false, deadline);
+  atFirstSize(seconds: number): Promise<void> {
+    return this.#searchBriefly([this.state.sizes?.confirming[0]], seconds);
+  }
+
+  /** Visits the first states at the other small sizes. `seconds` is the budget of each. */
+  atEachSize(seconds: number): Promise<void> {
+    const { sizes } = this.state;
+    return this.#searchBriefly(sizes?.least.filter((size) => size !== sizes.confirming[0]) ?? [], seconds);
   }
 
   /** Tries each size once that a counterexample to induction has named. */
-  atNewSizes(deadline: Deadline): Promise<void> {
-    const sizes = this.#likelySizes().filter((size) => !this.#searchedDeeply.has(size));
-    return this.#search(sizes, true, deadline);
+  atNewSizes(seconds: number): Promise<void> {
+    return this.#searchDeeply(
+      this.#likelySizes().filter((size) => !this.#deep.has(size)),
+      seconds,
+    );
   }
 
-  async deeply(deadline: Deadline): Promise<void> {
+  async deeply(seconds: number): Promise<void> {
     const likely = this.#likelySizes();
     const others = this.state.sizes?.least.filter((size) => !likely.includes(size)) ?? [];
-    await this.#search(likely, true, deadline.share(others.length > 0 ? 0.6 : 1));
-    await this.#search(others, false, deadline);
+    const deadline = this.state.deadline.renewed(seconds);
+    await this.#searchDeeply(likely, others.length > 0 ? 0.6 * seconds : seconds);
+    await this.#searchDeeply(others, deadline.secondsLeft);
+  }
+
+  close(): void {
+    for (const search of this.#deep.values()) search.close();
   }
 
   #likelySizes(): readonly Size[] {
-    const { sizes, suspectSizes } = this.state;
-    return sizes ? [...new Set([...suspectSizes, ...sizes.confirming])] : [undefined];
+    const { sizes, suspectSizes, problem } = this.state;
+    // A set over 1..N has 2^N initial values.
+    const suspects = [...suspectSizes].filter((size) => !problem.input.sets?.length || isSmall(size));
+    return sizes ? [...new Set([...suspects.sort(compareSizes), ...sizes.confirming])] : [undefined];
   }
 
-  async #search(sizes: readonly Size[], isDeep: boolean, deadline: Deadline): Promise<void> {
-    const { state } = this;
-    const { verdicts, solver } = state;
+  async #searchBriefly(sizes: readonly Size[], seconds: number): Promise<void> {
+    for (const size of sizes) {
+      const task = this.#begin(size);
+      if (task) this.#record(await searchBriefly(task.model, task.claims, this.state.deadline.renewed(seconds)), size);
+    }
+  }
+
+  async #searchDeeply(sizes: readonly Size[], seconds: number): Promise<void> {
+    const deadline = this.state.deadline.renewed(seconds);
     const left = sizes.filter((size) => !this.#exhausted.has(size));
     for (const [index, size] of left.entries()) {
-      const open = possiblyFalse(state);
-      if (deadline.isOver || open.length === 0 || verdicts.of("errors").status === "fails") return;
-      const { model } = problemAt(state, size).compilation;
-      if (model === undefined) continue;
-      announce(state, "searching for a violation", size);
-      const claims = open.filter((subject) => subject !== "errors");
-      const share = deadline.share(1 / (left.length - index));
-      if (isDeep) this.#searchedDeeply.add(size);
-      this.#record(
-        await (isDeep
-          ? searchDeeply(model, claims, solver, share, state.deadline.share(0.5))
-          : searchBriefly(model, claims, share)),
-        size,
-      );
+      const task = deadline.isOver ? undefined : this.#begin(size);
+      if (task === undefined) continue;
+      const search = cached(this.#deep, size, () => new DeepSearch(task.model, task.claims, this.state.solver));
+      search.goals.open = task.claims;
+      try {
+        await search.resume(deadline.share(1 / (left.length - index)));
+      } finally {
+        this.#record(search.goals, size);
+      }
     }
+  }
+
+  /** Announces a search. Returns undefined if there is nothing to find at this size. */
+  #begin(size: Size): { readonly model: Model; readonly claims: readonly number[] } | undefined {
+    const { state } = this;
+    const open = possiblyFalse(state);
+    if (this.#exhausted.has(size) || open.length === 0 || state.verdicts.of("errors").status === "fails")
+      return undefined;
+    const { model } = problemAt(state, size).compilation;
+    if (model === undefined) return undefined;
+    announce(state, "searching for a violation", size);
+    return { model, claims: open.filter((subject) => subject !== "errors") };
   }
 
   #record({ claims, errors, isExhaustive }: Refutations, size: Size): void {

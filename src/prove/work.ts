@@ -8,21 +8,22 @@ import { interpretedWork } from "../typed/interpreter/semantics/work.js";
 /** In nanoseconds. Sums of integers are exact, so earlier proofs have no effect on a difference. */
 export const PRICES = {
   /** A unit of Z3's `rlimit`. */
-  resource: 1000,
-  context: 5_000_000,
-  search: 300_000,
+  resource: 3000,
+  context: 15_000_000,
+  search: 1_000_000,
   sentCharacter: 300,
   readValue: 5000,
-  builtTerm: 1000,
-  visitedTerm: 200,
+  builtTerm: 2000,
+  visitedTerm: 1000,
   /** A node that the search for instances of quantifiers evaluates. */
-  instanceNode: 100,
-  interpretedNode: 300,
-  interpretedBranch: 12_000,
+  instanceNode: 300,
+  interpretedNode: 200,
+  interpretedBranch: 5000,
   sampledTerm: 300,
   comparedView: 20,
-  compilation: 30_000_000,
+  compilation: 80_000_000,
   compiledStep: 200,
+  compiledNode: 3,
 } as const;
 
 export const SECOND = 1e9;
@@ -31,6 +32,14 @@ let spent = 0;
 
 export function spend(kind: keyof typeof PRICES, count = 1): void {
   spent += Math.ceil(PRICES[kind] * count);
+}
+
+/** Runs a task that only some calls request, so that it does not change their results. */
+export function uncounted<Result>(task: () => Result): Result {
+  const before = spent;
+  const result = task();
+  spent = before;
+  return result;
 }
 
 /** The difference between two calls is the price of the work between them. */

@@ -3,7 +3,7 @@ import { present } from "../../src/base/present.js";
 import { Runner } from "../../src/prove/concrete/runner.js";
 import { Problem } from "../../src/prove/problem.js";
 import { repeatCycles } from "../../src/prove/refute/cycles.js";
-import { byInterpreter, fromFarStates, searchBriefly, searchDeeply } from "../../src/prove/refute/refute.js";
+import { byInterpreter, DeepSearch, fromFarStates, searchBriefly } from "../../src/prove/refute/refute.js";
 import { Goals } from "../../src/prove/refute/replay.js";
 import { climb, walkRandomly } from "../../src/prove/refute/walks.js";
 import type { ProofVerdict } from "../../src/prove/result.js";
@@ -22,7 +22,7 @@ function stepsOf(verdict: ProofVerdict | undefined): number {
 
 function searchBy(method: typeof repeatCycles, text: string): Goals {
   const goals = new Goals(modelOf(text), [0]);
-  byInterpreter(goals, method, ample())(ample());
+  byInterpreter(goals, method)(ample());
   return goals;
 }
 
@@ -115,7 +115,7 @@ it("raises the tickets of the bakery until they wrap", () => {
   const model = modelWithFiles(textOf("specs/bakery.steps").replace("number[i] := ticket", "$& mod 256"));
   const claim = model.claims.findIndex(({ name }) => name === "MutualExclusion");
   const goals = new Goals(model, [claim]);
-  byInterpreter(goals, climb, ample())(ample());
+  byInterpreter(goals, climb)(ample());
   expect(stepsOf(goals.claims.get(claim))).toBeGreaterThan(256);
 });
 
@@ -124,7 +124,10 @@ it("finds particular values among a million times a million", async () => {
     var y: int = 0
     action Set(a in 1..1000000) { pick b in 1..1000000 { x := a + b  y := a - b } }
     invariant Other: not (x == 1234567 and y == 7)`);
-  const { claims } = await searchDeeply(model, [0], await testSolver(), ample());
+  const search = new DeepSearch(model, [0], await testSolver());
+  await search.resume(ample());
+  search.close();
+  const { claims } = search.goals;
   const step = claims.get(0)?.trace?.states[1]?.step;
   expect(step).toMatchObject({ arguments: [617_287], bindings: [{ name: "b", value: 617_280 }] });
 });
@@ -137,7 +140,7 @@ it("finds a particular value that only many repetitions of a step enable", async
     invariant Other: fee != 370372`);
   const goals = new Goals(model, [0]);
   const session = (await testSolver()).open();
-  await fromFarStates(goals, () => session, ample())(ample());
+  await fromFarStates(goals, () => session)(ample());
   session.close();
   const { states } = present(goals.claims.get(0)?.trace);
   expect([states[0]?.values, states.at(-1)?.step?.arguments]).toEqual([[0, 0], [123_457]]);

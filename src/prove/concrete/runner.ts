@@ -39,6 +39,8 @@ export interface Expansion {
   readonly ends: readonly End[];
   /** False if branches are missing, because of their number or of a limit of the interpreter. */
   readonly isComplete: boolean;
+  /** True if they are missing because of their number or their work. */
+  readonly isTooLarge?: boolean;
 }
 
 export function statesOf({ ends }: Expansion): State[] {
@@ -98,7 +100,7 @@ export class Runner {
       return left > 0;
     });
     spend("interpretedBranch", 1 + limit - left);
-    return { ends, isComplete: isComplete && hasEnded === true };
+    return { ends, isComplete: isComplete && hasEnded === true, isTooLarge: hasEnded !== true };
   }
 
   /**

@@ -1,22 +1,37 @@
 import { present } from "../../base/present.js";
-import { check } from "../../check/check.js";
-import type { Trace } from "../../engine/result.js";
+import { type CheckOptions, check } from "../../check/check.js";
+import { asUnsupported } from "../../engine/abi/unsupported.js";
+import type { CheckResult, Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { Runner } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
-import { spend } from "../work.js";
+import { PRICES, SECOND, spend } from "../work.js";
+import { probe } from "./probe.js";
 import type { Goal, Goals } from "./replay.js";
 
-/** Searches breadth first with the compiled engine, so its counterexamples are shortest ones. */
-export async function searchBreadthFirst(goals: Goals, maxStates: number, deadline: Deadline): Promise<void> {
+/** The interpreter visits this many times fewer states than compiled code. */
+const INTERPRETER_FACTOR = 40;
+
+/**
+ * Searches breadth first with the compiled engine, so its counterexamples are shortest ones. Compiled code counts only
+ * states and steps, so a probe turns the work left into limits on the states and the depth.
+ */
+export async function searchBreadthFirst(goals: Goals, mostStates: number, deadline: Deadline): Promise<void> {
+  const budget = SECOND * deadline.secondsLeft;
+  const cost = probe(goals, mostStates / 20, deadline.share(0.1, 0.5));
+  if (cost === undefined) return;
+  const price = cost.steps * PRICES.compiledStep + cost.nodes * PRICES.compiledNode;
+  const limits = { maxStates: Math.min(mostStates, Math.floor(budget / price) + 1), maxDepth: cost.maxDepth };
   const model = withSafetyOnly(goals.model);
   const nameOf = (claim: number): string => present(model.claims[claim]).name;
   // The first search ends at a violation. If claims remain, a second one continues past all violations.
   for (const mayContinue of [false, true]) {
-    const options = { claims: goals.open.map(nameOf), continue: mayContinue, maxStates, maxDepth: maxStates / 20 };
-    const { claims, faults, exact, status, counts } = await check(model, { ...options, seconds: deadline.secondsLeft });
+    const options = { claims: goals.open.map(nameOf), continue: mayContinue, ...limits };
+    const { claims, faults, exact, status, counts } = await checkUntil(deadline, model, options);
+    deadline.throwIfOutOfTime();
     spend("compilation");
-    spend("compiledStep", Number(counts.steps));
+    spend("compiledStep", counts.steps);
+    spend("compiledNode", counts.states * cost.nodes);
     const confirmed: boolean[] = [];
     for (const claim of goals.open) {
       const trace = claims.find(({ name }) => name === nameOf(claim))?.trace;
@@ -28,7 +43,22 @@ export async function searchBreadthFirst(goals: Goals, maxStates: number, deadli
       else confirmed.push(goals.errors === undefined && offerTrace(goals, "errors", trace));
     }
     goals.isExhaustive = exact && !confirmed.includes(false);
-    if (exact || status !== "fails" || goals.open.length === 0 || deadline.isOver) return;
+    if (exact || status !== "fails" || goals.open.length === 0) return;
+  }
+}
+
+async function checkUntil(
+  { stopTime }: Deadline,
+  model: Model,
+  options: CheckOptions & { readonly maxStates: number },
+): Promise<CheckResult> {
+  const seconds = (stopTime - performance.now()) / 1000;
+  try {
+    return await check(model, { ...options, seconds, engine: "generated" });
+  } catch (error) {
+    if (asUnsupported(error) === undefined) throw error;
+    const maxStates = Math.ceil(options.maxStates / INTERPRETER_FACTOR);
+    return check(model, { ...options, seconds, maxStates, engine: "reference" });
   }
 }
 

@@ -63,7 +63,7 @@ export class Explorer {
     readonly goals: Goals,
     public deadline: Deadline,
     /** Replaces `deadline` while there is a lead. */
-    readonly patience: Deadline,
+    public patience: Deadline,
   ) {
     const thresholds = thresholdsOf(goals.model).sort((a, b) => Math.abs(b) - Math.abs(a));
     this.choices = withNeighbours(thresholds).slice(0, MAX_NUMBERS);

@@ -24,7 +24,10 @@ export interface Refutations {
 
 const FEW_STATES = 50_000;
 const MANY_STATES = 5_000_000;
-const FIRST_TURN_SECONDS = 0.5;
+const FIRST_TURN_SECONDS = 0.25;
+/** The work beyond its turns that a method gets for long paths that are likely to end in a violation. */
+const LEAD_SECONDS = 60;
+const MAX_TURN_SECONDS = 8;
 const SHORTENING_SECONDS = 10;
 
 /** Visits the states near the initial ones. */
@@ -36,54 +39,53 @@ export async function searchBriefly(model: Model, claims: readonly number[], dea
 
 type Method = (turn: Deadline) => void | Promise<void>;
 
-/**
- * Gives several methods ever longer turns. It ends at the deadline, or if all claims fail, a step has an error, or all
- * states are visited.
- *
- * @param patience a later deadline, for a long path that is likely to end in a violation
- */
-export async function searchDeeply(
-  model: Model,
-  claims: readonly number[],
-  solver: Solver,
-  deadline: Deadline,
-  patience = deadline,
-): Promise<Refutations> {
-  const goals = new Goals(model, claims);
-  const sessions: Session[] = [];
-  const open = (): Session => {
-    const session = solver.open();
-    sessions.push(session);
-    return session;
-  };
-  try {
-    const methods: readonly Method[] = [
+/** Gives several methods ever longer turns. Each call of `resume` continues the last one. */
+export class DeepSearch {
+  readonly goals: Goals;
+  readonly #sessions: Session[] = [];
+  readonly #methods: readonly Method[];
+  #turns = 0;
+
+  constructor(model: Model, claims: readonly number[], solver: Solver) {
+    const goals = new Goals(model, claims);
+    const open = (): Session => {
+      const session = solver.open();
+      this.#sessions.push(session);
+      return session;
+    };
+    this.goals = goals;
+    this.#methods = [
       bySolver(goals, open),
-      byInterpreter(goals, repeatCycles, patience),
-      byInterpreter(goals, walkRandomly, deadline),
-      byInterpreter(goals, climb, deadline),
-      (turn) => searchBreadthFirst(goals, MANY_STATES, turn.share(0.5)),
-      fromFarStates(goals, open, deadline),
+      byInterpreter(goals, repeatCycles),
+      byInterpreter(goals, walkRandomly),
+      byInterpreter(goals, climb),
+      (turn) => searchBreadthFirst(goals, MANY_STATES, turn),
+      fromFarStates(goals, open),
     ];
-    for (let seconds = FIRST_TURN_SECONDS; ; seconds *= 2) {
-      for (const method of methods) {
-        if (goals.isSettled || deadline.secondsLeft < 0.05) return goals;
-        await method(deadline.share(0.5, seconds));
-      }
+  }
+
+  /** Ends with the turn that passes the deadline, or if all claims fail, a step has an error, or no state is left. */
+  async resume(deadline: Deadline): Promise<void> {
+    const { length } = this.#methods;
+    for (; !this.goals.isSettled && !deadline.isOver; this.#turns++) {
+      const seconds = Math.min(MAX_TURN_SECONDS, FIRST_TURN_SECONDS * 2 ** Math.floor(this.#turns / length));
+      await this.#methods[this.#turns % length]?.(deadline.renewed(seconds));
     }
-  } finally {
-    for (const session of sessions) session.close();
+  }
+
+  close(): void {
+    for (const session of this.#sessions) session.close();
   }
 }
 
 /** Repeats cycles in the interpreter, and has the solver continue from states on their paths. */
-export function fromFarStates(goals: Goals, open: () => Session, end: Deadline): Method {
+export function fromFarStates(goals: Goals, open: () => Session): Method {
   let solve: Method | undefined;
   function* prepare(explorer: Explorer): Generator<void> {
     const visits = yield* farVisitsOf(explorer);
     if (visits.length > 0) solve = bySolver(goals, open, { visits, choices: explorer.choices });
   }
-  const travel = byInterpreter(goals, prepare, end);
+  const travel = byInterpreter(goals, prepare);
   return async (turn) => {
     await travel(turn);
     await solve?.(turn);
@@ -106,17 +108,22 @@ function bySolver(goals: Goals, open: () => Session, far?: FarStarts): Method {
 }
 
 /** Runs a search that yields at each violation and at the end of each turn. */
-export function byInterpreter(goals: Goals, search: (explorer: Explorer) => Iterator<void>, end: Deadline): Method {
-  const explorer = new Explorer(goals, end, end);
-  const running = search(explorer);
+export function byInterpreter(goals: Goals, search: (explorer: Explorer) => Iterator<void>): Method {
+  let explorer: Explorer | undefined;
+  let running: Iterator<void> | undefined;
+  let leadSeconds = LEAD_SECONDS;
   return (turn) => {
-    while (!goals.isSettled && !turn.isOver && !end.isOver) {
+    explorer ??= new Explorer(goals, turn, turn);
+    running ??= search(explorer);
+    explorer.patience = turn.renewed(turn.secondsLeft + leadSeconds);
+    while (!goals.isSettled && !turn.isOver) {
       explorer.deadline = turn;
       const { done } = running.next();
+      leadSeconds = Math.min(leadSeconds, explorer.patience.secondsLeft);
       const { violation } = explorer;
       if (violation !== undefined) {
         explorer.hasLead = false;
-        explorer.deadline = end.share(0.5, end.allowance(0.1, SHORTENING_SECONDS));
+        explorer.deadline = turn.renewed(SHORTENING_SECONDS);
         const states = shorten(violation, explorer).map(({ state }) => state);
         goals.offer(violation.goal, states, explorer.runner);
         explorer.violation = undefined;

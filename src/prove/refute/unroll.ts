@@ -50,8 +50,7 @@ export class Unrolling {
     while (!this.#isFinished && !deadline.isOver) {
       const violations = [...this.goals.open, "errors" as const].map((goal) => ({ goal, term: this.#violation(goal) }));
       const query = some(violations.map(({ term }) => term));
-      const milliseconds = Math.ceil(1000 * Math.min(deadline.secondsLeft, 3600)) + 1;
-      const answer = query === false ? undefined : this.session.check([query], { milliseconds, confirm: false });
+      const answer = query === false ? undefined : this.session.check([query], { ...deadline.limits, confirm: false });
       if (answer?.kind === "unknown") return;
       if (answer?.kind !== "sat" || !this.#offer(answer.solution)) this.#extend();
     }

@@ -6,6 +6,8 @@ import type { FunctionSymbol, Scalar, Term } from "../terms/term.js";
 export interface Limits {
   /** Of counted work, for all searches together. */
   readonly milliseconds?: number | undefined;
+  /** See `Deadline`. It is observed between two searches. */
+  readonly stopTime?: number | undefined;
   /** Z3's `rlimit` for each of its searches. It does not depend on the machine. */
   readonly resources?: number | undefined;
 }

@@ -1,0 +1,108 @@
+import type { Effort } from "./check/induction.js";
+import { explainUndecided, refusedVerdict } from "./explain-undecided.js";
+import { LemmaStage } from "./lemma-stage.js";
+import {
+  announce,
+  candidatesOf,
+  isOpen,
+  lacksAnswer,
+  type ProofState,
+  provableSubjects,
+  tryProof,
+} from "./proof-state.js";
+import type { Stage } from "./schedule.js";
+import type { ViolationStage } from "./violation-stage.js";
+
+/*
+ * The strategy of a proof. A mistake in the order or the budgets can only leave a claim undecided:
+ * check/grant-proved.ts alone makes the verdict `proved`.
+ *
+ * A search for a violation of a true claim uses up its budget, so the early ones get little. The other stages mostly
+ * end by themselves, and lose a query if they are cut. So their first turns are long.
+ */
+
+/** The part of a turn that one query may take. */
+const QUERY_SHARE = 1 / 3;
+const EXPLANATION_SECONDS = 30;
+const SUSPECT_SECONDS = 1;
+
+export function stagesOf(state: ProofState, violations: ViolationStage): readonly Stage[] {
+  const lemmas = new LemmaStage(state);
+  // An unproved invariant of the spec may say what the finder's vocabulary cannot.
+  const isHint = (claim: number) => !state.verdicts.selected.includes(claim) && !state.proof?.claims.includes(claim);
+  const withHints = () => (candidatesOf(state).some(isHint) ? candidatesOf(state) : undefined);
+  return [
+    { name: "first states", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atFirstSize(seconds) },
+    { name: "written invariants", seconds: 48, maxTurns: 4, ...asWritten(state) },
+    { name: "small sizes", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atEachSize(seconds) },
+    { name: "suspect sizes", seconds: SUSPECT_SECONDS, maxTurns: 1, run: (seconds) => violations.atNewSizes(seconds) },
+    { name: "lemmas", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, () => selectedOf(state)) },
+    { name: "deep search", seconds: 8, maxTurns: 2, run: (seconds) => violations.deeply(seconds) },
+    { name: "lemmas with hints", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, withHints) },
+  ];
+}
+
+type Turns = Pick<Stage, "isDue" | "run">;
+
+/** It is due again if a query may have reached its limit. */
+function asWritten(state: ProofState): Turns {
+  let isCut = true;
+  const run = (seconds: number): void => {
+    const effort = effortOf(state, seconds);
+    const oneQuery = effort.deadline.renewed(effort.querySeconds / 2);
+    proveAsWritten(state, effort);
+    isCut = lacksAnswer(state.written) && oneQuery.isOver;
+    explain(state, "checking the inductive step");
+  };
+  return { isDue: () => isCut, run };
+}
+
+/** It is due again if it was cut, or if another stage has decided a claim. */
+function withLemmas(
+  state: ProofState,
+  lemmas: LemmaStage,
+  violations: ViolationStage,
+  goals: () => readonly number[] | undefined,
+): Turns {
+  let [isCut, open] = [true, 0];
+  const run = async (seconds: number): Promise<void> => {
+    const { proof, proposal } = state;
+    while (isOpen(state) && lemmas.search(goals() ?? selectedOf(state), effortOf(state, seconds)))
+      await violations.atNewSizes(SUSPECT_SECONDS);
+    [isCut, open] = [lemmas.isCut, state.verdicts.open.length];
+    if (state.proof !== proof || state.proposal !== proposal) explain(state, "checking the lemmas");
+  };
+  return { isDue: () => goals() !== undefined && (isCut || state.verdicts.open.length < open), run };
+}
+
+function effortOf({ deadline }: ProofState, seconds: number): Effort {
+  return { deadline: deadline.renewed(seconds), querySeconds: QUERY_SHARE * seconds };
+}
+
+function selectedOf(state: ProofState): readonly number[] {
+  return candidatesOf(state).filter((claim) => state.verdicts.selected.includes(claim));
+}
+
+function explain(state: ProofState, activity: string): void {
+  announce(state, activity);
+  explainUndecided(state, state.deadline.renewed(EXPLANATION_SECONDS));
+}
+
+/** Tries the selected claims, then with the other invariants, and each alone if the solver gave up on some. */
+function proveAsWritten(state: ProofState, effort: Effort): void {
+  const { verdicts, checker, problem } = state;
+  const attempt = (claims: readonly number[], fraction: number) => {
+    announce(state, "checking the inductive step");
+    const made = tryProof(state, { checker }, claims, { ...effort, deadline: effort.deadline.share(fraction) });
+    for (const [goal, failure] of made.failures)
+      if (failure.kind === "refused" && goal !== "room")
+        verdicts.set(goal, refusedVerdict(failure.diagnostic, problem.model.source));
+    return made;
+  };
+  const selected = selectedOf(state);
+  const hasOthers = candidatesOf(state).length > selected.length;
+  state.written = attempt(selected, hasOthers ? 0.5 : 0.9);
+  if (hasOthers && isOpen(state)) state.written = attempt(candidatesOf(state), 0.9);
+  if (lacksAnswer(state.written) && selected.length > 1)
+    for (const claim of selected) if (provableSubjects(state).includes(claim)) attempt([claim], 0.05);
+}
