@@ -1,7 +1,8 @@
 import { cached } from "../../base/cached.js";
 import type { Model } from "../../steps/model.js";
 import { encode } from "../encode/encode.js";
-import { Unencodable } from "../encode/system.js";
+import { mayBeBag } from "../encode/spec.js";
+import { BAGS, Unencodable } from "../encode/system.js";
 import type { Problem, Size } from "../problem.js";
 import type { ProofVerdict } from "../result.js";
 import type { Solver } from "../solver/session.js";
@@ -27,6 +28,15 @@ export interface Attempt {
 /** The lengths that are tried for a sequence without `max`. */
 const FIRST_ROOM = 4;
 export const MORE_ROOM = [8, 16, 32];
+
+function unlessRefused<Result>(run: () => Result): Result | undefined {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof Unencodable) return undefined;
+    throw error;
+  }
+}
 
 /** Checks the claims of one text by induction. It neither adds lemmas nor searches for violations. */
 export class Checker {
@@ -55,19 +65,22 @@ export class Checker {
       const failures = induction.failuresAmong(claims, effort);
       return { induction, failures, claims: claims.filter((claim) => !failures.has(claim)) };
     };
+    const mayUseBags = this.#model.channels.some(mayBeBag);
+    const system = mayUseBags ? unlessRefused(() => this.induction(FIRST_ROOM).obligations.system) : undefined;
+    if (mayUseBags && system === undefined) return attemptWith(BAGS);
+    if (system?.hasUnlistedLoop) return unlessRefused(() => attemptWith(BAGS)) ?? attemptWith(FIRST_ROOM);
     const first = attemptWith(FIRST_ROOM);
-    if (first.failures.get("room")?.kind !== "broken") return first;
+    const withBags = mayUseBags && first.failures.has("room") ? unlessRefused(() => attemptWith(BAGS)) : undefined;
+    // A claim that reads the order of a mailbox needs sequences, for which the finder may yet prove a bound.
+    const best = withBags && [...withBags.failures.values()].every(({ kind }) => kind !== "refused") ? withBags : first;
+    if (best.failures.size === 0 || first.failures.get("room")?.kind !== "broken") return best;
     const growth = effort.deadline.share(0.25, effort.querySeconds / 4);
-    try {
-      for (const room of MORE_ROOM) {
-        const next = attemptWith(room);
-        if (!next.failures.has("room")) return next;
-        if (growth.isOver) break;
-      }
-    } catch (error) {
-      if (!(error instanceof Unencodable)) throw error;
+    for (const room of MORE_ROOM) {
+      const next = unlessRefused(() => attemptWith(room));
+      if (next && !next.failures.has("room")) return next;
+      if (next === undefined || growth.isOver) break;
     }
-    return first;
+    return best;
   }
 
   /** Returns the verdict on the claims that an attempt has left, and on the absence of errors. */
