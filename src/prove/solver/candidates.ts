@@ -37,11 +37,12 @@ export class Candidates {
     return byValue;
   }
 
-  private termsFor({ positions, equals, limits }: Pattern): Term[] {
+  private termsFor({ positions, equals, limits, results }: Pattern): Term[] {
     const matches = new Set(equals);
     for (const { symbol, index, inverse } of positions) {
       for (const node of this.applications.get(symbol) ?? []) matches.add(inverse(node.operands[index] as Term));
     }
+    for (const symbol of results) for (const node of this.applications.get(symbol) ?? []) matches.add(node);
     const age = (term: Term) => (isNode(term) ? term.id : Number.MAX_SAFE_INTEGER);
     const further = this.extras ? [...this.extras, ...limits] : [];
     const neighbours = further.flatMap((term) => [add(term, 1), add(term, -1)]);

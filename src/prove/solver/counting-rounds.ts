@@ -1,3 +1,4 @@
+import { hasCount } from "../terms/count.js";
 import type { Term } from "../terms/term.js";
 import type { Assignment } from "./assignment.js";
 import { Counting } from "./counting.js";
@@ -28,10 +29,13 @@ export class CountingRounds {
     const plain = instances.axiomsAgainst(assignment, own, "query");
     if (plain.length > 0) return plain;
     const deep = instances.relevantNodes([...formulas, ...this.#counting.conclusions(assignment)], assignment, true);
-    const instantiate = () => instances.axiomsAgainst(assignment, deep, "query");
+    const found = instances.axiomsAgainst(assignment, deep, "query");
+    const instantiate = () => found.filter((axiom) => !hasCount(axiom));
     const count = () => this.#counting.axiomsAgainst(assignment, deep, own, false);
     const kinds = [
       ...(this.#deepRounds < MAX_DEEP_ROUNDS ? [instantiate, count] : [count, instantiate]),
+      // These bring further counts, and each of those brings further witnesses.
+      () => found,
       () => instances.axiomsAgainst(assignment, deep, "query", true),
       () => this.#counting.axiomsAgainst(assignment, deep, own, true),
       () => (this.#wideRounds++ < MAX_WIDE_ROUNDS ? instances.axiomsAgainst(assignment, deep, "limits") : []),
