@@ -61,8 +61,7 @@ export async function gradeLab({ spec, lab: text, seconds }: GradeRequest, { sig
     const errors = diagnostics.map((each) => errorOf({ source, ...locateDiagnostic(each, source) }, answer));
     return { status: "broken", cause: "the lab has errors", errors };
   }
-  const clock = (): number => performance.now() / 1000;
-  const grade = await gradeAnswer(lab, answer, { seconds, memory: MEMORY, signal, hint: true, clock });
+  const grade = await gradeAnswer(lab, answer, { seconds, memory: MEMORY, signal, hint: true });
   const report: LabReport = {
     status: grade.status,
     cause: grade.status === "right" ? "your answer passes every model of the lab" : grade.cause,

@@ -9,6 +9,7 @@ import { joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import { type Compiler, createTreeCompiler } from "../steps/compile.js";
 import type { Model } from "../steps/model.js";
+import { interpretedWork } from "../typed/interpreter/semantics/work.js";
 import type { ChosenModel } from "../typed/ir/ir.js";
 import { constantsOf, formatWith } from "./cases.js";
 import { checkQuickly } from "./check-quickly.js";
@@ -32,8 +33,6 @@ export interface GradeOptions extends Pick<CheckOptions, "memory" | "signal" | "
   readonly onStage?: ((stage: Stage) => void) | undefined;
   /** Cases of tests that exceeded a limit in an earlier attempt. They count as too costly. */
   readonly costly?: readonly Stage[] | undefined;
-  /** Returns seconds, best of processor time. Without it, only the count of evaluated nodes bounds a test. */
-  readonly clock?: (() => number) | undefined;
 }
 
 export interface Stage {
@@ -43,8 +42,8 @@ export interface Stage {
   readonly text: string;
 }
 
-/** The time for one test. Built-in functions on large values take long, but count as one node. */
-const TEST_SECONDS = 2;
+/** After this many evaluated nodes, a test starts no further case. */
+const TEST_WORK = 20_000_000;
 
 /**
  * Checks the marked declarations of an answer inside the lab, with each model and test. The limits apply to searches.
@@ -81,11 +80,11 @@ class Grading {
 
   async run(): Promise<Verdict> {
     const { lab } = this.answered;
-    const { onStage, costly = [], clock = () => 0 } = this.options;
+    const { onStage, costly = [] } = this.options;
     const passed: string[] = [];
     for (const [at, trial] of trialsOf(lab).entries()) {
       const model = trial.name.text;
-      const end = clock() + TEST_SECONDS;
+      const end = interpretedWork() + TEST_WORK;
       // The previous case, if it was too costly. The next one is still tried, because it may have fewer branches.
       let skipped: string | undefined;
       for (const values of present(lab.cases[at])) {
@@ -93,11 +92,11 @@ class Grading {
         const text = `in ${where}${passed.length === 0 ? "" : `; ${joinWords(passed)} passed`}`;
         const isTest = trial.kind !== "model";
         onStage?.({ model, isTest, text });
-        const isCostly = costly.some((each) => each.text === text);
-        const test = () => (isCostly ? "undecided" : this.#test(trial, values, () => clock() < end));
+        const isCostly = interpretedWork() >= end || costly.some((each) => each.text === text);
+        const test = () => (isCostly ? "undecided" : this.#test(trial, values));
         const found = isTest ? test() : await this.#check(model, values);
         if (found === "undecided") {
-          const isLast = skipped !== undefined || isCostly || clock() >= end;
+          const isLast = skipped !== undefined || isCostly;
           skipped ??= where;
           if (isLast) break;
           continue;
@@ -164,9 +163,9 @@ class Grading {
     return undefined;
   }
 
-  #test({ name, doc }: Trial, values: Case, hasTime: () => boolean): Verdict | "undecided" | undefined {
+  #test({ name, doc }: Trial, values: Case): Verdict | "undecided" | undefined {
     const { source } = this.answered;
-    const outcome = runTest(this.answered, name.text, values, hasTime);
+    const outcome = runTest(this.answered, name.text, values);
     if (outcome.status !== "failed") return outcome.status === "passed" ? undefined : outcome.status;
     const { cause, state } = outcome;
     const given = [...values.map((each) => `${each.name.text} = ${each.text}`), ...state];

@@ -10,7 +10,7 @@ import { type Frame, UnboundName } from "../typed/interpreter/semantics/frame.js
 import { eachInitialBranch } from "../typed/interpreter/semantics/initial-states.js";
 import { programOf } from "../typed/interpreter/semantics/program.js";
 import { runBlock } from "../typed/interpreter/semantics/statements.js";
-import { PART_WORK, withinWork } from "../typed/interpreter/semantics/work.js";
+import { countWork, PART_WORK, withinWork } from "../typed/interpreter/semantics/work.js";
 import { CONSTANT_FAULT } from "../typed/ir/constant-errors.js";
 import type { Block, Expr, Statement } from "../typed/ir/ir.js";
 import { eachExpr, ownExpressions, withParts } from "../typed/ir/visit.js";
@@ -29,8 +29,10 @@ export type TestOutcome =
   /** `state`: the values that the answer may read, such as `cars = 5`. */
   | { readonly status: "failed"; readonly cause: string; readonly state: readonly string[] };
 
-/** Evaluated nodes for one case. They take up to half a second. */
+/** Evaluated nodes for one case. */
 const CASE_WORK = 3_000_000;
+/** A branch takes as long as this many nodes. */
+const BRANCH_WORK = 5;
 
 /** Limits of the checker, each with the constant above which a right answer may reach it. */
 const LIMITS: Readonly<Partial<Record<FaultKind, number>>> = { limit: 0, recursion: 30, overflow: 2000 };
@@ -38,12 +40,7 @@ const LIMITS: Readonly<Partial<Record<FaultKind, number>>> = { limit: 0, recursi
 const MAX_VALUE_LENGTH = 60;
 const MAX_ENTRIES = 4;
 
-export function runTest(
-  { lab, compileTest }: AnsweredLab,
-  name: string,
-  values: Case,
-  hasTime: () => boolean,
-): TestOutcome {
+export function runTest({ lab, compileTest }: AnsweredLab, name: string, values: Case): TestOutcome {
   const compilation = withinWork(CASE_WORK, () => compileTest(values));
   const model = compilation?.model;
   if (model === undefined) {
@@ -53,7 +50,7 @@ export function runTest(
     );
     return error ? { status: "failed", cause: error.message, state: [] } : { status: "undecided" };
   }
-  const found = withinWork(CASE_WORK, () => findFailure(model, name, hasTime)) ?? "undecided";
+  const found = withinWork(CASE_WORK, () => findFailure(model, name)) ?? "undecided";
   if (typeof found === "string") return { status: found };
   const size = Math.max(1, ...values.map(({ text }) => Number(text) || 0));
   if (size > (LIMITS[found.fault.kind] ?? size)) return { status: "undecided" };
@@ -68,14 +65,17 @@ interface Failure {
   readonly initial: Frame;
 }
 
-function findFailure(model: Model, name: string, hasTime: () => boolean): Failure | "passed" | "undecided" {
+function findFailure(model: Model, name: string): Failure | "passed" | "undecided" {
   const announced = new Map<object, Statement>();
   const body = withAnnouncements(present(model.actions.find((each) => each.name === name)).body, announced);
   let outcome: Failure | "passed" | "undecided" = "undecided";
   let statement: Statement | undefined;
   let initial: Frame | undefined;
   const visitor: BranchVisitor = {
-    end: hasTime,
+    end() {
+      countWork(BRANCH_WORK);
+      return true;
+    },
     blocked(point) {
       statement = announced.get(point);
       return true;

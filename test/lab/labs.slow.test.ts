@@ -65,6 +65,29 @@ it("accepts a quorum that is defined by overlap, which takes exponential time", 
   expect(await gradeAnswer(lab, new Source("answer.steps", text))).toMatchObject({ status: "right", notes });
 });
 
+it.each([
+  ["one case", "{2000}", "`Large` with Size = 2000,"],
+  ["all cases together", "1001..1020", "`Large` with Size = 1009,"],
+])("counts the work of built-ins in %s of a test", async (_, sizes, where) => {
+  const lab = labOf(`spec S
+const Size = 1
+var x: 0..1 = 0
+// @answer
+// @start false
+def isFine(n: int) = n >= 0
+action Flip { x := 1 - x }
+invariant I: isFine(x)
+model m { holds I }
+// @test
+// @each Size in ${sizes}
+def Large { pick n in 1..Size { assert isFine(n) } }`);
+  const answer = new Source(
+    "answer.steps",
+    "def isFine(n: int) = {k for k in 1..10000} subset of (0..n mod 2) or n >= 0",
+  );
+  expect(await gradeAnswer(lab, answer)).toMatchObject({ status: "right", notes: [expect.stringContaining(where)] });
+});
+
 describe.each(Object.entries(answers))("lab %s", (name, { form, right, wrong, rightMutants = {} }) => {
   const text = textOf(`docs/teaching/labs/${name}.steps`);
   const lab = labOf(text);

@@ -35,7 +35,7 @@ export function prepareGrading({ path, text, files, isColoured }: GradeSetup): J
   const style = isColoured ? coloured : plain;
   return async ({ answer, hasDetails, costly }, { memory }, onStage) => {
     const source = answer === undefined ? lab.source : new Source(answer.file, answer.text);
-    const options = { memory, hint: hasDetails, onStage, costly, clock: () => process.cpuUsage().user / 1e6 };
+    const options = { memory, hint: hasDetails, onStage, costly };
     const { diagnostics: all, hint, ...grade } = await gradeAnswer(lab, source, options);
     if (!hasDetails) return grade;
     const diagnostics = all.slice(0, MAX_DIAGNOSTICS);

@@ -6,7 +6,7 @@ import { isRecursive } from "../../ir/analysis/call-graph.js";
 import type { Expr, ExprNode, Pattern } from "../../ir/ir.js";
 import { isEvaluatedOnce, sharedKey } from "../../values/evaluation-rules.js";
 import { valueInType } from "../../values/maps.js";
-import { asBoolean, asInteger, asProduct, entriesOf, product, same, type Value } from "../../values/value.js";
+import { asBoolean, asInteger, asProduct, entriesOf, product, type Value } from "../../values/value.js";
 import { evaluateApply, evaluateElement, evaluateField, withEntry, withField } from "./access.js";
 import { matches } from "./binders.js";
 import {
@@ -24,6 +24,7 @@ import {
   evaluateBuiltin,
   evaluateComparison,
   evaluateConcat,
+  evaluateEqual,
   evaluateMember,
   evaluateSetOperation,
   evaluateSubset,
@@ -84,7 +85,7 @@ function evaluateKind(expr: Expr, frame: Frame): Value {
     case "compare":
       return evaluateComparison(expr, frame);
     case "equal":
-      return same(evaluate(expr.left, frame), evaluate(expr.right, frame)) !== expr.negated;
+      return evaluateEqual(expr, frame);
     case "not":
       return !holds(expr.operand, frame);
     case "and":

@@ -12,6 +12,7 @@ import {
   Product,
   type SequenceValue,
   type SetValue,
+  same,
   setOfSorted,
   type Value,
 } from "../../values/value.js";
@@ -20,6 +21,7 @@ import { evaluate } from "./expressions.js";
 import type { Frame } from "./frame.js";
 import { contains, materializeSet } from "./sets.js";
 import { recordWitness } from "./witnesses.js";
+import { countElements } from "./work.js";
 
 export function evaluateBuiltin(expr: ExprNode<"builtin">, frame: Frame): Value {
   if (expr.name === "powerset") return materializeSet(expr, frame);
@@ -50,9 +52,9 @@ export function evaluateBuiltin(expr: ExprNode<"builtin">, frame: Frame): Value 
     case "slice":
       return evaluateSlice(expr, asSequence(first), [asInteger(argument(1)), asInteger(argument(2))], frame);
     case "range":
-      return rangeOf(first);
+      return rangeOf(countElements(first));
     case "domain":
-      return domainOfValue(first);
+      return domainOfValue(countElements(first));
   }
 }
 
@@ -72,7 +74,7 @@ function evaluateSum(expr: ExprNode<"builtin">, set: Value, frame: Frame): numbe
 
 /** An element that is `none` cannot be ordered or added. */
 function requireNoNone(expr: ExprNode<"builtin">, set: Value, frame: Frame): SetValue {
-  const elements = asSet(set);
+  const elements = countElements(asSet(set));
   if (elements.some(hasNone)) throw noneWithin(present(expr.arguments[0]), frame);
   return elements;
 }
@@ -115,7 +117,7 @@ export function evaluateMember(expr: ExprNode<"member">, frame: Frame): boolean 
 }
 
 export function evaluateSubset(expr: ExprNode<"subset">, frame: Frame): boolean {
-  const left = asSet(evaluate(expr.left, frame));
+  const left = countElements(asSet(evaluate(expr.left, frame)));
   if (expr.right.kind === "domain" || expr.right.kind === "interval") {
     return left.every((element) => contains(expr.right, element, frame));
   }
@@ -124,7 +126,7 @@ export function evaluateSubset(expr: ExprNode<"subset">, frame: Frame): boolean 
 
 export function evaluateConcat(expr: ExprNode<"concat">, frame: Frame): Value {
   const left = asSequence(evaluate(expr.left, frame));
-  return left.concat(asSequence(evaluate(expr.right, frame)));
+  return left.concat(countElements(asSequence(evaluate(expr.right, frame))));
 }
 
 export function evaluateSetOperation(expr: ExprNode<"union" | "difference" | "intersect">, frame: Frame): Value {
@@ -132,12 +134,12 @@ export function evaluateSetOperation(expr: ExprNode<"union" | "difference" | "in
   const right = asSet(evaluate(expr.right, frame));
   switch (expr.kind) {
     case "union":
-      return left.union(right);
+      return left.union(countElements(right));
     case "difference":
-      if (right.size > left.size) return left.filter((element) => !right.has(element));
-      return right.reduce((remaining, element) => remaining.delete(element), left);
+      if (right.size > left.size) return countElements(left).filter((element) => !right.has(element));
+      return countElements(right).reduce((remaining, element) => remaining.delete(element), left);
     case "intersect":
-      return left.filter((element) => right.has(element));
+      return countElements(left).filter((element) => right.has(element));
   }
 }
 
@@ -152,6 +154,15 @@ export function evaluateArithmetic(expr: ExprNode<"arithmetic">, frame: Frame): 
   const result = compute(expr.operator, left, right);
   if (!Number.isSafeInteger(result)) throw overflow(expr, operands, frame);
   return result;
+}
+
+export function evaluateEqual(expr: ExprNode<"equal">, frame: Frame): boolean {
+  const left = evaluate(expr.left, frame);
+  const right = evaluate(expr.right, frame);
+  const isSame = same(left, right);
+  // Most unequal values differ in their sizes or their first elements.
+  if (isSame && left !== right) countElements(left);
+  return isSame !== expr.negated;
 }
 
 export function evaluateComparison(expr: ExprNode<"compare">, frame: Frame): boolean {

@@ -1,7 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import type { Expr } from "../../ir/ir.js";
 import { hasPart } from "../../ir/visit.js";
-import type { Value } from "../../values/value.js";
+import { FunctionValue, Product, type Value } from "../../values/value.js";
 import type { Frame } from "./frame.js";
 
 /*
@@ -32,6 +32,15 @@ export const interpretedWork = (): number => work;
 export function countWork(nodes: number): void {
   work += nodes;
   if (work > limit) throw new TooMuchWork();
+}
+
+const ELEMENTS_PER_NODE = 4;
+
+/** Counts the work of a built-in operation that visits each element of a value. Returns the value. */
+export function countElements<V extends Value>(value: V): V {
+  if (typeof value !== "object" || value === null || value instanceof Product) return value;
+  countWork(Math.floor((value instanceof FunctionValue ? value.entries.size : value.size) / ELEMENTS_PER_NODE));
+  return value;
 }
 
 /** Building a small set or function takes as long as this many nodes. */
