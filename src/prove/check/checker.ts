@@ -26,7 +26,7 @@ export interface Attempt {
 }
 
 /** The lengths that are tried for a sequence without `max`. */
-const FIRST_ROOM = 4;
+export const FIRST_ROOM = 4;
 export const MORE_ROOM = [8, 16, 32];
 
 function unlessRefused<Result>(run: () => Result): Result | undefined {

@@ -42,7 +42,7 @@ export function countMessages(expr: Expr, scope: Scope, other?: Expr): Term | un
 }
 
 /** Matches the lowered sum: `fold a = … for i in domain(c): fold b = a for m in {m in {c[i]}: p}: 1 + b`. */
-function countedBy({ accumulator, binder, body: inner }: ExprNode<"fold">) {
+export function countedBy({ accumulator, binder, body: inner }: ExprNode<"fold">) {
   const reads = (expr: Expr, { number }: Binding) => expr.kind === "binding" && expr.binding.number === number;
   const [positions, position] = [binder.set, binder.patterns[0]];
   if (positions.kind !== "builtin" || positions.name !== "domain" || position?.kind !== "binding") return undefined;

@@ -17,6 +17,7 @@ import { unwrapped } from "../../typed/values/bounded-types.js";
 import { MAX_STORED_INT } from "../../typed/values/domain.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
 import { combine, greatestIn, join, MAX_INT, type Magnitude, magnitudeOfType, partOf, widen } from "./magnitudes.js";
+import { countedBy } from "./message-counts.js";
 
 /*
  * Finds the operations whose overflow is an error in a proof, as in a check: declared ranges bound their operands, and
@@ -112,8 +113,13 @@ class OverflowFinder {
           expr.base ? this.#of(expr.base) : 0,
           ...expr.entries.map(({ key, value }) => [this.#of(key), this.#of(value)]),
         ]);
-      case "fold":
-        return this.#ofFold(expr, this.#of(expr.initial));
+      case "fold": {
+        const [initial, counted] = [this.#of(expr.initial), countedBy(expr)];
+        if (counted === undefined) return this.#ofFold(expr, initial);
+        this.#of(counted.selected);
+        // It adds at most the length of the sequence.
+        return this.#ofResult(counted, greatestIn(initial) + MAX_STORED_INT);
+      }
       default: {
         const operands: Magnitude[] = [];
         eachChild(expr, (child) => operands.push(this.#of(child)));
@@ -178,7 +184,7 @@ class OverflowFinder {
     }
   }
 
-  #ofResult({ span }: Expr, magnitude: number): number {
+  #ofResult({ span }: Pick<Expr, "span">, magnitude: number): number {
     if (magnitude <= MAX_INT || magnitude === Infinity) return magnitude;
     this.found.add(span);
     return MAX_INT;
