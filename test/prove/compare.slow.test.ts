@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { encode } from "../../src/prove/encode/encode.js";
 import type { SymbolicStep, System } from "../../src/prove/encode/system.js";
-import { compareEncoding, findDifference } from "../../src/prove/guard/compare.js";
+import { compareEncoding } from "../../src/prove/guard/compare.js";
 import { Problem } from "../../src/prove/problem.js";
 import { createCompiler } from "../../src/steps/compile.js";
 import { readerFor, specsIn, textOf } from "../support/models.js";
@@ -38,7 +38,16 @@ it.each(["bakery", "dijkstra", "proofs/clocks"])("encodes %s for every N as it r
 it("compares steps also if the interpreter finds no initial state soon", () => {
   const text = "spec S\nvar x: 0..99999 = any\ninit { when 3 * x == 150000 }\naction Halve { x := x div 2 }";
   const wrong = encode(new Problem({ text: text.replace("div 2", "div 3") }).model, {});
-  expect(findDifference(wrong, [], { solver, model: new Problem({ text }).model })).toContain("Halve");
+  expect(compareEncoding(wrong, [], { solver, model: new Problem({ text }).model }).difference).toContain("Halve");
+});
+
+it("confirms or refutes the results of a step that has too many branches to list", () => {
+  const text = "spec S\nvar f: 1..14 -> bool = any\naction Keep { skip }";
+  const { model } = new Problem({ text });
+  const compared = (more: string) =>
+    compareEncoding(encode(new Problem({ text: text + more }).model, {}), [], { solver, model });
+  expect(compared("")).toMatchObject({ difference: undefined, unconfirmed: [] });
+  expect(compared("\ninit { when not (f[4] and f[5]) }").difference).toContain("initialisation");
 });
 
 describe("a planted bug of the encoder", () => {
@@ -62,7 +71,7 @@ describe("a planted bug of the encoder", () => {
     invariant Seen: forall n in seen: n >= 0
     step invariant Keeps: level' >= level`;
   const { model } = new Problem({ text });
-  const differenceOf = (system: System) => findDifference(system, [0, 1, 2], { solver, model });
+  const differenceOf = (system: System) => compareEncoding(system, [0, 1, 2], { solver, model }).difference;
 
   it("is not found where there is none", () => {
     expect(differenceOf(encode(model, {}))).toBeUndefined();

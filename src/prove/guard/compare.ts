@@ -46,12 +46,10 @@ const [MIN_STATES, MAX_STATES] = [6, 80];
 const [MAX_WORK, MAX_PART_WORK] = [600_000, 60_000];
 const [FEW_BRANCHES, MAX_BRANCHES] = [20, 300];
 const MAX_QUERIES = 6;
+/** If the encoding has too many branches to list, up to so many further results of the interpreter are sampled. */
+const SOUGHT_RESULTS = 6;
+const MAX_SEEKING_WORK = 300_000;
 const QUERY_LIMITS = { resources: 300_000, milliseconds: 5000, confirm: false };
-
-/** Returns a clause that describes a difference between the encoding and the interpreter, if it finds one. */
-export function findDifference(system: System, claims: readonly number[], options: CompareOptions): string | undefined {
-  return compareEncoding(system, claims, options).difference;
-}
 
 export function compareEncoding(system: System, claims: readonly number[], options: CompareOptions): Comparison {
   const comparer = new Comparer(system, claims, options.model ?? system.model, options.solver);
@@ -66,6 +64,13 @@ export function compareEncoding(system: System, claims: readonly number[], optio
 }
 
 class Difference extends Error {}
+
+function evenlyFrom<Item>(items: readonly Item[], count: number): readonly Item[] {
+  if (items.length <= count) return items;
+  return Array.from({ length: count }, (_, at) =>
+    present(items[Math.floor((at * (items.length - 1)) / (count - 1 || 1))]),
+  );
+}
 
 /** Values for the state before a step and the state after it, as far as they are needed. */
 interface Sample {
@@ -149,7 +154,7 @@ class Comparer {
     this.#work += 20 * (whole.isComplete ? whole.ends.length : MAX_BRANCHES);
     if (whole.isComplete) return whole;
     const { ends } = this.#narrowed.expand(from, this.#narrowed.actors[actor]);
-    return { ends: ends.slice(0, FEW_BRANCHES), isComplete: false };
+    return { ends: evenlyFrom(ends, FEW_BRANCHES), isComplete: false };
   }
 
   #compareInitialStates(): readonly State[] {
@@ -261,9 +266,15 @@ class Comparer {
     // A proof has to show that this state is unreachable.
     if (found.lacksRoom) return;
     const { hasGuessed } = sample.evaluator;
-    for (const { result } of expansion.ends) {
+    const missing = expansion.ends.filter(({ result }) =>
+      result instanceof State ? !found.states.some((state) => state.equals(result)) : !found.hasError,
+    );
+    this.agreements += expansion.ends.length - missing.length;
+    const sought = found.isComplete ? missing : evenlyFrom(missing, this.#work > MAX_WORK ? 1 : SOUGHT_RESULTS);
+    for (const { result } of sought) {
       const isState = result instanceof State;
-      if (isState ? found.states.some((state) => state.equals(result)) : found.hasError) this.agreements += 1;
+      const maySeek = isState && !found.isComplete && !this.#open.has(name);
+      if (maySeek && this.#hasBranchTo(result, steps, sample)) this.agreements += 1;
       else if (
         (found.isComplete && !hasGuessed) ||
         this.#isImpossible(name, () => this.#leadsTo(steps, result), sample)
@@ -278,6 +289,21 @@ class Comparer {
     const further = found.states.find((state) => !expected.some((other) => other.equals(state)));
     if (further !== undefined || (found.hasError && expected.length === expansion.ends.length))
       this.#report(`only in the encoding, ${name} gives ${further ? this.#print(further) : "an error"}`, sample);
+  }
+
+  /** Seeks one successor. That is cheaper than listing all, because a wrong choice ends its branch at once. */
+  #hasBranchTo(state: State, steps: readonly Branches[], sample: Sample): boolean {
+    // Its guesses must not count as those of the sample.
+    const evaluator = new Evaluator(sample.evaluator.assignment, sample.evaluator.integers);
+    const target = this.system.liftState(state.values);
+    const isFound = steps.some(({ guard, unblocked, next }) => {
+      const conditions = [guard, unblocked, this.system.equalStates(next, target)];
+      // The guard of the initialisation reads all choices, and excludes few.
+      if (sample.states.length === 0) conditions.reverse();
+      return evaluator.hasBranchWith(conditions, MAX_SEEKING_WORK - evaluator.work);
+    });
+    this.#work += evaluator.work;
+    return isFound;
   }
 
   /** The condition that some branch has this result, or lacks room. */
