@@ -28,7 +28,7 @@ const shop = modelOf(`spec Shop
   invariant Some: shelf > 0`);
 
 describe("the vocabulary", () => {
-  const vocabulary = vocabularyOf(shop, { every: [] });
+  const vocabulary = vocabularyOf(shop);
 
   test("has the equation of what is conserved", () => {
     expect(vocabulary.candidates.map(({ text }) => text)).toContain(
@@ -48,7 +48,7 @@ describe("the vocabulary", () => {
   });
 
   test("has no sum over processes in a proof for every size", () => {
-    const atoms = vocabularyOf(shop, { every: ["Stock"] }).scopes.flatMap((scope) => scope.atoms);
+    const atoms = vocabularyOf(shop, { general: shop }).scopes.flatMap((scope) => scope.atoms);
     expect(atoms.filter(({ text }) => text.includes("for p in Clerk"))).toEqual([]);
   });
 

@@ -12,11 +12,15 @@ import type { Lemma } from "./lemma.js";
  * support of a false lemma makes many useless ones.
  */
 export function falseCandidates(candidates: readonly Lemma[], model: Model, states: readonly State[]): Lemma[] {
-  return candidates.filter(({ text }) => {
-    const { model: copy, expressions } = compileConditions(model, [text], evaluateConstants);
-    const [expr] = expressions;
-    if (copy === undefined || expr === undefined) return true;
-    const program = programOf(copy);
-    return states.some(({ values }) => resultOrFault(() => holds(expr, new Frame(program, values))) !== true);
-  });
+  return candidates.filter((lemma) => refutingState(lemma, model, states) !== undefined);
+}
+
+/** Returns the first state in which a lemma is not true. */
+export function refutingState({ text }: Lemma, model: Model, states: readonly State[]): State | undefined {
+  if (states.length === 0) return undefined;
+  const { model: copy, expressions } = compileConditions(model, [text], evaluateConstants);
+  const [expr] = expressions;
+  if (copy === undefined || expr === undefined) return states[0];
+  const program = programOf(copy);
+  return states.find(({ values }) => resultOrFault(() => holds(expr, new Frame(program, values))) !== true);
 }

@@ -1,9 +1,10 @@
+import type { Model } from "../../steps/model.js";
 import type { Deadline } from "../deadline.js";
 import type { Problem } from "../problem.js";
 import type { FoundInvariant } from "../result.js";
 import { Viewer } from "../samples/views.js";
 import { type Solver, withSession } from "../solver/session.js";
-import { type Vocabulary, vocabularyOf } from "../vocabulary/vocabulary.js";
+import { mayWiden, type Vocabulary, vocabularyOf } from "../vocabulary/vocabulary.js";
 import { falseCandidates } from "./candidates.js";
 import { type Conjecture, ConjectureEncoder } from "./conjectures.js";
 import { formatInvariant } from "./format-invariant.js";
@@ -14,6 +15,8 @@ import { addLemmas, type Search, strengthen } from "./strengthen.js";
 
 /** The rest of the time is for finding out which lemmas are inductive by themselves. */
 const SEARCH_SHARE = 0.85;
+/** If the lemmas of this many sizes do not hold for every size, the plain vocabulary lacks something. */
+const MAX_PLAIN_SIZES = 2;
 
 export interface FindOptions {
   /** The goals: indices of invariants, step invariants and step refinements. Absence of errors is always a goal. */
@@ -46,16 +49,41 @@ export class LemmaFinder {
   readonly #returned = new Map<string, Lemma>();
   /** The lemmas with which the next call starts. */
   #pool: readonly Lemma[] = [];
+  readonly #searched = new Set<Problem>();
+  #isWide = false;
 
   constructor(
     readonly solver: Solver,
     readonly options: { readonly every?: string | undefined } = {},
   ) {}
 
-  /** `problem` has fixed constants. */
-  find(problem: Problem, { claims, known = [], room, deadline }: FindOptions): Found {
+  /** `problem` has fixed constants. If the plain vocabulary does not suffice, the search goes on with the wide one. */
+  find(problem: Problem, options: FindOptions): Found {
+    if (this.#searched.add(problem).size > MAX_PLAIN_SIZES) this.#widen(problem);
+    const plain = this.#search(problem, options);
+    const isComplete = plain.isErrorFree && plain.claims.length === options.claims.length;
+    if (isComplete || plain.isCut || !this.#widen(problem)) return plain;
+    const wide = this.#search(problem, options);
+    const isBetter = wide.isErrorFree && (!plain.isErrorFree || wide.claims.length > plain.claims.length);
+    return isBetter ? wide : { ...plain, isCut: wide.isCut };
+  }
+
+  #widen(problem: Problem): boolean {
+    if (this.#isWide || !mayWiden(problem.model, { general: this.#generalModel(problem) })) return false;
+    this.#isWide = true;
+    this.#language = undefined;
+    this.#viewers.clear();
+    return true;
+  }
+
+  #generalModel(problem: Problem): Model | undefined {
+    const { every } = this.options;
+    return every === undefined ? undefined : problem.modelForEvery(every);
+  }
+
+  #search(problem: Problem, { claims, known = [], room, deadline }: FindOptions): Found {
     const encoder = new ConjectureEncoder(problem.model, room);
-    const { learner } = this.#languageOf(problem);
+    const { learner, vocabulary } = this.#languageOf(problem);
     const viewer = this.#sampleSizes(problem, deadline.share(0.5));
     const errors = encoder.absenceOfErrors();
     const goals = [errors, ...claims.flatMap((claim) => encoder.claim(claim) ?? [])];
@@ -71,8 +99,10 @@ export class LemmaFinder {
         graph,
         learner,
         viewer,
+        testers: [...new Set([viewer, ...[...this.#viewers.values()].slice(-1)])],
         deadline: deadline.share(SEARCH_SHARE),
         tried: new Set(),
+        doubts: vocabulary.isDeep ? new Map() : undefined,
       };
       for (const goal of goals) graph.add(goal, deadline);
       addLemmas(search, start);
@@ -99,12 +129,11 @@ export class LemmaFinder {
     return { name, count: lemmas.length, text: formatInvariant(name, lemmas) };
   }
 
-  #languageOf({ model }: Problem) {
+  #languageOf(problem: Problem) {
     if (this.#language === undefined) {
-      const { every } = this.options;
-      const vocabulary = vocabularyOf(model, { every: every === undefined ? [] : [every] });
+      const vocabulary = vocabularyOf(problem.model, { general: this.#generalModel(problem), isWide: this.#isWide });
       this.#pool = vocabulary.candidates.map(({ text, cost }) => lemmaOfText(text, cost));
-      this.#language = { vocabulary, learner: new Learner(vocabulary.scopes) };
+      this.#language = { vocabulary, learner: new Learner(vocabulary.scopes, vocabulary.isDeep) };
     }
     return this.#language;
   }
@@ -128,7 +157,12 @@ export class LemmaFinder {
     if (sampled !== undefined) return sampled;
     const { vocabulary, learner } = this.#languageOf(problem);
     const viewer = new Viewer(vocabulary, problem.model);
-    const { views, states } = viewer.sample({ seed: 1, claims: [], stop: () => deadline.isOver });
+    const { views, states } = viewer.sample({
+      seed: 1,
+      claims: [],
+      effort: vocabulary.isDeep ? 0.5 : 1,
+      stop: () => deadline.isOver,
+    });
     learner.allow(views);
     const candidates = this.#pool.filter(({ origin }) => origin === undefined);
     const refuted = falseCandidates(candidates, problem.model, states);

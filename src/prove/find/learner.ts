@@ -17,6 +17,8 @@ const NUMERAL_COST = 0.15;
 const EQUATION_FACTOR = 0.8;
 /** The views of one state and scope that are tried. */
 const MAX_VIEWS = 48;
+/** Nearly all views of deep samples differ, so that finding the very nearest one takes too long. */
+const MAX_DEEP_COMPARED = 256;
 
 /** The costs of an atom in a cube, by its value there. */
 interface Costs {
@@ -30,8 +32,11 @@ export class Learner {
   readonly #costs: readonly (readonly Costs[])[];
   readonly #bannedAtoms = new Set<string>();
 
-  constructor(readonly scopes: readonly Scope[]) {
-    this.#tables = scopes.map(() => new ViewTable());
+  constructor(
+    readonly scopes: readonly Scope[],
+    isDeep = false,
+  ) {
+    this.#tables = scopes.map(() => new ViewTable(isDeep ? MAX_DEEP_COMPARED : Infinity));
     this.#costs = scopes.map(({ atoms }) => atoms.map(costsOf));
   }
 

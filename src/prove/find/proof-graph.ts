@@ -75,9 +75,16 @@ export class ProofGraph {
     for (const lemma of this.#lemmasByFallingCost()) {
       if (!this.has(lemma)) continue;
       const others = this.conjectures.filter((other) => other !== lemma);
-      for (const user of this.#usersOf(lemma)) if (this.support(user, deadline, others).kind !== "unsat") break;
+      this.bypass(lemma, others, goals, deadline);
       this.#retain(this.closureOf(goals));
     }
+  }
+
+  /** Looks for supports among `others`. Returns true if each user of the lemma that the goals need has one. */
+  bypass(lemma: Conjecture, others: Conjecture[], goals: readonly Conjecture[], deadline: Deadline): boolean {
+    const needed = this.closureOf(goals);
+    const users = this.#usersOf(lemma).filter((user) => needed.includes(user));
+    return users.every((user) => this.support(user, deadline, [...new Set([...others, user])]).kind === "unsat");
   }
 
   /** Returns the conjectures without the lemmas that follow from the others. */

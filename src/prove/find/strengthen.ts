@@ -2,6 +2,7 @@ import type { Deadline } from "../deadline.js";
 import type { Branches } from "../encode/system.js";
 import type { Viewer } from "../samples/views.js";
 import type { Solution } from "../solver/session.js";
+import { refutingState } from "./candidates.js";
 import type { Conjecture, ConjectureEncoder } from "./conjectures.js";
 import type { Learner, Views } from "./learner.js";
 import type { Lemma } from "./lemma.js";
@@ -21,9 +22,13 @@ export interface Search {
   readonly graph: ProofGraph;
   readonly learner: Learner;
   readonly viewer: Viewer;
+  /** A new lemma has to be true in the spare states of these. */
+  readonly testers: readonly Viewer[];
   readonly deadline: Deadline;
   /** The texts of the lemmas made so far. None is tried twice. */
   readonly tried: Set<string>;
+  /** The number of counterexamples to each lemma, if the samples are too sparse to trust. */
+  readonly doubts: Map<Conjecture, number> | undefined;
 }
 
 /** Adds lemmas until each goal is proved or removed. The goals take turns, so that a hard one blocks no other. */
@@ -31,7 +36,7 @@ export function strengthen(search: Search, goals: readonly Conjecture[]): void {
   const { graph, deadline } = search;
   const isOpen = (goal: Conjecture): boolean => graph.has(goal) && !graph.isProved(goal);
   for (let round = 0; round < MAX_ROUNDS && !deadline.isOver && goals.some(isOpen); round++) {
-    for (const goal of goals) if (isOpen(goal)) advance(search, graph.firstOpen([goal]) as Conjecture);
+    for (const goal of goals) if (isOpen(goal)) advance(search, graph.firstOpen([goal]) as Conjecture, goals);
   }
 }
 
@@ -52,10 +57,10 @@ export function addLemmas(search: Search, lemmas: readonly Lemma[]): boolean {
 }
 
 /** Finds a support for the target, or adds a lemma that it lacks, or removes it. */
-function advance(search: Search, target: Conjecture): void {
+function advance(search: Search, target: Conjecture, goals: readonly Conjecture[]): void {
   const { encoder, graph, deadline } = search;
   const answer = graph.support(target, deadline);
-  if (answer.kind === "unsat") return;
+  if (answer.kind === "unsat" || isBypassed(search, target, goals)) return;
   const before = answer.kind === "sat" ? viewsOf(search, answer.solution) : [];
   if (exclude(search, before) || deadline.isOver) return;
   graph.remove(target);
@@ -64,13 +69,32 @@ function advance(search: Search, target: Conjecture): void {
   if (step !== undefined) allow(search, viewsOf(search, answer.solution, step));
 }
 
+/** Unsat cores have needless members, and a false one would draw in lemmas without end. */
+function isBypassed({ graph, doubts, deadline }: Search, target: Conjecture, goals: readonly Conjecture[]): boolean {
+  if (doubts === undefined || target.lemma === undefined) return false;
+  const count = (doubts.get(target) ?? 0) + 1;
+  doubts.set(target, count);
+  if (!Number.isInteger(Math.log2(count))) return false;
+  const others = graph.conjectures.filter((each) => each !== target);
+  return graph.bypass(target, others, goals, deadline);
+}
+
 function exclude(search: Search, views: Views): boolean {
   const isNew = ({ text }: Lemma): boolean => !search.tried.has(text);
   for (;;) {
     const lemma = search.learner.exclude(views, isNew, () => search.deadline.isOver);
     if (lemma === undefined) return false;
-    if (addLemmas(search, [lemma])) return true;
+    if (!isRefuted(search, lemma) && addLemmas(search, [lemma])) return true;
   }
+}
+
+/** A spare state that refutes the lemma becomes a sample. */
+function isRefuted(search: Search, lemma: Lemma): boolean {
+  return search.testers.some((viewer) => {
+    const state = refutingState(lemma, viewer.model, viewer.spareStates);
+    if (state !== undefined) allow(search, viewer.viewsOf(state));
+    return state !== undefined && search.learner.isRefuted(lemma);
+  });
 }
 
 function allow({ graph, learner }: Search, views: Views): void {

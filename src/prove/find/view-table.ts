@@ -36,6 +36,9 @@ export class ViewTable {
   readonly #keys = new Set<string>();
   readonly #columns = new Map<number, { readonly words: number[]; filled: number }>();
 
+  /** `maxCompared`: the most views among which `nearest` chooses. */
+  constructor(private readonly maxCompared = Infinity) {}
+
   has(view: View): boolean {
     return this.#keys.has(view.join());
   }
@@ -67,7 +70,7 @@ export class ViewTable {
   nearest(cube: Cube, target: View): View | undefined {
     let nearest: View | undefined;
     let least = Infinity;
-    const views = this.select(cube);
+    const views = this.select(cube, this.maxCompared);
     spend("comparedView", views.length * target.length);
     for (const view of views) {
       const distance = distanceBetween(view, target);

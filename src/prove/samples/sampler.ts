@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { Random } from "../../search/walk/random-walk.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
@@ -17,12 +18,18 @@ export interface Sampling {
   /** The sampling ends after this much work, or this many new states. */
   readonly work: number;
   readonly states: number;
+  /** Spends most of the work on walks that prefer rare transitions, such as one that needs a quorum. */
+  readonly isDeep?: boolean | undefined;
   readonly stop?: (() => boolean) | undefined;
   visit(state: State): Visit;
 }
 
 const BREADTH_FIRST_SHARE = 0.15;
+const DEEP_SHARE = 0.8;
+/** A deep walk visits one of this many states, because a visit costs far more than a step. */
+const STRIDE = 6;
 const MAX_QUEUED_BRANCHES = 64;
+const MAX_COMPARED_BRANCHES = 256;
 const SHORT_WALK = 16;
 const LONG_WALK = 160;
 /** A walk ends at a state that takes this share of the work, because its collections have grown large. */
@@ -33,6 +40,9 @@ export class Sampler {
   readonly #initial: () => Branches;
   readonly #seen = new Set<string>();
   readonly #novel: Reached[] = [];
+  /** The steps of deep walks, by transition. */
+  readonly #taken = new Map<number, number>();
+  #deepWalks = 0;
   #isExhausted = false;
   #work = 0;
   #states = 0;
@@ -46,7 +56,21 @@ export class Sampler {
     this.#states = 0;
     if (this.#seen.size === 0) this.#searchBreadthFirst(sampling);
     const random = new Random(sampling.seed);
+    while (sampling.isDeep && !this.#isExhausted && this.#mayContinue(sampling, DEEP_SHARE))
+      for (const state of this.#walkDeeply(LONG_WALK, random)) if (!this.#visit(state, sampling)) break;
     while (!this.#isExhausted && this.#mayContinue(sampling, 1)) this.#walk(sampling, random);
+  }
+
+  /** Returns further states, of deep walks that are a little longer than those of the last run. */
+  draw(count: number, seed: number): State[] {
+    if (this.#deepWalks === 0) return [];
+    const length = (1.5 * [...this.#taken.values()].reduce((sum, each) => sum + each, 0)) / this.#deepWalks;
+    const random = new Random(seed);
+    const drawn = new Map<string, State>();
+    for (let left = count; left > 0; left--)
+      for (const state of this.#walkDeeply(length, random))
+        if (left-- > 0 && !this.#seen.has(state.key)) cached(drawn, state.key, state.decode);
+    return [...drawn.values()];
   }
 
   #mayContinue({ work, states, stop }: Sampling, share: number): boolean {
@@ -84,6 +108,46 @@ export class Sampler {
       state = take(Math.floor((place / 2 ** 30) * count));
       if (!this.#visit(state, sampling) || this.#work >= sampling.work) return;
     }
+  }
+
+  /** Each walk weights the transitions anew, as in swarm testing (Groce et al., ISSTA 2012), and favours rare ones. */
+  *#walkDeeply(length: number, random: Random): Generator<Reached> {
+    this.#deepWalks += 1;
+    const weights = new Map<number, number>();
+    const delayOf = (transition: number): number =>
+      ((1 + random.below(64)) * Math.sqrt(1 + (this.#taken.get(transition) ?? 0))) /
+      cached(weights, transition, () => 8 ** random.below(3));
+    let state: Reached | undefined;
+    for (let left = length; left > 0; left--) {
+      const moves = [...this.#movesFrom(state, random)].map(([transition, next]) => ({
+        transition,
+        next,
+        delay: delayOf(transition),
+      }));
+      const [move] = moves.sort((one, other) => one.delay - other.delay);
+      if (move === undefined) break;
+      this.#taken.set(move.transition, (this.#taken.get(move.transition) ?? 0) + 1);
+      state = move.next;
+      if (random.below(STRIDE) === 0) yield state;
+    }
+    if (state !== undefined) yield state;
+  }
+
+  /** Returns a random successor for each transition that changes the state, among some of the branches. */
+  #movesFrom(state: Reached | undefined, random: Random): Map<number, Reached> {
+    const { count, take, transitionOf } = this.#expand(state);
+    const length = Math.min(count, state === undefined ? 1 : MAX_COMPARED_BRANCHES);
+    const first = random.below(count - length + 1);
+    const branches = Array.from({ length }, (_, at) => first + at);
+    const moves = new Map<number, Reached>();
+    while (branches.length > 0) {
+      const branch = present(branches.splice(random.below(branches.length), 1)[0]);
+      const next = moves.has(transitionOf(branch)) ? undefined : take(branch);
+      if (next !== undefined && next.key !== state?.key) moves.set(transitionOf(branch), next);
+    }
+    this.#work += 2 * length;
+    spend("sampledTerm", 2 * length);
+    return moves;
   }
 
   #expand(state: Reached | undefined): Branches {

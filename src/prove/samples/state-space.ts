@@ -25,6 +25,7 @@ export interface Branches {
   /** The cost of the expansion, in evaluated terms. */
   readonly work: number;
   take(branch: number): Reached;
+  transitionOf(branch: number): number;
 }
 
 const MAX_INTERPRETED_BRANCHES = 5000;
@@ -44,14 +45,19 @@ export function stateSpaceOf(program: Program): () => Branches {
 
 function interpreted(system: Interpreter, from?: State): Branches {
   const states: State[] = [];
-  const add = (state: State): boolean => states.push(state) < MAX_INTERPRETED_BRANCHES;
-  if (from === undefined) system.initial({ state: add, fault: () => false });
+  const transitions: number[] = [];
+  const add = (state: State, transition: number): boolean => {
+    transitions.push(transition);
+    return states.push(state) < MAX_INTERPRETED_BRANCHES;
+  };
+  if (from === undefined) system.initial({ state: (state) => add(state, 0), fault: () => false });
   else system.successors(from, { step: add, fault: () => false });
   const take = (branch: number): Reached => {
     const state = present(states[branch]);
     return { key: `${state.hash}`, decode: () => state, expand: () => interpreted(system, state) };
   };
-  return { count: states.length, work: from === undefined ? 1 : 30 * (states.length + 1), take };
+  const transitionOf = (branch: number): number => present(transitions[branch]);
+  return { count: states.length, work: from === undefined ? 1 : 30 * (states.length + 1), take, transitionOf };
 }
 
 function compiled(program: Program): () => Branches {
@@ -73,16 +79,20 @@ function compiled(program: Program): () => Branches {
   const expand = (from?: Uint32Array): Branches => {
     let first = 0;
     const count = storeSuccessors(from, first);
-    const take = (branch: number): Reached => {
+    const placeOf = (branch: number): number => {
       if (branch < first || branch >= first + STORED_BRANCHES) {
         first = branch;
         storeSuccessors(from, first);
       }
-      const words = read(plan.successors + (branch - first) * plan.state, plan.state / 4);
+      return branch - first;
+    };
+    const transitionOf = (branch: number): number => views.get(plan.transitions + 4 * placeOf(branch));
+    const take = (branch: number): Reached => {
+      const words = read(plan.successors + placeOf(branch) * plan.state, plan.state / 4);
       const decode = (): State => new State(unpackValues(words, layout, code.layout, program, nodes));
       return { key: words.join(), decode, expand: () => expand(words) };
     };
-    return { count, work: 8 + count / 32, take };
+    return { count, work: 8 + count / 32, take, transitionOf };
   };
   return expand;
 }

@@ -29,6 +29,7 @@ export interface Samples {
 
 const WORK = 2_500_000;
 const STATES = 8000;
+const SPARE_STATES = 2000;
 /** The cost of an atom, in evaluated terms. */
 const ATOM_WORK = 1 / 16;
 
@@ -40,13 +41,19 @@ export class Viewer {
   /** By scope and hash. A collision loses a sample, which can only cost a wrong guess. */
   readonly #views: readonly Map<number, Int32Array>[];
   readonly #states: State[] = [];
+  readonly #isDeep: boolean;
+  #spareStates: readonly State[] | undefined;
   #sampler: Sampler | undefined;
 
-  constructor({ scopes }: Vocabulary, model: Model) {
+  constructor(
+    { scopes, isDeep }: Vocabulary,
+    readonly model: Model,
+  ) {
     const read = scopes.map(({ binders, atoms }) => {
       const terms: Reading[] = [];
       return { binders, terms, tests: atoms.map(({ test }) => rowTestOf(test, terms)) };
     });
+    this.#isDeep = isDeep;
     this.#program = programOf(model);
     this.#reader = new TermReader(read, model);
     this.#tests = read.map(({ tests }) => tests);
@@ -70,8 +77,21 @@ export class Viewer {
     };
     const isOver = (): boolean => violation !== undefined || stop?.() === true;
     this.#sampler ??= new Sampler(this.#program);
-    this.#sampler.run({ seed, work: effort * WORK, states: effort * STATES, stop: isOver, visit });
+    this.#sampler.run({
+      seed,
+      work: effort * WORK,
+      states: effort * STATES,
+      isDeep: this.#isDeep,
+      stop: isOver,
+      visit,
+    });
     return { views: this.#views.map((views) => [...views.values()]), states: [...this.#states], violation };
+  }
+
+  /** Reachable states without views. Testing one lemma in a state is far cheaper than viewing it. */
+  get spareStates(): readonly State[] {
+    this.#spareStates ??= this.#sampler?.draw(SPARE_STATES, 2);
+    return this.#spareStates ?? [];
   }
 
   #add(state: State): Visit {

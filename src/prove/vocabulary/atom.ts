@@ -32,7 +32,9 @@ export interface Atom {
   readonly cost: number;
   readonly binders: readonly string[];
   /** Exactly one atom of a group is true. Several of them are written `subject {member, member}`. */
-  readonly group?: { readonly subject: string; readonly member: string } | undefined;
+  readonly group?: { readonly subject: string; readonly member: string; readonly isUnreachable?: boolean } | undefined;
+  /** The parts of the texts, if they have guards. */
+  readonly guarded?: { readonly guards: readonly string[]; readonly text: string; readonly negated: string };
   /** Means the same as the text. */
   readonly test: Test;
 }
@@ -47,6 +49,8 @@ export interface Vocabulary {
   readonly scopes: readonly Scope[];
   /** Equations without free names that are true in all samples. */
   readonly candidates: readonly { readonly text: string; readonly cost: number }[];
+  /** See `Sampling.isDeep`. */
+  readonly isDeep: boolean;
 }
 
 export function bindersText(binders: readonly Binder[]): string {
@@ -64,7 +68,8 @@ export function atomOf(text: string, negated: string, cost: number, test: Test):
   const { guards, binders } = composed(text, terms);
   if (guards.length === 0) return { text, negated, cost, binders, test };
   const guard = guards.join(" and ");
-  return { text: `(${guard} and ${text})`, negated: `(${guard} => ${negated})`, cost: cost + 0.1, binders, test };
+  const texts = { text: `(${guard} and ${text})`, negated: `(${guard} => ${negated})` };
+  return { ...texts, guarded: { guards, text, negated }, cost: cost + 0.1, binders, test };
 }
 
 /** Returns the atom `sum + constant relation 0`, with the negative summands on the right. */

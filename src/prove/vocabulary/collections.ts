@@ -114,7 +114,9 @@ function messagesIn(collection: Term, values: readonly Term[], survey: Survey): 
 export function totalsOf(scope: readonly Bound[], terms: readonly Term[], first: number, survey: Survey): Term[] {
   const summed = scope.slice(first);
   const names = summed.flatMap((binder) => binder.terms);
-  if (names.some(({ role, index }) => role === "position" || (survey.isGeneral && index !== undefined))) return [];
+  // A proof for every size can count the members of one index, but has no other sums over them.
+  const isCount = survey.isGeneral && names.some(({ index }) => index !== undefined);
+  if (names.some(({ role }) => role === "position") || (isCount && (!survey.isWide || summed.length > 1))) return [];
   if (names.some(({ index }) => !index) && scope.at(-1)?.needs.length !== scope.length - 1) return [];
   if (scope.slice(0, -1).some(({ terms }) => !terms[0]?.index)) return [];
   const own = terms
@@ -135,6 +137,11 @@ export function totalsOf(scope: readonly Bound[], terms: readonly Term[], first:
   const cases = own.filter(
     ({ type, group }, at) => type.kind === "bool" && (!group || own[at - 1]?.group?.subject === group.subject),
   );
+  if (isCount)
+    return cases.map(({ text, guards }) => ({
+      ...total("1", [], 0.2),
+      text: `size({${bindersText(summed)}: ${[...guards, text].join(" and ")}})`,
+    }));
   const held = amounts.filter(({ role, sort }) => role === undefined && sort.isAmount);
   return [
     ...amounts

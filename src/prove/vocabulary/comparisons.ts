@@ -1,8 +1,20 @@
+import { present } from "../../base/present.js";
 import { typeName } from "../../typed/ir/ir.js";
 import { type Atom, atomOf, difference, linearAtom } from "./atom.js";
 import { Sort } from "./flow.js";
 import type { Survey } from "./survey.js";
-import { asOperand, INT, isNumber, NATURAL, pairsOf, type Term, termOf } from "./term.js";
+import {
+  asOperand,
+  type Bound,
+  conditionOf,
+  INT,
+  isNumber,
+  isScalar,
+  NATURAL,
+  pairsOf,
+  type Term,
+  termOf,
+} from "./term.js";
 
 const MAX_CONSTANTS = 5;
 /** If a scope has no more numbers than this, unrelated ones are compared too. */
@@ -31,6 +43,25 @@ export function arithmeticTerms(places: readonly Term[]): Term[] {
     .filter(({ binders }) => binders.length === 0)
     .map((term) => termOf(`(${term.text} + ${distance.text}${shift})`, INT, term.sort, [term, distance], 0.1));
   return [...remainders, ...shifted].map(asDerived);
+}
+
+/** Returns the condition that three distinct members of an ordered index follow each other around a ring. */
+export function cyclicOrder(places: readonly Term[], survey: Survey): Term[] {
+  const names = places.filter((term) => term.index !== undefined && isNumber(term) && !survey.isNominal(term.sort));
+  if (names.length !== 3 || names.some(({ index }) => index !== names[0]?.index)) return [];
+  const [a, b, c] = names.map(({ text }) => text) as [string, string, string];
+  const between = (from: string, to: string): string =>
+    `(if ${from} < ${to} then ${from} < ${b} and ${b} < ${to} else ${from} < ${b} or ${b} < ${to})`;
+  return [conditionOf(between(a, c), between(c, a), names, -0.1)];
+}
+
+/** Compares the fields of two messages of one kind. They are cheap, because "one vote in a term" needs three. */
+export function fieldEquations([first, second]: readonly Bound[]): Atom[] {
+  const kindOf = ({ name, set }: Bound): string => `${name.split("(")[0]} in ${set}`;
+  if (first === undefined || second === undefined || kindOf(first) !== kindOf(second)) return [];
+  return first.terms.flatMap((term, at) =>
+    isScalar(term) ? linearAtom(difference(term, present(second.terms[at])), 0, "==", 0.5) : [],
+  );
 }
 
 function asDerived(term: Term): Term {

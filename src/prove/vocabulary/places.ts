@@ -1,4 +1,5 @@
 import type { Process, Type } from "../../typed/ir/ir.js";
+import { eachStatement } from "../../typed/ir/visit.js";
 import { itemTypes } from "../../typed/values/value.js";
 import { Sort } from "./flow.js";
 import type { Survey } from "./survey.js";
@@ -42,6 +43,14 @@ export function variantText(name: string, fields: readonly string[]): string {
   return fields.length === 0 ? name : `${name}(${fields.join(", ")})`;
 }
 
+/** Returns the first label, and those that a step goes to. */
+function targetsOf({ labels }: Process): ReadonlySet<number> {
+  const targets = new Set([0]);
+  for (const { body } of labels)
+    eachStatement(body, { statement: (each) => each.kind === "goto" && targets.add(each.label) });
+  return targets;
+}
+
 class Places {
   readonly #keys: readonly Term[];
   readonly #survey: Survey;
@@ -71,8 +80,11 @@ class Places {
     }
     if (type.kind === "set" || type.kind === "seq") {
       const size = termOf(`${type.kind === "set" ? "size" : "len"}(${text})`, NATURAL, sort.key, [term]);
-      const isUnbounded = type.kind === "set" && (this.#survey.isGeneral || isInfinite(type.of));
-      const sizes: Term[] = isUnbounded ? [] : [{ ...size, role: "count" }];
+      const isGeneral = type.kind === "set" && this.#survey.isGeneral;
+      const isCountable = isGeneral
+        ? this.#survey.isWide && type.of.kind === "range" && !isInfinite(type.of)
+        : type.kind === "seq" || !isInfinite(type.of);
+      const sizes: Term[] = isCountable ? [{ ...size, role: isGeneral ? "total" : "count" }] : [];
       return [term, ...sizes, ...this.#elementsOf(term).flatMap((each) => this.partsOf(each))];
     }
     return [term, ...this.#childrenOf(term).flatMap((each) => this.partsOf(each))];
@@ -80,11 +92,12 @@ class Places {
 
   #ofProcess(process: Process): Term[] {
     const { model, flow } = this.#survey;
+    const targets = targetsOf(process);
     return this.#membersOf(process).flatMap((member) => {
       const subject = `${member.text} at`;
-      const labels = process.labels.map(({ name }) => ({
+      const labels = process.labels.map(({ name }, label) => ({
         ...conditionOf(`${subject} ${name}`, `not ${subject} ${name}`, [member]),
-        group: { subject, member: name },
+        group: { subject, member: name, isUnreachable: !process.mayCrash && !targets.has(label) },
       }));
       const locals = model.variables.flatMap(({ name, type }, slot) => {
         if (!process.locals.includes(slot)) return [];

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { Type } from "../../typed/ir/ir.js";
 import { itemTypes } from "../../typed/values/value.js";
 import { bindersText } from "./atom.js";
@@ -9,6 +10,7 @@ import { type Bound, distinct, INT, type Index, isScalar, pairsOf, type Term, te
 type Binders = readonly Bound[];
 
 const MAX_SCOPES = 36;
+const MAX_TRIPLES = 2;
 
 /** Returns the lists of binders over which lemmas can quantify, shorter ones first. */
 export function scopesOf(survey: Survey): Binders[] {
@@ -30,9 +32,13 @@ export function scopesOf(survey: Survey): Binders[] {
     ),
   );
   const all = [...plain, ...elements, ...withOthers, ...pairs, ...twice.flatMap(withIndices), ...distant];
+  const triples = survey.isWide
+    ? twice.flatMap((pair) => withIndex(pair, present(pair[0]?.terms[0]?.index), survey, 3))
+    : [];
   return distinct(all.map((scope) => ({ scope, text: bindersText(scope) })))
     .slice(0, MAX_SCOPES)
     .map(({ scope }) => scope)
+    .concat(triples.slice(0, MAX_TRIPLES))
     .sort((one, other) => one.length - other.length);
 }
 
@@ -58,12 +64,15 @@ function withoutRenamings(scopes: readonly Binders[]): Binders[] {
   return distinct(scopes.map((scope) => ({ scope, text: scope.map(keyOf).sort().join() }))).map(({ scope }) => scope);
 }
 
-/** Adds a binder over an index, which differs from an earlier one. A scope has at most two over each index. */
-function withIndex(scope: Binders, index: Index, survey: Survey): Binders[] {
+/** Adds a binder over an index, which differs from the earlier ones, unless the scope has `limit` of these. */
+function withIndex(scope: Binders, index: Index, survey: Survey, limit = 2): Binders[] {
   const needs = scope.filter(({ terms }) => terms[0]?.index === index).map(({ name }) => name);
-  if (needs.length > 1 || (needs.length === index.size && !survey.isGeneral)) return [];
-  const name = survey.freshName(index === survey.indices[0] ? ["p", "q"] : ["r", "s"], namesIn(scope));
-  const set = needs.length === 0 ? index.set : `${index.set} \\ {${needs[0]}}`;
+  if (needs.length >= limit || (needs.length === index.size && !survey.isGeneral)) return [];
+  const name = survey.freshName(
+    index === survey.indices[0] ? ["p", "q", "r"].slice(0, limit) : ["r", "s", "t"].slice(0, limit),
+    namesIn(scope),
+  );
+  const set = needs.length === 0 ? index.set : `${index.set} \\ {${needs.join(", ")}}`;
   const term = { ...termOf(name, index.type, index.sort), binders: [...needs, name], index };
   return [[...scope, { name, set, needs, terms: [term] }]];
 }

@@ -4,6 +4,7 @@ import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { type Expr, type Type, typeName } from "../../typed/ir/ir.js";
+import { hasSymbolicBound, printBound } from "../../typed/ir/symbolic-bounds.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
 import { sizeOf } from "../../typed/values/domain.js";
@@ -15,6 +16,13 @@ import { type Index, isScalar, isWithin } from "./term.js";
 /** A larger type has no binder of its own. */
 const MAX_INDEX_SIZE = 32;
 
+export interface VocabularyOptions {
+  /** The same spec with symbolic constants, if the lemmas have to hold for all of their values. */
+  readonly general?: Model | undefined;
+  /** Adds what slows most searches down: lemmas about three processes and, with `general`, sums over processes. */
+  readonly isWide?: boolean | undefined;
+}
+
 /** The facts about a spec that all parts of its vocabulary use. */
 export class Survey {
   readonly model: Model;
@@ -22,18 +30,20 @@ export class Survey {
   readonly flow: Flow;
   /** True if the lemmas have to hold for every value of some constants. */
   readonly isGeneral: boolean;
+  readonly isWide: boolean;
   readonly indices: Index[] = [];
   readonly #ordered: ReadonlySet<Sort>;
   readonly #declared: ReadonlySet<string>;
 
-  constructor(model: Model, isGeneral: boolean) {
+  constructor(model: Model, { general, isWide = false }: VocabularyOptions) {
     this.model = model;
     this.program = programOf(model);
     this.flow = new Flow(model);
-    this.isGeneral = isGeneral;
+    this.isGeneral = general !== undefined;
+    this.isWide = isWide;
     this.#declared = declaredNames(model);
     for (const { set } of model.processes) if (set !== undefined) this.#addSet(set);
-    for (const [slot, { type, role }] of model.variables.entries()) {
+    for (const [slot, { type, role }] of (general ?? model).variables.entries()) {
       const sort = this.flow.variable(slot);
       const isByMember = "process" in role && model.processes[role.process]?.set !== undefined;
       if (isByMember && type.kind === "function") this.#addKeysIn(type.value, sort.element);
@@ -113,7 +123,19 @@ export class Survey {
     const written =
       sets.find(([expr]) => expr.kind === "domain" && typeName(expr.of) === typeName(type) && this.#isName(expr)) ??
       sets.find(([expr]) => this.#isIntervalOf(expr, type));
-    this.indices.push({ set: written ? this.textOf(written[0]) : typeName(type), type, sort, size: sizeOf(type) });
+    const text = written && this.textOf(written[0]);
+    this.indices.push({ set: this.#symbolicSet(type, text) ?? text ?? typeName(type), type, sort, size: sizeOf(type) });
+  }
+
+  /** Writes a range whose bounds are symbolic. `written` has the same elements, but perhaps only at this size. */
+  #symbolicSet(type: Type, written: string | undefined): string | undefined {
+    if (type.kind !== "range" || !hasSymbolicBound(type)) return undefined;
+    const range = `${printBound(type.lowBound ?? type.low)}..${printBound(type.highBound ?? type.high)}`;
+    const isRange = (text: string): boolean => text.replaceAll(" ", "") === range.replaceAll(" ", "");
+    const names = this.model.tree.spec.declarations.flatMap((each) =>
+      each.kind === "type" && isRange(this.textOf(each.definition)) ? [each.name.text] : [],
+    );
+    return names.find((name) => name === written) ?? names[0] ?? range;
   }
 
   #isName(expr: Expr): boolean {

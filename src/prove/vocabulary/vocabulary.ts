@@ -6,12 +6,13 @@ import { Sampler } from "../samples/sampler.js";
 import { TermReader } from "../samples/term-reader.js";
 import { type Atom, type Binder, bindersText, type Scope, type Vocabulary } from "./atom.js";
 import { contentsOf, totalsOf } from "./collections.js";
-import { arithmeticTerms, comparisonsOf, constantTerm } from "./comparisons.js";
+import { arithmeticTerms, comparisonsOf, constantTerm, cyclicOrder, fieldEquations } from "./comparisons.js";
 import { placesOf } from "./places.js";
 import { Relations } from "./relations.js";
 import { scopesOf } from "./scopes.js";
-import { Survey } from "./survey.js";
+import { Survey, type VocabularyOptions } from "./survey.js";
 import { type Bound, cheapest, distinct, isNumber, type Term } from "./term.js";
+import { quorumTerms, type Threshold, thresholdsOf } from "./thresholds.js";
 import { writtenExpressions, writtenTerms } from "./written.js";
 
 export type { Atom, Binder, Scope, Vocabulary } from "./atom.js";
@@ -38,11 +39,12 @@ const MAX_CANDIDATES = 12;
 const MAX_CHARACTERS = 30_000;
 const SAMPLING = { seed: 1, work: 400_000, states: 1500 };
 
-/** `every`: the constants for all of whose values the lemmas have to hold. The result suits each of these values. */
-export function vocabularyOf(model: Model, { every }: { readonly every: readonly string[] }): Vocabulary {
-  const survey = new Survey(model, every.length > 0);
-  const drafts = withinBudget(draftsOf(survey));
-  const samples = sampleRows(drafts, survey);
+export function vocabularyOf(model: Model, options: VocabularyOptions = {}): Vocabulary {
+  const survey = new Survey(model, options);
+  const thresholds = thresholdsOf(survey);
+  const isDeep = survey.isWide || thresholds.length > 0;
+  const drafts = withinBudget(draftsOf(survey, thresholds));
+  const samples = sampleRows(drafts, survey, isDeep);
   const scopes: Scope[] = [];
   const candidates: { text: string; cost: number }[] = [];
   for (const [at, { binders, terms }] of drafts.entries()) {
@@ -59,6 +61,7 @@ export function vocabularyOf(model: Model, { every }: { readonly every: readonly
     const atoms = distinct([
       ...inner.flatMap((scope) => scope.atoms),
       ...equations,
+      ...(isDeep ? fieldEquations(binders) : []),
       ...cheapest(comparisonsOf(usable, survey).filter(isOwn), MAX_COMPARISONS),
       ...cheapest(distinct(relations.others().filter(isOwn)), MAX_RELATIONS),
     ]);
@@ -69,7 +72,13 @@ export function vocabularyOf(model: Model, { every }: { readonly every: readonly
       ...[...equations, ...relations.windows()].map(({ text, cost }) => ({ text: quantifier + text, cost })),
     );
   }
-  return { scopes, candidates: cheapest(candidates, MAX_CANDIDATES) };
+  return { scopes, candidates: cheapest(candidates, MAX_CANDIDATES), isDeep };
+}
+
+/** False if `isWide` adds nothing. */
+export function mayWiden(model: Model, options: VocabularyOptions): boolean {
+  const { indices, isGeneral } = new Survey(model, options);
+  return indices.some(({ size }) => isGeneral || size >= 3);
 }
 
 function isPartOf(inner: readonly Binder[], outer: readonly Binder[]): boolean {
@@ -83,15 +92,25 @@ function isUsable({ guards, cost }: Term, column: number, rows: readonly Float64
   return guards.length === 0 ? rows.every(hasValue) : rows.some(hasValue);
 }
 
-function draftsOf(survey: Survey): Draft[] {
+function draftsOf(survey: Survey, thresholds: readonly Threshold[]): Draft[] {
   const written = writtenExpressions(survey);
   const drafts = scopesOf(survey).map((binders) => {
     const places = placesOf(binders, survey);
-    const plain = [...places, ...contentsOf(places, survey), ...arithmeticTerms(places)];
+    const plain = [
+      ...places,
+      ...contentsOf(places, survey),
+      ...arithmeticTerms(places),
+      ...cyclicOrder(places, survey),
+    ];
     const constants = places
       .filter(isNumber)
       .flatMap(({ sort }) => [...[...sort.constants].filter((text) => Number.isNaN(Number(text))), ...sort.moduli]);
-    const terms = [...plain, ...writtenTerms(written, binders, plain, survey), ...constants.map(constantTerm)];
+    const terms = [
+      ...plain,
+      ...writtenTerms(written, binders, plain, survey),
+      ...quorumTerms(thresholds, binders, survey),
+      ...constants.map(constantTerm),
+    ];
     return { binders, terms: terms.filter(({ type }) => type.kind !== "function") };
   });
   return drafts.map(({ binders, terms }) => {
@@ -123,7 +142,7 @@ function withinBudget(drafts: readonly Draft[]): Draft[] {
 }
 
 /** Returns the values of the terms of each scope, for a uniform choice of the sampled bindings. */
-function sampleRows(drafts: readonly Draft[], { model, program }: Survey): Float64Array[][] {
+function sampleRows(drafts: readonly Draft[], { model, program }: Survey, isDeep: boolean): Float64Array[][] {
   const reader = new TermReader(drafts, model);
   const tables = drafts.map(() => ({ seen: 0, rows: [] as Float64Array[] }));
   const random = new Random(SAMPLING.seed);
@@ -138,6 +157,6 @@ function sampleRows(drafts: readonly Draft[], { model, program }: Survey): Float
     });
     return { isNovel: true, work: work + reader.work };
   };
-  new Sampler(program).run({ ...SAMPLING, visit });
+  new Sampler(program).run({ ...SAMPLING, isDeep, visit });
   return tables.map(({ rows }) => rows);
 }

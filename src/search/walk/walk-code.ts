@@ -21,6 +21,8 @@ export interface WalkPlan {
   /** The addresses of the current state, and of the stored successors. */
   readonly current: number;
   readonly successors: number;
+  /** The address of a word for each stored successor, with its transition. */
+  readonly transitions: number;
 }
 
 export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes"> {
@@ -51,6 +53,7 @@ export function walkCode(model: CompiledModel, isDrawing = true): WalkCode {
     firstStored: CELLS_END + 4,
     current,
     successors: current + state,
+    transitions: current + (1 + STORED_BRANCHES) * state,
   };
   const module = new Module();
   const signature = { parameters: ["i32", "i32"], results: ["i32"] } as const;
@@ -68,7 +71,7 @@ export function walkCode(model: CompiledModel, isDrawing = true): WalkCode {
   const emit = module.function(signature);
   writeEmit(emit.code, model.words, plan);
   const host: HostFunctions = { emit, fault, verdict, evaluate, draws };
-  const target: EmitTarget = { module, host, base: plan.successors + STORED_BRANCHES * state };
+  const target: EmitTarget = { module, host, base: plan.transitions + 4 * STORED_BRANCHES };
   const { initial, expand, checkState, mayTerminate, hasCrashes, end, heap, hosted }: EmittedFunctions =
     model.write(target);
   for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap }))
@@ -77,7 +80,7 @@ export function walkCode(model: CompiledModel, isDrawing = true): WalkCode {
 }
 
 function writeEmit(code: Code<["i32", "i32"]>, words: number, plan: WalkPlan): void {
-  const [state] = code.parameters;
+  const [state, transition] = code.parameters;
   const [branch, at] = code.locals("i32", "i32");
   if (words % 2 === 1)
     code
@@ -87,6 +90,7 @@ function writeEmit(code: Code<["i32", "i32"]>, words: number, plan: WalkPlan): v
   code.i32(0).memory("i32.load", plan.branches).tee(branch);
   code.i32(0).memory("i32.load", plan.firstStored).op("i32.sub").tee(at).i32(STORED_BRANCHES).op("i32.lt_u");
   code.if("none", () => {
+    code.get(at).elementAddress(4, plan.transitions).get(transition).memory("i32.store", 0);
     code.get(at).elementAddress(plan.state, plan.successors).set(at);
     copyWords(code, at, state, plan.words64);
   });
