@@ -31,13 +31,16 @@ export function stagesOf(state: ProofState, violations: ViolationStage): readonl
   // An unproved invariant of the spec may say what the finder's vocabulary cannot.
   const isHint = (claim: number) => !state.verdicts.selected.includes(claim) && !state.proof?.claims.includes(claim);
   const withHints = () => (candidatesOf(state).some(isHint) ? candidatesOf(state) : undefined);
+  const walk = (seconds: number) => violations.byWalks(seconds);
   return [
     { name: "first states", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atFirstSize(seconds) },
     { name: "written invariants", seconds: 48, maxTurns: 4, ...asWritten(state) },
     { name: "small sizes", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atEachSize(seconds) },
     { name: "suspect sizes", seconds: SUSPECT_SECONDS, maxTurns: 1, run: (seconds) => violations.atNewSizes(seconds) },
+    { name: "thresholds", seconds: 4, maxTurns: 3, isDue: () => violations.hasThresholds, run: walk },
     { name: "lemmas", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, () => selectedOf(state)) },
-    { name: "deep search", seconds: 8, maxTurns: 2, run: (seconds) => violations.deeply(seconds) },
+    { name: "random walks", seconds: 3, maxTurns: 1, run: walk },
+    { name: "deep search", seconds: 6, maxTurns: 2, run: (seconds) => violations.deeply(seconds) },
     { name: "lemmas with hints", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, withHints) },
   ];
 }

@@ -9,10 +9,15 @@ import { withSize } from "./scope.js";
 /** Undefined if no constant is symbolic. */
 type Size = Tuple | undefined;
 
+const MAX_WALKED_SIZE = 9;
+/** Claims that are inductive at the first size, but not at a later one, are likely to be false there. */
+const LATER_SIZE_FACTOR = 6;
+
 /** Searches for real violations of the open claims. For `--every`, it chooses the sizes. */
 export class ViolationStage {
   /** The sizes at which a search has visited all states. */
   readonly #exhausted = new Set<Size>();
+  readonly #tried = new Set<Size>();
   readonly #deep = new Map<Size, DeepSearch>();
 
   constructor(private readonly state: ProofState) {}
@@ -27,12 +32,30 @@ export class ViolationStage {
     return this.#searchBriefly(sizes?.least.filter((size) => size !== sizes.confirming[0]) ?? [], seconds);
   }
 
-  /** Tries each size once that a counterexample to induction has named. */
-  atNewSizes(seconds: number): Promise<void> {
-    return this.#searchDeeply(
-      this.#likelySizes().filter((size) => !this.#deep.has(size)),
-      seconds,
+  /** True if the proof counts elements. A wrong threshold can then fail at one size, and hold at its neighbours. */
+  get hasThresholds(): boolean {
+    const { written } = this.state;
+    const broken = [...(written?.failures ?? [])].flatMap(([goal, { kind }]) =>
+      typeof goal === "number" && kind !== "refused" ? goal : [],
     );
+    return written?.induction.usesCounts([...written.claims, ...broken]) ?? false;
+  }
+
+  /** Tries each size once that a counterexample to induction has named. */
+  async atNewSizes(seconds: number): Promise<void> {
+    const sizes = this.#likelySizes().filter((size) => !this.#tried.has(size));
+    for (const size of sizes) this.#tried.add(size);
+    const first = this.state.sizes?.confirming[0];
+    const later = sizes.filter(
+      (size) => size && first && this.state.suspectSizes.has(size) && compareSizes(size, first) > 0,
+    );
+    if (this.hasThresholds) await this.#searchDeeply(later, LATER_SIZE_FACTOR * seconds, "walk");
+    await this.#searchDeeply(sizes, seconds);
+  }
+
+  byWalks(seconds: number): Promise<void> {
+    const least = this.state.sizes?.least.filter((size) => Math.max(...Object.values(size)) <= MAX_WALKED_SIZE) ?? [];
+    return this.#searchDeeply([...new Set([...least, ...this.#likelySizes()])], seconds, "walk");
   }
 
   async deeply(seconds: number): Promise<void> {
@@ -61,7 +84,7 @@ export class ViolationStage {
     }
   }
 
-  async #searchDeeply(sizes: readonly Size[], seconds: number): Promise<void> {
+  async #searchDeeply(sizes: readonly Size[], seconds: number, method: "resume" | "walk" = "resume"): Promise<void> {
     const deadline = this.state.deadline.renewed(seconds);
     const left = sizes.filter((size) => !this.#exhausted.has(size));
     for (const [index, size] of left.entries()) {
@@ -70,7 +93,7 @@ export class ViolationStage {
       const search = cached(this.#deep, size, () => new DeepSearch(task.model, task.claims, this.state.solver));
       search.goals.open = task.claims;
       try {
-        await search.resume(deadline.share(1 / (left.length - index)));
+        await search[method](deadline.share(1 / (left.length - index)));
       } finally {
         this.#record(search.goals, size);
       }

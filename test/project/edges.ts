@@ -311,7 +311,18 @@ export const rows: Readonly<Record<string, Row>> = {
   /** Runs the interpreter at large numbers, for the guard and for the search for violations. */
   "prove/concrete": { folders: [...symbolic, "steps"] },
   "prove/guard": { folders: [...symbolic, "search", "prove/concrete"], packages: ["immutable"] },
-  "prove/refute": { folders: [...symbolic, ...check, "check/temporal", "steps", "search", "prove/concrete"] },
+  "prove/refute": {
+    folders: [
+      ...symbolic,
+      ...check,
+      "check/temporal",
+      "engine/abi",
+      "steps",
+      "search",
+      "typed/compiler",
+      "prove/concrete",
+    ],
+  },
   /** What the samples know of a vocabulary. */
   "prove/vocabulary/atom": { folders: [] },
   "prove/samples": {

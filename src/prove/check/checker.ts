@@ -11,10 +11,13 @@ import { type FixedSize, grantProved } from "./grant-proved.js";
 import { type Effort, type Failure, Induction } from "./induction.js";
 import { type Goal, Obligations } from "./obligations.js";
 import { assumptionsOf } from "./restrictions.js";
+import { screenOf } from "./screen.js";
 
 export interface CheckerOptions {
   /** Present in a proof for every value of some integers. */
   readonly sizes?: Sizes | undefined;
+  /** True to drop claims with counts that are not inductive at a small size, without a symbolic answer. */
+  readonly isScreening?: boolean | undefined;
   readonly smt?: boolean | undefined;
 }
 
@@ -62,7 +65,9 @@ export class Checker {
   attempt(claims: readonly number[], effort: Effort): Attempt {
     const attemptWith = (room: number): Attempt => {
       const induction = this.induction(room);
-      const failures = induction.failuresAmong(claims, effort);
+      const { sizes, isScreening } = this.options;
+      const screen = sizes && isScreening ? screenOf(sizes, (size) => this.induction(room, size), effort) : undefined;
+      const failures = induction.failuresAmong(claims, effort, screen);
       return { induction, failures, claims: claims.filter((claim) => !failures.has(claim)) };
     };
     const mayUseBags = this.#model.channels.some(mayBeBag);

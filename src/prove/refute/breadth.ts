@@ -18,7 +18,7 @@ const INTERPRETER_FACTOR = 40;
  */
 export async function searchBreadthFirst(goals: Goals, mostStates: number, deadline: Deadline): Promise<void> {
   const budget = SECOND * deadline.secondsLeft;
-  const cost = probe(goals, mostStates / 20, deadline.share(0.1, 0.5));
+  const cost = probe(new Runner(goals.model), goals.open, mostStates / 20, deadline.share(0.1, 0.5));
   if (cost === undefined) return;
   const price = cost.steps * PRICES.compiledStep + cost.nodes * PRICES.compiledNode;
   const limits = { maxStates: Math.min(mostStates, Math.floor(budget / price) + 1), maxDepth: cost.maxDepth };

@@ -1,13 +1,12 @@
 import { present } from "../../base/present.js";
 import { Random } from "../../search/walk/random-walk.js";
 import { interpretedWork } from "../../typed/interpreter/semantics/work.js";
-import { Runner, statesOf } from "../concrete/runner.js";
+import { type Runner, statesOf } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
-import type { Goals } from "./replay.js";
 
 const FEW_BRANCHES = 200;
 /** The most branches of one actor in one state. The solver is better at larger choices. */
-const MAX_BRANCHES = 20_000;
+export const MAX_BRANCHES = 20_000;
 /** States can grow along a path, so an estimate counts only up to this multiple of the depth that was probed. */
 const DEPTH_FACTOR = 8;
 const MIN_DEPTH = 100;
@@ -20,8 +19,12 @@ export interface StateCost {
 }
 
 /** Estimates the cost of a state by a random walk in the interpreter. Returns undefined if one state is too costly. */
-export function probe({ model, open }: Goals, maxDepth: number, deadline: Deadline): StateCost | undefined {
-  const runner = new Runner(model);
+export function probe(
+  runner: Runner,
+  claims: readonly number[],
+  maxDepth: number,
+  deadline: Deadline,
+): StateCost | undefined {
   const random = new Random(1);
   let initial = runner.expand(undefined, undefined, FEW_BRANCHES);
   if (initial.ends.length === 0) initial = runner.expand(undefined, undefined, MAX_BRANCHES);
@@ -30,7 +33,7 @@ export function probe({ model, open }: Goals, maxDepth: number, deadline: Deadli
   let [states, steps, depth] = [statesOf(initial), 0, 0];
   for (; states.length > 0 && DEPTH_FACTOR * depth < maxDepth && (depth === 0 || !deadline.isOver); depth++) {
     const state = present(states[random.below(states.length)]);
-    for (const claim of open) runner.truthOf(claim, state, state);
+    for (const claim of claims) runner.truthOf(claim, state, state);
     states = [];
     for (const actor of runner.actors) {
       const expansion = runner.expand(state, actor, MAX_BRANCHES);

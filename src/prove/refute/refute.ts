@@ -5,6 +5,7 @@ import { Unencodable } from "../encode/system.js";
 import type { ProofVerdict } from "../result.js";
 import type { Session, Solver } from "../solver/session.js";
 import { searchBreadthFirst } from "./breadth.js";
+import { walkCompiled } from "./compiled-walks.js";
 import { farVisitsOf, repeatCycles } from "./cycles.js";
 import { Explorer } from "./explorer.js";
 import { Goals } from "./replay.js";
@@ -42,6 +43,8 @@ type Method = (turn: Deadline) => void | Promise<void>;
 /** Gives several methods ever longer turns. Each call of `resume` continues the last one. */
 export class DeepSearch {
   readonly goals: Goals;
+  /** Continues the random walks in compiled code, which have turns of their own. */
+  readonly walk: Method;
   readonly #sessions: Session[] = [];
   readonly #methods: readonly Method[];
   #turns = 0;
@@ -54,6 +57,7 @@ export class DeepSearch {
       return session;
     };
     this.goals = goals;
+    this.walk = byInterpreter(goals, walkCompiled);
     this.#methods = [
       bySolver(goals, open),
       byInterpreter(goals, repeatCycles),

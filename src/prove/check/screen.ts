@@ -1,0 +1,37 @@
+import { cached } from "../../base/cached.js";
+import { Unencodable } from "../encode/system.js";
+import type { Size } from "../problem.js";
+import { type Effort, type Failure, goalsOf, type Induction, type Screen } from "./induction.js";
+import type { Goal } from "./obligations.js";
+import type { SmallSizes } from "./small-sizes.js";
+
+/* A query with counts that has a solution tends to use up its budget. At a fixed size, a count is a plain sum. */
+
+const GOAL_SECONDS = 4;
+
+export function screenOf({ confirming, least }: SmallSizes, at: (size: Size) => Induction, effort: Effort): Screen {
+  const brokenAt = (size: Size, goals: readonly Goal[], claims: readonly number[], limit: Effort) => {
+    try {
+      const [goal, failure] = (limit.deadline.isOver ? undefined : at(size).firstFailure(goals, claims, limit)) ?? [];
+      return goal !== undefined && failure?.kind === "broken" && failure.isReal
+        ? ([goal, { ...failure, size }] as const)
+        : undefined;
+    } catch (error) {
+      if (error instanceof Unencodable) return undefined;
+      throw error;
+    }
+  };
+  const search = (sizes: readonly Size[], goals: readonly Goal[], claims: readonly number[], seconds: number) => {
+    const limit = { ...effort, deadline: effort.deadline.share(0.5, seconds) };
+    let found: readonly [Goal, Failure] | undefined;
+    for (const size of sizes) found ??= brokenAt(size, goals, claims, limit);
+    return found;
+  };
+  const others = least.filter((size) => !confirming.includes(size));
+  const answers = new Map<string, readonly [Goal?, Failure?]>();
+  return {
+    atFirstSizes: (claims) => search(confirming, goalsOf(claims), claims, Number.POSITIVE_INFINITY),
+    atOtherSizes: (goal, claims) =>
+      cached(answers, `${goal} ${claims}`, () => search(others, [goal], claims, GOAL_SECONDS) ?? ([] as const))[1],
+  };
+}

@@ -1,0 +1,102 @@
+import { asUnsupported } from "../../engine/abi/unsupported.js";
+import { CompiledWalker } from "../../search/walk/compiled-walker.js";
+import { Random } from "../../search/walk/random-walk.js";
+import { walkCode } from "../../search/walk/walk-code.js";
+import { compileModel } from "../../typed/compiler/compile.js";
+import type { State } from "../../typed/interpreter/semantics/frame.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
+import type { Model } from "../../typed/ir/ir.js";
+import { withFewChoices } from "../concrete/large-numbers.js";
+import { statesOf } from "../concrete/runner.js";
+import { spend } from "../work.js";
+import type { Explorer, Visit } from "./explorer.js";
+import { MAX_BRANCHES, probe, type StateCost } from "./probe.js";
+
+/*
+ * Many short random walks in compiled code. A wrong threshold shows only after most processes have taken several
+ * steps, which is too deep for a breadth-first search and for the solver.
+ */
+
+const SHORTEST_WALK = 100;
+const LONGEST_WALK = 800;
+const PROBE_SECONDS = 0.05;
+/** The part of the branches that a walk prefers for a while, so that some processes get ahead of the others. */
+const WINDOW = 1 / 8;
+
+/** Walks without end, unless the spec is too wide or cannot be compiled. It yields whenever the explorer has stopped. */
+export function* walkCompiled(explorer: Explorer): Generator<void> {
+  const { goals, runner } = explorer;
+  const model = withFewChoices(goals.model, explorer.choices);
+  const initial = runner.expand(undefined, undefined, MAX_BRANCHES);
+  const cost = probe(runner, goals.open, LONGEST_WALK, explorer.deadline.renewed(PROBE_SECONDS));
+  if (initial.isTooLarge || cost === undefined) return;
+  const random = new Random(3);
+  for (let count = 1; ; ) {
+    const { open } = goals;
+    const walker = walkerOf(model, open);
+    if (walker === undefined) return;
+    for (; goals.open.length === open.length; count++) {
+      const branches = walk(walker, Math.min(SHORTEST_WALK * (count & -count), LONGEST_WALK), random, cost);
+      if (walker.violations.length > 0) replay(branches, statesOf(initial), explorer);
+      while (explorer.isStopped) yield;
+    }
+  }
+}
+
+function walkerOf(model: Model, claims: readonly number[]): CompiledWalker | undefined {
+  spend("compilation");
+  try {
+    const checked = claims.filter((claim) => model.claims[claim]?.predicate !== undefined);
+    return new CompiledWalker(walkCode(compileModel(programOf({ ...model, constraints: [] }), checked), false));
+  } catch (error) {
+    if (asUnsupported(error) === undefined && !(error instanceof RangeError)) throw error;
+    return undefined;
+  }
+}
+
+/** Returns the branches taken, up to the first violation. The first one chooses the initial state. */
+function walk(walker: CompiledWalker, length: number, random: Random, { nodes }: StateCost): number[] {
+  const fraction = (): number => random.below(2 ** 30) / 2 ** 30;
+  const patience = 4 ** random.below(3);
+  const branches: number[] = [];
+  walker.restart();
+  try {
+    for (let place = fraction(); branches.length < length && walker.violations.length === 0; ) {
+      spend("compiledNode", nodes);
+      const count = walker.expand();
+      spend("compiledStep", 1 + count / 8);
+      if (count === 0 || walker.violations.length > 0) break;
+      if (branches.length === 1 || random.below(patience) === 0) place = fraction();
+      const branch = Math.floor(((place + WINDOW * fraction()) % 1) * count);
+      walker.check(branch);
+      walker.move(branch);
+      branches.push(branch);
+    }
+  } catch (error) {
+    spend("compilation");
+    walker.recoverFrom(error);
+  }
+  return branches;
+}
+
+/** Takes the same branches in the explorer, without those that change nothing. */
+function replay([first = 0, ...branches]: readonly number[], starts: readonly State[], explorer: Explorer): void {
+  const { runner } = explorer;
+  const start = starts[first];
+  if (start === undefined) return;
+  let last: Visit = { state: start };
+  for (let branch of branches) {
+    const before: Visit = last;
+    for (const actor of runner.actors) {
+      const states = statesOf(runner.expand(before.state, actor, MAX_BRANCHES));
+      const state = states[branch];
+      if (state !== undefined && !state.equals(before.state)) {
+        const { length } = states.slice(0, branch).filter((each) => !each.equals(before.state));
+        last = { state, before, move: { actor, branch: length } };
+      }
+      branch -= states.length;
+      if (branch < 0) break;
+    }
+  }
+  explorer.lookAround(last, 2);
+}
