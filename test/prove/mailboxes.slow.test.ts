@@ -1,0 +1,74 @@
+import { expect, test } from "vitest";
+import { encode } from "../../src/prove/encode/encode.js";
+import { BAGS } from "../../src/prove/encode/system.js";
+import { compareEncoding } from "../../src/prove/guard/compare.js";
+import { createCompiler } from "../../src/steps/compile.js";
+import type { Model } from "../../src/steps/model.js";
+import { dependentLoops, HEAD, readsOfOrder, traps } from "./mailbox-traps.js";
+import { dischargedIn, provableClaims, refutedIn } from "./oracles.js";
+import { randomProtocol } from "./random-protocols.js";
+import { testSolver } from "./support.js";
+
+const solver = await testSolver();
+
+/** Without a size, N stays symbolic. */
+function modelOf(text: string, size?: number): Model {
+  const { model, diagnostics } = createCompiler(
+    text,
+    {},
+  )({ every: size ? [] : ["N"], constants: { N: `${size ?? 3}` } });
+  if (model === undefined) throw new Error(diagnostics.map(({ message }) => message).join("\n"));
+  return model;
+}
+
+const discharged = (model: Model) => dischargedIn(model, solver, provableClaims(model), BAGS);
+
+function encodeAll(text: string): void {
+  const system = encode(modelOf(HEAD + text), { room: BAGS });
+  system.steps(system.freshState("now"));
+}
+
+test.each(traps)("%s is not overlooked", async (_, body, wrong, right) => {
+  const goal = body.includes("invariant") ? "I" : "errors";
+  expect(await refutedIn(modelOf(HEAD + body, 5), 50)).toContain(goal);
+  encodeAll(body);
+  for (const size of [undefined, 5]) {
+    expect(discharged(modelOf(HEAD + body, size))).not.toContain(goal);
+    expect(discharged(modelOf(HEAD + body.replace(wrong, right), size))).toContain(goal);
+  }
+});
+
+test.each(dependentLoops)("refuses the loop of %s", (body) => {
+  expect(() => encodeAll(body)).toThrow("whose iterations share");
+});
+
+test("refuses a loop over compound values", () => {
+  expect(() => encodeAll("var s: set of M = {}  action A { for m in s { assert m != Stop } }")).toThrow("compound");
+});
+
+test.each(readsOfOrder)("refuses %s for a bag", (condition) => {
+  expect(() => encodeAll(`channel c of P  action A { when ${condition} }`)).toThrow("the order of the messages");
+});
+
+test("a check confirms what is proved of random protocols for every N", { timeout: 3_600_000 }, async () => {
+  const [first, count] = [Number(process.env.SEED ?? 1), Number(process.env.SPECS ?? 4)];
+  const [proved, refuted] = [new Set<string>(), new Set<string>()];
+  for (let seed = first; seed < first + count; seed++) {
+    const text = randomProtocol(seed);
+    const model = modelOf(text);
+    const names = discharged(model);
+    for (const name of names) proved.add(name);
+    for (const size of [2, 3, 4]) {
+      for (const name of await refutedIn(modelOf(text, size), 300)) {
+        expect(names, `seed ${seed}, N = ${size}`).not.toContain(name);
+        refuted.add(name);
+      }
+    }
+    const options = { solver, model: modelOf(text, 2 + (seed % 2)) };
+    const { difference } = compareEncoding(encode(model, { room: BAGS }), provableClaims(model), options);
+    expect(difference, `seed ${seed}`).toBeUndefined();
+  }
+  // I3 needs the intersection of two quorums.
+  expect(proved).toContain("I3");
+  expect(refuted.size).toBeGreaterThan(1);
+});
