@@ -1,12 +1,14 @@
 import { present } from "../base/present.js";
-import type { Trace } from "../engine/result.js";
+import type { Fault } from "../engine/transition-system.js";
 import type { Model } from "../steps/model.js";
-import { declarationsOf } from "../steps/syntax/visit.js";
+import { eachInitialBranch } from "../typed/interpreter/semantics/initial-states.js";
 import { programOf } from "../typed/interpreter/semantics/program.js";
+import { withinWork } from "../typed/interpreter/semantics/work.js";
 import { type Constant, typeName, type Variable } from "../typed/ir/ir.js";
 import { hasSymbolicBound } from "../typed/ir/symbolic-bounds.js";
 import { hasPart } from "../typed/ir/visit.js";
 import { toDatum } from "../typed/values/datum.js";
+import type { Value } from "../typed/values/value.js";
 import type { Sizes } from "./check/every.js";
 import { quoteOnOneLine } from "./check/restrictions.js";
 import type { Problem, Size } from "./problem.js";
@@ -56,23 +58,43 @@ function varyingConstants({ constants, definitions }: Model): readonly Constant[
 }
 
 function describeSet({ name, type }: Variable, { tree, source }: Model) {
-  const written = declarationsOf(tree.spec.declarations, "const").find((each) => each.name.text === name)?.type;
+  const constants = tree.spec.declarations.filter((each) => each.kind === "const");
+  const written = constants.find((each) => each.name.text === name)?.type;
   return { name, type: written ? quoteOnOneLine(written.span, source) : typeName(type) };
 }
 
 /** Returns a verdict or a counterexample with the values that the constants of `--every` have in its trace. */
-export function withSize<Found extends { readonly trace?: Trace | undefined }>(
+export function withSize<Found extends Pick<ProofVerdict, "trace" | "fault">>(
   found: Found,
   size: Size | undefined,
   { problem, sizes }: { readonly problem: Problem; readonly sizes: Sizes | undefined },
 ): Found & Required<Pick<ProofVerdict, "size">> & Pick<ProofVerdict, "constants"> {
   const { model } = size ? problem.at(size) : problem;
   const slots = model.proof?.sets?.slots ?? [];
+  const fault = slots.length > 0 ? found.fault?.fault : undefined;
+  const values = found.trace?.states[0]?.values ?? (fault && valuesAtInitialFault(fault, model).map(toDatum));
   const sets = slots.flatMap((slot) => {
-    const value = found.trace?.states[0]?.values[slot];
+    const value = values?.[slot];
     return value === undefined ? [] : { name: present(model.variables[slot]).name, value };
   });
   const integers = Object.entries(size ?? {}).map(([name, value]) => ({ name, value }));
   const isTuple = slots.length > 0 || integers.length > 1;
   return { ...found, size: sizes && size?.[sizes.range.name], ...(isTuple && { constants: [...integers, ...sets] }) };
+}
+
+const MAX_INITIAL_WORK = 50_000_000;
+
+/** The trace of an error in the initialisation has no state, but the sets have their values by then. */
+function valuesAtInitialFault({ span, message }: Fault, model: Model): readonly Value[] {
+  let values: readonly Value[] = [];
+  withinWork(MAX_INITIAL_WORK, () =>
+    eachInitialBranch(programOf(model), {
+      end: () => true,
+      fault: (other, frame) => {
+        if (other.span.start === span.start && other.message === message) values = frame.values;
+        return values.length === 0;
+      },
+    }),
+  );
+  return values;
 }

@@ -1,8 +1,10 @@
 import { cached } from "../base/cached.js";
+import { present } from "../base/present.js";
 import type { Model } from "../steps/model.js";
+import { sizeOf } from "../typed/ir/sizes.js";
 import { compareSizes } from "./check/small-sizes.js";
 import type { Size as Tuple } from "./problem.js";
-import { announce, isSmall, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
+import { announce, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
 import { DeepSearch, type Refutations, searchBriefly } from "./refute/refute.js";
 import { withSize } from "./scope.js";
 
@@ -12,6 +14,13 @@ type Size = Tuple | undefined;
 const MAX_WALKED_SIZE = 9;
 /** Claims that are inductive at the first size, but not at a later one, are likely to be false there. */
 const LATER_SIZE_FACTOR = 6;
+
+/** A search tries all values of the sets of `--every`, also those that the `assume`s exclude. */
+const MAX_SETS = 2 ** 20;
+
+function countSets({ proof, variables }: Model): number {
+  return (proof?.sets?.slots ?? []).reduce((count, slot) => count * sizeOf(present(variables[slot]).type), 1);
+}
 
 /** Searches for real violations of the open claims. For `--every`, it chooses the sizes. */
 export class ViolationStage {
@@ -71,9 +80,8 @@ export class ViolationStage {
   }
 
   #likelySizes(): readonly Size[] {
-    const { sizes, suspectSizes, problem } = this.state;
-    // A set over 1..N has 2^N initial values.
-    const suspects = [...suspectSizes].filter((size) => !problem.input.sets?.length || isSmall(size));
+    const { sizes, suspectSizes } = this.state;
+    const suspects = [...suspectSizes];
     return sizes ? [...new Set([...suspects.sort(compareSizes), ...sizes.confirming])] : [undefined];
   }
 
@@ -107,7 +115,7 @@ export class ViolationStage {
     if (this.#exhausted.has(size) || open.length === 0 || state.verdicts.of("errors").status === "fails")
       return undefined;
     const { model } = problemAt(state, size).compilation;
-    if (model === undefined) return undefined;
+    if (model === undefined || countSets(model) > MAX_SETS) return undefined;
     announce(state, "searching for a violation", size);
     return { model, claims: open.filter((subject) => subject !== "errors") };
   }

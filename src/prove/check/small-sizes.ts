@@ -1,5 +1,7 @@
 import { present } from "../../base/present.js";
+import { componentsOf, type Type } from "../../engine/types.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
+import { sizeOf } from "../../typed/ir/sizes.js";
 import { asInteger } from "../../typed/values/value.js";
 import type { Deadline } from "../deadline.js";
 import { type Problem, type Size, sizeFrom } from "../problem.js";
@@ -12,7 +14,7 @@ import { leastSize, leastValue } from "./small-values.js";
 export interface SmallSizes {
   /** In ascending order. Each constant has its least values in them, with the others as small as that value allows. */
   readonly least: readonly Size[];
-  /** Those in which the main constant grows. If possible, the others are positive and no set has to be empty. */
+  /** Those for the search for lemmas. If possible, all constants are positive and no set has to be empty. */
   readonly growing: readonly Size[];
   /** Those at which each proof is repeated without a symbolic constant: two, if the range has two. */
   readonly confirming: readonly Size[];
@@ -30,6 +32,9 @@ export interface SizeSearch {
 
 /** How many values are listed of the main constant, and of each other one. */
 const [MAIN_VALUES, OTHER_VALUES] = [8, 4];
+
+/** Lemmas about fewer processes are full of coincidences. */
+const FIRST_FOR_LEMMAS = 3;
 
 /** The main constant is the largest one, which usually counts processes. Returns undefined if it finds no size. */
 export function smallSizesOf(search: SizeSearch): (SmallSizes & { readonly main: string }) | undefined {
@@ -50,16 +55,37 @@ export function smallSizesOf(search: SizeSearch): (SmallSizes & { readonly main:
   };
   const listed = names.flatMap((name) => along(name, name === main ? MAIN_VALUES : OTHER_VALUES, true));
   const isPlain = isSingle && inhabited.length === 0;
-  const telling = isPlain ? [] : along(main, 5, all([...likeBase, ...possibleAmong(inhabited, search)])).filter(isValid);
+  const telling = isPlain
+    ? []
+    : along(main, 5, all([...likeBase, ...possibleAmong(inhabited, search)])).filter(isValid);
   // A wrong threshold may show only with two traitors, and one process more than they need.
   const raised = [...constants].flatMap(([name, term]) =>
     name === main ? [] : along(main, 2, all([...likeBase, ge(term, present(base[name]) + 1)])),
   );
   const least = [...new Set([...listed, ...telling, ...raised])].filter(isValid).sort(compareSizes);
-  const growing = telling.length > 0 ? telling : least;
-  const large = growing.filter((size) => present(size[main]) >= 2);
+  const chain = telling.length > 0 ? telling : least;
+  const isScaled = growsFaster(chain, main, problem);
+  const reaches = (value: number) => (size: Size) => present(size[main]) >= (isScaled ? 1 : value);
+  const growing = chain.slice(chain.findIndex(reaches(FIRST_FOR_LEMMAS)));
+  const large = chain.filter(reaches(2));
   const confirming = large.length >= 2 ? large.slice(0, 2) : [...new Set([...telling, ...least.slice(-2)])].slice(0, 2);
   return least.length === 0 ? undefined : { main, least, growing, confirming };
+}
+
+/** True if all ranges of keys that grow do so faster than the main constant, as `1..3 * T + 1` does. */
+function growsFaster([first, second]: readonly Size[], main: string, problem: Problem): boolean {
+  if (first === undefined || second === undefined) return false;
+  const countKeys = (type: Type, isKey = false): number[] => {
+    if (type.kind === "range" || type.kind === "symmetric") return isKey ? [sizeOf(type)] : [];
+    if (type.kind === "function") return [...countKeys(type.key, true), ...countKeys(type.value, isKey)];
+    return componentsOf(type).flatMap((part) => countKeys(part, isKey || type.kind === "set"));
+  };
+  const countsAt = (size: Size) => problem.at(size).model.variables.flatMap(({ type }) => countKeys(type));
+  const before = countsAt(first);
+  const gains = countsAt(second)
+    .map((count, at) => count - (before[at] ?? count))
+    .filter((gain) => gain > 0);
+  return gains.length > 0 && Math.min(...gains) > present(second[main]) - present(first[main]);
 }
 
 export function compareSizes(one: Size, other: Size): number {
