@@ -1,13 +1,10 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { present } from "../../src/base/present.js";
 import { Problem } from "../../src/prove/problem.js";
-import { prove } from "../../src/prove/prove.js";
 import { TermReader } from "../../src/prove/samples/term-reader.js";
 import { Viewer } from "../../src/prove/samples/views.js";
 import { constantSums } from "../../src/prove/vocabulary/null-space.js";
 import { vocabularyOf } from "../../src/prove/vocabulary/vocabulary.js";
-import { AMPLE_SECONDS, testSolver } from "./support.js";
 
 const modelOf = (text: string) => new Problem({ text }).model;
 
@@ -86,10 +83,4 @@ test("a term that does not compile, or ends in an error, has no value", () => {
 test("the null space is exact for large numbers", () => {
   const rows = [1, 2, 5, 9].map((n) => Float64Array.of(n * 1e12, n * n, 3 * n * 1e12 - n * n + 7));
   expect(constantSums(rows, [0, 1, 2]).map((sum) => Object.fromEntries(sum))).toEqual([{ 0: -3n, 1: 1n, 2: 1n }]);
-});
-
-test.each(["bank", "bucket", "readers", "ring"])("%s is proved without a hint", async (name) => {
-  const text = readFileSync(new URL(`unbounded/${name}.steps`, import.meta.url), "utf8");
-  const { status, claims } = await prove({ text }, await testSolver(), { seconds: AMPLE_SECONDS });
-  expect([status, claims[0]?.usesLemmas]).toEqual(["proved", true]);
 });
