@@ -22,9 +22,13 @@ export function screenOf({ confirming, least }: SmallSizes, at: (size: Size) => 
     }
   };
   const search = (sizes: readonly Size[], goals: readonly Goal[], claims: readonly number[], seconds: number) => {
-    const limit = { ...effort, deadline: effort.deadline.share(0.5, seconds) };
+    const deadline = effort.deadline.share(0.5, seconds);
     let found: readonly [Goal, Failure] | undefined;
-    for (const size of sizes) found ??= brokenAt(size, goals, claims, limit);
+    for (const [index, size] of sizes.entries())
+      found ??= brokenAt(size, goals, claims, {
+        ...effort,
+        deadline: deadline.share(Math.min(1, 2 / (sizes.length - index))),
+      });
     return found;
   };
   const others = least.filter((size) => !confirming.includes(size));
