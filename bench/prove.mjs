@@ -1,13 +1,15 @@
 // Measures `everystep prove`. `node bench/prove.mjs` runs the main proofs. `node bench/prove.mjs specs [SECONDS]` tries
-// the first invariant that each other spec directly in specs/ expects to hold.
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+// the first invariant that each other spec directly in specs/ expects to hold. `quorums` runs the proofs with counts,
+// `found` those without their lemmas, and `wrong` the variants that must not be proved.
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { compile } from "../dist/index.js";
 import { measured } from "./processes.mjs";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
-const [part, limit = "60"] = process.argv.slice(2);
+const [part, limit = part === "specs" ? "60" : "300"] = process.argv.slice(2);
 
 const mainProofs = [
   ["bakery.steps", "MutualExclusion", "--every", "N"],
@@ -18,6 +20,43 @@ const mainProofs = [
   ["proofs/clocks.steps", "ClockCondition", "--every", "N"],
   ["proofs/request_queue.steps", "MutualExclusion", "--const", "N=3"],
 ];
+
+const every = (...names) => names.flatMap((name) => ["--every", name]);
+const claims = (first, ...others) => [first, ...others.flatMap((name) => ["--claim", name])];
+const quorumProofs = [
+  ["proofs/phase_king.steps", ...claims("Agreement", "Validity"), ...every("N", "T", "Traitors")],
+  ["proofs/bracha.steps", ...claims("Agreement", "Integrity", "Totality"), ...every("N", "T", "Traitors")],
+  ["proofs/raft_election.steps", "ElectionSafety", ...every("N")],
+  ["proofs/paxos.steps", "Agreement", ...every("N", "B", "V")],
+  ["proofs/oral_step.steps", ...claims("IC1", "IC2"), ...every("N", "M")],
+  ["proofs/generals.steps", ...claims("IC1", "IC2"), ...every("N", "Traitors")],
+];
+
+const folder = mkdtempSync(join(tmpdir(), "everystep-prove-"));
+process.on("exit", () => rmSync(folder, { recursive: true }));
+const textOf = (file) => readFileSync(join(root, file), "utf8");
+
+function written(name, text) {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+const withoutLemmas = (file) => written(basename(file), textOf(file).split(/^\/\/ (?:The l|L)emmas/m)[0]);
+const foundProofs = () => [
+  [withoutLemmas("test/prove/quorums/om1.steps"), ...claims("IC1", "IC2"), ...every("N", "Traitors")],
+  [withoutLemmas("test/prove/quorums/ring_election.steps"), "OneLeader", ...every("N")],
+  [withoutLemmas("specs/proofs/raft_election.steps"), "ElectionSafety", ...every("N")],
+];
+
+function wrongProofs() {
+  return JSON.parse(textOf("test/prove/quorums/wrong.json")).map(
+    ({ title, file, claim, right, wrong, every: names }) => [
+      written(`${title}.steps`, textOf(file).replaceAll(right, wrong)),
+      claim,
+      ...every(...names),
+    ],
+  );
+}
 
 function otherProofs() {
   const isOther = (file) => file.endsWith(".steps") && !mainProofs.some(([main]) => main === file);
@@ -35,17 +74,30 @@ function firstInvariantOf(file) {
   return undefined;
 }
 
-const proofs = part === "specs" ? otherProofs() : mainProofs;
+const parts = { specs: otherProofs, quorums: () => quorumProofs, found: foundProofs, wrong: wrongProofs };
+const proofs = parts[part]?.() ?? mainProofs;
 let proved = 0;
 console.log(
   "| spec | claim | answer | lemmas found | seconds | processor s |\n| --- | --- | --- | ---: | ---: | ---: |",
 );
 for (const [file, ...claim] of proofs) {
-  const args = ["dist/cli/main.js", "prove", `specs/${file}`, "--claim", ...claim, "--time", limit, "--format", "json"];
+  const args = [
+    "dist/cli/main.js",
+    "prove",
+    resolve(root, "specs", file),
+    "--claim",
+    ...claim,
+    "--time",
+    limit,
+    "--format",
+    "json",
+  ];
   const { status, stdout, seconds, processor } = await measured(process.execPath, args, { cwd: root });
   const answer = ["proved", "fails", "refused", "undecided"][status] ?? "crashed";
   const lemmas = status === 0 ? (JSON.parse(stdout).lemmas?.count ?? 0) : "";
   if (status === 0) proved++;
-  console.log(`| ${[file, claim.join(" "), answer, lemmas, seconds.toFixed(1), processor?.toFixed(1)].join(" | ")} |`);
+  console.log(
+    `| ${[basename(file), claim.join(" "), answer, lemmas, seconds.toFixed(1), processor?.toFixed(1)].join(" | ")} |`,
+  );
 }
 console.log(`\n${proved} of ${proofs.length} proved.`);
