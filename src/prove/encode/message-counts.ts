@@ -67,7 +67,7 @@ function totalOf(selected: SymbolicSet, bag: SymbolicBag, limit: number): Term {
     return sum(messages.map(({ guard, value }) => ite(guard, copiesOf(value, bag), 0)));
   }
   if (limit > MAX_COMPARED) {
-    const hint = `compare it with a number up to ${MAX_COMPARED}, or fix the fields: \`sum(1 for Ask(== p) in c)\``;
+    const hint = `compare it with a number up to ${MAX_COMPARED}, or count senders: \`size({p for Ask(p) in c})\``;
     refuse("the number of these messages in a mailbox without `max`", hint);
   }
   const hasAtLeast = (count: number, rest: SymbolicBag): Term =>
