@@ -4,7 +4,7 @@ import { evaluateConstants } from "../../typed/interpreter/semantics/abstract-pr
 import type { Value } from "../../typed/values/value.js";
 import { isInvariant, Obligations } from "../check/obligations.js";
 import { encode } from "../encode/encode.js";
-import { type Branches, type SymbolicState, type SymbolicStep, Unencodable } from "../encode/system.js";
+import { type Branches, type SymbolicState, type SymbolicStep, type System, Unencodable } from "../encode/system.js";
 import type { Solution } from "../solver/session.js";
 import { all, and, isNode, not, or, type Term } from "../terms/term.js";
 import type { Lemma } from "./lemma.js";
@@ -24,13 +24,22 @@ export interface Conjecture {
 /** Makes conjectures from the checker's obligations for one model. */
 export class ConjectureEncoder {
   readonly obligations: Obligations;
+  readonly #general: { readonly model: Model; readonly system: System; readonly state: SymbolicState } | undefined;
 
+  /** `general`: the model with symbolic constants. It may refuse lemmas that a fixed size can encode. */
   constructor(
     readonly model: Model,
     room: number | undefined,
+    general?: Model,
   ) {
     const system = encode(model, { room });
     this.obligations = new Obligations(system, system.assumptions);
+    this.#general =
+      general &&
+      unlessUnencodable(() => {
+        const symbolic = encode(general, { room });
+        return { model: general, system: symbolic, state: symbolic.freshState("general") };
+      });
   }
 
   absenceOfErrors(): Conjecture {
@@ -57,6 +66,7 @@ export class ConjectureEncoder {
     if (model === undefined) return lemmas.length === 1 ? [] : lemmas.flatMap((lemma) => this.lemmas([lemma]));
     const { system, before, initial } = this.obligations;
     return expressions.flatMap((expr, index) => {
+      if (!this.#suitsEverySize(texts[index] as string)) return [];
       const holds = (state: SymbolicState): Term => system.condition(expr, state, { model }).holds;
       return (
         unlessUnencodable(() => ({
@@ -65,6 +75,13 @@ export class ConjectureEncoder {
         })) ?? []
       );
     });
+  }
+
+  #suitsEverySize(text: string): boolean {
+    if (this.#general === undefined || !/\b(size|sum|len)\(/.test(text)) return true;
+    const { system, state } = this.#general;
+    const { model, expressions } = compileConditions(this.#general.model, [text], evaluateConstants);
+    return expressions.some((expr) => unlessUnencodable(() => system.condition(expr, state, { model })) !== undefined);
   }
 
   /** Returns the arbitrary state, or the one after `branches`. Undefined if it is too large for the interpreter. */
@@ -106,7 +123,7 @@ function conjunctsOf(term: Term): readonly Term[] {
   return isNode(term) && term.operator === "and" ? term.operands.flatMap(conjunctsOf) : [term];
 }
 
-function unlessUnencodable(make: () => Conjecture): Conjecture | undefined {
+function unlessUnencodable<T>(make: () => T): T | undefined {
   try {
     return make();
   } catch (error) {

@@ -51,10 +51,12 @@ export class LemmaFinder {
   #pool: readonly Lemma[] = [];
   readonly #searched = new Set<Problem>();
   #isWide = false;
+  #general: Model | undefined;
 
+  /** `every` is the constant that counts processes, among the symbolic `integers`. */
   constructor(
     readonly solver: Solver,
-    readonly options: { readonly every?: string | undefined } = {},
+    readonly options: { readonly every?: string | undefined; readonly integers?: readonly string[] } = {},
   ) {}
 
   /** `problem` has fixed constants. If the plain vocabulary does not suffice, the search goes on with the wide one. */
@@ -77,12 +79,13 @@ export class LemmaFinder {
   }
 
   #generalModel(problem: Problem): Model | undefined {
-    const { every } = this.options;
-    return every === undefined ? undefined : problem.modelForEvery(every);
+    const { every, integers } = this.options;
+    if (every !== undefined) this.#general ??= problem.modelForEvery(integers ?? every);
+    return this.#general;
   }
 
   #search(problem: Problem, { claims, known = [], room, deadline }: FindOptions): Found {
-    const encoder = new ConjectureEncoder(problem.model, room);
+    const encoder = new ConjectureEncoder(problem.model, room, this.#generalModel(problem));
     const { learner, vocabulary } = this.#languageOf(problem);
     const viewer = this.#sampleSizes(problem, deadline.share(0.5));
     const errors = encoder.absenceOfErrors();

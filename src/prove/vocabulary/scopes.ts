@@ -32,9 +32,12 @@ export function scopesOf(survey: Survey): Binders[] {
     ),
   );
   const all = [...plain, ...elements, ...withOthers, ...pairs, ...twice.flatMap(withIndices), ...distant];
-  const triples = survey.isWide
-    ? twice.flatMap((pair) => withIndex(pair, present(pair[0]?.terms[0]?.index), survey, 3))
-    : [];
+  const triples = twice.flatMap((pair) => {
+    const index = present(pair[0]?.terms[0]?.index);
+    // In a small ring, lemmas about neighbours would stand in for those about the processes between two others.
+    const isRing = survey.isGeneral && index.sort.moduli.size > 0 && !survey.hasCursor(index.sort);
+    return survey.isWide || isRing ? withIndex(pair, index, survey, 3) : [];
+  });
   return distinct(all.map((scope) => ({ scope, text: bindersText(scope) })))
     .slice(0, MAX_SCOPES)
     .map(({ scope }) => scope)
