@@ -1,13 +1,16 @@
 import { expect, test } from "vitest";
+import { Checker } from "../../src/prove/check/checker.js";
 import { encode } from "../../src/prove/encode/encode.js";
 import { BAGS } from "../../src/prove/encode/system.js";
 import { compareEncoding } from "../../src/prove/guard/compare.js";
+import { Problem } from "../../src/prove/problem.js";
+import { outgrows } from "../../src/prove/refute/growth.js";
 import { createCompiler } from "../../src/steps/compile.js";
 import type { Model } from "../../src/steps/model.js";
 import { dependentLoops, HEAD, readsOfOrder, traps } from "./mailbox-traps.js";
 import { dischargedIn, provableClaims, refutedIn } from "./oracles.js";
 import { randomProtocol } from "./random-protocols.js";
-import { testSolver } from "./support.js";
+import { ample, testSolver } from "./support.js";
 
 const solver = await testSolver();
 
@@ -28,7 +31,7 @@ function encodeAll(text: string): void {
   system.steps(system.freshState("now"));
 }
 
-test.each(traps)("%s is not overlooked", async (_, body, wrong, right) => {
+test.each(traps)("a proof takes account of %s", async (_, body, wrong, right) => {
   const goal = body.includes("invariant") ? "I" : "errors";
   expect(await refutedIn(modelOf(HEAD + body, 5), 50)).toContain(goal);
   encodeAll(body);
@@ -48,6 +51,19 @@ test("refuses a loop over compound values", () => {
 
 test.each(readsOfOrder)("refuses %s for a bag", (condition) => {
   expect(() => encodeAll(`channel c of P  action A { when ${condition} }`)).toThrow("the order of the messages");
+});
+
+test.each([
+  ["when len(c) < 2", "c == [] or head(c) == 1", 4],
+  ["when len(c) < 6", "len(c) <= 6 and (forall i in domain(c): c[i] == 1)", 8],
+  ["", "forall m in c: m == 1", BAGS],
+])("the checker finds the encoding for a send %s with the claim %s", (guard, claim, room) => {
+  const problem = new Problem({
+    text: `${HEAD}channel c of P  action A { ${guard}  send 1 to c }  invariant I: ${claim}`,
+  });
+  const { failures, induction } = new Checker(problem, solver).attempt([0], { deadline: ample(), querySeconds: 600 });
+  expect([failures.size, induction.obligations.system.room]).toEqual([0, room]);
+  expect(outgrows(16, problem.model)).toBe(room === BAGS);
 });
 
 test("a check confirms what is proved of random protocols for every N", { timeout: 3_600_000 }, async () => {
