@@ -73,7 +73,7 @@ function withLemmas(
     while (isOpen(state) && lemmas.search(goals() ?? selectedOf(state), effortOf(state, seconds)))
       await violations.atNewSizes(SUSPECT_SECONDS);
     [isCut, open] = [lemmas.isCut, state.verdicts.open.length];
-    if (state.proof !== proof || state.proposal !== proposal) explain(state, "checking the lemmas");
+    if (isOpen(state) && (state.proof !== proof || state.proposal !== proposal)) explain(state, "checking the lemmas");
   };
   return { isDue: () => goals() !== undefined && (isCut || state.verdicts.open.length < open), run };
 }
