@@ -31,6 +31,7 @@ const slow = [
   "specs/oral_messages.steps ten_false_commander",
   "specs/oral_messages.steps thirteen",
   "specs/oral_messages.steps twelve",
+  "specs/paxos.steps three",
   "specs/request_queue.steps three",
   "specs/signed.steps four_collusion",
   "specs/state_machine.steps three",

@@ -115,7 +115,7 @@ invariant I: x == 100 and t == {100}`);
 
 test.each([
   ["sum(t) > 0", "sum(t)"],
-  ["size(s) * 2 > N", "size(s) * 2 > N"],
+  ["size(t) * 2 > N", "size(t) * 2 > N"],
   ["down(x) == 0", "down(n - 1)"],
 ])("only the claim %s is refused, at its place", (condition, place) => {
   const definition = "def down(n: int): int = if n <= 0 then 0 else down(n - 1)";
