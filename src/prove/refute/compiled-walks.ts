@@ -23,7 +23,7 @@ const PROBE_SECONDS = 0.05;
 /** The part of the branches that a walk prefers for a while, so that some processes get ahead of the others. */
 const WINDOW = 1 / 8;
 
-/** Walks without end, unless the spec is too wide or cannot be compiled. It yields whenever the explorer has stopped. */
+/** Walks without end, unless the spec is too wide or unsupported. It yields whenever the explorer has stopped. */
 export function* walkCompiled(explorer: Explorer): Generator<void> {
   const { goals, runner } = explorer;
   const model = withFewChoices(goals.model, explorer.choices);
