@@ -115,6 +115,54 @@ export const traps: readonly Trap[] = [
     "q != p",
     "true",
   ],
+  [
+    "a receive of one of two copies",
+    "channel c of M  init { for q in P { send Ask(q) to c }  send Ask(N) to c  for q in P { receive Ask(== q) from c } }  invariant I: c == []",
+    "send Ask(N) to c",
+    "",
+  ],
+  [
+    "a duplicate in one iteration",
+    "channel c of P, duplicating  init { for q in P { send q to c }  for q in P { receive == q from c } }  invariant I: 1 in range(c) => 2 in range(c)",
+    ", duplicating",
+    "",
+  ],
+  [
+    "a missing reply",
+    `channel c: P of M  ${ONCE}  for q in P { receive Ask(== q) from c[1] } }  init { for q in 1..N { send Ask(q) to c[1] } }  invariant I: isNew and Ask(1) not in range(c[1])`,
+    "1..N",
+    "2..N",
+  ],
+  [
+    "replies that differ",
+    "channel c of M  var s: set of bool = {}  init { for q in P { send Ok(q, q < 5) to c }  for q in P { receive Ok(== q, b) from c  s := s union {b} } }  invariant I: s == {true}",
+    "< 5",
+    "<= N",
+  ],
+  [
+    "a maximum in each iteration",
+    "var s: set of P = {}  action A { for q in P { s := s union {max({p in P: p < 6})} } }  invariant I: 5 not in s",
+    "< 6",
+    "< 5",
+  ],
+  [
+    "the maximum of nothing",
+    "channel c: P of P  action A { for q in P { send max({p in P: p > 5}) to c[q] } }",
+    "q in P",
+    "q in 6..N",
+  ],
+  [
+    "equal messages of an inner loop",
+    "channel c of M  init { for q in P { for _ in [1, 1] { send Ask(q) to c } } }  invariant I: sum(1 for Ask(1) in c) == 1",
+    "== 1",
+    "== 2",
+  ],
+  [
+    "a loop that shrinks its own set",
+    `${X}  var s: set of P = P  init { for q in s { s := s \\ {q + 1}  x[q] := 1 } }  invariant I: x[2] == 0`,
+    "== 0",
+    "== 1",
+  ],
 ];
 
 /** Loops whose iterations depend on each other. */
@@ -140,6 +188,15 @@ export const dependentLoops: readonly string[] = [
   "channel c of M  action A { for a, b in P { send Ask(a) to c } }",
   "channel c of M  action A { for q in P { if c == [] { send Ask(q) to c } } }",
   "channel c of M  action A { for q in P { receive _ from c } }",
+  "channel c of M  action A { for q in P { receive Ask(== q) from c  receive Ask(== q) from c } }",
+  "channel c of M  action A { for q in P, _ in 1..2 { receive Ask(== q) from c } }",
+  "channel c of M  action A { for a, b in P { receive Ask(== b) from c } }",
+  "channel c of M  action A { for a, b in P { receive Ask(== a) from c } }",
+  "channel c of M  action A { for q in P { receive Ask(p) from c  when p == q or p == 1 } }",
+  "channel c of M  action A { for q in P { receive Ask(p) from c  if q > 2 { when p == q } } }",
+  "channel c of M  action A { for q in 2..N { receive Ask(== q - 1) from c  send Ask(q) to c } }",
+  "channel c of M, fifo  action A { for q in P { receive Ask(== q) from c } }",
+  `${X}  def Set(var a) { a := 1 - a }  action A { for q in P { Set(x[q])  Set(x[1]) } }`,
   "channel c of M, fifo  action A { for q in P { send Ask(q) to c } }",
   "channel c of M max 4  action A { for q in P { send Ask(q) to c } }",
 ];

@@ -49,6 +49,16 @@ test("refuses a loop over compound values", () => {
   expect(() => encodeAll("var s: set of M = {}  action A { for m in s { assert m != Stop } }")).toThrow("compound");
 });
 
+test.each([
+  "x[q] := max(s[q])",
+  "pick p in P { x[q] := min(s[p]) }",
+  "x[q] := the p in s[1]: p > q",
+  "for p in P { assert max(s[q]) >= p }",
+])("refuses one result for all iterations of %s", (body) => {
+  const text = `var x: P -> P = any  var s: P -> set of P = any  action A { for q in P { ${body} } }`;
+  expect(() => encodeAll(text)).toThrow("differs between the iterations");
+});
+
 test.each(readsOfOrder)("refuses %s for a bag", (condition) => {
   expect(() => encodeAll(`channel c of P  action A { when ${condition} }`)).toThrow("the order of the messages");
 });

@@ -7,11 +7,11 @@ export function refuse(construct: string, hint?: string): never {
   throw new Unencodable({ code: "E1301", severity: "error", message, notes: [], ...(hint && { hint }) });
 }
 
-export function refuseUnlisted(construct: string): never {
-  return refuse(
-    `${construct} a set whose elements cannot be listed`,
-    "use `forall` or `exists`, keep the result in a variable, or give the elements a small type of fixed size",
-  );
+export function refuseUnlisted(
+  construct: string,
+  hint = "use `forall` or `exists`, keep the result in a variable, or give the elements a small type of fixed size",
+): never {
+  return refuse(`${construct} a set whose elements cannot be listed`, hint);
 }
 
 export function refuseOrder(): never {

@@ -14,7 +14,7 @@ export type Division =
   | { readonly kind: "fields"; readonly fields: ReadonlyMap<number, Division> };
 
 /** The one operation that a loop applies to a variable that it does not read otherwise. */
-export type Accumulation = "send" | "union" | "difference";
+export type Accumulation = "send" | "receive" | "union" | "difference";
 
 interface Use extends StateAccess {
   /** True for the names that stand for the element of the loop. */
@@ -86,6 +86,7 @@ function divisionOf(uses: readonly Use[], depth: number): Division | undefined {
 
 function accumulationOf(slot: number, uses: readonly Use[], body: Block): Accumulation | undefined {
   if (uses.every(({ mode }) => mode === "send")) return "send";
+  if (uses.every(({ mode }) => mode === "receive")) return "receive";
   const kinds = statementsIn(body).flatMap((each) =>
     each.kind === "assign" && each.slot === slot ? [setUpdateOf(each)?.kind] : [],
   );

@@ -4,15 +4,30 @@ import { statementsIn } from "../../typed/program/program.js";
 import { unwrapped } from "../../typed/values/bounded-types.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
 import type { Term, Variable } from "../terms/term.js";
-import { and, exists, forall, implies, intVariable, ite, le, lt, not, some, substitute, sum } from "../terms/term.js";
+import {
+  and,
+  exists,
+  forall,
+  implies,
+  intVariable,
+  isNode,
+  ite,
+  le,
+  lt,
+  not,
+  some,
+  substitute,
+  sum,
+  variablesOf,
+} from "../terms/term.js";
 import { bagOn, copiesOf } from "./bags.js";
 import { equal } from "./compare.js";
 import { refuse, refuseUnlisted } from "./errors.js";
 import { functionOn } from "./functions.js";
 import { type Accumulation, type Division, sharingOf } from "./independence.js";
-import { forSome } from "./logic.js";
-import { joinedFaults, report, under } from "./scope.js";
-import { filter, union, unlistedSet } from "./sets.js";
+import { conjunctsOf, forSome } from "./logic.js";
+import { joinedFaults, report, under, type Witness } from "./scope.js";
+import { filter, image, union, unlistedSet } from "./sets.js";
 import type { Flow } from "./statements.js";
 import { substituteIn, substituteInMember } from "./substitution.js";
 import type { Unknown } from "./system.js";
@@ -33,7 +48,7 @@ export interface Iteration {
   readonly changes: ReadonlyMap<number, Change[]>;
 }
 
-/** Sends, adds or removes elements at some keys, for all values of the variables that make the guard true. */
+/** Sends, receives, adds or removes elements at some keys, for all values of the variables that make the guard true. */
 export interface Change {
   readonly variables: readonly Variable[];
   readonly guard: Term;
@@ -59,7 +74,16 @@ export function runAtOnce(
   const changes = new Map(accumulating.map(([slot]): [number, Change[]] => [slot, []]));
   const iteration = { variables: [...(outer?.variables ?? []), variable], changes };
   const known = and(flow.known, flow.guard, isMember);
-  const end = body(element, { ...flow, guard: true, path: true, known, faults: [], witnesses: undefined, iteration });
+  const witnesses: Witness[] | undefined = flow.witnesses && [];
+  const end = body(element, { ...flow, guard: true, path: true, known, faults: [], witnesses, iteration });
+  for (const witness of witnesses ?? []) {
+    if (variablesOf([witness.guard]).includes(variable))
+      refuseUnlisted(
+        "a `min`, `max` or `the` that differs between the iterations of a `for` over",
+        "choose the element: `pick m in S when forall x in S: x <= m`",
+      );
+    flow.witnesses?.push(witness);
+  }
 
   const passes = implies(isMember, end.guard);
   const earlier = intVariable("earlier");
@@ -73,7 +97,8 @@ export function runAtOnce(
     const [how, passedOn] = [sharing.get(slot), outer?.changes.get(slot)];
     const own = (changes.get(slot) ?? []).map((change) => {
       const guard = and(passedOn === undefined || flow.path, isMember, change.guard);
-      return { ...change, variables: [variable, ...change.variables], guard };
+      const elements = how === "receive" ? withVariable(change.elements, variable, end.guard) : change.elements;
+      return { ...change, variables: [variable, ...change.variables], guard, elements };
     });
     passedOn?.push(...own);
     if (how === undefined || passedOn !== undefined) return before;
@@ -85,16 +110,27 @@ export function runAtOnce(
   return under({ ...flow, state }, forall([variable], passes));
 }
 
+/** Puts the variable for each field that an iteration needs to equal it, as in `receive Ack(== q) from c`. */
+function withVariable(messages: SymbolicSet, variable: Variable, passes: Term): SymbolicSet {
+  const fields = [...conjunctsOf(passes)]
+    .flatMap((part) => (isNode(part) && part.operator === "=" && part.operands.includes(variable) ? part.operands : []))
+    .filter(isNode)
+    .filter(({ operator }) => operator === "apply");
+  return image(messages, (message) => substituteIn(message, new Map(fields.map((field) => [field, variable]))));
+}
+
 function analyse(loop: StatementNode<"for">, position: number, flow: Flow) {
   const loops = loop.binders.flatMap(({ patterns, set }, at) => patterns.map((pattern) => ({ pattern, set, at })));
   const { pattern, set, at } = present(loops[position]);
   const type = kindOf(unwrapped(set.type), "set").of;
-  if (!["int", "range", "symmetric"].includes(type.kind)) refuseUnlisted("a `for` over the compound values of");
+  if (!["int", "range", "symmetric"].includes(type.kind))
+    refuseUnlisted("a `for` over the compound values of", "loop over numbers: `for q in Proc when Ask(q) in sent`");
   if (statementsIn(loop.body).some(({ kind }) => kind === "goto")) refuseUnlisted("a jump out of a `for` over");
   // Each iteration evaluates the sets of the later binders again.
   const sharing = sharingOf(pattern, [{ ...loop, binders: loop.binders.slice(at + 1) }], flow.spec.model);
   for (const [slot, how] of sharing)
-    if (how === undefined || (how === "send" && !flow.spec.holdsBags(slot))) refuseDependent(slot, flow);
+    if (how === undefined || ((how === "send" || how === "receive") && !flow.spec.holdsBags(slot)))
+      refuseDependent(slot, flow);
   return { type, sharing };
 }
 
@@ -103,8 +139,9 @@ function refuseDependent(slot: number, { spec }: Flow): never {
   return refuse(
     `a \`for\` whose iterations share \`${name}\`, over a set whose elements cannot be listed`,
     role.kind === "channel"
-      ? "make the loop variable a key of the mailbox, or a field of the message if the channel has no `fifo` or `max`"
-      : `use \`${name}\` only with the loop variable as a key, or assign it once with a comprehension`,
+      ? "make the loop variable a key of the mailbox. Without `fifo` and `max`, it can be a field of the message, " +
+          "if the loop only sends, or has one `receive Ack(== q)` outside any branch"
+      : `use \`${name}\` only with the loop variable as a key, or assign it once with a comprehension or \`size\``,
   );
 }
 
@@ -142,9 +179,12 @@ function assemble(
 }
 
 function accumulate(slot: number, how: Accumulation, changes: readonly Change[], flow: Flow): SymbolicValue {
-  // A send counts as one copy of a message in a mailbox, so these two have to determine the iteration.
+  // A change counts as one copy of a message in a mailbox, so these two have to determine the iteration.
   const isUnique = ({ unknowns, value }: Member) => unknowns.every((each) => solve(each, value, value) !== undefined);
-  if (how === "send" && !changes.flatMap(targetsOf).every(isUnique)) refuseDependent(slot, flow);
+  if (flow.spec.holdsBags(slot) && !changes.flatMap(targetsOf).every(isUnique)) refuseDependent(slot, flow);
+  // Two `receive`s could take the same copy.
+  if (how === "receive" && changes.length > 1) refuseDependent(slot, flow);
+  const more = how === "receive" ? -1 : 1;
   const update = (old: SymbolicValue, type: Type, keys: readonly SymbolicValue[]): SymbolicValue => {
     if (changes.length === 0) return old;
     if (isOption(old)) return option(old.isSome, old.content && update(old.content, type, keys));
@@ -156,7 +196,9 @@ function accumulate(slot: number, how: Accumulation, changes: readonly Change[],
     const hits = (element: SymbolicValue): Term[] =>
       changes.flatMap(targetsOf).map((target) => isAmong(variant(0, [variant(0, keys), element]), target));
     if (isBag(old))
-      return bagOn(old.counts.keys, (each) => sum([copiesOf(each, old), ...hits(each).map((hit) => ite(hit, 1, 0))]));
+      return bagOn(old.counts.keys, (each) =>
+        sum([copiesOf(each, old), ...hits(each).map((hit) => ite(hit, more, 0))]),
+      );
     if (how === "difference") return filter(asKind(old, "set"), (element) => not(some(hits(element))));
     const members = () =>
       changes.flatMap(targetsOf).map(({ unknowns, guard, value }) => {

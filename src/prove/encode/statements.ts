@@ -202,8 +202,9 @@ function assign(statement: StatementNode<"assign">, flow: Flow): Flow {
   const changes = flow.iteration?.changes.get(slot);
   if (changes === undefined) return store(slot, undefined, changed, flow);
   const update = present(setUpdateOf(statement));
-  const keys = update.keys.map((key) => evaluate(key, muted(flow)));
-  changes.push({ variables: [], guard: flow.path, keys, elements: evaluateSet(update.operand, muted(flow)) });
+  const again = { ...muted(flow), witnesses: flow.witnesses };
+  const keys = update.keys.map((key) => evaluate(key, again));
+  changes.push({ variables: [], guard: flow.path, keys, elements: evaluateSet(update.operand, again) });
   return flow;
 }
 
@@ -214,22 +215,24 @@ function messagesOf(channel: Channel, key: SymbolicValue | undefined, span: Span
   return isBag(mailbox) ? mailbox : asKind(mailbox, "sequence");
 }
 
+/** Leaves the change of a bag to the loop around it. Returns undefined if no loop collects such changes. */
+function deferred({ slot }: Channel, key: SymbolicValue | undefined, message: SymbolicValue, guard: Term, flow: Flow) {
+  const changes = flow.iteration?.changes.get(slot);
+  if (changes === undefined) return undefined;
+  const keys = key === undefined ? [] : [key];
+  changes.push({ variables: [], guard: and(flow.path, guard), keys, elements: setOfValues([message]) });
+  return flow;
+}
+
 function send(statement: StatementNode<"send">, flow: Flow): Flow {
   const channel = present(flow.spec.model.channels[statement.channel]);
   const message = checked(evaluate(statement.message, flow), channel.message, statement.message.span, flow);
   const key = statement.key && evaluate(statement.key, flow);
   const messages = messagesOf(channel, key, (statement.key ?? statement).span, flow);
-  const changes = flow.iteration?.changes.get(channel.slot);
-  if (changes !== undefined) {
-    changes.push({
-      variables: [],
-      guard: flow.path,
-      keys: key === undefined ? [] : [key],
-      elements: setOfValues([message]),
-    });
-    return flow;
-  }
-  if (isBag(messages)) return store(channel.slot, key, withCopies(messages, message, 1), flow);
+  if (isBag(messages))
+    return (
+      deferred(channel, key, message, true, flow) ?? store(channel.slot, key, withCopies(messages, message, 1), flow)
+    );
   const most = channel.maxBound ?? channel.max;
   const hasSpace = most === undefined || lt(messages.length, flow.spec.universe.bound(most));
   const { length, cells } = channel.fifo ? concat(messages, sequenceOf([message])) : insertSorted(messages, message);
@@ -244,8 +247,11 @@ function receive(statement: StatementNode<"receive">, flow: Flow): Flow {
   const chooseToKeep = () => channel.duplicating && choose(boolVariable("duplicated"), flow);
   if (isBag(messages)) {
     const [message, picked] = pickMessage(messages, statement.pattern, flow);
-    const after = withCopies(messages, message, ite(chooseToKeep(), 0, -1));
-    return store(channel.slot, key, after, bindPattern(statement.pattern, message, picked));
+    const isKept = chooseToKeep();
+    const after =
+      deferred(channel, key, message, not(isKept), picked) ??
+      store(channel.slot, key, withCopies(messages, message, ite(isKept, 0, -1)), picked);
+    return bindPattern(statement.pattern, message, after);
   }
   const position = channel.fifo ? 1 : chooseUpTo(messages.cells.length, "received", flow);
   const [isMatch, inner] = match(statement.pattern, cellAt(messages, position) ?? NONE, flow);

@@ -1,10 +1,10 @@
-import { replace, type Term, type Variable } from "../terms/term.js";
+import { replace, type Term, type TermNode } from "../terms/term.js";
 import { functionOn } from "./functions.js";
 import { sequence } from "./sequences.js";
 import { setOf, unlistedSet } from "./sets.js";
 import { identityOf, isTerm, type Member, option, type SymbolicSet, type SymbolicValue } from "./values.js";
 
-type Replacements = ReadonlyMap<Variable, Term>;
+type Replacements = ReadonlyMap<TermNode, Term>;
 
 function substitute(term: Term, replacements: Replacements): Term {
   const oldest = Math.min(...[...replacements.keys()].map(({ id }) => id));
