@@ -29,7 +29,11 @@ function walk(model: Outline): object[] {
     const branches = engine.branches(state).filter(({ next }) => next !== undefined);
     const { step, next } = branches[draw(branches.length)] ?? {};
     if (step === undefined) break;
-    const action = { action: step.name, label: `${step.name}.${step.from}`, lose: `lose ${step.name}` }[step.kind];
+    const action = {
+      action: step.name,
+      label: `${step.name}.${step.isCrash ? "crash" : step.from}`,
+      lose: `lose ${step.name}`,
+    }[step.kind];
     const values = engine.values(next).map((value, slot) => [engine.variables[slot]?.name, toJson(toPlain(value))]);
     lines.push({ action, state: Object.fromEntries(values) });
     state = next;
