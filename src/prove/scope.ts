@@ -1,6 +1,7 @@
 import { present } from "../base/present.js";
 import type { Fault } from "../engine/transition-system.js";
 import type { Model } from "../steps/model.js";
+import { quoteOnOneLine } from "../steps/quote.js";
 import { eachInitialBranch } from "../typed/interpreter/semantics/initial-states.js";
 import { programOf } from "../typed/interpreter/semantics/program.js";
 import { withinWork } from "../typed/interpreter/semantics/work.js";
@@ -10,7 +11,6 @@ import { hasPart } from "../typed/ir/visit.js";
 import { toDatum } from "../typed/values/datum.js";
 import type { Value } from "../typed/values/value.js";
 import type { Sizes } from "./check/every.js";
-import { quoteOnOneLine } from "./check/restrictions.js";
 import type { Problem, Size } from "./problem.js";
 import type { ProofResult, ProofVerdict } from "./result.js";
 
@@ -28,9 +28,9 @@ export function scopeOf(
   );
   const derived = [...varying.filter(({ isSymbolic }) => !isSymbolic), ...ofSets].map(({ name, value }) => ({
     name,
-    text: quoteOnOneLine(value.span, model.source),
+    text: quoteOnOneLine(value.span, model),
   }));
-  const assumed = [...new Set(assumptions.map(({ span }) => quoteOnOneLine(span, model.source)))];
+  const assumed = [...new Set(assumptions.map(({ span }) => quoteOnOneLine(span, model)))];
   const scope = {
     integers: varying.filter(({ isSymbolic }) => isSymbolic).map(({ name }) => name),
     sets: slots.map((slot) => describeSet(present(model.variables[slot]), model)),
@@ -57,10 +57,10 @@ function varyingConstants({ constants, definitions }: Model): readonly Constant[
   return varying;
 }
 
-function describeSet({ name, type }: Variable, { tree, source }: Model) {
-  const constants = tree.spec.declarations.filter((each) => each.kind === "const");
+function describeSet({ name, type }: Variable, model: Model) {
+  const constants = model.tree.spec.declarations.filter((each) => each.kind === "const");
   const written = constants.find((each) => each.name.text === name)?.type;
-  return { name, type: written ? quoteOnOneLine(written.span, source) : typeName(type) };
+  return { name, type: written ? quoteOnOneLine(written.span, model) : typeName(type) };
 }
 
 /** Returns a verdict or a counterexample with the values that the constants of `--every` have in its trace. */

@@ -1,5 +1,5 @@
 import type { Counts } from "../engine/result.js";
-import { formatDuration, pluralize } from "./phrases.js";
+import { formatDuration, joinWords, pluralize } from "./phrases.js";
 import { groupBy } from "./plain-data.js";
 import { escapeXml, padToWidth, sanitize, widthOf } from "./printable-text.js";
 import type { Style } from "./style.js";
@@ -18,6 +18,8 @@ export interface TestOutcome {
   readonly proved?: number | undefined;
   /** The sizes that the proofs cover: `A for every N >= 2`. */
   readonly ranges?: readonly string[] | undefined;
+  /** The steps and claims for which the self-check of a proof reached a limit. */
+  readonly unconfirmed?: readonly string[] | undefined;
   readonly seconds: number;
 }
 
@@ -32,7 +34,9 @@ export function formatOutcome(outcome: TestOutcome, column: number, style: Style
   ];
   const ran = work.length === 0 ? "" : `   ${work.join(", ")}, ${formatDuration(outcome.seconds)}`;
   const line = `${hasPassed ? style.good("✓") : style.bad("✗")} ${name}${style.faint(ran)}`.trimEnd();
-  return [line, ...outcome.failures.map((failure) => indent(failure))].join("\n");
+  const names = (outcome.unconfirmed ?? []).map(sanitize);
+  const notes = names.length === 0 ? [] : [`The proof's self-check is incomplete for ${joinWords(names)}.`];
+  return [line, ...[...outcome.failures, ...notes].map(indent)].join("\n");
 }
 
 /** `3 passed`, `2 passed, 1 failed` */

@@ -41,6 +41,14 @@ it("says in a test if a type narrows the range of a proof", () => {
   expect(call("test narrow.steps").stdout).toContain("I for every N >= 1 such that `N <= 5`");
 });
 
+it("says in a test if the self-check of a proof is incomplete", () => {
+  const steps = "action Up { x := x + 1 }\naction Draw { pick n in 1..280 { x := 7 * n } }";
+  writeFileSync(join(cwd, "draw.steps"), `spec S\nvar x: int = 0\n${steps}\ninvariant I: x >= 0\nmodel m { proved I }`);
+  const { status, stdout } = call("test draw.steps");
+  expect(stdout).toContain("The proof's self-check is incomplete for Draw.");
+  expect(status).toBe(0);
+});
+
 it("has a function that returns the whole trace, and an abridged report", () => {
   const url = pathToFileURL(join(builtCommand(), "../../node/index.js"));
   const script = `const { proveFile } = await import("${url}");

@@ -62,6 +62,19 @@ describe("several constants", () => {
     );
   });
 
+  it("have their aliases in the assumptions of an imported file", async () => {
+    const text = 'spec R  import "s.steps" as Q  const T = 9  var x: bool = false  invariant I: Q.N > 3 * Q.T';
+    const files = [{ path: "s.steps", text: `${ASSUMED}def isEven(n) = n mod 2 == 0  assume isEven(N)` }];
+    const result = await prove({ text, files }, solver, {
+      every: ["Q.N", "Q.T", "Q.Traitors"],
+      seconds: AMPLE_SECONDS,
+    });
+    expect(result.status + formatScope(result)).toBe(
+      "proved for T = 9 and every Q.N > 3 * Q.T, and every set Q.Traitors of at most Q.T values of Q.Proc, " +
+        "such that `Q.isEven(Q.N)`, where Q.Loyal = Q.Proc \\ Q.Traitors",
+    );
+  });
+
   it.each([
     [["T >= 0", "N > 3 * T", "size(F) <= T"], "every N > 3 * T, and every set F of at most T processes"],
     [["T >= 1", "N > 3 * T", "size(F) <= T"], "every N > 3 * T and T >= 1, and every set F of at most T processes"],

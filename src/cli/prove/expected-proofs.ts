@@ -11,6 +11,7 @@ const TEST_SECONDS = 900;
 export interface TestedProofs {
   readonly proved: number;
   readonly ranges: readonly string[];
+  readonly unconfirmed: readonly string[];
   /** Unmet expectations, and the commands that show them. */
   readonly failures: readonly string[];
   readonly seconds: number;
@@ -23,27 +24,31 @@ export async function testProofs(model: Model, { seconds = TEST_SECONDS, signal 
   const start = performance.now();
   const failures: string[] = [];
   const ranges: string[] = [];
+  const unconfirmed = new Set<string>();
   let proved = 0;
   for (const group of groupProofs(model)) {
-    const unmet = await listUnmet(model, group, { seconds, signal }, ranges);
+    const unmet = await listUnmet(model, group, { seconds, signal }, ranges, unconfirmed);
     proved += group.claims.length - unmet.length;
     if (unmet.length > 0) failures.push(`${unmet.join("\n")}\nSee: ${formatProveCommand(model, group)}`);
   }
-  return { proved, ranges, failures, seconds: (performance.now() - start) / 1000 };
+  return { proved, ranges, unconfirmed: [...unconfirmed], failures, seconds: (performance.now() - start) / 1000 };
 }
 
-/** Returns a sentence for each claim that is not proved. Adds the range of `every` to `ranges`. */
+/** Returns a sentence for each claim that is not proved. Adds to `ranges` and `unconfirmed`. */
 async function listUnmet(
   model: Model,
   { claims, every }: ProofGroup,
   limits: Limits,
   ranges: string[],
+  unconfirmed: Set<string>,
 ): Promise<string[]> {
   const scope = every.length === 0 ? "" : ` for every ${every.join(", ")}`;
   const unmet = (claim: string, outcome: string): string => `expected \`proved ${claim}${scope}\`, but ${outcome}`;
   try {
     const result = await withLessOptimising(() => proveInThread(model, { claims, every, ...limits }), "solver");
     ranges.push(...listRanges(result).map((range) => `${claims.join(", ")} for ${range}`));
+    for (const name of [...result.claims, result.errors].flatMap((each) => each.unconfirmed ?? []))
+      unconfirmed.add(name);
     return claims.flatMap((claim) => {
       const own = result.claims.find(({ name }) => name === claim) ?? { status: "undecided" };
       const [subject, verdict] = own.status === "proved" ? [`"${NO_ERRORS}"`, result.errors] : ["it", own];

@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
-import type { Source, Span } from "../../base/source.js";
 import type { Bound } from "../../engine/types.js";
+import { withTree } from "../../steps/model.js";
+import { quoteOnOneLine } from "../../steps/quote.js";
 import { printBound } from "../../typed/ir/symbolic-bounds.js";
 import type { System } from "../encode/system.js";
 import type { EveryRange } from "../result.js";
@@ -36,20 +37,11 @@ export function restrictionsOf(system: System): readonly Restriction[] {
 }
 
 export function declaredRestrictions(system: System): readonly Restriction[] {
-  const { assumptions, source } = system.model;
-  const assumed = assumptions.map(({ condition, span }) => ({
-    text: quoteOnOneLine(span, source),
+  const assumed = system.model.assumptions.map(({ condition, span }) => ({
+    text: quoteOnOneLine(span, withTree(system.model)),
     term: system.condition(condition, { values: [] }).holds,
   }));
   return [...[...system.constants.keys()].flatMap((name) => typeRestrictions(system, name)), ...assumed];
-}
-
-export function quoteOnOneLine(span: Span, source: Source): string {
-  return source
-    .slice(span)
-    .replace(/\/\/.*/g, "")
-    .replace(/\s+/g, " ")
-    .trim();
 }
 
 /** Returns the lower and then the upper bound of the constant's type, as far as it has them. */
