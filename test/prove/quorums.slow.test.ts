@@ -66,3 +66,12 @@ it("does not let false claims be consequences of each other", () => {
   const claims = `invariant A: ${few} < N  invariant B: ${few} + 1 <= N  invariant C: 2 * ${few} < 2 * N`;
   expect(Object.keys(failuresIn(`${PAIRS} ${claims}`, ["N"])).sort()).toEqual(["A", "B", "C"]);
 });
+
+it.each([
+  ["100000000000000 >= y", { errors: "broken" }],
+  ["100000000000000 > 0", { errors: "broken" }],
+  ["1000000000000 >= y", {}],
+])("a multiple of a bounded size may overflow: %s", (rest, failures) => {
+  const text = `spec S  const N = 1  var s: set of 1..1000 = any  var y: int = 0  action A { when size(s) * ${rest} }`;
+  expect(failuresIn(text, ["N"])).toEqual(failures);
+});
