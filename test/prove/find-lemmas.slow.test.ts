@@ -61,6 +61,68 @@ invariant Fresh: next not in used`;
   expect(find(text)).toEqual(found);
 });
 
+/** Returns the lemmas that the finder has after these sizes, which have to prove `Safe` at a larger one. */
+function generalLemmas(text: string, sizes = [3]): readonly string[] {
+  const problem = new Problem({ text: `spec Trial\nconst N = 3\ntype Proc = 1..N\n${text}` });
+  const finder = new LemmaFinder(solver, { every: "N" });
+  const lemmas = sizes.map((N) => finder.find(problem.at({ N }), { claims: [0], deadline }).lemmas).at(-1) ?? [];
+  expect(inductiveClaims(problem.at({ N: 6 }), finder.declare(problem, lemmas).text)).toEqual(["Safe", "Reason"]);
+  return lemmas;
+}
+
+test.each(["Proc", "0..N + 1"])("lemmas range over %s, although no expression names it", (type) => {
+  const lemmas = generalLemmas(`var next: 1..N + 1 = 1
+var stock: set of ${type} = {}
+var sold: set of ${type} = {}
+action Make { when next <= N  stock := stock union {next}  next := next + 1 }
+action Sell(s in stock) { stock := stock \\ {s}  sold := sold union {s} }
+invariant Safe: stock intersect sold == {}`);
+  expect(lemmas).toContain(`forall p in ${type}: p in sold => next > p`);
+});
+
+test("a threshold is applied to a set that the spec does not name", () => {
+  const text = `var voted: Proc -> bool = [_: false]
+var heard: set of Proc = {}
+var refused: set of Proc = {}
+var won: bool = false
+action Yes(p in Proc \\ refused) { voted[p] := true  heard := heard union {p} }
+action No(p in Proc) { when not voted[p]  refused := refused union {p} }
+action Win { when 2 * size(heard) > N  won := true  heard := {} }
+invariant Safe: won => 2 * size(refused) < N`;
+  expect(generalLemmas(text, [3, 4])).toContain("won => 2 * size({w in Proc: voted[w]}) > N");
+});
+
+test("a counter is related to a count of processes", () => {
+  const lemmas = generalLemmas(`var inside: Proc -> bool = [_: false]
+var count: int = 0
+action Enter(p in Proc) { when not inside[p]  inside[p] := true  count := count + 1 }
+action Leave(p in Proc) { when inside[p]  inside[p] := false  count := count - 1 }
+invariant Safe: count >= 0`);
+  expect(lemmas).toEqual(["size({p in Proc: inside[p]}) == count"]);
+});
+
+test("a lemma is about three processes if two do not suffice", () => {
+  const lemmas = generalLemmas(
+    `var inside: Proc -> bool = [_: false]
+var crowded: bool = false
+action Swap(a, b in Proc) { inside := [_: false]  inside[a] := true  inside[b] := true }
+action Look(a, b, c in Proc) { when a < b and b < c and inside[a] and inside[b] and inside[c]  crowded := true }
+invariant Safe: not crowded`,
+    [5],
+  );
+  expect(lemmas).toEqual([expect.stringContaining("r in Proc \\ {p, q}: inside[p] and inside[q] => not inside[r]")]);
+});
+
+test("a lemma has no unreachable label, and no guard that its equation implies", () => {
+  const lemmas = generalLemmas(`var owner: Proc? = none
+process P(i in Proc) {
+  ask: when owner == none  owner := i
+  use: owner := none  goto ask
+}
+invariant Safe: forall a, b in Proc: P(a) at use and P(b) at use => a == b`);
+  expect(lemmas).toEqual(["forall p in Proc: P(p) at use => owner == p"]);
+});
+
 test("the lemmas of a ticket lock for three processes are inductive for five", () => {
   const problem = new Problem({ text: readFileSync("specs/proofs/ticket_lock.steps", "utf8") });
   const finder = new LemmaFinder(solver, { every: "N" });

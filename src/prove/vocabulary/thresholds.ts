@@ -16,7 +16,7 @@ import { OPPOSITES } from "./written.js";
 const MAX_THRESHOLDS = 4;
 const MAX_SETS = 10;
 const COST = 0.2;
-const COMPREHENSION_COST = 0.3;
+const COMPREHENSION_COST = 0.6;
 /** Stands for the count. No expression contains it. */
 const HOLE = "\0";
 
@@ -69,6 +69,18 @@ function fixedSets({ model }: Survey): string[] {
   );
 }
 
+/** Returns `p in Traitors`. It is cheap, because most lemmas about a quorum protocol are about loyal processes. */
+export function faultTerms(scope: readonly Bound[], survey: Survey): Term[] {
+  const { model, flow } = survey;
+  return (model.proof?.sets?.slots ?? []).flatMap((slot) => {
+    const { name } = present(model.variables[slot]);
+    return scope
+      .flatMap(({ terms }) => terms)
+      .filter(({ sort }) => sort.is(flow.variable(slot).element))
+      .map((term) => conditionOf(`${term.text} in ${name}`, `${term.text} not in ${name}`, [term], -0.7));
+  });
+}
+
 /** Returns each threshold for the sets that depend on all the binders of a scope. */
 export function quorumTerms(thresholds: readonly Threshold[], scope: readonly Bound[], survey: Survey): Term[] {
   if (scope.length > 2) return [];
@@ -87,7 +99,7 @@ function setsOver(index: Index, scope: readonly Bound[], survey: Survey): { text
     ({ cost }) => cost === 0,
   );
   const fixed = fixedSets(survey).map((set) => `${name} in ${set}`);
-  const conditions = [...places, ...contentsOf(places, survey), ...choicesOf(name, places)].filter(
+  const conditions = [...places, ...contentsOf(places, survey), ...choicesOf(name, places, survey)].filter(
     ({ type, binders, text }) =>
       type.kind === "bool" &&
       binders.includes(name) &&
@@ -109,18 +121,21 @@ function setsOver(index: Index, scope: readonly Bound[], survey: Survey): { text
 }
 
 /** Returns `vote[w] == v` for the related values, and for an optional vote also "or it still can be". */
-function choicesOf(name: string, places: readonly Term[]): Term[] {
+function choicesOf(name: string, places: readonly Term[], survey: Survey): Term[] {
   const scalars = places.filter((term) => isScalar(term) && term.text !== name && term.role === undefined);
   return scalars
     .filter(({ binders }) => binders.includes(name))
     .flatMap((own) =>
       scalars
         .filter(({ binders, sort }) => !binders.includes(name) && sort.is(own.sort))
+        .filter(({ guards, sort }) => guards.length === 0 || (guards.length === 1 && !survey.isIndex(sort)))
         .flatMap((value) => {
           const equal = `${own.text} == ${value.text}`;
           const texts = own.guards.length === 1 ? [equal, `${equal} or ${own.text} == none`] : [equal];
           const cost = value.index === undefined ? 0.1 : 0;
-          return texts.map((text, at) => conditionOf(text, `not (${text})`, [own, value], cost + 0.2 * at));
+          return texts.map((text, at) =>
+            conditionOf(text, `not (${text})`, [own, { ...value, guards: [] }], cost + 0.2 * at),
+          );
         }),
     );
 }

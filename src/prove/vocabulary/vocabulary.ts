@@ -12,7 +12,7 @@ import { Relations } from "./relations.js";
 import { scopesOf } from "./scopes.js";
 import { Survey, type VocabularyOptions } from "./survey.js";
 import { type Bound, cheapest, distinct, isNumber, type Term } from "./term.js";
-import { quorumTerms, type Threshold, thresholdsOf } from "./thresholds.js";
+import { faultTerms, quorumTerms, type Threshold, thresholdsOf } from "./thresholds.js";
 import { writtenExpressions, writtenTerms } from "./written.js";
 
 export type { Atom, Binder, Scope, Vocabulary } from "./atom.js";
@@ -108,6 +108,7 @@ function draftsOf(survey: Survey, thresholds: readonly Threshold[]): Draft[] {
     const terms = [
       ...plain,
       ...writtenTerms(written, binders, plain, survey),
+      ...faultTerms(binders, survey),
       ...quorumTerms(thresholds, binders, survey),
       ...constants.map(constantTerm),
     ];
