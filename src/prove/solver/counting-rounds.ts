@@ -4,7 +4,7 @@ import type { Assignment } from "./assignment.js";
 import { Counting } from "./counting.js";
 import type { Instances } from "./instances.js";
 
-const MAX_ROUNDS = 400;
+const MAX_ROUNDS = 600;
 const MAX_WIDE_ROUNDS = 8;
 /** Instances can bring new terms for ever. After so many rounds of them, the counts get a turn. */
 const MAX_DEEP_ROUNDS = 6;
@@ -28,7 +28,7 @@ export class CountingRounds {
     const own = instances.relevantNodes(formulas, assignment);
     const plain = instances.axiomsAgainst(assignment, own, "query");
     if (plain.length > 0) return plain;
-    const deep = instances.relevantNodes([...formulas, ...this.#counting.conclusions(assignment)], assignment, true);
+    const deep = instances.deepNodes(formulas, this.#counting.conclusions(assignment), assignment);
     const found = instances.axiomsAgainst(assignment, deep, "query");
     const instantiate = () => found.filter((axiom) => !hasCount(axiom));
     const count = () => this.#counting.axiomsAgainst(assignment, deep, own, false);
