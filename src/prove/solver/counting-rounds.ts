@@ -8,10 +8,16 @@ const MAX_ROUNDS = 600;
 const MAX_WIDE_ROUNDS = 8;
 /** Instances can bring new terms for ever. After so many rounds of them, the counts get a turn. */
 const MAX_DEEP_ROUNDS = 6;
+/** Needless witnesses can bog the solver down. So a query starts anew with another width, and with more work. */
+const WIDTHS = [1, 4, 2];
+const FIRST_SECONDS = 10;
 
-/** Chooses the axioms for each round of one query with counts, the cheap kinds first. */
+/** One attempt at a query with counts. It chooses the axioms for each round, the cheap kinds first. */
 export class CountingRounds {
-  readonly #counting = new Counting();
+  /** Those that the solver has been given. */
+  readonly axioms = new Set<Term>();
+  secondsLeft: number;
+  readonly #counting: Counting;
   #rounds = 0;
   #deepRounds = 0;
   #wideRounds = 0;
@@ -19,7 +25,19 @@ export class CountingRounds {
   constructor(
     private readonly instances: Instances,
     private readonly formulas: readonly Term[],
-  ) {}
+    private readonly attempt = 0,
+  ) {
+    this.#counting = new Counting(WIDTHS[attempt % WIDTHS.length] ?? 1);
+    this.secondsLeft = FIRST_SECONDS * (attempt + 1);
+  }
+
+  isAbout(formulas: readonly Term[]): boolean {
+    return formulas.length === this.formulas.length && formulas.every((each, at) => each === this.formulas[at]);
+  }
+
+  next(): CountingRounds {
+    return new CountingRounds(this.instances, this.formulas, this.attempt + 1);
+  }
 
   /** Returns none if it gives up. The assignment need not be a solution then. */
   axiomsAgainst(assignment: Assignment): readonly Term[] {
