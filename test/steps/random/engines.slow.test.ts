@@ -56,8 +56,8 @@ const OF_REDUCTION = /_reduced$/;
 const LOOKAHEAD =
   /^(AfterName|StatementStart|leadingWord|AfterOpenRange|wordAfterType|undeclaredWord|ConditionStart|modelWord)/;
 
-/** Rules of the random specs in sequence-loops.slow.test.ts. */
-const DRAWN_ELSEWHERE = /^(AtomType_open|Bracket_map|PatternParameter)$/;
+/** Rules of the random specs in sequence-loops.slow.test.ts and crashes.slow.test.ts. */
+const DRAWN_ELSEWHERE = /^(AtomType_open|Bracket_map|PatternParameter|Statement_crash|onCrash|BranchHead)$/;
 
 test("random specs use every rule of the grammar", () => {
   const specs = Array.from({ length: 1000 }, (_, at) => randomPiece(seeded(SEED + at)));
