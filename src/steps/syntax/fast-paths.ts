@@ -31,6 +31,9 @@ interface State {
   readonly inputStream: Input;
   eval(expression: Expression): boolean;
   skipSpaces(): number;
+  maybeSkipSpacesBefore(expression: Expression): number;
+  readonly _bindings: readonly unknown[];
+  truncateBindings(length: number): void;
   inSyntacticContext(): boolean;
   inLexifiedContext(): boolean;
   currentApplication(): Expression | undefined;
@@ -53,6 +56,33 @@ function speedUp(expression: Expression, rule: string): void {
   if (args.length > 0) keepSubstitutions(expression);
   if (ruleName === "word" && args[0]?.obj !== undefined) failEarly(expression, args[0].obj);
   if (terms?.some(({ obj }) => obj) && !isSyntactic(rule)) chooseByInitial(expression, terms);
+  else if (terms) expression.eval = matchAny;
+  if (factors) expression.eval = matchAll;
+}
+
+/* These two call their parts without `State.eval`. That leaves more of the stack for nested phrases. */
+
+function matchAny(this: Required<Expression>, state: State): boolean {
+  const start = state.inputStream.pos;
+  const bindings = state._bindings.length;
+  for (let at = 0; at < this.terms.length; at++) {
+    const term = this.terms[at] as Expression;
+    state.maybeSkipSpacesBefore(term);
+    if (term.eval(state)) return true;
+    state.inputStream.pos = start;
+    state.truncateBindings(bindings);
+  }
+  return false;
+}
+
+/** The caller restores the position after a failure. */
+function matchAll(this: Required<Expression>, state: State): boolean {
+  for (let at = 0; at < this.factors.length; at++) {
+    const factor = this.factors[at] as Expression;
+    state.maybeSkipSpacesBefore(factor);
+    if (!factor.eval(state)) return false;
+  }
+  return true;
 }
 
 /** Ohm would copy an application with arguments at each use, and print it to get its key. */
