@@ -144,6 +144,8 @@ const WITHOUT_ROW: readonly string[] = [
   "use `fold` over a set or a range",
   "to run statements for each element",
   // The tests of these forms follow them.
+  "say which elements it can have",
+  "declare a process for each value",
   "types cannot be united",
   "a recursive `def`",
   "for the empty map",
