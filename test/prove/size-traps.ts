@@ -62,7 +62,7 @@ export const sizeTraps: readonly SizeTrap[] = [
   },
   {
     title: "the size of a type",
-    isRefused: true,
+    twin: ["x < 6", "x == N"],
     text: "type P = symmetric N  var x: int = size(P)  invariant I: x < 6",
   },
   {
