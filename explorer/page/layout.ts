@@ -3,10 +3,10 @@ import { isEmbedded } from "./session/embedded.js";
 
 /* A wide screen shows the active tab beside the run. A narrow screen shows one of the two. */
 
-export type Tab = "Spec" | "Space-time" | "Table" | "State graph" | "Two runs";
+export type Tab = "Spec" | "Space-time" | "Table" | "State graph" | "Two runs" | "Proof";
 export const TABS: readonly Tab[] = isEmbedded
   ? ["Space-time", "Table", "State graph", "Two runs"]
-  : ["Spec", "Space-time", "Table", "State graph", "Two runs"];
+  : ["Spec", "Space-time", "Table", "State graph", "Two runs", "Proof"];
 
 const narrow = matchMedia("(max-width: 50rem)");
 const isRunOpen = signal(true);

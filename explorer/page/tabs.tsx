@@ -29,10 +29,11 @@ const loaders: Readonly<Record<Tab, () => Promise<ComponentType<TabProps>>>> = {
   Table: async () => (await import("../table/table-tab.jsx")).TableTab,
   "State graph": async () => (await import("../diagrams/state-graph.jsx")).GraphTab,
   "Two runs": async () => (await import("../diagrams/two-runs-tab.jsx")).TwoRunsTab,
+  Proof: async () => (await import("../proof/proof-tab.jsx")).ProofTab,
 };
 
 /** The tabs that would give a hidden verdict away. */
-const SPOILERS: readonly Tab[] = ["State graph"];
+const SPOILERS: readonly Tab[] = ["State graph", "Proof"];
 
 export function TabBar() {
   return (

@@ -5,7 +5,7 @@ import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
 /*
  * A link keeps its content after `#`, so that no server sees it: either the path of a bundled spec, such as
  * `#specs/bakery.steps` or `#specs/byzantine.steps?model=four`, or a version, a full stop, and a snapshot as compressed
- * JSON. Links are untrusted data.
+ * JSON. The query `?proof&every=N,T&without=Lemma` opens the proof. Links are untrusted data.
  */
 
 const VERSION = "1";
@@ -23,6 +23,13 @@ export interface LinkedWalk {
   readonly position: number;
 }
 
+export interface ProofChoices {
+  /** The constants for all of whose values the proof counts. */
+  readonly every?: readonly string[] | undefined;
+  /** The invariants that the table leaves out. */
+  readonly without?: readonly string[] | undefined;
+}
+
 /** Everything that is needed to restore the page. */
 export interface Snapshot {
   readonly spec: SpecInput;
@@ -33,6 +40,7 @@ export interface Snapshot {
   readonly verdict?: VerdictMode | undefined;
   /** The open comparison. Its first run is the walk. */
   readonly comparison?: DeclaredComparison | undefined;
+  readonly proof?: ProofChoices | undefined;
 }
 
 /** Returns a link to the explorer at an address. */
@@ -52,7 +60,7 @@ export function whyLocal(address: string): string | undefined {
 export async function readLink(hash: string): Promise<string | Snapshot | undefined> {
   const text = hash.replace(/^#/, "");
   if (text === "") return undefined;
-  if (/\.(steps|tla)(\?model=.+)?$/.test(text)) return decodeURIComponent(text);
+  if (/\.(steps|tla)(\?(model=.+|proof(&.+)?))?$/.test(text)) return decodeURIComponent(text);
   const [version, packed] = text.split(".");
   if (version !== VERSION || packed === undefined) throw new Error("This version of Everystep cannot open this link.");
   try {
@@ -64,6 +72,15 @@ export async function readLink(hash: string): Promise<string | Snapshot | undefi
   } catch {
     throw new Error("This link is damaged. A part of it may be missing.");
   }
+}
+
+/** Splits the path of a bundled spec from its query. */
+export function parsePath(path: string): Pick<SpecInput, "file" | "model"> & Pick<Snapshot, "tab" | "proof"> {
+  const [file = "", text] = path.split("?");
+  const query = new URLSearchParams(text);
+  const [every, without] = ["every", "without"].map((key) => query.get(key)?.split(",").filter(Boolean));
+  const model = query.get("model") ?? undefined;
+  return { file, model, ...(query.has("proof") && { tab: "Proof", proof: { every, without } }) };
 }
 
 function hasTranslation({ text, files = {} }: SpecInput): boolean {
@@ -95,7 +112,7 @@ async function unpack(text: string): Promise<string> {
 
 /** @throws TypeError if the data is not a snapshot */
 export function parseSnapshot(data: unknown): Snapshot {
-  const { spec, walk, tab, expressions, groupBy, verdict, comparison } = record(data);
+  const { spec, walk, tab, expressions, groupBy, verdict, comparison, proof } = record(data);
   return {
     spec: parseSpec(spec),
     walk: optional(walk, parseWalk),
@@ -104,6 +121,7 @@ export function parseSnapshot(data: unknown): Snapshot {
     groupBy: optional(groupBy, strings),
     verdict: VERDICT_MODES.find((mode) => mode === verdict),
     comparison: optional(comparison, parseComparison),
+    proof: optional(proof, parseProof),
   };
 }
 
@@ -167,6 +185,11 @@ function parseComparison(data: unknown): DeclaredComparison {
     view: optional(view, string),
     ends: optional(ends, string),
   };
+}
+
+function parseProof(data: unknown): ProofChoices {
+  const { every, without } = record(data);
+  return { every: optional(every, strings), without: optional(without, strings) };
 }
 
 function counts(value: unknown): readonly number[] {

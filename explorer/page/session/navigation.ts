@@ -1,5 +1,6 @@
 import { effect } from "@preact/signals";
 import { isSameDatum } from "../../../src/report/plain-data.js";
+import { proofChoices } from "../../proof/choices.js";
 import { isTla, withTextsOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import { bundledText } from "../../worker/spec-files.js";
@@ -9,7 +10,7 @@ import { MENU, openDialog } from "../widgets/dialog.jsx";
 import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
 import { mergeFile } from "./edits.js";
 import { firstExerciseLine, withHandout } from "./lab.js";
-import { optional, parseSnapshot, readLink, type Snapshot } from "./link.js";
+import { optional, parsePath, parseSnapshot, readLink, type Snapshot } from "./link.js";
 import { linkBase } from "./link-base.js";
 import { followFile } from "./live.js";
 import { type GivenFile, savedResultOf, savedRun } from "./saved-run.js";
@@ -105,6 +106,7 @@ export function takeSnapshot({ spec, linkedWalk, expressions, groupBy, compariso
     groupBy: groupBy.value,
     comparison: comparison.value,
     verdict: verdict.value,
+    proof: proofChoices.value,
   };
 }
 
@@ -187,13 +189,14 @@ function showFile(session: Session, file: GivenFile, entry: Entry | undefined, i
 
 function show(
   session: Session,
-  { spec, walk, tab, expressions = [], groupBy, comparison, verdict, origin }: Entry,
+  { spec, walk, tab, expressions = [], groupBy, comparison, verdict, proof, origin }: Entry,
 ): void {
   restoreTab(tab);
   if (spec.text === newSpec().text && walk === undefined) openTab("Spec");
   session.expressions.value = expressions;
   session.groupBy.value = groupBy;
   session.comparison.value = comparison;
+  proofChoices.value = proof;
   session.edits.start(origin ?? { original: spec }, spec);
   maySave = true;
   session.open(spec, { walk, verdict, result: savedResultOf(spec) }).catch(session.reportError);
@@ -208,10 +211,10 @@ async function readEntry(): Promise<Entry> {
   if (location.hash === "#new") return { spec: newSpec(), tab: "Spec" };
   const linked = (await readLink(location.hash)) ?? DEFAULT_SPEC;
   if (typeof linked !== "string") return linked;
-  const [file = "", model] = linked.split("?model=");
+  const { file, model, ...view } = parsePath(linked);
   const text = await bundledText(file);
   if (text === undefined) throw new Error(`There is no spec ${file}.`);
-  return { spec: { file: isTla({ file }) ? nameOf(file) : file, text, model, constants: {} } };
+  return { spec: { file: isTla({ file }) ? nameOf(file) : file, text, model, constants: {} }, ...view };
 }
 
 function parseEntry(data: { readonly origin?: unknown }): Entry {
