@@ -12,6 +12,14 @@ const noMenu: Plugin = {
   resolveId: (source) => (source === id ? `\0${id}` : undefined),
   load: (module) => (module === `\0${id}` ? "export default []" : undefined),
 };
+const noProver: Plugin = {
+  name: "no-prover",
+  enforce: "pre",
+  resolveId: (source, importer) =>
+    ["./solver.js", "./proof.js"].includes(source) && importer?.includes("/explorer/worker/")
+      ? fileURLToPath(new URL("worker/without-solver.ts", import.meta.url))
+      : undefined,
+};
 const input = fileURLToPath(new URL("explorer.html", import.meta.url));
 const output = { codeSplitting: false };
 
@@ -21,5 +29,8 @@ export default mergeConfig(
     plugins: [noMenu, recordModules, addLicences],
     build: { ...pageConfig.build, rolldownOptions: { input } },
   },
-  { build: { rolldownOptions: { output } }, worker: { format: "iife", rolldownOptions: { output } } },
+  {
+    build: { rolldownOptions: { output } },
+    worker: { format: "iife", plugins: () => [noProver], rolldownOptions: { output } },
+  },
 );

@@ -5,8 +5,8 @@ import { minifySync } from "rolldown/utils";
 
 const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
 
-/** The library starts the threads by their URLs. bench/conformance.mjs imports the last of these. */
-const OTHER_ENTRIES = ["node/search-thread.js", "node/proof-thread.js", "conformance/itf-paths.js"];
+/** The library starts the threads by their URLs. site.mjs and bench/conformance.mjs import the others. */
+const OTHER_ENTRIES = ["node/search-thread.js", "node/proof-thread.js", "node/z3-files.js", "conformance/itf-paths.js"];
 /** Stands for the `#` of private names, which the minifier would shorten even in methods. */
 const HASH = "$hash$";
 

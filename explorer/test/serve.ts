@@ -3,6 +3,8 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname } from "node:path";
 import { fileURLToPath } from "node:url";
+import { gzipSync } from "node:zlib";
+import { z3Files } from "../../src/node/z3-files.js";
 
 const site = fileURLToPath(new URL("../../dist/site/", import.meta.url));
 const types: Readonly<Record<string, string>> = {
@@ -12,6 +14,10 @@ const types: Readonly<Record<string, string>> = {
   ".svg": "image/svg+xml",
   ".png": "image/png",
 };
+
+let compressed: Buffer | undefined;
+/** What `npm run site` adds, with a faster gzip. */
+const z3 = z3Files((bytes) => (compressed ??= gzipSync(bytes, { level: 1 })));
 
 export interface Served {
   readonly address: string;
@@ -23,7 +29,8 @@ export async function serve(path: string): Promise<Served> {
   const server = createServer(async (request, response) => {
     const requested = new URL(request.url ?? "", "http://localhost").pathname;
     const name = requested === path ? "index.html" : requested.slice(path.length);
-    const file = requested.startsWith(path) ? await readFile(site + name).catch(() => undefined) : undefined;
+    const file = requested.startsWith(path) ? await readFile(site + name).catch(() => z3.get(name)?.()) : undefined;
+    response.setHeader("content-length", file?.length ?? 0);
     response.writeHead(file === undefined ? 404 : 200, { "content-type": types[extname(name)] ?? "text/plain" });
     response.end(file);
   });

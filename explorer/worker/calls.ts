@@ -9,14 +9,16 @@ import { sampleStates } from "./sample-states.js";
 import { findLinkedTrace, firstState, listInitialStates, replayLink, replayTrace } from "./walks.js";
 
 /** The second argument of every call. */
-export interface Context {
+export interface Context<Report = Progress> {
   readonly signal: AbortSignal;
-  progress(progress: Progress): void;
+  progress(progress: Report): void;
 }
 
 /** Returns a call whose code is loaded when it is first used. The first check does not wait for that code. */
-function lazy<Argument, Result>(load: () => Promise<(argument: Argument, context: Context) => Result>) {
-  return async (argument: Argument, context: Context): Promise<Awaited<Result>> =>
+function lazy<Argument, Result, Report = Progress>(
+  load: () => Promise<(argument: Argument, context: Context<Report>) => Result>,
+) {
+  return async (argument: Argument, context: Context<Report>): Promise<Awaited<Result>> =>
     await (await load())(argument, context);
 }
 
@@ -25,6 +27,9 @@ export const calls = {
   checkSpec,
   openLab: lazy(async () => (await import("./lab.js")).openLab),
   gradeLab: lazy(async () => (await import("./lab.js")).gradeLab),
+  constantsForEvery: lazy(async () => (await import("./proof-input.js")).constantsForEvery),
+  startSolver: lazy(async () => (await import("./proof.js")).startSolver),
+  proveSpec: lazy(async () => (await import("./proof.js")).proveSpec),
   readSettings,
   diagnose: lazy(async () => (await import("./language-service.js")).diagnose),
   diagnoseTla: lazy(async () => (await import("./tla.js")).diagnoseTla),
@@ -57,3 +62,5 @@ export const calls = {
 };
 
 export type Calls = typeof calls;
+export type ProgressOf<Name extends keyof Calls> =
+  Parameters<Calls[Name]>[1] extends Context<infer Report> ? Report : Progress;

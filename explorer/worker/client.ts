@@ -1,9 +1,8 @@
-import type { Progress } from "everystep";
-import type { Calls } from "./calls.js";
+import type { Calls, ProgressOf } from "./calls.js";
 import type { Reply, Request } from "./messages.js";
 import { startWorker } from "./start-worker.js";
 
-interface CallOptions {
+interface CallOptions<Progress> {
   /** Aborting makes a search return its partial result. */
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((progress: Progress) => void) | undefined;
@@ -14,7 +13,7 @@ export interface Client {
   call<Name extends keyof Calls>(
     name: Name,
     argument: Parameters<Calls[Name]>[0],
-    options?: CallOptions,
+    options?: CallOptions<ProgressOf<Name>>,
   ): Promise<Awaited<ReturnType<Calls[Name]>>>;
 }
 
@@ -22,7 +21,7 @@ interface PendingCall {
   readonly request: Request;
   readonly resolve: (value: never) => void;
   readonly reject: (error: Error) => void;
-  readonly onProgress: CallOptions["onProgress"];
+  readonly onProgress: CallOptions<never>["onProgress"];
 }
 
 /** A single step of a spec can take hours. If an aborted call has not returned by then, its worker is replaced. */
@@ -35,7 +34,10 @@ export class WorkerClient implements Client {
   #lastId = 0;
 
   /** Without a worker, the first call starts one. */
-  constructor(worker?: Worker) {
+  constructor(
+    worker?: Worker,
+    private readonly abortTimeoutMs = ABORT_TIMEOUT_MS,
+  ) {
     this.#worker = worker && this.#listenTo(worker);
   }
 
@@ -44,7 +46,7 @@ export class WorkerClient implements Client {
     const request = { id, name, argument };
     const abort = (): void => {
       this.#send({ id, cancel: true });
-      setTimeout(() => this.#terminate(id), ABORT_TIMEOUT_MS);
+      setTimeout(() => this.#terminate(id), this.abortTimeoutMs);
     };
     if (signal?.aborted) queueMicrotask(abort);
     signal?.addEventListener("abort", abort);
@@ -59,7 +61,7 @@ export class WorkerClient implements Client {
     worker.addEventListener("error", ({ message }) => {
       for (const id of this.#pending.keys())
         this.#receive({ id, error: message || "The checker could not be loaded." });
-      this.#stop();
+      this.stop();
     });
     return worker;
   }
@@ -72,7 +74,7 @@ export class WorkerClient implements Client {
   #receive(reply: Reply): void {
     const pending = this.#pending.get(reply.id);
     if ("progress" in reply) {
-      pending?.onProgress?.(reply.progress);
+      pending?.onProgress?.(reply.progress as never);
       return;
     }
     this.#pending.delete(reply.id);
@@ -84,11 +86,12 @@ export class WorkerClient implements Client {
   #terminate(id: number): void {
     if (!this.#pending.has(id)) return;
     this.#receive({ id, error: "It was cancelled during a long computation." });
-    this.#stop();
+    this.stop();
     for (const { request } of this.#pending.values()) this.#send(request);
   }
 
-  #stop(): void {
+  /** Ends the worker. The next call starts another. */
+  stop(): void {
     this.#worker?.terminate();
     this.#worker = undefined;
   }

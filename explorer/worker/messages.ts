@@ -1,5 +1,3 @@
-import type { Progress } from "everystep";
-
 /** From the page to its worker. */
 export type Request =
   | { readonly id: number; readonly name: string; readonly argument: unknown }
@@ -9,4 +7,4 @@ export type Request =
 export type Reply =
   | { readonly id: number; readonly value: unknown }
   | { readonly id: number; readonly error: string }
-  | { readonly id: number; readonly progress: Progress };
+  | { readonly id: number; readonly progress: unknown };

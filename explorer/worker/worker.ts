@@ -3,7 +3,7 @@ import type { Reply, Request } from "./messages.js";
 
 /* The entry point of a worker. Calls interleave, because searches run in time slices. */
 
-type Call = (argument: never, context: Context) => unknown;
+type Call = (argument: never, context: Context<unknown>) => unknown;
 
 const table: ReadonlyMap<string, Call> = new Map(Object.entries<Call>(calls));
 const running = new Map<number, AbortController>();
@@ -15,7 +15,7 @@ addEventListener("message", async ({ data }: MessageEvent<Request>) => {
   const controller = new AbortController();
   running.set(id, controller);
   try {
-    const context: Context = { signal: controller.signal, progress: (progress) => reply({ id, progress }) };
+    const context: Context<unknown> = { signal: controller.signal, progress: (progress) => reply({ id, progress }) };
     reply({ id, value: await table.get(data.name)?.(data.argument as never, context) });
   } catch (error) {
     reply({ id, error: error instanceof Error ? error.message : String(error) });

@@ -3,6 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 import { extname, join, sep } from "node:path";
 import { attempt } from "../node/attempt.js";
+import { z3Files } from "../node/z3-files.js";
 
 /*
  * Serves the explorer to the browsers of this machine, and sends them the spec whenever it changes. Pages of other
@@ -44,7 +45,7 @@ export interface PageServer {
 }
 
 /**
- * Serves the files of a folder, with `a.js.gz` in the place of `a.js`. Port 0 means a free one.
+ * Serves the files of a folder, with `a.js.gz` in the place of `a.js`, and the installed Z3. Port 0 means a free one.
  *
  * @param others further files on the disk, by their paths in the address
  */
@@ -74,11 +75,11 @@ export async function servePage(
       // A new build removes files, and adds others.
       if (find(path) === undefined) files = attempt(() => filesIn(folder)) ?? files;
       const file = find(path) ?? others.get(path);
-      const content = file === undefined ? undefined : attempt(() => readFileSync(file));
+      const content = attempt(() => (file === undefined ? z3Files().get(path.slice(1))?.() : readFileSync(file)));
       const type = TYPES[extname(path)] ?? "application/octet-stream";
       if (content !== undefined && file?.endsWith(".gz")) response.setHeader("content-encoding", "gzip");
       if (content === undefined) refuse(response, 404, "There is no such file.");
-      else response.writeHead(200, { ...HEADERS, "content-type": type }).end(content);
+      else response.writeHead(200, { ...HEADERS, "content-type": type, "content-length": content.length }).end(content);
     }
   });
   await new Promise<void>((resolve, reject) => {

@@ -300,7 +300,7 @@ export const rows: Readonly<Record<string, Row>> = {
   "prove/work": { also: ["prove/deadline"], folders: semantics },
   /** What a proof is asked, and what it answers. */
   "prove/problem": {
-    also: ["prove/errors", "prove/options", "prove/result"],
+    also: ["prove/errors", "prove/options", "prove/result", "prove/constants-to-vary"],
     folders: [...frontEnd, ...semantics, "prove/terms", "prove/solver"],
   },
   /* A proof trusts the next four rows. They import nothing that finds lemmas or violations. */
@@ -441,6 +441,10 @@ export const rows: Readonly<Record<string, Row>> = {
       "explore",
       "pictures",
       "lab",
+      "steps/compile",
+      "prove/problem",
+      "prove/solver",
+      "prove",
       "index",
       "explorer",
     ],
@@ -448,7 +452,7 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   /** The page shows data. It imports no engine and no search. */
   "explorer/page": {
-    also: ["explorer/diagrams", "explorer/editor", "explorer/table"],
+    also: ["explorer/diagrams", "explorer/editor", "explorer/table", "explorer/proof"],
     folders: [
       ...outline,
       "steps/syntax",
@@ -456,6 +460,9 @@ export const rows: Readonly<Record<string, Row>> = {
       "explore",
       "pictures",
       "lab",
+      "prove/problem",
+      "prove/report",
+      "prove",
       "index",
       "explorer",
       "explorer/worker",

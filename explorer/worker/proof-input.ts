@@ -1,0 +1,21 @@
+import { constantsToVary } from "../../src/prove/constants-to-vary.js";
+import { type ProofInput, ProofRefused } from "../../src/prove/problem.js";
+import { compile, createCompiler } from "../../src/steps/compile.js";
+import { isTla } from "../spec-texts.js";
+import type { SpecInput } from "../types.js";
+import { otherTexts, readerFor } from "./spec-files.js";
+
+export async function proofInputOf(spec: SpecInput): Promise<ProofInput> {
+  const { text, file: name, model, constants } = spec;
+  const input = { text, name, model, constants };
+  if (Object.keys(await otherTexts(spec)).length === 0) return input;
+  const { model: compiled, diagnostics, source } = compile(text, { ...input, read: await readerFor(spec), every: [] });
+  if (compiled === undefined) throw new ProofRefused(diagnostics.map((each) => ({ source, ...each })));
+  return { ...input, files: compiled.tree.files };
+}
+
+/** Needs neither Z3 nor the prover. */
+export async function constantsForEvery(spec: SpecInput): Promise<readonly string[]> {
+  if (isTla(spec)) return [];
+  return constantsToVary(createCompiler(spec.text, { name: spec.file, read: await readerFor(spec) }), spec);
+}
