@@ -48,6 +48,7 @@ export const calls = {
   findRun: lazy(async () => (await import("./two-runs.js")).findRun),
   twoStories: lazy(async () => (await import("./two-runs.js")).twoStories),
   describeState,
+  describeBreak: lazy(async () => (await import("./induction.js")).describeBreak),
   sampleStates,
   avoidability,
   evaluate,

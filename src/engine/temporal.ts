@@ -36,7 +36,9 @@ export interface TemporalSemantics<S> {
   /** Returns the predicate of an `always possible`. Missing if the language has no such claims. */
   atomOf?(claim: number): Atom;
   /** Missing if `Language.compileInduction` is. */
-  induction?(claim: number, options: InductionOptions): Induction<S>;
+  induction?(claim: number, options: InductionOptions<S>): Induction<S>;
+  /** Returns the variables that the first false conjunct of an invariant reads. Missing if `induction` is. */
+  slotsOfViolation?(claim: number, state: S): readonly number[] | undefined;
   /** Translates a `property` to a formula. Throws `TooManyCases` if it cannot be checked. */
   property(claim: number): Property<S>;
   /**
@@ -92,7 +94,11 @@ export interface FairGroup {
   readonly name: string;
 }
 
-export interface InductionOptions {
+export interface InductionOptions<S> {
+  /** Further invariants that are conjuncts of the claim. */
+  readonly lemmas?: readonly number[] | undefined;
+  /** Receives each state that satisfies the invariant. No step is checked then. */
+  readonly visit?: ((state: S) => void) | undefined;
   /** Names of the constraints outside of which no state is expanded. Default: all. */
   readonly assumed?: readonly string[] | undefined;
   /** Random states to check in place of all type-correct ones. `below` returns an integer in 0..bound-1. */

@@ -452,7 +452,7 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   /** The page shows data. It imports no engine and no search. */
   "explorer/page": {
-    also: ["explorer/diagrams", "explorer/editor", "explorer/table", "explorer/proof"],
+    also: ["explorer/diagrams", "explorer/editor", "explorer/induction", "explorer/table", "explorer/proof"],
     folders: [
       ...outline,
       "steps/syntax",

@@ -102,14 +102,14 @@ export function StateValues({ session, shown }: { readonly session: Session; rea
   );
 }
 
-function Content({ block, ...props }: Omit<TableProps, "table"> & { readonly block: Block }) {
+export function Content({ block, ...props }: Omit<TableProps, "table"> & { readonly block: Block }) {
   if (block.kind === "scalars") return <ScalarList scalars={block} />;
   if (block.kind === "graph") return <PointerGraph graph={block} />;
   return <ValueTable table={block} {...props} />;
 }
 
 /** Measures how many characters fit beside the buttons that fold. The child of the ruler is 100 characters wide. */
-function useRoom() {
+export function useRoom() {
   const ruler = useRef<HTMLDivElement>(null);
   const [room, setRoom] = useState(44);
   useLayoutEffect(() => {

@@ -44,7 +44,8 @@ export class InterpretedInduction implements Induction<State> {
   readonly #cells: readonly InductionCell<Value>[];
   readonly #parts: readonly (readonly Part[])[];
   readonly #predicateParts: readonly Part[];
-  readonly #samples: InductionOptions["samples"];
+  readonly #samples: InductionOptions<State>["samples"];
+  readonly #visit: InductionOptions<State>["visit"];
   #samplesLeft: number;
   readonly #chosen: number[];
   /** For each cell: true if a part that was evaluated with it failed. */
@@ -53,7 +54,7 @@ export class InterpretedInduction implements Induction<State> {
   /** The cell to choose next; -1 if all choices are made. */
   #at = 0;
 
-  constructor(predicate: Expr, program: Program, options: InductionOptions) {
+  constructor(predicate: Expr, program: Program, options: InductionOptions<State>) {
     this.#program = program;
     this.#predicate = predicate;
     this.#cells = cellsOf(program);
@@ -62,6 +63,7 @@ export class InterpretedInduction implements Induction<State> {
     const { samples, assumed } = options;
     this.#constraints = program.model.constraints.filter(({ name }) => assumed?.includes(name) ?? true);
     this.#samples = samples;
+    this.#visit = options.visit;
     this.#samplesLeft = samples && this.#cells.every((cell) => isDrawable(cell, program.model)) ? samples.count : 0;
     const partsOf = (expr: Expr): readonly Part[] => split(expr, new Frame(program), [], this.#cells);
     const constraints = this.#constraints.flatMap((each) => partsOf(each.predicate));
@@ -74,6 +76,11 @@ export class InterpretedInduction implements Induction<State> {
       type.kind === "function" ? functionFrom(type, []) : null,
     );
     this.choices = samples === undefined && this.isEnumerable && this.#cells.length > 0 ? this.#describe() : undefined;
+  }
+
+  slotsOfViolation({ values }: State): readonly number[] | undefined {
+    const part = this.#predicateParts.find((each) => this.#evaluate(each, values) === false);
+    return part && [...part.slots];
   }
 
   #describe(): ExprChoices {
@@ -168,6 +175,10 @@ export class InterpretedInduction implements Induction<State> {
     if (this.#hasFailed.includes(true) && !this.#holdsWholly(values, this.#constraints))
       return this.fault === undefined;
     this.satisfying += 1;
+    if (this.#visit !== undefined) {
+      this.#visit(new State(values));
+      return true;
+    }
     let branch = 0;
     eachBranch(this.#program.model, new Frame(this.#program, values), {
       end: (after) => {

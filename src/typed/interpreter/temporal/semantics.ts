@@ -86,8 +86,15 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     return trueAtom(present(this.#system.program.model.claims[claim]?.predicate));
   }
 
-  induction(claim: number, options: InductionOptions): InterpretedInduction {
-    return new InterpretedInduction(this.#predicate(claim), this.#system.program, options);
+  induction(claim: number, options: InductionOptions<State>): InterpretedInduction {
+    const predicate = [claim, ...(options.lemmas ?? [])]
+      .map((each) => this.#predicate(each))
+      .reduce((left, right) => ({ kind: "and", left, right, type: left.type, span: left.span }));
+    return new InterpretedInduction(predicate, this.#system.program, options);
+  }
+
+  slotsOfViolation(claim: number, state: State): readonly number[] | undefined {
+    return this.induction(claim, {}).slotsOfViolation(state);
   }
 
   property(claim: number): Property<State> {
