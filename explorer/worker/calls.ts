@@ -49,6 +49,7 @@ export const calls = {
   twoStories: lazy(async () => (await import("./two-runs.js")).twoStories),
   describeState,
   describeBreak: lazy(async () => (await import("./induction.js")).describeBreak),
+  stateSets: lazy(async () => (await import("./induction.js")).stateSets),
   sampleStates,
   avoidability,
   evaluate,

@@ -1,12 +1,15 @@
 import type { Explanation, Trace, TraceStep } from "everystep";
 import { present } from "../../src/base/present.js";
 import { engineOf, valuesOf } from "../../src/explore/engine-of.js";
+import { findStateSets } from "../../src/explore/state-sets.js";
 import { isSameStep } from "../../src/explore/step-effects.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import { isSameDatum } from "../../src/report/plain-data.js";
 import { truncate } from "../../src/report/printable-text.js";
+import { formatBindings } from "../../src/report/values.js";
 import type { SpecInput } from "../types.js";
-import { modelOf } from "./compile.js";
+import type { Context } from "./calls.js";
+import { modelOf, stepperOf } from "./compile.js";
 
 /** A counterexample to induction, of a proof or of a check. */
 export interface Counterexample {
@@ -54,4 +57,17 @@ export async function describeBreak({ spec, name, trace, step }: BreakRequest) {
   );
   const used = branch.accesses().map(({ slot }) => slot);
   return { code: code.join("\n"), relevant: read && [...new Set([...read, ...used, ...implied])] };
+}
+
+interface SetsRequest {
+  readonly spec: SpecInput;
+  readonly claims: readonly string[];
+  readonly step: Trace | undefined;
+}
+
+/** `given` lists the constants for which the sets count. */
+export async function stateSets({ spec, claims, step }: SetsRequest, { signal }: Context) {
+  const stepper = await stepperOf(spec);
+  const given = truncate(formatBindings(stepper.about.constants), MAX_CODE_WIDTH);
+  return { given, sets: await findStateSets(stepper, claims, { preferred: step, signal }) };
 }
