@@ -11,6 +11,9 @@ import type { Subject } from "./verdicts.js";
 
 const MAX_SUBJECT_SECONDS = 15;
 
+export const NO_BOUND =
+  "no bound was proved for a sequence or mailbox: give it a `max`, or state its bound as an invariant";
+
 /** Gives each open subject its reason, and a counterexample to induction that all proved invariants allow. */
 export function explainUndecided(state: ProofState, deadline: Deadline): void {
   const subjects = provableSubjects(state);
@@ -63,8 +66,7 @@ function reasonFor(subject: Subject, { written, proof, doubt, verdicts }: ProofS
   if (doubt !== undefined) return doubt;
   if (written === undefined) return "the proof is not finished";
   const { failures } = written;
-  if (proof === undefined && failures.get("room")?.kind === "broken")
-    return "no bound was proved for a sequence or mailbox: give it a `max`, or state its bound as an invariant";
+  if (proof === undefined && failures.get("room")?.kind === "broken") return NO_BOUND;
   const failure = failures.get(subject);
   const broken = subject === "errors" ? "the proved invariants do not exclude an error" : "it is not inductive";
   if (failure === undefined && !isBroken)

@@ -85,14 +85,14 @@ export class Verdicts {
   }
 }
 
-function checkedClaims(model: Model): readonly number[] {
+export function checkedClaims(model: Model): readonly number[] {
   const { expectations = [], proofs = [] } = model.chosen ?? {};
   const names = [...expectations, ...proofs].flatMap((each) => ("claim" in each ? each.claim : []));
   return selectClaims(model, names.length > 0 ? names : undefined);
 }
 
 /** Added lemmas and other constants shift the offsets of imported files. */
-function withSpansIn(target: Source, verdict: ProofVerdict, source: Source): ProofVerdict {
+export function withSpansIn(target: Source, verdict: ProofVerdict, source: Source): ProofVerdict {
   const move = <T extends { readonly span?: Span }>(owner: T): T => {
     if (owner.span === undefined || source === target) return owner;
     const from = source.fileAt(owner.span.start);

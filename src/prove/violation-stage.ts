@@ -18,8 +18,9 @@ const LATER_SIZE_FACTOR = 6;
 /** A search tries all values of the sets of `--every`, also those that the `assume`s exclude. */
 const MAX_SETS = 2 ** 20;
 
-function countSets({ proof, variables }: Model): number {
-  return (proof?.sets?.slots ?? []).reduce((count, slot) => count * sizeOf(present(variables[slot]).type), 1);
+export function hasTooManySets({ proof, variables }: Model): boolean {
+  const slots = proof?.sets?.slots ?? [];
+  return slots.reduce((count, slot) => count * sizeOf(present(variables[slot]).type), 1) > MAX_SETS;
 }
 
 /** Searches for real violations of the open claims. For `--every`, it chooses the sizes. */
@@ -115,7 +116,7 @@ export class ViolationStage {
     if (this.#exhausted.has(size) || open.length === 0 || state.verdicts.of("errors").status === "fails")
       return undefined;
     const { model } = problemAt(state, size).compilation;
-    if (model === undefined || countSets(model) > MAX_SETS) return undefined;
+    if (model === undefined || hasTooManySets(model)) return undefined;
     announce(state, "searching for a violation", size);
     return { model, claims: open.filter((subject) => subject !== "errors") };
   }

@@ -19,6 +19,8 @@ interface Search {
   /** Has no symbolic constant. */
   readonly induction: Induction;
   readonly goal: Goal;
+  /** Default: any. */
+  readonly transition?: number;
   readonly deadline: Deadline;
 }
 
@@ -39,6 +41,7 @@ export function findCounterexample(search: Search, assumed: readonly number[]): 
     session.assert(given);
     for (const obligation of obligations.of(goal)) {
       if (obligation.step === undefined || induction.isSettled(obligation, assumed) || deadline.isOver) continue;
+      if (search.transition !== undefined && search.transition !== obligation.step.transition) continue;
       const found = session.scoped(() => counterexampleTo(obligation, given, session, search));
       if (found !== undefined) return found;
     }

@@ -22,6 +22,21 @@ export function formatInvariant(name: string, lemmas: readonly Lemma[]): string 
   return [`invariant ${name}:`, ...lines].join("\n");
 }
 
+/** Splits a formula without comments at each outer `and`, also under `forall`. Each part is on one line. */
+export function conjunctsOf(formula: string): string[] {
+  const line = formula.replace(/\s*\n\s*/g, " ").trim();
+  const outer = tokensOf(line).filter(({ depth, text }) => depth === 0 && text !== "");
+  if (line.startsWith("(") && outer.length === 1) return conjunctsOf(line.slice(1, -1));
+  const loose = outer.find(({ text }) => LOOSE.has(text));
+  if (loose?.text === "forall" && loose.start === 0) {
+    const body = (outer.find(({ text }) => text === ":")?.start ?? line.length) + 1;
+    return conjunctsOf(line.slice(body)).map((part) => `${line.slice(0, body)} ${part}`);
+  }
+  const and = outer.find(({ text }) => text === "and");
+  if (!and || (loose && (loose.start < and.start || !["forall", "exists"].includes(loose.text)))) return [line];
+  return [line.slice(0, and.start), line.slice(and.start + and.text.length)].flatMap(conjunctsOf);
+}
+
 function groupBy(lemmas: readonly Lemma[], keyOf: (lemma: Lemma) => string): Map<string, Lemma[]> {
   const groups = new Map<string, Lemma[]>();
   for (const lemma of lemmas) groups.set(keyOf(lemma), [...(groups.get(keyOf(lemma)) ?? []), lemma]);

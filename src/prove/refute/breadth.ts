@@ -42,6 +42,7 @@ export async function searchBreadthFirst(goals: Goals, mostStates: number, deadl
       if (!isOfStep) confirmed.push(goals.open.filter((claim) => offerTrace(goals, claim, trace)).length > 0);
       else confirmed.push(goals.errors === undefined && offerTrace(goals, "errors", trace));
     }
+    goals.states = counts.states;
     goals.isExhaustive = exact && !confirmed.includes(false);
     if (exact || status !== "fails" || goals.open.length === 0) return;
   }

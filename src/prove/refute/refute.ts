@@ -21,6 +21,7 @@ export interface Refutations {
   readonly errors: ProofVerdict | undefined;
   /** True if all states were visited, so that there is no further counterexample. */
   readonly isExhaustive: boolean;
+  readonly states: number;
 }
 
 const FEW_STATES = 50_000;

@@ -29,6 +29,8 @@ export class Goals {
   errors: ProofVerdict | undefined;
   /** True if a search has visited all states, so that no other one can find more. */
   isExhaustive = false;
+  /** The number of states of the latest breadth-first search. */
+  states = 0;
   /** The claims without a counterexample. */
   open: readonly number[];
 

@@ -1,13 +1,33 @@
 /* A proof as a table of invariants against steps, as plain data. Spans are as in `ProofResult`. */
 
 import type { Span } from "../../base/source.js";
+import type { ProofOptions } from "../options.js";
+import type { Size } from "../problem.js";
 import type { CounterexampleToInduction, ProofResult, ProofVerdict } from "../result.js";
+
+export interface TableOptions extends Pick<ProofOptions, "every" | "seconds"> {
+  /** Default: all invariants and step invariants, except those that only another model names, and expects to fail. */
+  readonly claims?: readonly string[] | undefined;
+  /** Names of claims that get no row. Unknown names are ignored. */
+  readonly without?: readonly string[] | undefined;
+  /** `FoundInvariant.text`. Each of its conjuncts gets a row. */
+  readonly lemmas?: string | undefined;
+  readonly onProgress?: ((table: ProofTable) => void) | undefined;
+}
 
 export interface ProofTable extends Pick<ProofResult, "constants" | "derived" | "every" | "scope"> {
   /** Only `proved` is a proof: all cells can be `kept` while the guard is still working. */
   readonly status: "working" | "proved" | "not-inductive" | "fails" | "undecided";
   /** If undecided: why, as a clause. */
   readonly reason?: string | undefined;
+  /** Present until the table is final: "checking each step". The status can be `fails` before that. */
+  readonly activity?: string | undefined;
+  /** Names of the spec's invariants and step invariants that have no row. */
+  readonly leftOut?: readonly string[] | undefined;
+  /** If present, the cells assume that no sequence without `max` is longer. The row `errors` has to show that. */
+  readonly room?: number | undefined;
+  /** See `ProofVerdict`. */
+  readonly unconfirmed?: readonly string[] | undefined;
   /** The first one stands for the initial states. */
   readonly columns: readonly TableColumn[];
   readonly rows: readonly TableRow[];
@@ -30,13 +50,49 @@ export interface TableRow {
   readonly cells: readonly TableCell[];
   /** Present if the row is false in a reachable state. It has the trace. */
   readonly violation?: ProofVerdict | undefined;
+  /** The values of the integers of `every` in `violation`. */
+  readonly violatedAt?: Size | undefined;
+  /** True if the chosen model says that the claim fails. */
+  readonly isExpectedToFail?: boolean | undefined;
+  /** The searches that found no violation of the row, smallest size first. */
+  readonly searches?: readonly TableSearch[] | undefined;
+}
+
+export interface TableSearch {
+  /** The values of the integers of `every`. */
+  readonly at: Size | undefined;
+  readonly states: number;
+  /** True if these are all reachable states. Otherwise they are the first ones, breadth first. */
+  readonly isComplete: boolean;
 }
 
 export interface TableCell {
   /** Whether the step preserves the row, out of each state that satisfies all rows. */
   readonly status: "working" | "kept" | "broken" | "undecided";
   readonly reason?: string | undefined;
+  /** Each broken cell of a final table has one, except for the initial states: there the row has a `violation`. */
   readonly counterexample?: CounterexampleToInduction | undefined;
+  /** If broken: the values of the integers of `every` at which it is. */
+  readonly at?: Size | undefined;
   /** Whether the first state of the counterexample is reachable, at its constants. */
   readonly firstState?: "reachable" | "unreachable" | "unknown" | undefined;
 }
+
+export interface HintOptions extends Omit<TableOptions, "lemmas" | "onProgress"> {
+  /** The final table of the same text and options. It saves making it again. */
+  readonly table?: ProofTable | undefined;
+  /** The names of the cell whose counterexample the lemma should exclude. */
+  readonly cell?: CellName | undefined;
+  readonly onProgress?: ((activity: string) => void) | undefined;
+}
+
+export interface CellName {
+  readonly row: string;
+  readonly column: string;
+}
+
+export type Hint =
+  /** `invariant name: formula` compiles. It is false in the first states of the counterexamples of `excludes`. */
+  | { readonly kind: "lemma"; readonly name: string; readonly formula: string; readonly excludes: readonly CellName[] }
+  /** `reason` is a clause. `violation` is present if a row is false. */
+  | { readonly kind: "none"; readonly reason: string; readonly violation?: ProofVerdict | undefined };

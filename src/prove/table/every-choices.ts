@@ -1,0 +1,27 @@
+import { Problem, type ProofInput, ProofRefused } from "../problem.js";
+
+export interface EveryChoices {
+  /** The constants that can stay symbolic. The encoding may still refuse a step that uses one. */
+  readonly names: readonly string[];
+  /** Those of the model's `proved … for every`, else `N`, else the first integer that bounds a type. May be empty. */
+  readonly preferred: readonly string[];
+}
+
+/** Lists the constants for which "for every …" can be offered. It needs no solver. A spec with errors has none. */
+export function everyChoices(input: ProofInput): EveryChoices {
+  const problem = new Problem(input);
+  const { model } = problem.compilation;
+  const mayVary = (name: string): boolean => {
+    try {
+      problem.modelForEvery(name);
+      return true;
+    } catch (error) {
+      if (error instanceof ProofRefused) return false;
+      throw error;
+    }
+  };
+  const stated = model?.chosen?.proofs?.find(({ every }) => every.length > 0)?.every;
+  const constants = (model?.constants ?? []).filter(({ name }) => stated?.includes(name) || mayVary(name));
+  const main = constants.find(({ name }) => name === "N") ?? constants.find(({ inTypes }) => inTypes);
+  return { names: constants.map(({ name }) => name), preferred: stated ?? (main ? [main.name] : []) };
+}

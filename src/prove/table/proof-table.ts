@@ -1,0 +1,186 @@
+import { present } from "../../base/present.js";
+import type { Model } from "../../steps/model.js";
+import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
+import { type Sizes, sizesOf } from "../check/every.js";
+import { isProvable } from "../check/obligations.js";
+import { ownSize } from "../check/small-sizes.js";
+import { Deadline, OutOfTime } from "../deadline.js";
+import { Unencodable } from "../encode/system.js";
+import { DEFAULT_PROOF_SECONDS } from "../options.js";
+import { Problem, type ProofInput, ProofRefused, type Size } from "../problem.js";
+import type { ProofVerdict } from "../result.js";
+import { scopeOf, withSize } from "../scope.js";
+import type { Solver } from "../solver/session.js";
+import { type Subject, withSpansIn } from "../verdicts.js";
+import { SECOND, workDone } from "../work.js";
+import { type Cell, CellChecker, undecided } from "./cells.js";
+import type { ProofTable, TableCell, TableColumn, TableOptions, TableRow } from "./result.js";
+import { declarationsOf, ERRORS_ROW, foundRows, lemmasIn, type RowHead, writtenClaims, writtenRow } from "./rows.js";
+import { Searches } from "./searches.js";
+
+/** The least work between two reports of the same activity. */
+const REPORT_WORK = SECOND / 5;
+const MAX_SEARCHED_SIZE = 100;
+
+/**
+ * Checks each invariant against each step, and searches no lemmas. It blocks its thread while the solver works.
+ *
+ * @throws ProofRefused if the spec has errors, or if its steps cannot be encoded and no row is known to be false
+ * @throws RangeError if the spec has no claim with one of the names in `claims`
+ */
+export async function proofTable(input: ProofInput, solver: Solver, options: TableOptions = {}): Promise<ProofTable> {
+  const table = new TableMaker(input, solver, options);
+  try {
+    await table.fill();
+  } catch (error) {
+    if (error instanceof OutOfTime) table.stop("the time limit was reached");
+    else if (!(error instanceof Unencodable)) throw error;
+    else if (table.snapshot().status === "fails") table.stop(error.message);
+    else throw new ProofRefused([{ source: table.model.source, ...error.diagnostic }]);
+  }
+  return table.snapshot();
+}
+
+class TableMaker {
+  /** The spec as written, with the symbolic constants. */
+  readonly model: Model;
+  /** Has the found lemmas as its last claims. */
+  readonly problem: Problem;
+  readonly claims: readonly number[];
+  readonly cells: readonly Cell[];
+  readonly deadline: Deadline;
+  sizes: Sizes | undefined;
+  readonly #integers: readonly string[];
+  readonly #heads = new Map<Subject, RowHead>();
+  readonly #columns: readonly TableColumn[];
+  readonly #searches: Searches;
+  #room: number | undefined;
+  #verdict: ProofVerdict | undefined;
+  #reported = { activity: "", work: 0 };
+
+  constructor(
+    input: ProofInput,
+    readonly solver: Solver,
+    private readonly options: TableOptions,
+  ) {
+    const { every, lemmas, seconds = DEFAULT_PROOF_SECONDS } = options;
+    this.deadline = new Deadline(Number.POSITIVE_INFINITY, performance.now() + 1000 * seconds);
+    const { problem, model, integers } = Problem.forEvery(input, every);
+    const found = foundRows(lemmasIn(lemmas), input);
+    this.model = model;
+    this.#integers = integers;
+    this.problem = found.length === 0 ? problem : problem.withText(declarationsOf(found));
+    const { claims, tree } = this.problem.model;
+    if (tree.spec.declarations.length !== problem.model.tree.spec.declarations.length + found.length)
+      throw new RangeError("the lemmas are not one invariant");
+    for (const claim of writtenClaims(model, options)) this.#heads.set(claim, writtenRow(claim, model));
+    const names = claims.map(({ name }) => name);
+    for (const row of found) this.#heads.set(names.indexOf(row.name), row);
+    this.#heads.set("errors", ERRORS_ROW);
+    this.claims = [...this.#heads.keys()].filter((subject) => subject !== "errors");
+    const steps = transitionSources(model).map(({ transition: { name, span } }) => ({ name, span }));
+    this.#columns = [{ name: "initial states", span: undefined }, ...steps];
+    this.cells = ["errors" as const, ...this.claims].flatMap((subject) =>
+      [undefined, ...steps.keys()].map((transition): Cell => ({ subject, transition, value: { status: "working" } })),
+    );
+    this.#searches = new Searches(this.problem, this.claims, this.deadline);
+  }
+
+  async fill(): Promise<void> {
+    if (this.#integers.length > 0) this.sizes = sizesOf(this.problem, this.#integers, this.solver, this.deadline);
+    this.#report("searching for a violation");
+    await this.#searches.search(this.sizes?.confirming[0]);
+    this.#report("checking each step");
+    const checker = new CellChecker(this);
+    this.#room = checker.room;
+    checker.decide(() => this.#report("checking each step"));
+    if (this.cells.every(({ value }) => value.status === "kept")) {
+      this.#report("confirming the proof");
+      this.#verdict = checker.conclude();
+      return;
+    }
+    for (const cell of this.cells.filter(({ value }) => value.status === "broken")) {
+      this.#report("finding counterexamples");
+      cell.value = await this.#explained(cell, checker);
+    }
+    const { sizes } = this;
+    for (const size of sizes ? [...sizes.confirming, ownSize(this.problem, this.#integers), sizes.least[0]] : []) {
+      if (this.#searches.violations.size > 0) return;
+      this.#report("searching for a violation");
+      await this.#searches.search(size);
+    }
+  }
+
+  /** Leaves all unfinished cells undecided. */
+  stop(reason: string): void {
+    this.#verdict = { status: "undecided", reason };
+    for (const cell of this.cells) {
+      const { status, counterexample } = cell.value;
+      const isShown = cell.transition === undefined ? this.#isFalseInitially(cell.subject) : counterexample;
+      if (status === "working" || (status === "broken" && !isShown)) cell.value = undecided(reason);
+    }
+  }
+
+  /** Without an activity, the table is final. */
+  snapshot(activity?: string): ProofTable {
+    const { model } = this;
+    const leftOut = model.claims.filter((_, claim) => isProvable(claim, model) && !this.#heads.has(claim));
+    return {
+      ...scopeOf(model, this.sizes),
+      ...this.#outcome(activity !== undefined),
+      activity,
+      leftOut: leftOut.map(({ name }) => name),
+      room: this.#room,
+      columns: this.#columns,
+      rows: [...this.#heads].map(([subject, head]) => this.#rowOf(subject, head)),
+    };
+  }
+
+  #outcome(isWorking: boolean): Pick<ProofTable, "status" | "reason" | "unconfirmed"> {
+    const first = (status: TableCell["status"]) => this.cells.find(({ value }) => value.status === status)?.value;
+    if (this.#searches.violations.size > 0) return { status: "fails" };
+    if (isWorking) return { status: "working" };
+    if (first("broken")) return { status: "not-inductive" };
+    return this.#verdict ?? { status: "undecided", reason: first("undecided")?.reason };
+  }
+
+  #rowOf(subject: Subject, head: RowHead): TableRow {
+    const { verdict, at } = this.#searches.violations.get(subject) ?? {};
+    return {
+      ...head,
+      cells: this.cells.filter((cell) => cell.subject === subject).map(({ value }) => value),
+      searches: this.#searches.passedBy(subject),
+      ...(verdict && { violation: this.#withOwnSpans(withSize(verdict, at, this), at), violatedAt: at }),
+    };
+  }
+
+  async #explained(cell: Cell, checker: CellChecker): Promise<TableCell> {
+    const { subject, transition } = cell;
+    const { at } = cell.value;
+    const maySearch = Object.values(at ?? {}).every((value) => value <= MAX_SEARCHED_SIZE);
+    if (maySearch) await this.#searches.search(at);
+    if (transition === undefined) {
+      if (maySearch && !this.#isFalseInitially(subject)) await this.#searches.searchDeeply(subject, at, this.solver);
+      return this.#isFalseInitially(subject) ? cell.value : undecided("it could not be shown for the initial states");
+    }
+    const value = checker.explained(cell);
+    if (value.counterexample === undefined) return value;
+    const { counterexample } = this.#withOwnSpans({ status: "undecided", counterexample: value.counterexample }, at);
+    const firstState = this.#searches.firstStateOf(present(counterexample).trace, subject, at);
+    return { ...value, counterexample, firstState };
+  }
+
+  #isFalseInitially(subject: Subject): boolean {
+    return this.#searches.violations.get(subject)?.verdict.trace?.states.length === (subject === "errors" ? 0 : 1);
+  }
+
+  #withOwnSpans(verdict: ProofVerdict, at: Size | undefined): ProofVerdict {
+    return withSpansIn(this.model.source, verdict, (at ? this.problem.at(at) : this.problem).model.source);
+  }
+
+  #report(activity: string): void {
+    if (activity === this.#reported.activity && workDone() < this.#reported.work + REPORT_WORK) return;
+    this.#reported = { activity, work: workDone() };
+    this.options.onProgress?.(this.snapshot(activity));
+  }
+}

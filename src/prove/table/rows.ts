@@ -1,0 +1,71 @@
+import { present } from "../../base/present.js";
+import type { Model } from "../../steps/model.js";
+import { quoteOnOneLine } from "../../steps/quote.js";
+import { isProvable } from "../check/obligations.js";
+import { conjunctsOf } from "../find/format-invariant.js";
+import type { ProofInput } from "../problem.js";
+import { checkedClaims, Verdicts } from "../verdicts.js";
+import type { TableOptions, TableRow } from "./result.js";
+
+/* The rows of a table, from the text of a `.steps` spec. */
+
+export type RowHead = Pick<TableRow, "kind" | "name" | "formula" | "span" | "isExpectedToFail">;
+
+export const ERRORS_ROW: RowHead = {
+  kind: "errors",
+  name: "no errors",
+  formula: "no step ends in an error",
+  span: undefined,
+};
+
+/** Returns the claims that get a row, as indices into `Model.claims`. */
+export function writtenClaims(model: Model, { claims, without = [] }: Pick<TableOptions, "claims" | "without">) {
+  const checked = checkedClaims(model);
+  const failing = model.tree.spec.declarations
+    .flatMap((each) => (each.kind === "model" ? each.expectations : []))
+    .flatMap((each) => (each.kind === "fails" ? each.claims.map(({ text }) => text) : []));
+  const isDefault = (claim: number): boolean => {
+    const { kind, name } = present(model.claims[claim]);
+    if (checked.includes(claim) || kind === "inductive invariant") return true;
+    return kind !== "step refines" && !failing.includes(name);
+  };
+  const named = claims && (claims.length === 0 ? [] : new Verdicts(model, claims).selected);
+  const chosen = named ?? [...model.claims.keys()].filter((claim) => isProvable(claim, model) && isDefault(claim));
+  return chosen.filter((claim) => !without.includes(present(model.claims[claim]).name));
+}
+
+export function writtenRow(claim: number, model: Model): RowHead {
+  const { name, span } = present(model.claims[claim]);
+  const declared = model.tree.spec.declarations
+    .filter((each) => each.kind === "claim")
+    .find((each) => each.name.text === name);
+  const formula = quoteOnOneLine(declared?.predicate.span ?? span, model);
+  const isExpectedToFail = model.chosen?.expectations.some((each) => each.kind === "fails" && each.claim === name);
+  return {
+    kind: "written",
+    name,
+    formula,
+    span: declared?.span ?? span,
+    ...(isExpectedToFail && { isExpectedToFail }),
+  };
+}
+
+/** `declaration` is a `FoundInvariant.text`. */
+export function lemmasIn(declaration: string | undefined): readonly string[] {
+  return declaration ? conjunctsOf(declaration.slice(declaration.indexOf(":") + 1)) : [];
+}
+
+/** Gives each formula a name that no file of the spec contains. */
+export function foundRows(formulas: readonly string[], input: ProofInput): readonly RowHead[] {
+  const words = new Set([input, ...(input.files ?? [])].flatMap(({ text }) => text?.match(/\bLemma\d+\b/g) ?? []));
+  let number = 0;
+  return formulas.map((formula) => {
+    do number += 1;
+    while (words.has(`Lemma${number}`));
+    return { kind: "found", name: `Lemma${number}`, formula, span: undefined };
+  });
+}
+
+export function declarationsOf(rows: readonly RowHead[]): string {
+  return rows.map(({ name, formula }) => `invariant ${name}: ${formula}`).join("\n");
+}

@@ -1,0 +1,110 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import type { Trace } from "../../engine/result.js";
+import type { Model } from "../../steps/model.js";
+import type { State } from "../../typed/interpreter/semantics/frame.js";
+import { compareSizes } from "../check/small-sizes.js";
+import { Runner, statesOf } from "../concrete/runner.js";
+import type { Deadline } from "../deadline.js";
+import type { Problem, Size } from "../problem.js";
+import { DeepSearch, type Refutations, searchBriefly } from "../refute/refute.js";
+import type { ProofVerdict } from "../result.js";
+import type { Solver } from "../solver/session.js";
+import type { Subject } from "../verdicts.js";
+import { hasTooManySets } from "../violation-stage.js";
+import type { TableCell, TableSearch } from "./result.js";
+
+const BRIEF_SECONDS = 0.3;
+const DEEP_SECONDS = 2;
+
+function violationIn({ claims, errors }: Refutations, subject: Subject): ProofVerdict | undefined {
+  return subject === "errors" ? errors : claims.get(subject);
+}
+
+/** What searches of the reachable states say about the rows. The size is undefined if no integer is symbolic. */
+export class Searches {
+  readonly violations = new Map<Subject, { readonly verdict: ProofVerdict; readonly at: Size | undefined }>();
+  readonly #results = new Map<Size | undefined, Refutations>();
+  readonly #reachability = new Map<Size | undefined, (trace: Trace) => TableCell["firstState"]>();
+
+  constructor(
+    private readonly problem: Problem,
+    private readonly claims: readonly number[],
+    private readonly deadline: Deadline,
+  ) {}
+
+  async search(at: Size | undefined): Promise<void> {
+    const model = this.#modelAt(at);
+    if (model === undefined || this.#results.has(at)) return;
+    const result = await searchBriefly(model, this.claims, this.deadline.renewed(BRIEF_SECONDS));
+    this.#results.set(at, result);
+    this.#record(result, at);
+  }
+
+  /** Also finds an initial state among more than a search can list. */
+  async searchDeeply(subject: Subject, at: Size | undefined, solver: Solver): Promise<void> {
+    const model = this.#modelAt(at);
+    if (model === undefined) return;
+    const search = new DeepSearch(model, subject === "errors" ? [] : [subject], solver);
+    try {
+      await search.resume(this.deadline.renewed(DEEP_SECONDS));
+      this.#record(search.goals, at);
+    } finally {
+      search.close();
+    }
+  }
+
+  passedBy(subject: Subject): readonly TableSearch[] {
+    return [...this.#results]
+      .filter(([, result]) => result.states > 0 && !violationIn(result, subject))
+      .map(([at, { states, isExhaustive }]) => ({ at, states, isComplete: isExhaustive }))
+      .sort((one, other) => compareSizes(one.at ?? {}, other.at ?? {}));
+  }
+
+  /** If the first state of a step that breaks a row were reachable, the row would be false. */
+  firstStateOf(trace: Trace, subject: Subject, at: Size | undefined): TableCell["firstState"] {
+    const result = this.#results.get(at);
+    if (result === undefined) return "unknown";
+    if (!violationIn(result, subject)) return result.isExhaustive ? "unreachable" : "unknown";
+    const list = () => reachabilityIn(present(this.#modelAt(at)), this.deadline.renewed(BRIEF_SECONDS));
+    return cached(this.#reachability, at, list)(trace);
+  }
+
+  #modelAt(at: Size | undefined): Model | undefined {
+    const { model } = (at ? this.problem.at(at) : this.problem).compilation;
+    return model && !hasTooManySets(model) ? model : undefined;
+  }
+
+  #record(result: Refutations, at: Size | undefined): void {
+    const lengthOf = (verdict?: ProofVerdict): number => verdict?.trace?.states.length ?? Number.POSITIVE_INFINITY;
+    for (const subject of [...this.claims, "errors" as const]) {
+      const verdict = violationIn(result, subject);
+      if (verdict && lengthOf(verdict) < lengthOf(this.violations.get(subject)?.verdict))
+        this.violations.set(subject, { verdict, at });
+    }
+  }
+}
+
+/** Lists reachable states in the interpreter, and returns the test for the first state of a trace. */
+function reachabilityIn(model: Model, deadline: Deadline): (trace: Trace) => TableCell["firstState"] {
+  const runner = new Runner(model);
+  const byHash = new Map<number, State[]>();
+  const isSeen = (state: State) => byHash.get(state.hash)?.some((other) => other.equals(state));
+  const queue: (State | undefined)[] = [undefined];
+  let isComplete = true;
+  for (const from of queue) {
+    isComplete &&= !deadline.isOver;
+    if (!isComplete) break;
+    for (const actor of from ? runner.actors : [undefined]) {
+      const expansion = runner.expand(from, actor);
+      isComplete &&= expansion.isComplete;
+      for (const state of statesOf(expansion)) {
+        if (isSeen(state)) continue;
+        cached(byHash, state.hash, () => []).push(state);
+        queue.push(state);
+      }
+    }
+  }
+  const otherwise = isComplete ? "unreachable" : "unknown";
+  return ({ states }) => (isSeen(runner.engine.stateOf(present(states[0]).values)) ? "reachable" : otherwise);
+}
