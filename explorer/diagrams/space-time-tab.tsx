@@ -1,4 +1,5 @@
 import { useSignal } from "@preact/signals";
+import { ShownWeakness, weaknessOf } from "../induction/check-result.jsx";
 import { downloadFile, stemOf } from "../page/files/local-files.js";
 import { isOverview } from "../page/layout.js";
 import type { Session, Shown } from "../page/session/session.js";
@@ -13,6 +14,7 @@ import { useStory } from "./space-time-walk.jsx";
 export function SpaceTimeTab({ session }: { readonly session: Session }) {
   const shown = session.shown.value;
   if (shown === undefined) return <p class="diagram muted">There are no steps to show.</p>;
+  if (shown.outcome?.weakness) return <ShownWeakness session={session} />;
   return (
     <div class="diagram causal">
       <CausalPanel session={session} shown={shown} />
@@ -34,7 +36,7 @@ function CausalPanel({ session, shown }: CausalPanelProps) {
     walk,
     order: withVariables.value ? "variables" : undefined,
     failure: outcome?.failure,
-    arbitrary: outcome?.trace?.arbitrary,
+    arbitrary: outcome?.trace?.arbitrary || weaknessOf(session) !== undefined,
     stays: loop !== undefined && loop.back === undefined,
   };
   const story = useStory(session, request, position);

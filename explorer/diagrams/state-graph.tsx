@@ -2,6 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { isSameDatum } from "../../src/report/plain-data.js";
+import { weaknessOf } from "../induction/check-result.jsx";
 import type { Session, Shown } from "../page/session/session.js";
 import { Prose } from "../page/widgets/prose.jsx";
 import { useReply } from "../page/widgets/use-reply.js";
@@ -71,6 +72,9 @@ function StateGraph({ session, shown: { spec, position } }: { readonly session: 
           Labels
         </label>
       </GroupBy>
+      {weaknessOf(session) && (
+        <p class="weak">The graph has only reachable states, so it omits the counterexample to induction.</p>
+      )}
       {isCancelled && <p role="status">Cancelled. A smaller model takes less time.</p>}
       {!isCancelled && (reply === undefined || isSkipped) && (
         <p role="status">
@@ -89,7 +93,12 @@ function StateGraph({ session, shown: { spec, position } }: { readonly session: 
         <p role="status">This graph is too large to read. Group the states by an expression with fewer values.</p>
       )}
       {graph && (
-        <Picture graph={graph} path={located.graph === graph ? located.nodes : []} position={position} go={go} />
+        <Picture
+          graph={graph}
+          path={located.graph === graph && !weaknessOf(session) ? located.nodes : []}
+          position={position}
+          go={go}
+        />
       )}
     </div>
   );

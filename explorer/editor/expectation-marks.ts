@@ -3,7 +3,7 @@ import { Decoration, type DecorationSet, EditorView } from "@codemirror/view";
 
 const mark = Decoration.mark({ class: "expectation" });
 
-/** Marks the expectations and the comments of models, which the page blurs while the verdict is hidden. */
+/** Marks what a hidden verdict blurs: expectations, and the comments of models and of inductive invariants. */
 export const expectationMarks = [
   EditorView.decorations.compute(["doc"], ({ doc }) => markModels(doc)),
   EditorView.theme({ ".expectation": { filter: "var(--expectation-filter, none)" } }),
@@ -18,10 +18,9 @@ function markModels(doc: Text): DecorationSet {
   for (let number = 1; number <= doc.lines; number++) {
     const { text, from, to } = doc.line(number);
     const head = /^\s*model\s+[\p{L}\p{N}_]+/u.exec(text)?.[0];
-    if (head !== undefined) {
+    if (head !== undefined || /^\s*inductive\s+invariant\b/.test(text))
       for (const comment of comments) ranges.push(comment);
-      depth = 0;
-    }
+    if (head !== undefined) depth = 0;
     if (depth === undefined && /^\s*\/\//.test(text)) comments.push(mark.range(from, to));
     else comments = [];
     if (depth === undefined) continue;

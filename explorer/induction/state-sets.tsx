@@ -1,4 +1,5 @@
 import type { Trace } from "everystep";
+import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { StateSets as Sets } from "../../src/explore/state-sets.js";
 import { drawNestedSets, formatNestedSetsSvg, SETS_HEIGHT, type SetColours } from "../../src/pictures/nested-sets.js";
@@ -18,6 +19,8 @@ interface StateSetsProps {
   readonly constants?: SpecInput["constants"] | undefined;
   /** The counterexample whose step becomes the arrow, if it has these constants. */
   readonly step?: Trace | undefined;
+  /** Controls that choose the claims. */
+  readonly children?: ComponentChildren;
 }
 
 const COLOURS: SetColours = { ...PALETTE, good: "var(--good)", weak: "var(--weak)" };
@@ -29,22 +32,27 @@ const EXCUSES = {
 } as const;
 
 /** The reachable states inside those that satisfy some invariants, and a step that leaves them. */
-export function StateSets({ session, spec, claims, constants, step }: StateSetsProps) {
+export function StateSets({ session, spec, claims, constants, step, children }: StateSetsProps) {
   const request = { spec: { ...spec, constants: { ...spec.constants, ...constants } }, claims, step };
   const reply = useReply(
     (signal) => session.workers.stepper.call("stateSets", request, { signal }),
     [JSON.stringify(request)],
   );
   if (claims.length === 0) return null;
-  if (reply === undefined)
-    return (
-      <p class="state-sets muted" aria-busy="true" style={{ minHeight: SETS_HEIGHT }}>
-        Counting states …
-      </p>
-    );
-  const { sets, given = "" } = reply.value ?? {};
-  if (typeof sets !== "object") return <p class="state-sets muted">{sets ? EXCUSES[sets] : reply.error}</p>;
-  return <Picture sets={sets} given={given} file={spec.file} />;
+  const { sets, given = "" } = reply?.value ?? {};
+  const excuse = typeof sets === "string" ? EXCUSES[sets] : reply?.error;
+  return (
+    <>
+      {sets !== "infinite" && children}
+      {typeof sets === "object" ? (
+        <Picture sets={sets} given={given} file={spec.file} />
+      ) : (
+        <p class="state-sets muted" aria-busy={!reply} style={{ minHeight: reply ? 0 : SETS_HEIGHT }}>
+          {excuse ?? "Counting states …"}
+        </p>
+      )}
+    </>
+  );
 }
 
 function Picture({ sets, given, file }: { readonly sets: Sets; readonly given: string; readonly file: string }) {

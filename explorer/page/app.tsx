@@ -1,4 +1,6 @@
+import { useComputed } from "@preact/signals";
 import { ComparisonWindow } from "../diagrams/two-runs-window.jsx";
+import { weaknessOf } from "../induction/check-result.jsx";
 import { EditNotices } from "./files/edit-notices.jsx";
 import { ShareDialog } from "./files/share.jsx";
 import { SpecMenu } from "./files/spec-menu.jsx";
@@ -19,6 +21,7 @@ import { Splitter } from "./widgets/splitter.jsx";
 
 /** The whole page: the spec, the result of its check, and a walk through it. */
 export function App({ session }: { readonly session: Session }) {
+  const isArbitrary = useComputed(() => weaknessOf(session) !== undefined).value;
   const notice = session.notice.value;
   return (
     <>
@@ -35,7 +38,7 @@ export function App({ session }: { readonly session: Session }) {
       )}
       <EditNotices session={session} />
       <ReplayOffer session={session} />
-      <main>
+      <main class={isArbitrary ? "arbitrary" : undefined}>
         <Stage session={session} />
         <Side session={session} />
       </main>

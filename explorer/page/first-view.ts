@@ -1,4 +1,4 @@
-import { computed } from "@preact/signals";
+import { computed, effect } from "@preact/signals";
 import { algorithmOf } from "../algorithms.js";
 import { editableFiles } from "../spec-texts.js";
 import type { SpecError } from "../worker/check.js";
@@ -18,15 +18,16 @@ export function followResults({ shown, run, spec, edits, line, isStale }: Sessio
   };
   computed(() => shown.value?.outcome).subscribe((outcome) => {
     isAtFailure.value = outcome?.status === "fails";
-    const hasSteps = shown.peek()?.walk.steps.length !== 0;
+    const hasSteps = shown.peek()?.walk.steps.length !== 0 || outcome?.weakness !== undefined;
     if (isAtFailure.peek() && hasSteps && labOf(spec.peek()) === undefined) suggestTab("Space-time");
     // The editor has just scrolled to the last step of the trace.
     const latest = run.peek();
     if (latest.kind === "done" && latest.report.errors === undefined && outcome === latest.report.outcomes[0])
       scrollTo(latest.report.fault);
   });
-  spec.subscribe(({ file }) => {
-    hasCodeBeside.value = algorithmOf(file)?.hasCodeBeside === true;
+  effect(() => {
+    const isWeak = shown.value?.outcome?.weakness !== undefined;
+    hasCodeBeside.value = isWeak || algorithmOf(spec.value.file)?.hasCodeBeside === true;
   });
   run.subscribe((latest) => {
     if (latest.kind !== "done") return;

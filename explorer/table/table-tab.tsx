@@ -50,7 +50,7 @@ function TablePanel({ session, shown, variables }: PanelProps) {
   const selected = selectColumns(all, choices.value.get(spec.file), variables);
   const isClaim = failure !== "deadlock" && failing === undefined && !failure?.startsWith("error in ");
   const table: TraceTable = {
-    title: failure && isClaim ? `${failure} fails` : failure,
+    title: failure && isClaim ? `${failure} ${outcome?.weakness ? "is not inductive" : "fails"}` : failure,
     rows,
     groups: [...added.map(({ group }) => group), ...selected],
     unchanged: listUnchanged(all, selected),

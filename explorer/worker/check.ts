@@ -9,7 +9,7 @@ import type { Failure } from "../../src/explore/failure.js";
 import { adviseOnModel, listAdvice } from "../../src/report/advice/after-check.js";
 import type { Suggestion } from "../../src/report/advice/suggestion.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
-import { formatClaimName, formatOutcome, wholeClaims } from "../../src/report/claims.js";
+import { formatClaimName, formatOutcome, isNotInductive, wholeClaims } from "../../src/report/claims.js";
 import { findSurprises, listUnconfirmed } from "../../src/report/expected-result.js";
 import { formatFailing, formatOneLine, quote } from "../../src/report/explain-violation.js";
 import { formatFinding } from "../../src/report/findings.js";
@@ -25,6 +25,7 @@ import { mayPropose } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import { compileSpec, specError } from "./compile.js";
+import type { Counterexample, FirstState } from "./induction.js";
 
 /* Checks a spec, and describes the result in words. */
 
@@ -46,7 +47,7 @@ export type CheckReport =
       /** The comment of the model in the spec. */
       readonly comment: string | undefined;
       readonly basis: string;
-      /** Unexpected failures come first, then those that the model expects. */
+      /** Unexpected failures come first, then those that the model expects, then invariants that are not inductive. */
       readonly outcomes: readonly Outcome[];
       /** If there is no initial state, the conditions that rule them all out. */
       readonly noStart: readonly string[];
@@ -90,6 +91,18 @@ export interface Outcome {
   readonly formula?: string | undefined;
   /** Explains a failure that the last state of the trace does not show. */
   readonly reasons: readonly string[];
+  readonly weakness?: Weakness | undefined;
+  /** True if every step preserves the claim, without a constraint. */
+  readonly isInductive?: boolean;
+}
+
+/** Why an invariant is not inductive, although no run is known to violate it. */
+export interface Weakness {
+  readonly name: string;
+  readonly counterexample: Counterexample;
+  readonly firstState: FirstState;
+  /** The other invariants of the spec. */
+  readonly others: readonly string[];
 }
 
 /** Bytes that a search may take. Browsers give a page about twice as much. */
@@ -125,8 +138,11 @@ export async function checkSpec(
   useLanguage(result.language);
   const expected = expectedFailures(model);
   const unnamed = new Set(model.claims.flatMap((claim) => (claim.unnamed ? claim.name : [])));
-  const rank = ({ name, status }: ClaimResult): number =>
-    status !== "fails" ? 3 : expected.has(name) ? 2 : unnamed.has(name) ? 0 : 1;
+  const rank = (claim: ClaimResult): number => {
+    if (claim.status !== "fails") return 5;
+    if (isNotInductive(claim)) return expected.has(claim.name) ? 4 : 3;
+    return expected.has(claim.name) ? 2 : unnamed.has(claim.name) ? 0 : 1;
+  };
   const claims = wholeClaims(result).toSorted((one, other) => rank(one) - rank(other));
   const verdict = describeVerdict(result, model, spec);
   // If all is as expected, the headline says so.
@@ -168,7 +184,9 @@ function hasGap(result: CheckResult): boolean {
 }
 
 function describeVerdict(result: CheckResult, model: Outline, { constants }: SpecInput) {
-  const headline = formatHeadline(result, plain);
+  const whole = formatHeadline(result, plain);
+  // The search is not the reason why an inductive invariant holds.
+  const headline = result.claims.some(isInductive) ? whole.replace(/^Holds: every reachable[^.]*/, "Holds") : whole;
   const found = Object.keys(constants).length === 0 ? findSurprises(result, model) : undefined;
   if (found === undefined) return { headline, surprises: undefined };
   const surprises = [...found.missing, ...found.unexpected, ...found.others];
@@ -213,7 +231,11 @@ function expectedFailures({ chosen }: Outline): ReadonlySet<string> {
   return new Set(chosen?.expectations.flatMap((each) => (each.kind === "fails" ? [each.claim] : [])));
 }
 
-function outcomeOf(claim: ClaimResult, { model: name }: CheckResult, expectedToFail: ReadonlySet<string>): Outcome {
+function outcomeOf(
+  claim: ClaimResult,
+  { model: name, claims }: CheckResult,
+  expectedToFail: ReadonlySet<string>,
+): Outcome {
   const selection = { expectedToFail, isSelectedByName: false };
   const { trace, status } = claim;
   return {
@@ -225,6 +247,22 @@ function outcomeOf(claim: ClaimResult, { model: name }: CheckResult, expectedToF
     doc: claim.doc,
     formula: claim.why && isInvariant(claim.kind) ? formatOneLine(claim.why.text) : undefined,
     reasons: status === "fails" ? reasonsFor(claim) : [],
+    weakness: isNotInductive(claim) ? describeWeakness(claim, claims) : undefined,
+    isInductive: isInductive(claim),
+  };
+}
+
+function isInductive({ status, induction }: ClaimResult): boolean {
+  return status === "holds" && induction !== undefined;
+}
+
+function describeWeakness({ name, trace, why, induction }: ClaimResult, all: readonly ClaimResult[]): Weakness {
+  const error = induction?.error && { fault: induction.error, step: induction.error.step };
+  return {
+    name,
+    counterexample: { trace: present(trace), why, error },
+    firstState: induction?.reachable === false ? "unreachable" : "unknown",
+    others: all.filter((each) => isInvariant(each.kind) && each.name !== name).map((each) => each.name),
   };
 }
 
@@ -242,6 +280,7 @@ function reasonsFor({ kind, trace, why, reason, induction }: ClaimResult): reado
     const fairness = formatFairnessLines(trace, plain).map((line) => line.replace("Fair:", "").trim());
     return [...given, ...(witnesses === "" ? [] : [`the property is false${witnesses}`]), ...failing, ...fairness];
   }
+  if (arbitrary && induction?.reachable) return [...given, "state 0 is reachable"];
   if (arbitrary) return [...given, "state 0 satisfies the invariant, but need not be reachable"];
   if (why === undefined || isInvariant(kind)) return given;
   const where = kind === "step invariant" ? "of the step to" : "in";

@@ -66,15 +66,25 @@ export function isAllowedDeadlock({ kind, status }: ClaimResult): boolean {
   return kind === "deadlock" && status === "not selected";
 }
 
+/** True if a claim fails only by a step out of a state that is not known to be reachable. */
+export function isNotInductive({ status, trace, induction }: ClaimResult): boolean {
+  return status === "fails" && trace?.arbitrary === true && induction?.reachable !== true;
+}
+
+/** "True" needs a search that has visited every reachable state. */
+export function formatNotInductive({ induction }: ClaimResult): string {
+  return induction?.reachable === false ? "True, but not inductive" : "Not inductive";
+}
+
 /** Returns a sign of one column for the status of a claim. */
-function formatMark({ status }: ClaimResult, style: Style): string {
-  switch (status) {
+function formatMark(claim: ClaimResult, style: Style): string {
+  switch (claim.status) {
     case "holds":
       return style.good("✓");
     case "holds within":
       return style.caution("✓");
     case "fails":
-      return style.bad("✗");
+      return isNotInductive(claim) ? style.weak("↛") : style.bad("✗");
     case "undecided":
     case "not checked yet":
       return style.caution("?");

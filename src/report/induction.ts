@@ -1,5 +1,5 @@
 import type { CheckResult, ClaimResult, InductionResult } from "../engine/result.js";
-import { formatClaimName } from "./claims.js";
+import { formatClaimName, formatNotInductive } from "./claims.js";
 import { formatAfterSteps, groupDigits, joinBlocks, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 import { formatFaultLines } from "./runtime-errors.js";
@@ -58,7 +58,7 @@ function formatStepLines(claim: ClaimResult, induction: InductionResult, style: 
       title,
       `  ${all}, ${drawn === undefined ? "" : `${drawn}, and `}visited until a step breaks ${name}`,
       `  ${name} is true in ${groupDigits(satisfying)} of those visited; ${out}`,
-      `  ${style.bad("✗")} ${breaking}`,
+      `  ${style.weak("✗")} ${breaking}`,
     ];
   }
   const soFar = complete ? "" : " so far";
@@ -101,7 +101,7 @@ function formatConclusion({ counts, exact }: CheckResult, claim: ClaimResult, st
     }
     case "fails":
       if (claim.trace?.arbitrary)
-        return `${style.bad("Not inductive")}: ${name} is ${visited}, but not preserved by every step.`;
+        return `${style.weak(formatNotInductive(claim))}: ${name} is ${visited}, but not preserved by every step.`;
       return `${style.bad("Not an invariant")}: ${name} fails ${formatAfterSteps(claim.trace?.states.length ?? 1)}.`;
     case "undecided":
     case "not checked yet":

@@ -1,9 +1,9 @@
 /**
- * Highlights parts of a report. `place`: names of steps and places in files. `changed`: what changed. The caller
- * decides whether to use colours; `plain` adds nothing.
+ * Highlights parts of a report. `place`: names of steps and places in files. `changed`: what changed. `weak`: an
+ * invariant that is not inductive. The caller decides whether to use colours; `plain` adds nothing.
  */
 export type Style = Readonly<
-  Record<"strong" | "faint" | "good" | "bad" | "caution" | "place" | "changed", (text: string) => string>
+  Record<"strong" | "faint" | "good" | "bad" | "caution" | "weak" | "place" | "changed", (text: string) => string>
 >;
 
 const same = (text: string): string => text;
@@ -14,6 +14,7 @@ export const plain: Style = {
   good: same,
   bad: same,
   caution: same,
+  weak: same,
   place: same,
   changed: same,
 };
@@ -28,6 +29,7 @@ export const coloured: Style = {
   good: paint(32, 39),
   bad: (text) => bold(paint(31, 39)(text)),
   caution: paint(33, 39),
+  weak: (text) => bold(paint(35, 39)(text)),
   place: paint(36, 39),
   changed: paint(33, 39),
 };

@@ -196,7 +196,7 @@ function formatMark(claim: ClaimResult, trace: Trace): string | undefined {
 function formatTitle(claim: ClaimResult, trace: Trace, style: Style): string {
   const name = formatClaimName(claim);
   if (claim.status !== "fails") return `${style.good(`${name} is reached`)} ${formatAfterSteps(trace.states.length)}:`;
-  if (trace.arbitrary) return `${style.bad(`${name} is not inductive`)}:`;
+  if (trace.arbitrary) return `${style.weak(`${name} is not inductive`)}:`;
   return `${style.bad(claim.kind === "deadlock" ? "Deadlock" : `${name} fails`)} ${formatWhen(trace)}:`;
 }
 

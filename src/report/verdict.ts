@@ -2,8 +2,9 @@ import type { PlusCalUsed } from "../base/pluscal.js";
 import type { CheckResult, ClaimResult, Cut, SymmetryUsed } from "../engine/result.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines } from "./blocked-steps.js";
-import { formatClaimName, isAllowedDeadlock } from "./claims.js";
+import { formatClaimName, formatNotInductive, isAllowedDeadlock, isNotInductive } from "./claims.js";
 import { formatDuration, formatSize, formatTimeLimit, groupDigits, joinWords, pluralize } from "./phrases.js";
+import { groupBy } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { formatReduction } from "./reduction.js";
 import { listFaults } from "./runtime-errors.js";
@@ -26,6 +27,9 @@ export function formatVerdictLines(result: CheckResult, style: Style, isExpected
     const covered = result.claims.some(isAllowedDeadlock) ? "assertions and errors" : "assertions, errors and deadlock";
     lines.push(`The check covers ${covered}. The ${advice().claimsOwner} has no other claim.`);
   }
+  const invariants = result.claims.filter(({ kind }) => kind === "invariant" || kind === "inductive invariant");
+  if (!isExpected && invariants.length > 1 && invariants.some(isNotInductive))
+    lines.push("A check takes each invariant alone. `everystep prove` takes them together.");
   const { refused } = result.engine;
   if (refused !== undefined) {
     lines.push(
@@ -121,7 +125,7 @@ function formatStatus(result: CheckResult, style: Style, isExpected: boolean): s
       if (!hasOnlyAssumptions(result)) return formatHolding(result, style);
       return `${style.good(style.strong("Holds"))}: every \`ASSUME\` is true. The configuration names no behaviour.`;
     case "fails": {
-      const fails = `${style.bad("Fails")}${isExpected ? ", as expected" : ""}: ${joinWords(listFailures(result))}.`;
+      const fails = formatFailures(result, style, isExpected);
       return cut === undefined ? fails : `${fails} The search was ${cut}.`;
     }
     case "incomplete": {
@@ -135,6 +139,18 @@ function formatStatus(result: CheckResult, style: Style, isExpected: boolean): s
       return `${style.caution(style.strong("Incomplete"))}: ${why}.`;
     }
   }
+}
+
+/** `Fails: Served. True, but not inductive: Mutex.` */
+function formatFailures({ claims, faults }: CheckResult, style: Style, isExpected: boolean): string {
+  const sentence = (title: string, names: readonly string[]): string =>
+    `${title}${isExpected ? ", as expected" : ""}: ${joinWords(names)}.`;
+  const failures = listFailures({ claims: claims.filter((claim) => !isNotInductive(claim)), faults });
+  const weak = [...groupBy(claims.filter(isNotInductive), formatNotInductive)];
+  return [
+    ...(failures.length === 0 && weak.length > 0 ? [] : [sentence(style.bad("Fails"), failures)]),
+    ...weak.map(([title, own]) => sentence(style.weak(title), own.map(formatClaimName))),
+  ].join(" ");
 }
 
 function formatCutHint(cut: Cut | undefined): string | undefined {

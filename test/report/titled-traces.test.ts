@@ -294,7 +294,7 @@ State 0 is not reachable: if it were, state 1 would be, too, and NotFive is true
 So NotFive is an invariant, but too weak to be inductive. Add a condition that is true in all reachable
 states and false in state 0.
 
-Not inductive: NotFive is true in all 5 reachable states, but not preserved by every step.
+True, but not inductive: NotFive is true in all 5 reachable states, but not preserved by every step.
 `);
     const cut = await report(jump(8), "NotFive", { maxStates: 2 });
     expect(cut).toContain(

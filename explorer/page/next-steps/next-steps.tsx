@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { Ending, StepperStep } from "everystep";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { weaknessOf } from "../../induction/check-result.jsx";
 import { isVisible, sizeOf } from "../panels.js";
 import type { Session, Shown } from "../session/session.js";
 import { colourByParticipant } from "../trace/actors.js";
@@ -123,7 +124,8 @@ interface StepProps {
 
 function Step({ session, step: given, changes, number, violated }: StepProps) {
   const step = byProcess(given);
-  const breaks = step.breaks.filter((name) => !violated.includes(name));
+  const weak = weaknessOf(session)?.name;
+  const breaks = step.breaks.filter((name) => !violated.includes(name) && (weak ?? name) === name);
   const [name = "", ...sentence] = textWithoutActor(step).split(" — ");
   return (
     <button
@@ -147,7 +149,11 @@ function Step({ session, step: given, changes, number, violated }: StepProps) {
             {change}
           </span>
         ))}
-        {breaks.length > 0 && <span class="breaks">✗ breaks {breaks.join(", ")}</span>}
+        {breaks.length > 0 && (
+          <span class="breaks">
+            {weak ? "↛" : "✗"} breaks {breaks.join(", ")}
+          </span>
+        )}
         {step.fault && <span class="breaks">✗ ends in an error: {step.fault.message}</span>}
       </span>
     </button>

@@ -14,7 +14,7 @@ interface MeaningProps {
 export function Meaning({ outcomes, shown }: MeaningProps) {
   const failing = outcomes.filter(({ status }) => status === "fails");
   const outcome = failing.find((each) => each === shown) ?? failing[0];
-  if (!outcome?.doc) return null;
+  if (!outcome?.doc || outcome.weakness) return null;
   // A full stop after one letter belongs to a name or an abbreviation.
   const [sentence = ""] = outcome.doc.replace(/\s+/g, " ").split(/(?<=[^\s.]{2}[.?!]) (?=\p{Lu})/u);
   return (

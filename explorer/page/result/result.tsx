@@ -1,6 +1,7 @@
 import { formatDuration, joinWords, pluralize } from "../../../src/report/phrases.js";
 import { sanitize, truncate } from "../../../src/report/printable-text.js";
 import { ComparisonButton } from "../../diagrams/two-runs-window.jsx";
+import { InductionNotes } from "../../induction/check-result.jsx";
 import { changedFiles, isProposed } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { CheckReport, Outcome } from "../../worker/check.js";
@@ -128,13 +129,16 @@ function Done({ session, spec, report }: DoneProps) {
   const tones = isExpected
     ? { holds: report.hasGap ? "warn" : isProposed(spec) ? "expected" : "good", fails: "expected" }
     : { holds: "warn", fails: "bad" };
+  // Any other failure would come first.
+  if (outcomes[0]?.weakness !== undefined) tones.fails = "weak";
   // Only the grade of a lab has a colour.
   const tone = labOf(spec) !== undefined ? "expected" : status === "incomplete" ? "warn" : tones[status];
   const selected = outcomes.filter((outcome) => outcome.status !== "not selected");
   const omitted = outcomes.filter((outcome) => outcome.status === "not selected").map(({ name }) => name);
   const hasOmitted = omitted.some((name) => name !== "no deadlock");
   // A failure has its trace as evidence. Any other verdict rests on the claims and the counts.
-  const isBrief = status === "fails" && !hasDetails.value && outcomes[0]?.trace !== undefined;
+  const hasSeveral = outcomes.slice(1).some(({ weakness }) => weakness);
+  const isBrief = status === "fails" && !hasDetails.value && !hasSeveral && outcomes[0]?.trace !== undefined;
   const isStoppedEarly = status === "fails" && outcomes.some((outcome) => outcome.status === "undecided");
   return (
     <>
@@ -156,6 +160,7 @@ function Done({ session, spec, report }: DoneProps) {
           </p>
         )}
         {!comment && isBrief && isNarrow.value && <Requirement outcome={session.shown.value?.outcome} />}
+        <InductionNotes session={session} spec={spec} outcomes={outcomes} />
         <DataFiles spec={spec} />
         {caveat && !isBrief && <p class="surprise muted">{caveat}</p>}
         {labOf(spec) === undefined && (
@@ -208,7 +213,7 @@ const MAX_REQUIREMENT = 120;
 /** Shows the formula of a violated claim without a comment. A wide screen has this beside the diagram. */
 function Requirement({ outcome }: { readonly outcome: Outcome | undefined }) {
   const text = truncate(outcome?.formula ?? "", MAX_REQUIREMENT);
-  if (outcome?.status !== "fails" || outcome.doc || text === "") return null;
+  if (outcome?.status !== "fails" || outcome.doc || outcome.weakness || text === "") return null;
   return (
     <p class="comment">
       Required: <code>{text}</code>
@@ -248,7 +253,7 @@ interface OutcomeProps {
 }
 
 function OutcomeLine({ session, spec, outcome }: OutcomeProps) {
-  const [sign, tone] = signs[outcome.status];
+  const [sign, tone] = outcome.weakness ? ["↛", "weak"] : signs[outcome.status];
   const isPlain = outcome.status === "holds" || (outcome.status === "holds within" && !hasDetails.value);
   const content = (
     <>

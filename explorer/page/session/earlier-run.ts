@@ -1,5 +1,6 @@
 import { signal } from "@preact/signals";
 import { isSameDatum } from "../../../src/report/plain-data.js";
+import { weaknessOf } from "../../induction/check-result.jsx";
 import type { Walk } from "../../types.js";
 import type { Comparison, SpecRun } from "../../worker/two-runs.js";
 import { labOf } from "./lab.js";
@@ -51,7 +52,9 @@ export function followRuns(session: Session): () => void {
       // A long check has ended, and its trace has replaced the replay.
       isOffered.value = shown.spec.file === earlierRun.peek()?.first.spec.file;
     }
-    if (shown.walk.steps.length > 0 && shown.walk !== earlierRun.peek()?.second?.walk)
+    // A walk from an arbitrary state is no run.
+    if (weaknessOf(session) !== undefined) origin = undefined;
+    else if (shown.walk.steps.length > 0 && shown.walk !== earlierRun.peek()?.second?.walk)
       origin = { ...runOf(shown), position: shown.position, hasFailure: hasFailure(session) };
   });
 }

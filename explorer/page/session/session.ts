@@ -209,11 +209,11 @@ export class Session {
     this.#moves = this.#moves.then(() => this.shown.value && move(this.shown.value)).catch(this.reportError);
   }
 
-  /** Shows the trace of an outcome at its last state. */
+  /** Shows the trace of an outcome at its last state, or before the step that breaks an induction. */
   async showOutcome(spec: SpecInput, outcome: Outcome): Promise<void> {
     if (outcome.trace === undefined) return;
     const walk = await this.workers.stepper.call("replayTrace", { spec, trace: outcome.trace });
-    await this.#show(spec, walk, walk.steps.length, outcome);
+    await this.#show(spec, walk, outcome.weakness ? 0 : walk.steps.length, outcome);
   }
 
   /** Shows another state of the walk. */

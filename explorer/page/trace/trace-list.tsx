@@ -2,6 +2,7 @@ import type { StepperStep, TraceStep } from "everystep";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { tagsOf } from "../../../src/report/messages/step-tags.js";
 import { truncate } from "../../../src/report/printable-text.js";
+import { weaknessOf } from "../../induction/check-result.jsx";
 import type { Session, Shown } from "../session/session.js";
 import { moveFocus, rovingItem } from "../widgets/roving-focus.js";
 import { colourByParticipant } from "./actors.js";
@@ -35,6 +36,13 @@ export function TraceList({ session }: { readonly session: Session }) {
   const { walk, position, view, outcome } = shown;
   const { failure, loop, failing } = endOf(shown);
   const colourOf = colourByParticipant(walk, view);
+  const weakness = weaknessOf(session);
+  const origin =
+    weakness?.firstState === "unreachable"
+      ? "Unreachable"
+      : weakness || outcome?.trace?.arbitrary
+        ? "Arbitrary"
+        : "Initial";
   const last = walk.steps.length;
   const all = Array.from({ length: Math.ceil(last / CHUNK_SIZE) }, (_, at) => at * CHUNK_SIZE);
   const skipped = Math.max(0, Math.min(Math.ceil(position / CHUNK_SIZE - MAX_CHUNKS / 2 - 1), all.length - MAX_CHUNKS));
@@ -53,8 +61,7 @@ export function TraceList({ session }: { readonly session: Session }) {
       <ol onKeyDown={moveFocus}>
         <li>
           <button type="button" {...rovingItem(position === 0)} onClick={() => session.go(0)}>
-            <span class="number">0</span>{" "}
-            <span class="what">{outcome?.trace?.arbitrary ? "Arbitrary state" : "Initial state"}</span>
+            <span class="number">0</span> <span class="what">{origin} state</span>
           </button>
         </li>
         {start > 0 && jump("↑", `${start} earlier`, start)}
@@ -132,6 +139,7 @@ interface StepsProps {
 
 function Steps({ session, shown, steps, first, current, colourOf, failure }: StepsProps) {
   const colours = steps.map(({ step }) => colourOf(step));
+  const weak = weaknessOf(session)?.name;
   const end = first + steps.length;
   const lastNearby = shown.walk.steps[end + NEARBY_STEPS] ?? shown.walk.steps.at(-1);
   const phrases = useMemo(() => describeTaken(shown, first, end), [first, lastNearby]);
@@ -151,7 +159,8 @@ function Steps({ session, shown, steps, first, current, colourOf, failure }: Ste
                 <span class="what">
                   <StepName step={withoutTags(step.step)} hasChoices={at === current} />
                   <Mark step={step.step} />
-                  {breaks.length > 0 && <span class="breaks"> ✗ {breaks.join(", ")}</span>}
+                  {!weak && breaks.length > 0 && <span class="breaks"> ✗ {breaks.join(", ")}</span>}
+                  {weak && breaks.includes(weak) && <span class="breaks"> ↛ {weak} is false</span>}
                   {phrases[index] ? (
                     <Phrases texts={phrases[index]} />
                   ) : (
@@ -164,7 +173,7 @@ function Steps({ session, shown, steps, first, current, colourOf, failure }: Ste
         })}
       </>
     ),
-    [session, steps.at(-1), first, current, colours.join(), failure, phrases],
+    [session, steps.at(-1), first, current, colours.join(), failure, phrases, weak],
   );
 }
 

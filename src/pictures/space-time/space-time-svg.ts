@@ -81,7 +81,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     first,
     loop: loop?.back && first + loop.start,
     stays: loop !== undefined && loop.back === undefined,
-    failure: formatFailure(options),
+    failure: trace.arbitrary && options.violated ? `${options.violated} is not inductive` : formatFailure(options),
     reason: options.failing ? formatErrorReason(trace, model, options.failing) : why && formatReason(why, trace, model),
     bands: [
       ...findBands({ trace, causality: found, findColumn, changes }, causes, starved),

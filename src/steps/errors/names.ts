@@ -150,8 +150,12 @@ function valueHint(symbol: AnySymbol): string | undefined {
     case "action":
       return actionHint(symbol);
     case "claim":
-    case "constraint":
-      return "move its expression into a `def`, and use that in both places";
+    case "constraint": {
+      const { declaration } = symbol;
+      const isInvariant = declaration.kind === "claim" && /^(inductive )?invariant$/.test(declaration.claim);
+      const proof = isInvariant ? "; a proof needs no conjunction: `prove` takes all invariants together" : "";
+      return `move its expression into a \`def\`, and use that in both places${proof}`;
+    }
     case "builtin":
       return `it needs arguments: \`${symbol.name}(…)\``;
     default:
