@@ -55,11 +55,17 @@ export function BreakingStep(props: BreakingStepProps) {
         {step && <Step step={step} code={reply?.value?.code} />}
         <div class="moment after">
           <h3>After</h3>
-          {error ? <Prose text={sanitize(error.fault.message)} /> : <Values {...values} at={1} />}
+          {error ? (
+            <p>
+              <Prose text={sanitize(error.fault.message)} />
+            </p>
+          ) : (
+            <Values {...values} at={1} />
+          )}
           <p class="truth">{error ? "The step ends in an error" : why ? `${name} is false` : `This breaks ${name}`}</p>
         </div>
       </div>
-      {why && <Reason why={why} />}
+      {why && <Reason name={name} why={why} />}
       {omitted > 0 && (
         <button type="button" class="link" onClick={() => setHasAll(!hasAll)}>
           {hasAll ? "Show only the variables that matter" : `Show ${pluralize(omitted, "more variable")}`}
@@ -76,15 +82,15 @@ function Conclusion({ firstState = "unknown", constants = {}, counterexample, na
   const [answer, reason] = {
     unreachable: [
       "The invariant is too weak.",
-      `No ${run} reaches the state before, so this step is no bug. Add a lemma that excludes that state.`,
+      `No ${run} reaches the left state, so this step shows no bug. Add a lemma that excludes the state.`,
     ],
     reachable: [
       counterexample.error ? "The algorithm is at fault." : `The algorithm violates ${name}.`,
-      `A ${run} reaches the state before, so no lemma can help.`,
+      `A ${run} reaches the left state, so no lemma can help.`,
     ],
     unknown: [
       "Not known: a weak invariant, or a bug.",
-      `If no ${run} reaches the state before, add a lemma that excludes it.`,
+      `If no ${run} reaches the left state, add a lemma that excludes it.`,
     ],
   }[firstState];
   return (
@@ -145,11 +151,14 @@ function Step({ step, code }: { readonly step: TraceStep; readonly code: string 
 }
 
 /** Omits the part that only repeats the whole claim, unless there is no other. */
-function Reason({ why: { text, bindings, parts } }: { readonly why: Explanation }) {
+function Reason({ name, why }: { readonly name: string | undefined; readonly why: Explanation }) {
+  const { text, bindings, parts } = why;
   const inner = parts.filter((part) => part.text !== text);
   return (
     <div class="false-parts">
-      <h3>After the step{bindings.length > 0 && `, for ${formatBindings(bindings)}`}:</h3>
+      <h3>
+        Why {name} is false after the step{bindings.length > 0 && `, for ${formatBindings(bindings)}`}:
+      </h3>
       <ul>
         {(inner.length > 0 ? inner : [{ text, value: false }]).map((part, at) => (
           <li key={at}>

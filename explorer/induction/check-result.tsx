@@ -37,15 +37,17 @@ interface NotesProps {
 export function InductionNotes({ session, spec, outcomes }: NotesProps) {
   const [isDrawn, setDrawn] = useState(false);
   const picture = useReply(async () => (isDrawn ? import("./state-sets.jsx") : undefined), [isDrawn])?.value;
-  const inductive = outcomes.filter(({ isInductive }) => isInductive).map(({ name }) => name);
+  const inductive = outcomes.filter(({ inductiveWithin }) => inductiveWithin).map(({ name }) => name);
+  const within = [...new Set(outcomes.flatMap(({ inductiveWithin = [] }) => inductiveWithin))];
+  const scope = within.length === 0 ? "" : ` within ${joinWords(within)}`;
   const weakness = outcomes[0]?.weakness;
   return (
     <>
       {inductive.length > 0 && (
         <p class="comment inductive">
           <b class="good">✓ {joinWords(inductive)}</b>{" "}
-          {inductive.length === 1 ? "is inductive: it" : "are inductive: each"} holds initially, and every step
-          preserves it.{" "}
+          {inductive.length === 1 ? `is inductive${scope}: it` : `are inductive${scope}: each`} holds initially, and
+          every step {scope && "from inside "}preserves it.{" "}
           {weakness === undefined && (
             <button type="button" class="link" aria-expanded={isDrawn} onClick={() => setDrawn(!isDrawn)}>
               Picture

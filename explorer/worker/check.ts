@@ -92,8 +92,8 @@ export interface Outcome {
   /** Explains a failure that the last state of the trace does not show. */
   readonly reasons: readonly string[];
   readonly weakness?: Weakness | undefined;
-  /** True if every step preserves the claim, without a constraint. */
-  readonly isInductive?: boolean;
+  /** Present if every step from inside these constraints preserves the claim. */
+  readonly inductiveWithin?: readonly string[] | undefined;
 }
 
 /** Why an invariant is not inductive, although no run is known to violate it. */
@@ -186,7 +186,7 @@ function hasGap(result: CheckResult): boolean {
 function describeVerdict(result: CheckResult, model: Outline, { constants }: SpecInput) {
   const whole = formatHeadline(result, plain);
   // The search is not the reason why an inductive invariant holds.
-  const headline = result.claims.some(isInductive) ? whole.replace(/^Holds: every reachable[^.]*/, "Holds") : whole;
+  const headline = result.claims.some(isInductive) ? whole.replace(/: every reachable state[^.]*/, "") : whole;
   const found = Object.keys(constants).length === 0 ? findSurprises(result, model) : undefined;
   if (found === undefined) return { headline, surprises: undefined };
   const surprises = [...found.missing, ...found.unexpected, ...found.others];
@@ -248,12 +248,12 @@ function outcomeOf(
     formula: claim.why && isInvariant(claim.kind) ? formatOneLine(claim.why.text) : undefined,
     reasons: status === "fails" ? reasonsFor(claim) : [],
     weakness: isNotInductive(claim) ? describeWeakness(claim, claims) : undefined,
-    isInductive: isInductive(claim),
+    inductiveWithin: isInductive(claim) ? claim.within : undefined,
   };
 }
 
 function isInductive({ status, induction }: ClaimResult): boolean {
-  return status === "holds" && induction !== undefined;
+  return status.startsWith("holds") && induction !== undefined;
 }
 
 function describeWeakness({ name, trace, why, induction }: ClaimResult, all: readonly ClaimResult[]): Weakness {

@@ -33,9 +33,12 @@ export async function runOfHint(answer: SpecInput, lab: Lab, grade: Grade): Prom
   // The explanation of a hidden claim or of an error could quote the solution.
   const isVisible = (d: Declaration) => d.kind === "claim" && d.name.text === name && !lab.hidden.includes(d);
   const reasons = lab.spec.declarations.some(isVisible) ? found.reasons : [];
+  // The other invariants may be hidden.
+  const weakness =
+    found.weakness && lab.spec.declarations.some(isVisible) ? { ...found.weakness, others: [] } : undefined;
   const outcome: Outcome =
     hint.kind === "allows"
-      ? { name, text, status, failure, trace, reasons }
+      ? { name, text, status, failure, trace, reasons, weakness }
       : { name, text, status: "undecided", trace, reasons: [] };
   const isModelHidden = lab.hidden.includes(model);
   const own = isModelHidden ? `${answer.text}\n${withoutExpectations(model, lab.source)}\n` : answer.text;
