@@ -11,6 +11,8 @@ export interface Algorithm {
   readonly correct: { readonly text: string; readonly model?: string };
   /** True if the steps need the code beside them to be understood. */
   readonly hasCodeBeside?: boolean;
+  /** The fragment of the link that opens its proof. */
+  readonly proof: string;
   /** Its page of the manual, from the root of the site. */
   readonly page: string;
 }
@@ -22,6 +24,7 @@ export const GENERALS: Algorithm = {
   spec: "specs/byzantine.steps",
   failing: "specs/byzantine.steps",
   correct: { text: "See the algorithm work with four generals", model: "four" },
+  proof: "specs/proofs/generals.steps?proof&every=N,Traitors",
   page: "manual/algorithms/generals.html",
 };
 
@@ -34,6 +37,7 @@ export const ALGORITHMS: readonly Algorithm[] = [
     failing: "specs/broken/dijkstra_no_question.steps",
     correct: { text: "See the correct algorithm", model: "as_promised" },
     hasCodeBeside: true,
+    proof: "specs/proofs/dijkstra_invariant.steps?proof&every=N",
     page: "manual/algorithms/dijkstra.html",
   },
   {
@@ -43,6 +47,7 @@ export const ALGORITHMS: readonly Algorithm[] = [
     spec: "specs/bakery.steps",
     failing: "specs/broken/bakery_no_choosing.steps",
     correct: { text: "See the correct algorithm" },
+    proof: "specs/proofs/bakery_invariant.steps?proof&every=N",
     page: "manual/algorithms/bakery.html",
   },
   {
@@ -52,6 +57,7 @@ export const ALGORITHMS: readonly Algorithm[] = [
     spec: "specs/clocks.steps",
     failing: "specs/broken/clocks_same_time.steps",
     correct: { text: "See the correct algorithm" },
+    proof: "specs/proofs/clocks.steps?proof&every=N",
     page: "manual/algorithms/clocks.html",
   },
   GENERALS,

@@ -32,7 +32,7 @@ export async function formatPlayer(): Promise<string> {
     ${formatSvg(story, layout, layers)}<ol>${sentences.join("")}</ol></div>`;
 }
 
-export async function formatCard({ title, origin, fault, failing, page }: Algorithm): Promise<string> {
+export async function formatCard({ title, origin, fault, failing, proof, page }: Algorithm): Promise<string> {
   const story = await findCounterexample(failing);
   // A card has no room for the labels of reads and writes.
   const arrows = story.causality.arrows.map((arrow) => (arrow.access ? { ...arrow, label: "" } : arrow));
@@ -42,7 +42,8 @@ export async function formatCard({ title, origin, fault, failing, page }: Algori
     ${formatSvg(story, layout, [drawTrace(layout)])}
     <h3>${title}</h3><p class="origin">${origin}</p><p>${fault}</p>
     <a class="open" href="explorer.html#${failing}">See it fail in ${story.sentences.length} steps</a>
-    <a class="read" href="${page}" aria-label="How it works: ${title}">How it works</a></li>`;
+    <p class="read"><a href="${page}" aria-label="How it works: ${title}">How it works</a>
+    <a href="explorer.html#${escapeXml(proof)}" aria-label="The proof: ${title}">The proof</a></p></li>`;
 }
 
 async function findCounterexample(path: string): Promise<Story> {

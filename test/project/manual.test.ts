@@ -53,7 +53,9 @@ describe("the manual", () => {
     const links = pages.flatMap(linksOf).filter(({ path, anchor }) => path.endsWith(".steps") && anchor !== undefined);
     expect(links.length).toBeGreaterThan(20);
     const anchors = (path: string): string[] => declaredModels(read(path)).map((name) => `model=${name}`);
-    expect(links.filter(({ path, anchor = "" }) => !anchors(path).includes(anchor))).toEqual([]);
+    // test/specs/lessons.slow.test.ts follows the links to proofs.
+    const toModels = links.filter(({ anchor = "" }) => !/^proof(&|$)/.test(anchor));
+    expect(toModels.filter(({ path, anchor = "" }) => !anchors(path).includes(anchor))).toEqual([]);
   });
 
   it("describes each spec in one line, except the bugs, which have their own page", () => {
