@@ -28,7 +28,7 @@ export interface ProofCallOptions<Progress> {
   readonly onProgress?: ((progress: Progress) => void) | undefined;
 }
 
-type Name = "proveSpec";
+type Name = "proveSpec" | "fillTable" | "findHint";
 type Answer<Call extends Name> = Awaited<ReturnType<Calls[Call]>> | ProofAnswer<never>;
 
 /** A stopped call may end by itself in this time, which spares the next one the start of a worker. */
@@ -45,6 +45,8 @@ export class ProofClient {
   #module: WebAssembly.Module | undefined;
   #queue: Promise<unknown> = Promise.resolve();
 
+  readonly table = this.#caller("fillTable");
+  readonly hint = this.#caller("findHint");
   readonly prove = this.#caller("proveSpec");
 
   #caller<Call extends Name>(name: Call) {

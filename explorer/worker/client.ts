@@ -58,11 +58,12 @@ export class WorkerClient implements Client {
 
   #listenTo(worker: Worker): Worker {
     worker.addEventListener("message", ({ data }: MessageEvent<Reply>) => this.#receive(data));
-    worker.addEventListener("error", ({ message }) => {
-      for (const id of this.#pending.keys())
-        this.#receive({ id, error: message || "The checker could not be loaded." });
+    const fail = (error: string): void => {
+      for (const id of this.#pending.keys()) this.#receive({ id, error });
       this.stop();
-    });
+    };
+    worker.addEventListener("error", ({ message }) => fail(message || "The checker could not be loaded."));
+    worker.addEventListener("messageerror", () => fail("The page could not read an answer of the checker."));
     return worker;
   }
 

@@ -1,6 +1,6 @@
-import { constantsToVary } from "../../src/prove/constants-to-vary.js";
 import { type ProofInput, ProofRefused } from "../../src/prove/problem.js";
-import { compile, createCompiler } from "../../src/steps/compile.js";
+import { type EveryChoices, everyChoices } from "../../src/prove/table/every-choices.js";
+import { compile } from "../../src/steps/compile.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { otherTexts, readerFor } from "./spec-files.js";
@@ -15,7 +15,9 @@ export async function proofInputOf(spec: SpecInput): Promise<ProofInput> {
 }
 
 /** Needs neither Z3 nor the prover. */
-export async function constantsForEvery(spec: SpecInput): Promise<readonly string[]> {
-  if (isTla(spec)) return [];
-  return constantsToVary(createCompiler(spec.text, { name: spec.file, read: await readerFor(spec) }), spec);
+export async function everyChoicesOf(spec: SpecInput): Promise<EveryChoices> {
+  const input = isTla(spec) ? undefined : await proofInputOf(spec).catch(() => undefined);
+  return input === undefined ? { names: [], preferred: [] } : everyChoices(input);
 }
+
+export const constantsForEvery = async (spec: SpecInput) => (await everyChoicesOf(spec)).names;

@@ -1,10 +1,14 @@
 /* Runs the prover. Z3 blocks its thread, so proof/client.ts makes these calls in a worker of their own. */
 
 import { Source } from "../../src/base/source.js";
+import type { ProofOptions } from "../../src/prove/options.js";
 import { type ProofInput, ProofRefused } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
 import type { ProofProgress } from "../../src/prove/result.js";
 import type { Solver } from "../../src/prove/solver/session.js";
+import { hint } from "../../src/prove/table/hint.js";
+import { proofTable } from "../../src/prove/table/proof-table.js";
+import type { HintOptions, ProofTable, TableOptions } from "../../src/prove/table/result.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import type { SpecError } from "./check.js";
@@ -13,14 +17,8 @@ import type { NoSolver } from "./no-solver.js";
 import { proofInputOf } from "./proof-input.js";
 import { type Download, loadSolver } from "./solver.js";
 
-export interface ProofRequest {
-  readonly spec: SpecInput;
-  /** The constants for all of whose values the proof counts. */
-  readonly every?: readonly string[] | undefined;
-  readonly claims?: readonly string[] | undefined;
-  /** The time limit, from when Z3 has loaded. */
-  readonly seconds?: number | undefined;
-}
+/** The time limit counts from when Z3 has loaded. */
+export type ProofRequest<Options = ProofOptions> = { readonly spec: SpecInput } & Omit<Options, "onProgress">;
 
 export type ProverAnswer<Result> =
   | { readonly kind: "result"; readonly result: Result }
@@ -34,6 +32,14 @@ export async function startSolver(module: WebAssembly.Module | undefined, { prog
 
 export function proveSpec({ spec, ...options }: ProofRequest, { progress }: Context<ProofProgress>) {
   return answer(spec, (input, solver) => prove(input, solver, { ...options, onProgress: progress }));
+}
+
+export function fillTable({ spec, ...options }: ProofRequest<TableOptions>, { progress }: Context<ProofTable>) {
+  return answer(spec, (input, solver) => proofTable(input, solver, { ...options, onProgress: progress }));
+}
+
+export function findHint({ spec, ...options }: ProofRequest<HintOptions>, { progress }: Context<string>) {
+  return answer(spec, (input, solver) => hint(input, solver, { ...options, onProgress: progress }));
 }
 
 async function answer<Result>(

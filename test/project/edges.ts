@@ -300,7 +300,7 @@ export const rows: Readonly<Record<string, Row>> = {
   "prove/work": { also: ["prove/deadline"], folders: semantics },
   /** What a proof is asked, and what it answers. */
   "prove/problem": {
-    also: ["prove/errors", "prove/options", "prove/result", "prove/constants-to-vary"],
+    also: ["prove/errors", "prove/options", "prove/result", "prove/table/every-choices"],
     folders: [...frontEnd, ...semantics, "prove/terms", "prove/solver"],
   },
   /* A proof trusts the next four rows. They import nothing that finds lemmas or violations. */
@@ -447,6 +447,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "steps/compile",
       "prove/problem",
       "prove/solver",
+      "prove/table",
       "prove",
       "index",
       "explorer",

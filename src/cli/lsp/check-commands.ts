@@ -18,8 +18,8 @@ import { referencesIn } from "../../steps/syntax/references.js";
 import { CheckProcess, type CheckRequest } from "./check-process.js";
 import { followData } from "./data-stamps.js";
 import type { Documents } from "./documents.js";
-import { inputsOf, type ListedModel, modelsOf } from "./models.js";
-import { type CheckReport, type CheckState, commands, stateNotification } from "./protocol.js";
+import { constantsForEvery, inputsOf, type ListedModel, modelsOf } from "./models.js";
+import { type CheckReport, type CheckState, commands, constantsRequest, stateNotification } from "./protocol.js";
 import { isTlaUri } from "./tla-workspace.js";
 import { normalizeUri, pathOf } from "./uris.js";
 import { TrackedVerdict, type Verdict } from "./verdicts.js";
@@ -41,6 +41,9 @@ export class CheckCommands {
     readonly client: () => Client,
     readonly publish: () => void,
   ) {
+    connection.onRequest(constantsRequest, ({ uri, model }: Pick<CheckState, "uri" | "model">) =>
+      constantsForEvery(documents, normalizeUri(uri), model ?? undefined),
+    );
     connection.onCodeLens(({ textDocument }) => {
       const uri = documents.use(textDocument.uri);
       if (uri === undefined) return [];

@@ -3,6 +3,8 @@ import type { Range } from "vscode-languageserver/node";
 import { rangeOf } from "../../base/editor/positions.js";
 import { LINE_END, Source } from "../../base/source.js";
 import { languageOfFile } from "../../engine/language.js";
+import { everyChoices } from "../../prove/table/every-choices.js";
+import { compile } from "../../steps/compile.js";
 import { otherFiles } from "../../steps/syntax/spec-graph.js";
 import type { CheckRequest } from "./check-process.js";
 import type { Documents } from "./documents.js";
@@ -45,6 +47,15 @@ export function inputsOf(documents: Documents, uri: string, { path, model }: Che
   const others = otherFiles({ name: path, text }, { read: (other) => read(beside(other)) ?? "" });
   const uris = [uri, ...others.map((other) => uriOf(beside(other.path)))];
   return new Map(uris.map((each) => [each, documents.text(each)]));
+}
+
+export function constantsForEvery(documents: Documents, uri: string, model: string | undefined): readonly string[] {
+  const name = pathOf(uri);
+  if (name === undefined || !documents.isOpen(uri) || documents.isTla(uri)) return [];
+  const read = (other: string): string => readerOf(documents)(join(dirname(name), other)) ?? "";
+  const text = documents.text(uri) ?? "";
+  const files = compile(text, { name, read, model, every: [] }).model?.tree.files;
+  return everyChoices({ text, name, model, files }).names;
 }
 
 function readerOf(documents: Documents): ReadText {

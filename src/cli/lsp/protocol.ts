@@ -17,6 +17,9 @@ export const commands = {
 /** A notification to the client: the state of a check has changed. Its parameters are a `CheckState`. */
 export const stateNotification = "everystep/state";
 
+/** A request with a `uri` and a `model`. It returns the constants that `everystep prove --every` accepts. */
+export const constantsRequest = "everystep/constantsForEvery";
+
 export interface CheckState {
   readonly uri: string;
   /** Undefined for a spec without models. */

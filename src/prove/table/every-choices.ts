@@ -1,7 +1,9 @@
+import type { Expr } from "../../typed/ir/ir.js";
+import { hasPart } from "../../typed/ir/visit.js";
 import { Problem, type ProofInput, ProofRefused } from "../problem.js";
 
 export interface EveryChoices {
-  /** The constants that can stay symbolic. The encoding may still refuse a step that uses one. */
+  /** The constants that can stay symbolic, except those defined by others. The encoding may still refuse a step. */
   readonly names: readonly string[];
   /** Those of the model's `proved … for every`, else `N`, else the first integer that bounds a type. May be empty. */
   readonly preferred: readonly string[];
@@ -20,8 +22,11 @@ export function everyChoices(input: ProofInput): EveryChoices {
       throw error;
     }
   };
+  const isDerived = (value: Expr) => hasPart(value, model?.definitions ?? [], ({ kind }) => kind === "constant");
   const stated = model?.chosen?.proofs?.find(({ every }) => every.length > 0)?.every;
-  const constants = (model?.constants ?? []).filter(({ name }) => stated?.includes(name) || mayVary(name));
+  const constants = (model?.constants ?? []).filter(
+    ({ name, value }) => stated?.includes(name) || (!isDerived(value) && mayVary(name)),
+  );
   const main = constants.find(({ name }) => name === "N") ?? constants.find(({ inTypes }) => inTypes);
   return { names: constants.map(({ name }) => name), preferred: stated ?? (main ? [main.name] : []) };
 }
