@@ -14,15 +14,18 @@ const manifest = { ...JSON.parse(readFileSync(join(source, "package.json"), "utf
 
 /** The files of the extension, by their paths in it. */
 async function contents() {
-  const { code, modules } = await script();
+  const { code, modules } = await bundle(join(source, "src/extension.ts"), "cjs");
+  // The prover loads Z3 at run time, so the bundle has none.
+  const prover = await bundle(join(root, "dist/node/proof-thread.js"), "esm");
   const files = {
     "package.json": strToU8(JSON.stringify(manifest, undefined, 2)),
     "extension.js": strToU8(code),
-    "LICENSES.txt": strToU8(licences(Object.keys(modules))),
+    "LICENSES.txt": strToU8(licences(Object.keys({ ...modules, ...prover.modules }))),
     // The command consists of ES modules, and VS Code loads the extension as CommonJS.
     "dist/package.json": strToU8('{ "type": "module" }'),
     "LICENSE.txt": readFileSync(join(root, "LICENSE")),
     "dist/node/validators.cjs": readFileSync(join(root, "dist/node/validators.cjs")),
+    "dist/node/proof-thread.js": strToU8(prover.code),
     "dist/site.html": readFileSync(join(root, "dist/site.html")),
   };
   const copied = [
@@ -40,11 +43,10 @@ async function contents() {
   return files;
 }
 
-/** Bundles the extension. The module `vscode` is there only in VS Code. */
-async function script() {
-  const input = join(source, "src/extension.ts");
+/** The module `vscode` is there only in VS Code. */
+async function bundle(input, format) {
   const made = await rolldown({ input, cwd: root, platform: "node", external: ["vscode"] });
-  const { output } = await made.generate({ format: "cjs", codeSplitting: false });
+  const { output } = await made.generate({ format, codeSplitting: false });
   await made.close();
   return output[0];
 }

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import { join } from "node:path";
 import { text as textOf } from "node:stream/consumers";
@@ -56,6 +56,17 @@ describe("the server of `everystep explore`", () => {
     const { statusCode, headers } = await get(address, { path, ...options });
     expect([statusCode, headers["content-type"]]).toEqual([status, type]);
     expect(headers["access-control-allow-origin"]).toBeUndefined();
+  });
+
+  it("serves the installed Z3 with its licence, and no other file of that package", async () => {
+    const { address } = await server();
+    const script = await get(address, { path: "/z3/z3.js" });
+    expect(script.headers["content-type"]).toContain("text/javascript");
+    expect(await textOf(script)).toMatch(/export default initZ3;\n$/);
+    const { headers } = await get(address, { path: "/z3/z3.bin", method: "HEAD" });
+    expect(Number(headers["content-length"])).toBe(statSync("node_modules/z3-solver/build/z3-built.wasm").size);
+    expect(await textOf(await get(address, { path: "/z3/LICENSE.txt" }))).toContain("MIT");
+    expect((await get(address, { path: "/z3/node.js" })).statusCode).toBe(404);
   });
 
   it("listens on the loopback interface, and answers to its name", async () => {

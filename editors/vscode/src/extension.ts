@@ -4,15 +4,17 @@ import {
   type ExtensionContext,
   languages,
   type TextDocument,
+  type Uri,
   window,
   workspace,
 } from "vscode";
 import { LanguageClient, State } from "vscode-languageclient/node";
-import { type CheckReport, stateNotification } from "../../../src/cli/lsp/protocol.js";
+import { type CheckReport, constantsRequest, stateNotification } from "../../../src/cli/lsp/protocol.js";
 import { isConfig, partnersOf } from "../../../src/cli/lsp/tla-models.js";
 import { Explorer } from "./explorer.js";
-import { addExploreLenses } from "./lenses.js";
+import { addExploreLenses, addProveLenses } from "./lenses.js";
 import { highlightSpecs, type PreviewPlugin } from "./preview.js";
+import { prove } from "./prove.js";
 import { Reports } from "./reports.js";
 import { serverOptions } from "./server.js";
 import { readText } from "./spec-files.js";
@@ -34,7 +36,10 @@ export async function activate(context: ExtensionContext): Promise<PreviewPlugin
     documentSelector,
     initializationOptions: { showMessages: false },
     middleware: {
-      provideCodeLenses: async (document, token, next) => addExploreLenses((await next(document, token)) ?? []),
+      provideCodeLenses: async (document, token, next) => {
+        const lenses = addExploreLenses((await next(document, token)) ?? []);
+        return document.languageId === "everystep" ? addProveLenses(lenses) : lenses;
+      },
       // In TLA+, every line offers the check. Only a request of the user gets it, or each would have a light bulb.
       provideCodeActions: (document, range, request, token, next) => {
         const isWanted = request.triggerKind === CodeActionTriggerKind.Invoke || request.diagnostics.length > 0;
@@ -61,6 +66,9 @@ export async function activate(context: ExtensionContext): Promise<PreviewPlugin
     Object.assign(server, serverOptions(context.extensionPath));
     return client.isRunning() ? client.restart().catch(() => {}) : start();
   };
+  // The server of an earlier release does not know this request.
+  const constantsOf = (uri: string, model: string | undefined) =>
+    client.sendRequest<string[]>(constantsRequest, { uri, model }).catch(() => []);
   context.subscriptions.push(
     client,
     explorer,
@@ -74,6 +82,9 @@ export async function activate(context: ExtensionContext): Promise<PreviewPlugin
       const uri = window.activeTextEditor?.document.uri.toString();
       return uri === undefined ? undefined : commands.executeCommand("everystep.check", uri);
     }),
+    commands.registerCommand("everystep.prove", (uri?: string | Uri, model?: unknown) =>
+      prove({ module: server.module, constantsOf }, uri, model),
+    ),
     commands.registerCommand("everystep.restart", restart),
     workspace.onDidGrantWorkspaceTrust(restart),
     workspace.onDidChangeConfiguration((change) => change.affectsConfiguration("everystep.path") && restart()),

@@ -11,6 +11,7 @@ const SETTINGS = {
   "workbench.secondarySideBar.defaultVisibility": "hidden",
   "chat.disableAIFeatures": true,
   "editor.minimap.enabled": false,
+  "terminal.integrated.gpuAcceleration": "off",
   "files.autoSave": "off",
   "remote.autoForwardPorts": false,
 };

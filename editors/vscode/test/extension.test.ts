@@ -1,16 +1,17 @@
-import { beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { CodeLens, type ExtensionContext, Range, type TextDocument, Uri } from "vscode";
 import type { CheckedModel } from "../../../src/cli/lsp/protocol.js";
 import { temporaryFolder } from "../../../test/support/files.js";
 import { writeFiles } from "../../../test/support/imports.js";
 import configuration from "../language-configuration.json" with { type: "json" };
 import { Explorer } from "../src/explorer.js";
-import { addExploreLenses } from "../src/lenses.js";
+import { addExploreLenses, addProveLenses } from "../src/lenses.js";
 import { Markers } from "../src/markers.js";
 import { highlightSpecs } from "../src/preview.js";
+import { prove } from "../src/prove.js";
 import { Reports } from "../src/reports.js";
 import { testModels } from "../src/tests.js";
-import { documentOf, fake } from "./vscode.js";
+import { documentOf, fake, workspace } from "./vscode.js";
 
 const uri = "file:///specs/race.steps";
 const text = `spec Race
@@ -49,6 +50,42 @@ beforeEach(() => {
     ["file:///outside.steps", "spec Outside"],
     ["file:///extension/dist/site.html", "<!doctype html>"],
   ]);
+});
+
+describe("Prove in VS Code", () => {
+  const prover = { module: "main.js", constantsOf: async () => ["N", "T"] };
+  beforeEach(() => void Object.assign(fake, { tasks: [], errors: [], picks: ["for every N"] }));
+
+  it("stands beside Check, and proves that model for the ticked constants", async () => {
+    const command = { title: "Check", command: "everystep.start", arguments: [uri, "bad"] };
+    const [, lens] = addProveLenses([new CodeLens(new Range(6, 0, 6, 0), command)]);
+    expect(lens?.command).toEqual({ title: "Prove", command: "everystep.prove", arguments: [uri, "bad"] });
+    await prove(prover, uri, "bad");
+    expect(fake.tasks.map(({ execution }) => execution.args.join(" "))).toEqual([
+      "main.js prove ./race.steps --root . --model bad --every N",
+    ]);
+  });
+
+  it("proves nothing but the text in the editor", async () => {
+    workspace.textDocuments.push({ isDirty: true, languageId: "everystep", save: async () => false });
+    onTestFinished(() => void workspace.textDocuments.pop());
+    await prove(prover, uri);
+    await prove(prover, "untitled:Untitled-1");
+    expect(fake).toMatchObject({ tasks: [], errors: ["Save this spec as a file to prove it."] });
+  });
+
+  it("loads no solver from an untrusted workspace", async () => {
+    workspace.isTrusted = false;
+    await prove(prover, uri);
+    workspace.isTrusted = true;
+    expect(fake).toMatchObject({ tasks: [], errors: [expect.stringContaining("Trust")] });
+  });
+
+  it("can be cancelled at the choice of constants", async () => {
+    fake.picks = undefined;
+    await prove(prover, uri);
+    expect(fake.tasks).toEqual([]);
+  });
 });
 
 describe("the extension for VS Code", () => {

@@ -1,5 +1,5 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { join, resolve } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { temporaryFolder } from "../../../test/support/files.js";
@@ -15,6 +15,7 @@ const IMPORTER = 'spec A\nimport "limit.steps"\nvar x: 0..9 = 0\naction Up { x :
 const files = {
   [PETERSON]: readFileSync("examples/04-peterson.steps", "utf8").replace("\ninvariant", `${"\n".repeat(80)}invariant`),
   "importer.steps": IMPORTER,
+  "count.steps": "spec Count\nconst N = 3\nvar x: int = 0\naction Up { x := min(x + 1, N) }\ninvariant Low: x <= N\n",
   "Race.tla": RACE,
   "Race.cfg": raceConfig(2),
   "MC.tla": "---- MODULE MC ----\nEXTENDS Race\n====\n",
@@ -92,6 +93,21 @@ describe.skipIf(CODE_SERVER === "")("real VS Code", () => {
     await poll(markers).toEqual(["P(0), P(1) ▶ cs"]);
     await poll(() => explorer().locator("main").textContent()).toContain("72 states");
     expect((await explorer().locator("header").first().boundingBox())?.height).toBeLessThan(60);
+  });
+
+  it("proves for every N, once the workspace has Z3", async () => {
+    const terminal = () => page.locator(".xterm-rows:visible").textContent();
+    const confirm = () => page.locator(".quick-input-widget").getByRole("button", { name: "OK" }).click();
+    await openFile("count.steps");
+    await choose("Prove");
+    await page.locator(".quick-input-list").getByText("for every N").click();
+    await confirm();
+    await poll(terminal).toMatch(/npm\sinstall.*z3-solver.*exit\scode/);
+    mkdirSync(join(specs, "node_modules"));
+    symlinkSync(resolve("node_modules/z3-solver"), join(specs, "node_modules/z3-solver"));
+    await choose("Prove");
+    await confirm();
+    await poll(terminal).toMatch(/Proved\sfor\severy\sN/);
   });
 
   it("checks and explores PlusCal", async () => {

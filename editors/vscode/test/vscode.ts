@@ -74,6 +74,26 @@ export class Disposable {
     });
 }
 
+export class ProcessExecution {
+  constructor(
+    readonly process: string,
+    readonly args: string[],
+    readonly options: object,
+  ) {}
+}
+
+export class Task {
+  constructor(
+    readonly definition: object,
+    readonly scope: unknown,
+    readonly name: string,
+    readonly source: string,
+    readonly execution: ProcessExecution,
+  ) {}
+}
+
+export const tasks = { executeTask: async (task: Task) => void fake.tasks.push(task) };
+export const TaskScope = { Workspace: 2 };
 export const ViewColumn = { One: 1, Beside: -2 };
 export const TextEditorRevealType = { InCenterIfOutsideViewport: 2 };
 export const TestRunProfileKind = { Run: 1 };
@@ -81,6 +101,10 @@ export const TestRunProfileKind = { Run: 1 };
 /** What a test sets and reads. */
 export const fake = {
   files: new Map<string, string>(),
+  tasks: [] as Task[],
+  errors: [] as string[],
+  /** The labels that the user ticks. Undefined cancels. */
+  picks: undefined as string[] | undefined,
   changeTabs: (): void => {},
   editors: [] as unknown[],
   commands: new Map<string, (...args: never[]) => unknown>(),
@@ -94,9 +118,10 @@ export const workspace = {
   fs: { readFile: async (uri: Uri) => new TextEncoder().encode(textAt(uri)) },
   findFiles: async () => [...fake.files.keys()].filter((uri) => uri.endsWith(".steps")).map(Uri.parse),
   openTextDocument: async (uri: Uri) => documentOf(uri),
-  textDocuments: [],
+  textDocuments: [] as object[],
+  isTrusted: true,
   workspaceFolders: [{ uri: Uri.parse("file:///specs") }],
-  getWorkspaceFolder: ({ scheme }: Uri) => (scheme === "file" ? {} : undefined),
+  getWorkspaceFolder: ({ scheme }: Uri) => (scheme === "file" ? { uri: Uri.parse("file:///specs") } : undefined),
   asRelativePath: (uri: Uri) => uri.toString().split("/").at(-1),
   createFileSystemWatcher: () => ({
     onDidCreate: nothing,
@@ -117,6 +142,9 @@ export const window = {
     return nothing();
   },
   createTextEditorDecorationType: (options: object) => ({ ...options, dispose: () => {} }),
+  showErrorMessage: (message: string) => fake.errors.push(message),
+  showQuickPick: async (items: { label: string }[]) =>
+    fake.picks && items.filter(({ label }) => fake.picks?.includes(label)),
   registerWebviewPanelSerializer: nothing,
   createWebviewPanel: () => {
     const sent: unknown[] = [];

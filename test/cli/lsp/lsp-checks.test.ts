@@ -46,6 +46,15 @@ function checkDocument(name: string): Promise<CheckedModel> {
   return editor.connection.sendRequest(ExecuteCommandRequest.type, request);
 }
 
+it("lists the constants that a proof can vary", async () => {
+  const uri = uriOf("sizes.steps");
+  await editor.open(
+    uri,
+    "spec S\nconst N = 3\nconst Twice = 2 * N\nconst Fast = true\nconst Bad: set of 1..N = {1}\nvar x: int = 0",
+  );
+  expect(await editor.connection.sendRequest("everystep/constantsForEvery", { uri })).toEqual(["N", "Bad"]);
+});
+
 it.each([
   ["Race.tla", ["Check Race.cfg", "Check OneRace.cfg"]],
   ["OneRace.cfg", ["Check Race.tla"]],

@@ -1,0 +1,64 @@
+import { basename, dirname, join, relative, sep } from "node:path";
+import { ProcessExecution, Task, TaskScope, tasks, Uri, window, workspace } from "vscode";
+
+export interface Prover {
+  /** The script of the command. */
+  readonly module: string;
+  /** Returns the constants that `--every` accepts. */
+  constantsOf(uri: string, model: string | undefined): Promise<readonly string[]>;
+}
+
+/** On Windows, the program of VS Code writes nothing to a terminal. */
+const NODE = process.platform === "win32" ? "node" : process.execPath;
+
+/** The latest choice of constants, by document. */
+const choices = new Map<string, readonly string[]>();
+
+/** Runs `everystep prove` as a task, whose terminal shows the progress and the report. Default: the active document. */
+export async function prove(prover: Prover, given?: string | Uri, name?: unknown): Promise<void> {
+  const uri = typeof given === "string" ? Uri.parse(given) : (given ?? window.activeTextEditor?.document.uri);
+  if (uri === undefined) return;
+  if (!workspace.isTrusted)
+    return void window.showErrorMessage("Trust this workspace to prove a spec: the solver Z3 is loaded from it.");
+  if (uri.scheme !== "file") return void window.showErrorMessage("Save this spec as a file to prove it.");
+  const model = typeof name === "string" ? name : undefined;
+  const every = await chooseConstants(uri.toString(), await prover.constantsOf(uri.toString(), model));
+  if (every === undefined || !(await saveSpecs())) return;
+  const folder = workspace.getWorkspaceFolder(uri);
+  const cwd = folder?.uri.fsPath ?? dirname(uri.fsPath);
+  const args = [prover.module, "prove", `.${sep}${relative(cwd, uri.fsPath)}`, "--root", "."];
+  if (model !== undefined) args.push("--model", model);
+  args.push(...every.flatMap((constant) => ["--every", constant]));
+  // The Everystep of this extension has no Z3 beside it.
+  const env = { ELECTRON_RUN_AS_NODE: "1", NODE_PATH: join(cwd, "node_modules") };
+  const execution = new ProcessExecution(NODE, args, { cwd, env });
+  const title = `Prove ${basename(uri.fsPath)}`;
+  const task = new Task(
+    { type: "process" },
+    folder ?? TaskScope.Workspace,
+    title,
+    "Everystep",
+    execution,
+    "$everystep",
+  );
+  task.presentationOptions = { clear: true, echo: false, showReuseMessage: false };
+  await tasks.executeTask(task);
+}
+
+/** Returns undefined if the user cancels. */
+async function chooseConstants(uri: string, names: readonly string[]): Promise<readonly string[] | undefined> {
+  if (names.length === 0) return [];
+  const items = names.map((name) => ({ name, label: `for every ${name}`, picked: !!choices.get(uri)?.includes(name) }));
+  const placeHolder = "A constant that you do not tick keeps its value";
+  const picked = await window.showQuickPick(items, { title: "Prove", placeHolder, canPickMany: true });
+  const chosen = picked?.map(({ name }) => name);
+  if (chosen !== undefined) choices.set(uri, chosen);
+  return chosen;
+}
+
+/** The command reads the spec and its imports from the disk. */
+async function saveSpecs(): Promise<boolean> {
+  const edited = workspace.textDocuments.filter((each) => each.isDirty && !each.isUntitled);
+  const saved = await Promise.all(edited.map((each) => each.languageId !== "everystep" || each.save()));
+  return saved.every(Boolean);
+}
