@@ -3,11 +3,12 @@ import { EditorView } from "@codemirror/view";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { algorithmOf } from "../algorithms.js";
 import { openTab } from "../page/layout.js";
-import { isSourceVisible } from "../page/panels.js";
+import { isProofVisible, isSourceVisible } from "../page/panels.js";
 import type { Session } from "../page/session/session.js";
+import { markedStep } from "../proof/choices.js";
 import { editableFiles, isConfig, textOf } from "../spec-texts.js";
 import { createEditorState, isFromSession } from "./editor-state.js";
-import { markState } from "./walk-markers.js";
+import { markSpan, markState } from "./walk-markers.js";
 
 /** The source of the spec. The editor has a shadow root of its own, so that its styles need no inline style sheet. */
 export function Editor({ session }: { readonly session: Session }) {
@@ -24,7 +25,8 @@ export function Editor({ session }: { readonly session: Session }) {
     original: session.edits.origin.peek()?.original,
     others: new Map<string, EditorState>(),
   }).current;
-  const shown = ofShown === text ? session.shown.value : undefined;
+  const shown = ofShown === text && !isProofVisible.value ? session.shown.value : undefined;
+  const step = markedStep.value;
   const request = session.line.value;
   const isVisible = isSourceVisible.value;
 
@@ -44,7 +46,7 @@ export function Editor({ session }: { readonly session: Session }) {
     // A button has changed the text. As a change of the editor, that can be undone.
     if (open.file === file && open.original === session.edits.origin.peek()?.original && session.edits.isUnsaved.peek())
       return editor.dispatch({
-        changes: { from: 0, to: editor.state.doc.length, insert: latest },
+        changes: changeBetween(editor.state.doc.toString(), editor.state.toText(latest).toString()),
         annotations: isFromSession.of(true),
       });
     open.original = session.edits.origin.peek()?.original;
@@ -67,8 +69,9 @@ export function Editor({ session }: { readonly session: Session }) {
     if (editor === undefined || !isVisible) return;
     markState(editor, shown, file);
     if (open.isUnseen && algorithmOf(file) !== undefined) scrollToAlgorithm(editor);
+    if (step?.text === text) markSpan(editor, text, step.span);
     open.isUnseen = false;
-  }, [editor, shown, isVisible, file]);
+  }, [editor, shown, step, isVisible, file]);
 
   useEffect(() => {
     if (editor === undefined || request === undefined) return;
@@ -84,6 +87,14 @@ export function Editor({ session }: { readonly session: Session }) {
   }, [editor, request, isVisible]);
 
   return <div class="editor" ref={host} />;
+}
+
+/** Leaves the common start and end alone, so that the editor keeps its place. */
+function changeBetween(old: string, text: string) {
+  let [from, to, end] = [0, old.length, text.length];
+  while (from < Math.min(to, end) && old[from] === text[from]) from += 1;
+  while (from < Math.min(to, end) && old[to - 1] === text[end - 1]) [to, end] = [to - 1, end - 1];
+  return { from, to, insert: text.slice(from, end) };
 }
 
 /** Scrolls past the declarations, to the first process or action with its comment. */

@@ -105,6 +105,16 @@ export function markState(editor: EditorView, shown: Shown | undefined, file: st
   editor.dispatch({ effects: [effect, ...scroll] });
 }
 
+/** Marks a part of a text without any state. Scrolls there, unless the user is editing. */
+export function markSpan(editor: EditorView, text: string, span: Span): void {
+  const { doc } = editor.state;
+  const offsetIn = (offset: number): number => text.slice(0, offset).replaceAll("\r\n", "\n").length;
+  const [start, end] = [offsetIn(span.start), offsetIn(span.end)];
+  if (span.end > text.length || end > doc.length) return;
+  const scroll = editor.hasFocus ? [] : [EditorView.scrollIntoView(start, { y: "center" })];
+  editor.dispatch({ effects: [setMarks.of({ width: 0, taken: highlight(doc, [{ start, end }]) }), ...scroll] });
+}
+
 /** Highlights the text that ran, and puts a bar beside its lines. One line can have both branches of an `if`. */
 function highlight(doc: Text, spans: readonly Span[]): DecorationSet {
   const lines = new Set<number>();

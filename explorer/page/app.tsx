@@ -8,7 +8,7 @@ import { Header } from "./header.jsx";
 import { Help } from "./help.jsx";
 import { activeTab, hasDetails, isNarrow, isOverview, isTabVisible } from "./layout.js";
 import { NextSteps } from "./next-steps/next-steps.jsx";
-import { isVisible, sizeOf } from "./panels.js";
+import { isProofVisible, isVisible, sizeOf } from "./panels.js";
 import { ReplayOffer } from "./result/replay-offer.jsx";
 import { Result } from "./result/result.jsx";
 import type { Session } from "./session/session.js";
@@ -54,7 +54,8 @@ export function App({ session }: { readonly session: Session }) {
 function Stage({ session }: { readonly session: Session }) {
   const hasView = isTabVisible.value && activeTab.value !== "Spec";
   const [hasSource, hasSteps] = [isVisible("Source"), isVisible("Steps so far")];
-  const result = isVisible("Result") && <Result session={session} />;
+  const mayReveal = isProofVisible.value && session.verdict.value === "hidden";
+  const result = (isVisible("Result") || mayReveal) && <Result session={session} />;
   return (
     <div class="stage">
       {isNarrow.value && <TabBar />}
@@ -77,7 +78,7 @@ function Stage({ session }: { readonly session: Session }) {
           <TraceList key={hasSteps} session={session} />
         </div>
       </div>
-      {!isVisible("State") && !isVisible("Next steps") && <StepControls session={session} />}
+      {!isVisible("State") && !isVisible("Next steps") && !isProofVisible.value && <StepControls session={session} />}
     </div>
   );
 }

@@ -1,8 +1,9 @@
+import { openProof } from "../proof/choices.js";
 import { isTla } from "../spec-texts.js";
 import { nameOf } from "./files/local-files.js";
-import { hasDetails, isNarrow, isOverview, openRun, showDetails } from "./layout.js";
+import { hasDetails, isNarrow, isOverview, openRun, openTab, showDetails } from "./layout.js";
 import { PageMenu } from "./page-menu.jsx";
-import { isSourceVisible, isVisible } from "./panels.js";
+import { isProofVisible, isSourceVisible, isVisible } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session } from "./session/session.js";
 import { isInSite } from "./site-links.jsx";
@@ -16,6 +17,7 @@ export function Header({ session }: { readonly session: Session }) {
   const isRunning = session.run.value.kind === "running";
   const mayCheck = !isOverview.value || isSourceVisible.value || session.isStale.value;
   const check = (): void => {
+    if (isProofVisible.value) openTab("Spec");
     if (!isVisible("Result")) openRun();
     void session.check();
   };
@@ -68,6 +70,11 @@ export function Header({ session }: { readonly session: Session }) {
           </button>
         )
       )}
+      {mayCheck && !isEmbedded && !isNarrow.value && !isTla({ file }) && (
+        <button type="button" onClick={() => openProof()} title="Prove that every step preserves the invariants (i)">
+          Prove
+        </button>
+      )}
       <span class="space" />
       {!isNarrow.value && (
         <>
@@ -75,6 +82,7 @@ export function Header({ session }: { readonly session: Session }) {
           <button
             type="button"
             class="quiet"
+            disabled={isProofVisible.value}
             aria-pressed={hasDetails.value}
             onClick={() => showDetails(!hasDetails.value)}
             title="Claims, counts, next steps and your expressions (d)"

@@ -45,6 +45,7 @@ export const keys: readonly Key[] = [
   { keys: ["a"], help: "show the trace as a table", run: () => openTab("Table") },
   { keys: ["g"], help: "show the state graph", run: () => openTab("State graph") },
   { keys: ["c"], help: "compare two runs", run: () => openTab("Two runs") },
+  { keys: ["i"], help: "prove the invariants", run: () => openTab("Proof") },
   { keys: ["d"], help: "show or hide the details", run: () => showDetails(!hasDetails.peek()) },
   { keys: ["b"], help: "show or hide the source beside a diagram", run: () => togglePanel("Source") },
   { keys: ["e"], help: "edit the spec", run: (session) => session.focusEditor() },

@@ -18,18 +18,25 @@ const choices = signal<Readonly<Record<string, unknown>>>(readChoices());
 export const hasCodeBeside = signal(false);
 
 /** The panels that the user can show or hide beside the active tab. */
-export const optionalPanels = computed<readonly Panel[]>(() => [
-  "Result",
-  ...(activeTab.value !== "Spec" && TABS.includes("Spec") ? (["Source"] as const) : []),
-  ...(TABS_WITHOUT_STEPS.includes(activeTab.value) ? (["Steps so far"] as const) : []),
-  "State",
-  "Next steps",
-]);
+export const optionalPanels = computed<readonly Panel[]>(() =>
+  activeTab.value === "Proof"
+    ? ["Source"]
+    : [
+        "Result",
+        ...(activeTab.value !== "Spec" && TABS.includes("Spec") ? (["Source"] as const) : []),
+        ...(TABS_WITHOUT_STEPS.includes(activeTab.value) ? (["Steps so far"] as const) : []),
+        "State",
+        "Next steps",
+      ],
+);
 
+export const isProofVisible = computed(() => activeTab.value === "Proof" && isTabVisible.value);
 export const isSourceVisible = computed(() => isVisible("Source"));
 
 export function isVisible(panel: Panel): boolean {
   if (panel === "Source" && activeTab.value === "Spec") return isTabVisible.value;
+  // A proof has a verdict and states of its own.
+  if (isProofVisible.value && panel !== "Source") return false;
   if (panel === "Next steps" && isOverview.value) return false;
   if (isNarrow.value && panel === "Result" && ["Spec", "Space-time"].includes(activeTab.value)) return true;
   if (isNarrow.value) return panel === "Next steps" || (panel !== "Source" && isRunVisible.value);
@@ -63,6 +70,7 @@ function isChosen(panel: Panel): boolean {
 
 /** In the overview, code that belongs beside the diagram takes the room of the state. */
 function isDefault(panel: Panel): boolean {
+  if (activeTab.value === "Proof") return true;
   if (panel === "Source") return hasCodeBeside.value && activeTab.value === "Space-time";
   return !(panel === "State" && hasCodeBeside.value && isOverview.value && isChosen("Source"));
 }

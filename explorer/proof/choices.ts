@@ -1,4 +1,5 @@
 import { signal } from "@preact/signals";
+import type { Span } from "../../src/base/source.js";
 import { openTab } from "../page/layout.js";
 import type { ProofChoices } from "../page/session/link.js";
 
@@ -13,3 +14,11 @@ export function openProof(change: ProofChoices = {}): void {
   chooseProof(change);
   openTab("Proof");
 }
+
+/** Adds a name to a list, or takes it out. */
+export function toggled(names: readonly string[], name: string): readonly string[] {
+  return names.includes(name) ? names.filter((each) => each !== name) : [...names, name];
+}
+
+/** The step that the editor marks beside the table, in the text that the span refers to. */
+export const markedStep = signal<{ readonly text: string; readonly span: Span } | undefined>(undefined);

@@ -1,3 +1,243 @@
-export function ProofTab() {
-  return null;
+import { useEffect, useMemo, useState } from "preact/hooks";
+import type { ProofTable } from "../../src/prove/table/result.js";
+import { pluralize } from "../../src/report/phrases.js";
+import { labOf } from "../page/session/lab.js";
+import type { Session } from "../page/session/session.js";
+import { Prose } from "../page/widgets/prose.jsx";
+import { isTla } from "../spec-texts.js";
+import { CellDetail } from "./cell-detail.jsx";
+import { chooseProof, markedStep, proofChoices, toggled } from "./choices.js";
+import { falseRowOf, type IsLemma } from "./headline.js";
+import { LemmaDraft } from "./lemma-draft.js";
+import { LemmaField } from "./lemma-field.jsx";
+import { type Place, ProofGrid } from "./proof-grid.jsx";
+import { ProofJob } from "./proof-job.js";
+import { ProofVerdict } from "./proof-verdict.jsx";
+import "./proof.css";
+
+/** The pause in typing after which the table follows. */
+const EDIT_DELAY_MS = 250;
+
+/* These outlast a visit to another tab. */
+let lastJob: { readonly key: string; readonly job: ProofJob } | undefined;
+let lastDraft: { readonly file: string; readonly draft: LemmaDraft } | undefined;
+
+export function ProofTab({ session }: { readonly session: Session }) {
+  const { file } = session.spec.value;
+  if (isTla({ file }))
+    return (
+      <p class="withheld">
+        <Prose text="The prover takes only `.steps` specs. For a TLA+ module, Check visits the reachable states." />
+      </p>
+    );
+  if (lastDraft?.file !== file) lastDraft = { file, draft: new LemmaDraft(session) };
+  return <Proof key={file} session={session} draft={lastDraft.draft} />;
+}
+
+function Proof({ session, draft }: { readonly session: Session; readonly draft: LemmaDraft }) {
+  const job = useJob(session);
+  const { spec } = job;
+  const [table, task, failure] = [job.table.value, job.task.value, job.failure.value];
+  const [invariants, earlier] = [useLatest(job.invariants.value), useLatest(table)];
+  const grid = table ?? (failure === undefined ? earlier && withoutAnswers(earlier) : undefined);
+  const isLemma = lemmaTest(session, job);
+  const [chosen, setChosen] = useState<Place & { readonly job: ProofJob }>();
+  const place = chosen?.job === job ? chosen : table && firstFailure(table, isLemma);
+  const [row, column] = [place && table?.rows[place.row], place && table?.columns[place.column]];
+  const span = column?.span;
+  useEffect(() => {
+    markedStep.value = span && { text: spec.text, span };
+    return () => (markedStep.value = undefined);
+  }, [spec.text, span?.start]);
+  const writtenAs = (name: string) => invariants?.written.find((each) => each.name === name);
+  const isLab = labOf(spec) !== undefined;
+  const maySearch = task === undefined && (table?.status === "not-inductive" || table?.status === "undecided");
+  const findProof = (): void => {
+    setChosen(undefined);
+    void job.findProof();
+  };
+  return (
+    <div class="proof">
+      <ProofVerdict session={session} job={job} isLemma={isLemma} />
+      <div class="proof-bar">
+        <Choices job={job} leftOut={earlier?.leftOut ?? []} />
+        {task !== undefined ? (
+          <button type="button" onClick={() => job.stop()}>
+            Stop
+          </button>
+        ) : failure !== undefined && failure.kind !== "refused" ? (
+          <button type="button" onClick={() => job.makeTable()}>
+            Try again
+          </button>
+        ) : (
+          !isLab && (
+            <button type="button" disabled={!maySearch} onClick={findProof} title="Let the prover search all lemmas">
+              Find a proof
+            </button>
+          )
+        )}
+      </div>
+      <div class="proof-body">
+        {grid && (
+          <ProofGrid
+            table={grid}
+            selected={place}
+            isWorking={task === "table"}
+            mayEdit={(each) => writtenAs(each.name) !== undefined && (!isLab || isLemma(each))}
+            onSelect={(to) => setChosen({ ...to, job })}
+            onToggle={(name) => chooseProof({ without: toggled(job.without, name) })}
+            onEdit={(name) => draft.start(name, writtenAs(name)?.formula)}
+            onRemove={(name) => draft.apply([undefined], name)}
+          />
+        )}
+        {table && <CellDetail session={session} spec={spec} table={table} place={place} />}
+      </div>
+      <div class="proof-foot" hidden={failure?.kind === "no solver"}>
+        <div aria-live="polite">
+          <Offers job={job} draft={draft} />
+        </div>
+        <LemmaField draft={draft} examples={invariants?.examples ?? []} words={invariants?.words ?? []}>
+          {!isLab && (
+            <button
+              type="button"
+              disabled={!maySearch}
+              title="Let the prover offer one lemma"
+              onClick={() => job.findHint(row && column && { row: row.name, column: column.name })}
+            >
+              Hint
+            </button>
+          )}
+        </LemmaField>
+      </div>
+    </div>
+  );
+}
+
+/** The constants that vary, and the rows that are left out. */
+function Choices({ job, leftOut }: { readonly job: ProofJob; readonly leftOut: readonly string[] }) {
+  const { every, without } = job;
+  return (
+    <>
+      {useLatest(job.variable.value)?.map((name) => (
+        <label key={name}>
+          <input
+            type="checkbox"
+            checked={every.includes(name)}
+            onChange={() => chooseProof({ every: toggled(every, name) })}
+          />{" "}
+          for every {name}
+        </label>
+      ))}
+      {leftOut.length > 0 && <span class="muted">Left out:</span>}
+      {leftOut.map((name) => (
+        <label key={name} title={without.includes(name) ? "Tick to use it" : "It belongs to another model"}>
+          <input
+            type="checkbox"
+            checked={false}
+            disabled={!without.includes(name)}
+            aria-label={`Use ${name}`}
+            onChange={() => chooseProof({ without: toggled(without, name) })}
+          />{" "}
+          {name}
+        </label>
+      ))}
+    </>
+  );
+}
+
+/** The progress and the results of a search for lemmas. */
+function Offers({ job, draft }: { readonly job: ProofJob; readonly draft: LemmaDraft }) {
+  const [task, hint, remark] = [job.task.value, job.hint.value, job.remark.value];
+  if (task === "hint" || task === "proof")
+    return (
+      <p class="offer">
+        <progress aria-label="Search" /> <b>Looking for a {task} …</b> <span aria-hidden="true">{job.activity}</span>
+      </p>
+    );
+  const found = job.table.value?.rows.filter(({ kind }) => kind === "found") ?? [];
+  const lemmas = hint ? [...found, hint] : found;
+  const add = async (): Promise<void> => {
+    if (await draft.apply(lemmas.map(({ formula }) => formula))) chooseProof({ without: job.without });
+  };
+  return (
+    <>
+      {remark && (
+        <p>
+          <Prose text={remark} />
+        </p>
+      )}
+      {lemmas.length > 0 && (
+        <p class="offer">
+          <span>
+            <Prose
+              text={hint ? `Hint: \`${hint.formula}\`` : `The prover found ${pluralize(found.length, "lemma")}.`}
+            />
+          </span>
+          <button type="button" onClick={add}>
+            Add to the spec
+          </button>
+        </p>
+      )}
+    </>
+  );
+}
+
+function useJob({ spec: { value: spec }, workers }: Session): ProofJob {
+  const { every = [], without = [] } = proofChoices.value ?? {};
+  const key = JSON.stringify([spec, every, without]);
+  // The rows of a job can differ from its key, and a choice can then lead back to that key.
+  const job = useMemo(() => {
+    const isSame = lastJob?.key === key && lastJob.job.without.length === without.length;
+    if (lastJob === undefined || !isSame || lastJob.job.failure.peek())
+      lastJob = { key, job: new ProofJob(workers, spec, every, without) };
+    return lastJob.job;
+  }, [key, proofChoices.value?.without]);
+  useEffect(() => {
+    const timer = setTimeout(() => job.task.peek() === "table" && job.makeTable(), EDIT_DELAY_MS);
+    return () => {
+      clearTimeout(timer);
+      job.stop();
+    };
+  }, [job]);
+  return job;
+}
+
+/** Returns the last value that was defined. It keeps the screen in place while a new job starts. */
+function useLatest<Value>(value: Value | undefined): Value | undefined {
+  const [latest] = useState({ value });
+  latest.value = value ?? latest.value;
+  return latest.value;
+}
+
+function withoutAnswers({ columns, rows }: ProofTable): Pick<ProofTable, "columns" | "rows"> {
+  const cells = columns.map(() => ({ status: "working" }) as const);
+  return { columns, rows: rows.map((row) => ({ ...row, cells, violation: undefined })) };
+}
+
+/**
+ * A lemma comes from the field, or differs from the text that was opened. In a spec that is all the user's own, only
+ * the field tells. The only invariant is the claim.
+ */
+function lemmaTest(session: Session, job: ProofJob): IsLemma {
+  const original = session.edits.origin.value?.original.text.replaceAll("\r", "") ?? "";
+  const written = job.invariants.value?.written ?? [];
+  const given = written.filter(({ formula }) => original.includes(formula.replaceAll("\r", "")));
+  const added = given.length === 0 ? [] : written.filter((each) => !given.includes(each)).map(({ name }) => name);
+  const names = [...added, ...(proofChoices.value?.lemmas ?? [])];
+  return ({ name }) => written.length > 1 && (names.includes(name) || name.startsWith("Lemma"));
+}
+
+function firstFailure(table: ProofTable, isLemma: IsLemma): Place | undefined {
+  if (table.status === "working") return undefined;
+  const wrong = falseRowOf(table, isLemma);
+  if (wrong !== undefined) {
+    const step = wrong.violation?.fault?.step ?? wrong.violation?.trace?.states.at(-1)?.step;
+    const column = table.columns.findIndex(({ name }) => name === (step?.from ? `${step.name}.${step.from}` : step?.name));
+    return { row: table.rows.indexOf(wrong), column: Math.max(0, column) };
+  }
+  return ["broken", "undecided"]
+    .flatMap((kind) =>
+      table.rows.map(({ cells }, row) => ({ row, column: cells.findIndex(({ status }) => status === kind) })),
+    )
+    .find(({ column }) => column >= 0);
 }

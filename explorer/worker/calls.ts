@@ -40,6 +40,8 @@ export const calls = {
   hover: lazy(async () => (await import("./language-service.js")).hover),
   format: lazy(async () => (await import("./language-service.js")).format),
   tokens: lazy(async () => (await import("./language-service.js")).tokens),
+  readInvariants: lazy(async () => (await import("./lemmas.js")).readInvariants),
+  editLemma: lazy(async () => (await import("./lemmas.js")).editLemma),
   narrationSpans,
   firstState,
   exampleWalk,

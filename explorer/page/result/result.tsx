@@ -2,6 +2,7 @@ import { formatDuration, joinWords, pluralize } from "../../../src/report/phrase
 import { sanitize, truncate } from "../../../src/report/printable-text.js";
 import { ComparisonButton } from "../../diagrams/two-runs-window.jsx";
 import { InductionNotes } from "../../induction/check-result.jsx";
+import { ProveOffer } from "../../proof/prove-offer.jsx";
 import { changedFiles, isProposed } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { CheckReport, Outcome } from "../../worker/check.js";
@@ -168,6 +169,7 @@ function Done({ session, spec, report }: DoneProps) {
         )}
         <Proposal session={session} spec={spec} />
         {labOf(spec) === undefined && <UncheckedOffer session={session} claims={report.unchecked} />}
+        <ProveOffer session={session} />
         <ComparisonButton session={session} />
       </div>
       <ul class="outcomes" aria-label="Claims" hidden={isBrief}>

@@ -28,6 +28,8 @@ export interface ProofChoices {
   readonly every?: readonly string[] | undefined;
   /** The invariants that the table leaves out. */
   readonly without?: readonly string[] | undefined;
+  /** The invariants that were typed into the lemma field. */
+  readonly lemmas?: readonly string[] | undefined;
 }
 
 /** Everything that is needed to restore the page. */
@@ -188,8 +190,8 @@ function parseComparison(data: unknown): DeclaredComparison {
 }
 
 function parseProof(data: unknown): ProofChoices {
-  const { every, without } = record(data);
-  return { every: optional(every, strings), without: optional(without, strings) };
+  const { every, without, lemmas } = record(data);
+  return { every: optional(every, strings), without: optional(without, strings), lemmas: optional(lemmas, strings) };
 }
 
 function counts(value: unknown): readonly number[] {

@@ -1,0 +1,144 @@
+import { expressionText } from "../../src/engine/datum-text.js";
+import type { ProofVerdict } from "../../src/prove/result.js";
+import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
+import { formatOneLine } from "../../src/report/explain-violation.js";
+import { joinWords, pluralize } from "../../src/report/phrases.js";
+import { describeChanges } from "../../src/report/state-changes.js";
+import { formatBindings, formatBrief } from "../../src/report/values.js";
+import { BreakingStep } from "../induction/breaking-step.jsx";
+import { StateSets } from "../induction/state-sets.jsx";
+import { openTab } from "../page/layout.js";
+import type { Session } from "../page/session/session.js";
+import { StepName } from "../page/trace/step-name.jsx";
+import { Prose } from "../page/widgets/prose.jsx";
+import type { SpecInput } from "../types.js";
+import type { Place } from "./proof-grid.jsx";
+
+interface DetailProps {
+  readonly session: Session;
+  readonly spec: SpecInput;
+  readonly table: ProofTable;
+}
+
+const MAX_STATES = 40;
+const MAX_VALUE_TEXT = 80;
+
+/** The evidence for the chosen cell, above the picture of the states. */
+export function CellDetail(props: DetailProps & { readonly place: Place | undefined }) {
+  const { session, spec, table, place } = props;
+  const row = place && table.rows[place.row];
+  const cell = place && row?.cells[place.column];
+  const counterexample = table.activity === undefined ? cell?.counterexample : undefined;
+  const constants = counterexample && constantsOf(table, counterexample);
+  const claims = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
+  const hasPicture =
+    ["proved", "not-inductive"].includes(table.status) && table.rows.every(({ kind }) => kind !== "found");
+  return (
+    <div class="proof-detail">
+      {row?.violation ? (
+        <Violation {...props} row={row} violation={row.violation} />
+      ) : row && counterexample ? (
+        <BreakingStep
+          {...{ session, spec, constants, counterexample }}
+          name={row.kind === "errors" ? undefined : row.name}
+          firstState={cell?.firstState}
+        />
+      ) : (
+        row && <Obligation table={table} row={row} column={place.column} />
+      )}
+      {hasPicture && <StateSets {...{ session, spec, claims, constants }} step={counterexample?.trace} />}
+      {table.room !== undefined && (
+        <p class="muted">
+          The cells assume at most {table.room} elements in a sequence without <code>max</code>. The last row has to
+          show that.
+        </p>
+      )}
+      {Boolean(table.unconfirmed?.length) && (
+        <p class="muted">The prover's self-check reached a limit for {joinWords(table.unconfirmed ?? [])}.</p>
+      )}
+    </div>
+  );
+}
+
+function Obligation({
+  table,
+  row,
+  column,
+}: {
+  readonly table: ProofTable;
+  readonly row: TableRow;
+  readonly column: number;
+}) {
+  const { status, reason = "the solver gave no answer" } = row.cells[column] ?? {};
+  const step = `If all rows are true before the step \`${table.columns[column]?.name}\``;
+  const [initially, afterStep] =
+    row.kind === "errors"
+      ? ["The initial states have no error.", `${step}, it ends without an error.`]
+      : [`\`${row.name}\` is true in every initial state.`, `${step}, \`${row.name}\` is true after it.`];
+  const other = status === "undecided" ? `Undecided: ${reason}.` : "This cell is not finished.";
+  return (
+    <>
+      <p>
+        <Prose text={status !== "kept" ? other : column === 0 ? initially : afterStep} />
+      </p>
+      {row.kind !== "errors" && <code>{row.formula}</code>}
+    </>
+  );
+}
+
+/** A run from an initial state that makes a row false. */
+function Violation(props: DetailProps & { readonly row: TableRow; readonly violation: ProofVerdict }) {
+  const { session, spec, table, row, violation } = props;
+  const { why, fault, trace = fault?.trace } = violation;
+  if (trace === undefined) return null;
+  const { states, variables } = trace;
+  const first = Math.max(0, states.length - MAX_STATES);
+  const open = (): void => {
+    const constants = { ...spec.constants, ...constantsOf(table, violation) };
+    session.open({ ...spec, constants, allClaims: true }, { walk: trace }).catch(session.reportError);
+    openTab(states.length > 1 ? "Space-time" : "Spec");
+  };
+  const parts = (why?.parts ?? [])
+    .filter(({ text }) => text !== why?.text)
+    .map(({ text, value }) => `\`${formatOneLine(text)}\` is ${formatBrief(value, MAX_VALUE_TEXT)}`);
+  const witnesses = why?.bindings.length ? `For ${formatBindings(why.bindings)}: ` : "";
+  return (
+    <section class="violation" aria-label="Trace">
+      <p>
+        <b>
+          {fault ? "An error occurs" : `${row.name} is false`}{" "}
+          {states.length > 1 ? `after ${pluralize(states.length - 1, "step")}` : "at the start"}.
+        </b>{" "}
+        <Prose text={fault?.fault.message ?? (parts.length > 0 ? `${witnesses}${parts.join(", ")}.` : "")} />{" "}
+        {states.length > 0 && spec.lab === undefined && (
+          <button type="button" class="link" onClick={open}>
+            Walk through this run
+          </button>
+        )}
+      </p>
+      <ol>
+        {states.slice(first).map((state, index) => {
+          const before = states[first + index - 1];
+          const values = before
+            ? describeChanges(trace, before, state)
+            : state.values.map((value, slot) => `${variables[slot]?.name} = ${formatBrief(value, MAX_VALUE_TEXT)}`);
+          return (
+            <li key={index}>
+              <span class="muted">{first + index}</span>
+              <span>{state.step ? <StepName step={state.step} hasChoices /> : "Initial state"}</span>
+              <code>{values.join(", ")}</code>
+            </li>
+          );
+        })}
+      </ol>
+    </section>
+  );
+}
+
+function constantsOf(
+  { every }: ProofTable,
+  { size, constants }: Pick<ProofVerdict, "size" | "constants">,
+): SpecInput["constants"] {
+  if (constants?.length) return Object.fromEntries(constants.map(({ name, value }) => [name, expressionText(value)]));
+  return every === undefined || size === undefined ? {} : { [every.name]: String(size) };
+}

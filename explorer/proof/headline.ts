@@ -1,0 +1,95 @@
+import { formatScope, formatSize } from "../../src/prove/report/verdicts.js";
+import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
+import { joinWords, pluralize } from "../../src/report/phrases.js";
+
+export interface Headline {
+  readonly tone: "good" | "weak" | "bad" | "warn" | "running" | "expected";
+  readonly title: string;
+  /** Has code in backquotes. */
+  readonly text: string;
+}
+
+/** True for an invariant that the user has added or changed. The others are claims of the algorithm. */
+export type IsLemma = (row: TableRow) => boolean;
+
+const MAX_NAMES = 4;
+
+/** A false claim of the algorithm matters more than a false lemma. */
+export function falseRowOf({ rows }: ProofTable, isLemma: IsLemma): TableRow | undefined {
+  const wrong = rows.filter(({ violation }) => violation);
+  return wrong.find((row) => !isLemma(row)) ?? wrong[0];
+}
+
+/** Returns undefined while the table has no verdict. */
+export function headlineOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
+  const wrong = falseRowOf(table, isLemma);
+  if (wrong !== undefined) return falseHeadline(table, wrong, isLemma(wrong));
+  if (table.status === "working") return undefined;
+  if (table.status === "not-inductive") return weakHeadline(table);
+  if (table.status !== "proved") {
+    const text = `There is neither a proof nor a counterexample${table.reason ? `: ${table.reason}` : ""}.`;
+    return { tone: "warn", title: "Undecided", text };
+  }
+  const names = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
+  if (names.length === 0)
+    return {
+      tone: "expected",
+      title: "No invariant to prove",
+      text: "Type what must always be true in the field below.",
+    };
+  return {
+    tone: "good",
+    title: `Proved${formatScope(table)}: ${listNames(names)}`,
+    text: "All rows are true initially, and every step preserves them. So they are true for ever.",
+  };
+}
+
+function falseHeadline(table: ProofTable, row: TableRow, isLemma: boolean): Headline {
+  const size = formatSize(table, row.violation ?? {});
+  if (isLemma)
+    return {
+      tone: "warn",
+      title: `Your lemma is false: ${row.name}`,
+      text: `A real run breaks it${size}. It says too much: edit or remove it.`,
+    };
+  return {
+    tone: "bad",
+    title: row.kind === "errors" ? "The algorithm runs into an error" : `False: the algorithm violates ${row.name}`,
+    text: `A real run shows it${size}. No lemma can help.${row.isExpectedToFail ? " The model expects this." : ""}`,
+  };
+}
+
+/** "True" needs a complete search for every row, and names the sizes of those searches. */
+function weakHeadline({ rows }: ProofTable): Headline {
+  const sizesOf = ({ searches = [] }: TableRow): readonly string[] =>
+    searches
+      .filter(({ isComplete }) => isComplete)
+      .map(({ at = {} }) =>
+        Object.entries(at)
+          .map((entry) => entry.join(" = "))
+          .join(", "),
+      );
+  const [first = [], ...others] = rows.map(sizesOf);
+  const sizes = first.filter((size) => others.every((each) => each.includes(size)));
+  const broken = rows.flatMap(({ cells }) => cells.filter(({ status }) => status === "broken"));
+  if (sizes.length > 0 && broken.every(({ firstState }) => firstState === "unreachable")) {
+    const where = sizes[0] === "" ? "" : ` for ${joinWords(sizes)}`;
+    return {
+      tone: "weak",
+      title: `True${where}, but not inductive`,
+      text: `No ${where && "such "}run breaks a row. But a step marked ↛ does, out of a state that the rows fail to exclude.`,
+    };
+  }
+  const states = Math.min(...rows.map(({ searches = [] }) => searches.reduce((sum, each) => sum + each.states, 0)));
+  const search = states === 0 ? "" : `A search of ${pluralize(states, "state")} found no bug, but there are more. `;
+  return {
+    tone: "weak",
+    title: "Not inductive, but no bug was found",
+    text: `${search}Each ↛ needs a lemma, or hides a bug.`,
+  };
+}
+
+function listNames(names: readonly string[]): string {
+  const shown = MAX_NAMES - 1;
+  return joinWords(names.length > MAX_NAMES ? [...names.slice(0, shown), `${names.length - shown} more`] : names);
+}

@@ -1,0 +1,68 @@
+import { batch, computed, signal } from "@preact/signals";
+import { messageOf, type Session } from "../page/session/session.js";
+import { chooseProof, proofChoices } from "./choices.js";
+
+/** The text of the lemma field, and the edits that the proof tab makes in the spec. */
+export class LemmaDraft {
+  readonly typed = signal("");
+  /** The invariant that is being edited. */
+  readonly replaces = signal<string | undefined>(undefined);
+  readonly error = signal<string | undefined>(undefined);
+  readonly #edits = signal<readonly { readonly before: string; readonly after: string }[]>([]);
+  /** The last edit, unless the text has changed since. */
+  readonly undoable = computed(() => {
+    const last = this.#edits.value.at(-1);
+    return last?.after === this.session.spec.value.text ? last : undefined;
+  });
+
+  constructor(private readonly session: Session) {}
+
+  start(replaces?: string, formula = ""): void {
+    this.replaces.value = replaces;
+    this.type(formula);
+  }
+
+  type(text: string): void {
+    this.typed.value = text;
+    this.error.value = undefined;
+  }
+
+  async submit(): Promise<void> {
+    const typed = this.typed.peek();
+    if (typed.trim() === "") this.error.value = "Type a formula first.";
+    else if ((await this.apply([typed], this.replaces.peek())) && typed === this.typed.peek()) this.start();
+  }
+
+  /** Adds formulas, or replaces an invariant. Undefined removes it. Returns false, and changes nothing, on an error. */
+  async apply(formulas: readonly (string | undefined)[], replaces?: string): Promise<boolean> {
+    const { session } = this;
+    const spec = session.spec.peek();
+    const lemmas = new Set(proofChoices.peek()?.lemmas);
+    let { text } = spec;
+    for (const typed of formulas) {
+      const edited = await session.workers.service
+        .call("editLemma", { spec: { ...spec, text }, typed, replaces })
+        .catch((error) => ({ error: messageOf(error) }));
+      if ("error" in edited) {
+        this.error.value = edited.error;
+        return false;
+      }
+      text = edited.text;
+      if (typed !== undefined) lemmas.add(edited.name);
+    }
+    if (spec !== session.spec.peek()) return false;
+    batch(() => {
+      this.#edits.value = [...this.#edits.peek(), { before: spec.text, after: text }];
+      chooseProof({ lemmas: [...lemmas] });
+      session.edit(spec.file, text);
+    });
+    return true;
+  }
+
+  undo(): void {
+    const last = this.undoable.peek();
+    if (last === undefined) return;
+    this.#edits.value = this.#edits.peek().slice(0, -1);
+    this.session.edit(this.session.spec.peek().file, last.before);
+  }
+}

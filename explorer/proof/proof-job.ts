@@ -1,0 +1,147 @@
+import { signal } from "@preact/signals";
+import type { ProofProgress, ProofVerdict } from "../../src/prove/result.js";
+import type { CellName, Hint, ProofTable } from "../../src/prove/table/result.js";
+import { messageOf } from "../page/session/session.js";
+import type { SpecInput } from "../types.js";
+import type { Invariants } from "../worker/lemmas.js";
+import type { Workers } from "../worker/workers.js";
+import { type Download, type ProofAnswer, prover } from "./client.js";
+
+export type NoTable = Exclude<ProofAnswer<never>, { kind: "result" }>;
+
+/** The work on one text with one choice of rows and constants. Each edit makes a new job, so no answer is outdated. */
+export class ProofJob {
+  readonly invariants = signal<Invariants | undefined>(undefined);
+  /** The constants that a proof can vary. */
+  readonly variable = signal<readonly string[] | undefined>(undefined);
+  readonly table = signal<ProofTable | undefined>(undefined);
+  readonly failure = signal<NoTable | undefined>(undefined);
+  readonly task = signal<"table" | "hint" | "proof" | undefined>("table");
+  readonly activity = signal<string | undefined>(undefined);
+  readonly download = signal<Download | undefined>(undefined);
+  readonly hint = signal<Extract<Hint, { kind: "lemma" }> | undefined>(undefined);
+  /** Why the last search for lemmas has nothing to show. */
+  readonly remark = signal<string | undefined>(undefined);
+  #controller = new AbortController();
+
+  constructor(
+    private readonly workers: Workers,
+    readonly spec: SpecInput,
+    public every: readonly string[],
+    /** A found proof brings back the rows that it uses. */
+    public without: readonly string[],
+  ) {}
+
+  stop(): void {
+    this.#controller.abort();
+    if (this.task.peek() === "table") this.failure.value = { kind: "stopped", cause: "signal" };
+    this.task.value = undefined;
+  }
+
+  makeTable(lemmas?: string): Promise<void> {
+    return this.#run("table", async (signal) => {
+      const { spec, without, workers } = this;
+      this.table.value = undefined;
+      const invariants = await workers.service.call("readInvariants", spec);
+      this.invariants.value = invariants;
+      if (invariants.errors.length > 0) return { kind: "refused", errors: invariants.errors };
+      const { names: variable } = await workers.service.call("everyChoices", spec);
+      this.every = this.every.filter((name) => invariants.words.includes(name) || variable.includes(name));
+      this.variable.value = [...new Set([...variable, ...this.every])];
+      const onProgress = (table: ProofTable): void => {
+        this.table.value = table;
+        this.activity.value = table.activity;
+      };
+      const onDownload = (download: Download | undefined) => (this.download.value = download);
+      const answer = await prover.table(
+        { spec, every: this.every, without, lemmas },
+        { signal, onProgress, onDownload },
+      );
+      if (answer.kind !== "result") return answer;
+      onProgress(answer.result);
+      return undefined;
+    });
+  }
+
+  findHint(cell: CellName | undefined): Promise<void> {
+    return this.#run("hint", async (signal) => {
+      const { spec, every, without } = this;
+      const onProgress = (activity: string) => (this.activity.value = activity);
+      const answer = await prover.hint(
+        { spec, every, without, cell, table: this.table.peek() },
+        { signal, onProgress },
+      );
+      if (answer.kind !== "result") return answer;
+      const { result } = answer;
+      if (result.kind === "lemma") this.hint.value = result;
+      // The prover says which row it has refuted.
+      else if (result.violation) await this.findProof();
+      else this.remark.value = `No hint: ${result.reason}.`;
+      return undefined;
+    });
+  }
+
+  /** Runs the whole prover. Only the table that follows can say "proved". */
+  findProof(): Promise<void> {
+    return this.#run("proof", async (signal) => {
+      const table = this.table.peek();
+      if (table === undefined) return undefined;
+      const claims = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
+      const onProgress = ({ activity }: ProofProgress) => (this.activity.value = activity);
+      const spec = { ...this.spec, text: this.invariants.peek()?.plainText ?? this.spec.text };
+      const answer = await prover.prove({ spec, every: this.every, claims }, { signal, onProgress });
+      if (answer.kind !== "result") return answer;
+      const { claims: verdicts, errors, lemmas, status } = answer.result;
+      const rows = table.rows.map((row) => {
+        const verdict = row.kind === "errors" ? errors : verdicts.find(({ name }) => name === row.name);
+        return isViolation(verdict) ? { ...row, violation: verdict } : row;
+      });
+      if (rows.some(({ violation }) => violation)) {
+        this.table.value = { ...table, status: "fails", rows };
+        return undefined;
+      }
+      const all = [...verdicts, errors];
+      this.without = this.without.filter((name) => !all.some(({ uses }) => uses?.includes(name)));
+      if (lemmas !== undefined || status === "proved") await this.makeTable(lemmas?.text);
+      const reason = all.find((each) => each.reason)?.reason;
+      if (status !== "proved") this.remark.value = `The prover found no proof${reason ? `: ${reason}` : ""}.`;
+      else if (this.table.peek()?.status !== "proved")
+        this.remark.value = "The prover found a proof, which this table does not show in full.";
+      return undefined;
+    });
+  }
+
+  async #run(task: "table" | "hint" | "proof", work: (signal: AbortSignal) => Promise<NoTable | undefined>) {
+    this.#controller.abort();
+    this.#controller = new AbortController();
+    const { signal } = this.#controller;
+    for (const each of [this.failure, this.activity, this.download, this.hint, this.remark]) each.value = undefined;
+    this.task.value = task;
+    const failure = await work(signal).catch((error): NoTable => ({ kind: "crashed", message: messageOf(error) }));
+    if (signal.aborted) return;
+    this.task.value = undefined;
+    if (failure === undefined) return;
+    if (task !== "table") this.remark.value = describeFailure(failure);
+    else {
+      this.failure.value = failure;
+      if (failure.kind !== "stopped") this.table.value = undefined;
+    }
+  }
+}
+
+function isViolation(verdict: ProofVerdict | undefined): boolean {
+  return verdict?.status === "fails" && !(verdict.trace ?? verdict.fault?.trace)?.arbitrary;
+}
+
+export function describeFailure(failure: NoTable): string {
+  switch (failure.kind) {
+    case "stopped":
+      return failure.cause === "time" ? "The time limit was reached." : "Nothing is proved yet.";
+    case "refused":
+      return failure.errors.map(({ message }) => message).join(" ");
+    case "no solver":
+      return `${failure.message} ${failure.hint}`;
+    case "crashed":
+      return failure.message;
+  }
+}

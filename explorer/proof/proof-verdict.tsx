@@ -1,0 +1,46 @@
+import { SpecErrors } from "../page/result/spec-errors.jsx";
+import type { Session } from "../page/session/session.js";
+import { Prose } from "../page/widgets/prose.jsx";
+import { type Headline, headlineOf, type IsLemma } from "./headline.js";
+import { describeFailure, type ProofJob } from "./proof-job.js";
+
+interface VerdictProps {
+  readonly session: Session;
+  readonly job: ProofJob;
+  readonly isLemma: IsLemma;
+}
+
+const TITLES = { stopped: "Stopped", "no solver": "No proof without Z3", crashed: "The proof has no result" } as const;
+
+export function ProofVerdict({ session, job, isLemma }: VerdictProps) {
+  const [table, failure] = [job.table.value, job.failure.value];
+  if (failure?.kind === "refused")
+    return (
+      <div class="verdict warn" role="status">
+        <strong>
+          {job.invariants.value?.errors.length ? "The spec has errors" : "The prover cannot take this spec"}
+        </strong>
+        <SpecErrors session={session} errors={failure.errors} />
+      </div>
+    );
+  const { tone, title, text }: Headline =
+    (table && headlineOf(table, isLemma)) ??
+    (failure ? { tone: "warn", title: TITLES[failure.kind], text: describeFailure(failure) } : progressOf(job));
+  return (
+    <div class={`verdict ${tone}`} role="status">
+      <strong>
+        <Prose text={title} />
+      </strong>
+      <p aria-hidden={tone === "running"}>
+        <Prose text={text} />
+        {tone === "good" && session.spec.value.lab !== undefined && " Check gives you the grade."}
+      </p>
+    </div>
+  );
+}
+
+function progressOf({ download: { value: download }, activity }: ProofJob): Headline {
+  if (download === undefined) return { tone: "running", title: "Proving …", text: activity.value ?? "" };
+  const [loaded, total] = [download.loaded, download.total].map((bytes) => bytes && (bytes / 1e6).toFixed(1));
+  return { tone: "running", title: "Loading the solver Z3 …", text: `${loaded}${total ? ` of ${total}` : ""} MB` };
+}

@@ -1,0 +1,21 @@
+import { TABS } from "../page/layout.js";
+import { labOf } from "../page/session/lab.js";
+import type { Session } from "../page/session/session.js";
+import { isTla } from "../spec-texts.js";
+import { openProof } from "./choices.js";
+
+/** Leads from a check that holds to the proof of its invariants. */
+export function ProveOffer({ session }: { readonly session: Session }) {
+  const run = session.run.value;
+  if (run.kind !== "done" || run.report.errors !== undefined || run.report.status !== "holds") return null;
+  const { spec } = run;
+  const hasInvariant = !isTla(spec) && /^\s*(\w+ )?invariant /m.test(spec.text);
+  if (!hasInvariant || !TABS.includes("Proof") || labOf(spec) !== undefined) return null;
+  return (
+    <p>
+      <button type="button" class="link" onClick={() => openProof()}>
+        Why is it true? Prove it
+      </button>
+    </p>
+  );
+}
