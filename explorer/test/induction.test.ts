@@ -39,7 +39,7 @@ describe.skipIf(chromium === undefined)("an invariant that is not inductive", ()
     await page.getByRole("button", { name: "Show 1 more variable" }).click();
     await expectText(page, ".moment.before").toContain("visited");
     await page.locator(".state-sets .dot").last().hover();
-    await expectText(page, ".state-sets code").toMatch(/cs.*cs/);
+    await expectText(page, ".state-sets code").toContain("P(0), P(1) at cs");
     expect(await axeViolations(page)).toEqual([]);
     await page.getByLabel("Raised", { exact: true }).check();
     await expectText(page, "figcaption").toContain("it is inductive");
