@@ -1,3 +1,4 @@
+import { cached } from "../../../src/base/cached.js";
 import type { Model } from "../../../src/steps/model.js";
 import { seeded } from "../../support/mutations.js";
 import { byCompiled, byReference, difference, modelOf, type Outcome } from "./compare.js";
@@ -6,57 +7,43 @@ import { copyOf, type Mutant } from "./places.js";
 import { randomPiece } from "./spec.js";
 
 /** A model on which the engines agree, with the result of the reference interpreter. */
-export interface Prey {
+interface Prey {
   readonly model: Model;
   readonly reference: Outcome;
 }
 
-export interface Found {
-  readonly mutant: Mutant;
-  /** The number of specs that were tried, and of those that the mutant changes. */
-  readonly specs: number;
-  readonly broken: number;
-  /** The difference that revealed the mutant. Undefined if no spec did. */
-  readonly difference: string | undefined;
-}
+/** By mutant: the number of a spec that reveals it, or null. */
+export type Found = Readonly<Record<string, number | null>>;
 
-export async function specsThatAgree(seed: number, count: number): Promise<readonly Prey[]> {
-  const found: Prey[] = [];
-  for (let at = 0; found.length < count; at++) {
-    const model = modelOf(randomPiece(seeded(seed + at)));
-    if (model === undefined) continue;
-    const reference = await byReference(model, true);
-    const compiled = await byCompiled(model, true);
-    if ("result" in compiled && difference(reference, compiled) === undefined) found.push({ model, reference });
+/** Spec i is drawn with `seed + i`. For each mutant, the spec of `earlier` is tried first. */
+export async function hunt(seed: number, specs: number, earlier: Found): Promise<Found> {
+  const drawn = new Map<number, Promise<Prey | undefined>>();
+  const found: Record<string, number | null> = {};
+  for (const mutant of MUTANTS) {
+    const name = `${mutant.construct}: ${mutant.broken}`;
+    found[name] = null;
+    for (const at of new Set([earlier[name] ?? 0, ...Array(specs).keys()])) {
+      const prey = await cached(drawn, seed + at, preyOf);
+      if (prey === undefined || !(await reveals(prey, mutant))) continue;
+      found[name] = at;
+      break;
+    }
   }
   return found;
 }
 
-export async function hunt(prey: readonly Prey[]): Promise<readonly Found[]> {
-  const found: Found[] = [];
-  for (const mutant of MUTANTS) found.push(await search(mutant, prey));
-  return found;
+async function preyOf(seed: number): Promise<Prey | undefined> {
+  const model = modelOf(randomPiece(seeded(seed)));
+  if (model === undefined) return undefined;
+  const reference = await byReference(model, true);
+  const compiled = await byCompiled(model, true);
+  return "result" in compiled && difference(reference, compiled) === undefined ? { model, reference } : undefined;
 }
 
-async function search(mutant: Mutant, prey: readonly Prey[]): Promise<Found> {
-  let broken = 0;
-  for (const [at, { model, reference }] of prey.entries()) {
-    const copy = copyOf(model);
-    if (!mutant.change(copy)) continue;
-    broken += 1;
-    const compiled = await byCompiled(model, true, undefined, copy);
-    // Some mutants cannot be compiled. That reveals nothing.
-    if ("refused" in compiled) continue;
-    const mismatch = difference(reference, compiled);
-    if (mismatch !== undefined) return { mutant, specs: at + 1, broken, difference: mismatch };
-  }
-  return { mutant, specs: prey.length, broken, difference: undefined };
-}
-
-export function huntWording(found: readonly Found[]): string {
-  const lines = found.map(({ mutant: { construct, broken }, specs, broken: tried, difference: how }) => {
-    const after = how === undefined ? `NOT in ${specs}` : `in spec ${specs}`;
-    return `${construct.padEnd(22)}${broken.padEnd(30)}${after.padEnd(16)}tried in ${tried}`;
-  });
-  return ["construct             broken                        found", ...lines].join("\n");
+async function reveals({ model, reference }: Prey, mutant: Mutant): Promise<boolean> {
+  const copy = copyOf(model);
+  if (!mutant.change(copy)) return false;
+  const compiled = await byCompiled(model, true, undefined, copy);
+  // Some mutants cannot be compiled. That reveals nothing.
+  return !("refused" in compiled) && difference(reference, compiled) !== undefined;
 }
