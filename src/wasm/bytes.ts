@@ -1,6 +1,18 @@
+const POOL_BYTES = 2 ** 16;
+let pool = new ArrayBuffer(0);
+let used = 0;
+
+/** A module has thousands of small functions, and V8 is slow to make and to free a buffer for each. */
+function allocate(length: number): Uint8Array<ArrayBuffer> {
+  if (length > POOL_BYTES / 8) return new Uint8Array(length);
+  if (used + length > pool.byteLength) [pool, used] = [new ArrayBuffer(POOL_BYTES), 0];
+  used += length;
+  return new Uint8Array(pool, used - length, length);
+}
+
 /** A growing byte buffer. Integers are LEB128: seven bits a byte, least significant first. */
 export class Bytes {
-  #bytes = new Uint8Array(256);
+  #bytes = allocate(256);
   #length = 0;
 
   get length(): number {
@@ -57,7 +69,7 @@ export class Bytes {
   }
 
   #grow(needed: number): void {
-    const grown = new Uint8Array(Math.max(needed, this.#bytes.length * 2));
+    const grown = allocate(Math.max(needed, this.#bytes.length * 2));
     grown.set(this.#bytes);
     this.#bytes = grown;
   }

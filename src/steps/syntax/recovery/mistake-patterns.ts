@@ -76,6 +76,7 @@ interface TokenPattern {
   readonly parts: readonly PatternPart[];
   /** The part in question: from the start of one part to the start of another. */
   readonly shown: readonly [from: number, to: number];
+  readonly maxTokens: number;
 }
 
 const ANCHORS: Readonly<Record<string, PatternPart["kind"]>> = {
@@ -96,7 +97,8 @@ function parsePattern(pattern: string): TokenPattern {
     if (piece.startsWith("«")) shown = [from, from];
     if (shown !== undefined && piece.endsWith("»")) shown = [shown[0], parts.length];
   }
-  return { parts, shown: shown ?? [0, parts.length] };
+  const isBounded = parts.every(({ kind }) => kind === "token" || Object.values(ANCHORS).includes(kind));
+  return { parts, shown: shown ?? [0, parts.length], maxTokens: isBounded ? parts.length : Number.POSITIVE_INFINITY };
 }
 
 function partsOf(piece: string): readonly PatternPart[] {
@@ -118,7 +120,8 @@ function partsOf(piece: string): readonly PatternPart[] {
 /** Returns a repair for each match of the phrase that contains the failure. */
 export function repairsOf(failure: ParseFailure, mistake: CommonMistake): readonly Repair[] {
   const [first] = mistake.pattern.parts;
-  for (let start = failure.index; start >= 0; start--) {
+  const earliest = Math.max(0, failure.index - mistake.pattern.maxTokens);
+  for (let start = failure.index; start >= earliest; start--) {
     if (first?.kind === "token" && !first.texts.some((text) => isTokenMatch(text, failure, start - failure.index)))
       continue;
     const found = [...findMatches(failure, mistake.pattern.parts, 0, start)];

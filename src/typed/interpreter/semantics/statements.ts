@@ -158,7 +158,7 @@ function runPick(
   visitor: BranchVisitor,
   continuation: Continuation,
 ): Progress {
-  const patterns = statement.binders.flatMap((binder) => binder.patterns);
+  const patterns = frame.trail === undefined ? [] : statement.binders.flatMap((binder) => binder.patterns);
   return alternativesOf(
     choicesAt(branchPointsOf(statement.binders, statement.body, frame, visitor.draws), true),
     statement,
