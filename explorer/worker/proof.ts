@@ -1,4 +1,4 @@
-/* Runs the prover. Z3 blocks its thread, so proof/client.ts makes these calls in a worker of their own. */
+/* Runs the prover. Z3 blocks its thread, so proof-supervisor.ts makes these calls in a worker of their own. */
 
 import { Source } from "../../src/base/source.js";
 import type { ProofOptions } from "../../src/prove/options.js";
