@@ -70,8 +70,14 @@ export function Header({ session }: { readonly session: Session }) {
           </button>
         )
       )}
-      {mayCheck && !isEmbedded && !isNarrow.value && !isTla({ file }) && (
-        <button type="button" onClick={() => openProof()} title="Prove that every step preserves the invariants (i)">
+      {mayCheck && !isEmbedded && !isTla({ file }) && (
+        <button
+          type="button"
+          class="prove"
+          aria-disabled={isProofVisible.value}
+          onClick={() => openProof()}
+          title="Prove that every step preserves the invariants (i)"
+        >
           Prove
         </button>
       )}

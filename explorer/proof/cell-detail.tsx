@@ -47,6 +47,7 @@ export function CellDetail(props: DetailProps & { readonly place: Place | undefi
         row && <Obligation table={table} row={row} column={place.column} />
       )}
       {hasPicture && <StateSets {...{ session, spec, claims, constants }} step={counterexample?.trace} />}
+      {table.status === "proved" && <p class="muted">A proof covers neither deadlock nor liveness. Check does.</p>}
       {table.room !== undefined && (
         <p class="muted">
           The cells assume at most {table.room} elements in a sequence without <code>max</code>. The last row has to

@@ -23,7 +23,7 @@ export function falseRowOf({ rows }: ProofTable, isLemma: IsLemma): TableRow | u
 /** Returns undefined while the table has no verdict. */
 export function headlineOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
   const wrong = falseRowOf(table, isLemma);
-  if (wrong !== undefined) return falseHeadline(table, wrong, isLemma(wrong));
+  if (wrong !== undefined) return falseHeadline(table, wrong, isLemma);
   if (table.status === "working") return undefined;
   if (table.status === "not-inductive") return weakHeadline(table);
   if (table.status !== "proved") {
@@ -44,13 +44,15 @@ export function headlineOf(table: ProofTable, isLemma: IsLemma): Headline | unde
   };
 }
 
-function falseHeadline(table: ProofTable, row: TableRow, isLemma: boolean): Headline {
+function falseHeadline(table: ProofTable, row: TableRow, isLemma: IsLemma): Headline {
   const size = formatSize(table, row.violation ?? {});
-  if (isLemma)
+  const claims = table.rows.filter((each) => each.kind === "written" && !isLemma(each)).map(({ name }) => name);
+  const cleared = claims.length === 0 ? "" : ` That does not refute ${listNames(claims)}.`;
+  if (isLemma(row))
     return {
       tone: "warn",
-      title: `Your lemma is false: ${row.name}`,
-      text: `A real run breaks it${size}. It says too much: edit or remove it.`,
+      title: `Your ${claims.length === 0 ? "invariant" : "lemma"} is false: ${row.name}`,
+      text: `A real run breaks it${size}.${cleared} Edit ${row.name}, or remove it.`,
     };
   return {
     tone: "bad",
@@ -77,11 +79,11 @@ function weakHeadline({ rows }: ProofTable): Headline {
     return {
       tone: "weak",
       title: `True${where}, but not inductive`,
-      text: `No ${where && "such "}run breaks a row. But a step marked ↛ does, out of a state that the rows fail to exclude.`,
+      text: `The algorithm satisfies every row${where && " at these values"}. But the proof has a gap at each ↛.`,
     };
   }
   const states = Math.min(...rows.map(({ searches = [] }) => searches.reduce((sum, each) => sum + each.states, 0)));
-  const search = states === 0 ? "" : `A search of ${pluralize(states, "state")} found no bug, but there are more. `;
+  const search = states === 0 ? "" : `Every row is true in the ${pluralize(states, "reachable state")} searched. `;
   return {
     tone: "weak",
     title: "Not inductive, but no bug was found",

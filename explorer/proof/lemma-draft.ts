@@ -1,5 +1,6 @@
 import { batch, computed, signal } from "@preact/signals";
 import { messageOf, type Session } from "../page/session/session.js";
+import type { Invariants } from "../worker/lemmas.js";
 import { chooseProof, proofChoices } from "./choices.js";
 
 /** The text of the lemma field, and the edits that the proof tab makes in the spec. */
@@ -15,7 +16,28 @@ export class LemmaDraft {
     return last?.after === this.session.spec.value.text ? last : undefined;
   });
 
-  constructor(private readonly session: Session) {}
+  /** The text when the tab first showed this spec. */
+  readonly #firstText: string;
+
+  constructor(private readonly session: Session) {
+    this.#firstText = session.spec.peek().text;
+  }
+
+  /** Returns the invariants that the user has added or changed. The others are claims of the algorithm. */
+  lemmasAmong(written: Invariants["written"]): readonly string[] {
+    const original = this.session.edits.origin.value?.original.text ?? "";
+    const states = (text: string, formula: string) => text.replaceAll("\r", "").includes(formula.replaceAll("\r", ""));
+    // A pasted spec has no original with its claims.
+    const given = [original, this.#firstText].find((text) =>
+      written.some(({ name }) => text.includes(`invariant ${name}:`)),
+    );
+    const typed = proofChoices.value?.lemmas ?? [];
+    return written
+      .filter(
+        ({ name, formula }) => typed.includes(name) || name.startsWith("Lemma") || (given && !states(given, formula)),
+      )
+      .map(({ name }) => name);
+  }
 
   start(replaces?: string, formula = ""): void {
     this.replaces.value = replaces;
@@ -38,6 +60,7 @@ export class LemmaDraft {
     const { session } = this;
     const spec = session.spec.peek();
     const lemmas = new Set(proofChoices.peek()?.lemmas);
+    const without = new Set(proofChoices.peek()?.without);
     let { text } = spec;
     for (const typed of formulas) {
       const edited = await session.workers.service
@@ -48,12 +71,13 @@ export class LemmaDraft {
         return false;
       }
       text = edited.text;
-      if (typed !== undefined) lemmas.add(edited.name);
+      without.delete(edited.name);
+      if (replaces === undefined || lemmas.has(replaces)) lemmas.add(edited.name);
     }
     if (spec !== session.spec.peek()) return false;
     batch(() => {
       this.#edits.value = [...this.#edits.peek(), { before: spec.text, after: text }];
-      chooseProof({ lemmas: [...lemmas] });
+      chooseProof({ lemmas: [...lemmas], without: [...without] });
       session.edit(spec.file, text);
     });
     return true;

@@ -89,7 +89,7 @@ export function LemmaField({ draft, examples, words, children }: FieldProps) {
           </p>
         ) : (
           <p>
-            Syntax: <code>{examples[0]}</code>{" "}
+            Syntax, not a hint: <code>{examples[0]}</code>{" "}
             {examples.length > 1 && (
               <button
                 type="button"

@@ -22,6 +22,8 @@ export class ProofJob {
   readonly hint = signal<Extract<Hint, { kind: "lemma" }> | undefined>(undefined);
   /** Why the last search for lemmas has nothing to show. */
   readonly remark = signal<string | undefined>(undefined);
+  /** Those of `variable` that a proof most likely should vary. */
+  preferred: readonly string[] = [];
   #controller = new AbortController();
 
   constructor(
@@ -45,7 +47,8 @@ export class ProofJob {
       const invariants = await workers.service.call("readInvariants", spec);
       this.invariants.value = invariants;
       if (invariants.errors.length > 0) return { kind: "refused", errors: invariants.errors };
-      const { names: variable } = await workers.service.call("everyChoices", spec);
+      const { names: variable, preferred } = await workers.service.call("everyChoices", spec);
+      this.preferred = preferred;
       this.every = this.every.filter((name) => invariants.words.includes(name) || variable.includes(name));
       this.variable.value = [...new Set([...variable, ...this.every])];
       const onProgress = (table: ProofTable): void => {

@@ -5,6 +5,7 @@ import { labOf } from "../page/session/lab.js";
 import type { Session } from "../page/session/session.js";
 import { Prose } from "../page/widgets/prose.jsx";
 import { isTla } from "../spec-texts.js";
+import type { SpecInput } from "../types.js";
 import { CellDetail } from "./cell-detail.jsx";
 import { chooseProof, markedStep, proofChoices, toggled } from "./choices.js";
 import { falseRowOf, type IsLemma } from "./headline.js";
@@ -20,7 +21,7 @@ const EDIT_DELAY_MS = 250;
 
 /* These outlast a visit to another tab. */
 let lastJob: { readonly key: string; readonly job: ProofJob } | undefined;
-let lastDraft: { readonly file: string; readonly draft: LemmaDraft } | undefined;
+let lastDraft: { readonly opened: SpecInput | undefined; readonly draft: LemmaDraft } | undefined;
 
 export function ProofTab({ session }: { readonly session: Session }) {
   const { file } = session.spec.value;
@@ -30,7 +31,8 @@ export function ProofTab({ session }: { readonly session: Session }) {
         <Prose text="The prover takes only `.steps` specs. For a TLA+ module, Check visits the reachable states." />
       </p>
     );
-  if (lastDraft?.file !== file) lastDraft = { file, draft: new LemmaDraft(session) };
+  const opened = session.edits.origin.value?.original;
+  if (lastDraft === undefined || lastDraft.opened !== opened) lastDraft = { opened, draft: new LemmaDraft(session) };
   return <Proof key={file} session={session} draft={lastDraft.draft} />;
 }
 
@@ -40,7 +42,8 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
   const [table, task, failure] = [job.table.value, job.task.value, job.failure.value];
   const [invariants, earlier] = [useLatest(job.invariants.value), useLatest(table)];
   const grid = table ?? (failure === undefined ? earlier && withoutAnswers(earlier) : undefined);
-  const isLemma = lemmaTest(session, job);
+  const lemmas = draft.lemmasAmong(invariants?.written ?? []);
+  const isLemma: IsLemma = ({ name }) => lemmas.includes(name);
   const [chosen, setChosen] = useState<Place & { readonly job: ProofJob }>();
   const place = chosen?.job === job ? chosen : table && firstFailure(table, isLemma);
   const [row, column] = [place && table?.rows[place.row], place && table?.columns[place.column]];
@@ -157,7 +160,8 @@ function Offers({ job, draft }: { readonly job: ProofJob; readonly draft: LemmaD
   const found = job.table.value?.rows.filter(({ kind }) => kind === "found") ?? [];
   const lemmas = hint ? [...found, hint] : found;
   const add = async (): Promise<void> => {
-    if (await draft.apply(lemmas.map(({ formula }) => formula))) chooseProof({ without: job.without });
+    if (!(await draft.apply(lemmas.map(({ formula }) => formula)))) return;
+    chooseProof({ without: proofChoices.peek()?.without?.filter((name) => job.without.includes(name)) });
   };
   return (
     <>
@@ -214,25 +218,14 @@ function withoutAnswers({ columns, rows }: ProofTable): Pick<ProofTable, "column
   return { columns, rows: rows.map((row) => ({ ...row, cells, violation: undefined })) };
 }
 
-/**
- * A lemma comes from the field, or differs from the text that was opened. In a spec that is all the user's own, only
- * the field tells. The only invariant is the claim.
- */
-function lemmaTest(session: Session, job: ProofJob): IsLemma {
-  const original = session.edits.origin.value?.original.text.replaceAll("\r", "") ?? "";
-  const written = job.invariants.value?.written ?? [];
-  const given = written.filter(({ formula }) => original.includes(formula.replaceAll("\r", "")));
-  const added = given.length === 0 ? [] : written.filter((each) => !given.includes(each)).map(({ name }) => name);
-  const names = [...added, ...(proofChoices.value?.lemmas ?? [])];
-  return ({ name }) => written.length > 1 && (names.includes(name) || name.startsWith("Lemma"));
-}
-
 function firstFailure(table: ProofTable, isLemma: IsLemma): Place | undefined {
   if (table.status === "working") return undefined;
   const wrong = falseRowOf(table, isLemma);
   if (wrong !== undefined) {
     const step = wrong.violation?.fault?.step ?? wrong.violation?.trace?.states.at(-1)?.step;
-    const column = table.columns.findIndex(({ name }) => name === (step?.from ? `${step.name}.${step.from}` : step?.name));
+    const column = table.columns.findIndex(
+      ({ name }) => name === (step?.from ? `${step.name}.${step.from}` : step?.name),
+    );
     return { row: table.rows.indexOf(wrong), column: Math.max(0, column) };
   }
   return ["broken", "undecided"]

@@ -1,6 +1,8 @@
+import { joinWords } from "../../src/report/phrases.js";
 import { SpecErrors } from "../page/result/spec-errors.jsx";
 import type { Session } from "../page/session/session.js";
 import { Prose } from "../page/widgets/prose.jsx";
+import { chooseProof } from "./choices.js";
 import { type Headline, headlineOf, type IsLemma } from "./headline.js";
 import { describeFailure, type ProofJob } from "./proof-job.js";
 
@@ -14,6 +16,7 @@ const TITLES = { stopped: "Stopped", "no solver": "No proof without Z3", crashed
 
 export function ProofVerdict({ session, job, isLemma }: VerdictProps) {
   const [table, failure] = [job.table.value, job.failure.value];
+  const size = job.preferred.length === 0 ? undefined : joinWords(job.preferred);
   if (failure?.kind === "refused")
     return (
       <div class="verdict warn" role="status">
@@ -33,6 +36,14 @@ export function ProofVerdict({ session, job, isLemma }: VerdictProps) {
       </strong>
       <p aria-hidden={tone === "running"}>
         <Prose text={text} />
+        {tone === "good" && size !== undefined && job.every.length === 0 && (
+          <>
+            {" "}
+            <button type="button" class="link" onClick={() => chooseProof({ every: job.preferred })}>
+              Try every {size}
+            </button>
+          </>
+        )}
         {tone === "good" && session.spec.value.lab !== undefined && " Check gives you the grade."}
       </p>
     </div>

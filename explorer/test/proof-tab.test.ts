@@ -1,0 +1,97 @@
+import { describe, expect, it } from "vitest";
+import { parsePath, readLink } from "../page/session/link.js";
+import {
+  axeViolations,
+  chromium,
+  copyLink,
+  expectText,
+  expectVerdict,
+  linkTo,
+  openBrowser,
+  resize,
+} from "./open-browser.js";
+
+const LOCK = `spec SwapLock
+const N = 2
+assume N >= 2
+type Proc = 1..N
+var free: bool = true
+
+process P(i in Proc) {
+  var got: bool = false
+  swap:  got := free
+         free := false
+  test:  if not got { goto swap }
+  cs:    skip
+  leave: free := true
+         got := false
+         goto swap
+}
+
+invariant Mutex: forall i, j in Proc: P(i) at cs and P(j) at cs => i == j
+`;
+
+it("reads the link to a proof", async () => {
+  expect(await readLink("#specs/a.steps?proof")).toBe("specs/a.steps?proof");
+  expect(parsePath("specs/a.steps?model=two")).toEqual({ file: "specs/a.steps", model: "two" });
+  expect(parsePath("specs/a.steps?model=two&proof&every=N,T&without=A")).toEqual({
+    file: "specs/a.steps",
+    model: "two",
+    tab: "Proof",
+    proof: { every: ["N", "T"], without: ["A"] },
+  });
+});
+
+describe.skipIf(chromium === undefined)("the proof tab", () => {
+  const opened = openBrowser("/course/");
+
+  it("leads from a weak invariant to a proof for every N", async () => {
+    const page = await opened.open(linkTo(LOCK), { viewport: { width: 1280, height: 720 } });
+    const button = (name: string) => page.getByRole("button", { name, exact: true });
+    const enter = async (formula: string): Promise<void> => {
+      await page.fill("#lemma", formula);
+      await page.press("#lemma", "Enter");
+    };
+    await button("Why is it true? Prove it").click();
+    await expectVerdict(page).toBe("True, but not inductive");
+    expect(await button("Mutex, test: not preserved").getAttribute("aria-pressed")).toBe("true");
+    await expectText(page, ".breaking-step .before").toContain("not reachable");
+    await expectText(page, ".cm-line.taken").toContain("test:");
+    expect(await axeViolations(page)).toEqual([]);
+    await button("Mutex, test: not preserved").press("ArrowRight");
+    await expectText(page, ".cm-line.taken").toContain("cs:");
+
+    await enter("got");
+    await expectText(page, "#lemma-help .error").toContain("P(i).got");
+    await enter("invariant Got: forall i in Proc: P(i) at test => P(i).got");
+    await expectVerdict(page).toBe("Your lemma is false: Got");
+    await expectText(page, ".violation").toContain("Got is false after 2 steps");
+    expect(await page.locator(".cm-content").textContent()).not.toContain("Lemma1");
+    await button("Edit Got").click();
+    await enter("forall i, j in Proc: (P(i) at {cs, leave} => P(i).got) and (P(i).got and P(j).got => i == j)");
+    await expectVerdict(page).toBe("True, but not inductive");
+    await enter("forall i in Proc: P(i).got => not free");
+    await expectVerdict(page).toBe("Proved for N = 2: Mutex, Got and Lemma1");
+    await button("Try every N").click();
+    await expectVerdict(page).toBe("Proved for every N >= 2: Mutex, Got and Lemma1");
+
+    await page.getByLabel("Use Lemma1").click();
+    expect(await page.locator(".verdict.good").count()).toBe(0);
+    await expectVerdict(page).toMatch(/^True for N = 2.*, but not inductive$/);
+    const proof = { every: ["N"], without: ["Lemma1"] };
+    expect(await readLink(await copyLink(page))).toMatchObject({ tab: "Proof", proof });
+    await button("Undo").click();
+    await button("Hint").click();
+    await button("Add to the spec").click();
+    await expectVerdict(page).toBe("Proved for every N >= 2: Mutex, Got and Lemma1");
+
+    await page.locator(".cm-line", { hasText: "free := false" }).click();
+    await page.keyboard.press("End");
+    await page.keyboard.insertText(" or N == 3");
+    await expectVerdict(page).toBe("False: the algorithm violates Mutex");
+    await resize(page, 390, 844);
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
+    await button("Walk through this run").click();
+    await expectVerdict(page).toMatch(/^Fails: .*Mutex/);
+  });
+});
