@@ -61,6 +61,7 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
   };
   return (
     <div class="proof">
+      <h2 class="hidden">Proof</h2>
       <ProofVerdict session={session} job={job} isLemma={isLemma} />
       <div class="proof-bar">
         <Choices job={job} leftOut={earlier?.leftOut ?? []} />
