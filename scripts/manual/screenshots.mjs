@@ -48,15 +48,17 @@ async function addCallouts(page, callouts) {
  * @param {Page} page
  * @param {string} name
  * @param {Callout[]} callouts
+ * @param {string} [part] The selector of the only element to show.
  */
-async function capture(page, name, callouts = []) {
+async function capture(page, name, callouts = [], part = undefined) {
   await page.locator('[aria-busy="true"]').first().waitFor({ state: "detached" });
   // Diagrams and tables fit themselves to their panels over several frames.
   await page.waitForTimeout(1000);
   await addCallouts(page, callouts);
   // Playwright's own screenshots have no WebP.
   const session = await page.context().newCDPSession(page);
-  const clip = { x: 0, y: 0, ...VIEWPORT, scale: PIXEL_RATIO };
+  const box = part === undefined ? undefined : await page.locator(part).boundingBox();
+  const clip = { x: 0, y: 0, ...VIEWPORT, ...box, scale: PIXEL_RATIO };
   const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: 70, clip });
   writeFileSync(fileOf(`docs/pictures/${name}.webp`), data, "base64");
   await page.locator(".callout").evaluateAll((all) => all.map((callout) => callout.remove()));
@@ -103,7 +105,23 @@ async function capturePeterson(page) {
   await capture(page, "explorer-table");
 }
 
-const scenes = { "specs/byzantine.steps": captureGenerals, "examples/04-peterson.steps": capturePeterson };
+/** @param {Page} page */
+async function captureProof(page) {
+  await page.getByRole("button", { name: "Prove", exact: true }).click();
+  await page.locator(".proof .state-sets svg").waitFor();
+  await capture(page, "explorer-proof");
+  await page.locator("#lemma").fill("forall i in Proc: not P(i) at write => x[i] == 1");
+  await page.keyboard.press("Enter");
+  await page.locator(".proof .verdict", { hasText: "Proved" }).waitFor();
+  await page.locator(".proof .state-sets svg").scrollIntoViewIfNeeded();
+  await capture(page, "tutorial/inductive", [], ".proof .state-sets svg");
+}
+
+const scenes = {
+  "specs/byzantine.steps": captureGenerals,
+  "examples/04-peterson.steps": capturePeterson,
+  "examples/08-neighbours.steps": captureProof,
+};
 
 /** @type {{ module: typeof import("../../explorer/test/browser.js") }} */
 const { module: browsers } = await runnerImport(fileOf("explorer/test/browser.ts"));
