@@ -42,15 +42,16 @@ export async function describeBreak({ spec, name, trace, step }: BreakRequest) {
       ?.branches(engine.stateOf(present(before).values), step)
       .find((each) => isSameStep(each.step, step) && isSameDatum(valuesOf(engine, each.next), after?.values));
   if (branch === undefined) return undefined;
-  const lines = branch.executed().map((each) => {
+  const spans = new Map(branch.executed().map((span) => [span.start, span]));
+  const lines = [...spans.values()].map((each) => {
     const { source, span } = model.source.locate(each);
     return truncate(formatOneLine(source.text.slice(span.start, span.end)), MAX_CODE_WIDTH);
   });
   // The first part is the label or the head of the action, which the name of the step has.
-  const statements = [...new Set(lines.slice(engine.code ? 1 : 0))];
+  const statements = lines.slice(engine.code ? 1 : 0);
   const code = [...statements.slice(0, MAX_CODE_LINES), ...(statements.length > MAX_CODE_LINES ? ["…"] : [])];
-  const claim = model.claims.findIndex((each) => each.name === name && each.kind === "inductive invariant");
-  const read = claim < 0 ? undefined : after ? engine.temporal().slotsOfViolation?.(claim, branch.next) : [];
+  const claim = engine.invariants.find((each) => model.claims[each]?.name === name);
+  const read = claim === undefined ? undefined : after ? engine.temporal().slotsOfViolation?.(claim, branch.next) : [];
   const { messages, name: actor } = branch.step;
   const implied = engine.variables.flatMap((each, slot) =>
     (each.role === "pc" ? each.process === actor : messages.some(({ channel }) => channel === each.name)) ? slot : [],

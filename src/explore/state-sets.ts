@@ -37,6 +37,7 @@ export interface StateGroup {
 export interface Dot {
   readonly id: number;
   readonly text: string;
+  /** True if a step from here breaks a claim, or ends in an error. */
   readonly isLeaving: boolean;
 }
 
@@ -44,6 +45,8 @@ export type NoStateSets = "infinite" | "too large" | "not evaluable";
 
 /** A choice of a value counts 1. */
 const [MAX_WORK, STEP_WORK] = [400_000, 5];
+/** Beyond this, an attempt would nearly always use up the budget. */
+const MAX_TYPE_CORRECT = 10_000_000;
 const MAX_DOTS = 240;
 
 /** @param preferred the step to show, if it leaves the claims in this model */
@@ -65,11 +68,12 @@ export async function findStateSets(
   const isAt = (id: number, at: number): boolean => isSameDatum(valuesOf(id), preferred?.states[at]?.values);
   const exit = (preferred && exits.find(({ from, to }) => isAt(from, 0) && isAt(to, 1))) ?? exits[0];
   const leaving = new Set(exits.map(({ from }) => from));
+  const isLeaving = (id: number): boolean => leaving.has(id) || census.failing.has(id);
   const dotOf = (id: number): Dot => {
     const lines = stepper.describe({ values: valuesOf(id), shows: [] });
-    return { id, text: lines.map(({ text }) => text).join("; "), isLeaving: leaving.has(id) };
+    return { id, text: lines.map(({ text }) => text).join("; "), isLeaving: isLeaving(id) };
   };
-  const rank = (id: number): number => (id === exit?.from || id === exit?.to ? 2 : Number(leaving.has(id)));
+  const rank = (id: number): number => (id === exit?.from || id === exit?.to ? 2 : Number(isLeaving(id)));
   const groupOf = (ids: readonly number[]): StateGroup => {
     const ordered = ids.toSorted((one, other) => rank(one) - rank(other));
     return { count: ids.length, dots: sampleEvenly(ordered, MAX_DOTS).map(dotOf) };
@@ -120,7 +124,8 @@ class Census<S> {
     const enumeration = first === undefined ? undefined : engine.temporal().induction?.(first, { lemmas, visit });
     if (enumeration === undefined) return "not evaluable";
     const { typeCorrect } = enumeration;
-    if (!enumeration.isEnumerable) return Number.isFinite(typeCorrect) ? "too large" : "infinite";
+    if (!enumeration.isEnumerable || typeCorrect > MAX_TYPE_CORRECT)
+      return Number.isFinite(typeCorrect) ? "too large" : "infinite";
     if (!(await this.#finish(enumeration))) return "too large";
     let hasFault = enumeration.fault !== undefined;
     engine.system.initial({

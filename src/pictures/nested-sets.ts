@@ -56,16 +56,14 @@ export function drawNestedSets(sets: StateSets, width: number, colours: SetColou
     const y = 1 + 22 * level;
     const size = { x, y, width: end - x, height: SETS_HEIGHT - y - 1 - 6 * level, rx: 10 };
     const look = { fill: level === 1 ? colour : colours.panel, "fill-opacity": level === 1 ? 0.12 : 0.6 };
-    const indent = level === 2 && middle - left > 110 ? Math.max(x, left) : x;
-    const label = drawText(abridge(text, LABEL, width - x), indent + PAD, y + 1, colour);
+    const label = drawText(abridge(text, LABEL, width - x), x + PAD, y + 1, colour);
     return group("set", [{ tag: "rect", attributes: { ...size, ...look, stroke: colour } }, ...label]);
   };
   const count = groupDigits(reached.count + unreached.count);
   const named = `${joinWords(claims)}: ${count}`;
   const title = wrap([named], LABEL, Infinity).width < right - left ? named : `Invariant: ${count}`;
-  const total = typeCorrect > Number.MAX_SAFE_INTEGER ? typeCorrect.toExponential(1) : groupDigits(typeCorrect);
   const shapes = [
-    box(`All states: ${total}`, 1, width - 1, 0, colours.muted),
+    box(`All states: ${groupDigits(typeCorrect)}`, 1, width - 1, 0, colours.muted),
     box(title, left, right, 1, tone),
     box(`Reachable: ${groupDigits(reachable)}`, start, middle, 2, colours.text),
     ...outside.map((dot) => drawDot(dot, colours.bad, colours.bad)),

@@ -1,0 +1,23 @@
+import { expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
+import { check } from "../../src/check/check.js";
+import { plain } from "../../src/report/style.js";
+import { formatHeadline } from "../../src/report/verdict.js";
+import { compile } from "../../src/steps/compile.js";
+
+const EVEN = `spec Even
+var n: 0..9 = 0
+action Up { when n < 8  n := n + 2 }
+done when true
+inductive invariant Weak: n != 5
+`;
+
+it.each([
+  ["", "True, but not inductive: Weak."],
+  ["invariant Wrong: n != 4", "Fails: Wrong. True, but not inductive: Weak."],
+  ["action Back { when n == 8  n := 3 }", "Fails: Weak."],
+  ["action Back { when n == 8  n := 3 }\nconstraint Low: n < 6", "Not inductive: Weak."],
+])("calls an invariant true only after a whole search: %s", async (more, headline) => {
+  const result = await check(present(compile(EVEN + more).model), { continue: true });
+  expect([result.status, formatHeadline(result, plain)]).toEqual(["fails", headline]);
+});
