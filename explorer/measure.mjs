@@ -1,4 +1,5 @@
 // Prints the size and the speed of the built site: `npm run site && node explorer/measure.mjs`.
+// With `--proofs`, it measures only the table of a proof.
 import { fileURLToPath } from "node:url";
 import { runnerImport } from "vite";
 

@@ -65,6 +65,9 @@ export async function measure(): Promise<void> {
   const served = await serve("/");
   const browser = await launch(chromium);
   try {
+    await measureProof(browser, served.address, "specs/teaching.steps", "2000 ms");
+    await measureProof(browser, served.address, "specs/proofs/bakery_invariant.steps", "10000 ms");
+    if (process.argv.includes("--proofs")) return;
     await measureOpening(browser, `${served.address}explorer.html#specs/bakery.steps`);
     await measureSteps(browser, `${served.address}#specs/bakery.steps`);
     for (const [name, text] of Object.entries(rings)) await measureLongTrace(browser, served.address, name, text);
@@ -73,6 +76,41 @@ export async function measure(): Promise<void> {
     await browser.close();
     served.close();
   }
+}
+
+/** Returns the milliseconds until the verdict of the proof has matched each pattern in turn. */
+function timeProof(page: Page, patterns: readonly RegExp[], action = ""): Promise<number[]> {
+  return page.evaluate(`new Promise((resolve) => {
+    const [start, patterns, times] = [performance.now(), [${patterns.join()}], []];
+    new MutationObserver((_, observer) => {
+      const text = document.querySelector(".proof > .verdict")?.textContent ?? "";
+      if (patterns[times.length].test(text)) times.push(performance.now() - start);
+      if (times.length < patterns.length) return;
+      observer.disconnect();
+      resolve(times);
+    }).observe(document, { subtree: true, childList: true, characterData: true });
+    ${action}
+  })`);
+}
+
+async function measureProof(browser: Browser, address: string, file: string, most: string): Promise<void> {
+  await (await fetch(`${address}z3/z3.bin`)).arrayBuffer(); // The server compresses it at the first request.
+  const page = await newPage(browser);
+  await page.goto(`${address}explorer.html#${file}?proof&every=N`);
+  const [began = 0, loaded = 0] = await timeProof(page, [/^Loading/, /^Prov/, /^Proved/]);
+  console.log(`${file}, for every N`);
+  console.log(`  loading Z3 from this machine${`${Math.round(loaded - began)} ms`.padStart(26)}`);
+  const times: number[] = [];
+  for (let time = 0; time < TIMES; time++) {
+    await page.locator("#lemma").fill(`N + ${time} > 0`);
+    const add = 'document.querySelector(".lemma-line .main").click()';
+    times.push((await timeProof(page, [/^Proving/, /^Proved/], add))[1] ?? 0);
+  }
+  print("  from one more lemma to the proof", `${Math.round(median(times))} ms`, most);
+  const leaveOut = `[...document.querySelectorAll(".proof table :checked")].at(-1 - ${TIMES}).click()`;
+  const [, weak = 0] = await timeProof(page, [/^Proving/, /not inductive/i], leaveOut);
+  print("  from one less to the counterexamples", `${Math.round(weak)} ms`, most);
+  await page.context().close();
 }
 
 async function measureOpening(browser: Browser, address: string): Promise<void> {

@@ -21,20 +21,29 @@ const z3 = z3Files((bytes) => (compressed ??= gzipSync(bytes, { level: 1 })));
 
 export interface Served {
   readonly address: string;
+  /** The names of the files that were requested. */
+  readonly requests: readonly string[];
+  /** Contents that a test serves in the place of files. Undefined removes a file. */
+  readonly replaced: Map<string, string | Buffer | undefined>;
   close(): void;
 }
 
 /** Serves the built site under a path, as any static host does: no special headers. */
 export async function serve(path: string): Promise<Served> {
+  const requests: string[] = [];
+  const replaced: Served["replaced"] = new Map();
+  const read = (name: string) =>
+    replaced.has(name) ? replaced.get(name) : readFile(site + name).catch(() => z3.get(name)?.());
   const server = createServer(async (request, response) => {
     const requested = new URL(request.url ?? "", "http://localhost").pathname;
     const name = requested === path ? "index.html" : requested.slice(path.length);
-    const file = requested.startsWith(path) ? await readFile(site + name).catch(() => z3.get(name)?.()) : undefined;
-    response.setHeader("content-length", file?.length ?? 0);
+    const file = requested.startsWith(path) ? await read(name) : undefined;
+    requests.push(name);
+    response.setHeader("content-length", Buffer.byteLength(file ?? ""));
     response.writeHead(file === undefined ? 404 : 200, { "content-type": types[extname(name)] ?? "text/plain" });
     response.end(file);
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const { port } = server.address() as AddressInfo;
-  return { address: `http://127.0.0.1:${port}${path}`, close: () => server.close() };
+  return { address: `http://127.0.0.1:${port}${path}`, requests, replaced, close: () => server.close() };
 }
