@@ -14,7 +14,7 @@ import {
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { INSTEAD_OF_STRINGS } from "../syntax/errors.js";
-import { callText, mailboxUse, processUse } from "./suggested-uses.js";
+import { callText, lemmaUse, mailboxUse, processUse } from "./suggested-uses.js";
 import { actionHint } from "./taken.js";
 
 /* E02xx: names. */
@@ -150,12 +150,8 @@ function valueHint(symbol: AnySymbol): string | undefined {
     case "action":
       return actionHint(symbol);
     case "claim":
-    case "constraint": {
-      const { declaration } = symbol;
-      const isInvariant = declaration.kind === "claim" && /^(inductive )?invariant$/.test(declaration.claim);
-      const proof = isInvariant ? "; a proof needs no conjunction: `prove` takes all invariants together" : "";
-      return `move its expression into a \`def\`, and use that in both places${proof}`;
-    }
+    case "constraint":
+      return `move its expression into a \`def\`, and use that in both places${lemmaUse(symbol)}`;
     case "builtin":
       return `it needs arguments: \`${symbol.name}(…)\``;
     default:

@@ -12,6 +12,12 @@ export function mailboxUse({ name, declaration }: Extract<AnySymbol, { kind: "ch
   return declaration.key === undefined ? name : `${name}[…]`;
 }
 
+/** Returns a further clause for an invariant that is used as a value, as in `Both: Mutex and Raised`. */
+export function lemmaUse({ declaration }: Extract<AnySymbol, { kind: "claim" | "constraint" }>): string {
+  const isInvariant = declaration.kind === "claim" && /^(inductive )?invariant$/.test(declaration.claim);
+  return isInvariant ? "; a proof needs no conjunction, because it takes all invariants together" : "";
+}
+
 /** Returns the declaration that claims a definition. */
 export function claimUse({ name, declaration }: DefinitionSymbol): string {
   const parts = allExpressions([declaration.body]);
