@@ -21,6 +21,8 @@ interface Search {
   readonly goal: Goal;
   /** Default: any. */
   readonly transition?: number;
+  /** The first state. Default: any. */
+  readonly from?: State;
   readonly deadline: Deadline;
 }
 
@@ -35,6 +37,8 @@ export function findCounterexample(search: Search, assumed: readonly number[]): 
   const given = and(
     obligations.assumptions,
     obligations.before.wellFormed,
+    !search.from ||
+      obligations.system.equalStates(obligations.before, obligations.system.liftState(search.from.values)),
     ...hypotheses.map((claim) => obligations.hypothesis(claim)),
   );
   return withSession(solver, (session) => {

@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import type { TraceState } from "../../engine/result.js";
 import { Checker, FIRST_ROOM } from "../check/checker.js";
 import { findCounterexample } from "../check/counterexample.js";
 import type { Sizes } from "../check/every.js";
@@ -81,8 +82,12 @@ export class CellChecker {
         if (cell.transition !== undefined) cell.value = undecided("no state satisfies all rows");
   }
 
-  /** Returns a broken cell with its counterexample. It is undecided if the interpreter confirms none. */
-  explained({ subject: goal, transition, value }: Cell): TableCell {
+  /**
+   * Returns a broken cell with its counterexample. It is undecided if the interpreter confirms none.
+   *
+   * @param reached a reachable state, which is preferred as the first one
+   */
+  explained({ subject: goal, transition, value }: Cell, reached: TraceState | undefined): TableCell {
     const { problem, claims } = this.task;
     const { at } = value;
     const unconfirmed = undecided("the solver found neither a proof nor a counterexample that can be replayed");
@@ -91,15 +96,18 @@ export class CellChecker {
     const deadline = this.task.deadline.renewed(COUNTEREXAMPLE_SECONDS);
     try {
       const search = { induction: this.#at(at), goal, transition: present(transition), deadline };
-      const found = findCounterexample(search, this.#given);
-      if (found === undefined) return unconfirmed;
       const runner = new Runner(model);
+      const from = reached && runner.engine.stateOf(reached.values);
+      const real = from && findCounterexample({ ...search, from }, this.#given);
+      const found = real ?? findCounterexample(search, this.#given);
+      if (found === undefined) return unconfirmed;
       const state = runner.engine.stateOf(present(found.trace.states[0]).values);
       const isGiven = claims.every((claim) => {
         const truth = !isInvariant(claim, model) || runner.truthOf(claim, undefined, state);
         return (truth ?? this.#given.includes(claim)) === true;
       });
-      return isGiven ? { ...value, counterexample: withSize(found, at, this.task) } : unconfirmed;
+      if (!isGiven) return unconfirmed;
+      return { ...value, counterexample: withSize(found, at, this.task), firstState: real && "reachable" };
     } catch (error) {
       if (error instanceof Unencodable) return unconfirmed;
       throw error;

@@ -163,10 +163,10 @@ class TableMaker {
       if (maySearch && !this.#isFalseInitially(subject)) await this.#searches.searchDeeply(subject, at, this.solver);
       return this.#isFalseInitially(subject) ? cell.value : undecided("it could not be shown for the initial states");
     }
-    const value = checker.explained(cell);
+    const value = checker.explained(cell, this.#searches.stateBeforeViolation(subject, at));
     if (value.counterexample === undefined) return value;
     const { counterexample } = this.#withOwnSpans({ status: "undecided", counterexample: value.counterexample }, at);
-    const firstState = this.#searches.firstStateOf(present(counterexample).trace, subject, at);
+    const firstState = value.firstState ?? this.#searches.firstStateOf(present(counterexample).trace, subject, at);
     return { ...value, counterexample, firstState };
   }
 

@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import type { Trace } from "../../engine/result.js";
+import type { Trace, TraceState } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
 import { compareSizes } from "../check/small-sizes.js";
@@ -59,6 +59,12 @@ export class Searches {
       .filter(([, result]) => result.states > 0 && !violationIn(result, subject))
       .map(([at, { states, isExhaustive }]) => ({ at, states, isComplete: isExhaustive }))
       .sort((one, other) => compareSizes(one.at ?? {}, other.at ?? {}));
+  }
+
+  /** Returns the state from which the last step of a violation starts. */
+  stateBeforeViolation(subject: Subject, at: Size | undefined): TraceState | undefined {
+    const result = this.#results.get(at);
+    return result && violationIn(result, subject)?.trace?.states.at(subject === "errors" ? -1 : -2);
   }
 
   /** If the first state of a step that breaks a row were reachable, the row would be false. */
