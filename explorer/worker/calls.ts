@@ -26,6 +26,7 @@ function lazy<Argument, Result, Report = Progress>(
 export const calls = {
   checkSpec,
   openLab: lazy(async () => (await import("./lab.js")).openLab),
+  everyOfLab: lazy(async () => (await import("./lab.js")).everyOfLab),
   gradeLab: lazy(async () => (await import("./lab.js")).gradeLab),
   constantsForEvery: lazy(async () => (await import("./proof-input.js")).constantsForEvery),
   superviseProof: lazy(async () => (await import("./proof-supervisor.js")).superviseProof),

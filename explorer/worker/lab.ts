@@ -1,10 +1,12 @@
 import type { Diagnostic } from "everystep";
 import { Source } from "../../src/base/source.js";
 import { locateDiagnostic } from "../../src/base/sources/locate.js";
+import { asksForInvariant } from "../../src/lab/declarations.js";
 import { gradeAnswer } from "../../src/lab/grade.js";
 import { handoutOf, isUntouched } from "../../src/lab/handout.js";
 import type { Grade, Lab } from "../../src/lab/lab.js";
 import { marksIn } from "../../src/lab/marks.js";
+import { describeProof } from "../../src/lab/proofs.js";
 import { readLab } from "../../src/lab/read-lab.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
@@ -31,6 +33,8 @@ export interface LabReport {
   /** True if the answer is wrong, and still that of the handout. */
   readonly isUntouched?: boolean;
   readonly isHandout?: boolean;
+  /** Present if the student writes the invariants of a proof: the constants that it varies. */
+  readonly every?: readonly string[] | undefined;
 }
 
 export interface GradeRequest {
@@ -61,10 +65,14 @@ export async function gradeLab({ spec, lab: text, seconds }: GradeRequest, { sig
     const errors = diagnostics.map((each) => errorOf({ source, ...locateDiagnostic(each, source) }, answer));
     return { status: "broken", cause: "the lab has errors", errors };
   }
-  const grade = await gradeAnswer(lab, answer, { seconds, memory: MEMORY, signal, hint: true });
+  const isStart = isUntouched(lab, spec.text);
+  // Opening a lab grades its start, which must not wait for Z3.
+  const options = { seconds, memory: MEMORY, signal, hint: true, loadSolver: isStart ? undefined : loadSolver };
+  const grade = await gradeAnswer(lab, answer, options);
+  const proved = lab.proofs.map((proof) => `. Proved: ${describeProof(proof)}`).join("");
   const report: LabReport = {
     status: grade.status,
-    cause: grade.status === "right" ? "your answer passes every model of the lab" : grade.cause,
+    cause: grade.status === "right" ? `your answer passes every model of the lab${proved}` : grade.cause,
     errors: grade.diagnostics.map((each) => errorOf(each, answer)),
     comment: grade.status === "wrong" && grade.hint === undefined ? commentOn(lab, grade.model) : undefined,
     hint: grade.hint?.text,
@@ -72,11 +80,28 @@ export async function gradeLab({ spec, lab: text, seconds }: GradeRequest, { sig
     ignored: grade.ignored,
     exercises: lab.exercises.map(({ declaration }) => declaration.name.text),
     notes: grade.notes,
-    isUntouched: grade.status === "wrong" && isUntouched(lab, spec.text),
+    isUntouched: (grade.status === "wrong" || grade.status === "unproved") && isStart,
+    every: everyOf(lab),
     isHandout: !lab.hasSolution,
   };
-  if (grade.status !== "limit" && !signal.aborted) latest = { key, report };
+  if (grade.status !== "limit" && grade.status !== "unproved" && !signal.aborted) latest = { key, report };
   return report;
+}
+
+/** Returns `LabReport.every` for the text of a lab. */
+export async function everyOfLab(spec: SpecInput): Promise<LabReport["every"]> {
+  const { lab } = await read(spec, spec.text);
+  return lab && everyOf(lab);
+}
+
+function everyOf(lab: Lab): LabReport["every"] {
+  return asksForInvariant(lab) ? lab.proofs[0]?.every : undefined;
+}
+
+async function loadSolver() {
+  const loaded = await (await import("./solver.js")).loadSolver();
+  if (loaded.kind === "solver") return loaded.solver;
+  return `${loaded.message.charAt(0).toLowerCase()}${loaded.message.slice(1, -1)}`;
 }
 
 async function read(spec: SpecInput, text: string): Promise<ReturnType<typeof readLab>> {

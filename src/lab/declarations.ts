@@ -27,6 +27,15 @@ export function isHelper({ kind }: Declaration): boolean {
   return kind === "def" || kind === "macro" || kind === "const" || kind === "type";
 }
 
+export function isInvariant(d: Declaration): boolean {
+  return d.kind === "claim" && d.claim === "invariant";
+}
+
+/** True if the student writes an invariant for a proof. The invariants that an answer adds then count as its lemmas. */
+export function asksForInvariant({ proofs, exercises }: Lab): boolean {
+  return proofs.length > 0 && exercises.some(({ declaration }) => isInvariant(declaration));
+}
+
 /** Returns the words of a part of a text, with those in its strings and without those in its comments. */
 export function wordsIn(source: Source, span: Span): readonly string[] {
   return scan(source.slice(span)).tokens.flatMap(({ text }) => text.normalize().match(/\p{L}[\p{L}\p{M}\d_]*/gu) ?? []);

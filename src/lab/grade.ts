@@ -5,6 +5,7 @@ import type { Source } from "../base/source.js";
 import { type CheckOptions, check } from "../check/check.js";
 import { compareExpectations, unreducedOptions } from "../check/expectations.js";
 import type { CheckResult, Finding } from "../engine/result.js";
+import type { Solver } from "../prove/solver/session.js";
 import { joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import { type Compiler, createTreeCompiler } from "../steps/compile.js";
@@ -20,6 +21,7 @@ import { indent } from "./hint-builder.js";
 import { type AnsweredLab, insertAnswer } from "./insert-answer.js";
 import type { Case, Grade, Lab, Trial } from "./lab.js";
 import { findDeadLabel, suspectFindings, withoutKnown } from "./new-findings.js";
+import { describeProof, notEstablished } from "./proofs.js";
 import { runTest } from "./run-test.js";
 import { Secrets } from "./secrets.js";
 import { takeAnswer } from "./take-answer.js";
@@ -31,6 +33,8 @@ export interface GradeOptions extends Pick<CheckOptions, "memory" | "signal" | "
   readonly hint?: boolean | undefined;
   /** Called before each case of a model or test. */
   readonly onStage?: ((stage: Stage) => void) | undefined;
+  /** Called only if a proof is due. Returns the solver, or why there is none. */
+  readonly loadSolver?: (() => Promise<Solver | string>) | undefined;
   /** Cases of tests that exceeded a limit in an earlier attempt. They count as too costly. */
   readonly costly?: readonly Stage[] | undefined;
 }
@@ -70,6 +74,7 @@ const solutionFindings = new WeakMap<Lab, Map<Case, readonly Finding[]>>();
 
 class Grading {
   readonly #notes = new Set<string>();
+  readonly #results = new Map<string, CheckResult>();
   readonly #start = performance.now();
 
   constructor(
@@ -111,6 +116,8 @@ class Grading {
       if (skipped !== undefined) this.#notes.add(`too costly for ${skipped}, so its later cases were skipped`);
       passed.push(`\`${model}\``);
     }
+    const objection = await this.#prove();
+    if (objection !== undefined) return objection;
     return { status: "right", cause: "", diagnostics: [], ...(this.#notes.size > 0 && { notes: [...this.#notes] }) };
   }
 
@@ -120,6 +127,28 @@ class Grading {
     return { memory, signal, engine, seconds: seconds === undefined ? undefined : Math.max(0.001, seconds - spent) };
   };
 
+  /** Proofs come last, so that most wrong answers need no solver. */
+  async #prove(): Promise<Verdict | undefined> {
+    const { lab, compile } = this.answered;
+    let unproved: Verdict | undefined;
+    for (const proof of lab.proofs) {
+      const { model } = proof;
+      this.options.onStage?.({ model, isTest: false, text: `in the proof of ${describeProof(proof)}` });
+      const solver = (await this.options.loadSolver?.()) ?? "the prover was not asked";
+      if (typeof solver === "string") return { ...notEstablished(proof, solver), model, diagnostics: [] };
+      const { runProof } = await import("./run-proof.js");
+      const result = present(this.#results.get(model));
+      const checked = { lab, answer: compile(model), solution: undefined, result, options: this.#remaining() };
+      const found = await runProof(proof, checked, solver);
+      if (found === undefined) continue;
+      const { hint, ...rest } = found;
+      const verdict = { ...rest, model, diagnostics: [], ...(this.options.hint !== false && hint && { hint }) };
+      if (verdict.status === "wrong") return verdict;
+      unproved ??= verdict;
+    }
+    return unproved;
+  }
+
   /** Returns undefined if the answer passes. */
   async #check(name: string, values: Case): Promise<Verdict | undefined> {
     const { lab, compile } = this.answered;
@@ -128,6 +157,7 @@ class Grading {
     if (model?.chosen === undefined) return invalid(answer.diagnostics);
     const secrets = new Secrets(lab, model);
     const { result, cause, isCut } = await checkModel(this.given, model, model.chosen, secrets, this.#remaining);
+    this.#results.set(name, result);
     const input = () => {
       const solution = lab.hasSolution ? solutionOf(lab)({ model: name, constants: constantsOf(values) }) : undefined;
       return { lab, answer, solution, result, options: this.#remaining() };

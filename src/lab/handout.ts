@@ -24,7 +24,7 @@ export function handoutOf(lab: Lab): string {
     return withComments(source, d.span, afterComments(text, before.span));
   });
   const marks = marksIn(text)
-    .filter(({ word, span }) => word !== "answer" && !removed.some((r) => isInside(span, r)))
+    .filter(({ word, span }) => word !== "answer" && word !== "prove" && !removed.some((r) => isInside(span, r)))
     .map(({ span }) => ({ start: lineStart(text, span.start), end: lineEnd(text, span.end) + 1 }));
   const entries = narration.filter((span) => !omitted.some((d) => d.span === span));
   const header = lineStart(text, scan(text).tokens[0]?.span.start ?? 0);

@@ -16,12 +16,22 @@ export interface Lab {
   readonly hidden: readonly Declaration[];
   /** Names of the models in which an answer must allow the runs of the solution, and no others. */
   readonly exact: ReadonlySet<string>;
+  readonly proofs: readonly LabProof[];
   /** The macros that are marked `@test`. They are hidden too. */
   readonly tests: readonly MacroDeclaration[];
   /** The cases of each of `trialsOf(lab)`, in the same order. Without `@each`, there is one, which has no values. */
   readonly cases: readonly (readonly Case[])[];
   /** False for a handout: its marked declarations are only a start. */
   readonly hasSolution: boolean;
+}
+
+/** A `proved` expectation of a model that is marked `@prove`. */
+export interface LabProof {
+  readonly model: string;
+  readonly claims: readonly string[];
+  readonly every: readonly string[];
+  /** False if the written invariants have to suffice. */
+  readonly maySearch: boolean;
 }
 
 /** A model or a test. */
@@ -46,8 +56,9 @@ export interface Grade {
    * - `wrong`: a model of the lab does not give the expected result
    * - `invalid`: the answer has errors, lacks a declaration, or uses a name that it may not
    * - `limit`: a check ran out of time or memory
+   * - `unproved`: the answer passes all models and tests, but a proof is missing. It may be right or wrong
    */
-  readonly status: "right" | "wrong" | "invalid" | "limit";
+  readonly status: "right" | "wrong" | "invalid" | "limit" | "unproved";
   /** One line without a full stop. Empty if the answer is right. */
   readonly cause: string;
   /** The errors of an invalid answer. Each has its `source`: the answer, or the lab. */

@@ -21,3 +21,7 @@ export function marksIn(text: string): readonly Mark[] {
 export function isLab(text: string): boolean {
   return text.includes("@answer") && marksIn(text).some(({ word }) => word === "answer");
 }
+
+export function hasProof(text: string): boolean {
+  return marksIn(text).some(({ word }) => word === "prove");
+}

@@ -7,6 +7,7 @@ import type { Declaration, Spec } from "../steps/syntax/ast.js";
 import { parse } from "../steps/syntax/parse.js";
 import { isFirstOnLine } from "../steps/syntax/tokens.js";
 import { declarationsOf } from "../steps/syntax/visit.js";
+import type { Claim } from "../typed/ir/ir.js";
 import { constantsOf, EACH, formatWith, readCases } from "./cases.js";
 import { declarationOf, isAnswerable, namesOf, solutionNarration, trialsOf, usesIn } from "./declarations.js";
 import * as errors from "./errors.js";
@@ -14,6 +15,7 @@ import { handoutOf } from "./handout.js";
 import { importedNames } from "./hidden-imports.js";
 import type { Exercise, Lab } from "./lab.js";
 import { type Mark, marksIn } from "./marks.js";
+import { proofsOf, WITH_SEARCH } from "./proofs.js";
 
 export interface LabReading {
   /** Present exactly if there are no diagnostics. */
@@ -57,7 +59,9 @@ export function readLab(text: string, { name, read }: Pick<CompileOptions, "name
   if (lab.exercises.length === 0) return refuse([errors.incompleteLab(spec.name.span, "answer")]);
   if (models.length === 0) return refuse([errors.incompleteLab(spec.name.span, "model")]);
   if (!lab.hasSolution) return { lab, diagnostics: [], source };
-  const unchecked = compilations[0]?.model?.claims.filter((claim) => claim.unnamed) ?? [];
+  const isInProof = ({ kind, name }: Claim): boolean =>
+    lab.proofs.some(({ claims }) => kind === "invariant" || claims.includes(name));
+  const unchecked = compilations[0]?.model?.claims.filter((claim) => claim.unnamed && !isInProof(claim)) ?? [];
   found.push(...unchecked.map((claim) => errors.uncheckedClaim(claim.span, claim.name)), ...handoutErrors(lab));
   return found.length > 0 ? refuse(found) : { lab, diagnostics: [], source };
 }
@@ -99,10 +103,15 @@ export function markedLab(spec: Spec, source: Source, read: Lab["read"], report:
       report(errors.misplacedMark(span, "`@start` needs `@answer` on the same declaration"));
     if (word === "each" && !(below?.kind === "model" ? hidden : tests).some((d) => d === below))
       report(errors.misplacedMark(span, "`@each` needs `@hidden` on its model, or `@test` on its macro"));
+    if (word === "prove" && below !== undefined && marksOf(below, "each").length > 0)
+      report(errors.misplacedMark(span, "`@prove` and `@each` need a model each", "write `proved … for every N`"));
     if (word === "exact" && !hasSolution) report(errors.misplacedMark(span, "a handout has no solution to compare"));
   }
   const exact = new Set(declarationsOf(marked("exact"), "model").map(({ name }) => name.text));
-  return { source, spec, resolved, read, exercises, hidden, exact, tests, cases: [], hasSolution };
+  const proofs = marks.flatMap(({ word, rest, below }) =>
+    word === "prove" && below?.kind === "model" ? proofsOf(below, rest.trim() === WITH_SEARCH) : [],
+  );
+  return { source, spec, resolved, read, exercises, hidden, exact, proofs, tests, cases: [], hasSolution };
 }
 
 const ANSWERABLE = { above: "a definition, macro, action, process, claim or constant", fits: isAnswerable };
@@ -113,6 +122,7 @@ const PLACES = new Map<string, { readonly above: string; readonly fits: (d: Decl
   ["start", ANSWERABLE],
   ["hidden", { above: "a declaration", fits: () => true }],
   ["exact", { above: "a model", fits: ({ kind }) => kind === "model" }],
+  ["prove", { above: "a model with `proved`", fits: (d) => d.kind === "model" && proofsOf(d, false).length > 0 }],
   ["each", { above: "a model or a test", fits: ({ kind }) => kind === "model" || kind === "macro" }],
   ["test", { above: "a macro without parameters", fits: (d) => d.kind === "macro" && d.parameters.length === 0 }],
   ["handout", { above: "`spec`", fits: () => false }],
@@ -135,6 +145,8 @@ function problemOf(mark: Mark, below: Declaration | undefined, spec: Spec, sourc
   if (word === "each" && !EACH.test(rest.trim()))
     return errors.misplacedMark(span, "`@each` needs a constant and a set", "write `@each N in 1..9`");
   if (word === "start" || word === "each" || rest.trim() === "") return undefined;
+  if (word === "prove" && rest.trim() === WITH_SEARCH) return undefined;
+  if (word === "prove") return errors.misplacedMark(span, `only \`${WITH_SEARCH}\` can follow \`@prove\``);
   if (word !== "answer") return errors.misplacedMark(span, `\`@${word}\` takes no text`, "give each mark a line");
   if (/^uses\s+[^\s,]+(\s*,\s*[^\s,]+)*$/.test(rest.trim())) return undefined;
   return errors.misplacedMark(span, "only a list of names can follow `@answer`", "write `uses a, b` or `uses nothing`");

@@ -1,3 +1,4 @@
+import type { Diagnostic } from "../base/diagnostic.js";
 import { lineAt } from "../base/sources/locate.js";
 import type { ClaimResult, FaultResult, Finding, NamedValue, Trace, TraceStep, Wait } from "../engine/result.js";
 import type { Fault } from "../engine/transition-system.js";
@@ -64,7 +65,12 @@ export class Secrets {
     return `${"claim" in finding ? finding.claim : "a hidden part of the lab"} has the finding "${finding.kind}"`;
   }
 
-  #covers({ span: { start } }: Fault | Finding): boolean {
+  /** Returns why the prover refuses the model. */
+  refusal({ span, message }: Diagnostic): string {
+    return span && this.#covers({ span }) ? "the prover refuses a hidden part of the lab" : message;
+  }
+
+  #covers({ span: { start } }: Pick<Fault, "span">): boolean {
     return this.#hidden.some(({ span }) => span.start <= start && start < span.end);
   }
 

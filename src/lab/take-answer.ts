@@ -5,7 +5,7 @@ import { importedMacros, macrosIn } from "../steps/syntax/grammar.js";
 import { parse } from "../steps/syntax/parse.js";
 import { scan } from "../steps/syntax/tokens.js";
 import { changedCalls } from "./builtin-calls.js";
-import { headingOf, isHelper, namesOf, reachedFrom, wordsIn } from "./declarations.js";
+import { asksForInvariant, headingOf, isHelper, isInvariant, namesOf, reachedFrom, wordsIn } from "./declarations.js";
 import * as errors from "./errors.js";
 import { importedNames } from "./hidden-imports.js";
 import type { Answerable, Lab } from "./lab.js";
@@ -17,7 +17,7 @@ export interface TakenAnswer {
   readonly offset: number;
   /** One for each exercise of the lab. */
   readonly written: readonly Declaration[];
-  /** The answer's own definitions, macros, constants and types that `written` uses. */
+  /** The answer's own definitions, macros, constants and types that `written` uses, and its lemmas. */
   readonly helpers: readonly Declaration[];
   /** Other declarations that the lab does not have. */
   readonly added: readonly Declaration[];
@@ -58,7 +58,8 @@ export function takeAnswer(lab: Lab, file: Source): TakenAnswer | Refusal {
     return mismatchOf(declaration, found, others) ?? fairnessError(declaration, lab.source, found[0], source) ?? [];
   });
   const written = lab.exercises.flatMap(({ declaration }) => named(declaration.name.text));
-  const reached = reachedFrom(written, ({ span }) => {
+  const lemmas = asksForInvariant(lab) ? [...own].filter(isInvariant) : [];
+  const reached = reachedFrom([...written, ...lemmas], ({ span }) => {
     const words = new Set(wordsIn(source, span));
     return [...own].filter((d) => isHelper(d) && namesOf(d).some(({ text }) => words.has(text)));
   });

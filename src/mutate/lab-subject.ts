@@ -31,7 +31,8 @@ export function labSubject(lab: Lab): Subject {
       const original = await checkOriginals(models, limits);
       if (original.status !== "checked") return original;
       const { status, cause } = await gradeAnswer(lab, lab.source, { ...limits, hint: false });
-      return status === "right" ? original : { status: status === "limit" ? status : "wrong", reason: cause };
+      if (status === "right" || status === "unproved") return original;
+      return { status: status === "limit" ? status : "wrong", reason: cause };
     },
     checkMutant: (mutant, baselines, limits) => checkAnswer(lab, mutant, baselines, limits),
   };
@@ -75,7 +76,7 @@ async function checkAnswer(
   );
   if (!isRejectedByCount) {
     const { status, model, cause } = await gradeAnswer(given, file, { ...limits, hint: false });
-    if (status === "limit") return { status: "undecided", reason: cause };
+    if (status === "limit" || status === "unproved") return { status: "undecided", reason: cause };
     if (status !== "right") return { status: "noticed", by: { kind: "grade", model, message: cause } };
     const cases = passed.flatMap((each, at) =>
       (lab.cases[at] ?? []).filter((values) => values.length > 0).map((values) => ({ ...each, values })),

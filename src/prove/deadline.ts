@@ -10,12 +10,14 @@ export class Deadline {
   /**
    * @param seconds count from now, and may be infinite
    * @param stopTime the value of `performance.now()` from which asking for the work left throws `OutOfTime`
+   * @param stopWork the same for `workDone()`
    */
   constructor(
     seconds: number,
     readonly stopTime = Number.POSITIVE_INFINITY,
+    private readonly stopWork = Number.POSITIVE_INFINITY,
   ) {
-    this.#end = workDone() + Math.ceil(SECOND * seconds);
+    this.#end = Math.min(workDone() + Math.ceil(SECOND * seconds), stopWork);
   }
 
   get secondsLeft(): number {
@@ -39,10 +41,10 @@ export class Deadline {
 
   /** Returns the deadline of another task of the same proof. It may be later than this one. */
   renewed(seconds: number): Deadline {
-    return new Deadline(seconds, this.stopTime);
+    return new Deadline(seconds, this.stopTime, this.stopWork);
   }
 
   throwIfOutOfTime(): void {
-    if (performance.now() >= this.stopTime) throw new OutOfTime();
+    if (performance.now() >= this.stopTime || workDone() >= this.stopWork) throw new OutOfTime();
   }
 }

@@ -292,6 +292,12 @@ export const rows: Readonly<Record<string, Row>> = {
       "search",
       "report",
       "explore",
+      "prove/work",
+      "prove/problem",
+      "prove/solver",
+      "prove/check",
+      "prove/table",
+      "prove",
     ],
   },
   /** Small changes of a spec, and whether its claims notice them. */

@@ -1,4 +1,5 @@
 import { joinWords } from "../../../src/report/phrases.js";
+import { openProof } from "../../proof/choices.js";
 import type { SpecInput } from "../../types.js";
 import type { LabReport } from "../../worker/lab.js";
 import { openRun } from "../layout.js";
@@ -13,11 +14,16 @@ interface LabProps {
   readonly report: LabReport;
 }
 
-const TONES = { right: "good", wrong: "bad", invalid: "bad", broken: "bad", limit: "warn" } as const;
+const TONES = { right: "good", wrong: "bad", invalid: "bad", broken: "bad", limit: "warn", unproved: "warn" } as const;
+const HEADLINES: Partial<Record<LabReport["status"], string>> = {
+  right: "Solved",
+  broken: "The lab has errors",
+  unproved: "Not proved",
+};
 
 /** Says whether a lab is solved, and if not, why. */
 export function LabResult({ session, spec, report }: LabProps) {
-  const { status, cause, errors = [], comment, hint, ignored = [], exercises = [] } = report;
+  const { status, cause, errors = [], comment, hint, ignored = [], exercises = [], every } = report;
   if (session.spec.value.text !== spec.text) {
     return (
       <div class="verdict concealed">
@@ -29,18 +35,21 @@ export function LabResult({ session, spec, report }: LabProps) {
     );
   }
   if (report.isUntouched) {
+    const task = every ? "Add lemmas in the Proof tab" : `Write ${listOf(exercises)} at the mark in the editor`;
     return (
       <div class="lab">
         <div class="verdict" role="status">
           <strong>Not started</strong>
-          <Sentence text={`Write ${listOf(exercises)} at the mark in the editor, then choose Check.`} />
+          <Sentence text={`${task}, then choose Check.`} />
           {report.run && <Sentence text="The steps show what goes wrong without your answer." kind="comment" />}
         </div>
       </div>
     );
   }
-  const [lead = `${cause.charAt(0).toUpperCase()}${cause.slice(1)}.`, ...lines] = hint?.split(/\n+/) ?? [];
-  const headline = status === "right" ? "Solved" : status === "broken" ? "The lab has errors" : "Not solved";
+  const sentence = `${cause.charAt(0).toUpperCase()}${cause.slice(1)}.`;
+  const [first = sentence, ...lines] = hint?.split(/\n+/) ?? [];
+  const lead = status === "unproved" ? `Your answer passes every model, and may be right. ${sentence}` : first;
+  const headline = HEADLINES[status] ?? "Not solved";
   return (
     <div class="lab">
       <div class={`verdict ${TONES[status]}`} role="status">
@@ -51,8 +60,8 @@ export function LabResult({ session, spec, report }: LabProps) {
         {lines.map((line, at) => (
           <Sentence key={at} text={line} kind={line.startsWith(" ") ? "comment indented" : "comment"} />
         ))}
-        {status === "wrong" && (
-          <button type="button" class="link to-run" onClick={openRun}>
+        {(status === "wrong" || report.run) && (
+          <button type="button" class="link to-run" onClick={every ? () => openProof({ every, without: [] }) : openRun}>
             See why
           </button>
         )}

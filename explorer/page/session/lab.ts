@@ -1,4 +1,4 @@
-import { isLab } from "../../../src/lab/marks.js";
+import { hasProof, isLab } from "../../../src/lab/marks.js";
 import { isTla } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { LabReport } from "../../worker/lab.js";
@@ -10,6 +10,8 @@ import type { Snapshot } from "./link.js";
 
 /** The time limit of grading, in seconds. */
 const GRADE_SECONDS = 30;
+/** The same for a lab with a proof. It includes the download of Z3. */
+const PROOF_SECONDS = 120;
 /** The worker cannot interrupt a single step. The page gives up on it this many seconds after the limit. */
 const GRACE_SECONDS = 2;
 
@@ -22,7 +24,13 @@ export function labOf({ file, lab, text }: SpecInput): string | undefined {
 /** Replaces the text of a teacher's file with its handout. Any other snapshot stays as it is. */
 export async function withHandout<Opened extends Snapshot>(opened: Opened, { search }: Workers): Promise<Opened> {
   if (opened.spec.lab !== undefined || isTla(opened.spec) || !isLab(opened.spec.text)) return opened;
-  return { ...opened, spec: await search.call("openLab", opened.spec), walk: undefined };
+  const every = hasProof(opened.spec.text) ? await search.call("everyOfLab", opened.spec) : undefined;
+  return {
+    ...opened,
+    ...(every && { tab: "Proof", proof: { every } }),
+    spec: await search.call("openLab", opened.spec),
+    walk: undefined,
+  };
 }
 
 /** Returns the documentation above `spec`, on one line. */
@@ -44,16 +52,17 @@ export function firstExerciseLine(text: string): number | undefined {
 export async function grade(spec: SpecInput, { search }: Workers, cancel: AbortSignal): Promise<LabReport | undefined> {
   const lab = labOf(spec);
   if (lab === undefined) return undefined;
+  const seconds = hasProof(lab) ? PROOF_SECONDS : GRADE_SECONDS;
   const controller = new AbortController();
   const abort = (): void => controller.abort();
-  const timer = setTimeout(abort, (GRADE_SECONDS + GRACE_SECONDS) * 1000);
+  const timer = setTimeout(abort, (seconds + GRACE_SECONDS) * 1000);
   cancel.addEventListener("abort", abort);
   const stopped = (): LabReport => ({
     status: "limit",
-    cause: cancel.aborted ? "the check was cancelled" : `the check did not end within ${GRADE_SECONDS} seconds`,
+    cause: cancel.aborted ? "the check was cancelled" : `the check did not end within ${seconds} seconds`,
   });
   try {
-    const report = await search.call("gradeLab", { spec, lab, seconds: GRADE_SECONDS }, controller);
+    const report = await search.call("gradeLab", { spec, lab, seconds }, controller);
     return controller.signal.aborted && report.status === "limit" ? stopped() : report;
   } catch (error) {
     if (controller.signal.aborted) return stopped();

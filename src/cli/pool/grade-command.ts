@@ -19,7 +19,7 @@ export function grade(): Command {
     .addOption(
       new Option("--time <duration>", "limit the processor time of each answer")
         .argParser(parseDuration)
-        .default(10, "10s"),
+        .default(10, "10s, or 1m with proofs"),
     )
     .addOption(
       new Option("--memory <size>", "limit the memory of each answer").argParser(parseMemory).default(2 ** 30, "1g"),
@@ -38,6 +38,7 @@ export function grade(): Command {
     )
     .action(async (lab: string, answers: readonly string[], flags) => {
       if (flags.handout && answers.length > 0) command.error("error: option '--handout' takes no answers");
-      process.exitCode = await (await import("./grade.js")).runGrade(lab, answers, flags);
+      const isTimeGiven = command.getOptionValueSource("time") !== "default";
+      process.exitCode = await (await import("./grade.js")).runGrade(lab, answers, { ...flags, isTimeGiven });
     });
 }

@@ -7,6 +7,7 @@ import { readLab } from "../../lab/read-lab.js";
 import { formatDiagnostic, toDiagnosticJson } from "../../report/diagnostics.js";
 import { formatJson } from "../../report/formats/json.js";
 import { coloured, plain } from "../../report/style.js";
+import { withLessOptimising } from "../supervisor/optimiser.js";
 import type { Verdict } from "./grade-report.js";
 import type { JobRunner } from "./pool-jobs.js";
 
@@ -35,8 +36,13 @@ export function prepareGrading({ path, text, files, isColoured }: GradeSetup): J
   const style = isColoured ? coloured : plain;
   return async ({ answer, hasDetails, costly }, { memory }, onStage) => {
     const source = answer === undefined ? lab.source : new Source(answer.file, answer.text);
-    const options = { memory, hint: hasDetails, onStage, costly };
-    const { diagnostics: all, hint, ...grade } = await gradeAnswer(lab, source, options);
+    const options = { memory, hint: hasDetails, onStage, costly, loadSolver };
+    const run = () => gradeAnswer(lab, source, options);
+    const {
+      diagnostics: all,
+      hint,
+      ...grade
+    } = await (lab.proofs.length > 0 ? withLessOptimising(run, "solver") : run());
     if (!hasDetails) return grade;
     const diagnostics = all.slice(0, MAX_DIAGNOSTICS);
     const texts = diagnostics.map((diagnostic) => formatDiagnostic(diagnostic, source, style));
@@ -48,6 +54,11 @@ export function prepareGrading({ path, text, files, isColoured }: GradeSetup): J
       ...(texts.length > 0 && { details: texts.join("\n\n") }),
     };
   };
+}
+
+async function loadSolver() {
+  const { loadZ3 } = await import("../../node/z3.js");
+  return (await loadZ3()) ?? "the optional package z3-solver is not installed";
 }
 
 /** Leaves out source positions. They would refer to the lab with the answer in it, which is no file. */

@@ -27,7 +27,17 @@ export interface GradeRow extends Verdict {
   readonly seconds: number;
 }
 
-const STATUSES = ["right", "wrong", "invalid", "limit", "missing", "misnamed", "unreadable", "crashed"] as const;
+const STATUSES = [
+  "right",
+  "wrong",
+  "invalid",
+  "limit",
+  "unproved",
+  "missing",
+  "misnamed",
+  "unreadable",
+  "crashed",
+] as const;
 
 /** A longer name does not widen the column of a table. */
 const MAX_NAME_WIDTH = 40;
@@ -63,11 +73,15 @@ export function formatGrades(lab: string, rows: readonly GradeRow[], format: Gra
   }
 }
 
+/** True if a teacher has to decide. */
+function mayBeRight(status: Verdict["status"]): boolean {
+  return status === "limit" || status === "unproved";
+}
+
 function toCells({ name, status, model = "", cause, notes = [], ignored, file }: GradeRow): string[] {
   // A spreadsheet reads these two words as truth values.
   const text = /^(true|false)$/i.test(name) ? `'${name}` : name;
-  // An answer that reached a limit may be right, so a teacher has to decide.
-  const score = status === "right" ? "1" : status === "limit" ? "" : "0";
+  const score = status === "right" ? "1" : mayBeRight(status) ? "" : "0";
   return [text, score, status, model, truncate(cause || notes.join("; "), MAX_CAUSE), ignored.join(", "), file];
 }
 
@@ -79,7 +93,7 @@ export function measureColumn(rows: readonly { readonly name: string }[]): numbe
 /** Formats a row of the table, with its details below it. */
 export function formatRow(row: GradeRow, column: number, style: Style): string {
   const [mark, paint] =
-    row.status === "right" ? ["✓", style.good] : row.status === "limit" ? ["?", style.caution] : ["✗", style.bad];
+    row.status === "right" ? ["✓", style.good] : mayBeRight(row.status) ? ["?", style.caution] : ["✗", style.bad];
   const remark = remarkOf(row);
   const status = remark === "" ? paint(row.status) : `${paint(row.status.padEnd("unreadable".length))}  ${remark}`;
   const details = row.details === undefined ? "" : `\n${row.details.replace(/^(?=.)/gm, "    ")}\n\n`;

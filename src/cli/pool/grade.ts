@@ -35,6 +35,7 @@ export interface GradeCommand {
   readonly name: string | undefined;
   /** Seconds of processor time for each answer. */
   readonly time: number;
+  readonly isTimeGiven: boolean;
   readonly memory: number;
   readonly workers: number | undefined;
   readonly root: string | undefined;
@@ -44,14 +45,17 @@ export interface GradeCommand {
 /** How often an answer is graded again because one evaluation in a test exceeded a limit. */
 const MAX_COSTLY = 3;
 
+/** The default time limit in a lab with `@prove`. */
+const PROOF_SECONDS = 60;
+
 type Graded = Verdict & { readonly seconds: number };
 type Grader = (job: GradeJob) => Promise<Graded>;
 
 export async function runGrade(path: string, paths: readonly string[], flags: GradeCommand): Promise<ExitStatus> {
   const output = attempt(() => isStandardOutput(flags.output ?? "")) ? undefined : flags.output;
-  const command = { ...flags, output };
-  const lab = loadLab(path, command);
+  const lab = loadLab(path, flags);
   if (lab === undefined) return status.wrong;
+  const command = { ...flags, output, time: lab.proofs.length === 0 || flags.isTimeGiven ? flags.time : PROOF_SECONDS };
   if (command.handout) return writeHandout(lab, output);
   // A handout has no solution to check. A student who names only that file has written the answer into it.
   const answers = paths.length === 0 && !lab.hasSolution ? [path] : paths;
@@ -69,7 +73,7 @@ export async function runGrade(path: string, paths: readonly string[], flags: Gr
   process.once("SIGINT", interrupt).once("SIGTERM", interrupt);
   try {
     const grader: Grader = (job) => gradeIn(pool, job, command);
-    const checked = lab.hasSolution ? checkLab(lab, grader, command) : undefined;
+    const checked = lab.hasSolution ? checkLab(lab, grader, command, answers.length > 0) : undefined;
     const hasDetails = command.hints ?? submissions.length === 1;
     const pending = submissions.map((submission) => gradeSubmission(submission, hasDetails, grader));
     const seconds = await checked;
@@ -157,11 +161,13 @@ async function gradeSubmission(submission: Submission, hasDetails: boolean, grad
  *
  * @throws CallError E0820
  */
-async function checkLab(lab: Lab, grader: Grader, { time }: GradeCommand): Promise<number> {
+async function checkLab(lab: Lab, grader: Grader, { time }: GradeCommand, hasAnswers: boolean): Promise<number> {
   const pending = grader({ answer: undefined, hasDetails: false });
   const start = grader({ answer: { file: "handout", text: handoutOf(lab) }, hasDetails: false });
   const solution = await pending;
-  if (solution.status !== "right") throw failingSolution(lab, solution);
+  // Without Z3, the models and tests still find wrong answers.
+  if (solution.status === "unproved" && hasAnswers) warn(`the solution has ${sanitize(solution.cause)}`);
+  else if (solution.status !== "right") throw failingSolution(lab, solution);
   for (const note of solution.notes ?? []) warn(`the solution is ${sanitize(note)}`);
   if ((await start).status === "right")
     warn("the unchanged handout is already a right answer: change its `// @start`, or add a model that rejects it");
@@ -211,14 +217,16 @@ async function report(
 }
 
 function failingSolution(
-  { source: { name: path }, tests }: Lab,
+  { source: { name: path }, tests, proofs }: Lab,
   { status, cause, model, constants }: Verdict,
 ): CallError {
   const values = Object.entries(constants ?? {}).map(([name, text]) => ` --const ${quoteForShell(`${name}=${text}`)}`);
   const choice = model === undefined ? "" : ` --model ${model}${values.join("")}`;
+  const every = proofs.find((each) => each.model === model)?.every.map((name) => ` --every ${name}`);
+  const call = every ? `prove ${path} --model ${model}${every.join("")}` : `check ${path}${choice} --continue`;
   const check = tests.some(({ name }) => name.text === model)
     ? `correct the solution, or the test \`${model}\``
-    : `\`everystep check ${path}${choice} --continue\` shows more`;
+    : `\`everystep ${call}\` shows more`;
   const hint = status === "limit" ? "raise `--time` or `--memory`, or make the models smaller" : check;
   return callError("E0820", `the solution in \`${path}\` does not pass its own lab: ${cause}`, hint);
 }

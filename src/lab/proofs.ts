@@ -1,0 +1,26 @@
+import { joinWords } from "../report/phrases.js";
+import type { ModelDeclaration } from "../steps/syntax/ast.js";
+import type { Grade, LabProof } from "./lab.js";
+
+/** The text after `@prove` that lets the prover search for lemmas. */
+export const WITH_SEARCH = "with found lemmas";
+
+export function proofsOf({ name, expectations }: ModelDeclaration, maySearch: boolean): LabProof[] {
+  return expectations
+    .filter((each) => each.kind === "proved")
+    .map(({ claims, every }) => ({
+      model: name.text,
+      claims: claims.map(({ text }) => text),
+      every: every.map(({ text }) => text),
+      maySearch,
+    }));
+}
+
+/** "`A` and `B` for every N" */
+export function describeProof({ claims, every }: LabProof): string {
+  return joinWords(claims.map((name) => `\`${name}\``)) + (every.length === 0 ? "" : ` for every ${joinWords(every)}`);
+}
+
+export function notEstablished(proof: LabProof, reason: string): Pick<Grade, "status" | "cause"> {
+  return { status: "unproved", cause: `no proof of ${describeProof(proof)}: ${reason}` };
+}

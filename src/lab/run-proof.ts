@@ -1,0 +1,138 @@
+/* Grades a model that is marked `// @prove`. Only a lab with that mark loads this file, and with it the prover. */
+
+import { present } from "../base/present.js";
+import type { ClaimResult } from "../engine/result.js";
+import { sizesOf } from "../prove/check/every.js";
+import { Deadline } from "../prove/deadline.js";
+import { Problem, type ProofInput, ProofRefused } from "../prove/problem.js";
+import { prove } from "../prove/prove.js";
+import type { ProofResult, ProofVerdict } from "../prove/result.js";
+import { scopeOf } from "../prove/scope.js";
+import type { Solver } from "../prove/solver/session.js";
+import { proofTable } from "../prove/table/proof-table.js";
+import { isSameDatum } from "../report/plain-data.js";
+import { formatStep } from "../report/step.js";
+import { formatDatum } from "../report/values.js";
+import { asksForInvariant, namesOf } from "./declarations.js";
+import { HintBuilder, type HintInput } from "./hint-builder.js";
+import type { Grade, LabProof } from "./lab.js";
+import { notEstablished } from "./proofs.js";
+import { Secrets, withoutText } from "./secrets.js";
+
+type Objection = Pick<Grade, "status" | "cause" | "constants" | "hint">;
+
+/** The budget of a proof that may search for lemmas, in seconds of counted work. */
+const SEARCH_WORK = 12;
+
+/** `name` is undefined for "no step ends in an error". */
+type Named = ProofVerdict & { readonly name?: string | undefined };
+
+interface Attempt extends Pick<ProofResult, "every" | "scope" | "constants"> {
+  /** What stands in the way of the proof. Undefined if all is proved. */
+  readonly obstacle: Named | undefined;
+}
+
+/** Returns undefined if the answer is proved. `checked` is the check of the proof's model, which the answer passed. */
+export async function runProof(proof: LabProof, checked: HintInput, solver: Solver): Promise<Objection | undefined> {
+  const { lab, answer } = checked;
+  const input = {
+    text: answer.source.text,
+    name: lab.source.name,
+    files: lab.resolved.files,
+    model: proof.model,
+    original: lab.spec.declarations,
+  };
+  try {
+    const attempt = await (proof.maySearch ? withSearch : asWritten)(proof, input, checked, solver);
+    if (attempt.obstacle !== undefined) return explain(proof, attempt, attempt.obstacle, checked);
+    if (hasScopeOf({ ...input, text: lab.source.text }, proof, attempt, solver)) return undefined;
+    return notEstablished(proof, "the types or constants of the answer exclude some values");
+  } catch (error) {
+    if (!(error instanceof ProofRefused)) throw error;
+    return notEstablished(proof, new Secrets(lab, present(answer.model)).refusal(present(error.diagnostics[0])));
+  }
+}
+
+async function asWritten(proof: LabProof, input: ProofInput, checked: HintInput, solver: Solver): Promise<Attempt> {
+  const { lab, answer, options } = checked;
+  const unused = [
+    ...(asksForInvariant(lab) ? lab.hidden.flatMap(namesOf) : []),
+    ...lab.spec.declarations
+      .flatMap((d) => (d.kind === "model" && d.name.text === proof.model ? d.expectations : []))
+      .flatMap((each) => (each.kind === "fails" ? each.claims : [])),
+  ].map(({ text }) => text);
+  const lemmas = present(answer.model).claims.filter(
+    (each) => each.kind === "invariant" && !unused.includes(each.name),
+  );
+  const claims = [...new Set([...proof.claims, ...lemmas.map(({ name }) => name)])];
+  const table = await proofTable(input, solver, { claims, every: proof.every, seconds: options.seconds ?? Infinity });
+  if (table.status === "proved") return { ...table, obstacle: undefined };
+  const verdicts = table.rows.map(({ kind, name, violation, cells }): Named => {
+    const counterexample = cells.find((cell) => cell.counterexample)?.counterexample;
+    const verdict = violation ?? { status: "undecided", reason: table.reason, counterexample };
+    return { ...verdict, name: kind === "errors" ? undefined : name };
+  });
+  return { ...table, obstacle: mostTelling(verdicts) };
+}
+
+async function withSearch(proof: LabProof, input: ProofInput, checked: HintInput, solver: Solver): Promise<Attempt> {
+  const { claims, every } = proof;
+  const seconds = checked.options.seconds ?? Infinity;
+  const result = await prove(input, solver, { claims, every, seconds }, 0, SEARCH_WORK);
+  if (result.status === "proved") return { ...result, obstacle: undefined };
+  const verdicts = [...claims.flatMap((name) => result.claims.filter((each) => each.name === name)), result.errors];
+  return { ...result, obstacle: mostTelling(verdicts.filter(({ status }) => status !== "proved")) };
+}
+
+function mostTelling(verdicts: readonly Named[]): Named {
+  const failing = verdicts.find(({ status }) => status === "fails");
+  return failing ?? verdicts.find((each) => each.refusal ?? each.counterexample) ?? present(verdicts[0]);
+}
+
+/** A proof leaves out the sizes at which a type is empty, and an answer can declare types. */
+function hasScopeOf(lab: ProofInput, { every }: LabProof, attempt: Attempt, solver: Solver): boolean {
+  const { problem, model, integers } = Problem.forEvery(lab, every);
+  const sizes = integers.length === 0 ? undefined : sizesOf(problem, integers, solver, new Deadline(Infinity));
+  const wanted = scopeOf(model, sizes);
+  return isSameDatum([wanted.every, wanted.scope], [attempt.every, attempt.scope]);
+}
+
+function explain(proof: LabProof, attempt: Attempt, obstacle: Named, checked: HintInput): Objection {
+  const { name, fault, refusal, counterexample } = obstacle;
+  if (refusal !== undefined) throw new ProofRefused([refusal]);
+  const isFalse = obstacle.status === "fails";
+  const { trace, why, size, constants } = (isFalse ? undefined : counterexample) ?? obstacle;
+  if (trace === undefined) return notEstablished(proof, "the prover found neither a proof nor a counterexample");
+
+  const varied = constants ?? (attempt.every && size !== undefined ? [{ name: attempt.every.name, value: size }] : []);
+  const values = varied.map((each) => [each.name, formatDatum(each.value)] as const);
+  const where = values.length === 0 ? "" : ` with ${values.map((each) => each.join(" = ")).join(", ")}`;
+  const result = { ...checked.result, constants: [...attempt.constants, ...varied] };
+  const hints = new HintBuilder({ ...checked, result });
+  const secrets = new Secrets(checked.lab, hints.model);
+  const { kind = "invariant", doc, span } = hints.model.claims.find((each) => each.name === name) ?? {};
+  const failure = { status: "fails", within: [], reason: undefined, trace, why } as const;
+  const claim: ClaimResult | undefined = name === undefined ? undefined : { ...failure, kind, name, doc, span };
+  const error = isFalse ? undefined : counterexample?.error;
+  const shown = fault ? { fault } : claim && !error ? { claim } : { trace };
+  // A rule can be right although a lemma of the teacher does not fit it.
+  const isOwnProof = asksForInvariant(checked.lab) && !proof.maySearch;
+  const isWrong = isOwnProof || (isFalse && (name === undefined || proof.claims.includes(name)));
+  const object = (cause: string, lead: string, after: readonly string[] = []): Objection => ({
+    ...(isWrong ? { status: "wrong", cause: cause + where } : notEstablished(proof, cause + where)),
+    ...(values.length > 0 && { constants: Object.fromEntries(values) }),
+    hint: hints.build("allows", { lead, claim }, shown, after),
+  });
+  if (fault !== undefined) {
+    const { message } = secrets.error(fault.fault);
+    return object(`${fault.during}: ${message}`, `With your answer, there is an error in ${fault.during}.`);
+  }
+  if (isFalse) return object(`\`${name}\` fails`, `With your answer, ${name} fails in this run.`);
+  const advice = isOwnProof
+    ? "State 0 satisfies all your invariants. If no run reaches it, add an invariant that says why."
+    : "If a run reaches state 0, your answer is wrong. The prover could not rule that out.";
+  if (error === undefined)
+    return object(`\`${name}\` is not inductive`, `${name} is not inductive: this step breaks it.`, [advice]);
+  const what = `${formatStep(withoutText(error.step))}: ${secrets.error(error.fault).message}.`;
+  return object("the invariants do not exclude an error", "This state leads to an error.", [what, advice]);
+}
