@@ -12,6 +12,7 @@ export interface Answers {
 const DEADLOCK = "a run ends in a deadlock";
 const ALONE = "forall j in Proc: j == i or not flag[j]";
 const SMALLER = "number[j] == 0 or number[i] < number[j]";
+const BAKERY = "not choosing[j] and (number[j] == 0 or (number[i], i) < (number[j], j)";
 const BRIBE = "if Rule == trustRomanos then Romanos else Michael";
 const SPLIT = "if g == Zoe then attack else retreat";
 const FLIP = "if told == attack then retreat else attack";
@@ -226,6 +227,9 @@ export const answers: Readonly<Record<string, Answers>> = {
       "not choosing[j] and (number[j] == 0 or 10 * number[i] + i < 10 * number[j] + j)":
         "Pairs: `mayPass(11, 1)` is false",
       "not choosing[j] and (number[j] == 0 or 100 * number[i] + i < 100 * number[j] + j)": "`mayPass(101, 1)` is false",
+      [`${BAKERY} or number[i] >= number[j] + 5)`]: "Gaps: ",
+      [`${BAKERY} or number[i] >= number[j] + 1000000)`]: "Limit = 1000002",
+      [`${BAKERY}) and number[j] < number[i] + 1000`]: "Gaps: ",
       "earlier[i] == {} and not P(j) at cs": "may not use `earlier`",
     },
     rightMutants: {

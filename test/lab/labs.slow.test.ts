@@ -7,6 +7,7 @@ import type { Grade, Lab } from "../../src/lab/lab.js";
 import { readLab } from "../../src/lab/read-lab.js";
 import { applyMutant, mutantsOf } from "../../src/mutate/mutants.js";
 import { format } from "../../src/steps/syntax/print.js";
+import { testSolver } from "../prove/support.js";
 import { specsIn, textOf } from "../support/models.js";
 import { answers } from "./lab-answers.js";
 
@@ -23,7 +24,7 @@ const large = new Set(["Fairness", "DijkstraLab", "BakeryLab"]);
 
 function grade(lab: Lab, text: string): Promise<Grade> {
   const engine = large.has(lab.spec.name.text) ? "generated" : "reference";
-  return gradeAnswer(lab, new Source("answer.steps", text), { hint: false, engine });
+  return gradeAnswer(lab, new Source("answer.steps", text), { hint: false, engine, loadSolver: testSolver });
 }
 
 async function verdictOf(lab: Lab, text: string): Promise<string> {
@@ -53,7 +54,8 @@ const files: Readonly<Record<string, string>> = {
 };
 
 it("has answers for every lab, and a cause for every file", () => {
-  expect(specsIn("docs/teaching/labs").map(nameOf).sort()).toEqual(Object.keys(answers).sort());
+  // proofs.slow.test.ts has the answers to lab 12.
+  expect(specsIn("docs/teaching/labs").map(nameOf).sort()).toEqual([...Object.keys(answers), "12-invariant"].sort());
   expect(specsIn("test/lab/answers").map(nameOf).sort()).toEqual(Object.keys(files).sort());
 });
 
