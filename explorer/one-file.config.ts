@@ -16,7 +16,8 @@ const noProver: Plugin = {
   name: "no-prover",
   enforce: "pre",
   resolveId: (source, importer) =>
-    ["./solver.js", "./proof.js", "./proof-supervisor.js"].includes(source) && importer?.includes("/explorer/worker/")
+    ["./solver.js", "./proof.js", "./proof-supervisor.js", "./run-proof.js"].includes(source) &&
+    /\/(explorer\/worker|src\/lab)\//.test(importer ?? "")
       ? fileURLToPath(new URL("worker/without-solver.ts", import.meta.url))
       : undefined,
 };

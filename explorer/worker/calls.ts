@@ -28,7 +28,6 @@ export const calls = {
   openLab: lazy(async () => (await import("./lab.js")).openLab),
   everyOfLab: lazy(async () => (await import("./lab.js")).everyOfLab),
   gradeLab: lazy(async () => (await import("./lab.js")).gradeLab),
-  constantsForEvery: lazy(async () => (await import("./proof-input.js")).constantsForEvery),
   superviseProof: lazy(async () => (await import("./proof-supervisor.js")).superviseProof),
   startSolver: lazy(async () => (await import("./proof.js")).startSolver),
   everyChoices: lazy(async () => (await import("./proof-input.js")).everyChoicesOf),

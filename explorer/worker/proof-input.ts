@@ -19,5 +19,3 @@ export async function everyChoicesOf(spec: SpecInput): Promise<EveryChoices> {
   const input = isTla(spec) ? undefined : await proofInputOf(spec).catch(() => undefined);
   return input === undefined ? { names: [], preferred: [] } : everyChoices(input);
 }
-
-export const constantsForEvery = async (spec: SpecInput) => (await everyChoicesOf(spec)).names;

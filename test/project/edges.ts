@@ -306,7 +306,7 @@ export const rows: Readonly<Record<string, Row>> = {
   "prove/work": { also: ["prove/deadline"], folders: semantics },
   /** What a proof is asked, and what it answers. */
   "prove/problem": {
-    also: ["prove/errors", "prove/options", "prove/result", "prove/table/every-choices"],
+    also: ["prove/errors", "prove/options", "prove/result", "prove/table/result", "prove/table/every-choices"],
     folders: [...frontEnd, ...semantics, "prove/terms", "prove/solver"],
   },
   /* A proof trusts the next four rows. They import nothing that finds lemmas or violations. */

@@ -108,6 +108,7 @@ describe.skipIf(CODE_SERVER === "")("real VS Code", () => {
     await choose("Prove");
     await confirm();
     await poll(terminal).toMatch(/Proved\sfor\severy\sN/);
+    await page.keyboard.press("Control+j");
   });
 
   it("checks and explores PlusCal", async () => {
