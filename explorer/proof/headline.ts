@@ -47,12 +47,15 @@ export function headlineOf(table: ProofTable, isLemma: IsLemma): Headline | unde
 function falseHeadline(table: ProofTable, row: TableRow, isLemma: IsLemma): Headline {
   const size = formatSize(table, row.violation ?? {});
   const claims = table.rows.filter((each) => each.kind === "written" && !isLemma(each)).map(({ name }) => name);
-  const cleared = claims.length === 0 ? "" : ` That does not refute ${listNames(claims)}.`;
+  const advice =
+    claims.length === 0
+      ? "Correct it, or the algorithm."
+      : `That does not refute ${listNames(claims)}. Edit the lemma, or remove it.`;
   if (isLemma(row))
     return {
       tone: "warn",
       title: `Your ${claims.length === 0 ? "invariant" : "lemma"} is false: ${row.name}`,
-      text: `A real run breaks it${size}.${cleared} Edit ${row.name}, or remove it.`,
+      text: `A real run breaks it${size}. ${advice}`,
     };
   return {
     tone: "bad",

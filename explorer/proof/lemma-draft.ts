@@ -34,7 +34,8 @@ export class LemmaDraft {
     const typed = proofChoices.value?.lemmas ?? [];
     return written
       .filter(
-        ({ name, formula }) => typed.includes(name) || name.startsWith("Lemma") || (given && !states(given, formula)),
+        ({ name, formula, isAnswer }) =>
+          isAnswer || typed.includes(name) || name.startsWith("Lemma") || (given && !states(given, formula)),
       )
       .map(({ name }) => name);
   }

@@ -11,6 +11,7 @@ interface GridProps {
   readonly selected: Place | undefined;
   readonly isWorking: boolean;
   mayEdit(row: TableRow): boolean;
+  mayRemove(row: TableRow): boolean;
   onSelect(place: Place): void;
   onToggle(name: string): void;
   onEdit(name: string): void;
@@ -99,7 +100,7 @@ export function ProofGrid(props: GridProps) {
   );
 }
 
-function RowHead({ row, mayEdit, onToggle, onEdit, onRemove }: GridProps & { readonly row: TableRow }) {
+function RowHead({ row, mayEdit, mayRemove, onToggle, onEdit, onRemove }: GridProps & { readonly row: TableRow }) {
   const { kind, name, formula, violation } = row;
   return (
     <th scope="row">
@@ -124,6 +125,7 @@ function RowHead({ row, mayEdit, onToggle, onEdit, onRemove }: GridProps & { rea
             </button>
             <button
               type="button"
+              hidden={!mayRemove(row)}
               title="Remove from the spec"
               aria-label={`Remove ${name}`}
               onClick={() => onRemove(name)}

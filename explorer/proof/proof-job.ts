@@ -37,6 +37,7 @@ export class ProofJob {
   stop(): void {
     this.#controller.abort();
     if (this.task.peek() === "table") this.failure.value = { kind: "stopped", cause: "signal" };
+    else if (this.task.peek() !== undefined) this.remark.value = "The search was stopped.";
     this.task.value = undefined;
   }
 

@@ -88,6 +88,7 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
             selected={place}
             isWorking={task === "table"}
             mayEdit={(each) => writtenAs(each.name) !== undefined && (!isLab || isLemma(each))}
+            mayRemove={({ name }) => !writtenAs(name)?.isAnswer}
             onSelect={(to) => setChosen({ ...to, job })}
             onToggle={(name) => chooseProof({ without: toggled(job.without, name) })}
             onEdit={(name) => draft.start(name, writtenAs(name)?.formula)}

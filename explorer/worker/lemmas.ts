@@ -10,7 +10,8 @@ import { compileSpec, diagnosticText, specError } from "./compile.js";
 
 export interface Invariants {
   readonly errors: readonly SpecError[];
-  readonly written: readonly { readonly name: string; readonly formula: string }[];
+  /** `isAnswer`: a lab asks the student to write it. */
+  readonly written: readonly { readonly name: string; readonly formula: string; readonly isAnswer: boolean }[];
   /** Formulas in the names of the spec. They show the syntax, and need not be true. */
   readonly examples: readonly string[];
   /** The words that a formula can use. */
@@ -31,7 +32,11 @@ export async function readInvariants(spec: SpecInput): Promise<Invariants> {
   ];
   return {
     errors,
-    written: invariantsOf(tree).map(({ name, predicate }) => ({ name: name.text, formula: quote(predicate.span) })),
+    written: invariantsOf(tree).map(({ name, predicate, span }) => ({
+      name: name.text,
+      formula: quote(predicate.span),
+      isAnswer: hasAnswerMark(spec.text.slice(0, span.start)),
+    })),
     plainText: spec.text.replace(/\binductive(?=\s+invariant\b)/g, (word) => " ".repeat(word.length)),
     examples: examplesOf(tree, quote),
     words: [...new Set([...named.map(({ name }) => name.text), "forall", "exists"])],
@@ -79,6 +84,12 @@ function treeOf(text: string): Spec | undefined {
 
 function invariantsOf(tree: Spec): readonly ClaimDeclaration[] {
   return declarationsOf(tree.declarations, "claim").filter(({ claim }) => claim.endsWith("invariant"));
+}
+
+function hasAnswerMark(before: string): boolean {
+  const lines = before.split("\n");
+  const comments = lines.slice(lines.findLastIndex((line) => !/^\s*(\/\/|$)/.test(line)) + 1);
+  return comments.some((line) => line.includes("@answer"));
 }
 
 function freshName(text: string): string {
