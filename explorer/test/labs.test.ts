@@ -89,6 +89,19 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", () => {
     expect(await page.locator(".verdict.good").count()).toBe(0);
   });
 
+  it("opens a lab about an invariant in the proof, and grades the lemmas that are typed there", async () => {
+    const page = await opened.open("#docs/teaching/labs/12-invariant.steps");
+    await page.getByRole("checkbox", { name: "for every N", checked: true }).waitFor();
+    const passed = (i: string, j: string) => `(P(${i}) at cs or P(${i}) at look and ${j} < P(${i}).next)`;
+    const flagUp = "(P(i) at {look, cs} => flag[i])";
+    const oneWay = `(${passed("i", "j")} and ${passed("j", "i")} => i == j)`;
+    await page.locator("#lemma").fill(`forall i, j in Proc: ${flagUp} and ${oneWay}`);
+    await page.keyboard.press("Enter");
+    await page.locator(".proof .verdict.good").waitFor();
+    await page.getByRole("button", { name: "Check", exact: true }).click();
+    await page.getByText("Solved", { exact: true }).waitFor();
+  });
+
   it("steps through runs of hidden models, and shows nothing of the solution", async () => {
     const page = await open();
     await answer(page, "cars < Places and cars < 3");

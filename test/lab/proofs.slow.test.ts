@@ -63,7 +63,7 @@ it.each([
   ["x == y", /^right/],
   ["true\nconstraint Equal: x == y\ninvariant Fits: true", /^wrong: `Fits` is not inductive/],
   ["x == y and N <= 3", /^wrong: `Reason` fails with N = 4/],
-  ["x == y and 6 div (N - 5) != 77", /^wrong: .*N = 5/],
+  ["x == y and 6 div (4 - N) != 77", /^wrong: .*divisor must be positive with N = 4/],
   ["x == y and (exists k in Few: true)\ntype Few = N..3", /^(wrong|unproved)/],
   ["x == y and (exists k in Many: true)\ntype Many = 2..N", /^(wrong|unproved)/],
   ["x == y and K <= 3\nconst K: 0..3 = N", /^(wrong|unproved)/],

@@ -19,7 +19,7 @@ export function grade(): Command {
     .addOption(
       new Option("--time <duration>", "limit the processor time of each answer")
         .argParser(parseDuration)
-        .default(10, "10s, or 1m with proofs"),
+        .default(10, "10s, proofs 1m"),
     )
     .addOption(
       new Option("--memory <size>", "limit the memory of each answer").argParser(parseMemory).default(2 ** 30, "1g"),
