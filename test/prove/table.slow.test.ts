@@ -4,6 +4,7 @@ import { isInvariant } from "../../src/prove/check/obligations.js";
 import { Runner, statesOf } from "../../src/prove/concrete/runner.js";
 import { conjunctsOf } from "../../src/prove/find/format-invariant.js";
 import { Problem, ProofRefused } from "../../src/prove/problem.js";
+import { splitByLabels } from "../../src/prove/table/by-labels.js";
 import { everyChoices } from "../../src/prove/table/every-choices.js";
 import { hint } from "../../src/prove/table/hint.js";
 import { proofTable } from "../../src/prove/table/proof-table.js";
@@ -202,6 +203,23 @@ it.each([
   ["not forall i in S: b and c", ["not forall i in S: b and c"]],
 ])("splits `%s` into its conjuncts", (formula, parts) => {
   expect(conjunctsOf(formula)).toEqual(parts);
+});
+
+it.each([
+  [
+    "forall p in S: <P(p) at a> + <P(p) at b> == x[p]",
+    ["forall p in S: P(p) at {a, b} => x[p] == 1", "forall p in S: not P(p) at {a, b} => x[p] == 0"],
+  ],
+  [
+    "3 * <W at a> + y == x + <W at b> + 1",
+    ["W at a => y + 2 == x", "W at b => y == x + 2", "not W at {a, b} => y == x + 1"],
+  ],
+  ["<P at a> + <Q at a> == x", undefined],
+  ["z => y + <P at a> == x", undefined],
+  ["2 * (y + <P at a> + 1) == x", undefined],
+])("words `%s` by labels, if that is exact", (short, cases) => {
+  const formula = short.replace(/<(.*?)>/g, "(if $1 then 1 else 0)");
+  expect(splitByLabels(formula)).toEqual(cases ?? [formula]);
 });
 
 it("offers the integers for a proof for every value, and prefers N", () => {

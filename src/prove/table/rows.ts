@@ -5,6 +5,7 @@ import { isProvable } from "../check/obligations.js";
 import { conjunctsOf } from "../find/format-invariant.js";
 import type { ProofInput } from "../problem.js";
 import { checkedClaims, Verdicts } from "../verdicts.js";
+import { splitByLabels } from "./by-labels.js";
 import type { TableOptions, TableRow } from "./result.js";
 
 /* The rows of a table, from the text of a `.steps` spec. */
@@ -52,7 +53,7 @@ export function writtenRow(claim: number, model: Model): RowHead {
 
 /** `declaration` is a `FoundInvariant.text`. */
 export function lemmasIn(declaration: string | undefined): readonly string[] {
-  return declaration ? conjunctsOf(declaration.slice(declaration.indexOf(":") + 1)) : [];
+  return declaration ? conjunctsOf(declaration.slice(declaration.indexOf(":") + 1)).flatMap(splitByLabels) : [];
 }
 
 /** Gives each formula a name that no file of the spec contains. */
