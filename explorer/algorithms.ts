@@ -47,7 +47,7 @@ export const ALGORITHMS: readonly Algorithm[] = [
     spec: "specs/bakery.steps",
     failing: "specs/broken/bakery_no_choosing.steps",
     correct: { text: "See the correct algorithm" },
-    proof: "specs/proofs/bakery_invariant.steps?proof&every=N",
+    proof: "specs/proofs/bakery_invariant.steps?proof&every=N,MaxTicket",
     page: "manual/algorithms/bakery.html",
   },
   {

@@ -107,9 +107,10 @@ async function capturePeterson(page) {
 
 /** @param {Page} page */
 async function captureProof(page) {
+  await page.setViewportSize({ ...VIEWPORT, height: 820 });
   await page.getByRole("button", { name: "Prove", exact: true }).click();
   await page.locator(".proof .state-sets svg").waitFor();
-  await capture(page, "explorer-proof");
+  await capture(page, "explorer-proof", [], ".proof");
   await page.locator("#lemma").fill("forall i in Proc: not P(i) at write => x[i] == 1");
   await page.keyboard.press("Enter");
   await page.locator(".proof .verdict", { hasText: "Proved" }).waitFor();
