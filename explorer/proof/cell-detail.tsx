@@ -12,6 +12,7 @@ import type { Session } from "../page/session/session.js";
 import { StepName } from "../page/trace/step-name.jsx";
 import { Prose } from "../page/widgets/prose.jsx";
 import type { SpecInput } from "../types.js";
+import type { Invariants } from "../worker/lemmas.js";
 import type { Place } from "./proof-grid.jsx";
 
 interface DetailProps {
@@ -24,13 +25,14 @@ const MAX_STATES = 40;
 const MAX_VALUE_TEXT = 80;
 
 /** The evidence for the chosen cell, above the picture of the states. */
-export function CellDetail(props: DetailProps & { readonly place: Place | undefined }) {
+export function CellDetail(props: DetailProps & Pick<Invariants, "written"> & { readonly place: Place | undefined }) {
   const { session, spec, table, place } = props;
   const row = place && table.rows[place.row];
   const cell = place && row?.cells[place.column];
   const counterexample = table.activity === undefined ? cell?.counterexample : undefined;
   const constants = counterexample && constantsOf(table, counterexample);
   const claims = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
+  const explained = props.written.filter(({ name, doc }) => doc && claims.includes(name));
   const hasPicture =
     ["proved", "not-inductive"].includes(table.status) && table.rows.every(({ kind }) => kind !== "found");
   return (
@@ -45,6 +47,15 @@ export function CellDetail(props: DetailProps & { readonly place: Place | undefi
         />
       ) : (
         row && <Obligation table={table} row={row} column={place.column} />
+      )}
+      {table.status === "proved" && explained.length > 0 && spec.lab === undefined && (
+        <ul aria-label="The proof in words">
+          {explained.map(({ name, doc = "" }) => (
+            <li key={name}>
+              <b>{name}.</b> <Prose text={doc} />
+            </li>
+          ))}
+        </ul>
       )}
       {hasPicture && <StateSets {...{ session, spec, claims, constants }} step={counterexample?.trace} />}
       {table.status === "proved" && <p class="muted">A proof covers neither deadlock nor liveness. Check does.</p>}

@@ -65,7 +65,8 @@ function falseHeadline(table: ProofTable, row: TableRow, isLemma: IsLemma): Head
 }
 
 /** "True" needs a complete search for every row, and names the sizes of those searches. */
-function weakHeadline({ rows }: ProofTable): Headline {
+function weakHeadline(table: ProofTable): Headline {
+  const { rows } = table;
   const sizesOf = ({ searches = [] }: TableRow): readonly string[] =>
     searches
       .filter(({ isComplete }) => isComplete)
@@ -77,12 +78,13 @@ function weakHeadline({ rows }: ProofTable): Headline {
   const [first = [], ...others] = rows.map(sizesOf);
   const sizes = first.filter((size) => others.every((each) => each.includes(size)));
   const broken = rows.flatMap(({ cells }) => cells.filter(({ status }) => status === "broken"));
+  const gaps = pluralize(broken.length, "gap");
   if (sizes.length > 0 && broken.every(({ firstState }) => firstState === "unreachable")) {
-    const where = sizes[0] === "" ? "" : ` for ${joinWords(sizes)}`;
+    const where = sizes[0] === "" ? "" : ` for ${joinWords(sizes.slice(sizes[0]?.includes(",") ? -1 : -3))}`;
     return {
       tone: "weak",
       title: `True${where}, but not inductive`,
-      text: `The algorithm satisfies every row${where && " at these values"}. But the proof has a gap at each ↛.`,
+      text: `The algorithm satisfies every row${where ? " at these values" : formatScope(table)}. But the proof has ${gaps}.`,
     };
   }
   const states = Math.min(...rows.map(({ searches = [] }) => searches.reduce((sum, each) => sum + each.states, 0)));
@@ -90,7 +92,7 @@ function weakHeadline({ rows }: ProofTable): Headline {
   return {
     tone: "weak",
     title: "Not inductive, but no bug was found",
-    text: `${search}Each ↛ needs a lemma, or hides a bug.`,
+    text: `${search}The proof has ${gaps}.`,
   };
 }
 

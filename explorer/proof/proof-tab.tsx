@@ -95,7 +95,9 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
             onRemove={(name) => draft.apply([undefined], name)}
           />
         )}
-        {table && <CellDetail session={session} spec={spec} table={table} place={place} />}
+        {table && (
+          <CellDetail session={session} spec={spec} table={table} place={place} written={invariants?.written ?? []} />
+        )}
       </div>
       <div class="proof-foot" hidden={failure?.kind === "no solver"}>
         <div aria-live="polite">

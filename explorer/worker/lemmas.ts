@@ -11,7 +11,12 @@ import { compileSpec, diagnosticText, specError } from "./compile.js";
 export interface Invariants {
   readonly errors: readonly SpecError[];
   /** `isAnswer`: a lab asks the student to write it. */
-  readonly written: readonly { readonly name: string; readonly formula: string; readonly isAnswer: boolean }[];
+  readonly written: readonly {
+    readonly name: string;
+    readonly formula: string;
+    readonly doc: string | undefined;
+    readonly isAnswer: boolean;
+  }[];
   /** Formulas in the names of the spec. They show the syntax, and need not be true. */
   readonly examples: readonly string[];
   /** The words that a formula can use. */
@@ -32,9 +37,10 @@ export async function readInvariants(spec: SpecInput): Promise<Invariants> {
   ];
   return {
     errors,
-    written: invariantsOf(tree).map(({ name, predicate, span }) => ({
+    written: invariantsOf(tree).map(({ name, predicate, span, doc }) => ({
       name: name.text,
       formula: quote(predicate.span),
+      doc,
       isAnswer: hasAnswerMark(spec.text.slice(0, span.start)),
     })),
     plainText: spec.text.replace(/\binductive(?=\s+invariant\b)/g, (word) => " ".repeat(word.length)),
