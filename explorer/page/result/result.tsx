@@ -169,7 +169,7 @@ function Done({ session, spec, report }: DoneProps) {
         )}
         <Proposal session={session} spec={spec} />
         {labOf(spec) === undefined && <UncheckedOffer session={session} claims={report.unchecked} />}
-        <ProveOffer session={session} />
+        {tone === "good" && <ProveOffer session={session} />}
         <ComparisonButton session={session} />
       </div>
       <ul class="outcomes" aria-label="Claims" hidden={isBrief}>
