@@ -1,7 +1,7 @@
 /* Grades a model that is marked `// @prove`. Only a lab with that mark loads this file, and with it the prover. */
 
 import { present } from "../base/present.js";
-import type { ClaimResult } from "../engine/result.js";
+import type { ClaimResult, InductionResult } from "../engine/result.js";
 import { sizesOf } from "../prove/check/every.js";
 import { Deadline } from "../prove/deadline.js";
 import { Problem, type ProofInput, ProofRefused } from "../prove/problem.js";
@@ -22,10 +22,22 @@ import { Secrets, withoutText } from "./secrets.js";
 type Objection = Pick<Grade, "status" | "cause" | "constants" | "hint">;
 
 /** The budget of a proof that may search for lemmas, in seconds of counted work. */
-const SEARCH_WORK = 12;
+const SEARCH_WORK = 10;
+
+/** A proof visits no states. */
+const UNREACHABLE: InductionResult = {
+  initial: 0,
+  typeCorrect: undefined,
+  satisfying: 0,
+  steps: 0,
+  sampled: undefined,
+  complete: false,
+  reachable: false,
+  error: undefined,
+};
 
 /** `name` is undefined for "no step ends in an error". */
-type Named = ProofVerdict & { readonly name?: string | undefined };
+type Named = ProofVerdict & { readonly name?: string | undefined; readonly isUnreachable?: boolean };
 
 interface Attempt extends Pick<ProofResult, "every" | "scope" | "constants"> {
   /** What stands in the way of the proof. Undefined if all is proved. */
@@ -68,9 +80,9 @@ async function asWritten(proof: LabProof, input: ProofInput, checked: HintInput,
   const table = await proofTable(input, solver, { claims, every: proof.every, seconds: options.seconds ?? Infinity });
   if (table.status === "proved") return { ...table, obstacle: undefined };
   const verdicts = table.rows.map(({ kind, name, violation, cells }): Named => {
-    const counterexample = cells.find((cell) => cell.counterexample)?.counterexample;
+    const { counterexample, firstState } = cells.find((cell) => cell.counterexample) ?? {};
     const verdict = violation ?? { status: "undecided", reason: table.reason, counterexample };
-    return { ...verdict, name: kind === "errors" ? undefined : name };
+    return { ...verdict, name: kind === "errors" ? undefined : name, isUnreachable: firstState === "unreachable" };
   });
   return { ...table, obstacle: mostTelling(verdicts) };
 }
@@ -111,7 +123,8 @@ function explain(proof: LabProof, attempt: Attempt, obstacle: Named, checked: Hi
   const hints = new HintBuilder({ ...checked, result });
   const secrets = new Secrets(checked.lab, hints.model);
   const { kind = "invariant", doc, span } = hints.model.claims.find((each) => each.name === name) ?? {};
-  const failure = { status: "fails", within: [], reason: undefined, trace, why } as const;
+  const induction = !isFalse && obstacle.isUnreachable ? UNREACHABLE : undefined;
+  const failure = { status: "fails", within: [], reason: undefined, trace, why, induction } as const;
   const claim: ClaimResult | undefined = name === undefined ? undefined : { ...failure, kind, name, doc, span };
   const error = isFalse ? undefined : counterexample?.error;
   const shown = fault ? { fault } : claim && !error ? { claim } : { trace };
@@ -129,10 +142,14 @@ function explain(proof: LabProof, attempt: Attempt, obstacle: Named, checked: Hi
   }
   if (isFalse) return object(`\`${name}\` fails`, `With your answer, ${name} fails in this run.`);
   const advice = isOwnProof
-    ? "State 0 satisfies all your invariants. If no run reaches it, add an invariant that says why."
+    ? "Your invariants allow state 0. If no run reaches it, add one that rules it out."
     : "If a run reaches state 0, your answer is wrong. The prover could not rule that out.";
   if (error === undefined)
-    return object(`\`${name}\` is not inductive`, `${name} is not inductive: this step breaks it.`, [advice]);
+    return object(
+      `\`${name}\` is not inductive`,
+      `${name} is not inductive: this step breaks it.`,
+      induction ? [] : [advice],
+    );
   const what = `${formatStep(withoutText(error.step))}: ${secrets.error(error.fault).message}.`;
   return object("the invariants do not exclude an error", "This state leads to an error.", [what, advice]);
 }

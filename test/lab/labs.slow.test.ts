@@ -7,7 +7,6 @@ import type { Grade, Lab } from "../../src/lab/lab.js";
 import { readLab } from "../../src/lab/read-lab.js";
 import { applyMutant, mutantsOf } from "../../src/mutate/mutants.js";
 import { format } from "../../src/steps/syntax/print.js";
-import { testSolver } from "../prove/support.js";
 import { specsIn, textOf } from "../support/models.js";
 import { answers } from "./lab-answers.js";
 
@@ -16,7 +15,8 @@ const nameOf = (file: string): string => basename(file, ".steps");
 function labOf(text: string): Lab {
   const { lab, diagnostics } = readLab(text);
   expect(diagnostics).toEqual([]);
-  return lab as Lab;
+  // These tests cover the models and tests of a lab. proofs.slow.test.ts covers its proofs.
+  return { ...(lab as Lab), proofs: [] };
 }
 
 /** Labs with thousands of states. For the others, the interpreter is done before the compiled engine has started. */
@@ -24,7 +24,7 @@ const large = new Set(["Fairness", "DijkstraLab", "BakeryLab"]);
 
 function grade(lab: Lab, text: string): Promise<Grade> {
   const engine = large.has(lab.spec.name.text) ? "generated" : "reference";
-  return gradeAnswer(lab, new Source("answer.steps", text), { hint: false, engine, loadSolver: testSolver });
+  return gradeAnswer(lab, new Source("answer.steps", text), { hint: false, engine });
 }
 
 async function verdictOf(lab: Lab, text: string): Promise<string> {

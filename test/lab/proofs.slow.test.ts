@@ -14,7 +14,7 @@ const solver = await testSolver();
 const labOf = (text: string) => present(readLab(text).lab);
 
 async function grade(lab: string, answer: string): Promise<string> {
-  const options = { loadSolver: async () => solver, engine: "reference" } as const;
+  const options = { loadSolver: async () => solver };
   const { status, cause, hint } = await gradeAnswer(labOf(lab), new Source("answer", answer), options);
   return `${status}: ${cause}\n${hint ? formatHint(hint, plain) : ""}`;
 }
@@ -43,6 +43,13 @@ describe("the invariant of Dijkstra's mutex", () => {
   ])("rejects %s", async (answer, expected) => {
     expect(await grade(lab, `invariant Reason: ${answer}`)).toMatch(expected);
   });
+});
+
+it("proves the bakery's rule, and shows a mistake at a distance that no test tries", async () => {
+  const lab = textOf("docs/teaching/labs/10-bakery.steps");
+  expect(await grade(lab, lab)).toBe("right: \n");
+  const wrong = lab.replace("number[j] == 0 or", "$& number[i] == number[j] + 777 or");
+  expect(await grade(lab, wrong)).toMatch(/^unproved: .*`FirstCome` is not inductive.*number = [^\n]*: 778/s);
 });
 
 const box = (mark: string, more = "") => `spec Box
