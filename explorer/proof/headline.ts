@@ -68,13 +68,11 @@ function falseHeadline(table: ProofTable, row: TableRow, isLemma: IsLemma): Head
 function weakHeadline(table: ProofTable): Headline {
   const { rows } = table;
   const sizesOf = ({ searches = [] }: TableRow): readonly string[] =>
-    searches
-      .filter(({ isComplete }) => isComplete)
-      .map(({ at = {} }) =>
-        Object.entries(at)
-          .map((entry) => entry.join(" = "))
-          .join(", "),
-      );
+    (table.provedAt ?? searches.filter(({ isComplete }) => isComplete).map(({ at }) => at)).map((at = {}) =>
+      Object.entries(at)
+        .map((entry) => entry.join(" = "))
+        .join(", "),
+    );
   const [first = [], ...others] = rows.map(sizesOf);
   const sizes = first.filter((size) => others.every((each) => each.includes(size)));
   const broken = rows.flatMap(({ cells }) => cells.filter(({ status }) => status === "broken"));

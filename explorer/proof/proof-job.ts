@@ -6,8 +6,11 @@ import type { SpecInput } from "../types.js";
 import type { Invariants } from "../worker/lemmas.js";
 import type { Workers } from "../worker/workers.js";
 import { type Download, type ProofAnswer, prover } from "./client.js";
+import { settledAt, unsettledSize } from "./settled-table.js";
 
 export type NoTable = Exclude<ProofAnswer<never>, { kind: "result" }>;
+
+const SETTLING_SECONDS = 40;
 
 /** The work on one text with one choice of rows and constants. Each edit makes a new job, so no answer is outdated. */
 export class ProofJob {
@@ -22,6 +25,8 @@ export class ProofJob {
   readonly hint = signal<Extract<Hint, { kind: "lemma" }> | undefined>(undefined);
   /** Why the last search for lemmas has nothing to show. */
   readonly remark = signal<string | undefined>(undefined);
+  /** True while the prover decides, behind a final table, whether its rows are true. */
+  readonly isSettling = signal(false);
   /** Those of `variable` that a proof most likely should vary. */
   preferred: readonly string[] = [];
   #controller = new AbortController();
@@ -41,7 +46,7 @@ export class ProofJob {
     this.task.value = undefined;
   }
 
-  makeTable(lemmas?: string): Promise<void> {
+  makeTable(lemmas?: string, maySettle = true): Promise<void> {
     return this.#run("table", async (signal) => {
       const { spec, without, workers } = this;
       this.table.value = undefined;
@@ -63,6 +68,7 @@ export class ProofJob {
       );
       if (answer.kind !== "result") return answer;
       onProgress(answer.result);
+      if (maySettle) void this.#settle(answer.result, signal);
       return undefined;
     });
   }
@@ -106,13 +112,35 @@ export class ProofJob {
       }
       const all = [...verdicts, errors];
       this.without = this.without.filter((name) => !all.some(({ uses }) => uses?.includes(name)));
-      if (lemmas !== undefined || status === "proved") await this.makeTable(lemmas?.text);
+      if (lemmas !== undefined || status === "proved") await this.makeTable(lemmas?.text, false);
       const reason = all.find((each) => each.reason)?.reason;
       if (status !== "proved") this.remark.value = `The prover found no proof${reason ? `: ${reason}` : ""}.`;
       else if (this.table.peek()?.status !== "proved")
         this.remark.value = "The prover found a proof, which this table does not show in full.";
       return undefined;
     });
+  }
+
+  /** Shows no lemma. Any other task ends it. */
+  async #settle(table: ProofTable, signal: AbortSignal): Promise<void> {
+    const size = unsettledSize(table);
+    if (size === undefined) return;
+    const values = Object.fromEntries(Object.entries(size).map(([name, value]) => [name, `${value}`]));
+    const text = this.invariants.peek()?.plainText ?? this.spec.text;
+    const request = {
+      spec: { ...this.spec, text, constants: { ...this.spec.constants, ...values } },
+      every: this.every.filter((name) => !Object.hasOwn(size, name)),
+      claims: table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name),
+      seconds: SETTLING_SECONDS,
+    };
+    this.isSettling.value = true;
+    const answer = await prover.prove(request, { signal });
+    this.isSettling.value = false;
+    if (answer.kind !== "result") return;
+    if (answer.result.status === "fails" && this.spec.lab === undefined) return this.findProof();
+    if (answer.result.status !== "proved") return;
+    this.table.value = settledAt(size, table);
+    await this.#settle(this.table.value, signal);
   }
 
   async #run(task: "table" | "hint" | "proof", work: (signal: AbortSignal) => Promise<NoTable | undefined>) {

@@ -36,6 +36,7 @@ export function ProofVerdict({ session, job, isLemma }: VerdictProps) {
       </strong>
       <p aria-hidden={tone === "running"}>
         <Prose text={text} />
+        {job.isSettling.value && " Deciding whether the rows are true …"}
         {tone === "good" && size !== undefined && job.every.length === 0 && (
           <>
             {" "}

@@ -45,6 +45,18 @@ it("reads the link to a proof", async () => {
 describe.skipIf(chromium === undefined)("the proof tab", () => {
   const opened = openBrowser("/course/");
 
+  it("tells a weak invariant from a bug although the states never end", async () => {
+    const text = `spec Tickets  var drawn: 0.. = 0  var served: 0.. = 0  var waits: bool = false
+action Draw { when not waits  drawn := drawn + 1  waits := true }
+action Serve { when waits  served := served + 1  waits := false }
+constraint Few: drawn < 4
+invariant Behind: served <= drawn`;
+    const page = await opened.open(linkTo(text));
+    await page.getByRole("button", { name: "Prove", exact: true }).click();
+    await expectVerdict(page).toBe("True, but not inductive");
+    await expectText(page, ".breaking-step .before").toContain("not reachable");
+  });
+
   it("leads from a weak invariant to a proof for every N", async () => {
     const page = await opened.open(linkTo(LOCK), { viewport: { width: 1280, height: 720 } });
     const button = (name: string) => page.getByRole("button", { name, exact: true });

@@ -28,6 +28,8 @@ export interface ProofTable extends Pick<ProofResult, "constants" | "derived" | 
   readonly room?: number | undefined;
   /** See `ProofVerdict`. */
   readonly unconfirmed?: readonly string[] | undefined;
+  /** The sizes at which all rows have a proof with further lemmas. */
+  readonly provedAt?: readonly Size[] | undefined;
   /** The first one stands for the initial states. */
   readonly columns: readonly TableColumn[];
   readonly rows: readonly TableRow[];
