@@ -29,6 +29,9 @@ export async function prove(prover: Prover, given?: string | Uri, name?: unknown
   const args = [prover.module, "prove", `.${sep}${relative(cwd, uri.fsPath)}`, "--root", "."];
   if (model !== undefined) args.push("--model", model);
   args.push(...every.flatMap((constant) => ["--every", constant]));
+  // VS Code expands variables in a task, also those that run commands, and has no escape for them.
+  if ([cwd, ...args].some((each) => each.includes("${")))
+    return void window.showErrorMessage("VS Code reads ${ in a path as a variable. Rename the file or its folder.");
   // The Everystep of this extension has no Z3 beside it.
   const env = { ELECTRON_RUN_AS_NODE: "1", NODE_PATH: join(cwd, "node_modules") };
   const execution = new ProcessExecution(NODE, args, { cwd, env });

@@ -81,6 +81,11 @@ describe("Prove in VS Code", () => {
     expect(fake).toMatchObject({ tasks: [], errors: [expect.stringContaining("Trust")] });
   });
 
+  it.each([`\${command:x}.steps`, `\${env:X}/race.steps`])("lets VS Code expand no variable in %s", async (path) => {
+    await prove(prover, `file:///specs/${path}`);
+    expect(fake).toMatchObject({ tasks: [], errors: [expect.stringContaining("Rename")] });
+  });
+
   it("can be cancelled at the choice of constants", async () => {
     fake.picks = undefined;
     await prove(prover, uri);
