@@ -28,7 +28,7 @@ export function isHelper({ kind }: Declaration): boolean {
 }
 
 export function isInvariant(d: Declaration): boolean {
-  return d.kind === "claim" && d.claim === "invariant";
+  return d.kind === "claim" && (d.claim === "invariant" || d.claim === "inductive invariant");
 }
 
 /** True if the student writes an invariant for a proof. The invariants that an answer adds then count as its lemmas. */

@@ -3,6 +3,7 @@
 import { present } from "../base/present.js";
 import type { ClaimResult, InductionResult } from "../engine/result.js";
 import { sizesOf } from "../prove/check/every.js";
+import { isInvariant } from "../prove/check/obligations.js";
 import { Deadline } from "../prove/deadline.js";
 import { Problem, type ProofInput, ProofRefused } from "../prove/problem.js";
 import { prove } from "../prove/prove.js";
@@ -73,9 +74,8 @@ async function asWritten(proof: LabProof, input: ProofInput, checked: HintInput,
       .flatMap((d) => (d.kind === "model" && d.name.text === proof.model ? d.expectations : []))
       .flatMap((each) => (each.kind === "fails" ? each.claims : [])),
   ].map(({ text }) => text);
-  const lemmas = present(answer.model).claims.filter(
-    (each) => each.kind === "invariant" && !unused.includes(each.name),
-  );
+  const model = present(answer.model);
+  const lemmas = model.claims.filter(({ name }, claim) => isInvariant(claim, model) && !unused.includes(name));
   const claims = [...new Set([...proof.claims, ...lemmas.map(({ name }) => name)])];
   const table = await proofTable(input, solver, { claims, every: proof.every, seconds: options.seconds ?? Infinity });
   if (table.status === "proved") return { ...table, obstacle: undefined };

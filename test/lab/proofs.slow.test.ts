@@ -88,6 +88,16 @@ it.each([
   expect(await grade(box(mark), RULE + more)).toMatch(expected);
 });
 
+it.each([
+  ["x == y", /^right/],
+  ["true", /^wrong: `Fits` is not inductive/],
+])("grades the inductive invariant %s without the hidden one", async (answer, expected) => {
+  const claims = "// @answer\ninductive invariant Reason: x == y\n// @hidden\ninvariant Same: x == y";
+  const lab = box("// @prove", claims).replaceAll("int =", "0..N =").replace("holds Fits", "holds Fits, Reason");
+  const bounded = lab.replace("x := x + 1", "if x < N { x := x + 1 }").replace("x <= N", "x == N => y == N");
+  expect(await grade(bounded, `${RULE}\ninductive invariant Reason: ${answer}`)).toMatch(expected);
+});
+
 it("gives no score without a solver", async () => {
   const options = { loadSolver: async () => "no Z3" };
   const { status, cause } = await gradeAnswer(labOf(box("// @prove")), new Source("a", RULE), options);
