@@ -29,7 +29,9 @@ export function formatVerdictLines(result: CheckResult, style: Style, isExpected
   }
   const invariants = result.claims.filter(({ kind }) => kind === "invariant" || kind === "inductive invariant");
   if (!isExpected && invariants.length > 1 && invariants.some(isNotInductive))
-    lines.push("A check takes each invariant alone. `everystep prove` takes them together.");
+    lines.push(
+      "A check takes each invariant alone. Without the word `inductive`, `everystep prove` takes them together.",
+    );
   const { refused } = result.engine;
   if (refused !== undefined) {
     lines.push(

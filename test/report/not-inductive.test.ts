@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
 import { plain } from "../../src/report/style.js";
-import { formatHeadline } from "../../src/report/verdict.js";
+import { formatHeadline, formatVerdictLines } from "../../src/report/verdict.js";
 import { compile } from "../../src/steps/compile.js";
 
 const EVEN = `spec Even
@@ -20,4 +20,9 @@ it.each([
 ])("calls an invariant true only after a whole search: %s", async (more, headline) => {
   const result = await check(present(compile(EVEN + more).model), { continue: true });
   expect([result.status, formatHeadline(result, plain)]).toEqual(["fails", headline]);
+});
+
+it("says that a proof can use lemmas only without the word `inductive`", async () => {
+  const result = await check(present(compile(`${EVEN}invariant Twos: n mod 2 == 0`).model));
+  expect(formatVerdictLines(result, plain, false).join(" ")).toContain("Without the word `inductive`");
 });
