@@ -87,7 +87,7 @@ async function capturePeterson(page) {
     await page.locator("#state-title", { hasText: `State ${index + 1}` }).waitFor();
   }
   await capture(page, "explorer-spec", [
-    ["header button.main", "right"],
+    ['header button:text-is("Prove")', "right"],
     [".constants label", "right"],
     [".cm-gutters .process", "left"],
     ["#trace-title", "inside"],
