@@ -1,7 +1,7 @@
 /* Loads Z3 from the folder z3/ of the site. src/node/z3-files.ts makes its files. */
 
 import type { Solver } from "../../src/prove/solver/session.js";
-import { solverOf, type Z3Instance } from "../../src/prove/solver/z3-instance.js";
+import { instantiate, solverOf, type Z3Instance } from "../../src/prove/solver/z3-instance.js";
 import { type NoSolver, noSolver } from "./no-solver.js";
 
 /** In bytes. Not every server gives the total. */
@@ -86,16 +86,4 @@ async function download(onProgress: ((download: Download) => void) | undefined):
   onProgress?.({ loaded, total: loaded });
   if (head === WASM_MAGIC) return bytes;
   return new Response(new Response(bytes).body?.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
-}
-
-function instantiate(start: (options: object) => Promise<Z3Instance>, module: WebAssembly.Module): Promise<Z3Instance> {
-  return new Promise((resolve, reject) => {
-    const instantiateWasm = (imports: WebAssembly.Imports, receive: (instance: object, module: object) => void) => {
-      WebAssembly.instantiate(module, imports)
-        .then((instance) => receive(instance, module))
-        .catch(reject);
-      return {};
-    };
-    start({ print() {}, printErr() {}, instantiateWasm }).then(resolve, reject);
-  });
 }

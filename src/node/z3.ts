@@ -1,8 +1,9 @@
 /* Loads Z3 from the optional package z3-solver. */
 
+import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Solver } from "../prove/solver/session.js";
-import { solverOf, type Z3Instance } from "../prove/solver/z3-instance.js";
+import { instantiate, solverOf, type Z3Instance } from "../prove/solver/z3-instance.js";
 
 async function load(): Promise<Solver | undefined> {
   const require = createRequire(import.meta.url);
@@ -12,7 +13,8 @@ async function load(): Promise<Solver | undefined> {
     return undefined;
   }
   const { init } = require("z3-solver") as { init(options: object): Promise<{ readonly em: Z3Instance }> };
-  const z3 = await init({ print() {}, printErr() {} });
+  const module = await WebAssembly.compile(readFileSync(require.resolve("z3-solver/build/z3-built.wasm")));
+  const z3 = await instantiate(init, module);
   return solverOf(z3.em);
 }
 

@@ -26,9 +26,16 @@ declare namespace WebAssembly {
     readonly exports: Readonly<Record<string, ExportedFunction>>;
   }
 
+  class Table {
+    readonly length: number;
+    get(index: number): unknown;
+    set(index: number, value: unknown): void;
+  }
+
   class RuntimeError extends Error {}
   class CompileError extends Error {}
 
   function validate(bytes: Uint8Array<ArrayBuffer>): boolean;
+  function instantiate(module: Module, imports: Imports): Promise<Instance>;
   function compile(bytes: Uint8Array<ArrayBuffer>): Promise<Module>;
 }

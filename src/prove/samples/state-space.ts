@@ -29,6 +29,7 @@ export interface Branches {
 }
 
 const MAX_INTERPRETED_BRANCHES = 5000;
+const MAX_SPREAD_WORDS = 2000;
 
 /** Returns a function that lists the initial states. It uses compiled code if the spec allows that. */
 export function stateSpaceOf(program: Program): () => Branches {
@@ -90,9 +91,17 @@ function compiled(program: Program): () => Branches {
     const take = (branch: number): Reached => {
       const words = read(plan.successors + placeOf(branch) * plan.state, plan.state / 4);
       const decode = (): State => new State(unpackValues(words, layout, code.layout, program, nodes));
-      return { key: words.join(), decode, expand: () => expand(words) };
+      return { key: keyOf(words), decode, expand: () => expand(words) };
     };
     return { count, work: 8 + count / 32, take, transitionOf };
   };
   return expand;
+}
+
+/** Two characters for each word. Printing the numbers would take longer than the step. */
+function keyOf(words: Uint32Array): string {
+  if (words.length > MAX_SPREAD_WORDS) return words.join();
+  const halves: number[] = [];
+  for (const word of words) halves.push(word & 0xffff, word >>> 16);
+  return String.fromCharCode(...halves);
 }

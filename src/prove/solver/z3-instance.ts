@@ -56,3 +56,33 @@ function newContext(z3: Z3Instance): Context {
     close: () => z3._Z3_del_context(context),
   };
 }
+
+/** `start` is the function that Emscripten makes for a module. */
+export function instantiate<Started>(
+  start: (options: object) => Promise<Started>,
+  module: WebAssembly.Module,
+): Promise<Started> {
+  return new Promise((resolve, reject) => {
+    const instantiateWasm = (imports: WebAssembly.Imports, receive: (instance: object, module: object) => void) => {
+      WebAssembly.instantiate(module, imports)
+        .then((instance) => {
+          for (const each of Object.values(instance.exports)) if (each instanceof WebAssembly.Table) cacheEntries(each);
+          receive(instance, module);
+        })
+        .catch(reject);
+      return {};
+    };
+    start({ print() {}, printErr() {}, instantiateWasm }).then(resolve, reject);
+  });
+}
+
+/** The package is built with an assertion that reads the table at each call that may throw. In V8 that is slow. */
+function cacheEntries(table: WebAssembly.Table): void {
+  const [get, set] = [table.get.bind(table), table.set.bind(table)];
+  const entries = new Array<unknown>(table.length);
+  table.get = (index) => (entries[index] ??= get(index));
+  table.set = (index, value) => {
+    entries[index] = undefined;
+    set(index, value);
+  };
+}
