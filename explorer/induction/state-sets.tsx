@@ -27,7 +27,7 @@ const COLOURS: SetColours = { ...PALETTE, good: "var(--good)", weak: "var(--weak
 const MIN_WIDTH = 240;
 const EXCUSES = {
   infinite: "No picture of the states: the types allow infinitely many.",
-  "too large": "No picture of the states: there are too many with these constants.",
+  "too large": "No picture of the states: there are too many.",
   "not evaluable": "No picture of the states: these invariants cannot be evaluated in all of them.",
 } as const;
 
