@@ -1,5 +1,5 @@
 import type { Explanation, Trace, TraceStep } from "everystep";
-import { useMemo, useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import { joinWords, pluralize } from "../../src/report/phrases.js";
 import { sanitize } from "../../src/report/printable-text.js";
@@ -23,6 +23,8 @@ interface BreakingStepProps {
   readonly name: string | undefined;
   readonly counterexample: Counterexample;
   readonly firstState: FirstState | undefined;
+  /** A hint may be about any variable, so it unfolds them all. */
+  readonly hasHint?: boolean;
 }
 
 const REACHABILITY = { reachable: "reachable", unreachable: "not reachable", unknown: "may be reachable" } as const;
@@ -33,6 +35,7 @@ export function BreakingStep(props: BreakingStepProps) {
   const { session, spec, constants, name, counterexample, firstState = "unknown" } = props;
   const { trace, why, error } = counterexample;
   const [hasAll, setHasAll] = useState(false);
+  useEffect(() => setHasAll(props.hasHint ?? false), [props.hasHint]);
   const step = error?.step ?? trace.states[1]?.step;
   const request = { spec: { ...spec, constants: { ...spec.constants, ...constants } }, name, trace, step };
   const key = JSON.stringify(request);
@@ -68,7 +71,7 @@ export function BreakingStep(props: BreakingStepProps) {
       {why && <Reason name={name} why={why} />}
       {omitted > 0 && (
         <button type="button" class="link" onClick={() => setHasAll(!hasAll)}>
-          {hasAll ? "Show only the variables that matter" : `Show ${pluralize(omitted, "more variable")}`}
+          {hasAll ? "Show fewer variables" : `Show ${pluralize(omitted, "more variable")}`}
         </button>
       )}
     </section>

@@ -76,7 +76,9 @@ export function Header({ session }: { readonly session: Session }) {
           class="prove"
           aria-disabled={isProofVisible.value}
           onClick={() => openProof()}
-          title="Prove that every step preserves the invariants (i)"
+          title={
+            isProofVisible.value ? "The proof follows your edits" : "Prove that every step preserves the invariants (i)"
+          }
         >
           Prove
         </button>

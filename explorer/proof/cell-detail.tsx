@@ -21,11 +21,16 @@ interface DetailProps {
   readonly table: ProofTable;
 }
 
+interface CellDetailProps extends DetailProps, Pick<Invariants, "written"> {
+  readonly place: Place | undefined;
+  readonly hasHint: boolean;
+}
+
 const MAX_STATES = 40;
 const MAX_VALUE_TEXT = 80;
 
 /** The evidence for the chosen cell, above the picture of the states. */
-export function CellDetail(props: DetailProps & Pick<Invariants, "written"> & { readonly place: Place | undefined }) {
+export function CellDetail(props: CellDetailProps) {
   const { session, spec, table, place } = props;
   const row = place && table.rows[place.row];
   const cell = place && row?.cells[place.column];
@@ -44,6 +49,7 @@ export function CellDetail(props: DetailProps & Pick<Invariants, "written"> & { 
           {...{ session, spec, constants, counterexample }}
           name={row.kind === "errors" ? undefined : row.name}
           firstState={cell?.firstState}
+          hasHint={props.hasHint}
         />
       ) : (
         row && <Obligation table={table} row={row} column={place.column} />

@@ -78,11 +78,12 @@ function weakHeadline(table: ProofTable): Headline {
   const broken = rows.flatMap(({ cells }) => cells.filter(({ status }) => status === "broken"));
   const gaps = pluralize(broken.length, "gap");
   if (sizes.length > 0 && broken.every(({ firstState }) => firstState === "unreachable")) {
-    const where = sizes[0] === "" ? "" : ` for ${joinWords(sizes.slice(sizes[0]?.includes(",") ? -1 : -3))}`;
+    const where = sizes[0] === "" ? "" : ` for ${listSizes(sizes)}`;
+    const scope = where ? " at these values; others are not known" : formatScope(table);
     return {
       tone: "weak",
       title: `True${where}, but not inductive`,
-      text: `The algorithm satisfies every row${where ? " at these values" : formatScope(table)}. But the proof has ${gaps}.`,
+      text: `The algorithm satisfies every row${scope}. The proof has ${gaps}.`,
     };
   }
   const states = Math.min(...rows.map(({ searches = [] }) => searches.reduce((sum, each) => sum + each.states, 0)));
@@ -92,6 +93,12 @@ function weakHeadline(table: ProofTable): Headline {
     title: "Not inductive, but no bug was found",
     text: `${search}The proof has ${gaps}.`,
   };
+}
+
+/** Returns "N = 2, 3 and 4", or only the last size if several constants vary. */
+function listSizes(sizes: readonly string[]): string {
+  const shown = sizes[0]?.includes(",") ? sizes.slice(-1) : sizes;
+  return joinWords(shown.map((size, at) => (at === 0 ? size : size.replace(/^.* = /, ""))));
 }
 
 function listNames(names: readonly string[]): string {

@@ -96,7 +96,14 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
           />
         )}
         {table && (
-          <CellDetail session={session} spec={spec} table={table} place={place} written={invariants?.written ?? []} />
+          <CellDetail
+            session={session}
+            spec={spec}
+            table={table}
+            place={place}
+            written={invariants?.written ?? []}
+            hasHint={job.hint.value !== undefined}
+          />
         )}
       </div>
       <div class="proof-foot" hidden={failure?.kind === "no solver"}>

@@ -124,6 +124,11 @@ describe("a table", () => {
     expect(await tableOf(body, { every: "N" })).toMatchObject({ status: "fails", rows: [{ violatedAt: { N } }, {}] });
   });
 
+  it("finds a bug that needs more processes than any counterexample", async () => {
+    const table = await tableOf(LOCK.replace("when not lock", "when not lock or i == 4"), { every: "N" });
+    expect(table).toMatchObject({ status: "fails", rows: [{ violatedAt: { N: 4 } }, {}] });
+  });
+
   it("proves nothing about a sequence that outgrows its room", async () => {
     const table = await tableOf("var s: seq of bool = []  action A { s := append(s, true) }  invariant I: len(s) >= 0");
     expect(table).toMatchObject({ status: "undecided", room: 4, reason: expect.stringContaining("no bound") });

@@ -21,6 +21,7 @@ import { Searches } from "./searches.js";
 /** The least work between two reports of the same activity. */
 const REPORT_WORK = SECOND / 5;
 const MAX_SEARCHED_SIZE = 100;
+const GROWING_SIZES = 3;
 
 /**
  * Checks each invariant against each step, and searches no lemmas. It blocks its thread while the solver works.
@@ -109,6 +110,7 @@ class TableMaker {
       this.#report("searching for a violation");
       await this.#searches.search(size);
     }
+    await this.#searches.searchLarger(sizes?.growing.slice(0, GROWING_SIZES) ?? []);
   }
 
   /** Leaves all unfinished cells undecided. */

@@ -16,6 +16,7 @@ import type { TableCell, TableSearch } from "./result.js";
 
 const BRIEF_SECONDS = 0.3;
 const DEEP_SECONDS = 2;
+const FEW_STATES = 5000;
 
 function violationIn({ claims, errors }: Refutations, subject: Subject): ProofVerdict | undefined {
   return subject === "errors" ? errors : claims.get(subject);
@@ -39,6 +40,15 @@ export class Searches {
     const result = await searchBriefly(model, this.claims, this.deadline.renewed(BRIEF_SECONDS));
     this.#results.set(at, result);
     this.#record(result, at);
+  }
+
+  /** A bug may need more processes than any counterexample has. Goes on while each search is small and passes. */
+  async searchLarger(sizes: readonly Size[]): Promise<void> {
+    for (const size of sizes) {
+      const isCheap = [...this.#results.values()].every((each) => each.isExhaustive && each.states <= FEW_STATES);
+      if (!isCheap || this.violations.size > 0) return;
+      await this.search(size);
+    }
   }
 
   /** Also finds an initial state among more than a search can list. */
