@@ -16,7 +16,9 @@ const PROTOCOL = "vscode-languageserver/node";
 export async function bundleCommand(cli, workshop) {
   const output = join(workshop, "cli");
   mkdirSync(output);
-  const tla = splitTla(dirname(cli));
+  const tla = split(dirname(cli), "tla", ["tla/index.js"]);
+  // Only labs need this one. `everystep prove` starts a thread with the library.
+  const prover = split(dirname(cli), "prove", ["lab/run-proof.js", "node/z3.js"]);
   const modules = [
     ...(await bundle(join(cli, "main.js"), { dir: output, chunkFileNames: "[name].js" }, workshop)),
     ...(await bundle(join(cli, "command-thread.js"), { dir: output }, workshop)),
@@ -26,9 +28,11 @@ export async function bundleCommand(cli, workshop) {
       workshop,
     )),
     ...(await bundle(tla.entry, { file: join(output, "tla.cjs") }, workshop, [tla.leaveOutShared])),
+    ...(await bundle(prover.entry, { file: join(output, "prove.cjs") }, workshop, [prover.leaveOutShared])),
     // One script, for which src/cli/bytecode-cache.ts keeps bytecode.
     ...(await bundle(join(cli, "command.js"), { file: join(output, "command.cjs"), codeSplitting: false }, workshop, [
       tla.loadOnDemand,
+      prover.loadOnDemand,
       ohmKernel,
       protocolOnDemand,
     ])),
@@ -72,36 +76,45 @@ const protocolOnDemand = {
 };
 
 /**
- * Returns the plugins that keep TLA+ in a script of its own. That script takes all other modules from the one that loads
- * it, so that both have the same classes. It must be bundled first, to find these modules.
+ * Returns the plugins that keep a folder and its entries in a script of their own. That script takes all other modules
+ * from the one that loads it, so that both have the same classes. It must be bundled first, to find these modules.
  */
-function splitTla(dist) {
-  const folder = join(dist, "tla") + sep;
-  const entry = join(folder, "index.js");
+function split(dist, part, names) {
+  const folder = join(dist, part) + sep;
+  const entries = names.map((name) => join(dist, name));
+  const entry = `split:${part}`;
+  const exportAll = (path) => `export * from ${JSON.stringify(path)};`;
+  const resolveEntry = (name) => (name === entry ? entry : null);
   const shared = [];
   const exported = [];
   const nameOf = (path) => `shared:${shared.indexOf(path)}`;
   const leaveOutShared = {
     name: "leave-out-shared",
     resolveId(name, importer) {
-      const path = importer && name.startsWith(".") ? resolve(dirname(importer), name) : undefined;
-      if (path === undefined || path.startsWith(folder)) return null;
+      const isRelative = importer && name.startsWith(".");
+      if (!isRelative && name !== "immutable") return resolveEntry(name);
+      const path = isRelative ? resolve(dirname(importer), name) : name;
+      if (path.startsWith(folder)) return null;
       if (!shared.includes(path)) shared.push(path);
       return { id: nameOf(path), external: true };
     },
+    load: (path) => (path === entry ? entries.map(exportAll).join("\n") : null),
     generateBundle(_, chunks) {
       exported.push(...Object.values(chunks).flatMap((chunk) => chunk.exports));
     },
   };
   const loadOnDemand = {
     name: "load-on-demand",
+    resolveId: resolveEntry,
     load(path) {
-      if (!path.startsWith(folder)) return null;
-      if (path !== entry) throw new Error(`only src/languages.ts may load TLA+, but the command imports ${path}`);
+      if (entries.includes(path)) return exportAll(entry);
+      if (part === "tla" && path.startsWith(folder))
+        throw new Error(`only src/languages.ts may load TLA+, but the command imports ${path}`);
+      if (path !== entry) return null;
       return `import { launch } from ${JSON.stringify(join(dist, "cli/bytecode-cache.js"))};
         ${shared.map((each, at) => `import * as m${at} from ${JSON.stringify(each)};`).join("\n")}
         const shared = { ${shared.map((each, at) => `"${nameOf(each)}": { ...m${at} }`)} };
-        export const { ${exported} } = launch(new URL("./tla.cjs", import.meta.url), shared);`;
+        export const { ${exported} } = launch(new URL("./${part}.cjs", import.meta.url), shared);`;
     },
   };
   return { entry, leaveOutShared, loadOnDemand };
