@@ -56,6 +56,9 @@ const symbolic = [
   "prove/encode",
   "prove/solver",
 ];
+/** What the proofs of TLA+ may know of both languages. */
+const bothLanguages = [...tla, "tla/syntax", "tla/library", "tla/evaluate", "tla/engine", ...frontEnd, ...semantics];
+const translated = [...bothLanguages, "tla", "steps", "prove/work", "prove/problem", "prove/tla/translate"];
 const preact = ["preact", "preact/hooks", "@preact/signals"];
 
 export const rows: Readonly<Record<string, Row>> = {
@@ -359,6 +362,15 @@ export const rows: Readonly<Record<string, Row>> = {
   "prove/table": {
     folders: [...symbolic, "steps", "prove", "prove/check", "prove/concrete", "prove/find", "prove/refute"],
   },
+  /** From TLA+ to the text of a `.steps` spec. A proof of TLA+ trusts it. */
+  "prove/tla/translate": { folders: [...bothLanguages, "prove/problem"] },
+  /** Compares a translation with the evaluator of TLA+, and replays traces. */
+  "prove/tla/guard": { folders: [...translated, ...check, "search", "prove/concrete", "prove/guard"] },
+  /** Prints found lemmas as TLA+. */
+  "prove/tla/lemmas": { folders: translated },
+  "prove/tla": {
+    folders: [...translated, "prove/solver", "prove", "prove/table", "prove/tla/guard", "prove/tla/lemmas"],
+  },
 
   /** What the package exports. */
   index: {
@@ -398,6 +410,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "prove/solver",
       "prove/report",
       "prove",
+      "prove/tla",
       "index",
     ],
     packages: ["msgpackr", "z3-solver", "node:"],
@@ -455,6 +468,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "prove/solver",
       "prove/table",
       "prove",
+      "prove/tla",
       "index",
       "explorer",
     ],
