@@ -1,3 +1,4 @@
+import { defaultEntriesOf } from "../base/default-config.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import { firstRunOf } from "../explore/first-run.js";
@@ -107,7 +108,8 @@ function secondOptions(command: CompareCommand, saved: Saved | undefined): SpecO
   if (model !== undefined || saved === undefined || command.view === undefined) return { ...options, model };
   if (saved.input !== undefined) {
     const { config, constants } = saved.input;
-    return { ...options, config: command.config ?? config.name, constants: { ...constants, ...command.constants } };
+    const name = defaultEntriesOf(config) === undefined ? config.name : undefined;
+    return { ...options, config: command.config ?? name, constants: { ...constants, ...command.constants } };
   }
   const constants = { ...savedSpec(saved.source).constants, ...command.constants };
   return { ...options, model: saved.result.model, constants };

@@ -31,7 +31,7 @@ export async function compileTlaFile(
     const found = folders.map((folder) => join(folder, `${module}.tla`)).find((each) => existsSync(each));
     return found === undefined ? undefined : { name: found, text: readText(found) };
   };
-  const { proposeConfig } = await loadTla();
+  const { defaultConfig, proposeConfig } = await loadTla();
   const propose = (): string | undefined => {
     const lines = proposeConfig(text, { name, findModule, pluscal: options.pluscal }, false);
     // A configuration needs no line breaks, but a comment would hide the rest.
@@ -40,9 +40,16 @@ export async function compileTlaFile(
   };
   const isNamed = options.config !== undefined || options.model !== undefined;
   const own = withEnding(name, ".cfg");
-  const isLacking = options.mayLackConfig && !isNamed && !isConfig(path) && !existsSync(own);
-  const configPath = isConfig(path) ? path : isLacking ? own : configOf(name, options, propose);
-  const config = { name: configPath, text: isLacking ? "" : readConfig(configPath, readText) };
+  const findConfig = (): SpecInput["config"] => {
+    if (!isNamed && !isConfig(path) && !existsSync(own)) {
+      if (options.mayLackConfig) return { name: own, text: "" };
+      const { config, behaviour } = defaultConfig(text, { name, findModule, pluscal: options.pluscal });
+      if (behaviour !== undefined && (behaviour.length === 0 || !mayMeanOtherConfig(name, options))) return config;
+    }
+    const found = isConfig(path) ? path : configOf(name, options, propose);
+    return { name: found, text: readConfig(found, readText) };
+  };
+  const config = findConfig();
   const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
   const { constants = {}, pluscal = "auto", onPrint, isStored, simulationSeed: seed } = options;
   const mode = seed === undefined ? "bfs" : "simulate";
@@ -145,6 +152,12 @@ function moduleBeside(path: string, { model, config }: SpecOptions): string {
   const others = modules.length > 1 ? `; the folder has ${list(modules)}` : "";
   const hint = `name the module first: \`${example} --config ${path}\`${others}`;
   throw callError("E0771", `the configuration \`${path}\` has no module \`${basename(module)}\` beside it`, hint);
+}
+
+/** True if no option describes a model, and a configuration beside the module has no module of its own name. */
+function mayMeanOtherConfig(module: string, { claims = [], constants = {} }: SpecOptions): boolean {
+  if (claims.length + Object.keys(constants).length > 0) return false;
+  return filesBeside(module, ".cfg").some((name) => !existsSync(join(dirname(module), withEnding(name, ".tla"))));
 }
 
 function likelyConfig(path: string): string | undefined {

@@ -1,4 +1,5 @@
 import { CallError, exceedsMemory } from "../base/call-error.js";
+import { defaultEntriesOf } from "../base/default-config.js";
 import { type Diagnostic, isError } from "../base/diagnostic.js";
 import type { Renewed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
@@ -6,6 +7,7 @@ import { locateDiagnostic } from "../base/sources/locate.js";
 import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";
 import type { DataHost, SpecData } from "./core.js";
+import { defaultConfig, withOptionHints } from "./default-config.js";
 import { checkAssumptions } from "./engine/conditions.js";
 import { dataWarnings, readData, refuseMissingData, settleConstants } from "./engine/data.js";
 import { incompleteSubscript, mixedVariables, unknownClaim } from "./engine/errors.js";
@@ -22,8 +24,10 @@ import { unreadModel } from "./unread-model.js";
 import { Heap } from "./values/index.js";
 
 export interface CompileTlaOptions
-  extends Omit<LoadOptions, "text" | "findModule">,
+  extends Omit<LoadOptions, "text" | "findModule" | "config">,
     Omit<MachineOptions, "memoises" | "resets" | "hasNewResets"> {
+  /** Default: `Spec`, or `Init` and `Next`, or the only specification, with `constants` and `claims`. */
+  readonly config?: LoadOptions["config"] | undefined;
   /** Returns the file of a module that is not built in. Default: there is none. */
   readonly findModule?: LoadOptions["findModule"] | undefined;
   /** Returns the file of a Java class that would replace operators of a module in TLC. A check reports it as unused. */
@@ -59,13 +63,20 @@ export interface TlaCompilation {
 
 /** Compiles a TLA+ module with its configuration to a model, and checks its assumptions. */
 export function compileTla(text: string, options: CompileTlaOptions): TlaCompilation {
-  const { findModule = () => undefined, host, isStored = false } = options;
-  const loaded = loadSpec({ ...options, text, findModule });
-  const compilation = compileLoaded(loaded, options);
+  const {
+    findModule = () => undefined,
+    host,
+    isStored = false,
+    config = defaultConfig(text, options).config,
+  } = options;
+  const loaded = loadSpec({ ...options, text, findModule, config });
+  const needsOptions = loaded.spec === undefined && defaultEntriesOf(config) !== undefined;
+  const diagnostics = needsOptions ? withOptionHints(loaded.diagnostics, text, options) : loaded.diagnostics;
+  const compilation = compileLoaded({ ...loaded, diagnostics }, options);
   const doubts = new Map([...loaded.algorithms].flatMap(([file, { doubt }]) => (doubt ? [[file, doubt]] : [])));
   if (doubts.size === 0 || options.renewed !== undefined) return compilation;
   // Only the first of two checks prints and writes.
-  const quiet = { ...options, onPrint: undefined, host: host && withoutWrites(host) };
+  const quiet = { ...options, config, onPrint: undefined, host: host && withoutWrites(host) };
   return withRenewed(compilation, doubts, isStored, (renewed) => compileTla(text, { ...quiet, renewed }));
 }
 

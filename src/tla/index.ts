@@ -8,6 +8,8 @@
 
 export { type CompileTlaOptions, compileTla, type TlaCompilation } from "./compile.js";
 export type { DataHost, SpecData, WriteMode } from "./core.js";
+/** Internal to the command. It can change in any release. */
+export { defaultConfig } from "./default-config.js";
 export { createTlaEvaluator } from "./hosted.js";
 export type { PlusCalOptions } from "./pluscal/options.js";
 export { type Rewritten, rewriteModule } from "./pluscal/rewrite.js";

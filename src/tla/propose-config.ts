@@ -1,15 +1,9 @@
 import type { Outline } from "../engine/outline.js";
-import { type CompileTlaOptions, compileTla } from "./compile.js";
+import { compileTla } from "./compile.js";
 import type { Declaration, Definition } from "./core.js";
-import { writtenConjuncts } from "./engine/notes/conjuncts.js";
-import { guessValues, namesIn } from "./engine/notes/constant-values.js";
-import { listFormulas } from "./modules/formulas.js";
-import { guarded } from "./modules/index.js";
-import { Levels } from "./modules/levels.js";
-import { Loader } from "./modules/loader.js";
+import { type ModuleOptions, readModule, specificationsIn } from "./default-config.js";
 import { Level } from "./modules/uses.js";
 
-type Options = Pick<CompileTlaOptions, "name" | "findModule" | "pluscal">;
 type Values = ReadonlyMap<Declaration, string | undefined>;
 
 /** Bounds the compilations in search of values that satisfy the assumptions. */
@@ -24,9 +18,8 @@ const CONSTRAINT_NAME = /Constraint$|^(Constr|StateBound|StateLimit)$/i;
  *
  * @param mayEvaluate false to go by names alone, because assumptions and initial states can take any time
  */
-export function proposeConfig(text: string, options: Options, mayEvaluate = true): readonly string[] {
-  // An algorithm may only illustrate definitions that are written by hand.
-  const read = readModule(text, options, []) ?? readModule(text, options, [options.name]);
+export function proposeConfig(text: string, options: ModuleOptions, mayEvaluate = true): readonly string[] {
+  const read = readModule(text, options);
   if (read === undefined) return [];
   const { levels, assumptions, guesses } = read;
   const definitions = [...levels.keys()];
@@ -67,38 +60,11 @@ export function proposeConfig(text: string, options: Options, mayEvaluate = true
   return linesOf(best);
 }
 
-function readModule(text: string, { name, findModule = () => undefined, pluscal }: Options, byHand: readonly string[]) {
-  const loader = new Loader({ name, text }, { findModule, pluscal, byHand });
-  return guarded(loader.problems, 0, () => {
-    const root = loader.loadRoot();
-    if (root === undefined || loader.problems.hasError) return undefined;
-    if (byHand.length > 0 && !root.declarations.some(({ kind }) => kind === "variable")) return undefined;
-    const levels = listFormulas(loader, root, new Levels(loader, loader.problems)).definitions;
-    const assumed = [...root.assumptions];
-    const guesses = guessValues(
-      root.declarations.filter(({ kind }) => kind === "constant"),
-      assumed.map(({ expr }) => expr),
-      [...levels.keys()].map(({ body }) => body),
-      (definition) => loader.homeOf(definition)?.isBuiltIn !== true,
-    );
-    // Offsets depend on the configuration, so an assumption is recognised by its text.
-    const { source } = loader.files;
-    const assumptions = assumed.map(({ expr, span }) => ({
-      texts: [source.slice(span), source.slice(expr.span)],
-      names: namesIn(expr),
-    }));
-    return { levels, assumptions, guesses };
-  });
-}
-
 function behaviourOf(levels: ReadonlyMap<Definition, number>): readonly string[] {
   const at = (level: number) => [...levels.keys()].filter((each) => levels.get(each) === level);
   const named = (among: readonly Definition[], word: string) =>
     among.find(({ name }) => name === word) ?? among.find(({ name }) => new RegExp(word, "i").test(name));
-  const specifications = at(Level.temporal).filter(({ body }) => {
-    const conjuncts = writtenConjuncts(body);
-    return conjuncts.some(({ expr }) => expr.kind === "box") && conjuncts.some(({ isAlways }) => !isAlways);
-  });
+  const specifications = specificationsIn(levels);
   const specification = named(specifications, "Spec") ?? specifications[0];
   if (specification !== undefined) return [`SPECIFICATION ${specification.name}`];
   const init = named(at(Level.state), "Init") ?? named(at(Level.state), "Start");

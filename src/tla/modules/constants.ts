@@ -208,7 +208,7 @@ export class Constants {
     const unknown = new Map(this.#unknown.map((name) => [name.text, name]));
     const configName = missing.length === 0 ? "" : loader.files.source.fileAt(configSpan.start).source.name;
     for (const { name, arity, span } of missing) {
-      problems.report(codes.constant, span, `the constant ${quote(name)} has no value`, () => {
+      problems.report(codes.constant, span, describeMissing(name), () => {
         const similar = unknown.get(suggest(name, unknown.keys()) ?? "");
         if (similar !== undefined) {
           unknown.delete(similar.text);
@@ -240,6 +240,10 @@ export class Constants {
       }
     }
   }
+}
+
+export function describeMissing(constant: string): string {
+  return `the constant ${quote(constant)} has no value`;
 }
 
 function aritiesOf(target: Target): readonly number[] {
