@@ -35,8 +35,10 @@ const [MAIN_VALUES, OTHER_VALUES] = [8, 4];
 
 /** Lemmas about fewer processes are full of coincidences. */
 const FIRST_FOR_LEMMAS = 3;
+/** The same for a constant that only bounds values. */
+const BOUND_FOR_LEMMAS = 4;
 
-/** The main constant is the largest one, which usually counts processes. Returns undefined if it finds no size. */
+/** The main constant is the largest one that adds keys, like processes. Returns undefined if it finds no size. */
 export function smallSizesOf(search: SizeSearch): (SmallSizes & { readonly main: string }) | undefined {
   const { problem, constants, inhabited } = search;
   const isValid = (size: Size): boolean => problem.at(size).compilation.model !== undefined;
@@ -45,7 +47,12 @@ export function smallSizesOf(search: SizeSearch): (SmallSizes & { readonly main:
   if (base === undefined) return undefined;
   const [own, names] = [ownSize(problem, [...constants.keys()]), [...constants.keys()]];
   const by = (size: Size, one: string, other: string): number => present(size[other]) - present(size[one]);
-  const main = present(names.toSorted((one, other) => by(base, one, other) || by(own, one, other))[0]);
+  const addsKeys = (name: string): boolean => {
+    const larger = { ...base, [name]: present(base[name]) + 1 };
+    return isSingle || !isValid(base) || !isValid(larger) || gainsOfKeys(base, larger, problem).length > 0;
+  };
+  const counting = names.some(addsKeys) ? names.filter(addsKeys) : names;
+  const main = present(counting.toSorted((one, other) => by(base, one, other) || by(own, one, other))[0]);
   const likeBase = [...constants].map(([name, term]) => ge(term, present(base[name])));
   const along = (name: string, count: number, given: Term): Size[] => {
     const term = present(constants.get(name));
@@ -66,7 +73,13 @@ export function smallSizesOf(search: SizeSearch): (SmallSizes & { readonly main:
   const chain = telling.length > 0 ? telling : least;
   const isScaled = growsFaster(chain, main, problem);
   const reaches = (value: number) => (size: Size) => present(size[main]) >= (isScaled ? 1 : value);
-  const growing = chain.slice(chain.findIndex(reaches(FIRST_FOR_LEMMAS)));
+  const withRoom = (size: Size): Size => {
+    const raise = (name: string) =>
+      Math.max(present(size[name]), counting.includes(name) ? -Infinity : BOUND_FOR_LEMMAS);
+    const roomy = counting.length === names.length ? size : sizeFrom(names.map((name) => [name, raise(name)]));
+    return roomy === size || (inhabited.length === 0 && isValid(roomy)) ? roomy : size;
+  };
+  const growing = chain.slice(chain.findIndex(reaches(FIRST_FOR_LEMMAS))).map(withRoom);
   const large = chain.filter(reaches(2));
   const confirming = large.length >= 2 ? large.slice(0, 2) : [...new Set([...telling, ...least.slice(-2)])].slice(0, 2);
   return least.length === 0 ? undefined : { main, least, growing, confirming };
@@ -75,6 +88,12 @@ export function smallSizesOf(search: SizeSearch): (SmallSizes & { readonly main:
 /** True if all ranges of keys that grow do so faster than the main constant, as `1..3 * T + 1` does. */
 function growsFaster([first, second]: readonly Size[], main: string, problem: Problem): boolean {
   if (first === undefined || second === undefined) return false;
+  const gains = gainsOfKeys(first, second, problem);
+  return gains.length > 0 && Math.min(...gains) > present(second[main]) - present(first[main]);
+}
+
+/** Returns by how much the ranges of keys and of elements grow from one size to another, for those that do. */
+function gainsOfKeys(first: Size, second: Size, problem: Problem): number[] {
   const countKeys = (type: Type, isKey = false): number[] => {
     if (type.kind === "range" || type.kind === "symmetric") return isKey ? [sizeOf(type)] : [];
     if (type.kind === "function") return [...countKeys(type.key, true), ...countKeys(type.value, isKey)];
@@ -82,10 +101,9 @@ function growsFaster([first, second]: readonly Size[], main: string, problem: Pr
   };
   const countsAt = (size: Size) => problem.at(size).model.variables.flatMap(({ type }) => countKeys(type));
   const before = countsAt(first);
-  const gains = countsAt(second)
+  return countsAt(second)
     .map((count, at) => count - (before[at] ?? count))
     .filter((gain) => gain > 0);
-  return gains.length > 0 && Math.min(...gains) > present(second[main]) - present(first[main]);
 }
 
 export function compareSizes(one: Size, other: Size): number {

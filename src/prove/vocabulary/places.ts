@@ -25,6 +25,8 @@ const MAX_KEYS = 6;
 const MAX_PLACES = 160;
 /** The cost of a key that is read from the state, as in `token[holder]`. */
 const INDIRECTION = 0.4;
+/** Stands for the field of another variant. */
+const BLANKS: Partial<Record<Type["kind"], string>> = { set: "{}", seq: "[]", bool: "false" };
 
 /** Returns the parts of the state that the binders can name, and their labels, variants and sizes. */
 export function placesOf(binders: readonly Bound[], survey: Survey): Term[] {
@@ -158,7 +160,7 @@ class Places {
     const tests = isOnly ? [] : [match(this.#selector(types, -1).patterns, "true", "false")];
     const fields = types.map((type, at) => {
       const { name, patterns } = this.#selector(types, at);
-      const text = match(patterns, name, isNumber({ type }) ? "0" : "none");
+      const text = match(patterns, name, isNumber({ type }) ? "0" : (BLANKS[type.kind] ?? "none"));
       return guarded(termOf(text, type, term.sort.field(at, index), [term]), ...tests);
     });
     return [...tests.map((test) => conditionOf(test, `not ${test}`, [term])), ...fields];
