@@ -1,0 +1,116 @@
+import type { Span } from "../../../base/source.js";
+import type { Atom, Representation } from "./representation.js";
+
+export interface TranslateOptions {
+  /** Names of invariants and properties of the spec. Default: all. */
+  readonly claims?: readonly string[] | undefined;
+  /** The TLA+ constants that stay symbolic. */
+  readonly every?: readonly string[] | undefined;
+  /** True to keep constraints and all overrides, so that states can be counted beside a check. Never for a proof. */
+  readonly isAsChecked?: boolean | undefined;
+}
+
+/** Thrown for what has no translation. `what` completes "`prove` cannot take …". */
+export class Untranslatable extends Error {
+  constructor(
+    readonly what: string,
+    /** Missing only if an option is at fault. */
+    public span?: Span | undefined,
+    readonly help?: string | undefined,
+  ) {
+    super(what);
+    this.name = "Untranslatable";
+  }
+}
+
+export function refuse(what: string, span?: Span, help?: string): never {
+  throw new Untranslatable(what, span, help);
+}
+
+export interface Translated {
+  readonly name: string;
+  readonly id: string;
+  /** In `Spec.source`, like every span here. */
+  readonly span: Span;
+}
+
+/** A constant set of model values or strings, which is the type `id = 1..n`. Sorts are finite, nonempty and disjoint. */
+export interface Sort {
+  readonly name: string;
+  readonly id: string;
+  /** Those of the configuration. If the size varies, the spec names none of them. */
+  readonly elements: readonly Atom[];
+  /** The id of the constant n, if it varies. */
+  readonly size: string | undefined;
+}
+
+/** A constant of the translation that stays symbolic. `sample` is its value in the text. */
+export type SymbolicConstant = { readonly name: string; readonly id: string } & (
+  | {
+      readonly kind: "integer";
+      readonly sample: number;
+      /** The proof covers no smaller value. */
+      readonly least: number;
+      /** False if the `ASSUME`s may allow a smaller one. */
+      readonly isLeastAssumed: boolean;
+    }
+  /** The size of the `Sort` with this name, from 1. */
+  | { readonly kind: "size"; readonly sample: number }
+  /** A quantifier over `Nat` ranges over `0..id`, and one over `Int` over `-id..id`. Membership is not cut. */
+  | { readonly kind: "cut"; readonly sample: number }
+  /** Any set of such elements. */
+  | { readonly kind: "subset"; readonly of: Representation }
+  /** Any set of sets of such elements: the range of `variable`, a function on `1..id` that never changes. */
+  | { readonly kind: "family"; readonly sample: number; readonly variable: string; readonly of: Representation }
+);
+
+/** A part of the text, and where it comes from. Sites nest: take the shortest one around an error. */
+export interface Site {
+  readonly start: number;
+  readonly end: number;
+  readonly span: Span;
+  /** Present where the translation takes an error although a check may not: "a `CHOOSE` with several candidates". */
+  readonly doubt?: string | undefined;
+}
+
+export interface Parameter {
+  readonly name: string;
+  readonly id: string;
+  readonly of: Representation;
+}
+
+/**
+ * A `.steps` spec with the behaviours of a TLA+ spec, unless one of its steps or claims ends in an error. It may skip an
+ * error in a value that nothing reads, so a proof does not show that a check meets none.
+ */
+export interface Translation {
+  readonly text: string;
+  /** The ids to give to the prover. */
+  readonly every: readonly string[];
+  /** `Spec`, or `Init and Next`. */
+  readonly specification: string;
+  /** In the order of `Spec.variables`. The text may have another order, and more variables. */
+  readonly variables: readonly (Translated & { readonly of: Representation })[];
+  readonly constants: readonly SymbolicConstant[];
+  readonly sorts: readonly Sort[];
+  /** The members of all enums. */
+  readonly atoms: readonly { readonly id: string; readonly atom: Atom }[];
+  /** All declared types. `name` is that of a TLA+ constant or definition that is exactly this set. */
+  readonly types: readonly { readonly id: string; readonly of: Representation; readonly name?: string | undefined }[];
+  /** An `INVARIANT`, or a `PROPERTY` of the form `[]P` or `[][A]_v`. */
+  readonly claims: readonly (Translated & { readonly kind: "invariant" | "step invariant" })[];
+  readonly refusedClaims: readonly {
+    readonly name: string;
+    readonly what: string;
+    readonly span: Span;
+    /** True for a temporal property of another form. */
+    readonly isTemporal: boolean;
+  }[];
+  /** Several can have one name. */
+  readonly actions: readonly (Translated & { readonly parameters: readonly Parameter[] })[];
+  readonly sites: readonly Site[];
+  /** The conjuncts of `ASSUME`s that depend on a symbolic constant. A replay has to check the unused ones too. */
+  readonly assumptions: readonly { readonly span: Span; readonly isUsed: boolean }[];
+  /** The definitions in use that the configuration replaces, and the text of each replacement. */
+  readonly overrides: readonly { readonly name: string; readonly by: string; readonly isKept: boolean }[];
+}
