@@ -1,5 +1,6 @@
 import type { Effort } from "./check/induction.js";
 import { explainUndecided, refusedVerdict } from "./explain-undecided.js";
+import { scansSets } from "./find/find-lemmas.js";
 import { LemmaStage } from "./lemma-stage.js";
 import {
   announce,
@@ -32,12 +33,15 @@ export function stagesOf(state: ProofState, violations: ViolationStage): readonl
   const isHint = (claim: number) => !state.verdicts.selected.includes(claim) && !state.proof?.claims.includes(claim);
   const withHints = () => (candidatesOf(state).some(isHint) ? candidatesOf(state) : undefined);
   const walk = (seconds: number) => violations.byWalks(seconds);
+  const lean = withLemmas(state, new LemmaStage(state, true), violations, () => selectedOf(state));
+  const isLeanDue = () => (lemmas.isCut || scansSets(state.problem.model)) && lean.isDue?.() === true;
   return [
     { name: "first states", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atFirstSize(seconds) },
     { name: "written invariants", seconds: 48, maxTurns: 4, ...asWritten(state) },
     { name: "small sizes", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atEachSize(seconds) },
     { name: "thresholds", seconds: 4, maxTurns: 3, isDue: () => violations.hasThresholds, run: walk },
     { name: "suspect sizes", seconds: SUSPECT_SECONDS, maxTurns: 1, run: (seconds) => violations.atNewSizes(seconds) },
+    { name: "lean lemmas", seconds: 60, maxTurns: 3, run: lean.run, isDue: isLeanDue },
     { name: "lemmas", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, () => selectedOf(state)) },
     { name: "random walks", seconds: 3, maxTurns: 1, run: walk },
     { name: "deep search", seconds: 6, maxTurns: 2, run: (seconds) => violations.deeply(seconds) },

@@ -13,6 +13,8 @@ import { type Lemma, lemmaOfText } from "./lemma.js";
 import { ProofGraph } from "./proof-graph.js";
 import { addLemmas, type Search, strengthen } from "./strengthen.js";
 
+export { scansSets } from "../vocabulary/lean.js";
+
 /** The rest of the time is for finding out which lemmas are inductive by themselves. */
 const SEARCH_SHARE = 0.85;
 /** If the lemmas of this many sizes do not hold for every size, the plain vocabulary lacks something. */
@@ -56,7 +58,11 @@ export class LemmaFinder {
   /** `every` is the constant that counts processes, among the symbolic `integers`. */
   constructor(
     readonly solver: Solver,
-    readonly options: { readonly every?: string | undefined; readonly integers?: readonly string[] } = {},
+    readonly options: {
+      readonly every?: string | undefined;
+      readonly isLean?: boolean;
+      readonly integers?: readonly string[];
+    } = {},
   ) {}
 
   /** `problem` has fixed constants. If the plain vocabulary does not suffice, the search goes on with the wide one. */
@@ -71,7 +77,8 @@ export class LemmaFinder {
   }
 
   #widen(problem: Problem): boolean {
-    if (this.#isWide || !mayWiden(problem.model, { general: this.#generalModel(problem) })) return false;
+    if (this.#isWide || this.options.isLean || !mayWiden(problem.model, { general: this.#generalModel(problem) }))
+      return false;
     this.#isWide = true;
     this.#language = undefined;
     this.#viewers.clear();
@@ -134,7 +141,11 @@ export class LemmaFinder {
 
   #languageOf(problem: Problem) {
     if (this.#language === undefined) {
-      const vocabulary = vocabularyOf(problem.model, { general: this.#generalModel(problem), isWide: this.#isWide });
+      const vocabulary = vocabularyOf(problem.model, {
+        general: this.#generalModel(problem),
+        isWide: this.#isWide,
+        isLean: this.options.isLean,
+      });
       this.#pool = vocabulary.candidates.map(({ text, cost }) => lemmaOfText(text, cost));
       this.#language = { vocabulary, learner: new Learner(vocabulary.scopes, vocabulary.isDeep) };
     }

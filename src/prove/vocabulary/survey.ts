@@ -21,6 +21,8 @@ export interface VocabularyOptions {
   readonly general?: Model | undefined;
   /** Adds what slows most searches down: lemmas about three processes and, with `general`, sums over processes. */
   readonly isWide?: boolean | undefined;
+  /** See lean.ts. */
+  readonly isLean?: boolean | undefined;
 }
 
 /** The facts about a spec that all parts of its vocabulary use. */

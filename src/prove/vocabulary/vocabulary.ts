@@ -7,6 +7,7 @@ import { TermReader } from "../samples/term-reader.js";
 import { type Atom, type Binder, bindersText, type Scope, type Vocabulary } from "./atom.js";
 import { contentsOf, totalsOf } from "./collections.js";
 import { arithmeticTerms, comparisonsOf, constantTerm, cyclicOrder, fieldEquations } from "./comparisons.js";
+import { isLeanTerm } from "./lean.js";
 import { placesOf } from "./places.js";
 import { Relations } from "./relations.js";
 import { scopesOf } from "./scopes.js";
@@ -43,7 +44,10 @@ export function vocabularyOf(model: Model, options: VocabularyOptions = {}): Voc
   const survey = new Survey(model, options);
   const thresholds = thresholdsOf(survey);
   const isDeep = survey.isWide || thresholds.length > 0;
-  const drafts = withinBudget(draftsOf(survey, thresholds));
+  const all = draftsOf(survey, thresholds);
+  const drafts = withinBudget(
+    options.isLean ? all.map((draft) => ({ ...draft, terms: draft.terms.filter(isLeanTerm) })) : all,
+  );
   const samples = sampleRows(drafts, survey, isDeep);
   const scopes: Scope[] = [];
   const candidates: { text: string; cost: number }[] = [];
