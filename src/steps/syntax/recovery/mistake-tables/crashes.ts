@@ -47,7 +47,8 @@ export const CRASHES: readonly string[] = [
   "either $a… { $b⋮ } «else/on timeout» { # either $a { $b } «or timeout» { # " +
     "either { skip } else timeout { skip }",
   "either $a… { $b⋮ } «timeout» { # either $a { $b } «or timeout» { # either { skip } timeout { skip }",
-  "either $a… { $b⋮ } «else» { # either $a { $b } «or» { # either { skip } else { skip }",
+  "either $a… { $b⋮ } «else» { # either $a { $b } «or» { # either { skip } else { skip } # " +
+    "E0113 write `or`, not `else`",
   "receive $m… from $c→ «or/else/on timeout» … { # if true { # receive m from c or timeout { skip } # " +
     "E0135 a timeout is a branch of an `either` # write `either { receive $m from $c  … } or timeout { … }`",
   "receive $m… from $c→ & «or/else/with/timeout/after» … # skip # receive m from c or timeout # " +
