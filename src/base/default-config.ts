@@ -3,5 +3,8 @@ export const DEFAULT_CONFIG = "\\* The module has no configuration, so Everystep
 
 /** Returns the entries of such a text. Undefined for a configuration of the user. */
 export function defaultEntriesOf({ text }: { readonly text: string }): readonly string[] | undefined {
-  return text.startsWith(DEFAULT_CONFIG) ? text.split("\n").slice(1, -1) : undefined;
+  const entries = text.startsWith(DEFAULT_CONFIG) ? text.trimEnd().split("\n").slice(1) : undefined;
+  // The explorer lets the user edit it.
+  const isUnedited = entries?.every((line) => /^(SPECIFICATION|INIT|NEXT|CONSTANT defaultInitValue =) \w+$/.test(line));
+  return isUnedited ? entries : undefined;
 }

@@ -45,7 +45,7 @@ export async function checkBothVersions<C extends { readonly renewed?: Renewed<C
 }
 
 /** True if the algorithm breaks no claim, but cannot be evaluated without the edits of its translation. */
-function needsEdits({ claims, faults }: CheckResult, { excusedFaults }: Renewed<unknown>): boolean {
+export function needsEdits({ claims, faults }: CheckResult, { excusedFaults }: Renewed<unknown>): boolean {
   const isUnusable = faults.length > 0 && faults.every(({ fault }) => excusedFaults.includes(fault.kind));
   return isUnusable && claims.every(({ status }) => status !== "fails");
 }

@@ -83,6 +83,7 @@ export function headOf<S>({ model, constants }: Engine<S>) {
     spec: model.name,
     file: model.source.name,
     ...dataFilesMember(model),
+    ...(model.defaultConfig && { defaultConfig: model.defaultConfig }),
     // A model that consists of constants from outside has no name.
     model: model.chosen?.name || undefined,
     constants: model.constants.map(({ name }, index) => ({ name, value: present(constants[index]) })),

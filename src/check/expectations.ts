@@ -42,6 +42,13 @@ export function compareExpectations(
   return [...written, ...all, ...listRefutedProofs(result, model), ...implicitExpectations(result, model)];
 }
 
+/** Returns a sentence for each expectation that the result does not meet. */
+export function listUnmet(result: CheckResult, model: ChosenModel, unreduced?: CheckResult): string[] {
+  return compareExpectations(result, model, unreduced)
+    .filter(({ passed }) => !passed)
+    .map(({ text, message }) => `expected \`${text}\`, but ${message}`);
+}
+
 /** True for counts and lengths of lassos, if only one of the model and the check is `reduced`. */
 function isOfOtherReduction(expected: Expectation, result: CheckResult, { isReduced }: ChosenModel): boolean {
   const { reduction } = result;
@@ -131,9 +138,12 @@ function findMismatch(expected: Expectation, result: CheckResult): string | unde
   }
 }
 
-/** Finds a claim of the spec. Its name may be `deadlock`. */
+/** Finds a claim of the spec. Its name may be `deadlock`. Of the parts of one formula, it returns the worst. */
 function claimNamed(name: string, { claims }: CheckResult): ClaimResult | undefined {
-  return claims.find((claim) => claim.kind !== "deadlock" && claim.name === name);
+  const parts = claims.filter((claim) => claim.kind !== "deadlock" && claim.name === name);
+  const stepsOf = ({ trace }: ClaimResult): number => (trace === undefined ? 0 : lengthOf(trace));
+  const [failed] = parts.filter(({ status }) => status === "fails").sort((a, b) => stepsOf(a) - stepsOf(b));
+  return failed ?? parts.find((part) => !isGranted(part)) ?? parts.find(({ status }) => status !== "holds") ?? parts[0];
 }
 
 function deadlockIn({ claims }: CheckResult): ClaimResult | undefined {
@@ -210,7 +220,8 @@ function implicitExpectations(result: CheckResult, model: ChosenModel): Expectat
   );
   const deadlock = deadlockIn(result);
   const isAllowed = expectsOnlyProofs(model) || model.expectations.some(({ kind }) => kind === "deadlock");
-  if (isAllowed || deadlock === undefined || isGranted(deadlock)) return errors;
+  const isUnchecked = result.language === "tla" && deadlock?.status === "not selected";
+  if (isAllowed || isUnchecked || deadlock === undefined || isGranted(deadlock)) return errors;
   const hint = deadlock.status === "fails" ? ": if it should, add `deadlock` to the model" : "";
   return [...errors, outcome("no deadlock", undefined, `${describeOutcome(deadlock)}${hint}`)];
 }

@@ -174,7 +174,9 @@ function check(): Command {
 function test(): Command {
   const command = new Command("test")
     .description("Check every model of every spec, and compare the result with what the model expects.")
-    .argument("[paths...]", "spec files, and folders with spec files in them", ["specs"]);
+    .argument("[paths...]", "specs, TLA+ modules or configurations, and folders", ["specs"]);
+  for (const option of addTlaOptions(new Command()).options)
+    if (["library", "allow-read", "env"].includes(option.name())) command.addOption(option);
   return addResourceOptions(command)
     .option("--time <duration>", "limit the check of each model: 30s, 5m", parseDuration)
     .option("--shard <part/parts>", "check one part of the models: 2/4 is the second of four", parseShard)

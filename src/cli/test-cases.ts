@@ -1,6 +1,9 @@
+import { parse } from "node:path";
 import { isError } from "../base/diagnostic.js";
-import { createFileCompiler, type FileCompilation, refuseTla } from "../node/compile-file.js";
+import type { Outline } from "../engine/outline.js";
+import { createFileCompiler, type FileCompilation } from "../node/compile-file.js";
 import { CallError, noModels, orCallError } from "../node/errors.js";
+import { moduleOf } from "../node/tested-configs.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { isDoubt } from "../report/strict.js";
 import { plain } from "../report/style.js";
@@ -14,10 +17,14 @@ export interface TestCase {
   readonly file: string;
   readonly model: string | undefined;
   readonly line: number | undefined;
-  /** Undefined if the spec has errors. */
+  /** True for a TLA+ configuration. `model` is then the name of its module. */
+  readonly isConfig?: boolean;
+  /** Undefined if the spec has errors, and for a configuration. */
   readonly compilation: (() => FileCompilation) | undefined;
   readonly error: string | undefined;
 }
+
+export type TestSuite = Pick<TestFile, "file" | "names" | "cases">;
 
 /** A file with those of its models that belong to this shard. It is compiled once, when its cases are needed. */
 export class TestFile {
@@ -30,21 +37,23 @@ export class TestFile {
   ) {}
 
   /** Reads the files, and leaves out libraries. Their models, in order, are distributed among the shards in turn. */
-  static all(paths: readonly string[], { part, parts }: Shard = { part: 1, parts: 1 }): readonly TestFile[] {
+  static all(
+    paths: readonly string[],
+    configs: readonly string[],
+    { part, parts }: Shard = { part: 1, parts: 1 },
+  ): readonly TestSuite[] {
     let before = 0;
     const found = paths.map((path) => {
-      const text = orCallError(() => {
-        refuseTla("everystep test", path);
-        return readSpec(path);
-      });
+      const text = orCallError(() => readSpec(path));
       return { path, text, declared: typeof text === "string" ? declaredModels(text) : [] };
     });
-    return withoutLibraries(found).map(({ path, text, declared }) => {
+    const specs = withoutLibraries(found).map(({ path, text, declared }) => {
       const models = declared.length === 0 ? [undefined] : declared;
       const first = before;
       before += models.length;
       return new TestFile(path, text, models, (at) => (first + at) % parts === part - 1);
     });
+    return [...specs, ...configs.filter((_, at) => (before + at) % parts === part - 1).map(configSuite)];
   }
 
   /** The models, found without compiling the text. */
@@ -77,6 +86,12 @@ export class TestFile {
   }
 }
 
+function configSuite(file: string): TestSuite {
+  const model = parse(moduleOf(file)).name;
+  const names = [{ file, model, line: undefined, isConfig: true, compilation: undefined, error: undefined }];
+  return { file, names, cases: () => names };
+}
+
 function errorCase(file: string, errors: string, line: number | undefined): TestCase {
   return { file, model: undefined, line, compilation: undefined, error: errors };
 }
@@ -85,13 +100,13 @@ export function errorText({ diagnostic }: CallError): string {
   return formatDiagnostics([diagnostic], undefined, plain).trimEnd();
 }
 
-export function errorsIn({ diagnostics, source }: Compilation): string | undefined {
+export function errorsIn({ diagnostics, source }: FileCompilation<Outline>): string | undefined {
   const errors = diagnostics.filter(isError);
   return errors.length === 0 ? undefined : formatDiagnostics(errors, source, plain).trimEnd();
 }
 
 /** Returns the warnings that a verdict may be about something else. */
-export function doubtsIn({ diagnostics, source }: Compilation): string | undefined {
+export function doubtsIn({ diagnostics, source }: FileCompilation<Outline>): string | undefined {
   const doubts = diagnostics.filter(isDoubt);
   return doubts.length === 0 ? undefined : formatDiagnostics(doubts, source, plain).trimEnd();
 }

@@ -1,28 +1,30 @@
-import { expectsOnlyProofs, unreducedOptions } from "../check/expectations.js";
-import { type CheckResult, compareExpectations, type Model } from "../index.js";
+import type { ChosenModel } from "../base/claims.js";
+import { present } from "../base/present.js";
+import { needsEdits } from "../check/both-versions.js";
+import { compareConfig, expectsOneFailure } from "../check/config-test.js";
+import { expectsOnlyProofs, listUnmet, unreducedOptions } from "../check/expectations.js";
+import type { Outline } from "../engine/outline.js";
+import type { CheckResult, Model } from "../index.js";
+import { isStepsModel } from "../languages.js";
+import type { FileCompilation, SpecOptions } from "../node/compile-file.js";
 import { CallError } from "../node/errors.js";
-import {
-  findSpecs,
-  isStandardOutput,
-  pathInCheckout,
-  refuseEmptyPath,
-  refuseUnwritable,
-  writeOutput,
-} from "../node/files.js";
+import { isStandardOutput, pathInCheckout, refuseEmptyPath, refuseUnwritable, writeOutput } from "../node/files.js";
 import { checkResources, explainDefaultLimit, memoryForRetry, type Resources } from "../node/resource-limits.js";
+import { compileTest, findTests } from "../node/tested-configs.js";
 import { formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatJunit, formatOutcome, formatSummary, measureNames, type TestOutcome } from "../report/test-results.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import type { EngineName, Shard } from "./option-values.js";
 import { showPhase } from "./progress.js";
+import { readSpec } from "./read-spec.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { checkSupervised } from "./supervisor/supervised-check.js";
 import { continueAfterReport, send, termination } from "./supervisor/supervisor-messages.js";
 import { quoteForShell, styleFor, writeError, writeOut } from "./terminal.js";
-import { doubtsIn, errorsIn, errorText, lineOf, type TestCase, TestFile } from "./test-cases.js";
+import { doubtsIn, errorsIn, errorText, lineOf, type TestCase, TestFile, type TestSuite } from "./test-cases.js";
 
-export interface TestCommand extends Resources {
+export interface TestCommand extends Resources, Pick<SpecOptions, "library" | "allowRead" | "env"> {
   readonly junit: string | undefined;
   /** Seconds for each model. */
   readonly time: number | undefined;
@@ -36,16 +38,22 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
   if (command.root !== undefined) refuseEmptyPath(command.root, "--root");
   if (command.junit !== undefined) refuseUnwritable(command.junit);
   checkResources(command.engine, command);
-  const files = TestFile.all(findSpecs(paths), command.shard);
+  const { specs, configs, skipped } = findTests(paths);
+  const files = TestFile.all(specs, configs, command.shard);
   const interrupt = new Interrupt();
   try {
-    return await testFiles(files, command, interrupt.signal);
+    return await testFiles(files, skipped, command, interrupt.signal);
   } finally {
     interrupt.release();
   }
 }
 
-async function testFiles(files: readonly TestFile[], command: TestCommand, signal: AbortSignal): Promise<ExitStatus> {
+async function testFiles(
+  files: readonly TestSuite[],
+  skipped: readonly string[],
+  command: TestCommand,
+  signal: AbortSignal,
+): Promise<ExitStatus> {
   // If the JUnit report goes to standard output, nothing else is printed there.
   const isJunitPrinted = command.junit !== undefined && isStandardOutput(command.junit);
   const print = isJunitPrinted ? writeError : writeOut;
@@ -55,6 +63,7 @@ async function testFiles(files: readonly TestFile[], command: TestCommand, signa
   /** The claims that no model checks, by file. */
   const unchecked = new Map<string, readonly string[]>();
   const warnings = new Set<string>();
+  let checkOfFailure: string | undefined;
   let hasInvalidSpec = false;
   let hasFailure = false;
   /** True if this thread has reported for a terminated one. */
@@ -82,6 +91,10 @@ async function testFiles(files: readonly TestFile[], command: TestCommand, signa
       hasFailure ||= outcome.failures.length > 0 && !isUndecided;
       if (unnamed.length > 0) unchecked.set(each.file, unnamed);
       if (tested.doubts !== undefined) warnings.add(tested.doubts);
+      if (outcome.counts && outcome.proved === undefined && outcome.failures.length > 0)
+        checkOfFailure ??= [quoteForShell(each.file), ...(tested.flags ?? ["--model", each.model, "--continue"])].join(
+          " ",
+        );
       outcomes.push(outcome);
       if (previous !== undefined) continue;
       send({ kind: "tested", outcome: tested });
@@ -93,11 +106,10 @@ async function testFiles(files: readonly TestFile[], command: TestCommand, signa
   for (const [file, names] of unchecked) {
     print(`${style.caution("!")} ${sanitize(file)}: no model checks ${joinWords(names.map(sanitize), "or")}\n`);
   }
+  for (const file of skipped) print(`${style.faint(`– ${sanitize(file)}: skipped, no \`\\* @everystep\` comment`)}\n`);
   for (const text of warnings) print(`\n${text}\n`);
   print(`\n${formatSummary(outcomes, style)}${notRunCount === 0 ? "" : `, ${notRunCount} not run`}\n`);
-  const failed = outcomes.find(({ counts, proved, failures }) => counts && proved === undefined && failures.length > 0);
-  if (failed !== undefined)
-    print(`See: everystep check ${quoteForShell(failed.file)} --model ${failed.model} --continue\n`);
+  if (checkOfFailure !== undefined) print(`See: everystep check ${checkOfFailure}\n`);
   if (command.junit !== undefined) {
     const reported = outcomes.map((outcome) => ({ ...outcome, file: pathInCheckout(outcome.file) }));
     writeOutput(command.junit, formatJunit(reported));
@@ -115,16 +127,20 @@ interface CaseResult {
   readonly isUndecided: boolean;
   /** Claims of the spec that no model checks. */
   readonly unnamed?: readonly string[];
+  /** The options with which `check` repeats the search of a configuration. */
+  readonly flags?: readonly string[];
   readonly doubts?: string | undefined;
 }
 
 /** Runs a case. It fails if the engine does not support the spec. */
 async function tryCase(each: TestCase, command: TestCommand, signal: AbortSignal): Promise<CaseResult> {
   try {
-    return await runCase(each, command, signal);
+    return await (each.isConfig ? runConfig : runCase)(each, command, signal);
   } catch (error) {
     if (!(error instanceof CallError)) throw error;
-    return notRun(each, errorText(error));
+    const { source, span } = error.diagnostic;
+    const line = each.isConfig && source?.name === each.file && span ? source.position(span.start).line : each.line;
+    return notRun({ ...each, line }, errorText(error));
   }
 }
 
@@ -142,57 +158,112 @@ async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal
   const { model } = compilation;
   const place = { file: each.file, model: each.model, line: lineOf(compilation) };
   if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");
-  const searched = expectsOnlyProofs(model.chosen) ? NO_SEARCH : await runSearch(model, command, signal);
-  const needsProofs = model.chosen?.proofs !== undefined && searched.failures.length === 0;
-  const { isUndecided, ...outcome } = needsProofs ? await addProofs(searched, model, command, signal) : searched;
+  const searched = expectsOnlyProofs(model.chosen)
+    ? NO_SEARCH
+    : (await runSearch(model, model.chosen, command, signal)).searched;
+  const { isUndecided, ...outcome } = await addProofs(searched, model, command, signal);
   const unnamed = model.claims.flatMap((claim) => (claim.unnamed ? [claim.name] : []));
   return { outcome: { ...place, ...outcome }, hasRun: true, isUndecided, unnamed, doubts: doubtsIn(compilation) };
+}
+
+async function runConfig(
+  { file, model: name }: TestCase,
+  command: TestCommand,
+  signal: AbortSignal,
+): Promise<CaseResult> {
+  // Assumptions can take as long as a search, so they have its time limit, and are not evaluated again after that.
+  const ended = termination()?.cut;
+  if (ended !== undefined) {
+    const reason = reasonForEnd(ended === "time" ? { kind: ended, seconds: command.time ?? 0 } : undefined, signal);
+    return {
+      ...notRun({ file, model: name, line: undefined }, present(reason)),
+      hasRun: true,
+      isUndecided: ended !== "time",
+    };
+  }
+  send({ kind: "begun", seconds: command.time, isResumed: false });
+  const { compilation, chosen, line } = await compileTest(file, command, readSpec);
+  const [{ model, input }, place] = [compilation, { file, model: name, line }];
+  if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");
+  const claims = [...new Set(model.claims.map(({ name }) => name))];
+  const searched = expectsOnlyProofs(chosen)
+    ? { ...NO_SEARCH, undecided: claims.filter((claim) => !input?.claims.includes(claim)) }
+    : await searchVersions(compilation, chosen, command, signal);
+  const { isUndecided, ...outcome } = await addProofs(searched, { ...model, chosen }, command, signal);
+  const isListed = (claim: string) =>
+    input?.config.text
+      .replace(/\\\*.*/g, "")
+      .split(/\s+/)
+      .includes(claim);
+  const flags = claims.every(isListed) ? [] : claims.map((claim) => `--claim ${claim}`);
+  if (!expectsOneFailure(chosen)) flags.push("--continue");
+  return { outcome: { ...place, ...outcome }, hasRun: true, isUndecided, flags, doubts: doubtsIn(compilation) };
+}
+
+/** If an algorithm differs from its translation, both must have the verdicts. The counts are those of the file. */
+async function searchVersions(
+  { model, renewed }: FileCompilation<Outline>,
+  chosen: ChosenModel,
+  command: TestCommand,
+  signal: AbortSignal,
+): Promise<ModelResult> {
+  const { searched } = await runSearch(present(model), chosen, command, signal);
+  if (renewed === undefined || searched.failures.length > 0) return searched;
+  const verdicts = { ...chosen, expectations: chosen.expectations.filter((each) => !("count" in each)) };
+  const { searched: other, result } = await runSearch(present(renewed.compilation.model), verdicts, command, signal);
+  if (needsEdits(result, renewed)) return searched;
+  const failures = other.failures.map((text) => `in the algorithm, which differs from its translation: ${text}`);
+  return { ...searched, failures, isUndecided: other.isUndecided, seconds: searched.seconds + other.seconds };
 }
 
 type ModelResult = Omit<TestOutcome, "file" | "model"> & Pick<CaseResult, "isUndecided">;
 
 const NO_SEARCH: ModelResult = { failures: [], counts: undefined, seconds: 0, isUndecided: false };
 
-async function runSearch(model: Model, command: TestCommand, signal: AbortSignal): Promise<ModelResult> {
+async function runSearch(
+  model: Outline,
+  chosen: ChosenModel | undefined,
+  command: TestCommand,
+  signal: AbortSignal,
+): Promise<{ readonly searched: ModelResult; readonly result: CheckResult }> {
   const { symmetry, engine, time: seconds } = command;
-  const options = { continue: true, signal, symmetry, engine, seconds };
+  const config = isStepsModel(model) ? undefined : chosen;
+  const ofConfig = config && { continue: !expectsOneFailure(config), reduce: config.isReduced };
+  const options = { continue: true, signal, symmetry, engine, seconds, ...ofConfig };
   const first = await checkSupervised(model, options, command);
   const memory = memoryForRetry(first, command);
   const result = memory === undefined ? first : await checkSupervised(model, options, { ...command, memory });
-  const more = model.chosen && unreducedOptions(result, model.chosen);
+  const more = chosen && unreducedOptions(result, chosen);
   const unreduced = more && (await checkSupervised(model, { ...options, ...more }, command));
   const last = unreduced ?? result;
-  const end = reasonForEnd(last, signal);
-  const failures = end === undefined ? failuresOf(result, model, unreduced) : [end];
+  const end = reasonForEnd(last.cut, signal);
+  const compared = config
+    ? compareConfig(result, config, unreduced)
+    : { failures: chosen ? listUnmet(result, chosen, unreduced) : [] };
+  const failures = end === undefined ? compared.failures : [end];
   const origin = explainDefaultLimit(result, command);
   if (failures.length > 0 && origin !== undefined) failures.push(`memory was full. ${origin}`);
   const isUndecided = end !== undefined && last.cut?.kind !== "time";
-  return { failures, counts: result.counts, seconds: result.seconds, isUndecided };
+  return { searched: { ...compared, failures, counts: result.counts, seconds: result.seconds, isUndecided }, result };
 }
 
 async function addProofs(
   searched: ModelResult,
-  model: Model,
+  model: Outline,
   { time }: TestCommand,
   signal: AbortSignal,
 ): Promise<ModelResult> {
+  if (model.chosen?.proofs === undefined || searched.failures.length > 0) return searched;
   // The main thread must not apply the time limit of the search to the proofs.
   send({ kind: "decided" });
   const { testProofs } = await import("./prove/expected-proofs.js");
-  const proofs = await testProofs(model, { seconds: time, signal });
+  const proofs = await testProofs(model as Model, { seconds: time, signal });
   return { ...searched, ...proofs, seconds: searched.seconds + proofs.seconds, isUndecided: signal.aborted };
 }
 
 /** Returns what ended a check before it could decide the expectations; undefined if nothing did. */
-function reasonForEnd({ cut }: CheckResult, signal: AbortSignal): string | undefined {
+function reasonForEnd(cut: CheckResult["cut"], signal: AbortSignal): string | undefined {
   if (cut?.kind === "time") return `not decided within ${formatTimeLimit(cut.seconds)}`;
   if (!signal.aborted && termination() === undefined) return undefined;
   return signal.reason === "memory" || termination()?.cut === "memory" ? "memory ran out" : "interrupted";
-}
-
-function failuresOf(result: CheckResult, { chosen }: Model, unreduced: CheckResult | undefined): string[] {
-  if (chosen === undefined) return [];
-  return compareExpectations(result, chosen, unreduced)
-    .filter(({ passed }) => !passed)
-    .map(({ text, message }) => `expected \`${text}\`, but ${message}`);
 }

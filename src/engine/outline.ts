@@ -13,6 +13,8 @@ export interface Outline {
   readonly isCorrected?: boolean;
   /** The TLA+ files whose translation of PlusCal is not current. */
   readonly pluscal?: readonly PlusCalUsed[] | undefined;
+  /** The entries that were taken for a TLA+ module without a configuration, like `SPECIFICATION Spec`. */
+  readonly defaultConfig?: readonly string[] | undefined;
   readonly name: string;
   /** The file table that all spans refer to. */
   readonly source: Source;

@@ -51,6 +51,8 @@ export interface CheckResult {
   readonly file: string;
   /** The data files that a TLA+ module has read, by the paths that it gave. Omitted if there are none. */
   readonly dataFiles?: readonly string[] | undefined;
+  /** The entries that were taken for a TLA+ module without a configuration, like `SPECIFICATION Spec`. */
+  readonly defaultConfig?: readonly string[] | undefined;
   readonly model: string | undefined;
   readonly constants: readonly NamedValue[];
   readonly status: Status;

@@ -10,6 +10,8 @@ export interface SimulationResult {
   readonly file: string;
   /** The data files that a TLA+ module has read, by the paths that it gave. Omitted if there are none. */
   readonly dataFiles?: readonly string[] | undefined;
+  /** The entries that were taken for a TLA+ module without a configuration, like `SPECIFICATION Spec`. */
+  readonly defaultConfig?: readonly string[] | undefined;
   /** The TLA+ files whose translation of PlusCal is not current. */
   readonly pluscal?: readonly PlusCalUsed[] | undefined;
   readonly model: string | undefined;

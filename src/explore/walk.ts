@@ -35,6 +35,8 @@ interface Command {
   run(argument: string, signal: Signal | undefined): string[] | Promise<string[]>;
 }
 
+const NO_STATES = "The module has no states. `print EXPR` evaluates an expression.";
+
 /** An invalid command. */
 class CommandError extends Error {}
 
@@ -134,6 +136,7 @@ export class Walk {
 
   #view(isUnabridged = false): string[] {
     const here = this.#here;
+    if (this.#stepper.model.hasOnlyAssumptions) return ["", NO_STATES];
     if (this.#initial.length === 0) return ["", "The spec has no initial state: `everystep check` shows the reason."];
     if (here === undefined) return formatInitialLines(this.#stepper, this.#initial, this.#style, isUnabridged);
     const before = this.#visits[this.#at - 2];
@@ -229,7 +232,11 @@ export class Walk {
 
   #print(text: string): string[] {
     if (text === "") throw new CommandError("`print` needs an expression, like `print turn`");
-    const result = this.#stepper.evaluate(this.#present.state, text);
+    const state =
+      this.#stepper.model.hasOnlyAssumptions && this.#stepper.variables.length === 0
+        ? { values: [], shows: [] }
+        : this.#present.state;
+    const result = this.#stepper.evaluate(state, text);
     if (result.kind === "invalid") throw new CommandError(this.#formatDiagnostics(result.diagnostics));
     if (result.kind === "value") return [`${sanitize(text)} is ${this.#style.changed(result.text)}`];
     return [
@@ -317,6 +324,7 @@ export class Walk {
   }
 
   get #present(): Visit {
+    if (this.#stepper.model.hasOnlyAssumptions) throw new CommandError("the module has no states");
     if (this.#here === undefined) throw new CommandError("choose an initial state first");
     return this.#here;
   }

@@ -174,8 +174,8 @@ export function systemError(message: string): Diagnostic {
   return callError("E0735", message).diagnostic;
 }
 
-export function noSpecs(path: string): CallError {
-  return callError("E0740", `there is no spec under \`${path}\``, "specs are files with names that end in `.steps`");
+export function noSpecs(path: string, hint = "specs are files with names that end in `.steps`"): CallError {
+  return callError("E0740", `there is no spec under \`${path}\``, hint);
 }
 
 export function notACheckpoint(path: string): CallError {

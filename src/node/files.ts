@@ -279,12 +279,14 @@ export function findSpecs(paths: readonly string[]): string[] {
   return [...found];
 }
 
-function listSpecs(folder: string): string[] {
+export function listSpecs(folder: string, ending = ".steps"): string[] {
   const names = readdirSync(folder).sort();
   return names.flatMap((name) => {
     const path = join(folder, name);
     if (name.startsWith(".") || name === "node_modules") return [];
-    if (lstatSync(path).isDirectory()) return listSpecs(path);
-    return name.endsWith(".steps") && statSync(path, { throwIfNoEntry: false })?.isFile() === true ? [path] : [];
+    if (lstatSync(path).isDirectory()) return listSpecs(path, ending);
+    const stat = () => statSync(path, { throwIfNoEntry: false });
+    // A broken link with another ending may have nothing to do with specs.
+    return name.endsWith(ending) && (ending === ".steps" ? stat() : attempt(stat))?.isFile() ? [path] : [];
   });
 }

@@ -1,6 +1,8 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join } from "node:path";
+import { namedModuleIn, wrongExpectation } from "../base/config-expectations.js";
 import { didYouMean, INCOMPLETE_CONFIG } from "../base/diagnostic.js";
+import { Source } from "../base/source.js";
 import { suggest } from "../base/suggest.js";
 import type { Outline } from "../engine/outline.js";
 import { type CompileTlaOptions, loadTla, type TlaCompilation } from "../languages.js";
@@ -24,7 +26,7 @@ export async function compileTlaFile(
   readText: (path: string) => string,
 ): Promise<FileCompilation<Outline>> {
   refuseOptionsOfSteps(options);
-  const name = isConfig(path) ? moduleBeside(path, options) : path;
+  const name = isConfig(path) ? moduleBeside(path, options, readText) : path;
   const text = readText(name);
   const folders = [dirname(name), ...libraryOf(options)];
   const findModule = (module: string) => {
@@ -121,7 +123,7 @@ function twoConfigs(one: string, other: string): CallError {
   return callError("E0771", `\`${one}\` and \`${other}\` both name a configuration`, "leave out one of them");
 }
 
-function isConfig(path: string): boolean {
+export function isConfig(path: string): boolean {
   return extname(path).toLowerCase() === ".cfg";
 }
 
@@ -141,16 +143,20 @@ function list(names: readonly string[]): string {
   return listed.join(", ") + (names.length > MAX_LISTED ? ` and ${names.length - MAX_LISTED} more` : "");
 }
 
-function moduleBeside(path: string, { model, config }: SpecOptions): string {
+function moduleBeside(path: string, { model, config }: SpecOptions, readText: (path: string) => string): string {
   if (config !== undefined) throw twoConfigs(path, `--config ${config}`);
   if (model !== undefined) throw twoConfigs(path, `--model ${model}`);
-  const module = withEnding(path, ".tla");
+  const text = attempt(() => readText(path)) ?? "";
+  const named = namedModuleIn(text);
+  const module = named === undefined ? withEnding(path, ".tla") : join(dirname(path), named.text);
   if (existsSync(module)) return module;
+  if (named !== undefined) throw wrongExpectation(new Source(path, text), named.span, `there is no file \`${module}\``);
   if (!existsSync(path)) throw callError("E0701", `there is no file \`${path}\``, likelyConfig(path));
   const modules = filesBeside(path, ".tla");
   const example = modules.length === 1 ? join(dirname(path), modules[0] ?? "") : "MODULE.tla";
   const others = modules.length > 1 ? `; the folder has ${list(modules)}` : "";
-  const hint = `name the module first: \`${example} --config ${path}\`${others}`;
+  const comment = `\\* @everystep module ${basename(example, ".tla")}`;
+  const hint = `add the comment \`${comment}\`, or check \`${example} --config ${path}\`${others}`;
   throw callError("E0771", `the configuration \`${path}\` has no module \`${basename(module)}\` beside it`, hint);
 }
 

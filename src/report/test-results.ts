@@ -20,6 +20,8 @@ export interface TestOutcome {
   readonly ranges?: readonly string[] | undefined;
   /** The steps and claims for which the self-check of a proof reached a limit. */
   readonly unconfirmed?: readonly string[] | undefined;
+  /** The claims of a TLA+ configuration that no expectation names, and that have no verdict. */
+  readonly undecided?: readonly string[] | undefined;
   readonly seconds: number;
 }
 
@@ -36,6 +38,7 @@ export function formatOutcome(outcome: TestOutcome, column: number, style: Style
   const line = `${hasPassed ? style.good("✓") : style.bad("✗")} ${name}${style.faint(ran)}`.trimEnd();
   const names = (outcome.unconfirmed ?? []).map(sanitize);
   const notes = names.length === 0 ? [] : [`The proof's self-check is incomplete for ${joinWords(names)}.`];
+  if (hasPassed && outcome.undecided?.length) notes.push(`Not decided: ${joinWords(outcome.undecided.map(sanitize))}.`);
   return [line, ...[...outcome.failures, ...notes].map(indent)].join("\n");
 }
 
@@ -102,6 +105,6 @@ function formatCaseLines({ file, line = 1, model, failures, seconds }: TestOutco
 
 /** Returns `specs.dijkstra` for `specs/dijkstra.steps`. */
 function toClassName(file: string): string {
-  const names = file.replace(/\.steps$/, "").split(/[\\/]/);
+  const names = file.replace(/\.(steps|cfg)$/, "").split(/[\\/]/);
   return names.filter((name) => name !== "" && !/^\.+$/.test(name)).join(".");
 }

@@ -111,15 +111,18 @@ const MAX_DATA_FILES = 8;
 
 /** Returns the heading: `DijkstraMutex, model two with N = 2`. */
 export function formatHeadingLines(
-  { spec, model, constants, dataFiles = [] }: Pick<CheckResult, "spec" | "model" | "constants" | "dataFiles">,
+  head: Pick<CheckResult, "spec" | "model" | "constants" | "dataFiles" | "defaultConfig">,
   style: Style,
 ): string[] {
+  const { spec, model, constants, dataFiles = [], defaultConfig = [] } = head;
   const chosen = model === undefined ? "" : `, model ${sanitize(model)}`;
   const values = constants.map(({ name, value }) => `${sanitize(name)} = ${formatBrief(value, MAX_CONSTANT_LENGTH)}`);
   const files = dataFiles.slice(0, MAX_DATA_FILES).map(sanitize);
   if (dataFiles.length > files.length) files.push(`${dataFiles.length - files.length} more`);
   const read = files.length === 0 ? "" : `, reading ${joinWords(files)}`;
-  return [style.strong(sanitize(spec)) + chosen + (values.length === 0 ? "" : ` with ${values.join(", ")}`) + read];
+  const given = values.length === 0 ? "" : ` with ${values.join(", ")}`;
+  const taken = defaultConfig.length === 0 ? "" : ` (no .cfg: using ${defaultConfig.map(sanitize).join(", ")})`;
+  return [style.strong(sanitize(spec)) + chosen + given + read + taken];
 }
 
 function formatSection(title: string, lines: readonly string[], style: Style): string[] {

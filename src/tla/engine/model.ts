@@ -1,3 +1,4 @@
+import { defaultEntriesOf } from "../../base/default-config.js";
 import type { ClaimOutline, Outline } from "../../engine/outline.js";
 import type { Finding, NamedValue } from "../../engine/result.js";
 import type { Spec } from "../core.js";
@@ -25,6 +26,7 @@ export function modelOf(machine: Machine, fileFindings: readonly Finding[] = [])
     fileFindings,
     ...(spec.pluscal.length > 0 && { pluscal: spec.pluscal }),
     ...(spec.isCorrected && { isCorrected: true }),
+    defaultConfig: defaultEntriesOf(spec.input.config),
     chosen: undefined,
     constants: constantsOf(machine),
     claims: claims.map(({ kind, name, doc, span }): ClaimOutline => {

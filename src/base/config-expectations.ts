@@ -1,0 +1,145 @@
+/* The comments of a TLA+ configuration that say what a test expects: `\* @everystep fails Mutex in 4 steps`. */
+import { CallError } from "./call-error.js";
+import type { ChosenModel, Expectation, ExpectedProof } from "./claims.js";
+import { suggestionHint } from "./diagnostic.js";
+import type { Source, Span } from "./source.js";
+import { editDistance } from "./suggest.js";
+
+const MARK = "\\* @everystep";
+const KEYWORDS = ["holds", "fails", "deadlock", "states", "steps", "depth", "proved", "reduced", "module"];
+/** A line with a comment that begins with a word. In a block comment, the line itself may begin with that. */
+const COMMENT = /^((?:"(?:\\.|[^"\\\r\n])*"|(?![\\(]\*)[^"\r\n])*[\\(]\*|)[* \t]*(@?) ?(\w+)(:?)(.*)/gm;
+
+interface Word {
+  readonly text: string;
+  readonly span: Span;
+}
+
+/** Returns the comments that have the mark, or something similar. */
+function commentsIn(text: string) {
+  return [...text.matchAll(COMMENT)].flatMap(
+    ({ 0: line, 1: before = "", 2: at, 3: word = "", 4: colon, 5: rest = "", index }) => {
+      const start = index + line.length - rest.length;
+      const words = [...rest.replace(/\\\*.*/, "").matchAll(/[^\s,;]+|[,;]/g)].map(({ 0: text, index }): Word => {
+        return { text, span: { start: start + index, end: start + index + text.length } };
+      });
+      const isSimilar = editDistance(word.toLowerCase(), "everystep") <= 2;
+      const isMeant = at !== "" && isSimilar;
+      const looksMarked = at !== "" || (isSimilar && (colon !== "" || word === "everystep"));
+      if (!isMeant && !(looksMarked && KEYWORDS.includes(words[0]?.text ?? ""))) return [];
+      const isExact = isMeant && word === "everystep" && before.endsWith("\\*");
+      return { isMeant, isExact, words, span: { start: start - `${at}${word}${colon}`.length, end: start } };
+    },
+  );
+}
+
+/** True also if they have errors. */
+export function hasExpectations(text: string): boolean {
+  return commentsIn(text).some(({ isMeant }) => isMeant);
+}
+
+/** Returns the file after `module`, relative to the configuration, whether or not the other words are right. */
+export function namedModuleIn(text: string): Word | undefined {
+  const named = commentsIn(text).find(({ isExact, words }) => isExact && words[0]?.text === "module")?.words[1];
+  return named && { ...named, text: named.text.replace(/(\.tla)?$/, ".tla") };
+}
+
+export function wrongExpectation(source: Source, span: Span, message: string, hint?: string): CallError {
+  return new CallError({ code: "E0772", severity: "error", message, notes: [], source, span, ...(hint && { hint }) });
+}
+
+/**
+ * Returns the model that the comments describe. Its spans are those of `source`, and a claim has that of its name.
+ *
+ * @throws CallError E0772
+ */
+export function parseExpectations(source: Source, name: string): ChosenModel {
+  const comments = hasExpectations(source.text) ? commentsIn(source.text) : [];
+  const parser = new Parser(source);
+  for (const { isExact, words, span } of comments) {
+    if (!isExact) throw wrongExpectation(source, span, `each line of expectations begins with \`${MARK}\``);
+    parser.readLine(words, span);
+  }
+  const { expectations, proofs, isReduced } = parser;
+  const span = comments[0]?.span ?? { start: 0, end: 0 };
+  return { name, expectations, span, ...(proofs.length > 0 && { proofs }), ...(isReduced && { isReduced }) };
+}
+
+class Parser {
+  readonly expectations: Expectation[] = [];
+  readonly proofs: ExpectedProof[] = [];
+  isReduced = false;
+  #words: Word[] = [];
+  #last: Span = { start: 0, end: 0 };
+
+  constructor(private readonly source: Source) {}
+
+  readLine(words: readonly Word[], mark: Span): void {
+    [this.#words, this.#last] = [[...words], mark];
+    do {
+      this.#expectation();
+      this.#accept(";");
+    } while (this.#words.length > 0);
+  }
+
+  #expectation(): void {
+    const { text: kind, span } = this.#take(/./, "an expectation, like `holds TypeOK`");
+    const { expectations, source } = this;
+    if (kind === "holds") {
+      this.#list(",", () => {
+        expectations.push({ kind, ...this.#claim(), within: this.#accept("within") ? this.#names("and") : [] });
+      });
+    } else if (kind === "fails") {
+      this.#list(",", () => {
+        const [claim, steps] = [this.#claim(), this.#accept("in") ? this.#number() : undefined];
+        if (steps !== undefined) this.#take(/^steps?$/, "`steps`");
+        expectations.push({ kind, ...claim, steps });
+      });
+    } else if (kind === "proved") {
+      const claims = this.#list(",", () => this.#claim());
+      const every = this.#accept("for") && this.#take(/^every$/, "`every`") ? this.#names(",") : [];
+      this.proofs.push(...claims.map((claim) => ({ ...claim, every })));
+    } else if (kind === "module") {
+      if (this.#take(/^[\w.]/, "the name of a module").span.start !== namedModuleIn(source.text)?.span.start)
+        throw wrongExpectation(source, span, "`module` stands only once, directly after the mark");
+    } else if (kind === "states" || kind === "steps" || kind === "depth")
+      expectations.push({ kind, count: this.#number(), span });
+    else if (kind === "deadlock") expectations.push({ kind, span });
+    else if (kind === "reduced") this.isReduced = true;
+    else {
+      const hint = suggestionHint(kind, KEYWORDS) ?? `one begins with \`${KEYWORDS.join("`, `")}\``;
+      throw wrongExpectation(source, span, `\`${kind}\` is no expectation`, hint);
+    }
+  }
+
+  #claim(): { readonly claim: string; readonly span: Span } {
+    const { text, span } = this.#take(/^\w+$/, "the name of a claim");
+    return { claim: text, span };
+  }
+
+  #names(separator: string): string[] {
+    return this.#list(separator, () => this.#take(/^\w+$/, "a name").text);
+  }
+
+  #number(): number {
+    return Number(this.#take(/^\d+$/, "a number").text);
+  }
+
+  #list<T>(separator: string, read: () => T): T[] {
+    const items = [read()];
+    while (this.#accept(separator)) items.push(read());
+    return items;
+  }
+
+  #accept(text: string): Word | undefined {
+    return this.#words[0]?.text === text ? this.#take(/./, text) : undefined;
+  }
+
+  #take(pattern: RegExp, expected: string): Word {
+    const word = this.#words.shift();
+    this.#last = word?.span ?? this.#last;
+    if (word !== undefined && pattern.test(word.text)) return word;
+    const found = word === undefined ? "the line ends" : `found \`${word.text}\``;
+    throw wrongExpectation(this.source, this.#last, `expected ${expected}, but ${found}`);
+  }
+}
