@@ -21,9 +21,9 @@ import { refuse } from "./errors.js";
 import { functionOn, tableOn, valueOrNone } from "./functions.js";
 import { times } from "./logic.js";
 import { sequence } from "./sequences.js";
-import { filter, hasConstantElements, setOf } from "./sets.js";
+import { filter, hasConstantElements, image, interval, setOf, unlistedSet } from "./sets.js";
 import type { Unknown } from "./system.js";
-import { isFiniteType, needsRoom, type TypeOf, type Universe } from "./types.js";
+import { hasPartType, isFiniteType, needsRoom, type TypeOf, type Universe } from "./types.js";
 import type { Member, SymbolicSet, SymbolicValue } from "./values.js";
 import { asKind, asOption, asTerm, isConstant, isTerm, NONE, option, variant } from "./values.js";
 
@@ -185,6 +185,10 @@ export function setLayout(domain: SymbolicSet, type: Type, place: Place): Layout
     };
   }
   const { universe } = place;
+  const isLarge = (part: Type): boolean =>
+    (part.kind === "set" || part.kind === "function") &&
+    !hasConstantElements(universe.domainOf(part.kind === "set" ? part.of : part.key));
+  if (hasPartType(type, isLarge)) return familyLayout(domain, type, place);
   const flag = scalarLayout(withKey(place, type), "Bool");
   const extend = (keys: readonly Term[], element: SymbolicValue) => [...keys, ...argumentsOf(element, type, universe)];
   return {
@@ -192,6 +196,23 @@ export function setLayout(domain: SymbolicSet, type: Type, place: Place): Layout
       filter(domain, (each) => and(universe.isWithinRoom(each, type), asTerm(flag.read(extend(keys, each))))),
     write(set, keys, put) {
       for (const { value } of asKind(set, "set").members()) flag.write(true, extend(keys, value), put);
+    },
+  };
+}
+
+/** Elements such as quorums have too many parts to be arguments. They are numbered, and may occur more than once. */
+function familyLayout(domain: SymbolicSet, type: Type, place: Place): Layout {
+  const length = scalarLayout(inside(place, ".len"), "Int", 0);
+  const element = layoutOf(type, { ...place, parameters: [...place.parameters, "Int"] });
+  return {
+    read(keys) {
+      const numbered = image(interval(1, asTerm(length.read(keys))), (at) => element.read([...keys, asTerm(at)]));
+      return unlistedSet(filter(numbered, domain.has).members);
+    },
+    write(set, keys, put) {
+      const members = asKind(set, "set").members();
+      length.write(members.length, keys, put);
+      for (const [at, { value }] of members.entries()) element.write(value, [...keys, at + 1], put);
     },
   };
 }

@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
-import type { Term, TermNode, Variable } from "../terms/term.js";
+import { forSomeSet } from "../terms/largest-set.js";
+import type { FunctionSymbol, Term, TermNode, Variable } from "../terms/term.js";
 import { all, exists, isNode, nodesOf, some, substitute } from "../terms/term.js";
 import { refuse } from "./errors.js";
 import type { Unknown } from "./system.js";
@@ -30,13 +31,20 @@ export function given(known: Term, term: Term): Term {
 }
 
 export function asVariable(unknown: Unknown): Variable {
-  if ("operator" in unknown) return unknown;
+  return "operator" in unknown ? unknown : refuseQuantifier();
+}
+
+function refuseQuantifier(): never {
   const hint = "for a quorum, count its members, as in `2 * size({p in Proc: voted[p]}) > N`, or choose it with `pick`";
   return refuse("a quantifier over sets or functions of unbounded size", hint);
 }
 
 export function forSome(unknowns: readonly Unknown[], body: Term): Term {
-  return unknowns.length === 0 || !isNode(body) ? body : exists(unknowns.map(asVariable), body);
+  if (unknowns.length === 0 || !isNode(body)) return body;
+  const set = unknowns.findLast((each): each is FunctionSymbol => !("operator" in each) && each.sort === "Bool");
+  if (set === undefined) return exists(unknowns.map(asVariable), body);
+  const others = unknowns.filter((each) => each !== set);
+  return forSome(others, forSomeSet(set, body, refuseQuantifier));
 }
 
 const MAX_CASES = 512;
