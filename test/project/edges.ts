@@ -367,7 +367,7 @@ export const rows: Readonly<Record<string, Row>> = {
   /** Compares a translation with the evaluator of TLA+, and replays traces. */
   "prove/tla/guard": { folders: [...translated, ...check, "search", "prove/concrete", "prove/guard"] },
   /** Prints found lemmas as TLA+. */
-  "prove/tla/lemmas": { folders: translated },
+  "prove/tla/lemmas": { folders: [...translated, "prove/find"] },
   "prove/tla": {
     folders: [...translated, "prove/solver", "prove", "prove/table", "prove/tla/guard", "prove/tla/lemmas"],
   },

@@ -142,6 +142,7 @@ export class LemmaFinder {
   #languageOf(problem: Problem) {
     if (this.#language === undefined) {
       const vocabulary = vocabularyOf(problem.model, {
+        limits: problem.input.vocabulary,
         general: this.#generalModel(problem),
         isWide: this.#isWide,
         isLean: this.options.isLean,

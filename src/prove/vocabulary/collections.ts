@@ -132,7 +132,9 @@ export function totalsOf(scope: readonly Bound[], terms: readonly Term[], first:
     const text = summed.length === 0 ? `(${summand})` : `sum(${summand} for ${bindersText(summed)})`;
     return { ...termOf(text, INT, sort, [], cost), binders, role: "total" };
   };
-  const amounts = own.filter((term) => isNumber(term) && (term.role === "count" || !survey.isIndex(term.sort)));
+  const amounts = own.filter(
+    (term) => isNumber(term) && (term.role === "count" || !(survey.isIndex(term.sort) || survey.isOnlyName(term.sort))),
+  );
   // The first member of a group follows from the others.
   const cases = own.filter(
     ({ type, group }, at) => type.kind === "bool" && (!group || own[at - 1]?.group?.subject === group.subject),

@@ -74,7 +74,8 @@ function isCounter({ type }: Term): boolean {
 
 /** True for a number that is more than the name of a process or a key. */
 export function isQuantity(term: Term, survey: Survey): boolean {
-  if (!isNumber(term) || term.role === "constant" || term.role === "slack") return false;
+  if (!isNumber(term) || term.role === "constant" || term.role === "slack" || survey.isOnlyName(term.sort))
+    return false;
   return !survey.isIndex(term.sort) || term.sort.moduli.size > 0 || (isCounter(term) && term.cost === 0);
 }
 
@@ -95,7 +96,10 @@ export function comparisonsOf(all: readonly Term[], survey: Survey): Atom[] {
   });
   return [
     ...terms.filter(({ type }) => type.kind === "bool").map(truthOf),
-    ...terms.filter(isNumber).flatMap(boundsOf),
+    ...terms
+      .filter((term) => isNumber(term) && !survey.isOnlyName(term.sort))
+      .flatMap(boundsOf)
+      .filter(({ text }) => !survey.readsCut(text)),
     ...pairs,
   ];
 }

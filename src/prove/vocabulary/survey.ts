@@ -1,4 +1,5 @@
 import { catchFault } from "../../engine/transition-system.js";
+import { componentsOf } from "../../engine/types.js";
 import type { Model } from "../../steps/model.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
@@ -10,6 +11,7 @@ import type { Program } from "../../typed/program/program.js";
 import { sizeOf } from "../../typed/values/domain.js";
 import { freeNamesIn } from "../../typed/values/evaluation-rules.js";
 import { asSet, elementsOf } from "../../typed/values/value.js";
+import type { NominalParts, VocabularyLimits } from "../problem.js";
 import { Flow, type Sort } from "./flow.js";
 import { type Index, isScalar, isWithin } from "./term.js";
 
@@ -17,6 +19,7 @@ import { type Index, isScalar, isWithin } from "./term.js";
 const MAX_INDEX_SIZE = 32;
 
 export interface VocabularyOptions {
+  readonly limits?: VocabularyLimits | undefined;
   /** The same spec with symbolic constants, if the lemmas have to hold for all of their values. */
   readonly general?: Model | undefined;
   /** Adds what slows most searches down: lemmas about three processes and, with `general`, sums over processes. */
@@ -35,9 +38,11 @@ export class Survey {
   readonly isWide: boolean;
   readonly indices: Index[] = [];
   readonly #ordered: ReadonlySet<Sort>;
+  readonly #names: readonly Sort[];
+  readonly #cuts: readonly string[];
   readonly #declared: ReadonlySet<string>;
 
-  constructor(model: Model, { general, isWide = false }: VocabularyOptions) {
+  constructor(model: Model, { general, limits, isWide = false }: VocabularyOptions) {
     this.model = model;
     this.program = programOf(model);
     this.flow = new Flow(model);
@@ -52,6 +57,10 @@ export class Survey {
       else this.#addKeysIn(type, sort);
     }
     this.#ordered = orderedSorts(this.flow);
+    this.#cuts = limits?.cuts ?? [];
+    this.#names = model.variables.flatMap(({ name, type }, slot) =>
+      nominalSorts(type, this.flow.variable(slot), limits?.nominal.find(({ variable }) => variable === name)?.parts),
+    );
   }
 
   /** Returns the text of an expression on one line. */
@@ -80,7 +89,17 @@ export class Survey {
 
   /** True for an index whose order the spec never uses. */
   isNominal(sort: Sort): boolean {
-    return this.isIndex(sort) && !this.#ordered.has(sort.root);
+    return this.isOnlyName(sort) || (this.isIndex(sort) && !this.#ordered.has(sort.root));
+  }
+
+  /** True for numbers that the user knows only as names. */
+  isOnlyName(sort: Sort): boolean {
+    return this.#names.some((each) => each.is(sort));
+  }
+
+  /** True if a text uses a cut other than as the end of a range. */
+  readsCut(text: string): boolean {
+    return this.#cuts.some((cut) => new RegExp(`(?<!\\.\\. ?\\(?)\\b${cut}\\b(?!\\)? ?\\.\\.)`).test(text));
   }
 
   /** Returns the set of all values of a type. */
@@ -152,6 +171,17 @@ export class Survey {
       () => false,
     );
   }
+}
+
+function nominalSorts(type: Type, sort: Sort, parts: NominalParts = []): Sort[] {
+  if (parts === true) return [sort];
+  const sortAt = (at: number): Sort | undefined => {
+    if (type.kind === "variants")
+      return type.variants.flatMap(({ fields }, variant) => fields.map((_, field) => sort.field(field, variant)))[at];
+    if (type.kind === "record" || type.kind === "tuple") return sort.field(at);
+    return type.kind === "option" ? sort : type.kind === "function" && at === 0 ? sort.key : sort.element;
+  };
+  return componentsOf(type).flatMap((part, at) => (parts[at] ? nominalSorts(part, sortAt(at) ?? sort, parts[at]) : []));
 }
 
 function orderedSorts(flow: Flow): ReadonlySet<Sort> {

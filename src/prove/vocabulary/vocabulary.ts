@@ -116,7 +116,7 @@ function draftsOf(survey: Survey, thresholds: readonly Threshold[]): Draft[] {
       ...quorumTerms(thresholds, binders, survey),
       ...constants.map(constantTerm),
     ];
-    return { binders, terms: terms.filter(({ type }) => type.kind !== "function") };
+    return { binders, terms: terms.filter(({ type, text }) => type.kind !== "function" && !survey.readsCut(text)) };
   });
   return drafts.map(({ binders, terms }) => {
     const isSummable = binders.length < 2 || binders.every((binder) => binder.terms[0]?.index !== undefined);
