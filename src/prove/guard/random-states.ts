@@ -23,8 +23,9 @@ export class RandomStates {
     readonly model: Model,
     readonly room: number,
     readonly random: Random,
+    numbers: readonly number[] = [],
   ) {
-    this.#thresholds = withNeighbours([0, ...thresholdsOf(model)]);
+    this.#thresholds = withNeighbours([0, ...thresholdsOf(model), ...numbers]);
   }
 
   oneOf<Item>(items: readonly Item[]): Item {
@@ -64,15 +65,15 @@ export class RandomStates {
     }
     // Only the members of a process are keys of its variables.
     const hasMembers = "process" in role && this.model.processes[role.process]?.parameter !== undefined;
-    return hasMembers && type.kind === "function" ? forEachKey(() => this.#value(type.value)) : this.#value(type);
+    return hasMembers && type.kind === "function" ? forEachKey(() => this.value(type.value)) : this.value(type);
   }
 
   #elements(type: Type, max = this.room === BAGS ? DEFAULT_ROOM : this.room): Value[] {
     const length = sizeOf(type) === 0 ? 0 : this.oneOf([max, Math.min(1, max), this.random.below(max + 1)]);
-    return Array.from({ length }, () => this.#value(type));
+    return Array.from({ length }, () => this.value(type));
   }
 
-  #value(type: Type): Value {
+  value(type: Type): Value {
     switch (type.kind) {
       case "bool":
         return this.oneOf([false, true]);
@@ -83,7 +84,7 @@ export class RandomStates {
       case "symmetric":
         return product(type, this.random.below(type.size), []);
       case "option":
-        return sizeOf(type.of) === 0 || this.random.below(3) === 0 ? null : this.#value(type.of);
+        return sizeOf(type.of) === 0 || this.random.below(3) === 0 ? null : this.value(type.of);
       case "set":
         return ImmutableSet(this.#elements(type.of, sizeOf(type.of) > 16 ? 3 : 2 * sizeOf(type.of)));
       case "seq":
@@ -92,13 +93,13 @@ export class RandomStates {
         const keys = isSparse(type) ? this.#elements(type.key, 3) : valuesOf(type.key);
         return functionFrom(
           type,
-          keys.map((key) => [key, this.#value(type.value)]),
+          keys.map((key) => [key, this.value(type.value)]),
         );
       }
       default: {
         const variants = type.kind === "variants" ? [...type.variants.keys()] : [0];
         const variant = this.oneOf(variants.filter((each) => itemTypes(type, each).every((of) => sizeOf(of) !== 0)));
-        const items = itemTypes(type, variant).map((of) => this.#value(of));
+        const items = itemTypes(type, variant).map((of) => this.value(of));
         return product(type, variant, items);
       }
     }

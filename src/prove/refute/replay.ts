@@ -8,6 +8,7 @@ import { interpret } from "../../steps/engine.js";
 import type { Model } from "../../steps/model.js";
 import { State } from "../../typed/interpreter/semantics/frame.js";
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
+import { omittedStates } from "../concrete/omitted-states.js";
 import type { Runner } from "../concrete/runner.js";
 import type { ProofVerdict } from "../result.js";
 
@@ -56,6 +57,7 @@ export class Goals {
     const omitted = path.length - shown.length;
     const { variables } = interpret(this.model, []);
     const trace = { ...found.trace, variables, ...(omitted > 0 && { omitted }) };
+    if (omitted > 0) omittedStates.set(trace.states, states.slice(0, omitted));
     const verdict: ProofVerdict = { ...found, status: "fails", trace, fault: found.fault && { ...found.fault, trace } };
     if (goal === "errors") this.errors = verdict;
     else this.claims.set(goal, verdict);

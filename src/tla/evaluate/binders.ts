@@ -18,6 +18,7 @@ import { type Cell, type Code, type Context, failing, fault, guarded, located, t
 import { type Binding, part, type Scope, type Term, type TermOf } from "./scope.js";
 import { selected } from "./selections.js";
 import { ambiguousChoice } from "./symmetry/recursive-folds.js";
+import { enumerators } from "./walks/enumerators.js";
 
 /* Loops over the values of binders. As in TLC, the first binder varies fastest. */
 
@@ -116,6 +117,8 @@ export function loop(set: Code, { cell, split }: Omit<Pattern, "scope">, body: S
     split?.();
     return body();
   };
+  const enumerator = enumerators.get(heap);
+  if (enumerator !== undefined) return guarded(run, at.expr.span, () => enumerator.each(set(), at.expr, visit));
   return () => {
     const elements = set();
     try {

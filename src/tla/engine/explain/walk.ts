@@ -2,6 +2,7 @@ import { CallError } from "../../../base/call-error.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Declaration, Expr, ExprNode } from "../../core.js";
 import { type Evaluator, Level, setsOf, type Term } from "../../evaluate/index.js";
+import { enumerators } from "../../evaluate/walks/enumerators.js";
 import { force, forEach, subsets, UNSET, type Value, ValueError } from "../../values/index.js";
 import { type NamedAction, named } from "../actions.js";
 import { type Binding, calledDefinition, MAX_DEPTH, partOf, unfolded } from "../terms.js";
@@ -258,7 +259,8 @@ export class Walk {
     const value = node.part(right).value();
     if (operator === "equal") return visit(value);
     const set = operator === "in" ? value : subsets(heap, value);
-    if (!forEach(heap, this.#evaluator.wideSets.takenFrom(set, right), visit)) return false;
+    const taken = this.#evaluator.wideSets.takenFrom(set, right);
+    if (!(enumerators.get(heap)?.each(set, right, visit) ?? forEach(heap, taken, visit))) return false;
     return !isEmpty || (this.#visitor.blocked?.(reading, node.term, partOf(node.term, right)) ?? true);
   }
 
