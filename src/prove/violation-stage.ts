@@ -1,7 +1,6 @@
 import { cached } from "../base/cached.js";
-import { present } from "../base/present.js";
 import type { Model } from "../steps/model.js";
-import { sizeOf } from "../typed/ir/sizes.js";
+import { hasTooManySets } from "./check/arbitrary-sets.js";
 import { compareSizes } from "./check/small-sizes.js";
 import type { Size as Tuple } from "./problem.js";
 import { announce, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
@@ -14,14 +13,6 @@ type Size = Tuple | undefined;
 const MAX_WALKED_SIZE = 9;
 /** Claims that are inductive at the first size, but not at a later one, are likely to be false there. */
 const LATER_SIZE_FACTOR = 6;
-
-/** A search tries all values of the sets of `--every`, also those that the `assume`s exclude. */
-const MAX_SETS = 2 ** 20;
-
-export function hasTooManySets({ proof, variables }: Model): boolean {
-  const slots = proof?.sets?.slots ?? [];
-  return slots.reduce((count, slot) => count * sizeOf(present(variables[slot]).type), 1) > MAX_SETS;
-}
 
 /** Searches for real violations of the open claims. For `--every`, it chooses the sizes. */
 export class ViolationStage {

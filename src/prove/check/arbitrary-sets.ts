@@ -1,12 +1,30 @@
 import { present } from "../../base/present.js";
 import type { Type } from "../../engine/types.js";
+import type { Model } from "../../typed/ir/ir.js";
+import { sizeOf } from "../../typed/ir/sizes.js";
 import { hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
 import { times } from "../encode/logic.js";
 import { hasElement, setOf } from "../encode/sets.js";
 import type { SymbolicValue, System } from "../encode/system.js";
+import { hasPartType } from "../encode/types.js";
 import { asKind } from "../encode/values.js";
 import { add, all, and, boolVariable, le, type Term } from "../terms/term.js";
 import { termOfBound } from "./restrictions.js";
+
+/** A search tries all values of the sets of `--every`, also those that the `assume`s exclude. */
+const MAX_SETS = 2 ** 20;
+
+export function hasTooManySets({ proof, variables }: Model): boolean {
+  const slots = proof?.sets?.slots ?? [];
+  return slots.reduce((count, slot) => count * sizeOf(present(variables[slot]).type), 1) > MAX_SETS;
+}
+
+/** True if a set holds sets whose size depends on `--every`, as a family of quorums does. */
+export function hasFamily({ variables }: Model): boolean {
+  const isGrowingSet = (type: Type): boolean => type.kind === "set" && hasSymbolicBound(type);
+  const isFamily = (type: Type): boolean => type.kind === "set" && hasPartType(type.of, isGrowingSet);
+  return variables.some(({ type }) => hasPartType(type, isFamily));
+}
 
 /** A listed set needs no axioms about counts. The sizes of the phase king then take about 2 s instead of 7. */
 const LISTED_ELEMENTS = 8;

@@ -1,4 +1,5 @@
 import type { Model } from "../../steps/model.js";
+import { hasTooManySets } from "../check/arbitrary-sets.js";
 import type { Deadline } from "../deadline.js";
 import type { Problem } from "../problem.js";
 import type { FoundInvariant } from "../result.js";
@@ -162,7 +163,8 @@ export class LemmaFinder {
     for (const other of [size - 2, size - 1, size + 1]) {
       if (!(other >= 1) || this.#viewers.has(other)) continue;
       const resized = problem.withConstant(every, other);
-      if (resized.compilation.model !== undefined) this.#sample(resized, other, deadline);
+      const { model } = resized.compilation;
+      if (model !== undefined && !hasTooManySets(model)) this.#sample(resized, other, deadline);
     }
     return viewer;
   }

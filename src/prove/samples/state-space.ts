@@ -95,7 +95,11 @@ function compiled(program: Program): () => Branches {
     };
     return { count, work: 8 + count / 32, take, transitionOf };
   };
-  return expand;
+  // Finding the initial states can be costly: few of all families of sets satisfy an `assume`.
+  const { count, work, take, transitionOf } = expand();
+  const initial = Array.from({ length: count }, (_, branch) => [take(branch), transitionOf(branch)] as const);
+  const at = (branch: number) => present(initial[branch]);
+  return () => ({ count, work, take: (branch) => at(branch)[0], transitionOf: (branch) => at(branch)[1] });
 }
 
 /** Two characters for each word. Printing the numbers would take longer than the step. */

@@ -36,6 +36,8 @@ export type Answer =
 export interface CheckOptions extends Limits {
   /** If true, the default, a doubtful `sat` leads to a search for a real solution, then to Z3's own quantifiers. */
   readonly confirm?: boolean | undefined;
+  /** True to choose instances as for a query with counts, which follows long chains of witnesses. No `sat` is real. */
+  readonly isDeep?: boolean | undefined;
 }
 
 /** A session declares symbols, asserts their bounds and instantiates quantifiers by itself. */

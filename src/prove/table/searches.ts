@@ -3,6 +3,7 @@ import { present } from "../../base/present.js";
 import type { Trace, TraceState } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
+import { hasTooManySets } from "../check/arbitrary-sets.js";
 import { compareSizes } from "../check/small-sizes.js";
 import { Runner, statesOf } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
@@ -11,7 +12,6 @@ import { DeepSearch, type Refutations, searchBriefly } from "../refute/refute.js
 import type { ProofVerdict } from "../result.js";
 import type { Solver } from "../solver/session.js";
 import type { Subject } from "../verdicts.js";
-import { hasTooManySets } from "../violation-stage.js";
 import type { TableCell, TableSearch } from "./result.js";
 
 const BRIEF_SECONDS = 0.3;
