@@ -1,14 +1,11 @@
 // Measures `everystep prove`. `node bench/prove.mjs` runs the main proofs. `node bench/prove.mjs specs [SECONDS]` tries
 // the first invariant that each other spec directly in specs/ expects to hold. `quorums` runs the proofs with counts,
 // `found` those without their lemmas, and `wrong` the variants that must not be proved.
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { basename, join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { compile } from "../dist/index.js";
-import { measured } from "./processes.mjs";
+import { claims, every, folder, measureProofs, root } from "./proofs.mjs";
 
-const root = fileURLToPath(new URL("../", import.meta.url));
 const [part, limit = part === "specs" ? "60" : "300"] = process.argv.slice(2);
 
 const mainProofs = [
@@ -21,8 +18,6 @@ const mainProofs = [
   ["proofs/request_queue.steps", "MutualExclusion", "--const", "N=3"],
 ];
 
-const every = (...names) => names.flatMap((name) => ["--every", name]);
-const claims = (first, ...others) => [first, ...others.flatMap((name) => ["--claim", name])];
 const quorumProofs = [
   ["proofs/phase_king.steps", ...claims("Agreement", "Validity"), ...every("N", "T", "Traitors")],
   ["proofs/bracha.steps", ...claims("Agreement", "Integrity", "Totality"), ...every("N", "T", "Traitors")],
@@ -32,8 +27,6 @@ const quorumProofs = [
   ["proofs/generals.steps", ...claims("IC1", "IC2"), ...every("N", "Traitors")],
 ];
 
-const folder = mkdtempSync(join(tmpdir(), "everystep-prove-"));
-process.on("exit", () => rmSync(folder, { recursive: true }));
 const textOf = (file) => readFileSync(join(root, file), "utf8");
 
 function written(name, text) {
@@ -75,29 +68,4 @@ function firstInvariantOf(file) {
 }
 
 const parts = { specs: otherProofs, quorums: () => quorumProofs, found: foundProofs, wrong: wrongProofs };
-const proofs = parts[part]?.() ?? mainProofs;
-let proved = 0;
-console.log(
-  "| spec | claim | answer | lemmas found | seconds | processor s |\n| --- | --- | --- | ---: | ---: | ---: |",
-);
-for (const [file, ...claim] of proofs) {
-  const args = [
-    "dist/cli/main.js",
-    "prove",
-    resolve(root, "specs", file),
-    "--claim",
-    ...claim,
-    "--time",
-    limit,
-    "--format",
-    "json",
-  ];
-  const { status, stdout, seconds, processor } = await measured(process.execPath, args, { cwd: root });
-  const answer = ["proved", "fails", "refused", "undecided"][status] ?? "crashed";
-  const lemmas = status === 0 ? (JSON.parse(stdout).lemmas?.count ?? 0) : "";
-  if (status === 0) proved++;
-  console.log(
-    `| ${[basename(file), claim.join(" "), answer, lemmas, seconds.toFixed(1), processor?.toFixed(1)].join(" | ")} |`,
-  );
-}
-console.log(`\n${proved} of ${proofs.length} proved.`);
+await measureProofs(parts[part]?.() ?? mainProofs, limit);
