@@ -31,7 +31,10 @@ export interface CompileFileOptions {
 
 export interface CheckFileOptions
   extends CompileFileOptions,
-    Omit<FileCheckSettings, "warn" | "isStored" | "mayLackConfig" | "simulationSeed" | keyof CompileFileOptions>,
+    Omit<
+      FileCheckSettings,
+      "warn" | "isStored" | "mayLackConfig" | "simulationSeed" | "varying" | keyof CompileFileOptions
+    >,
     Pick<CheckOptions, "seconds" | "signal" | "onProgress" | "onProfile"> {
   /** Receives what the command prints to standard error about checkpoints. Default: `console.warn`. */
   readonly onNotice?: ((text: string) => void) | undefined;

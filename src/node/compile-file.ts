@@ -42,6 +42,8 @@ export interface SpecOptions extends DataOptions {
   readonly simulationSeed?: number | undefined;
   /** The selected claims. In TLA+, they may be definitions that the configuration does not list. */
   readonly claims?: readonly string[] | undefined;
+  /** The constants that a proof varies. In TLA+, they need no value. */
+  readonly varying?: readonly string[] | undefined;
 }
 
 export interface FileCompilation<M extends Outline = Model> extends Omit<Compilation, "model"> {

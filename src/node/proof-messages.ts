@@ -2,10 +2,11 @@ import type { Diagnostic } from "../base/diagnostic.js";
 import type { ProofOptions } from "../prove/options.js";
 import type { ProofInput } from "../prove/problem.js";
 import type { ProofProgress, ProofResult } from "../prove/result.js";
+import type { SpecInput } from "../tla/core.js";
 
 /** The data with which the thread of a proof starts. */
 export interface ProofJob {
-  readonly input: ProofInput;
+  readonly input: ProofInput | SpecInput;
   readonly options: Omit<ProofOptions, "onProgress">;
   /** The `Date.now()` from which the time limit counts. */
   readonly startTime: number;

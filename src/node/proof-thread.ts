@@ -13,9 +13,13 @@ async function answer({ input, options, startTime }: ProofJob): Promise<ProofAns
   const solver = await loadZ3();
   if (solver === undefined) return { kind: "no solver" };
   const onProgress = (progress: ProofProgress): void => send({ kind: "progress", progress });
+  const run =
+    "config" in input
+      ? (await import("../prove/tla/prove-tla.js")).proveTla.bind(undefined, input)
+      : prove.bind(undefined, input);
   const spentSeconds = (Date.now() - startTime) / 1000;
   try {
-    return { kind: "result", result: await prove(input, solver, { ...options, onProgress }, spentSeconds) };
+    return { kind: "result", result: await run(solver, { ...options, onProgress }, spentSeconds) };
   } catch (error) {
     if (error instanceof ProofRefused) return { kind: "refused", diagnostics: error.diagnostics };
     throw error;

@@ -1,11 +1,11 @@
 import type { Diagnostic, Source } from "../index.js";
 import type { ProofResult } from "../prove/result.js";
 import { plain } from "../report/style.js";
-import { CHECK_RULES, type CompileFileOptions, type Rule, refuseInvalid, SpecError } from "./check-file.js";
-import { compileFile, refuseTla } from "./compile-file.js";
+import { CHECK_RULES, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "./check-file.js";
+import { compileAnyFile, type SpecOptions } from "./compile-file.js";
 import type { ThreadProofOptions } from "./prove-in-thread.js";
 
-export interface ProveFileOptions extends ThreadProofOptions, Pick<CompileFileOptions, "model" | "root"> {
+export interface ProveFileOptions extends ThreadProofOptions, Pick<SpecOptions, keyof typeof SPEC_RULES> {
   /** Adds to the report the counterexamples to induction that the found lemmas exclude. */
   readonly why?: boolean | undefined;
 }
@@ -19,9 +19,7 @@ export interface ProvedFile {
 }
 
 const RULES: Readonly<Record<keyof ProveFileOptions, Rule>> = {
-  model: CHECK_RULES.model,
-  constants: CHECK_RULES.constants,
-  root: CHECK_RULES.root,
+  ...SPEC_RULES,
   claims: CHECK_RULES.claims,
   seconds: CHECK_RULES.seconds,
   why: CHECK_RULES.why,
@@ -43,12 +41,12 @@ const RULES: Readonly<Record<keyof ProveFileOptions, Rule>> = {
  */
 export async function proveFile(path: string, options: ProveFileOptions = {}): Promise<ProvedFile> {
   refuseInvalid(path, options, RULES);
-  refuseTla("proveFile", path, "use `checkFile`");
-  const { model, source, diagnostics } = compileFile(path, options);
-  if (model === undefined) throw new SpecError(diagnostics, source);
-  const { proveInThread } = await import("./prove-in-thread.js");
+  const compilation = await compileAnyFile(path, { ...options, varying: [options.every ?? []].flat() });
+  const { model, diagnostics } = compilation;
+  if (model === undefined) throw new SpecError(diagnostics, compilation.source);
+  const { proveVersions } = await import("./prove-versions.js");
   const { formatProof } = await import("../prove/report/text.js");
-  const result = await proveInThread(model, options);
-  const report = formatProof(result, { style: plain, source: model.source, why: options.why });
-  return { result, report, source: model.source, warnings: diagnostics };
+  const { result, source } = await proveVersions(compilation, options);
+  const report = formatProof(result, { style: plain, source, why: options.why });
+  return { result, report, source, warnings: diagnostics };
 }

@@ -1,11 +1,13 @@
 import { Worker } from "node:worker_threads";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { Source } from "../base/source.js";
+import type { Outline } from "../engine/outline.js";
 import type { Cut } from "../engine/result.js";
-import type { Model } from "../index.js";
+import { isStepsModel } from "../languages.js";
 import { DEFAULT_PROOF_SECONDS, type ProofOptions } from "../prove/options.js";
 import { cutShort, emptyResult } from "../prove/report/partial-result.js";
 import type { ProofProgress, ProofResult } from "../prove/result.js";
+import type { Spec } from "../tla/core.js";
 import { SpecError } from "./check-file.js";
 import { refuseUnknownClaims, type SpecOptions } from "./compile-file.js";
 import { isOutOfMemory, solverMissing } from "./errors.js";
@@ -34,14 +36,17 @@ const MAX_TIMER_MS = 2 ** 31 - 1;
  * @throws CallError for an unknown claim, or if the solver is not installed
  */
 export async function proveInThread(
-  model: Model,
+  model: Outline,
   options: ThreadProofOptions,
   script = new URL("../node/proof-thread.js", import.meta.url),
 ): Promise<ProofResult> {
   const { constants, signal, onProgress, seconds = DEFAULT_PROOF_SECONDS, ...others } = options;
   refuseUnknownClaims(model, options.claims ?? []);
-  const { source, tree, chosen } = model;
-  const input = { text: source.text, name: source.name, files: tree.files, model: chosen?.name, constants };
+  if (model.dataError !== undefined) throw model.dataError;
+  const { source, chosen } = model;
+  const input = isStepsModel(model)
+    ? { text: source.text, name: source.name, files: model.tree.files, model: chosen?.name, constants }
+    : (model as Outline & { readonly spec: Spec }).spec.input;
   const start = performance.now();
   let known = emptyResult(model, options.claims);
   const job = { input, options: { ...others, seconds }, startTime: Date.now() };
@@ -101,6 +106,6 @@ function restoreDiagnostic(diagnostic: Diagnostic): Diagnostic {
 
 function restoreSource<Owner extends { readonly source?: Source }>(owner: Owner): Owner {
   if (owner.source === undefined) return owner;
-  const { name, text, others } = owner.source;
-  return { ...owner, source: new Source(name, text, others.map(restoreSource)) };
+  const { name, text, others, origins } = owner.source;
+  return { ...owner, source: new Source(name, text, others.map(restoreSource), origins) };
 }

@@ -33,7 +33,7 @@ export async function compileTlaFile(
     const found = folders.map((folder) => join(folder, `${module}.tla`)).find((each) => existsSync(each));
     return found === undefined ? undefined : { name: found, text: readText(found) };
   };
-  const { defaultConfig, proposeConfig } = await loadTla();
+  const { defaultConfig, proposeConfig, withSamples } = await loadTla();
   const propose = (): string | undefined => {
     const lines = proposeConfig(text, { name, findModule, pluscal: options.pluscal }, false);
     // A configuration needs no line breaks, but a comment would hide the rest.
@@ -51,7 +51,8 @@ export async function compileTlaFile(
     const found = isConfig(path) ? path : configOf(name, options, propose);
     return { name: found, text: readConfig(found, readText) };
   };
-  const config = findConfig();
+  const given = { name, findModule, pluscal: options.pluscal, constants: options.constants, config: findConfig() };
+  const config = withSamples(text, given, options.varying ?? []);
   const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
   const { constants = {}, pluscal = "auto", onPrint, isStored, simulationSeed: seed } = options;
   const mode = seed === undefined ? "bfs" : "simulate";

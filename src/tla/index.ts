@@ -14,7 +14,7 @@ export { createTlaEvaluator } from "./hosted.js";
 export type { PlusCalOptions } from "./pluscal/options.js";
 export { type Rewritten, rewriteModule } from "./pluscal/rewrite.js";
 /** Internal to the command and the explorer. It can change in any release. */
-export { proposeConfig } from "./propose-config.js";
+export { everyChoicesOf, proposeConfig, withSamples } from "./propose-config.js";
 /** Internal to `everystep lsp`. It can change in any release. */
 export type { TlaWorkspace } from "./service/files.js";
 /** Internal to `everystep lsp`. It can change in any release. */

@@ -2,8 +2,11 @@ import type { Outline } from "../engine/outline.js";
 import { compileTla } from "./compile.js";
 import type { Declaration, Definition } from "./core.js";
 import { type ModuleOptions, readModule, specificationsIn } from "./default-config.js";
+import { describeMissing } from "./modules/constants.js";
+import { type LoadOptions, loadSpec, type TextFile } from "./modules/index.js";
 import { Level } from "./modules/uses.js";
 
+type ReadModule = NonNullable<ReturnType<typeof readModule>>;
 type Values = ReadonlyMap<Declaration, string | undefined>;
 
 /** Bounds the compilations in search of values that satisfy the assumptions. */
@@ -21,7 +24,7 @@ const CONSTRAINT_NAME = /Constraint$|^(Constr|StateBound|StateLimit)$/i;
 export function proposeConfig(text: string, options: ModuleOptions, mayEvaluate = true): readonly string[] {
   const read = readModule(text, options);
   if (read === undefined) return [];
-  const { levels, assumptions, guesses } = read;
+  const { levels, guesses } = read;
   const definitions = [...levels.keys()];
   const constraints = definitions.filter(
     (each) => levels.get(each) === Level.state && CONSTRAINT_NAME.test(each.name) && !CLAIM_NAME.test(each.name),
@@ -36,20 +39,67 @@ export function proposeConfig(text: string, options: ModuleOptions, mayEvaluate 
     ...definitions.flatMap(replacementOf),
     ...constraints.map(({ name }) => `CONSTRAINT ${name}`),
   ];
-  const first: Values = new Map([...guesses].map(([constant, [value]]) => [constant, value]));
   if (!mayEvaluate) {
     const claims = definitions.filter((each) => levels.get(each) === Level.state && CLAIM_NAME.test(each.name));
-    return [...linesOf(first), ...claims.map(({ name }) => `INVARIANT ${name}`)];
+    return [...linesOf(firstOf(guesses)), ...claims.map(({ name }) => `INVARIANT ${name}`)];
   }
+  const configOf = (values: Values) => ({ name: "proposal.cfg", text: linesOf(values).join("\n") });
+  const { values, model } = satisfyAssumptions(text, options, read, configOf);
+  return [...linesOf(values), ...(model ? invariantsOf(model) : [])];
+}
+
+/** Adds values to a configuration for the constants of `--every` that have none. A proof takes them as samples. */
+export function withSamples(
+  text: string,
+  options: ModuleOptions & Pick<LoadOptions, "config" | "constants" | "findModule">,
+  names: readonly string[],
+): TextFile {
+  const { config } = options;
+  const diagnostics = names.length === 0 ? [] : loadSpec({ ...options, text }).diagnostics;
+  const missing = names.filter((name) => diagnostics.some(({ message }) => message === describeMissing(name)));
+  const read = missing.length === 0 ? undefined : readModule(text, options);
+  if (read === undefined) return config;
+  const open = [...read.guesses].filter(([{ name }, values]) => missing.includes(name) && values.some(mayVary));
+  const guesses = new Map(open.map(([constant, values]) => [constant, values.filter(mayVary)]));
+  const configOf = (values: Values): TextFile => {
+    const lines = [...values].map(([{ name }, value]) => `CONSTANT ${name} = ${value}\n`);
+    return { ...config, text: `${config.text.trimEnd()}\n${lines.join("")}` };
+  };
+  return configOf(satisfyAssumptions(text, options, { ...read, guesses }, configOf).values);
+}
+
+/** Returns the constants that a module uses as integers or sets. It evaluates nothing. */
+export function everyChoicesOf(text: string, options: ModuleOptions): readonly string[] {
+  return [...(readModule(text, options)?.guesses ?? [])].flatMap(([{ name }, [best = ""]]) =>
+    mayVary(best) ? name : [],
+  );
+}
+
+function mayVary(value: string): boolean {
+  return /^[\d{]/.test(value);
+}
+
+function firstOf(guesses: ReadModule["guesses"]): Values {
+  return new Map([...guesses].map(([constant, [value]]) => [constant, value]));
+}
+
+/** Returns the values that satisfy the most assumptions, and their model if they satisfy all. */
+function satisfyAssumptions(
+  text: string,
+  options: ModuleOptions,
+  { assumptions, guesses }: ReadModule,
+  configOf: (values: Values) => TextFile,
+): { readonly values: Values; readonly model?: Outline } {
+  const first = firstOf(guesses);
   // Breadth first: each further attempt changes one constant of the assumption that has failed.
   let [best, satisfied, pending] = [first, -1, [first]];
   const tried = new Set<string>();
   for (let values = pending.shift(); values && tried.size < MAX_ATTEMPTS; values = pending.shift()) {
-    const config = { name: "proposal.cfg", text: linesOf(values).join("\n") };
+    const config = configOf(values);
     if (tried.has(config.text)) continue;
     tried.add(config.text);
     const { model, assumption, source } = compileTla(text, { ...options, config });
-    if (model !== undefined) return [...linesOf(values), ...invariantsOf(model)];
+    if (model !== undefined) return { values, model };
     const failed = assumptions.findIndex(({ texts }) => assumption && texts.includes(source.slice(assumption)));
     if (failed > satisfied) [best, satisfied, pending] = [values, failed, []];
     for (const [constant, others] of guesses) {
@@ -57,7 +107,7 @@ export function proposeConfig(text: string, options: ModuleOptions, mayEvaluate 
       for (const other of others) pending.push(new Map(values).set(constant, other));
     }
   }
-  return linesOf(best);
+  return { values: best };
 }
 
 function behaviourOf(levels: ReadonlyMap<Definition, number>): readonly string[] {

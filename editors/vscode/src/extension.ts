@@ -36,10 +36,8 @@ export async function activate(context: ExtensionContext): Promise<PreviewPlugin
     documentSelector,
     initializationOptions: { showMessages: false },
     middleware: {
-      provideCodeLenses: async (document, token, next) => {
-        const lenses = addExploreLenses((await next(document, token)) ?? []);
-        return document.languageId === "everystep" ? addProveLenses(lenses) : lenses;
-      },
+      provideCodeLenses: async (document, token, next) =>
+        addProveLenses(addExploreLenses((await next(document, token)) ?? [])),
       // In TLA+, every line offers the check. Only a request of the user gets it, or each would have a light bulb.
       provideCodeActions: (document, range, request, token, next) => {
         const isWanted = request.triggerKind === CodeActionTriggerKind.Invoke || request.diagnostics.length > 0;

@@ -1,5 +1,7 @@
 import { basename, dirname, join, relative, sep } from "node:path";
 import { ProcessExecution, Task, TaskScope, tasks, Uri, window, workspace } from "vscode";
+import { pairOf } from "../../../src/cli/lsp/tla-models.js";
+import { languageOfFile } from "../../../src/engine/language.js";
 
 export interface Prover {
   /** The script of the command. */
@@ -26,8 +28,7 @@ export async function prove(prover: Prover, given?: string | Uri, name?: unknown
   if (every === undefined || !(await saveSpecs())) return;
   const folder = workspace.getWorkspaceFolder(uri);
   const cwd = folder?.uri.fsPath ?? dirname(uri.fsPath);
-  const args = [prover.module, "prove", `.${sep}${relative(cwd, uri.fsPath)}`, "--root", "."];
-  if (model !== undefined) args.push("--model", model);
+  const args = [prover.module, "prove", ...modelArguments(uri.fsPath, model, cwd)];
   args.push(...every.flatMap((constant) => ["--every", constant]));
   // VS Code expands variables in a task, also those that run commands, and has no escape for them.
   if ([cwd, ...args].some((each) => each.includes("${")))
@@ -48,6 +49,14 @@ export async function prove(prover: Prover, given?: string | Uri, name?: unknown
   await tasks.executeTask(task);
 }
 
+function modelArguments(path: string, model: string | undefined, cwd: string): readonly string[] {
+  const local = (file: string): string => `.${sep}${relative(cwd, file)}`;
+  if (languageOfFile(path) === "steps")
+    return [local(path), "--root", ".", ...(model === undefined ? [] : ["--model", model])];
+  const { module, config } = pairOf(path, model);
+  return model === undefined ? [local(path)] : [local(module), "--config", local(config)];
+}
+
 /** Returns undefined if the user cancels. */
 async function chooseConstants(uri: string, names: readonly string[]): Promise<readonly string[] | undefined> {
   if (names.length === 0) return [];
@@ -62,6 +71,6 @@ async function chooseConstants(uri: string, names: readonly string[]): Promise<r
 /** The command reads the spec and its imports from the disk. */
 async function saveSpecs(): Promise<boolean> {
   const edited = workspace.textDocuments.filter((each) => each.isDirty && !each.isUntitled);
-  const saved = await Promise.all(edited.map((each) => each.languageId !== "everystep" || each.save()));
+  const saved = await Promise.all(edited.map((each) => !/^(everystep|tlaplus)/.test(each.languageId) || each.save()));
   return saved.every(Boolean);
 }

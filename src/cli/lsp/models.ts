@@ -1,8 +1,9 @@
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import type { Range } from "vscode-languageserver/node";
 import { rangeOf } from "../../base/editor/positions.js";
 import { LINE_END, Source } from "../../base/source.js";
 import { languageOfFile } from "../../engine/language.js";
+import { loadTla } from "../../languages.js";
 import { everyChoices } from "../../prove/table/every-choices.js";
 import { compile } from "../../steps/compile.js";
 import { otherFiles } from "../../steps/syntax/spec-graph.js";
@@ -49,9 +50,19 @@ export function inputsOf(documents: Documents, uri: string, { path, model }: Che
   return new Map(uris.map((each) => [each, documents.text(each)]));
 }
 
-export function constantsForEvery(documents: Documents, uri: string, model: string | undefined): readonly string[] {
+export async function constantsForEvery(
+  documents: Documents,
+  uri: string,
+  model: string | undefined,
+): Promise<readonly string[]> {
   const name = pathOf(uri);
-  if (name === undefined || !documents.isOpen(uri) || documents.isTla(uri)) return [];
+  if (name === undefined || !documents.isOpen(uri)) return [];
+  if (documents.isTla(uri)) {
+    const pair = pairOf(name, model);
+    const files = [...readModel(pair, readerOf(documents))].flatMap(([name, text]) => (text ? { name, text } : []));
+    const findModule = (module: string) => files.find((each) => basename(each.name) === `${module}.tla`);
+    return (await loadTla()).everyChoicesOf(files[0]?.text ?? "", { name: pair.module, findModule });
+  }
   const read = (other: string): string => readerOf(documents)(join(dirname(name), other)) ?? "";
   const text = documents.text(uri) ?? "";
   const files = compile(text, { name, read, model, every: [] }).model?.tree.files;

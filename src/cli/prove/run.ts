@@ -1,16 +1,16 @@
-import type { Model } from "../../index.js";
+import type { Outline } from "../../engine/outline.js";
 import { SpecError } from "../../node/check-file.js";
-import { refuseTla, type SpecOptions } from "../../node/compile-file.js";
+import type { FileCompilation, SpecOptions } from "../../node/compile-file.js";
 import { cannotWrite } from "../../node/errors.js";
 import { isSameFile, isStandardOutput, refuseUnwritable, writeOutput } from "../../node/files.js";
-import { proveInThread } from "../../node/prove-in-thread.js";
+import { type ProvedVersion, proveVersions } from "../../node/prove-versions.js";
 import type { ProofOptions } from "../../prove/options.js";
 import { formatProofJson } from "../../prove/report/json.js";
 import { formatProof } from "../../prove/report/text.js";
-import type { ProofProgress, ProofResult } from "../../prove/result.js";
+import type { ProofProgress } from "../../prove/result.js";
 import { sanitize } from "../../report/printable-text.js";
 import type { TraceDisplay } from "../../report/trace.js";
-import { loadModel, printDiagnostics } from "../compile-file.js";
+import { loadFile, printDiagnostics } from "../compile-file.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { showPhase, ThrottledLine } from "../progress.js";
 import { Interrupt } from "../supervisor/interrupt.js";
@@ -29,18 +29,19 @@ export interface ProveCommand extends SpecOptions, TraceDisplay, Pick<ProofOptio
 const STATUSES = { proved: status.holds, fails: status.fails, undecided: status.incomplete };
 
 export async function runProve(path: string, command: ProveCommand): Promise<ExitStatus> {
-  const { smt, format } = command;
-  refuseTla("everystep prove", path);
-  const model = loadModel(path, command, format);
+  const { smt, format, claim: claims, every = [] } = command;
+  const compilation = await loadFile(path, { ...command, claims, varying: [every].flat() }, format);
+  const { model } = compilation;
   if (model === undefined) return status.wrong;
   if (smt !== undefined) refuseOutput(smt, model);
-  const result = await proveOrRefuse(model, command);
-  if (result === undefined) return status.wrong;
+  const proved = await proveOrRefuse(compilation, command);
+  if (proved === undefined) return status.wrong;
+  const { result, source } = proved;
   // If the obligations go to standard output, nothing else is printed there.
   const isPiped = smt !== undefined && isStandardOutput(smt);
   const print = isPiped ? writeError : writeOut;
-  const display = { ...command, style: styleFor(isPiped ? process.stderr : process.stdout), source: model.source };
-  print(format === "json" ? formatProofJson(result, model.source) : formatProof(result, display));
+  const display = { ...command, style: styleFor(isPiped ? process.stderr : process.stdout), source };
+  print(format === "json" ? formatProofJson(result, source) : formatProof(result, display));
   if (smt !== undefined) {
     if (result.smt) writeOutput(smt, result.smt);
     else writeError(`The proof ended without obligations, so ${sanitize(smt)} was not written.\n`);
@@ -48,13 +49,16 @@ export async function runProve(path: string, command: ProveCommand): Promise<Exi
   return STATUSES[result.status];
 }
 
-function refuseOutput(path: string, { source }: Model): void {
+function refuseOutput(path: string, { source }: Outline): void {
   refuseUnwritable(path);
-  if (path.endsWith(".steps") || isSameFile(path, source.name)) throw cannotWrite(path, "it names a spec");
+  if (/\.(steps|tla|cfg)$/.test(path) || isSameFile(path, source.name)) throw cannotWrite(path, "it names a spec");
 }
 
 /** If the proof is refused, prints the reasons and returns undefined. */
-async function proveOrRefuse(model: Model, command: ProveCommand): Promise<ProofResult | undefined> {
+async function proveOrRefuse(
+  compilation: FileCompilation<Outline>,
+  command: ProveCommand,
+): Promise<ProvedVersion | undefined> {
   const { claim: claims, every, constants, time: seconds } = command;
   const interrupt = new Interrupt();
   const line = command.progress || process.stderr.isTTY ? new ThrottledLine() : undefined;
@@ -68,7 +72,8 @@ async function proveOrRefuse(model: Model, command: ProveCommand): Promise<Proof
   try {
     const smt = command.smt !== undefined;
     return await withLessOptimising(
-      () => proveInThread(model, { claims, every, constants, seconds, smt, signal: interrupt.signal, onProgress }),
+      () =>
+        proveVersions(compilation, { claims, every, constants, seconds, smt, signal: interrupt.signal, onProgress }),
       "solver",
     );
   } catch (error) {

@@ -2,6 +2,7 @@ import type { Source } from "../../base/source.js";
 import { toDiagnosticJson, toSpanJson } from "../../report/diagnostics.js";
 import { toFaultJson, toTraceJson } from "../../report/formats/json.js";
 import type { CounterexampleToInduction, ProofResult, ProofVerdict } from "../result.js";
+import { hasErrorVerdict } from "./verdicts.js";
 
 /** Returns what `everystep prove --format json` writes. Traces, faults and places have the forms of `check`. */
 export function formatProofJson({ smt: _, ...result }: ProofResult, source: Source): string {
@@ -13,7 +14,7 @@ export function formatProofJson({ smt: _, ...result }: ProofResult, source: Sour
       ...toVerdictJson(claim, source),
       at: toSpanJson(span, source),
     })),
-    errors: toVerdictJson(result.errors, source),
+    errors: hasErrorVerdict(result) ? toVerdictJson(result.errors, source) : undefined,
   };
   return `${JSON.stringify(document, undefined, 2)}\n`;
 }

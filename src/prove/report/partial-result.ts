@@ -1,4 +1,4 @@
-import type { Outline } from "../../engine/outline.js";
+import { languageMember, type Outline } from "../../engine/outline.js";
 import type { Cut } from "../../engine/result.js";
 import { formatTimeLimit } from "../../report/phrases.js";
 import type { ProofResult, ProofVerdict } from "../result.js";
@@ -10,6 +10,8 @@ export function emptyResult(model: Outline, names: readonly string[] = []): Proo
   return {
     spec: model.name,
     file: model.source.name,
+    ...languageMember(model),
+    ...(model.pluscal && { pluscal: model.pluscal }),
     model: model.chosen?.name,
     constants: [],
     every: undefined,

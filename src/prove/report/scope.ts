@@ -6,7 +6,8 @@ const OPERAND = String.raw`\(*-?[\p{L}\p{N}_.]+\)*`;
 const ARITHMETIC = new RegExp(`^${OPERAND}(?:(?: ?[-+*] ?| div | mod )${OPERAND})*$`, "u");
 
 /** `every N > 3 * T, and every set Traitors of at most T processes`. It quotes the conditions of any other form. */
-export function describeScope({ integers, sets, conditions }: EveryScope): string {
+export function describeScope({ integers, sets, conditions, text }: EveryScope): string {
+  if (text !== undefined) return text;
   const left = new Set(conditions);
   /** Removes a condition that is this text and a number, and returns the number. */
   const take = (start: string): string | undefined => {

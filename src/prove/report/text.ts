@@ -1,43 +1,54 @@
+import { joinCode } from "../../base/diagnostic.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
 import { joinBlocks, joinWords, pluralize } from "../../report/phrases.js";
 import { padToWidth, sanitize, widthOf } from "../../report/printable-text.js";
 import type { Style } from "../../report/style.js";
 import { formatHeadingLines } from "../../report/text.js";
-import type { FoundInvariant, ProofResult, ProofStatus } from "../result.js";
+import { inLanguage } from "../../report/values.js";
+import { listUncheckedAlgorithms } from "../../report/verdict.js";
+import type { FoundInvariant, ProofBasis, ProofResult, ProofStatus } from "../result.js";
 import { formatEvidence, type ProofDisplay } from "./counterexamples.js";
 import { describeCut } from "./partial-result.js";
-import { describeVerdict, formatScope, NO_ERRORS } from "./verdicts.js";
+import { describeVerdict, formatScope, hasErrorVerdict, NO_ERRORS } from "./verdicts.js";
 
 /** Formats the report of `prove`. As in that of `check`, traces come first and the verdict last. */
 export function formatProof(result: ProofResult, display: ProofDisplay): string {
+  return inLanguage(result.language, () => formatBlocks(result, display));
+}
+
+function formatBlocks(result: ProofResult, display: ProofDisplay): string {
   const { style } = display;
+  const claims = formatClaimLines(result, style);
   return joinBlocks([
     formatHeadingLines(result, style),
     ...formatEvidence(result, display),
     formatLemmaLines(result),
     formatConjectureLines(result),
-    [style.strong("Claims"), ...formatClaimLines(result, style)],
+    claims.length === 0 ? [] : [style.strong("Claims"), ...claims],
     [...formatConclusion(result, style), ...[...listUnconfirmed(result), ...listLimits(result)].flatMap(wrap)],
+    listUncheckedAlgorithms(result.pluscal).flatMap(wrap),
     listAdvice(result).flatMap(wrap),
   ]);
 }
 
 const wrap = (text: string): string[] => wrapWords(text, REPORT_WIDTH);
 
-function formatLemmaLines({ lemmas, status, claims, errors }: ProofResult): string[] {
+function formatLemmaLines({ lemmas, status, claims, errors, language }: ProofResult): string[] {
   const areUseful = [...claims, errors].some((each) => each.usesLemmas || each.status === "undecided");
   if (lemmas === undefined || (status === "fails" && !areUseful)) return [];
   const use = status === "proved" ? "the next proof needs no search" : "the next proof starts from there";
+  const where = language === "tla" ? `the module and claim ${sanitize(lemmas.name)} too` : "the spec";
   return [
-    `Found and proved ${pluralize(lemmas.count, "lemma")}. If you paste this into the spec, ${use}:`,
+    `Found and proved ${pluralize(lemmas.count, "lemma")}. If you paste this into ${where}, ${use}:`,
     ...formatInvariantLines(lemmas),
   ];
 }
 
-function formatConjectureLines({ conjectures }: ProofResult): string[] {
+function formatConjectureLines({ conjectures, errors }: ProofResult): string[] {
   if (conjectures === undefined) return [];
+  const reason = errors.status === "proved" ? " as printed here" : ": every proof needs the absence of errors";
   return [
-    `Found ${pluralize(conjectures.count, "conjecture")}, not proved: every proof needs the absence of errors.`,
+    `Found ${pluralize(conjectures.count, "conjecture")}, not proved${reason}.`,
     "You can paste this into the spec, and strengthen it:",
     ...formatInvariantLines(conjectures),
   ];
@@ -49,7 +60,7 @@ function formatInvariantLines({ text }: FoundInvariant): string[] {
 
 function formatClaimLines(result: ProofResult, style: Style): string[] {
   const signs = { proved: style.good("✓"), fails: style.bad("✗"), undecided: style.caution("?") };
-  const rows = [...result.claims, { ...result.errors, name: NO_ERRORS }];
+  const rows = [...result.claims, ...(hasErrorVerdict(result) ? [{ ...result.errors, name: NO_ERRORS }] : [])];
   const width = Math.max(...rows.map(({ name }) => widthOf(sanitize(name))));
   return rows.flatMap((row) => {
     const [first, ...rest] = wrapWords(describeVerdict(row, result), Math.max(40, REPORT_WIDTH - width - 7));
@@ -72,16 +83,22 @@ function formatConclusion(result: ProofResult, style: Style): string[] {
       const claims = result.notProved.flatMap(({ kind, name }) => (kind === "deadlock" ? [] : name));
       const others = [...(result.notSelected ?? []), ...claims].map(sanitize);
       const rest = others.length === 0 ? "" : ` Not proved: ${joinWords(others)}.`;
+      const of = result.basis ? ` of ${sanitize(result.basis.specification)}` : "";
+      const only = result.basis ? `no step${of} fails an assertion` : NO_ERRORS;
       return result.claims.length === 0
-        ? titled("No claim was proved", style.caution, `, only that ${NO_ERRORS}${formatScope(result)}.${rest}`)
+        ? titled("No claim was proved", style.caution, `, only that ${only}${formatScope(result)}.${rest}`)
         : titled(
             "Proved",
             style.good,
-            `${formatScope(result)}${result.scope ? "" : ": true in every behaviour"}.${rest}`,
+            `${formatScope(result)}${result.scope && !of ? "" : `: true in every behaviour${of}`}.${rest}`,
           );
     }
     case "fails":
-      return titled("Fails", style.bad, `: a run from an initial state refutes ${joinWords(names)}.`);
+      return titled(
+        "Fails",
+        style.bad,
+        `: a run ${result.basis ? `of ${sanitize(result.basis.specification)}` : "from an initial state"} refutes ${joinWords(names)}.`,
+      );
     case "undecided": {
       const open = `${joinWords(names)} ${names.length === 1 ? "is" : "are"} neither proved nor refuted`;
       return titled("Undecided", style.caution, `: ${result.cut ? describeCut(result.cut) : open}.`);
@@ -100,6 +117,7 @@ function listUnconfirmed({ claims, errors }: ProofResult): string[] {
 
 /** Lists how the verdicts differ from those of a check. */
 function listLimits(result: ProofResult): string[] {
+  if (result.language === "tla") return result.basis ? listLimitsOfTla(result, result.basis) : [];
   const ignored = result.ignoredConstraints.map(sanitize);
   const subject = ignored.length === 1 ? `constraint ${ignored[0]} is` : `constraints ${joinWords(ignored)} are`;
   const integers = result.scope?.integers ?? (result.every ? [result.every.name] : []);
@@ -109,6 +127,22 @@ function listLimits(result: ProofResult): string[] {
   if (result.status === "proved") return [meaning, "Not proved: the absence of deadlock."];
   const hasScope = result.scope !== undefined && listNames(result, "proved").length > 0;
   return hasScope ? [`The verdict "proved" counts${formatScope(result)}.`, meaning] : [meaning];
+}
+
+function listLimitsOfTla(result: ProofResult, basis: ProofBasis): string[] {
+  const hasProof = result.status === "proved" || result.claims.some(({ status }) => status === "proved");
+  const scope = `The verdict "proved" counts${formatScope(result)} in every behaviour of ${basis.specification}.`;
+  return [
+    ...(hasProof && result.status !== "proved" ? [scope] : []),
+    ...listBasis(hasProof ? basis : { ...basis, assumptions: [] }),
+    ...(hasProof ? ["Not proved: the absence of deadlock, of overflow, and of errors in unread values."] : []),
+  ].map(sanitize);
+}
+
+/** Returns sentences about what a proof of TLA+ assumes and ignores. */
+export function listBasis({ assumptions, replaced, ignored }: ProofBasis): string[] {
+  const parts = { Assumed: assumptions.join(". "), Replaced: joinCode(replaced), Ignored: joinCode(ignored) };
+  return Object.entries(parts).flatMap(([title, text]) => (text === "" ? [] : `${title}: ${text}.`));
 }
 
 function listAdvice({ status, claims, errors, cut }: ProofResult): string[] {

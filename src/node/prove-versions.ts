@@ -1,0 +1,45 @@
+import { present } from "../base/present.js";
+import type { Source } from "../base/source.js";
+import type { Outline } from "../engine/outline.js";
+import { DEFAULT_PROOF_SECONDS } from "../prove/options.js";
+import type { ProofResult } from "../prove/result.js";
+import type { FileCompilation } from "./compile-file.js";
+import { proveInThread, type ThreadProofOptions } from "./prove-in-thread.js";
+
+const VERDICTS = { proved: "holds", undecided: "incomplete", fails: "fails" } as const;
+const WORST_LAST = Object.keys(VERDICTS);
+
+/** A result, and the file table of its spans. */
+export interface ProvedVersion {
+  readonly result: ProofResult;
+  readonly source: Source;
+}
+
+/**
+ * Proves a compilation without errors. If a PlusCal algorithm and its translation differ, it proves both and returns
+ * the worse result, as check/both-versions.ts does. Throws like `proveInThread`.
+ */
+export async function proveVersions(
+  { model, renewed }: Pick<FileCompilation<Outline>, "model" | "renewed">,
+  options: ThreadProofOptions,
+): Promise<ProvedVersion> {
+  const prove = async (version: Outline, seconds: number | undefined) => ({
+    result: await proveInThread(version, { ...options, seconds }),
+    source: version.source,
+  });
+  const { seconds = DEFAULT_PROOF_SECONDS } = options;
+  const file = await prove(present(model), seconds);
+  if (renewed === undefined) return file;
+  const algorithm = await prove(present(renewed.compilation.model), Math.max(0, seconds - file.result.seconds));
+  const { status, errors, claims } = algorithm.result;
+  const fault = errors.fault?.fault;
+  const needsEdits =
+    fault && renewed.excusedFaults.includes(fault.kind) && claims.every((each) => each.status !== "fails");
+  const isWorse = !needsEdits && WORST_LAST.indexOf(status) > WORST_LAST.indexOf(file.result.status);
+  const { result, source } = isWorse ? algorithm : file;
+  const verdicts = { file: VERDICTS[file.result.status], algorithm: VERDICTS[status] };
+  const more = needsEdits ? { error: fault.message } : { verdicts };
+  const pluscal = result.pluscal?.map((each) => (renewed.files.includes(each.file) ? { ...each, ...more } : each));
+  const cut = result.cut?.kind === "time" ? { ...result.cut, seconds } : result.cut;
+  return { result: { ...result, pluscal, cut, seconds: file.result.seconds + algorithm.result.seconds }, source };
+}

@@ -1,0 +1,24 @@
+import { type Diagnostic, suggestionHint } from "../../base/diagnostic.js";
+import type { Span } from "../../base/source.js";
+
+function refusal(code: string, message: string, span?: Span, hint?: string): Diagnostic {
+  return { code, severity: "error", message, notes: [], ...(span && { span }), ...(hint && { hint }) };
+}
+
+export function cannotTake(what: string, span?: Span, hint?: string): Diagnostic {
+  return refusal("E1340", `\`prove\` cannot take ${what}`, span, hint);
+}
+
+export function noClaim(): Diagnostic {
+  return refusal("E1341", "the model has no invariant to prove", undefined, "name one with `--claim NAME`");
+}
+
+export function temporalClaim(name: string, span?: Span): Diagnostic {
+  const message = `\`${name}\` is neither an invariant nor of the form \`[][A]_v\``;
+  return refusal("E1320", message, span, "`everystep check` checks deadlock and the other properties");
+}
+
+export function unknownConstant(name: string, known: readonly string[]): Diagnostic {
+  const hint = suggestionHint(name, known) ?? "`--every` takes a name that `CONSTANT` declares";
+  return refusal("E1310", `the module has no constant \`${name}\``, undefined, hint);
+}

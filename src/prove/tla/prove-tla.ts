@@ -1,0 +1,124 @@
+import { present } from "../../base/present.js";
+import type { SpecInput } from "../../tla/core.js";
+import type { TlaModel } from "../../tla/engine/model.js";
+import type { ProofOptions } from "../options.js";
+import { ProofRefused } from "../problem.js";
+import { prove } from "../prove.js";
+import type { ClaimProof, ProofProgress, ProofResult, ProofVerdict } from "../result.js";
+import type { Solver } from "../solver/session.js";
+import { cannotTake, noClaim, temporalClaim } from "./errors.js";
+import { compileInput, refusalOf, refusedVerdict, TranslatedProof } from "./translated-proof.js";
+
+/**
+ * Proves claims of a TLA+ model, like `prove`. All that it returns, reports or throws is in the terms of the module.
+ *
+ * @throws ProofRefused if the model has errors, or if its steps or all selected claims have no translation
+ */
+export async function proveTla(
+  input: SpecInput,
+  solver: Solver,
+  options: ProofOptions = {},
+  spentSeconds = 0,
+  workSeconds = Number.POSITIVE_INFINITY,
+): Promise<ProofResult> {
+  const start = performance.now();
+  const elapsed = (): number => (performance.now() - start) / 1000;
+  const task = taskOf(input, options);
+  const { proof, ids } = task;
+  const onProgress = ({ activity, result }: ProofProgress): void =>
+    options.onProgress?.({ activity: proof.text(activity), result: resultOf(result, task) });
+  const translated = { ...options, claims: ids, every: proof.every, onProgress };
+  const found = await prove(proof.input, solver, translated, spentSeconds + elapsed(), workSeconds).catch((error) => {
+    throw proof.error(error);
+  });
+  return { ...resultOf(found, task), seconds: elapsed() };
+}
+
+interface Task {
+  readonly proof: TranslatedProof;
+  /** The names of the claims that get a verdict, and the ids of their parts. */
+  readonly selected: readonly string[];
+  readonly ids: readonly string[];
+}
+
+function taskOf(input: SpecInput, { claims: named = [], every = [] }: ProofOptions): Task {
+  const model = compileInput({ ...input, claims: [...new Set([...input.claims, ...named])] });
+  const all = [...new Set(model.claims.map(({ name }) => name))];
+  const isSafety = (name: string) => !model.claims.some((each) => each.name === name && each.kind === "property");
+  const wanted = all.filter((name) => isSafety(name) && (named.length === 0 || named.includes(name)));
+  const proof = translateWithHints(model, wanted, [...new Set([every].flat())]);
+  const { claims, refusedClaims } = proof.translation;
+  const selected = wanted.filter((name) => !refusedClaims.some((each) => each.name === name && each.isTemporal));
+  const other = named.find((name) => !selected.includes(name));
+  if (other !== undefined) throw refusalOf(model, [temporalClaim(other, model.spec.names.get(other)?.span)]);
+  const ids = claims.flatMap(({ name, id }) => (selected.includes(name) ? id : []));
+  if (ids.length === 0 && selected.length > 0) throw refusalOf(model, refusalsOf(selected, proof));
+  if (ids.length === 0 && ![input, ...input.modules].some(({ text }) => /\bAssert\(|\bassert\b.*;/.test(text)))
+    throw refusalOf(model, [noClaim()]);
+  return { proof, selected, ids };
+}
+
+/** The other invariants of the model serve as lemmas, unless they prevent a translation. */
+function translateWithHints(model: TlaModel, wanted: readonly string[], every: readonly string[]): TranslatedProof {
+  const hints = model.spec.invariants.map(({ name }) => name).filter((name) => !wanted.includes(name));
+  try {
+    return new TranslatedProof(model, { claims: [...wanted, ...hints], every });
+  } catch (error) {
+    if (hints.length === 0 || !(error instanceof ProofRefused)) throw error;
+    return new TranslatedProof(model, { claims: wanted, every });
+  }
+}
+
+function refusalsOf(names: readonly string[], { translation }: TranslatedProof) {
+  return translation.refusedClaims.flatMap(({ name, what, span }) =>
+    names.includes(name) ? cannotTake(what, span) : [],
+  );
+}
+
+function worstOf(verdicts: readonly ProofVerdict[]): ProofVerdict {
+  const first = (status: string) => verdicts.find((each) => each.status === status);
+  return first("fails") ?? first("undecided") ?? present(verdicts[0]);
+}
+
+/** Restates a result, without its lemmas. */
+function resultOf(found: ProofResult, { proof, selected }: Task): ProofResult {
+  const { model, translation } = proof;
+  const errors = proof.verdict(found.errors, undefined, found.every);
+  const verdictOn = (id: string): ProofVerdict => {
+    const verdict = present(found.claims.find(({ name }) => name === id));
+    // The prover stops at an error, even at one that only the translation has.
+    const isStopped = verdict.status === "undecided" && found.errors.status === "fails" && errors.status !== "fails";
+    return isStopped ? errors : proof.verdict(verdict, id, found.every);
+  };
+  const claims = selected.map((name): ClaimProof => {
+    const { kind, doc, span } = present(model.claims.findLast((each) => each.name === name));
+    const parts = translation.claims.flatMap((each) => (each.name === name ? verdictOn(each.id) : []));
+    return { ...worstOf([...refusalsOf([name], proof).map(refusedVerdict), ...parts]), kind, name, doc, span };
+  });
+  const used = [...selected, ...[...claims, errors].flatMap(({ uses = [] }) => uses)];
+  const [invariants = [], properties = []] = [model.spec.invariants, model.spec.properties].map((all) =>
+    all.map(({ name }) => name).filter((name) => !used.includes(name)),
+  );
+  return {
+    spec: model.name,
+    file: model.source.name,
+    language: "tla",
+    model: undefined,
+    pluscal: model.pluscal,
+    ...proof.scope(found),
+    status: worstOf([...claims, errors]).status,
+    claims,
+    errors,
+    lemmas: undefined,
+    notProved: [
+      { kind: "deadlock", name: "deadlock" },
+      ...properties.map((name) => ({ kind: "property" as const, name })),
+    ],
+    notSelected: invariants.length > 0 ? invariants : undefined,
+    ignoredConstraints: model.constraints.map(({ name }) => name),
+    cut: found.cut,
+    seconds: found.seconds,
+    stages: found.stages,
+    smt: found.smt,
+  };
+}

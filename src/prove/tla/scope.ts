@@ -1,0 +1,110 @@
+/* What the verdicts on a TLA+ model assume. */
+import { joinCode, joinList } from "../../base/diagnostic.js";
+import type { Span } from "../../base/source.js";
+import type { Model } from "../../steps/model.js";
+import { quoteOnOneLine } from "../../steps/quote.js";
+import type { TlaModel } from "../../tla/engine/model.js";
+import { namesIn } from "../../tla/engine/notes/constant-values.js";
+import type { EveryRange, ProofBasis, ProofResult } from "../result.js";
+import type { Translation } from "./translate/translation.js";
+import { integerOf } from "./wording.js";
+
+export type Scope = Pick<ProofResult, "constants" | "derived" | "every" | "scope" | "basis">;
+
+const SETS = { size: "set", subset: "subset", family: "set of sets" } as const;
+
+/** Returns the conditions that the prover adds to those of the translation, so that no type is empty: `K <= N`. */
+export function addedConditions(range: EveryRange | undefined, model: Model): readonly string[] {
+  const stated = [...model.assumptions, ...(model.proof?.sets?.assumptions ?? [])];
+  return range?.conditions.filter((text) => !stated.some(({ span }) => quoteOnOneLine(span, model) === text)) ?? [];
+}
+
+/** `range` and `added` are those of the prover, whose least values can exceed those of the translation. */
+export function scopeOf(
+  model: TlaModel,
+  translation: Translation,
+  range: EveryRange | undefined,
+  added: readonly string[],
+): Scope {
+  const floors = new Map((range ? [range, ...(range.others ?? [])] : []).map(({ name, from }) => [name, from]));
+  const { constants } = translation;
+  const integers = constants.flatMap((each) =>
+    each.kind === "integer" ? { name: each.name, from: floors.get(each.id) ?? each.least } : [],
+  );
+  const sets = constants.flatMap(({ kind, name }) =>
+    kind === "integer" || kind === "cut" ? [] : { name, type: SETS[kind] },
+  );
+  const sizes = constants.flatMap(({ kind, id }) =>
+    kind === "size" && (floors.get(id) ?? 1) > 1 ? `${id} >= ${floors.get(id)}` : [],
+  );
+  const operators = new Map(Object.entries({ div: "\\div", mod: "%" }));
+  const restated = [...sizes, ...added].map((text) =>
+    text.replaceAll(/\w+/g, (word) => integerOf(word, translation) ?? operators.get(word) ?? word),
+  );
+  const isFloor = (text: string): boolean => {
+    const [, name] = /^(\w+) ?(?:\\in (?:Int|Nat(?: \\ \{0\})?)|(?:>=?|\\geq) ?-?\d+)$/.exec(text) ?? [];
+    return integers.some((each) => each.name === name);
+  };
+  const assumed = translation.assumptions.flatMap(({ span, isUsed }) => (isUsed ? quote(span, model) : []));
+  const conditions = [...new Set([...assumed.filter((text) => !isFloor(text)), ...restated])];
+  const bounds = integers.map(({ name, from }) => `${name} >= ${from}`);
+  const ranges = joinList([...bounds, ...sets.map(({ name }) => `set ${name}`)].map((each) => `every ${each}`));
+  const scope = {
+    integers: integers.map(({ name }) => name),
+    sets,
+    conditions: [...bounds, ...conditions],
+    text: conditions.length === 0 ? ranges : `${ranges}, such that ${joinCode(conditions)}`,
+  };
+  const [first, ...others] = integers;
+  return {
+    ...constantsOf(model, [...integers, ...sets]),
+    every: first && { ...first, conditions, ...(others.length > 0 && { others }) },
+    scope: sets.length + others.length > 0 ? scope : undefined,
+    basis: basisOf(model, translation),
+  };
+}
+
+/** A constant is derived if it depends on a varying one, or if it has no finite value. */
+function constantsOf(model: TlaModel, varying: readonly { readonly name: string }[]) {
+  const isAmong = (all: typeof varying, name: string): boolean => all.some((each) => each.name === name);
+  const derived = model.spec.constants.flatMap(({ name, definition }) => {
+    if (definition === undefined || isAmong(varying, name) || definition.body.kind === "modelValue") return [];
+    const varies = [...namesIn(definition.body)].some(
+      (each) => each.kind === "constant" && isAmong(varying, each.name),
+    );
+    return varies || !isAmong(model.constants, name) ? { name, text: quote(definition.body.span, model) } : [];
+  });
+  const constants = model.constants.filter(({ name }) => !isAmong([...varying, ...derived], name));
+  return { constants, derived: derived.length > 0 ? derived : undefined };
+}
+
+function basisOf({ spec }: TlaModel, { specification, constants, overrides }: Translation): ProofBasis {
+  const clause = (named: readonly { readonly name: string }[], one: string, several: string): string[] =>
+    named.length === 0 ? [] : [`${joinList(named.map(({ name }) => name))} ${named.length === 1 ? one : several}`];
+  const ofKind = (kind: string) => constants.filter((each) => each.kind === kind);
+  const values = spec.constants.filter(({ definition }) => definition?.body.kind === "modelValue");
+  const replaced = (isKept: boolean) =>
+    overrides.flatMap((each) => (each.isKept === isKept ? `${each.name} <- ${each.by}` : []));
+  const sections = {
+    CONSTRAINT: spec.constraints,
+    ACTION_CONSTRAINT: spec.actionConstraints,
+    SYMMETRY: [spec.symmetry ?? []].flat(),
+    VIEW: [spec.view ?? []].flat(),
+  };
+  const ignored = Object.entries(sections).flatMap(([word, all]) => all.map(({ name }) => `${word} ${name}`));
+  const assumptions = [
+    ...clause(
+      ofKind("size"),
+      "is finite and nonempty, and its elements differ from all other values",
+      "are finite, nonempty and disjoint, and their elements differ from all other values",
+    ),
+    ...clause(ofKind("family"), "is nonempty", "are nonempty"),
+    ...clause(values, "is a model value", "are model values"),
+  ];
+  return { specification, assumptions, replaced: replaced(true), ignored: [...ignored, ...replaced(false)] };
+}
+
+function quote(span: Span, { source }: TlaModel): string {
+  const withoutComments = source.slice(span).replaceAll(/("(?:[^"\\]|\\.)*")|\\\*.*/g, "$1");
+  return withoutComments.replaceAll(/\s+/g, " ").trim();
+}

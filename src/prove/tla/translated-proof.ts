@@ -1,0 +1,142 @@
+import { cached } from "../../base/cached.js";
+import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Model } from "../../steps/model.js";
+import { compileTla } from "../../tla/compile.js";
+import type { SpecInput } from "../../tla/core.js";
+import type { TlaModel } from "../../tla/engine/model.js";
+import { Problem, type ProofInput, ProofRefused } from "../problem.js";
+import type { CounterexampleToInduction, EveryRange, ProofResult, ProofVerdict } from "../result.js";
+import { cannotTake, unknownConstant } from "./errors.js";
+import { Guard } from "./guard/guard.js";
+import { addedConditions, type Scope, scopeOf } from "./scope.js";
+import { translate } from "./translate/translate.js";
+import { type TranslateOptions, type Translation, Untranslatable } from "./translate/translation.js";
+import { nameOf, restateClause, restateRefusal, sitesAround } from "./wording.js";
+
+/** @throws ProofRefused if the model has errors */
+export function compileInput(input: SpecInput): TlaModel {
+  const findModule = (name: string) => input.modules.find(({ module }) => module === name);
+  const { model, diagnostics, source } = compileTla(input.text, { renewed: [], ...input, findModule });
+  if (model === undefined) throw new ProofRefused(diagnostics.map((each) => ({ source, ...each })));
+  return model as TlaModel;
+}
+
+/** Returns the error for diagnostics whose spans are in the file table of the model. */
+export function refusalOf({ source }: TlaModel, diagnostics: readonly Diagnostic[]): ProofRefused {
+  const located = diagnostics.map((each) => ({ ...each, source, ...(each.span && source.locate(each.span)) }));
+  return new ProofRefused([...new Map(located.map((each) => [`${each.span?.start} ${each.message}`, each])).values()]);
+}
+
+/** A TLA+ model as a task for the prover, and the only way back for the prover's answers. */
+export class TranslatedProof {
+  readonly translation: Translation;
+  readonly input: ProofInput;
+  readonly problem: Problem;
+  readonly guard: Guard;
+  readonly #symbolic: Model;
+  readonly #replays = new Map<string | undefined, Map<object, ProofVerdict>>();
+  readonly #counterexamples = new Map<object, { readonly found: CounterexampleToInduction | undefined }>();
+  #confirmation: ReturnType<Guard["confirm"]> | undefined;
+
+  /** @throws ProofRefused if the model has no translation that compiles */
+  constructor(
+    readonly model: TlaModel,
+    { claims, every = [] }: Pick<TranslateOptions, "claims" | "every">,
+  ) {
+    const known = model.spec.constants.map(({ name }) => name);
+    const unknown = every.flatMap((name) => (model.spec.names.has(name) ? [] : unknownConstant(name, known)));
+    if (unknown.length > 0) throw refusalOf(model, unknown);
+    try {
+      this.translation = translate(model.spec, { claims, every });
+      this.input = { text: this.translation.text, name: model.name };
+      ({ problem: this.problem, model: this.#symbolic } = Problem.forEvery(this.input, this.every));
+    } catch (error) {
+      throw this.error(error);
+    }
+    this.guard = new Guard(model.spec, this.translation);
+  }
+
+  /** The option `every` for the prover. */
+  get every(): readonly string[] {
+    return this.translation.every;
+  }
+
+  /** Restates a refusal of the translator or the prover. Other errors stay. */
+  error(error: unknown): unknown {
+    if (error instanceof Untranslatable) return refusalOf(this.model, [cannotTake(error.what, error.span, error.help)]);
+    if (!(error instanceof ProofRefused)) return error;
+    const [first] = error.diagnostics.filter(({ severity }) => severity === "error");
+    return Object.assign(refusalOf(this.model, first ? [this.refusal(first)] : []), { cause: error });
+  }
+
+  refusal(diagnostic: Diagnostic): Diagnostic {
+    return restateRefusal(diagnostic, this.translation);
+  }
+
+  /** Restates an activity or a reason. */
+  text(clause: string): string {
+    return restateClause(clause, this.translation);
+  }
+
+  scope({ every }: Pick<ProofResult, "every">): Scope {
+    const shown = addedConditions(every, this.#symbolic).filter((text) => !this.#hasHidden(text));
+    return scopeOf(this.model, this.translation, every, shown);
+  }
+
+  /** Returns why no proof of the translation for this range counts for the model. */
+  doubt(range: EveryRange | undefined): string | undefined {
+    // A proof for all large cuts of `Nat` is one for `Nat`. Any other condition on a cut leaves numbers out.
+    const limits = addedConditions(range, this.#symbolic).map((text) => text.replace(/ <= \w+( [-+] \d+)?$/, ""));
+    if (limits.some((text) => this.#hasHidden(text))) return "the proof does not cover all numbers that can be chosen";
+    this.#confirmation ??= this.guard.confirm(this.problem);
+    return this.#confirmation.difference;
+  }
+
+  /**
+   * Returns `proved` only if the evaluator of TLA+ confirms the translation, and `fails` only if it replays the trace.
+   *
+   * @param claim its id; undefined for the absence of errors
+   * @param range that of the prover's result
+   */
+  verdict(verdict: ProofVerdict, claim: string | undefined, range: EveryRange | undefined): ProofVerdict {
+    const { status, reason, refusal, uses = [], usesLemmas } = verdict;
+    if (status === "fails") {
+      const replays = cached(this.#replays, claim, () => new Map<object, ProofVerdict>());
+      return cached(replays, verdict.trace ?? verdict, () => this.#replay(verdict, claim));
+    }
+    if (refusal !== undefined) return refusedVerdict(this.refusal(refusal));
+    const counterexample = verdict.counterexample && this.counterexample(verdict.counterexample, claim);
+    if (status === "undecided") return { status, reason: reason && this.text(reason), counterexample };
+    const doubt = this.doubt(range);
+    if (doubt !== undefined) return { status: "undecided", reason: doubt };
+    const ofProver = (verdict.unconfirmed ?? []).map((id) => nameOf(id, this.translation) ?? id);
+    const unconfirmed = [...new Set([...ofProver, ...(this.#confirmation?.unconfirmed ?? [])])];
+    const names = [...new Set(uses.flatMap((id) => nameOf(id, this.translation) ?? []))];
+    return { status, uses: names, usesLemmas, counterexample, ...(unconfirmed.length > 0 && { unconfirmed }) };
+  }
+
+  /** Returns undefined if the evaluator does not take the step. */
+  counterexample(given: CounterexampleToInduction, claim: string | undefined): CounterexampleToInduction | undefined {
+    return cached(this.#counterexamples, given, () => ({ found: this.guard.counterexample(given, claim) })).found;
+  }
+
+  #replay(verdict: ProofVerdict, claim: string | undefined): ProofVerdict {
+    const replayed = this.guard.replay(verdict, claim);
+    if (replayed.status === "fails" || verdict.fault === undefined) return replayed;
+    const sites = sitesAround(verdict.fault.fault.span, this.translation);
+    const site = sites.find(({ doubt }) => doubt !== undefined) ?? sites[0];
+    return refusedVerdict(cannotTake(site?.doubt ?? "a value that this expression has in some run", site?.span));
+  }
+
+  /** True if a text of the translation names a constant that has no counterpart in the module. */
+  #hasHidden(text: string): boolean {
+    const words = text.split(/\W+/);
+    return this.translation.constants.some(
+      ({ kind, id }) => (kind === "cut" || kind === "family") && words.includes(id),
+    );
+  }
+}
+
+export function refusedVerdict(refusal: Diagnostic): ProofVerdict {
+  return { status: "undecided", reason: refusal.message, refusal };
+}

@@ -1,0 +1,65 @@
+/* Restates what the prover and the compiler say about a translation in the terms of its module. */
+import type { Diagnostic } from "../../base/diagnostic.js";
+import { isInside, type Span } from "../../base/source.js";
+import { NO_BOUND } from "../explain-undecided.js";
+import { cannotTake } from "./errors.js";
+import type { Site, Translation } from "./translate/translation.js";
+
+/** Returns the sites around a part of the translation, the innermost first. */
+export function sitesAround(span: Span | undefined, { sites }: Translation): readonly Site[] {
+  return sites.filter((site) => isInside(span, site)).sort((a, b) => a.end - a.start - (b.end - b.start));
+}
+
+/** Returns the name of a claim or an action. */
+export function nameOf(id: string, { claims, actions }: Translation): string | undefined {
+  return [...claims, ...actions].find((each) => each.id === id)?.name;
+}
+
+/** Returns the TLA+ expression for an integer of the translation. Undefined if it has none. */
+export function integerOf(id: string, { constants }: Translation): string | undefined {
+  const constant = constants.find((each) => each.id === id);
+  if (constant?.kind === "size") return `Cardinality(${constant.name})`;
+  return constant?.kind === "integer" ? constant.name : undefined;
+}
+
+/** Restates an activity or a reason. */
+export function restateClause(clause: string, translation: Translation): string {
+  if (clause === NO_BOUND) return "no bound was proved for the length of a sequence: state one as an invariant";
+  const restateSize = (size: string, before: string, after = ""): string => {
+    const values = [...size.matchAll(/(\w+)( = -?\d+)/g)].flatMap(
+      ([, id = "", value = ""]) => integerOf(id, translation)?.concat(value) ?? [],
+    );
+    return values.length === 0 ? "" : before + values.join(", ") + after;
+  };
+  return clause
+    .replace(/ at (\w+ = -?\d+(, |$))+$/, (size) => restateSize(size, " at "))
+    .replace(/^for (\w+ = -?\d+, )+/, (size) => restateSize(size, "for ", ", "))
+    .replaceAll(/`(\w+)`/g, (_, id: string) => `\`${nameOf(id, translation) ?? id}\``);
+}
+
+/** What the messages that quote `.steps` mean. */
+const CONSTRUCTS: readonly (readonly [message: RegExp, what: string])[] = [
+  [/inside the elements of a set/, "sets, functions or sequences of varying size as elements of a set or a domain"],
+  [/keys contain sequences/, "a function whose domain has sequences of any length"],
+  [/`.*cannot be listed/, "this operation on a set of unbounded size"],
+  [/in a bound/, "a range with this bound for every value of the constants"],
+  [/types that meet here/, "functions or sets whose domains agree only for some values of the constants"],
+  [/range of .* cannot be determined/, "constants for which it finds no least values that satisfy each `ASSUME`"],
+];
+
+/** Restates an error of the compiler or the encoder. Its span is one of the module's file table. */
+export function restateRefusal({ message, span }: Diagnostic, translation: Translation): Diagnostic {
+  const what =
+    CONSTRUCTS.find(([pattern]) => pattern.test(message))?.[1] ??
+    /^`prove` cannot encode ([^`]*)$/.exec(message)?.[1] ??
+    "these values, for which it finds no types";
+  const isVarying = translation.constants.some(({ kind }) => kind !== "cut");
+  const hint = isVarying ? "a proof with fewer constants in `--every` may take it" : "`everystep check` takes it";
+  const start = span && { start: span.start, end: span.start + 1 };
+  const [site] = [...sitesAround(span, translation), ...sitesAround(start, translation)];
+  // A declaration has no site.
+  const line = span && translation.text.slice(translation.text.lastIndexOf("\n", span.start) + 1);
+  const id = line?.match(/^(?:var|action|(?:step )?invariant) (\w+)/)?.[1];
+  const declared = [...translation.variables, ...translation.actions, ...translation.claims];
+  return cannotTake(what, (site ?? declared.find((each) => each.id === id))?.span, hint);
+}
