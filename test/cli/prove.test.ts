@@ -17,6 +17,17 @@ model right { proved Natural }
 model wrong { proved Small }
 `,
 );
+writeFileSync(
+  join(cwd, "Count.tla"),
+  String.raw`---- MODULE Count ----
+EXTENDS Naturals
+CONSTANT N
+ASSUME N \in Nat /\ N > 4
+VARIABLE x
+Spec == x = 0 /\ [][x < N /\ x' = x + 1]_x
+Bounded == x <= N
+====`,
+);
 const call = (line: string) => everystep(line.split(" "), { cwd });
 
 it("proves, and writes JSON and the obligations", () => {
@@ -25,6 +36,28 @@ it("proves, and writes JSON and the obligations", () => {
   expect(JSON.parse(stdout)).toMatchObject({ format: "everystep-prove", status: "proved", claims });
   expect(readFileSync(join(cwd, "count.smt2"), "utf8")).toContain("(check-sat)");
   expect(status).toBe(0);
+});
+
+it("proves TLA+ for every value of a constant that has none", () => {
+  const { status, stdout } = call("prove Count.tla --claim Bounded --every N --format json --time 1h");
+  const document = JSON.parse(stdout);
+  expect(document).toMatchObject({ every: { name: "N", from: 5 }, constants: [], basis: { specification: "Spec" } });
+  expect(document.claims).toMatchObject([{ name: "Bounded", status: "proved", at: { start: { line: 7 } } }]);
+  expect([status, document.errors]).toEqual([0, undefined]);
+});
+
+it("proves both a PlusCal algorithm and a translation that differs", () => {
+  const text = String.raw`---- MODULE Stale ----
+(* --algorithm Stale { variable x = 0; { a: while (TRUE) x := 1 } } *)
+\* BEGIN TRANSLATION
+VARIABLE x
+Spec == x = 0 /\ [][x' = 0]_x
+\* END TRANSLATION
+Zero == x = 0
+====`;
+  writeFileSync(join(cwd, "Stale.tla"), text);
+  const stdout = expect.stringContaining("The algorithm in Stale.tla fails; its translation differs, and holds.");
+  expect(call("prove Stale.tla --claim Zero --time 1h")).toMatchObject({ status: 1, stdout });
 });
 
 it("tests the expectation `proved` without a search", () => {
@@ -60,7 +93,8 @@ it("has a function that returns the whole trace, and an abridged report", () => 
 });
 
 it.each([
-  ["prove Count.tla", 2, "TLA+"],
+  ["prove Count.tla --every N", 2, "no invariant to prove"],
+  ["prove Count.tla --every N --smt Count.cfg", 2, "it names a spec"],
   ["prove count.steps --smt count.steps", 2, "it names a spec"],
   ["prove count.steps --claim Large", 2, "the spec has no claim `Large`"],
   ["check count.steps --max-states 200", 3, "See: everystep prove count.steps --model right --claim Natural"],

@@ -66,6 +66,13 @@ describe("Prove in VS Code", () => {
     ]);
   });
 
+  it("proves a TLA+ model from its module or its configuration", async () => {
+    await prove(prover, "file:///specs/Lock.tla", "Small.cfg");
+    await prove(prover, "file:///specs/Small.cfg", "Lock.tla");
+    const command = "main.js prove ./Lock.tla --config ./Small.cfg --every N";
+    expect(fake.tasks.map(({ execution }) => execution.args.join(" "))).toEqual([command, command]);
+  });
+
   it("proves nothing but the text in the editor", async () => {
     workspace.textDocuments.push({ isDirty: true, languageId: "everystep", save: async () => false });
     onTestFinished(() => void workspace.textDocuments.pop());

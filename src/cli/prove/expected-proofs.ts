@@ -1,7 +1,10 @@
-import type { Model } from "../../index.js";
+import type { Outline } from "../../engine/outline.js";
 import { SpecError } from "../../node/check-file.js";
-import { proveInThread, type ThreadProofOptions } from "../../node/prove-in-thread.js";
+import type { FileCompilation } from "../../node/compile-file.js";
+import type { ThreadProofOptions } from "../../node/prove-in-thread.js";
+import { proveVersions } from "../../node/prove-versions.js";
 import { describeVerdict, listRanges, NO_ERRORS } from "../../prove/report/verdicts.js";
+import { inLanguage } from "../../report/values.js";
 import { withLessOptimising } from "../supervisor/optimiser.js";
 import { formatProveCommand, groupProofs, type ProofGroup } from "./proof-groups.js";
 
@@ -20,14 +23,24 @@ export interface TestedProofs {
 type Limits = Pick<ThreadProofOptions, "seconds" | "signal">;
 
 /** Tests the `proved` expectations of a model. The time limit applies to each group. */
-export async function testProofs(model: Model, { seconds = TEST_SECONDS, signal }: Limits): Promise<TestedProofs> {
+export async function testProofs(
+  model: Outline,
+  { seconds = TEST_SECONDS, signal }: Limits,
+  renewed?: FileCompilation["renewed"],
+): Promise<TestedProofs> {
   const start = performance.now();
   const failures: string[] = [];
   const ranges: string[] = [];
   const unconfirmed = new Set<string>();
   let proved = 0;
   for (const group of groupProofs(model)) {
-    const unmet = await listUnmet(model, group, { seconds, signal }, ranges, unconfirmed);
+    const unmet = await listUnmet(
+      { model, ...(renewed && { renewed }) },
+      group,
+      { seconds, signal },
+      ranges,
+      unconfirmed,
+    );
     proved += group.claims.length - unmet.length;
     if (unmet.length > 0) failures.push(`${unmet.join("\n")}\nSee: ${formatProveCommand(model, group)}`);
   }
@@ -36,7 +49,7 @@ export async function testProofs(model: Model, { seconds = TEST_SECONDS, signal 
 
 /** Returns a sentence for each claim that is not proved. Adds to `ranges` and `unconfirmed`. */
 async function listUnmet(
-  model: Model,
+  versions: Pick<FileCompilation<Outline>, "model" | "renewed">,
   { claims, every }: ProofGroup,
   limits: Limits,
   ranges: string[],
@@ -45,7 +58,7 @@ async function listUnmet(
   const scope = every.length === 0 ? "" : ` for every ${every.join(", ")}`;
   const unmet = (claim: string, outcome: string): string => `expected \`proved ${claim}${scope}\`, but ${outcome}`;
   try {
-    const result = await withLessOptimising(() => proveInThread(model, { claims, every, ...limits }), "solver");
+    const { result } = await withLessOptimising(() => proveVersions(versions, { claims, every, ...limits }), "solver");
     ranges.push(...listRanges(result).map((range) => `${claims.join(", ")} for ${range}`));
     for (const name of [...result.claims, result.errors].flatMap((each) => each.unconfirmed ?? []))
       unconfirmed.add(name);
@@ -53,7 +66,8 @@ async function listUnmet(
       const own = result.claims.find(({ name }) => name === claim) ?? { status: "undecided" };
       const [subject, verdict] = own.status === "proved" ? [`"${NO_ERRORS}"`, result.errors] : ["it", own];
       if (verdict.status === "proved") return [];
-      return [unmet(claim, `${subject} ${verdict.status === "fails" ? "" : "is "}${describeVerdict(verdict, result)}`)];
+      const outcome = inLanguage(result.language, () => describeVerdict(verdict, result));
+      return [unmet(claim, `${subject} ${verdict.status === "fails" ? "" : "is "}${outcome}`)];
     });
   } catch (error) {
     if (!(error instanceof SpecError)) throw error;

@@ -53,6 +53,9 @@ it("lists the constants that a proof can vary", async () => {
     "spec S\nconst N = 3\nconst Twice = 2 * N\nconst Fast = true\nconst Bad: set of 1..N = {1}\nvar x: int = 0",
   );
   expect(await editor.connection.sendRequest("everystep/constantsForEvery", { uri })).toEqual(["N", "Bad"]);
+  const module = uriOf("Sizes.tla");
+  await editor.open(module, "---- MODULE Sizes ----\nCONSTANTS N, S, Nil\nASSUME N # 0 /\\ Nil \\notin S\n====");
+  expect(await editor.connection.sendRequest("everystep/constantsForEvery", { uri: module })).toEqual(["N", "S"]);
 });
 
 it.each([
