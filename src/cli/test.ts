@@ -4,7 +4,7 @@ import { needsEdits } from "../check/both-versions.js";
 import { compareConfig, expectsOneFailure } from "../check/config-test.js";
 import { expectsOnlyProofs, listUnmet, unreducedOptions } from "../check/expectations.js";
 import type { Outline } from "../engine/outline.js";
-import type { CheckResult, Model } from "../index.js";
+import type { CheckResult } from "../index.js";
 import { isStepsModel } from "../languages.js";
 import type { FileCompilation, SpecOptions } from "../node/compile-file.js";
 import { CallError } from "../node/errors.js";
@@ -189,7 +189,13 @@ async function runConfig(
   const searched = expectsOnlyProofs(chosen)
     ? { ...NO_SEARCH, undecided: claims.filter((claim) => !input?.claims.includes(claim)) }
     : await searchVersions(compilation, chosen, command, signal);
-  const { isUndecided, ...outcome } = await addProofs(searched, { ...model, chosen }, command, signal);
+  const { isUndecided, ...outcome } = await addProofs(
+    searched,
+    { ...model, chosen },
+    command,
+    signal,
+    compilation.renewed,
+  );
   const isListed = (claim: string) =>
     input?.config.text
       .replace(/\\\*.*/g, "")
@@ -252,12 +258,13 @@ async function addProofs(
   model: Outline,
   { time }: TestCommand,
   signal: AbortSignal,
+  renewed?: FileCompilation["renewed"],
 ): Promise<ModelResult> {
   if (model.chosen?.proofs === undefined || searched.failures.length > 0) return searched;
   // The main thread must not apply the time limit of the search to the proofs.
   send({ kind: "decided" });
   const { testProofs } = await import("./prove/expected-proofs.js");
-  const proofs = await testProofs(model as Model, { seconds: time, signal });
+  const proofs = await testProofs(model, { seconds: time, signal }, renewed);
   return { ...searched, ...proofs, seconds: searched.seconds + proofs.seconds, isUndecided: signal.aborted };
 }
 

@@ -5,6 +5,7 @@ import type { ChosenModel } from "../base/claims.js";
 import { hasExpectations, namedModuleIn, parseExpectations, wrongExpectation } from "../base/config-expectations.js";
 import { suggestionHint } from "../base/diagnostic.js";
 import { Source } from "../base/source.js";
+import { expectsOnlyProofs } from "../check/expectations.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import { attempt } from "./attempt.js";
@@ -70,7 +71,10 @@ export async function compileTest(
   const chosen = parseExpectations(source, parse(path).name);
   const named = [...chosen.expectations, ...(chosen.proofs ?? [])].filter((each) => "claim" in each);
   const claims = [...new Set(named.map(({ claim }) => claim))];
-  const compilation = await compileTlaFile(path, { library, allowRead, env, claims }, readText);
+  const varying = expectsOnlyProofs(chosen)
+    ? chosen.proofs?.[0]?.every.filter((name) => chosen.proofs?.every(({ every }) => every.includes(name)))
+    : [];
+  const compilation = await compileTlaFile(path, { library, allowRead, env, claims, varying }, readText);
   const constraints = compilation.model?.constraints.map(({ name }) => name);
   for (const each of named) {
     const unknown = compilation.diagnostics.find(

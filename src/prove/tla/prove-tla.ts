@@ -1,13 +1,19 @@
+import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { SpecInput } from "../../tla/core.js";
 import type { TlaModel } from "../../tla/engine/model.js";
 import type { ProofOptions } from "../options.js";
 import { ProofRefused } from "../problem.js";
 import { prove } from "../prove.js";
-import type { ClaimProof, ProofProgress, ProofResult, ProofVerdict } from "../result.js";
+import type { ClaimProof, FoundInvariant, ProofProgress, ProofResult, ProofVerdict } from "../result.js";
 import type { Solver } from "../solver/session.js";
+import { SECOND, workDone } from "../work.js";
 import { cannotTake, noClaim, temporalClaim } from "./errors.js";
+import { tlaLemmas, withLemmas } from "./lemmas/lemmas.js";
 import { compileInput, refusalOf, refusedVerdict, TranslatedProof } from "./translated-proof.js";
+
+/** Limits the work on the printed lemmas, which should need no search. */
+const LEMMA_SECONDS = 60;
 
 /**
  * Proves claims of a TLA+ model, like `prove`. All that it returns, reports or throws is in the terms of the module.
@@ -21,17 +27,41 @@ export async function proveTla(
   spentSeconds = 0,
   workSeconds = Number.POSITIVE_INFINITY,
 ): Promise<ProofResult> {
-  const start = performance.now();
+  const [start, lastWork] = [performance.now(), workDone() + SECOND * workSeconds];
   const elapsed = (): number => (performance.now() - start) / 1000;
+  const run = async (task: Task, given: ProofOptions, maxSeconds: number) => {
+    const { proof, ids } = task;
+    const onProgress = ({ activity, result }: ProofProgress): void =>
+      given.onProgress?.({ activity: proof.text(activity), result: resultOf(result, task) });
+    const translated = { ...given, claims: ids, every: proof.every, onProgress };
+    const work = Math.min(maxSeconds, (lastWork - workDone()) / SECOND);
+    const found = await prove(proof.input, solver, translated, spentSeconds + elapsed(), work).catch((error) => {
+      throw proof.error(error);
+    });
+    return resultOf(found, task);
+  };
   const task = taskOf(input, options);
-  const { proof, ids } = task;
-  const onProgress = ({ activity, result }: ProofProgress): void =>
-    options.onProgress?.({ activity: proof.text(activity), result: resultOf(result, task) });
-  const translated = { ...options, claims: ids, every: proof.every, onProgress };
-  const found = await prove(proof.input, solver, translated, spentSeconds + elapsed(), workSeconds).catch((error) => {
-    throw proof.error(error);
-  });
-  return { ...resultOf(found, task), seconds: elapsed() };
+  const result = await run(task, options, workSeconds);
+  const lemmas = result.conjectures;
+  if (lemmas === undefined || result.errors.status !== "proved" || result.cut !== undefined)
+    return { ...result, seconds: elapsed() };
+
+  options.onProgress?.({ activity: "checking the lemmas as printed", result });
+  const proved = result.claims.flatMap(({ name, status }) => (status === "proved" ? name : []));
+  const again = { claims: [...proved, lemmas.name], every: options.every, seconds: options.seconds };
+  let verdict: ProofVerdict | undefined;
+  try {
+    const pasted = await run(taskOf(withLemmas(task.proof.model.spec.input, lemmas), again), again, LEMMA_SECONDS);
+    verdict = pasted.claims.find(({ name }) => name === lemmas.name);
+  } catch (error) {
+    if (!(error instanceof ProofRefused)) throw error;
+  }
+  return {
+    ...result,
+    lemmas: verdict?.status === "proved" ? lemmas : undefined,
+    conjectures: verdict?.status === "undecided" ? lemmas : undefined,
+    seconds: elapsed(),
+  };
 }
 
 interface Task {
@@ -39,6 +69,7 @@ interface Task {
   /** The names of the claims that get a verdict, and the ids of their parts. */
   readonly selected: readonly string[];
   readonly ids: readonly string[];
+  readonly printed: Map<FoundInvariant, FoundInvariant | undefined>;
 }
 
 function taskOf(input: SpecInput, { claims: named = [], every = [] }: ProofOptions): Task {
@@ -55,7 +86,7 @@ function taskOf(input: SpecInput, { claims: named = [], every = [] }: ProofOptio
   if (ids.length === 0 && selected.length > 0) throw refusalOf(model, refusalsOf(selected, proof));
   if (ids.length === 0 && ![input, ...input.modules].some(({ text }) => /\bAssert\(|\bassert\b.*;/.test(text)))
     throw refusalOf(model, [noClaim()]);
-  return { proof, selected, ids };
+  return { proof, selected, ids, printed: new Map() };
 }
 
 /** The other invariants of the model serve as lemmas, unless they prevent a translation. */
@@ -80,8 +111,8 @@ function worstOf(verdicts: readonly ProofVerdict[]): ProofVerdict {
   return first("fails") ?? first("undecided") ?? present(verdicts[0]);
 }
 
-/** Restates a result, without its lemmas. */
-function resultOf(found: ProofResult, { proof, selected }: Task): ProofResult {
+/** Restates a result. Its lemmas become conjectures, because no proof has read their new text. */
+function resultOf(found: ProofResult, { proof, selected, printed }: Task): ProofResult {
   const { model, translation } = proof;
   const errors = proof.verdict(found.errors, undefined, found.every);
   const verdictOn = (id: string): ProofVerdict => {
@@ -95,6 +126,7 @@ function resultOf(found: ProofResult, { proof, selected }: Task): ProofResult {
     const parts = translation.claims.flatMap((each) => (each.name === name ? verdictOn(each.id) : []));
     return { ...worstOf([...refusalsOf([name], proof).map(refusedVerdict), ...parts]), kind, name, doc, span };
   });
+  const lemmas = found.lemmas ?? found.conjectures;
   const used = [...selected, ...[...claims, errors].flatMap(({ uses = [] }) => uses)];
   const [invariants = [], properties = []] = [model.spec.invariants, model.spec.properties].map((all) =>
     all.map(({ name }) => name).filter((name) => !used.includes(name)),
@@ -110,6 +142,7 @@ function resultOf(found: ProofResult, { proof, selected }: Task): ProofResult {
     claims,
     errors,
     lemmas: undefined,
+    conjectures: lemmas && cached(printed, lemmas, () => tlaLemmas(lemmas, model.spec, translation)),
     notProved: [
       { kind: "deadlock", name: "deadlock" },
       ...properties.map((name) => ({ kind: "property" as const, name })),

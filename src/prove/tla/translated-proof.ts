@@ -8,6 +8,7 @@ import { Problem, type ProofInput, ProofRefused } from "../problem.js";
 import type { CounterexampleToInduction, EveryRange, ProofResult, ProofVerdict } from "../result.js";
 import { cannotTake, unknownConstant } from "./errors.js";
 import { Guard } from "./guard/guard.js";
+import { vocabularyLimits } from "./lemmas/lemmas.js";
 import { addedConditions, type Scope, scopeOf } from "./scope.js";
 import { translate } from "./translate/translate.js";
 import { type TranslateOptions, type Translation, Untranslatable } from "./translate/translation.js";
@@ -48,7 +49,7 @@ export class TranslatedProof {
     if (unknown.length > 0) throw refusalOf(model, unknown);
     try {
       this.translation = translate(model.spec, { claims, every });
-      this.input = { text: this.translation.text, name: model.name };
+      this.input = { text: this.translation.text, name: model.name, vocabulary: vocabularyLimits(this.translation) };
       ({ problem: this.problem, model: this.#symbolic } = Problem.forEvery(this.input, this.every));
     } catch (error) {
       throw this.error(error);
