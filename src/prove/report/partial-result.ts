@@ -1,4 +1,4 @@
-import { languageMember, type Outline } from "../../engine/outline.js";
+import type { Outline } from "../../engine/outline.js";
 import type { Cut } from "../../engine/result.js";
 import { formatTimeLimit } from "../../report/phrases.js";
 import type { ProofResult, ProofVerdict } from "../result.js";
@@ -10,7 +10,7 @@ export function emptyResult(model: Outline, names: readonly string[] = []): Proo
   return {
     spec: model.name,
     file: model.source.name,
-    ...languageMember(model),
+    ...(model.language && { language: "tla" }),
     ...(model.pluscal && { pluscal: model.pluscal }),
     model: model.chosen?.name,
     constants: [],
