@@ -6,8 +6,10 @@ import { State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
 import type { Model } from "../../typed/ir/ir.js";
+import { hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
 import { toDatum } from "../../typed/values/datum.js";
-import { asInteger } from "../../typed/values/value.js";
+import { hasCollections } from "../../typed/values/domain.js";
+import { asInteger, asSet } from "../../typed/values/value.js";
 import { decodeStates } from "../concrete/decode-states.js";
 import { numbersIn, thresholdsOf, withNeighbours } from "../concrete/large-numbers.js";
 import { type End, type Expansion, Runner, statesOf } from "../concrete/runner.js";
@@ -222,7 +224,14 @@ class Comparer {
       if (part === undefined) return undefined;
       for (const [unknown, read] of part) assignment.set(unknown, read);
     }
-    const sizes = this.#constants.flatMap(([, size]) => Array.from({ length: Math.min(size, 16) }, (_, at) => at + 1));
+    // The encoding numbers the members of a family of sets.
+    const families = this.system.model.variables.flatMap(({ type }, slot) =>
+      type.kind === "set" && hasCollections(type.of) && hasSymbolicBound(type)
+        ? [...states, ...successors].map(({ values }) => asSet(present(values[slot])).size)
+        : [],
+    );
+    const largest = Math.max(0, ...this.#constants.map(([, size]) => size), ...families);
+    const sizes = Array.from({ length: Math.min(largest, 16) }, (_, at) => at + 1);
     const integers = [...withNeighbours([0, ...sizes]), ...numbersIn([...states, ...successors]), ...this.#thresholds];
     return { states, evaluator: new Evaluator(assignment, [...new Set(integers)]) };
   }

@@ -40,7 +40,10 @@ export class Candidates {
   private termsFor({ positions, equals, limits, results }: Pattern): Term[] {
     const matches = new Set(equals);
     for (const { symbol, index, inverse } of positions) {
-      for (const node of this.applications.get(symbol) ?? []) matches.add(inverse(node.operands[index] as Term));
+      for (const { operands } of this.applications.get(symbol) ?? []) {
+        const argument = operands[index] as Term;
+        if (!isNode(argument) || argument.loose.length === 0) matches.add(inverse(argument));
+      }
     }
     for (const symbol of results) for (const node of this.applications.get(symbol) ?? []) matches.add(node);
     const age = (term: Term) => (isNode(term) ? term.id : Number.MAX_SAFE_INTEGER);

@@ -1,5 +1,5 @@
 import { hasCount } from "../terms/count.js";
-import type { Term } from "../terms/term.js";
+import { nodesOf, type Term, type TermNode } from "../terms/term.js";
 import type { Assignment } from "./assignment.js";
 import { Counting } from "./counting.js";
 import type { Instances } from "./instances.js";
@@ -11,6 +11,12 @@ const MAX_DEEP_ROUNDS = 6;
 /** Needless witnesses can bog the solver down. So a query starts anew with another width, and with more work. */
 const WIDTHS = [1, 4, 2];
 const FIRST_SECONDS = 10;
+
+/** Adds the calls under quantifiers. The ballot b of "a quorum has voted in b" may be an argument of no other call. */
+function withOpenCalls(nodes: readonly TermNode[]): TermNode[] {
+  const bodies = nodes.flatMap(({ operator, operands }) => (operator === "forall" ? operands : []));
+  return [...nodes, ...nodesOf(bodies, ({ loose }) => loose.length > 0).filter(({ symbol }) => symbol)];
+}
 
 /** One attempt at a query with counts. It chooses the axioms for each round, the cheap kinds first. */
 export class CountingRounds {
@@ -56,6 +62,7 @@ export class CountingRounds {
       () => found,
       () => instances.axiomsAgainst(assignment, deep, "query", true),
       () => this.#counting.axiomsAgainst(assignment, deep, own, true),
+      () => (formulas.some(hasCount) ? [] : instances.axiomsAgainst(assignment, withOpenCalls(deep), "query")),
       () => (this.#wideRounds++ < MAX_WIDE_ROUNDS ? instances.axiomsAgainst(assignment, deep, "limits") : []),
     ];
     for (const kind of kinds) {
