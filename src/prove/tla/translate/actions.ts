@@ -1,0 +1,172 @@
+import type { Span } from "../../../base/source.js";
+import type { Declaration, Expr, ExprNode } from "../../../tla/core.js";
+import { draft } from "./draft.js";
+import { bindings, exclude, OVERLAP, translateCondition, translateValue } from "./expressions.js";
+import { waysOf } from "./relations.js";
+import { at, attempt, flattened, open, type Scope, type State, type Term, Unassigned, variableOf } from "./scope.js";
+import { subsets } from "./sets.js";
+import { type Block, branch, either, isDisabled, pick, when } from "./statements.js";
+import { ERROR, or } from "./text.js";
+import type { Head, Value, Way } from "./value.js";
+import { type Variables, variableId } from "./variables.js";
+
+export interface Action {
+  readonly name: string;
+  readonly span: Span;
+  readonly parameters: readonly Head[];
+  readonly body: Block;
+}
+
+function pickFrom<T>(ways: readonly Way<T>[], span: Span, rest: (value: T) => Block): Block {
+  return either(
+    ways.map(({ heads, guard, value }) =>
+      pick(
+        heads,
+        span,
+        when(guard, span, () => rest(value)),
+      ),
+    ),
+    span,
+  );
+}
+
+/** Turns a conjunction into statements with a branch for each of its solutions. */
+export class Solver {
+  /** @param now the state before a step; undefined for the initial predicate */
+  constructor(
+    private readonly variables: Variables,
+    private readonly now: State | undefined,
+    private readonly span: Span,
+  ) {}
+
+  solve([first, ...todo]: readonly Term[], found: State = new Map()): Block {
+    if (first === undefined) return this.#finish(found);
+    const states = this.now === undefined ? { now: found } : { now: this.now, next: found };
+    return at(first.expr.span, first.scope, () =>
+      this.#solveFirst(open(first.expr, { ...first.scope, ...states }), todo, found),
+    );
+  }
+
+  #finish(found: State): Block {
+    const missing = this.variables.all.find((variable) => !found.has(variable));
+    if (missing)
+      return when(draft.site(ERROR, this.span, `a formula that gives \`${missing.name}\` no value`), this.span);
+    return this.now === undefined ? [] : this.variables.assign(found, this.span);
+  }
+
+  #solveFirst({ expr, scope }: Term, todo: readonly Term[], found: State): Block {
+    const { span } = expr;
+    const go = (items: readonly Expr[], inner = scope): Block =>
+      this.solve([...items.map((item) => ({ expr: item, scope: inner })), ...todo], found);
+    if (expr.kind === "and") return go(expr.items);
+    if (expr.kind === "unary" && expr.operator === "unchanged")
+      return this.solve([...flattened("tuple", expr.operand, scope).map(keeping), ...todo], found);
+    if (expr.kind === "binary" && ["equal", "in", "subsetEq"].includes(expr.operator)) {
+      const variable = this.#targetOf(expr.left, scope);
+      if (variable !== undefined && !found.has(variable)) {
+        const right = translateValue(expr.right, scope);
+        const store = (value: Value): Block => this.#store(variable, value, span, todo, found);
+        if (expr.operator === "equal") return store(right);
+        return pickFrom(waysOf(expr.operator === "in" ? right : subsets(right), variable.name), span, store);
+      }
+    }
+    const guard = attempt(() => translateCondition(expr, scope));
+    if (typeof guard === "string") return when(guard, span, () => go([]));
+    // A choice from `Nat` is no quantifier, so it may succeed where the condition is refused.
+    if (expr.kind === "exists") return pickFrom(bindings(expr.binders, scope), span, (inner) => go([expr.body], inner));
+    if (!(guard instanceof Unassigned)) throw guard;
+    if (expr.kind === "or")
+      return either(
+        expr.items.map((item) => go([item])),
+        span,
+      );
+    if (expr.kind === "if")
+      return branch(
+        translateCondition(expr.condition, scope),
+        span,
+        () => go([expr.then]),
+        () => go([expr.else]),
+      );
+    if (expr.kind === "binary" && expr.operator === "implies")
+      return branch(
+        translateCondition(expr.left, scope),
+        span,
+        () => go([expr.right]),
+        () => go([]),
+      );
+    if (expr.kind === "case") return solveCase(expr, scope, go);
+    if (expr.kind !== "box" && expr.kind !== "angle") throw guard;
+    const same: Expr = { kind: "unary", operator: "unchanged", operand: expr.subscript, span };
+    if (expr.kind === "box") return either([go([expr.action]), go([same])], span);
+    return go([expr.action, { kind: "unary", operator: "not", operand: same, span }]);
+  }
+
+  #targetOf(left: Expr, outer: Scope): Declaration | undefined {
+    if (this.now === undefined) return variableOf(left, outer);
+    const { expr, scope } = open(left, outer);
+    return expr.kind === "unary" && expr.operator === "prime" ? variableOf(expr.operand, scope) : undefined;
+  }
+
+  #store(variable: Declaration, value: Value, span: Span, todo: readonly Term[], found: State): Block {
+    const { variables } = this;
+    variables.admit(variable, value);
+    const text = value.as(variables.typeOf(variable));
+    if (this.now !== undefined) return this.solve(todo, new Map(found).set(variable, value));
+    const rest = this.solve(todo, new Map(found).set(variable, variables.read(variable)));
+    return [{ kind: "assign", target: variableId(variable), text, span }, ...rest];
+  }
+}
+
+/** `e' = e` */
+function keeping({ expr, scope }: Term): Term {
+  const { span } = expr;
+  const left: Expr = { kind: "unary", operator: "prime", operand: expr, span };
+  return { expr: { kind: "binary", operator: "equal", left, right: expr, span }, scope };
+}
+
+function solveCase(
+  { arms, other, span }: ExprNode<"case">,
+  scope: Scope,
+  go: (items: readonly Expr[]) => Block,
+): Block {
+  const guarded = arms.map(({ guard, value }) => ({ guard: translateCondition(guard, scope), value }));
+  const from = ([arm, ...later]: typeof guarded): Block => {
+    if (arm === undefined) return other ? go([other]) : when(ERROR, span);
+    const isOpen = or(later.map(({ guard }) => guard).filter((guard) => !exclude(guard, arm.guard)));
+    const own = () =>
+      branch(
+        isOpen,
+        span,
+        () => when(draft.site(ERROR, span, OVERLAP), span),
+        () => go([arm.value]),
+      );
+    return branch(arm.guard, span, own, () => from(later));
+  };
+  return from(guarded);
+}
+
+/** Returns an action for each disjunct of the next-state action, with the name of the last definition around it. */
+export function actionsOf(
+  term: Term,
+  variables: Variables,
+  outer: Pick<Action, "name" | "span">,
+  ways: readonly Way<Scope>[] = [],
+): readonly Action[] {
+  const { expr, scope, definition } = open(term.expr, { ...term.scope, now: variables.state() });
+  const named = definition ?? outer;
+  if (expr.kind === "or" || (expr.kind === "and" && expr.items.length === 1))
+    return expr.items.flatMap((item) => actionsOf({ expr: item, scope }, variables, named, ways));
+  if (expr.kind === "exists") {
+    const all = at(expr.span, scope, () => bindings(expr.binders, scope));
+    return all.flatMap((way) => actionsOf({ expr: expr.body, scope: way.value }, variables, named, [...ways, way]));
+  }
+  const { name, span } = named;
+  const solved = new Solver(variables, scope.now, span).solve([{ expr, scope }]);
+  let body = ways.reduceRight((inner, way) => pickFrom([way], span, () => inner), solved);
+  const parameters: Head[] = [];
+  for (let [first] = body; first?.kind === "pick" && first.head.binds && /^\w+$/.test(first.head.set); [first] = body) {
+    parameters.push(first.head);
+    body = first.body;
+  }
+  return isDisabled(body) ? [] : [{ name, span, parameters, body }];
+}

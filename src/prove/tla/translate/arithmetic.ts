@@ -1,0 +1,85 @@
+import { fixed, type Interval, isAtMost, leastOf, numberIn, scaled, shifted, sum } from "./bounds.js";
+import { ifElse } from "./text.js";
+import { refuse } from "./translation.js";
+import { partOf, soleOf } from "./types.js";
+import type { Value } from "./value.js";
+import { boolean, constant, failure, integer, numberOf, numeral } from "./values.js";
+
+export const intervalOf = (value: Value): Interval => partOf(value.type, "integer") ?? {};
+const isNatural = (value: Value): boolean => leastOf(intervalOf(value).lo) >= 0;
+const isNumber = (value: Value): boolean => value.isSafe === true && soleOf(value.type)?.kind === "integer";
+const print = (a: Value, operator: string, b: Value): string => `(${numberOf(a)} ${operator} ${numberOf(b)})`;
+
+type Operation = (a: Value, b: Value) => Value;
+
+/** @param compute gets literal operands, and returns undefined for an error */
+function operation(compute: (x: number, y: number) => number | boolean | undefined, write: Operation): Operation {
+  return (a, b) => {
+    if (!partOf(a.type, "integer") || !partOf(b.type, "integer")) return failure();
+    const [x, y] = [numberIn(a.bound), numberIn(b.bound)];
+    if (x === undefined || y === undefined) return write(a, b);
+    const result = compute(x, y);
+    if (typeof result !== "number") return result === undefined ? failure() : boolean(`${result}`);
+    return Number.isSafeInteger(result) ? numeral(result) : refuse("a number this large");
+  };
+}
+
+function add(a: Value, b: Value, sign: 1 | -1): Value {
+  const bound = sum(a.bound, b.bound, sign);
+  if (bound !== undefined) return constant(bound);
+  const [x, y] = [intervalOf(a), intervalOf(b)];
+  const interval = { lo: sum(x.lo, sign > 0 ? y.lo : y.hi, sign), hi: sum(x.hi, sign > 0 ? y.hi : y.lo, sign) };
+  const isSafe = isNumber(a) && isNumber(b);
+  return integer(print(a, sign > 0 ? "+" : "-", b), interval, { isSafe, operands: sign > 0 ? [a, b] : undefined });
+}
+
+function multiply(a: Value, b: Value): Value {
+  const [other, factor] = a.literal ? [b, numberIn(a.bound)] : [a, numberIn(b.bound)];
+  const text = print(a, "*", b);
+  if (factor === undefined || factor < 0) return integer(text, isNatural(a) && isNatural(b) ? { lo: fixed(0) } : {});
+  const { lo, hi } = intervalOf(other);
+  const bound = scaled(other.bound, factor);
+  return bound ? constant(bound) : integer(text, { lo: scaled(lo, factor), hi: scaled(hi, factor) });
+}
+
+function divide(a: Value, b: Value): Value {
+  return integer(print(a, "div", b), isNatural(a) ? { lo: fixed(0), hi: intervalOf(a).hi } : {});
+}
+
+/** A symbolic divisor is not linear, so one turn of a ring in each direction has a case of its own. */
+function remainder(a: Value, b: Value): Value {
+  const interval = { lo: fixed(0), hi: shifted(intervalOf(b).hi, -1) };
+  const general = print(a, "mod", b);
+  if (b.bound === undefined || b.literal) return integer(general, interval);
+  const [n, d, { lo, hi }] = [numberOf(a), numberOf(b), intervalOf(a)];
+  const forward = ifElse(`${n} < ${d}`, n, `${n} - ${d}`);
+  const ring = isNatural(a) ? forward : ifElse(`${n} < 0`, `${n} + ${d}`, forward);
+  const isNear = isAtMost(scaled(b.bound, -1), lo) && isAtMost(shifted(hi, 1), scaled(b.bound, 2));
+  return integer(isNear ? ring : ifElse(`0 - ${d} <= ${n} and ${n} < 2 * ${d}`, ring, general), interval);
+}
+
+function comparison(operator: string, compute: (x: number, y: number) => boolean): Operation {
+  return operation(compute, (a, b) => ({ ...boolean(print(a, operator, b)), isSafe: isNumber(a) && isNumber(b) }));
+}
+
+export const arithmetic = {
+  "+": operation(
+    (x, y) => x + y,
+    (a, b) => add(a, b, 1),
+  ),
+  "-": operation(
+    (x, y) => x - y,
+    (a, b) => add(a, b, -1),
+  ),
+  "*": operation((x, y) => x * y, multiply),
+  "\\div": operation((x, y) => (y > 0 ? Math.floor(x / y) : undefined), divide),
+  "%": operation((x, y) => (y > 0 ? (x % y) + (x % y < 0 ? y : 0) : undefined), remainder),
+  "^": operation(
+    (x, y) => (y > 0 || (y === 0 && x !== 0) ? x ** y : undefined),
+    () => refuse("a power that is not constant"),
+  ),
+  "<": comparison("<", (x, y) => x < y),
+  ">": comparison(">", (x, y) => x > y),
+  "<=": comparison("<=", (x, y) => x <= y),
+  ">=": comparison(">=", (x, y) => x >= y),
+};

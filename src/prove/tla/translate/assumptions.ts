@@ -1,0 +1,59 @@
+import type { Expr } from "../../../tla/core.js";
+import { reachedFrom } from "../../../tla/evaluate/index.js";
+import { intervalOf } from "./arithmetic.js";
+import { leastOf } from "./bounds.js";
+import type { Constants } from "./constants.js";
+import { translateCondition, translateValue } from "./expressions.js";
+import { elementTypeOf, member } from "./relations.js";
+import { attempt, flattened, open, type Term } from "./scope.js";
+import { CUT, ERROR } from "./text.js";
+import { soleOf } from "./types.js";
+import { numeral } from "./values.js";
+
+/** Returns the conjuncts of the `ASSUME`s that depend on a symbolic constant. */
+export function assumptionsOf(constants: Constants): readonly Term[] {
+  const isSymbolic = ({ expr: root, scope }: Term): boolean =>
+    [...reachedFrom([root])].some((expr) => {
+      if (expr.kind !== "call") return false;
+      const known = scope.names.get(expr.target);
+      return constants.isSymbolic(expr.target) || (known !== undefined && "expr" in known && isSymbolic(known));
+    });
+  const all = constants.spec.assumptions.map(({ expr }) => ({ expr, scope: constants.root })).filter(isSymbolic);
+  return all.flatMap(({ expr, scope }) => flattened("and", expr, scope)).filter(isSymbolic);
+}
+
+/** Lets each symbolic integer start where the assumptions do. If they give no start, that is 1, or a smaller sample. */
+export function settleLeastValues(constants: Constants, assumptions: readonly Term[]): void {
+  // One bound can follow from another.
+  for (const term of [...assumptions, ...assumptions]) attempt(() => raiseLeast(constants, term));
+  for (const each of constants.integers.values()) {
+    each.assumed = each.least;
+    if (each.least === -Infinity) each.least = Math.min(1, each.sample);
+  }
+}
+
+function raiseLeast({ integers }: Constants, { expr, scope }: Term): void {
+  const raise = (name: Expr, least: () => number): void => {
+    const opened = open(name, scope).expr;
+    const integer = opened.kind === "call" ? integers.get(opened.target) : undefined;
+    if (integer !== undefined) integer.least = Math.max(integer.least, least());
+  };
+  if (expr.kind === "binary" && expr.operator === "in") {
+    raise(expr.left, () => {
+      const set = translateValue(expr.right, scope);
+      const part = soleOf(elementTypeOf(set));
+      const least = leastOf(part?.kind === "integer" ? part.lo : undefined);
+      return least > -Infinity && member(numeral(least), set) === "false" ? least + 1 : least;
+    });
+  } else if (expr.kind === "native" && /^([<>]=?|\\[lg]eq)$/.test(expr.name)) {
+    const [small, large] = (/<|leq/.test(expr.name) ? expr.args : expr.args.toReversed()) as [Expr, Expr];
+    raise(large, () => leastOf(intervalOf(translateValue(small, scope)).lo) + (expr.name.length === 1 ? 1 : 0));
+  }
+}
+
+/** Returns undefined to drop it, which only makes a proof harder. It must not depend on the cut, or be an error. */
+export function translateAssumption({ expr, scope }: Term): string | undefined {
+  const text = attempt(() => translateCondition(expr, scope));
+  if (typeof text !== "string" || text.includes(CUT) || text.includes(ERROR)) return undefined;
+  return /\[|\w\(|\b(the|forall|exists)\b|\b(div|mod) (?![1-9])/.test(text) ? undefined : text;
+}

@@ -1,0 +1,153 @@
+import type { Declaration, Expr, Name, Spec } from "../../../tla/core.js";
+import { bodyOf } from "../../../tla/evaluate/index.js";
+import { boundOf, fixed, numberIn, printBound, type Unknown } from "./bounds.js";
+import { atomOf } from "./declarations.js";
+import { draft } from "./draft.js";
+import { translateValue } from "./expressions.js";
+import { Folder } from "./folding.js";
+import { attempt, type Globals, type Scope, type Term } from "./scope.js";
+import { wholeSet } from "./sets.js";
+import { mentions } from "./text.js";
+import { refuse, type Sort, type SymbolicConstant, type TranslateOptions, Untranslatable } from "./translation.js";
+import type { Value } from "./value.js";
+import { atom, constant, opaque, SAFE } from "./values.js";
+
+const SAMPLE_CUT = 3;
+
+export interface SymbolicInteger extends Unknown {
+  readonly name: string;
+  readonly sample: number;
+  /** The least value that the `ASSUME`s allow is at least this. */
+  assumed: number;
+}
+
+const positive = (id: string): Unknown => ({ id, least: 1, mayStartAtOne: false });
+
+/** The meanings of the constants: fixed by the configuration, or symbolic. */
+export class Constants implements Globals {
+  readonly isAsChecked: boolean;
+  readonly overrides: Globals["overrides"] = new Map();
+  readonly cut = boundOf(positive(draft.global("cut", "Nat")));
+  readonly root: Scope = { globals: this, names: new Map(), instances: [], now: new Map(), next: new Map(), depth: 0 };
+  readonly sorts: Sort[] = [];
+  readonly integers = new Map<Name, SymbolicInteger>();
+  readonly #every: ReadonlySet<Name>;
+  readonly #values = new Map<Declaration, Value>();
+  readonly #elements = new Map<string, { readonly sort: Sort; readonly index: number }>();
+  readonly #folder = new Folder(this, (name) => this.isSymbolic(name));
+
+  constructor(
+    readonly spec: Spec,
+    { every = [], isAsChecked = false }: TranslateOptions,
+  ) {
+    this.isAsChecked = isAsChecked;
+    const plain = spec.constants.filter(({ arity }) => arity === 0);
+    const find = (name: string) =>
+      plain.find((each) => each.name === name) ?? refuse(`\`--every ${name}\`, which names no constant`);
+    const varying = [...new Set(every.map(find))];
+    this.#every = new Set(varying);
+    const sets = plain.map((declaration) => ({ declaration, atoms: this.#atomsIn(declaration) }));
+    for (const { declaration, atoms } of sets.sort((a, b) => b.atoms.length - a.atoms.length))
+      this.#addSort(declaration, atoms);
+    // All samples are taken before any integer is symbolic.
+    const others = varying.filter((each) => !this.#values.has(each));
+    const samples = others.map((each) => attempt(() => this.constant(each)));
+    for (const [i, each] of others.entries())
+      this.#values.set(each, this.#symbolic(each, samples[i] as Value | Untranslatable));
+  }
+
+  isSymbolic(name: Name): boolean {
+    return this.#every.has(name);
+  }
+
+  constant(declaration: Declaration): Value {
+    const { definition, name } = declaration;
+    return (
+      this.#values.get(declaration) ??
+      translateValue(definition?.body ?? refuse(`\`${name}\` without a value`), this.root)
+    );
+  }
+
+  atom(name: string): Value {
+    const { sort, index } = this.#elements.get(name) ?? {};
+    if (sort === undefined) return atom(name);
+    if (sort.size === undefined) return opaque(`${index}`, [{ kind: "element", sort }], { ...SAFE, literal: name });
+    return refuse(`the element \`${name.replace(/^".*/, '$&"')}\` of \`${sort.name}\`, whose size varies`);
+  }
+
+  folded(term: Term): Value | undefined {
+    return this.#folder.fold(term);
+  }
+
+  /** Returns the symbolic constants, and the declarations of them and of the sorts. `text` is the rest of the spec. */
+  declare(text: string): { readonly constants: readonly SymbolicConstant[]; readonly lines: readonly string[] } {
+    const cut = printBound(this.cut);
+    const constants = [
+      ...[...this.integers.values()].map(
+        ({ name, id, sample, least, assumed }) =>
+          ({ kind: "integer", name, id, sample, least, isLeastAssumed: least === assumed }) as const,
+      ),
+      ...this.sorts.flatMap(({ name, size: id, elements }) =>
+        id ? [{ kind: "size", name, id, sample: elements.length } as const] : [],
+      ),
+      ...(mentions(text, cut) ? [{ kind: "cut", name: "Nat", id: cut, sample: SAMPLE_CUT } as const] : []),
+    ];
+    const lines = constants.flatMap((each) => [
+      `const ${each.id} = ${each.sample}`,
+      `assume ${each.id} >= ${"least" in each ? each.least : 1}`,
+    ]);
+    const types = this.sorts.map(({ id, size, elements }) => `type ${id} = 1..${size ?? elements.length}`);
+    return { constants, lines: [...lines, ...types] };
+  }
+
+  /** Follows names without arguments, but not a symbolic constant. */
+  #resolved(expr: Expr | undefined): Expr | undefined {
+    return expr?.kind === "call" && expr.args.length === 0 && !this.isSymbolic(expr.target)
+      ? this.#resolved(bodyOf(expr))
+      : expr;
+  }
+
+  /** Returns the elements of a constant that lists model values, or also strings if it varies. Otherwise none. */
+  #atomsIn(declaration: Declaration): readonly string[] {
+    const set = this.#resolved(declaration.definition?.body);
+    const atoms = (set?.kind === "set" ? set.items : []).map((item) => {
+      const expr = this.#resolved(item);
+      if (expr?.kind === "modelValue") return expr.name;
+      return expr?.kind === "string" && this.isSymbolic(declaration) ? `"${expr.value}` : undefined;
+    });
+    return atoms.every((each) => each !== undefined) ? [...new Set(atoms)] : [];
+  }
+
+  #addSort(declaration: Declaration, atoms: readonly string[]): void {
+    if (atoms.length === 0 || atoms.some((each) => this.#elements.has(each))) return;
+    const { name } = declaration;
+    const size = this.isSymbolic(declaration) ? draft.global("n", name) : undefined;
+    const sort = { name, id: draft.global("S", name), elements: atoms.map(atomOf), size };
+    this.sorts.push(sort);
+    for (const [i, each] of atoms.entries()) this.#elements.set(each, { sort, index: i + 1 });
+    const count = size === undefined ? fixed(atoms.length) : boundOf(positive(size));
+    this.#values.set(declaration, wholeSet([{ kind: "element", sort }], { size: count }));
+  }
+
+  /** Returns the meaning of a constant of `--every` that is no sort. */
+  #symbolic(declaration: Declaration, configured: Value | Untranslatable): Value {
+    const { name, span } = declaration;
+    const sample = configured instanceof Untranslatable ? undefined : numberIn(configured.bound);
+    if (sample === undefined)
+      return refuse(
+        `every value of \`${name}\``,
+        span,
+        "`--every` takes an integer, or a set of model values or strings",
+      );
+    const integer = {
+      name,
+      id: draft.global("c", name),
+      sample,
+      least: -Infinity,
+      assumed: -Infinity,
+      mayStartAtOne: sample > 0,
+    };
+    this.integers.set(declaration, integer);
+    return constant(boundOf(integer));
+  }
+}

@@ -1,0 +1,315 @@
+import type { Binder, Expr, ExprNode } from "../../../tla/core.js";
+import { draft } from "./draft.js";
+import { functionSet, product } from "./function-sets.js";
+import { apply, domainOf, except, functionOf, functionsOn, sequenceOf } from "./functions.js";
+import { callNative } from "./library.js";
+import {
+  crossWays,
+  elementTypeOf,
+  equal,
+  mapWays,
+  member,
+  printSet,
+  type Quantifier,
+  quantify,
+  subset,
+} from "./relations.js";
+import { at, attempt, bind, flattened, open, primed, type Scope, Unassigned } from "./scope.js";
+import {
+  described,
+  difference,
+  filtered,
+  intersection,
+  listed,
+  numbers,
+  subsets,
+  union,
+  unionOfAll,
+  wholeSet,
+} from "./sets.js";
+import { and, ERROR, implies, not, or } from "./text.js";
+import { refuse, Untranslatable } from "./translation.js";
+import { clashOf, isWithin, keyOf } from "./types.js";
+import type { Value, Way } from "./value.js";
+import { boolean, choice, failure, local, numeral, opaque, record, truthOf, tuple, valueAfter } from "./values.js";
+
+export const OVERLAP = "a `CASE` in which several arms apply";
+
+export function translateValue(given: Expr, outer: Scope): Value {
+  return at(given.span, outer, () => {
+    const { expr, scope } = open(given, outer);
+    const value = attempt(() => at(expr.span, scope, () => valueOfNode(expr, scope)));
+    if (value instanceof Untranslatable) {
+      const folded = value instanceof Unassigned ? undefined : scope.globals.folded({ expr: given, scope: outer });
+      if (folded === undefined) throw value;
+      return folded;
+    }
+    if (value.isExact && given.kind === "call" && given.args.length + outer.instances.length === 0) {
+      const { name } = given.target;
+      if (scope.globals.spec.names.get(name) === given.target) draft.setNames.set(keyOf(elementTypeOf(value)), name);
+    }
+    return value;
+  });
+}
+
+/** @param merging the kind of quantifier that could be moved from here to an enclosing one over a cut of `Nat` */
+export function translateCondition(given: Expr, outer: Scope, merging?: Quantifier): string {
+  const { expr, scope } = open(given, outer);
+  const opposite = merging && (merging === "forall" ? "exists" : "forall");
+  function* each(items: readonly Expr[]): Iterable<string> {
+    for (const item of items) yield translateCondition(item, scope, merging);
+  }
+  return at(given.span, outer, () => {
+    if (expr.kind === "and" || expr.kind === "or")
+      return draft.spend((expr.kind === "and" ? and : or)(each(expr.items)));
+    if (expr.kind === "unary" && expr.operator === "not") return not(translateCondition(expr.operand, scope, opposite));
+    if (expr.kind === "binary" && expr.operator === "implies") {
+      const premise = translateCondition(expr.left, scope, opposite);
+      return premise === "false" ? "true" : implies(premise, translateCondition(expr.right, scope, merging));
+    }
+    if (expr.kind !== "forall" && expr.kind !== "exists") return truthOf(translateValue(given, outer));
+    const isMerged = merging === expr.kind;
+    const test = (inner: Scope, { isCut }: Way<Scope>): string =>
+      translateCondition(expr.body, inner, isCut || isMerged ? expr.kind : undefined);
+    return at(expr.span, scope, () => quantify(expr.kind, bindings(expr.binders, scope), test, isMerged));
+  });
+}
+
+function setIn({ set }: Binder, scope: Scope): Value {
+  if (set !== undefined) return translateValue(set, scope);
+  return refuse(
+    "a quantifier or `CHOOSE` without a set",
+    undefined,
+    "add `\\in S`, or replace the definition by a model value",
+  );
+}
+
+function bindAll(binders: readonly Binder[], values: readonly Value[], scope: Scope): Scope {
+  return binders.reduce((inner, { names, isTuple }, i) => {
+    const value = values[i] as Value;
+    if (!isTuple) return bind(inner, names, [value]);
+    if (!value.type.every((part) => part.kind === "tuple" && part.items.length === names.length))
+      refuse("a tuple of names for values that may have another form");
+    return bind(
+      inner,
+      names,
+      names.map((_, j) => apply(value, numeral(j + 1))),
+    );
+  }, scope);
+}
+
+/** Returns the ways to bind the names. */
+export function bindings(
+  binders: readonly Binder[],
+  scope: Scope,
+  sets = binders.map((each) => setIn(each, scope)),
+): readonly Way<Scope>[] {
+  const ways = crossWays(
+    sets,
+    binders.map(({ names }) => names[0]?.name ?? "x"),
+  );
+  return mapWays(ways, (values) => bindAll(binders, values, scope));
+}
+
+function valueOfNode(expr: Expr, scope: Scope): Value {
+  const { globals } = scope;
+  const value = (inner: Expr): Value => translateValue(inner, scope);
+  switch (expr.kind) {
+    case "boolean":
+      return boolean(`${expr.value}`);
+    case "integer":
+      return numeral(expr.value);
+    case "string":
+      return globals.atom(`"${expr.value}`);
+    case "modelValue":
+      return globals.atom(expr.name);
+    case "builtinSet":
+      return expr.of === "boolean" ? wholeSet([{ kind: "boolean" }]) : refuse("`STRING`");
+    case "call":
+      return valueOfName(expr, scope);
+    case "native":
+      return valueOfNative(expr, scope);
+    case "and":
+    case "or":
+    case "forall":
+    case "exists":
+      return boolean(translateCondition(expr, scope));
+    case "unary":
+      return valueOfUnary(expr, scope);
+    case "binary":
+      return valueOfBinary(expr, scope);
+    case "if":
+      return choice(
+        translateCondition(expr.condition, scope),
+        () => value(expr.then),
+        () => value(expr.else),
+      );
+    case "case":
+      return valueOfCase(expr, scope);
+    case "choose":
+    case "filter": {
+      const set = setIn(expr.binder, scope);
+      const test = (each: Value): string => translateCondition(expr.body, bindAll([expr.binder], [each], scope));
+      if (expr.kind === "filter") return filtered(set, test);
+      const [x, candidate] = local(elementTypeOf(set), expr.binder.names[0]?.name);
+      const text = `(the ${x} in ${printSet(set)}: ${test(candidate)})`;
+      return opaque(draft.site(text, expr.span, "a `CHOOSE` without exactly one candidate"), candidate.type);
+    }
+    case "image": {
+      const sets = expr.binders.map((each) => setIn(each, scope));
+      const ways = () => mapWays(bindings(expr.binders, scope, sets), (inner) => translateValue(expr.body, inner));
+      return described(ways, { isLazy: sets.some(({ isLazy }) => isLazy) });
+    }
+    case "set":
+      return listed(expr.items.map(value));
+    case "tuple":
+      return tuple(expr.items.map(value));
+    case "product":
+      return product(expr.items.map(value));
+    case "record":
+    case "recordSet":
+      // A field is a string, so it must not name an element of a set that varies.
+      for (const { name } of expr.fields) globals.atom(`"${name}`);
+      if (expr.kind === "record") return record(expr.fields.map((field) => [field.name, value(field.value)]));
+      return product(
+        expr.fields.map((field) => value(field.value)),
+        expr.fields.map(({ name }) => name),
+      );
+    case "function":
+      return valueOfFunction(expr, scope);
+    case "apply":
+      return valueOfApplication(expr, scope);
+    case "except":
+      return expr.updates.reduce(
+        (f, update) =>
+          except(f, update.path.map(value), (old) => translateValue(update.value, bind(scope, [update.old], [old]))),
+        value(expr.function),
+      );
+    case "box":
+      return boolean(or([unchanged(expr.subscript, scope), translateCondition(expr.action, scope)]));
+    case "angle":
+      return boolean(and([translateCondition(expr.action, scope), not(unchanged(expr.subscript, scope))]));
+    default:
+      return refuse(expr.kind === "unsupported" ? expr.what : "a temporal formula at this place");
+  }
+}
+
+function valueOfName({ target, span }: ExprNode<"call">, scope: Scope): Value {
+  if (target.kind === "constant") return scope.globals.constant(target);
+  const value = target.kind === "variable" ? scope.now.get(target) : (scope.names.get(target) as Value | undefined);
+  if (value === undefined) throw new Unassigned(`a use of \`${target.name}\` before it has a value`, span);
+  return value;
+}
+
+function valueOfNative({ name, args }: ExprNode<"native">, scope: Scope): Value {
+  if (name === "Nat" || name === "Int") return numbers(scope.globals.cut, name === "Int");
+  return callNative(name, args.length, {
+    value: (i) => translateValue(args[i] as Expr, scope),
+    operator(i) {
+      const { parameters, body } = args[i] as ExprNode<"lambda">;
+      return (...values) => translateValue(body, bind(scope, parameters, values));
+    },
+  });
+}
+
+function unchanged(given: Expr, outer: Scope): string {
+  const same = flattened("tuple", given, outer).map(({ expr, scope }) =>
+    equal(translateValue(expr, primed(scope)), translateValue(expr, scope)),
+  );
+  return and(same);
+}
+
+function valueOfUnary(expr: ExprNode<"unary">, scope: Scope): Value {
+  const { operator, operand } = expr;
+  switch (operator) {
+    case "not":
+      return boolean(translateCondition(expr, scope));
+    case "prime":
+      return translateValue(operand, primed(scope));
+    case "unchanged":
+      return boolean(unchanged(operand, scope));
+    case "subsets":
+      return subsets(translateValue(operand, scope));
+    case "unionAll":
+      return unionOfAll(translateValue(operand, scope));
+    case "domain":
+      return domainOf(translateValue(operand, scope));
+    default:
+      return refuse(operator === "enabled" ? "`ENABLED`" : "a temporal formula at this place");
+  }
+}
+
+const BINARY = {
+  equivalent: (a, b) => boolean(`(${truthOf(a)} <=> ${truthOf(b)})`),
+  equal: (a, b) => boolean(equal(a, b)),
+  unequal: (a, b) => boolean(not(equal(a, b))),
+  in: (a, b) => boolean(member(a, b)),
+  notIn: (a, b) => boolean(not(member(a, b))),
+  subsetEq: (a, b) => boolean(subset(a, b)),
+  union,
+  intersection,
+  difference,
+  functionSet,
+} satisfies Record<string, (a: Value, b: Value) => Value>;
+
+function valueOfBinary(expr: ExprNode<"binary">, scope: Scope): Value {
+  const { operator, left, right } = expr;
+  if (operator === "implies") return boolean(translateCondition(expr, scope));
+  if (operator === "compose" || operator === "leadsTo") return refuse(operator === "compose" ? "`\\cdot`" : "`~>`");
+  return BINARY[operator](translateValue(left, scope), translateValue(right, scope));
+}
+
+/** True if two conditions compare one name with different literals. */
+export function exclude(a: string, b: string): boolean {
+  const [first, second] = [a, b].map((text) => /^\(([\w.[\]]+) == (\d+|[sm]_[A-Za-z]\w*)\)$/.exec(text));
+  return !!first && !!second && first[1] === second[1] && first[2] !== second[2];
+}
+
+/** TLA+ does not say which arm is taken, so all that apply must agree. */
+function valueOfCase(expr: ExprNode<"case">, scope: Scope): Value {
+  const arms = expr.arms.flatMap((arm) => {
+    const guard = translateCondition(arm.guard, scope);
+    return guard === "false" ? [] : [{ guard, value: translateValue(arm.value, scope) }];
+  });
+  const from = ([arm, ...later]: typeof arms): Value => {
+    if (arm === undefined) return expr.other ? translateValue(expr.other, scope) : failure();
+    const differs = (value: Value) => (clashOf(value.type, arm.value.type) ? "true" : not(equal(value, arm.value)));
+    const isOpen = or(
+      later.filter(({ guard }) => !exclude(guard, arm.guard)).map(({ guard, value }) => and([guard, differs(value)])),
+    );
+    const own = () =>
+      choice(
+        isOpen,
+        () => failure(draft.site(ERROR, expr.span, OVERLAP)),
+        () => arm.value,
+      );
+    return choice(arm.guard, own, () => from(later));
+  };
+  return from(arms);
+}
+
+function partsOfFunction({ binders, body }: ExprNode<"function">, scope: Scope) {
+  const sets = binders.map((each) => setIn(each, scope));
+  const valueAt = (key: Value): Value => {
+    const keys = sets.length > 1 ? sets.map((_, i) => apply(key, numeral(i + 1))) : [key];
+    return translateValue(body, bindAll(binders, keys, scope));
+  };
+  return { domain: sets.length > 1 ? product(sets) : (sets[0] as Value), valueAt };
+}
+
+function valueOfFunction(expr: ExprNode<"function">, scope: Scope): Value {
+  const { domain, valueAt } = partsOfFunction(expr, scope);
+  if (domain.isFromOne && !functionsOn(domain, []).isTotal) return sequenceOf(domain, valueAt);
+  return functionOf(domain, valueAt, expr.binders[0]?.names[0]?.name);
+}
+
+/** A function that is written out is not built, so it may be recursive, or have an infinite domain. */
+function valueOfApplication(expr: ExprNode<"apply">, scope: Scope): Value {
+  const f = open(expr.function, scope);
+  const key = translateValue(expr.key, scope);
+  if (f.expr.kind !== "function") return apply(translateValue(expr.function, scope), key);
+  if (key.type.length === 0) return key;
+  const { domain, valueAt } = partsOfFunction(f.expr, f.scope);
+  if (domain.isExact && isWithin(key.type, elementTypeOf(domain))) return valueAfter([key], valueAt(key));
+  return choice(member(key, domain), () => valueAt(key), failure);
+}

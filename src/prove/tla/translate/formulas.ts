@@ -1,0 +1,63 @@
+import type { Expr, Named } from "../../../tla/core.js";
+import { reachedFrom } from "../../../tla/evaluate/index.js";
+import { flattened, open, type Scope, type Term, variableOf } from "./scope.js";
+import { refuse } from "./translation.js";
+
+/* Takes temporal formulas apart. */
+
+export interface Behaviour {
+  readonly name: string;
+  readonly initial: readonly Term[];
+  readonly next: Term;
+}
+
+function isTemporal({ expr: root }: Term): boolean {
+  const isOperator = (expr: Expr): boolean =>
+    "operator" in expr && ["always", "eventually", "leadsTo"].includes(expr.operator);
+  return [...reachedFrom([root])].some((expr) => expr.kind === "fairness" || isOperator(expr));
+}
+
+/** Returns `F` of `[]F`. */
+function alwaysOperand({ expr, scope }: Term): Term | undefined {
+  return expr.kind === "unary" && expr.operator === "always" ? open(expr.operand, scope) : undefined;
+}
+
+/** Other temporal conjuncts, such as fairness, are dropped. That only adds behaviours. */
+export function behaviourOf(scope: Scope): Behaviour {
+  const { specification, init, next, variables } = scope.globals.spec;
+  if (specification === undefined) {
+    if (init === undefined || next === undefined) return refuse("a model without a specification");
+    return {
+      name: `${init.name} and ${next.name}`,
+      initial: [{ expr: init.expr, scope }],
+      next: { expr: next.expr, scope },
+    };
+  }
+  const conjuncts = flattened("and", specification.expr, scope);
+  const [box, second] = conjuncts.map(alwaysOperand).filter((term) => term?.expr.kind === "box");
+  if (box?.expr.kind !== "box" || second !== undefined)
+    return refuse("a specification without exactly one `[][Next]_v`", specification.span);
+  const { action, subscript } = box.expr;
+  const listed = flattened("tuple", subscript, box.scope).map((term) => variableOf(term.expr, term.scope));
+  const missing = variables.find((variable) => !listed.includes(variable));
+  if (missing !== undefined)
+    refuse(
+      `a subscript that omits \`${missing.name}\``,
+      subscript.span,
+      "a step may change such a variable in any way: list all variables",
+    );
+  return {
+    name: specification.name,
+    initial: conjuncts.filter((term) => !isTemporal(term)),
+    next: { expr: action, scope: box.scope },
+  };
+}
+
+/** Returns the conjuncts `P` of a property `[]P`, or `[A]_v` of `[][A]_v`; undefined for any other form. */
+export function safetyOf(property: Named, scope: Scope) {
+  const terms = flattened("and", property.expr, scope).map(alwaysOperand);
+  if (!terms.every((term) => term !== undefined) || terms.some(isTemporal)) return undefined;
+  const steps = terms.filter(({ expr }) => expr.kind === "box").length;
+  if (steps > 0 && steps < terms.length) return undefined;
+  return { kind: steps > 0 ? "step invariant" : "invariant", terms } as const;
+}

@@ -1,0 +1,74 @@
+import { allOf } from "./declarations.js";
+import { apply, asSequence, domainOf, functionsOn } from "./functions.js";
+import {
+  amongst,
+  crossWays,
+  elementTypeOf,
+  equal,
+  isType,
+  mapWays,
+  member,
+  quantify,
+  wayOver,
+  waysOf,
+} from "./relations.js";
+import { described, listed, refuseInfinite, setOf } from "./sets.js";
+import { and } from "./text.js";
+import { refuse } from "./translation.js";
+import { isBounded, isSame, type Part, partOf, tagOf } from "./types.js";
+import type { Value, Way } from "./value.js";
+import { after, itemsOf, keysOf, opaque, record, textOf, tuple } from "./values.js";
+
+/** `S \X T`, or with names `[a : S, b : T]`. */
+export function product(sets: readonly Value[], names?: readonly string[]): Value {
+  const build = (items: readonly Value[]): Value =>
+    names ? record(items.map((item, i) => [names[i] ?? "", item])) : tuple(items);
+  const { type } = build(sets.map((set) => opaque("", elementTypeOf(set))));
+  const own = type[0] as Part;
+  const sorted = itemsOf(build(sets));
+  const has = amongst("a function", (value, part) => {
+    if (tagOf(part) === tagOf(own)) return and(itemsOf(value).map((item, i) => member(item, sorted[i] as Value)));
+    if (part.kind === own.kind) return after([value], "false");
+    const keys = keysOf(own, sets);
+    return and([
+      equal(domainOf(value), listed(keys)),
+      ...keys.map((key, i) => member(apply(value, key), sorted[i] as Value)),
+    ]);
+  });
+  const isExact = sets.every((set) => set.isExact);
+  const ways = (name: string) => mapWays(crossWays(sets, names ?? sets.map(() => name)), build);
+  return described(ways, { has, isExact, isSafe: isExact, isLazy: true }, type);
+}
+
+/** `[domain -> range]` */
+export function functionSet(domain: Value, range: Value): Value {
+  const own = functionsOn(domain, elementTypeOf(range));
+  const has = amongst("a function", (f, part) => {
+    const isOnDomain = own.isTotal && part.kind === "function" && part.isTotal && isSame(part.key, own.key);
+    const hasDomain = isOnDomain ? after([f], "true") : equal(domainOf(f), domain);
+    return and([hasDomain, quantify("forall", waysOf(domain, "k"), (key) => member(apply(f, key), range))]);
+  });
+  const ways = (name: string): readonly Way[] => {
+    // This refuses a range whose elements may be infinite, and so lie in no cut.
+    const isCut = waysOf(range)
+      .map((way) => textOf(way.value) && way.isCut)
+      .some(Boolean);
+    if (!isBounded([own])) refuse("a choice among functions whose values have no constant bounds");
+    const way = wayOver(allOf([own]), [own], name);
+    const guard = own.isTotal && isType(range) ? "true" : has(way.value);
+    return [{ ...way, guard, isCut }];
+  };
+  const isExact = own.isTotal && range.isExact;
+  return described(ways, { has, isExact, isSafe: isExact, isLazy: true }, [own]);
+}
+
+/** `Seq(set)` */
+export function sequences(set: Value): Value {
+  const has = amongst("a function", (value) => {
+    const sequence = asSequence(value);
+    const of = partOf(sequence.type, "sequence")?.of ?? [];
+    if (of.length === 0) return after([sequence], "true");
+    return quantify("forall", [wayOver(textOf(sequence), of, "x")], (item) => member(item, set));
+  });
+  return setOf([{ kind: "sequence", of: elementTypeOf(set) }], refuseInfinite, { has, isLazy: true });
+}

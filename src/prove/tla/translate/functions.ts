@@ -1,0 +1,232 @@
+import { avoidEmpty, fixed, numberIn } from "./bounds.js";
+import { allOf, fieldId, printType, typed } from "./declarations.js";
+import { draft } from "./draft.js";
+import { elementTypeOf, equal, isType, member, printSet } from "./relations.js";
+import { listed, setType, union, wholeSet } from "./sets.js";
+import { and, ifElse } from "./text.js";
+import {
+  asFunction,
+  compared,
+  domainTypeOf,
+  fits,
+  innerTypes,
+  integers,
+  isMapping,
+  isSame,
+  isSequence,
+  isWithin,
+  join,
+  optionOf,
+  type Part,
+  type PartOf,
+  rangeOf,
+  soleOf,
+  type Type,
+  tagOf,
+} from "./types.js";
+import type { Value } from "./value.js";
+import {
+  areSafe,
+  choice,
+  entryOf,
+  failure,
+  itemsOf,
+  keysOf,
+  local,
+  numberOf,
+  opaque,
+  operand,
+  printDomain,
+  printEntry,
+  printFunction,
+  SAFE,
+  single,
+  split,
+  textOf,
+  tuple,
+  valueAfter,
+  withItems,
+} from "./values.js";
+
+/* Functions in all their forms: tuples, records, sequences, total functions and maps. */
+
+/** Returns the type of the functions on a domain. */
+export function functionsOn(domain: Value, of: Type): PartOf<"function"> {
+  const key = compared(elementTypeOf(domain));
+  const visit = (part: Part): void =>
+    part.kind === "integer" ? avoidEmpty(part) : innerTypes(part).flat().forEach(visit);
+  if (domain.isExact) key.forEach(visit);
+  return { kind: "function", key, of, isTotal: isType(domain) };
+}
+
+export function functionOf(domain: Value, at: (key: Value) => Value, name?: string): Value {
+  const { key, isTotal } = functionsOn(domain, []);
+  if (key.length === 0)
+    return valueAfter([opaque(printSet(domain), setType([]), { isSafe: domain.isExact })], tuple([]));
+  const pair = isTotal ? soleOf(key) : undefined;
+  const locals = (pair?.kind === "tuple" ? pair.items : [key]).map((type) => local(type, name));
+  const keys = locals.map(([, value]) => value);
+  const body = at(keys.length > 1 ? tuple(keys) : (keys[0] as Value));
+  const heads = () => locals.map(([x, { type }]) => `${x} in ${isTotal ? allOf(type) : printSet(domain)}`).join(", ");
+  const part = { kind: "function", key, of: body.type, isTotal } as const;
+  return single(part, (wider) => printFunction(`${heads()}: ${printEntry(body, wider)}`, wider), {
+    isSafe: isTotal && body.isSafe,
+  });
+}
+
+/** `[i \in indices |-> at(i)]`, where the indices are `1..n`. */
+export function sequenceOf(indices: Value, at: (index: Value) => Value): Value {
+  const [i, index] = local(elementTypeOf(indices), "i");
+  const body = at(index);
+  return single({ kind: "sequence", of: body.type }, ({ of }) => `[${body.as(of)} for ${i} in ${printSet(indices)}]`);
+}
+
+/** Makes a function from entries whose keys differ. */
+export function tableOf(entries: readonly (readonly [key: Value, value: Value])[]): Value {
+  const part = functionsOn(
+    listed(entries.map(([key]) => key)),
+    elementTypeOf(listed(entries.map(([, value]) => value))),
+  );
+  const write = (wider: typeof part): string =>
+    printFunction(entries.map(([key, value]) => `${key.as(wider.key)}: ${printEntry(value, wider)}`).join(", "), wider);
+  return single(part, write, { isSafe: areSafe(entries.flat()) });
+}
+
+export function domainOf(f: Value): Value {
+  return split(f, (each, part) => {
+    if (!isMapping(part)) return failure();
+    if ("items" in part || each.items) return valueAfter([each], listed(keysOf(part, itemsOf(each))));
+    if (part.kind === "function" && part.isTotal) return valueAfter([each], wholeSet(part.key));
+    const key = domainTypeOf(part);
+    if (key.length === 0) return valueAfter([each], listed([]));
+    return opaque(printDomain(textOf(each), part), setType(key), {
+      isSafe: each.isSafe,
+      isFromOne: part.kind === "sequence",
+    });
+  });
+}
+
+/** Returns the value as a sequence, or an error if it is none. */
+export function asSequence(value: Value): Value {
+  return split(value, (each, part) => {
+    if (part.kind === "sequence") return each;
+    if (!isMapping(part) || part.kind === "record") return failure();
+    const type: Type = [{ kind: "sequence", of: rangeOf(part) }];
+    if (isSequence(part)) return opaque(each.as(type), type, { isSafe: each.isSafe });
+    // If the domain has n elements and includes 1..n, it has no others.
+    const indices = opaque(`(1..size(${printSet(domainOf(each))}))`, setType(integers(fixed(1))));
+    return sequenceOf(indices, (index) => apply(each, index));
+  });
+}
+
+function printKey(f: Value, part: PartOf<"function" | "sequence">, given: Value): string {
+  if (part.kind === "sequence") return numberOf(given);
+  const own = soleOf(part.key);
+  const key = own && !isMapping(own) ? operand(given, tagOf(own)) : given;
+  const type = join(part.key, key.type);
+  if (fits(part.key, type)) return key.as(type);
+  const [x, candidate] = local(part.key);
+  return `(the ${x} in ${printDomain(textOf(f), part)}: ${equal(candidate, key)})`;
+}
+
+const isAlwaysKey = (part: Part, key: Value): boolean =>
+  part.kind === "function" && part.isTotal && isWithin(key.type, part.key);
+
+/** Returns the position of a literal key among the items, or -1. */
+function indexOf(part: Part, key: Value): number {
+  return part.kind === "record"
+    ? part.names.findIndex((name) => `"${name}` === key.literal)
+    : (numberIn(key.bound) ?? 0) - 1;
+}
+
+export function apply(f: Value, key: Value): Value {
+  const some = optionOf(f.type)?.some;
+  return split(some?.kind === "record" ? operand(f, tagOf(some)) : f, (each, part) => {
+    if (!isMapping(part) || key.type.length === 0) return failure();
+    if (key.literal && ("items" in part || each.items)) {
+      const item = itemsOf(each)[indexOf(part, key)];
+      return item ? valueAfter(each.items?.filter((other) => other !== item && !other.isLazy) ?? [], item) : failure();
+    }
+    if ("items" in part) return apply(generalised(each, part), key);
+    const [text, index] = [textOf(each), printKey(each, part, key)];
+    const isSafe = areSafe([each, key]) && isAlwaysKey(part, key);
+    return entryOf(text, part, index, { isSafe, place: each.place && `${text}[${index}]` });
+  });
+}
+
+function generalised(f: Value, part: PartOf<"tuple" | "record">): Value {
+  const type = [asFunction(part)];
+  return opaque(f.as(type), type, { isSafe: f.isSafe });
+}
+
+/** `[f EXCEPT !path = replace(@)]`, which is f if a key is outside the domain. */
+export function except(f: Value, path: readonly Value[], replace: (old: Value) => Value): Value {
+  const [key, ...rest] = path;
+  if (key === undefined) return replace(f);
+  const inner = (old: Value): Value => except(old, rest, replace);
+  return split(f, (each, part) => {
+    if (!isMapping(part) || key.type.length === 0) return failure();
+    if (!("items" in part)) return exceptEntry(each, part, key, inner);
+    const keys = keysOf(part, part.items);
+    const old = itemsOf(each);
+    const items = old.map((item, i) =>
+      choice(
+        equal(key, keys[i] as Value),
+        () => inner(item),
+        () => item,
+      ),
+    );
+    const whole = withItems(part, items);
+    const at = indexOf(part, key);
+    const [before, now] = [old[at], items[at]];
+    if (part.kind !== "record" || each.items || !before || !now || !isWithin(now.type, before.type)) return whole;
+    const text = () => now.as(before.type);
+    const step = fieldId(part.names[at] ?? "");
+    const change = changeOf(each, "true", `.${step}`, before, now, text);
+    return opaque(`(${declared(each, each.type)} with {${step}: ${text()}})`, each.type, { change });
+  });
+}
+
+function exceptEntry(
+  f: Value,
+  part: PartOf<"function" | "sequence">,
+  key: Value,
+  replace: (old: Value) => Value,
+): Value {
+  const guard = isAlwaysKey(part, key) ? "true" : member(key, domainOf({ ...f, ...SAFE }));
+  if (guard === "false") return f;
+  const before = apply(f, key);
+  const now = replace(before);
+  const wider = { ...part, of: join(part.of, now.type) };
+  const step = `[${printKey(f, part, key)}]`;
+  const text = () => (wider.kind === "function" ? printEntry(now, wider) : now.as(wider.of));
+  const base = declared(f, [wider]);
+  const changed = `(${base} with {${step}: ${text()}})`;
+  const change = isSame([wider], f.type) ? changeOf(f, guard, step, before, now, text) : undefined;
+  return opaque(draft.spend(guard === "true" ? changed : ifElse(guard, changed, base)), [wider], { change });
+}
+
+/** `with` checks a new value against the type that the compiler has for the old one. */
+function declared(f: Value, type: Type): string {
+  const isStored = f.place !== undefined || f.change !== undefined;
+  return isStored && printType(f.type) === printType(type) ? f.as(type) : typed(f.as(type), type);
+}
+
+function changeOf({ place: base }: Value, guard: string, step: string, before: Value, now: Value, text: () => string) {
+  if (base === undefined) return undefined;
+  const { change } = now;
+  if (change === undefined || change.base !== before.place) return { base, guard, place: base + step, text };
+  return { ...change, base, guard: and([guard, change.guard]) };
+}
+
+/** `f @@ g` */
+export function merged(f: Value, g: Value): Value {
+  const first = domainOf(f);
+  return functionOf(union(first, domainOf(g)), (key) =>
+    choice(
+      member(key, first),
+      () => apply(f, key),
+      () => apply(g, key),
+    ),
+  );
+}

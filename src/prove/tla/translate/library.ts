@@ -1,0 +1,195 @@
+import { arithmetic, intervalOf } from "./arithmetic.js";
+import { fixed, leastOf } from "./bounds.js";
+import { typed } from "./declarations.js";
+import { sequences } from "./function-sets.js";
+import { apply, asSequence, domainOf, functionOf, merged, tableOf } from "./functions.js";
+import { elementTypeOf, equal, mapWays, member, printSet, quantify, waysOf } from "./relations.js";
+import { described, filtered, range, subsets, union, unionOfAll } from "./sets.js";
+import { and, ERROR, implies, mentions, or } from "./text.js";
+import { refuse } from "./translation.js";
+import { compared, integers, isWithin, join, partOf, soleOf, type Type, widened } from "./types.js";
+import type { Value } from "./value.js";
+import {
+  after,
+  boolean,
+  choice,
+  constant,
+  failure,
+  integer,
+  local,
+  numberOf,
+  numeral,
+  only,
+  opaque,
+  single,
+  textOf,
+  truthOf,
+} from "./values.js";
+
+/* The native operators of the built-in modules. */
+
+export type Operator = (...args: Value[]) => Value;
+
+/** The arguments of a call, each translated on demand. */
+export interface Arguments {
+  value(index: number): Value;
+  operator(index: number): Operator;
+}
+
+const itemTypeOf = (sequence: Value): Type => partOf(sequence.type, "sequence")?.of ?? [];
+const printSequence = (sequence: Value, of: Type): string => sequence.as([{ kind: "sequence", of }]);
+const image = (set: Value, of: Operator): Value => described((name) => mapWays(waysOf(set, name), of));
+const valuesOf = (f: Value): Value => image(domainOf(f), (key) => apply(f, key));
+const forAll = (set: Value, test: (value: Value) => string): string => quantify("forall", waysOf(set), test);
+const copies = (bag: Value, key: Value): Value =>
+  choice(
+    member(key, domainOf(bag)),
+    () => apply(bag, key),
+    () => numeral(0),
+  );
+const isPositive = (value: Value): string => truthOf(arithmetic[">"](value, numeral(0)));
+
+export function cardinality(set: Value): Value {
+  if (set.size !== undefined) return constant(set.size);
+  return integer(`size(${printSet(set, compared(elementTypeOf(set)))})`, { lo: fixed(0) });
+}
+
+function withSequence(value: Value, use: (text: string, sequence: Value) => Value): Value {
+  if (partOf(value.type, "atom")?.atoms.some((atom) => atom.startsWith('"')) && value.type.length === 1)
+    refuse("a string as a sequence");
+  const sequence = asSequence(value);
+  return sequence.type.length === 0 ? failure() : use(textOf(sequence), sequence);
+}
+
+function length(value: Value): Value {
+  if (value.isSafe && value.items && !partOf(value.type, "record")) return numeral(value.items.length);
+  return withSequence(value, (text, { isSafe }) => integer(`len(${text})`, { lo: fixed(0) }, { isSafe }));
+}
+
+function slice(value: Value, from: Value, to: Value): Value {
+  return withSequence(value, (text, { type }) => opaque(`${text}[${numberOf(from)}..${numberOf(to)}]`, type));
+}
+
+function extreme(name: "min" | "max", set: Value): Value {
+  const numbers = soleOf(elementTypeOf(set))?.kind === "integer" ? set : image(set, (each) => only(each, "integer"));
+  return opaque(`${name}(${printSet(numbers)})`, elementTypeOf(numbers));
+}
+
+function total(set: Value, term: Operator): Value {
+  const [x, element] = local(compared(elementTypeOf(set)));
+  const summand = term(element);
+  const lo = leastOf(intervalOf(summand).lo) >= 0 || summand.type.length === 0 ? fixed(0) : undefined;
+  return integer(`sum(${numberOf(summand)} for ${x} in ${printSet(set)})`, { lo });
+}
+
+/** TLA+ leaves the order open, so `step(element, rest)` has to be a sum or a union of `rest` and something else. */
+function foldSet(step: Operator, base: Value, set: Value): Value {
+  const isSum = partOf(base.type, "integer") !== undefined;
+  const term = (element: Value): Value => {
+    const [id, rest] = local(isSum ? integers() : [{ kind: "set", of: integers() }]);
+    const { operands, type } = step(element, rest);
+    if (type.length === 0) return failure();
+    const other = operands?.includes(rest) ? operands.find((each) => each !== rest) : undefined;
+    const isPlain = other && soleOf(type)?.kind === (isSum ? "integer" : "set") && !mentions(textOf(other), id);
+    return isPlain ? other : refuse("a fold over a set, other than a sum or a union");
+  };
+  return isSum ? arithmetic["+"](base, total(set, term)) : union(base, unionOfAll(image(set, term)));
+}
+
+function foldLeft(step: Operator, base: Value, over: Value): Value {
+  return withSequence(over, (text, sequence) => {
+    const [x, item] = local(itemTypeOf(sequence));
+    for (let { type } = base; ; ) {
+      const [id, sofar] = local(type);
+      const next = step(sofar, item);
+      if (isWithin(next.type, type))
+        return opaque(`(fold ${id} = ${typed(base.as(type), type)} for ${x} in ${text}: ${next.as(type)})`, type);
+      type = widened(type, join(type, next.type));
+    }
+  });
+}
+
+/** Those that read all their arguments, as values. */
+const ON_VALUES: Readonly<Record<string, Operator>> = {
+  ...arithmetic,
+  "\\leq": arithmetic["<="],
+  "\\geq": arithmetic[">="],
+  "-.": (a) => arithmetic["-"](numeral(0), a),
+  "..": range,
+  Cardinality: cardinality,
+  // A set that has a text is finite.
+  IsFiniteSet: (set) => boolean(after([{ ...only(set, "set"), isSafe: set.isExact }], "true")),
+  Max: (set) => extreme("max", set),
+  Min: (set) => extreme("min", set),
+  kSubset: (k, set) => filtered(subsets(set), (each) => equal(cardinality(each), k)),
+  Seq: sequences,
+  Len: length,
+  Head: (s) => withSequence(s, (text, sequence) => opaque(`head(${text})`, itemTypeOf(sequence))),
+  Tail: (s) => withSequence(s, (text, { type }) => opaque(`tail(${text})`, type)),
+  SubSeq: slice,
+  Append: (s, item) =>
+    withSequence(s, (_, a) =>
+      single(
+        { kind: "sequence", of: join(itemTypeOf(a), item.type) },
+        ({ of }) => `append(${printSequence(a, of)}, ${item.as(of)})`,
+      ),
+    ),
+  "\\o": (s, t) =>
+    withSequence(s, (_, a) =>
+      withSequence(t, (_, b) =>
+        single(
+          { kind: "sequence", of: join(itemTypeOf(a), itemTypeOf(b)) },
+          ({ of }) => `(${printSequence(a, of)} ++ ${printSequence(b, of)})`,
+        ),
+      ),
+    ),
+  Contains: (s, item) => boolean(member(item, valuesOf(asSequence(s)))),
+  IsPrefix: (s, t) =>
+    boolean(and([truthOf(arithmetic["<="](length(s), length(t))), equal(s, slice(t, numeral(1), length(s)))])),
+  ":>": (key, value) => tableOf([[key, value]]),
+  "@@": merged,
+  Range: valuesOf,
+  IsInjective: (f) =>
+    boolean(
+      forAll(domainOf(f), (a) => forAll(domainOf(f), (b) => implies(equal(apply(f, a), apply(f, b)), equal(a, b)))),
+    ),
+  TLCEval: (value) => value,
+  IsABag: (bag) => boolean(forAll(valuesOf(bag), isPositive)),
+  BagCardinality: (bag) => total(domainOf(bag), (key) => apply(bag, key)),
+  "\\oplus": (a, b) =>
+    functionOf(union(domainOf(a), domainOf(b)), (key) => arithmetic["+"](copies(a, key), copies(b, key))),
+  "\\ominus": (a, b) => {
+    const left = (key: Value): Value => arithmetic["-"](apply(a, key), copies(b, key));
+    return functionOf(
+      filtered(domainOf(a), (key) => isPositive(left(key))),
+      left,
+    );
+  },
+};
+
+const OTHERS: Readonly<Record<string, (args: Arguments) => Value>> = {
+  Assert: ({ value }) => boolean(or([truthOf(value(0)), ERROR])),
+  Print: ({ value }) => value(1),
+  PrintT: () => boolean("true"),
+  SelectSeq: ({ value, operator }) =>
+    withSequence(value(0), (text, sequence) => {
+      const [x, item] = local(itemTypeOf(sequence));
+      return opaque(`[${x} for ${x} in ${text} when ${truthOf(operator(1)(item))}]`, sequence.type);
+    }),
+  FoldSet: ({ value, operator }) => foldSet(operator(0), value(1), value(2)),
+  FoldFunctionOnSet: ({ value, operator }) =>
+    foldSet((key, rest) => operator(0)(apply(value(2), key), rest), value(1), value(3)),
+  FoldLeft: ({ value, operator }) => foldLeft(operator(0), value(1), value(2)),
+};
+
+/** True if the evaluator gives the operator the one value that TLA+ defines. */
+export function isDetermined(name: string): boolean {
+  return (
+    Object.hasOwn(ON_VALUES, name) || ["Nat", "Int", "SelectSeq", "Permutations", "SeqOf", "SetToSeqs"].includes(name)
+  );
+}
+
+export function callNative(name: string, count: number, args: Arguments): Value {
+  const result = ON_VALUES[name]?.(...Array.from({ length: count }, (_, i) => args.value(i))) ?? OTHERS[name]?.(args);
+  return result ?? refuse(`the operator \`${name}\``);
+}

@@ -1,0 +1,152 @@
+import { allOf } from "./declarations.js";
+import { draft } from "./draft.js";
+import { and, CUT, ERROR, implies, or } from "./text.js";
+import { refuse } from "./translation.js";
+import {
+  clashOf,
+  compared,
+  fits,
+  isUnion,
+  isWhole,
+  natureOf,
+  type Part,
+  partOf,
+  soleOf,
+  type Type,
+  tagOf,
+} from "./types.js";
+import type { Head, Value, Way } from "./value.js";
+import { after, failure, local, only, patternOf, splitCondition, textOf, tuple } from "./values.js";
+
+/* Equality, membership and quantifiers. */
+
+export type Quantifier = "forall" | "exists";
+
+export const elementTypeOf = (set: Value): Type => partOf(set.type, "set")?.of ?? [];
+export const printSet = (set: Value, of = elementTypeOf(set)): string => only(set, "set").as([{ kind: "set", of }]);
+export const printHeads = (heads: readonly Head[]): string =>
+  heads.map(({ pattern, set }) => `${pattern} in ${set}`).join(", ");
+
+/** True if the set is all of a declared type. */
+export const isType = (set: Value): boolean => set.isExact === true && isWhole(elementTypeOf(set));
+
+export function equal(a: Value, b: Value): string {
+  if (a.type.length === 0 || b.type.length === 0) return textOf(a.type.length === 0 ? a : b);
+  if (a.type.length + b.type.length > 2 && clashOf(a.type, b.type) !== undefined)
+    return splitCondition(a, (x) => splitCondition(b, (y) => (clashOf(x.type, y.type) ? ERROR : equal(x, y))));
+  const [first, second] = [soleOf(a.type), soleOf(b.type)];
+  if (a.literal && b.literal && !clashOf(a.type, b.type)) return `${a.literal === b.literal}`;
+  if (first && second && a.items && b.items && first.kind === second.kind) {
+    const { items } = b;
+    if (tagOf(first) !== tagOf(second) || a.items.length !== items.length) return after([a, b], "false");
+    return and(a.items.map((item, i) => equal(item, items[i] as Value)));
+  }
+  if (a.ways && b.members?.length === 0) return quantify("forall", waysOf(a), () => "false");
+  if (b.ways && a.members?.length === 0) return equal(b, a);
+  const type = compared(a.type, b.type);
+  return first && second && type.length > 1 ? after([a, b], "false") : `(${a.as(type)} == ${b.as(type)})`;
+}
+
+/** Tests membership in a set whose elements have one nature. */
+export function amongst(nature: string, test: (value: Value, part: Part) => string): (value: Value) => string {
+  return (value) =>
+    splitCondition(value, (each, part) => {
+      if (natureOf(part) === nature) return test(each, part);
+      return natureOf(part) === undefined ? after([each], "false") : ERROR;
+    });
+}
+
+export function member(value: Value, set: Value): string {
+  if (value.type.length === 0) return textOf(value);
+  if (set.has !== undefined) return set.has(value);
+  const of = elementTypeOf(set);
+  if (value.type.length > 1 && (of.length === 1 || clashOf(value.type, of)))
+    return splitCondition(value, (each) => (clashOf(each.type, of) ? ERROR : member(each, set)));
+  if (set.members?.every(({ literal }) => literal) && (value.literal || of.length !== 1))
+    return or(set.members.map((each) => equal(value, each)));
+  const type = compared(value.type, of);
+  if (of.length > 0 && fits(of, type)) return `(${value.as(type)} in ${printSet(set, type)})`;
+  return quantify("exists", waysOf(set), (each) => equal(value, each));
+}
+
+export function subset(a: Value, b: Value): string {
+  const [small, large] = [elementTypeOf(a), elementTypeOf(b)];
+  if (!b.has && !a.ways && small.length > 0 && !clashOf(small, large)) {
+    const type = compared(small, large);
+    if (fits(small, type) && fits(large, type)) return `(${printSet(a, type)} subset of ${printSet(b, type)})`;
+  }
+  return a.members
+    ? and(a.members.map((each) => member(each, b)))
+    : quantify("forall", waysOf(a), (each) => member(each, b));
+}
+
+/** Binds a name to each element of a set that is given by its text. */
+export function wayOver(set: string, type: Type, name: string): Way {
+  const [pattern, value] = local(type, name);
+  return { heads: [{ pattern, set, binds: { name, type } }], guard: "true", value };
+}
+
+/** Returns ways that together reach all elements of a set. */
+export function waysOf(set: Value, name = "x"): readonly Way[] {
+  if (set.ways !== undefined) return set.ways(name);
+  const type = elementTypeOf(set);
+  if (type.length === 0) {
+    if (set.isSafe && soleOf(set.type)?.kind === "set") return [];
+    const heads = [{ pattern: draft.local(), set: after([only(set, "set")], "(1..0)") }];
+    return [{ heads, guard: "true", value: failure() }];
+  }
+  const text = isType(set) && !set.base ? allOf(type) : printSet(set);
+  const matching = (pattern: string, value: Value): Way => ({ heads: [{ pattern, set: text }], guard: "true", value });
+  if (isUnion(type)) return type.map((part) => matching(...patternOf(type, part)));
+  const part = soleOf(type);
+  if (part?.kind !== "tuple") return [wayOver(text, type, name)];
+  const locals = part.items.map((item) => local(item, name));
+  return [matching(`(${locals.map(([id]) => id).join(", ")})`, tuple(locals.map(([, value]) => value)))];
+}
+
+export function mapWays<T, U>(ways: readonly Way<T>[], change: (value: T) => U): readonly Way<U>[] {
+  return ways.map((way) => ({ ...way, value: change(way.value) }));
+}
+
+/** Continues each way by the ways that follow from its value. */
+export function chainWays<T, U>(ways: readonly Way<T>[], next: (value: T) => readonly Way<U>[]): readonly Way<U>[] {
+  return ways.flatMap((first) =>
+    next(first.value).map((second) => ({
+      heads: [...first.heads, ...second.heads],
+      guard: draft.spend(and([first.guard, second.guard])),
+      value: second.value,
+      isCut: first.isCut || second.isCut,
+    })),
+  );
+}
+
+/** Returns the ways to take one element from each set. */
+export function crossWays(sets: readonly Value[], names: readonly string[]): readonly Way<readonly Value[]>[] {
+  return sets.reduce<readonly Way<readonly Value[]>[]>(
+    (ways, set, i) => chainWays(ways, (row) => mapWays(waysOf(set, names[i]), (value) => [...row, value])),
+    [{ heads: [], guard: "true", value: [] }],
+  );
+}
+
+/**
+ * A quantifier over a cut of `Nat` has its true value from some cut on, if its body does not depend on the cut.
+ *
+ * @param isMerged true if it could be moved out to join an enclosing quantifier over a cut
+ */
+export function quantify<T>(
+  quantifier: Quantifier,
+  ways: readonly Way<T>[],
+  test: (value: T, way: Way<T>) => string,
+  isMerged = false,
+): string {
+  const isAll = quantifier === "forall";
+  const parts = ways.map((way) => {
+    const body = isAll ? implies(way.guard, test(way.value, way)) : and([way.guard, test(way.value, way)]);
+    if (body === `${isAll}`) return body;
+    const text = draft.spend(`(${quantifier} ${printHeads(way.heads)}: ${body})`);
+    if (way.isCut && text.includes(CUT))
+      refuse("a quantifier over an infinite set that depends on another one", undefined, "give the inner one a bound");
+    return way.isCut && !isMerged ? CUT + text : text;
+  });
+  return isAll ? and(parts) : or(parts);
+}

@@ -1,0 +1,146 @@
+import type { Span } from "../../../base/source.js";
+import type { Declaration, Definition, Expr, ExprNode, Instance, Name, Spec } from "../../../tla/core.js";
+import type { Bound } from "./bounds.js";
+import { draft } from "./draft.js";
+import { refuse, type Translation, Untranslatable } from "./translation.js";
+import type { Value } from "./value.js";
+
+/* The meanings of names. Definitions are expanded where they are used, and arguments are passed by name. */
+
+/** What is the same in all scopes. */
+export interface Globals {
+  readonly spec: Spec;
+  readonly isAsChecked: boolean;
+  readonly cut: Bound;
+  readonly overrides: Map<string, Translation["overrides"][number]>;
+  constant(declaration: Declaration): Value;
+  /** Returns a model value, or a string after a `"`. */
+  atom(name: string): Value;
+  /** Returns the value of a term that is the same for all states and symbolic constants, if it can be computed. */
+  folded(term: Term): Value | undefined;
+}
+
+export type State = ReadonlyMap<Declaration, Value>;
+
+export interface Scope {
+  readonly globals: Globals;
+  readonly names: ReadonlyMap<Name, Value | Term>;
+  /** Those around the expression, the outermost first. */
+  readonly instances: readonly Instance[];
+  /** The variables that have a value so far, without and with a prime. */
+  readonly now: State;
+  readonly next: State;
+  readonly depth: number;
+}
+
+export interface Term<E extends Expr = Expr> {
+  readonly expr: E;
+  readonly scope: Scope;
+}
+
+/** Thrown for a variable that has no value yet. */
+export class Unassigned extends Untranslatable {}
+
+const MAX_DEPTH = 100;
+const INFINITE: Readonly<Record<string, string>> = { Nat: "Naturals", Int: "Integers", Seq: "Sequences" };
+
+export const primed = (scope: Scope): Scope => ({ ...scope, now: scope.next, next: new Map() });
+
+export function bind(scope: Scope, names: readonly Name[], meanings: readonly (Value | Term)[]): Scope {
+  if (names.length === 0) return scope;
+  const all = new Map(scope.names);
+  for (const [i, name] of names.entries()) all.set(name, meanings[i] as Value | Term);
+  return { ...scope, names: all };
+}
+
+/** Notes that the configuration replaces a definition, if it does. Returns true if a proof ignores that. */
+export function ignoresOverride({ name, module, body, isInLet }: Definition, globals: Globals): boolean {
+  const { source, input, names } = globals.spec;
+  const file = source.fileAt(body.span.start).source;
+  const isGiven = Object.hasOwn(input.constants, name) && (names.get(name) as Definition).body === body;
+  if (isInLet || (file.name !== input.config.name && !isGiven)) return false;
+  const isKept = globals.isAsChecked || INFINITE[name] !== module;
+  globals.overrides.set(name, { name, by: source.slice(body.span), isKept });
+  return !isKept;
+}
+
+/** Replaces names by their meanings, until the expression is something else. Also returns the last definition. */
+export function open(
+  expr: Expr,
+  scope: Scope,
+  definition?: Definition,
+): Term & { readonly definition: Definition | undefined } {
+  draft.spend();
+  if (expr.kind === "let") return open(expr.body, scope, definition);
+  if (expr.kind === "instance") {
+    const { substitutions } = expr.instance;
+    const inner = bind(
+      scope,
+      substitutions.map((each) => each.declaration),
+      substitutions.map((each) => ({ expr: each.expr, scope })),
+    );
+    return open(expr.body, { ...inner, instances: [...scope.instances, expr.instance] }, definition);
+  }
+  const meaning = expr.kind === "call" ? meaningOf(expr, scope) : undefined;
+  if (meaning === undefined) return { expr, scope, definition };
+  const { target } = expr as ExprNode<"call">;
+  return open(meaning.expr, meaning.scope, target.kind === "definition" ? target : definition);
+}
+
+function meaningOf({ target, args, span }: ExprNode<"call">, scope: Scope): Term | undefined {
+  const enter = ({ parameters, body }: Pick<Definition, "parameters" | "body">, home: Scope): Term => {
+    if (scope.depth > MAX_DEPTH) refuse("a recursion whose depth is not a small constant", span);
+    return {
+      expr: body,
+      scope: bind(
+        { ...home, depth: scope.depth + 1 },
+        parameters,
+        args.map((expr) => ({ expr, scope })),
+      ),
+    };
+  };
+  const known = scope.names.get(target);
+  if (known !== undefined) {
+    if (!("expr" in known)) return undefined;
+    const home = { ...known.scope, now: scope.now, next: scope.next };
+    return known.expr.kind === "lambda" ? enter(known.expr, home) : { expr: known.expr, scope: home };
+  }
+  if (target.kind === "constant" && target.definition && args.length > 0)
+    return enter(target.definition, { ...scope, names: new Map(), instances: [] });
+  if (target.kind !== "definition") return undefined;
+  const { body, module, name } = target;
+  if (body.kind === "native") return { expr: { ...body, args, span }, scope };
+  if (ignoresOverride(target, scope.globals)) return { expr: { kind: "native", module, name, args, span }, scope };
+  return enter(target, scope);
+}
+
+/** Returns the items of nested conjunctions or tuples. */
+export function flattened(kind: "and" | "tuple", given: Expr, outer: Scope): readonly Term[] {
+  const { expr, scope } = open(given, outer);
+  return expr.kind === kind ? expr.items.flatMap((item) => flattened(kind, item, scope)) : [{ expr, scope }];
+}
+
+/** Returns the variable of the root module that an expression stands for. */
+export function variableOf(given: Expr, outer: Scope): Declaration | undefined {
+  const { expr } = open(given, outer);
+  return expr.kind === "call" && expr.target.kind === "variable" ? expr.target : undefined;
+}
+
+/** Returns the result, or the refusal. */
+export function attempt<T>(translate: () => T): T | Untranslatable {
+  try {
+    return translate();
+  } catch (error) {
+    if (error instanceof Untranslatable) return error;
+    throw error;
+  }
+}
+
+/** Gives a refusal this place, unless it has one in a file of the user. */
+export function at<T>(span: Span, { globals: { spec } }: Scope, translate: () => T): T {
+  const result = attempt(translate);
+  if (!(result instanceof Untranslatable)) return result;
+  const file = result.span && spec.source.locate(result.span).source.name;
+  if (![spec.input, spec.input.config, ...spec.input.modules].some(({ name }) => name === file)) result.span = span;
+  throw result;
+}

@@ -1,0 +1,200 @@
+import { arithmetic } from "./arithmetic.js";
+import { type Bound, fixed, isAtMost, numberIn, scaled, shifted, sum } from "./bounds.js";
+import { allOf } from "./declarations.js";
+import {
+  amongst,
+  chainWays,
+  elementTypeOf,
+  equal,
+  isType,
+  member,
+  printHeads,
+  printSet,
+  quantify,
+  subset,
+  wayOver,
+  waysOf,
+} from "./relations.js";
+import { and, not, or } from "./text.js";
+import { refuse } from "./translation.js";
+import {
+  clashOf,
+  fits,
+  innerTypes,
+  integers,
+  isWhole,
+  join,
+  joinAll,
+  type Part,
+  partOf,
+  soleOf,
+  type Type,
+} from "./types.js";
+import type { Details, Value, Way } from "./value.js";
+import { after, areSafe, constant, numberOf, numeral, only, opaque, SAFE, single, textOf } from "./values.js";
+
+export const setType = (of: Type): Type => [{ kind: "set", of }];
+export const refuseInfinite = (): never => refuse("an infinite set, other than after `\\in` or `\\subseteq`");
+
+export function setOf(of: Type, write: (wider: Type) => string, details?: Details): Value {
+  return single({ kind: "set", of }, (wider) => write(wider.of), details);
+}
+
+/** Makes a set whose text, in its own type, is written on demand. */
+function deferred(of: Type, write: () => string, details?: Details): Value {
+  return setOf(of, (wider) => printSet(opaque(write(), setType(of)), wider), details);
+}
+
+/** The type must be whole. */
+export function wholeSet(type: Type, details?: Details): Value {
+  return deferred(type, () => allOf(type), { ...SAFE, isExact: true, ...details });
+}
+
+function countOf(part: Part): number {
+  if (part.kind === "integer") return (numberIn(sum(part.hi, part.lo, -1)) ?? Infinity) + 1;
+  if (part.kind === "element") return part.sort.size === undefined ? part.sort.elements.length : Infinity;
+  return part.kind === "atom" ? part.atoms.length : Infinity;
+}
+
+export function listed(members: readonly Value[]): Value {
+  const of = joinAll(members.map(({ type }) => type));
+  const literals = new Set(members.map(({ literal }) => literal));
+  const size = literals.has(undefined) || clashOf(of, of) ? undefined : fixed(literals.size);
+  const isOneNumber = members.length === 1 && members[0]?.bound !== undefined;
+  const isExact = isOneNumber || size?.offset === of.reduce((total, part) => total + countOf(part), 0);
+  const write = (wider: Type): string => `{${members.map((each) => each.as(wider)).join(", ")}}`;
+  return setOf(of, write, { members, size, isExact, isSafe: areSafe(members) });
+}
+
+export function range(from: Value, to: Value): Value {
+  const of = integers(partOf(from.type, "integer")?.lo, partOf(to.type, "integer")?.hi);
+  const isExact = from.bound !== undefined && to.bound !== undefined;
+  const count = shifted(sum(to.bound, from.bound, -1), 1);
+  if (isAtMost(count, fixed(0))) return listed([]);
+  const write = (): string => (isExact && isWhole(of) ? allOf(of) : `(${numberOf(from)}..${numberOf(to)})`);
+  return deferred(of, write, {
+    isExact,
+    isSafe: isExact,
+    isFromOne: numberIn(from.bound) === 1,
+    size: isAtMost(fixed(0), count) ? count : undefined,
+  });
+}
+
+/** `Nat` or `Int` */
+export function numbers(cut: Bound, hasNegatives: boolean): Value {
+  const of = integers(hasNegatives ? scaled(cut, -1) : fixed(0), cut);
+  return setOf(of, refuseInfinite, {
+    ...SAFE,
+    isLazy: true,
+    has: amongst("a number", (value) =>
+      hasNegatives ? after([value], "true") : textOf(arithmetic[">="](value, numeral(0))),
+    ),
+    ways: (name) => [{ ...wayOver(allOf(of), of, name), isCut: true }],
+  });
+}
+
+/** Makes a set from its ways. */
+export function described(ways: (name: string) => readonly Way[], details?: Details, type?: Type): Value {
+  const write = (wider: Type): string => {
+    const parts = ways("x").map(({ heads, guard, value, isCut }) => {
+      if (isCut) refuseInfinite();
+      const [head, second] = heads;
+      const element = value.as(wider);
+      if (head?.binds && head.pattern === element && !second)
+        return guard === "true" ? head.set : `{${printHeads(heads)}: ${guard}}`;
+      return `{${element} for ${printHeads(heads)}${guard === "true" ? "" : ` when ${guard}`}}`;
+    });
+    return parts.length < 2 ? (parts[0] ?? "{}") : `(${parts.join(" union ")})`;
+  };
+  const has = (value: Value): string => quantify("exists", ways("x"), (each) => equal(value, each));
+  return setOf(type ?? joinAll(ways("x").map(({ value }) => value.type)), write, { ways, has, ...details });
+}
+
+export function filtered(set: Value, test: (value: Value) => string): Value {
+  const ways = (name: string): readonly Way[] =>
+    waysOf(set, name)
+      .map((way) => ({ ...way, guard: and([way.guard, test(way.value)]) }))
+      .filter(({ guard }) => guard !== "false");
+  const has = (value: Value): string => {
+    const isMember = member(value, set);
+    return isMember === "false" ? isMember : and([isMember, test(value)]);
+  };
+  const of = elementTypeOf(set);
+  return described(ways, { has, isLazy: set.isLazy }, set.isLazy || of.length < 2 ? of : undefined);
+}
+
+/** True if the join of two types has no value that both lack. */
+function joinsExactly(a: Type, b: Type): boolean {
+  if ([...a, ...b].some((part) => innerTypes(part).length > 0)) return false;
+  const [x, y] = [partOf(a, "integer"), partOf(b, "integer")];
+  if (x === undefined || y === undefined) return true;
+  const [low, high] = isAtMost(x.lo, y.lo) ? [x, y] : [y, x];
+  if (!isAtMost(low.lo, high.lo)) return false;
+  return isAtMost(high.hi, low.hi) || (isAtMost(low.hi, high.hi) && isAtMost(high.lo, shifted(low.hi, 1)));
+}
+
+export function union(left: Value, right: Value): Value {
+  const [a, b] = [only(left, "set"), only(right, "set")];
+  if (a.members && b.members) return listed([...a.members, ...b.members]);
+  const [first, second] = [elementTypeOf(a), elementTypeOf(b)];
+  const isLazy = a.isLazy || b.isLazy;
+  return setOf(join(first, second), (wider) => `(${printSet(a, wider)} union ${printSet(b, wider)})`, {
+    operands: [left, right],
+    isLazy,
+    isSafe: areSafe([a, b]),
+    isExact: a.isExact && b.isExact && joinsExactly(first, second),
+    has: (value) => or([member(value, a), member(value, b)]),
+    ways: isLazy ? (name) => [...waysOf(a, name), ...waysOf(b, name)] : undefined,
+  });
+}
+
+export function intersection(a: Value, b: Value): Value {
+  return a.isLazy && !b.isLazy ? intersection(b, a) : restricted(a, "intersect", b, (value) => member(value, b));
+}
+
+export function difference(a: Value, b: Value): Value {
+  const [whole, taken] = [a, b].map((set) => (isType(set) ? soleOf(elementTypeOf(set)) : undefined));
+  if (whole?.kind === "integer" && taken?.kind === "integer" && numberIn(sum(whole.lo, taken.lo, -1)) === 0) {
+    const lo = shifted(taken.hi, 1);
+    if (lo && whole.hi) return range(constant(lo), constant(whole.hi));
+  }
+  return restricted(a, "\\", b, (value) => not(member(value, b)));
+}
+
+function restricted(a: Value, operator: string, b: Value, test: (value: Value) => string): Value {
+  const kept = a.isSafe ? a.members?.map(test) : undefined;
+  if (a.members && kept?.every((each) => each === "true" || each === "false"))
+    return listed(a.members.filter((_, i) => kept[i] === "true"));
+  const [of, other] = [elementTypeOf(a), elementTypeOf(b)];
+  if (a.isLazy || b.isLazy || of.length === 0 || clashOf(of, other) || !fits(of, join(of, other)))
+    return filtered(a, test);
+  const type = join(of, other);
+  return deferred(of, () => `(${printSet(a, type)} ${operator} ${printSet(b, type)})`);
+}
+
+export function subsets(base: Value): Value {
+  const { isExact } = base;
+  const has = amongst("a set", (value) => subset(value, base));
+  return deferred(setType(elementTypeOf(base)), () => `powerset(${printSet(base)})`, {
+    base,
+    has,
+    isExact,
+    isSafe: isExact,
+    isLazy: true,
+  });
+}
+
+export function unionOfAll(sets: Value): Value {
+  if (sets.members !== undefined) return sets.members.reduce(union, listed([]));
+  const has = (value: Value): string => quantify("exists", waysOf(sets), (set) => member(value, set));
+  const ways = (name: string) => chainWays(waysOf(sets).map(guardInHead), (set) => waysOf(set, name));
+  return described(ways, { has, isLazy: true }, partOf(elementTypeOf(sets), "set")?.of ?? []);
+}
+
+/** Lets the guard of a way act before any later head is evaluated. */
+function guardInHead(way: Way): Way {
+  const last = way.heads.at(-1);
+  if (way.guard === "true" || last === undefined) return way;
+  const set = `{${last.pattern} for ${printHeads([last])} when ${way.guard}}`;
+  return { ...way, heads: [...way.heads.slice(0, -1), { ...last, set }], guard: "true" };
+}

@@ -1,0 +1,66 @@
+import type { Bound } from "./bounds.js";
+import type { Type } from "./types.js";
+
+/** A translated expression. The optional members tell more than its text. */
+export interface Value extends Details {
+  readonly type: Type;
+  /** Writes it in the representation of a type that contains its own. */
+  as(type: Type): string;
+}
+
+export interface Details {
+  /** True if it cannot be an error. Only then may a result follow from its type alone. */
+  readonly isSafe?: boolean | undefined;
+  /** For a literal atom, number or element: a text that differs from that of each other one. */
+  readonly literal?: string | undefined;
+  /** Its value, if it is a constant integer. */
+  readonly bound?: Bound | undefined;
+  /** Those of a tuple, or the fields of a record in the order of their names. */
+  readonly items?: readonly Value[] | undefined;
+  /** Those of a `+` or a union. */
+  readonly operands?: readonly [Value, Value] | undefined;
+  /** The variable, or the part of one, that holds it. */
+  readonly place?: string | undefined;
+  /** Present if it is the value at `base` after one assignment. */
+  readonly change?: Change | undefined;
+
+  /* Of sets: */
+  readonly members?: readonly Value[] | undefined;
+  readonly has?: ((value: Value) => string) | undefined;
+  /** Each call binds new names. */
+  readonly ways?: ((name: string) => readonly Way[]) | undefined;
+  /** True if it is safe, and its elements are exactly the values of their type, at every size. */
+  readonly isExact?: boolean | undefined;
+  /** True if its text is costly, or refused because it may be infinite. */
+  readonly isLazy?: boolean | undefined;
+  /** True if it is `1..n`, for some n. */
+  readonly isFromOne?: boolean | undefined;
+  readonly size?: Bound | undefined;
+  /** S, if it is `SUBSET S`. */
+  readonly base?: Value | undefined;
+}
+
+export interface Change {
+  readonly base: string;
+  /** Unless this is true, nothing is assigned. */
+  readonly guard: string;
+  readonly place: string;
+  readonly text: () => string;
+}
+
+/** `pattern in set` */
+export interface Head {
+  readonly pattern: string;
+  readonly set: string;
+  /** Present if the pattern is a name. */
+  readonly binds?: { readonly name: string; readonly type: Type } | undefined;
+}
+
+/** Some elements of a set: `value`, for all bindings of the heads that satisfy the guard. */
+export interface Way<T = Value> {
+  readonly heads: readonly Head[];
+  readonly guard: string;
+  readonly value: T;
+  /** True if it reaches only some elements, and each one from some cut of `Nat` on. */
+  readonly isCut?: boolean | undefined;
+}
