@@ -1,0 +1,97 @@
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import type { CallError } from "../../src/base/call-error.js";
+import { hasExpectations } from "../../src/base/config-expectations.js";
+import { present } from "../../src/base/present.js";
+import { compareConfig, expectsOneFailure } from "../../src/check/config-test.js";
+import { check } from "../../src/index.js";
+import { readSpec } from "../../src/node/files.js";
+import { compileTest } from "../../src/node/tested-configs.js";
+import { folderWith } from "../cli/specs.js";
+
+const module = String.raw`---- MODULE M ----
+EXTENDS Naturals
+VARIABLE x
+Spec == x = 0 /\ [][x' = (x + 1) % 4]_x /\ WF_x(x' = (x + 1) % 4)
+Stops == x = 0 /\ [][x < 2 /\ x' = x + 1]_x
+Grows == x = 0 /\ [][x' = x + 1]_x
+Empty == x \in {} /\ [][x' = x]_x
+Typed == x \in Nat
+Small == x < 2
+Zero == x = 0
+Broken == 1 \div (1 - x) > 0
+Both == []Typed /\ [][x' > x]_x
+Live == <>(x = 3)
+====`;
+
+const mark = (words: string) => `\\* @everystep ${words}`;
+const compile = (config: string) =>
+  compileTest(join(folderWith({ "M.tla": module, "M.cfg": config }), "M.cfg"), {}, readSpec);
+
+it.each([
+  ["holds Typed, Live; fails Small in 2 steps states 4 steps 4 depth 4", "Spec", []],
+  ["fails Small, Zero", "Spec CHECK_DEADLOCK FALSE", []],
+  ["deadlock", "Stops", []],
+  ["fails Small", "Grows INVARIANT Typed", []],
+  ["fails Both in 4 steps; states 4", "Spec", []],
+  ["holds Typed within Small", "Spec CONSTRAINT Small PROPERTY Live", []],
+  ["holds Live within Small", "Spec CONSTRAINT Small", ["undecided"]],
+  ["holds Typed", "Spec CONSTRAINT Small", ["within Small only"]],
+  ["holds Both", "Spec", ["fails in 4 steps"]],
+  ["holds Typed", "Stops", ["`no deadlock`"]],
+  ["deadlock", "Stops CHECK_DEADLOCK FALSE", ["not checked"]],
+  ["states 4", "Spec INVARIANT Small", ["`holds Small`"]],
+  ["module M", "Spec INVARIANT Small", ["`holds Small`"]],
+  ["states 5", "Spec", ["there are 4"]],
+  ["fails Small in 1 step", "Spec", ["fails in 2 steps"]],
+  ["fails Small", "Spec INVARIANT Zero", ["undecided", "`holds Zero`"]],
+  ["fails Broken", "Spec", ["undecided", "divides by zero"]],
+  ["fails Typed", "Grows CHECK_DEADLOCK FALSE", ["undecided"]],
+  ["module M", "Grows CHECK_DEADLOCK FALSE", ["cut off"]],
+  ["module M", "Empty CHECK_DEADLOCK FALSE", ["no initial state"]],
+])("compares `%s` with %s", async (words, config, unmet) => {
+  const { compilation, chosen } = await compile(`${mark(words)}\r\nSPECIFICATION ${config}`);
+  const options = { engine: "reference", maxStates: 20, continue: !expectsOneFailure(chosen) } as const;
+  const { failures } = compareConfig(await check(present(compilation.model), options), chosen);
+  expect(failures).toEqual(unmet.map((text) => expect.stringContaining(text)));
+});
+
+it.each([
+  [mark("hold Typed"), "hold"],
+  [mark("holds Typed Small"), "Small"],
+  [mark("holds Typd"), "Typd"],
+  [mark("holds Live within Nothing"), "Live"],
+  [mark("fails Small in 2"), "2"],
+  [mark("states 1,000"), ","],
+  [mark("module Missing"), "Missing"],
+  [mark("deadlock; module M"), "module"],
+  [mark(""), "@everystep"],
+  ["\\* @everystpe holds Small", "@everystpe"],
+  ["(* @everystep holds Small *) (* why *)", "@everystep"],
+  ["(*\n * @everystep holds Small\n *)", "@everystep"],
+  ["\\* everystep: holds Small", "everystep:"],
+  ["\\* @expect holds Small", "@expect"],
+  [`INVARIANT Zero (* why *) ${mark("fail Zero")}`, "fail"],
+])("refuses `%s` at its place", async (comment, word) => {
+  const config = `SPECIFICATION Spec ${mark("holds Typed")}\n${comment}`;
+  const error = await compile(config).then(
+    () => undefined,
+    ({ diagnostic }: CallError) => diagnostic,
+  );
+  expect([error?.code, config.slice(error?.span?.start, error?.span?.end)]).toEqual(["E0772", word]);
+});
+
+it.each([
+  "\\* holds trivially",
+  "\\* expect: deadlock",
+  "\\* Everystep fails here",
+  "\\* everystep check M.tla",
+  "\\* ask @everystep",
+  `\\* ${mark("deadlock")}`,
+  `CONSTANT S = "(* @everystep deadlock"`,
+])("takes `%s` for prose", (text) => expect(hasExpectations(text)).toBe(false));
+
+it("reads expected proofs", async () => {
+  const { chosen } = await compile(`${mark("proved Typed for every N, K \\* why")}\nSPECIFICATION Spec`);
+  expect(chosen.proofs).toMatchObject([{ claim: "Typed", every: ["N", "K"] }]);
+});

@@ -1,0 +1,48 @@
+import { expect, it } from "vitest";
+import { everystep } from "../support/command.js";
+import { folderWith } from "./specs.js";
+
+const module = (name: string, body: string) => `---- MODULE ${name} ----\nEXTENDS Naturals\n${body}\n====`;
+const files = {
+  "a.steps": "spec A\nvar n: 0..1 = 0\ndone when true\nmodel all { }\n",
+  "M.tla": module("M", "VARIABLE x\nSpec == x = 0 /\\ [][x' = 1 - x]_x\nZero == x = 0"),
+  "M.cfg": "\\* fails Zero\nSPECIFICATION Spec INVARIANT Zero",
+  "Stray.tla": "no module",
+  "setup.cfg": "[metadata]",
+};
+const test = (line: string, more = {}) =>
+  everystep(["test", "--workers", "1", ...line.split(" ")], { cwd: folderWith({ ...files, ...more }) });
+
+it("passes the examples", () => {
+  expect(everystep(["test", "examples/tla"])).toMatchObject({ status: 0, stdout: expect.stringContaining("3 passed") });
+});
+
+it("skips a configuration without expectations, unless it is named", () => {
+  const { status, stdout } = test(".");
+  expect([status, stdout.match(/\S+: skipped/g)]).toEqual([0, ["M.cfg: skipped"]]);
+  expect(test("M.tla")).toMatchObject({ status: 1, stdout: expect.stringContaining("check M.cfg --continue") });
+});
+
+it("writes the configurations of a shard to JUnit, with their lines", () => {
+  const more = { "in/Wrong.cfg": "SPECIFICATION Spec\n\\* @everystep module ../M; holds Zero" };
+  const { status, stdout } = test(". --shard 2/2 --junit /dev/stdout", more);
+  expect(status).toBe(1);
+  expect(stdout.match(/<testcase.*/g)).toEqual([expect.stringMatching(/name="M" .*Wrong.cfg" line="2"/)]);
+});
+
+it("fails an assumption that exceeds the time, and goes on", () => {
+  const { stdout } = test("A.cfg B.cfg --time 1ms", {
+    "A.tla": module("A", "ASSUME \\A a, b, c \\in 1..99999 : a + b + c > 0"),
+    "A.cfg": "",
+    "B.cfg": "\\* @everystep hold",
+  });
+  expect(stdout).toMatch(/not decided within.*E0772.*2 failed/s);
+});
+
+it("tests an algorithm that differs from its translation", () => {
+  const algorithm = "(* --algorithm M { variable x = 0; { a: x := 1 } } *)";
+  const translation = "VARIABLE x\nSpec == x = 0 /\\ [][x' = x]_x";
+  const body = `${algorithm}\n\\* BEGIN TRANSLATION\n${translation}\n\\* END TRANSLATION\nZero == x = 0`;
+  const { status, stdout } = test("M.cfg", { "M.tla": module("M", body) });
+  expect([status, stdout]).toEqual([1, expect.stringMatching(/in the algorithm.*`holds Zero`/)]);
+});
