@@ -254,7 +254,7 @@ function argumentsOf(value: SymbolicValue, type: Type, universe: Universe, isPre
     argumentsOf(part ?? NONE, of, universe, and(isPresent, guard));
   const valuesIn = (of: Type): readonly SymbolicValue[] => {
     const domain = universe.domainOf(of);
-    if (!hasConstantElements(domain)) refuse(`\`${typeName(type)}\` inside the elements of a set or the keys of a map`);
+    if (!hasConstantElements(domain)) refuse(`\`${typeName(type)}\` inside the keys of a map`);
     return domain.members().map((member) => member.value);
   };
   switch (type.kind) {
