@@ -7,8 +7,10 @@ import { editDistance } from "./suggest.js";
 
 const MARK = "\\* @everystep";
 const KEYWORDS = ["holds", "fails", "deadlock", "states", "steps", "depth", "proved", "reduced", "module"];
+/** A string, a block comment without a mark, or a character outside both. */
+const SKIPPED = /"(?:\\.|[^"\\\r\n])*"|\(\*(?:(?!\*\))[^@\r\n])*\*\)|(?![\\(]\*)[^"\r\n]/;
 /** A line with a comment that begins with a word. In a block comment, the line itself may begin with that. */
-const COMMENT = /^((?:"(?:\\.|[^"\\\r\n])*"|(?![\\(]\*)[^"\r\n])*[\\(]\*|)[* \t]*(@?) ?(\w+)(:?)(.*)/gm;
+const COMMENT = new RegExp(String.raw`^((?:${SKIPPED.source})*[\\(]\*|)[* \t]*(@?) ?(\w+)(:?)(.*)`, "gm");
 
 interface Word {
   readonly text: string;

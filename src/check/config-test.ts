@@ -16,7 +16,7 @@ export function compareConfig(result: CheckResult, chosen: ChosenModel, unreduce
   const others = result.claims.filter((claim) => named.size > 0 && !named.has(claim.name) && !isGranted(claim));
   // Liveness has no verdict if a constraint cuts off states.
   const open = others.filter(
-    ({ status, within }) => status === "undecided" && (hasStopped || (result.exact && within.length > 0)),
+    ({ status, reason }) => status === "undecided" && (hasStopped || reason?.includes("others continue outside")),
   );
   const implied = others.filter((claim) => claim.kind !== "deadlock" && !open.includes(claim)).map(({ name }) => name);
   const expectations = [

@@ -75,13 +75,22 @@ describe("a TLA+ module", () => {
     const module = { "A.tla": "---- MODULE A ----\nCONSTANT N\nVARIABLE x\nSpec == x = N /\\ [][x' = x]_x\n====" };
     const proposal = "SPECIFICATION Spec  CONSTANT N = N";
     const run = (config: Record<string, string>) => inFolder(folderWith({ ...module, ...config }))("check A.tla");
-    for (const config of [{}, { "A.cfg": "" }])
+    expect(run({})).toMatchObject({ status: 2, stderr: expect.stringContaining("`--const N=N`") });
+    for (const config of [{ "Other.cfg": "" }, { "A.cfg": "" }])
       expect(run(config)).toMatchObject({ status: 2, stderr: expect.stringContaining(proposal) });
     expect(run({ "A.cfg": proposal }).status).toBe(0);
   });
 
+  it("needs no configuration, and neither does its saved run", () => {
+    const { "Count.cfg": _, ...others } = files;
+    const command = inFolder(folderWith(others));
+    const report = /^Count with N = 3 \(no .cfg: using SPECIFICATION Spec\).*Small fails after 3 steps/s;
+    expect(command("check Count.tla --const N=3 --claim Small --out run").stdout).toMatch(report);
+    expect(command("trace run").stdout).toMatch(report);
+  });
+
   it.each([
-    ["check Limit.tla", "E0771: there is no configuration `Limit.cfg`", "`Count.cfg`, `short.cfg`"],
+    ["check Count.tla --model Limit", "E0771: there is no configuration `Limit.cfg`", "`Count.cfg`, `short.cfg`"],
     ["check short.cfg", "E0771", "no module `short.tla`"],
     ["check Count.tla --root .", "E0770", "`--root`"],
     ["check light.steps --library .", "E0770", "`--library`"],
