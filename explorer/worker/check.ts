@@ -15,6 +15,7 @@ import { formatFailing, formatOneLine, quote } from "../../src/report/explain-vi
 import { formatFinding } from "../../src/report/findings.js";
 import { formatFairnessLines } from "../../src/report/loop-fairness.js";
 import { formatAfterSteps, joinWords } from "../../src/report/phrases.js";
+import { formatRejectionLines } from "../../src/report/rejected-log.js";
 import { formatFaultMessage, formatFaultTitle } from "../../src/report/runtime-errors.js";
 import { isDoubt } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
@@ -51,6 +52,8 @@ export type CheckReport =
       readonly outcomes: readonly Outcome[];
       /** If there is no initial state, the conditions that rule them all out. */
       readonly noStart: readonly string[];
+      /** For a rejected log: the record, the false conjuncts and the last state, as lines of text. */
+      readonly rejection?: string | undefined;
       /** The result, if its traces need the opposite `SpecInput.isRenewed`. The outcomes then have none. */
       readonly ofOtherVersion?: CheckResult;
       /** The first error in evaluating the spec, or failed assertion. */
@@ -155,13 +158,14 @@ export async function checkSpec(
     status: result.status,
     isTimedOut: result.cut?.kind === "time",
     noStart: formatBlocked(result.noStart ?? []),
+    rejection: result.rejection && formatRejectionLines(result.rejection, plain).slice(1).join("\n"),
     ...verdict,
     comment: model.chosen?.doc,
     basis: formatBasis(result),
     outcomes: isOfOther ? outcomes.map((each) => ({ ...each, trace: undefined })) : outcomes,
     ...(isOfOther && { ofOtherVersion: result }),
     fault: fault && placeNote({ message: formatFaultMessage(fault, source), span: fault.span }, source),
-    advice: listAdvice(result, model),
+    advice: result.rejection ? [] : listAdvice(result, model),
     modelAdvice: verdict.surprises === undefined ? [] : adviseOnModel(result, model),
     findings: result.findings.map((each) => placeNote({ message: formatFinding(each), span: each.span }, source)),
     notes: [...doubts.map((each) => specError(each, source, spec)), ...notes.map((note) => placeNote(note, source))],
@@ -233,11 +237,12 @@ function expectedFailures({ chosen }: Outline): ReadonlySet<string> {
 
 function outcomeOf(
   claim: ClaimResult,
-  { model: name, claims }: CheckResult,
+  { model: name, claims, rejection }: CheckResult,
   expectedToFail: ReadonlySet<string>,
 ): Outcome {
   const selection = { expectedToFail, isSelectedByName: false };
   const { trace, status } = claim;
+  const isExplained = rejection?.claims.includes(claims.indexOf(claim));
   return {
     name: formatClaimName(claim),
     status,
@@ -246,7 +251,7 @@ function outcomeOf(
     failure: status === "fails" ? { violated: claim.name, why: claim.why } : undefined,
     doc: claim.doc,
     formula: claim.why && isInvariant(claim.kind) ? formatOneLine(claim.why.text) : undefined,
-    reasons: status === "fails" ? reasonsFor(claim) : [],
+    reasons: status === "fails" && !isExplained ? reasonsFor(claim) : [],
     weakness: isNotInductive(claim) ? describeWeakness(claim, claims) : undefined,
     inductiveWithin: isInductive(claim) ? claim.within : undefined,
   };

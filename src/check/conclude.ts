@@ -1,6 +1,6 @@
 import { withNotes } from "../engine/note.js";
 import type { CheckResult, Cut } from "../engine/result.js";
-import type { End, SearchCounters } from "../engine/search-counters.js";
+import { type End, EXIT_REQUESTED, type SearchCounters } from "../engine/search-counters.js";
 import { languageOf } from "../languages.js";
 import { NUMBERS_EXHAUSTED, STORE_EXHAUSTED } from "../search/packed/search.js";
 import { buildResult } from "./build-result.js";
@@ -8,6 +8,7 @@ import type { CheckOptions } from "./check.js";
 import { growingVariables } from "./growth.js";
 import { checkInductiveSteps } from "./induction.js";
 import { violatedInSearch } from "./outcome/claim-outcome.js";
+import { grantAcceptance } from "./outcome/grant-holds.js";
 import { profileOf } from "./outcome/profile.js";
 import { findPointsOfNoReturn, NO_CHOICES } from "./point-of-no-return.js";
 import type { ExploredCheck } from "./run-search.js";
@@ -56,7 +57,8 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     ...profileOf(engine, search, { engine: engineUsed.name, ...phases }),
     ...(notLowered !== undefined && { notLowered }),
   });
-  const concluded = engine.conclude?.(result) ?? result;
+  const states = searchResult.insideStates?.bind(searchResult);
+  const concluded = grantAcceptance(engine.conclude?.(result, { states, stop }) ?? result);
   const original = model.reduction?.original ?? model;
   const omissions = concluded.status === "fails" ? [] : (languageOf(model).omissions?.(original) ?? []);
   // A search that found no new state may have read only a part of its checkpoint.
@@ -79,6 +81,7 @@ function cutOf(
       return { kind: end, limit: maxDepth ?? 0 };
     case "stopped":
       if (signal?.aborted) return { kind: signal.reason === "memory" ? "memory" : "interrupted" };
+      if (failure === EXIT_REQUESTED) return { kind: "interrupted", isBySpec: true };
       return seconds === undefined ? { kind: "interrupted" } : { kind: "time", seconds };
     case "memory":
       if (failure === NUMBERS_EXHAUSTED) return { kind: "max-states", limit: states };

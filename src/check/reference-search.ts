@@ -42,6 +42,13 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
     return numbers.map((number) => () => present(this.path(number).at(-1)).state);
   }
 
+  insideStates(): readonly S[] {
+    const { store } = this;
+    return Array.from({ length: store.size }, (_, id) => id)
+      .filter((id) => !store.isOutside(id))
+      .map((id) => store.state(id));
+  }
+
   override checkStep(before: S, after: S, from: number, branch: number): void {
     for (const refinement of this.#refinements) {
       if (this.refinedSteps.get(refinement.claim) !== undefined || refinement.isStep(before, after)) continue;

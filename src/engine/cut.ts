@@ -16,4 +16,10 @@ export type Cut =
   | { readonly kind: "disk"; readonly reason: string }
   /** `reason`: why a job has failed, or a file of the store cannot be used, as a clause. */
   | { readonly kind: "cluster"; readonly reason: string }
-  | { readonly kind: "interrupted" };
+  | {
+      readonly kind: "interrupted";
+      /** True if the spec has stopped the search, by `TLCSet("exit", TRUE)`. */
+      readonly isBySpec?: boolean | undefined;
+      /** True if it has then accepted a log: its postconditions are true. */
+      readonly isAccepted?: boolean | undefined;
+    };

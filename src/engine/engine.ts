@@ -81,7 +81,14 @@ export interface Engine<S> {
    */
   recordingSystem?(): TransitionSystem<S>;
   /** Completes the result of a check with what only the language evaluates. */
-  conclude?(result: CheckResult): CheckResult;
+  conclude?(result: CheckResult, search?: EndedSearch<S>): CheckResult;
+}
+
+export interface EndedSearch<S> {
+  /** Returns the states found inside the constraints. Undefined if the search has kept them in another form. */
+  readonly states: (() => readonly S[]) | undefined;
+  /** True ends any further work. */
+  stop(): boolean;
 }
 
 /** A branch out of a state. It ends either in a successor or in an error. */

@@ -7,6 +7,7 @@ import type { Finding, UnplacedFinding } from "./finding.js";
 import type { LanguageName } from "./notation.js";
 import type { CheckNote } from "./note.js";
 import type { ReductionUsed, SymmetryUsed } from "./reduction.js";
+import type { LogRejection } from "./rejection.js";
 import type { AlgorithmProcess, MessageEvent, NamedValue, TraceStep } from "./trace-step.js";
 import type { Fault, Part } from "./transition-system.js";
 import type { Type } from "./types.js";
@@ -66,6 +67,8 @@ export interface CheckResult {
   readonly seconds: number;
   /** The conditions that rule out every initial state, if there is none. */
   readonly noStart?: readonly Wait[] | undefined;
+  /** Present if a TLA+ trace spec fails because it rejects its log. */
+  readonly rejection?: LogRejection | undefined;
   /** Deadlock first, then in the order of declaration. */
   readonly claims: readonly ClaimResult[];
   /** Errors of the spec, the first one for each position in the text. */

@@ -1,6 +1,9 @@
 /** Why a search has ended. */
 export type End = "exhausted" | "violation" | "max-states" | "max-depth" | "stopped" | "memory" | "disk" | "cluster";
 
+/** The `failure` of a search that the spec itself has stopped. */
+export const EXIT_REQUESTED = "exit requested";
+
 /** Counters of a search. Wherever a search ends, they do not depend on the engine. */
 export class SearchCounters {
   /** Distinct states that satisfy all constraints, and those that do not (`outside`). */

@@ -12,6 +12,7 @@ import { formatFairnessLines, formatWhen } from "./loop-fairness.js";
 import { formatAfterSteps, joinBlocks, joinWords } from "./phrases.js";
 import { describeAvoidance, formatNoReturnLines } from "./point-of-no-return.js";
 import { sanitize } from "./printable-text.js";
+import { formatRejectionLines } from "./rejected-log.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import { listStrictFailures } from "./strict.js";
 import type { Style } from "./style.js";
@@ -37,7 +38,10 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
   return inLanguage(result.language, () => {
     const { style, chosen, full, strict } = options;
     const isExpected = failsAsExpected(result, chosen);
-    const shown = result.claims.filter((claim) => isShown(claim, options));
+    const { rejection } = result;
+    const explained = full ? undefined : rejection;
+    const faults = result.faults.filter((_, at) => !explained?.faults.includes(at));
+    const shown = result.claims.filter((claim, at) => isShown(claim, options) && !explained?.claims.includes(at));
     // The comment of a model that expects another result follows the verdict.
     const hasComment = isExpected || (chosen?.expectations.length === 0 && chosen.proofs === undefined);
     const commented = hasComment ? shown.find(({ status }) => status === "fails") : undefined;
@@ -48,8 +52,9 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const claims =
       isExpected && !full ? result.claims.filter(({ status }) => status !== "not selected") : result.claims;
     const blocks = [
+      rejection === undefined ? [] : formatRejectionLines(rejection, style, full),
       formatHeadingLines(result, style),
-      ...result.faults.map((fault) => formatFaultLines(fault, options)),
+      ...faults.map((fault) => formatFaultLines(fault, options)),
       ...shown.map((claim) => formatClaimBlock(claim, options, claim === commented ? chosen?.doc : undefined)),
       formatSection("Notes", formatNoteLines(result, options.source, style, full), style),
       formatSection("Findings", formatFindingLines({ ...result, findings }, options.source, style), style),

@@ -7,6 +7,7 @@ import { formatDuration, formatSize, formatTimeLimit, groupDigits, joinWords, pl
 import { groupBy } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { formatReduction } from "./reduction.js";
+import { formatRejectionTitle } from "./rejected-log.js";
 import { listFaults } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 import { formatUnchecked, holdsWithoutClaim, listUnchecked } from "./unchecked-claims.js";
@@ -23,7 +24,7 @@ export function formatVerdictLines(result: CheckResult, style: Style, isExpected
     ...formatBlockedLines(result.noStart ?? [], style),
     formatBasis(result),
   ];
-  if (result.claims.every(({ kind }) => kind === "deadlock")) {
+  if (result.claims.every(({ kind }) => kind === "deadlock") && !result.rejection && !isAccepted(result)) {
     const covered = result.claims.some(isAllowedDeadlock) ? "assertions and errors" : "assertions, errors and deadlock";
     lines.push(`The check covers ${covered}. The ${advice().claimsOwner} has no other claim.`);
   }
@@ -55,6 +56,12 @@ export function formatVerdictLines(result: CheckResult, style: Style, isExpected
     );
   }
   return lines;
+}
+
+const ACCEPTED = "the spec has accepted the log and stopped the search, and its postconditions are true";
+
+function isAccepted({ cut }: CheckResult): boolean {
+  return cut?.kind === "interrupted" && cut.isAccepted === true;
 }
 
 /** True for a TLA+ model that names no behaviour. Any other result without a state is incomplete. */
@@ -124,16 +131,19 @@ function formatStatus(result: CheckResult, style: Style, isExpected: boolean): s
   const cut = formatCut(result);
   switch (result.status) {
     case "holds":
+      if (isAccepted(result))
+        return `${style.good(style.strong("Holds"))}: ${ACCEPTED}. Other states were not checked.`;
       if (!hasOnlyAssumptions(result)) return formatHolding(result, style);
       return `${style.good(style.strong("Holds"))}: every \`ASSUME\` is true. The configuration names no behaviour.`;
     case "fails": {
-      const fails = formatFailures(result, style, isExpected);
+      const place = result.rejection ? ` ${formatRejectionTitle(result.rejection)}.` : "";
+      const fails = formatFailures(result, style, isExpected) + place;
       return cut === undefined ? fails : `${fails} The search was ${cut}.`;
     }
     case "incomplete": {
       const undecided = result.counts.initial === 0 ? [] : listWithStatus(result, "undecided");
       const reasons = [
-        ...(cut === undefined ? undecided : [cut]),
+        ...(cut === undefined ? undecided : isAccepted(result) ? [ACCEPTED, ...undecided] : [cut]),
         ...listWithStatus(result, "not checked yet"),
         ...formatNoInitialState(result),
       ];
@@ -223,7 +233,7 @@ function formatCutReason(cut: Cut): string {
     case "cluster":
       return `cut off because ${sanitize(cut.reason)}`;
     case "interrupted":
-      return "interrupted";
+      return cut.isBySpec ? "stopped by the spec" : "interrupted";
   }
 }
 

@@ -1,4 +1,4 @@
-import { SearchCounters } from "../engine/search-counters.js";
+import { EXIT_REQUESTED, SearchCounters } from "../engine/search-counters.js";
 import type { Fault, StepVisitor, TransitionSystem } from "../engine/transition-system.js";
 import { type PathState, pathTo } from "./path.js";
 import { Verdicts } from "./verdicts.js";
@@ -78,6 +78,7 @@ export class BreadthFirst<S> {
     for (let left = count; left > 0 && this.counters.end === undefined; left--) {
       if (this.system.isExitRequested?.()) {
         this.counters.end = "stopped";
+        this.counters.failure = EXIT_REQUESTED;
         break;
       }
       const id = this.system.isNewestFirst ? this.#takeNewest() : this.#takeOldest();

@@ -149,6 +149,7 @@ function Done({ session, spec, report }: DoneProps) {
           {remark && <span class="remark">{remark}</span>}
           {report.fault && <SpecErrors session={session} errors={[report.fault]} class="errors fault" />}
         </div>
+        {report.rejection && <pre class="rejection">{report.rejection}</pre>}
         {[...(surprises ?? []), ...noStart].map((line) => (
           <p key={line} class="surprise">
             <Prose text={line} />

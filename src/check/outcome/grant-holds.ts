@@ -1,5 +1,5 @@
 import type { Outline } from "../../engine/outline.js";
-import type { ClaimResult, Status, Trace } from "../../engine/result.js";
+import type { CheckResult, ClaimResult, Status, Trace } from "../../engine/result.js";
 import type { SearchResult } from "./search-result.js";
 
 /*
@@ -84,6 +84,15 @@ export function cuttingConstraints<S>(model: Outline, { verdicts }: SearchResult
 /** True if a claim holds, perhaps only within constraints. */
 export function isGranted({ status }: Pick<ClaimResult, "status">): boolean {
   return status === "holds" || status === "holds within";
+}
+
+/** One behaviour suffices to accept a log. Any other claim, also that about deadlock, needs all states. */
+export function grantAcceptance(result: CheckResult): CheckResult {
+  const { status, cut, claims, counts } = result;
+  const isAccepted = status === "incomplete" && cut?.kind === "interrupted" && cut.isAccepted && counts.states > 0;
+  return isAccepted && claims.every((claim) => claim.status === "not selected")
+    ? { ...result, status: "holds" }
+    : result;
 }
 
 /** Returns the status of a whole check. *Holds* needs a search that would suffice to rule out a deadlock. */

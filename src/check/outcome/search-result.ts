@@ -94,6 +94,8 @@ export interface SearchResult<S> {
    * @param isByNumber true for those of `sampledNumbers` only, which do not depend on the engine
    */
   sample(isByNumber?: boolean): readonly (() => S)[];
+  /** Returns the states inside the constraints. Only for the reference interpreter. */
+  insideStates?(): readonly S[];
   /** Returns a shortest path to the state. */
   path(number: number): readonly PathState<S>[];
 }

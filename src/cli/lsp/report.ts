@@ -35,7 +35,7 @@ export function reportOf(result: CheckResult, model: Outline, spec: ExplorerSpec
   const failed = outcomes.filter((outcome) => !outcome.passed);
   const hasPassed = model.chosen === undefined ? result.status === "holds" : failed.length === 0;
   const report = new Report(result, model, placesOf(model, uri));
-  const isCancelled = result.cut?.kind === "interrupted";
+  const isCancelled = result.cut?.kind === "interrupted" && !result.cut.isBySpec;
   const mismatches = failed.flatMap(({ span, text, message }): readonly Diagnostic[] =>
     span === undefined || isCancelled ? [] : [report.diagnostic(span, "error", `expected \`${text}\`, but ${message}`)],
   );

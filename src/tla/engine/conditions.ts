@@ -27,8 +27,12 @@ export function checkAssumptions(machine: Machine): { span: Span; error: Diagnos
   return undefined;
 }
 
-/** Evaluates the postconditions after a complete search. One that is false counts as a failed assertion. */
-export function checkPostconditions(machine: Machine, { counts }: Pick<CheckResult, "counts">): readonly FaultResult[] {
+/** Evaluates the postconditions after a search. One that is false counts as a failed assertion. */
+export function checkPostconditions(
+  machine: Machine,
+  { counts }: Pick<CheckResult, "counts">,
+  unexplored = 0,
+): readonly FaultResult[] {
   const { postconditions } = machine.spec;
   const failure = (fault: Fault, name: string): FaultResult => {
     const trace = { language: "tla", states: [], variables: [] } as const;
@@ -44,7 +48,7 @@ export function checkPostconditions(machine: Machine, { counts }: Pick<CheckResu
   let initialBranches = 0;
   machine.initial({ state: () => ++initialBranches > 0, fault: () => true });
   const { states, initial, steps, depth } = counts;
-  machine.effects.conclude({ states, initial, steps, depth }, initialBranches);
+  machine.effects.conclude({ states, initial, steps, depth, expanded: states - unexplored }, initialBranches);
   const refuted = postconditions.flatMap((each) => {
     const fault = refute(machine, each)?.fault;
     return fault === undefined ? [] : [failure(fault, each.name)];

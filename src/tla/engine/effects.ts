@@ -156,8 +156,11 @@ export class Effects {
   }
 
   /** Sets the counts of a finished search, for postconditions. */
-  conclude(counts: Pick<SearchCounters, "states" | "initial" | "steps" | "depth">, initialBranches: number): void {
-    this.#counters = Object.assign(new SearchCounters(), counts, { expanded: counts.states, end: "exhausted" });
+  conclude(
+    counts: Pick<SearchCounters, "states" | "initial" | "steps" | "depth" | "expanded">,
+    initialBranches: number,
+  ): void {
+    this.#counters = Object.assign(new SearchCounters(), counts, { end: "exhausted" });
     this.#initialBranches = initialBranches;
     this.state = undefined;
   }

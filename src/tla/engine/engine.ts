@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
-import type { Counters, Engine, EngineEffects } from "../../engine/engine.js";
+import type { Counters, EndedSearch, Engine, EngineEffects } from "../../engine/engine.js";
 import { withNotes } from "../../engine/note.js";
 import { dataFilesMember } from "../../engine/outline.js";
 import type { CheckResult, Explanation } from "../../engine/result.js";
@@ -10,11 +10,14 @@ import { fromDatum, toDatum, ValueError } from "../values/index.js";
 import { findUntakenArms } from "./arms/untaken.js";
 import { callsOf } from "./calls.js";
 import { checkPostconditions } from "./conditions.js";
+import { attempt } from "./explain/parts.js";
 import { explainConjuncts } from "./explain/predicate.js";
 import { StepDescriber } from "./explain/steps.js";
 import { findingsOf } from "./findings.js";
 import { fingerprintOf } from "./fingerprint.js";
 import { identified } from "./identity.js";
+import { hasReadAll } from "./logs/furthest.js";
+import { findRejection } from "./logs/rejection.js";
 import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
 import { type CompiledQuery, compileAlias, compileQuery } from "./query.js";
@@ -84,8 +87,8 @@ export function engineOf(
     setReplaying: (isOn) => {
       machine.effects.isReplaying = isOn;
     },
-    conclude: (result) =>
-      conclude(model, { ...result, findings: result.findings.map((each) => steps.processes.reword(each)) }),
+    conclude: (result, search) =>
+      conclude(model, { ...result, findings: result.findings.map((each) => steps.processes.reword(each)) }, search),
     identity: () => fingerprintOf(machine),
   };
   return engine;
@@ -125,10 +128,19 @@ function stateOf(machine: Machine, data: readonly Datum[]): State {
   }
 }
 
-function conclude(model: TlaModel, result: CheckResult): CheckResult {
+function conclude(model: TlaModel, result: CheckResult, search: EndedSearch<State> | undefined): CheckResult {
   const { machine, fileFindings, pluscal } = model;
-  const faults = result.exact && result.status !== "fails" ? checkPostconditions(machine, result) : [];
-  return {
+  const { cut, dataFiles } = result;
+  const { postconditions, possible } = machine.spec;
+  // `everystep tlc` has the report and the rules of TLC.
+  const mayHaveLog = search !== undefined && dataFiles !== undefined && !machine.options.staysInConstraints;
+  const hasExited = mayHaveLog && cut?.kind === "interrupted" && cut.isBySpec === true;
+  const isAtEnd = hasExited && postconditions.length > 0 && possible.length === 0;
+  const faults =
+    (result.exact || isAtEnd) && result.status !== "fails"
+      ? checkPostconditions(machine, result, result.unexplored)
+      : [];
+  const concluded: CheckResult = {
     ...withNotes(result, machine.spec.notes),
     status: faults.length > 0 ? "fails" : result.status,
     faults: [...result.faults, ...faults],
@@ -138,4 +150,11 @@ function conclude(model: TlaModel, result: CheckResult): CheckResult {
     // A postcondition may have read more.
     ...dataFilesMember(model),
   };
+  if (concluded.status !== "fails")
+    return isAtEnd && hasReadAll(machine, search)
+      ? { ...concluded, cut: { ...cut, isAccepted: true } }
+      : concluded;
+  const rejection =
+    mayHaveLog && (cut === undefined || hasExited) && attempt(() => findRejection(machine, concluded, search));
+  return rejection ? { ...concluded, rejection } : concluded;
 }

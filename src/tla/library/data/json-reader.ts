@@ -36,6 +36,9 @@ function isExact([all, whole, fraction = ""]: RegExpExecArray, integer: number):
 
 class JsonReader {
   #at = 0;
+  /** The line breaks before an offset. */
+  #breaks = 0;
+  #counted = 0;
 
   /** @param hint for a text that has more or less than one value */
   constructor(
@@ -81,8 +84,15 @@ class JsonReader {
 
   #array(depth: number): Value {
     const items: Value[] = [];
-    while (this.#hasMore("]", items.length)) items.push(this.#value(depth + 1));
-    return tupleOf(this.file.heap, items);
+    const lines: number[] = [];
+    const { heap, onSequence } = this.file;
+    while (this.#hasMore("]", items.length)) {
+      if (onSequence && this.#peek()) lines.push(this.#line());
+      items.push(this.#value(depth + 1));
+    }
+    const sequence = tupleOf(heap, items);
+    onSequence?.(sequence, lines);
+    return sequence;
   }
 
   #object(depth: number): Value {
@@ -147,6 +157,8 @@ class JsonReader {
   }
 
   #line(): number {
-    return this.firstLine + (this.text.slice(0, this.#at).match(/\r\n?|\n/g)?.length ?? 0);
+    this.#breaks += this.text.slice(this.#counted, this.#at).match(/\r\n?|\n/g)?.length ?? 0;
+    this.#counted = this.#at;
+    return this.firstLine + this.#breaks;
   }
 }

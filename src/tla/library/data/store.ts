@@ -16,6 +16,20 @@ export interface DataFile {
   /** Must be called for each value, so that the host can limit the memory. */
   count(): void;
   warnOnce(warning: () => Diagnostic): void;
+  /** Receives each sequence, with the lines on which its items begin. */
+  readonly onSequence?: (value: Value, lines: readonly number[]) => void;
+}
+
+interface PlacedSequence {
+  readonly path: string;
+  readonly value: Value;
+  readonly lines: readonly number[];
+}
+
+interface Parsed {
+  readonly value: Value;
+  readonly file: DataFile;
+  readonly parse: (file: DataFile) => Value;
 }
 
 /** The files and the environment of a spec. A file is read once, and again only after the spec has written. */
@@ -27,7 +41,7 @@ export class DataStore {
   readonly #texts: Map<string, string | undefined>;
   readonly #lookedUp = new Set<string>();
   #count = 0;
-  #values = new WeakMap<Heap, Map<string, Value>>();
+  #values = new WeakMap<Heap, Map<string, Parsed>>();
 
   /**
    * @param record receives what is read
@@ -55,7 +69,7 @@ export class DataStore {
 
   /** @param format identifies what `parse` does */
   parsed(heap: Heap, path: string, format: string, parse: (file: DataFile) => Value): Value {
-    const values = cached(this.#values, heap, () => new Map<string, Value>());
+    const values = cached(this.#values, heap, () => new Map<string, Parsed>());
     return cached(values, `${format}\0${path}`, () => {
       const text = this.text(path);
       if (text === undefined) throw missingFile(path);
@@ -68,7 +82,7 @@ export class DataStore {
         if (++this.#count % VALUES_PER_RESERVATION === 0) this.#liveHost?.reserve?.(path, heap.bytes / 2);
       };
       const { isLenient = false } = this.record;
-      return parse({
+      const file: DataFile = {
         heap,
         path,
         text,
@@ -76,8 +90,17 @@ export class DataStore {
         count,
         isLenient,
         warnOnce: (warning) => cached(this.warnings, path, warning),
-      });
-    });
+      };
+      return { value: parse(file), file, parse };
+    }).value;
+  }
+
+  /** Parses the files of a heap again, to list their sequences. */
+  sequences(heap: Heap): readonly PlacedSequence[] {
+    const found: PlacedSequence[] = [];
+    for (const { file, parse } of this.#values.get(heap)?.values() ?? [])
+      parse({ ...file, count: () => {}, onSequence: (value, lines) => found.push({ path: file.path, value, lines }) });
+    return found;
   }
 
   environment(): Readonly<Record<string, string>> {
@@ -127,14 +150,18 @@ export function* linesOf(text: string): Generator<string, void, undefined> {
 
 /** Returns the sequence of the values of all lines that have one. The first line has the number 1. */
 export function parseLines(
-  { heap, text }: DataFile,
+  { heap, text, onSequence }: DataFile,
   parse: (line: string, number: number) => Value | undefined,
 ): Value {
   const values: Value[] = [];
+  const lines: number[] = [];
   let number = 0;
   for (const line of linesOf(text)) {
     const value = parse(line, ++number);
     if (value !== undefined) values.push(value);
+    if (value !== undefined && onSequence) lines.push(number);
   }
-  return tupleOf(heap, values);
+  const sequence = tupleOf(heap, values);
+  onSequence?.(sequence, lines);
+  return sequence;
 }
