@@ -17,8 +17,8 @@ export interface LogRejection {
   readonly faults: readonly Count[];
   /** That of the branch that got furthest comes first. */
   readonly reasons: readonly FalseConjunct[];
-/** True if not all branches were compared, so that another may get further. */
-readonly isPartial?: boolean | undefined;
+  /** True if not all branches were compared, so that another may get further. */
+  readonly isPartial?: boolean | undefined;
   /** The state in which these are false, and the number of steps to it. */
   readonly state: readonly NamedValue[];
   readonly steps: Count;

@@ -34,7 +34,7 @@ export function formatRejectionLines(rejection: LogRejection, style: Style, isFu
     `${style.bad(formatRejectionTitle(rejection))}:`,
     ...format("", record, MAX_RECORD),
     ...reasons.flatMap((reason, at) => ["", ...formatReasonLines(at === 0 ? "Why:" : "And:", reason, style)]),
-...(rejection.isPartial ? ["", "Not all branches were compared, so another one may get further."] : []),
+    ...(rejection.isPartial ? ["", "Not all branches were compared, so another one may get further."] : []),
     "",
     `${style.strong("The last state reached")}, after ${pluralize(steps, "step")}:`,
     ...state.flatMap(({ name, value }) => format(`${sanitize(name)} = `, value)),
@@ -43,7 +43,10 @@ export function formatRejectionLines(rejection: LogRejection, style: Style, isFu
 
 function formatReasonLines(title: string, { text, file, line, calls, parts }: FalseConjunct, style: Style): string[] {
   const path = calls.map(({ name, arguments: values }, at) => {
-    const list = values.map((value) => formatBrief(value, MAX_ARGUMENT)).join(", ");
+    const list = values
+      .map((value) => formatDatum(value))
+      .map((each) => (each.length > MAX_ARGUMENT ? "…" : each))
+      .join(", ");
     return `${at === 0 ? "in" : "→"} ${sanitize(name)}${list && `(${list})`}`;
   });
   return [

@@ -151,9 +151,7 @@ function conclude(model: TlaModel, result: CheckResult, search: EndedSearch<Stat
     ...dataFilesMember(model),
   };
   if (concluded.status !== "fails")
-    return isAtEnd && hasReadAll(machine, search)
-      ? { ...concluded, cut: { ...cut, isAccepted: true } }
-      : concluded;
+    return isAtEnd && hasReadAll(machine, search) ? { ...concluded, cut: { ...cut, isAccepted: true } } : concluded;
   const rejection =
     mayHaveLog && (cut === undefined || hasExited) && attempt(() => findRejection(machine, concluded, search));
   return rejection ? { ...concluded, rejection } : concluded;

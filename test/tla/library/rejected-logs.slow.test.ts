@@ -59,11 +59,11 @@ describe("a rejected log", () => {
       expect((await run(given, options)).rejection).toMatchObject({ file: "log", lines: [3], steps: 2, reasons });
   });
 
-test("has the reason of a late branch among many", async () => {
-const next = r`at' = at + 1 /\ \E i \in 1..40 : \E j \in 1..1000 : i = 38 + Log[at].total /\ j = 1 /\ x > 0 /\ x' = j`;
-const { rejection } = await run({ next });
-expect([rejection?.reasons[0]?.text, rejection?.isPartial]).toEqual(["x > 0", undefined]);
-});
+  test("has the reason of a late branch among many", async () => {
+    const next = r`at' = at + 1 /\ \E i \in 1..40 : \E j \in 1..1000 : i = 38 + Log[at].total /\ j = 1 /\ x > 0 /\ x' = j`;
+    const { rejection } = await run({ next });
+    expect([rejection?.reasons[0]?.text, rejection?.isPartial]).toEqual(["x > 0", undefined]);
+  });
 
   const step = r`at' = at + 1 /\ x' = x + 1`;
   const rows = 'CSVRead(<<"op", "n">>, ",", "log")';
@@ -133,7 +133,7 @@ expect([rejection?.reasons[0]?.text, rejection?.isPartial]).toEqual(["x > 0", un
 test.each<[string, RegExp, Case]>([
   ["a true postcondition", /^Holds: the spec has accepted/, { config: POST }],
   ["a false one", /^Fails/, { more: 'P == TLCGet("queue") = 0', config: `${QUIET}POSTCONDITION P` }],
-["data that is no log", /^Incomplete: stopped/, { next: r`at' = at + 1 /\ x' = x`, config: POST }],
+  ["data that is no log", /^Incomplete: stopped/, { next: r`at' = at + 1 /\ x' = x`, config: POST }],
   ["none", /^Incomplete: stopped by the spec/, { config: QUIET }],
   ["an invariant", /^Incomplete.*P is undecided/, { more: "P == x < 9", config: `${POST} INVARIANT P` }],
   ["a check for deadlock", /^Incomplete.*deadlock is undecided/, { config: "POSTCONDITION AllRead" }],

@@ -1,6 +1,6 @@
 import { CallError } from "../../../base/call-error.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
-import type { Declaration, Expr, ExprNode } from "../../core.js";
+import type { Declaration, Expr, ExprNode, Name } from "../../core.js";
 import { type Evaluator, Level, setsOf, type Term } from "../../evaluate/index.js";
 import { enumerators } from "../../evaluate/walks/enumerators.js";
 import { force, forEach, subsets, UNSET, type Value, ValueError } from "../../values/index.js";
@@ -24,6 +24,8 @@ export interface Trail {
   readonly evaluations: readonly Evaluation[];
   /** The index of the branch that it has taken at each `IF` and `\/` of actions. */
   readonly choices: readonly number[];
+  /** In a detailed walk, the calls of definitions that it is in. */
+  readonly calls?: readonly Term[] | undefined;
 }
 
 /** A guard, a condition, a set to choose from, or the right side of an assignment. */
@@ -44,6 +46,8 @@ export interface WalkVisitor {
   blocked?(trail: Trail, guard: Term, emptySet: Term | undefined): boolean;
   /** True if the walk is to follow the branches of a formula even if it assigns nothing. */
   enters?(expr: Expr): boolean;
+  /** True to record `Trail.calls`, and to follow only the deciding case of a guard that is entered. */
+  readonly isDetailed?: boolean;
 }
 
 type Rest = (trail: Trail) => boolean;
@@ -112,18 +116,27 @@ export class Walk {
   /** The variables that it assigns. */
   readonly #assigned: Int32Array;
   #left: number;
+  /** The terms that all branches have evaluated. Only for a spec with data, whose guards select few of many cases. */
+  readonly #evaluated: Term[] | undefined;
+  #ends = 0;
 
   constructor(evaluator: Evaluator, isInitial: boolean, visitor: WalkVisitor, visits = MAX_VISITS) {
     this.#left = visits;
+    const maySkip = visitor.isDetailed || (evaluator.spec.input.data !== undefined && visitor.blocked === undefined);
+    this.#evaluated = maySkip ? [] : undefined;
     this.#evaluator = evaluator;
     this.#isInitial = isInitial;
     this.#visitor = visitor;
     this.#assigned = isInitial ? evaluator.now : evaluator.next;
   }
 
-  /** Walks a conjunction. Returns false if an error ended the walk. */
-  run(nodes: readonly Node[], action: NamedAction): boolean {
-    this.#assigned.fill(UNSET);
+  get isExhausted(): boolean {
+    return this.#left < 0;
+  }
+
+  /** Walks a conjunction. Returns false if an error ended the walk. `given`: the values of a known step. */
+  run(nodes: readonly Node[], action: NamedAction, given: ArrayLike<Value> = []): boolean {
+    this.#assigned.fill(UNSET).set(given);
     this.#left = Math.max(this.#left, MIN_VISITS);
     const trail = {
       action,
@@ -135,7 +148,7 @@ export class Walk {
       choices: action.choices ?? [],
     };
     try {
-      this.#all(nodes, trail, (end) => this.#visitor.end(end), 0);
+      this.#all(nodes, trail, (end) => ++this.#ends > 0 && this.#visitor.end(end), 0);
       return true;
     } catch (error) {
       if ([EvaluationFault, ValueError, RangeError, CallError].some((kind) => error instanceof kind)) return false;
@@ -161,6 +174,10 @@ export class Walk {
       return this.#all(items, trail, rest, depth);
     }
     if (this.#isGuard(node) && !this.#visitor.enters?.(expr)) return this.#test(node, trail, rest);
+    const deciding = this.#visitor.isDetailed && this.#isGuard(node) ? decidingCase(node) : undefined;
+    if (deciding !== undefined) this.#evaluated?.push(node.term);
+    if (deciding === node) return this.#test(node, trail, rest);
+    if (deciding !== undefined) return this.#walk(deciding, trail, rest, depth + 1);
     switch (expr.kind) {
       case "or":
         return expr.items.every((item, at) =>
@@ -198,6 +215,11 @@ export class Walk {
       default: {
         const inner = node.inner();
         if (inner === undefined) return this.#test(node, trail, rest);
+        if (this.#visitor.isDetailed && calledDefinition(node.term) !== undefined) {
+          const { calls = [] } = trail;
+          const leave: Rest = (after) => rest({ ...after, calls });
+          return this.#walk(inner, { ...trail, calls: [...calls, node.term] }, leave, depth + 1);
+        }
         const isRenamed = trail.mayRename && calledDefinition(node.term) !== undefined;
         const here = isRenamed ? { ...chosen, action: named({ ...trail.action, term: node.term }) } : trail;
         return this.#walk(inner, here, rest, depth + 1);
@@ -217,6 +239,7 @@ export class Walk {
       term: partOf(term, expr),
       isCondition: term.expr.kind === "if" && expr !== term.expr,
     }));
+    if (this.#evaluated) for (const each of added) this.#evaluated.push(each.term);
     this.latest = { ...trail, evaluations: [...trail.evaluations, ...added] };
     return this.latest;
   }
@@ -228,17 +251,25 @@ export class Walk {
   }
 
   #exists(node: Node, { binders }: ExprNode<"exists">, trail: Trail, rest: Rest, depth: number): boolean {
-    const cases = node.cases(this.#left + 1);
+    const cases = node.cases(this.#evaluated ? 1 : this.#left + 1);
     if (cases.length === 0) {
       const isEmpty = (set: Expr | undefined) =>
         set && forEach(this.#evaluator.heap, node.part(set).value(), () => false);
       const set = binders.find((binder) => isEmpty(binder.set))?.set;
       return this.#visitor.blocked?.(trail, node.term, set && partOf(node.term, set)) ?? true;
     }
-    return cases.every(({ node: body, bindings }) => {
+    const walk = ({ node: body, bindings }: (typeof cases)[number]): boolean => {
       const action = { ...trail.action, bindings: [...trail.action.bindings, ...bindings] };
       return this.#walk(body, { ...trail, action }, rest, depth + 1);
-    });
+    };
+    const [before, ends] = [this.#evaluated?.length, this.#ends];
+    const goesOn = cases.every(walk);
+    if (!goesOn || this.#evaluated === undefined) return goesOn;
+    // If the first case is blocked before it uses a bound name, so are all others.
+    const names = binders.flatMap((binder) => binder.names);
+    const mayDiffer = (term: Term) => this.#evaluator.hasEffect(term) || mayUse(this.#evaluator, term, names);
+    if (ends === this.#ends && !this.#evaluated.slice(before).some(mayDiffer)) return true;
+    return node.cases(this.#left + 2).every((each, at) => at === 0 || walk(each));
   }
 
   #assign(node: Node, { operator, left, right }: ExprNode<"binary">, trail: Trail, rest: Rest): boolean {
@@ -287,6 +318,24 @@ export class Walk {
   #indexOf(variable: Declaration): number {
     return this.#evaluator.spec.variables.indexOf(variable);
   }
+}
+
+function mayUse(evaluator: Evaluator, term: Term, names: readonly Name[], seen = new Set<Term>()): boolean {
+  if (seen.size === seen.add(term).size) return false;
+  return evaluator
+    .freeNames(term)
+    .some(
+      ({ use: { expr }, meaning }) =>
+        (expr.kind === "call" && names.includes(expr.target)) || (meaning && mayUse(evaluator, meaning, names, seen)),
+    );
+}
+
+/** Returns the true case of a `\/` or `\E`, or the false one of an `\A`. A true `\A` stays whole. */
+function decidingCase(node: Node): Node | undefined {
+  const { expr } = node.term;
+  if (expr.kind === "or") return expr.items.map((item) => node.part(item)).find((item) => item.truth());
+  if (expr.kind === "forall") return node.cases(1, false)[0]?.node ?? node;
+  return expr.kind === "exists" ? node.cases(1, true)[0]?.node : undefined;
 }
 
 /** Returns the indices of the variables in nested tuples. */

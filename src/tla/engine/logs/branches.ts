@@ -55,8 +55,8 @@ export function blockedBranches(progress: LogProgress, states: readonly State[])
   const mayRead = (term: Term): boolean => readsIn(term).length > 0 || cursors.in(term, false, true).some(isOfLog);
   const nodes = new Map<Term, Node>();
   const walk = (action: NamedAction, state: State, now = state, after?: State): void => {
-progress.isPartial ||= found.length > MAX_BRANCHES;
-if (found.length > MAX_BRANCHES) return;
+    progress.isPartial ||= found.length > MAX_BRANCHES;
+    if (found.length > MAX_BRANCHES) return;
     const blocked = (trail: Trail, guard: Term): boolean => {
       if (trail.passed === 0 && /^pc(\[self\])? = "/.test(oneLine(evaluator, guard.expr))) return true;
       const conditions = trail.evaluations.flatMap(({ term, assigns }) =>
@@ -72,8 +72,13 @@ if (found.length > MAX_BRANCHES) return;
     };
     load(machine, now, after);
     const node = cached(nodes, action.term, () => new Node(evaluator, action.term));
-    const walker = new Walk(evaluator, false, { end: () => true, blocked, enters, isDetailed: true });
-if (!walker.run([node], action, after?.values) || walker.isExhausted) progress.isPartial = true;
+    let ends = 0;
+    const walker = new Walk(evaluator, false, { end: () => ++ends > 0, blocked, enters, isDetailed: true });
+    // An action constraint that allows no step at all has a better reason than its difference from this one.
+    const { length } = found;
+    if (after !== undefined && now === state && walker.run([node], action) && ends === 0 && !walker.isExhausted) return;
+    found.length = length;
+    if (!walker.run([node], action, after?.values) || walker.isExhausted) progress.isPartial = true;
   };
   const reading = instances.filter(({ term }) => mayRead(term));
   const constraints = [...spec.constraints, ...spec.actionConstraints].map(({ expr }) => evaluator.term(expr));

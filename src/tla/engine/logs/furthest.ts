@@ -1,6 +1,6 @@
+import { cached } from "../../../base/cached.js";
 import type { EndedSearch } from "../../../engine/engine.js";
 import type { CheckResult } from "../../../engine/result.js";
-import { NOWHERE, VisitedSet } from "../../../search/visited-set.js";
 import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";
 import { endingsOf, TlaSystem } from "../system.js";
@@ -15,8 +15,8 @@ export class LogProgress {
   readonly cursors: Cursors;
   /** The cursors that follow a log. Until `furthest` has run, all uses of those that may. */
   main: readonly Cursor[];
-/** True if some branches of the furthest states were not followed. */
-isPartial = false;
+  /** True if some branches of the furthest states were not followed. */
+  isPartial = false;
   readonly #system: TlaSystem;
 
   constructor(readonly machine: Machine) {
@@ -44,7 +44,7 @@ isPartial = false;
       );
       const isForward = moves.every((move) => move >= 0 && (move <= 1 || !cursor.isPrimed));
       const levels = new Set(states.filter((_, at) => moves[at] !== 0).map(({ level }) => level));
-return isForward && (levels.size > 1 || isCounter(machine.evaluator, cursor));
+      return isForward && (levels.size > 1 || isCounter(machine.evaluator, cursor));
     });
     const most = states.reduce((best, state) => Math.max(best, this.position(state)), 0);
     const found = this.main.length === 0 ? [] : states.filter((state) => this.position(state) === most);
@@ -73,13 +73,16 @@ return isForward && (levels.size > 1 || isCounter(machine.evaluator, cursor));
     if (counts.states > MAX_STATES) return [];
     const { machine } = this;
     const { volatileReads } = machine.effects;
-    const visited = new VisitedSet(this.#system);
+    const visited = new Map<number, State[]>();
+    const isNew = (state: State): boolean => {
+      const bucket = cached(visited, this.#system.hash(state), () => []);
+      return !bucket.some((each) => this.#system.equals(each, state)) && bucket.push(state) > 0;
+    };
     const found: State[] = [];
     let left = counts.initial + counts.steps + EXTRA_STEPS;
     const add = (state: State | undefined): boolean => {
       if (state === undefined || found.length > MAX_STATES) left = 0;
-      else if (this.excluding(state) === undefined && visited.add(state, NOWHERE, 0) === found.length)
-        found.push(state);
+      else if (this.excluding(state) === undefined && isNew(state)) found.push(state);
       return --left > 0;
     };
     this.#system.initial({ state: add, fault: () => add(undefined) });

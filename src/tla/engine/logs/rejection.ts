@@ -39,7 +39,8 @@ export function findRejection(
   // A spec may accept its last record by setting a flag, and leave the index as it is.
   const isStuck = (state: State) => branches.some((each) => each.state === state && each.reads.length > 0);
   const isAfterSilentStep = ({ before }: State) => before !== undefined && states.includes(before);
-  if (index === length && states.slice(-MAX_STATES).some((state) => isAfterSilentStep(state) && !isStuck(state))) return undefined;
+  if (index === length && states.slice(-MAX_STATES).some((state) => isAfterSilentStep(state) && !isStuck(state)))
+    return undefined;
   const close = branches.filter(
     ({ state, rank }) => state === best.state && rank[0] === best.rank[0] && rank[1] === best.rank[1],
   );
@@ -58,7 +59,7 @@ export function findRejection(
     claims,
     faults,
     reasons: [...distinct.values()].map((each) => describeBranch(machine, each)),
-...((progress.isPartial || states.length > MAX_STATES) && { isPartial: true }),
+    ...((progress.isPartial || states.length > MAX_STATES) && { isPartial: true }),
     state: spec.variables.map(({ name }, at) => ({ name, value: toDatum(heap, present(best.state.values[at])) })),
     steps: best.state.level - 1,
   };
