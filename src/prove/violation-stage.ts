@@ -2,7 +2,7 @@ import { cached } from "../base/cached.js";
 import type { Model } from "../steps/model.js";
 import { hasTooManySets } from "./check/arbitrary-sets.js";
 import { compareSizes } from "./check/small-sizes.js";
-import type { Size as Tuple } from "./problem.js";
+import { sizeFrom, type Size as Tuple } from "./problem.js";
 import { announce, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
 import { DeepSearch, type Refutations, searchBriefly } from "./refute/refute.js";
 import { withSize } from "./scope.js";
@@ -10,6 +10,8 @@ import { withSize } from "./scope.js";
 /** Undefined if no constant is symbolic. */
 type Size = Tuple | undefined;
 
+/** An induction can fail at a small cut, in a state that only a large choice reaches soon. */
+const LARGE_CUT = 2 ** 30;
 const MAX_WALKED_SIZE = 9;
 /** Claims that are inductive at the first size, but not at a later one, are likely to be false there. */
 const LATER_SIZE_FACTOR = 6;
@@ -72,9 +74,13 @@ export class ViolationStage {
   }
 
   #likelySizes(): readonly Size[] {
-    const { sizes, suspectSizes } = this.state;
-    const suspects = [...suspectSizes];
-    return sizes ? [...new Set([...suspects.sort(compareSizes), ...sizes.confirming])] : [undefined];
+    const { sizes, suspectSizes, problem } = this.state;
+    if (sizes === undefined) return [undefined];
+    const likely = [...[...suspectSizes].sort(compareSizes), ...sizes.confirming];
+    const { cut } = problem.input;
+    const widened =
+      cut === undefined ? [] : likely.map((size) => sizeFrom(Object.entries({ ...size, [cut]: LARGE_CUT })));
+    return [...new Set([...widened.slice(0, 1), ...likely, ...widened])];
   }
 
   async #searchBriefly(sizes: readonly Size[], seconds: number): Promise<void> {
