@@ -48,7 +48,7 @@ const [MIN_STATES, MAX_STATES] = [6, 80];
 const [MAX_WORK, MAX_PART_WORK] = [600_000, 60_000];
 const [FEW_BRANCHES, MAX_BRANCHES] = [20, 300];
 const MAX_QUERIES = 6;
-/** If the encoding has too many branches to list, up to so many further results of the interpreter are sampled. */
+/** If the encoding has too many branches to list, up to this many further results of the interpreter are sampled. */
 const SOUGHT_RESULTS = 6;
 const MAX_SEEKING_WORK = 300_000;
 const QUERY_LIMITS = { resources: 300_000, milliseconds: 5000, confirm: false };

@@ -6,7 +6,7 @@ import type { Instances } from "./instances.js";
 
 const MAX_ROUNDS = 600;
 const MAX_WIDE_ROUNDS = 8;
-/** Instances can bring new terms for ever. After so many rounds of them, the counts get a turn. */
+/** Instances can bring new terms for ever. After this many rounds of them, the counts get a turn. */
 const MAX_DEEP_ROUNDS = 6;
 /** Needless witnesses can bog the solver down. So a query starts anew with another width, and with more work. */
 const WIDTHS = [1, 4, 2];
