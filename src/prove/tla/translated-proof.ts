@@ -132,9 +132,7 @@ export class TranslatedProof {
   /** True if a text of the translation names a constant that has no counterpart in the module. */
   #hasHidden(text: string): boolean {
     const words = text.split(/\W+/);
-    return this.translation.constants.some(
-      ({ kind, id }) => (kind === "cut" || kind === "family") && words.includes(id),
-    );
+    return this.translation.constants.some(({ kind, id }) => kind === "cut" && words.includes(id));
   }
 }
 

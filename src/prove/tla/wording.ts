@@ -39,7 +39,7 @@ export function restateClause(clause: string, translation: Translation): string 
 
 /** What the messages that quote `.steps` mean. */
 const CONSTRUCTS: readonly (readonly [message: RegExp, what: string])[] = [
-  [/inside the elements of a set/, "sets, functions or sequences of varying size as elements of a set or a domain"],
+  [/inside the keys of a map/, "sets, functions or sequences of varying size as elements of a domain"],
   [/keys contain sequences/, "a function whose domain has sequences of any length"],
   [/`.*cannot be listed/, "this operation on a set of unbounded size"],
   [/in a bound/, "a range with this bound for every value of the constants"],

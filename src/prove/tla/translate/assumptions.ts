@@ -6,7 +6,7 @@ import type { Constants } from "./constants.js";
 import { translateCondition, translateValue } from "./expressions.js";
 import { elementTypeOf, member } from "./relations.js";
 import { attempt, flattened, open, type Term } from "./scope.js";
-import { CUT, ERROR } from "./text.js";
+import { CUT, ERROR, mentions } from "./text.js";
 import { soleOf } from "./types.js";
 import { numeral } from "./values.js";
 
@@ -52,8 +52,10 @@ function raiseLeast({ integers }: Constants, { expr, scope }: Term): void {
 }
 
 /** Returns undefined to drop it, which only makes a proof harder. It must not depend on the cut, or be an error. */
-export function translateAssumption({ expr, scope }: Term): string | undefined {
+export function translateAssumption({ expr, scope }: Term, { subsets }: Constants): string | undefined {
   const text = attempt(() => translateCondition(expr, scope));
   if (typeof text !== "string" || text.includes(CUT) || text.includes(ERROR)) return undefined;
+  // The prover makes an error in an assumption about a set an obligation.
+  if ([...subsets.values()].some(({ id }) => mentions(text, id))) return text;
   return /\[|\w\(|\b(the|forall|exists)\b|\b(div|mod) (?![1-9])/.test(text) ? undefined : text;
 }

@@ -1,14 +1,17 @@
 import type { Declaration, Expr, Name, Spec } from "../../../tla/core.js";
 import { bodyOf } from "../../../tla/evaluate/index.js";
+import { assumptionsOf } from "./assumptions.js";
 import { boundOf, fixed, numberIn, printBound, type Unknown } from "./bounds.js";
-import { atomOf } from "./declarations.js";
+import { atomOf, printType, representationOf } from "./declarations.js";
 import { draft } from "./draft.js";
 import { translateValue } from "./expressions.js";
 import { Folder } from "./folding.js";
-import { attempt, type Globals, type Scope, type Term } from "./scope.js";
-import { wholeSet } from "./sets.js";
+import { at, attempt, type Globals, type Scope, type Term } from "./scope.js";
+import { setType, wholeSet } from "./sets.js";
+import { elementsWithin, type Inclusion, inclusionsOf } from "./subsets.js";
 import { mentions } from "./text.js";
 import { refuse, type Sort, type SymbolicConstant, type TranslateOptions, Untranslatable } from "./translation.js";
+import type { Type } from "./types.js";
 import type { Value } from "./value.js";
 import { atom, constant, opaque, SAFE } from "./values.js";
 
@@ -21,7 +24,14 @@ export interface SymbolicInteger extends Unknown {
   assumed: number;
 }
 
+/** Without an inclusion, the configuration shows the sort, and the verdict states that as a condition. */
+type Subset = { readonly id: string } & (Inclusion | { readonly sort: Sort; readonly isFamily: boolean });
+
 const positive = (id: string): Unknown => ({ id, least: 1, mayStartAtOne: false });
+
+function atomIn(expr: Expr | undefined): string | undefined {
+  return expr?.kind === "modelValue" ? expr.name : expr?.kind === "string" ? `"${expr.value}` : undefined;
+}
 
 /** The meanings of the constants: fixed by the configuration, or symbolic. */
 export class Constants implements Globals {
@@ -31,6 +41,10 @@ export class Constants implements Globals {
   readonly root: Scope = { globals: this, names: new Map(), instances: [], now: new Map(), next: new Map(), depth: 0 };
   readonly sorts: Sort[] = [];
   readonly integers = new Map<Name, SymbolicInteger>();
+  readonly assumptions: readonly Term[];
+  /** The constants of `--every` that are neither sorts nor integers. */
+  readonly subsets = new Map<Declaration, Subset>();
+  readonly #pending = new Set<Subset>();
   readonly #every: ReadonlySet<Name>;
   readonly #values = new Map<Declaration, Value>();
   readonly #elements = new Map<string, { readonly sort: Sort; readonly index: number }>();
@@ -46,11 +60,15 @@ export class Constants implements Globals {
       plain.find((each) => each.name === name) ?? refuse(`\`--every ${name}\`, which names no constant`);
     const varying = [...new Set(every.map(find))];
     this.#every = new Set(varying);
-    const sets = plain.map((declaration) => ({ declaration, atoms: this.#atomsIn(declaration) }));
+    this.assumptions = assumptionsOf(this);
+    const sets = plain
+      .toSorted((a, b) => this.#inclusionsOf(a).length - this.#inclusionsOf(b).length)
+      .map((declaration) => ({ declaration, atoms: this.#atomsIn(declaration) }));
     for (const { declaration, atoms } of sets.sort((a, b) => b.atoms.length - a.atoms.length))
       this.#addSort(declaration, atoms);
+    for (const each of varying) if (!this.#values.has(each)) this.#addSubset(each);
     // All samples are taken before any integer is symbolic.
-    const others = varying.filter((each) => !this.#values.has(each));
+    const others = varying.filter((each) => !this.#values.has(each) && !this.subsets.has(each));
     const samples = others.map((each) => attempt(() => this.constant(each)));
     for (const [i, each] of others.entries())
       this.#values.set(each, this.#symbolic(each, samples[i] as Value | Untranslatable));
@@ -62,6 +80,8 @@ export class Constants implements Globals {
 
   constant(declaration: Declaration): Value {
     const { definition, name } = declaration;
+    const subset = this.subsets.get(declaration);
+    if (subset !== undefined) return opaque(subset.id, setType(this.#elementsOf(subset)), SAFE);
     return (
       this.#values.get(declaration) ??
       translateValue(definition?.body ?? refuse(`\`${name}\` without a value`), this.root)
@@ -72,7 +92,11 @@ export class Constants implements Globals {
     const { sort, index } = this.#elements.get(name) ?? {};
     if (sort === undefined) return atom(name);
     if (sort.size === undefined) return opaque(`${index}`, [{ kind: "element", sort }], { ...SAFE, literal: name });
-    return refuse(`the element \`${name.replace(/^".*/, '$&"')}\` of \`${sort.name}\`, whose size varies`);
+    return refuse(
+      `the element \`${name.replace(/^".*/, '$&"')}\` of \`${sort.name}\`, whose size varies`,
+      undefined,
+      "if a constant is a set of such elements, or of sets of them, give it an `--every` too",
+    );
   }
 
   folded(term: Term): Value | undefined {
@@ -100,6 +124,50 @@ export class Constants implements Globals {
     return { constants, lines: [...lines, ...types] };
   }
 
+  /** Returns the subsets, and their declarations. The prover does not read their values. */
+  declareSubsets(): { readonly constants: readonly SymbolicConstant[]; readonly lines: readonly string[] } {
+    const constants = [...this.subsets].map(([{ name }, each]): SymbolicConstant => {
+      const within = "sort" in each ? `${each.isFamily ? "SUBSET " : ""}${each.sort.name}` : undefined;
+      return { kind: "subset", name, id: each.id, of: representationOf(this.#elementsOf(each)), within };
+    });
+    const lineOf = (each: Subset): string => `const ${each.id}: set of ${printType(this.#elementsOf(each))} = {}`;
+    return { constants, lines: [...this.subsets.values()].map(lineOf) };
+  }
+
+  /** True if the type of a subset rests on the assumption. */
+  isInclusion(assumption: Term): boolean {
+    return [...this.subsets.values()].some((each) => "assumption" in each && each.assumption === assumption);
+  }
+
+  #inclusionsOf(declaration: Declaration): readonly Inclusion[] {
+    return this.assumptions.flatMap((each) => inclusionsOf(declaration, each));
+  }
+
+  #addSubset(declaration: Declaration): void {
+    const itemsOf = (expr: Expr | undefined) =>
+      expr?.kind === "set" ? expr.items.map((item) => this.#resolved(item)) : [undefined];
+    const items = itemsOf(this.#resolved(declaration.definition?.body));
+    const isFamily = items.every((item) => item?.kind === "set");
+    const leaves = isFamily ? items.flatMap(itemsOf) : items;
+    const [sort, ...others] = new Set(leaves.map((leaf) => this.#elements.get(atomIn(leaf) ?? "")?.sort));
+    const range = this.#inclusionsOf(declaration)[0] ?? (sort && others.length === 0 && { sort, isFamily });
+    if (range) this.subsets.set(declaration, { id: draft.global("c", declaration.name), ...range });
+  }
+
+  #elementsOf(subset: Subset): Type {
+    if ("sort" in subset) {
+      const type: Type = [{ kind: "element", sort: subset.sort }];
+      return subset.isFamily ? setType(type) : type;
+    }
+    if (this.#pending.has(subset)) refuse("constants that are subsets of each other", subset.set.expr.span);
+    try {
+      this.#pending.add(subset);
+      return at(subset.set.expr.span, this.root, () => elementsWithin(subset));
+    } finally {
+      this.#pending.delete(subset);
+    }
+  }
+
   /** Follows names without arguments, but not a symbolic constant. */
   #resolved(expr: Expr | undefined): Expr | undefined {
     return expr?.kind === "call" && expr.args.length === 0 && !this.isSymbolic(expr.target)
@@ -112,8 +180,7 @@ export class Constants implements Globals {
     const set = this.#resolved(declaration.definition?.body);
     const atoms = (set?.kind === "set" ? set.items : []).map((item) => {
       const expr = this.#resolved(item);
-      if (expr?.kind === "modelValue") return expr.name;
-      return expr?.kind === "string" && this.isSymbolic(declaration) ? `"${expr.value}` : undefined;
+      return expr?.kind === "modelValue" || this.isSymbolic(declaration) ? atomIn(expr) : undefined;
     });
     return atoms.every((each) => each !== undefined) ? [...new Set(atoms)] : [];
   }
@@ -137,7 +204,7 @@ export class Constants implements Globals {
       return refuse(
         `every value of \`${name}\``,
         span,
-        "`--every` takes an integer, or a set of model values or strings",
+        `\`--every\` takes an integer, a set of model values or strings, or a set with \`ASSUME ${name} \\subseteq …\``,
       );
     const integer = {
       name,

@@ -1,6 +1,6 @@
 import type { Spec } from "../../../tla/core.js";
 import { actionsOf, Solver } from "./actions.js";
-import { assumptionsOf, settleLeastValues, translateAssumption } from "./assumptions.js";
+import { settleLeastValues, translateAssumption } from "./assumptions.js";
 import { Constants } from "./constants.js";
 import { atomId, atomOf, representationOf } from "./declarations.js";
 import { draft, withNewDraft } from "./draft.js";
@@ -25,7 +25,7 @@ const MAX_ROUNDS = 24;
 export function translate(spec: Spec, options: TranslateOptions = {}): Translation {
   return withNewDraft(() => {
     const constants = new Constants(spec, options);
-    const assumptions = assumptionsOf(constants);
+    const { assumptions } = constants;
     settleLeastValues(constants, assumptions);
     const variables = new Variables(spec.variables);
     const knowledge = (): readonly string[] => [
@@ -64,8 +64,10 @@ function write(
     id: draft.global("A", action.name, `${i} ${action.name}`),
   }));
   const scope = { ...root, now: variables.state(), next: variables.state("'") };
-  const assumed = assumptions.map(translateAssumption);
+  const assumed = assumptions.map((each) => translateAssumption(each, constants));
+  const subsets = constants.declareSubsets();
   const lines = [
+    ...subsets.lines,
     ...assumed.flatMap((text) => (text === undefined || text === "true" ? [] : [`assume ${text}`])),
     ...variables.declare(start),
     ...actions.map(
@@ -86,7 +88,7 @@ function write(
   );
   return {
     ...draft.finish(["spec Translated", ...head.lines, main, ""].join("\n")),
-    every: head.constants.map(({ id }) => id),
+    every: [...head.constants, ...subsets.constants].map(({ id }) => id),
     specification,
     variables: spec.variables.map((each) => ({
       name: each.name,
@@ -94,7 +96,7 @@ function write(
       span: each.span,
       of: representationOf(variables.typeOf(each)),
     })),
-    constants: head.constants,
+    constants: [...head.constants, ...subsets.constants],
     sorts: constants.sorts,
     atoms: [...draft.enums.keys()].map((atom) => ({ id: atomId(atom), atom: atomOf(atom) })),
     types: [
@@ -109,7 +111,10 @@ function write(
         binds ? [{ id, name: binds.name, of: representationOf(binds.type) }] : [],
       ),
     })),
-    assumptions: assumptions.map(({ expr }, i) => ({ span: expr.span, isUsed: assumed[i] !== undefined })),
+    assumptions: assumptions.map((each, i) => ({
+      span: each.expr.span,
+      isUsed: assumed[i] !== undefined || constants.isInclusion(each),
+    })),
     overrides: [...constants.overrides.values()],
   };
 }

@@ -58,10 +58,8 @@ export type SymbolicConstant = { readonly name: string; readonly id: string } & 
   | { readonly kind: "size"; readonly sample: number }
   /** A quantifier over `Nat` ranges over `0..id`, and one over `Int` over `-id..id`. Membership is not cut. */
   | { readonly kind: "cut"; readonly sample: number }
-  /** Any set of such elements. */
-  | { readonly kind: "subset"; readonly of: Representation }
-  /** Any set of sets of such elements: the range of `variable`, a function on `1..id` that never changes. */
-  | { readonly kind: "family"; readonly sample: number; readonly variable: string; readonly of: Representation }
+  /** Any set of such elements, which may be sets. `within` is the TLA+ set of them, unless an `ASSUME` states it. */
+  | { readonly kind: "subset"; readonly of: Representation; readonly within?: string | undefined }
 );
 
 /** A part of the text, and where it comes from. Sites nest: take the shortest one around an error. */
