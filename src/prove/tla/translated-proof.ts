@@ -49,7 +49,13 @@ export class TranslatedProof {
     if (unknown.length > 0) throw refusalOf(model, unknown);
     try {
       this.translation = translate(model.spec, { claims, every });
-      this.input = { text: this.translation.text, name: model.name, vocabulary: vocabularyLimits(this.translation) };
+      const cut = this.translation.constants.find(({ kind }) => kind === "cut")?.id;
+      this.input = {
+        text: this.translation.text,
+        name: model.name,
+        cut,
+        vocabulary: vocabularyLimits(this.translation),
+      };
       ({ problem: this.problem, model: this.#symbolic } = Problem.forEvery(this.input, this.every));
     } catch (error) {
       throw this.error(error);
