@@ -86,7 +86,8 @@ export class Comparer {
 
   imageOf(state: State): ReturnType<Original["imageOf"]> {
     spend("interpretedNode", IMAGE_NODES * state.values.length);
-    return this.original.imageOf(readerOf(this.model, state));
+    const read = (id: string) => present(state.values[this.model.variables.findIndex(({ name }) => name === id)]);
+    return this.original.imageOf(read, toDatum);
   }
 
   #runner(isNarrow: boolean): Runner {
@@ -109,7 +110,7 @@ export class Comparer {
     const expand = (isNarrow: boolean) =>
       withinWork(factor * MAX_NODES, () => this.#runner(isNarrow).expand(from, undefined, factor * MAX_BRANCHES));
     const whole = this.#hasLargeChoices ? undefined : expand(false);
-    if (whole && !whole.isTooLarge) return { ...whole, listing: WHOLE };
+    if (whole?.isComplete) return { ...whole, listing: WHOLE };
     const { ends = [], isComplete = false } = expand(true) ?? {};
     this.#hasLargeChoices ||= isComplete && from !== undefined;
     const few = integersOf(this.original.machine.heap, this.#numbers);
@@ -143,9 +144,10 @@ export class Comparer {
       if (found !== undefined) {
         coverage.agreed.add(action);
         if (unmatched.delete(end.join())) steps.push({ ...found, action });
-      } else if (!expansion.isComplete) {
-        if (isReachable) coverage.open.add(action);
-        return false;
+      } else if (expansion.listing !== WHOLE) {
+        // The few numbers may stand for other choices there, as in `{2 * n : n \in 0..1000}`.
+        if (isReachable && !hasError) coverage.open.add(action);
+        return expansion.isComplete;
       } else if (!hasError) {
         const what = from ? `step of \`${action}\` to` : "initial state";
         this.#report(`the prover lacks the ${what} ${original.print({ values: end })}`, from);

@@ -20,7 +20,7 @@ export interface Confirmation {
   readonly unconfirmed: readonly string[];
 }
 
-const WORK_PER_SIZE = 0.4 * SECOND;
+const WORK_PER_SIZE = 0.25 * SECOND;
 /** How many values of the symbolic sets are compared at each size. */
 const SET_VALUES = 3;
 /** The values that a constant gets in the search for two sizes, in order. */

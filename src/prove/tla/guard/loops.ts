@@ -14,7 +14,10 @@ export interface Listing {
   readonly visits: number;
   /** If given, a choice from a large set tries only these values. */
   readonly witnesses?: (() => readonly Value[]) | undefined;
-  /** The loops that may end without all elements of their set. Any other one then ends in a `limit`. */
+  /**
+   * The loops that may end without all elements of their set. Any other one then ends in a `limit`. With `all`, no
+   * witness lies beyond the cut, as in the translation.
+   */
   readonly partial: "all" | "choices" | "none";
 }
 
@@ -51,10 +54,11 @@ export class Loops implements Enumerator {
     this.#left = this.#listing?.visits ?? 0;
   }
 
-  each(set: Value, at: Expr, visit: (element: Value) => boolean): boolean {
+  each(given: Value, at: Expr, visit: (element: Value) => boolean): boolean {
     const { heap } = this;
-    if (this.#listing === undefined) return values.forEach(heap, set, visit);
+    if (this.#listing === undefined) return values.forEach(heap, given, visit);
     const { witnesses, partial } = this.#listing;
+    const set = partial === "all" ? this.#finitePart(given) : given;
     const counted = (element: Value): boolean => {
       spend("interpretedNode", NODES_PER_VISIT);
       if (--this.#left < 0) throw new values.ValueError("limit", "the evaluation takes too long");
@@ -63,7 +67,7 @@ export class Loops implements Enumerator {
     const [isChoice, isListable] = [this.choices.has(at), values.isEnumerable(heap, set)];
     // The loop that builds a finite filter has the same text as a choice from it, and its result may be kept.
     const mayNarrow = isChoice && witnesses !== undefined && at.kind !== "filter";
-    const isWhole = isListable ? !(mayNarrow && this.#isLarge(set)) : at.kind === "choose";
+    const isWhole = isListable ? !(mayNarrow && this.#isLarge(set)) : at.kind === "choose" || partial === "all";
     if (isWhole) return values.forEach(heap, set, counted);
     const hasEnded = witnesses
       ? witnesses().every((each) => !attempt(() => values.contains(heap, set, each)) || counted(each))

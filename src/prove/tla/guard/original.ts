@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { Datum } from "../../../engine/datum.js";
@@ -10,7 +11,7 @@ import { reachedFrom } from "../../../tla/evaluate/index.js";
 import { enumerators } from "../../../tla/evaluate/walks/enumerators.js";
 import { passOn } from "../../../tla/modules/context.js";
 import { specOf } from "../../../tla/modules/index.js";
-import { brief, fromDatum, Heap, ValueError } from "../../../tla/values/index.js";
+import { brief, fromDatum, Heap, type Value, ValueError } from "../../../tla/values/index.js";
 import type { Translation } from "../translate/translation.js";
 import { choicesIn } from "./choices.js";
 import { Images, NoImage } from "./images.js";
@@ -24,6 +25,7 @@ export const isLimit = ({ kind }: Fault): boolean => kind === "limit" || kind ==
 
 /** The definitions whose replacements a proof ignores. */
 const INFINITE = ["Naturals Nat", "Integers Int", "Sequences Seq"];
+const MAX_KNOWN = 2000;
 
 /** The TLA+ spec at the constants of one size of its translation, without constraints, view and symmetry. */
 export class Original {
@@ -33,6 +35,7 @@ export class Original {
   readonly constants: readonly NamedValue[];
   readonly literals: readonly number[];
   readonly #images: Images;
+  readonly #known = new Map<string, Map<unknown, Value>>();
   #isInitial: (() => boolean) | undefined;
 
   /** @param sought decides which sets are choices: those of true steps, or those of false claims */
@@ -64,11 +67,20 @@ export class Original {
     this.machine = new Machine(spec, heap);
   }
 
-  /** Returns the image of a state of the translation, or why it has none. */
-  imageOf(read: Reader): State | "no image" | "overflow" {
+  /**
+   * Returns the image of a state of the translation, or why it has none.
+   *
+   * @param read returns the value of a variable. Successive states share most values, so their images are kept.
+   */
+  imageOf<Given>(read: (id: string) => Given, toDatum: (value: Given) => Datum): State | "no image" | "overflow" {
     try {
-      const data = this.translation.variables.map(({ id, of }) => this.#images.of(read(id) ?? null, of));
-      return { values: new Int32Array(data.map((datum) => fromDatum(this.machine.heap, datum))), level: 1 };
+      const values = this.translation.variables.map(({ id, of }) => {
+        const known = cached(this.#known, id, () => new Map<unknown, Value>());
+        const value = read(id);
+        if (known.size > MAX_KNOWN) known.clear();
+        return cached(known, value, () => fromDatum(this.machine.heap, this.#images.of(toDatum(value), of)));
+      });
+      return { values: new Int32Array(values), level: 1 };
     } catch (error) {
       if (!(error instanceof NoImage || error instanceof ValueError)) throw error;
       return error instanceof ValueError && error.kind === "overflow" ? "overflow" : "no image";

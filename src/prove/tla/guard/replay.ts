@@ -70,7 +70,10 @@ export class Replay {
   #stateAt(index: number, original = this.original): State {
     const { states, omitted = 0 } = this.given;
     const values = states[index - omitted]?.values ?? omittedStates.get(states)?.[index]?.values.map(toDatum);
-    const image = original.imageOf((id) => values?.[this.#slots.get(id) ?? -1]);
+    const image = original.imageOf(
+      (id) => values?.[this.#slots.get(id) ?? -1],
+      (datum) => datum ?? null,
+    );
     if (typeof image !== "string") return image;
     const what =
       image === "overflow" ? "a number beyond the 32 bits of the evaluator" : "a value of an unexpected kind";

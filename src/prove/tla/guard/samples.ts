@@ -15,6 +15,8 @@ import type { Comparer, Sample, Step } from "./compare.js";
 
 /** Further rounds follow while an action or a claim has no agreement. */
 const [MIN_ROUNDS, ROUNDS, MAX_ROUNDS] = [3, 120, 600];
+/** So many rounds in a row without a new state end the comparison. */
+const MAX_IDLE_ROUNDS = 12;
 const MAX_DRAWS = 20;
 const SEQUENCE_ROOM = 3;
 
@@ -39,12 +41,14 @@ export class Samples {
     const starts = this.comparer.compareSteps(undefined);
     if (starts.length > 0) this.#frontier.set("", [...starts]);
     const end = workDone() + work;
-    for (let round = 0; round < (agreed.size < all.size ? MAX_ROUNDS : ROUNDS); round++) {
-      if (round >= MIN_ROUNDS && workDone() > end) return;
+    for (let round = 0, idle = 0; round < (agreed.size < all.size ? MAX_ROUNDS : ROUNDS); round++) {
+      if (idle === MAX_IDLE_ROUNDS || (round >= MIN_ROUNDS && workDone() > end)) return;
+      const { size } = this.#seen;
       this.#visit(this.#nextReachable());
       const steps = this.#visit(this.#changed(1));
       if (steps.length > 0) this.#visit(this.#states.oneOf(steps));
       this.#visit(this.#changed(round % 4 === 0 ? 3 * this.comparer.model.variables.length : 2));
+      idle = this.#seen.size > size ? 0 : idle + 1;
     }
   }
 

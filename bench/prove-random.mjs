@@ -1,0 +1,32 @@
+// Compares `prove` with `check` on random TLA+ modules: `node bench/prove-random.mjs [COUNT] [FIRST SEED]`.
+// It prints each module that is neither proved nor refuted, and exits with 1 after a wrong verdict or a crash.
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { rolldown } from "rolldown";
+
+const [count = 2000, first = 0] = process.argv.slice(2).map(Number);
+const dist = process.env.DIST ? pathToFileURL(`${process.env.DIST}/`) : new URL("../dist/", import.meta.url);
+
+/** Imports a file of the tests, with the built package in place of `src/`. */
+async function load(file) {
+  const resolveId = (id) => (id.includes("/src/") ? { id: dist + id.split("/src/")[1], external: true } : null);
+  const input = fileURLToPath(new URL(`../test/${file}`, import.meta.url));
+  const bundle = await rolldown({ input, external: /^node:/, plugins: [{ name: "built", resolveId }] });
+  return import(`data:text/javascript,${encodeURIComponent((await bundle.generate()).output[0].code)}`);
+}
+
+const { proveBesideCheck } = await load("prove/tla/beside-check.ts");
+const solver = await (await load("prove/support.ts")).testSolver();
+if (count === 1) console.log((await load("tla/random/provable.ts")).randomProvable(first));
+
+const counts = { proved: 0, fails: 0, undecided: 0, refused: 0, unchecked: 0, wrong: 0, crashed: 0 };
+let caught = 0;
+for (let seed = first; seed < first + count; seed++) {
+  const crash = (error) => ({ verdict: "crashed", detail: error.stack.split("\n", 3).join(" ").slice(0, 400) });
+  const { verdict, isCaught, detail } = await proveBesideCheck(seed, solver).catch(crash);
+  counts[verdict] += 1;
+  if (isCaught) caught += 1;
+  if (verdict !== "proved" && verdict !== "fails") console.log(`seed ${seed}: ${verdict}, ${detail}`);
+}
+const list = Object.entries(counts).map(([verdict, number]) => `${number} ${verdict}`);
+console.log(`${count} modules: ${list.join(", ")}. The guard withheld ${caught} of the undecided.`);
+process.exit(counts.wrong + counts.crashed > 0 ? 1 : 0);

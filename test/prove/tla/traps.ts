@@ -1,0 +1,89 @@
+import type { SpecInput } from "../../../src/tla/core.js";
+import { inputOf } from "./beside-check.js";
+
+/** A module with the variable `x`. Each member is the body of a definition, or a part of the configuration. */
+export interface Small {
+  readonly declarations?: string;
+  readonly init?: string;
+  readonly next?: string;
+  readonly inv: string;
+  readonly subscript?: string;
+  readonly config?: string;
+  readonly every?: readonly string[];
+}
+
+export function smallInput({ declarations = "", init = "x = 0", next = "x' = x", ...rest }: Small): SpecInput {
+  const { inv, subscript, config = "" } = rest;
+  const body = `EXTENDS Integers, Sequences, FiniteSets, TLC\nVARIABLE x\n${declarations}
+Init == ${init}\nNext == ${next}\nInv == ${inv}\nSpec == Init /\\ [][Next]_${subscript ?? "x"}`;
+  return inputOf(body, `${subscript ? "SPECIFICATION Spec" : "INIT Init NEXT Next"} INVARIANT Inv ${config}`);
+}
+
+const few = { declarations: "Few == 0..3", config: "CONSTANT Nat <- Few" };
+const withY = { declarations: "VARIABLE y" };
+const everyN = (assumption: string) => ({
+  declarations: `CONSTANT N ASSUME ${assumption}`,
+  config: "CONSTANT N = 2",
+  every: ["N"],
+});
+
+/** Modules on which a plausible translation is wrong. `open` is a refusal or the verdict `undecided`. */
+export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open", Small]>> = {
+  "a subscript that omits a variable": [
+    "open",
+    { ...withY, init: "x = 0 /\\ y = 0", next: "x' = 1 - x /\\ y' = y", subscript: "x", inv: "y = 0" },
+  ],
+  "two arms of a CASE that apply": ["open", { next: "x' = CASE x >= 0 -> 0 [] x <= 0 -> 1", inv: "x = 0" }],
+  "an error in a value that nothing reads": ["fails", { next: "x' = <<0, 1 \\div x>>[1]", inv: "x = 0" }],
+  "a CHOOSE with two candidates": ["open", { init: "x = 1", next: "x' = CHOOSE n \\in 1..2 : TRUE", inv: "x = 1" }],
+  "an EXCEPT outside the domain": [
+    "proved",
+    { init: "x = [i \\in 1..2 |-> 0]", next: "\\E i \\in 2..3 : x' = [x EXCEPT ![i] = 1]", inv: "DOMAIN x = 1..2" },
+  ],
+  "a number compared with a string": ["open", { init: "x = 1", inv: 'x # "a"' }],
+  "a function that is a tuple": ["fails", { init: "x = [i \\in 1..2 |-> 0]", inv: "x # <<0, 0>>" }],
+  "a replaced Nat": ["fails", { ...few, next: "x' \\in Nat", inv: "x < 100" }],
+  "a largest natural number": ["open", { ...few, inv: "\\E m \\in Nat : \\A n \\in Nat : n + x <= m" }],
+  "a named element of a varying set": [
+    "open",
+    {
+      declarations: "CONSTANTS S, a, b",
+      init: "x = a",
+      next: "x' \\in S",
+      inv: "x \\in {a, b}",
+      config: "CONSTANTS S = {a, b} a = a b = b",
+      every: ["S"],
+    },
+  ],
+  "a larger second set": [
+    "fails",
+    {
+      declarations: "CONSTANTS A, B",
+      init: "x = [a \\in A |-> {}]",
+      next: "\\E a \\in A, b \\in B : x' = [x EXCEPT ![a] = @ \\cup {b}]",
+      inv: "\\A a \\in A : \\A p, q, r \\in x[a] : p = q \\/ q = r \\/ p = r",
+      config: "CONSTANTS A = {a1, a2} B = {b1, b2}",
+      every: ["A", "B"],
+    },
+  ],
+  "a swap": ["fails", { ...withY, init: "x = 0 /\\ y = 1", next: "x' = y /\\ y' = x", inv: "y = 1" }],
+  "a witness beyond the cut": ["open", { ...few, init: "x = 100", inv: "\\E n \\in Nat : x = 2 * n" }],
+  "a guard that only a cut makes true": [
+    "open",
+    { ...few, next: "(\\A n \\in Nat : n < 50 + x) /\\ x' = 1", inv: "x = 0" },
+  ],
+  "a constraint that hides the violation": [
+    "fails",
+    { declarations: "Small == x < 3", next: "x' = x + 1", inv: "x < 9", config: "CONSTRAINT Small" },
+  ],
+  "a choice of a million": ["fails", { ...few, next: "\\E n \\in Nat : x' = n + 7", inv: "x # 1000000" }],
+  "a large constant": ["fails", { ...everyN("N \\in Nat"), next: "x' = N", inv: "x < 1000" }],
+  "a negative dividend": ["fails", { next: "x' = (x - 1) \\div 2", inv: "x = 0" }],
+};
+
+/** False for N = 0, which the `ASSUME` allows. */
+export const ZERO: Small = {
+  ...everyN("N \\in Nat"),
+  init: "x = [i \\in 1..N |-> 0]",
+  inv: "\\E i \\in 1..N : x[i] = 0",
+};
