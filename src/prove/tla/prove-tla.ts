@@ -152,6 +152,6 @@ function resultOf(found: ProofResult, { proof, selected, printed }: Task): Proof
     cut: found.cut,
     seconds: found.seconds,
     stages: found.stages,
-    smt: found.smt,
+    smt: found.smt?.replace(found.spec, model.name),
   };
 }
