@@ -1,0 +1,65 @@
+import { expect, it, onTestFinished, vi } from "vitest";
+import type { ProofOptions } from "../../../src/prove/options.js";
+import { formatProof } from "../../../src/prove/report/text.js";
+import { Guard } from "../../../src/prove/tla/guard/guard.js";
+import { proveTla } from "../../../src/prove/tla/prove-tla.js";
+import { compileInput } from "../../../src/prove/tla/translated-proof.js";
+import { plain } from "../../../src/report/style.js";
+import { AMPLE_SECONDS, testSolver } from "../support.js";
+
+const solver = await testSolver();
+
+async function proveModule(body: string, entries: string, options: ProofOptions = {}) {
+  const text = `---- MODULE M ----\nEXTENDS Integers\n${body}\n====`;
+  const config = { name: "M.cfg", text: `INIT Init NEXT Next ${entries}` };
+  const input = { name: "M.tla", text, config, modules: [], constants: {}, claims: [] };
+  const result = await proveTla(input, solver, { seconds: AMPLE_SECONDS, ...options });
+  return { result, report: formatProof(result, { style: plain, source: compileInput(input).source }) };
+}
+
+const COUNTER = String.raw`VARIABLE x
+Init == x = 0
+Next == x' = x + 1
+Natural == x \in Nat
+Small == x < 2
+Grows == <>(x = 1)`;
+
+it("names what a proof assumes, keeps and ignores", async () => {
+  const body = `CONSTANTS N, Nil\nASSUME N > 2 /\\ N # 5\n${COUNTER}\nLow == 0\nLower == -1\nInv == x + N > Low`;
+  const entries = "CONSTANTS N = 3 Nil = Nil Low <- Lower INVARIANT Inv CONSTRAINT Small PROPERTY Grows";
+  const { report } = await proveModule(body, entries, { every: "N" });
+  expect(report.replaceAll("\n", " ")).toContain(
+    "Proved for every N >= 3 such that `N # 5`: true in every behaviour of Init and Next. Not proved: Grows. " +
+      "Assumed: Nil is a model value. Replaced: `Low <- Lower`. Ignored: `CONSTRAINT Small`.",
+  );
+  expect(report).not.toContain("no step ends in an error");
+});
+
+it("lets no verdict out that the guard withholds, not even as progress", async () => {
+  vi.spyOn(Guard.prototype, "confirm").mockReturnValue({ difference: "it differs", unconfirmed: [] });
+  vi.spyOn(Guard.prototype, "replay").mockReturnValue({ status: "undecided", reason: "it is no run" });
+  onTestFinished(() => void vi.restoreAllMocks());
+  const reports: unknown[] = [];
+  const { result } = await proveModule(COUNTER, "INVARIANTS Natural Small", {
+    onProgress: (progress) => reports.push(progress),
+  });
+  expect(result.claims.map(({ reason }) => reason)).toEqual(["it differs", "it is no run"]);
+  expect(reports.length).toBeGreaterThan(1);
+  expect(JSON.stringify([reports, result])).not.toMatch(/"(proved|fails)"/);
+});
+
+it("finds a violation that needs a large choice in an earlier step", async () => {
+  const body = String.raw`VARIABLES x, y
+Init == x = 0 /\ y = 0
+Next == y' = x /\ \E n \in Nat : x' = x + n
+Inv == y # 70000001`;
+  const [claim] = (await proveModule(body, "INVARIANT Inv")).result.claims;
+  expect(claim?.trace?.states.map(({ values }) => values[1])).toEqual([0, 0, 70000001]);
+});
+
+it.each([
+  [{ claims: ["Natural", "Grows"] }, "`Grows` is neither an invariant"],
+  [{ claims: ["Natural"], every: "K" }, "no constant `K`"],
+])("refuses %j", async (options, message) => {
+  await expect(proveModule(COUNTER, "", options)).rejects.toThrow(message);
+});
