@@ -70,7 +70,7 @@ export function Header({ session }: { readonly session: Session }) {
           </button>
         )
       )}
-      {mayCheck && !isEmbedded && !isTla({ file }) && (
+      {mayCheck && !isEmbedded && (
         <button
           type="button"
           class="prove"

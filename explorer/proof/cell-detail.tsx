@@ -4,7 +4,7 @@ import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import { joinWords, pluralize } from "../../src/report/phrases.js";
 import { describeChanges } from "../../src/report/state-changes.js";
-import { formatBindings, formatBrief } from "../../src/report/values.js";
+import { formatBindings, formatBrief, formatDatum } from "../../src/report/values.js";
 import { BreakingStep } from "../induction/breaking-step.jsx";
 import { StateSets } from "../induction/state-sets.jsx";
 import { openTab } from "../page/layout.js";
@@ -39,7 +39,9 @@ export function CellDetail(props: CellDetailProps) {
   const claims = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
   const explained = props.written.filter(({ name, doc }) => doc && claims.includes(name));
   const hasPicture =
-    ["proved", "not-inductive"].includes(table.status) && table.rows.every(({ kind }) => kind !== "found");
+    !table.basis &&
+    ["proved", "not-inductive"].includes(table.status) &&
+    table.rows.every(({ kind }) => kind !== "found");
   return (
     <div class="proof-detail">
       {row?.violation ? (
@@ -64,11 +66,22 @@ export function CellDetail(props: CellDetailProps) {
         </ul>
       )}
       {hasPicture && <StateSets {...{ session, spec, claims, constants }} step={counterexample?.trace} />}
-      {table.status === "proved" && <p class="muted">A proof covers neither deadlock nor liveness. Check does.</p>}
+      {table.status === "proved" && (
+        <p class="muted">
+          A proof covers neither deadlock nor liveness{table.basis && ", nor overflow or errors in unread values"}.
+          Check does.
+        </p>
+      )}
       {table.room !== undefined && (
         <p class="muted">
-          The cells assume at most {table.room} elements in a sequence without <code>max</code>. The last row has to
-          show that.
+          The cells assume at most {table.room} elements in a sequence
+          {!table.basis && (
+            <>
+              {" "}
+              without <code>max</code>
+            </>
+          )}
+          . The last row has to show that.
         </p>
       )}
       {Boolean(table.unconfirmed?.length) && (
@@ -89,9 +102,10 @@ function Obligation({
 }) {
   const { status, reason = "the solver gave no answer" } = row.cells[column] ?? {};
   const step = `If all rows are true before the step \`${table.columns[column]?.name}\``;
+  const where = table.basis ? " in a value that is read" : "";
   const [initially, afterStep] =
     row.kind === "errors"
-      ? ["The initial states have no error.", `${step}, it ends without an error.`]
+      ? [`The initial states have no error${where}.`, `${step}, it ends without an error${where}.`]
       : [`\`${row.name}\` is true in every initial state.`, `${step}, \`${row.name}\` is true after it.`];
   const other = status === "undecided" ? `Undecided: ${reason}.` : "This cell is not finished.";
   return (
@@ -154,9 +168,12 @@ function Violation(props: DetailProps & { readonly row: TableRow; readonly viola
 }
 
 function constantsOf(
-  { every }: ProofTable,
+  { every, basis }: ProofTable,
   { size, constants }: Pick<ProofVerdict, "size" | "constants">,
 ): SpecInput["constants"] {
-  if (constants?.length) return Object.fromEntries(constants.map(({ name, value }) => [name, expressionText(value)]));
+  if (constants?.length)
+    return Object.fromEntries(
+      constants.map(({ name, value }) => [name, (basis ? formatDatum : expressionText)(value)]),
+    );
   return every === undefined || size === undefined ? {} : { [every.name]: String(size) };
 }

@@ -1,6 +1,8 @@
+import { listBasis } from "../../src/prove/report/text.js";
 import { formatScope, formatSize } from "../../src/prove/report/verdicts.js";
 import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
 import { joinWords, pluralize } from "../../src/report/phrases.js";
+import { listUncheckedAlgorithms } from "../../src/report/verdict.js";
 
 export interface Headline {
   readonly tone: "good" | "weak" | "bad" | "warn" | "running" | "expected";
@@ -37,10 +39,14 @@ export function headlineOf(table: ProofTable, isLemma: IsLemma): Headline | unde
       title: "No invariant to prove",
       text: "Type what must always be true in the field below.",
     };
+  const { basis } = table;
+  const stale = listUncheckedAlgorithms(table.pluscal);
+  const where = basis ? `in every behaviour of ${basis.specification}` : "for ever";
+  const reason = `All rows are true initially, and every step preserves them. So they are true ${where}.`;
   return {
-    tone: "good",
+    tone: stale.length > 0 ? "warn" : "good",
     title: `Proved${formatScope(table)}: ${listNames(names)}`,
-    text: "All rows are true initially, and every step preserves them. So they are true for ever.",
+    text: [reason, ...(basis ? listBasis(basis) : []), ...stale].join(" "),
   };
 }
 

@@ -1,5 +1,7 @@
 import { batch, computed, signal } from "@preact/signals";
 import { messageOf, type Session } from "../page/session/session.js";
+import { changedFiles, textOf, withTextsOf } from "../spec-texts.js";
+import type { SpecInput } from "../types.js";
 import type { Invariants } from "../worker/lemmas.js";
 import { chooseProof, proofChoices } from "./choices.js";
 
@@ -9,11 +11,11 @@ export class LemmaDraft {
   /** The invariant that is being edited. */
   readonly replaces = signal<string | undefined>(undefined);
   readonly error = signal<string | undefined>(undefined);
-  readonly #edits = signal<readonly { readonly before: string; readonly after: string }[]>([]);
+  readonly #edits = signal<readonly { readonly before: SpecInput; readonly after: SpecInput }[]>([]);
   /** The last edit, unless the text has changed since. */
   readonly undoable = computed(() => {
     const last = this.#edits.value.at(-1);
-    return last?.after === this.session.spec.value.text ? last : undefined;
+    return last && changedFiles(last.after, this.session.spec.value).length === 0 ? last : undefined;
   });
 
   /** The text when the tab first showed this spec. */
@@ -26,10 +28,10 @@ export class LemmaDraft {
   /** Returns the invariants that the user has added or changed. The others are claims of the algorithm. */
   lemmasAmong(written: Invariants["written"]): readonly string[] {
     const original = this.session.edits.origin.value?.original.text ?? "";
-    const states = (text: string, formula: string) => text.replaceAll("\r", "").includes(formula.replaceAll("\r", ""));
+    const states = (text: string, formula: string) => text.replace(/\s/g, "").includes(formula.replace(/\s/g, ""));
     // A pasted spec has no original with its claims.
     const given = [original, this.#firstText].find((text) =>
-      written.some(({ name }) => text.includes(`invariant ${name}:`)),
+      written.some(({ name }) => new RegExp(`invariant ${name}:|^ *${name} *==`, "m").test(text)),
     );
     const typed = proofChoices.value?.lemmas ?? [];
     return written
@@ -62,24 +64,24 @@ export class LemmaDraft {
     const spec = session.spec.peek();
     const lemmas = new Set(proofChoices.peek()?.lemmas);
     const without = new Set(proofChoices.peek()?.without);
-    let { text } = spec;
+    let after = spec;
     for (const typed of formulas) {
       const edited = await session.workers.service
-        .call("editLemma", { spec: { ...spec, text }, typed, replaces })
+        .call("editLemma", { spec: after, typed, replaces })
         .catch((error) => ({ error: messageOf(error) }));
       if ("error" in edited) {
         this.error.value = edited.error;
         return false;
       }
-      text = edited.text;
+      after = withTextsOf(spec, { ...spec, ...edited });
       without.delete(edited.name);
       if (replaces === undefined || lemmas.has(replaces)) lemmas.add(edited.name);
     }
     if (spec !== session.spec.peek()) return false;
     batch(() => {
-      this.#edits.value = [...this.#edits.peek(), { before: spec.text, after: text }];
+      this.#edits.value = [...this.#edits.peek(), { before: spec, after }];
       chooseProof({ lemmas: [...lemmas], without: [...without] });
-      session.edit(spec.file, text);
+      this.#write(after);
     });
     return true;
   }
@@ -88,6 +90,13 @@ export class LemmaDraft {
     const last = this.undoable.peek();
     if (last === undefined) return;
     this.#edits.value = this.#edits.peek().slice(0, -1);
-    this.session.edit(this.session.spec.peek().file, last.before);
+    this.#write(last.before);
+  }
+
+  /** A lemma of a TLA+ model is in two files. */
+  #write(texts: SpecInput): void {
+    batch(() => {
+      for (const file of changedFiles(this.session.spec.peek(), texts)) this.session.edit(file, textOf(texts, file));
+    });
   }
 }

@@ -124,7 +124,8 @@ export class ProofJob {
   /** Shows no lemma. Any other task ends it. */
   async #settle(table: ProofTable, signal: AbortSignal): Promise<void> {
     const size = unsettledSize(table);
-    if (size === undefined) return;
+    // The size of a set is no constant that a request can fix.
+    if (size === undefined || Object.keys(size).some((name) => !this.every.includes(name))) return;
     const values = Object.fromEntries(Object.entries(size).map(([name, value]) => [name, `${value}`]));
     const text = this.invariants.peek()?.plainText ?? this.spec.text;
     const request = {

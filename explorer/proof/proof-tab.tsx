@@ -4,7 +4,6 @@ import { pluralize } from "../../src/report/phrases.js";
 import { labOf } from "../page/session/lab.js";
 import type { Session } from "../page/session/session.js";
 import { Prose } from "../page/widgets/prose.jsx";
-import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { CellDetail } from "./cell-detail.jsx";
 import { chooseProof, markedStep, proofChoices, toggled } from "./choices.js";
@@ -25,12 +24,6 @@ let lastDraft: { readonly opened: SpecInput | undefined; readonly draft: LemmaDr
 
 export function ProofTab({ session }: { readonly session: Session }) {
   const { file } = session.spec.value;
-  if (isTla({ file }))
-    return (
-      <p class="withheld">
-        <Prose text="The prover takes only `.steps` specs. For a TLA+ module, Check visits the reachable states." />
-      </p>
-    );
   const opened = session.edits.origin.value?.original;
   if (lastDraft === undefined || lastDraft.opened !== opened) lastDraft = { opened, draft: new LemmaDraft(session) };
   return <Proof key={file} session={session} draft={lastDraft.draft} />;

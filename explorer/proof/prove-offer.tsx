@@ -1,7 +1,7 @@
 import { TABS } from "../page/layout.js";
 import { labOf } from "../page/session/lab.js";
 import type { Session } from "../page/session/session.js";
-import { isTla } from "../spec-texts.js";
+import { configOf, isTla, textOf } from "../spec-texts.js";
 import { openProof } from "./choices.js";
 
 /** Leads from a check that holds to the proof of its invariants. */
@@ -9,7 +9,9 @@ export function ProveOffer({ session }: { readonly session: Session }) {
   const run = session.run.value;
   if (run.kind !== "done" || run.report.errors !== undefined || run.report.status !== "holds") return null;
   const { spec } = run;
-  const hasInvariant = !isTla(spec) && /^\s*(\w+ )?invariant /m.test(spec.text);
+  const hasInvariant = isTla(spec)
+    ? /^\s*INVARIANT/m.test(textOf(spec, configOf(spec)))
+    : /^\s*(\w+ )?invariant /m.test(spec.text);
   if (!hasInvariant || !TABS.includes("Proof") || labOf(spec) !== undefined) return null;
   return (
     <p>

@@ -4,6 +4,7 @@ import { Source, type Span } from "../../src/base/source.js";
 import type { ClaimDeclaration, Spec, VarDeclaration } from "../../src/steps/syntax/ast.js";
 import { parse } from "../../src/steps/syntax/parse.js";
 import { declarationsOf, labelsIn } from "../../src/steps/syntax/visit.js";
+import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { SpecError } from "./check.js";
 import { compileSpec, diagnosticText, specError } from "./compile.js";
@@ -26,6 +27,7 @@ export interface Invariants {
 }
 
 export async function readInvariants(spec: SpecInput): Promise<Invariants> {
+  if (isTla(spec)) return (await import("./lemmas-tla.js")).readInvariants(spec);
   const { model, diagnostics, source } = await compileSpec(spec);
   const tree = treeOf(spec.text);
   const errors = model === undefined ? diagnostics.map((each) => specError(each, source, spec)) : [];
@@ -56,12 +58,13 @@ export interface LemmaEdit {
   readonly replaces?: string | undefined;
 }
 
-export type EditedSpec = { readonly text: string; readonly name: string } | { readonly error: string };
+export type EditedSpec = (Pick<SpecInput, "text" | "files"> & { readonly name: string }) | { readonly error: string };
 
 const HEAD = /^\s*(?:(?:inductive\s+)?invariant\b|lemma(?=\s+\S+\s*:))?\s*(?:([\p{L}_][\p{L}\p{N}_]*)\s*:(?!=))?/u;
 
 /** Returns the new text, only if it compiles. */
 export async function editLemma({ spec, typed, replaces }: LemmaEdit): Promise<EditedSpec> {
+  if (isTla(spec)) return (await import("./lemmas-tla.js")).editLemma({ spec, typed, replaces });
   const tree = treeOf(spec.text);
   if (tree === undefined) return { error: "Correct the errors in the spec first." };
   const old = invariantsOf(tree).find(({ name }) => name.text === replaces);

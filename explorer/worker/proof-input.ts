@@ -16,6 +16,7 @@ export async function proofInputOf(spec: SpecInput): Promise<ProofInput> {
 
 /** Needs neither Z3 nor the prover. */
 export async function everyChoicesOf(spec: SpecInput): Promise<EveryChoices> {
-  const input = isTla(spec) ? undefined : await proofInputOf(spec).catch(() => undefined);
+  if (isTla(spec)) return (await import("./lemmas-tla.js")).everyChoices(spec);
+  const input = await proofInputOf(spec).catch(() => undefined);
   return input === undefined ? { names: [], preferred: [] } : everyChoices(input);
 }

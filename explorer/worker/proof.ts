@@ -9,6 +9,7 @@ import type { Solver } from "../../src/prove/solver/session.js";
 import { hint } from "../../src/prove/table/hint.js";
 import { proofTable } from "../../src/prove/table/proof-table.js";
 import type { HintOptions, ProofTable, TableOptions } from "../../src/prove/table/result.js";
+import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import type { SpecError } from "./check.js";
@@ -31,25 +32,34 @@ export async function startSolver(module: WebAssembly.Module | undefined, { prog
 }
 
 export function proveSpec({ spec, ...options }: ProofRequest, { progress }: Context<ProofProgress>) {
-  return answer(spec, (input, solver) => prove(input, solver, { ...options, onProgress: progress }));
+  return answer(spec, { ...options, onProgress: progress }, prove, (tla) => tla.proveTla);
 }
 
 export function fillTable({ spec, ...options }: ProofRequest<TableOptions>, { progress }: Context<ProofTable>) {
-  return answer(spec, (input, solver) => proofTable(input, solver, { ...options, onProgress: progress }));
+  return answer(spec, { ...options, onProgress: progress }, proofTable, (tla) => tla.tlaTable);
 }
 
 export function findHint({ spec, ...options }: ProofRequest<HintOptions>, { progress }: Context<string>) {
-  return answer(spec, (input, solver) => hint(input, solver, { ...options, onProgress: progress }));
+  return answer(spec, { ...options, onProgress: progress }, hint, (tla) => tla.tlaHint);
 }
 
-async function answer<Result>(
+type Tla = typeof import("./proof-tla.js");
+type Run<Input, Options, Result> = (input: Input, solver: Solver, options: Options) => Promise<Result>;
+
+async function answer<Options, Result>(
   spec: SpecInput,
-  run: (input: ProofInput, solver: Solver) => Result | Promise<Result>,
+  options: Options,
+  forSteps: Run<ProofInput, Options, Result>,
+  forTla: (tla: Tla) => Run<Awaited<ReturnType<Tla["inputOf"]>>, Options, Result>,
 ): Promise<ProverAnswer<Result>> {
   const loaded = await loadSolver();
   if (loaded.kind === "no solver") return loaded;
   try {
-    return { kind: "result", result: await run(await proofInputOf(spec), loaded.solver) };
+    const tla = isTla(spec) && (await import("./proof-tla.js"));
+    const result = tla
+      ? await forTla(tla)(await tla.inputOf(spec), loaded.solver, options)
+      : await forSteps(await proofInputOf(spec), loaded.solver, options);
+    return { kind: "result", result };
   } catch (error) {
     if (!(error instanceof ProofRefused)) throw error;
     const own = new Source(spec.file, spec.text);

@@ -469,6 +469,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "prove/table",
       "prove",
       "prove/tla",
+      "prove/tla/lemmas",
       "index",
       "explorer",
     ],

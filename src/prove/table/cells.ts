@@ -183,5 +183,6 @@ function needsAttempt(checker: Checker, claims: readonly number[]): boolean {
 function cellOf(failure: Failure | undefined, size?: Size): TableCell {
   if (failure === undefined) return { status: "kept" };
   if (failure.kind === "broken") return { status: "broken", at: size ?? failure.size };
-  return undecided(failure.kind === "refused" ? failure.diagnostic.message : "the solver gave no answer");
+  if (failure.kind === "refused") return { ...undecided(failure.diagnostic.message), refusal: failure.diagnostic };
+  return undecided("the solver gave no answer");
 }

@@ -15,7 +15,8 @@ export interface TableOptions extends Pick<ProofOptions, "every" | "seconds"> {
   readonly onProgress?: ((table: ProofTable) => void) | undefined;
 }
 
-export interface ProofTable extends Pick<ProofResult, "constants" | "derived" | "every" | "scope"> {
+export interface ProofTable
+  extends Pick<ProofResult, "constants" | "derived" | "every" | "scope" | "basis" | "pluscal"> {
   /** Only `proved` is a proof: all cells can be `kept` while the guard is still working. */
   readonly status: "working" | "proved" | "not-inductive" | "fails" | "undecided";
   /** If undecided: why, as a clause. */
@@ -72,6 +73,7 @@ export interface TableCell {
   /** Whether the step preserves the row, out of each state that satisfies all rows. */
   readonly status: "working" | "kept" | "broken" | "undecided";
   readonly reason?: string | undefined;
+  readonly refusal?: ProofVerdict["refusal"];
   /** Each broken cell of a final table has one, except for the initial states: there the row has a `violation`. */
   readonly counterexample?: CounterexampleToInduction | undefined;
   /** If broken: the values of the integers of `every` at which it is. */

@@ -104,7 +104,7 @@ function basisOf({ spec }: TlaModel, { specification, constants, overrides }: Tr
   return { specification, assumptions, replaced: replaced(true), ignored: [...ignored, ...replaced(false)] };
 }
 
-function quote(span: Span, { source }: TlaModel): string {
+export function quote(span: Span, { source }: TlaModel): string {
   const withoutComments = source.slice(span).replaceAll(/("(?:[^"\\]|\\.)*")|\\\*.*/g, "$1");
   return withoutComments.replaceAll(/\s+/g, " ").trim();
 }
