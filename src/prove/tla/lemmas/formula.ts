@@ -82,6 +82,8 @@ export function implies(premise: Formula, conclusion: Formula): Formula {
 export function conditional(test: Formula, then: Formula, otherwise: Formula): Formula {
   if (test.text === TRUE.text || then.text === otherwise.text) return then;
   if (otherwise.text === FALSE.text) return and(test, then);
+  if (then.text === TRUE.text) return or(test, otherwise);
+  if (then.text === FALSE.text) return and(not(test), otherwise);
   if (otherwise.text === TRUE.text) return implies(test, then);
   const text = `IF ${within("open", test)} THEN ${within("open", then)} ELSE ${otherwise.text}`;
   return { text, level: "open", operator: "IF", operands: [test, then, otherwise], of: then.of ?? otherwise.of };

@@ -31,7 +31,7 @@ import {
   unprintable,
   within,
 } from "./formula.js";
-import { bare, idIn, isError, isNone, required } from "./trees.js";
+import { bare, idIn, isError, isNone, required, sortedArms } from "./trees.js";
 import { CUT, contentOf, interval, type Known, keyOf, partsOf, setOf, type Values, withoutOption } from "./values.js";
 
 /** `name \in set`, for the elements that pass `test`. */
@@ -105,7 +105,9 @@ export class Printer {
       case "require":
         return { ...print(expr.operand, expected), defined: undefined };
       case "call": {
-        const { parameters, body } = present(model.definitions[expr.definition]);
+        const { name, parameters, body } = present(model.definitions[expr.definition]);
+        // These only state a type.
+        if (/^as_(type|present)/.test(name)) return { ...print(present(expr.arguments[0]), expected), defined: undefined };
         const given = parameters.map((each, at) => [each.number, print(present(expr.arguments[at]))] as const);
         return this.#inline(body, new Map(given), expected);
       }
@@ -150,7 +152,7 @@ export class Printer {
         );
       case "match": {
         const subject = print(expr.subject);
-        const arms = expr.arms.map(
+        const arms = sortedArms(expr).map(
           ({ pattern, body }) => [this.#match(pattern, subject, expr.subject.type), body] as const,
         );
         const first = bare(present(expr.arms[0]).body);
@@ -208,6 +210,7 @@ export class Printer {
         return filtered(present(this.#bind([expr.binder])[0]), print(expr.predicate));
       case "map":
       case "function": {
+        if (expr.kind === "function" && expected?.kind === "map" && isNone(expr.body)) return closed("<<>>");
         const bounds = this.#bind(expr.binders);
         const heads = bounds.map((each) => head({ ...each, set: filtered(each) }));
         const body = print(expr.kind === "map" ? expr.element : expr.body, content);
@@ -232,6 +235,8 @@ export class Printer {
         const box: Known = { kind: "record", fields: [{ id: "v", name: "", of: map.of }] };
         return { ...value, of: map.isBoxed ? box : of, defined: relation(key, "\\in", prefix("DOMAIN", target)) };
       }
+      case "entries":
+        return expr.entries.length === 0 && !expr.base ? closed("<<>>") : unprintable();
       case "field":
         return this.#field(print(expr.target), idIn(expr.target.type, expr.field));
       case "withField": {

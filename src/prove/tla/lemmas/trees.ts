@@ -1,5 +1,5 @@
 import type { Type } from "../../../engine/types.js";
-import type { Expr } from "../../../typed/ir/expressions.js";
+import type { Expr, ExprNode } from "../../../typed/ir/expressions.js";
 import { unprintable } from "./formula.js";
 
 export const bare = (expr: Expr): Expr =>
@@ -17,6 +17,13 @@ export function isError(expr: Expr): boolean {
   const inner = bare(expr);
   const [argument] = inner.kind === "builtin" && inner.name === "head" ? inner.arguments : [];
   return argument?.kind === "seq" && argument.elements.length === 0;
+}
+
+/** Moves arms like `V(x): false` to the end, where they need no test. */
+export function sortedArms({ arms }: ExprNode<"match">): ExprNode<"match">["arms"] {
+  const variants = new Set(arms.flatMap(({ pattern }) => (pattern.kind === "variant" ? pattern.variant : [])));
+  const rankOf = (body: Expr): number => (body.kind !== "literal" ? 0 : body.value === true ? 1 : 2);
+  return variants.size === arms.length ? arms.toSorted((a, b) => rankOf(a.body) - rankOf(b.body)) : arms;
 }
 
 /** Returns the name of a field or a variant. */
