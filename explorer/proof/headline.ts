@@ -1,8 +1,7 @@
-import { listBasis } from "../../src/prove/report/text.js";
+import { listBasis } from "../../src/prove/report/scope.js";
 import { formatScope, formatSize } from "../../src/prove/report/verdicts.js";
 import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
 import { joinWords, pluralize } from "../../src/report/phrases.js";
-import { listUncheckedAlgorithms } from "../../src/report/verdict.js";
 
 export interface Headline {
   readonly tone: "good" | "weak" | "bad" | "warn" | "running" | "expected";
@@ -40,7 +39,9 @@ export function headlineOf(table: ProofTable, isLemma: IsLemma): Headline | unde
       text: "Type what must always be true in the field below.",
     };
   const { basis } = table;
-  const stale = listUncheckedAlgorithms(table.pluscal);
+  const stale = (table.pluscal ?? []).flatMap(({ checked, file }) =>
+    checked === "file" ? `The proof is about the TLA+ in ${file}, which may differ from its algorithm.` : [],
+  );
   const where = basis ? `in every behaviour of ${basis.specification}` : "for ever";
   const reason = `All rows are true initially, and every step preserves them. So they are true ${where}.`;
   return {

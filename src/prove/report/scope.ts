@@ -1,5 +1,6 @@
+import { joinCode } from "../../base/diagnostic.js";
 import { joinWords } from "../../report/phrases.js";
-import type { EveryScope } from "../result.js";
+import type { EveryScope, ProofBasis } from "../result.js";
 
 const OPERAND = String.raw`\(*-?[\p{L}\p{N}_.]+\)*`;
 /** Arithmetic alone, so that a comparison in front of it is the whole condition. */
@@ -28,6 +29,12 @@ export function describeScope({ integers, sets, conditions, text }: EveryScope):
   });
   const ranges = [...(ofIntegers.length > 0 ? [`every ${joinWords(ofIntegers)}`] : []), ...ofSets].join(", and ");
   return left.size === 0 ? ranges : `${ranges}, such that ${joinWords([...left].map((text) => `\`${text}\``))}`;
+}
+
+/** Returns sentences about what a proof of TLA+ assumes and ignores. */
+export function listBasis({ assumptions, replaced, ignored }: ProofBasis): string[] {
+  const parts = { Assumed: assumptions.join(". "), Replaced: joinCode(replaced), Ignored: joinCode(ignored) };
+  return Object.entries(parts).flatMap(([title, text]) => (text === "" ? [] : `${title}: ${text}.`));
 }
 
 function describeSet(name: string, type: string, limit: string | undefined): string {

@@ -1,4 +1,3 @@
-import { joinCode } from "../../base/diagnostic.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
 import { joinBlocks, joinWords, pluralize } from "../../report/phrases.js";
 import { padToWidth, sanitize, widthOf } from "../../report/printable-text.js";
@@ -9,6 +8,7 @@ import { listUncheckedAlgorithms } from "../../report/verdict.js";
 import type { FoundInvariant, ProofBasis, ProofResult, ProofStatus } from "../result.js";
 import { formatEvidence, type ProofDisplay } from "./counterexamples.js";
 import { describeCut } from "./partial-result.js";
+import { listBasis } from "./scope.js";
 import { describeVerdict, formatScope, hasErrorVerdict, NO_ERRORS } from "./verdicts.js";
 
 /** Formats the report of `prove`. As in that of `check`, traces come first and the verdict last. */
@@ -137,12 +137,6 @@ function listLimitsOfTla(result: ProofResult, basis: ProofBasis): string[] {
     ...listBasis(hasProof ? basis : { ...basis, assumptions: [] }),
     ...(hasProof ? ["Not proved: the absence of deadlock, of overflow, and of errors in unread values."] : []),
   ].map(sanitize);
-}
-
-/** Returns sentences about what a proof of TLA+ assumes and ignores. */
-export function listBasis({ assumptions, replaced, ignored }: ProofBasis): string[] {
-  const parts = { Assumed: assumptions.join(". "), Replaced: joinCode(replaced), Ignored: joinCode(ignored) };
-  return Object.entries(parts).flatMap(([title, text]) => (text === "" ? [] : `${title}: ${text}.`));
 }
 
 function listAdvice({ status, claims, errors, cut }: ProofResult): string[] {

@@ -43,14 +43,25 @@ Init == /\ p \in S \cup {Nil} /\ n \in {1, 2, None} /\ t \in {Nil, {}, S} \cup S
 Next == UNCHANGED <<p, n, f, msgs, t>>
 ${formulas.map((formula, at) => `F${at} == ${formula}`).join("\n")}`;
     const config = "CONSTANTS S = {a, b} Nil = Nil None = nothing";
-    const { spec } = compileInput(inputOf(body, config, formulas.map((_, at) => `F${at}`)));
+    const { spec } = compileInput(
+      inputOf(
+        body,
+        config,
+        formulas.map((_, at) => `F${at}`),
+      ),
+    );
     const translation = translate(spec, { every: ["S"] });
-    const { model } = new Problem(translation);
-    const printed = tlaFormulas(model.claims.map((_, at) => writtenRow(at, model).formula), spec, translation);
-    console.log(printed, translation.refusedClaims, printed.map((x,at)=>x?"":writtenRow(at, model).formula));
+    const { model } = new Problem({ text: translation.text });
+    const printed = tlaFormulas(
+      model.claims.map((_, at) => writtenRow(at, model).formula),
+      spec,
+      translation,
+    );
     const same = formulas.map((_, at) => `(F${at} <=> (${printed[at]}))`).join(" /\\ ");
-    const result = await check(compileInput(inputOf(`${body}\nSame == ${same}`, config, ["Same"])), { engine: "reference" });
-    expect(result.claims).toMatchObject([{ name: "Same", status: "holds" }]);
+    const result = await check(compileInput(inputOf(`${body}\nSame == ${same}`, config, ["Same"])), {
+      engine: "reference",
+    });
+    expect(result.claims).toMatchObject([{}, { name: "Same", status: "holds" }]);
   });
 
   it("avoid the order of model values and the cut of Nat, and name a missing module", () => {
@@ -60,9 +71,13 @@ Next == x' \in S /\ y' = x /\ n' \in Nat
 Reason == TRUE`;
     const { spec } = compileInput(inputOf(body, "CONSTANT S = {a, b, c}"));
     const translation = translate(spec, { every: ["S"] });
-    const { model } = new Problem(translation);
+    const { model } = new Problem({ text: translation.text });
     const printedWith = (limits?: ReturnType<typeof vocabularyLimits>) =>
-      tlaFormulas(present(vocabularyOf(model, { limits }).scopes[0]).atoms.map(({ text }) => text), spec, translation);
+      tlaFormulas(
+        present(vocabularyOf(model, { limits }).scopes[0]).atoms.map(({ text }) => text),
+        spec,
+        translation,
+      );
     expect(printedWith()).toContain(undefined);
     expect(printedWith(vocabularyLimits(translation))).not.toContain(undefined);
     const text = `invariant R: size({${translation.variables[0]?.id}}) == 1`;
@@ -82,15 +97,22 @@ Reason == TRUE`;
     };
     const renamed = edit(edit(input, "A"), "B", "A");
     expect(compileInput(renamed).claims).toMatchObject([{ name: "B" }]);
-    expect(edit(renamed, undefined, "B")).toMatchObject({ text: input.text, config: { text: "INIT Init NEXT Next\n" } });
+    expect(edit(renamed, undefined, "B")).toMatchObject({
+      text: input.text,
+      config: { text: "INIT Init NEXT Next\n" },
+    });
   });
 });
 
 describe("the table of a module", async () => {
   const solver = await testSolver();
   const tableOf = (body: string, options?: TableOptions) =>
-    tlaTable(inputOf(`VARIABLES x, y\nInit == x = 0 /\\ y = 0\n${body}`, "INVARIANT Inv"), solver, { seconds, ...options });
-  const cellsOf = ({ rows }: ProofTable) => rows.map(({ name, cells }) => `${name}: ${cells.map(({ status }) => status)}`);
+    tlaTable(inputOf(`VARIABLES x, y\nInit == x = 0 /\\ y = 0\n${body}`, "INVARIANT Inv"), solver, {
+      seconds,
+      ...options,
+    });
+  const cellsOf = ({ rows }: ProofTable) =>
+    rows.map(({ name, cells }) => `${name}: ${cells.map(({ status }) => status)}`);
 
   it("has a row for each named conjunct and each found lemma", async () => {
     const body = raw`Next == x' = y /\ y' = (2 * y) % 4  A == x = 0  B == y = 0  Inv == A /\ B`;
@@ -102,7 +124,9 @@ describe("the table of a module", async () => {
   });
 
   it("does not call a row true that only the cut of Nat keeps true", async () => {
-    const { status, rows } = await tableOf(raw`Next == x' = y /\ \E n \in Nat : y' = (IF n = 500 THEN 1 ELSE 0)  Inv == x = 0`);
+    const { status, rows } = await tableOf(
+      raw`Next == x' = y /\ \E n \in Nat : y' = (IF n = 500 THEN 1 ELSE 0)  Inv == x = 0`,
+    );
     expect(status).toBe("not-inductive");
     expect(rows[0]).toMatchObject({ cells: [{}, { firstState: "unknown" }], searches: [{ isComplete: false }] });
   });
@@ -111,6 +135,9 @@ describe("the table of a module", async () => {
     raw`Next == UNCHANGED <<x, y>>  Inv == \E m \in Nat : \A n \in Nat : n + x <= m`,
     raw`Next == y' = y /\ x' = CHOOSE n \in 0..2 : n >= y  Inv == x < 3`,
   ])("is undecided at the place of what it cannot take: %s", async (body) => {
-    expect(await tableOf(body)).toMatchObject({ status: "undecided", reason: expect.stringContaining("line 5 of M.tla") });
+    expect(await tableOf(body)).toMatchObject({
+      status: "undecided",
+      reason: expect.stringContaining("line 5 of M.tla"),
+    });
   });
 });

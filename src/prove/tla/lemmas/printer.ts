@@ -107,7 +107,8 @@ export class Printer {
       case "call": {
         const { name, parameters, body } = present(model.definitions[expr.definition]);
         // These only state a type.
-        if (/^as_(type|present)/.test(name)) return { ...print(present(expr.arguments[0]), expected), defined: undefined };
+        if (/^as_(type|present)/.test(name))
+          return { ...print(present(expr.arguments[0]), expected), defined: undefined };
         const given = parameters.map((each, at) => [each.number, print(present(expr.arguments[at]))] as const);
         return this.#inline(body, new Map(given), expected);
       }
