@@ -100,6 +100,7 @@ function narrowBlock(block: Block, narrow: Narrow): Block {
 
 /** Turns `a..b` into `if b < a + MAX_LISTED then a..b else {x in {a, b, …numbers}: x in a..b}`. */
 function narrowSet(set: Expr, numbers: readonly number[], model: Model): Expr {
+  if (set.kind === "check") return { ...set, operand: narrowSet(set.operand, numbers, model) };
   const ends = endsOf(set, model);
   if (ends === undefined) return set;
   const [{ low, high }, { span }] = [ends, set];

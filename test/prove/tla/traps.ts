@@ -76,7 +76,10 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
     "fails",
     { declarations: "Small == x < 3", next: "x' = x + 1", inv: "x < 9", config: "CONSTRAINT Small" },
   ],
-  "a choice of a million": ["fails", { ...few, next: "\\E n \\in Nat : x' = n + 7", inv: "x # 1000000" }],
+  "two large choices": [
+    "fails",
+    { next: "\\E a, b \\in Nat : a > 700 /\\ b > 3 * a /\\ x' = a + b", inv: "x # 1000000" },
+  ],
   "a large constant": ["fails", { ...everyN("N \\in Nat"), next: "x' = N", inv: "x < 1000" }],
   "a negative dividend": ["fails", { next: "x' = (x - 1) \\div 2", inv: "x = 0" }],
 };

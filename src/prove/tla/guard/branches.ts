@@ -7,16 +7,24 @@ import { isLimit, type Original } from "./original.js";
 
 /* Seeks one branch of the evaluator, which is a branch of the spec whatever the cut of `Nat` is. */
 
-/** Returns the listings to try in turn. The first takes its witnesses from the states, the numbers and the literals. */
+/**
+ * Returns the listings to try in turn. Their witnesses are the numbers, then also the parts of the states and the
+ * literals, then also the cut. A needless witness can end its action in an overflow.
+ */
 export function listingsFor(
-  { machine: { heap }, literals }: Original,
+  { machine: { heap }, literals, constants, loops }: Original,
   states: readonly State[],
   numbers: readonly number[],
   visits: number,
 ): readonly Listing[] {
   const collect = (): readonly values.Value[] => {
     const parts = new Set(states.flatMap((state) => [...state.values]));
-    const found = [0, ...numbers, ...literals];
+    const found = [
+      0,
+      ...numbers,
+      ...literals,
+      ...constants.flatMap(({ value }) => (typeof value === "number" ? value : [])),
+    ];
     for (const part of parts) {
       const kind = values.kindOf(heap, part);
       if (kind === "integer") found.push(values.toInteger(heap, part));
@@ -26,11 +34,15 @@ export function listingsFor(
     }
     return [...new Set([...parts, ...integersOf(heap, withNeighbours(found))])];
   };
-  let witnesses: readonly values.Value[] | undefined;
-  return [
-    { visits, partial: "choices", witnesses: () => (witnesses ??= collect()) },
-    { visits, partial: "choices" },
+  let known: readonly values.Value[] | undefined;
+  const likely = () => (known ??= collect());
+  const all = [
+    () => integersOf(heap, numbers),
+    likely,
+    () => [...likely(), ...integersOf(heap, [loops.cut])],
+    undefined,
   ];
+  return all.slice(numbers.length > 0 ? 0 : 1).map((witnesses) => ({ visits, partial: "choices", witnesses }));
 }
 
 export function integersOf(heap: values.Heap, numbers: readonly number[]): readonly values.Value[] {

@@ -38,7 +38,6 @@ export class Replay {
   readonly #engine: Engine<State>;
   readonly #length: number;
   readonly #slots: ReadonlyMap<string, number>;
-  readonly #numbers: readonly number[];
 
   /** Checks the assumptions, the initial state and each step. */
   constructor(
@@ -50,7 +49,6 @@ export class Replay {
     this.original = new Original(spec, translation, constants);
     this.#slots = new Map(given.variables.map(({ name }, slot) => [name, slot]));
     this.#length = (given.omitted ?? 0) + given.states.length;
-    this.#numbers = [this.original.loops.cut, ...numbersIn(this.original.constants)];
     this.#checkAssumptions();
     this.#engine = tla.engine({ ...modelOf(this.original.machine), language: tla }, []);
     this.trace = this.#follow();
@@ -82,7 +80,7 @@ export class Replay {
 
   #listings(states: readonly (State | undefined)[], hints: unknown, original = this.original) {
     const known = states.filter((state) => state !== undefined);
-    return listingsFor(original, known, [...numbersIn(hints), ...this.#numbers], MAX_VISITS);
+    return listingsFor(original, known, [...new Set(numbersIn(hints))], MAX_VISITS);
   }
 
   #follow(): Trace {
