@@ -129,11 +129,22 @@ function listLimits(result: ProofResult): string[] {
   return hasScope ? [`The verdict "proved" counts${formatScope(result)}.`, meaning] : [meaning];
 }
 
+/** The configured quorums may intersect although the module does not say so. */
+function listFreeSets({ scope }: ProofResult): string[] {
+  const names = scope?.sets.flatMap(({ name, type }) => (type === "subset" ? name : [])) ?? [];
+  if (names.length === 0) return [];
+  return [
+    `Only ASSUMEs restrict ${joinWords(names)}, not the configuration.`,
+    "If a claim needs more, such as quorums that intersect, add an ASSUME.",
+  ];
+}
+
 function listLimitsOfTla(result: ProofResult, basis: ProofBasis): string[] {
   const hasProof = result.status === "proved" || result.claims.some(({ status }) => status === "proved");
   const scope = `The verdict "proved" counts${formatScope(result)} in every behaviour of ${basis.specification}.`;
   return [
     ...(hasProof && result.status !== "proved" ? [scope] : []),
+    ...(result.status === "proved" ? [] : listFreeSets(result)),
     ...listBasis(hasProof ? basis : { ...basis, assumptions: [] }),
     ...(hasProof ? ["Not proved: the absence of deadlock, of overflow, and of errors in unread values."] : []),
   ].map(sanitize);

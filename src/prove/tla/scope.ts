@@ -11,7 +11,7 @@ import { integerOf } from "./wording.js";
 
 export type Scope = Pick<ProofResult, "constants" | "derived" | "every" | "scope" | "basis">;
 
-const SETS = { size: "set", subset: "subset", family: "set of sets" } as const;
+const SETS = { size: "set", subset: "subset" } as const;
 
 /** Returns the conditions that the prover adds to those of the translation, so that no type is empty: `K <= N`. */
 export function addedConditions(range: EveryRange | undefined, model: Model): readonly string[] {
@@ -46,7 +46,10 @@ export function scopeOf(
     return integers.some((each) => each.name === name);
   };
   const assumed = translation.assumptions.flatMap(({ span, isUsed }) => (isUsed ? quote(span, model) : []));
-  const conditions = [...new Set([...assumed.filter((text) => !isFloor(text)), ...restated])];
+  const inclusions = constants.flatMap((each) =>
+    each.kind === "subset" && each.within ? `${each.name} \\subseteq ${each.within}` : [],
+  );
+  const conditions = [...new Set([...inclusions, ...assumed.filter((text) => !isFloor(text)), ...restated])];
   const bounds = integers.map(({ name, from }) => `${name} >= ${from}`);
   const ranges = joinList([...bounds, ...sets.map(({ name }) => `set ${name}`)].map((each) => `every ${each}`));
   const scope = {
@@ -98,7 +101,6 @@ function basisOf({ spec }: TlaModel, { specification, constants, overrides }: Tr
       "is finite and nonempty, and its elements differ from all other values",
       "are finite, nonempty and disjoint, and their elements differ from all other values",
     ),
-    ...clause(ofKind("family"), "is nonempty", "are nonempty"),
     ...clause(values, "is a model value", "are model values"),
   ];
   return { specification, assumptions, replaced: replaced(true), ignored: [...ignored, ...replaced(false)] };
