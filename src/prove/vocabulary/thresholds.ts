@@ -85,9 +85,12 @@ export function faultTerms(scope: readonly Bound[], survey: Survey): Term[] {
 export function quorumTerms(thresholds: readonly Threshold[], scope: readonly Bound[], survey: Survey): Term[] {
   if (scope.length > 2) return [];
   return thresholds.flatMap(({ text, negated, index }) =>
-    setsOver(index, scope, survey).map((set) => {
+    setsOver(index, scope, survey).flatMap((set) => {
       const fill = (template: string): string => template.replace(HOLE, () => `size(${set.text})`);
-      return { ...conditionOf(fill(text), fill(negated), [], COST + set.cost), binders: scope.map(({ name }) => name) };
+      const terms = [conditionOf(fill(text), fill(negated), [], COST + set.cost)];
+      // Among three processes, "no majority" would stand in for "at most one".
+      if (set.cost === 0) terms.push(conditionOf(fill(`${HOLE} > 1`), fill(`${HOLE} <= 1`), [], COST / 2));
+      return terms.map((term) => ({ ...term, binders: scope.map(({ name }) => name) }));
     }),
   );
 }
