@@ -17,6 +17,21 @@ Empty == v = ""
 describe.skipIf(chromium === undefined)("the report of a module with data", () => {
   const opened = openBrowser("/data/");
 
+  it("says where and why a log is rejected", async () => {
+    const cwd = mkdtempSync(join(tmpdir(), "everystep-report-"));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    const put = (name: string, text: string) => writeFileSync(join(cwd, name), text);
+    const spec = `Spec == at = 1 /\\ [][ndJsonDeserialize("log")[at] = "ok" /\\ at' = at + 1]_at`;
+    put("M.tla", `---- MODULE M ----\nEXTENDS Json, Naturals\nVARIABLE at\n${spec}\n====`);
+    put("M.cfg", "SPECIFICATION Spec");
+    put("log", '"ok"\n\n"<b>"');
+    put("report.html", everystep(["check", "M.tla", "--format", "html"], { cwd }).stdout);
+    const page = await opened.browser.newPage();
+    await visit(page, pathToFileURL(join(cwd, "report.html")).href);
+    await expectVerdict(page).toContain("rejected at log:3");
+    await expectText(page, ".rejection").toContain('is "<b>"');
+  });
+
   it("shows the counterexample as text, and so does a link to its spec", async () => {
     const cwd = mkdtempSync(join(tmpdir(), "everystep-report-"));
     onTestFinished(() => rmSync(cwd, { recursive: true }));

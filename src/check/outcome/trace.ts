@@ -1,15 +1,39 @@
 import type { Engine } from "../../engine/engine.js";
 import { notationOf } from "../../engine/notation.js";
-import { languageMember } from "../../engine/outline.js";
+import { dataFilesMember, languageMember } from "../../engine/outline.js";
 import type { FaultResult, LanguageName, Trace, TraceState, TraceStep } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { type PathState, stepTo } from "../../search/path.js";
 import type { During, FoundFault } from "../../search/verdicts.js";
 
+/** The most states that are described at once, if the spec reads data. The report of a rejected log shows none. */
+const MAX_EAGER_STATES = 200;
+
 /** Describes a path for people. Each step is run again to record its events. */
 export function traceOf<S>(engine: Engine<S>, path: readonly PathState<S>[]): Trace {
-  const states = path.map((state, index) => traceStateOf(engine, state, path[index - 1], path[index + 1]));
+  const isLazy = path.length > MAX_EAGER_STATES && dataFilesMember(engine.model).dataFiles !== undefined;
+  const states = path.map((state, index) => {
+    const describe = () => traceStateOf(engine, state, path[index - 1], path[index + 1]);
+    return isLazy ? onDemand(describe) : describe();
+  });
   return { ...languageMember(engine.model), states, variables: engine.variables };
+}
+
+/** The getters are enumerable, so a copy or a serialisation is plain data. */
+function onDemand(describe: () => TraceState): TraceState {
+  let known: TraceState | undefined;
+  const state = (): TraceState => (known ??= describe());
+  return {
+    get step() {
+      return state().step;
+    },
+    get values() {
+      return state().values;
+    },
+    get shows() {
+      return state().shows;
+    },
+  };
 }
 
 export function traceStateOf<S>(

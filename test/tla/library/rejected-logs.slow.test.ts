@@ -65,6 +65,13 @@ describe("a rejected log", () => {
     expect([rejection?.reasons[0]?.text, rejection?.isPartial]).toEqual(["x > 0", undefined]);
   });
 
+  test("keeps its whole trace, if that is long", async () => {
+    const text = records(...Array.from({ length: 300 }, (_, at) => at + 1), 0).join("\n");
+    const { rejection, claims } = structuredClone(await run({ text }));
+    expect(rejection?.lines).toEqual([301]);
+    expect(claims[0]?.trace?.states[7]).toMatchObject({ step: { name: "Add" }, values: [8, 7] });
+  });
+
   const step = r`at' = at + 1 /\ x' = x + 1`;
   const rows = 'CSVRead(<<"op", "n">>, ",", "log")';
   test.each<[string, number[], Case]>([
