@@ -365,7 +365,10 @@ export const rows: Readonly<Record<string, Row>> = {
   /** From TLA+ to the text of a `.steps` spec. A proof of TLA+ trusts it. */
   "prove/tla/translate": { folders: [...bothLanguages, "prove/problem"] },
   /** Compares a translation with the evaluator of TLA+, and replays traces. */
-  "prove/tla/guard": { folders: [...translated, ...check, "search", "prove/concrete", "prove/guard"] },
+  "prove/tla/guard": {
+    folders: [...translated, ...check, "search", "prove/concrete", "prove/guard"],
+    packages: ["immutable"],
+  },
   /** Prints found lemmas as TLA+. */
   "prove/tla/lemmas": { folders: [...translated, "prove/find"] },
   "prove/tla": {

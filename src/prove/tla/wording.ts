@@ -24,7 +24,8 @@ export function integerOf(id: string, { constants }: Translation): string | unde
 
 /** Restates an activity or a reason. */
 export function restateClause(clause: string, translation: Translation): string {
-  if (clause === NO_BOUND) return "no bound was proved for the length of a sequence: state one as an invariant";
+  if (clause === NO_BOUND)
+    return "a sequence needs a proved bound on its length, the same for all constants of `--every`";
   const restateSize = (size: string, before: string, after = ""): string => {
     const values = [...size.matchAll(/(\w+)( = -?\d+)/g)].flatMap(
       ([, id = "", value = ""]) => integerOf(id, translation)?.concat(value) ?? [],
