@@ -82,6 +82,8 @@ export class Comparer {
     const numbers = [...this.original.literals, ...thresholdsOf(model)].sort((one, other) => other - one);
     this.#numbers = withNeighbours([1, ...numbers]).slice(0, MAX_NUMBERS);
     for (const { name } of [...this.original.machine.transitions, ...translation.claims]) coverage.all.add(name);
+    // This action of PlusCal only stutters, and an endless algorithm never enables it.
+    if (spec.pluscal.length > 0) coverage.all.delete("Terminating");
   }
 
   imageOf(state: State): ReturnType<Original["imageOf"]> {
