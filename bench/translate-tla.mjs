@@ -1,7 +1,7 @@
 // How many models of tlaplus/Examples with an invariant translate for `prove`, with the same counts as a check.
 // node bench/translate-tla.mjs CLONE [PATTERN]
-// Constraints and overrides are kept, symmetry and views are not. A large model is compared up to the last depth that
-// fits into MAX_STEPS.
+// Constraints and overrides are kept, but not symmetry, views or action constraints. A large model is compared up to
+// the last depth that fits into MAX_STEPS.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { runInNewContext } from "node:vm";
@@ -45,7 +45,9 @@ function levelsOf(model, names, depth) {
   system.initial({ state: add, fault });
   while (hasRoom() && found.length > 0) {
     const level = found.filter((state) => constraints.every((index) => isTrue(system.constraint(index, state))));
-    const violations = claims.map((_, index) => level.filter((state) => !isTrue(system.invariant(index, state))).length);
+    const violations = claims.map(
+      (_, index) => level.filter((state) => !isTrue(system.invariant(index, state))).length,
+    );
     if (levels.push([level.length, ...violations].join("/")) === depth) break;
     found = [];
     for (const state of level) if (hasRoom()) system.successors(state, { step: add, fault });
@@ -77,7 +79,9 @@ function* models() {
     for (const module of manifest ? JSON.parse(manifest.text).modules : []) {
       for (const { path, mode } of module.models) {
         const { name, text } = read(join(clone, path));
-        const plain = text.replace(/\\\*.*|\(\*[\s\S]*?\*\)/g, "").replace(/\b(VIEW|SYMMETRY)\s+\w+/g, "");
+        const plain = text
+          .replace(/\\\*.*|\(\*[\s\S]*?\*\)/g, "")
+          .replace(/\b(VIEW|SYMMETRY|ACTION_CONSTRAINTS?)\s+\w+/g, "");
         if (mode === "exhaustive search" && /\bINVARIANTS?\s+\w/.test(plain) && new RegExp(pattern).test(path))
           yield { path, run: () => compare(join(clone, module.path), { name, text: plain }) };
       }
@@ -95,5 +99,7 @@ for (const { path, run } of models()) {
   console.log(`${path}\t${results.at(-1)}`);
 }
 const count = (form) => results.filter((result) => form.test(result)).length;
-console.log(`${count(/^equal/)} of ${results.length} have equal counts, ${count(/^equal to/)} of them to a bounded depth`);
+console.log(
+  `${count(/^equal/)} of ${results.length} have equal counts, ${count(/^equal to/)} of them to a bounded depth`,
+);
 process.exitCode = count(/^DIFFERENT/) === 0 && count(/^equal/) >= TARGET * results.length ? 0 : 1;

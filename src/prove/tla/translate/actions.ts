@@ -5,9 +5,11 @@ import { bindings, exclude, OVERLAP, translateCondition, translateValue } from "
 import { waysOf } from "./relations.js";
 import { at, attempt, flattened, open, type Scope, type State, type Term, Unassigned, variableOf } from "./scope.js";
 import { subsets } from "./sets.js";
-import { type Block, branch, either, isDisabled, pick, when } from "./statements.js";
+import { type Block, branch, conditionOf, either, isDisabled, pick, when } from "./statements.js";
 import { ERROR, or } from "./text.js";
+import { refuse } from "./translation.js";
 import type { Head, Value, Way } from "./value.js";
+import { after } from "./values.js";
 import { type Variables, variableId } from "./variables.js";
 
 export interface Action {
@@ -32,11 +34,15 @@ function pickFrom<T>(ways: readonly Way<T>[], span: Span, rest: (value: T) => Bl
 
 /** Turns a conjunction into statements with a branch for each of its solutions. */
 export class Solver {
-  /** @param now the state before a step; undefined for the initial predicate */
+  /**
+   * @param variables undefined to store nothing, and go on with `rest`
+   * @param now the state before a step; undefined for the initial predicate
+   */
   constructor(
-    private readonly variables: Variables,
+    private readonly variables: Variables | undefined,
     private readonly now: State | undefined,
     private readonly span: Span,
+    private readonly rest: (found: State) => Block = () => [],
   ) {}
 
   solve([first, ...todo]: readonly Term[], found: State = new Map()): Block {
@@ -48,6 +54,7 @@ export class Solver {
   }
 
   #finish(found: State): Block {
+    if (this.variables === undefined) return this.rest(found);
     const missing = this.variables.all.find((variable) => !found.has(variable));
     if (missing)
       return when(draft.site(ERROR, this.span, `a formula that gives \`${missing.name}\` no value`), this.span);
@@ -67,13 +74,24 @@ export class Solver {
         const right = translateValue(expr.right, scope);
         const store = (value: Value): Block => this.#store(variable, value, span, todo, found);
         if (expr.operator === "equal") return store(right);
-        return pickFrom(waysOf(expr.operator === "in" ? right : subsets(right), variable.name), span, store);
+        return this.#pick(waysOf(expr.operator === "in" ? right : subsets(right), variable.name), span, store);
       }
+    }
+    if (expr.kind === "binary" && expr.operator === "compose" && scope.instances.length === 0) {
+      const half = (action: Expr, from: State | undefined, known: State, rest: (state: State) => Block): Block =>
+        new Solver(undefined, from, span, rest).solve([{ expr: action, scope }], known);
+      return half(expr.left, this.now, new Map(), (middle) =>
+        half(expr.right, middle, found, (last) => {
+          for (const [variable, value] of last) this.variables?.admit(variable, value);
+          return this.solve(todo, last);
+        }),
+      );
     }
     const guard = attempt(() => translateCondition(expr, scope));
     if (typeof guard === "string") return when(guard, span, () => go([]));
     // A choice from `Nat` is no quantifier, so it may succeed where the condition is refused.
-    if (expr.kind === "exists") return pickFrom(bindings(expr.binders, scope), span, (inner) => go([expr.body], inner));
+    if (expr.kind === "exists")
+      return this.#pick(bindings(expr.binders, scope), span, (inner) => go([expr.body], inner));
     if (!(guard instanceof Unassigned)) throw guard;
     if (expr.kind === "or")
       return either(
@@ -101,6 +119,12 @@ export class Solver {
     return go([expr.action, { kind: "unary", operator: "not", operand: same, span }]);
   }
 
+  #pick<T>(ways: readonly Way<T>[], span: Span, rest: (value: T) => Block): Block {
+    if (this.variables === undefined && ways.some(({ isCut }) => isCut))
+      refuse("a choice from an infinite set in `ENABLED` or `\\cdot`");
+    return pickFrom(ways, span, rest);
+  }
+
   #targetOf(left: Expr, outer: Scope): Declaration | undefined {
     if (this.now === undefined) return variableOf(left, outer);
     const { expr, scope } = open(left, outer);
@@ -109,12 +133,20 @@ export class Solver {
 
   #store(variable: Declaration, value: Value, span: Span, todo: readonly Term[], found: State): Block {
     const { variables } = this;
+    if (variables === undefined)
+      return when(after([value], "true"), span, () => this.solve(todo, new Map(found).set(variable, value)));
     variables.admit(variable, value);
     const text = value.as(variables.typeOf(variable));
     if (this.now !== undefined) return this.solve(todo, new Map(found).set(variable, value));
     const rest = this.solve(todo, new Map(found).set(variable, variables.read(variable)));
     return [{ kind: "assign", target: variableId(variable), text, span }, ...rest];
   }
+}
+
+/** In an instance, `ENABLED` is about the variables of that module, and does not commute with substitution. */
+export function enabled({ expr, scope }: Term): string {
+  if (scope.instances.length > 0) refuse("`ENABLED` in an instance");
+  return conditionOf(new Solver(undefined, scope.now, expr.span).solve([{ expr, scope }]));
 }
 
 /** `e' = e` */

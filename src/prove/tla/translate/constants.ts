@@ -1,5 +1,6 @@
 import type { Declaration, Expr, Name, Spec } from "../../../tla/core.js";
 import { bodyOf } from "../../../tla/evaluate/index.js";
+import { enabled } from "./actions.js";
 import { assumptionsOf } from "./assumptions.js";
 import { boundOf, fixed, numberIn, printBound, type Unknown } from "./bounds.js";
 import { atomOf, printType, representationOf } from "./declarations.js";
@@ -13,7 +14,7 @@ import { mentions } from "./text.js";
 import { refuse, type Sort, type SymbolicConstant, type TranslateOptions, Untranslatable } from "./translation.js";
 import type { Type } from "./types.js";
 import type { Value } from "./value.js";
-import { atom, constant, opaque, SAFE } from "./values.js";
+import { atom, constant, element, opaque, SAFE } from "./values.js";
 
 const SAMPLE_CUT = 3;
 
@@ -39,6 +40,7 @@ export class Constants implements Globals {
   readonly overrides: Globals["overrides"] = new Map();
   readonly cut = boundOf(positive(draft.global("cut", "Nat")));
   readonly root: Scope = { globals: this, names: new Map(), instances: [], now: new Map(), next: new Map(), depth: 0 };
+  readonly enabled = enabled;
   readonly sorts: Sort[] = [];
   readonly integers = new Map<Name, SymbolicInteger>();
   readonly assumptions: readonly Term[];
@@ -91,7 +93,7 @@ export class Constants implements Globals {
   atom(name: string): Value {
     const { sort, index } = this.#elements.get(name) ?? {};
     if (sort === undefined) return atom(name);
-    if (sort.size === undefined) return opaque(`${index}`, [{ kind: "element", sort }], { ...SAFE, literal: name });
+    if (sort.size === undefined) return element(sort, index as number);
     return refuse(
       `the element \`${name.replace(/^".*/, '$&"')}\` of \`${sort.name}\`, whose size varies`,
       undefined,

@@ -9,7 +9,7 @@ import { keyOf, onlyAtomOf, optionOf, type Part, type PartOf, type Type } from "
 export const atomId = (atom: string): string => draft.global(atom.startsWith('"') ? "s" : "m", atom);
 export const fieldId = (name: string): string => draft.global("f", name);
 export const atomOf = (atom: string): Atom => (atom.startsWith('"') ? { string: atom.slice(1) } : { variant: atom });
-export const isBoxed = (part: PartOf<"function">): boolean => !part.isTotal && optionOf(part.of) !== undefined;
+export const isBoxed = (part: PartOf<"function">): boolean => !part.isTotal && part.of.length > 1;
 export const variantId = (type: Type, part: Part): string =>
   draft.global("V", "of", `${type.indexOf(part)} ${keyOf(type)}`);
 

@@ -4,8 +4,8 @@ import { CUT } from "./text.js";
 import { refuse, type Site } from "./translation.js";
 import type { Type } from "./types.js";
 
-const MAX_WORK = 400_000;
-const MAX_TEXT = 1_000_000;
+const MAX_WORK = 150_000;
+const MAX_TEXT = 400_000;
 
 /** The names and declarations of the text that is being written. */
 export class Draft {
@@ -36,7 +36,7 @@ export class Draft {
   spend(text = ""): string {
     this.#work += 1 + text.length / 1000;
     if (this.#work > MAX_WORK || text.length > MAX_TEXT)
-      refuse("a formula this large, once its definitions are expanded");
+      refuse("a recursion or a formula that is this large once it is expanded");
     return text;
   }
 

@@ -1,4 +1,5 @@
 import type { Binder, Expr, ExprNode } from "../../../tla/core.js";
+import { isAtMost, shifted } from "./bounds.js";
 import { draft } from "./draft.js";
 import { functionSet, product } from "./function-sets.js";
 import { apply, domainOf, except, functionOf, functionsOn, sequenceOf } from "./functions.js";
@@ -21,6 +22,7 @@ import {
   filtered,
   intersection,
   listed,
+  literalsOf,
   numbers,
   subsets,
   union,
@@ -29,13 +31,26 @@ import {
 } from "./sets.js";
 import { and, ERROR, implies, not, or } from "./text.js";
 import { refuse, Untranslatable } from "./translation.js";
-import { clashOf, isWithin, keyOf } from "./types.js";
+import { clashOf, isWithin, keyOf, soleOf } from "./types.js";
 import type { Value, Way } from "./value.js";
 import { boolean, choice, failure, local, numeral, opaque, record, truthOf, tuple, valueAfter } from "./values.js";
 
 export const OVERLAP = "a `CASE` in which several arms apply";
 
-export function translateValue(given: Expr, outer: Scope): Value {
+/** The last value of each argument. Without it, nested calls take exponential time. */
+const argumentValues = new WeakMap<object, Pick<Scope, "now" | "next"> & { readonly value: Value }>();
+
+export function translateValue(expr: Expr, scope: Scope): Value {
+  const { names, now, next } = scope;
+  const argument = expr.kind === "call" && expr.args.length === 0 ? names.get(expr.target) : undefined;
+  if (argument === undefined || now.size === 0) return translateAnew(expr, scope);
+  const known = argumentValues.get(argument);
+  const value = known?.now === now && known.next === next ? known.value : translateAnew(expr, scope);
+  argumentValues.set(argument, { now, next, value });
+  return value;
+}
+
+function translateAnew(given: Expr, outer: Scope): Value {
   return at(given.span, outer, () => {
     const { expr, scope } = open(given, outer);
     const value = attempt(() => at(expr.span, scope, () => valueOfNode(expr, scope)));
@@ -219,6 +234,16 @@ function unchanged(given: Expr, outer: Scope): string {
   return and(same);
 }
 
+/** Lists `{[1..n -> S] : n \in 0..3}`, so that each domain is a constant. */
+function unrolled(given: Expr, outer: Scope): Value | undefined {
+  const { expr, scope } = open(given, outer);
+  if (expr.kind !== "image" || expr.binders.length > 1) return undefined;
+  const body = open(expr.body, scope).expr;
+  if (body.kind !== "binary" || body.operator !== "functionSet") return undefined;
+  const literals = literalsOf(setIn(expr.binders[0] as Binder, scope));
+  return literals && listed(literals.map((each) => translateValue(expr.body, bindAll(expr.binders, [each], scope))));
+}
+
 function valueOfUnary(expr: ExprNode<"unary">, scope: Scope): Value {
   const { operator, operand } = expr;
   switch (operator) {
@@ -231,11 +256,13 @@ function valueOfUnary(expr: ExprNode<"unary">, scope: Scope): Value {
     case "subsets":
       return subsets(translateValue(operand, scope));
     case "unionAll":
-      return unionOfAll(translateValue(operand, scope));
+      return unionOfAll(unrolled(operand, scope) ?? translateValue(operand, scope));
     case "domain":
       return domainOf(translateValue(operand, scope));
+    case "enabled":
+      return boolean(scope.globals.enabled({ expr: operand, scope }));
     default:
-      return refuse(operator === "enabled" ? "`ENABLED`" : "a temporal formula at this place");
+      return refuse("a temporal formula at this place");
   }
 }
 
@@ -310,6 +337,10 @@ function valueOfApplication(expr: ExprNode<"apply">, scope: Scope): Value {
   if (f.expr.kind !== "function") return apply(translateValue(expr.function, scope), key);
   if (key.type.length === 0) return key;
   const { domain, valueAt } = partsOfFunction(f.expr, f.scope);
+  // This ends a recursion on a number with constant bounds.
+  const [index, indices] = [soleOf(key.type), soleOf(elementTypeOf(domain))];
+  if (index?.kind === "integer" && indices?.kind === "integer" && isAtMost(shifted(index.hi, 1), indices.lo))
+    return failure();
   if (domain.isExact && isWithin(key.type, elementTypeOf(domain))) return valueAfter([key], valueAt(key));
   return choice(member(key, domain), () => valueAt(key), failure);
 }

@@ -1,5 +1,5 @@
 import { allOf } from "./declarations.js";
-import { apply, asSequence, domainOf, functionsOn } from "./functions.js";
+import { apply, asSequence, domainOf, functionOf, functionsOn, tableOf } from "./functions.js";
 import {
   amongst,
   crossWays,
@@ -12,7 +12,7 @@ import {
   wayOver,
   waysOf,
 } from "./relations.js";
-import { described, listed, refuseInfinite, setOf } from "./sets.js";
+import { described, listed, literalsOf, refuseInfinite, setOf } from "./sets.js";
 import { and } from "./text.js";
 import { refuse } from "./translation.js";
 import { isBounded, isSame, type Part, partOf, tagOf } from "./types.js";
@@ -42,6 +42,7 @@ export function product(sets: readonly Value[], names?: readonly string[]): Valu
 
 /** `[domain -> range]` */
 export function functionSet(domain: Value, range: Value): Value {
+  if (domain.members?.length === 0) return listed([tuple([])]);
   const own = functionsOn(domain, elementTypeOf(range));
   const has = amongst("a function", (f, part) => {
     const isOnDomain = own.isTotal && part.kind === "function" && part.isTotal && isSame(part.key, own.key);
@@ -49,6 +50,16 @@ export function functionSet(domain: Value, range: Value): Value {
     return and([hasDomain, quantify("forall", waysOf(domain, "k"), (key) => member(apply(f, key), range))]);
   });
   const ways = (name: string): readonly Way[] => {
+    const [sole, second] = range.members ?? [];
+    if (sole && !second) return waysOf(listed([functionOf(domain, () => sole)]), name);
+    const keys = own.isTotal && isBounded([own]) ? undefined : literalsOf(domain);
+    if (keys !== undefined) {
+      const rows = crossWays(
+        keys.map(() => range),
+        [],
+      );
+      return mapWays(rows, (row) => tableOf(keys.map((key, i) => [key, row[i] as Value])));
+    }
     // This refuses a range whose elements may be infinite, and so lie in no cut.
     const isCut = waysOf(range)
       .map((way) => textOf(way.value) && way.isCut)

@@ -176,7 +176,7 @@ export function except(f: Value, path: readonly Value[], replace: (old: Value) =
         () => item,
       ),
     );
-    const whole = withItems(part, items);
+    const whole = valueAfter(items.length > 1 ? [] : [each], withItems(part, items));
     const at = indexOf(part, key);
     const [before, now] = [old[at], items[at]];
     if (part.kind !== "record" || each.items || !before || !now || !isWithin(now.type, before.type)) return whole;

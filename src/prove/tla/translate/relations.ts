@@ -16,7 +16,7 @@ import {
   tagOf,
 } from "./types.js";
 import type { Head, Value, Way } from "./value.js";
-import { after, failure, local, only, patternOf, splitCondition, textOf, tuple } from "./values.js";
+import { after, areSafe, failure, local, only, patternOf, splitCondition, textOf, tuple } from "./values.js";
 
 /* Equality, membership and quantifiers. */
 
@@ -81,14 +81,16 @@ export function subset(a: Value, b: Value): string {
 }
 
 /** Binds a name to each element of a set that is given by its text. */
-export function wayOver(set: string, type: Type, name: string): Way {
+export function wayOver(set: string, type: Type, name: string, isSafe = /^\w+$/.test(set)): Way {
   const [pattern, value] = local(type, name);
-  return { heads: [{ pattern, set, binds: { name, type } }], guard: "true", value };
+  return { heads: [{ pattern, set, isSafe, binds: { name, type } }], guard: "true", value };
 }
 
 /** Returns ways that together reach all elements of a set. */
 export function waysOf(set: Value, name = "x"): readonly Way[] {
   if (set.ways !== undefined) return set.ways(name);
+  const [sole, second] = set.members ?? [];
+  if (sole?.isSafe && !second) return [{ heads: [], guard: "true", value: sole }];
   const type = elementTypeOf(set);
   if (type.length === 0) {
     if (set.isSafe && soleOf(set.type)?.kind === "set") return [];
@@ -96,10 +98,14 @@ export function waysOf(set: Value, name = "x"): readonly Way[] {
     return [{ heads, guard: "true", value: failure() }];
   }
   const text = isType(set) && !set.base ? allOf(type) : printSet(set);
-  const matching = (pattern: string, value: Value): Way => ({ heads: [{ pattern, set: text }], guard: "true", value });
+  const matching = (pattern: string, value: Value): Way => ({
+    heads: [{ pattern, set: text, isSafe: set.isSafe }],
+    guard: "true",
+    value,
+  });
   if (isUnion(type)) return type.map((part) => matching(...patternOf(type, part)));
   const part = soleOf(type);
-  if (part?.kind !== "tuple") return [wayOver(text, type, name)];
+  if (part?.kind !== "tuple") return [wayOver(text, type, name, set.isSafe === true)];
   const locals = part.items.map((item) => local(item, name));
   return [matching(`(${locals.map(([id]) => id).join(", ")})`, tuple(locals.map(([, value]) => value)))];
 }
@@ -142,7 +148,7 @@ export function quantify<T>(
   const isAll = quantifier === "forall";
   const parts = ways.map((way) => {
     const body = isAll ? implies(way.guard, test(way.value, way)) : and([way.guard, test(way.value, way)]);
-    if (body === `${isAll}`) return body;
+    if (way.heads.length === 0 || (body === `${isAll}` && areSafe(way.heads))) return body;
     const text = draft.spend(`(${quantifier} ${printHeads(way.heads)}: ${body})`);
     if (way.isCut && text.includes(CUT))
       refuse("a quantifier over an infinite set that depends on another one", undefined, "give the inner one a bound");

@@ -38,7 +38,7 @@ export type Representation =
   | { readonly kind: "record"; readonly fields: readonly RepresentedField[] }
   /** `K -> V`. The TLA+ value may be a tuple or a record, as may that of a `map`. */
   | { readonly kind: "function"; readonly key: Representation; readonly of: Representation }
-  /** `K -> V?`, with `none` outside the domain. If `isBoxed`, V is an option, and an entry is the record `{v: V}`. */
+  /** `K -> V?`, with `none` outside the domain. If `isBoxed`, V is a mixture, and an entry is the record `{v: V}`. */
   | { readonly kind: "map"; readonly key: Representation; readonly of: Representation; readonly isBoxed: boolean }
   | { readonly kind: "option"; readonly none: Atom; readonly of: Representation }
   | { readonly kind: "union"; readonly variants: readonly Variant[] };

@@ -18,6 +18,8 @@ export interface Globals {
   atom(name: string): Value;
   /** Returns the value of a term that is the same for all states and symbolic constants, if it can be computed. */
   folded(term: Term): Value | undefined;
+  /** Returns the condition `ENABLED action`. */
+  enabled(action: Term): string;
 }
 
 export type State = ReadonlyMap<Declaration, Value>;
@@ -41,7 +43,7 @@ export interface Term<E extends Expr = Expr> {
 /** Thrown for a variable that has no value yet. */
 export class Unassigned extends Untranslatable {}
 
-const MAX_DEPTH = 100;
+const MAX_DEPTH = 64;
 const INFINITE: Readonly<Record<string, string>> = { Nat: "Naturals", Int: "Integers", Seq: "Sequences" };
 
 export const primed = (scope: Scope): Scope => ({ ...scope, now: scope.next, next: new Map() });

@@ -15,7 +15,7 @@ import {
   wayOver,
   waysOf,
 } from "./relations.js";
-import { and, not, or } from "./text.js";
+import { and, ifElse, not, or } from "./text.js";
 import { refuse } from "./translation.js";
 import {
   clashOf,
@@ -30,8 +30,8 @@ import {
   soleOf,
   type Type,
 } from "./types.js";
-import type { Details, Value, Way } from "./value.js";
-import { after, areSafe, constant, numberOf, numeral, only, opaque, SAFE, single, textOf } from "./values.js";
+import type { Details, Head, Value, Way } from "./value.js";
+import { after, areSafe, constant, element, numberOf, numeral, only, opaque, SAFE, single, textOf } from "./values.js";
 
 export const setType = (of: Type): Type => [{ kind: "set", of }];
 export const refuseInfinite = (): never => refuse("an infinite set, other than after `\\in` or `\\subseteq`");
@@ -64,6 +64,18 @@ export function listed(members: readonly Value[]): Value {
   const isExact = isOneNumber || size?.offset === of.reduce((total, part) => total + countOf(part), 0);
   const write = (wider: Type): string => `{${members.map((each) => each.as(wider)).join(", ")}}`;
   return setOf(of, write, { members, size, isExact, isSafe: areSafe(members) });
+}
+
+const FEW = 12;
+
+/** Returns the elements of a set that has the same few literals at every size. */
+export function literalsOf(set: Value): readonly Value[] | undefined {
+  if ((numberIn(set.size) ?? Infinity) > FEW) return undefined;
+  if (set.members) return [...new Map(set.members.map((each) => [each.literal, each])).values()];
+  const part = set.isExact ? soleOf(elementTypeOf(set)) : undefined;
+  if (part?.kind === "element") return part.sort.elements.map((_, i) => element(part.sort, i + 1));
+  const lo = part?.kind === "integer" ? numberIn(part.lo) : undefined;
+  return part && lo !== undefined ? Array.from({ length: countOf(part) }, (_, i) => numeral(lo + i)) : undefined;
 }
 
 export function range(from: Value, to: Value): Value {
@@ -99,10 +111,11 @@ export function described(ways: (name: string) => readonly Way[], details?: Deta
     const parts = ways("x").map(({ heads, guard, value, isCut }) => {
       if (isCut) refuseInfinite();
       const [head, second] = heads;
-      const element = value.as(wider);
-      if (head?.binds && head.pattern === element && !second)
+      const text = value.as(wider);
+      if (head === undefined) return guard === "true" ? `{${text}}` : ifElse(guard, `{${text}}`, "{}");
+      if (head.binds && head.pattern === text && !second)
         return guard === "true" ? head.set : `{${printHeads(heads)}: ${guard}}`;
-      return `{${element} for ${printHeads(heads)}${guard === "true" ? "" : ` when ${guard}`}}`;
+      return `{${text} for ${printHeads(heads)}${guard === "true" ? "" : ` when ${guard}`}}`;
     });
     return parts.length < 2 ? (parts[0] ?? "{}") : `(${parts.join(" union ")})`;
   };
@@ -111,10 +124,12 @@ export function described(ways: (name: string) => readonly Way[], details?: Deta
 }
 
 export function filtered(set: Value, test: (value: Value) => string): Value {
-  const ways = (name: string): readonly Way[] =>
-    waysOf(set, name)
-      .map((way) => ({ ...way, guard: and([way.guard, test(way.value)]) }))
-      .filter(({ guard }) => guard !== "false");
+  const ways = (name: string): readonly Way[] => {
+    const all = waysOf(set, name).map((way) => ({ ...way, guard: and([way.guard, test(way.value)]) }));
+    const live = all.filter(({ guard }) => guard !== "false");
+    const isEvaluated = ({ set, isSafe }: Head) => isSafe || live.some(({ heads }) => heads[0]?.set === set);
+    return all.filter((way) => live.includes(way) || !way.heads.every(isEvaluated));
+  };
   const has = (value: Value): string => {
     const isMember = member(value, set);
     return isMember === "false" ? isMember : and([isMember, test(value)]);
@@ -196,5 +211,5 @@ function guardInHead(way: Way): Way {
   const last = way.heads.at(-1);
   if (way.guard === "true" || last === undefined) return way;
   const set = `{${last.pattern} for ${printHeads([last])} when ${way.guard}}`;
-  return { ...way, heads: [...way.heads.slice(0, -1), { ...last, set }], guard: "true" };
+  return { ...way, heads: [...way.heads.slice(0, -1), { ...last, set, isSafe: false }], guard: "true" };
 }

@@ -1,8 +1,9 @@
 import type { Span } from "../../../base/source.js";
 import { draft } from "./draft.js";
 import { printHeads } from "./relations.js";
-import { and, mentions, wordsOf } from "./text.js";
+import { and, ifElse, mentions, or, wordsOf } from "./text.js";
 import type { Head } from "./value.js";
+import { areSafe } from "./values.js";
 
 export type Statement = { readonly span: Span } & (
   | { readonly kind: "when"; readonly condition: string }
@@ -34,7 +35,7 @@ export function either(all: readonly Block[], span: Span): Block {
 
 /** A choice that only guards read becomes a condition, which the search for lemmas can quote. */
 export function pick(heads: readonly Head[], span: Span, block: Block): Block {
-  if (isDisabled(block)) return block;
+  if (isDisabled(block)) return areSafe(heads) ? block : when(`(exists ${printHeads(heads)}: false)`, span);
   return heads.reduceRight((body, head): Block => {
     const uses = body
       .map((each) => printBlock([each]))
@@ -46,6 +47,16 @@ export function pick(heads: readonly Head[], span: Span, block: Block): Block {
     const condition = `(exists ${printHeads([head])}: ${and(guards.slice(first))})`;
     return [...body.slice(0, first), { kind: "when", condition, span }, ...body.slice(end)];
   }, block);
+}
+
+/** Returns the condition that a block without assignments can run to its end. */
+export function conditionOf(block: Block): string {
+  const parts = block.map((each) => {
+    if (each.kind === "pick") return `(exists ${printHeads([each.head])}: ${conditionOf(each.body)})`;
+    if (each.kind === "if") return ifElse(each.condition, conditionOf(each.blocks[0]), conditionOf(each.blocks[1]));
+    return each.kind === "either" ? or(each.blocks.map(conditionOf)) : each.kind === "when" ? each.condition : "true";
+  });
+  return and(parts);
 }
 
 export function printBlock(block: Block, indent = ""): string {

@@ -52,6 +52,8 @@ export interface Change {
 export interface Head {
   readonly pattern: string;
   readonly set: string;
+  /** True if the set cannot be an error. Otherwise it is evaluated even if no element can matter. */
+  readonly isSafe?: boolean | undefined;
   /** Present if the pattern is a name. */
   readonly binds?: { readonly name: string; readonly type: Type } | undefined;
 }

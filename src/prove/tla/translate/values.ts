@@ -13,7 +13,7 @@ import {
 } from "./declarations.js";
 import { draft } from "./draft.js";
 import { call, ERROR, ifElse } from "./text.js";
-import { refuse } from "./translation.js";
+import { refuse, type Sort } from "./translation.js";
 import {
   fits,
   hasSameForm,
@@ -39,7 +39,7 @@ import type { Details, Value } from "./value.js";
 export const SAFE: Details = { isSafe: true };
 export const failure = (text = ERROR): Value => ({ type: [], as: () => text });
 export const textOf = (value: Value): string => value.as(value.type);
-export const areSafe = (values: readonly Value[]): boolean => values.every(({ isSafe }) => isSafe);
+export const areSafe = (values: readonly Pick<Details, "isSafe">[]): boolean => values.every(({ isSafe }) => isSafe);
 
 /** Returns the text, or an error if one of the values is one. */
 export function after(values: readonly Value[], text: string): string {
@@ -103,6 +103,10 @@ export function atom(literal: string): Value {
     return atomId(literal);
   };
   return single({ kind: "atom", atoms: [literal] }, write, { ...SAFE, literal });
+}
+
+export function element(sort: Sort, index: number): Value {
+  return single({ kind: "element", sort }, () => `${index}`, { ...SAFE, literal: `#${sort.id} ${index}` });
 }
 
 const written = (items: readonly Value[], types: readonly Type[]) => items.map((item, i) => item.as(types[i] ?? []));

@@ -1,0 +1,102 @@
+import { describe, expect, test } from "vitest";
+import { check } from "../../../src/check/check.js";
+import { Problem } from "../../../src/prove/problem.js";
+import { Guard } from "../../../src/prove/tla/guard/guard.js";
+import { translate } from "../../../src/prove/tla/translate/translate.js";
+import { compileInput } from "../../../src/prove/tla/translated-proof.js";
+import { inputOf } from "./beside-check.js";
+
+function translated(body: string, every: readonly string[] = []) {
+  const head = "EXTENDS Integers, Sequences, FiniteSets, TLC, FiniteSetsExt, SequencesExt, Bags\nCONSTANTS N, S, Nil";
+  const config = "CONSTANTS N = 2 S = {s1, s2} Nil = Nil INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE";
+  const model = compileInput(inputOf(`${head}\nVARIABLES i, x\n${body}`, config));
+  return { model, translation: translate(model.spec, { every }) };
+}
+
+const claiming = (claim: string, more = "") =>
+  `${more}\nInit == i = 3 /\\ x = [k \\in 1..2 |-> {k}]\nNext == UNCHANGED <<i, x>>\nInv == ${claim}`;
+const run = (text: string) => check(new Problem({ text }).model, { engine: "reference" });
+const rows = (text: string) => text.trim().split("\n").map((line) => line.split(" ; ") as [string, string]);
+
+/** A first value, and a step for i = 1, 2 and 3. */
+const STEPS = String.raw`
+<<>> ; x' = (2 * i :> i) @@ x
+<<>> ; \E s \in S : x' = (s :> IF i = 1 THEN Nil ELSE i) @@ x
+[k \in 1..2 |-> 0] ; x' = IF i = 2 THEN Append(x, i) ELSE [x EXCEPT ![i + 2] = 7, ![1] = @ + 1]
+[k \in {"a", "b"} |-> 0] ; x' = IF x = [a |-> 0, b |-> 0] THEN [a |-> 1] ELSE [x EXCEPT !.b = 2, !.a = i]
+[a |-> 0, b |-> 1] ; \E k \in {"a", "b", "c"} : x' = [x EXCEPT ![k] = x[k] + 1]
+<<0, "a">> ; x' = [x EXCEPT ![1] = i, ![3] = 0]
+Nil ; x' \in S \/ x' \in SUBSET S
+[s \in S \cup {Nil} |-> Nil] ; \E s \in DOMAIN x : x' = [x EXCEPT ![s] = IF @ = Nil THEN [n |-> i] ELSE [@ EXCEPT !.n = 0]]
+{} ; x' = {m \in x : m.t = "a"} \cup {[t |-> "a", n |-> i], [t |-> "b"]}
+[k \in {1, 3} |-> <<>>] ; x' = [x EXCEPT ![i] = Append(@, i)]
+[k \in 1..2 |-> <<0>>] ; x' = [x EXCEPT ![i][i] = 5]
+<<>> ; x' \in UNION {[1..n -> S] : n \in 0..2} /\ x' \in Seq(S)
+<<>> ; x' \in [2..i -> {0, 2}]
+<<>> ; x' \in [S -> {<<>>, <<i>>}]
+<<>> ; x' \in SeqOf({i}, 2)
+<<3, 1>> ; x' = SelectSeq(Reverse(x) \o <<i>>, LAMBDA n : n # 2)
+0 ; x' = FoldLeft(LAMBDA a, b : 2 * a - b, x, <<i, 1>>) + SumSet(1..i) + Max({i, 2})
+EmptyBag ; x' = (x (+) SetToBag({i, 1})) (-) SetToBag({2})
+0 ; x' = LET f[n \in Nat] == IF n = 0 THEN 1 ELSE 2 * f[n - 1] IN f[i % 3]
+0 ; x' = CASE i < 3 -> i [] i = 2 -> 2 [] OTHER -> (x - 7) % N
+{} ; x' = UNION {{n \div k} : n, k \in {m \in 0..i : m > 0}}
+0 ; x' = Cardinality(Permutations(1..3)) + i
+0 ; (x' = x + 1 /\ i' = x) \cdot (x' = 2 * x + i /\ i' \in 1..4)
+0 ; x' = IF ENABLED (\E n \in 1..i : x' = n /\ x' > 1) THEN 1 ELSE 2`;
+
+describe("a translation", () => {
+  test.each(rows(STEPS))("has the states of x = %s and %s", async (first, step) => {
+    const body = `Init == i = 1 /\\ x = ${first}\nNext == i < 4 /\\ (${step}) /\\ i' = i + 1\nInv == i > 0`;
+    const { model, translation } = translated(body);
+    const { counts } = await check(model, { engine: "reference" });
+    expect(await run(translation.text)).toMatchObject({ status: "holds", counts: { states: counts.states } });
+    const guard = new Guard(model.spec, translation);
+    expect(guard.confirm(new Problem({ text: translation.text })).difference).toBeUndefined();
+  });
+
+  test.each([
+    "x[i] \\subseteq Int",
+    "x[i] # Nil",
+    "Nil \\notin x[i]",
+    "{n \\in x[i] : n = Nil} = {}",
+    "IsFiniteSet(x[i])",
+    "DOMAIN <<x, x>>[i] = 1..2",
+    "[<<[a |-> 0]>>[i] EXCEPT !.a = 1] = [a |-> 1]",
+    "[k \\in 1..2 |-> 0][i] = 0",
+    "<<{}, {}>>[i] \\subseteq {}",
+    "(1 :> 0 @@ 4 :> 0)[i] # 1",
+  ])("concludes nothing from the type of an undefined value: %s", async (claim) => {
+    expect((await run(translated(claiming(claim)).translation.text)).status).toBe("fails");
+  });
+
+  test.each([
+    ["\\A m \\in Nat : m > i => \\A n \\in Nat : m + n > i", true],
+    ["\\A m \\in Nat : ~ \\E n \\in Nat : m + n < 0", true],
+    ["\\A m \\in Nat : (\\A n \\in Nat : n <= m) => i = 0", false],
+    ["\\A m \\in Nat : (\\A n \\in Nat : n <= m) = FALSE", false],
+    ["\\E m \\in Nat : Nat \\subseteq 0..m", false],
+    ["\\E m \\in Nat : m + 1 \\notin {n + 0 : n \\in Nat}", false],
+    ["\\A f \\in [S -> SUBSET Nat] : \\A s \\in S : IsFiniteSet(f[s])", false],
+    ["Cardinality(Permutations(1..N)) = 2", false],
+    ["FoldSet(LAMBDA a, b : a - b, 0, {1, 2}) = 1", false],
+  ])("takes %s: %s", (claim, isTaken) => {
+    expect(translated(claiming(claim), ["N"]).translation.claims).toHaveLength(isTaken ? 1 : 0);
+  });
+
+  test.each([
+    ["N \\in Nat", "TRUE", 0, true],
+    ["N \\in Nat \\ {0}", "TRUE", 1, true],
+    ["N > -3", "TRUE", -2, true],
+    ["N \\in Int", "TRUE", 1, false],
+    ["N \\in Nat", "[k \\in 1..N |-> {}] # x", 1, false],
+  ])("under %s and with the claim %s starts at %i", (assumption, claim, least, isLeastAssumed) => {
+    const { constants } = translated(claiming(claim, `ASSUME ${assumption}`), ["N"]).translation;
+    expect(constants).toMatchObject([{ name: "N", least, isLeastAssumed }]);
+  });
+
+  test("keeps similar names apart", async () => {
+    const { text } = translated(claiming('Cardinality({"a b", "ab", "a_b", "ab2", "Nil", Nil} \\cup {"", "x"}) = 8 /\\ \\A s \\in {"a b", "a_b"} : s \\notin {"ab", "ab2"}')).translation;
+    expect((await run(text)).status).toBe("holds");
+  });
+});
