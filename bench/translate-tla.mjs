@@ -5,13 +5,13 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { runInNewContext } from "node:vm";
-import { compile } from "../dist/index.js";
+import { check, compile } from "../dist/index.js";
 import { languageOf } from "../dist/languages.js";
 import { translate } from "../dist/prove/tla/translate/translate.js";
 import { compileTla } from "../dist/tla/index.js";
 
 const MAX_STEPS = 3000;
-const MAX_INITIAL = 40_000;
+const MAX_INITIAL = 25_000;
 const LIMIT_MS = Number(process.env.LIMIT_MS ?? 60_000);
 const TARGET = 0.7;
 
@@ -55,6 +55,18 @@ function levelsOf(model, names, depth) {
   return { levels, isComplete: hasRoom() && found.length === 0 };
 }
 
+/** For a model with too many initial states for the interpreters. */
+async function compareCompiled(models, claims) {
+  const found = [];
+  for (const [index, model] of models.entries()) {
+    const signal = AbortSignal.timeout(LIMIT_MS);
+    const { counts, faults } = await check(model, { claims: claims[index], maxDepth: 2, continue: true, signal });
+    if (signal.aborted || faults.length > 0) return "too large to compare a step";
+    found.push(counts.states);
+  }
+  return found[0] === found[1] ? "equal to depth 2" : `DIFFERENT: ${found}`;
+}
+
 function compare(path, config) {
   const { name, text } = read(path);
   const findModule = (module) => read(join(dirname(path), `${module}.tla`));
@@ -66,7 +78,8 @@ function compare(path, config) {
   const compiled = compile(translation.text);
   if (compiled.model === undefined) return `not compiled: ${compiled.diagnostics[0].message}`;
   const { levels, isComplete } = levelsOf(model, claims);
-  if (!isComplete && levels.length < 2) return "too large to compare a step";
+  if (!isComplete && levels.length < 2)
+    return compareCompiled([model, compiled.model], [claims, translation.claims.map(({ id }) => id)]);
   const ids = translation.claims.map(({ id }) => id);
   const other = levelsOf(compiled.model, ids, isComplete ? levels.length + 1 : levels.length).levels;
   if (`${levels}` !== `${other}`) return `DIFFERENT: ${levels} and ${other}`;
@@ -92,7 +105,7 @@ function* models() {
 const results = [];
 for (const { path, run } of models()) {
   try {
-    results.push(runInNewContext("run()", { run }, { timeout: LIMIT_MS }));
+    results.push(await runInNewContext("run()", { run }, { timeout: LIMIT_MS }));
   } catch (error) {
     results.push(error.what ? `refused: ${error.what}` : error.message);
   }

@@ -16,7 +16,11 @@ function translated(body: string, every: readonly string[] = []) {
 const claiming = (claim: string, more = "") =>
   `${more}\nInit == i = 3 /\\ x = [k \\in 1..2 |-> {k}]\nNext == UNCHANGED <<i, x>>\nInv == ${claim}`;
 const run = (text: string) => check(new Problem({ text }).model, { engine: "reference" });
-const rows = (text: string) => text.trim().split("\n").map((line) => line.split(" ; ") as [string, string]);
+const rows = (text: string) =>
+  text
+    .trim()
+    .split("\n")
+    .map((line) => line.split(" ; ") as [string, string]);
 
 /** A first value, and a step for i = 1, 2 and 3. */
 const STEPS = String.raw`
@@ -32,7 +36,7 @@ Nil ; x' \in S \/ x' \in SUBSET S
 [k \in {1, 3} |-> <<>>] ; x' = [x EXCEPT ![i] = Append(@, i)]
 [k \in 1..2 |-> <<0>>] ; x' = [x EXCEPT ![i][i] = 5]
 <<>> ; x' \in UNION {[1..n -> S] : n \in 0..2} /\ x' \in Seq(S)
-<<>> ; x' \in [2..i -> {0, 2}]
+<<>> ; x' \in [2..(i % 4) -> {0, 2}]
 <<>> ; x' \in [S -> {<<>>, <<i>>}]
 <<>> ; x' \in SeqOf({i}, 2)
 <<3, 1>> ; x' = SelectSeq(Reverse(x) \o <<i>>, LAMBDA n : n # 2)
@@ -61,6 +65,7 @@ describe("a translation", () => {
     "Nil \\notin x[i]",
     "{n \\in x[i] : n = Nil} = {}",
     "IsFiniteSet(x[i])",
+    "(IF i = 3 THEN [k \\in 1..2 |-> Nil] ELSE x)[i] = Nil",
     "DOMAIN <<x, x>>[i] = 1..2",
     "[<<[a |-> 0]>>[i] EXCEPT !.a = 1] = [a |-> 1]",
     "[k \\in 1..2 |-> 0][i] = 0",
@@ -95,8 +100,18 @@ describe("a translation", () => {
     expect(constants).toMatchObject([{ name: "N", least, isLeastAssumed }]);
   });
 
+  test.each([2, 300])("takes no model value for what lies outside the domain 1..%i", async (size) => {
+    const init = `i = 0 /\\ x = [k \\in 1..${size} |-> IF k = 1 THEN Nil ELSE k]`;
+    const { text } = translated(`Init == ${init}\nNext == UNCHANGED <<i, x>>\nInv == x[i] = Nil`).translation;
+    expect((await run(text)).status).toBe("fails");
+  });
+
   test("keeps similar names apart", async () => {
-    const { text } = translated(claiming('Cardinality({"a b", "ab", "a_b", "ab2", "Nil", Nil} \\cup {"", "x"}) = 8 /\\ \\A s \\in {"a b", "a_b"} : s \\notin {"ab", "ab2"}')).translation;
+    const { text } = translated(
+      claiming(
+        'Cardinality({"a b", "ab", "a_b", "ab2", "Nil", Nil} \\cup {"", "x"}) = 8 /\\ \\A s \\in {"a b", "a_b"} : s \\notin {"ab", "ab2"}',
+      ),
+    ).translation;
     expect((await run(text)).status).toBe("holds");
   });
 });

@@ -150,7 +150,10 @@ export function apply(f: Value, key: Value): Value {
     if ("items" in part) return apply(generalised(each, part), key);
     const [text, index] = [textOf(each), printKey(each, part, key)];
     const isSafe = areSafe([each, key]) && isAlwaysKey(part, key);
-    return entryOf(text, part, index, { isSafe, place: each.place && `${text}[${index}]` });
+    const entry = entryOf(text, part, index, { isSafe, place: each.place && `${text}[${index}]` });
+    if (each.place || part.kind === "sequence" || !part.isTotal || isAlwaysKey(part, key)) return entry;
+    // The compiler may take a function without a declared type for a map, which has `none` for any other key.
+    return choice(`(${index} in ${allOf(part.key)})`, () => entry, failure);
   });
 }
 

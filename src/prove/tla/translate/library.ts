@@ -1,10 +1,10 @@
 import { arithmetic, intervalOf } from "./arithmetic.js";
 import { fixed, leastOf } from "./bounds.js";
 import { typed } from "./declarations.js";
-import { sequences } from "./function-sets.js";
+import { functionSet, sequences } from "./function-sets.js";
 import { apply, asSequence, domainOf, functionOf, merged, tableOf } from "./functions.js";
 import { elementTypeOf, equal, mapWays, member, printSet, quantify, waysOf } from "./relations.js";
-import { described, filtered, range, subsets, union, unionOfAll } from "./sets.js";
+import { described, filtered, listed, literalsOf, range, subsets, union, unionOfAll } from "./sets.js";
 import { and, ERROR, implies, mentions, or } from "./text.js";
 import { refuse } from "./translation.js";
 import { compared, integers, isWithin, join, partOf, soleOf, type Type, widened } from "./types.js";
@@ -123,6 +123,10 @@ const ON_VALUES: Readonly<Record<string, Operator>> = {
   Min: (set) => extreme("min", set),
   kSubset: (k, set) => filtered(subsets(set), (each) => equal(cardinality(each), k)),
   Seq: sequences,
+  SeqOf: (set, most) => {
+    const lengths = literalsOf(range(numeral(0), most)) ?? refuse("`SeqOf` with a length that is not a small constant");
+    return unionOfAll(listed(lengths.map((n) => functionSet(range(numeral(1), n), set))));
+  },
   Len: length,
   Head: (s) => withSequence(s, (text, sequence) => opaque(`head(${text})`, itemTypeOf(sequence))),
   Tail: (s) => withSequence(s, (text, { type }) => opaque(`tail(${text})`, type)),
@@ -184,9 +188,7 @@ const OTHERS: Readonly<Record<string, (args: Arguments) => Value>> = {
 
 /** True if the evaluator gives the operator the one value that TLA+ defines. */
 export function isDetermined(name: string): boolean {
-  return (
-    Object.hasOwn(ON_VALUES, name) || ["Nat", "Int", "SelectSeq", "Permutations", "SeqOf", "SetToSeqs"].includes(name)
-  );
+  return Object.hasOwn(ON_VALUES, name) || ["Nat", "Int", "SelectSeq", "Permutations", "SetToSeqs"].includes(name);
 }
 
 export function callNative(name: string, count: number, args: Arguments): Value {

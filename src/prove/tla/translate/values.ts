@@ -183,8 +183,9 @@ export function printEntry(value: Value, part: PartOf<"function">): string {
   return isBoxed(part) ? `{v: ${value.as(part.of)}}` : value.as(part.of);
 }
 
+/** Only `[k in K: …]` tells the compiler its type. */
 export function printFunction(entries: string, part: PartOf<"function">): string {
-  return part.isTotal ? `[${entries}]` : typed(`[${entries}]`, [part]);
+  return part.isTotal && /^\w+ in /.test(entries) ? `[${entries}]` : typed(`[${entries}]`, [part]);
 }
 
 export function printDomain(text: string, part: PartOf<"function" | "sequence">): string {
