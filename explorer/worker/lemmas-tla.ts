@@ -22,7 +22,10 @@ export async function readInvariants(spec: SpecInput): Promise<Invariants> {
     const formula = definitions.get(name)?.formula;
     return formula === undefined ? [] : { name, formula, doc: undefined, isAnswer: false };
   });
-  const [, variable, set] = /(\w+) *= *\[\w+ \\in ([\w.]+) *\|->/.exec(spec.text) ?? [];
+  const [, variable, set] =
+    names.has("ProcSet") && names.has("pc")
+      ? ["", "pc", "ProcSet"]
+      : (/(\w+) *= *\[\w+ \\in ([\w.]+) *\|->/.exec(spec.text) ?? []);
   const examples =
     set === undefined
       ? [`${variables[0]?.name} = … => ${variables.at(-1)?.name} \\in {…}`]

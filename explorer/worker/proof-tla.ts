@@ -5,8 +5,7 @@ import type { SpecInput } from "../types.js";
 import { compileSpec } from "./compile.js";
 import { tlaModelOf } from "./lemmas-tla.js";
 
-export { proveTla } from "../../src/prove/tla/prove-tla.js";
-export { tlaHint, tlaTable } from "../../src/prove/tla/table/tla-table.js";
+export { proveRows, tlaHint, tlaTable } from "../../src/prove/tla/table/tla-table.js";
 
 export async function inputOf(spec: SpecInput) {
   const [model, { diagnostics, source }] = [await tlaModelOf(spec), await compileSpec(spec)];

@@ -32,7 +32,7 @@ export async function startSolver(module: WebAssembly.Module | undefined, { prog
 }
 
 export function proveSpec({ spec, ...options }: ProofRequest, { progress }: Context<ProofProgress>) {
-  return answer(spec, { ...options, onProgress: progress }, prove, (tla) => tla.proveTla);
+  return answer(spec, { ...options, onProgress: progress }, prove, (tla) => tla.proveRows);
 }
 
 export function fillTable({ spec, ...options }: ProofRequest<TableOptions>, { progress }: Context<ProofTable>) {

@@ -6,7 +6,7 @@ import type { ProofTable, TableOptions } from "../../../src/prove/table/result.j
 import { writtenRow } from "../../../src/prove/table/rows.js";
 import { tlaFormulas, tlaLemmas, vocabularyLimits, withLemmas } from "../../../src/prove/tla/lemmas/lemmas.js";
 import { definitionsIn, withInvariant } from "../../../src/prove/tla/lemmas/written.js";
-import { tlaTable } from "../../../src/prove/tla/table/tla-table.js";
+import { proveRows, tlaTable } from "../../../src/prove/tla/table/tla-table.js";
 import { translate } from "../../../src/prove/tla/translate/translate.js";
 import { compileInput } from "../../../src/prove/tla/translated-proof.js";
 import { vocabularyOf } from "../../../src/prove/vocabulary/vocabulary.js";
@@ -121,6 +121,12 @@ describe("the table of a module", async () => {
     expect(weak).toMatchObject({ status: "not-inductive", leftOut: ["B"], columns: [{}, { name: "Next" }] });
     const strong = await tableOf(body, { without: ["B"], lemmas: "Reason ==\n  /\\ y = 0" });
     expect(strong).toMatchObject({ status: "proved", basis: { specification: "Init and Next" } });
+  });
+
+  it("learns from a proof which rows it needs", async () => {
+    const body = raw`VARIABLES x, y  A == x = 0  B == y = 0  Inv == A /\ B  Init == Inv  Next == x' = y /\ y' = (2 * y) % 4`;
+    const { claims } = await proveRows(inputOf(body, "INVARIANT Inv"), solver, { seconds, claims: ["A"] });
+    expect(claims[0]?.uses).toContain("B");
   });
 
   it("does not call a row true that only the cut of Nat keeps true", async () => {

@@ -10,7 +10,10 @@ import { appended, definitionOf, instancesOf, missingModules } from "./module-te
 export type { TlaModel } from "../../../tla/engine/model.js";
 
 /** Returns the invariants of the model. `Inv == TypeOK /\ A` stands for `TypeOK` and `A`. */
-export function invariantNames({ invariants, names }: Spec): readonly string[] {
+export function invariantNames(
+  { invariants, names }: Spec,
+  chosen: readonly string[] = invariants.map(({ name }) => name),
+): readonly string[] {
   const namesIn = (expr: Expr): (string | undefined)[] => {
     if (expr.kind === "and") return expr.items.flatMap(namesIn);
     const target = expr.kind === "call" && expr.args.length === 0 ? expr.target : undefined;
@@ -28,7 +31,7 @@ export function invariantNames({ invariants, names }: Spec): readonly string[] {
       ? parts.flatMap((part) => split(part, [...outer, name]))
       : [name];
   };
-  return [...new Set(invariants.flatMap(({ name }) => split(name, [])))];
+  return [...new Set(chosen.flatMap((name) => split(name, [])))];
 }
 
 /** Returns the definitions without parameters in the text of a module. The lines of a formula are moved left alike. */

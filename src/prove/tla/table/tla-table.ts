@@ -1,4 +1,6 @@
 import type { SpecInput } from "../../../tla/core.js";
+import type { ProofOptions } from "../../options.js";
+import type { ProofResult } from "../../result.js";
 import type { Solver } from "../../solver/session.js";
 import { hint } from "../../table/hint.js";
 import { proofTable } from "../../table/proof-table.js";
@@ -6,6 +8,7 @@ import type { Hint, HintOptions, ProofTable, TableOptions } from "../../table/re
 import { formulasIn, tlaFormulas } from "../lemmas/lemmas.js";
 import { appended, definitionOf, freshNames, instancesOf, missingModules } from "../lemmas/module-text.js";
 import { invariantNames } from "../lemmas/written.js";
+import { proveTla } from "../prove-tla.js";
 import { compileInput, TranslatedProof } from "../translated-proof.js";
 import { nameOf } from "../wording.js";
 import { restateTable, type TableTask } from "./restate.js";
@@ -48,6 +51,12 @@ export async function tlaHint(input: SpecInput, solver: Solver, options: HintOpt
   const restate = (id: string): string => nameOf(id, translation) ?? id;
   const excludes = found.excludes.map((each) => ({ row: restate(each.row), column: restate(each.column) }));
   return { kind: "lemma", name: freshNames(input, 1).join(), formula, excludes };
+}
+
+/** Like `proveTla`, but `uses` names rows. */
+export async function proveRows(input: SpecInput, solver: Solver, options: ProofOptions = {}): Promise<ProofResult> {
+  const [result, { spec }] = [await proveTla(input, solver, options), compileInput(input)];
+  return { ...result, claims: result.claims.map((each) => ({ ...each, uses: invariantNames(spec, each.uses ?? []) })) };
 }
 
 function taskOf(input: SpecInput, options: Omit<TableOptions, "onProgress">): TableTask {
