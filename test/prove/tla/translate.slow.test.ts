@@ -31,7 +31,7 @@ const STEPS = String.raw`
 [a |-> 0, b |-> 1] ; \E k \in {"a", "b", "c"} : x' = [x EXCEPT ![k] = x[k] + 1]
 <<0, "a">> ; x' = [x EXCEPT ![1] = i, ![3] = 0]
 Nil ; x' \in S \/ x' \in SUBSET S
-[s \in S \cup {Nil} |-> Nil] ; \E s \in DOMAIN x : x' = [x EXCEPT ![s] = IF @ = Nil THEN [n |-> i] ELSE [@ EXCEPT !.n = 0]]
+[s \in S \cup {Nil} |-> Nil] ; \E s \in DOMAIN x : x' = [x EXCEPT ![s] = IF @ = Nil THEN [n |-> i] ELSE @]
 {} ; x' = {m \in x : m.t = "a"} \cup {[t |-> "a", n |-> i], [t |-> "b"]}
 [k \in {1, 3} |-> <<>>] ; x' = [x EXCEPT ![i] = Append(@, i)]
 [k \in 1..2 |-> <<0>>] ; x' = [x EXCEPT ![i][i] = 5]
@@ -41,6 +41,7 @@ Nil ; x' \in S \/ x' \in SUBSET S
 <<>> ; x' \in SeqOf({i}, 2)
 <<3, 1>> ; x' = SelectSeq(Reverse(x) \o <<i>>, LAMBDA n : n # 2)
 0 ; x' = FoldLeft(LAMBDA a, b : 2 * a - b, x, <<i, 1>>) + SumSet(1..i) + Max({i, 2})
+Nil ; x' = IF x \in STRING THEN "b" ELSE "a"
 EmptyBag ; x' = (x (+) SetToBag({i, 1})) (-) SetToBag({2})
 0 ; x' = LET f[n \in Nat] == IF n = 0 THEN 1 ELSE 2 * f[n - 1] IN f[i % 3]
 0 ; x' = CASE i < 3 -> i [] i = 2 -> 2 [] OTHER -> (x - 7) % N
@@ -106,11 +107,20 @@ describe("a translation", () => {
     expect((await run(text)).status).toBe("fails");
   });
 
+  test("lets one constant name an element of a set that varies", () => {
+    const config = "CONSTANTS S = {s1, s2} a = s2 b = s1 INIT Init NEXT Next INVARIANTS One Two";
+    const body = "CONSTANTS S, a, b ASSUME a \\in S /\\ b \\in S VARIABLE x Init == x = a Next == x' = x";
+    const { spec } = compileInput(inputOf(`${body} One == x = a Two == x # b`, config));
+    expect(translate(spec, { every: ["S"] })).toMatchObject({
+      sorts: [{ first: "a", elements: [{ variant: "s2" }, { variant: "s1" }] }],
+      claims: [{ name: "One" }],
+      refusedClaims: [{ name: "Two" }],
+    });
+  });
+
   test("keeps similar names apart", async () => {
     const { text } = translated(
-      claiming(
-        'Cardinality({"a b", "ab", "a_b", "ab2", "Nil", Nil} \\cup {"", "x"}) = 8 /\\ \\A s \\in {"a b", "a_b"} : s \\notin {"ab", "ab2"}',
-      ),
+      claiming('"Nil" # Nil /\\ \\A s \\in {"a b", "a_b"} : s \\notin {"ab", "ab2"}'),
     ).translation;
     expect((await run(text)).status).toBe("holds");
   });

@@ -109,6 +109,8 @@ export class Values {
     if (typeof value === "boolean") return closed(value ? "TRUE" : "FALSE");
     const of = withoutOption(expected);
     if (of?.kind !== "element") return number(value);
+    const first = this.translation.sorts.find(({ name }) => name === of.sort)?.first;
+    if (first !== undefined && value === 1) return closed(first, of);
     const sort = this.translation.sorts.find(({ name, size }) => name === of.sort && size === undefined);
     return { ...this.atom(sort?.elements[value - 1]), of };
   }

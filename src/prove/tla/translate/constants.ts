@@ -7,7 +7,7 @@ import { atomOf, printType, representationOf } from "./declarations.js";
 import { draft } from "./draft.js";
 import { translateValue } from "./expressions.js";
 import { Folder } from "./folding.js";
-import { at, attempt, type Globals, type Scope, type Term } from "./scope.js";
+import { at, attempt, type Globals, open, type Scope, type Term } from "./scope.js";
 import { setType, wholeSet } from "./sets.js";
 import { elementsWithin, type Inclusion, inclusionsOf } from "./subsets.js";
 import { mentions } from "./text.js";
@@ -97,7 +97,7 @@ export class Constants implements Globals {
     return refuse(
       `the element \`${name.replace(/^".*/, '$&"')}\` of \`${sort.name}\`, whose size varies`,
       undefined,
-      "if a constant is a set of such elements, or of sets of them, give it an `--every` too",
+      `one constant can be named by \`ASSUME c \\in ${sort.name}\`; a set of such elements needs an \`--every\` too`,
     );
   }
 
@@ -187,11 +187,33 @@ export class Constants implements Globals {
     return atoms.every((each) => each !== undefined) ? [...new Set(atoms)] : [];
   }
 
-  #addSort(declaration: Declaration, atoms: readonly string[]): void {
-    if (atoms.length === 0 || atoms.some((each) => this.#elements.has(each))) return;
+  /** Returns a constant with `ASSUME c \in set`. If nothing else tells the elements apart, it can be the first. */
+  #memberOf(set: Declaration, atoms: readonly string[]) {
+    for (const { expr, scope } of this.isSymbolic(set) ? this.assumptions : []) {
+      if (expr.kind !== "binary" || expr.operator !== "in") continue;
+      const [left, right] = [open(expr.left, scope).expr, open(expr.right, scope).expr];
+      if (left.kind !== "call" || left.target.kind !== "constant" || right.kind !== "call" || right.target !== set)
+        continue;
+      const value = atomIn(this.#resolved(left));
+      if (value !== undefined && atoms.includes(value)) return { declaration: left.target, value };
+    }
+    return undefined;
+  }
+
+  #addSort(declaration: Declaration, listed: readonly string[]): void {
+    if (listed.length === 0 || listed.some((each) => this.#elements.has(each))) return;
+    const member = this.#memberOf(declaration, listed);
+    const atoms = member ? [...new Set([member.value, ...listed])] : listed;
     const { name } = declaration;
     const size = this.isSymbolic(declaration) ? draft.global("n", name) : undefined;
-    const sort = { name, id: draft.global("S", name), elements: atoms.map(atomOf), size };
+    const sort = {
+      name,
+      id: draft.global("S", name),
+      elements: atoms.map(atomOf),
+      size,
+      first: member?.declaration.name,
+    };
+    if (member) this.#values.set(member.declaration, element(sort, 1));
     this.sorts.push(sort);
     for (const [i, each] of atoms.entries()) this.#elements.set(each, { sort, index: i + 1 });
     const count = size === undefined ? fixed(atoms.length) : boundOf(positive(size));
@@ -206,7 +228,7 @@ export class Constants implements Globals {
       return refuse(
         `every value of \`${name}\``,
         span,
-        `\`--every\` takes an integer, a set of model values or strings, or a set with \`ASSUME ${name} \\subseteq …\``,
+        `\`--every\` takes an integer, a set of model values or strings, or one with \`ASSUME ${name} \\subseteq …\``,
       );
     const integer = {
       name,

@@ -24,6 +24,7 @@ import {
   listed,
   literalsOf,
   numbers,
+  strings,
   subsets,
   union,
   unionOfAll,
@@ -139,7 +140,7 @@ function valueOfNode(expr: Expr, scope: Scope): Value {
     case "modelValue":
       return globals.atom(expr.name);
     case "builtinSet":
-      return expr.of === "boolean" ? wholeSet([{ kind: "boolean" }]) : refuse("`STRING`");
+      return expr.of === "boolean" ? wholeSet([{ kind: "boolean" }]) : strings();
     case "call":
       return valueOfName(expr, scope);
     case "native":

@@ -31,7 +31,20 @@ import {
   type Type,
 } from "./types.js";
 import type { Details, Head, Value, Way } from "./value.js";
-import { after, areSafe, constant, element, numberOf, numeral, only, opaque, SAFE, single, textOf } from "./values.js";
+import {
+  after,
+  areSafe,
+  atom,
+  constant,
+  element,
+  numberOf,
+  numeral,
+  only,
+  opaque,
+  SAFE,
+  single,
+  textOf,
+} from "./values.js";
 
 export const setType = (of: Type): Type => [{ kind: "set", of }];
 export const refuseInfinite = (): never => refuse("an infinite set, other than after `\\in` or `\\subseteq`");
@@ -103,6 +116,15 @@ export function numbers(cut: Bound, hasNegatives: boolean): Value {
     ),
     ways: (name) => [{ ...wayOver(allOf(of), of, name), isCut: true }],
   });
+}
+
+/** `STRING`. No type contains its elements, so it serves only for tests of membership. */
+export function strings(): Value {
+  const has = amongst("a string", (value, part) => {
+    if (part.kind !== "atom") return refuse("`STRING` beside a set whose size varies");
+    return member(value, listed(part.atoms.filter((each) => each.startsWith('"')).map(atom)));
+  });
+  return setOf([{ kind: "atom", atoms: ['"'] }], refuseInfinite, { ...SAFE, has, ways: refuseInfinite, isLazy: true });
 }
 
 /** Makes a set from its ways. */

@@ -34,12 +34,14 @@ export interface Translated {
   readonly span: Span;
 }
 
-/** A constant set of model values or strings, which is the type `id = 1..n`. Sorts are finite, nonempty and disjoint. */
+/** A constant set of model values or strings: the type `id = 1..n`. Sorts are finite, nonempty and disjoint. */
 export interface Sort {
   readonly name: string;
   readonly id: string;
-  /** Those of the configuration. If the size varies, the spec names none of them. */
+  /** Those of the configuration. If the size varies, the spec names none of them but `first`. */
   readonly elements: readonly Atom[];
+  /** The constant that is assumed to be an element, and is the first. */
+  readonly first?: string | undefined;
   /** The id of the constant n, if it varies. */
   readonly size: string | undefined;
 }
@@ -78,8 +80,8 @@ export interface Parameter {
 }
 
 /**
- * A `.steps` spec with the behaviours of a TLA+ spec, unless one of its steps or claims ends in an error. It may skip an
- * error in a value that nothing reads, so a proof does not show that a check meets none.
+ * A `.steps` spec with the behaviours of a TLA+ spec, unless one of its steps or claims ends in an error. It may skip
+ * an error in a value that nothing reads, so a proof does not show that a check meets none.
  */
 export interface Translation {
   readonly text: string;
