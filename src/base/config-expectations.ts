@@ -22,7 +22,9 @@ function commentsIn(text: string) {
   return [...text.matchAll(COMMENT)].flatMap(
     ({ 0: line, 1: before = "", 2: at, 3: word = "", 4: colon, 5: rest = "", index }) => {
       const start = index + line.length - rest.length;
-      const words = [...rest.replace(/\\\*.*/, "").matchAll(/[^\s,;]+|[,;]/g)].map(({ 0: text, index }): Word => {
+      // A second mark begins no remark, or its expectations would go unchecked.
+      const stated = rest.replace(/\\\*(?!\s*@everystep).*/, "");
+      const words = [...stated.matchAll(/[^\s,;]+|[,;]/g)].map(({ 0: text, index }): Word => {
         return { text, span: { start: start + index, end: start + index + text.length } };
       });
       const isSimilar = editDistance(word.toLowerCase(), "everystep") <= 2;

@@ -25,8 +25,10 @@ export function compareConfig(result: CheckResult, chosen: ChosenModel, unreduce
   ];
   const claims = result.claims.filter((claim) => !open.includes(claim));
   const failures = listUnmet({ ...result, claims }, { ...chosen, expectations }, unreduced);
+  // An accepted log holds without a complete search.
+  const isFinished = hasStopped || result.exact || result.status === "holds";
   // Without claims, and with `CHECK_DEADLOCK FALSE`, nothing else shows these.
-  if (failures.length === 0 && !hasStopped && !result.exact) failures.push("the search was cut off");
+  if (failures.length === 0 && !isFinished) failures.push("the search was cut off");
   if (failures.length === 0 && result.noStart !== undefined) failures.push("there is no initial state");
   return { failures, undecided: [...new Set(open.flatMap(({ kind, name }) => (kind === "deadlock" ? [] : name)))] };
 }

@@ -65,6 +65,7 @@ it.each([
   [mark("states 1,000"), ","],
   [mark("module Missing"), "Missing"],
   [mark("deadlock; module M"), "module"],
+  [`${mark("holds Typed")} ${mark("holds Small")}`, "\\*"],
   [mark(""), "@everystep"],
   ["\\* @everystpe holds Small", "@everystpe"],
   ["(* @everystep holds Small *) (* why *)", "@everystep"],
@@ -94,4 +95,23 @@ it.each([
 it("reads expected proofs", async () => {
   const { chosen } = await compile(`${mark("proved Typed for every N, K \\* why")}\nSPECIFICATION Spec`);
   expect(chosen.proofs).toMatchObject([{ claim: "Typed", every: ["N", "K"] }]);
+});
+
+it.each([
+  [3, []],
+  [2, ["the search was cut off"]],
+])("tests a spec that stops the search after record %i of 3", async (last, unmet) => {
+  const folder = folderWith({
+    "log.ndjson": "1\n2\n3\n",
+    "M.cfg": "SPECIFICATION Spec POSTCONDITION Post CHECK_DEADLOCK FALSE",
+    "M.tla": String.raw`---- MODULE M ----
+EXTENDS Naturals, TLC, Json
+VARIABLE l
+Log == ndJsonDeserialize("log.ndjson")
+Spec == l = 1 /\ [][Log[l] = l /\ l' = l + 1 /\ (l = ${last} => TLCSet("exit", TRUE))]_l
+Post == TLCGet("diameter") > 1
+====`,
+  });
+  const { compilation, chosen } = await compileTest(join(folder, "M.cfg"), {}, readSpec);
+  expect(compareConfig(await check(present(compilation.model)), chosen).failures).toEqual(unmet);
 });
