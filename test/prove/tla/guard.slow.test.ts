@@ -67,6 +67,13 @@ Leave(p) == pc[p] = "cs" /\ seen' = seen \ {p} /\ pc' = [pc EXCEPT ![p] = "idle"
     expect(wide.guard.confirm(wide.problem).difference).toBeUndefined();
   });
 
+  test("confirms a choice of an element or of none", () => {
+    const next = "\\E p \\in S : x' \\in (S \\ {p}) \\cup {Nil}";
+    const constants = { declarations: "CONSTANTS S, Nil", config: "CONSTANTS S = {a, b} Nil = Nil" };
+    const owner = translated({ ...constants, init: "x = Nil", next, inv: "x # Nil" });
+    expect(owner.guard.confirm(owner.problem)).toEqual({ difference: undefined, unconfirmed: [] });
+  });
+
   test("compares choices from a large range", () => {
     const wide = translated({ init: "x \\in 0..1000000", next: "\\E n \\in 0..1000000 : x' = x + n", inv: "x >= 0" });
     expect(wide.guard.confirm(wide.problem)).toEqual({ difference: undefined, unconfirmed: [] });

@@ -1,6 +1,6 @@
 import { arithmetic } from "./arithmetic.js";
 import { type Bound, fixed, isAtMost, numberIn, scaled, shifted, sum } from "./bounds.js";
-import { allOf } from "./declarations.js";
+import { allOf, typed } from "./declarations.js";
 import {
   amongst,
   chainWays,
@@ -25,6 +25,7 @@ import {
   isWhole,
   join,
   joinAll,
+  optionOf,
   type Part,
   partOf,
   soleOf,
@@ -175,7 +176,12 @@ export function union(left: Value, right: Value): Value {
   if (a.members && b.members) return listed([...a.members, ...b.members]);
   const [first, second] = [elementTypeOf(a), elementTypeOf(b)];
   const isLazy = a.isLazy || b.isLazy;
-  return setOf(join(first, second), (wider) => `(${printSet(a, wider)} union ${printSet(b, wider)})`, {
+  const write = (wider: Type): string => {
+    const text = `(${printSet(a, wider)} union ${printSet(b, wider)})`;
+    // The compiler takes the type of a union from its left side.
+    return optionOf(wider) && !optionOf(first) ? typed(text, setType(wider)) : text;
+  };
+  return setOf(join(first, second), write, {
     operands: [left, right],
     isLazy,
     isSafe: areSafe([a, b]),
