@@ -85,7 +85,11 @@ export class Variables {
       else {
         const chosen = choiceOf(first);
         if (chosen === undefined) break;
-        add(chosen.id, `in ${draft.site(chosen.set, first.span)}`);
+        // After `in`, the range of each candidate is checked, which the prover cannot do for all functions.
+        const functions = draft.declarations.get(chosen.set)?.type?.filter(({ kind }) => kind === "function") ?? [];
+        if (functions.length === 0) add(chosen.id, `in ${draft.site(chosen.set, first.span)}`);
+        else if (printType(functions) === printType(left.get(chosen.id) ?? [])) add(chosen.id, "= any");
+        else break;
         rest = [first, ...chosen.rest];
       }
       rest = rest.slice(1);
