@@ -41,9 +41,15 @@ export function scopeOf(
   const restated = [...sizes, ...added].map((text) =>
     text.replaceAll(/\w+/g, (word) => integerOf(word, translation) ?? operators.get(word) ?? word),
   );
+  const isStandard = (name: string): boolean => {
+    const known = model.spec.names.get(name);
+    return known?.kind === "definition" && ["Naturals", "Integers"].includes(known.module);
+  };
   const isFloor = (text: string): boolean => {
     const [, name] = /^(\w+) ?(?:\\in (?:Int|Nat(?: \\ \{0\})?)|(?:>=?|\\geq) ?-?\d+)$/.exec(text) ?? [];
-    return integers.some((each) => each.name === name);
+    return (
+      integers.some((each) => each.name === name) && [">", ...(text.match(/\b(Int|Nat)\b/g) ?? [])].every(isStandard)
+    );
   };
   const assumed = translation.assumptions.flatMap(({ span, isUsed }) => (isUsed ? quote(span, model) : []));
   const inclusions = constants.flatMap((each) =>

@@ -1,3 +1,4 @@
+import type { Span } from "../../../base/source.js";
 import type { Expr } from "../../../tla/core.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
 import { intervalOf } from "./arithmetic.js";
@@ -10,8 +11,17 @@ import { CUT, ERROR, mentions } from "./text.js";
 import { soleOf } from "./types.js";
 import { numeral } from "./values.js";
 
+/** `span` is the text that a verdict quotes. It implies the conjunct. */
+export type Assumption = Term & { readonly span: Span };
+
+/** True if its text means something else, or nothing, outside its place. */
+function hasLocalNames({ expr: root, scope }: Term): boolean {
+  const isInLet = (expr: Expr) => expr.kind === "call" && expr.target.kind === "definition" && expr.target.isInLet;
+  return scope.names.size > 0 || [...reachedFrom([root])].some(isInLet);
+}
+
 /** Returns the conjuncts of the `ASSUME`s that depend on a symbolic constant. */
-export function assumptionsOf(constants: Constants): readonly Term[] {
+export function assumptionsOf(constants: Constants): readonly Assumption[] {
   const isSymbolic = ({ expr: root, scope }: Term): boolean =>
     [...reachedFrom([root])].some((expr) => {
       if (expr.kind !== "call") return false;
@@ -19,7 +29,11 @@ export function assumptionsOf(constants: Constants): readonly Term[] {
       return constants.isSymbolic(expr.target) || (known !== undefined && "expr" in known && isSymbolic(known));
     });
   const all = constants.spec.assumptions.map(({ expr }) => ({ expr, scope: constants.root })).filter(isSymbolic);
-  return all.flatMap(({ expr, scope }) => flattened("and", expr, scope)).filter(isSymbolic);
+  return all.flatMap(({ expr, scope }) =>
+    flattened("and", expr, scope)
+      .filter(isSymbolic)
+      .map((each) => ({ ...each, span: (hasLocalNames(each) ? expr : each.expr).span })),
+  );
 }
 
 /** Lets each symbolic integer start where the assumptions do. If they give no start, that is 1, or a smaller sample. */

@@ -1,7 +1,7 @@
 import type { Declaration, Expr, Name, Spec } from "../../../tla/core.js";
 import { bodyOf } from "../../../tla/evaluate/index.js";
 import { enabled } from "./actions.js";
-import { assumptionsOf } from "./assumptions.js";
+import { type Assumption, assumptionsOf } from "./assumptions.js";
 import { boundOf, fixed, numberIn, printBound, type Unknown } from "./bounds.js";
 import { atomOf, printType, representationOf } from "./declarations.js";
 import { draft } from "./draft.js";
@@ -43,7 +43,7 @@ export class Constants implements Globals {
   readonly enabled = enabled;
   readonly sorts: Sort[] = [];
   readonly integers = new Map<Name, SymbolicInteger>();
-  readonly assumptions: readonly Term[];
+  readonly assumptions: readonly Assumption[];
   /** The constants of `--every` that are neither sorts nor integers. */
   readonly subsets = new Map<Declaration, Subset>();
   readonly #pending = new Set<Subset>();

@@ -49,6 +49,7 @@ export class Folder {
     const reached = cached(this.#reached, root, () => [...reachedFrom([root])]);
     return reached.every((expr) => {
       if (expr.kind === "native") return isDetermined(expr.name);
+      if (expr.kind === "unary") return expr.operator !== "enabled";
       if (expr.kind !== "call") return expr.kind !== "choose" && expr.kind !== "case";
       const { target } = expr;
       const known = scope.names.get(target);

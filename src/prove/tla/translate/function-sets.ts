@@ -1,3 +1,4 @@
+import { arithmetic } from "./arithmetic.js";
 import { allOf } from "./declarations.js";
 import { apply, asSequence, domainOf, functionOf, functionsOn, tableOf } from "./functions.js";
 import {
@@ -15,9 +16,21 @@ import {
 import { described, listed, literalsOf, refuseInfinite, setOf } from "./sets.js";
 import { and } from "./text.js";
 import { refuse } from "./translation.js";
-import { isBounded, isSame, type Part, partOf, tagOf } from "./types.js";
+import { isBounded, isSame, isWhole, type Part, partOf, type Type, tagOf } from "./types.js";
 import type { Value, Way } from "./value.js";
-import { after, itemsOf, keysOf, opaque, record, textOf, tuple } from "./values.js";
+import {
+  after,
+  atom,
+  constant,
+  itemsOf,
+  keysOf,
+  opaque,
+  printDomain,
+  record,
+  splitCondition,
+  textOf,
+  tuple,
+} from "./values.js";
 
 /** `S \X T`, or with names `[a : S, b : T]`. */
 export function product(sets: readonly Value[], names?: readonly string[]): Value {
@@ -38,6 +51,20 @@ export function product(sets: readonly Value[], names?: readonly string[]): Valu
   const isExact = sets.every((set) => set.isExact);
   const ways = (name: string) => mapWays(crossWays(sets, names ?? sets.map(() => name)), build);
   return described(ways, { has, isExact, isSafe: isExact, isLazy: true }, type);
+}
+
+/** Tests that a value of a bounded declared type belongs to its own type, which `has` takes for granted. */
+function isGenuine(given: Value): string {
+  if (given.type.length === 0) return "false";
+  if (isWhole(given.type)) return "true";
+  const all = (set: string, of: Type, test = isGenuine) => quantify("forall", [wayOver(set, of, "x", true)], test);
+  return splitCondition(given, (value, part) => {
+    if (part.kind === "atom") return member(value, listed(part.atoms.map(atom)));
+    if (part.kind === "integer" && part.lo) return textOf(arithmetic[">="](value, constant(part.lo)));
+    if (part.kind === "set") return all(textOf(value), part.of);
+    if (part.kind !== "function") return "items" in part ? and(itemsOf(value).map(isGenuine)) : "true";
+    return all(printDomain(textOf(value), part), part.key, (key) => and([key, apply(value, key)].map(isGenuine)));
+  });
 }
 
 /** `[domain -> range]` */
@@ -66,7 +93,7 @@ export function functionSet(domain: Value, range: Value): Value {
       .some(Boolean);
     if (!isBounded([own])) refuse("a choice among functions whose values have no constant bounds");
     const way = wayOver(allOf([own]), [own], name);
-    const guard = own.isTotal && isType(range) ? "true" : has(way.value);
+    const guard = own.isTotal && isType(range) ? "true" : and([has(way.value), isGenuine(way.value)]);
     return [{ ...way, guard, isCut }];
   };
   const isExact = own.isTotal && range.isExact;

@@ -1,6 +1,7 @@
 import { arithmetic, intervalOf } from "./arithmetic.js";
 import { fixed, leastOf } from "./bounds.js";
 import { typed } from "./declarations.js";
+import { draft } from "./draft.js";
 import { functionSet, sequences } from "./function-sets.js";
 import { apply, asSequence, domainOf, functionOf, merged, tableOf } from "./functions.js";
 import { elementTypeOf, equal, mapWays, member, printSet, quantify, waysOf } from "./relations.js";
@@ -86,7 +87,9 @@ function total(set: Value, term: Operator): Value {
 function foldSet(step: Operator, base: Value, set: Value): Value {
   const isSum = partOf(base.type, "integer") !== undefined;
   const term = (element: Value): Value => {
-    const [id, rest] = local(isSum ? integers() : [{ kind: "set", of: integers() }]);
+    // Its type is a guess. It is not safe, so nothing follows from that type, and each use stays in the text.
+    const id = draft.local();
+    const rest = opaque(id, isSum ? integers() : [{ kind: "set", of: integers() }]);
     const { operands, type } = step(element, rest);
     if (type.length === 0) return failure();
     const other = operands?.includes(rest) ? operands.find((each) => each !== rest) : undefined;

@@ -111,8 +111,8 @@ function write(
         binds ? [{ id, name: binds.name, of: representationOf(binds.type) }] : [],
       ),
     })),
-    assumptions: assumptions.map((each, i) => ({
-      span: each.expr.span,
+    assumptions: constants.assumptions.map((each, i) => ({
+      span: each.span,
       isUsed: assumed[i] !== undefined || constants.isInclusion(each),
     })),
     overrides: [...constants.overrides.values()],
