@@ -10,6 +10,7 @@ import { cannotTake, unknownConstant } from "./errors.js";
 import { Guard } from "./guard/guard.js";
 import { vocabularyLimits } from "./lemmas/lemmas.js";
 import { addedConditions, type Scope, scopeOf } from "./scope.js";
+import { OPEN_CHOICE } from "./translate/expressions.js";
 import { translate } from "./translate/translate.js";
 import { type TranslateOptions, type Translation, Untranslatable } from "./translate/translation.js";
 import { nameOf, restateClause, restateRefusal, sitesAround } from "./wording.js";
@@ -132,7 +133,8 @@ export class TranslatedProof {
     if (replayed.status === "fails" || verdict.fault === undefined) return replayed;
     const sites = sitesAround(verdict.fault.fault.span, this.translation);
     const site = sites.find(({ doubt }) => doubt !== undefined) ?? sites[0];
-    return refusedVerdict(cannotTake(site?.doubt ?? "a value that this expression has in some run", site?.span));
+    const hint = site?.doubt === OPEN_CHOICE ? "if any candidate will do, take it with `\\E`, or `with`" : undefined;
+    return refusedVerdict(cannotTake(site?.doubt ?? "a value that this expression has in some run", site?.span, hint));
   }
 
   /** True if a text of the translation names a constant that has no counterpart in the module. */

@@ -63,3 +63,10 @@ it.each([
 ])("refuses %j", async (options, message) => {
   await expect(proveModule(COUNTER, "", options)).rejects.toThrow(message);
 });
+
+it("says how to make a CHOOSE without a set a model value", async () => {
+  const body = "None == CHOOSE v : v \\notin Nat VARIABLE x Init == x = None Next == x' = 1 Inv == x # 0";
+  await expect(proveModule(body, "INVARIANT Inv")).rejects.toMatchObject({
+    diagnostics: [{ hint: expect.stringContaining("`--const None=None`") }],
+  });
+});

@@ -21,6 +21,12 @@ Init == ${init}\nNext == ${next}\nInv == ${inv}\nSpec == Init /\\ [][Next]_${sub
 
 const few = { declarations: "Few == 0..3", config: "CONSTANT Nat <- Few" };
 const withY = { declarations: "VARIABLE y" };
+const anyOfS = {
+  declarations: "CONSTANT S",
+  config: "CONSTANT S = {s1, s2}",
+  every: ["S"],
+  init: "x = CHOOSE s \\in S : TRUE",
+};
 const everyN = (assumption: string) => ({
   declarations: `CONSTANT N ASSUME ${assumption}`,
   config: "CONSTANT N = 2",
@@ -36,6 +42,19 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
   "two arms of a CASE that apply": ["open", { next: "x' = CASE x >= 0 -> 0 [] x <= 0 -> 1", inv: "x = 0" }],
   "an error in a value that nothing reads": ["fails", { next: "x' = <<0, 1 \\div x>>[1]", inv: "x = 0" }],
   "a CHOOSE with two candidates": ["open", { init: "x = 1", next: "x' = CHOOSE n \\in 1..2 : TRUE", inv: "x = 1" }],
+  "the same choice from a whole set": ["proved", { ...anyOfS, inv: "x = CHOOSE t \\in S : TRUE" }],
+  "a choice from a whole set and from a part": [
+    "open",
+    { ...anyOfS, inv: "\\A t \\in S : x = CHOOSE s \\in {x, t} : TRUE" },
+  ],
+  "a choice beside an assumed element": [
+    "open",
+    { ...anyOfS, declarations: "CONSTANTS S, c ASSUME c \\in S", config: `${anyOfS.config} c = s1`, inv: "x = c" },
+  ],
+  "a choice beside a named element": [
+    "open",
+    { ...anyOfS, declarations: "CONSTANTS S, c", config: `${anyOfS.config} c = s1`, every: [], inv: "x = c" },
+  ],
   "an EXCEPT outside the domain": [
     "proved",
     { init: "x = [i \\in 1..2 |-> 0]", next: "\\E i \\in 2..3 : x' = [x EXCEPT ![i] = 1]", inv: "DOMAIN x = 1..2" },

@@ -112,6 +112,8 @@ export class Values {
     const first = this.translation.sorts.find(({ name }) => name === of.sort)?.first;
     if (first !== undefined && value === 1) return closed(first, of);
     const sort = this.translation.sorts.find(({ name, size }) => name === of.sort && size === undefined);
+    if (sort === undefined && value === 1 && !this.spec.names.has("any"))
+      return closed(`(CHOOSE any \\in ${of.sort} : TRUE)`, of);
     return { ...this.atom(sort?.elements[value - 1]), of };
   }
 

@@ -34,8 +34,21 @@ import { and, ERROR, implies, not, or } from "./text.js";
 import { refuse, Untranslatable } from "./translation.js";
 import { clashOf, isWithin, keyOf, soleOf } from "./types.js";
 import type { Value, Way } from "./value.js";
-import { boolean, choice, failure, local, numeral, opaque, record, truthOf, tuple, valueAfter } from "./values.js";
+import {
+  boolean,
+  choice,
+  element,
+  failure,
+  local,
+  numeral,
+  opaque,
+  record,
+  truthOf,
+  tuple,
+  valueAfter,
+} from "./values.js";
 
+export const OPEN_CHOICE = "a `CHOOSE` without exactly one candidate";
 export const OVERLAP = "a `CASE` in which several arms apply";
 
 /** The last value of each argument. Without it, nested calls take exponential time. */
@@ -53,7 +66,12 @@ export function translateValue(expr: Expr, scope: Scope): Value {
 
 function translateAnew(given: Expr, outer: Scope): Value {
   return at(given.span, outer, () => {
-    const { expr, scope } = open(given, outer);
+    const { expr, scope, definition } = open(given, outer);
+    if (expr.kind === "choose" && !expr.binder.set && definition?.parameters.length === 0 && !definition.isInLet) {
+      const { name } = definition;
+      const help = `make it a model value: \`--const ${name}=${name}\`, or \`CONSTANT ${name} = ${name}\` in the .cfg`;
+      refuse("a `CHOOSE` without a set", expr.span, help);
+    }
     const value = attempt(() => at(expr.span, scope, () => valueOfNode(expr, scope)));
     if (value instanceof Untranslatable) {
       const folded = value instanceof Unassigned ? undefined : scope.globals.folded({ expr: given, scope: outer });
@@ -168,8 +186,11 @@ function valueOfNode(expr: Expr, scope: Scope): Value {
       const test = (each: Value): string => translateCondition(expr.body, bindAll([expr.binder], [each], scope));
       if (expr.kind === "filter") return filtered(set, test);
       const [x, candidate] = local(elementTypeOf(set), expr.binder.names[0]?.name);
-      const text = `(the ${x} in ${printSet(set)}: ${test(candidate)})`;
-      return opaque(draft.site(text, expr.span, "a `CHOOSE` without exactly one candidate"), candidate.type);
+      const condition = test(candidate);
+      const whole = set.isExact && condition === "true" ? soleOf(candidate.type) : undefined;
+      // Nothing else tells these elements apart, so they can be numbered from the chosen one.
+      if (whole?.kind === "element" && whole.sort.size && !whole.sort.first) return element(whole.sort, 1);
+      return opaque(draft.site(`(the ${x} in ${printSet(set)}: ${condition})`, expr.span, OPEN_CHOICE), candidate.type);
     }
     case "image": {
       const sets = expr.binders.map((each) => setIn(each, scope));
