@@ -16,6 +16,7 @@ import {
   isNumber,
   isScalar,
   isWithin,
+  kindsIn,
   NATURAL,
   type Term,
   termOf,
@@ -185,7 +186,13 @@ class Places {
 
   #keysOf(type: Type, sort: Sort): Term[] {
     const whole = this.#keys.filter((key) => key.sort.is(sort) && isWithin(key.type, type)).slice(0, MAX_KEYS);
-    if (type.kind !== "tuple") return whole;
+    if (type.kind === "option") return [...this.#keysOf(type.of, sort), termOf("none", type, sort)];
+    const members = kindsIn(type).flatMap(({ name, of }, at) =>
+      of === undefined
+        ? termOf(name, type, sort)
+        : this.#keysOf(of, sort.field(0, at)).map((key) => termOf(`${name}(${key.text})`, type, sort, [key])),
+    );
+    if (type.kind !== "tuple") return [...whole, ...members];
     const items = type.items.map((item, at) => this.#keysOf(item, sort.field(at)));
     const tuples = combinations(items, MAX_KEYS ** 2);
     return [...whole, ...tuples.map((keys) => termOf(keys.map(({ text }) => text).join(", "), type, sort, keys))];

@@ -13,7 +13,7 @@ import { freeNamesIn } from "../../typed/values/evaluation-rules.js";
 import { asSet, elementsOf } from "../../typed/values/value.js";
 import type { NominalParts, VocabularyLimits } from "../problem.js";
 import { Flow, type Sort } from "./flow.js";
-import { type Index, isScalar, isWithin } from "./term.js";
+import { type Index, isScalar, isWithin, kindsIn } from "./term.js";
 
 /** A larger type has no binder of its own. */
 const MAX_INDEX_SIZE = 32;
@@ -138,6 +138,8 @@ export class Survey {
 
   #addKey(type: Type, sort: Sort): void {
     if (type.kind === "tuple") for (const [at, item] of type.items.entries()) this.#addKey(item, sort.field(at));
+    if (type.kind === "option") this.#addKey(type.of, sort);
+    for (const [at, { of }] of kindsIn(type).entries()) if (of) this.#addKey(of, sort.field(0, at));
     if (!(isScalar({ type }) || type.kind === "bool") || sizeOf(type) > MAX_INDEX_SIZE) return;
     if (this.indexOf(type, sort) !== undefined) return;
     const sets = [...this.flow.expressions].filter(([expr, of]) => expr.type.kind === "set" && of.element.is(sort));

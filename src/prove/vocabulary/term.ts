@@ -70,6 +70,13 @@ export function isScalar({ type }: { readonly type: Type }): boolean {
   return isNumber({ type }) || type.kind === "symmetric";
 }
 
+/** Returns the variants of a union of sets, like `Reader(r) | Writer(w) | Server`. Other types have none. */
+export function kindsIn(type: Type): readonly { readonly name: string; readonly of: Type | undefined }[] {
+  if (type.kind !== "variants" || isScalar({ type }) || type.variants.some(({ fields }) => fields.length > 1))
+    return [];
+  return type.variants.map(({ name, fields }) => ({ name, of: fields[0]?.type }));
+}
+
 /** True if each value of a type belongs to another type of the same sort. */
 export function isWithin(inner: Type, outer: Type): boolean {
   if (outer.kind === "int") return isNumber({ type: inner });

@@ -70,3 +70,15 @@ it("says how to make a CHOOSE without a set a model value", async () => {
     diagnostics: [{ hint: expect.stringContaining("`--const None=None`") }],
   });
 });
+
+it.each(["T", '{"server"}'])("finds lemmas about the processes of S and %s", async (others) => {
+  const body = String.raw`CONSTANTS S, T VARIABLES pc, free
+All == S \cup ${others}
+Init == pc = [p \in All |-> "idle"] /\ free = TRUE
+Go(p, from, to) == pc[p] = from /\ pc' = [pc EXCEPT ![p] = to]
+Step(p) == (Go(p, "idle", "in") /\ free /\ free' = FALSE) \/ (Go(p, "in", "idle") /\ free' = TRUE)
+Next == (\E p \in S : Step(p)) \/ \E p \in ${others} : Step(p)
+Inv == \A p \in S, q \in ${others} : pc[p] = "idle" \/ pc[q] = "idle"`;
+  const { result, report } = await proveModule(body, "CONSTANTS S = {a, b} T = {c} INVARIANT Inv", { every: "S" });
+  expect(result, report).toMatchObject({ status: "proved", lemmas: { name: "Reason" } });
+});
