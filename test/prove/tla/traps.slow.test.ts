@@ -23,3 +23,16 @@ test.each(Object.entries(TRAPS))("%s", async (_, [expected, small]) => {
 test("a proof that leaves out N = 0 says so", async () => {
   expect(await proved(ZERO)).toMatchObject({ status: "proved", every: { name: "N", from: 1 } });
 });
+
+test.each([
+  ["Few(k) == k < 50 ASSUME Few(N)", "Few(N)"],
+  ["ASSUME LET k == N IN k < 50", "LET k == N IN k < 50"],
+  ["ASSUME Positive(50 - N)", "Positive(50 - N)"],
+  ["Int == 0..49 ASSUME N \\in Int /\\ N > 0", "N \\in Int"],
+])("a proof states the condition of %s", async (assumption, condition) => {
+  const declarations = `Positive(N) == N > 0 CONSTANT N ${assumption}`;
+  const input = smallInput({ declarations, inv: "x + N < 50", config: "CONSTANT N = 2" });
+  const text = input.text.replace("Integers", "Naturals");
+  const result = await proveTla({ ...input, text }, solver, { every: ["N"], seconds: AMPLE_SECONDS });
+  expect(result).toMatchObject({ status: "proved", every: { conditions: [condition] } });
+});

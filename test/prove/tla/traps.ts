@@ -27,6 +27,8 @@ const anyOfS = {
   every: ["S"],
   init: "x = CHOOSE s \\in S : TRUE",
 };
+/** Only a large value shows whether the formula is true. */
+const late = (formula: string) => ({ next: "x' \\in Nat", inv: `x > 1000 => ${formula}` });
 const everyN = (assumption: string) => ({
   declarations: `CONSTANT N ASSUME ${assumption}`,
   config: "CONSTANT N = 2",
@@ -100,6 +102,24 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
     { next: "\\E a, b \\in Nat : a > 700 /\\ b > 3 * a /\\ x' = a + b", inv: "x # 1000000" },
   ],
   "a large constant": ["fails", { ...everyN("N \\in Nat"), next: "x' = N", inv: "x < 1000" }],
+  "two functions into the subsets of nothing": ["fails", late("\\E f, g \\in [1..2 -> SUBSET {}] : f # g")],
+  "two functions on a domain that stays empty": ["fails", { init: "x = {}", inv: "\\E f, g \\in [x -> 1..2] : f # g" }],
+  "two functions into one kind of record": [
+    "fails",
+    { init: 'x = {[t |-> "a"], [u |-> 1]}', inv: '\\E f, g \\in [1..2 -> {r \\in x : "t" \\in DOMAIN r}] : f # g' },
+  ],
+  "a fold that looks into its result": [
+    "open",
+    {
+      ...late("FoldSet(LAMBDA e, r : IF a \\in r THEN {} ELSE r \\cup {e}, {a}, {a}) = {a}"),
+      declarations: "CONSTANT a INSTANCE FiniteSetsExt",
+      config: "CONSTANT a = a",
+    },
+  ],
+  "a late CHOOSE with two candidates": [
+    "open",
+    { next: "x' = IF x > 1000 THEN CHOOSE n \\in {-1, -2} : TRUE ELSE x + 1", inv: "x >= 0" },
+  ],
   "a negative dividend": ["fails", { next: "x' = (x - 1) \\div 2", inv: "x = 0" }],
 };
 
