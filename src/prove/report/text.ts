@@ -97,7 +97,8 @@ function formatConclusion(result: ProofResult, style: Style): string[] {
       return titled(
         "Fails",
         style.bad,
-        `: a run ${result.basis ? `of ${sanitize(result.basis.specification)}` : "from an initial state"} refutes ${joinWords(names)}.`,
+        `: a run ${result.basis ? `of ${sanitize(result.basis.specification)}` : "from an initial state"} ` +
+          `refutes ${joinWords(names)}.`,
       );
     case "undecided": {
       const open = `${joinWords(names)} ${names.length === 1 ? "is" : "are"} neither proved nor refuted`;
