@@ -2,6 +2,7 @@ import { cached } from "../base/cached.js";
 import type { Model } from "../steps/model.js";
 import { hasTooManySets } from "./check/arbitrary-sets.js";
 import { compareSizes } from "./check/small-sizes.js";
+import { thresholdsOf } from "./concrete/large-numbers.js";
 import { sizeFrom, type Size as Tuple } from "./problem.js";
 import { announce, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
 import { DeepSearch, type Refutations, searchBriefly } from "./refute/refute.js";
@@ -13,6 +14,8 @@ type Size = Tuple | undefined;
 /** An induction can fail at a small cut, in a state that only a large choice reaches soon. */
 const LARGE_CUT = 2 ** 30;
 const MAX_WALKED_SIZE = 9;
+/** Smaller sizes are tried anyway, and at larger ones a walk is too short to move each process. */
+const NAMED_SIZES = { from: 4, to: 300, count: 12 };
 /** Claims that are inductive at the first size, but not at a later one, are likely to be false there. */
 const LATER_SIZE_FACTOR = 6;
 
@@ -59,6 +62,25 @@ export class ViolationStage {
   byWalks(seconds: number): Promise<void> {
     const least = this.state.sizes?.least.filter((size) => Math.max(...Object.values(size)) <= MAX_WALKED_SIZE) ?? [];
     return this.#searchDeeply([...new Set([...least, ...this.#likelySizes()])], seconds, "walk");
+  }
+
+  /** Walks where one constant has just passed a number of the spec, such as a capacity or a modulus. */
+  atNamedSizes(seconds: number): Promise<void> {
+    return this.#searchDeeply(this.namedSizes, seconds, "walk");
+  }
+
+  get namedSizes(): readonly Size[] {
+    const { sizes, problem } = this.state;
+    const base = sizes?.confirming[0];
+    if (base === undefined) return [];
+    const names = Object.keys(base).filter((name) => name !== problem.input.cut);
+    const named = thresholdsOf(problem.at(base).model)
+      .filter((number) => NAMED_SIZES.from <= number && number <= NAMED_SIZES.to)
+      .sort((one, other) => one - other);
+    const all = [1, 0, 2].flatMap((gain) =>
+      named.flatMap((number) => names.map((name) => sizeFrom(Object.entries({ ...base, [name]: number + gain })))),
+    );
+    return [...new Set(all)].filter((size) => !sizes?.least.includes(size)).slice(0, NAMED_SIZES.count);
   }
 
   async deeply(seconds: number): Promise<void> {

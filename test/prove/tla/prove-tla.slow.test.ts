@@ -82,3 +82,12 @@ Inv == \A p \in S, q \in ${others} : pc[p] = "idle" \/ pc[q] = "idle"`;
   const { result, report } = await proveModule(body, "CONSTANTS S = {a, b} T = {c} INVARIANT Inv", { every: "S" });
   expect(result, report).toMatchObject({ status: "proved", lemmas: { name: "Reason" } });
 });
+
+it("finds a violation that needs as many processes as a number of the module", async () => {
+  const body = String.raw`CONSTANT N VARIABLES here, count
+Init == here = {} /\ count = 0
+Next == \E p \in (1..N) \ here : here' = here \cup {p} /\ count' = (count + 1) % 20
+Inv == count = 0 => here = {}`;
+  const [claim] = (await proveModule(body, "CONSTANT N = 2 INVARIANT Inv", { every: "N" })).result.claims;
+  expect(claim?.trace?.states).toHaveLength(21);
+});
