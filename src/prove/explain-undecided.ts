@@ -5,14 +5,11 @@ import type { Failure } from "./check/induction.js";
 import type { Deadline } from "./deadline.js";
 import { Unencodable } from "./encode/system.js";
 import { candidatesOf, isSmall, type ProofState, problemAt, provableSubjects } from "./proof-state.js";
-import type { ProofVerdict } from "./result.js";
+import { NO_BOUND, type ProofVerdict } from "./result.js";
 import { withSize } from "./scope.js";
 import type { Subject } from "./verdicts.js";
 
 const MAX_SUBJECT_SECONDS = 15;
-
-export const NO_BOUND =
-  "no bound was proved for a sequence or mailbox: give it a `max`, or state its bound as an invariant";
 
 /** Gives each open subject its reason, and a counterexample to induction that all proved invariants allow. */
 export function explainUndecided(state: ProofState, deadline: Deadline): void {
@@ -43,7 +40,9 @@ function counterexampleOf(goal: Subject, state: ProofState, deadline: Deadline) 
   const assumed = proof?.claims ?? (proposal ? [state.problem.model.claims.length] : []);
   // One that the unproved invariants allow too shows best what is missing.
   const strong = [...new Set([...assumed, ...candidatesOf(state)])];
-  const weak = goal === "errors" ? assumed : [...assumed, goal];
+  // If only a bound is missing, a state that the invariants exclude would mislead.
+  const lacksOnlyRoom = proof === undefined && written?.failures.size === 1 && written.failures.has("room");
+  const weak = lacksOnlyRoom ? strong : goal === "errors" ? assumed : [...assumed, goal];
   const suspects = [...state.suspectSizes].filter(isSmall);
   for (const size of sizes ? new Set([...sizes.confirming, ...suspects]) : [undefined]) {
     if (deadline.isOver || problemAt(state, size).compilation.model === undefined) continue;

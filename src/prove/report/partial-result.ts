@@ -1,7 +1,7 @@
 import type { Outline } from "../../engine/outline.js";
 import type { Cut } from "../../engine/result.js";
 import { formatTimeLimit } from "../../report/phrases.js";
-import type { ProofResult, ProofVerdict } from "../result.js";
+import { NO_BOUND, NO_TLA_BOUND, type ProofResult, type ProofVerdict } from "../result.js";
 
 /** Returns the result of a proof that has reported nothing yet. */
 export function emptyResult(model: Outline, names: readonly string[] = []): ProofResult {
@@ -32,7 +32,8 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
   if (known.status === "proved" && isTrusted) return known;
   const open = { status: "undecided", reason: describeCut(cut) } as const;
   const settle = <Verdict extends ProofVerdict>(verdict: Verdict): Verdict => {
-    if (verdict.status === "undecided") return verdict.refusal ? verdict : { ...verdict, ...open };
+    const lacksBound = verdict.reason === NO_BOUND || verdict.reason === NO_TLA_BOUND;
+    if (verdict.status === "undecided") return verdict.refusal || lacksBound ? verdict : { ...verdict, ...open };
     if (verdict.status === "fails" || isTrusted) return verdict;
     return { ...verdict, ...open, uses: undefined, usesLemmas: undefined, counterexample: undefined };
   };

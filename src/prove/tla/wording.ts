@@ -1,7 +1,7 @@
 /* Restates what the prover and the compiler say about a translation in the terms of its module. */
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { isInside, type Span } from "../../base/source.js";
-import { NO_BOUND } from "../explain-undecided.js";
+import { NO_BOUND, NO_TLA_BOUND } from "../result.js";
 import { cannotTake } from "./errors.js";
 import type { Site, Translation } from "./translate/translation.js";
 
@@ -24,8 +24,7 @@ export function integerOf(id: string, { constants }: Translation): string | unde
 
 /** Restates an activity or a reason. */
 export function restateClause(clause: string, translation: Translation): string {
-  if (clause === NO_BOUND)
-    return "a sequence needs a proved bound on its length, the same for all constants of `--every`";
+  if (clause === NO_BOUND) return NO_TLA_BOUND;
   const restateSize = (size: string, before: string, after = ""): string => {
     const values = [...size.matchAll(/(\w+)( = -?\d+)/g)].flatMap(
       ([, id = "", value = ""]) => integerOf(id, translation)?.concat(value) ?? [],

@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { ProofOptions } from "../../../src/prove/options.js";
+import { cutShort } from "../../../src/prove/report/partial-result.js";
 import { formatProof } from "../../../src/prove/report/text.js";
 import { Guard } from "../../../src/prove/tla/guard/guard.js";
 import { proveTla } from "../../../src/prove/tla/prove-tla.js";
@@ -90,4 +91,18 @@ Next == \E p \in (1..N) \ here : here' = here \cup {p} /\ count' = (count + 1) %
 Inv == count = 0 => here = {}`;
   const [claim] = (await proveModule(body, "CONSTANT N = 2 INVARIANT Inv", { every: "N" })).result.claims;
   expect(claim?.trace?.states).toHaveLength(21);
+});
+
+it("blames only the length of a growing queue, even at a time limit", async () => {
+  const body = String.raw`INSTANCE Sequences VARIABLES q, has
+Init == q = <<>> /\ has = FALSE
+Next == (q' = Append(q, 0) /\ has' = TRUE) \/ (has /\ q' = Tail(q) /\ has' = FALSE)
+Inv == has => Len(q) > 0`;
+  const onProgress: ProofOptions["onProgress"] = ({ result }) => {
+    if (result.errors.reason?.includes("bound")) throw cutShort(result, { kind: "time", seconds: 1 });
+  };
+  await expect(proveModule(body, "INVARIANT Inv", { onProgress })).rejects.toMatchObject({
+    claims: [{ reason: expect.stringContaining("bound on its length") }],
+    errors: { counterexample: undefined },
+  });
 });
