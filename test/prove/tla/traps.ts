@@ -44,6 +44,24 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
   "two arms of a CASE that apply": ["open", { next: "x' = CASE x >= 0 -> 0 [] x <= 0 -> 1", inv: "x = 0" }],
   "an error in a value that nothing reads": ["fails", { next: "x' = <<0, 1 \\div x>>[1]", inv: "x = 0" }],
   "a CHOOSE with two candidates": ["open", { init: "x = 1", next: "x' = CHOOSE n \\in 1..2 : TRUE", inv: "x = 1" }],
+  "a maximum and a minimum by CHOOSE": [
+    "proved",
+    {
+      ...everyN("N > 0 V == {x[i] : i \\in 1..N}"),
+      init: "x = [i \\in 1..N |-> 0]",
+      next: `\\/ x' = [x EXCEPT ![1] = 1 + CHOOSE m \\in V : \\A n \\in V : m >= n]
+        \\/ x' = [x EXCEPT ![N] = CHOOSE m \\in V : \\A n \\in V : m <= n]`,
+      inv: "\\A i \\in 2..N : x[i] = 0 /\\ x[1] >= 0",
+    },
+  ],
+  "a CHOOSE that resembles a maximum": [
+    "open",
+    { declarations: "A == 1..3 B == 1..2", inv: "x + 3 = CHOOSE m \\in A : \\A n \\in B : n <= m" },
+  ],
+  "the maximum of an empty set": [
+    "fails",
+    { declarations: "A == 1..x", next: "x' = CHOOSE m \\in A : \\A n \\in A : n <= m", inv: "x = 0" },
+  ],
   "the same choice from a whole set": ["proved", { ...anyOfS, inv: "x = CHOOSE t \\in S : TRUE" }],
   "a choice from a whole set and from a part": [
     "open",

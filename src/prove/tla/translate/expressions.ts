@@ -1,6 +1,7 @@
 import type { Binder, Expr, ExprNode } from "../../../tla/core.js";
 import { isAtMost, shifted } from "./bounds.js";
 import { draft } from "./draft.js";
+import { extremeOf } from "./extremes.js";
 import { functionSet, product } from "./function-sets.js";
 import { apply, domainOf, except, functionOf, functionsOn, sequenceOf } from "./functions.js";
 import { callNative } from "./library.js";
@@ -186,6 +187,8 @@ function valueOfNode(expr: Expr, scope: Scope): Value {
       const test = (each: Value): string => translateCondition(expr.body, bindAll([expr.binder], [each], scope));
       if (expr.kind === "filter") return filtered(set, test);
       const [x, candidate] = local(elementTypeOf(set), expr.binder.names[0]?.name);
+      const extreme = soleOf(candidate.type)?.kind === "integer" && extremeOf(expr, scope);
+      if (extreme) return opaque(`${extreme}(${printSet(set)})`, candidate.type);
       const condition = test(candidate);
       const whole = set.isExact && condition === "true" ? soleOf(candidate.type) : undefined;
       // Nothing else tells these elements apart, so they can be numbered from the chosen one.
