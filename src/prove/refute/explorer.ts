@@ -2,6 +2,7 @@ import { State } from "../../typed/interpreter/semantics/frame.js";
 import { eachNumber, thresholdsOf, withNeighbours } from "../concrete/large-numbers.js";
 import { type Actor, Runner, statesOf } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
+import { spend } from "../work.js";
 import type { Goal, Goals } from "./replay.js";
 
 /** A step that can be tried in other states too. `branch` counts the actor's branches that change the state. */
@@ -25,6 +26,7 @@ export interface Violation {
 /** A breadth-first search from the initial states reaches smaller thresholds. */
 const MIN_THRESHOLD = 8;
 const NUMBERS_OF_SMALL_STATE = 100;
+const NUMBERS_PER_NODE = 5;
 const MAX_NUMBERS = 18;
 const STATES_AT_THRESHOLD = 1500;
 
@@ -138,6 +140,8 @@ export class Explorer {
       if (++unchecked >= cost) unchecked = 0;
       if (unchecked === 0) this.check(visit);
       if (taken % 16 === 0) cost = costOf(visit);
+      // The interpreter counts one node for an operation that copies a long sequence.
+      if (cost > 1) spend("interpretedNode", (NUMBERS_OF_SMALL_STATE * Math.sqrt(cost)) / NUMBERS_PER_NODE);
       if (this.#passesThreshold(last.state, visit.state, passed)) this.lookAround(last);
       last = visit;
     }
