@@ -358,7 +358,7 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   "prove/report": { folders: [...outline, "report", "prove/problem"] },
   /** The strategy of a proof. */
-  prove: { folders: [...symbolic, "steps", "check", "prove/check", "prove/find", "prove/refute"] },
+  prove: { folders: [...symbolic, "steps", "check", "prove/check", "prove/concrete", "prove/find", "prove/refute"] },
   "prove/table": {
     folders: [...symbolic, "steps", "prove", "prove/check", "prove/concrete", "prove/find", "prove/refute"],
   },
