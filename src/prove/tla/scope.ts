@@ -1,10 +1,12 @@
 /* What the verdicts on a TLA+ model assume. */
+
 import { joinCode, joinList } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import type { Model } from "../../steps/model.js";
 import { quoteOnOneLine } from "../../steps/quote.js";
 import type { TlaModel } from "../../tla/engine/model.js";
 import { namesIn } from "../../tla/engine/notes/constant-values.js";
+import { reachedFrom } from "../../tla/evaluate/reach.js";
 import type { EveryRange, ProofBasis, ProofResult } from "../result.js";
 import type { Translation } from "./translate/translation.js";
 import { integerOf } from "./wording.js";
@@ -112,7 +114,18 @@ function basisOf({ spec }: TlaModel, { specification, constants, overrides }: Tr
   return { specification, assumptions, replaced: replaced(true), ignored: [...ignored, ...replaced(false)] };
 }
 
-export function quote(span: Span, { source }: TlaModel): string {
-  const withoutComments = source.slice(span).replaceAll(/("(?:[^"\\]|\\.)*")|\\\*.*/g, "$1");
+/** Returns a formula on one line. Parentheses keep the meaning of the bullet lists of `ASSUME`s. */
+export function quote(span: Span, { source, spec }: TlaModel): string {
+  const characters = source.slice(span).split("");
+  const isInside = ({ start, end }: Span) => span.start <= start && end <= span.end;
+  for (const list of new Set(reachedFrom(spec.assumptions.map(({ expr }) => expr)))) {
+    if ((list.kind !== "and" && list.kind !== "or") || !isInside(list.span)) continue;
+    if (!/^(\/\\|\\\/|[∧∨])/.test(source.slice(list.span))) continue;
+    for (const { start, end } of [list, ...list.items].map((each) => each.span)) {
+      characters[start - span.start] = `(${characters[start - span.start]}`;
+      characters[end - span.start - 1] += ")";
+    }
+  }
+  const withoutComments = characters.join("").replaceAll(/("(?:[^"\\]|\\.)*")|\\\*.*/g, "$1");
   return withoutComments.replaceAll(/\s+/g, " ").trim();
 }

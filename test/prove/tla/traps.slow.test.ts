@@ -27,6 +27,7 @@ test("a proof that leaves out N = 0 says so", async () => {
 test.each([
   ["Few(k) == k < 50 ASSUME Few(N)", "Few(N)"],
   ["ASSUME LET k == N IN k < 50", "LET k == N IN k < 50"],
+  ["ASSUME\n  \\/ N > 9 => N = 10\n  \\/ N = 20", "(\\/ (N > 9 => N = 10) \\/ (N = 20))"],
   ["ASSUME Positive(50 - N)", "Positive(50 - N)"],
   ["Int == 0..49 ASSUME N \\in Int /\\ N > 0", "N \\in Int"],
 ])("a proof states the condition of %s", async (assumption, condition) => {
