@@ -40,8 +40,17 @@ export function contentsOf(places: readonly Term[], survey: Survey): Term[] {
       .filter((other) => other.sort.element.is(sort.element))
       .flatMap((other) => overlapsOf(collection, other));
     const emptiness = type.kind === "set" ? [conditionOf(`${text} == {}`, `${text} != {}`, [collection])] : [];
-    return [...emptiness, ...members, ...subsets, ...messagesIn(collection, values, survey)];
+    return [...emptiness, ...literalsIn(collection), ...members, ...subsets, ...messagesIn(collection, values, survey)];
   });
+}
+
+/** A set of a few numbers, such as the values that a read may return, is tested for those that the spec names. */
+function literalsIn(collection: Term): Term[] {
+  const { type, sort } = collection;
+  if (type.kind !== "set" || type.of.kind !== "range") return [];
+  const literals = [...sort.element.constants].filter((text) => /^\d+$/.test(text));
+  const namesAll = literals.length === type.of.high - type.of.low + 1 && literals.length <= MAX_FIELD_VALUES;
+  return namesAll ? literals.map((text) => membership(text, collection, [])) : [];
 }
 
 function overlapsOf(one: Term, other: Term): Term[] {
