@@ -7,6 +7,7 @@ import { FileTabs } from "./files/file-tabs.jsx";
 import {
   activeTab,
   isNarrow,
+  isOverview,
   isRunVisible,
   isTabVisible,
   keepTab,
@@ -36,6 +37,8 @@ const loaders: Readonly<Record<Tab, () => Promise<ComponentType<TabProps>>>> = {
 const SPOILERS: readonly Tab[] = ["State graph", "Proof"];
 
 export function TabBar() {
+  // A first look at a failure has few controls. A weak invariant has its own way to the proof.
+  const tabs = TABS.filter((tab) => tab !== "Proof" || !isOverview.value);
   return (
     <nav class="tabs" aria-label="Views">
       {isNarrow.value && (
@@ -43,7 +46,7 @@ export function TabBar() {
           Run
         </button>
       )}
-      {TABS.map((tab) => (
+      {tabs.map((tab) => (
         <button
           key={tab}
           type="button"
