@@ -1,5 +1,6 @@
 import { useSignal } from "@preact/signals";
-import { ShownWeakness, weaknessOf } from "../induction/check-result.jsx";
+import { ShownWeakness } from "../induction/check-result.jsx";
+import { weaknessOf } from "../induction/weakness.js";
 import { downloadFile, stemOf } from "../page/files/local-files.js";
 import { isOverview } from "../page/layout.js";
 import type { Session, Shown } from "../page/session/session.js";

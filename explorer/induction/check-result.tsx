@@ -1,23 +1,13 @@
 import { useState } from "preact/hooks";
 import { joinWords } from "../../src/report/phrases.js";
-import { isSameDatum } from "../../src/report/plain-data.js";
 import { TABS } from "../page/layout.js";
 import type { Session } from "../page/session/session.js";
 import { useReply } from "../page/widgets/use-reply.js";
 import { openProof } from "../proof/choices.js";
 import type { SpecInput } from "../types.js";
-import type { Outcome, Weakness } from "../worker/check.js";
+import type { Outcome } from "../worker/check.js";
 
 /* What the panels of a check say about induction. The pictures load on demand. */
-
-/** Returns the counterexample to induction in whose first state the walk starts, also after steps by hand. */
-export function weaknessOf({ shown, run }: Session): Weakness | undefined {
-  const [latest, { outcome, walk } = {}] = [run.value, shown.value];
-  if (outcome !== undefined || latest.kind !== "done" || latest.report.errors !== undefined) return outcome?.weakness;
-  const isStart = ({ weakness, trace }: Outcome) =>
-    weakness && isSameDatum(trace?.states[0]?.values, walk?.start.values);
-  return latest.report.outcomes.find(isStart)?.weakness;
-}
 
 /** Shows the counterexample to induction of the current outcome. */
 export function ShownWeakness({ session }: { readonly session: Session }) {

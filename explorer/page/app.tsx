@@ -1,6 +1,6 @@
 import { useComputed } from "@preact/signals";
 import { ComparisonWindow } from "../diagrams/two-runs-window.jsx";
-import { weaknessOf } from "../induction/check-result.jsx";
+import { weaknessOf } from "../induction/weakness.js";
 import { EditNotices } from "./files/edit-notices.jsx";
 import { ShareDialog } from "./files/share.jsx";
 import { SpecMenu } from "./files/spec-menu.jsx";

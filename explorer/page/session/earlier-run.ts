@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import { isSameDatum } from "../../../src/report/plain-data.js";
-import { weaknessOf } from "../../induction/check-result.jsx";
+import { weaknessOf } from "../../induction/weakness.js";
 import type { Walk } from "../../types.js";
 import type { Comparison, SpecRun } from "../../worker/two-runs.js";
 import { labOf } from "./lab.js";

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from "preact/hooks";
-import { ShownWeakness, weaknessOf } from "../../induction/check-result.jsx";
+import { ShownWeakness } from "../../induction/check-result.jsx";
+import { weaknessOf } from "../../induction/weakness.js";
 import { activeTab, hasDetails, isOverview, isTabVisible } from "../layout.js";
 import type { Session } from "../session/session.js";
 import { ClaimValues } from "./claim-values.jsx";

@@ -2,7 +2,7 @@ import type { StepperStep, TraceStep } from "everystep";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { tagsOf } from "../../../src/report/messages/step-tags.js";
 import { truncate } from "../../../src/report/printable-text.js";
-import { weaknessOf } from "../../induction/check-result.jsx";
+import { weaknessOf } from "../../induction/weakness.js";
 import type { Session, Shown } from "../session/session.js";
 import { moveFocus, rovingItem } from "../widgets/roving-focus.js";
 import { colourByParticipant } from "./actors.js";
