@@ -62,3 +62,6 @@ export interface Site {
 export function isRefinement(kind: string | undefined): boolean {
   return kind === "refines" || kind === "step refines";
 }
+
+/** The code of the error that a TLA+ module lacks a claim. */
+export const UNKNOWN_TLA_CLAIM = "E1006";

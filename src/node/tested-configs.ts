@@ -1,7 +1,7 @@
 /* Finds and compiles the TLA+ configurations of `everystep test`. */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, parse, resolve } from "node:path";
-import type { ChosenModel } from "../base/claims.js";
+import { type ChosenModel, UNKNOWN_TLA_CLAIM } from "../base/claims.js";
 import { hasExpectations, namedModuleIn, parseExpectations, wrongExpectation } from "../base/config-expectations.js";
 import { suggestionHint } from "../base/diagnostic.js";
 import { Source } from "../base/source.js";
@@ -78,7 +78,7 @@ export async function compileTest(
   const constraints = compilation.model?.constraints.map(({ name }) => name);
   for (const each of named) {
     const unknown = compilation.diagnostics.find(
-      ({ code, message }) => code === "E1006" && message.endsWith(`\`${each.claim}\``),
+      ({ code, message }) => code === UNKNOWN_TLA_CLAIM && message.endsWith(`\`${each.claim}\``),
     );
     if (unknown !== undefined) throw wrongExpectation(source, each.span, unknown.message, unknown.hint);
     for (const name of "within" in each ? each.within : []) {

@@ -1,5 +1,6 @@
 import { type Diagnostic, suggestionHint } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
+import { CANNOT_VARY } from "../../steps/errors/proofs.js";
 
 function refusal(code: string, message: string, span?: Span, hint?: string): Diagnostic {
   return { code, severity: "error", message, notes: [], ...(span && { span }), ...(hint && { hint }) };
@@ -20,5 +21,5 @@ export function temporalClaim(name: string, span?: Span): Diagnostic {
 
 export function unknownConstant(name: string, known: readonly string[]): Diagnostic {
   const hint = suggestionHint(name, known) ?? "`--every` takes a name that `CONSTANT` declares";
-  return refusal("E1310", `the module has no constant \`${name}\``, undefined, hint);
+  return refusal(CANNOT_VARY, `the module has no constant \`${name}\``, undefined, hint);
 }

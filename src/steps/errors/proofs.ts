@@ -1,6 +1,9 @@
 import { type Diagnostic, error } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 
+/** Proofs of TLA+ use this code too. */
+export const CANNOT_VARY = "E1310";
+
 /* E131x: constants that a proof cannot leave symbolic. */
 
 const FIXED_SIZE = "or prove the claim for fixed constants";
@@ -9,7 +12,7 @@ const FIXED_SIZE = "or prove the claim for fixed constants";
 export function cannotVary(span: Span, name: string, candidates: readonly string[]): Diagnostic {
   const names = candidates.map((each) => `\`${each}\``).join(", ");
   return error(
-    "E1310",
+    CANNOT_VARY,
     span,
     `a proof for every \`${name}\` needs an integer constant or a constant set of that name`,
     {
@@ -19,7 +22,7 @@ export function cannotVary(span: Span, name: string, candidates: readonly string
 }
 
 export function setWithoutFiniteType(span: Span, name: string): Diagnostic {
-  return error("E1310", span, `a proof for every set \`${name}\` needs a declared type with finitely many values`, {
+  return error(CANNOT_VARY, span, `a proof for every set \`${name}\` needs a declared type with finitely many values`, {
     hint: `say which elements it can have: \`const ${name}: set of 1..N = …\``,
   });
 }

@@ -1,3 +1,4 @@
+import { UNKNOWN_TLA_CLAIM } from "../../base/claims.js";
 import { type Diagnostic, error, joinCode, type Note, suggestionHint, warning } from "../../base/diagnostic.js";
 import { isInside, type Span } from "../../base/source.js";
 import { notationOf } from "../../engine/notation.js";
@@ -18,7 +19,7 @@ export function wrongLevel({ name, expr, span }: Named, section: string, found: 
 export function unknownClaim(name: string, { names }: Spec): Diagnostic {
   const definitions = [...names].flatMap(([each, { kind }]) => (kind === "definition" ? [each] : []));
   const hint = suggestionHint(name, [...definitions, "deadlock"]) ?? "name a definition of the module, or `deadlock`";
-  return { code: "E1006", severity: "error", message: `the spec has no claim \`${name}\``, notes: [], hint };
+  return { code: UNKNOWN_TLA_CLAIM, severity: "error", message: `the spec has no claim \`${name}\``, notes: [], hint };
 }
 
 export function actionAsConjunct(span: Span, name: string): Diagnostic {
