@@ -24,7 +24,7 @@ import { isLimit, Original, type Reader } from "./original.js";
 
 /** For the branches out of one state, or for one claim. The initial states have `INITIAL_FACTOR` times as much. */
 const [MAX_NODES, MAX_BRANCHES, MAX_VISITS, INITIAL_FACTOR] = [200_000, 1500, 50_000, 8];
-/** Of the branches that only the translation lists in a state, so many are sought in the spec. */
+/** Of the branches that only the translation lists in a state, this many are sought in the spec. */
 const MAX_SOUGHT = 8;
 const MAX_NUMBERS = 15;
 /** Mapping the value of a variable takes as long as this many nodes. */
