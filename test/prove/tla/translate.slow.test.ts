@@ -44,6 +44,13 @@ Nil ; x' \in S \/ x' \in SUBSET S
 Nil ; x' = IF x \in STRING THEN "b" ELSE "a"
 EmptyBag ; x' = (x (+) SetToBag({i, 1})) (-) SetToBag({2})
 0 ; x' = LET f[n \in Nat] == IF n = 0 THEN 1 ELSE 2 * f[n - 1] IN f[i % 3]
+0 ; x' = LET f[n \in 1..4] == IF n = 1 THEN x ELSE n * n + f[n - 1] IN f[i]
+0 ; x' = LET f[T \in SUBSET (1..i)] == IF T = {} THEN x ELSE LET n == CHOOSE n \in T : TRUE IN n + f[T \ {n}] IN f[2..i]
+{} ; x' = LET RECURSIVE F(_, _) F(k, T) == IF T = {} THEN x ELSE LET n == CHOOSE n \in T : TRUE IN {k * n} \cup F(k, T \ {n}) IN F(i, 1..i)
+<<5>> ; x' = LET RECURSIVE F(_) F(s) == IF s = <<>> THEN <<i>> ELSE Append(F(Tail(s)), Head(s) + Len(s)) IN F(x)
+<<5>> ; x' = LET RECURSIVE F(_) F(s) == IF Len(s) = 0 THEN i ELSE Head(s) + F(Tail(s)) IN Append(x, F(x))
+<<5>> ; x' = LET RECURSIVE F(_) F(s) == IF s = <<>> THEN i ELSE Head(s) - F(Tail(s)) IN Append(x, F(x))
+<<>> ; x' = LET RECURSIVE F(_) F(n) == IF n = 0 THEN x ELSE Append(F(n - 1), n) IN F(i)
 0 ; x' = CASE i < 3 -> i [] i = 2 -> 2 [] OTHER -> (x - 7) % N
 {} ; x' = UNION {{n \div k} : n, k \in {m \in 0..i : m > 0}}
 0 ; x' = Cardinality(Permutations(1..3)) + i
@@ -72,6 +79,8 @@ describe("a translation", () => {
     "[k \\in 1..2 |-> 0][i] = 0",
     "<<{}, {}>>[i] \\subseteq {}",
     "(1 :> 0 @@ 4 :> 0)[i] # 1",
+    "LET f[n \\in 1..3] == IF n = 0 THEN 0 ELSE 1 + f[n - 1] IN f[i] = 3",
+    "LET RECURSIVE F(_) F(n) == IF n = 4 THEN 0 ELSE 1 + F(n - 1) IN F(i) = 0",
   ])("concludes nothing from the type of an undefined value: %s", async (claim) => {
     expect((await run(translated(claiming(claim)).translation.text)).status).toBe("fails");
   });
@@ -124,4 +133,17 @@ describe("a translation", () => {
     ).translation;
     expect((await run(text)).status).toBe("holds");
   });
+});
+
+test.each([
+  "n - F(k, T \\ {n})",
+  "n + 2 * F(k, T \\ {n})",
+  "n * Cardinality(T) + F(k, T \\ {n})",
+  "n * k + F(k + 1, T \\ {n})",
+  "n + F(k, T \\ {n, 2})",
+  "(IF 2 \\in T THEN n ELSE 0) + F(k, T \\ {n})",
+  "(CHOOSE m \\in T : m > 1) + F(k, T \\ {n})",
+])("a recursion with the step %s depends on the order, and is no sum", (step) => {
+  const sum = `RECURSIVE F(_, _)\nF(k, T) == IF T = {} THEN 0 ELSE LET n == CHOOSE n \\in T : TRUE IN ${step}`;
+  expect(translated(claiming("F(1, 1..i) > 0", sum)).translation.refusedClaims).toHaveLength(1);
 });

@@ -5,6 +5,7 @@ import { extremeOf } from "./extremes.js";
 import { functionSet, product } from "./function-sets.js";
 import { apply, domainOf, except, functionOf, functionsOn, sequenceOf } from "./functions.js";
 import { callNative } from "./library.js";
+import { asFold, isRecursive } from "./recursion.js";
 import {
   crossWays,
   elementTypeOf,
@@ -72,6 +73,10 @@ function translateAnew(given: Expr, outer: Scope): Value {
       const { name } = definition;
       const help = `make it a model value: \`--const ${name}=${name}\`, or \`CONSTANT ${name} = ${name}\` in the .cfg`;
       refuse("a `CHOOSE` without a set", expr.span, help);
+    }
+    if (definition?.body === expr && isRecursive(definition)) {
+      const fold = asFold(definition, definition.parameters, { expr, scope });
+      if (fold !== undefined) return scope.globals.folded({ expr: given, scope: outer }) ?? fold;
     }
     const value = attempt(() => at(expr.span, scope, () => valueOfNode(expr, scope)));
     if (value instanceof Untranslatable) {
@@ -186,6 +191,7 @@ function valueOfNode(expr: Expr, scope: Scope): Value {
       const set = setIn(expr.binder, scope);
       const test = (each: Value): string => translateCondition(expr.body, bindAll([expr.binder], [each], scope));
       if (expr.kind === "filter") return filtered(set, test);
+      if (set.chosen && expr.body.kind === "boolean" && test(set.chosen) === "true") return set.chosen;
       const [x, candidate] = local(elementTypeOf(set), expr.binder.names[0]?.name);
       const extreme = soleOf(candidate.type)?.kind === "integer" && extremeOf(expr, scope);
       if (extreme) return opaque(`${extreme}(${printSet(set)})`, candidate.type);
@@ -234,11 +240,11 @@ function valueOfNode(expr: Expr, scope: Scope): Value {
   }
 }
 
-function valueOfName({ target, span }: ExprNode<"call">, scope: Scope): Value {
+function valueOfName({ target, args, span }: ExprNode<"call">, scope: Scope): Value {
   if (target.kind === "constant") return scope.globals.constant(target);
   const value = target.kind === "variable" ? scope.now.get(target) : (scope.names.get(target) as Value | undefined);
   if (value === undefined) throw new Unassigned(`a use of \`${target.name}\` before it has a value`, span);
-  return value;
+  return value.recur?.(args, scope) ?? value;
 }
 
 function valueOfNative({ name, args }: ExprNode<"native">, scope: Scope): Value {
@@ -358,10 +364,23 @@ function valueOfFunction(expr: ExprNode<"function">, scope: Scope): Value {
 /** A function that is written out is not built, so it may be recursive, or have an infinite domain. */
 function valueOfApplication(expr: ExprNode<"apply">, scope: Scope): Value {
   const f = open(expr.function, scope);
+  const known = f.expr.kind === "call" && f.expr.args.length === 0 ? f.scope.names.get(f.expr.target) : undefined;
+  if (known && "recur" in known && known.recur) return known.recur([expr.key], scope);
   const key = translateValue(expr.key, scope);
   if (f.expr.kind !== "function") return apply(translateValue(expr.function, scope), key);
   if (key.type.length === 0) return key;
   const { domain, valueAt } = partsOfFunction(f.expr, f.scope);
+  const { definition } = f;
+  const [binder, second] = f.expr.binders;
+  if (binder && !binder.isTuple && !second && definition?.body === f.expr && isRecursive(definition)) {
+    const fold = asFold(
+      definition,
+      binder.names,
+      { expr: f.expr.body, scope: bind(f.scope, binder.names, [key]) },
+      domain,
+    );
+    if (fold !== undefined) return fold;
+  }
   // This ends a recursion on a number with constant bounds.
   const [index, indices] = [soleOf(key.type), soleOf(elementTypeOf(domain))];
   if (index?.kind === "integer" && indices?.kind === "integer" && isAtMost(shifted(index.hi, 1), indices.lo))

@@ -25,6 +25,7 @@ import {
   single,
   textOf,
   truthOf,
+  valueAfter,
 } from "./values.js";
 
 /* The native operators of the built-in modules. */
@@ -62,12 +63,12 @@ function withSequence(value: Value, use: (text: string, sequence: Value) => Valu
   return sequence.type.length === 0 ? failure() : use(textOf(sequence), sequence);
 }
 
-function length(value: Value): Value {
+export function length(value: Value): Value {
   if (value.isSafe && value.items && !partOf(value.type, "record")) return numeral(value.items.length);
   return withSequence(value, (text, { isSafe }) => integer(`len(${text})`, { lo: fixed(0) }, { isSafe }));
 }
 
-function slice(value: Value, from: Value, to: Value): Value {
+export function slice(value: Value, from: Value, to: Value): Value {
   return withSequence(value, (text, { type }) => opaque(`${text}[${numberOf(from)}..${numberOf(to)}]`, type));
 }
 
@@ -84,7 +85,7 @@ function total(set: Value, term: Operator): Value {
 }
 
 /** TLA+ leaves the order open, so `step(element, rest)` has to be a sum or a union of `rest` and something else. */
-function foldSet(step: Operator, base: Value, set: Value): Value {
+export function foldSet(step: Operator, base: Value, set: Value): Value {
   const isSum = partOf(base.type, "integer") !== undefined;
   const term = (element: Value): Value => {
     // Its type is a guess. It is not safe, so nothing follows from that type, and each use stays in the text.
@@ -99,17 +100,17 @@ function foldSet(step: Operator, base: Value, set: Value): Value {
   return isSum ? arithmetic["+"](base, total(set, term)) : union(base, unionOfAll(image(set, term)));
 }
 
-function foldLeft(step: Operator, base: Value, over: Value): Value {
-  return withSequence(over, (text, sequence) => {
-    const [x, item] = local(itemTypeOf(sequence));
-    for (let { type } = base; ; ) {
-      const [id, sofar] = local(type);
-      const next = step(sofar, item);
-      if (isWithin(next.type, type))
-        return opaque(`(fold ${id} = ${typed(base.as(type), type)} for ${x} in ${text}: ${next.as(type)})`, type);
-      type = widened(type, join(type, next.type));
-    }
-  });
+/** `over` is the text of a sequence or a range, whose items have the type `of`. */
+export function foldInOrder(step: Operator, base: Value, over: string, of: Type): Value {
+  if (of.length === 0) return valueAfter([opaque(over, [{ kind: "sequence", of }])], base);
+  const [x, item] = local(of);
+  for (let { type } = base; ; ) {
+    const [id, sofar] = local(type);
+    const next = step(sofar, item);
+    if (isWithin(next.type, type))
+      return opaque(`(fold ${id} = ${typed(base.as(type), type)} for ${x} in ${over}: ${next.as(type)})`, type);
+    type = widened(type, join(type, next.type));
+  }
 }
 
 /** Those that read all their arguments, as values. */
@@ -131,7 +132,7 @@ const ON_VALUES: Readonly<Record<string, Operator>> = {
     return unionOfAll(listed(lengths.map((n) => functionSet(range(numeral(1), n), set))));
   },
   Len: length,
-  Head: (s) => withSequence(s, (text, sequence) => opaque(`head(${text})`, itemTypeOf(sequence))),
+  Head: (s) => s.head ?? withSequence(s, (text, sequence) => opaque(`head(${text})`, itemTypeOf(sequence))),
   Tail: (s) => withSequence(s, (text, { type }) => opaque(`tail(${text})`, type)),
   SubSeq: slice,
   Append: (s, item) =>
@@ -186,7 +187,8 @@ const OTHERS: Readonly<Record<string, (args: Arguments) => Value>> = {
   FoldSet: ({ value, operator }) => foldSet(operator(0), value(1), value(2)),
   FoldFunctionOnSet: ({ value, operator }) =>
     foldSet((key, rest) => operator(0)(apply(value(2), key), rest), value(1), value(3)),
-  FoldLeft: ({ value, operator }) => foldLeft(operator(0), value(1), value(2)),
+  FoldLeft: ({ value, operator }) =>
+    withSequence(value(2), (text, sequence) => foldInOrder(operator(0), value(1), text, itemTypeOf(sequence))),
 };
 
 /** True if the evaluator gives the operator the one value that TLA+ defines. */

@@ -1,4 +1,6 @@
+import type { Expr } from "../../../tla/core.js";
 import type { Bound } from "./bounds.js";
+import type { Scope } from "./scope.js";
 import type { Type } from "./types.js";
 
 /** A translated expression. The optional members tell more than its text. */
@@ -23,6 +25,14 @@ export interface Details {
   readonly place?: string | undefined;
   /** Present if it is the value at `base` after one assignment. */
   readonly change?: Change | undefined;
+
+  /* In the step of a recursion: */
+  /** Present if it stands for the definition itself. Returns the value of a call. */
+  readonly recur?: ((args: readonly Expr[], scope: Scope) => Value) | undefined;
+  /** `CHOOSE x \in set : TRUE` */
+  readonly chosen?: Value | undefined;
+  /** `Head(sequence)` */
+  readonly head?: Value | undefined;
 
   /* Of sets: */
   readonly members?: readonly Value[] | undefined;

@@ -1,0 +1,133 @@
+import { cached } from "../../../base/cached.js";
+import type { Definition, Expr, ExprNode, Name } from "../../../tla/core.js";
+import { reachedFrom } from "../../../tla/evaluate/index.js";
+import { arithmetic } from "./arithmetic.js";
+import { translateValue } from "./expressions.js";
+import { apply, asSequence } from "./functions.js";
+import { foldInOrder, foldSet, length, type Operator, slice } from "./library.js";
+import { elementTypeOf, member, printSet, subset } from "./relations.js";
+import { attempt, bind, open, type Scope, type Term } from "./scope.js";
+import { listed, range, setOf } from "./sets.js";
+import { and } from "./text.js";
+import { refuse, Untranslatable } from "./translation.js";
+import { soleOf } from "./types.js";
+import type { Value } from "./value.js";
+import { choice, failure, numeral, truthOf, tuple } from "./values.js";
+
+/*
+ * Turns `F(p) == IF p = least THEN base ELSE step` into a fold, if each call of F in the step takes one from p and
+ * changes nothing else. That is `p - 1`, `Tail(p)`, or `p \ {CHOOSE x \in p : TRUE}`.
+ */
+
+interface Recursion {
+  readonly subject: Value;
+  /** That of a recursive function. */
+  readonly domain: Value | undefined;
+  base(least: Value): Value;
+  /** `rest` stands for the calls, whose argument has to pass the test. */
+  step(current: Value, rest: Value, isSmaller: (argument: Term) => boolean): Value;
+}
+
+const recursive = new WeakMap<Definition, boolean>();
+const nameOf = (expr: Expr | undefined) => (expr?.kind === "call" && expr.args.length === 0 ? expr.target : undefined);
+const refuseShape = (): never => refuse("this recursion");
+const is = (value: Value | undefined, expr: Expr | undefined, scope: Scope): boolean =>
+  expr !== undefined && translateValue(expr, scope) === value;
+
+export function isRecursive(definition: Definition): boolean {
+  const isCall = (expr: Expr) => expr.kind === "call" && expr.target === definition;
+  return cached(recursive, definition, () => [...reachedFrom([definition.body])].some(isCall));
+}
+
+/**
+ * Returns undefined for any other form, and for a literal, on which a recursion is unfolded.
+ *
+ * @param parameters those of the operator, or the bound name of the function. `scope` binds them.
+ */
+export function asFold(definition: Definition, parameters: readonly Name[], { expr, scope }: Term, domain?: Value) {
+  if (expr.kind !== "if" || expr.condition.kind !== "binary" || expr.condition.operator !== "equal") return undefined;
+  const { left, right } = expr.condition;
+  const opened = left.kind === "call" && left.args.length === 1 ? open(left, scope) : undefined;
+  const isLength = opened?.scope === scope && opened.expr.kind === "native" && opened.expr.name === "Len";
+  const tested = isLength ? (left as ExprNode<"call">).args[0] : left;
+  const name = nameOf(tested);
+  const fold = isLength ? right.kind === "integer" && right.value === 0 && overSequence : foldDownTo(right);
+  if (!fold || !tested || !name || !parameters.includes(name)) return undefined;
+
+  const step: Recursion["step"] = (current, rest, isSmaller) => {
+    const recur = (args: readonly Expr[], inner: Scope): Value => {
+      const isSameScope =
+        inner.now === home.now &&
+        inner.next === home.next &&
+        inner.instances === home.instances &&
+        [...home.names].every(([each, meaning]) => inner.names.get(each) === meaning);
+      const fits = (arg: Expr, i: number) =>
+        parameters[i] === name ? isSmaller(open(arg, inner)) : nameOf(arg) === parameters[i];
+      return isSameScope && args.length === parameters.length && args.every(fits) ? rest : refuseShape();
+    };
+    const home = bind(scope, [name, definition], [current, { ...failure(), recur }]);
+    return translateValue(expr.else, home);
+  };
+  const base = (least: Value): Value => translateValue(expr.then, bind(scope, [name], [least]));
+  const value = attempt(() => {
+    const subject = translateValue(tested, scope);
+    return subject.literal || subject.members?.length === 0 ? undefined : fold({ subject, domain, base, step });
+  });
+  return value instanceof Untranslatable ? undefined : value;
+}
+
+function foldDownTo(least: Expr): ((recursion: Recursion) => Value) | undefined {
+  if (least.kind === "integer") return (recursion) => overNumbers(recursion, numeral(least.value));
+  if (least.kind === "set" && least.items.length === 0) return overSet;
+  return least.kind === "tuple" && least.items.length === 0 ? overSequence : undefined;
+}
+
+/** The step sees one element of the set, and cannot write the set itself. */
+function overSet({ subject, domain, base, step }: Recursion): Value {
+  if (domain && !domain.base) refuseShape();
+  // This refuses an infinite set.
+  printSet(subject);
+  const add = (chosen: Value, rest: Value): Value => {
+    const current = setOf(elementTypeOf(subject), refuseShape, { chosen });
+    return step(current, rest, ({ expr, scope }) => {
+      if (expr.kind !== "binary" || expr.operator !== "difference" || !is(current, expr.left, scope)) return false;
+      return expr.right.kind === "set" && expr.right.items.length === 1 && is(chosen, expr.right.items[0], scope);
+    });
+  };
+  return choice(domain ? member(subject, domain) : "true", () => foldSet(add, base(listed([])), subject), failure);
+}
+
+function overSequence({ subject, domain, base, step }: Recursion): Value {
+  if (domain) refuseShape();
+  const size = length(subject);
+  const add = (first: Value, rest: Value): Value => {
+    const current = { ...slice(subject, first, size), head: apply(asSequence(subject), first) };
+    return step(
+      current,
+      rest,
+      ({ expr, scope }) => expr.kind === "native" && expr.name === "Tail" && is(current, expr.args[0], scope),
+    );
+  };
+  const fromEnd = (count: Value): Value => arithmetic["-"](arithmetic["+"](size, numeral(1)), count);
+  return overRange(add, base(tuple([])), range(numeral(1), size), fromEnd);
+}
+
+function overNumbers({ subject, domain, base, step }: Recursion, least: Value): Value {
+  if (soleOf(subject.type)?.kind !== "integer") refuseShape();
+  const add = (current: Value, rest: Value): Value =>
+    step(current, rest, ({ expr, scope }) => {
+      const [from, taken] = expr.kind === "native" && expr.name === "-" ? expr.args : [];
+      return taken?.kind === "integer" && taken.value === 1 && is(current, from, scope);
+    });
+  const fold = () => overRange(add, base(least), range(arithmetic["+"](least, numeral(1)), subject));
+  const isInDomain = domain ? subset(range(least, subject), domain) : "true";
+  return choice(and([truthOf(arithmetic["<="](least, subject)), isInDomain]), fold, failure);
+}
+
+/** A sum or a union needs no order, so the prover takes it over a range of any size. */
+function overRange(add: Operator, base: Value, indices: Value, nth = (count: Value) => count): Value {
+  const unordered = attempt(() => foldSet(add, base, indices));
+  if (!(unordered instanceof Untranslatable) && ["integer", "set"].includes(`${soleOf(base.type)?.kind}`))
+    return unordered;
+  return foldInOrder((rest, count) => add(nth(count), rest), base, printSet(indices), elementTypeOf(indices));
+}
