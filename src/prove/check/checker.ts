@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import type { Model } from "../../steps/model.js";
 import { encode } from "../encode/encode.js";
 import { mayBeBag } from "../encode/spec.js";
-import { BAGS, Unencodable } from "../encode/system.js";
+import { BAGS, LISTS, Unencodable } from "../encode/system.js";
 import type { Problem, Size } from "../problem.js";
 import type { ProofVerdict } from "../result.js";
 import type { Solver } from "../solver/session.js";
@@ -70,14 +70,20 @@ export class Checker {
       const failures = induction.failuresAmong(claims, effort, screen);
       return { induction, failures, claims: claims.filter((claim) => !failures.has(claim)) };
     };
+    // A claim that reads the order of a mailbox needs cells, for which the finder may yet prove a bound.
+    const orWith = (room: number, earlier: Attempt): Attempt => {
+      const next = earlier.failures.has("room") ? unlessRefused(() => attemptWith(room)) : undefined;
+      return next && [...next.failures.values()].every(({ kind }) => kind !== "refused") ? next : earlier;
+    };
     const mayUseBags = this.#model.channels.some(mayBeBag);
     const system = mayUseBags ? unlessRefused(() => this.induction(FIRST_ROOM).obligations.system) : undefined;
-    if (mayUseBags && system === undefined) return attemptWith(BAGS);
-    if (system?.hasUnlistedLoop) return unlessRefused(() => attemptWith(BAGS)) ?? attemptWith(FIRST_ROOM);
+    if (mayUseBags && system === undefined) return orWith(LISTS, attemptWith(BAGS));
+    if (system?.hasUnlistedLoop)
+      return orWith(LISTS, unlessRefused(() => attemptWith(BAGS)) ?? attemptWith(FIRST_ROOM));
     const first = attemptWith(FIRST_ROOM);
-    const withBags = mayUseBags && first.failures.has("room") ? unlessRefused(() => attemptWith(BAGS)) : undefined;
-    // A claim that reads the order of a mailbox needs sequences, for which the finder may yet prove a bound.
-    const best = withBags && [...withBags.failures.values()].every(({ kind }) => kind !== "refused") ? withBags : first;
+    const withCells = mayUseBags ? orWith(BAGS, first) : first;
+    const withLists = orWith(LISTS, withCells);
+    const best = withLists.failures.has("room") ? withCells : withLists;
     if (best.failures.size === 0 || first.failures.get("room")?.kind !== "broken") return best;
     const growth = effort.deadline.share(0.25, effort.querySeconds / 4);
     for (const room of MORE_ROOM) {

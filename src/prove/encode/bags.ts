@@ -2,11 +2,11 @@ import type { Channel, Type } from "../../typed/ir/ir.js";
 import { add, and, eq, ite, le, sum, type Term } from "../terms/term.js";
 import { equal } from "./compare.js";
 import { functionOn } from "./functions.js";
-import { guardedCells, isSorted, sequenceOf } from "./sequences.js";
-import { everyElement, filter, setOf, union } from "./sets.js";
+import { guardedCells, isSorted, positionsOf, sequenceOf } from "./sequences.js";
+import { everyElement, filter, image, setOf, union } from "./sets.js";
 import type { Spec } from "./spec.js";
 import type { SymbolicBag, SymbolicSet, SymbolicValue } from "./values.js";
-import { asKind, asOption, asTerm, isBag } from "./values.js";
+import { asKind, asOption, asTerm, isBag, isSequence, NONE } from "./values.js";
 
 /*
  * An unordered mailbox of any size, as the number of copies of each message. It stands for the sorted sequence that the
@@ -42,6 +42,8 @@ export function withCopies(bag: SymbolicBag, message: SymbolicValue, more: Term)
 
 /** Returns the distinct elements of a bag or a sequence. */
 export function messagesIn(mailbox: SymbolicValue): SymbolicSet {
+  if (isSequence(mailbox) && mailbox.kind === "list")
+    return image(positionsOf(mailbox), (at) => mailbox.at(asTerm(at)) ?? NONE);
   if (!isBag(mailbox)) return setOf(guardedCells(asKind(mailbox, "sequence")));
   return filter(mailbox.counts.keys, (message) => le(1, copiesOf(message, mailbox)));
 }

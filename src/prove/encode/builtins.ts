@@ -13,13 +13,12 @@ import { setLayout } from "./layout.js";
 import { times } from "./logic.js";
 import { isOrderable } from "./operators.js";
 import { demand, demandSafeInteger, type Scope, witnessIn } from "./scope.js";
-import { cellAt, concat, guardedCells, sequenceOf, slice, without } from "./sequences.js";
+import { cellAt, concat, positionsOf, sequenceOf, slice, without } from "./sequences.js";
 import {
   distinctElements,
   everyElement,
   hasElement,
   image,
-  interval,
   isSomeAnd,
   isSubset,
   lazySet,
@@ -30,16 +29,16 @@ import {
 } from "./sets.js";
 import type { Unknown } from "./system.js";
 import type { Universe } from "./types.js";
-import type { Guarded, SymbolicSequence, SymbolicSet, SymbolicValue } from "./values.js";
-import { asKind, asOption, asTerm, isBag, isSequence, merge, NONE } from "./values.js";
+import type { AnySequence, Guarded, SymbolicSet, SymbolicValue } from "./values.js";
+import { asKind, asOption, asSequence, asTerm, isBag, isSequence, merge, NONE } from "./values.js";
 
 export function evaluateBuiltin(expr: ExprNode<"builtin">, scope: Scope): SymbolicValue {
   const argument = (at: number) => present(expr.arguments[at]);
   const first = evaluateSome(argument(0), scope);
   const elementType = (): Type => kindOf(unwrapped(argument(0).type), "set").of;
-  const nonEmpty = (): SymbolicSequence => {
-    demand(le(1, asKind(first, "sequence").length), "empty", expr.span, scope);
-    return asKind(first, "sequence");
+  const nonEmpty = (): AnySequence => {
+    demand(le(1, asSequence(first).length), "empty", expr.span, scope);
+    return asSequence(first);
   };
   const orderable = (): SymbolicSet => {
     const hasNoNone = everyElement(asKind(first, "set"), (element) => isOrderable(element, elementType()));
@@ -50,7 +49,7 @@ export function evaluateBuiltin(expr: ExprNode<"builtin">, scope: Scope): Symbol
     case "size":
       return sizeOfSet(asKind(first, "set"));
     case "len":
-      return asKind(first, "sequence").length;
+      return asSequence(first).length;
     case "min":
     case "max":
       return extremeOf(listedIfPossible(orderable()), expr, scope);
@@ -66,13 +65,13 @@ export function evaluateBuiltin(expr: ExprNode<"builtin">, scope: Scope): Symbol
     case "head":
       return cellAt(nonEmpty(), 1) ?? NONE;
     case "last":
-      return cellAt(nonEmpty(), asKind(first, "sequence").length) ?? NONE;
+      return cellAt(nonEmpty(), asSequence(first).length) ?? NONE;
     case "tail":
       return without(nonEmpty(), 1);
     case "append":
-      return concat(asKind(first, "sequence"), sequenceOf([evaluate(argument(1), scope)]));
+      return concat(asSequence(first), sequenceOf([evaluate(argument(1), scope)]));
     case "slice": {
-      const whole = asKind(first, "sequence");
+      const whole = asSequence(first);
       const [low, high] = [evaluateTerm(argument(1), scope), evaluateTerm(argument(2), scope)];
       demand(implies(le(low, high), and(le(1, low), le(high, whole.length))), "key", expr.span, scope);
       return slice(whole, low, high);
@@ -84,11 +83,6 @@ export function evaluateBuiltin(expr: ExprNode<"builtin">, scope: Scope): Symbol
     case "powerset":
       return powerset(asKind(first, "set"), elementType(), scope.spec.universe);
   }
-}
-
-function positionsOf(whole: SymbolicSequence): SymbolicSet {
-  const list = () => guardedCells(whole).map(({ guard }, at) => ({ guard, value: at + 1 }));
-  return lazySet(list, interval(1, whole.length).has);
 }
 
 function rangeOf(whole: SymbolicValue): SymbolicSet {

@@ -3,9 +3,10 @@ import { all, and, eq, implies, lt, not, or, some, sortOf, type Term } from "../
 import { equalsBag } from "./bags.js";
 import { refuseOrder } from "./errors.js";
 import { valueOrNone } from "./functions.js";
+import { cellAt, everyCell, positionsOf } from "./sequences.js";
 import { everyElement, isSubset, sizeOfSet, someElement, union } from "./sets.js";
-import type { SymbolicFunction, SymbolicSet, SymbolicValue } from "./values.js";
-import { asKind, asOption, asTerm, isBag, isOption, isTerm } from "./values.js";
+import type { AnySequence, SymbolicFunction, SymbolicSet, SymbolicValue } from "./values.js";
+import { asKind, asOption, asSequence, asTerm, isBag, isOption, isTerm, NONE } from "./values.js";
 
 /* Equality and the canonical order, as `same` and `compare` in typed/values/value.ts define them. */
 
@@ -30,8 +31,11 @@ export function equal(left: SymbolicValue, right: SymbolicValue): Term {
       const items = [...left.items].map(([at, own]) => implies(eq(tag, at), equalLists(own, other.items.get(at))));
       return and(hasSameTag, all(items));
     }
+    case "list":
+      return equalCells(asSequence(right), left);
     case "sequence": {
-      const other = asKind(right, "sequence");
+      const other = asSequence(right);
+      if (other.kind === "list") return equalCells(left, other);
       const cells = pairsOf(left.cells, other.cells).map((pair, at) => implies(lt(at, left.length), equal(...pair)));
       return and(eq(left.length, other.length), all(cells));
     }
@@ -40,6 +44,13 @@ export function equal(left: SymbolicValue, right: SymbolicValue): Term {
     case "function":
       return equalFunctions(left, asKind(right, "function"));
   }
+}
+
+function equalCells(left: AnySequence, right: AnySequence): Term {
+  return and(
+    eq(left.length, right.length),
+    everyCell(left, (cell, at) => equal(cell, cellAt(right, at) ?? cell)),
+  );
 }
 
 function pairsOf(left: Values, right: Values): (readonly [SymbolicValue, SymbolicValue])[] {
@@ -75,9 +86,10 @@ export function less(left: SymbolicValue, right: SymbolicValue): Term {
       );
       return or(lt(left.tag, tag), some(cases));
     }
+    case "list":
     case "sequence": {
-      const { length, cells } = asKind(right, "sequence");
-      return or(lt(left.length, length), and(eq(left.length, length), lessLists(left.cells, cells, length)));
+      const other = asSequence(right);
+      return or(lt(left.length, other.length), and(eq(left.length, other.length), lessCells(left, other)));
     }
     case "bag":
       return refuseOrder();
@@ -94,6 +106,13 @@ export function less(left: SymbolicValue, right: SymbolicValue): Term {
       return isLessAtFirstDifference(keys, (key) => [valueOrNone(left, key), valueOrNone(other, key)]);
     }
   }
+}
+
+/** Both have the same length. */
+function lessCells(left: AnySequence, right: AnySequence): Term {
+  if (left.kind === "sequence" && right.kind === "sequence") return lessLists(left.cells, right.cells, right.length);
+  const cell = (whole: AnySequence, at: SymbolicValue) => cellAt(whole, asTerm(at)) ?? NONE;
+  return isLessAtFirstDifference(positionsOf(left), (at) => [cell(left, at), cell(right, at)]);
 }
 
 function lessLists(left: Values, right: Values, length: Term = left.length): Term {

@@ -11,7 +11,6 @@ import { functionOn, heldKeys, valueOrNone, withValue } from "./functions.js";
 import { requireBoundedKeys } from "./layout.js";
 import { nestLoops } from "./quantifiers.js";
 import {
-  bind,
   bindPattern,
   close,
   demand,
@@ -30,8 +29,6 @@ import {
   hasAtLeast,
   hasElement,
   isSubset,
-  listedIfPossible,
-  orderedElements,
   setOf,
   setOfValues,
   sizeOfSet,
@@ -110,20 +107,6 @@ export function evaluateMap({ binders, element }: ExprNode<"map">, scope: Scope)
     const { witness, result } = isolate(muted(scope), true, membersIn);
     return within(witness, result);
   });
-}
-
-export function evaluateFold({ accumulator, initial, binder, body }: ExprNode<"fold">, scope: Scope): SymbolicValue {
-  const first = evaluate(initial, scope);
-  const set = listedIfPossible(evaluateSet(binder.set, scope));
-  const isOne =
-    body.kind === "arithmetic" && body.operator === "+" && body.left.kind === "literal" && body.left.value === 1;
-  // `sum(1 for p in S)` is a size.
-  if (!set.isListed && first === 0 && isOne && body.right.kind === "binding" && body.right.binding === accumulator)
-    return sizeOfSet(set);
-  return orderedElements(set, "a `fold` or a sum over").reduce((before, { guard, value }) => {
-    const inner = bindPattern(present(binder.patterns[0]), value, bind(under(scope, guard), accumulator, before));
-    return merge(guard, evaluate(body, inner), before);
-  }, first);
 }
 
 function functionTypeOf({ type }: Expr): TypeOf<"function"> {

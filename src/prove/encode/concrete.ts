@@ -18,13 +18,14 @@ import { isNode, nodesOf, type Scalar, substitute, type Term, type Variable, var
 import { copiesOf, messagesIn } from "./bags.js";
 import { functionOn, heldKeys, tableOn, valueOrNone } from "./functions.js";
 import { asVariable, conjunctsOf, times } from "./logic.js";
-import { sequenceOf } from "./sequences.js";
+import { firstCells, sequenceOf } from "./sequences.js";
 import { setOfValues } from "./sets.js";
 import type { Valuation } from "./system.js";
 import type { Universe } from "./types.js";
 import {
   asKind,
   asOption,
+  asSequence,
   isBag,
   isTerm,
   NONE,
@@ -98,9 +99,10 @@ export class Decoder {
       }
       case "seq": {
         if (isBag(content)) return this.#decodeBag(content, type.of, chosen);
-        const { length, cells } = asKind(content, "sequence");
-        const used = cells.slice(0, Number(this.#scalar(length, chosen)));
-        return List(used.map((cell) => this.#decode(cell, type.of, chosen)));
+        const whole = asSequence(content);
+        const length = Number(this.#scalar(whole.length, chosen));
+        if (length > MAX_RANGE && whole.kind === "list") throw new RangeError("a sequence is too long");
+        return List(firstCells(whole, length).cells.map((cell) => this.#decode(cell, type.of, chosen)));
       }
       case "function": {
         const map = asKind(content, "function");

@@ -1,4 +1,4 @@
-/* The size of a set that cannot be listed. Its elements have to correspond to the integers of a range. */
+/* The size of a set that cannot be listed, and sums over it. Its elements have to correspond to a range of integers. */
 
 import { present } from "../../base/present.js";
 import { countOf, put } from "../terms/count.js";
@@ -19,9 +19,9 @@ import {
   within,
 } from "../terms/term.js";
 import { equal } from "./compare.js";
-import { refuse } from "./errors.js";
+import { refuse, refuseUnlisted } from "./errors.js";
 import { asVariable, conjunctsOf, forSome, times } from "./logic.js";
-import { isTerm, type Member, type SymbolicSet, type SymbolicValue } from "./values.js";
+import { isTerm, type Member, type SymbolicSet, type SymbolicValue, variant } from "./values.js";
 
 const MAX_CASES = 32;
 
@@ -33,11 +33,25 @@ const refuseSize = (): never =>
 
 export function countElements(set: SymbolicSet): Term {
   const members = set.members();
-  const numbers = members.flatMap(({ value }) => numberOf(value) ?? []);
-  if (numbers.length < members.length) return countRecords(members, set.members());
+  if (members.some(({ value }) => numberOf(value) === undefined)) return countRecords(members, set.members());
   const x = intVariable("x");
-  const cases = members.map(({ unknowns, guard }, at) => solvedFor(unknowns, and(guard, eq(present(numbers[at]), x))));
-  return countOf(x, some(cases), refuseSize);
+  return countOf(x, hasNumber(members, x, refuseSize), refuseSize);
+}
+
+export function sumOver(set: SymbolicSet, summand: (element: SymbolicValue) => Term): Term {
+  const refuseSum = (): never => refuseUnlisted("a `fold` or a sum over");
+  const [members, x] = [set.members(), intVariable("x")];
+  const condition = hasNumber(members, x, refuseSum);
+  if (members[0] === undefined) return 0;
+  return countOf(x, condition, refuseSum, summand(isTerm(members[0].value) ? x : { ...variant(0), tag: x }));
+}
+
+function hasNumber(members: readonly Member[], x: Variable, refuseOther: () => never): Term {
+  return some(
+    members.map(({ unknowns, guard, value }) =>
+      solvedFor(unknowns, and(guard, eq(numberOf(value) ?? refuseOther(), x))),
+    ),
+  );
 }
 
 /** Returns the number that identifies an integer or a symmetric value. */

@@ -28,7 +28,7 @@ import type {
   System,
   Valuation,
 } from "./system.js";
-import { BAGS } from "./system.js";
+import { BAGS, LISTS } from "./system.js";
 import { needsRoom, Universe } from "./types.js";
 
 export const DEFAULT_ROOM = 4;
@@ -55,10 +55,11 @@ class EncodedModel implements System {
     const symbolic = model.constants.filter(({ isSymbolic }) => isSymbolic);
     this.constants = new Map(symbolic.map(({ name }) => [name, intVariable(name)]));
     const universe = new Universe(
-      room === BAGS ? DEFAULT_ROOM : room,
+      room >= BAGS ? DEFAULT_ROOM : room,
       this.constants,
       boundedOverflowsOf(model),
-      room === BAGS,
+      room >= BAGS,
+      room === LISTS,
     );
     this.#universe = universe;
     const spec = this.#begin();

@@ -4,15 +4,9 @@ import type { Call } from "../../typed/ir/analysis/call-graph.js";
 import type { Expr, ExprNode, Pattern, Type } from "../../typed/ir/ir.js";
 import { and, eq, implies, lt, neg, not, or, some, type Term } from "../terms/term.js";
 import { evaluateBuiltin } from "./builtins.js";
-import {
-  evaluateEntries,
-  evaluateFilter,
-  evaluateFold,
-  evaluateFunction,
-  evaluateMap,
-  evaluateThe,
-} from "./comprehensions.js";
+import { evaluateEntries, evaluateFilter, evaluateFunction, evaluateMap, evaluateThe } from "./comprehensions.js";
 import { locate, refuse } from "./errors.js";
+import { evaluateFold } from "./folds.js";
 import { withValue } from "./functions.js";
 import { countMessages } from "./message-counts.js";
 import { contains, evaluateRelation, evaluateSetOperation, evaluateSubset } from "./operators.js";
@@ -23,7 +17,18 @@ import { interval, setOfValues } from "./sets.js";
 import { evaluateEnabled } from "./steps.js";
 import { isFiniteType, needsRoom, operators } from "./types.js";
 import type { SymbolicSet, SymbolicValue } from "./values.js";
-import { asKind, asOption, asTerm, firstOf, isOption, isSequence, itemsOf, NONE, variant } from "./values.js";
+import {
+  asKind,
+  asOption,
+  asSequence,
+  asTerm,
+  firstOf,
+  isOption,
+  isSequence,
+  itemsOf,
+  NONE,
+  variant,
+} from "./values.js";
 
 /* Follows typed/interpreter/semantics/expressions.ts, in the same order of evaluation. */
 
@@ -117,10 +122,8 @@ function evaluateKind(expr: Expr, scope: Scope): SymbolicValue {
     case "difference":
     case "intersect":
       return evaluateSetOperation(expr, scope);
-    case "concat": {
-      const left = asKind(evaluateSome(expr.left, scope), "sequence");
-      return concat(left, asKind(evaluateSome(expr.right, scope), "sequence"));
-    }
+    case "concat":
+      return concat(asSequence(evaluateSome(expr.left, scope)), asSequence(evaluateSome(expr.right, scope)));
     case "interval":
       return interval(evaluateTerm(expr.low, scope), evaluateTerm(expr.high, scope));
     case "domain":

@@ -20,12 +20,12 @@ import { isBagType, messagesIn, occurrencesOf } from "./bags.js";
 import { refuse } from "./errors.js";
 import { functionOn, tableOn, valueOrNone } from "./functions.js";
 import { times } from "./logic.js";
-import { sequence } from "./sequences.js";
+import { cellAt, list, sequence } from "./sequences.js";
 import { filter, hasConstantElements, image, interval, setOf, unlistedSet } from "./sets.js";
 import type { Unknown } from "./system.js";
-import { hasPartType, isFiniteType, needsRoom, type TypeOf, type Universe } from "./types.js";
+import { hasPartType, isFiniteType, isListType, needsRoom, type TypeOf, type Universe } from "./types.js";
 import type { Member, SymbolicSet, SymbolicValue } from "./values.js";
-import { asKind, asOption, asTerm, isConstant, isTerm, NONE, option, variant } from "./values.js";
+import { asKind, asOption, asSequence, asTerm, isConstant, isTerm, NONE, option, variant } from "./values.js";
 
 /*
  * Makes an arbitrary value of a type from unknowns. A set or a function over few values has unknowns for each. Over
@@ -86,6 +86,7 @@ export function layoutOf(type: Type, place: Place): Layout {
     case "set":
       return setLayout(place.universe.domainOf(type.of), type.of, place);
     case "seq":
+      if (isListType(type)) return listLayout(type.of, place);
       return isBagType(type) ? bagLayout(type.of, place) : sequenceLayout(type, place);
     case "function":
       if (type.value.kind !== "option" && !isFiniteType(type.key)) refuse("a total function on an infinite type");
@@ -145,6 +146,19 @@ function sequenceLayout(type: TypeOf<"seq">, place: Place): Layout {
     write(value, keys, put) {
       length.write(asKind(value, "sequence").length, keys, put);
       writeAll(cells, asKind(value, "sequence").cells, keys, put);
+    },
+  };
+}
+
+function listLayout(of: Type, place: Place): Layout {
+  const length = scalarLayout(inside(place, ".len"), "Int", 0);
+  const cell = layoutOf(of, { ...place, parameters: [...place.parameters, "Int"] });
+  return {
+    read: (keys) => list(asTerm(length.read(keys)), (position) => cell.read([...keys, position])),
+    write(value, keys, put) {
+      const { cells } = asKind(value, "sequence");
+      length.write(cells.length, keys, put);
+      for (const [at, each] of cells.entries()) cell.write(each, [...keys, at + 1], put);
     },
   };
 }
@@ -268,9 +282,9 @@ function argumentsOf(value: SymbolicValue, type: Type, universe: Universe, isPre
     case "set":
       return valuesIn(type.of).map((element) => and(isPresent, asKind(content, "set").has(element)));
     case "seq": {
-      const { length, cells } = asKind(content, "sequence");
-      const parts = times(universe.cellsOf(type), (at) => ofPart(cells[at], type.of, lt(at, length)));
-      return [ite(isPresent, length, 0), ...parts.flat()];
+      const whole = asSequence(content);
+      const parts = times(universe.cellsOf(type), (at) => ofPart(cellAt(whole, at + 1), type.of, lt(at, whole.length)));
+      return [ite(isPresent, whole.length, 0), ...parts.flat()];
     }
     case "function": {
       const [map, keys] = [asKind(content, "function"), universe.domainOf(type.key)];

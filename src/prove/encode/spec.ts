@@ -7,7 +7,7 @@ import { lift } from "./concrete.js";
 import { evaluate } from "./expressions.js";
 import { newScope } from "./scope.js";
 import type { SymbolicFault } from "./system.js";
-import { needsRoom, type Universe } from "./types.js";
+import { needsRoom, type Universe, withLists } from "./types.js";
 import { asKind, type SymbolicSet, type SymbolicValue } from "./values.js";
 
 /** A model with the symbolic values that depend on its constants alone, like `Program`. */
@@ -23,7 +23,11 @@ export class Spec {
     readonly universe: Universe,
     readonly given: readonly SymbolicValue[] | undefined = undefined,
   ) {
-    this.types = model.variables.map((variable, slot) => storedTypeOf(variable, model, this.holdsBags(slot)));
+    this.types = model.variables.map((variable, slot) => {
+      const type = storedTypeOf(variable, model, this.holdsBags(slot));
+      const isUnordered = model.channels.some((each) => each.slot === slot && !each.fifo);
+      return universe.hasLists && !given && !isUnordered ? withLists(type) : type;
+    });
   }
 
   /** The mailboxes of an abstract spec are sequences, as its mapping computes them. */

@@ -36,12 +36,23 @@ import { asVariable } from "./logic.js";
 import { type Iteration, runAtOnce } from "./loops.js";
 import { nestLoops } from "./quantifiers.js";
 import { bindPattern, demand, match, muted, type Scope, under } from "./scope.js";
-import { cellAt, concat, insertSorted, sequence, sequenceOf, without } from "./sequences.js";
+import { cellAt, concat, firstCells, insertSorted, sequenceOf, without } from "./sequences.js";
 import { anyElement, filter, listedIfPossible, orderedElements, setOfValues } from "./sets.js";
 import { substituteInMember } from "./substitution.js";
 import type { Unknown } from "./system.js";
 import type { Guarded, SymbolicBag, SymbolicSet, SymbolicValue } from "./values.js";
-import { asKind, asOption, isBag, itemsOf, merge, mergeLists, NONE, variant } from "./values.js";
+import {
+  type AnySequence,
+  asKind,
+  asOption,
+  asSequence,
+  isBag,
+  itemsOf,
+  merge,
+  mergeLists,
+  NONE,
+  variant,
+} from "./values.js";
 
 /*
  * Executes all branches through a block at once. Each choice is a new unknown, and branches are joined after their
@@ -142,6 +153,10 @@ function runInOrder(set: SymbolicSet, start: Flow, body: Body): Flow {
   }, start);
 }
 
+function choosePosition(messages: AnySequence, name: string, flow: Flow): Term {
+  return chooseUpTo(messages.kind === "list" ? Infinity : messages.cells.length, name, flow);
+}
+
 function chooseUpTo(last: number, name: string, flow: Flow): Term {
   return last < 2 ? 1 : choose(intVariable(name, 1, last), flow);
 }
@@ -212,7 +227,7 @@ function messagesOf(channel: Channel, key: SymbolicValue | undefined, span: Span
   const whole = present(flow.state[channel.slot]);
   const { content } = asOption(key === undefined ? whole : partAt(whole, key, span, flow));
   const mailbox = content ?? emptyMailbox(channel, flow.spec);
-  return isBag(mailbox) ? mailbox : asKind(mailbox, "sequence");
+  return isBag(mailbox) ? mailbox : asSequence(mailbox);
 }
 
 /** Leaves the change of a bag to the loop around it. Returns undefined if no loop collects such changes. */
@@ -235,8 +250,10 @@ function send(statement: StatementNode<"send">, flow: Flow): Flow {
     );
   const most = channel.maxBound ?? channel.max;
   const hasSpace = most === undefined || lt(messages.length, flow.spec.universe.bound(most));
-  const { length, cells } = channel.fifo ? concat(messages, sequenceOf([message])) : insertSorted(messages, message);
-  const after = sequence(length, typeof most === "number" ? cells.slice(0, most) : cells);
+  const longer = channel.fifo
+    ? concat(messages, sequenceOf([message]))
+    : insertSorted(asKind(messages, "sequence"), message);
+  const after = typeof most === "number" ? firstCells(longer, most) : longer;
   return store(channel.slot, key, after, under(flow, hasSpace));
 }
 
@@ -253,7 +270,7 @@ function receive(statement: StatementNode<"receive">, flow: Flow): Flow {
       store(channel.slot, key, withCopies(messages, message, ite(isKept, 0, -1)), picked);
     return bindPattern(statement.pattern, message, after);
   }
-  const position = channel.fifo ? 1 : chooseUpTo(messages.cells.length, "received", flow);
+  const position = channel.fifo ? 1 : choosePosition(messages, "received", flow);
   const [isMatch, inner] = match(statement.pattern, cellAt(messages, position) ?? NONE, flow);
   const after = merge(chooseToKeep(), messages, without(messages, position));
   return store(channel.slot, key, after, under(inner, and(le(position, messages.length), isMatch)));
@@ -271,6 +288,6 @@ export function lose(channel: Channel, span: Span, start: Flow): Flow {
     const [message, picked] = pick(messagesIn(messages), flow);
     return store(channel.slot, key, withCopies(messages, message, -1), picked);
   }
-  const position = chooseUpTo(messages.cells.length, "lost", flow);
+  const position = choosePosition(messages, "lost", flow);
   return store(channel.slot, key, without(messages, position), under(flow, le(position, messages.length)));
 }

@@ -18,7 +18,7 @@ import { asKind, isSequence, type SymbolicValue } from "./values.js";
  * A proof assumes four things of a state. Each step establishes them again:
  * - Its values have their types. statements.ts and initial.ts check each value that they store.
  * - Mailboxes that are neither `fifo` nor bags are sorted. They only change by `insertSorted` and `without`.
- * - Its sequences are within the room. `withinRoom` adds a fault for that.
+ * - Its sequences are lists, or within the room. `withinRoom` adds a fault for that.
  * - The sets of `--every` satisfy their `assume`s. They do so initially, and no step can assign a constant.
  */
 
@@ -64,7 +64,8 @@ function hasType(value: SymbolicValue, slot: number, spec: Spec): Term {
 function isOrdered(value: SymbolicValue, slot: number, spec: Spec): Term {
   if (spec.holdsBags(slot) || !spec.model.channels.some((channel) => channel.slot === slot && !channel.fifo))
     return true;
-  return isSequence(value) ? isSorted(value) : everyValue(value, (mailbox) => isSorted(asKind(mailbox, "sequence")));
+  const test = (mailbox: SymbolicValue): Term => isSorted(asKind(mailbox, "sequence"));
+  return isSequence(value) ? test(value) : everyValue(value, test);
 }
 
 /** Adds a fault for each changed variable that may exceed the room, and drops the cells beyond it. */

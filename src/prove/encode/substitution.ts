@@ -1,6 +1,6 @@
 import { replace, type Term, type TermNode } from "../terms/term.js";
 import { functionOn } from "./functions.js";
-import { sequence } from "./sequences.js";
+import { mapCells } from "./sequences.js";
 import { setOf, unlistedSet } from "./sets.js";
 import { identityOf, isTerm, type Member, option, type SymbolicSet, type SymbolicValue } from "./values.js";
 
@@ -28,7 +28,8 @@ export function substituteIn(value: SymbolicValue, replacements: Replacements): 
       return { kind: "product", tag: substitute(value.tag, replacements), items };
     }
     case "sequence":
-      return sequence(substitute(value.length, replacements), value.cells.map(inPart));
+    case "list":
+      return mapCells(value, inPart, substitute(value.length, replacements));
     case "set":
       return substituteInSet(value, replacements);
     case "function":

@@ -11,10 +11,12 @@ import type { SymbolicValue } from "./values.js";
 export type { SymbolicValue };
 
 /** As the room, it makes unordered mailboxes without `max` bags of any size. Sequences then have the default room. */
-export const BAGS = Number.POSITIVE_INFINITY;
+export const BAGS = Number.MAX_SAFE_INTEGER;
+/** Like `BAGS`, and sequences and `fifo` mailboxes have any length, except inside sets and keys. */
+export const LISTS = Number.POSITIVE_INFINITY;
 
 export interface EncodeOptions {
-  /** The most elements of a stored sequence or mailbox without `max`, or `BAGS`. */
+  /** The most elements of a stored sequence or mailbox without `max`, or `BAGS` or `LISTS`. */
   readonly room?: number | undefined;
 }
 

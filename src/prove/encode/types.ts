@@ -1,7 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
-import { ALL_INTS, type Bound, componentsOf, isUnboundedInt, type Type } from "../../engine/types.js";
+import { ALL_INTS, type Bound, componentsOf, isUnboundedInt, mapComponents, type Type } from "../../engine/types.js";
 import { hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
 import { isEnumerable, sizeOf, valuesOf } from "../../typed/values/domain.js";
 import { itemTypes } from "../../typed/values/value.js";
@@ -12,7 +12,7 @@ import { lift } from "./concrete.js";
 import { refuseTooLarge } from "./errors.js";
 import { functionOn, heldKeys, valueOrNone } from "./functions.js";
 import { arbitraryMembers, requireBoundedKeys } from "./layout.js";
-import { guardedCells, sequence, sequenceOf } from "./sequences.js";
+import { everyCell, firstCells, mapCells, sequenceOf } from "./sequences.js";
 import {
   everyElement,
   filter,
@@ -25,7 +25,7 @@ import {
   unlistedSet,
 } from "./sets.js";
 import type { SymbolicFunction, SymbolicSet, SymbolicValue } from "./values.js";
-import { asKind, asOption, asTerm, isOption, isTerm, NONE, option, variant } from "./values.js";
+import { asKind, asOption, asSequence, asTerm, isOption, isTerm, NONE, option, variant } from "./values.js";
 
 export type TypeOf<K extends Type["kind"]> = Extract<Type, { kind: K }>;
 
@@ -50,8 +50,20 @@ export function isFiniteType(type: Type): boolean {
   return !hasPartType(type, (part) => isInfinite(part) || (part.kind === "seq" && part.max === undefined));
 }
 
+export function isListType(type: Type): boolean {
+  return "isList" in type;
+}
+
 function isUnboundedSequence(type: Type): boolean {
-  return type.kind === "seq" && !isBagType(type) && (type.max === undefined || type.maxBound !== undefined);
+  if (type.kind !== "seq" || isBagType(type) || isListType(type)) return false;
+  return type.max === undefined || type.maxBound !== undefined;
+}
+
+/** Marks the sequences that need room as lists. Elements of sets and keys keep their cells, which are arguments. */
+export function withLists(type: Type): Type {
+  if (!needsRoom(type) || type.kind === "set") return type;
+  if (type.kind === "function") return { ...type, value: withLists(type.value) };
+  return { ...mapComponents(type, withLists), ...(isUnboundedSequence(type) && { isList: true }) };
 }
 
 export function needsRoom(type: Type): boolean {
@@ -72,6 +84,7 @@ export class Universe {
     /** The operations whose overflow is a fault: see overflows.ts. */
     readonly overflows: ReadonlySet<Span>,
     readonly hasBags = false,
+    readonly hasLists = false,
   ) {}
 
   restartWork(): void {
@@ -135,7 +148,7 @@ export class Universe {
       case "seq": {
         if (isBagType(type)) return asKind(value, "bag").counts.keys === this.domainOf(type.of);
         const most = type.maxBound ?? type.max;
-        return and(most === undefined || le(asKind(value, "sequence").length, this.bound(most)), partsFit());
+        return and(most === undefined || le(asSequence(value).length, this.bound(most)), partsFit());
       }
       case "function":
         return this.#fitsFunction(asKind(value, "function"), type);
@@ -162,7 +175,7 @@ export class Universe {
     const { isSome, content } = asOption(value);
     if (content === undefined) return true;
     const whole = type.kind === "option" ? type.of : type;
-    const isShort = !isUnboundedSequence(whole) || le(asKind(content, "sequence").length, this.room);
+    const isShort = !isUnboundedSequence(whole) || le(asSequence(content).length, this.room);
     const areShort = everyPart(content, whole, (part, of) => this.isWithinRoom(part, of));
     return implies(isSome, and(isShort, areShort));
   }
@@ -185,10 +198,9 @@ export class Universe {
         return hasFunction(type.of) ? image(set, (element) => conform(element, type.of)) : set;
       }
       case "seq": {
-        const { length, cells } = asKind(content, "sequence");
-        const kept = isWithinRoom || !isUnboundedSequence(type) ? cells.slice(0, this.cellsOf(type)) : cells;
-        const conformed = kept.map((cell) => conform(cell, type.of));
-        return sequence(length, conformed);
+        const whole = asSequence(content);
+        const isCut = !isListType(type) && (isWithinRoom || !isUnboundedSequence(type));
+        return mapCells(isCut ? firstCells(whole, this.cellsOf(type)) : whole, (cell) => conform(cell, type.of));
       }
       case "function": {
         const [map, keys] = [asKind(content, "function"), this.domainOf(type.key)];
@@ -237,7 +249,7 @@ function everyPart(value: SymbolicValue, type: Type, test: (part: SymbolicValue,
     case "set":
       return everyElement(asKind(value, "set"), (element) => test(element, type.of));
     case "seq":
-      return all(guardedCells(asKind(value, "sequence")).map((cell) => implies(cell.guard, test(cell.value, type.of))));
+      return everyCell(asSequence(value), (cell) => test(cell, type.of));
     case "function": {
       const map = asKind(value, "function");
       return everyElement(map.support, (key) => and(test(key, type.key), test(map.at(key), type.value)));

@@ -1,10 +1,10 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { isNode, ite, keyOf, type Term } from "../terms/term.js";
-import { refuseOrder } from "./errors.js";
+import { refuse, refuseOrder } from "./errors.js";
 import { mergeFunctions } from "./functions.js";
 import { times } from "./logic.js";
-import { sequence } from "./sequences.js";
+import { mergeSequences } from "./sequences.js";
 import { mergeSets } from "./sets.js";
 import type { Unknown } from "./system.js";
 
@@ -15,7 +15,7 @@ import type { Unknown } from "./system.js";
  */
 
 export type SymbolicValue = Term | Composite;
-type Composite = SymbolicOption | SymbolicProduct | SymbolicSequence | SymbolicBag | SymbolicSet | SymbolicFunction;
+type Composite = SymbolicOption | SymbolicProduct | AnySequence | SymbolicBag | SymbolicSet | SymbolicFunction;
 
 export interface SymbolicOption {
   readonly kind: "option";
@@ -39,6 +39,16 @@ export interface SymbolicSequence {
   readonly length: Term;
   readonly cells: readonly SymbolicValue[];
 }
+
+/** A sequence of any length. An operation without a case for it asks `asKind` for cells, which refuses. */
+export interface SymbolicList {
+  readonly kind: "list";
+  readonly length: Term;
+  /** The result is arbitrary or undefined outside `1..length`. */
+  at(position: Term): Part;
+}
+
+export type AnySequence = SymbolicSequence | SymbolicList;
 
 /** See bags.ts. */
 export interface SymbolicBag {
@@ -90,8 +100,12 @@ export function isOption(value: SymbolicValue): value is SymbolicOption {
   return !isTerm(value) && value.kind === "option";
 }
 
-export function isSequence(value: SymbolicValue): value is SymbolicSequence {
-  return !isTerm(value) && value.kind === "sequence";
+export function isSequence(value: SymbolicValue): value is AnySequence {
+  return !isTerm(value) && (value.kind === "sequence" || value.kind === "list");
+}
+
+export function asSequence(value: SymbolicValue): AnySequence {
+  return isSequence(value) ? value : asKind(value, "sequence");
 }
 
 export function isBag(value: SymbolicValue): value is SymbolicBag {
@@ -114,6 +128,7 @@ export function asTerm(value: SymbolicValue): Term {
 
 export function asKind<K extends Composite["kind"]>(value: SymbolicValue, kind: K): Extract<Composite, { kind: K }> {
   if (isBag(value) !== (kind === "bag")) refuseOrder();
+  if (isSequence(value) && value.kind === "list") refuse("this operation on a sequence of any length");
   if (isTerm(value) || value.kind !== kind) throw new Error(`internal error: a symbolic value is not a ${kind}`);
   return value as Extract<Composite, { kind: K }>;
 }
@@ -141,10 +156,9 @@ export function merge(condition: Term, left: SymbolicValue, right: SymbolicValue
       for (const [tag, those] of other.items) items.set(tag, mergeLists(condition, items.get(tag) ?? [], those));
       return { kind: "product", tag: ite(condition, left.tag, other.tag), items };
     }
-    case "sequence": {
-      const other = asKind(right, "sequence");
-      return sequence(ite(condition, left.length, other.length), mergeLists(condition, left.cells, other.cells));
-    }
+    case "sequence":
+    case "list":
+      return mergeSequences(condition, left, asSequence(right));
     case "bag": {
       const { counts } = asKind(right, "bag");
       if (counts.keys !== left.counts.keys) refuseOrder();
@@ -196,6 +210,7 @@ function describe(value: Composite): string {
       return `(${keyOf(value.tag)}${[...value.items].map(([tag, items]) => `|${tag}:${items.map(identityOf)}`)})`;
     case "sequence":
       return `<${keyOf(value.length)}:${value.cells.map(identityOf)}>`;
+    case "list":
     case "bag":
       return `<##${unlisted++}>`;
     case "set":

@@ -4,7 +4,15 @@ import { evaluateConstants } from "../../typed/interpreter/semantics/abstract-pr
 import type { Value } from "../../typed/values/value.js";
 import { isInvariant, Obligations } from "../check/obligations.js";
 import { encode } from "../encode/encode.js";
-import { type Branches, type SymbolicState, type SymbolicStep, type System, Unencodable } from "../encode/system.js";
+import {
+  BAGS,
+  type Branches,
+  LISTS,
+  type SymbolicState,
+  type SymbolicStep,
+  type System,
+  Unencodable,
+} from "../encode/system.js";
 import type { Solution } from "../solver/session.js";
 import { all, and, isNode, not, or, type Term } from "../terms/term.js";
 import type { Lemma } from "./lemma.js";
@@ -26,13 +34,17 @@ export class ConjectureEncoder {
   readonly obligations: Obligations;
   readonly #general: { readonly model: Model; readonly system: System; readonly state: SymbolicState } | undefined;
 
-  /** `general`: the model with symbolic constants. It may refuse lemmas that a fixed size can encode. */
+  /**
+   * Short sequences stand in for lists, as a fixed size does for every size.
+   *
+   * @param general the model with symbolic constants. It may refuse lemmas that a fixed size can encode.
+   */
   constructor(
     readonly model: Model,
-    room: number | undefined,
-    general?: Model,
+    private readonly room: number | undefined,
+    general = room === LISTS ? model : undefined,
   ) {
-    const system = encode(model, { room });
+    const system = encode(model, { room: room === LISTS ? BAGS : room });
     this.obligations = new Obligations(system, system.assumptions);
     this.#general =
       general &&
@@ -45,7 +57,7 @@ export class ConjectureEncoder {
   absenceOfErrors(): Conjecture {
     const { obligations } = this;
     const fails = (step?: SymbolicStep): Term =>
-      or(obligations.violation("errors", step), obligations.violation("room", step));
+      or(obligations.violation("errors", step), this.room !== LISTS && obligations.violation("room", step));
     return { hypothesis: true, failsInitially: fails(), breaks: obligations.steps.map(fails) };
   }
 

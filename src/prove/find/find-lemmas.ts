@@ -1,6 +1,7 @@
 import type { Model } from "../../steps/model.js";
 import { hasTooManySets } from "../check/arbitrary-sets.js";
 import type { Deadline } from "../deadline.js";
+import { LISTS } from "../encode/system.js";
 import type { Problem } from "../problem.js";
 import type { FoundInvariant } from "../result.js";
 import { Viewer } from "../samples/views.js";
@@ -54,6 +55,7 @@ export class LemmaFinder {
   #pool: readonly Lemma[] = [];
   readonly #searched = new Set<Problem>();
   #isWide = false;
+  #hasLists = false;
   #general: Model | undefined;
 
   /** `every` is the constant that counts processes, among the symbolic `integers`. */
@@ -68,6 +70,10 @@ export class LemmaFinder {
 
   /** `problem` has fixed constants. If the plain vocabulary does not suffice, the search goes on with the wide one. */
   find(problem: Problem, options: FindOptions): Found {
+    if (this.#hasLists !== (options.room === LISTS)) {
+      this.#hasLists = options.room === LISTS;
+      this.#forgetVocabulary();
+    }
     if (this.#searched.add(problem).size > MAX_PLAIN_SIZES) this.#widen(problem);
     const plain = this.#search(problem, options);
     const isComplete = plain.isErrorFree && plain.claims.length === options.claims.length;
@@ -81,9 +87,13 @@ export class LemmaFinder {
     if (this.#isWide || this.options.isLean || !mayWiden(problem.model, { general: this.#generalModel(problem) }))
       return false;
     this.#isWide = true;
+    this.#forgetVocabulary();
+    return true;
+  }
+
+  #forgetVocabulary(): void {
     this.#language = undefined;
     this.#viewers.clear();
-    return true;
   }
 
   #generalModel(problem: Problem): Model | undefined {
@@ -146,6 +156,7 @@ export class LemmaFinder {
         limits: problem.input.vocabulary,
         general: this.#generalModel(problem),
         isWide: this.#isWide,
+        hasLists: this.#hasLists,
         isLean: this.options.isLean,
       });
       this.#pool = vocabulary.candidates.map(({ text, cost }) => lemmaOfText(text, cost));

@@ -68,7 +68,7 @@ export class RandomStates {
     return hasMembers && type.kind === "function" ? forEachKey(() => this.value(type.value)) : this.value(type);
   }
 
-  #elements(type: Type, max = this.room === BAGS ? DEFAULT_ROOM : this.room): Value[] {
+  #elements(type: Type, max = this.room >= BAGS ? DEFAULT_ROOM : this.room): Value[] {
     const length = sizeOf(type) === 0 ? 0 : this.oneOf([max, Math.min(1, max), this.random.below(max + 1)]);
     return Array.from({ length }, () => this.value(type));
   }

@@ -8,7 +8,7 @@ import { type Goal, isInvariant, type Obligation } from "../check/obligations.js
 import { Runner } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
 import { mayBeBag } from "../encode/spec.js";
-import { Unencodable } from "../encode/system.js";
+import { BAGS, Unencodable } from "../encode/system.js";
 import type { Problem, Size } from "../problem.js";
 import { isSmall } from "../proof-state.js";
 import type { ProofVerdict } from "../result.js";
@@ -68,7 +68,7 @@ export class CellChecker {
 
   get room(): number | undefined {
     const { usesRoom, room } = this.#induction.obligations.system;
-    return usesRoom ? (Number.isFinite(room) ? room : FIRST_ROOM) : undefined;
+    return usesRoom ? (room < BAGS ? room : FIRST_ROOM) : undefined;
   }
 
   /** For every N, a fixed size comes first: it shows most broken cells sooner, and a proof needs it anyway. */

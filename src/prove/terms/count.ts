@@ -2,6 +2,7 @@
  * The number of integers x that satisfy a condition. It is a call of a function with a definition: its arguments are
  * the ends of a range, and then the parts of the condition without x. Conditions of one shape share their function.
  * So a count is finite for all arguments, and substitution, printing and congruence need no new case.
+ * A sum is a count in which each x has a weight.
  */
 
 import { cached } from "../../base/cached.js";
@@ -17,7 +18,9 @@ import {
   le,
   max,
   min,
+  mul,
   nodesOf,
+  not,
   rebuild,
   replace,
   sortOf,
@@ -38,17 +41,17 @@ export function put(term: Term, old: Term, value: Term): Term {
 /** True of the parts of a term that depend neither on the counted variable nor on a quantifier. */
 type IsFixed = (part: Term) => boolean;
 
-function fixedIn(term: Term, x: Variable): IsFixed {
+function fixedIn(terms: readonly Term[], x: Variable): IsFixed {
   const open = new Set<Term>([x]);
-  for (const node of nodesOf([term])) if (node.operands.some((part) => open.has(part))) open.add(node);
+  for (const node of nodesOf(terms)) if (node.operands.some((part) => open.has(part))) open.add(node);
   return (part) => !isNode(part) || (!open.has(part) && part.loose.length === 0);
 }
 
 /** `x` has no bounds of its own. Calls `refuse` unless the text of the condition confines x to a range. */
-export function countOf(x: Variable, condition: Term, refuse: () => never, splits = 0): Term {
+export function countOf(x: Variable, condition: Term, refuse: () => never, weight: Term = 1, splits = 0): Term {
   if (condition === false) return 0;
-  const isFixed = fixedIn(condition, x);
-  const nodes = nodesOf([condition], (node) => !isFixed(node));
+  const isFixed = fixedIn([condition, weight], x);
+  const nodes = nodesOf([condition, weight], (node) => !isFixed(node));
 
   // A step changes a set at one point. Taking the point out leaves the count of the state before the step.
   const point = nodes.find(
@@ -56,18 +59,35 @@ export function countOf(x: Variable, condition: Term, refuse: () => never, split
   );
   if (point !== undefined) {
     const [rest, at] = [put(condition, point, false), present(point.operands.find(isFixed))];
-    return add(countOf(x, rest, refuse, splits), sub(ite(put(condition, x, at), 1, 0), ite(put(rest, x, at), 1, 0)));
+    const elsewhere = put(weight, point, false);
+    const share = (test: Term, own: Term): Term => ite(put(test, x, at), put(own, x, at), 0);
+    return add(countOf(x, rest, refuse, elsewhere, splits), sub(share(condition, weight), share(rest, elsewhere)));
   }
   const parts = [condition, ...nodes.flatMap(({ operands }) => operands)].filter(isNode);
   const test = parts.find((part) => part.sort === "Bool" && isFixed(part));
   if (test !== undefined && splits < MAX_SPLITS) {
     const atom = test.operator === "not" ? present(test.operands[0]) : test;
-    const countIf = (truth: boolean): Term => countOf(x, put(condition, atom, truth), refuse, splits + 1);
+    const countIf = (truth: boolean): Term =>
+      countOf(x, put(condition, atom, truth), refuse, put(weight, atom, truth), splits + 1);
     return ite(atom, countIf(true), countIf(false));
   }
   const [low, high] = [endOf(condition, LOW, x, isFixed) ?? refuse(), endOf(condition, HIGH, x, isFixed) ?? refuse()];
-  const inside = put(put(condition, le(low, x), true), le(x, high), true);
-  return countWithin(low, high, x, put(put(inside, le(add(high, 1), x), false), le(x, add(low, -1)), false));
+  const inside = (term: Term): Term => {
+    const within = put(put(term, le(low, x), true), le(x, high), true);
+    return put(put(within, le(add(high, 1), x), false), le(x, add(low, -1)), false);
+  };
+  if (weight === 1) return countWithin(low, high, x, inside(condition));
+  return sumWithin(low, high, x, inside(condition), inside(weight));
+}
+
+/** Parts with a fixed weight become counts, about which the solver has an axiom. It has none about other sums. */
+function sumWithin(low: Term, high: Term, x: Variable, condition: Term, weight: Term): Term {
+  if (!isNode(weight) || fixedIn([weight], x)(weight)) return mul(weight, countWithin(low, high, x, condition));
+  const [a, b, c] = weight.operands as [Term, Term, Term];
+  const sumOf = (part: Term, test: Term = true): Term => sumWithin(low, high, x, and(condition, test), part);
+  if (weight.operator === "+" || weight.operator === "-") return rebuild(weight, [sumOf(a), sumOf(b)]);
+  if (weight.operator === "ite") return add(sumOf(b, a), sumOf(c, not(a)));
+  return countWithin(low, high, x, ite(condition, weight, 0));
 }
 
 /** The position of a bound of x among the operands of `<=`. */
@@ -92,17 +112,23 @@ function endOf(term: Term, side: number, x: Variable, isFixed: IsFixed): Term | 
 /** The counting functions, by the youngest function in their shape, so that they are freed with it. */
 const symbols = new WeakMap<object, Map<string, FunctionSymbol>>();
 
-function countWithin(low: Term, high: Term, x: Variable, condition: Term): Term {
-  if (!isNode(condition)) return condition ? lengthOf(low, high) : 0;
-  const isFixed = fixedIn(condition, x);
-  const { text, parts, build } = shapeOf(condition, [x], isFixed);
-  const used = nodesOf([condition], (node) => !isFixed(node)).flatMap(({ symbol }) => symbol ?? []);
+/** `term` is a condition, or a summand that is 0 or depends on x. */
+function countWithin(low: Term, high: Term, x: Variable, term: Term): Term {
+  if (!isNode(term)) return term ? lengthOf(low, high) : 0;
+  const isFixed = fixedIn([term], x);
+  const { text, parts, build } = shapeOf(term, [x], isFixed);
+  const used = nodesOf([term], (node) => !isFixed(node)).flatMap(({ symbol }) => symbol ?? []);
   const byShape = cached(symbols, used.sort((a, b) => b.id - a.id)[0] ?? symbols, () => new Map());
-  const symbol = cached(byShape, text, () => ({
-    ...functionSymbol("count", ["Int", "Int", ...parts.map(sortOf)], "Int", 0),
-    member: ([from, to, ...rest]: readonly Term[], element: Term) =>
-      and(le(present(from), element), le(element, present(to)), build(rest, element)),
-  }));
+  const symbol = cached(byShape, text, (): FunctionSymbol => {
+    const parameters = [low, high, ...parts].map(sortOf);
+    if (term.sort === "Int")
+      return { ...functionSymbol("sum", parameters, "Int"), summand: (all, element) => build(all.slice(2), element) };
+    return {
+      ...functionSymbol("count", parameters, "Int", 0),
+      member: ([from, to, ...rest], element) =>
+        and(le(present(from), element), le(element, present(to)), build(rest, element)),
+    };
+  });
   return apply(symbol, [low, high, ...parts]);
 }
 

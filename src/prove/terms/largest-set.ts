@@ -102,7 +102,8 @@ class Uses {
   constructor(private readonly set: FunctionSymbol) {}
 
   #partsOf({ symbol, operands }: TermNode): readonly Term[] {
-    return symbol?.member ? [symbol.member(operands, intVariable("x"))] : operands;
+    const hidden = symbol?.member ?? symbol?.summand;
+    return hidden ? [hidden(operands, intVariable("x"))] : operands;
   }
 
   occursIn(term: Term): boolean {
@@ -154,7 +155,7 @@ class Uses {
     };
     const body = prenex(conjunct);
     const [use, other] = nodesOf([body]).filter(
-      (node) => node.symbol === this.set || (node.symbol?.member && this.occursIn(node)),
+      (node) => node.symbol === this.set || ((node.symbol?.member ?? node.symbol?.summand) && this.occursIn(node)),
     );
     return use?.symbol === this.set && use.loose.length === 0 && !other ? { variables, body, use } : undefined;
   }
@@ -171,6 +172,7 @@ class Uses {
         return forall(variables, visit(body));
       }
       if (symbol === this.set) return has(operands.map(visit));
+      if (symbol?.summand) refuse();
       if (!symbol?.member) return rebuild(node, operands.map(visit));
       const x = intVariable("x");
       return countOf(x, visit(symbol.member(operands, x)), refuse);

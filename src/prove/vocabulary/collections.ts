@@ -31,7 +31,7 @@ export function contentsOf(places: readonly Term[], survey: Survey): Term[] {
       .filter((value) => value.sort.is(sort.element))
       .flatMap((value) => [
         membership(value.text, collection, [value]),
-        ...(type.kind === "seq" && isScalar(value) && value.binders.includes(value.text)
+        ...(isCountable(collection, survey) && isScalar(value) && value.binders.includes(value.text)
           ? [countOf(`== ${value.text}`, collection, [value], 0.3)]
           : []),
       ]);
@@ -75,6 +75,10 @@ function surchargeOf({ type }: Term, fields: readonly Term[]): number {
   return type.kind === "set" && isInfinite(type.of) && !isCopy ? 1.5 : 0;
 }
 
+function isCountable({ type, role }: Term, { hasLists }: Survey): boolean {
+  return type.kind === "seq" && (role === "unordered" || !hasLists);
+}
+
 function countOf(pattern: string, collection: Term, parts: readonly Term[], cost: number): Term {
   const text = `sum(1 for ${pattern} in ${collection.text})`;
   return { ...termOf(text, NATURAL, new Sort(), [collection, ...parts], cost), role: "count" };
@@ -104,7 +108,9 @@ function messagesIn(collection: Term, values: readonly Term[], survey: Survey): 
       const parts = fields.filter((field) => field !== undefined);
       const pattern = write(fields.map((field) => (field === undefined ? "_" : `== ${field.text}`)));
       const isCounted =
-        kind === "seq" && parts.every(({ sort }) => survey.isIndex(sort)) && names.length + parts.length > 1;
+        isCountable(collection, survey) &&
+        parts.every(({ sort }) => survey.isIndex(sort)) &&
+        names.length + parts.length > 1;
       const counts = isCounted ? [countOf(pattern, collection, parts, 0)] : [];
       if (types.every((item, at) => fields[at] !== undefined && isWithin(fields[at].type, item)))
         return [membership(write(parts.map(({ text }) => text)), collection, parts), ...counts];

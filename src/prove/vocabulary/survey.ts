@@ -20,6 +20,8 @@ const MAX_INDEX_SIZE = 32;
 
 export interface VocabularyOptions {
   readonly limits?: VocabularyLimits | undefined;
+  /** True if sequences have any length. Then their elements cannot be counted. */
+  readonly hasLists?: boolean | undefined;
   /** The same spec with symbolic constants, if the lemmas have to hold for all of their values. */
   readonly general?: Model | undefined;
   /** Adds what slows most searches down: lemmas about three processes and, with `general`, sums over processes. */
@@ -36,13 +38,15 @@ export class Survey {
   /** True if the lemmas have to hold for every value of some constants. */
   readonly isGeneral: boolean;
   readonly isWide: boolean;
+  readonly hasLists: boolean;
   readonly indices: Index[] = [];
   readonly #ordered: ReadonlySet<Sort>;
   readonly #names: readonly Sort[];
   readonly #cuts: readonly string[];
   readonly #declared: ReadonlySet<string>;
 
-  constructor(model: Model, { general, limits, isWide = false }: VocabularyOptions) {
+  constructor(model: Model, { general, limits, isWide = false, hasLists = false }: VocabularyOptions) {
+    this.hasLists = hasLists;
     this.model = model;
     this.program = programOf(model);
     this.flow = new Flow(model);
