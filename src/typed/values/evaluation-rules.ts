@@ -76,7 +76,7 @@ export function sharedKey(expr: Expr, model: Model): Expr {
 }
 
 export function summaryOf(expr: Expr, model: Model): Summary {
-  return cached(summaries, expr, () => summarise(expr, model));
+  return summaries.get(expr) ?? cached(summaries, expr, () => summarise(expr, model));
 }
 
 export function isLoop(expr: Expr): boolean {

@@ -37,7 +37,9 @@ export class Product implements ValueObject {
     if (!(other instanceof Product)) return false;
     if (this.shape.index !== other.shape.index || this.items.length !== other.items.length) return false;
     if (this.shape.name !== other.shape.name) return false;
-    return this.items.every((item, at) => same(item, present(other.items[at])));
+    for (let at = 0; at < this.items.length; at++)
+      if (!same(this.items[at] as Value, other.items[at] as Value)) return false;
+    return true;
   }
 
   hashCode(): number {
@@ -67,6 +69,8 @@ export class FunctionValue implements ValueObject {
 
   equals(other: unknown): boolean {
     if (!(other instanceof FunctionValue)) return false;
+    if (this.entries === other.entries) return true;
+    if (this.#hash !== undefined && other.#hash !== undefined && this.#hash !== other.#hash) return false;
     let held = 0;
     const isIncluded = this.entries.every((item, key) => {
       if (item === null) return true;

@@ -27,7 +27,7 @@ export function* choicesAt(
   mayYieldFaults = false,
 ): Generator<readonly Value[] | EvaluationFault> {
   const chosen: Value[] = [];
-  const open: Iterator<Value>[] = [];
+  const open: (Iterator<Value> | undefined)[] = [];
   for (let at = 0; at >= 0; ) {
     const point = points[at];
     if (point === undefined) {
@@ -47,7 +47,7 @@ export function* choicesAt(
       if (!mayYieldFaults || at === 0 || !(error instanceof EvaluationFault)) throw error;
       fault = error;
     }
-    if (isExhausted) open.length = at;
+    if (isExhausted) open[at] = undefined;
     at += isExhausted ? -1 : 1;
     if (fault !== undefined) yield fault;
   }
@@ -117,6 +117,15 @@ export function forEachChoice(
   frame: Frame,
   visit: (values: readonly Value[]) => boolean,
 ): boolean {
+  const sole = binders.length === 1 ? binders[0] : undefined;
+  if (sole?.patterns.length === 1 && frame.accesses === undefined) {
+    const pattern = present(sole.patterns[0]);
+    for (const value of iterate(elementsIn(sole.set, frame))) {
+      matches(pattern, value, frame);
+      if (!visit([value])) return false;
+    }
+    return true;
+  }
   for (const values of choicesAt(choicePointsOf(binders, frame))) {
     if (values instanceof EvaluationFault) throw values;
     if (!visit(values)) return false;

@@ -37,20 +37,41 @@ import { countWork, evaluateLoop } from "./work.js";
 /** Throws an `EvaluationFault` if evaluation fails. */
 export function evaluate(expr: Expr, frame: Frame): Value {
   countWork(1);
-  return isEvaluatedOnce(expr, frame.program.model) ? evaluateOnce(expr, frame) : evaluateKind(expr, frame);
-}
-
-function evaluateKind(expr: Expr, frame: Frame): Value {
+  // These kinds are frequent, and never cached.
   switch (expr.kind) {
+    case "binding":
+      return frame.lookUp(expr.binding);
+    case "apply":
+      return evaluateApply(expr, frame);
     case "literal":
       return expr.value;
+    case "equal":
+      return evaluateEqual(expr, frame);
+    case "and":
+      return holds(expr.left, frame) && holds(expr.right, frame);
+    case "or":
+      return holds(expr.left, frame) || holds(expr.right, frame);
+    case "implies":
+      return evaluateImplication(expr, frame);
+    case "compare":
+      return evaluateComparison(expr, frame);
+    default:
+      return isEvaluatedOnce(expr, frame.program.model) ? evaluateOnce(expr, frame) : evaluateKind(expr, frame);
+  }
+}
+
+type RarerExpr = Exclude<
+  Expr,
+  { kind: "binding" | "apply" | "literal" | "equal" | "and" | "or" | "implies" | "compare" }
+>;
+
+function evaluateKind(expr: RarerExpr, frame: Frame): Value {
+  switch (expr.kind) {
     case "constant":
       return present(frame.program.constants[expr.index]);
     case "variable":
       frame.accesses?.addRead(expr.slot, undefined, frame.value(expr.slot));
       return frame.value(expr.slot);
-    case "binding":
-      return frame.lookUp(expr.binding);
     case "variant":
       return product(expr.type, expr.variant, evaluateAll(expr.arguments, frame));
     case "record":
@@ -67,8 +88,6 @@ function evaluateKind(expr: Expr, frame: Frame): Value {
       return evaluate(present(frame.program.model.definitions[expr.definition]).body, bindArguments(expr, frame));
     case "builtin":
       return evaluateBuiltin(expr, frame);
-    case "apply":
-      return evaluateApply(expr, frame);
     case "element":
       return evaluateElement(expr, frame);
     case "field":
@@ -82,18 +101,8 @@ function evaluateKind(expr: Expr, frame: Frame): Value {
       return 0 - asInteger(evaluate(expr.operand, frame));
     case "arithmetic":
       return evaluateArithmetic(expr, frame);
-    case "compare":
-      return evaluateComparison(expr, frame);
-    case "equal":
-      return evaluateEqual(expr, frame);
     case "not":
       return !holds(expr.operand, frame);
-    case "and":
-      return holds(expr.left, frame) && holds(expr.right, frame);
-    case "or":
-      return holds(expr.left, frame) || holds(expr.right, frame);
-    case "implies":
-      return evaluateImplication(expr, frame);
     case "iff":
       return holds(expr.left, frame) === holds(expr.right, frame);
     case "member":
@@ -207,7 +216,7 @@ type Outcomes = Map<Expr, { readonly value: Value } | Fault>;
 /** Keyed by program. If evaluation changes counters, keyed by the counters. */
 const outcomesByOwner = new WeakMap<object, Outcomes>();
 
-function evaluateOnce(expr: Expr, frame: Frame): Value {
+function evaluateOnce(expr: RarerExpr, frame: Frame): Value {
   const { program, siteCounters } = frame;
   const key = sharedKey(expr, program.model);
   const counters = frame.summaryOf(key).hasSites ? siteCounters : undefined;

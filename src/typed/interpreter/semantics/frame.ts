@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { NamedValue } from "../../../engine/result.js";
@@ -136,6 +137,9 @@ class AccessLog {
   }
 }
 
+/** Each access to a sequence asks for its text, in case it fails. */
+const texts = new WeakMap<object, WeakMap<Span, string>>();
+
 /**
  * The context of an evaluation. `values` and `trail` are never changed in place, but the environment is: after
  * backtracking to a choice, its names are bound again.
@@ -239,10 +243,13 @@ export class Frame {
   /** Returns a piece of the spec's text on one line, without comments. */
   text(span: Span): string {
     const { source } = this.program.model;
-    return source
-      .slice(span)
-      .replace(/\/\/[^\n]*/g, "")
-      .replace(/\s+/g, " ");
+    const known = cached(texts, source, () => new WeakMap<Span, string>());
+    return cached(known, span, () =>
+      source
+        .slice(span)
+        .replace(/\/\/[^\n]*/g, "")
+        .replace(/\s+/g, " "),
+    );
   }
 }
 
