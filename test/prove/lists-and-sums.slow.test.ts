@@ -53,6 +53,8 @@ const TWINS = [
    invariant I: sum(b[p] - 5 for p in P) == t`,
   `var f: P -> bool = [_: false]  action A(p in P) { f[p] := true }
    invariant I: sum(if f[p] then 2 else 0 for p in P) <= «8|2 * N»`,
+  `var b: P -> int = [p in P: p]  action A { b := [p in P: «min|max»({b[r] for r in P})] }
+   step invariant I: forall p in P: b'[p] >= b[p]`,
   `${BANK}  var t: int = 0  action A { t := sum(b[p + 1] for p in 1..N - «0|1») }`,
 ];
 

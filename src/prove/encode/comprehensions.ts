@@ -1,7 +1,8 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import type { Binder, Expr, ExprNode } from "../../typed/ir/ir.js";
-import { isLazy } from "../../typed/values/evaluation-rules.js";
+import type { Binder, Binding, Expr, ExprNode } from "../../typed/ir/ir.js";
+import { eachChild, hasPart } from "../../typed/ir/visit.js";
+import { isLazy, namesBoundBy } from "../../typed/values/evaluation-rules.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
 import { all, and, eq, not, type Term } from "../terms/term.js";
 import { equal } from "./compare.js";
@@ -127,7 +128,8 @@ export function evaluateFunction(expr: ExprNode<"function">, scope: Scope): Symb
   });
   const listed = areListed(pairs) ? listedEntries(pairs) : undefined;
   if (listed === undefined && hasFunction(type.key)) refuse("a function whose keys are too many functions");
-  const entryAt = listed?.entryAt ?? ((key: SymbolicValue) => computedEntry(expr, key, muted(scope)));
+  const forEntries = listed ? scope : mutedFor(expr, scope);
+  const entryAt = listed?.entryAt ?? ((key: SymbolicValue) => computedEntry(expr, key, forEntries));
   if (isTotal) {
     const isCovered = everyElement(keys, (key) => entryAt(key).guard);
     demand(isCovered, "function", expr.span, scope);
@@ -137,6 +139,21 @@ export function evaluateFunction(expr: ExprNode<"function">, scope: Scope): Symb
     return isTotal ? value : merge(guard, value, NONE);
   };
   return functionOn(keys, at, listed?.keys);
+}
+
+/** An entry can have no witness of its own. So each `the`, `min` and `max` that all entries share is evaluated here. */
+function mutedFor(whole: Expr, scope: Scope): Scope {
+  const hoisted = new Map(scope.hoisted);
+  const visit = (expr: Expr, inner: readonly Binding[]): void => {
+    const isInner = (part: Expr) =>
+      part.kind === "binding" && inner.some(({ number }) => number === part.binding.number);
+    const hasWitness = expr.kind === "the" || (expr.kind === "builtin" && ["min", "max"].includes(expr.name));
+    if (hasWitness && !hasPart(expr, [], isInner))
+      hoisted.set(expr, evaluate(expr, { ...muted(scope), witnesses: scope.witnesses }));
+    else if (expr.kind !== "prime") eachChild(expr, (child) => visit(child, [...inner, ...namesBoundBy(expr)]));
+  };
+  if (scope.witnesses !== undefined) visit(whole, []);
+  return { ...muted(scope), hoisted };
 }
 
 function listedEntries(pairs: readonly Guarded[]) {

@@ -39,7 +39,7 @@ export function evaluate(expr: Expr, scope: Scope): SymbolicValue {
   const { model, universe } = scope.spec;
   return locate(expr.span, model.source, () => {
     universe.countWork();
-    return unwrap(evaluateKind(expr, scope), expr.type, expr.span, scope);
+    return scope.hoisted?.get(expr) ?? unwrap(evaluateKind(expr, scope), expr.type, expr.span, scope);
   });
 }
 
@@ -157,7 +157,7 @@ function evaluateKind(expr: Expr, scope: Scope): SymbolicValue {
     case "require":
       return evaluateSome(expr.operand, scope);
     case "prime":
-      return evaluate(expr.operand, { ...scope, state: present(scope.next), next: undefined });
+      return evaluate(expr.operand, { ...scope, state: present(scope.next), next: undefined, hoisted: undefined });
     case "always":
     case "eventually":
     case "until":
@@ -178,7 +178,8 @@ export function enterCall(call: Call, scope: Scope): readonly [Expr, Scope] {
   const depth = scope.depth + (call.kind === "recursiveCall" ? 1 : 0);
   if (depth > MAX_DEPTH) refuse("a recursion whose depth has no small bound", "write it with `fold` or a quantifier");
   const values = call.arguments.map((argument) => evaluate(argument, scope));
-  return [body, parameters.reduce((inner, each, at) => bind(inner, each, present(values[at])), { ...scope, depth })];
+  const called: Scope = { ...scope, depth, hoisted: undefined };
+  return [body, parameters.reduce((inner, each, at) => bind(inner, each, present(values[at])), called)];
 }
 
 export function bindLet<S extends Scope>(expr: Pick<ExprNode<"let">, "pattern" | "value" | "span">, scope: S): S {

@@ -1,7 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
-import type { Binding, Pattern } from "../../typed/ir/ir.js";
+import type { Binding, Expr, Pattern } from "../../typed/ir/ir.js";
 import { all, and, eq, not, or, some, type Term, within } from "../terms/term.js";
 import { equal } from "./compare.js";
 import { refuseUnlisted } from "./errors.js";
@@ -40,6 +40,8 @@ export interface Scope {
   readonly faults: SymbolicFault[];
   /** Undefined where no formula could bind them. */
   readonly witnesses: Witness[] | undefined;
+  /** The values of some parts of the muted expression. A call does not pass them on. */
+  readonly hoisted?: ReadonlyMap<Expr, SymbolicValue> | undefined;
   /** The number of recursive calls in progress. */
   readonly depth: number;
   /** True inside `enabled` and `taken`, where a branch with a fault is merely no step. */
