@@ -34,6 +34,7 @@ export function stagesOf(state: ProofState, violations: ViolationStage): readonl
   const withHints = () => (candidatesOf(state).some(isHint) ? candidatesOf(state) : undefined);
   const walk = (seconds: number) => violations.byWalks(seconds);
   const walkAtNamed = (seconds: number) => violations.atNamedSizes(seconds);
+  const hasNumbers = () => violations.namedSizes.length > 0;
   const lean = withLemmas(state, new LemmaStage(state, true), violations, () => selectedOf(state));
   const isLeanDue = () => (lemmas.isCut || scansSets(state.problem.model)) && lean.isDue?.() === true;
   return [
@@ -42,9 +43,16 @@ export function stagesOf(state: ProofState, violations: ViolationStage): readonl
     { name: "small sizes", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atEachSize(seconds) },
     { name: "thresholds", seconds: 4, maxTurns: 3, isDue: () => violations.hasThresholds, run: walk },
     { name: "suspect sizes", seconds: SUSPECT_SECONDS, maxTurns: 1, run: (seconds) => violations.atNewSizes(seconds) },
+    {
+      name: "near numbers",
+      seconds: 1,
+      maxTurns: 1,
+      isDue: hasNumbers,
+      run: (seconds) => violations.nearNumbers(seconds),
+    },
     { name: "lean lemmas", seconds: 60, maxTurns: 3, run: lean.run, isDue: isLeanDue },
     { name: "lemmas", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, () => selectedOf(state)) },
-    { name: "named sizes", seconds: 2, maxTurns: 2, isDue: () => violations.namedSizes.length > 0, run: walkAtNamed },
+    { name: "named sizes", seconds: 2, maxTurns: 2, isDue: hasNumbers, run: walkAtNamed },
     { name: "random walks", seconds: 3, maxTurns: 1, run: walk },
     { name: "deep search", seconds: 6, maxTurns: 2, run: (seconds) => violations.deeply(seconds) },
     { name: "lemmas with hints", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, withHints) },

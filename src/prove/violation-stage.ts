@@ -15,7 +15,7 @@ type Size = Tuple | undefined;
 const LARGE_CUT = 2 ** 30;
 const MAX_WALKED_SIZE = 9;
 /** Smaller sizes are tried anyway, and at larger ones a walk is too short to move each process. */
-const NAMED_SIZES = { from: 4, to: 300, count: 12 };
+const NAMED_SIZES = { from: 4, to: 300, count: 12, early: 4 };
 /** Claims that are inductive at the first size, but not at a later one, are likely to be false there. */
 const LATER_SIZE_FACTOR = 6;
 
@@ -67,6 +67,13 @@ export class ViolationStage {
   /** Walks where one constant has just passed a number of the spec, such as a capacity or a modulus. */
   atNamedSizes(seconds: number): Promise<void> {
     return this.#searchDeeply(this.namedSizes, seconds, "walk");
+  }
+
+  /** A search for lemmas is slow to give up on a claim that only a large size breaks. So this comes first. */
+  async nearNumbers(seconds: number): Promise<void> {
+    const sizes = this.namedSizes.slice(0, NAMED_SIZES.early);
+    await this.#searchBriefly(sizes, seconds / NAMED_SIZES.early);
+    await this.#searchDeeply(sizes, seconds, "walk");
   }
 
   get namedSizes(): readonly Size[] {
