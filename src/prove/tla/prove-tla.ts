@@ -101,8 +101,8 @@ function translateWithHints(model: TlaModel, wanted: readonly string[], every: r
 }
 
 function refusalsOf(names: readonly string[], { translation }: TranslatedProof) {
-  return translation.refusedClaims.flatMap(({ name, what, span }) =>
-    names.includes(name) ? cannotTake(what, span) : [],
+  return translation.refusedClaims.flatMap(({ name, what, span, help }) =>
+    names.includes(name) ? cannotTake(what, span, help) : [],
   );
 }
 

@@ -68,34 +68,39 @@ export function scopeOf(
   };
   const [first, ...others] = integers;
   return {
-    ...constantsOf(model, [...integers, ...sets]),
+    ...constantsOf(model, [...integers, ...sets, ...translation.overrides.filter(({ isKept }) => !isKept)]),
     every: first && { ...first, conditions, ...(others.length > 0 && { others }) },
     scope: sets.length + others.length > 0 ? scope : undefined,
     basis: basisOf(model, translation),
   };
 }
 
-/** A constant is derived if it depends on a varying one, or if it has no finite value. */
+/** A constant is derived if it depends on a varying one or on an ignored replacement, or if it has no finite value. */
 function constantsOf(model: TlaModel, varying: readonly { readonly name: string }[]) {
   const isAmong = (all: typeof varying, name: string): boolean => all.some((each) => each.name === name);
   const derived = model.spec.constants.flatMap(({ name, definition }) => {
     if (definition === undefined || isAmong(varying, name) || definition.body.kind === "modelValue") return [];
     const varies = [...namesIn(definition.body)].some(
-      (each) => each.kind === "constant" && isAmong(varying, each.name),
+      (each) => each.kind !== "parameter" && isAmong(varying, each.name),
     );
-    return varies || !isAmong(model.constants, name) ? { name, text: quote(definition.body.span, model) } : [];
+    const isTable = definition.parameters.length > 0 && definition.body.kind !== "call";
+    const text = isTable ? "the table of the configuration" : quote(definition.body.span, model);
+    return varies || !isAmong(model.constants, name) ? { name, text } : [];
   });
   const constants = model.constants.filter(({ name }) => !isAmong([...varying, ...derived], name));
   return { constants, derived: derived.length > 0 ? derived : undefined };
 }
 
-function basisOf({ spec }: TlaModel, { specification, constants, overrides }: Translation): ProofBasis {
+function basisOf(model: TlaModel, { specification, constants, overrides, sorts, dropped }: Translation): ProofBasis {
+  const { spec } = model;
+  const members = sorts.flatMap(({ first }) => first ?? []);
+  const others = `all other values${members.length > 0 ? `, except ${joinList(members)}` : ""}`;
   const clause = (named: readonly { readonly name: string }[], one: string, several: string): string[] =>
     named.length === 0 ? [] : [`${joinList(named.map(({ name }) => name))} ${named.length === 1 ? one : several}`];
   const ofKind = (kind: string) => constants.filter((each) => each.kind === kind);
   const values = spec.constants.filter(({ definition }) => definition?.body.kind === "modelValue");
   const replaced = (isKept: boolean) =>
-    overrides.flatMap((each) => (each.isKept === isKept ? `${each.name} <- ${each.by}` : []));
+    overrides.flatMap((each) => (each.isKept === isKept && each.name !== each.by ? `${each.name} <- ${each.by}` : []));
   const sections = {
     CONSTRAINT: spec.constraints,
     ACTION_CONSTRAINT: spec.actionConstraints,
@@ -106,12 +111,17 @@ function basisOf({ spec }: TlaModel, { specification, constants, overrides }: Tr
   const assumptions = [
     ...clause(
       ofKind("size"),
-      "is finite and nonempty, and its elements differ from all other values",
-      "are finite, nonempty and disjoint, and their elements differ from all other values",
+      `is finite and nonempty, and its elements differ from ${others}`,
+      `are finite, nonempty and disjoint, and their elements differ from ${others}`,
     ),
-    ...clause(values, "is a model value", "are model values"),
+    ...clause([...values, ...overrides.filter(({ name, by }) => name === by)], "is a model value", "are model values"),
   ];
-  return { specification, assumptions, replaced: replaced(true), ignored: [...ignored, ...replaced(false)] };
+  return {
+    specification,
+    assumptions,
+    replaced: replaced(true),
+    ignored: [...ignored, ...replaced(false), ...dropped.map((span) => quote(span, model))],
+  };
 }
 
 /** Returns a formula on one line. Parentheses keep the meaning of the bullet lists of `ASSUME`s. */

@@ -93,10 +93,10 @@ Inv == count = 0 => here = {}`;
   expect(claim?.trace?.states).toHaveLength(21);
 });
 
-it("blames only the length of a growing queue, even at a time limit", async () => {
+it("blames only the length of a growing queue that is filtered, even at a time limit", async () => {
   const body = String.raw`INSTANCE Sequences VARIABLES q, has
 Init == q = <<>> /\ has = FALSE
-Next == (q' = Append(q, 0) /\ has' = TRUE) \/ (has /\ q' = Tail(q) /\ has' = FALSE)
+Next == (q' = Append(q, 0) /\ has' = TRUE) \/ (has /\ q' = SelectSeq(Tail(q), LAMBDA n : n = 0) /\ has' = FALSE)
 Inv == has => Len(q) > 0`;
   const onProgress: ProofOptions["onProgress"] = ({ result }) => {
     if (result.errors.reason?.includes("bound")) throw cutShort(result, { kind: "time", seconds: 1 });
@@ -105,4 +105,29 @@ Inv == has => Len(q) > 0`;
     claims: [{ reason: expect.stringContaining("bound on its length") }],
     errors: { counterexample: undefined },
   });
+});
+
+it("prints no value of a constant that rests on an ignored replacement", async () => {
+  const body = `CONSTANT B\n${COUNTER}\nFew == 0..3\nDigits == {n \\in 0..9 : n \\in Nat}\nInv == x % 8 \\in B`;
+  const { report } = await proveModule(body, "CONSTANTS Nat <- Few B <- Digits INVARIANT Inv");
+  expect(report).toContain("Proved, where B = Digits:");
+});
+
+it("finds the lemmas of a queue that grows without bound", async () => {
+  const body = String.raw`INSTANCE Sequences
+VARIABLES q, n
+Init == q = <<>> /\ n = 0
+Next == (n' = n + 1 /\ q' = Append(q, n)) \/ (q # <<>> /\ q' = Tail(q) /\ n' = n)
+Old == q # <<>> => Head(q) < n`;
+  const { result } = await proveModule(body, "INVARIANT Old");
+  expect(result).toMatchObject({ status: "proved", lemmas: { name: "Reason" } });
+});
+
+it("tries the sizes near a modulus before it searches for lemmas", async () => {
+  const body = String.raw`CONSTANT N VARIABLES inside, count
+Init == inside = {} /\ count = 0
+Next == \E p \in (1..N) \ inside : inside' = inside \cup {p} /\ count' = (count + 1) % 8
+Inv == count = 0 => inside = {}`;
+  const { result } = await proveModule(body, "CONSTANT N = 2 INVARIANT Inv", { every: "N" });
+  expect([result.status, result.stages?.at(-1)?.name]).toEqual(["fails", "near numbers"]);
 });

@@ -51,6 +51,10 @@ EmptyBag ; x' = (x (+) SetToBag({i, 1})) (-) SetToBag({2})
 <<5>> ; x' = LET RECURSIVE F(_) F(s) == IF Len(s) = 0 THEN i ELSE Head(s) + F(Tail(s)) IN Append(x, F(x))
 <<5>> ; x' = LET RECURSIVE F(_) F(s) == IF s = <<>> THEN i ELSE Head(s) - F(Tail(s)) IN Append(x, F(x))
 <<>> ; x' = LET RECURSIVE F(_) F(n) == IF n = 0 THEN x ELSE Append(F(n - 1), n) IN F(i)
+0 ; x' = Quantify(1..i, LAMBDA n : n > x)
+0 ; x' = (CHOOSE a \in {x, i, 2} : \A b \in {x, i, 2} \ {a} : a > b) + CHOOSE a \in {i, 9} : \A b \in {5, 9} : a <= b
+[s \in S |-> 0] ; \E s \in S : x' = (s :> i) @@ x
+[k \in 1..2 |-> 0] ; x' = (i :> i) @@ x
 0 ; x' = CASE i < 3 -> i [] i = 2 -> 2 [] OTHER -> (x - 7) % N
 {} ; x' = UNION {{n \div k} : n, k \in {m \in 0..i : m > 0}}
 0 ; x' = Cardinality(Permutations(1..3)) + i
@@ -79,6 +83,10 @@ describe("a translation", () => {
     "[k \\in 1..2 |-> 0][i] = 0",
     "<<{}, {}>>[i] \\subseteq {}",
     "(1 :> 0 @@ 4 :> 0)[i] # 1",
+    "UNION <<{{}}, {{}}>>[i] = {}",
+    "[<<[a |-> 0, b |-> 0]>>[i] EXCEPT !.a = 1, !.b = 2] = [a |-> 1, b |-> 2]",
+    "\\E <<a, b>> \\in {<< <<1, 2>> >>[k] : k \\in {i}} : TRUE",
+    "[k \\in (1..(2^30 + 2^30)) \\cup {2} |-> 0][i * 2^30] = 0",
     "LET f[n \\in 1..3] == IF n = 0 THEN 0 ELSE 1 + f[n - 1] IN f[i] = 3",
     "LET RECURSIVE F(_) F(n) == IF n = 4 THEN 0 ELSE 1 + F(n - 1) IN F(i) = 0",
   ])("concludes nothing from the type of an undefined value: %s", async (claim) => {

@@ -138,6 +138,31 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
     "open",
     { next: "x' = IF x > 1000 THEN CHOOSE n \\in {-1, -2} : TRUE ELSE x + 1", inv: "x >= 0" },
   ],
+  "a fold that compares the elements of its result": [
+    "open",
+    {
+      ...late("FoldSet(LAMBDA e, r : r \\cup UNION {IF y = a THEN {e} ELSE {} : y \\in r}, {a}, {0}) = {a}"),
+      declarations: "CONSTANT a INSTANCE FiniteSetsExt",
+      config: "CONSTANT a = a",
+    },
+  ],
+  "an assertion about a later choice": [
+    "fails",
+    { ...everyN("N > 0"), next: "(\\E d \\in 1..N : Assert(d < 10, 0)) /\\ x' = x", inv: "x = 0" },
+  ],
+  "an assertion in a later branch": [
+    "fails",
+    { ...everyN("N > 0"), next: "(TRUE \\/ Assert(x + N < 10, 0)) /\\ x' = x", inv: "x = 0" },
+  ],
+  "a subset whose sample lacks an element": [
+    "fails",
+    {
+      declarations: 'CONSTANT F ASSUME F \\subseteq {"a", "b"}',
+      config: 'CONSTANT F = {"a"}',
+      every: ["F"],
+      inv: 'x = 0 /\\ "b" \\notin F',
+    },
+  ],
   "a negative dividend": ["fails", { next: "x' = (x - 1) \\div 2", inv: "x = 0" }],
 };
 

@@ -317,8 +317,12 @@ export class Printer {
     const [start, bound, step] = [this.#print(initial), present(this.#bind([binder])[0]), bare(body)];
     const total = closed(this.#fresh("sum"), start.of);
     this.#bindings.set(accumulator.number, total);
-    if (step.kind === "arithmetic" && step.operator === "+" && this.#print(step.left).text === total.text) {
-      const summand = this.#print(step.right);
+    const sides =
+      step.kind === "arithmetic" && step.operator === "+"
+        ? [step.left, step.right].map((each) => this.#print(each))
+        : [];
+    const [summand, other] = sides.filter(({ text }) => text !== total.text);
+    if (summand !== undefined && other === undefined) {
       const [test, one, zero] = (summand.operator === "IF" && summand.operands) || [TRUE, summand, number(0)];
       const count = call("Cardinality", filtered(bound, test));
       if (one?.text === "1" && zero?.text === "0") return start.text === "0" ? count : arithmetic(start, "+", count);

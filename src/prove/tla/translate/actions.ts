@@ -3,7 +3,18 @@ import type { Declaration, Expr, ExprNode } from "../../../tla/core.js";
 import { draft } from "./draft.js";
 import { bindings, exclude, OVERLAP, translateCondition, translateValue } from "./expressions.js";
 import { waysOf } from "./relations.js";
-import { at, attempt, flattened, open, type Scope, type State, type Term, Unassigned, variableOf } from "./scope.js";
+import {
+  at,
+  attempt,
+  flattened,
+  open,
+  reaches,
+  type Scope,
+  type State,
+  type Term,
+  Unassigned,
+  variableOf,
+} from "./scope.js";
 import { subsets } from "./sets.js";
 import { type Block, branch, conditionOf, either, isDisabled, pick, when } from "./statements.js";
 import { ERROR, or } from "./text.js";
@@ -30,6 +41,17 @@ function pickFrom<T>(ways: readonly Way<T>[], span: Span, rest: (value: T) => Bl
     ),
     span,
   );
+}
+
+const asserts = (term: Term): boolean => reaches(term, (expr) => expr.kind === "native" && expr.name === "Assert");
+
+/** A step takes each branch, while a condition stops at the first true one, and could miss an assertion. */
+function hasAssertionInBranch(term: Term): boolean {
+  const { expr, scope } = term;
+  if (expr.kind === "forall")
+    return reaches(term, (part) => (part.kind === "or" || part.kind === "exists") && asserts({ expr: part, scope }));
+  const isImplication = expr.kind === "binary" && expr.operator === "implies";
+  return (isImplication || ["or", "exists", "if", "case", "box", "angle"].includes(expr.kind)) && asserts(term);
 }
 
 /** Turns a conjunction into statements with a branch for each of its solutions. */
@@ -87,7 +109,9 @@ export class Solver {
         }),
       );
     }
-    const guard = attempt(() => translateCondition(expr, scope));
+    const guard = hasAssertionInBranch({ expr, scope })
+      ? new Unassigned("an `Assert` in a choice inside `\\A`", span)
+      : attempt(() => translateCondition(expr, scope));
     if (typeof guard === "string") return when(guard, span, () => go([]));
     // A choice from `Nat` is no quantifier, so it may succeed where the condition is refused.
     if (expr.kind === "exists")

@@ -6,7 +6,7 @@ import { leastOf } from "./bounds.js";
 import type { Constants } from "./constants.js";
 import { translateCondition, translateValue } from "./expressions.js";
 import { elementTypeOf, member } from "./relations.js";
-import { attempt, flattened, open, type Term } from "./scope.js";
+import { attempt, flattened, open, reaches, type Term } from "./scope.js";
 import { CUT, ERROR, mentions } from "./text.js";
 import { soleOf } from "./types.js";
 import { numeral } from "./values.js";
@@ -22,12 +22,7 @@ function hasLocalNames({ expr: root, scope }: Term): boolean {
 
 /** Returns the conjuncts of the `ASSUME`s that depend on a symbolic constant. */
 export function assumptionsOf(constants: Constants): readonly Assumption[] {
-  const isSymbolic = ({ expr: root, scope }: Term): boolean =>
-    [...reachedFrom([root])].some((expr) => {
-      if (expr.kind !== "call") return false;
-      const known = scope.names.get(expr.target);
-      return constants.isSymbolic(expr.target) || (known !== undefined && "expr" in known && isSymbolic(known));
-    });
+  const isSymbolic = (term: Term) => reaches(term, (expr) => expr.kind === "call" && constants.isSymbolic(expr.target));
   const all = constants.spec.assumptions.map(({ expr }) => ({ expr, scope: constants.root })).filter(isSymbolic);
   return all.flatMap(({ expr, scope }) =>
     flattened("and", expr, scope)

@@ -179,6 +179,9 @@ export class Constants implements Globals {
 
   /** Returns the elements of a constant that lists model values, or also strings if it varies. Otherwise none. */
   #atomsIn(declaration: Declaration): readonly string[] {
+    // The elements of a subset do not differ from all other values.
+    const isSubset = this.#inclusionsOf(declaration).some(({ set }) => set.expr.kind !== "builtinSet");
+    if (isSubset && this.isSymbolic(declaration)) return [];
     const set = this.#resolved(declaration.definition?.body);
     const atoms = (set?.kind === "set" ? set.items : []).map((item) => {
       const expr = this.#resolved(item);

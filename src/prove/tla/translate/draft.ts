@@ -1,7 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import type { Span } from "../../../base/source.js";
 import { CUT } from "./text.js";
-import { refuse, type Site } from "./translation.js";
+import { RECURSION_HELP, refuse, type Site } from "./translation.js";
 import type { Type } from "./types.js";
 
 const MAX_WORK = 150_000;
@@ -36,7 +36,7 @@ export class Draft {
   spend(text = ""): string {
     this.#work += 1 + text.length / 1000;
     if (this.#work > MAX_WORK || text.length > MAX_TEXT)
-      refuse("a recursion or a formula that is this large once it is expanded");
+      refuse("a recursion or a formula that is this large once it is expanded", undefined, RECURSION_HELP);
     return text;
   }
 

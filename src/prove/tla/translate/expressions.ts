@@ -37,6 +37,7 @@ import { refuse, Untranslatable } from "./translation.js";
 import { clashOf, isWithin, keyOf, soleOf } from "./types.js";
 import type { Value, Way } from "./value.js";
 import {
+  after,
   boolean,
   choice,
   element,
@@ -148,7 +149,11 @@ export function bindings(
     sets,
     binders.map(({ names }) => names[0]?.name ?? "x"),
   );
-  return mapWays(ways, (values) => bindAll(binders, values, scope));
+  return ways.map(({ guard, value, ...way }) => {
+    // An undefined value need not be a tuple.
+    const tuples = value.filter((_, i) => binders[i]?.isTuple);
+    return { ...way, guard: and([guard, after(tuples, "true")]), value: bindAll(binders, value, scope) };
+  });
 }
 
 function valueOfNode(expr: Expr, scope: Scope): Value {

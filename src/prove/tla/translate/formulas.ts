@@ -1,6 +1,6 @@
 import type { Expr, Named } from "../../../tla/core.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
-import { flattened, open, type Scope, type Term, variableOf } from "./scope.js";
+import { flattened, open, reaches, type Scope, type Term, variableOf } from "./scope.js";
 import { refuse } from "./translation.js";
 
 /* Takes temporal formulas apart. */
@@ -9,6 +9,8 @@ export interface Behaviour {
   readonly name: string;
   readonly initial: readonly Term[];
   readonly next: Term;
+  /** The other temporal conjuncts, without those about fairness. */
+  readonly dropped?: readonly Term[];
 }
 
 function isTemporal({ expr: root }: Term): boolean {
@@ -50,6 +52,9 @@ export function behaviourOf(scope: Scope): Behaviour {
     name: specification.name,
     initial: conjuncts.filter((term) => !isTemporal(term)),
     next: { expr: action, scope: box.scope },
+    dropped: conjuncts.filter(
+      (term) => isTemporal(term) && !reaches(term, (expr) => expr === box.expr || expr.kind === "fairness"),
+    ),
   };
 }
 

@@ -93,7 +93,7 @@ export function functionSet(domain: Value, range: Value): Value {
       .some(Boolean);
     if (!isBounded([own])) refuse("a choice among functions whose values have no constant bounds");
     const way = wayOver(allOf([own]), [own], name);
-    const guard = own.isTotal && isType(range) ? "true" : and([has(way.value), isGenuine(way.value)]);
+    const guard = own.isTotal && isType(range) ? "true" : and([isGenuine(way.value), has(way.value)]);
     return [{ ...way, guard, isCut }];
   };
   const isExact = own.isTotal && range.isExact;

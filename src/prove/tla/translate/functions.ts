@@ -179,7 +179,7 @@ export function except(f: Value, path: readonly Value[], replace: (old: Value) =
         () => item,
       ),
     );
-    const whole = valueAfter(items.length > 1 ? [] : [each], withItems(part, items));
+    const whole = valueAfter([each], withItems(part, items));
     const at = indexOf(part, key);
     const [before, now] = [old[at], items[at]];
     if (part.kind !== "record" || each.items || !before || !now || !isWithin(now.type, before.type)) return whole;
@@ -225,11 +225,14 @@ function changeOf({ place: base }: Value, guard: string, step: string, before: V
 /** `f @@ g` */
 export function merged(f: Value, g: Value): Value {
   const first = domainOf(f);
-  return functionOf(union(first, domainOf(g)), (key) =>
+  const at = (key: Value): Value =>
     choice(
       member(key, first),
       () => apply(f, key),
       () => apply(g, key),
-    ),
-  );
+    );
+  const old = soleOf(g.type);
+  if (old?.kind === "function" && old.isTotal && isWithin(elementTypeOf(first), old.key))
+    return valueAfter([g], functionOf(wholeSet(old.key), at));
+  return functionOf(union(first, domainOf(g)), at);
 }

@@ -1,12 +1,11 @@
 import { arithmetic, intervalOf } from "./arithmetic.js";
 import { fixed, leastOf } from "./bounds.js";
 import { typed } from "./declarations.js";
-import { draft } from "./draft.js";
 import { functionSet, sequences } from "./function-sets.js";
 import { apply, asSequence, domainOf, functionOf, merged, tableOf } from "./functions.js";
 import { elementTypeOf, equal, mapWays, member, printSet, quantify, waysOf } from "./relations.js";
 import { described, filtered, listed, literalsOf, range, subsets, union, unionOfAll } from "./sets.js";
-import { and, ERROR, implies, mentions, or } from "./text.js";
+import { and, FAILED_ASSERTION, implies, mentions, or } from "./text.js";
 import { refuse } from "./translation.js";
 import { compared, integers, isWithin, join, partOf, soleOf, type Type, widened } from "./types.js";
 import type { Value } from "./value.js";
@@ -84,20 +83,43 @@ function total(set: Value, term: Operator): Value {
   return integer(`sum(${numberOf(summand)} for ${x} in ${printSet(set)})`, { lo });
 }
 
+const refuseOrder = (): never => refuse("a fold over a set, other than a sum or a union");
+
+/** Returns what `result` adds to `rest`, which is a number or a set. */
+function addedTo(rest: Value, result: Value, nothing: Value): Value {
+  const { cases, operands, type } = result;
+  if (result === rest) return nothing;
+  if (type.length === 0) return failure();
+  if (cases)
+    return choice(
+      cases[0],
+      () => addedTo(rest, cases[1], nothing),
+      () => addedTo(rest, cases[2], nothing),
+    );
+  const other = operands?.includes(rest) ? operands.find((each) => each !== rest) : undefined;
+  return other && soleOf(type)?.kind === soleOf(rest.type)?.kind ? other : refuseOrder();
+}
+
 /** TLA+ leaves the order open, so `step(element, rest)` has to be a sum or a union of `rest` and something else. */
 export function foldSet(step: Operator, base: Value, set: Value): Value {
-  const isSum = partOf(base.type, "integer") !== undefined;
-  const term = (element: Value): Value => {
-    // Its type is a guess. It is not safe, so nothing follows from that type, and each use stays in the text.
-    const id = draft.local();
-    const rest = opaque(id, isSum ? integers() : [{ kind: "set", of: integers() }]);
-    const { operands, type } = step(element, rest);
-    if (type.length === 0) return failure();
-    const other = operands?.includes(rest) ? operands.find((each) => each !== rest) : undefined;
-    const isPlain = other && soleOf(type)?.kind === (isSum ? "integer" : "set") && !mentions(textOf(other), id);
-    return isPlain ? other : refuse("a fold over a set, other than a sum or a union");
-  };
-  return isSum ? arithmetic["+"](base, total(set, term)) : union(base, unionOfAll(image(set, term)));
+  const termOf =
+    (type: Type, nothing: Value): Operator =>
+    (element) => {
+      const [id, rest] = local(type);
+      const added = addedTo(rest, step(element, rest), nothing);
+      return mentions(textOf(added), id) ? refuseOrder() : added;
+    };
+  const kind = soleOf(base.type)?.kind;
+  if (kind === "integer") return arithmetic["+"](base, total(set, termOf(integers(), numeral(0))));
+  if (kind !== "set") return base.type.length === 0 ? base : refuseOrder();
+  // This refuses an infinite set.
+  printSet(set);
+  // A step may conclude something from the type of `rest`, so that has to contain each partial result.
+  for (let { type } = base; ; ) {
+    const result = union(base, unionOfAll(image(set, termOf(type, listed([])))));
+    if (isWithin(result.type, type)) return result;
+    type = widened(type, join(type, result.type));
+  }
 }
 
 /** `over` is the text of a sequence or a range, whose items have the type `of`. */
@@ -176,7 +198,7 @@ const ON_VALUES: Readonly<Record<string, Operator>> = {
 };
 
 const OTHERS: Readonly<Record<string, (args: Arguments) => Value>> = {
-  Assert: ({ value }) => boolean(or([truthOf(value(0)), ERROR])),
+  Assert: ({ value }) => boolean(or([truthOf(value(0)), FAILED_ASSERTION])),
   Print: ({ value }) => value(1),
   PrintT: () => boolean("true"),
   SelectSeq: ({ value, operator }) =>

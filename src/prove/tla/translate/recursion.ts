@@ -85,8 +85,6 @@ function foldDownTo(least: Expr): ((recursion: Recursion) => Value) | undefined 
 /** The step sees one element of the set, and cannot write the set itself. */
 function overSet({ subject, domain, base, step }: Recursion): Value {
   if (domain && !domain.base) refuseShape();
-  // This refuses an infinite set.
-  printSet(subject);
   const add = (chosen: Value, rest: Value): Value => {
     const current = setOf(elementTypeOf(subject), refuseShape, { chosen });
     return step(current, rest, ({ expr, scope }) => {
@@ -127,7 +125,6 @@ function overNumbers({ subject, domain, base, step }: Recursion, least: Value): 
 /** A sum or a union needs no order, so the prover takes it over a range of any size. */
 function overRange(add: Operator, base: Value, indices: Value, nth = (count: Value) => count): Value {
   const unordered = attempt(() => foldSet(add, base, indices));
-  if (!(unordered instanceof Untranslatable) && ["integer", "set"].includes(`${soleOf(base.type)?.kind}`))
-    return unordered;
+  if (!(unordered instanceof Untranslatable)) return unordered;
   return foldInOrder((rest, count) => add(nth(count), rest), base, printSet(indices), elementTypeOf(indices));
 }

@@ -1,8 +1,10 @@
+import { cached } from "../../../base/cached.js";
 import type { Span } from "../../../base/source.js";
 import type { Declaration, Definition, Expr, ExprNode, Instance, Name, Spec } from "../../../tla/core.js";
+import { reachedFrom } from "../../../tla/evaluate/index.js";
 import type { Bound } from "./bounds.js";
 import { draft } from "./draft.js";
-import { refuse, type Translation, Untranslatable } from "./translation.js";
+import { RECURSION_HELP, refuse, type Translation, Untranslatable } from "./translation.js";
 import type { Value } from "./value.js";
 
 /* The meanings of names. Definitions are expanded where they are used, and arguments are passed by name. */
@@ -91,7 +93,7 @@ export function open(
 
 function meaningOf({ target, args, span }: ExprNode<"call">, scope: Scope): Term | undefined {
   const enter = ({ parameters, body }: Pick<Definition, "parameters" | "body">, home: Scope): Term => {
-    if (scope.depth > MAX_DEPTH) refuse("a recursion whose depth is not a small constant", span);
+    if (scope.depth > MAX_DEPTH) refuse("a recursion whose depth is not a small constant", span, RECURSION_HELP);
     return {
       expr: body,
       scope: bind(
@@ -120,6 +122,20 @@ function meaningOf({ target, args, span }: ExprNode<"call">, scope: Scope): Term
 export function flattened(kind: "and" | "tuple", given: Expr, outer: Scope): readonly Term[] {
   const { expr, scope } = open(given, outer);
   return expr.kind === kind ? expr.items.flatMap((item) => flattened(kind, item, scope)) : [{ expr, scope }];
+}
+
+const reached = new WeakMap<Expr, readonly Expr[]>();
+
+/** True if a part of the term, of a definition that it uses, or of an argument passes the test. */
+export function reaches(root: Term, test: (expr: Expr) => boolean): boolean {
+  const terms = new Set([root]);
+  for (const { expr: whole, scope } of terms)
+    for (const expr of cached(reached, whole, () => [...reachedFrom([whole])])) {
+      if (test(expr)) return true;
+      const known = expr.kind === "call" ? scope.names.get(expr.target) : undefined;
+      if (known !== undefined && "expr" in known) terms.add(known);
+    }
+  return false;
 }
 
 /** Returns the variable of the root module that an expression stands for. */

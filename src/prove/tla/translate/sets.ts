@@ -22,6 +22,7 @@ import {
   fits,
   innerTypes,
   integers,
+  isBounded,
   isWhole,
   join,
   joinAll,
@@ -185,7 +186,7 @@ export function union(left: Value, right: Value): Value {
     operands: [left, right],
     isLazy,
     isSafe: areSafe([a, b]),
-    isExact: a.isExact && b.isExact && joinsExactly(first, second),
+    isExact: a.isExact && b.isExact && joinsExactly(first, second) && isBounded(join(first, second)),
     has: (value) => or([member(value, a), member(value, b)]),
     ways: isLazy ? (name) => [...waysOf(a, name), ...waysOf(b, name)] : undefined,
   });
@@ -230,7 +231,10 @@ export function subsets(base: Value): Value {
 export function unionOfAll(sets: Value): Value {
   if (sets.members !== undefined) return sets.members.reduce(union, listed([]));
   const has = (value: Value): string => quantify("exists", waysOf(sets), (set) => member(value, set));
-  const ways = (name: string) => chainWays(waysOf(sets).map(guardInHead), (set) => waysOf(set, name));
+  // A set that is not safe has a way even if it has no elements, so the outer heads are still evaluated.
+  const kept = (set: Value): Value =>
+    elementTypeOf(set).length === 0 && !sets.isSafe ? opaque(textOf(set), set.type) : set;
+  const ways = (name: string) => chainWays(waysOf(sets).map(guardInHead), (set) => waysOf(kept(set), name));
   return described(ways, { has, isLazy: true }, partOf(elementTypeOf(sets), "set")?.of ?? []);
 }
 

@@ -1,7 +1,7 @@
 import type { Span } from "../../../base/source.js";
 import { draft } from "./draft.js";
 import { printHeads } from "./relations.js";
-import { and, ifElse, mentions, or, wordsOf } from "./text.js";
+import { and, FAILED_ASSERTION, ifElse, mentions, or, wordsOf } from "./text.js";
 import type { Head } from "./value.js";
 import { areSafe } from "./values.js";
 
@@ -43,7 +43,9 @@ export function pick(heads: readonly Head[], span: Span, block: Block): Block {
     const [first, end] = [uses.indexOf(true), uses.lastIndexOf(true) + 1];
     const guards = body.slice(0, end).flatMap((each) => (each.kind === "when" ? [each.condition] : []));
     const isLarge = head.binds?.type.some(({ kind }) => kind === "function") || head.set.startsWith("powerset");
-    if (first < 0 || guards.length < end || isLarge) return [{ kind: "pick", head, body, span }];
+    // `exists` would stop at its first witness, before an assertion fails for another.
+    const asserts = guards.some((guard) => guard.includes(FAILED_ASSERTION));
+    if (first < 0 || guards.length < end || isLarge || asserts) return [{ kind: "pick", head, body, span }];
     const condition = `(exists ${printHeads([head])}: ${and(guards.slice(first))})`;
     return [...body.slice(0, first), { kind: "when", condition, span }, ...body.slice(end)];
   }, block);

@@ -3,6 +3,8 @@
 /** An error of any type. It stands for every value that TLA+ leaves open. */
 export const ERROR = "head([])";
 
+export const FAILED_ASSERTION = `(${ERROR} and true)`;
+
 /** Marks a text whose value depends on the cut of `Nat`. */
 export const CUT = "\uE003";
 

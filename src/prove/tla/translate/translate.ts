@@ -56,7 +56,7 @@ function write(
   options: TranslateOptions,
 ): Translation {
   const { spec, root } = constants;
-  const { name: specification, initial, next } = behaviourOf(root);
+  const { name: specification, initial, next, dropped = [] } = behaviourOf(root);
   const { span } = next.expr;
   const start = new Solver(variables, undefined, initial[0]?.expr.span ?? span).solve(initial);
   const actions = actionsOf(next, variables, { name: "Next", span }).map((action, i) => ({
@@ -90,6 +90,7 @@ function write(
     ...draft.finish(["spec Translated", ...head.lines, main, ""].join("\n")),
     every: [...head.constants, ...subsets.constants].map(({ id }) => id),
     specification,
+    dropped: dropped.map(({ expr }) => expr.span),
     variables: spec.variables.map((each) => ({
       name: each.name,
       id: variableId(each),
@@ -139,7 +140,13 @@ function writeClaims(scope: Scope, options: TranslateOptions, lines: string[]) {
       return claims.push({ name, id, span, kind: form.kind });
     });
     if (refusal instanceof Untranslatable)
-      refusedClaims.push({ name, span: refusal.span ?? span, what: refusal.what, isTemporal: false });
+      refusedClaims.push({
+        name,
+        span: refusal.span ?? span,
+        what: refusal.what,
+        help: refusal.help,
+        isTemporal: false,
+      });
   }
   draft.resetWork();
   return { claims, refusedClaims };

@@ -23,6 +23,9 @@ export class Untranslatable extends Error {
   }
 }
 
+export const RECURSION_HELP =
+  "a recursion can count down, take the `Tail`, or add up a set; for a maximum, use `CHOOSE`";
+
 export function refuse(what: string, span?: Span, help?: string): never {
   throw new Untranslatable(what, span, help);
 }
@@ -89,6 +92,8 @@ export interface Translation {
   readonly every: readonly string[];
   /** `Spec`, or `Init and Next`. */
   readonly specification: string;
+  /** Its conjuncts that a proof ignores, other than fairness. */
+  readonly dropped: readonly Span[];
   /** In the order of `Spec.variables`. The text may have another order, and more variables. */
   readonly variables: readonly (Translated & { readonly of: Representation })[];
   readonly constants: readonly SymbolicConstant[];
@@ -103,6 +108,7 @@ export interface Translation {
     readonly name: string;
     readonly what: string;
     readonly span: Span;
+    readonly help?: string | undefined;
     /** True for a temporal property of another form. */
     readonly isTemporal: boolean;
   }[];

@@ -21,6 +21,8 @@ export interface Details {
   readonly items?: readonly Value[] | undefined;
   /** Those of a `+` or a union. */
   readonly operands?: readonly [Value, Value] | undefined;
+  /** Those of an `IF`. */
+  readonly cases?: readonly [condition: string, ifTrue: Value, ifFalse: Value] | undefined;
   /** The variable, or the part of one, that holds it. */
   readonly place?: string | undefined;
   /** Present if it is the value at `base` after one assignment. */

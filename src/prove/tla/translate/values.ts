@@ -267,7 +267,11 @@ export function splitCondition(value: Value, test: (value: Value, part: Part) =>
 export function choice(condition: string, ifTrue: () => Value, ifFalse: () => Value): Value {
   if (condition === "true" || condition === "false") return condition === "true" ? ifTrue() : ifFalse();
   const [a, b] = [ifTrue(), ifFalse()];
-  return { type: join(a.type, b.type), as: (type) => draft.spend(ifElse(condition, a.as(type), b.as(type))) };
+  return {
+    type: join(a.type, b.type),
+    cases: [condition, a, b],
+    as: (type) => draft.spend(ifElse(condition, a.as(type), b.as(type))),
+  };
 }
 
 /** Returns the value, or an error if it has another tag. */
