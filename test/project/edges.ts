@@ -3,6 +3,20 @@
  * explorer/ and editors/. A folder that has no row belongs to the one around it.
  */
 
+import {
+  check,
+  compiled,
+  compiler,
+  contract,
+  frontEnd,
+  interpreter,
+  model,
+  outline,
+  preact,
+  tla,
+} from "./folder-groups.js";
+import { proveRows } from "./prove-edges.js";
+
 export interface Row {
   /** Further folders and files of this row. A file has no ending. */
   readonly also?: readonly string[];
@@ -35,32 +49,6 @@ export const borders: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** What the check and the reports may know of a spec, whatever its language. */
-const outline = ["base", "engine/data", "engine"];
-const compiled = ["engine/abi", "wasm"];
-const model = ["base", "engine/data", "typed/ir"];
-/** What the interpreter and the compiler start from. */
-const contract = [...model, "engine", "typed/values", "typed/program"];
-const compiler = [...contract, ...compiled, "typed/compiler/layout", "typed/compiler/context"];
-const interpreter = ["typed/interpreter", "typed/interpreter/semantics", "typed/interpreter/explain"];
-const frontEnd = ["base", "steps/syntax", "steps/model", "steps/compile"];
-const tla = [...outline, "tla/core", "tla/modules", "tla/values"];
-const check = [...outline, "check", "check/outcome"];
-const semantics = [...contract, "typed/interpreter/semantics"];
-/** What the parts of the prover that ask the solver start from. */
-const symbolic = [
-  ...semantics,
-  "steps/model",
-  "prove/work",
-  "prove/problem",
-  "prove/terms",
-  "prove/encode",
-  "prove/solver",
-];
-/** What the proofs of TLA+ may know of both languages. */
-const bothLanguages = [...tla, "tla/syntax", "tla/library", "tla/evaluate", "tla/engine", ...frontEnd, ...semantics];
-const translated = [...bothLanguages, "tla", "steps", "prove/work", "prove/problem", "prove/tla/translate"];
-const preact = ["preact", "preact/hooks", "@preact/signals"];
-
 export const rows: Readonly<Record<string, Row>> = {
   /** Texts, their paths, spans in them, and diagnostics. */
   base: { folders: [] },
@@ -306,74 +294,15 @@ export const rows: Readonly<Record<string, Row>> = {
   /** Small changes of a spec, and whether its claims notice them. */
   mutate: { folders: [...frontEnd, ...check, "report", "lab"] },
 
-  "prove/work": { also: ["prove/deadline"], folders: semantics },
+  ...proveRows,
   /** What a proof is asked, and what it answers. */
-  "prove/problem": {
-    also: ["prove/errors", "prove/options", "prove/result", "prove/table/result", "prove/table/every-choices"],
-    folders: [...frontEnd, ...semantics, "prove/terms", "prove/solver"],
-  },
   /* A proof trusts the next four rows. They import nothing that finds lemmas or violations. */
-  "prove/terms": { folders: ["base", "prove/work"] },
-  "prove/encode": { folders: [...semantics, "prove/terms"], packages: ["immutable"] },
-  "prove/solver": { folders: ["base", "prove/work", "prove/terms"] },
-  "prove/check": { folders: [...symbolic, "steps", "check/outcome", "prove/guard"] },
   /** Runs the interpreter at large numbers, for the guard and for the search for violations. */
-  "prove/concrete": { folders: [...symbolic, "steps"] },
-  "prove/guard": { folders: [...symbolic, "search", "prove/concrete"], packages: ["immutable"] },
-  "prove/refute": {
-    folders: [
-      ...symbolic,
-      ...check,
-      "check/temporal",
-      "engine/abi",
-      "steps",
-      "search",
-      "typed/compiler",
-      "prove/concrete",
-    ],
-  },
   /** What the samples know of a vocabulary. */
-  "prove/vocabulary/atom": { folders: [] },
-  "prove/samples": {
-    folders: [
-      ...semantics,
-      "engine/abi",
-      "steps/model",
-      "steps",
-      "search",
-      "search/runtime",
-      "typed/compiler",
-      "typed/compiler/layout",
-      "prove/work",
-      "prove/problem",
-      "prove/vocabulary/atom",
-    ],
-    packages: ["immutable"],
-  },
-  "prove/vocabulary": {
-    folders: [...frontEnd, ...semantics, "search", "prove/problem", "prove/vocabulary/atom", "prove/samples"],
-  },
-  "prove/find": {
-    folders: [...frontEnd, ...symbolic, "prove/check", "prove/samples", "prove/vocabulary/atom", "prove/vocabulary"],
-  },
-  "prove/report": { folders: [...outline, "report", "prove/problem"] },
   /** The strategy of a proof. */
-  prove: { folders: [...symbolic, "steps", "check", "prove/check", "prove/concrete", "prove/find", "prove/refute"] },
-  "prove/table": {
-    folders: [...symbolic, "steps", "prove", "prove/check", "prove/concrete", "prove/find", "prove/refute"],
-  },
   /** From TLA+ to the text of a `.steps` spec. A proof of TLA+ trusts it. */
-  "prove/tla/translate": { folders: [...bothLanguages, "prove/problem"] },
   /** Compares a translation with the evaluator of TLA+, and replays traces. */
-  "prove/tla/guard": {
-    folders: [...translated, ...check, "search", "prove/concrete", "prove/guard"],
-    packages: ["immutable"],
-  },
   /** Prints found lemmas as TLA+. */
-  "prove/tla/lemmas": { folders: [...translated, "prove/find"] },
-  "prove/tla": {
-    folders: [...translated, "prove/solver", "prove", "prove/table", "prove/tla/guard", "prove/tla/lemmas"],
-  },
 
   /** What the package exports. */
   index: {
