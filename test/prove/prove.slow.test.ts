@@ -72,7 +72,9 @@ describe("the checker", () => {
     expect(provedIn(...mail("len(c) < 6"), "invariant Six: len(c) <= 6", "invariant Five: len(c) <= 5")).toEqual([
       "Six",
     ]);
-    expect(provedIn(...mail("true"), "invariant Few: len(c) <= 99")).toBe("an obligation is open");
+    expect(provedIn(...mail("true"), "invariant Few: len(c) <= 99")).toEqual([]);
+    const filtered = mail("[m for m in c when m] == c");
+    expect(provedIn(...filtered, "invariant Few: len(c) <= 99")).toBe("an obligation is open");
   });
 
   it("grants nothing without the hypotheses of the queries", () => {

@@ -130,12 +130,15 @@ describe("a table", () => {
   });
 
   it("proves nothing about a sequence that outgrows its room", async () => {
-    const table = await tableOf("var s: seq of bool = []  action A { s := append(s, true) }  invariant I: len(s) >= 0");
+    const grow = (old: string) =>
+      tableOf(`var s: seq of bool = []  action A { s := append(${old}, true) }  invariant I: len(s) >= 0`);
+    expect(await grow("s")).toMatchObject({ status: "proved", room: undefined });
+    const table = await grow("[b for b in s when b]");
     expect(table).toMatchObject({ status: "undecided", room: 4, reason: expect.stringContaining("no bound") });
   });
 
   it("proves nothing with a row that cannot be encoded, and refuses such a step", async () => {
-    const body = "const N = 2  var x: int = 0  def total = sum(i * i for i in 1..N)";
+    const body = "const N = 2  var x: int = 0  def total = (fold a = 1 for i in 1..N: a * i)";
     const table = await tableOf(`${body}  action A { skip }  invariant I: total > x`, { every: "N" });
     expect([table.status, ...signsOf(table)]).toEqual(["undecided", "??", ".."]);
     await expect(tableOf(`${body}  action A { x := total }`, { every: "N" })).rejects.toThrow(ProofRefused);

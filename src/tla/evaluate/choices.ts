@@ -144,7 +144,7 @@ function isAssertion(expr: Expr): boolean {
   return [...chain].some((each) => each.kind === "native" && each.name === "Assert");
 }
 
-function isTestBeforeAssertion(expr: Expr): boolean {
+export function isTestBeforeAssertion(expr: Expr): boolean {
   return expr.kind === "or" && expr.items.findIndex(isAssertion) > 0;
 }
 

@@ -152,7 +152,7 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
   ],
   "an assertion in a later branch": [
     "fails",
-    { ...everyN("N > 0"), next: "(TRUE \\/ Assert(x + N < 10, 0)) /\\ x' = x", inv: "x = 0" },
+    { ...everyN("N > 0"), next: "(TRUE \\/ (x = 0 /\\ Assert(N < 10, 0))) /\\ x' = x", inv: "x = 0" },
   ],
   "a subset whose sample lacks an element": [
     "fails",
@@ -163,6 +163,7 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
       inv: 'x = 0 /\\ "b" \\notin F',
     },
   ],
+  "an assertion after a test": ["proved", { next: "(x = 0 \\/ Assert(FALSE, 0)) /\\ x' = x", inv: "x = 0" }],
   "a negative dividend": ["fails", { next: "x' = (x - 1) \\div 2", inv: "x = 0" }],
 };
 

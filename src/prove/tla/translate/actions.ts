@@ -1,5 +1,6 @@
 import type { Span } from "../../../base/source.js";
 import type { Declaration, Expr, ExprNode } from "../../../tla/core.js";
+import { isTestBeforeAssertion } from "../../../tla/evaluate/choices.js";
 import { draft } from "./draft.js";
 import { bindings, exclude, OVERLAP, translateCondition, translateValue } from "./expressions.js";
 import { waysOf } from "./relations.js";
@@ -48,10 +49,10 @@ const asserts = (term: Term): boolean => reaches(term, (expr) => expr.kind === "
 /** A step takes each branch, while a condition stops at the first true one, and could miss an assertion. */
 function hasAssertionInBranch(term: Term): boolean {
   const { expr, scope } = term;
-  if (expr.kind === "forall")
-    return reaches(term, (part) => (part.kind === "or" || part.kind === "exists") && asserts({ expr: part, scope }));
+  const isChoice = (part: Expr) => part.kind === "exists" || (part.kind === "or" && !isTestBeforeAssertion(part));
+  if (expr.kind === "forall") return reaches(term, (part) => isChoice(part) && asserts({ expr: part, scope }));
   const isImplication = expr.kind === "binary" && expr.operator === "implies";
-  return (isImplication || ["or", "exists", "if", "case", "box", "angle"].includes(expr.kind)) && asserts(term);
+  return (isChoice(expr) || isImplication || ["if", "case", "box", "angle"].includes(expr.kind)) && asserts(term);
 }
 
 /** Turns a conjunction into statements with a branch for each of its solutions. */
