@@ -175,6 +175,11 @@ describe("prove", () => {
     expect(claims).toMatchObject([{ status: "undecided", counterexample: { relevant: [0, 1] } }, { status: "proved" }]);
   });
 
+  it("returns to cells for the sum of a short sequence", async () => {
+    const put = "var q: seq of int = []  var n: int = 0  action Put { when n < 6  n := n + 1  q := append(q, 1) }";
+    expect((await proofOf([put, "invariant I: sum(q[i] for i in domain(q)) <= 6"])).status).toBe("proved");
+  });
+
   it("does not assume the room for an inductive invariant", async () => {
     const send = "action Send { when len(c) == 50  send true to c }";
     const { status } = await proofOf(["channel c of bool, fifo", send, "inductive invariant I: len(c) <= 50"]);

@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import type { Model } from "../../steps/model.js";
 import { encode } from "../encode/encode.js";
 import { mayBeBag } from "../encode/spec.js";
-import { BAGS, LISTS, Unencodable } from "../encode/system.js";
+import { BAGS, LISTS, unlessRefused } from "../encode/system.js";
 import type { Problem, Size } from "../problem.js";
 import type { ProofVerdict } from "../result.js";
 import type { Solver } from "../solver/session.js";
@@ -31,15 +31,6 @@ export interface Attempt {
 /** The lengths that are tried for a sequence without `max`. */
 export const FIRST_ROOM = 4;
 export const MORE_ROOM = [8, 16, 32];
-
-function unlessRefused<Result>(run: () => Result): Result | undefined {
-  try {
-    return run();
-  } catch (error) {
-    if (error instanceof Unencodable) return undefined;
-    throw error;
-  }
-}
 
 /** Checks the claims of one text by induction. It neither adds lemmas nor searches for violations. */
 export class Checker {

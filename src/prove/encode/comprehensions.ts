@@ -36,6 +36,7 @@ import {
   union,
   unlistedSet,
 } from "./sets.js";
+import { unlessRefused } from "./system.js";
 import { hasFunction, isFiniteType, type TypeOf } from "./types.js";
 import type { Guarded, Member, SymbolicFunction, SymbolicSet, SymbolicValue } from "./values.js";
 import { asKind, asOption, firstOf, identityOf, isConstant, itemsOf, merge, NONE, variant } from "./values.js";
@@ -148,8 +149,9 @@ function mutedFor(whole: Expr, scope: Scope): Scope {
     const isInner = (part: Expr) =>
       part.kind === "binding" && inner.some(({ number }) => number === part.binding.number);
     const hasWitness = expr.kind === "the" || (expr.kind === "builtin" && ["min", "max"].includes(expr.name));
-    if (hasWitness && !hasPart(expr, [], isInner))
-      hoisted.set(expr, evaluate(expr, { ...muted(scope), witnesses: scope.witnesses }));
+    const hoist = () => evaluate(expr, { ...muted(scope), witnesses: scope.witnesses });
+    const value = hasWitness && !hasPart(expr, [], isInner) ? unlessRefused(hoist) : undefined;
+    if (value !== undefined) hoisted.set(expr, value);
     else if (expr.kind !== "prime") eachChild(expr, (child) => visit(child, [...inner, ...namesBoundBy(expr)]));
   };
   if (scope.witnesses !== undefined) visit(whole, []);

@@ -151,3 +151,12 @@ export interface System {
   decode(value: SymbolicValue, type: Type, valuation: Valuation): Value;
   decodeState(state: SymbolicState, valuation: Valuation): readonly Value[];
 }
+
+export function unlessRefused<Result>(run: () => Result): Result | undefined {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof Unencodable) return undefined;
+    throw error;
+  }
+}

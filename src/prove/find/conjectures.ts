@@ -11,7 +11,7 @@ import {
   type SymbolicState,
   type SymbolicStep,
   type System,
-  Unencodable,
+  unlessRefused,
 } from "../encode/system.js";
 import type { Solution } from "../solver/session.js";
 import { all, and, isNode, not, or, type Term } from "../terms/term.js";
@@ -48,7 +48,7 @@ export class ConjectureEncoder {
     this.obligations = new Obligations(system, system.assumptions);
     this.#general =
       general &&
-      unlessUnencodable(() => {
+      unlessRefused(() => {
         const symbolic = encode(general, { room });
         return { model: general, system: symbolic, state: symbolic.freshState("general") };
       });
@@ -64,7 +64,7 @@ export class ConjectureEncoder {
   /** Returns undefined if the claim cannot be encoded. */
   claim(claim: number): Conjecture | undefined {
     const { obligations } = this;
-    return unlessUnencodable(() => {
+    return unlessRefused(() => {
       const hypothesis = !isInvariant(claim, this.model) || obligations.hypothesis(claim);
       return { claim, ...this.#conjecture(hypothesis, (step) => obligations.postcondition(claim, step)) };
     });
@@ -81,7 +81,7 @@ export class ConjectureEncoder {
       if (!this.#suitsEverySize(texts[index] as string)) return [];
       const holds = (state: SymbolicState): Term => system.condition(expr, state, { model }).holds;
       return (
-        unlessUnencodable(() => ({
+        unlessRefused(() => ({
           lemma: lemmas[index] as Lemma,
           ...this.#conjecture(holds(before), (step) => holds((step ?? initial).next)),
         })) ?? []
@@ -93,7 +93,7 @@ export class ConjectureEncoder {
     if (this.#general === undefined || !/\b(size|sum|len)\(/.test(text)) return true;
     const { system, state } = this.#general;
     const { model, expressions } = compileConditions(this.#general.model, [text], evaluateConstants);
-    return expressions.some((expr) => unlessUnencodable(() => system.condition(expr, state, { model })) !== undefined);
+    return expressions.some((expr) => unlessRefused(() => system.condition(expr, state, { model })) !== undefined);
   }
 
   /** Returns the arbitrary state, or the one after `branches`. Undefined if it is too large for the interpreter. */
@@ -133,13 +133,4 @@ export class ConjectureEncoder {
 
 function conjunctsOf(term: Term): readonly Term[] {
   return isNode(term) && term.operator === "and" ? term.operands.flatMap(conjunctsOf) : [term];
-}
-
-function unlessUnencodable<T>(make: () => T): T | undefined {
-  try {
-    return make();
-  } catch (error) {
-    if (error instanceof Unencodable) return undefined;
-    throw error;
-  }
 }

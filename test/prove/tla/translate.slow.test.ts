@@ -3,6 +3,7 @@ import { check } from "../../../src/check/check.js";
 import { Problem } from "../../../src/prove/problem.js";
 import { Guard } from "../../../src/prove/tla/guard/guard.js";
 import { translate } from "../../../src/prove/tla/translate/translate.js";
+import { Untranslatable } from "../../../src/prove/tla/translate/translation.js";
 import { compileInput } from "../../../src/prove/tla/translated-proof.js";
 import { inputOf } from "./beside-check.js";
 
@@ -55,6 +56,7 @@ EmptyBag ; x' = (x (+) SetToBag({i, 1})) (-) SetToBag({2})
 0 ; x' = (CHOOSE a \in {x, i, 2} : \A b \in {x, i, 2} \ {a} : a > b) + CHOOSE a \in {i, 9} : \A b \in {5, 9} : a <= b
 [s \in S |-> 0] ; \E s \in S : x' = (s :> i) @@ x
 [k \in 1..2 |-> 0] ; x' = (i :> i) @@ x
+0 ; x' = LET f[n \in 0..3] == IF n = 1 THEN 1 ELSE IF n = 0 THEN 1 ELSE n * f[n - 1] IN f[i % 3]
 0 ; x' = CASE i < 3 -> i [] i = 2 -> 2 [] OTHER -> (x - 7) % N
 {} ; x' = UNION {{n \div k} : n, k \in {m \in 0..i : m > 0}}
 0 ; x' = Cardinality(Permutations(1..3)) + i
@@ -87,7 +89,7 @@ describe("a translation", () => {
     "[<<[a |-> 0, b |-> 0]>>[i] EXCEPT !.a = 1, !.b = 2] = [a |-> 1, b |-> 2]",
     "\\E <<a, b>> \\in {<< <<1, 2>> >>[k] : k \\in {i}} : TRUE",
     "[k \\in (1..(2^30 + 2^30)) \\cup {2} |-> 0][i * 2^30] = 0",
-    "LET f[n \\in 1..3] == IF n = 0 THEN 0 ELSE 1 + f[n - 1] IN f[i] = 3",
+    "LET f[n \\in 1..9] == IF n = 0 THEN 0 ELSE 1 + f[n - 1] IN f[3 * i] = 9",
     "LET RECURSIVE F(_) F(n) == IF n = 4 THEN 0 ELSE 1 + F(n - 1) IN F(i) = 0",
   ])("concludes nothing from the type of an undefined value: %s", async (claim) => {
     expect((await run(translated(claiming(claim)).translation.text)).status).toBe("fails");
@@ -154,4 +156,13 @@ test.each([
 ])("a recursion with the step %s depends on the order, and is no sum", (step) => {
   const sum = `RECURSIVE F(_, _)\nF(k, T) == IF T = {} THEN 0 ELSE LET n == CHOOSE n \\in T : TRUE IN ${step}`;
   expect(translated(claiming("F(1, 1..i) > 0", sum)).translation.refusedClaims).toHaveLength(1);
+});
+
+test.each([
+  ["RECURSIVE G(_) G(k) == [n \\in 0..k |-> IF n = 0 THEN <<0>> ELSE <<Cardinality(DOMAIN G(n - 1))>>]", "G(9)[i][1]"],
+  ["H(Op(_), v) == LET RECURSIVE F(_) F(n) == IF n = 0 THEN Op(n) ELSE F(n - 1) IN F(v)", "H(LAMBDA a : a', i)"],
+  ["Or(a, b) == a \\/ b", "0 /\\ \\A k \\in 1..i : Or(x = 0, Assert(k < 25, 0))"],
+])("refuses what only looks like a simpler form: %s", (definition, value) => {
+  const body = `${definition}\nInit == i = 0 /\\ x = 0\nNext == i' = i + 1 /\\ x' = ${value}\nInv == i >= 0`;
+  expect(() => translated(body)).toThrow(Untranslatable);
 });

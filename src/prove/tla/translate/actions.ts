@@ -50,7 +50,8 @@ const asserts = (term: Term): boolean => reaches(term, (expr) => expr.kind === "
 function hasAssertionInBranch(term: Term): boolean {
   const { expr, scope } = term;
   const isChoice = (part: Expr) => part.kind === "exists" || (part.kind === "or" && !isTestBeforeAssertion(part));
-  if (expr.kind === "forall") return reaches(term, (part) => isChoice(part) && asserts({ expr: part, scope }));
+  if (expr.kind === "forall") return asserts(term) && reaches(term, isChoice);
+  if (expr.kind === "or" && expr.items.filter((item) => asserts({ expr: item, scope })).length > 1) return true;
   const isImplication = expr.kind === "binary" && expr.operator === "implies";
   return (isChoice(expr) || isImplication || ["if", "case", "box", "angle"].includes(expr.kind)) && asserts(term);
 }
@@ -111,7 +112,7 @@ export class Solver {
       );
     }
     const guard = hasAssertionInBranch({ expr, scope })
-      ? new Unassigned("an `Assert` in a choice inside `\\A`", span)
+      ? new Unassigned("an `Assert` beside a choice inside `\\A`", span)
       : attempt(() => translateCondition(expr, scope));
     if (typeof guard === "string") return when(guard, span, () => go([]));
     // A choice from `Nat` is no quantifier, so it may succeed where the condition is refused.

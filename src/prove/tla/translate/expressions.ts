@@ -5,7 +5,7 @@ import { extremeOf } from "./extremes.js";
 import { functionSet, product } from "./function-sets.js";
 import { apply, domainOf, except, functionOf, functionsOn, sequenceOf } from "./functions.js";
 import { callNative } from "./library.js";
-import { asFold, isRecursive } from "./recursion.js";
+import { applyAsFold, asFold, isRecursive } from "./recursion.js";
 import {
   crossWays,
   elementTypeOf,
@@ -369,23 +369,17 @@ function valueOfFunction(expr: ExprNode<"function">, scope: Scope): Value {
 /** A function that is written out is not built, so it may be recursive, or have an infinite domain. */
 function valueOfApplication(expr: ExprNode<"apply">, scope: Scope): Value {
   const f = open(expr.function, scope);
-  const known = f.expr.kind === "call" && f.expr.args.length === 0 ? f.scope.names.get(f.expr.target) : undefined;
+  const known =
+    f.expr.kind === "call" && f.expr.args.length === 0 && f.expr.target.kind === "definition"
+      ? f.scope.names.get(f.expr.target)
+      : undefined;
   if (known && "recur" in known && known.recur) return known.recur([expr.key], scope);
   const key = translateValue(expr.key, scope);
   if (f.expr.kind !== "function") return apply(translateValue(expr.function, scope), key);
   if (key.type.length === 0) return key;
   const { domain, valueAt } = partsOfFunction(f.expr, f.scope);
-  const { definition } = f;
-  const [binder, second] = f.expr.binders;
-  if (binder && !binder.isTuple && !second && definition?.body === f.expr && isRecursive(definition)) {
-    const fold = asFold(
-      definition,
-      binder.names,
-      { expr: f.expr.body, scope: bind(f.scope, binder.names, [key]) },
-      domain,
-    );
-    if (fold !== undefined) return fold;
-  }
+  const fold = f.definition?.body === f.expr && applyAsFold(f.definition, f.scope, key, domain);
+  if (fold) return fold;
   // This ends a recursion on a number with constant bounds.
   const [index, indices] = [soleOf(key.type), soleOf(elementTypeOf(domain))];
   if (index?.kind === "integer" && indices?.kind === "integer" && isAtMost(shifted(index.hi, 1), indices.lo))

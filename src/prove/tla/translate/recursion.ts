@@ -1,7 +1,8 @@
 import { cached } from "../../../base/cached.js";
 import type { Definition, Expr, ExprNode, Name } from "../../../tla/core.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
-import { arithmetic } from "./arithmetic.js";
+import { arithmetic, intervalOf } from "./arithmetic.js";
+import { fixed, isAtMost } from "./bounds.js";
 import { translateValue } from "./expressions.js";
 import { apply, asSequence } from "./functions.js";
 import { foldInOrder, foldSet, length, type Operator, slice } from "./library.js";
@@ -27,6 +28,8 @@ interface Recursion {
   /** `rest` stands for the calls, whose argument has to pass the test. */
   step(current: Value, rest: Value, isSmaller: (argument: Term) => boolean): Value;
 }
+
+const MAX_UNFOLDED = 6;
 
 const recursive = new WeakMap<Definition, boolean>();
 const nameOf = (expr: Expr | undefined) => (expr?.kind === "call" && expr.args.length === 0 ? expr.target : undefined);
@@ -54,26 +57,40 @@ export function asFold(definition: Definition, parameters: readonly Name[], { ex
   const fold = isLength ? right.kind === "integer" && right.value === 0 && overSequence : foldDownTo(right);
   if (!fold || !tested || !name || !parameters.includes(name)) return undefined;
 
+  const isSameState = ({ now, next }: Scope): boolean => now === scope.now && next === scope.next;
+  // An argument is passed by name, so it can have another value under a prime.
+  const standIn = (value: Value): Value => ({
+    ...failure(),
+    recur: (_, inner) => (isSameState(inner) ? value : refuseShape()),
+  });
   const step: Recursion["step"] = (current, rest, isSmaller) => {
     const recur = (args: readonly Expr[], inner: Scope): Value => {
       const isSameScope =
-        inner.now === home.now &&
-        inner.next === home.next &&
+        isSameState(inner) &&
         inner.instances === home.instances &&
         [...home.names].every(([each, meaning]) => inner.names.get(each) === meaning);
       const fits = (arg: Expr, i: number) =>
         parameters[i] === name ? isSmaller(open(arg, inner)) : nameOf(arg) === parameters[i];
       return isSameScope && args.length === parameters.length && args.every(fits) ? rest : refuseShape();
     };
-    const home = bind(scope, [name, definition], [current, { ...failure(), recur }]);
+    const home = bind(scope, [name, definition], [standIn(current), { ...failure(), recur }]);
     return translateValue(expr.else, home);
   };
-  const base = (least: Value): Value => translateValue(expr.then, bind(scope, [name], [least]));
+  const base = (least: Value): Value => translateValue(expr.then, bind(scope, [name], [standIn(least)]));
   const value = attempt(() => {
     const subject = translateValue(tested, scope);
     return subject.literal || subject.members?.length === 0 ? undefined : fold({ subject, domain, base, step });
   });
   return value instanceof Untranslatable ? undefined : value;
+}
+
+/** Like `asFold`, for `f[key]`. Up to a small number, unfolding takes more forms. */
+export function applyAsFold(f: Definition, scope: Scope, key: Value, domain: Value): Value | undefined {
+  const { body, parameters } = f;
+  if (body.kind !== "function" || parameters.length > 0 || !isRecursive(f)) return undefined;
+  const [binder, second] = body.binders;
+  if (!binder || binder.isTuple || second || isAtMost(intervalOf(key).hi, fixed(MAX_UNFOLDED))) return undefined;
+  return asFold(f, binder.names, { expr: body.body, scope: bind(scope, binder.names, [key]) }, domain);
 }
 
 function foldDownTo(least: Expr): ((recursion: Recursion) => Value) | undefined {

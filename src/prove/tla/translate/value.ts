@@ -29,7 +29,7 @@ export interface Details {
   readonly change?: Change | undefined;
 
   /* In the step of a recursion: */
-  /** Present if it stands for the definition itself. Returns the value of a call. */
+  /** Present if it stands for the definition or its parameter. Returns the value of a use. */
   readonly recur?: ((args: readonly Expr[], scope: Scope) => Value) | undefined;
   /** `CHOOSE x \in set : TRUE` */
   readonly chosen?: Value | undefined;
