@@ -55,6 +55,9 @@ const TWINS = [
    invariant I: sum(if f[p] then 2 else 0 for p in P) <= «8|2 * N»`,
   `var b: P -> int = [p in P: p]  action A { b := [p in P: «min|max»({b[r] for r in P})] }
    step invariant I: forall p in P: b'[p] >= b[p]`,
+  `${BANK}  action A(p, r in P) { when «true|b[p] >= 25»  b[p] := b[p] - 25  b[r] := b[r] + 25 }
+   invariant Total: sum(b[p] for p in P) == 5 * N  invariant Covered: forall p in P: b[p] >= 0
+   invariant I: forall p in P: b[p] <= 5 * N`,
   `${BANK}  var t: int = 0  action A { t := sum(b[p + 1] for p in 1..N - «0|1») }`,
 ];
 

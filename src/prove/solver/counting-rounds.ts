@@ -1,8 +1,10 @@
+import { cached } from "../../base/cached.js";
 import { hasCount } from "../terms/count.js";
 import { nodesOf, type Term, type TermNode } from "../terms/term.js";
 import type { Assignment } from "./assignment.js";
 import { Counting } from "./counting.js";
 import type { Instances } from "./instances.js";
+import { sumAxiom } from "./sum-axiom.js";
 
 const MAX_ROUNDS = 600;
 const MAX_WIDE_ROUNDS = 8;
@@ -24,6 +26,7 @@ export class CountingRounds {
   readonly axioms = new Set<Term>();
   secondsLeft: number;
   readonly #counting: Counting;
+  readonly #sums = new Map<TermNode, Term>();
   #rounds = 0;
   #deepRounds = 0;
   #wideRounds = 0;
@@ -48,8 +51,11 @@ export class CountingRounds {
   /** Returns none if it gives up. The assignment need not be a solution then. */
   axiomsAgainst(assignment: Assignment): readonly Term[] {
     if (this.#rounds++ > MAX_ROUNDS) return [];
-    const { instances, formulas } = this;
+    const { instances } = this;
+    const formulas = [...this.formulas, ...this.#sums.values()];
     const own = instances.relevantNodes(formulas, assignment);
+    const sums = own.filter((node) => node.symbol?.summand && !this.#sums.has(node));
+    if (sums.length > 0) return sums.map((node) => cached(this.#sums, node, sumAxiom));
     const plain = instances.axiomsAgainst(assignment, own, "query");
     if (plain.length > 0) return plain;
     const deep = instances.deepNodes(formulas, this.#counting.conclusions(assignment), assignment);

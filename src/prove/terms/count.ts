@@ -80,7 +80,7 @@ export function countOf(x: Variable, condition: Term, refuse: () => never, weigh
   return sumWithin(low, high, x, inside(condition), inside(weight));
 }
 
-/** Parts with a fixed weight become counts, about which the solver has an axiom. It has none about other sums. */
+/** Parts with a fixed weight become counts, about which the solver knows more. */
 function sumWithin(low: Term, high: Term, x: Variable, condition: Term, weight: Term): Term {
   if (!isNode(weight) || fixedIn([weight], x)(weight)) return mul(weight, countWithin(low, high, x, condition));
   const [a, b, c] = weight.operands as [Term, Term, Term];
