@@ -84,9 +84,12 @@ export class ViolationStage {
     const named = thresholdsOf(problem.at(base).model)
       .filter((number) => NAMED_SIZES.from <= number && number <= NAMED_SIZES.to)
       .sort((one, other) => one - other);
-    const all = [1, 0, 2].flatMap((gain) =>
-      named.flatMap((number) => names.map((name) => sizeFrom(Object.entries({ ...base, [name]: number + gain })))),
-    );
+    const near = [1, 0, 2].flatMap((gain) => named.map((number) => number + gain));
+    // Two groups may each have to reach a number.
+    const twice = named.map((number) => 2 * number + 2).filter((number) => number <= NAMED_SIZES.to);
+    const all = near
+      .toSpliced(2, 0, ...twice.slice(-1))
+      .flatMap((number) => names.map((name) => sizeFrom(Object.entries({ ...base, [name]: number }))));
     return [...new Set(all)].filter((size) => !sizes?.least.includes(size)).slice(0, NAMED_SIZES.count);
   }
 

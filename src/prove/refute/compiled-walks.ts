@@ -23,6 +23,12 @@ const PROBE_SECONDS = 0.05;
 /** The part of the branches that a walk prefers for a while, so that some processes get ahead of the others. */
 const WINDOW = 1 / 8;
 
+/** Returns one of `count` branches, after `taken` earlier choices. */
+type Policy = (count: number, taken: number) => number;
+
+/** Chance hardly ever lets all of many processes take the same step. */
+const IN_LOCKSTEP: readonly Policy[] = [() => 0, (count) => count - 1, (count, taken) => taken % count];
+
 /** Walks without end, unless the spec is too wide or unsupported. It yields whenever the explorer has stopped. */
 export function* walkCompiled(explorer: Explorer): Generator<void> {
   const { goals, runner } = explorer;
@@ -31,12 +37,16 @@ export function* walkCompiled(explorer: Explorer): Generator<void> {
   const cost = probe(runner, goals.open, LONGEST_WALK, explorer.deadline.renewed(PROBE_SECONDS));
   if (initial.isTooLarge || cost === undefined) return;
   const random = new Random(3);
+  const planned = [...IN_LOCKSTEP];
   for (let count = 1; ; ) {
     const { open } = goals;
     const walker = walkerOf(model, open);
     if (walker === undefined) return;
-    for (; goals.open.length === open.length; count++) {
-      const branches = walk(walker, Math.min(SHORTEST_WALK * (count & -count), LONGEST_WALK), random, cost);
+    while (goals.open.length === open.length) {
+      const policy = planned.shift();
+      const length = policy ? LONGEST_WALK / 2 : Math.min(SHORTEST_WALK * (count & -count), LONGEST_WALK);
+      const branches = walk(walker, length, policy ?? randomPolicy(random), cost);
+      if (policy === undefined) count += 1;
       if (walker.violations.length > 0) replay(branches, statesOf(initial), explorer);
       while (explorer.isStopped) yield;
     }
@@ -54,20 +64,27 @@ function walkerOf(model: Model, claims: readonly number[]): CompiledWalker | und
   }
 }
 
-/** Returns the branches taken, up to the first violation. The first one chooses the initial state. */
-function walk(walker: CompiledWalker, length: number, random: Random, { nodes }: StateCost): number[] {
+function randomPolicy(random: Random): Policy {
   const fraction = (): number => random.below(2 ** 30) / 2 ** 30;
   const patience = 4 ** random.below(3);
+  let place = fraction();
+  return (count, taken) => {
+    if (taken === 1 || random.below(patience) === 0) place = fraction();
+    return Math.floor(((place + WINDOW * fraction()) % 1) * count);
+  };
+}
+
+/** Returns the branches taken, up to the first violation. The first one chooses the initial state. */
+function walk(walker: CompiledWalker, length: number, choose: Policy, { nodes }: StateCost): number[] {
   const branches: number[] = [];
   walker.restart();
   try {
-    for (let place = fraction(); branches.length < length && walker.violations.length === 0; ) {
+    while (branches.length < length && walker.violations.length === 0) {
       spend("compiledNode", nodes);
       const count = walker.expand();
       spend("compiledStep", 1 + count / 8);
       if (count === 0 || walker.violations.length > 0) break;
-      if (branches.length === 1 || random.below(patience) === 0) place = fraction();
-      const branch = Math.floor(((place + WINDOW * fraction()) % 1) * count);
+      const branch = choose(count, branches.length);
       walker.check(branch);
       walker.move(branch);
       branches.push(branch);

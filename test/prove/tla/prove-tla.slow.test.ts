@@ -126,7 +126,8 @@ Old == q # <<>> => Head(q) < n`;
 it("tries the sizes near a modulus before it searches for lemmas", async () => {
   const body = String.raw`CONSTANT N VARIABLES inside, count
 Init == inside = {} /\ count = 0
-Next == \E p \in (1..N) \ inside : inside' = inside \cup {p} /\ count' = (count + 1) % 16
+Next == \E p \in 1..N : IF p \in inside THEN inside' = inside \ {p} /\ count' = (count - 1) % 32
+                                         ELSE inside' = inside \cup {p} /\ count' = (count + 1) % 32
 Inv == count = 0 => inside = {}`;
   const { result } = await proveModule(body, "CONSTANT N = 2 INVARIANT Inv", { every: "N" });
   expect([result.status, result.stages?.at(-1)?.name]).toEqual(["fails", "near numbers"]);
