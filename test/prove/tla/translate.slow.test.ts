@@ -57,6 +57,7 @@ EmptyBag ; x' = (x (+) SetToBag({i, 1})) (-) SetToBag({2})
 [s \in S |-> 0] ; \E s \in S : x' = (s :> i) @@ x
 [k \in 1..2 |-> 0] ; x' = (i :> i) @@ x
 0 ; x' = LET f[n \in 0..3] == IF n = 1 THEN 1 ELSE IF n = 0 THEN 1 ELSE n * f[n - 1] IN f[i % 3]
+0 ; x' = 2^(i - 1) + 10^i
 0 ; x' = CASE i < 3 -> i [] i = 2 -> 2 [] OTHER -> (x - 7) % N
 {} ; x' = UNION {{n \div k} : n, k \in {m \in 0..i : m > 0}}
 0 ; x' = Cardinality(Permutations(1..3)) + i
@@ -112,6 +113,7 @@ describe("a translation", () => {
   test.each([
     ["N \\in Nat", "TRUE", 0, true],
     ["N \\in Nat \\ {0}", "TRUE", 1, true],
+    ["{N} \\subseteq Nat", "TRUE", 0, true],
     ["N > -3", "TRUE", -2, true],
     ["N \\in Int", "TRUE", 1, false],
     ["N \\in Nat", "[k \\in 1..N |-> {}] # x", 1, false],

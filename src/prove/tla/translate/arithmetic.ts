@@ -58,6 +58,14 @@ function remainder(a: Value, b: Value): Value {
   return integer(isNear ? ring : ifElse(`0 - ${d} <= ${n} and ${n} < 2 * ${d}`, ring, general), interval);
 }
 
+/** Looks it up among the powers of 32 bits. Any other is an error, as in a check. */
+function power(a: Value, b: Value): Value {
+  const base = numberIn(a.bound) ?? 0;
+  if (base < 2) refuse("a power whose base is not a constant from 2 on");
+  const powers = Array.from({ length: 31 }, (_, n) => base ** n).filter((each) => each < 2 ** 31);
+  return integer(`([${powers.join(", ")}][${numberOf(b)} + 1])`, { lo: fixed(1) });
+}
+
 function comparison(operator: string, compute: (x: number, y: number) => boolean): Operation {
   return operation(compute, (a, b) => ({ ...boolean(print(a, operator, b)), isSafe: isNumber(a) && isNumber(b) }));
 }
@@ -74,10 +82,7 @@ export const arithmetic = {
   "*": operation((x, y) => x * y, multiply),
   "\\div": operation((x, y) => (y > 0 ? Math.floor(x / y) : undefined), divide),
   "%": operation((x, y) => (y > 0 ? (x % y) + (x % y < 0 ? y : 0) : undefined), remainder),
-  "^": operation(
-    (x, y) => (y > 0 || (y === 0 && x !== 0) ? x ** y : undefined),
-    () => refuse("a power that is not constant"),
-  ),
+  "^": operation((x, y) => (y > 0 || (y === 0 && x !== 0) ? x ** y : undefined), power),
   "<": comparison("<", (x, y) => x < y),
   ">": comparison(">", (x, y) => x > y),
   "<=": comparison("<=", (x, y) => x <= y),

@@ -41,13 +41,15 @@ export function settleLeastValues(constants: Constants, assumptions: readonly Te
   }
 }
 
-function raiseLeast({ integers }: Constants, { expr, scope }: Term): void {
+function raiseLeast(constants: Constants, { expr, scope }: Term): void {
   const raise = (name: Expr, least: () => number): void => {
     const opened = open(name, scope).expr;
-    const integer = opened.kind === "call" ? integers.get(opened.target) : undefined;
+    const integer = opened.kind === "call" ? constants.integers.get(opened.target) : undefined;
     if (integer !== undefined) integer.least = Math.max(integer.least, least());
   };
-  if (expr.kind === "binary" && expr.operator === "in") {
+  if (expr.kind === "binary" && expr.operator === "subsetEq" && expr.left.kind === "set") {
+    for (const left of expr.left.items) raiseLeast(constants, { expr: { ...expr, operator: "in", left }, scope });
+  } else if (expr.kind === "binary" && expr.operator === "in") {
     raise(expr.left, () => {
       const set = translateValue(expr.right, scope);
       const part = soleOf(elementTypeOf(set));
