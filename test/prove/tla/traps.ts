@@ -164,6 +164,15 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
     },
   ],
   "an assertion after a test": ["proved", { next: "(x = 0 \\/ Assert(FALSE, 0)) /\\ x' = x", inv: "x = 0" }],
+  "an assertion after a test of a new value": [
+    "fails",
+    {
+      ...everyN("N > 0 VARIABLE y"),
+      init: "x = 0 /\\ y = 0",
+      next: "x' = x /\\ (x' = 0 \\/ Assert(N < 10, 0)) /\\ y' = y",
+      inv: "x = 0",
+    },
+  ],
   "a negative dividend": ["fails", { next: "x' = (x - 1) \\div 2", inv: "x = 0" }],
 };
 

@@ -46,14 +46,27 @@ function pickFrom<T>(ways: readonly Way<T>[], span: Span, rest: (value: T) => Bl
 
 const asserts = (term: Term): boolean => reaches(term, (expr) => expr.kind === "native" && expr.name === "Assert");
 
-/** A step takes each branch, while a condition stops at the first true one, and could miss an assertion. */
-function hasAssertionInBranch(term: Term): boolean {
+const isVariable = (expr: Expr): boolean => expr.kind === "call" && expr.target.kind === "variable";
+const isOfStep = (expr: Expr): boolean =>
+  ["prime", "unchanged", "box", "angle"].includes(expr.kind === "unary" ? expr.operator : expr.kind);
+
+/**
+ * A step takes each branch, while a condition stops at the first true one, and could miss an assertion. A check takes
+ * `p \/ Assert(…)` as a condition, unless a part of it `mayAssign`.
+ */
+function hasAssertionInBranch(term: Term, mayAssign: (part: Expr) => boolean): boolean {
   const { expr, scope } = term;
-  const isChoice = (part: Expr) => part.kind === "exists" || (part.kind === "or" && !isTestBeforeAssertion(part));
-  if (expr.kind === "forall") return asserts(term) && reaches(term, isChoice);
-  if (expr.kind === "or" && expr.items.filter((item) => asserts({ expr: item, scope })).length > 1) return true;
-  const isImplication = expr.kind === "binary" && expr.operator === "implies";
-  return (isChoice(expr) || isImplication || ["if", "case", "box", "angle"].includes(expr.kind)) && asserts(term);
+  const kind = expr.kind === "binary" ? expr.operator : expr.kind;
+  if (!["or", "exists", "forall", "implies", "if", "case", "box", "angle"].includes(kind) || !asserts(term))
+    return false;
+  const isTest = (part: Expr): boolean => isTestBeforeAssertion(part) && !reaches(term, mayAssign);
+  if (expr.kind === "or")
+    return !isTest(expr) || expr.items.filter((item) => asserts({ expr: item, scope })).length > 1;
+  return reaches(
+    term,
+    (part) =>
+      part.kind === "exists" || part.kind === "box" || (part.kind === "or" && (kind !== "forall" || !isTest(part))),
+  );
 }
 
 /** Turns a conjunction into statements with a branch for each of its solutions. */
@@ -111,7 +124,9 @@ export class Solver {
         }),
       );
     }
-    const guard = hasAssertionInBranch({ expr, scope })
+    const mayAssign = (part: Expr) =>
+      found.size !== this.variables?.all.length && (this.now ? isOfStep : isVariable)(part);
+    const guard = hasAssertionInBranch({ expr, scope }, mayAssign)
       ? new Unassigned("an `Assert` beside a choice inside `\\A`", span)
       : attempt(() => translateCondition(expr, scope));
     if (typeof guard === "string") return when(guard, span, () => go([]));

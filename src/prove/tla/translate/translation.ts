@@ -24,7 +24,7 @@ export class Untranslatable extends Error {
 }
 
 export const RECURSION_HELP =
-  "a recursion can count down, take the `Tail`, or add up a set; for a maximum, use `CHOOSE`";
+  "a recursion can add up a set, or end at `n = 0` or `s = <<>>`; for a maximum, use `CHOOSE`";
 
 export function refuse(what: string, span?: Span, help?: string): never {
   throw new Untranslatable(what, span, help);
