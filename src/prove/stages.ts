@@ -50,6 +50,13 @@ export function stagesOf(state: ProofState, violations: ViolationStage): readonl
       isDue: hasNumbers,
       run: (seconds) => violations.nearNumbers(seconds),
     },
+    {
+      name: "large numbers",
+      seconds: 1.5,
+      maxTurns: 3,
+      isDue: () => violations.largeSizes.length > 0,
+      run: (seconds) => violations.atLargeSizes(seconds),
+    },
     { name: "lean lemmas", seconds: 60, maxTurns: 3, run: lean.run, isDue: isLeanDue },
     { name: "lemmas", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, () => selectedOf(state)) },
     { name: "named sizes", seconds: 2, maxTurns: 2, isDue: hasNumbers, run: walkAtNamed },

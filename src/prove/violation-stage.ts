@@ -1,10 +1,12 @@
 import { cached } from "../base/cached.js";
+import { present } from "../base/present.js";
 import type { Model } from "../steps/model.js";
+import { sizeOf } from "../typed/ir/sizes.js";
 import { hasTooManySets } from "./check/arbitrary-sets.js";
 import { compareSizes } from "./check/small-sizes.js";
-import { thresholdsOf } from "./concrete/large-numbers.js";
+import { keyRangesOf, thresholdsOf } from "./concrete/large-numbers.js";
 import { sizeFrom, type Size as Tuple } from "./problem.js";
-import { announce, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
+import { announce, isSmall, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
 import { DeepSearch, type Refutations, searchBriefly } from "./refute/refute.js";
 import { withSize } from "./scope.js";
 
@@ -18,6 +20,8 @@ const MAX_WALKED_SIZE = 9;
 const NAMED_SIZES = { from: 4, to: 300, count: 12, early: 4 };
 /** Claims that are inductive at the first size, but not at a later one, are likely to be false there. */
 const LATER_SIZE_FACTOR = 6;
+
+const changed = (size: Tuple, name: string, value: number) => sizeFrom(Object.entries({ ...size, [name]: value }));
 
 /** Searches for real violations of the open claims. For `--every`, it chooses the sizes. */
 export class ViolationStage {
@@ -89,8 +93,33 @@ export class ViolationStage {
     const twice = named.map((number) => 2 * number + 2).filter((number) => number <= NAMED_SIZES.to);
     const all = near
       .toSpliced(2, 0, ...twice.slice(-1))
-      .flatMap((number) => names.map((name) => sizeFrom(Object.entries({ ...base, [name]: number }))));
+      .flatMap((number) => names.map((name) => changed(base, name, number)));
     return [...new Set(all)].filter((size) => !sizes?.least.includes(size)).slice(0, NAMED_SIZES.count);
+  }
+
+  /** Searches where a constant that only bounds values has just passed a large number. `seconds` is for each size. */
+  atLargeSizes(seconds: number): Promise<void> {
+    const sizes = this.largeSizes;
+    return this.#searchDeeply(sizes, seconds * sizes.length);
+  }
+
+  /** Those for the least and the greatest number beyond `NAMED_SIZES`. */
+  get largeSizes(): readonly Size[] {
+    const { sizes, problem } = this.state;
+    const base = sizes?.confirming[0];
+    if (base === undefined) return [];
+    const numbers = thresholdsOf(problem.at(base).model)
+      .filter((number) => NAMED_SIZES.to < number && number < LARGE_CUT)
+      .sort((one, other) => one - other)
+      .filter((_, at, all) => at === 0 || at === all.length - 1);
+    const entriesAt = (size: Tuple) => {
+      const { model } = problem.at(size).compilation;
+      return model && keyRangesOf(model, false).map(sizeOf).join();
+    };
+    const boundsValues = (name: string): boolean =>
+      name !== problem.input.cut && entriesAt(changed(base, name, present(base[name]) + 1)) === entriesAt(base);
+    const names = numbers.length > 0 ? Object.keys(base).filter(boundsValues) : [];
+    return numbers.flatMap((number) => names.map((name) => changed(base, name, number + 1)));
   }
 
   async deeply(seconds: number): Promise<void> {
@@ -108,10 +137,16 @@ export class ViolationStage {
   #likelySizes(): readonly Size[] {
     const { sizes, suspectSizes, problem } = this.state;
     if (sizes === undefined) return [undefined];
-    const likely = [...[...suspectSizes].sort(compareSizes), ...sizes.confirming];
+    // One process can break a lemma, while the claim needs two.
+    const withOthers = (size: Tuple): Tuple[] => {
+      const raised = Object.entries(size).map(
+        ([name, value]) => [name, Math.max(value, sizes.confirming[0]?.[name] ?? value)] as const,
+      );
+      return isSmall(size) ? [size] : [sizeFrom(raised), size];
+    };
+    const likely = [...[...suspectSizes].sort(compareSizes).flatMap(withOthers), ...sizes.confirming];
     const { cut } = problem.input;
-    const widened =
-      cut === undefined ? [] : likely.map((size) => sizeFrom(Object.entries({ ...size, [cut]: LARGE_CUT })));
+    const widened = cut === undefined ? [] : likely.map((size) => changed(size, cut, LARGE_CUT));
     return [...new Set([...widened.slice(0, 1), ...likely, ...widened])];
   }
 

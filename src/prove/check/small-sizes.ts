@@ -1,8 +1,8 @@
 import { present } from "../../base/present.js";
-import { componentsOf, type Type } from "../../engine/types.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { sizeOf } from "../../typed/ir/sizes.js";
 import { asInteger } from "../../typed/values/value.js";
+import { keyRangesOf } from "../concrete/large-numbers.js";
 import type { Deadline } from "../deadline.js";
 import { type Problem, type Size, sizeFrom } from "../problem.js";
 import type { Session } from "../solver/session.js";
@@ -94,12 +94,7 @@ function growsFaster([first, second]: readonly Size[], main: string, problem: Pr
 
 /** Returns by how much the ranges of keys and of elements grow from one size to another, for those that do. */
 function gainsOfKeys(first: Size, second: Size, problem: Problem): number[] {
-  const countKeys = (type: Type, isKey = false): number[] => {
-    if (type.kind === "range" || type.kind === "symmetric") return isKey ? [sizeOf(type)] : [];
-    if (type.kind === "function") return [...countKeys(type.key, true), ...countKeys(type.value, isKey)];
-    return componentsOf(type).flatMap((part) => countKeys(part, isKey || type.kind === "set"));
-  };
-  const countsAt = (size: Size) => problem.at(size).model.variables.flatMap(({ type }) => countKeys(type));
+  const countsAt = (size: Size) => keyRangesOf(problem.at(size).model, true).map(sizeOf);
   const before = countsAt(first);
   return countsAt(second)
     .map((count, at) => count - (before[at] ?? count))

@@ -1,18 +1,22 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { catchFault } from "../../engine/transition-system.js";
+import { mapComponents, typeName } from "../../engine/types.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame, type State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Binder, Block, Expr, Initialisation, Model, Statement, Type } from "../../typed/ir/ir.js";
 import { ALL_INTS, componentsOf } from "../../typed/ir/ir.js";
 import { eachSearchedPart } from "../../typed/program/program.js";
+import { hasType, sizeOf } from "../../typed/values/domain.js";
 import { FunctionValue, Product, type Value } from "../../typed/values/value.js";
 
 /* Changes of a model with which the interpreter can take steps at large numbers. */
 
 /** `withFewChoices` leaves ranges of this size as they are. */
 export const MAX_LISTED = 32;
+
+const MAX_LISTED_FUNCTIONS = 10_000;
 
 const BOOL: Type = { kind: "bool" };
 const WIDE_INT: Type = { ...ALL_INTS, isOpen: true };
@@ -35,9 +39,15 @@ export function withWideInts<Part>(part: Part): Part {
 /**
  * Returns a model that chooses only the ends of a large range, and those of `numbers` that are in it. Each of its
  * branches is one of the given model. `enabled` and `taken` would notice the missing ones, so their steps stay whole.
+ *
+ * @param states if there are any, only their functions are chosen from a large type. Only the interpreter takes that.
  */
-export function withFewChoices<M extends Model>(model: M, numbers: readonly number[]): M {
-  const narrow = (set: Expr): Expr => narrowSet(set, numbers, model);
+export function withFewChoices<M extends Model>(
+  model: M,
+  numbers: readonly number[],
+  states: readonly State[] = [],
+): M {
+  const narrow = (set: Expr): Expr => narrowFunctions(set, states, model) ?? narrowSet(set, numbers, model);
   const observed = new Set<string>();
   eachExprOf(model, (expr) => {
     if (expr.kind === "enabled" || expr.kind === "taken") observed.add(`${expr.step.kind} ${expr.step.index}`);
@@ -67,8 +77,10 @@ function narrowInitialisation(given: Initialisation, model: Model, narrow: Narro
   if (initial.kind === "in") return { ...given, initial: { kind: "in", set: narrow(initial.set) } };
   const { type } = present(model.variables[slot]);
   const of = parameter !== undefined && type.kind === "function" ? type.value : type;
-  if (initial.kind === "value" || of.kind !== "range") return given;
-  return { ...given, initial: { kind: "in", set: narrow({ kind: "domain", of, type: { kind: "set", of }, span }) } };
+  if (initial.kind === "value") return given;
+  const all: Expr = { kind: "domain", of, type: { kind: "set", of }, span };
+  const set = narrow(all);
+  return set === all && of.kind !== "range" ? given : { ...given, initial: { kind: "in", set } };
 }
 
 function narrowBinders(binders: readonly Binder[], narrow: Narrow): Binder[] {
@@ -126,6 +138,26 @@ function narrowSet(set: Expr, numbers: readonly number[], model: Model): Expr {
   return { ...ofSet, kind: "if", condition, then: whole, else: few };
 }
 
+/** Returns undefined unless the set is a large type of functions, and the states hold some of them. */
+function narrowFunctions(set: Expr, states: readonly State[], model: Model): Expr | undefined {
+  if (set.kind !== "domain" || set.of.kind !== "function" || sizeOf(set.of) <= MAX_LISTED_FUNCTIONS) return undefined;
+  const { of, span } = set;
+  const slots = [...model.variables.entries()].flatMap(([slot, { type }]) => (hasSameKind(type, of) ? slot : []));
+  const stored = states.flatMap(({ values }) => slots.map((slot) => present(values[slot])));
+  // The interpreter returns any value of a literal as it is.
+  const elements = [...new Set(stored)]
+    .filter((value) => hasType(value, of))
+    .map((value) => ({ kind: "literal", value, type: of, span }) as Expr);
+  return elements.length === 0 ? undefined : { kind: "set", elements, type: set.type, span };
+}
+
+/** True if two types differ only in their ranges. */
+function hasSameKind(one: Type, other: Type): boolean {
+  const withoutRanges = (type: Type): Type =>
+    type.kind === "range" ? { kind: "int" } : mapComponents(type, withoutRanges);
+  return typeName(withoutRanges(one)) === typeName(withoutRanges(other));
+}
+
 type Typed = Pick<Expr, "type" | "span">;
 
 /** Returns the ends of a set that is written as a range, unless it is known to be small. */
@@ -168,6 +200,16 @@ export function thresholdsOf(model: Model): number[] {
 function isConstant(expr: Expr): boolean {
   if (expr.kind === "arithmetic") return isConstant(expr.left) && isConstant(expr.right);
   return expr.kind === "negate" ? isConstant(expr.operand) : expr.kind === "literal" || expr.kind === "constant";
+}
+
+/** Returns the ranges of the keys of all variables, like processes. Elements of sets are keys only `withElements`. */
+export function keyRangesOf(model: Model, withElements: boolean): Type[] {
+  const rangesIn = (type: Type, isKey = false): Type[] => {
+    if (type.kind === "range" || type.kind === "symmetric") return isKey ? [type] : [];
+    if (type.kind === "function") return [...rangesIn(type.key, true), ...rangesIn(type.value, isKey)];
+    return componentsOf(type).flatMap((part) => rangesIn(part, isKey || (withElements && type.kind === "set")));
+  };
+  return model.variables.flatMap(({ type }) => rangesIn(type));
 }
 
 export function eachNumber(value: Value, visit: (number: number) => void): void {

@@ -55,13 +55,17 @@ export class Runner {
   readonly #interpreter: Interpreter;
   readonly #mappings = new Map<number, RefinementMapping<State> | undefined>();
 
-  /** @param numbers if given, only these and the ends are chosen from a large range */
+  /**
+   * @param numbers if given, only these and the ends are chosen from a large range
+   * @param states as for `withFewChoices`
+   */
   constructor(
     model: Model,
     numbers?: readonly number[],
     readonly overflows = boundedOverflowsOf(model),
+    states: readonly State[] = [],
   ) {
-    this.model = numbers === undefined ? withWideInts(model) : withFewChoices(withWideInts(model), numbers);
+    this.model = numbers === undefined ? withWideInts(model) : withFewChoices(withWideInts(model), numbers, states);
     this.engine = interpret(withTree(this.model), []);
     this.#interpreter = new Interpreter(programOf(this.model));
     this.actors = this.model.steppers.flatMap((stepper) => this.#actorsOf(stepper));

@@ -6,7 +6,8 @@ import { compileModel } from "../../typed/compiler/compile.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Model } from "../../typed/ir/ir.js";
-import { withFewChoices } from "../concrete/large-numbers.js";
+import { eachInteger, sizeOf } from "../../typed/values/domain.js";
+import { keyRangesOf, MAX_LISTED, withFewChoices } from "../concrete/large-numbers.js";
 import { statesOf } from "../concrete/runner.js";
 import { spend } from "../work.js";
 import type { Explorer, Visit } from "./explorer.js";
@@ -19,6 +20,7 @@ import { MAX_BRANCHES, probe, type StateCost } from "./probe.js";
 
 const SHORTEST_WALK = 100;
 const LONGEST_WALK = 800;
+const MAX_MEMBERS = LONGEST_WALK / 2;
 const PROBE_SECONDS = 0.05;
 /** The part of the branches that a walk prefers for a while, so that some processes get ahead of the others. */
 const WINDOW = 1 / 8;
@@ -28,6 +30,16 @@ type Policy = (count: number, taken: number) => number;
 
 /** Chance hardly ever lets all of many processes take the same step. */
 const IN_LOCKSTEP: readonly Policy[] = [() => 0, (count) => count - 1, (count, taken) => taken % count];
+
+/** Returns the keys of which an explorer chooses only a few. A violation may need a step of each such process. */
+export function membersOf(model: Model): number[] {
+  const members = keyRangesOf(model, true).flatMap((type) =>
+    type.kind === "range" && sizeOf(type) > MAX_LISTED && sizeOf(type) <= MAX_MEMBERS
+      ? [...eachInteger(type.low, type.high)]
+      : [],
+  );
+  return [...new Set(members)];
+}
 
 /** Walks without end, unless the spec is too wide or unsupported. It yields whenever the explorer has stopped. */
 export function* walkCompiled(explorer: Explorer): Generator<void> {

@@ -66,9 +66,10 @@ export class Explorer {
     public deadline: Deadline,
     /** Replaces `deadline` while there is a lead. */
     public patience: Deadline,
+    moreChoices: readonly number[] = [],
   ) {
     const thresholds = thresholdsOf(goals.model).sort((a, b) => Math.abs(b) - Math.abs(a));
-    this.choices = withNeighbours(thresholds).slice(0, MAX_NUMBERS);
+    this.choices = [...withNeighbours(thresholds).slice(0, MAX_NUMBERS), ...moreChoices];
     this.runner = new Runner(goals.model, this.choices);
     this.starts = statesOf(this.runner.expand(undefined)).map((state) => ({ state }));
     this.thresholds = thresholds.filter((each) => Math.abs(each) >= MIN_THRESHOLD);

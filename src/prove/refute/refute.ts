@@ -5,7 +5,7 @@ import { Unencodable } from "../encode/system.js";
 import type { ProofVerdict } from "../result.js";
 import type { Session, Solver } from "../solver/session.js";
 import { searchBreadthFirst } from "./breadth.js";
-import { walkCompiled } from "./compiled-walks.js";
+import { membersOf, walkCompiled } from "./compiled-walks.js";
 import { farVisitsOf, repeatCycles } from "./cycles.js";
 import { Explorer } from "./explorer.js";
 import { Goals } from "./replay.js";
@@ -58,7 +58,12 @@ export class DeepSearch {
       return session;
     };
     this.goals = goals;
-    this.walk = byInterpreter(goals, walkCompiled);
+    const members = membersOf(model);
+    const walks = (members.length > 0 ? [members, []] : [[]]).map((more) => byInterpreter(goals, walkCompiled, more));
+    this.walk = async (turn) => {
+      const { secondsLeft } = turn;
+      for (const walk of walks) await walk(turn.renewed(secondsLeft));
+    };
     this.#methods = [
       bySolver(goals, open),
       byInterpreter(goals, repeatCycles),
@@ -113,12 +118,16 @@ function bySolver(goals: Goals, open: () => Session, far?: FarStarts): Method {
 }
 
 /** Runs a search that yields at each violation and at the end of each turn. */
-export function byInterpreter(goals: Goals, search: (explorer: Explorer) => Iterator<void>): Method {
+export function byInterpreter(
+  goals: Goals,
+  search: (explorer: Explorer) => Iterator<void>,
+  moreChoices?: readonly number[],
+): Method {
   let explorer: Explorer | undefined;
   let running: Iterator<void> | undefined;
   let leadSeconds = LEAD_SECONDS;
   return (turn) => {
-    explorer ??= new Explorer(goals, turn, turn);
+    explorer ??= new Explorer(goals, turn, turn, moreChoices);
     running ??= search(explorer);
     explorer.patience = turn.renewed(turn.secondsLeft + leadSeconds);
     while (!goals.isSettled && !turn.isOver) {

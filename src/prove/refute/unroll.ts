@@ -93,11 +93,8 @@ export class Unrolling {
     if (states === undefined) return false;
     const start = this.far?.visits.find(({ state }) => states[0]?.equals(state));
     const path = start ? [...pathOf(start).map(({ state }) => state), ...states.slice(1)] : states;
-    const runner = new Runner(this.goals.model, [
-      ...distinct(choices),
-      ...numbersIn(states),
-      ...(this.far?.choices ?? []),
-    ]);
+    const numbers = [...distinct(choices), ...numbersIn(states), ...(this.far?.choices ?? [])];
+    const runner = new Runner(this.goals.model, numbers, undefined, start ? [present(path[0]), ...states] : states);
     return [...this.goals.open, "errors" as const].filter((goal) => this.goals.offer(goal, path, runner)).length > 0;
   }
 }

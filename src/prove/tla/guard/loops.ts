@@ -77,6 +77,9 @@ export class Loops implements Enumerator {
   }
 
   #isLarge(set: Value): boolean {
+    // Counting a union would list its elements.
+    const isUnion = (this.heap.header(set) & nodes.TAG) === nodes.UNION;
+    if (isUnion && [0, 1].some((at) => this.#isLarge(operand(this.heap, set, at)))) return true;
     return (attempt(() => values.cardinality(this.heap, set)) ?? Number.POSITIVE_INFINITY) > MAX_LISTED;
   }
 
