@@ -44,8 +44,9 @@ function formatLemmaLines({ lemmas, status, claims, errors, language }: ProofRes
   ];
 }
 
-function formatConjectureLines({ conjectures, errors }: ProofResult): string[] {
-  if (conjectures === undefined) return [];
+function formatConjectureLines({ conjectures, errors, status }: ProofResult): string[] {
+  // The trace may refute them too.
+  if (conjectures === undefined || status === "fails") return [];
   const reason = errors.status === "proved" ? " as printed here" : ": every proof needs the absence of errors";
   return [
     `Found ${pluralize(conjectures.count, "conjecture")}, not proved${reason}.`,
@@ -107,8 +108,9 @@ function formatConclusion(result: ProofResult, style: Style): string[] {
   }
 }
 
-function listUnconfirmed({ claims, errors }: ProofResult): string[] {
-  const names = [...new Set([...claims, errors].flatMap(({ unconfirmed = [] }) => unconfirmed))].map(sanitize);
+function listUnconfirmed(result: ProofResult): string[] {
+  const shown = [...result.claims, ...(hasErrorVerdict(result) || result.status === "proved" ? [result.errors] : [])];
+  const names = [...new Set(shown.flatMap(({ unconfirmed = [] }) => unconfirmed))].map(sanitize);
   if (names.length === 0) return [];
   return [
     `The self-check is incomplete for ${joinWords(names)}: it reached a limit while it compared the proof's formulas ` +

@@ -16,7 +16,8 @@ export function noClaim(): Diagnostic {
 
 export function temporalClaim(name: string, span?: Span): Diagnostic {
   const message = `\`${name}\` is neither an invariant nor of the form \`[][A]_v\``;
-  return refusal("E1320", message, span, "`everystep check` checks deadlock and the other properties");
+  const hint = "for a refinement, claim its `[][Next]_vars`; `everystep check` checks the other properties";
+  return refusal("E1320", message, span, hint);
 }
 
 export function unknownConstant(name: string, known: readonly string[]): Diagnostic {

@@ -4,6 +4,7 @@ import { joinCode, joinList } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import type { Model } from "../../steps/model.js";
 import { quoteOnOneLine } from "../../steps/quote.js";
+import type { Expr } from "../../tla/core.js";
 import type { TlaModel } from "../../tla/engine/model.js";
 import { namesIn } from "../../tla/engine/notes/constant-values.js";
 import { reachedFrom } from "../../tla/evaluate/reach.js";
@@ -47,17 +48,18 @@ export function scopeOf(
     const known = model.spec.names.get(name);
     return known?.kind === "definition" && ["Naturals", "Integers"].includes(known.module);
   };
-  const isFloor = (text: string): boolean => {
+  const isFloor = (text: string, subject: string | undefined): boolean => {
     const [, name] = /^(\w+) ?(?:\\in (?:Int|Nat(?: \\ \{0\})?)|(?:>=?|\\geq) ?-?\d+)$/.exec(text) ?? [];
-    return (
-      integers.some((each) => each.name === name) && [">", ...(text.match(/\b(Int|Nat)\b/g) ?? [])].every(isStandard)
-    );
+    return name !== undefined && name === subject && [">", ...(text.match(/\b(Int|Nat)\b/g) ?? [])].every(isStandard);
   };
-  const assumed = translation.assumptions.flatMap(({ span, isUsed }) => (isUsed ? quote(span, model) : []));
+  const assumed = translation.assumptions.flatMap(({ span, isUsed, subject }) => {
+    const text = quote(span, model);
+    return isUsed && !isFloor(text, subject) ? text : [];
+  });
   const inclusions = constants.flatMap((each) =>
     each.kind === "subset" && each.within ? `${each.name} \\subseteq ${each.within}` : [],
   );
-  const conditions = [...new Set([...inclusions, ...assumed.filter((text) => !isFloor(text)), ...restated])];
+  const conditions = [...new Set([...inclusions, ...assumed, ...restated])];
   const bounds = integers.map(({ name, from }) => `${name} >= ${from}`);
   const ranges = joinList([...bounds, ...sets.map(({ name }) => `set ${name}`)].map((each) => `every ${each}`));
   const scope = {
@@ -87,8 +89,24 @@ function constantsOf(model: TlaModel, varying: readonly { readonly name: string 
     const text = isTable ? "the table of the configuration" : quote(definition.body.span, model);
     return varies || !isAmong(model.constants, name) ? { name, text } : [];
   });
-  const constants = model.constants.filter(({ name }) => !isAmong([...varying, ...derived], name));
+  const omitted = [...varying, ...derived, ...constantsOfBounds(model, varying)];
+  const constants = model.constants.filter(({ name }) => !isAmong(omitted, name));
   return { constants, derived: derived.length > 0 ? derived : undefined };
+}
+
+/** Returns the constants that only constraints read. Their values do not limit a verdict. */
+function constantsOfBounds({ spec }: TlaModel, varying: readonly { readonly name: string }[]) {
+  const read = (all: readonly { readonly expr: Expr }[]) =>
+    [...reachedFrom(all.map(({ expr }) => expr))].flatMap((each) =>
+      each.kind === "call" && each.target.kind === "constant" ? each.target : [],
+    );
+  const isVarying = ({ name }: { readonly name: string }) => varying.some((each) => each.name === name);
+  const used = read([
+    ...[spec.specification, spec.init, spec.next].flatMap((each) => each ?? []),
+    ...[...spec.invariants, ...spec.properties],
+    ...spec.assumptions.filter((each) => read([each]).some(isVarying)),
+  ]);
+  return read([...spec.constraints, ...spec.actionConstraints]).filter((each) => !used.includes(each));
 }
 
 function basisOf(model: TlaModel, { specification, constants, overrides, sorts, dropped }: Translation): ProofBasis {
@@ -126,7 +144,7 @@ function basisOf(model: TlaModel, { specification, constants, overrides, sorts, 
 
 /** Returns a formula on one line. Parentheses keep the meaning of the bullet lists of `ASSUME`s. */
 export function quote(span: Span, { source, spec }: TlaModel): string {
-  const characters = source.slice(span).split("");
+  const characters = withoutComments(source.slice(span)).split("");
   const isInside = ({ start, end }: Span) => span.start <= start && end <= span.end;
   for (const list of new Set(reachedFrom(spec.assumptions.map(({ expr }) => expr)))) {
     if ((list.kind !== "and" && list.kind !== "or") || !isInside(list.span)) continue;
@@ -136,6 +154,18 @@ export function quote(span: Span, { source, spec }: TlaModel): string {
       characters[end - span.start - 1] += ")";
     }
   }
-  const withoutComments = characters.join("").replaceAll(/("(?:[^"\\]|\\.)*")|\\\*.*/g, "$1");
-  return withoutComments.replaceAll(/\s+/g, " ").trim();
+  return characters.join("").replaceAll(/\s+/g, " ").trim();
+}
+
+/** Replaces comments by spaces. Block comments nest, and hide all other marks. */
+function withoutComments(text: string): string {
+  let [kept, depth] = ["", 0];
+  while (kept.length < text.length) {
+    const token = depth > 0 ? /^(?:\(\*|\*\)|[\s\S])/ : /^(?:"(?:[^"\\]|\\.)*"|\\\*.*|\(\*|[\s\S])/;
+    const [part = " "] = token.exec(text.slice(kept.length)) ?? [];
+    if (part === "(*") depth += 1;
+    kept += depth > 0 || part.startsWith("\\*") ? " ".repeat(part.length) : part;
+    if (part === "*)") depth -= 1;
+  }
+  return kept;
 }

@@ -64,6 +64,16 @@ ${formulas.map((formula, at) => `F${at} == ${formula}`).join("\n")}`;
     expect(result.claims).toMatchObject([{}, { name: "Same", status: "holds" }]);
   });
 
+  it("count the items of a sequence without a community module", () => {
+    const body = raw`INSTANCE Sequences VARIABLE q
+Init == q = <<>>
+Next == \E k \in {"a", "b"} : q' = Append(q, [kind |-> k])`;
+    const { spec } = compileInput(inputOf(body));
+    expect(tlaFormulas(["sum(1 for {f_kind: s_a} in v_q) == 2"], spec, translate(spec))).toEqual([
+      raw`Cardinality({p \in DOMAIN q : q[p].kind = "a"}) = 2`,
+    ]);
+  });
+
   it("avoid the order of model values and the cut of Nat, and name a missing module", () => {
     const body = raw`CONSTANT S VARIABLES x, y, n
 Init == x \in S /\ y = x /\ n = 0

@@ -10,10 +10,19 @@ import { AMPLE_SECONDS, testSolver } from "../support.js";
 
 const solver = await testSolver();
 
-async function proveModule(body: string, entries: string, options: ProofOptions = {}) {
-  const text = `---- MODULE M ----\nEXTENDS Integers\n${body}\n====`;
-  const config = { name: "M.cfg", text: `INIT Init NEXT Next ${entries}` };
-  const input = { name: "M.tla", text, config, modules: [], constants: {}, claims: [] };
+async function proveModule(
+  body: string,
+  entries: string,
+  options: ProofOptions = {},
+  extended: Record<string, string> = {},
+) {
+  const text = `---- MODULE M ----\nEXTENDS ${["Integers", ...Object.keys(extended)]}\n${body}\n====`;
+  const behaviour = entries.includes("SPECIFICATION") ? "" : "INIT Init NEXT Next";
+  const config = { name: "M.cfg", text: `${behaviour} ${entries}` };
+  const modules = Object.entries(extended).map(([module, own]) => {
+    return { module, name: `${module}.tla`, text: `---- MODULE ${module} ----\n${own}\n====` };
+  });
+  const input = { name: "M.tla", text, config, modules, constants: {}, claims: [] };
   const result = await proveTla(input, solver, { seconds: AMPLE_SECONDS, ...options });
   return { result, report: formatProof(result, { style: plain, source: compileInput(input).source }) };
 }
@@ -131,4 +140,92 @@ Next == \E p \in 1..N : IF p \in inside THEN inside' = inside \ {p} /\ count' = 
 Inv == count = 0 => inside = {}`;
   const { result } = await proveModule(body, "CONSTANT N = 2 INVARIANT Inv", { every: "N" });
   expect([result.status, result.stages?.at(-1)?.name]).toEqual(["fails", "near numbers"]);
+});
+
+it("proves claims about the length and the items of a filtered queue of any length", async () => {
+  const body = String.raw`INSTANCE Sequences VARIABLES q, n
+ToSet(s) == {s[i] : i \in DOMAIN s}
+Large == SelectSeq(q, LAMBDA k : k > 5)
+Init == q = <<>> /\ n = 0
+Next == n \notin ToSet(Large) /\ Len(Large) <= n /\ q' = Append(q, n) /\ n' = n + 1
+Old == \A k \in ToSet(Large) : 5 < k /\ k < n
+Short == \A k \in ToSet(Large) : k < 40`;
+  const { result } = await proveModule(body, "INVARIANTS Old Short");
+  expect(result.claims.map(({ status }) => status)).toEqual(["proved", "fails"]);
+});
+
+it.each([
+  {
+    needs: "a step of each of 65 processes",
+    body: String.raw`CONSTANT N VARIABLES next, my, pc
+Init == next = 0 /\ my = [p \in 1..N |-> 0] /\ pc = [p \in 1..N |-> "idle"]
+Draw(p) == pc[p] = "idle" /\ my' = [my EXCEPT ![p] = next % 64] /\ next' = next + 1 /\ pc' = [pc EXCEPT ![p] = "in"]
+Next == \E p \in 1..N : Draw(p)
+Inv == \A p, q \in 1..N : pc[p] = "in" /\ pc[q] = "in" /\ my[p] = my[q] => p = q`,
+    entries: "N = 2",
+    every: ["N"],
+    steps: 65,
+  },
+  {
+    needs: "a large constant, a long wait and two nodes",
+    body: String.raw`CONSTANTS Node, Lease VARIABLES now, until, granted
+Init == now = 0 /\ until = [n \in Node |-> 0] /\ granted = 0
+Acquire(n) == /\ now >= granted /\ granted' = now + (IF Lease > 600 THEN 600 ELSE Lease)
+              /\ until' = [until EXCEPT ![n] = now + Lease] /\ UNCHANGED now
+Next == (now' = now + 1 /\ UNCHANGED <<until, granted>>) \/ \E n \in Node : Acquire(n)
+Inv == \A a, b \in Node : until[a] > now /\ until[b] > now => a = b`,
+    entries: "Node = {n1, n2} Lease = 2",
+    every: ["Node", "Lease"],
+    steps: 602,
+  },
+  ...["@ - a", "@"].map((rest) => ({
+    needs: `an initial function with large values, which then become ${rest}`,
+    body: String.raw`CONSTANT Account VARIABLES balance, isRich
+Init == balance \in [Account -> Nat] /\ isRich = FALSE
+Next == \E k \in Account, a \in Nat :
+  balance[k] = a + 250000 /\ balance' = [balance EXCEPT ![k] = ${rest}] /\ isRich' = TRUE
+Inv == ~isRich`,
+    entries: "Account = {a1, a2}",
+    every: ["Account"],
+    steps: 1,
+  })),
+])("finds a violation that needs $needs", async ({ body, entries, every, steps }) => {
+  const { result, report } = await proveModule(body, `CONSTANTS ${entries} INVARIANT Inv`, { every });
+  expect(result.status, report).toBe("fails");
+  expect(result.claims[0]?.trace?.states.length).toBeGreaterThan(steps);
+});
+
+it("quotes an assumption without its comments", async () => {
+  const body = String.raw`CONSTANT N ASSUME N > 7 \/ (* was (* once *) \* 4 *) N = 3 ${COUNTER}`;
+  const { report } = await proveModule(body, "CONSTANT N = 3 INVARIANT Natural", { every: "N" });
+  expect(report).toContain("such that `N > 7 \\/ N = 3`");
+});
+
+it("does not limit a verdict by a constant that only a constraint reads", async () => {
+  const body = `CONSTANTS Most, Least\n${COUNTER}\nBound == x \\in Least..Most\nInv == x >= Least`;
+  const { result } = await proveModule(body, "CONSTANTS Most = 3 Least = 0 INVARIANT Inv CONSTRAINT Bound");
+  expect([result.status, result.constants.map(({ name }) => name)]).toEqual(["proved", ["Least"]]);
+});
+
+it("lists each ignored conjunct of a specification that is more than fairness", async () => {
+  const mixed = String.raw`\A i \in {2} : WF_x(Next) /\ ~<>(x = i)`;
+  const body = String.raw`${COUNTER} Spec == Init /\ [][Next]_x /\ (\A i \in {1} : SF_x(Next)) /\ ${mixed}`;
+  const { result } = await proveModule(body, "SPECIFICATION Spec INVARIANT Natural");
+  expect(result.basis?.ignored).toEqual([mixed]);
+});
+
+it("states each replacement and assumption of other modules, even if their names are equal", async () => {
+  const modules = {
+    A: "EXTENDS Integers CONSTANT K LOCAL N == 20 - K ASSUME N > 5 LOCAL Op == 0 First == Op",
+    B: "LOCAL Op == 0 Second == Op",
+  };
+  const body = `CONSTANTS N VARIABLE x Five == 5 Six == 6
+Init == x = K + First + Second Next == x' = x Inv == x < 26`;
+  const entries = "CONSTANTS N = 2 K = 10 Op <- [A] Five Op <- [B] Six INVARIANT Inv";
+  const { result } = await proveModule(body, entries, { every: ["N", "K"] }, modules);
+  expect(result).toMatchObject({
+    status: "proved",
+    scope: { conditions: ["N >= 1", "K >= 1", "N > 5"] },
+    basis: { replaced: ["Op <- Five", "Op <- Six"] },
+  });
 });

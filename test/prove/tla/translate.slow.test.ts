@@ -41,6 +41,9 @@ Nil ; x' \in S \/ x' \in SUBSET S
 <<>> ; x' \in [S -> {<<>>, <<i>>}]
 <<>> ; x' \in SeqOf({i}, 2)
 <<3, 1>> ; x' = SelectSeq(Reverse(x) \o <<i>>, LAMBDA n : n # 2)
+<<3, 1, 3>> ; x' = Append(x, Len(SelectSeq(x, LAMBDA n : n > i)))
+<<3, 1, 3>> ; x' = LET s == SelectSeq(x, LAMBDA n : n > i) IN Append(x, Cardinality({s[k] : k \in DOMAIN s}))
+<<3, 1, 4>> ; x' = LET s == SelectSeq(x, LAMBDA n : n > i) IN Append(x, SumSet({s[1] : k \in DOMAIN s} \cup DOMAIN s))
 0 ; x' = FoldLeft(LAMBDA a, b : 2 * a - b, x, <<i, 1>>) + SumSet(1..i) + Max({i, 2})
 Nil ; x' = IF x \in STRING THEN "b" ELSE "a"
 EmptyBag ; x' = (x (+) SetToBag({i, 1})) (-) SetToBag({2})

@@ -105,6 +105,7 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
       every: ["A", "B"],
     },
   ],
+  "an assertion in a printed value": ["open", late('PrintT(Assert(x # 1234, "boom"))')],
   "a swap": ["fails", { ...withY, init: "x = 0 /\\ y = 1", next: "x' = y /\\ y' = x", inv: "y = 1" }],
   "a witness beyond the cut": ["open", { ...few, init: "x = 100", inv: "\\E n \\in Nat : x = 2 * n" }],
   "a guard that only a cut makes true": [

@@ -312,16 +312,25 @@ export class Printer {
     }, this.#print(body));
   }
 
+  /** Returns the operands of a sum. A pattern in a sequence is counted by a fold over each item alone, if it matches. */
+  #sides(step: Expr): readonly Formula[] {
+    if (step.kind === "arithmetic" && step.operator === "+") return [this.#print(step.left), this.#print(step.right)];
+    if (step.kind !== "fold" || step.binder.set.kind !== "filter") return [];
+    const { binder, predicate } = step.binder.set;
+    const [item, second] = binder.set.kind === "set" ? binder.set.elements : [];
+    const adds = bare(step.body);
+    const isCount = adds.kind === "arithmetic" && adds.operator === "+" && adds.left.kind === "literal";
+    if (item === undefined || second !== undefined || !isCount) return [];
+    this.#match(present(binder.patterns[0]), this.#print(item), item.type);
+    return [this.#print(step.initial), conditional(this.#print(predicate), this.#print(adds.left), number(0))];
+  }
+
   /** A sum of ones and zeros is a `Cardinality`. */
   #fold({ accumulator, initial, binder, body }: ExprNode<"fold">): Formula {
     const [start, bound, step] = [this.#print(initial), present(this.#bind([binder])[0]), bare(body)];
     const total = closed(this.#fresh("sum"), start.of);
     this.#bindings.set(accumulator.number, total);
-    const sides =
-      step.kind === "arithmetic" && step.operator === "+"
-        ? [step.left, step.right].map((each) => this.#print(each))
-        : [];
-    const [summand, other] = sides.filter(({ text }) => text !== total.text);
+    const [summand, other] = this.#sides(step).filter(({ text }) => text !== total.text);
     if (summand !== undefined && other === undefined) {
       const [test, one, zero] = (summand.operator === "IF" && summand.operands) || [TRUE, summand, number(0)];
       const count = call("Cardinality", filtered(bound, test));

@@ -5,6 +5,7 @@ import { draft } from "./draft.js";
 import { bindings, exclude, OVERLAP, translateCondition, translateValue } from "./expressions.js";
 import { waysOf } from "./relations.js";
 import {
+  asserts,
   at,
   attempt,
   flattened,
@@ -43,8 +44,6 @@ function pickFrom<T>(ways: readonly Way<T>[], span: Span, rest: (value: T) => Bl
     span,
   );
 }
-
-const asserts = (term: Term): boolean => reaches(term, (expr) => expr.kind === "native" && expr.name === "Assert");
 
 const isVariable = (expr: Expr): boolean => expr.kind === "call" && expr.target.kind === "variable";
 const isOfStep = (expr: Expr): boolean =>

@@ -6,7 +6,7 @@ import { leastOf } from "./bounds.js";
 import type { Constants } from "./constants.js";
 import { translateCondition, translateValue } from "./expressions.js";
 import { elementTypeOf, member } from "./relations.js";
-import { attempt, flattened, open, reaches, type Term } from "./scope.js";
+import { attempt, flattened, nameOf, open, reaches, type Term } from "./scope.js";
 import { CUT, ERROR, mentions } from "./text.js";
 import { soleOf } from "./types.js";
 import { numeral } from "./values.js";
@@ -29,6 +29,11 @@ export function assumptionsOf(constants: Constants): readonly Assumption[] {
       .filter(isSymbolic)
       .map((each) => ({ ...each, span: (hasLocalNames(each) ? expr : each.expr).span })),
   );
+}
+
+export function subjectOf({ expr }: Term, { integers }: Constants): string | undefined {
+  const left = nameOf(expr.kind === "binary" ? expr.left : expr.kind === "native" ? expr.args[0] : undefined);
+  return left && integers.get(left)?.name;
 }
 
 /** Lets each symbolic integer start where the assumptions do. If they give no start, that is 1, or a smaller sample. */

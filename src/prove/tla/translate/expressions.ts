@@ -17,7 +17,7 @@ import {
   quantify,
   subset,
 } from "./relations.js";
-import { at, attempt, bind, flattened, open, primed, type Scope, Unassigned } from "./scope.js";
+import { asserts, at, attempt, bind, flattened, nameOf, open, primed, type Scope, Unassigned } from "./scope.js";
 import {
   described,
   difference,
@@ -207,6 +207,8 @@ function valueOfNode(expr: Expr, scope: Scope): Value {
       return opaque(draft.site(`(the ${x} in ${printSet(set)}: ${condition})`, expr.span, OPEN_CHOICE), candidate.type);
     }
     case "image": {
+      const selected = rangeSubjectOf(expr, scope)?.selection;
+      if (selected) return selected.items();
       const sets = expr.binders.map((each) => setIn(each, scope));
       const ways = () => mapWays(bindings(expr.binders, scope, sets), (inner) => translateValue(expr.body, inner));
       return described(ways, { isLazy: sets.some(({ isLazy }) => isLazy) });
@@ -245,6 +247,14 @@ function valueOfNode(expr: Expr, scope: Scope): Value {
   }
 }
 
+/** Returns f of `{f[k] : k \in DOMAIN f}`. */
+function rangeSubjectOf({ binders: [binder, second], body }: ExprNode<"image">, scope: Scope): Value | undefined {
+  if (second || binder?.isTuple || binder?.set?.kind !== "unary" || binder.set.operator !== "domain") return undefined;
+  const f = nameOf(binder.set.operand);
+  const isEntry = body.kind === "apply" && f && nameOf(body.function) === f && nameOf(body.key) === binder.names[0];
+  return isEntry ? translateValue(binder.set.operand, scope) : undefined;
+}
+
 function valueOfName({ target, args, span }: ExprNode<"call">, scope: Scope): Value {
   if (target.kind === "constant") return scope.globals.constant(target);
   const value = target.kind === "variable" ? scope.now.get(target) : (scope.names.get(target) as Value | undefined);
@@ -254,6 +264,7 @@ function valueOfName({ target, args, span }: ExprNode<"call">, scope: Scope): Va
 
 function valueOfNative({ name, args }: ExprNode<"native">, scope: Scope): Value {
   if (name === "Nat" || name === "Int") return numbers(scope.globals.cut, name === "Int");
+  if (/^PrintT?$/.test(name) && asserts({ expr: args[0] as Expr, scope })) refuse("an `Assert` in a printed value");
   return callNative(name, args.length, {
     value: (i) => translateValue(args[i] as Expr, scope),
     operator(i) {

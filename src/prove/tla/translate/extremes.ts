@@ -1,7 +1,5 @@
-import type { Expr, ExprNode } from "../../../tla/core.js";
-import { open, type Scope } from "./scope.js";
-
-const nameOf = (expr: Expr | undefined) => (expr?.kind === "call" && expr.args.length === 0 ? expr.target : undefined);
+import type { ExprNode } from "../../../tla/core.js";
+import { nameOf, open, type Scope } from "./scope.js";
 
 /** True if two trees differ only in their places. */
 function isSame(a: unknown, b: unknown): boolean {

@@ -1,6 +1,6 @@
 import type { Expr, Named } from "../../../tla/core.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
-import { flattened, open, reaches, type Scope, type Term, variableOf } from "./scope.js";
+import { flattened, open, type Scope, type Term, variableOf } from "./scope.js";
 import { refuse } from "./translation.js";
 
 /* Takes temporal formulas apart. */
@@ -22,6 +22,12 @@ function isTemporal({ expr: root }: Term): boolean {
 /** Returns `F` of `[]F`. */
 function alwaysOperand({ expr, scope }: Term): Term | undefined {
   return expr.kind === "unary" && expr.operator === "always" ? open(expr.operand, scope) : undefined;
+}
+
+function isFairness(term: Term): boolean {
+  return flattened("and", term.expr, term.scope).every(({ expr, scope }) =>
+    expr.kind === "forall" ? isFairness({ expr: expr.body, scope }) : expr.kind === "fairness",
+  );
 }
 
 /** Other temporal conjuncts, such as fairness, are dropped. That only adds behaviours. */
@@ -53,7 +59,7 @@ export function behaviourOf(scope: Scope): Behaviour {
     initial: conjuncts.filter((term) => !isTemporal(term)),
     next: { expr: action, scope: box.scope },
     dropped: conjuncts.filter(
-      (term) => isTemporal(term) && !reaches(term, (expr) => expr === box.expr || expr.kind === "fairness"),
+      (term) => isTemporal(term) && alwaysOperand(term)?.expr !== box.expr && !isFairness(term),
     ),
   };
 }

@@ -40,7 +40,7 @@ export interface Arguments {
 const itemTypeOf = (sequence: Value): Type => partOf(sequence.type, "sequence")?.of ?? [];
 const printSequence = (sequence: Value, of: Type): string => sequence.as([{ kind: "sequence", of }]);
 const image = (set: Value, of: Operator): Value => described((name) => mapWays(waysOf(set, name), of));
-const valuesOf = (f: Value): Value => image(domainOf(f), (key) => apply(f, key));
+const valuesOf = (f: Value): Value => f.selection?.items() ?? image(domainOf(f), (key) => apply(f, key));
 const forAll = (set: Value, test: (value: Value) => string): string => quantify("forall", waysOf(set), test);
 const copies = (bag: Value, key: Value): Value =>
   choice(
@@ -63,6 +63,7 @@ function withSequence(value: Value, use: (text: string, sequence: Value) => Valu
 }
 
 export function length(value: Value): Value {
+  if (value.selection) return cardinality(value.selection.positions());
   if (value.isSafe && value.items && !partOf(value.type, "record")) return numeral(value.items.length);
   return withSequence(value, (text, { isSafe }) => integer(`len(${text})`, { lo: fixed(0) }, { isSafe }));
 }
@@ -204,7 +205,10 @@ const OTHERS: Readonly<Record<string, (args: Arguments) => Value>> = {
   SelectSeq: ({ value, operator }) =>
     withSequence(value(0), (text, sequence) => {
       const [x, item] = local(itemTypeOf(sequence));
-      return opaque(`[${x} for ${x} in ${text} when ${truthOf(operator(1)(item))}]`, sequence.type);
+      const test = (each: Value): string => truthOf(operator(1)(each));
+      const positions = () => filtered(domainOf(sequence), (at) => test(apply(sequence, at)));
+      const selection = { positions, items: () => filtered(valuesOf(sequence), test) };
+      return opaque(`[${x} for ${x} in ${text} when ${test(item)}]`, sequence.type, { selection });
     }),
   FoldSet: ({ value, operator }) => foldSet(operator(0), value(1), value(2)),
   FoldFunctionOnSet: ({ value, operator }) =>

@@ -7,7 +7,7 @@ import { translateValue } from "./expressions.js";
 import { apply, asSequence } from "./functions.js";
 import { foldInOrder, foldSet, length, type Operator, slice } from "./library.js";
 import { elementTypeOf, member, printSet, subset } from "./relations.js";
-import { attempt, bind, open, type Scope, type Term } from "./scope.js";
+import { attempt, bind, nameOf, open, type Scope, type Term } from "./scope.js";
 import { listed, range, setOf } from "./sets.js";
 import { and } from "./text.js";
 import { refuse, Untranslatable } from "./translation.js";
@@ -32,7 +32,6 @@ interface Recursion {
 const MAX_UNFOLDED = 6;
 
 const recursive = new WeakMap<Definition, boolean>();
-const nameOf = (expr: Expr | undefined) => (expr?.kind === "call" && expr.args.length === 0 ? expr.target : undefined);
 const refuseShape = (): never => refuse("this recursion");
 const is = (value: Value | undefined, expr: Expr | undefined, scope: Scope): boolean =>
   expr !== undefined && translateValue(expr, scope) === value;

@@ -48,6 +48,7 @@ export class Unassigned extends Untranslatable {}
 const MAX_DEPTH = 64;
 const INFINITE: Readonly<Record<string, string>> = { Nat: "Naturals", Int: "Integers", Seq: "Sequences" };
 
+export const nameOf = (expr?: Expr) => (expr?.kind === "call" && expr.args.length === 0 ? expr.target : undefined);
 export const primed = (scope: Scope): Scope => ({ ...scope, now: scope.next, next: new Map() });
 
 export function bind(scope: Scope, names: readonly Name[], meanings: readonly (Value | Term)[]): Scope {
@@ -64,7 +65,7 @@ export function ignoresOverride({ name, module, body, isInLet }: Definition, glo
   const isGiven = Object.hasOwn(input.constants, name) && (names.get(name) as Definition).body === body;
   if (isInLet || (file.name !== input.config.name && !isGiven)) return false;
   const isKept = globals.isAsChecked || INFINITE[name] !== module;
-  globals.overrides.set(name, { name, by: source.slice(body.span), isKept });
+  globals.overrides.set(`${module}!${name}`, { name, by: source.slice(body.span), isKept });
   return !isKept;
 }
 
@@ -137,6 +138,8 @@ export function reaches(root: Term, test: (expr: Expr) => boolean): boolean {
     }
   return false;
 }
+
+export const asserts = (term: Term) => reaches(term, (expr) => expr.kind === "native" && expr.name === "Assert");
 
 /** Returns the variable of the root module that an expression stands for. */
 export function variableOf(given: Expr, outer: Scope): Declaration | undefined {

@@ -28,6 +28,9 @@ export interface Details {
   /** Present if it is the value at `base` after one assignment. */
   readonly change?: Change | undefined;
 
+  /** Present if it is a `SelectSeq`. The prover takes that only of a short sequence, but these parts of any. */
+  readonly selection?: { readonly positions: () => Value; readonly items: () => Value } | undefined;
+
   /* In the step of a recursion: */
   /** Present if it stands for the definition or its parameter. Returns the value of a use. */
   readonly recur?: ((args: readonly Expr[], scope: Scope) => Value) | undefined;
