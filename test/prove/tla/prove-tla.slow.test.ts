@@ -229,3 +229,31 @@ Init == x = K + First + Second Next == x' = x Inv == x < 26`;
     basis: { replaced: ["Op <- Five", "Op <- Six"] },
   });
 });
+
+it("gives a built-in operator its own arguments after those of an instance", async () => {
+  const body = `VARIABLE x I(d) == INSTANCE A WITH Data <- d
+Init == x = <<>> Next == x' = I(<<2>>)!Append(x, 1) Inv == I(<<>>)!Len(x) < 60`;
+  const { result } = await proveModule(
+    body,
+    "CONSTANT Data = 1 INVARIANT Inv",
+    {},
+    { A: "EXTENDS Sequences CONSTANT Data" },
+  );
+  expect(result.claims[0]?.trace?.states).toHaveLength(61);
+});
+
+it("folds no symbolic constant that an instance reads through the configuration", async () => {
+  const A = "EXTENDS Integers CONSTANT N Side == N Area == Side^2";
+  const body = `CONSTANT K VARIABLE x I == INSTANCE A WITH N <- 3 More == N + 1 Other == K
+Init == x = 0 Next == x' = x Inv == x + I!Area < 1000`;
+  const entries = "CONSTANTS N = 2 K <- More Side <- [A] Other INVARIANT Inv";
+  await expect(proveModule(body, entries, { every: "N" }, { A })).rejects.toThrow("a power whose base");
+});
+
+it("lists a replacement that only an instance in a LET reads", async () => {
+  const body = String.raw`VARIABLE x Few == 0..3
+Init == x \in LET I == INSTANCE Naturals IN I!Nat
+Next == x' = x Inv == x < 5`;
+  const { result } = await proveModule(body, "CONSTANT Nat <- [Naturals] Few INVARIANT Inv");
+  expect(result.basis?.replaced).toEqual(["I!Nat <- Few"]);
+});

@@ -52,9 +52,11 @@ export class Folder {
       if (expr.kind === "unary") return expr.operator !== "enabled";
       if (expr.kind !== "call") return expr.kind !== "choose" && expr.kind !== "case";
       const { target } = expr;
+      // An instance may replace these too, but the definition of a constant reads them in the root module.
+      if (this.isSymbolic(target) || this.globals.spec.variables.some((each) => each === target)) return false;
       const known = scope.names.get(target);
       if (known !== undefined) return target.kind !== "parameter" && "expr" in known && this.#isFixed(known);
-      if (target.kind !== "definition") return target.kind !== "variable" && !this.isSymbolic(target);
+      if (target.kind !== "definition") return target.kind !== "variable";
       if (target.isInLet && !reached.some((each) => each.kind === "let" && each.definitions.includes(target)))
         return false;
       return !ignoresOverride(target, this.globals);

@@ -59,11 +59,11 @@ export function bind(scope: Scope, names: readonly Name[], meanings: readonly (V
 }
 
 /** Notes that the configuration replaces a definition, if it does. Returns true if a proof ignores that. */
-export function ignoresOverride({ name, module, body, isInLet }: Definition, globals: Globals): boolean {
+export function ignoresOverride({ name, module, body }: Definition, globals: Globals): boolean {
   const { source, input, names } = globals.spec;
   const file = source.fileAt(body.span.start).source;
-  const isGiven = Object.hasOwn(input.constants, name) && (names.get(name) as Definition).body === body;
-  if (isInLet || (file.name !== input.config.name && !isGiven)) return false;
+  const isGiven = Object.hasOwn(input.constants, name) && (names.get(name) as Definition | undefined)?.body === body;
+  if (file.name !== input.config.name && !isGiven) return false;
   const isKept = globals.isAsChecked || INFINITE[name] !== module;
   globals.overrides.set(`${module}!${name}`, { name, by: source.slice(body.span), isKept });
   return !isKept;
@@ -114,7 +114,9 @@ function meaningOf({ target, args, span }: ExprNode<"call">, scope: Scope): Term
     return enter(target.definition, { ...scope, names: new Map(), instances: [] });
   if (target.kind !== "definition") return undefined;
   const { body, module, name } = target;
-  if (body.kind === "native") return { expr: { ...body, args, span }, scope };
+  // The arguments of an instance come first, as in `I(d)!Len(s)`.
+  if (body.kind === "native")
+    return { expr: { ...body, args: args.slice(args.length - body.args.length), span }, scope };
   if (ignoresOverride(target, scope.globals)) return { expr: { kind: "native", module, name, args, span }, scope };
   return enter(target, scope);
 }
