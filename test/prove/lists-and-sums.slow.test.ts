@@ -58,6 +58,9 @@ const TWINS = [
   `${BANK}  action A(p, r in P) { when «true|b[p] >= 25»  b[p] := b[p] - 25  b[r] := b[r] + 25 }
    invariant Total: sum(b[p] for p in P) == 5 * N  invariant Covered: forall p in P: b[p] >= 0
    invariant I: forall p in P: b[p] <= 5 * N`,
+  `${BANK}  var seen: P -> int = [_: 0]  action A(p in P) { b[p] := b[p] + 1 }  action B { seen := b }
+   invariant Behind: forall p in P: seen[p] <= b[p]
+   invariant I: sum(seen[p] for p in P) <= sum(b[p] for p in «2|1»..N)`,
   `${BANK}  var t: int = 0  action A { t := sum(b[p + 1] for p in 1..N - «0|1») }`,
 ];
 

@@ -1,13 +1,14 @@
 import { cached } from "../../base/cached.js";
 import { hasCount } from "../terms/count.js";
-import { nodesOf, type Term, type TermNode } from "../terms/term.js";
+import { le, nodesOf, type Term, type TermNode } from "../terms/term.js";
 import type { Assignment } from "./assignment.js";
 import { Counting } from "./counting.js";
 import type { Instances } from "./instances.js";
-import { sumAxiom } from "./sum-axiom.js";
+import { comparisonAxiom, sumAxiom } from "./sum-axiom.js";
 
 const MAX_ROUNDS = 600;
 const MAX_WIDE_ROUNDS = 8;
+const MAX_COMPARED_SUMS = 8;
 /** Instances can bring new terms for ever. After this many rounds of them, the counts get a turn. */
 const MAX_DEEP_ROUNDS = 6;
 /** Needless witnesses can bog the solver down. So a query starts anew with another width, and with more work. */
@@ -27,6 +28,7 @@ export class CountingRounds {
   secondsLeft: number;
   readonly #counting: Counting;
   readonly #sums = new Map<TermNode, Term>();
+  readonly #comparisons = new Map<string, Term>();
   #rounds = 0;
   #deepRounds = 0;
   #wideRounds = 0;
@@ -52,7 +54,7 @@ export class CountingRounds {
   axiomsAgainst(assignment: Assignment): readonly Term[] {
     if (this.#rounds++ > MAX_ROUNDS) return [];
     const { instances } = this;
-    const formulas = [...this.formulas, ...this.#sums.values()];
+    const formulas = [...this.formulas, ...this.#sums.values(), ...this.#comparisons.values()];
     const own = instances.relevantNodes(formulas, assignment);
     const sums = own.filter((node) => node.symbol?.summand && !this.#sums.has(node));
     if (sums.length > 0) return sums.map((node) => cached(this.#sums, node, sumAxiom));
@@ -68,6 +70,7 @@ export class CountingRounds {
       () => found,
       () => instances.axiomsAgainst(assignment, deep, "query", true),
       () => this.#counting.axiomsAgainst(assignment, deep, own, true),
+      () => this.#compareSums(assignment),
       () => (formulas.some(hasCount) ? [] : instances.axiomsAgainst(assignment, withOpenCalls(deep), "query")),
       () => (this.#wideRounds++ < MAX_WIDE_ROUNDS ? instances.axiomsAgainst(assignment, deep, "limits") : []),
     ];
@@ -78,5 +81,18 @@ export class CountingRounds {
       return axioms;
     }
     return [];
+  }
+
+  /** Returns new axioms for the pairs of sums of which the assignment makes the first one larger. */
+  #compareSums(assignment: Assignment): readonly Term[] {
+    const sums = [...this.#sums.keys()].slice(0, MAX_COMPARED_SUMS);
+    return sums.flatMap((one) =>
+      sums.flatMap((other) => {
+        const key = `${one.id} ${other.id}`;
+        if (this.#comparisons.has(key) || assignment.value(le(one, other)) !== false) return [];
+        const axiom = cached(this.#comparisons, key, () => comparisonAxiom(one, other));
+        return axiom === true ? [] : [axiom];
+      }),
+    );
   }
 }

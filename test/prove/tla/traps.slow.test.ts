@@ -29,6 +29,7 @@ test.each([
   ["ASSUME LET k == N IN k < 50", "LET k == N IN k < 50"],
   ["ASSUME\n  \\/ N > 9 => N = 10\n  \\/ N = 20", "(\\/ (N > 9 => N = 10) \\/ (N = 20))"],
   ["ASSUME Positive(50 - N)", "Positive(50 - N)"],
+  ["\n---- MODULE In ----\nMost == 50 Ok == N < Most\n====\nI == INSTANCE In Most == 99 ASSUME I!Ok", "I!Ok"],
   ["Int == 0..49 ASSUME N \\in Int /\\ N > 0", "N \\in Int"],
 ])("a proof states the condition of %s", async (assumption, condition) => {
   const declarations = `Positive(N) == N > 0 CONSTANT N ${assumption}`;

@@ -16,8 +16,12 @@ export type Assumption = Term & { readonly span: Span };
 
 /** True if its text means something else, or nothing, outside its place. */
 function hasLocalNames({ expr: root, scope }: Term): boolean {
-  const isInLet = (expr: Expr) => expr.kind === "call" && expr.target.kind === "definition" && expr.target.isInLet;
-  return scope.names.size > 0 || [...reachedFrom([root])].some(isInLet);
+  const isLocal = (expr: Expr): boolean => {
+    if (expr.kind !== "call" || expr.target.kind !== "definition") return false;
+    const known = scope.globals.spec.names.get(expr.target.name);
+    return expr.target.isInLet || known?.kind !== "definition" || known.body !== expr.target.body;
+  };
+  return scope.names.size > 0 || [...reachedFrom([root])].some(isLocal);
 }
 
 /** Returns the conjuncts of the `ASSUME`s that depend on a symbolic constant. */
