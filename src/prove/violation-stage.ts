@@ -20,6 +20,8 @@ const MAX_WALKED_SIZE = 9;
 const NAMED_SIZES = { from: 4, to: 300, count: 12, early: 4 };
 /** Claims that are inductive at the first size, but not at a later one, are likely to be false there. */
 const LATER_SIZE_FACTOR = 6;
+/** A state with more entries is too costly even for a few walks. */
+const MAX_KEYS = 1024;
 
 const changed = (size: Tuple, name: string, value: number) => sizeFrom(Object.entries({ ...size, [name]: value }));
 
@@ -97,14 +99,14 @@ export class ViolationStage {
     return [...new Set(all)].filter((size) => !sizes?.least.includes(size)).slice(0, NAMED_SIZES.count);
   }
 
-  /** Searches where a constant that only bounds values has just passed a large number. `seconds` is for each size. */
-  atLargeSizes(seconds: number): Promise<void> {
-    const sizes = this.largeSizes;
-    return this.#searchDeeply(sizes, seconds * sizes.length);
+  /** Searches where one constant has just passed a large number. `seconds` is the budget of each size. */
+  async atLargeSizes(seconds: number): Promise<void> {
+    for (const { size, addsKeys } of this.largeSizes)
+      await this.#searchDeeply([size], addsKeys ? seconds / 3 : seconds, addsKeys ? "walk" : "resume");
   }
 
   /** Those for the least and the greatest number beyond `NAMED_SIZES`. */
-  get largeSizes(): readonly Size[] {
+  get largeSizes(): readonly { readonly size: Size; readonly addsKeys: boolean }[] {
     const { sizes, problem } = this.state;
     const base = sizes?.confirming[0];
     if (base === undefined) return [];
@@ -112,14 +114,17 @@ export class ViolationStage {
       .filter((number) => NAMED_SIZES.to < number && number < LARGE_CUT)
       .sort((one, other) => one - other)
       .filter((_, at, all) => at === 0 || at === all.length - 1);
-    const entriesAt = (size: Tuple) => {
+    const keysAt = (size: Tuple) => {
       const { model } = problem.at(size).compilation;
       return model && keyRangesOf(model, false).map(sizeOf).join();
     };
-    const boundsValues = (name: string): boolean =>
-      name !== problem.input.cut && entriesAt(changed(base, name, present(base[name]) + 1)) === entriesAt(base);
-    const names = numbers.length > 0 ? Object.keys(base).filter(boundsValues) : [];
-    return numbers.flatMap((number) => names.map((name) => changed(base, name, number + 1)));
+    const names = Object.keys(base).filter((name) => name !== problem.input.cut);
+    return numbers.flatMap((number) =>
+      names.flatMap((name) => {
+        const addsKeys = keysAt(changed(base, name, present(base[name]) + 1)) !== keysAt(base);
+        return addsKeys && number > MAX_KEYS ? [] : { size: changed(base, name, number + 1), addsKeys };
+      }),
+    );
   }
 
   async deeply(seconds: number): Promise<void> {

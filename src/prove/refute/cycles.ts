@@ -17,6 +17,7 @@ const MAX_TRIALS = 1000;
 const MAX_MEASURED = 400;
 const MAX_CYCLES = 12;
 const MAX_GUESSES = 4;
+const STALLED_STARTS = 32;
 /** After this many repetitions, a number that has a period of 2, 3, 4 or 6 has its first value. */
 const REPETITIONS = 12;
 /** The most steps of all cycles together. Their states stay in memory. */
@@ -50,6 +51,25 @@ export function* repeatCycles(explorer: Explorer): Generator<void> {
   yield* repeatInTurn(others, explorer);
 }
 
+/**
+ * Repeats cycles from other early states, in which a process may be in the middle of an operation. A tag that wraps
+ * around misleads only such a process. It yields whenever the explorer has stopped.
+ */
+export function* repeatBesideStalled(explorer: Explorer): Generator<void> {
+  if (explorer.thresholds.length === 0) return;
+  const cycles = yield* findCycles(explorer);
+  while (explorer.isStopped) yield;
+  for (const start of explorer.spread(explorer.starts.slice(0, 1), STALLED_STARTS))
+    for (const { moves } of cycles) {
+      while (explorer.isStopped) yield;
+      explorer.hasLead = true;
+      const cycle = measure(start, moves, explorer);
+      // The states around each threshold would cost a hundred times as much.
+      if (cycle && isPromising(cycle, explorer, explorer.near)) yield* repeatInTurn([cycle], explorer);
+      explorer.hasLead = false;
+    }
+}
+
 /** Returns small states at growing distances along each cycle. It yields whenever the explorer has stopped. */
 export function* farVisitsOf(explorer: Explorer): Generator<void, Visit[]> {
   const visits: Visit[] = [];
@@ -70,12 +90,12 @@ export function* farVisitsOf(explorer: Explorer): Generator<void, Visit[]> {
   return visits;
 }
 
-/** True if there is a violation near a state that the cycle seems to lead to. */
-function isPromising({ moves, round }: Cycle, explorer: Explorer): boolean {
+/** True if there is a violation near a state that the cycle seems to lead to. `passed`: as for `Explorer.run`. */
+function isPromising({ moves, round }: Cycle, explorer: Explorer, passed: Iterable<number> = []): boolean {
   const length = roundLength(moves);
   const guesses = extrapolate(explorer.runner.engine, round, explorer.thresholds, MAX_STEPS / length);
   for (const state of guesses.slice(0, MAX_GUESSES))
-    explorer.run({ state }, 3 * length, repeating(moves, explorer), new Set());
+    explorer.run({ state }, 3 * length, repeating(moves, explorer), new Set(passed));
   const { violation } = explorer;
   explorer.violation = undefined;
   return violation !== undefined;

@@ -59,7 +59,7 @@ export class Explorer {
   /** True while the search follows a path that is likely to end in a violation. */
   hasLead = false;
   /** The large thresholds, and the numbers shortly before them. */
-  readonly #near = new Set<number>();
+  readonly near = new Set<number>();
 
   constructor(
     readonly goals: Goals,
@@ -74,7 +74,7 @@ export class Explorer {
     this.starts = statesOf(this.runner.expand(undefined)).map((state) => ({ state }));
     this.thresholds = thresholds.filter((each) => Math.abs(each) >= MIN_THRESHOLD);
     for (const threshold of this.thresholds)
-      for (const distance of [0, 1, 2]) this.#near.add(threshold - distance * Math.sign(threshold));
+      for (const distance of [0, 1, 2]) this.near.add(threshold - distance * Math.sign(threshold));
   }
 
   get isStopped(): boolean {
@@ -129,6 +129,8 @@ export class Explorer {
   /**
    * Extends a path by at most `length` steps. Returns its end, or undefined if no step was enabled. A counter that
    * wraps often needs a race at that moment, so all steps are tried where a number first comes near a threshold.
+   *
+   * @param passed the numbers of `near` at which that is not done again
    */
   run(start: Visit, length: number, step: (from: Visit) => Visit | undefined, passed: Set<number>): Visit | undefined {
     let [last, cost, unchecked] = [start, 1, 0];
@@ -152,7 +154,7 @@ export class Explorer {
   #passesThreshold(before: State, state: State, passed: Set<number>): boolean {
     const { size } = passed;
     state.values.forEach((value, slot) => {
-      if (value !== before.values[slot]) eachNumber(value, (number) => this.#near.has(number) && passed.add(number));
+      if (value !== before.values[slot]) eachNumber(value, (number) => this.near.has(number) && passed.add(number));
     });
     return passed.size > size;
   }

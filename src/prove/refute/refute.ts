@@ -6,7 +6,7 @@ import type { ProofVerdict } from "../result.js";
 import type { Session, Solver } from "../solver/session.js";
 import { searchBreadthFirst } from "./breadth.js";
 import { membersOf, walkCompiled } from "./compiled-walks.js";
-import { farVisitsOf, repeatCycles } from "./cycles.js";
+import { farVisitsOf, repeatBesideStalled, repeatCycles } from "./cycles.js";
 import { Explorer } from "./explorer.js";
 import { Goals } from "./replay.js";
 import { shorten } from "./shorten.js";
@@ -71,6 +71,7 @@ export class DeepSearch {
       byInterpreter(goals, climb),
       (turn) => searchBreadthFirst(goals, MANY_STATES, turn),
       fromFarStates(goals, open),
+      byInterpreter(goals, repeatBesideStalled),
     ];
   }
 

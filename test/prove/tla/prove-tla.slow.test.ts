@@ -178,6 +178,30 @@ Inv == \A a, b \in Node : until[a] > now /\ until[b] > now => a = b`,
     every: ["Node", "Lease"],
     steps: 602,
   },
+  {
+    needs: "a process with a number beyond 1000",
+    body: String.raw`CONSTANT N VARIABLES round, used, isTaken
+Init == round = [p \in 1..N |-> 0] /\ used = {} /\ isTaken = FALSE
+Next == \E p \in 1..N : LET ballot == round[p] * 1000 + p IN
+  isTaken' = (ballot \in used) /\ used' = used \cup {ballot} /\ round' = [round EXCEPT ![p] = @ + 1]
+Inv == ~isTaken`,
+    entries: "N = 2",
+    every: ["N"],
+    steps: 3,
+  },
+  {
+    needs: "a process that waits while a tag wraps around",
+    body: String.raw`VARIABLES tag, value, seen
+Init == tag = 0 /\ value = 0 /\ seen = [p \in 1..2 |-> <<>>]
+Read(p) == seen[p] = <<>> /\ seen' = [seen EXCEPT ![p] = <<tag, value>>] /\ UNCHANGED <<tag, value>>
+Swap(p) == /\ seen[p] # <<>> /\ seen' = [seen EXCEPT ![p] = <<>>]
+           /\ IF seen[p][1] = tag THEN tag' = (tag + 1) % 1024 /\ value' = value + 1 ELSE UNCHANGED <<tag, value>>
+Next == \E p \in 1..2 : Read(p) \/ Swap(p)
+Inv == \A p \in 1..2 : seen[p] # <<>> /\ seen[p][1] = tag => seen[p][2] = value`,
+    entries: "",
+    every: [],
+    steps: 2049,
+  },
   ...["@ - a", "@"].map((rest) => ({
     needs: `an initial function with large values, which then become ${rest}`,
     body: String.raw`CONSTANT Account VARIABLES balance, isRich
