@@ -1,6 +1,6 @@
 /* What a test of a TLA+ configuration demands. Unlike a `model`, it checks claims that no expectation names. */
 import type { ChosenModel, Expectation } from "../base/claims.js";
-import type { CheckResult } from "../engine/result.js";
+import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { listUnmet } from "./expectations.js";
 import { isGranted } from "./outcome/grant-holds.js";
 
@@ -24,11 +24,26 @@ export function compareConfig(result: CheckResult, chosen: ChosenModel, unreduce
     ...[...new Set(implied)].map((claim): Expectation => ({ kind: "holds", claim, within: [], span: chosen.span })),
   ];
   const claims = result.claims.filter((claim) => !open.includes(claim));
-  const failures = listUnmet({ ...result, claims }, { ...chosen, expectations }, unreduced);
+  const failures = listUnmet(withPostconditions({ ...result, claims }, chosen), { ...chosen, expectations }, unreduced);
   // An accepted log holds without a complete search.
   const isFinished = hasStopped || result.exact || result.status === "holds";
   // Without claims, and with `CHECK_DEADLOCK FALSE`, nothing else shows these.
   if (failures.length === 0 && !isFinished) failures.push("the search was cut off");
   if (failures.length === 0 && result.noStart !== undefined) failures.push("there is no initial state");
   return { failures, undecided: [...new Set(open.flatMap(({ kind, name }) => (kind === "deadlock" ? [] : name)))] };
+}
+
+/** Turns the postconditions that expectations name into claims. An error in one stays a fault. */
+function withPostconditions(result: CheckResult, { expectations }: ChosenModel): CheckResult {
+  const names = expectations.flatMap((each) => ("claim" in each ? each.claim : []));
+  const evaluated = result.postconditions?.filter(({ name }) => names.includes(name)) ?? [];
+  const skipped = names
+    .filter((name) => ![...result.claims, ...evaluated].some((each) => each.name === name))
+    .map((name) => ({ name, status: "undecided" as const, reason: "it needs a complete search without a failure" }));
+  const blank = { within: [], doc: undefined, span: undefined, reason: undefined, trace: undefined, why: undefined };
+  const added = [...evaluated, ...skipped].map((each): ClaimResult => ({ ...blank, kind: "invariant", ...each }));
+  const faults = result.faults.filter(
+    ({ during }) => !evaluated.some(({ name }) => during === `postcondition ${name}`),
+  );
+  return { ...result, claims: [...result.claims, ...added], faults };
 }

@@ -188,9 +188,8 @@ function describeOutcome(claim: ClaimResult | undefined): string {
       return claim.kind === "deadlock" ? `no state ${inside} is deadlocked` : `it holds ${inside}`;
     }
     case "fails":
-      return claim.trace === undefined
-        ? "no reachable state satisfies it"
-        : `it fails in ${stepsText(lengthOf(claim.trace))}`;
+      if (claim.trace !== undefined) return `it fails in ${stepsText(lengthOf(claim.trace))}`;
+      return claim.kind === "invariant" ? "it is false" : "no reachable state satisfies it";
     case "undecided":
       return `it is undecided${because}`;
     case "not checked yet":

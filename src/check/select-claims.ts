@@ -8,7 +8,7 @@ const SEARCHED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invari
 
 /**
  * Selects the claims to check, as indices into `Outline.claims`: those that the caller names; else those that the
- * chosen model names; else all. Deadlock is always checked and may be named.
+ * chosen model names; else all. Deadlock and postconditions are always checked and may be named.
  *
  * @throws RangeError if the caller names a claim that the spec does not have
  */
@@ -16,8 +16,9 @@ export function selectClaims(model: Outline, names: readonly string[] | undefine
   const wanted = names ?? namesOf(model);
   if (wanted === undefined) return model.claims.map((_, index) => index);
   for (const name of wanted) {
-    if (name === "deadlock" || model.claims.some((claim) => claim.name === name)) continue;
-    throw new RangeError(`the spec ${model.name} has no claim named ${name}`);
+    if (name === "deadlock" || model.postconditions?.includes(name)) continue;
+    if (!model.claims.some((claim) => claim.name === name))
+      throw new RangeError(`the spec ${model.name} has no claim named ${name}`);
   }
   return model.claims.flatMap(({ name, isProviso }, index) => (isProviso || wanted.includes(name) ? [index] : []));
 }

@@ -23,6 +23,8 @@ export interface Outline {
   readonly constants: readonly { readonly name: string }[];
   /** Several claims may have one name, as parts of one formula. The name then selects all of them. */
   readonly claims: readonly ClaimOutline[];
+  /** The names of the conditions that follow a complete search, whichever claims it selects. */
+  readonly postconditions?: readonly string[];
   readonly constraints: readonly { readonly name: string; readonly span: Span }[];
   /** Implications and quantifiers of claims, by site number. */
   readonly sites: readonly Site[];

@@ -71,6 +71,8 @@ export interface CheckResult {
   readonly rejection?: LogRejection | undefined;
   /** Deadlock first, then in the order of declaration. */
   readonly claims: readonly ClaimResult[];
+  /** The postconditions of a TLA+ model that were evaluated without an error. A false one is also among `faults`. */
+  readonly postconditions?: readonly { readonly name: string; readonly status: "holds" | "fails" }[] | undefined;
   /** Errors of the spec, the first one for each position in the text. */
   readonly faults: readonly FaultResult[];
   readonly findings: readonly Finding[];

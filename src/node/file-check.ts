@@ -100,7 +100,7 @@ export class FileCheck {
   async #searchOne(model: Outline, run: CheckOptions, check = this.#host.check): Promise<CheckResult> {
     const { settings } = this;
     const { engine, claims, symmetry, reduce, why, maxStates, maxDepth } = settings;
-    refuseUnknownClaims(model, claims ?? []);
+    refuseUnknownClaims(model, claims?.filter((name) => !model.postconditions?.includes(name)) ?? []);
     const onRestart = (reason: string): void =>
       this.#host.onNotice(`The search starts again from the initial states: ${reason}.`);
     const what = { engine, claims, continue: settings.continue, symmetry, reduce, why, maxStates, maxDepth };

@@ -8,6 +8,7 @@ import { Source } from "../base/source.js";
 import { expectsOnlyProofs } from "../check/expectations.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
+import { loadTla } from "../languages.js";
 import { attempt } from "./attempt.js";
 import type { FileCompilation, SpecOptions } from "./compile-file.js";
 import { callError, noSpecs } from "./errors.js";
@@ -71,6 +72,7 @@ export async function compileTest(
   const chosen = parseExpectations(source, parse(path).name);
   const named = [...chosen.expectations, ...(chosen.proofs ?? [])].filter((each) => "claim" in each);
   const claims = [...new Set(named.map(({ claim }) => claim))];
+  await refuseOtherSections(source, chosen);
   const varying = expectsOnlyProofs(chosen)
     ? chosen.proofs?.[0]?.every.filter((name) => chosen.proofs?.every(({ every }) => every.includes(name)))
     : [];
@@ -88,4 +90,24 @@ export async function compileTest(
     }
   }
   return { compilation, chosen, line: source.position(chosen.span.start).line };
+}
+
+/** Refuses expectations that would take a name of `_POSSIBLE` or `POSTCONDITION` for an invariant. */
+async function refuseOtherSections(source: Source, { expectations, proofs = [] }: ChosenModel): Promise<void> {
+  const { config } = (await loadTla()).parseConfig(source.text, 0);
+  for (const each of [...expectations, ...proofs]) {
+    if (config === undefined || !("claim" in each)) continue;
+    const isIn = (names: readonly { readonly text: string }[]) => names.some(({ text }) => text === each.claim);
+    const refuse = (what: string, hint: string) =>
+      wrongExpectation(source, each.span, `\`${each.claim}\` ${what}`, hint);
+    if (isIn(config.invariants) || isIn(config.properties)) continue;
+    if (isIn(config.postconditions)) {
+      if ("every" in each || (each.kind === "fails" && each.steps !== undefined))
+        throw refuse(
+          "is a postcondition, which has no proof and no trace",
+          "write only `holds` or `fails` and its name",
+        );
+    } else if (isIn(config.possible))
+      throw refuse("is under `_POSSIBLE`, and is no claim", "leave it out: every test demands that it is possible");
+  }
 }

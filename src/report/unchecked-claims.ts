@@ -23,9 +23,9 @@ export function listUnchecked(result: CheckResult): string[] {
 }
 
 /** True if *holds* is only about assertions, errors and deadlock. */
-export function holdsWithoutClaim({ status, counts, claims, cut }: CheckResult): boolean {
+export function holdsWithoutClaim({ status, counts, claims, cut, postconditions }: CheckResult): boolean {
   const hasClaim = claims.some((claim) => claim.kind !== "deadlock" && claim.status !== "not selected");
-  return status === "holds" && counts.states > 0 && !hasClaim && cut === undefined;
+  return status === "holds" && counts.states > 0 && !hasClaim && !postconditions && cut === undefined;
 }
 
 /** Returns the sentences of a headline about what its verdict does not cover. */

@@ -24,7 +24,10 @@ export function formatVerdictLines(result: CheckResult, style: Style, isExpected
     ...formatBlockedLines(result.noStart ?? [], style),
     formatBasis(result),
   ];
-  if (result.claims.every(({ kind }) => kind === "deadlock") && !result.rejection && !isAccepted(result)) {
+  const met = result.postconditions?.flatMap(({ name, status }) => (status === "holds" ? sanitize(name) : [])) ?? [];
+  if (met.length > 0 && !isAccepted(result)) lines.push(`True after the search: ${joinWords(met)}.`);
+  const hasClaim = result.claims.some(({ kind }) => kind !== "deadlock") || met.length > 0;
+  if (!hasClaim && !result.rejection && !isAccepted(result)) {
     const covered = result.claims.some(isAllowedDeadlock) ? "assertions and errors" : "assertions, errors and deadlock";
     lines.push(`The check covers ${covered}. The ${advice().claimsOwner} has no other claim.`);
   }

@@ -106,7 +106,7 @@ function compileLoaded(
       isNewestFirst: options.isNewestFirst,
       symmetry,
     });
-    const known = ["deadlock", ...machine.claims.map(({ name }) => name)];
+    const known = ["deadlock", ...[...machine.claims, ...spec.postconditions].map(({ name }) => name)];
     const unknown = spec.input.claims.filter((name) => !known.includes(name));
     if (unknown.length > 0) return refuse(unknown.map((name) => unknownClaim(name, spec)));
     refuseMixtures(machine);

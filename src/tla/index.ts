@@ -24,6 +24,7 @@ export { TlaService } from "./service/service.js";
 
 /** @deprecated Internal to `everystep tlc`. */
 export type { TlcAction } from "./engine/tlc-actions.js";
+export { parseConfig } from "./syntax/config.js";
 /** @deprecated Internal to `everystep tlc`. Use the codes of the diagnostics. */
 export { statusOfRefusal } from "./tlc/status.js";
 /** @deprecated Internal to `everystep tlc`. Use `createStepper` and `stateGraph` of `everystep`. */

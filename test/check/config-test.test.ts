@@ -10,7 +10,7 @@ import { compileTest } from "../../src/node/tested-configs.js";
 import { folderWith } from "../cli/specs.js";
 
 const module = String.raw`---- MODULE M ----
-EXTENDS Naturals
+EXTENDS Naturals, TLC
 VARIABLE x
 Spec == x = 0 /\ [][x' = (x + 1) % 4]_x /\ WF_x(x' = (x + 1) % 4)
 Stops == x = 0 /\ [][x < 2 /\ x' = x + 1]_x
@@ -22,6 +22,10 @@ Zero == x = 0
 Broken == 1 \div (1 - x) > 0
 Both == []Typed /\ [][x' > x]_x
 Live == <>(x = 3)
+Deep == TLCGet("stats").diameter = 4
+Flat == TLCGet("stats").diameter = 1
+Asserts == Assert(Flat, "deep")
+Rises == x' > x
 ====`;
 
 const mark = (words: string) => `\\* @everystep ${words}`;
@@ -49,6 +53,16 @@ it.each([
   ["fails Typed", "Grows CHECK_DEADLOCK FALSE", ["undecided"]],
   ["module M", "Grows CHECK_DEADLOCK FALSE", ["cut off"]],
   ["module M", "Empty CHECK_DEADLOCK FALSE", ["no initial state"]],
+  ["holds Deep; fails Flat", "Spec POSTCONDITION Deep Flat", []],
+  ["fails Flat", "Spec POSTCONDITION Flat INVARIANT Typed", []],
+  ["fails Deep", "Spec POSTCONDITION Deep", ["it holds"]],
+  ["holds Flat", "Spec POSTCONDITION Flat", ["it is false"]],
+  ["fails Deep", "Spec POSTCONDITION Deep Flat", ["it holds", "`Flat` is false"]],
+  ["fails Asserts", "Spec POSTCONDITION Asserts", ["undecided", "every assertion holds"]],
+  ["fails Flat", "Stops POSTCONDITION Flat", ["undecided", "`no deadlock`"]],
+  ["fails Flat", "Grows POSTCONDITION Flat CHECK_DEADLOCK FALSE", ["undecided"]],
+  ["holds Deep; fails Small", "Spec POSTCONDITION Deep", ["undecided"]],
+  ["fails Small", "Spec INVARIANT Small _POSSIBLE Small", []],
 ])("compares `%s` with %s", async (words, config, unmet) => {
   const { compilation, chosen } = await compile(`${mark(words)}\r\nSPECIFICATION ${config}`);
   const options = { engine: "reference", maxStates: 20, continue: !expectsOneFailure(chosen) } as const;
@@ -73,6 +87,10 @@ it.each([
   ["\\* everystep: holds Small", "everystep:"],
   ["\\* @expect holds Small", "@expect"],
   [`INVARIANT Zero (* why *) ${mark("fail Zero")}`, "fail"],
+  [`_POSSIBLE Zero ${mark("fails Zero")}`, "Zero"],
+  [`_POSSIBLE Rises ${mark("holds Rises")}`, "Rises"],
+  [`POSTCONDITION Flat ${mark("fails Flat in 0 steps")}`, "Flat"],
+  [`POSTCONDITION Deep ${mark("proved Deep")}`, "Deep"],
 ])("refuses `%s` at its place", async (comment, word) => {
   const config = `SPECIFICATION Spec ${mark("holds Typed")}\n${comment}`;
   const error = await compile(config).then(

@@ -46,3 +46,12 @@ it("tests an algorithm that differs from its translation", () => {
   const { status, stdout } = test("M.cfg", { "M.tla": module("M", body) });
   expect([status, stdout]).toEqual([1, expect.stringMatching(/in the algorithm.*`holds Zero`/)]);
 });
+
+it("checks a postcondition that `--claim` names after the search, and reports it", () => {
+  const cwd = folderWith({
+    "M.tla": module("M", `INSTANCE TLC VARIABLE x Spec == x = 0 /\\ [][x' = 1 - x]_x Deep == TLCGet("diameter") = 2`),
+    "M.cfg": "SPECIFICATION Spec POSTCONDITION Deep",
+  });
+  const { status, stdout } = everystep(["check", "M.tla", "--claim", "Deep"], { cwd });
+  expect([status, stdout]).toEqual([0, expect.stringMatching(/visited\.\n.*\nTrue after the search: Deep\.\n$/)]);
+});

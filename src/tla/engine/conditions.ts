@@ -32,7 +32,7 @@ export function checkPostconditions(
   machine: Machine,
   { counts }: Pick<CheckResult, "counts">,
   unexplored = 0,
-): readonly FaultResult[] {
+): Pick<CheckResult, "faults" | "postconditions"> {
   const { postconditions } = machine.spec;
   const failure = (fault: Fault, name: string): FaultResult => {
     const trace = { language: "tla", states: [], variables: [] } as const;
@@ -44,16 +44,18 @@ export function checkPostconditions(
       name,
     ),
   );
-  if (postconditions.length === 0) return missed;
+  if (postconditions.length === 0) return { faults: missed };
   let initialBranches = 0;
   machine.initial({ state: () => ++initialBranches > 0, fault: () => true });
   const { states, initial, steps, depth } = counts;
   machine.effects.conclude({ states, initial, steps, depth, expanded: states - unexplored }, initialBranches);
-  const refuted = postconditions.flatMap((each) => {
-    const fault = refute(machine, each)?.fault;
-    return fault === undefined ? [] : [failure(fault, each.name)];
-  });
-  return [...refuted, ...missed];
+  const evaluated = postconditions.map((each) => ({ name: each.name, ...refute(machine, each) }));
+  return {
+    faults: [...evaluated.flatMap(({ name, fault }) => (fault ? failure(fault, name) : [])), ...missed],
+    postconditions: evaluated
+      .filter(({ fault, isFalse }) => isFalse || fault === undefined)
+      .map(({ name, isFalse }) => ({ name, status: isFalse ? "fails" : "holds" })),
+  };
 }
 
 /** Returns the error in evaluating a condition, or its false part; undefined if it is true. */

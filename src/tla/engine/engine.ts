@@ -136,13 +136,14 @@ function conclude(model: TlaModel, result: CheckResult, search: EndedSearch<Stat
   const mayHaveLog = search !== undefined && dataFiles !== undefined && !machine.options.staysInConstraints;
   const hasExited = mayHaveLog && cut?.kind === "interrupted" && cut.isBySpec === true;
   const isAtEnd = hasExited && postconditions.length > 0 && possible.length === 0;
-  const faults =
+  const { faults, ...verdicts } =
     (result.exact || isAtEnd) && result.status !== "fails"
       ? checkPostconditions(machine, result, result.unexplored)
-      : [];
+      : { faults: [] };
   const concluded: CheckResult = {
     ...withNotes(result, machine.spec.notes),
     status: faults.length > 0 ? "fails" : result.status,
+    ...verdicts,
     faults: [...result.faults, ...faults],
     findings: [...fileFindings, ...findingsOf(machine, result.findings), ...reductionFindings(machine.spec, result)],
     noStart: machine.behaviour && result.noStart,

@@ -34,6 +34,7 @@ export function modelOf(machine: Machine, fileFindings: readonly Finding[] = [])
       const formula = definition?.kind === "definition" ? definition.body.span : span;
       return { kind, name, doc, span, predicate: kind === "property" ? { span: formula } : undefined };
     }),
+    postconditions: spec.postconditions.map(({ name }) => name),
     constraints: behaviour === undefined ? [] : [...spec.constraints, ...spec.actionConstraints],
     sites: [],
     isDeadlockAllowed: behaviour === undefined || !checksDeadlock,

@@ -77,7 +77,9 @@ export function bindSections(
     symmetry: one("SYMMETRY", config.symmetry),
     alias: one("ALIAS", config.alias),
   };
-  const listed = new Set([...config.invariants, ...config.properties].map(({ text }) => text));
+  const listed = new Set(
+    [...config.invariants, ...config.properties, ...config.postconditions].map(({ text }) => text),
+  );
   for (const text of new Set(claims)) {
     const entry = context.module.names.get(text);
     // `compileTla` reports a name that is no claim.

@@ -85,7 +85,7 @@ export class TlcView {
 
   /** Evaluates the postconditions, if the check has not. */
   checkPostconditions(counts: Counts): readonly FaultResult[] {
-    return checkPostconditions(this.#machine, { counts });
+    return checkPostconditions(this.#machine, { counts }).faults;
   }
 
   /** True if a postcondition reads `CounterExample`, which is always empty. */
