@@ -45,7 +45,7 @@ export async function compileTlaFile(
   const findConfig = (): SpecInput["config"] => {
     if (!isNamed && !isConfig(path) && !existsSync(own)) {
       if (options.mayLackConfig) return { name: own, text: "" };
-      const { config, behaviour } = defaultConfig(text, { name, findModule, pluscal: options.pluscal });
+      const { config, behaviour } = defaultConfig(text, { ...options, name, findModule });
       if (behaviour !== undefined && (behaviour.length === 0 || !mayMeanOtherConfig(name, options))) return config;
     }
     const found = isConfig(path) ? path : configOf(name, options, propose);

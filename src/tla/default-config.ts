@@ -1,8 +1,9 @@
 import { DEFAULT_CONFIG } from "../base/default-config.js";
 import { type Diagnostic, isError } from "../base/diagnostic.js";
 import type { Definition } from "./core.js";
-import { writtenConjuncts } from "./engine/notes/conjuncts.js";
+import { isUsedIn, writtenConjuncts } from "./engine/notes/conjuncts.js";
 import { guessValues, namesIn } from "./engine/notes/constant-values.js";
+import { isRefinement } from "./engine/notes/unchecked.js";
 import { describeMissing } from "./modules/constants.js";
 import { listFormulas } from "./modules/formulas.js";
 import { guarded, type LoadOptions, type TextFile } from "./modules/index.js";
@@ -11,7 +12,7 @@ import { Loader } from "./modules/loader.js";
 import { codes } from "./modules/problems.js";
 import { Level } from "./modules/uses.js";
 
-export interface ModuleOptions extends Pick<LoadOptions, "name" | "pluscal"> {
+export interface ModuleOptions extends Pick<LoadOptions, "name" | "pluscal" | "claims"> {
   readonly findModule?: LoadOptions["findModule"] | undefined;
 }
 
@@ -24,19 +25,34 @@ export function defaultConfig(
   options: ModuleOptions,
 ): { readonly config: TextFile; readonly behaviour: readonly string[] | undefined } {
   const read = readModule(text, options);
-  const behaviour = read?.hasVariables ? evidentBehaviour(read.levels) : [];
+  const behaviour = read?.hasVariables ? evidentBehaviour(read.levels, options.claims ?? []) : [];
   const ofPlusCal = [...(read?.guesses.keys() ?? [])].filter(({ name }) => name === "defaultInitValue");
   const lines = [...(behaviour ?? []), ...ofPlusCal.map(({ name }) => `CONSTANT ${name} = ${name}`), ""];
   const name = `${options.name.replace(/\.tla$/i, "")}.cfg`;
   return { config: { name, text: DEFAULT_CONFIG + lines.join("\n") }, behaviour };
 }
 
-function evidentBehaviour(levels: ReadonlyMap<Definition, number>): readonly string[] | undefined {
-  const named = new Map([...levels].map(([{ name }, level]) => [name, level]));
-  if (named.get("Spec") === Level.temporal) return ["SPECIFICATION Spec"];
-  if (named.has("Init") && named.has("Next")) return ["INIT Init", "NEXT Next"];
-  const [only, other] = specificationsIn(levels);
-  return only && !other ? [`SPECIFICATION ${only.name}`] : undefined;
+function evidentBehaviour(levels: ReadonlyMap<Definition, number>, claims: readonly string[]) {
+  const [init, next, named] = ["Init", "Next", "Spec"].map((name) =>
+    [...levels.keys()].find((each) => each.name === name),
+  );
+  const spec = named && levels.get(named) === Level.temporal ? named : undefined;
+  const specifications = specificationsIn(levels);
+  const only = ([first, other]: readonly Definition[]) =>
+    first && !other ? [`SPECIFICATION ${first.name}`] : undefined;
+  const usual = spec ?? (init && next);
+  if (usual === undefined) return only(specifications);
+  const candidates = specifications.filter((each) => !claims.includes(each.name) && !isRefinement(each));
+  const isBuiltOfUsual = (each: Definition) => isUsedIn(spec, each) || (isUsedIn(init, each) && isUsedIn(next, each));
+  const rivals = definedAfter(usual, levels).filter((each) => candidates.includes(each) || each === next);
+  if (rivals.length > 0) return rivals.every(isBuiltOfUsual) ? only(rivals) : undefined;
+  return spec ? only([spec]) : (only(candidates.filter(isBuiltOfUsual)) ?? ["INIT Init", "NEXT Next"]);
+}
+
+/** Returns the definitions of later modules, like those that extend the module of `first`. */
+export function definedAfter(first: Definition, levels: ReadonlyMap<Definition, number>): readonly Definition[] {
+  const all = [...levels.keys()];
+  return all.slice(all.indexOf(first)).filter(({ module }) => module !== first.module);
 }
 
 /** Adapts the errors of a module with a default configuration, which the user cannot edit. */

@@ -1,7 +1,8 @@
 import type { Outline } from "../engine/outline.js";
 import { compileTla } from "./compile.js";
 import type { Declaration, Definition } from "./core.js";
-import { type ModuleOptions, readModule, specificationsIn } from "./default-config.js";
+import { definedAfter, type ModuleOptions, readModule, specificationsIn } from "./default-config.js";
+import { isRefinement } from "./engine/notes/unchecked.js";
 import { describeMissing } from "./modules/constants.js";
 import { type LoadOptions, loadSpec, type TextFile } from "./modules/index.js";
 import { Level } from "./modules/uses.js";
@@ -115,7 +116,10 @@ function behaviourOf(levels: ReadonlyMap<Definition, number>): readonly string[]
   const named = (among: readonly Definition[], word: string) =>
     among.find(({ name }) => name === word) ?? among.find(({ name }) => new RegExp(word, "i").test(name));
   const specifications = specificationsIn(levels);
-  const specification = named(specifications, "Spec") ?? specifications[0];
+  const usual = named(specifications, "Spec") ?? specifications[0];
+  const later = usual ? definedAfter(usual, levels) : [];
+  const rivals = specifications.filter((each) => later.includes(each) && !isRefinement(each));
+  const specification = named(rivals, "Spec") ?? usual;
   if (specification !== undefined) return [`SPECIFICATION ${specification.name}`];
   const init = named(at(Level.state), "Init") ?? named(at(Level.state), "Start");
   const next = named(at(Level.action), "Next") ?? at(Level.action).at(-1);

@@ -3,7 +3,7 @@ import { present } from "../../src/base/present.js";
 import { Walk } from "../../src/explore/walk.js";
 import { createStepper } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
-import { compileTla } from "../../src/tla/index.js";
+import { compileTla, proposeConfig } from "../../src/tla/index.js";
 
 const compile = (body: string) => compileTla(`---- MODULE M ----\nEXTENDS Naturals\n${body}\n====`, { name: "M.tla" });
 const steps = "VARIABLE x Init == x = 0 Next == x' = x";
@@ -12,6 +12,7 @@ const formula = "x = 0 /\\ [][x' = x]_x";
 it.each([
   [`${steps} Spec == ${formula} Constraint == x < 1`, ["SPECIFICATION Spec"]],
   [`${steps} Other == ${formula}`, ["INIT Init", "NEXT Next"]],
+  [`${steps} Fair == Init /\\ [][Next]_x /\\ WF_x(Next)`, ["SPECIFICATION Fair"]],
   [`VARIABLE x One == ${formula}`, ["SPECIFICATION One"]],
   [`VARIABLE x One == ${formula} Two == ${formula}`, undefined],
   [
@@ -20,6 +21,34 @@ it.each([
   ],
 ])("takes only the evident behaviour of %s", (body, entries) => {
   expect(compile(body).model?.defaultConfig).toEqual(entries);
+});
+
+const inherited = (body: string) => ({
+  name: "M.tla",
+  findModule: () => ({ name: "B.tla", text: `---- MODULE B ----\n${body}\n====` }),
+});
+const base = `${steps} Spec == Init /\\ [][Next]_x`;
+const wider = "Wider == Init /\\ [][Next \\/ x' = 7]_x";
+
+it.each([
+  [base, "EXTENDS B", [], "Spec"],
+  [base, `EXTENDS B ${wider}`, [], "Wider"],
+  [base, `VARIABLE x INSTANCE B ${wider}`, [], "Wider"],
+  [steps, `EXTENDS B ${wider}`, [], "Wider"],
+  [base, `EXTENDS B ${wider}`, ["Wider"], "Spec"],
+  [base, "EXTENDS B A == INSTANCE B Refines == A!Spec", [], "Spec"],
+  [base, `EXTENDS B ${wider} Fair == Spec /\\ WF_x(Next)`, [], undefined],
+  [base, `EXTENDS B Own == ${formula}`, [], undefined],
+  [steps, `EXTENDS B Own == ${formula}`, [], undefined],
+  [`VARIABLE x Spec == ${formula}`, "EXTENDS B Init == x = 1 Next == x' = 2", [], undefined],
+])("inherits %s in %s, with the claims %j", (parent, body, claims, taken) => {
+  const { model } = compileTla(`---- MODULE M ----\n${body}\n====`, { ...inherited(parent), claims });
+  expect(model?.defaultConfig).toEqual(taken && [`SPECIFICATION ${taken}`]);
+});
+
+it("proposes the specification of the root module", () => {
+  const text = `---- MODULE M ----\nEXTENDS B OwnSpec == ${formula}\n====`;
+  expect(proposeConfig(text, inherited(base))).toEqual(["SPECIFICATION OwnSpec"]);
 });
 
 it("reports the errors of the module, and then the options for its constants", () => {

@@ -1,5 +1,5 @@
 import type { Declaration, Definition, Expr, Instance } from "../../core.js";
-import { bodyOf } from "../../evaluate/index.js";
+import { bodyOf, reachedFrom } from "../../evaluate/index.js";
 
 /* Takes formulas apart by their text alone. Notes are also about definitions that could not be evaluated. */
 
@@ -37,6 +37,10 @@ export function writtenConjuncts(formula: Expr): readonly WrittenConjunct[] {
 export function writtenBody({ body }: Pick<Definition, "body">): Expr {
   const inner = body.kind === "instance" ? bodyOf(body.body) : undefined;
   return inner === undefined ? body : writtenBody({ body: inner });
+}
+
+export function isUsedIn(part: Definition | undefined, { body }: Definition): boolean {
+  return part !== undefined && reachedFrom([body]).has(writtenBody(part));
 }
 
 export interface Restriction {

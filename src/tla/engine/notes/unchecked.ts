@@ -111,7 +111,8 @@ function isFairness(expr: Expr, seen = new Set<Expr>()): boolean {
   return writtenConjuncts(inner).some((each) => isFairness(each.expr, seen.add(expr)));
 }
 
-function isRefinement(definition: Definition): boolean {
+/** True if a definition uses the specification of a named instance. */
+export function isRefinement(definition: Definition): boolean {
   return [...reachedFrom([definition.body])].some((expr) => {
     const body = expr.kind === "call" && expr.target.name.includes("!") ? bodyOf(expr) : undefined;
     return body !== undefined && writtenConjuncts(body).some((each) => each.expr.kind === "box");
