@@ -61,3 +61,12 @@ it("prints in a module without variables", async () => {
   const walk = new Walk(createStepper(present(compile("F(n) == n * n").model)), { style: plain });
   expect(await walk.answer("print F(4)")).toEqual({ text: "F(4) is 16\n", isError: false });
 });
+
+it.each([
+  ["true", "TRUE"],
+  ["{False}", "FALSE"],
+])("refuses the constant %s, unless there is a configuration", (On, meant) => {
+  const [text, options] = [`---- MODULE M ----\nCONSTANT On ${steps}\n====`, { name: "M.tla", constants: { On } }];
+  expect(compileTla(text, options).diagnostics).toMatchObject([{ code: "E0902", hint: `write \`${meant}\`` }]);
+  expect(compileTla(text, { ...options, config: { name: "M.cfg", text: "INIT Init NEXT Next" } }).model).toBeDefined();
+});

@@ -1,3 +1,4 @@
+import { defaultEntriesOf } from "../../base/default-config.js";
 import { type Diagnostic, inTextOrder } from "../../base/diagnostic.js";
 import { isStackOverflow } from "../../base/limits.js";
 import type { PlusCalUsed } from "../../base/pluscal.js";
@@ -150,7 +151,10 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
   const modelValues = new Set(
     config.constants.flatMap((each) => (each.kind === "value" ? modelValuesIn(each.value) : [])),
   );
-  const given = Object.entries(constants).map(([key, value]) => resolveGiven(context, key, value, modelValues));
+  const isDefault = defaultEntriesOf(configFile) !== undefined;
+  const given = Object.entries(constants).map(([key, value]) =>
+    resolveGiven(context, key, value, modelValues, isDefault),
+  );
   const bound = new Constants(context, levels);
   const configSpan = { start, end: start };
   bound.bind(config.constants, given, configSpan);
@@ -203,6 +207,7 @@ function resolveGiven(
   text: string,
   value: string,
   modelValues: Set<string>,
+  hasDefaultConfig: boolean,
 ): Given & { readonly interned: ast.Interned } {
   const { loader, module, problems } = context;
   const start = loader.files.add({ name: "--const", text: `${text}=${value}` }, false);
@@ -210,6 +215,10 @@ function resolveGiven(
   for (const diagnostic of diagnostics) problems.add(diagnostic);
   const fallback: Context["fallback"] = (name, arity) => {
     if (arity > 0) return loader.library("Integers")?.definitions.find((each) => each.name === name.text);
+    if (hasDefaultConfig && /^(true|false)$/i.test(name.text)) {
+      const hint = `write \`${name.text.toUpperCase()}\``;
+      problems.report(codes.unknown, name.span, `\`${name.text}\` would be a model value, not a Boolean`, { hint });
+    }
     modelValues.add(name.text);
     return modelValueOf(name);
   };
