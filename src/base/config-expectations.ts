@@ -6,11 +6,17 @@ import type { Source, Span } from "./source.js";
 import { editDistance } from "./suggest.js";
 
 const MARK = "\\* @everystep";
+const RETYPE = "write exactly this mark, with a plain space";
 const KEYWORDS = ["holds", "fails", "deadlock", "states", "steps", "depth", "proved", "reduced", "module"];
 /** A string, a block comment without a mark, or a character outside both. */
 const SKIPPED = /"(?:\\.|[^"\\\r\n])*"|\(\*(?:(?!\*\))[^@\r\n])*\*\)|(?![\\(]\*)[^"\r\n]/;
+/** Text between `\*` and a mark. A further `\*` disables the line. */
+const LEAD = /(?<=\\\*)(?:(?!\\\*)[^@\r\n])*(?=@everystep\s)/;
 /** A line with a comment that begins with a word. In a block comment, the line itself may begin with that. */
-const COMMENT = new RegExp(String.raw`^((?:${SKIPPED.source})*[\\(]\*|)[* \t]*(@?) ?(\w+)(:?)(.*)`, "gm");
+const COMMENT = new RegExp(
+  String.raw`^((?:${SKIPPED.source})*[\\(]\*|)(${LEAD.source}|[*\t\p{Zs}]*)(@?) ?(\w+)(:?)(.*)`,
+  "gmu",
+);
 
 interface Word {
   readonly text: string;
@@ -20,7 +26,7 @@ interface Word {
 /** Returns the comments that have the mark, or something similar. */
 function commentsIn(text: string) {
   return [...text.matchAll(COMMENT)].flatMap(
-    ({ 0: line, 1: before = "", 2: at, 3: word = "", 4: colon, 5: rest = "", index }) => {
+    ({ 0: line, 1: before = "", 2: lead = "", 3: at, 4: word = "", 5: colon, 6: rest = "", index }) => {
       const start = index + line.length - rest.length;
       // A second mark begins no remark, or its expectations would go unchecked.
       const stated = rest.replace(/\\\*(?!\s*@everystep).*/, "");
@@ -30,8 +36,9 @@ function commentsIn(text: string) {
       const isSimilar = editDistance(word.toLowerCase(), "everystep") <= 2;
       const isMeant = at !== "" && isSimilar;
       const looksMarked = at !== "" || (isSimilar && (colon !== "" || word === "everystep"));
-      if (!isMeant && !(looksMarked && KEYWORDS.includes(words[0]?.text ?? ""))) return [];
-      const isExact = isMeant && word === "everystep" && before.endsWith("\\*");
+      const hasKeyword = KEYWORDS.includes(words[0]?.text ?? "");
+      if (!(isMeant && !/\w/.test(lead)) && !(looksMarked && hasKeyword)) return [];
+      const isExact = isMeant && word === "everystep" && before.endsWith("\\*") && /^[* \t]*$/.test(lead);
       return { isMeant, isExact, words, span: { start: start - `${at}${word}${colon}`.length, end: start } };
     },
   );
@@ -61,7 +68,7 @@ export function parseExpectations(source: Source, name: string): ChosenModel {
   const comments = hasExpectations(source.text) ? commentsIn(source.text) : [];
   const parser = new Parser(source);
   for (const { isExact, words, span } of comments) {
-    if (!isExact) throw wrongExpectation(source, span, `each line of expectations begins with \`${MARK}\``);
+    if (!isExact) throw wrongExpectation(source, span, `each line of expectations begins with \`${MARK}\``, RETYPE);
     parser.readLine(words, span);
   }
   const { expectations, proofs, isReduced } = parser;

@@ -84,6 +84,8 @@ it.each([
   ["\\* @everystpe holds Small", "@everystpe"],
   ["(* @everystep holds Small *) (* why *)", "@everystep"],
   ["(*\n * @everystep holds Small\n *)", "@everystep"],
+  ["\\*\u00a0@everystep\u00a0fails Typed", "@everystep"],
+  ["\\* expected: @everystep fails Typed", "@everystep"],
   ["\\* everystep: holds Small", "everystep:"],
   ["\\* @expect holds Small", "@expect"],
   [`INVARIANT Zero (* why *) ${mark("fail Zero")}`, "fail"],
@@ -106,6 +108,7 @@ it.each([
   "\\* Everystep fails here",
   "\\* everystep check M.tla",
   "\\* ask @everystep",
+  "\\* the @everystep comments are for tests",
   `\\* ${mark("deadlock")}`,
   `CONSTANT S = "(* @everystep deadlock"`,
 ])("takes `%s` for prose", (text) => expect(hasExpectations(text)).toBe(false));
