@@ -25,6 +25,8 @@ interface BreakingStepProps {
   readonly firstState: FirstState | undefined;
   /** A hint may be about any variable, so it unfolds them all. */
   readonly hasHint?: boolean;
+  /** What takes the step. Default: `algorithm`. */
+  readonly subject?: string;
 }
 
 const REACHABILITY = { reachable: "reachable", unreachable: "not reachable", unknown: "may be reachable" } as const;
@@ -79,7 +81,8 @@ export function BreakingStep(props: BreakingStepProps) {
 }
 
 /** An unreachable first state clears only this step. Another step may still violate the claim. */
-function Conclusion({ firstState = "unknown", constants = {}, counterexample, name }: BreakingStepProps) {
+function Conclusion(props: BreakingStepProps) {
+  const { firstState = "unknown", constants = {}, counterexample, name, subject = "algorithm" } = props;
   const given = Object.entries(constants).map((entry) => entry.join(" = "));
   const run = given.length === 0 ? "run" : `run with ${joinWords(given)}`;
   const [answer, reason] = {
@@ -88,7 +91,7 @@ function Conclusion({ firstState = "unknown", constants = {}, counterexample, na
       `No ${run} reaches the left state, so this step shows no bug. Add a lemma that excludes the state.`,
     ],
     reachable: [
-      counterexample.error ? "The algorithm is at fault." : `The algorithm violates ${name}.`,
+      counterexample.error ? `The ${subject} is at fault.` : `The ${subject} violates ${name}.`,
       `A ${run} reaches the left state, so no lemma can help.`,
     ],
     unknown: [

@@ -13,6 +13,7 @@ import { StepName } from "../page/trace/step-name.jsx";
 import { Prose } from "../page/widgets/prose.jsx";
 import type { SpecInput } from "../types.js";
 import type { Invariants } from "../worker/lemmas.js";
+import { subjectOf } from "./headline.js";
 import type { Place } from "./proof-grid.jsx";
 
 interface DetailProps {
@@ -52,6 +53,7 @@ export function CellDetail(props: CellDetailProps) {
           name={row.kind === "errors" ? undefined : row.name}
           firstState={cell?.firstState}
           hasHint={props.hasHint}
+          subject={subjectOf(table)}
         />
       ) : (
         row && <Obligation table={table} row={row} column={place.column} />

@@ -21,8 +21,23 @@ export function falseRowOf({ rows }: ProofTable, isLemma: IsLemma): TableRow | u
   return wrong.find((row) => !isLemma(row)) ?? wrong[0];
 }
 
+/** Returns what the table is about. A check decides that, if an algorithm and its translation differ. */
+export function subjectOf({ pluscal = [] }: ProofTable): string {
+  const written = pluscal.find(({ checked }) => checked === "file");
+  return written === undefined ? "algorithm" : written.translation === "missing" ? "TLA+" : "translation";
+}
+
 /** Returns undefined while the table has no verdict. */
 export function headlineOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
+  const headline = verdictOf(table, isLemma);
+  const versions = (table.pluscal ?? []).flatMap(({ checked, translation, file }) => {
+    if (checked === "file") return `The table is about the TLA+ in ${file}, which may differ from its algorithm.`;
+    return translation === "missing" ? [] : `The table is about the algorithm in ${file}, not its translation.`;
+  });
+  return headline && { ...headline, text: [headline.text, ...versions].join(" ") };
+}
+
+function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
   const wrong = falseRowOf(table, isLemma);
   if (wrong !== undefined) return falseHeadline(table, wrong, isLemma);
   if (table.status === "working") return undefined;
@@ -39,24 +54,26 @@ export function headlineOf(table: ProofTable, isLemma: IsLemma): Headline | unde
       text: "Type what must always be true in the field below.",
     };
   const { basis } = table;
-  const stale = (table.pluscal ?? []).flatMap(({ checked, file }) =>
-    checked === "file" ? `The proof is about the TLA+ in ${file}, which may differ from its algorithm.` : [],
+  // `prove` demands both versions, unless the translation is missing or outdated.
+  const isPartial = table.pluscal?.some(
+    ({ checked, translation }) => checked === "file" || translation === "different",
   );
+  const proved = isPartial ? `Only the ${subjectOf(table)} is proved` : "Proved";
   const where = basis ? `in every behaviour of ${basis.specification}` : "for ever";
   const reason = `All rows are true initially, and every step preserves them. So they are true ${where}.`;
   return {
-    tone: stale.length > 0 ? "warn" : "good",
-    title: `Proved${formatScope(table)}: ${listNames(names)}`,
-    text: [reason, ...(basis ? listBasis(basis) : []), ...stale].join(" "),
+    tone: isPartial ? "warn" : "good",
+    title: `${proved}${formatScope(table)}: ${listNames(names)}`,
+    text: [reason, ...(basis ? listBasis(basis) : [])].join(" "),
   };
 }
 
 function falseHeadline(table: ProofTable, row: TableRow, isLemma: IsLemma): Headline {
-  const size = formatSize(table, row.violation ?? {});
+  const [size, subject] = [formatSize(table, row.violation ?? {}), subjectOf(table)];
   const claims = table.rows.filter((each) => each.kind === "written" && !isLemma(each)).map(({ name }) => name);
   const advice =
     claims.length === 0
-      ? "Correct it, or the algorithm."
+      ? `Correct it, or the ${subject}.`
       : `That does not refute ${listNames(claims)}. Edit the lemma, or remove it.`;
   if (isLemma(row))
     return {
@@ -66,7 +83,7 @@ function falseHeadline(table: ProofTable, row: TableRow, isLemma: IsLemma): Head
     };
   return {
     tone: "bad",
-    title: row.kind === "errors" ? "The algorithm runs into an error" : `False: the algorithm violates ${row.name}`,
+    title: row.kind === "errors" ? `The ${subject} runs into an error` : `False: the ${subject} violates ${row.name}`,
     text: `A real run shows it${size}. No lemma can help.${row.isExpectedToFail ? " The model expects this." : ""}`,
   };
 }
@@ -90,7 +107,7 @@ function weakHeadline(table: ProofTable): Headline {
     return {
       tone: "weak",
       title: `True${where}, but not inductive`,
-      text: `The algorithm satisfies every row${scope}. The proof has ${gaps}.`,
+      text: `The ${subjectOf(table)} satisfies every row${scope}. The proof has ${gaps}.`,
     };
   }
   const states = Math.min(...rows.map(({ searches = [] }) => searches.reduce((sum, each) => sum + each.states, 0)));

@@ -1,5 +1,6 @@
 import { deflateRawSync } from "node:zlib";
 import { describe, it } from "vitest";
+import { rewriteModule } from "../../src/tla/index.js";
 import { chromium, expectText, expectVerdict, openBrowser } from "./open-browser.js";
 
 const text = String.raw`---- MODULE Lock ----
@@ -16,7 +17,15 @@ Mutex == \A p, q \in Procs : pc[p] = "cs" /\ pc[q] = "cs" => p = q
 Inv == TypeOK /\ Mutex
 ====`;
 const files = { "Lock.cfg": "SPECIFICATION Spec\nCONSTANTS Procs = {a, b} Nobody = Nobody\nINVARIANT Inv\n" };
-const link = `#1.${deflateRawSync(JSON.stringify({ spec: { file: "Lock.tla", text, files } })).toString("base64url")}`;
+const linkTo = (spec: object) => `#1.${deflateRawSync(JSON.stringify({ spec })).toString("base64url")}`;
+const link = linkTo({ file: "Lock.tla", text, files });
+
+const pair = String.raw`---- MODULE A ----
+(* --algorithm A { variable x = 0; { set: x := 1 } } *)
+\* BEGIN TRANSLATION
+\* END TRANSLATION
+Small == x # 2
+====`;
 
 describe.skipIf(chromium === undefined)("the proof tab for TLA+", () => {
   const opened = openBrowser("/");
@@ -36,5 +45,22 @@ describe.skipIf(chromium === undefined)("the proof tab for TLA+", () => {
     await button("Try every Procs").click();
     await expectVerdict(page).toMatch(/^Proved for .*every set Procs: TypeOK, Mutex and Lemma1$/);
     await expectText(page, ".verdict p").toMatch(/behaviour of Spec\. Assumed: Procs is finite/);
+  });
+
+  it.each([
+    ["x' = 1", "x' = 2", "False: the translation violates Small", "the TLA+ in A.tla"],
+    ["x' = 1", "x' = 3", "Only the translation is proved: Small", "the TLA+ in A.tla"],
+    ["x := 1", "x := 2", "False: the algorithm violates Small", "the algorithm in A.tla"],
+    ["x := 1", "await x = 1; x := 1", "Only the algorithm is proved: Small", "the algorithm in A.tla"],
+  ])("names its version if `%s` becomes `%s`", async (old, edited, verdict, version) => {
+    const translated = rewriteModule(pair).rewritten?.module.replace(/ \(chksum.*/, "");
+    const files = { "A.cfg": "SPECIFICATION Spec INVARIANT Small" };
+    const page = await opened.open(
+      linkTo({ file: "A.tla", text: translated?.replace(old, edited), files, pluscal: "auto" }),
+    );
+    await expectVerdict(page).toContain("its translation differ");
+    await page.keyboard.press("i");
+    await expectVerdict(page).toBe(verdict);
+    await expectText(page, ".verdict p").toContain(`The table is about ${version}`);
   });
 });
