@@ -51,6 +51,7 @@ describe("the definitions that a configuration leaves out", () => {
     ["TypeOK == x < 3  A == TypeOK => ok[1]", "INVARIANT A", "TypeOK"],
     ["A == x < 3  Shown == [a |-> A]", "ALIAS Shown", "A"],
     ["A == x < 3", "CONSTRAINT A", ""],
+    ['INSTANCE TLC  Stop == x < 3 \\/ TLCSet("exit", TRUE)  A == x < 4', "", "A"],
     ["Top == x = 2  Reset == Top /\\ x' = 0", "", ""],
     ["InitHigh == x \\in {2}  Start == x = 1  Other == Start /\\ [][Next]_x  LeftInit == ~(x = 0)", "", "LeftInit"],
     ["InitOnce == x = 0 \\/ x = 1  InitAny == \\E i \\in {1} : x = i /\\ ok = i", "", "InitOnce"],

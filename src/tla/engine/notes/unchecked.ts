@@ -48,6 +48,7 @@ export function uncheckedPredicates(spec: Spec): readonly CheckNote[] {
   const restrictions = [...used].flatMap((expr) => restrictionOf(expr) ?? []);
   const candidates = formulas.filter((each) => {
     if (each.level === Level.action || behaviour.includes(each) || isAmong(each.conjuncts, checked)) return false;
+    if (!each.isAsserted && stopsSearch(each.definition)) return false;
     return each.level === Level.state ? isBoolean(each.definition.body, restrictions) : isProperty(each, spec);
   });
   const helpers = reachedInside([...behaviour, ...candidates]);
@@ -70,6 +71,13 @@ function noteOf({ definition: { name, span }, level }: Formula, parts: readonly 
   const covered = parts.length === 0 ? "" : `, which covers ${parts.map((each) => each.definition.name).join(", ")}`;
   const message = `${name} is not checked: if it is a claim, add \`${entry}\`${covered}`;
   return { kind: "predicate not checked", name, message, entry, span };
+}
+
+function stopsSearch({ body }: Definition): boolean {
+  return [...reachedFrom([body])].some((expr) => {
+    const key = expr.kind === "call" && expr.target.name === "TLCSet" ? expr.args[0] : undefined;
+    return key?.kind === "string" && key.value === "exit";
+  });
 }
 
 function isAmong(some: readonly WrittenConjunct[], all: readonly WrittenConjunct[]): boolean {
