@@ -186,8 +186,14 @@ async function runConfig(
   const [{ model, input }, place] = [compilation, { file, model: name, line }];
   if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");
   const claims = [...new Set(model.claims.map(({ name }) => name))];
+  const deadlock = model.isDeadlockAllowed ? [] : ["deadlock"];
   const searched = expectsOnlyProofs(chosen)
-    ? { ...NO_SEARCH, undecided: claims.filter((claim) => !input?.claims.includes(claim)) }
+    ? {
+        ...NO_SEARCH,
+        undecided: [...deadlock, ...claims, ...(model.postconditions ?? [])].filter(
+          (claim) => !input?.claims.includes(claim),
+        ),
+      }
     : await searchVersions(compilation, chosen, command, signal);
   const { isUndecided, ...outcome } = await addProofs(
     searched,

@@ -55,3 +55,11 @@ it("checks a postcondition that `--claim` names after the search, and reports it
   const { status, stdout } = everystep(["check", "M.tla", "--claim", "Deep"], { cwd });
   expect([status, stdout]).toEqual([0, expect.stringMatching(/visited\.\n.*\nTrue after the search: Deep\.\n$/)]);
 });
+
+it("lists what stays undecided if only a proof is expected", () => {
+  const { stdout } = test("M.cfg", {
+    "M.tla": module("M", "VARIABLE x Spec == x = 0 /\\ [][x = 0 /\\ x' = 1]_x Small == x < 2 Post == FALSE"),
+    "M.cfg": "\\* @everystep proved Small\nSPECIFICATION Spec POSTCONDITION Post",
+  });
+  expect(stdout).toContain("Not decided: deadlock and Post.");
+});
