@@ -138,8 +138,7 @@ function formatSeqDifference(before: readonly Datum[], after: readonly Datum[]):
   if (hasPrefix(before, after)) return `cut to the first ${after.length} of ${before.length}`;
   const removed = before.length - after.length;
   if (removed > 0 && isSameDatum({ seq: before.slice(removed) }, { seq: after })) {
-    const first = removed === 1 ? "element" : removed;
-    return `without its first ${first}: ${formatDatum({ seq: before.slice(0, removed) })}`;
+    return `${formatDatum({ seq: before.slice(0, removed) })} removed from the front`;
   }
   return undefined;
 }

@@ -100,12 +100,7 @@ describe("a change", () => {
     ["a new large set", set(), set(...numbers(1, 20)), [`x: + ${numbers(1, 20).join(", + ")}`]],
     ["a reply", set(variant("Ask", 1)), set(variant("Ok", 1)), ["x: + Ok(1), − Ask(1)"]],
     ["an appended sequence", seq(...numbers(1, 20)), seq(...numbers(1, 21)), ["x: … ++ [21]"]],
-    [
-      "a sequence without its head",
-      seq(...numbers(1, 20)),
-      seq(...numbers(2, 20)),
-      ["x: without its first element: [1]"],
-    ],
+    ["a sequence without its head", seq(...numbers(1, 20)), seq(...numbers(2, 20)), ["x: [1] removed from the front"]],
     ["a shorter sequence", seq(...numbers(1, 20)), seq(...numbers(1, 5)), ["x: cut to the first 5 of 20"]],
   ])("of %s", (_, before, after, described) => {
     expect(lines("x", before, after)).toEqual(described);
