@@ -107,6 +107,6 @@ export function levelCall(machine: Machine): ExprNode<"call"> | undefined {
   );
 }
 
-function isPrint({ target }: ExprNode<"call">): boolean {
+export function isPrint({ target }: ExprNode<"call">): boolean {
   return /(^|!)PrintT?$/.test(target.name);
 }

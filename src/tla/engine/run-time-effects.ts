@@ -6,7 +6,7 @@ import { nativeOf } from "../library/index.js";
 import { Heap } from "../values/index.js";
 import { lateAccess, takeFirstStep } from "./data.js";
 import { CONSTANT_KEYS } from "./effects.js";
-import { effectsInSearch, unrepeatableCall, volatileCall } from "./findings.js";
+import { effectsInSearch, isPrint, unrepeatableCall, volatileCall } from "./findings.js";
 import { Machine } from "./machine.js";
 
 /* Decides whether compiled code can run until it reaches an effect: see packed/effect-gate.ts. */
@@ -63,8 +63,12 @@ export function refusalAt(machine: Machine, offset: number | undefined): Refused
   const isAccess = callsOf(machine).some((call) => call.span.start === offset && accessOf(call) !== undefined);
   const call =
     calls.find(({ span }) => span.start === offset) ?? (isAccess ? undefined : (unrepeatableCall(machine) ?? calls[0]));
-  if (call !== undefined) return { construct: `\`${call.target.name}\` during the search`, span: call.span };
-  return { construct: "access to files during the search", span: lateAccess(machine.spec)?.span };
+  if (call === undefined)
+    return { construct: "access to files during the search", span: lateAccess(machine.spec)?.span };
+  // Compiled code prints only if no other effect can make the search start again.
+  const other = isPrint(call) ? unrepeatableCall(machine) : undefined;
+  const cause = other === undefined ? "" : ` together with \`${other.target.name}\``;
+  return { construct: `\`${call.target.name}\`${cause} during the search`, span: call.span };
 }
 
 /** True if a call that reaches outside the spec changes nothing, and has the same result in every thread. */

@@ -103,6 +103,11 @@ test("the loss is reported before the interpreter searches, with the call that h
   expect(notes?.at(-1)).toMatchObject({ kind: "search slowed", message: expect.stringContaining("`TLCSet(2, x)`") });
 });
 
+test("names the effect that keeps compiled code from printing", async () => {
+  const { engine } = await check(grid({ step: "PrintT(x)", claim: at(4, 'TLCGet("queue") >= 0') }).model);
+  expect(engine.refused).toBe("`PrintT` together with `TLCGet` during the search");
+});
+
 test("two workers print each line once, in order", async () => {
   const threads = new ReadyThreads();
   const step = "IF x = 20 /\\ y = 20 THEN K /\\ PrintT(z) ELSE TRUE";
