@@ -19,12 +19,13 @@ export { everyChoicesOf, proposeConfig, withSamples } from "./propose-config.js"
 export type { TlaWorkspace } from "./service/files.js";
 /** Internal to `everystep lsp`. It can change in any release. */
 export { TlaService } from "./service/service.js";
+/** Internal to `everystep test`. It can change in any release. */
+export { parseConfig } from "./syntax/config.js";
 
 /* These serve `everystep tlc`. Release 0.3.0 exported them, so they stay. */
 
 /** @deprecated Internal to `everystep tlc`. */
 export type { TlcAction } from "./engine/tlc-actions.js";
-export { parseConfig } from "./syntax/config.js";
 /** @deprecated Internal to `everystep tlc`. Use the codes of the diagnostics. */
 export { statusOfRefusal } from "./tlc/status.js";
 /** @deprecated Internal to `everystep tlc`. Use `createStepper` and `stateGraph` of `everystep`. */
