@@ -94,7 +94,10 @@ export class Unrolling {
     const start = this.far?.visits.find(({ state }) => states[0]?.equals(state));
     const path = start ? [...pathOf(start).map(({ state }) => state), ...states.slice(1)] : states;
     const numbers = [...distinct(choices), ...numbersIn(states), ...(this.far?.choices ?? [])];
-    const runner = new Runner(this.goals.model, numbers, undefined, start ? [present(path[0]), ...states] : states);
-    return [...this.goals.open, "errors" as const].filter((goal) => this.goals.offer(goal, path, runner)).length > 0;
+    // A step that chooses a function mostly stores it.
+    return [start ? [present(path[0]), ...states] : states, []].some((stored) => {
+      const runner = new Runner(this.goals.model, numbers, undefined, stored);
+      return [...this.goals.open, "errors" as const].filter((goal) => this.goals.offer(goal, path, runner)).length > 0;
+    });
   }
 }

@@ -48,18 +48,17 @@ export function scopeOf(
     const known = model.spec.names.get(name);
     return known?.kind === "definition" && ["Naturals", "Integers"].includes(known.module);
   };
-  const isFloor = (text: string, subject: string | undefined): boolean => {
+  const isFloor = (text: string): boolean => {
     const [, name] = /^(\w+) ?(?:\\in (?:Int|Nat(?: \\ \{0\})?)|(?:>=?|\\geq) ?-?\d+)$/.exec(text) ?? [];
-    return name !== undefined && name === subject && [">", ...(text.match(/\b(Int|Nat)\b/g) ?? [])].every(isStandard);
+    return (
+      integers.some((each) => each.name === name) && [">", ...(text.match(/\b(Int|Nat)\b/g) ?? [])].every(isStandard)
+    );
   };
-  const assumed = translation.assumptions.flatMap(({ span, isUsed, subject }) => {
-    const text = quote(span, model);
-    return isUsed && !isFloor(text, subject) ? text : [];
-  });
+  const assumed = translation.assumptions.flatMap(({ span, isUsed }) => (isUsed ? quote(span, model) : []));
   const inclusions = constants.flatMap((each) =>
     each.kind === "subset" && each.within ? `${each.name} \\subseteq ${each.within}` : [],
   );
-  const conditions = [...new Set([...inclusions, ...assumed, ...restated])];
+  const conditions = [...new Set([...inclusions, ...assumed.filter((text) => !isFloor(text)), ...restated])];
   const bounds = integers.map(({ name, from }) => `${name} >= ${from}`);
   const ranges = joinList([...bounds, ...sets.map(({ name }) => `set ${name}`)].map((each) => `every ${each}`));
   const scope = {
@@ -69,8 +68,9 @@ export function scopeOf(
     text: conditions.length === 0 ? ranges : `${ranges}, such that ${joinCode(conditions)}`,
   };
   const [first, ...others] = integers;
+  const ignored = translation.overrides.filter(({ isKept }) => !isKept);
   return {
-    ...constantsOf(model, [...integers, ...sets, ...translation.overrides.filter(({ isKept }) => !isKept)]),
+    ...constantsOf(model, [...integers, ...sets, ...ignored], translation.sorts),
     every: first && { ...first, conditions, ...(others.length > 0 && { others }) },
     scope: sets.length + others.length > 0 ? scope : undefined,
     basis: basisOf(model, translation),
@@ -78,7 +78,7 @@ export function scopeOf(
 }
 
 /** A constant is derived if it depends on a varying one or on an ignored replacement, or if it has no finite value. */
-function constantsOf(model: TlaModel, varying: readonly { readonly name: string }[]) {
+function constantsOf(model: TlaModel, varying: readonly { readonly name: string }[], sorts: Translation["sorts"]) {
   const isAmong = (all: typeof varying, name: string): boolean => all.some((each) => each.name === name);
   const derived = model.spec.constants.flatMap(({ name, definition }) => {
     if (definition === undefined || isAmong(varying, name) || definition.body.kind === "modelValue") return [];
@@ -89,7 +89,9 @@ function constantsOf(model: TlaModel, varying: readonly { readonly name: string 
     const text = isTable ? "the table of the configuration" : quote(definition.body.span, model);
     return varies || !isAmong(model.constants, name) ? { name, text } : [];
   });
-  const omitted = [...varying, ...derived, ...constantsOfBounds(model, varying)];
+  // The configuration alone can make a sort the range of a subset that varies.
+  const unread = constantsOfBounds(model, varying).filter(({ name }) => !isAmong(sorts, name));
+  const omitted = [...varying, ...derived, ...unread];
   const constants = model.constants.filter(({ name }) => !isAmong(omitted, name));
   return { constants, derived: derived.length > 0 ? derived : undefined };
 }

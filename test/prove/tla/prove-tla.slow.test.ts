@@ -238,20 +238,37 @@ it("lists each ignored conjunct of a specification that is more than fairness", 
   expect(result.basis?.ignored).toEqual([mixed]);
 });
 
-it("states each replacement and assumption of other modules, even if their names are equal", async () => {
-  const modules = {
-    A: "EXTENDS Integers CONSTANT K LOCAL N == 20 - K ASSUME N > 5 LOCAL Op == 0 First == Op",
-    B: "LOCAL Op == 0 Second == Op",
-  };
-  const body = `CONSTANTS N VARIABLE x Five == 5 Six == 6
-Init == x = K + First + Second Next == x' = x Inv == x < 26`;
-  const entries = "CONSTANTS N = 2 K = 10 Op <- [A] Five Op <- [B] Six INVARIANT Inv";
-  const { result } = await proveModule(body, entries, { every: ["N", "K"] }, modules);
-  expect(result).toMatchObject({
-    status: "proved",
-    scope: { conditions: ["N >= 1", "K >= 1", "N > 5"] },
-    basis: { replaced: ["Op <- Five", "Op <- Six"] },
-  });
+it("states each replacement, even if their names are equal", async () => {
+  const modules = { A: "LOCAL Op == 0 First == Op", B: "LOCAL Op == 0 Second == Op" };
+  const body = "VARIABLE x Five == 5 Six == 6 Init == x = First + Second Next == x' = x Inv == x = 11";
+  const { result } = await proveModule(body, "CONSTANTS Op <- [A] Five Op <- [B] Six INVARIANT Inv", {}, modules);
+  expect(result).toMatchObject({ status: "proved", basis: { replaced: ["Op <- Five", "Op <- Six"] } });
+});
+
+it.each([
+  "EXTENDS Integers CONSTANT K LOCAL N == 20 - K ASSUME N > 5",
+  "EXTENDS Integers CONSTANT K LOCAL Most == 10 ASSUME K < Most",
+  String.raw`CONSTANT K LOCAL Nat == {1, 2, 3} ASSUME K \in Nat`,
+])("uses no assumption whose names mean something else in the root module: %s", async (A) => {
+  const body = "CONSTANT N VARIABLE x Most == 99 Init == x = K Next == x' = x Inv == x < 15";
+  const { result } = await proveModule(body, "CONSTANTS N = 2 K = 2 INVARIANT Inv", { every: ["N", "K"] }, { A });
+  expect(result.claims).toMatchObject([{ status: "undecided", reason: expect.stringContaining("ASSUME") }]);
+});
+
+it("states the set that the configuration makes the range of a subset", async () => {
+  const body = String.raw`INSTANCE FiniteSets CONSTANTS All, S VARIABLE x
+Init == x = {} Next == \E s \in S : x' = x \cup {s}
+Bound == x # All Inv == Cardinality(x) <= 3`;
+  const entries = "CONSTANTS All = {a, b, c} S = {a, b} INVARIANT Inv CONSTRAINT Bound";
+  expect((await proveModule(body, entries, { every: "S" })).report).toContain("Proved for All = {a, b, c} and");
+});
+
+it("replays the choice of a function that no variable stores", async () => {
+  const body = String.raw`VARIABLES f, sum
+Init == f = [k \in 0..3 |-> 0] /\ sum = 0
+Next == f' = f /\ \E g \in [0..3 -> 0..10] : sum' = g[0] + 11 * g[1] + 121 * g[2] + 1331 * g[3]
+Inv == sum # 14000`;
+  expect((await proveModule(body, "INVARIANT Inv")).result.status).toBe("fails");
 });
 
 it("gives a built-in operator its own arguments after those of an instance", async () => {

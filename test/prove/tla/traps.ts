@@ -106,6 +106,20 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
     },
   ],
   "an assertion in a printed value": ["open", late('PrintT(Assert(x # 1234, "boom"))')],
+  "an assertion about another item of a filtered sequence": [
+    "fails",
+    {
+      declarations: 'ToSet(s) == {s[i] : i \\in DOMAIN s} Ok(n) == Assert(n # 1234, "boom")',
+      ...late("1 \\in ToSet(SelectSeq(<<1, x>>, Ok))"),
+    },
+  ],
+  "a maximum whose test is that of another use": [
+    "fails",
+    {
+      declarations: "Pick(S, P(_)) == CHOOSE m \\in S : \\A n \\in S : P(n <= m)",
+      ...late("Pick({0}, LAMBDA b : Pick({1, 2}, LAMBDA c : b) = 2) = 0"),
+    },
+  ],
   "a swap": ["fails", { ...withY, init: "x = 0 /\\ y = 1", next: "x' = y /\\ y' = x", inv: "y = 1" }],
   "a witness beyond the cut": ["open", { ...few, init: "x = 100", inv: "\\E n \\in Nat : x = 2 * n" }],
   "a guard that only a cut makes true": [

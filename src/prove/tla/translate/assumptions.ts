@@ -1,12 +1,12 @@
 import type { Span } from "../../../base/source.js";
 import type { Expr } from "../../../tla/core.js";
-import { reachedFrom } from "../../../tla/evaluate/index.js";
+import { childrenOf, reachedFrom } from "../../../tla/evaluate/index.js";
 import { intervalOf } from "./arithmetic.js";
 import { leastOf } from "./bounds.js";
 import type { Constants } from "./constants.js";
 import { translateCondition, translateValue } from "./expressions.js";
 import { elementTypeOf, member } from "./relations.js";
-import { attempt, flattened, nameOf, open, reaches, type Term } from "./scope.js";
+import { attempt, flattened, open, reaches, type Term } from "./scope.js";
 import { CUT, ERROR, mentions } from "./text.js";
 import { soleOf } from "./types.js";
 import { numeral } from "./values.js";
@@ -24,20 +24,26 @@ function hasLocalNames({ expr: root, scope }: Term): boolean {
   return scope.names.size > 0 || [...reachedFrom([root])].some(isLocal);
 }
 
+/** True if the root module gives a name in its text another meaning. No verdict could quote such an assumption. */
+function hasHiddenNames({ expr, scope }: Term): boolean {
+  const own =
+    expr.kind === "call" && expr.target.kind === "definition" && !expr.target.isInLet ? expr.target : undefined;
+  const known = own && scope.globals.spec.names.get(own.name);
+  if (known !== undefined && (known.kind !== "definition" || known.body !== own?.body)) return true;
+  return childrenOf(expr).some((child) => hasHiddenNames({ expr: child, scope }));
+}
+
 /** Returns the conjuncts of the `ASSUME`s that depend on a symbolic constant. */
 export function assumptionsOf(constants: Constants): readonly Assumption[] {
   const isSymbolic = (term: Term) => reaches(term, (expr) => expr.kind === "call" && constants.isSymbolic(expr.target));
   const all = constants.spec.assumptions.map(({ expr }) => ({ expr, scope: constants.root })).filter(isSymbolic);
-  return all.flatMap(({ expr, scope }) =>
-    flattened("and", expr, scope)
-      .filter(isSymbolic)
-      .map((each) => ({ ...each, span: (hasLocalNames(each) ? expr : each.expr).span })),
-  );
-}
-
-export function subjectOf({ expr }: Term, { integers }: Constants): string | undefined {
-  const left = nameOf(expr.kind === "binary" ? expr.left : expr.kind === "native" ? expr.args[0] : undefined);
-  return left && integers.get(left)?.name;
+  return all
+    .filter((each) => !hasHiddenNames(each))
+    .flatMap(({ expr, scope }) =>
+      flattened("and", expr, scope)
+        .filter(isSymbolic)
+        .map((each) => ({ ...each, span: (hasLocalNames(each) ? expr : each.expr).span })),
+    );
 }
 
 /** Lets each symbolic integer start where the assumptions do. If they give no start, that is 1, or a smaller sample. */

@@ -22,7 +22,9 @@ export function extremeOf({ binder, body }: ExprNode<"choose">, scope: Scope): "
     set.right.kind === "set" &&
     set.right.items.length === 1 &&
     nameOf(set.right.items[0]) === x;
-  const test = open(body.body, scope).expr;
+  const { expr: test, scope: home } = open(body.body, scope);
+  // In an argument, x and y may be those of another use of this `CHOOSE`.
+  if (home !== scope) return undefined;
   if (!isSame(binder.set, omitsX ? set.left : set) || test.kind !== "native") return undefined;
   if (!/^([<>]=|\\[lg]eq)$/.test(test.name) && !(omitsX && /^[<>]$/.test(test.name))) return undefined;
   const [small, large] = (/<|leq/.test(test.name) ? test.args : test.args.toReversed()).map(nameOf);

@@ -207,7 +207,10 @@ const OTHERS: Readonly<Record<string, (args: Arguments) => Value>> = {
       const [x, item] = local(itemTypeOf(sequence));
       const test = (each: Value): string => truthOf(operator(1)(each));
       const positions = () => filtered(domainOf(sequence), (at) => test(apply(sequence, at)));
-      const selection = { positions, items: () => filtered(valuesOf(sequence), test) };
+      // Membership in a filter tests one item, but an error for any other counts too.
+      const testsAll = () => boolean(forAll(valuesOf(sequence), (each) => after([boolean(test(each))], "true")));
+      const items = () => valueAfter([testsAll()], filtered(valuesOf(sequence), test));
+      const selection = { positions, items };
       return opaque(`[${x} for ${x} in ${text} when ${test(item)}]`, sequence.type, { selection });
     }),
   FoldSet: ({ value, operator }) => foldSet(operator(0), value(1), value(2)),

@@ -1,6 +1,6 @@
 import type { Spec } from "../../../tla/core.js";
 import { actionsOf, Solver } from "./actions.js";
-import { settleLeastValues, subjectOf, translateAssumption } from "./assumptions.js";
+import { settleLeastValues, translateAssumption } from "./assumptions.js";
 import { Constants } from "./constants.js";
 import { atomId, atomOf, representationOf } from "./declarations.js";
 import { draft, withNewDraft } from "./draft.js";
@@ -115,7 +115,6 @@ function write(
     assumptions: constants.assumptions.map((each, i) => ({
       span: each.span,
       isUsed: assumed[i] !== undefined || constants.isInclusion(each),
-      subject: subjectOf(each, constants),
     })),
     overrides: [...constants.overrides.values()],
   };

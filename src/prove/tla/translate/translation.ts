@@ -116,12 +116,7 @@ export interface Translation {
   readonly actions: readonly (Translated & { readonly parameters: readonly Parameter[] })[];
   readonly sites: readonly Site[];
   /** The conjuncts of `ASSUME`s that depend on a symbolic constant. A replay has to check the unused ones too. */
-  readonly assumptions: readonly {
-    readonly span: Span;
-    readonly isUsed: boolean;
-    /** The symbolic integer that is its left operand. */
-    readonly subject: string | undefined;
-  }[];
+  readonly assumptions: readonly { readonly span: Span; readonly isUsed: boolean }[];
   /** The definitions in use that the configuration replaces, and the text of each replacement. */
   readonly overrides: readonly { readonly name: string; readonly by: string; readonly isKept: boolean }[];
 }
