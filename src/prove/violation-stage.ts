@@ -1,10 +1,10 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import type { Model } from "../steps/model.js";
-import { sizeOf } from "../typed/ir/sizes.js";
+import { keyRangesOf, sizeOf } from "../typed/ir/sizes.js";
 import { hasTooManySets } from "./check/arbitrary-sets.js";
 import { compareSizes } from "./check/small-sizes.js";
-import { keyRangesOf, thresholdsOf } from "./concrete/large-numbers.js";
+import { thresholdsOf } from "./concrete/large-numbers.js";
 import { sizeFrom, type Size as Tuple } from "./problem.js";
 import { announce, isSmall, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
 import { DeepSearch, type Refutations, searchBriefly } from "./refute/refute.js";
@@ -116,7 +116,7 @@ export class ViolationStage {
       .filter((_, at, all) => at === 0 || at === all.length - 1);
     const keysAt = (size: Tuple) => {
       const { model } = problem.at(size).compilation;
-      return model && keyRangesOf(model, false).map(sizeOf).join();
+      return model && keyRangesOf(model.variables, false).map(sizeOf).join();
     };
     const names = Object.keys(base).filter((name) => name !== problem.input.cut);
     return numbers.flatMap((number) =>

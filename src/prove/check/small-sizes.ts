@@ -1,8 +1,7 @@
 import { present } from "../../base/present.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
-import { sizeOf } from "../../typed/ir/sizes.js";
+import { keyRangesOf, sizeOf } from "../../typed/ir/sizes.js";
 import { asInteger } from "../../typed/values/value.js";
-import { keyRangesOf } from "../concrete/large-numbers.js";
 import type { Deadline } from "../deadline.js";
 import { type Problem, type Size, sizeFrom } from "../problem.js";
 import type { Session } from "../solver/session.js";
@@ -94,7 +93,7 @@ function growsFaster([first, second]: readonly Size[], main: string, problem: Pr
 
 /** Returns by how much the ranges of keys and of elements grow from one size to another, for those that do. */
 function gainsOfKeys(first: Size, second: Size, problem: Problem): number[] {
-  const countsAt = (size: Size) => keyRangesOf(problem.at(size).model, true).map(sizeOf);
+  const countsAt = (size: Size) => keyRangesOf(problem.at(size).model.variables, true).map(sizeOf);
   const before = countsAt(first);
   return countsAt(second)
     .map((count, at) => count - (before[at] ?? count))

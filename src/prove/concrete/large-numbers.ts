@@ -202,16 +202,6 @@ function isConstant(expr: Expr): boolean {
   return expr.kind === "negate" ? isConstant(expr.operand) : expr.kind === "literal" || expr.kind === "constant";
 }
 
-/** Returns the ranges of the keys of all variables, like processes. Elements of sets are keys only `withElements`. */
-export function keyRangesOf(model: Model, withElements: boolean): Type[] {
-  const rangesIn = (type: Type, isKey = false): Type[] => {
-    if (type.kind === "range" || type.kind === "symmetric") return isKey ? [type] : [];
-    if (type.kind === "function") return [...rangesIn(type.key, true), ...rangesIn(type.value, isKey)];
-    return componentsOf(type).flatMap((part) => rangesIn(part, isKey || (withElements && type.kind === "set")));
-  };
-  return model.variables.flatMap(({ type }) => rangesIn(type));
-}
-
 export function eachNumber(value: Value, visit: (number: number) => void): void {
   if (typeof value === "number") visit(value);
   if (typeof value !== "object" || value === null) return;

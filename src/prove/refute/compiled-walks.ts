@@ -6,8 +6,9 @@ import { compileModel } from "../../typed/compiler/compile.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Model } from "../../typed/ir/ir.js";
-import { eachInteger, sizeOf } from "../../typed/values/domain.js";
-import { keyRangesOf, MAX_LISTED, withFewChoices } from "../concrete/large-numbers.js";
+import { keyRangesOf, sizeOf } from "../../typed/ir/sizes.js";
+import { eachInteger } from "../../typed/values/domain.js";
+import { MAX_LISTED, withFewChoices } from "../concrete/large-numbers.js";
 import { statesOf } from "../concrete/runner.js";
 import { spend } from "../work.js";
 import type { Explorer, Visit } from "./explorer.js";
@@ -33,7 +34,7 @@ const IN_LOCKSTEP: readonly Policy[] = [() => 0, (count) => count - 1, (count, t
 
 /** Returns the keys of which an explorer chooses only a few. A violation may need a step of each such process. */
 export function membersOf(model: Model): number[] {
-  const members = keyRangesOf(model, true).flatMap((type) =>
+  const members = keyRangesOf(model.variables, true).flatMap((type) =>
     type.kind === "range" && sizeOf(type) > MAX_LISTED && sizeOf(type) <= MAX_MEMBERS
       ? [...eachInteger(type.low, type.high)]
       : [],

@@ -312,7 +312,7 @@ export class Printer {
     }, this.#print(body));
   }
 
-  /** Returns the operands of a sum. A pattern in a sequence is counted by a fold over each item alone, if it matches. */
+  /** Returns the operands of a sum. A count in a sequence has a fold over each item alone, if that matches. */
   #sides(step: Expr): readonly Formula[] {
     if (step.kind === "arithmetic" && step.operator === "+") return [this.#print(step.left), this.#print(step.right)];
     if (step.kind !== "fold" || step.binder.set.kind !== "filter") return [];
