@@ -79,8 +79,8 @@ describe.each(readdirSync(new URL("../../9f7f34f/links/", folder)))("the link %s
   });
 });
 
-describe.skipIf(chromium === undefined)("a link of 5454a6d7", () => {
-  const links = new URL("../../5454a6d7/links/", folder);
+describe.skipIf(chromium === undefined).each(["5454a6d7", "121a01e9"])("a link of %s", (release) => {
+  const links = new URL(`../../${release}/links/`, folder);
   const site = openBrowser("/");
 
   it.each(readdirSync(links))("%s shows the same state, value and verdict", async (name) => {

@@ -36,8 +36,13 @@ test.each(["steps", "tla", "view"])("a half-finished search of format 1 (%s) is 
   expect([levels[0], result.exact, result.faults.length, result.symmetry?.unreduced]).toEqual([5, true, 1, undefined]);
 });
 
-test.each(["import_const", "tla_symmetry"])("the half-finished search %s of 9f7f34f is finished", async (name) => {
-  const store = load(`9f7f34f/stores/${name}`);
+test.each([
+  ["import_const", "9f7f34f"],
+  ["tla_symmetry", "9f7f34f"],
+  ["view", "121a01e9"],
+  ["view_symmetry", "121a01e9"],
+])("the half-finished search %s of %s is finished", async (name, release) => {
+  const store = load(`${release}/stores/${name}`);
   const run = present(await readRun(store));
   const model = present(await modelOf(run));
   const { isReduced, fingerprint } = present(await readJson<SearchFile>(store, searchName(run, 0)));
@@ -45,7 +50,7 @@ test.each(["import_const", "tla_symmetry"])("the half-finished search %s of 9f7f
   const levels: number[] = [];
   const setup = { partitions: run.partitions, store, folder: `${run.id}/`, onLevel: (at: number) => levels.push(at) };
   const result = await checkOnLocalCluster(() => model, { continue: true }, setup);
-  const { end } = JSON.parse(readFileSync(join(root, `test/compat/9f7f34f/stores/${name}.json`), "utf8"));
+  const { end } = JSON.parse(readFileSync(join(root, `test/compat/${release}/stores/${name}.json`), "utf8"));
   expect([levels[0], missingFacts(end, result)]).toEqual([6, []]);
 });
 

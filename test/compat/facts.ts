@@ -1,6 +1,10 @@
+import { basename } from "node:path";
+
 /** True for times and sentences, which may differ from release to release. The `message` of a channel is a value. */
 function isFree(name: string, value: unknown): boolean {
   if (name === "seconds" || name === "notes") return true;
+  // The stages of a proof count its work, and its assumptions are sentences.
+  if (name === "stages" || name === "assumptions") return true;
   return ["reason", "message", "hint", "report", "cause"].includes(name) && typeof value === "string";
 }
 
@@ -27,6 +31,16 @@ export function withoutFound(document: unknown): unknown {
       ? Object.fromEntries(Object.entries(value).map(([name, each]) => [name, kindOf(each)]))
       : kindOf(value);
   return JSON.parse(JSON.stringify(document, (name, value) => (FOUND.includes(name) ? outline(value) : value)));
+}
+
+/** Returns the file and the name of each case of a JUnit report, and whether it fails. Leaves out skipped cases. */
+export function casesOf(report: string): [file: string, name: string, hasFailed: boolean][] {
+  const all = [...report.matchAll(/<testcase ([^>]*?)(?:\/>|>(.*?)<\/testcase>)/gs)];
+  const ran = all.filter(([, , body = ""]) => !body.includes("<skipped"));
+  return ran.map(([, head = "", body = ""]) => {
+    const attribute = (name: string) => new RegExp(`\\b${name}="(.*?)"`).exec(head)?.[1] ?? "";
+    return [basename(attribute("file")), attribute("name"), /<failure|<error/.test(body)];
+  });
 }
 
 function isObject(value: unknown): value is Record<string, unknown> {

@@ -1,9 +1,9 @@
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
+import { copyFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { basename, extname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { everystep, root, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
-import { missingFacts, withoutFound } from "./facts.js";
+import { casesOf, missingFacts, withoutFound } from "./facts.js";
 
 /* Opens what each release has stored, with today's command and library: README.md says what a release's folder holds. */
 
@@ -25,7 +25,7 @@ const read = (path: string) => JSON.parse(readFileSync(path, "utf8"));
 const env = { COMPAT_BUDGET: "15" };
 
 it("there is a release to compare with", () => {
-  expect(releases).toEqual(expect.arrayContaining(["c39dd7a", "a5797dd", "9f7f34f", "5454a6d7"]));
+  expect(releases).toEqual(expect.arrayContaining(["c39dd7a", "a5797dd", "9f7f34f", "5454a6d7", "121a01e9"]));
 });
 
 it("a sentence may change, and the message of a channel may not", () => {
@@ -94,6 +94,56 @@ describe("the release 5454a6d7", () => {
   });
 });
 
+describe("the release 121a01e9", () => {
+  const cwd = join(here, "121a01e9/specs");
+  const trace = (name: string, ...options: string[]) =>
+    everystep(["trace", join(cwd, `../runs/${name}.run`), ...options]);
+
+  it.each([
+    ["rejected", "4700 + last + Len(Log)", 4709],
+    ["no_config", "4700 + tolls", 4702],
+    ["both_versions", "4700 + x + y", 4706],
+    ["crash", "4700 + pages", 4702],
+  ])("has a run %s that is compiled again with its data, configuration and version", (name, column, value) => {
+    expect(trace(name, "--format", "csv", "--column", column).stdout).toContain(`,${value}`);
+  });
+
+  it.each([
+    ["crash", "svg", "timeout"],
+    ["crash", "mermaid", "crash"],
+    ["rejected", "html", "<html"],
+  ])("has a run %s that is shown as %s", (name, format, word) => {
+    const { status, stdout } = trace(name, "--format", format);
+    expect([status, stdout.includes(word)]).toEqual([0, true]);
+  });
+
+  it("has a run with a crash that opens in `step`", () => {
+    const options = { cwd, input: "print 4708 + pages + crashes\n" };
+    expect(everystep(["step", "printer.steps", "--from", "../runs/crash.run"], options).stdout).toContain("4711");
+  });
+
+  it("has a kind of note that stays", () => {
+    const args = ["check", "Bridge.tla", "--claim", "Alone", "--const", "Car={a}", "--format", "json"];
+    const note = { name: "Cheap", kind: "predicate not checked", entry: "INVARIANT Cheap" };
+    expect(JSON.parse(everystep(args, { cwd }).stdout).notes).toContainEqual(expect.objectContaining(note));
+  });
+
+  it("has specs with names such as `return`, which pass after `fmt`", () => {
+    const copy = temporaryFolder();
+    cpSync(join(cwd, "words"), copy, { recursive: true });
+    expect(everystep(["fmt", "."], { cwd: copy }).status).toBe(0);
+    expect(everystep(["test", ".", "--workers", "1"], { cwd: copy }).status).toBe(0);
+  });
+
+  it("has `pcal -noold`", () => {
+    const copy = temporaryFolder();
+    copyFileSync(join(cwd, "Dial.tla"), join(copy, "Dial.tla"));
+    expect(everystep(["pcal", "-noold", "-nocfg", "Dial.tla"], { cwd: copy }).status).toBe(0);
+    expect(readFileSync(join(copy, "Dial.tla"), "utf8")).toContain("x' = (x + 1)");
+    expect(readdirSync(copy)).toEqual(["Dial.tla"]);
+  });
+});
+
 describe.each(folders)("what is stored in %s", (name) => {
   const folder = join(here, name);
   const specs = join(folder, "specs");
@@ -136,7 +186,8 @@ describe.each(folders)("what is stored in %s", (name) => {
     copyFileSync(join(folder, "checkpoints", `${name}.saved`), saved);
     const args = ["check", file, ...(expected.again ?? []), "--resume", saved, "--format", "json"];
     const { stdout, stderr } = everystep(args, { cwd: specs, env });
-    expect(stderr).toBe("");
+    // The translation in that module differs from its algorithm.
+    expect(stderr).toMatch(name === "second_version" ? /^warning W0201:.*\n1 warning\n$/s : /^$/);
     expect(missingFacts(end, JSON.parse(stdout))).toEqual([]);
   });
 
@@ -151,6 +202,13 @@ describe.each(folders)("what is stored in %s", (name) => {
     const { status, stdout } = everystep([...args, "--format", "json"], { cwd: specs, env });
     const factsOf = (all: unknown) => (args[0] === "prove" || name === "simulate_shortened" ? withoutFound(all) : all);
     expect(missingFacts(factsOf(then), factsOf({ status, output: JSON.parse(stdout) }))).toEqual([]);
+  });
+
+  it.each(stored(join(folder, "tests"), ".json"))("the call %s of `test` has the same status and cases", (name) => {
+    const { args, ...then } = read(join(folder, "tests", `${name}.json`));
+    const report = join(temporaryFolder(), "junit.xml");
+    const { status } = everystep(["test", ...args, "--workers", "1", "--junit", report], { cwd: specs });
+    expect({ status, cases: casesOf(readFileSync(report, "utf8")) }).toEqual(then);
   });
 
   it.each(stored(join(folder, "pcal"), ".json"))("the call %s of `pcal` writes the same files", (name) => {
@@ -181,9 +239,12 @@ describe.each(releases)("the release %s", (release) => {
     symlinkSync(root, join(place, "node_modules/everystep"), "junction");
     symlinkSync(join(root, "node_modules/@types"), join(place, "node_modules/@types"), "junction");
     copyFileSync(join(folder, "api.ts"), join(place, "api.mts"));
+    const hasTypes = existsSync(join(folder, "types.ts"));
+    if (hasTypes) copyFileSync(join(folder, "types.ts"), join(place, "types.mts"));
+    const programs = hasTypes ? ["api.mts", "types.mts"] : ["api.mts"];
     const strict = ["--strict", "--exactOptionalPropertyTypes", "--module", "nodenext", "--target", "es2023"];
     const compiler = join(root, "node_modules/typescript/bin/tsc");
-    const compiled = run(process.execPath, [compiler, ...strict, "--types", "node", "api.mts"], { cwd: place });
+    const compiled = run(process.execPath, [compiler, ...strict, "--types", "node", ...programs], { cwd: place });
     expect([compiled.status, compiled.stdout]).toEqual([0, ""]);
     const { stdout, stderr } = run(process.execPath, ["api.mjs"], { cwd: place });
     expect(stderr).toBe("");
