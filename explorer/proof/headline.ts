@@ -1,7 +1,9 @@
+import { explainNoInitialState, MAY_BE_EMPTY } from "../../src/prove/report/initial-states.js";
 import { listBasis } from "../../src/prove/report/scope.js";
 import { formatScope, formatSize } from "../../src/prove/report/verdicts.js";
 import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
 import { joinWords, pluralize } from "../../src/report/phrases.js";
+import { inLanguage } from "../../src/report/values.js";
 
 export interface Headline {
   readonly tone: "good" | "weak" | "bad" | "warn" | "running" | "expected";
@@ -42,6 +44,11 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
   if (wrong !== undefined) return falseHeadline(table, wrong, isLemma);
   if (table.status === "working") return undefined;
   if (table.status === "not-inductive") return weakHeadline(table);
+  const { noInitialState } = table;
+  if (noInitialState !== undefined) {
+    const sentences = inLanguage(table.basis && "tla", () => explainNoInitialState(noInitialState));
+    return { tone: "warn", title: "Undecided", text: sentences.join(" ") };
+  }
   if (table.status !== "proved") {
     const text = `There is neither a proof nor a counterexample${table.reason ? `: ${table.reason}` : ""}.`;
     return { tone: "warn", title: "Undecided", text };
@@ -64,7 +71,7 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
   return {
     tone: isPartial ? "warn" : "good",
     title: `${proved}${formatScope(table)}: ${listNames(names)}`,
-    text: [reason, ...(basis ? listBasis(basis) : [])].join(" "),
+    text: [reason, ...(table.mayBeEmpty ? [MAY_BE_EMPTY] : []), ...(basis ? listBasis(basis) : [])].join(" "),
   };
 }
 

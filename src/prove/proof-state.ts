@@ -59,16 +59,16 @@ export function announce(state: ProofState, activity: string, size?: Size): void
 }
 
 export function resultOf({ verdicts, sizes, proof, proposal, schedule }: ProofState): ProofResult {
-  const conjectures = verdicts.open.includes("errors") ? proposal?.lemmas?.declared : undefined;
-  return verdicts.result(
-    { lemmas: proof?.lemmas?.declared, conjectures, cut: undefined, stages: schedule.work },
-    sizes,
-  );
+  const { status, noInitialState } = verdicts.of("errors");
+  const conjectures = status === "undecided" && !noInitialState ? proposal?.lemmas?.declared : undefined;
+  const lemmas = noInitialState ? undefined : proof?.lemmas?.declared;
+  return verdicts.result({ lemmas, conjectures, cut: undefined, stages: schedule.work }, sizes);
 }
 
-/** Returns the open subjects, without an `inductive invariant` that is known to be true in all reachable states. */
+/** Returns the open subjects, without those that are known to be true in all reachable states. */
 export function possiblyFalse({ verdicts, proof }: ProofState): readonly Subject[] {
-  return verdicts.open.filter((subject) => !proof?.claims.some((claim) => claim === subject));
+  const known = proof ? goalsOf(proof.claims) : [];
+  return verdicts.open.filter((subject) => !known.includes(subject));
 }
 
 /** Returns the selected subjects that more work on a proof may decide. After an error, nothing can be proved. */
@@ -111,10 +111,16 @@ export function tryProof(state: ProofState, basis: Basis, claims: readonly numbe
   if (goalsOf(required).some((goal) => failures.has(goal))) return attempt;
   if (state.proof?.checker === basis.checker && attempt.claims.length === required.length) return attempt;
   const verdict = basis.checker.conclude(attempt, { deadline: state.deadline, querySeconds: Number.POSITIVE_INFINITY });
-  state.doubt = verdict.reason;
-  if (verdict.status !== "proved") return attempt;
+  // More work cannot change the verdict on claims that are true wherever there is an initial state.
+  const isFinal = verdict.status === "proved" || verdict.noInitialState !== undefined;
+  state.doubt = isFinal ? undefined : verdict.reason;
+  if (!isFinal) return attempt;
   state.proof = { ...basis, ...attempt };
   for (const subject of ["errors" as const, ...provedClaims(state)]) {
+    if (verdict.noInitialState) {
+      verdicts.set(subject, verdict);
+      continue;
+    }
     const earlier = verdicts.of(subject);
     if (earlier.status === "proved" && !earlier.usesLemmas) continue;
     if (subject !== "errors" && state.problem.model.claims[subject]?.kind === "inductive invariant") {

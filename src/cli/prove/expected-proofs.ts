@@ -59,7 +59,8 @@ async function listUnmet(
   const unmet = (claim: string, outcome: string): string => `expected \`proved ${claim}${scope}\`, but ${outcome}`;
   try {
     const { result } = await withLessOptimising(() => proveVersions(versions, { claims, every, ...limits }), "solver");
-    ranges.push(...listRanges(result).map((range) => `${claims.join(", ")} for ${range}`));
+    const doubt = result.errors.mayBeEmpty ? " (not shown to have initial states)" : "";
+    ranges.push(...listRanges(result).map((range) => `${claims.join(", ")} for ${range}${doubt}`));
     for (const name of [...result.claims, result.errors].flatMap((each) => each.unconfirmed ?? []))
       unconfirmed.add(name);
     return claims.flatMap((claim) => {

@@ -30,8 +30,8 @@ export function hasFamily({ variables }: Model): boolean {
 const LISTED_ELEMENTS = 8;
 
 /**
- * Returns the assumptions about arbitrary values of the sets of `--every`, and for each set that it has an element.
- * They only guide the choice of fixed sizes. If `isNarrow`, a set over `1..N` has none but the first few numbers.
+ * Returns arbitrary values of the sets of `--every` by slot, the assumptions about them, and for each set that it has an
+ * element. If `isNarrow`, a set over `1..N` has none but the first few numbers.
  */
 export function arbitrarySets(system: System, isNarrow: boolean) {
   const { slots = [], assumptions = [] } = system.model.proof?.sets ?? {};
@@ -44,6 +44,7 @@ export function arbitrarySets(system: System, isNarrow: boolean) {
     return guard;
   });
   return {
+    values,
     assumed: all([...guards, ...assumptions.map(({ condition }) => system.condition(condition, { values }).holds)]),
     inhabited: slots.map((slot) => hasElement(asKind(present(values[slot]), "set"))),
   };

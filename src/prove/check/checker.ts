@@ -9,6 +9,7 @@ import type { Solver } from "../solver/session.js";
 import type { Sizes } from "./every.js";
 import { type FixedSize, grantProved } from "./grant-proved.js";
 import { type Effort, type Failure, Induction } from "./induction.js";
+import { findInitialStates, type InitialStates } from "./initial-states.js";
 import { type Goal, Obligations } from "./obligations.js";
 import { assumptionsOf } from "./restrictions.js";
 import { screenOf } from "./screen.js";
@@ -37,6 +38,7 @@ export class Checker {
   readonly #names: readonly string[];
   readonly #model: Model;
   readonly #inductions = new Map<string, Induction>();
+  #initialStates: InitialStates | undefined;
 
   constructor(
     readonly problem: Problem,
@@ -86,9 +88,24 @@ export class Checker {
   }
 
   /** Returns the verdict on the claims that an attempt has left, and on the absence of errors. */
-  conclude({ induction, claims }: Attempt, effort: Effort): ProofVerdict {
+  conclude(attempt: Attempt, effort: Effort): ProofVerdict {
+    const { induction, claims } = attempt;
+    const { problem, solver } = this;
+    const { deadline } = effort;
+    if (!induction.isDischarged(claims)) return grantProved(induction, claims, [], deadline);
+    const { system, assumptions } = induction.obligations;
+    const sizes = this.options.sizes?.least ?? [];
+    this.#initialStates ??= findInitialStates({ problem, system, assumptions, sizes, solver, deadline });
+    const found = this.#initialStates;
+    if (typeof found === "object")
+      return { status: "undecided", reason: "some values have no initial state", noInitialState: found };
+    const verdict = this.#confirm(attempt, effort);
+    return found === "unknown" && verdict.status === "proved" ? { ...verdict, mayBeEmpty: true } : verdict;
+  }
+
+  #confirm({ induction, claims }: Attempt, effort: Effort): ProofVerdict {
     const { sizes } = this.options;
-    if (!sizes || !induction.isDischarged(claims)) return grantProved(induction, claims, [], effort.deadline);
+    if (!sizes) return grantProved(induction, claims, [], effort.deadline);
     const fixed = sizes.confirming.map((size): FixedSize => {
       const problem = this.problem.at(size);
       const atSize = this.induction(induction.obligations.system.room, size);

@@ -75,7 +75,7 @@ function counterexampleTo(obligation: Obligation, given: Term, session: Session,
   return undefined;
 }
 
-function valuationOf(solution: Solution, formula: Term): Valuation {
+export function valuationOf(solution: Solution, formula: Term): Valuation {
   const symbols = new Set(nodesOf([formula]).flatMap(({ symbol }) => symbol ?? []));
   const keys = [...symbols].flatMap((symbol) => solution.entries(symbol)).flatMap((entry) => entry.keys);
   return {

@@ -97,9 +97,9 @@ class EncodedModel implements System {
     return freshState(name, this.#begin());
   }
 
-  initial(): Branches {
+  initial(sets?: readonly SymbolicValue[]): Branches {
     const spec = this.#begin();
-    const branches = withinRoom(initialBranches(spec), [], spec);
+    const branches = withinRoom(initialBranches(spec, sets), [], spec);
     const guard = and(branches.guard, isFaultless(this.#assumptionFaults));
     return { ...branches, guard, faults: [...this.#assumptionFaults, ...branches.faults] };
   }

@@ -25,6 +25,8 @@ export function initialBranches(spec: Spec, wanted: readonly SymbolicValue[] = [
   const written = slotsWrittenIn(model.init, model);
   const initialised = model.initialisations.reduce((flow, each) => {
     const required = written.includes(each.slot) || each.initial.kind === "value" ? undefined : wanted[each.slot];
+    if (required !== undefined && model.proof?.sets?.slots.includes(each.slot))
+      return store(each.slot, undefined, required, flow);
     return locate(each.span, model.source, () => store(each.slot, undefined, ...initialise(each, required, flow)));
   }, start);
   return branchesOf(runBlock(model.init, initialised));

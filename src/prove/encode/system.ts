@@ -120,8 +120,12 @@ export interface System {
   readonly assumptions: Term;
   /** Makes an arbitrary state. `name` is part of the names of its unknowns. */
   freshState(name: string): FreshState;
-  /** Each call has new choices, like each call of `steps`. */
-  initial(): Branches;
+  /**
+   * Each call has new choices, like each call of `steps`.
+   *
+   * @param sets values for the sets of `--every`, by slot. The caller states their types and `assume`s.
+   */
+  initial(sets?: readonly SymbolicValue[]): Branches;
   steps(from: SymbolicState): readonly SymbolicStep[];
   /**
    * Encodes `Model.claims[index]`. A step invariant needs `next`. `step refines` with

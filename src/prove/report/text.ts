@@ -7,6 +7,7 @@ import { inLanguage } from "../../report/values.js";
 import { listUncheckedAlgorithms } from "../../report/verdict.js";
 import type { FoundInvariant, ProofBasis, ProofResult, ProofStatus } from "../result.js";
 import { formatEvidence, type ProofDisplay } from "./counterexamples.js";
+import { explainNoInitialState, MAY_BE_EMPTY } from "./initial-states.js";
 import { describeCut } from "./partial-result.js";
 import { listBasis } from "./scope.js";
 import { describeVerdict, formatScope, hasErrorVerdict, NO_ERRORS } from "./verdicts.js";
@@ -19,13 +20,16 @@ export function formatProof(result: ProofResult, display: ProofDisplay): string 
 function formatBlocks(result: ProofResult, display: ProofDisplay): string {
   const { style } = display;
   const claims = formatClaimLines(result, style);
+  const { noInitialState, mayBeEmpty } = result.errors;
+  const remarks = [...(mayBeEmpty ? [MAY_BE_EMPTY] : []), ...listUnconfirmed(result), ...listLimits(result)];
   return joinBlocks([
     formatHeadingLines(result, style),
     ...formatEvidence(result, display),
     formatLemmaLines(result),
     formatConjectureLines(result),
     claims.length === 0 ? [] : [style.strong("Claims"), ...claims],
-    [...formatConclusion(result, style), ...[...listUnconfirmed(result), ...listLimits(result)].flatMap(wrap)],
+    [...formatConclusion(result, style), ...remarks.flatMap(wrap)],
+    (noInitialState ? explainNoInitialState(noInitialState) : []).flatMap(wrap),
     listUncheckedAlgorithms(result.pluscal).flatMap(wrap),
     listAdvice(result).flatMap(wrap),
   ]);

@@ -14,7 +14,7 @@ import type { Solver } from "../solver/session.js";
 import { type Subject, withSpansIn } from "../verdicts.js";
 import { SECOND, workDone } from "../work.js";
 import { type Cell, CellChecker, undecided } from "./cells.js";
-import type { ProofTable, TableCell, TableColumn, TableOptions, TableRow } from "./result.js";
+import type { ProofTable, TableCell, TableColumn, TableOptions, TableOutcome, TableRow } from "./result.js";
 import { declarationsOf, ERRORS_ROW, foundRows, lemmasIn, type RowHead, writtenClaims, writtenRow } from "./rows.js";
 import { Searches } from "./searches.js";
 
@@ -138,7 +138,7 @@ class TableMaker {
     };
   }
 
-  #outcome(isWorking: boolean): Pick<ProofTable, "status" | "reason" | "unconfirmed"> {
+  #outcome(isWorking: boolean): TableOutcome {
     const first = (status: TableCell["status"]) => this.cells.find(({ value }) => value.status === status)?.value;
     if (this.#searches.violations.size > 0) return { status: "fails" };
     if (isWorking) return { status: "working" };

@@ -16,7 +16,8 @@ export interface TableOptions extends Pick<ProofOptions, "every" | "seconds"> {
 }
 
 export interface ProofTable
-  extends Pick<ProofResult, "constants" | "derived" | "every" | "scope" | "basis" | "pluscal"> {
+  extends Pick<ProofResult, "constants" | "derived" | "every" | "scope" | "basis" | "pluscal">,
+    Pick<ProofVerdict, "noInitialState" | "mayBeEmpty"> {
   /** Only `proved` is a proof: all cells can be `kept` while the guard is still working. */
   readonly status: "working" | "proved" | "not-inductive" | "fails" | "undecided";
   /** If undecided: why, as a clause. */
@@ -35,6 +36,8 @@ export interface ProofTable
   readonly columns: readonly TableColumn[];
   readonly rows: readonly TableRow[];
 }
+
+export type TableOutcome = Pick<ProofTable, "status" | "reason" | "unconfirmed" | "noInitialState" | "mayBeEmpty">;
 
 export interface TableColumn {
   /** `P.wait`. One column stands for a step of all members of a process. */

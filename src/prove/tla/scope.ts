@@ -10,7 +10,7 @@ import { namesIn } from "../../tla/engine/notes/constant-values.js";
 import { reachedFrom } from "../../tla/evaluate/reach.js";
 import type { EveryRange, ProofBasis, ProofResult } from "../result.js";
 import type { Translation } from "./translate/translation.js";
-import { integerOf } from "./wording.js";
+import { restateCondition } from "./wording.js";
 
 export type Scope = Pick<ProofResult, "constants" | "derived" | "every" | "scope" | "basis">;
 
@@ -40,10 +40,7 @@ export function scopeOf(
   const sizes = constants.flatMap(({ kind, id }) =>
     kind === "size" && (floors.get(id) ?? 1) > 1 ? `${id} >= ${floors.get(id)}` : [],
   );
-  const operators = new Map(Object.entries({ div: "\\div", mod: "%" }));
-  const restated = [...sizes, ...added].map((text) =>
-    text.replaceAll(/\w+/g, (word) => integerOf(word, translation) ?? operators.get(word) ?? word),
-  );
+  const restated = [...sizes, ...added].map((text) => restateCondition(text, translation));
   const isStandard = (name: string): boolean => {
     const known = model.spec.names.get(name);
     return known?.kind === "definition" && ["Naturals", "Integers"].includes(known.module);

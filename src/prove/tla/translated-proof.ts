@@ -9,6 +9,7 @@ import type { CounterexampleToInduction, EveryRange, ProofResult, ProofVerdict }
 import { cannotTake, unknownConstant } from "./errors.js";
 import { Guard } from "./guard/guard.js";
 import { vocabularyLimits } from "./lemmas/lemmas.js";
+import { restateValues } from "./no-initial-state.js";
 import { addedConditions, type Scope, scopeOf } from "./scope.js";
 import { OPEN_CHOICE } from "./translate/expressions.js";
 import { translate } from "./translate/translate.js";
@@ -107,12 +108,14 @@ export class TranslatedProof {
    * @param range that of the prover's result
    */
   verdict(verdict: ProofVerdict, claim: string | undefined, range: EveryRange | undefined): ProofVerdict {
-    const { status, reason, refusal, uses = [], usesLemmas } = verdict;
+    const { status, reason, refusal, uses = [], usesLemmas, noInitialState, mayBeEmpty } = verdict;
     if (status === "fails") {
       const replays = cached(this.#replays, claim, () => new Map<object, ProofVerdict>());
       return cached(replays, verdict.trace ?? verdict, () => this.#replay(verdict, claim));
     }
     if (refusal !== undefined) return refusedVerdict(this.refusal(refusal));
+    if (noInitialState !== undefined)
+      return { status, reason, noInitialState: restateValues(noInitialState, this.model.spec, this.translation) };
     const counterexample = verdict.counterexample && this.counterexample(verdict.counterexample, claim);
     if (status === "undecided") return { status, reason: reason && this.text(reason), counterexample };
     const doubt = this.doubt(range);
@@ -120,7 +123,14 @@ export class TranslatedProof {
     const ofProver = (verdict.unconfirmed ?? []).map((id) => nameOf(id, this.translation) ?? id);
     const unconfirmed = [...new Set([...ofProver, ...(this.#confirmation?.unconfirmed ?? [])])];
     const names = [...new Set(uses.flatMap((id) => nameOf(id, this.translation) ?? []))];
-    return { status, uses: names, usesLemmas, counterexample, ...(unconfirmed.length > 0 && { unconfirmed }) };
+    return {
+      status,
+      uses: names,
+      usesLemmas,
+      counterexample,
+      ...(unconfirmed.length > 0 && { unconfirmed }),
+      ...(mayBeEmpty && { mayBeEmpty }),
+    };
   }
 
   /** Returns undefined if the evaluator does not take the step. */

@@ -22,6 +22,25 @@ export function integerOf(id: string, { constants }: Translation): string | unde
   return constant?.kind === "integer" ? constant.name : undefined;
 }
 
+const OPERATORS = new Map([
+  ["div", "\\div"],
+  ["mod", "%"],
+  ["==", "="],
+  ["!=", "#"],
+  ["and", "/\\"],
+  ["in", "\\in"],
+  ["not in", "\\notin"],
+  ["intersect", "\\cap"],
+  ["size", "Cardinality"],
+]);
+
+/** Restates a condition on constants that the prover has written. */
+export function restateCondition(condition: string, translation: Translation): string {
+  const setOf = (word: string) => translation.constants.find(({ kind, id }) => kind === "subset" && id === word)?.name;
+  const restate = (word: string) => integerOf(word, translation) ?? setOf(word) ?? OPERATORS.get(word) ?? word;
+  return condition.replaceAll(/not in\b|\w+|[=!]=/g, restate);
+}
+
 /** Restates an activity or a reason. */
 export function restateClause(clause: string, translation: Translation): string {
   if (clause === NO_BOUND) return NO_TLA_BOUND;

@@ -68,6 +68,7 @@ export function vocabularyLimits({ constants, variables }: Translation): Vocabul
   return {
     cuts: constants.filter(({ kind }) => kind === "cut").map(({ id }) => id),
     nominal: variables.map(({ id, of }) => ({ variable: id, parts: nominalIn(of) })),
+    nominalSets: constants.flatMap((each) => (each.kind === "subset" && each.of.kind !== "integer" ? each.id : [])),
   };
 }
 

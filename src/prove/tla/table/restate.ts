@@ -5,7 +5,7 @@ import type { Span } from "../../../base/source.js";
 import { printSize, type Size } from "../../problem.js";
 import type { ProofVerdict } from "../../result.js";
 import { undecided } from "../../table/cells.js";
-import type { ProofTable, TableCell, TableRow } from "../../table/result.js";
+import type { ProofTable, TableCell, TableOutcome, TableRow } from "../../table/result.js";
 import { ERRORS_ROW, type RowHead } from "../../table/rows.js";
 import { cannotTake } from "../errors.js";
 import { quote } from "../scope.js";
@@ -56,6 +56,7 @@ export function restateTable(table: ProofTable, task: TableTask): ProofTable {
   const activity = table.activity && proof.text(table.activity);
   return {
     ...proof.scope(table),
+    noInitialState: undefined,
     ...outcomeOf(rows, table, proof),
     activity,
     pluscal: proof.model.pluscal,
@@ -66,19 +67,15 @@ export function restateTable(table: ProofTable, task: TableTask): ProofTable {
   };
 }
 
-function outcomeOf(
-  rows: readonly TableRow[],
-  table: ProofTable,
-  proof: TranslatedProof,
-): Pick<ProofTable, "status" | "reason" | "unconfirmed"> {
+function outcomeOf(rows: readonly TableRow[], table: ProofTable, proof: TranslatedProof): TableOutcome {
   if (rows.some(({ violation }) => violation)) return { status: "fails" };
   if (table.activity !== undefined) return { status: "working" };
   const worst = worstOf(rows.flatMap(({ cells }) => cells));
   if (worst.status === "broken") return { status: "not-inductive" };
   if (worst.status !== "kept") return { status: "undecided", reason: worst.reason };
   const given = { ...table, status: table.status === "proved" ? "proved" : "undecided" } as const;
-  const { status, reason, unconfirmed } = proof.verdict(given, undefined, table.every);
-  return { status, reason, unconfirmed };
+  const { status, reason, unconfirmed, noInitialState, mayBeEmpty } = proof.verdict(given, undefined, table.every);
+  return { status, reason, unconfirmed, noInitialState, mayBeEmpty };
 }
 
 /** Keeps only the traces and counterexamples that the evaluator of TLA+ replays. */

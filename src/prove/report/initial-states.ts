@@ -1,0 +1,22 @@
+/* The sentences about values of `--every` that have no initial state, or may have none. */
+
+import { sanitize } from "../../report/printable-text.js";
+import { currentLanguage } from "../../report/values.js";
+import type { NoInitialState } from "../result.js";
+import { formatValues } from "./verdicts.js";
+
+export const MAY_BE_EMPTY =
+  "The prover could not tell whether all values of the constants have an initial state. " +
+  "Any claim is true for those without one.";
+
+export function explainNoInitialState({ values, assume }: NoInitialState): string[] {
+  const places = values.map((each) => `for ${formatValues(each)}`).join(", nor ");
+  const [keyword, start] =
+    currentLanguage() === "tla" ? ["ASSUME", "`Init`"] : ["assume", "the initial values or `init`"];
+  const exclusion = assume === undefined ? `an \`${keyword}\`` : `\`${keyword} ${sanitize(assume)}\``;
+  return [
+    `There is no initial state ${places}.`,
+    `Any claim is true for such values. If the spec is not meant for them, add ${exclusion}.`,
+    `Otherwise, correct ${start}.`,
+  ];
+}
