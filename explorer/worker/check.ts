@@ -7,6 +7,7 @@ import type { CheckNote } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Failure } from "../../src/explore/failure.js";
 import { adviseOnModel, listAdvice } from "../../src/report/advice/after-check.js";
+import { describeCrashCaveat, isSerious } from "../../src/report/advice/crashes.js";
 import type { Suggestion } from "../../src/report/advice/suggestion.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
 import { formatClaimName, formatOutcome, isNotInductive, wholeClaims } from "../../src/report/claims.js";
@@ -19,6 +20,7 @@ import { formatRejectionLines } from "../../src/report/rejected-log.js";
 import { formatFaultMessage, formatFaultTitle } from "../../src/report/runtime-errors.js";
 import { isDoubt } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
+import { formatCrashTraces } from "../../src/report/text.js";
 import { holdsWithoutClaim, listForgotten, listUnchecked } from "../../src/report/unchecked-claims.js";
 import { formatBindings, formatDatum, useLanguage } from "../../src/report/values.js";
 import { formatBasis, formatHeadline } from "../../src/report/verdict.js";
@@ -54,6 +56,8 @@ export type CheckReport =
       readonly noStart: readonly string[];
       /** For a rejected log: the record, the false conjuncts and the last state, as lines of text. */
       readonly rejection?: string | undefined;
+      /** The counterexamples of the caveats about crashes, as text. */
+      readonly crashTraces: readonly string[];
       /** The result, if its traces need the opposite `SpecInput.isRenewed`. The outcomes then have none. */
       readonly ofOtherVersion?: CheckResult;
       /** The first error in evaluating the spec, or failed assertion. */
@@ -65,7 +69,7 @@ export type CheckReport =
       readonly notes: readonly SpecError[];
       /** The claims that the headline names as not checked. */
       readonly unchecked: readonly Unchecked[];
-      /** True if no claim was checked, or if one is in no model. */
+      /** True if no claim was checked, if one is in no model, or if one may rest on a rule for crashes. */
       readonly hasGap: boolean;
     };
 
@@ -150,7 +154,13 @@ export async function checkSpec(
   const verdict = describeVerdict(result, model, spec);
   // If all is as expected, the headline says so.
   const named = verdict.surprises?.length === 0 && result.status === "fails" ? new Set<string>() : expected;
-  const { notes = [] } = result;
+  const { notes = [], crashCaveats = [] } = result;
+  const crashTraces = crashCaveats
+    .filter(isSerious)
+    .flatMap((each) => formatCrashTraces(each, { style: plain, source, full: false }));
+  const remarks = crashCaveats.flatMap((each) =>
+    isSerious(each) ? [] : { message: describeCrashCaveat(each), line: undefined },
+  );
   const doubts = result.language === "tla" ? [] : compiled.diagnostics.filter(isDoubt);
   const outcomes = [...faults(result, source), ...claims.map((claim) => outcomeOf(claim, result, named))];
   const fault = result.faults[0]?.fault;
@@ -159,6 +169,7 @@ export async function checkSpec(
     isTimedOut: result.cut?.kind === "time",
     noStart: formatBlocked(result.noStart ?? []),
     rejection: result.rejection && formatRejectionLines(result.rejection, plain).slice(1).join("\n"),
+    crashTraces: crashTraces.map((lines) => lines.join("\n")),
     ...verdict,
     comment: model.chosen?.doc,
     basis: formatBasis(result),
@@ -168,7 +179,11 @@ export async function checkSpec(
     advice: result.rejection ? [] : listAdvice(result, model),
     modelAdvice: verdict.surprises === undefined ? [] : adviseOnModel(result, model),
     findings: result.findings.map((each) => placeNote({ message: formatFinding(each), span: each.span }, source)),
-    notes: [...doubts.map((each) => specError(each, source, spec)), ...notes.map((note) => placeNote(note, source))],
+    notes: [
+      ...doubts.map((each) => specError(each, source, spec)),
+      ...notes.map((note) => placeNote(note, source)),
+      ...remarks,
+    ],
     unchecked: listUnchecked(result).map((name) => ({
       name,
       entry: notes.find((each) => each.entry && each.name === name)?.entry,
@@ -184,7 +199,7 @@ function placeNote({ message, span }: Pick<CheckNote, "message" | "span">, table
 }
 
 function hasGap(result: CheckResult): boolean {
-  return holdsWithoutClaim(result) || listForgotten(result).length > 0;
+  return holdsWithoutClaim(result) || listForgotten(result).length > 0 || (result.crashCaveats ?? []).some(isSerious);
 }
 
 function describeVerdict(result: CheckResult, model: Outline, { constants }: SpecInput) {

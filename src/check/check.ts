@@ -12,6 +12,7 @@ import type { Threads } from "../search/runtime/team.js";
 import type { Bounds } from "../search/storage/memory-budget.js";
 import { chooseEngine, startReference } from "./choose-engine.js";
 import { conclude, decide } from "./conclude.js";
+import { withCrashCaveats } from "./crash-caveats.js";
 import type { InductOptions } from "./induction.js";
 import type { Profile } from "./outcome/profile.js";
 import type { SearchResult } from "./outcome/search-result.js";
@@ -85,6 +86,11 @@ export interface Progress {
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
 export async function check(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
+  return withCrashCaveats(await checkClaims(model, options), model, options, checkClaims);
+}
+
+/** Like `check`, but without the searches for `CheckResult.crashCaveats`. */
+export async function checkClaims(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
   const make = engineFactoryOf(model, options.engine);
   const checkOnce = (each: InternalOptions) => checkWith(make, model, each, chooseEngine(each));
   const reduced = partialOrdersOf(model, options);

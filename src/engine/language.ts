@@ -3,11 +3,12 @@ import type { Span } from "../base/source.js";
 import type { CompiledModel } from "./abi/abi.js";
 import type { EffectMode } from "./abi/hosted.js";
 import type { InductionCode } from "./abi/induction.js";
+import type { CrashCaveatKind, CrashRepair } from "./crash-caveat.js";
 import type { Ending } from "./ending.js";
 import type { Engine, Query } from "./engine.js";
 import type { CheckNote } from "./note.js";
 import type { Outline } from "./outline.js";
-import type { Finding, LanguageName, Trace, Wait } from "./result.js";
+import type { ClaimResult, Finding, LanguageName, Trace, TraceStep, Wait } from "./result.js";
 import type { InductionChoices, RefinedSpec, ViewPart } from "./temporal.js";
 
 /**
@@ -51,6 +52,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
    * verdicts for the `selected` claims, but maybe longer traces. If its last claim is a proviso, that must hold.
    */
   partialOrders?(model: M, selected: readonly number[], hasSymmetry: boolean): readonly M[];
+  /** For a model with crashes, returns one in which the claims with such a caveat fail; undefined if none can. */
+  crashVariant?(model: M, kind: CrashCaveatKind): CrashVariant | undefined;
   /** Missing if the language has no claims of the kinds `refines` and `step refines`. */
   readonly refinement?: Refinements<M>;
   /** Missing if the states of a graph are grouped by plain queries of the engine, and never by compiled code. */
@@ -69,6 +72,17 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   dataFiles?(model: M): readonly { readonly path: string; readonly size: number }[];
   /** Returns notes on what any check of the model leaves out. A result has them unless it fails. */
   omissions?(model: M): readonly CheckNote[];
+}
+
+/** A model with other rules for crashes, and with the claims and the text of the original. */
+export interface CrashVariant {
+  readonly model: Outline;
+  /** The claims that must not be checked in it, and the reason as a clause. */
+  readonly excluded?: { readonly claims: readonly string[]; readonly reason: string };
+  /** Removes from a failure the parts that the text does not have. */
+  restate?(claim: ClaimResult): ClaimResult;
+  /** @param steps those of all counterexamples */
+  repair?(steps: readonly TraceStep[]): CrashRepair;
 }
 
 export interface CompileModelOptions {

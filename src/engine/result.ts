@@ -1,6 +1,7 @@
 import type { ClaimKind } from "../base/claims.js";
 import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Span } from "../base/source.js";
+import type { CrashCaveatKind, CrashRepair } from "./crash-caveat.js";
 import type { Cut } from "./cut.js";
 import type { Count, Datum } from "./datum.js";
 import type { Finding, UnplacedFinding } from "./finding.js";
@@ -78,6 +79,8 @@ export interface CheckResult {
   readonly findings: readonly Finding[];
   /** Omitted if there are none. */
   readonly notes?: readonly CheckNote[] | undefined;
+  /** At most one of each kind. Omitted if there are none. */
+  readonly crashCaveats?: readonly CrashCaveat[] | undefined;
   /** The TLA+ files whose translation of PlusCal is not current, and what was checked of them. */
   readonly pluscal?: readonly PlusCalUsed[] | undefined;
   /** Constraints that exclude states, with the number of these states and one example. */
@@ -94,6 +97,20 @@ export interface CheckResult {
 }
 
 export type { SymmetryUsed };
+
+/** Claims that hold, but may do so only because of a rule of `on crash`. It changes no status. */
+export interface CrashCaveat {
+  readonly kind: CrashCaveatKind;
+  /** The claims that would fail without that rule, with their counterexamples. */
+  readonly claims: readonly ClaimResult[];
+  /** The failed assertions and errors that a crash at `done` would cause. */
+  readonly faults: readonly FaultResult[];
+  /** The claims for which this is not known, with the limit that ended the extra search or with another reason. */
+  readonly undecided?:
+    | { readonly claims: readonly string[]; readonly cut?: Cut | undefined; readonly reason?: string | undefined }
+    | undefined;
+  readonly repair?: CrashRepair | undefined;
+}
 
 export type ClaimStatus =
   | "holds"

@@ -1,4 +1,4 @@
-import { type CheckOptions, check } from "../check/check.js";
+import { type CheckOptions, checkClaims } from "../check/check.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
 import type { Lab } from "./lab.js";
@@ -17,10 +17,10 @@ export async function checkQuickly(lab: Lab, model: Model, options: () => CheckO
   const { engine, seconds = SMALL.seconds } = options();
   if (engine === undefined && !large.has(name)) {
     const limits = { maxStates: SMALL.maxStates, seconds: Math.min(seconds, SMALL.seconds) };
-    const result = await check(model, { ...options(), ...limits, engine: "reference" });
+    const result = await checkClaims(model, { ...options(), ...limits, engine: "reference" });
     if (result.cut === undefined) return result;
   }
-  const result = await check(model, options());
+  const result = await checkClaims(model, options());
   if (result.counts.states > SMALL.maxStates) large.add(name);
   // A search that stopped at a violation says nothing about the size.
   else if (result.claims.every(({ status }) => status !== "fails")) large.delete(name);

@@ -2,7 +2,7 @@ import { cached } from "../base/cached.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import type { Source } from "../base/source.js";
-import { type CheckOptions, check } from "../check/check.js";
+import { type CheckOptions, checkClaims } from "../check/check.js";
 import { compareExpectations, unreducedOptions } from "../check/expectations.js";
 import type { CheckResult, Finding } from "../engine/result.js";
 import type { Solver } from "../prove/solver/session.js";
@@ -240,7 +240,7 @@ async function checkModel(
   const limits = (): CheckOptions => ({ ...options(), continue: expectations.some(({ kind }) => kind !== "holds") });
   const result = await checkQuickly(lab, model, limits);
   const more = unreducedOptions(result, chosen);
-  const unreduced = more && (await check(model, { ...limits(), ...more }));
+  const unreduced = more && (await checkClaims(model, { ...limits(), ...more }));
   const violation = violationIn(result, chosen, secrets);
   const isCut = result.cut !== undefined || (unreduced?.cut !== undefined && unreduced.cut.kind !== "max-states");
   if (violation !== undefined || isCut) return { result, cause: violation, isCut };

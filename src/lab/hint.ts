@@ -1,5 +1,5 @@
 import { present } from "../base/present.js";
-import { check } from "../check/check.js";
+import { checkClaims } from "../check/check.js";
 import { compareExpectations, type ExpectationOutcome } from "../check/expectations.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
 import type { ClaimResult, Trace } from "../engine/result.js";
@@ -227,7 +227,7 @@ class HintFinder {
 
   async #solutionTrace({ name, kind }: ClaimResult): Promise<Trace | undefined> {
     if (this.#solution === undefined || !this.#hints.hasTime()) return undefined;
-    const { claims } = await check(this.#solution, {
+    const { claims } = await checkClaims(this.#solution, {
       ...this.#input.options,
       seconds: this.#hints.seconds,
       claims: kind === "deadlock" ? [] : [name],

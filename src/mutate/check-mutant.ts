@@ -1,4 +1,4 @@
-import { type CheckOptions, check } from "../check/check.js";
+import { type CheckOptions, checkClaims } from "../check/check.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
 import type { CheckResult, ClaimResult, Cut } from "../engine/result.js";
 import { groupDigits } from "../report/phrases.js";
@@ -24,7 +24,7 @@ export async function checkMutant(
 ): Promise<{ readonly outcome: Outcome; readonly result: CheckResult }> {
   // If nothing fails in the original, the first violation decides, even among infinitely many states.
   const hasFailure = baseline.claims.some(({ status }) => status === "fails");
-  const result = await check(model, { ...options, continue: hasFailure });
+  const result = await checkClaims(model, { ...options, continue: hasFailure });
   const isComplete = result.cut === undefined && result.exact;
   const notice = refutationIn(result, baseline) ?? (isComplete ? weakerVerdictIn(result, baseline, model) : undefined);
   if (notice !== undefined) return { result, outcome: { status: "noticed", by: { ...notice, model: result.model } } };

@@ -1,5 +1,5 @@
 import { present } from "../base/present.js";
-import { type CheckOptions, check } from "../check/check.js";
+import { type CheckOptions, checkClaims } from "../check/check.js";
 import { expectsOnlyProofs } from "../check/expectations.js";
 import { MAX_TRANSITIONS, transitionsOf } from "../lab/transitions.js";
 import { type Compilation, type CompileOptions, compile, createCompiler } from "../steps/compile.js";
@@ -63,7 +63,7 @@ export async function checkOriginals(compilations: readonly Compilation[], optio
     if (model === undefined) throw new Error("internal error: the original has errors");
     const isLimited = options.maxStates === undefined && expectsOnlyProofs(model.chosen);
     const maxStates = isLimited ? MAX_STATES_FOR_PROOFS : options.maxStates;
-    const result = await check(model, { ...options, maxStates, continue: true });
+    const result = await checkClaims(model, { ...options, maxStates, continue: true });
     const [first] = result.faults;
     if (first !== undefined) return { status: "wrong", reason: `${first.during}: ${first.fault.message}` };
     const hint = isLimited ? ". Its model expects only proofs, and mutants need a finite one" : "";

@@ -88,11 +88,14 @@ function unpack(path: string, bytes: Uint8Array): unknown {
 }
 
 /** Finds a trace with a state that lacks values, or a loop that begins nowhere. */
-function findInconsistentTrace({ claims, faults, constraints }: CheckResult): string | undefined {
+function findInconsistentTrace({ claims, faults, constraints, crashCaveats = [] }: CheckResult): string | undefined {
   const traces: readonly (readonly [string, Trace | undefined])[] = [
     ...claims.map(({ trace }, at) => [`claims[${at}].trace`, trace] as const),
     ...faults.map(({ trace }, at) => [`faults[${at}].trace`, trace] as const),
     ...constraints.map(({ example }, at) => [`constraints[${at}].example`, example] as const),
+    ...crashCaveats.flatMap((caveat, at) =>
+      [...caveat.claims, ...caveat.faults].map(({ trace }) => [`crashCaveats[${at}]`, trace] as const),
+    ),
   ];
   const isWrong = ({ states, variables, loop }: Trace): boolean =>
     states.some(({ values }) => values.length !== variables.length) || (loop?.start ?? -1) >= states.length;

@@ -1,3 +1,6 @@
+import type { Cut } from "../engine/cut.js";
+import { sanitize } from "./printable-text.js";
+
 /** `1,234,567` */
 export function groupDigits(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ",");
@@ -61,4 +64,25 @@ function withoutMiddle(text: string): string {
     .split("\n")
     .map((line) => (line.length > MAX_LINE_LENGTH ? shorten(line) : line))
     .join("\n");
+}
+
+export function formatCutReason(cut: Cut): string {
+  switch (cut.kind) {
+    case "max-states":
+      return `cut off at ${pluralize(cut.limit, "state")}`;
+    case "max-depth":
+      return `cut off at depth ${groupDigits(cut.limit)}`;
+    case "time":
+      return `cut off after ${formatTimeLimit(cut.seconds)}`;
+    case "memory":
+      return cut.limit === undefined
+        ? "cut off when memory ran out"
+        : `cut off at the memory limit of ${formatSize(cut.limit)}`;
+    case "disk":
+      return `cut off by a disk error (${sanitize(cut.reason)})`;
+    case "cluster":
+      return `cut off because ${sanitize(cut.reason)}`;
+    case "interrupted":
+      return cut.isBySpec ? "stopped by the spec" : "interrupted";
+  }
 }

@@ -1,6 +1,7 @@
 import { type ChosenModel, isRefinement } from "../base/claims.js";
-import type { CheckResult, ClaimResult, Explanation, Trace } from "../engine/result.js";
+import type { CheckResult, ClaimResult, CrashCaveat, Explanation, Trace } from "../engine/result.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
+import { describeUndecided } from "./advice/crashes.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines, formatDeadlockNotes } from "./blocked-steps.js";
 import { type ClaimSelection, formatClaimLines, formatClaimName } from "./claims.js";
@@ -56,6 +57,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       formatHeadingLines(result, style),
       ...faults.map((fault) => formatFaultLines(fault, options)),
       ...shown.map((claim) => formatClaimBlock(claim, options, claim === commented ? chosen?.doc : undefined)),
+      ...(result.crashCaveats ?? []).flatMap((caveat) => formatCrashBlocks(caveat, options)),
       formatSection("Notes", formatNoteLines(result, options.source, style, full), style),
       formatSection("Findings", formatFindingLines({ ...result, findings }, options.source, style), style),
       formatSection(
@@ -164,10 +166,7 @@ export function formatClaimBlock(
   const display = { ...options, marked, choices, causes: claim.why && [claim.why, ...claim.why.parts] };
   const traceText = formatTraceLines(claim.trace, display, claim.induction?.error?.step);
   const noReturn = choices === undefined ? [] : formatNoReturnLines(choices, states, describeAvoidance(claim), style);
-  // Code stays on one line, to be copied.
-  const suggested = adviseOnClaim(claim, options).flatMap(({ text }) =>
-    fillLines(text.match(/(?:`[^`]*`|\S)+/g) ?? [], " ", REPORT_WIDTH),
-  );
+  const suggested = adviseOnClaim(claim, options).flatMap(({ text }) => fillAdvice(text));
   const induction = formatInductionLines(claim, style);
   return [
     formatTitle(claim, claim.trace, style),
@@ -183,6 +182,49 @@ export function formatClaimBlock(
     ...(suggested.length === 0 ? [] : ["", ...suggested]),
     ...noReturn,
     ...induction,
+  ];
+}
+
+/** Code stays on one line, to be copied. */
+function fillAdvice(text: string): string[] {
+  return fillLines(text.match(/(?:`[^`]*`|\S)+/g) ?? [], " ", REPORT_WIDTH);
+}
+
+/** Formats the traces of a caveat, and its repair. */
+export function formatCrashBlocks(caveat: CrashCaveat, options: SourceDisplay): string[][] {
+  const traces = formatCrashTraces(caveat, options);
+  if (caveat.repair === undefined) return traces;
+  return [...traces, [...describeUndecided(caveat), sanitize(caveat.repair.advice)].flatMap(fillAdvice)];
+}
+
+/** Formats the first counterexample of a caveat, or with `full` all of them. */
+export function formatCrashTraces({ kind, claims, faults }: CrashCaveat, options: SourceDisplay): string[][] {
+  const { style, full } = options;
+  const shown = (blocks: string[][]): string[][] => (full ? blocks : blocks.slice(0, 1));
+  if (kind !== "crash at done") return shown(claims.map((claim) => formatCrashOnlyLines(claim, options)));
+  // The usual advice would be about a spec that the user has not written.
+  const format = (claim: ClaimResult): string[] => formatClaimBlock(claim, { ...options, outline: undefined });
+  const blocks = [
+    ...claims.filter((claim) => claim.kind !== "deadlock").map(format),
+    ...faults.map((fault) => formatFaultLines(fault, options)),
+    ...claims.filter((claim) => claim.kind === "deadlock").map(format),
+  ];
+  const condition = style.caution("A process at `done` cannot crash. If it could, this would happen.");
+  return shown(blocks).map((block) => [condition, ...block]);
+}
+
+function formatCrashOnlyLines(claim: ClaimResult, options: TraceOptions): string[] {
+  const { trace, why } = claim;
+  if (trace === undefined || why === undefined) return [];
+  const { style } = options;
+  const name = formatClaimName(claim);
+  const where = `${formatWhere(claim, trace.states.length - 1)} without a crash`;
+  return [
+    `${style.caution(`Only a crash leads to ${name}`)} ${formatWhen(trace)}:`,
+    "",
+    ...formatTraceLines(trace, { ...options, causes: [why, ...why.parts] }),
+    "",
+    ...formatWhyLines(name, why, where, style, explainLoop(why, trace), isBrief(trace, options)),
   ];
 }
 

@@ -1,9 +1,10 @@
 import type { PlusCalUsed } from "../base/pluscal.js";
 import type { CheckResult, ClaimResult, Cut, SymmetryUsed } from "../engine/result.js";
+import { describeCrashCaveat, isSerious } from "./advice/crashes.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines } from "./blocked-steps.js";
 import { formatClaimName, formatNotInductive, isAllowedDeadlock, isNotInductive } from "./claims.js";
-import { formatDuration, formatSize, formatTimeLimit, groupDigits, joinWords, pluralize } from "./phrases.js";
+import { formatCutReason, formatDuration, formatSize, groupDigits, joinWords, pluralize } from "./phrases.js";
 import { groupBy } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { formatReduction } from "./reduction.js";
@@ -36,6 +37,7 @@ export function formatVerdictLines(result: CheckResult, style: Style, isExpected
     lines.push(
       "A check takes each invariant alone. Without the word `inductive`, `everystep prove` takes them together.",
     );
+  for (const caveat of result.crashCaveats ?? []) if (!isSerious(caveat)) lines.push(describeCrashCaveat(caveat));
   const { refused } = result.engine;
   if (refused !== undefined) {
     lines.push(
@@ -88,7 +90,7 @@ export function formatHeadline(result: CheckResult, style: Style, isExpected = f
 }
 
 /** Returns sentences about what limits the worth of a verdict. */
-export function listCaveats({ findings, claims, pluscal }: CheckResult): string[] {
+export function listCaveats({ findings, claims, pluscal, crashCaveats = [] }: CheckResult): string[] {
   const isUnfair = findings.some(({ kind }) => kind === "no fair behaviour");
   const holding = claims.filter(({ kind, status }) => kind === "property" && status.startsWith("holds"));
   const vacuous = isUnfair ? holding.map(formatClaimName) : [];
@@ -99,6 +101,7 @@ export function listCaveats({ findings, claims, pluscal }: CheckResult): string[
     ...sentence(vacuous, "holds", "hold", "vacuously: no behaviour is fair"),
     ...sentence(classes, "was", "were", "not used: Everystep runs no Java"),
     ...listUncheckedAlgorithms(pluscal),
+    ...crashCaveats.filter(isSerious).map(describeCrashCaveat),
   ];
 }
 
@@ -217,27 +220,6 @@ function formatCut({ cut, unexplored, exact, isCutAmongInitial }: CheckResult): 
     return `${formatCutReason(cut)} while listing the initial states, with ${groupDigits(unexplored)} found so far`;
   const then = exact ? "after every state was found" : `with ${pluralize(unexplored, "state")} found but not explored`;
   return `${formatCutReason(cut)}, ${then}`;
-}
-
-function formatCutReason(cut: Cut): string {
-  switch (cut.kind) {
-    case "max-states":
-      return `cut off at ${pluralize(cut.limit, "state")}`;
-    case "max-depth":
-      return `cut off at depth ${groupDigits(cut.limit)}`;
-    case "time":
-      return `cut off after ${formatTimeLimit(cut.seconds)}`;
-    case "memory":
-      return cut.limit === undefined
-        ? "cut off when memory ran out"
-        : `cut off at the memory limit of ${formatSize(cut.limit)}`;
-    case "disk":
-      return `cut off by a disk error (${sanitize(cut.reason)})`;
-    case "cluster":
-      return `cut off because ${sanitize(cut.reason)}`;
-    case "interrupted":
-      return cut.isBySpec ? "stopped by the spec" : "interrupted";
-  }
 }
 
 /** `825 states (3 initial), 2,550 steps, depth 35, in 420 ms.` */

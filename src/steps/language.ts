@@ -12,6 +12,7 @@ import { hasPart } from "../typed/ir/visit.js";
 import type { ExprChoices, RefinedModel } from "../typed/program/atoms.js";
 import type { Program } from "../typed/program/program.js";
 import { magnitudeOf } from "../typed/values/domain.js";
+import { crashVariant } from "./crashes/variants.js";
 import { engineOf, interpret } from "./engine.js";
 import { findUnrelated } from "./findings/cone-of-influence.js";
 import { endingOf } from "./findings/ending.js";
@@ -36,6 +37,7 @@ export const steps: Language<Model> = {
   compileInduction: (model, choices: ExprChoices) => compileInduction(programOf(model), choices),
   reduce: resetDeadLocals,
   partialOrders,
+  crashVariant,
   refinement: {
     hasAbstractFairness: (model, claim) => hasAbstractFairness(present(model.claims[claim])),
     declaresFairness: ({ fairness }) => fairness.length > 0,

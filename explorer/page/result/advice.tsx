@@ -56,3 +56,14 @@ export function Proposal({ session, spec }: { readonly session: Session; readonl
     </p>
   );
 }
+
+/** Shows how a verdict depends on the rules for crashes. The spec may lack a step of these traces. */
+export function CrashTraces({ traces }: { readonly traces: readonly string[] }) {
+  if (traces.length === 0) return null;
+  return (
+    <details class="suggestion">
+      <summary>Show how</summary>
+      <pre class="rejection">{traces.join("\n\n")}</pre>
+    </details>
+  );
+}

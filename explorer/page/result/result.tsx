@@ -15,7 +15,7 @@ import { openPasted } from "../session/navigation.js";
 import type { Session } from "../session/session.js";
 import { CorrectLink } from "../site-links.jsx";
 import { Prose } from "../widgets/prose.jsx";
-import { Advice, Proposal } from "./advice.jsx";
+import { Advice, CrashTraces, Proposal } from "./advice.jsx";
 import { LabResult } from "./lab-result.jsx";
 import { Meaning } from "./meaning.jsx";
 import { SpecErrors } from "./spec-errors.jsx";
@@ -150,6 +150,7 @@ function Done({ session, spec, report }: DoneProps) {
           {report.fault && <SpecErrors session={session} errors={[report.fault]} class="errors fault" />}
         </div>
         {report.rejection && <pre class="rejection">{report.rejection}</pre>}
+        <CrashTraces traces={report.crashTraces} />
         {[...(surprises ?? []), ...noStart].map((line) => (
           <p key={line} class="surprise">
             <Prose text={line} />

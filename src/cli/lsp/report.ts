@@ -3,6 +3,7 @@ import type { Span } from "../../base/source.js";
 import { asLabelStep } from "../../engine/label-step.js";
 import type { Outline } from "../../engine/outline.js";
 import { type CheckResult, compareExpectations, type Trace, type TraceStep } from "../../index.js";
+import { describeCrashCaveat } from "../../report/advice/crashes.js";
 import { formatBlocked } from "../../report/blocked-steps.js";
 import { formatClaimName, formatOutcome } from "../../report/claims.js";
 import { formatPartLines } from "../../report/explain-violation.js";
@@ -43,7 +44,14 @@ export function reportOf(result: CheckResult, model: Outline, spec: ExplorerSpec
     kind: "checked",
     passed: hasPassed,
     text: textOf(result, hasPassed),
-    diagnostics: [...report.faults(), ...report.claims(), ...mismatches, ...report.findings(), ...report.notes()],
+    diagnostics: [
+      ...report.faults(),
+      ...report.claims(),
+      ...mismatches,
+      ...report.findings(),
+      ...report.notes(),
+      ...report.crashCaveats(),
+    ],
     document: JSON.parse(formatJson(result, model.source)),
     ...(!isCancelled && { result }),
     trace: firstTrace(result, model),
@@ -144,6 +152,17 @@ class Report {
     return (this.result.notes ?? []).map(({ span, message }) =>
       this.diagnostic(span, "information", sanitize(message)),
     );
+  }
+
+  crashCaveats(): readonly Diagnostic[] {
+    return (this.result.crashCaveats ?? []).map((caveat) => {
+      const { claims, faults, repair } = caveat;
+      const claim = claims.find(({ kind }) => kind !== "deadlock") ?? claims[0];
+      const trace = (claim ?? faults[0])?.trace;
+      const message = [describeCrashCaveat(caveat), ...(repair ? [sanitize(repair.advice)] : [])].join("\n");
+      const span = claim?.span ?? repair?.edits[0]?.span;
+      return this.diagnostic(span, "information", message, trace && this.#steps(trace));
+    });
   }
 
   #related(span: Span, message: string): DiagnosticRelatedInformation {

@@ -51,7 +51,7 @@ const SNIPPETS: readonly (readonly [label: string, description: string, ...lines
   ],
   ["model", "A check, and what it has to find", "model ‹three› with ‹N› = ‹3› { holds ‹Claim› }"],
   ["either", "Any of the branches", "either { ‹skip› } or { skip }"],
-  ["on crash", "The process can crash at every label", "on crash { goto ‹done› }"],
+  ["on crash", "The process can crash until it is done", "on crash { goto ‹done› }"],
   ["pick", "Any element", "pick ‹j› in ‹Proc› { ‹skip› }"],
   ["send", "Put a message into a channel", "send ‹message› to ‹mail›"],
   ["receive", "Take a message", "receive ‹message› from ‹mail›"],

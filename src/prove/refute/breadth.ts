@@ -1,5 +1,5 @@
 import { present } from "../../base/present.js";
-import { type CheckOptions, check } from "../../check/check.js";
+import { type CheckOptions, checkClaims } from "../../check/check.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { CheckResult, Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
@@ -55,11 +55,11 @@ async function checkUntil(
 ): Promise<CheckResult> {
   const seconds = (stopTime - performance.now()) / 1000;
   try {
-    return await check(model, { ...options, seconds, engine: "generated" });
+    return await checkClaims(model, { ...options, seconds, engine: "generated" });
   } catch (error) {
     if (asUnsupported(error) === undefined) throw error;
     const maxStates = Math.ceil(options.maxStates / INTERPRETER_FACTOR);
-    return check(model, { ...options, seconds, maxStates, engine: "reference" });
+    return checkClaims(model, { ...options, seconds, maxStates, engine: "reference" });
   }
 }
 

@@ -6,6 +6,7 @@ import type {
   CheckResult,
   Choices,
   ClaimResult,
+  CrashCaveat,
   EngineUsed,
   FaultResult,
   OtherChoice,
@@ -29,13 +30,17 @@ export const version = 1;
 
 /** What `everystep check --format json` writes. Members that are unknown or do not apply are omitted. */
 export interface CheckDocument
-  extends Omit<CheckResult, "claims" | "faults" | "findings" | "notes" | "constraints" | "engine" | "spilled"> {
+  extends Omit<
+    CheckResult,
+    "claims" | "faults" | "findings" | "notes" | "crashCaveats" | "constraints" | "engine" | "spilled"
+  > {
   readonly format: "everystep-check";
   readonly version: 1;
   readonly claims: readonly ClaimJson[];
   readonly faults: readonly FaultJson[];
   readonly findings: readonly (UnplacedFinding & At)[];
   readonly notes?: readonly (UnplacedNote & At)[] | undefined;
+  readonly crashCaveats?: readonly CrashCaveatJson[] | undefined;
   readonly constraints: readonly {
     readonly name: string;
     readonly outside: Count;
@@ -79,6 +84,16 @@ export interface FaultJson extends Omit<Fault, "span">, At, Omit<FaultResult, "f
   readonly choices: ChoicesJson | undefined;
 }
 
+export interface CrashCaveatJson extends Pick<CrashCaveat, "kind" | "undecided"> {
+  readonly claims: readonly ClaimJson[];
+  readonly faults: readonly FaultJson[];
+  readonly repair: { readonly advice: string; readonly edits: readonly EditJson[] } | undefined;
+}
+
+interface EditJson extends At {
+  readonly text: string;
+}
+
 export interface ChoicesJson extends Omit<Choices, "states"> {
   readonly states: readonly StateChoicesJson[];
 }
@@ -113,6 +128,7 @@ export function formatJson(result: CheckResult, source: Source | undefined, prof
     ...toClaimsAndFaults(result, source),
     findings: result.findings.map(({ span, ...finding }) => ({ ...finding, at: positionOf(span, source) })),
     notes: result.notes?.map(({ span, ...note }) => ({ ...note, at: positionOf(span, source) })),
+    crashCaveats: result.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
     constraints: result.constraints.map(({ example, ...constraint }) => ({
       ...constraint,
       example: example && toTraceJson(example),
@@ -148,7 +164,7 @@ function positionOf(span: Span | undefined, source: Source | undefined): SpanJso
 }
 
 function toClaimsAndFaults(
-  result: CheckResult | SimulationResult,
+  result: Pick<CheckResult, "claims" | "faults">,
   source: Source | undefined,
 ): Pick<CheckDocument, "claims" | "faults"> {
   return {
@@ -160,6 +176,12 @@ function toClaimsAndFaults(
     })),
     faults: result.faults.map((fault) => toFaultJson(fault, source)),
   };
+}
+
+export function toCrashCaveatJson(caveat: CrashCaveat, source: Source | undefined): CrashCaveatJson {
+  const { repair } = caveat;
+  const edits = (repair?.edits ?? []).map(({ span, text }) => ({ at: positionOf(span, source), text }));
+  return { ...caveat, ...toClaimsAndFaults(caveat, source), repair: repair && { ...repair, edits } };
 }
 
 export function toFaultJson(

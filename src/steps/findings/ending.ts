@@ -167,7 +167,7 @@ function isBlockable(block: Block): boolean {
 }
 
 /** Includes nested statements, but neither a crash nor the exit of `while true`. */
-function statementsOf(block: Block): readonly Statement[] {
+export function statementsOf(block: Block): readonly Statement[] {
   const endless = block.findIndex(
     (each) => each.kind === "if" && each.condition.kind === "literal" && each.condition.value === true,
   );

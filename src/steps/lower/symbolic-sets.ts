@@ -1,6 +1,6 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type * as ir from "../../typed/ir/ir.js";
+import { replaceExprs } from "../../typed/ir/replace.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import { membersDependOnSet, refinedSpecUsesSet } from "../errors/proofs.js";
 import type { Model } from "../model.js";
@@ -55,7 +55,7 @@ export function withSymbolicSets(model: Model, names: readonly string[]): Model 
     shows: model.shows.filter(({ parameters }) => !parameters.some(({ set }) => isVarying(set))),
     proof: { ...present(model.proof), sets: { slots: sets.map(slotOf), assumptions, derived } },
   };
-  return replaceConstants(changed, (use) => read(present(model.constants[use.index]), use));
+  return replaceExprs(changed, "constant", (use) => read(present(model.constants[use.index]), use));
 }
 
 function variableOf({ name, type, span }: ir.Constant): ir.Variable {
@@ -79,22 +79,4 @@ function keptIf(predicate: ir.Expr, value: ir.Expr): ir.Initial {
 
 function discard(value: ir.Expr): ir.Statement {
   return { kind: "let", pattern: { kind: "wildcard" }, value, span: value.span };
-}
-
-/** Members without expressions of this model. */
-const FOREIGN = ["span", "type", "source", "tree", "abstract"];
-
-/** Reads the model as plain data, so that it misses no member. Parts without a constant keep their identity. */
-function replaceConstants(model: Model, replace: (use: ir.ExprNode<"constant">) => ir.Expr): Model {
-  const copies = new Map<object, unknown>();
-  const copy = (part: unknown): unknown => {
-    if (typeof part !== "object" || part === null) return part;
-    return cached(copies, part, () => {
-      if ("kind" in part && part.kind === "constant") return replace(part as ir.ExprNode<"constant">);
-      const members = Object.entries(part).map(([key, old]) => [key, FOREIGN.includes(key) ? old : copy(old), old]);
-      if (members.every(([, value, old]) => value === old)) return part;
-      return Array.isArray(part) ? members.map(([, value]) => value) : Object.fromEntries(members);
-    });
-  };
-  return copy(model) as Model;
 }

@@ -66,7 +66,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["either", "`either { … } or { … }` gives one step for each branch. A branch can have a name: `or timeout { … }`."],
   [
     "on crash",
-    "`on crash { … goto L }` lets the process crash at every label. It keeps the values that are not assigned here.",
+    "`on crash { … goto L }` lets the process crash at each label, but not at `done`. Unassigned values stay.",
   ],
   ["pick", "`pick x in S { … }` gives one step for each element. If S is empty, the step is not enabled."],
   ["for", "`for x in S` ranges over a set or a sequence, in order. A `for` statement runs within one step."],

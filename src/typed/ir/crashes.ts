@@ -24,3 +24,14 @@ export function crashBlockOf({ labels: [first] }: Process): Block | undefined {
 export function hasCrashes({ processes }: Model): boolean {
   return processes.some(crashBlockOf);
 }
+
+/** Returns the process with `on crash` changed at each label. */
+export function withCrashChanged(process: Process, change: (crash: Block) => Block): Process {
+  const labels = process.labels.map((label) => {
+    const [first] = label.body;
+    if (first?.kind !== "either" || !first.hasCrash) return label;
+    const branches = first.branches.map((branch, at) => (at === 0 ? branch : change(branch)));
+    return { ...label, body: [{ ...first, branches }] };
+  });
+  return { ...process, labels };
+}

@@ -1,0 +1,65 @@
+import { present } from "../../base/present.js";
+import { cover, type Source } from "../../base/source.js";
+import type { CrashCaveat } from "../../engine/result.js";
+import { formatCutReason, joinWords } from "../phrases.js";
+import { sanitize } from "../printable-text.js";
+import { listFaults } from "../runtime-errors.js";
+import type { Suggestion } from "./suggestion.js";
+
+/* The sentences of the caveats about crashes. */
+
+/** True if it belongs into the headline. A `reachable` is often meant to need a crash. */
+export function isSerious({ kind }: CrashCaveat): boolean {
+  return kind !== "reachable only by crash";
+}
+
+/** Returns the sentence for a verdict. */
+export function describeCrashCaveat(caveat: CrashCaveat): string {
+  const { kind, claims, faults } = caveat;
+  if (claims.length + faults.length === 0) return describeUndecided(caveat).join("");
+  const names = claims.filter((claim) => claim.kind !== "deadlock").map(({ name }) => sanitize(name));
+  switch (kind) {
+    case "crash at done":
+      return `A crash after the last statement would ${describeHarm(caveat, names)}.`;
+    case "possible only by crash":
+      return `From some state, only a crash leads to ${joinWords(names)}.`;
+    case "reachable only by crash":
+      return `Every path to ${joinWords(names)} has a crash.`;
+  }
+}
+
+function describeHarm({ claims, faults }: CrashCaveat, names: readonly string[]): string {
+  const assertions = faults.filter(({ fault }) => fault.kind === "assert");
+  const errors = faults.filter((each) => !assertions.includes(each));
+  const broken = [...names, ...listFaults(assertions)];
+  const caused = [...(claims.length > names.length ? ["a deadlock"] : []), ...listFaults(errors)];
+  return [
+    ...(broken.length === 0 ? [] : [`break ${joinWords(broken)}`]),
+    ...(caused.length === 0 ? [] : [`cause ${joinWords(caused)}`]),
+  ].join(", and ");
+}
+
+/** Returns one sentence, or none if all claims are decided. */
+export function describeUndecided({ kind, undecided }: CrashCaveat): string[] {
+  if (undecided === undefined) return [];
+  const { claims, cut, reason = "" } = undecided;
+  const names = joinWords(claims.filter((name) => name !== "deadlock").map(sanitize), "or");
+  const harm = names === "" ? "cause a deadlock or an error" : `break ${names}`;
+  const question =
+    kind === "crash at done" ? `a crash after the last statement would ${harm}` : `only a crash leads to ${names}`;
+  const cause = cut ? `that search was ${formatCutReason(cut)}` : sanitize(reason).replace(/\.$/, "");
+  return [`It is not known whether ${question}: ${cause}.`];
+}
+
+/** Returns the repair as one edit. */
+export function adviseOnCrashes({ kind, repair }: CrashCaveat, source: Source): Suggestion[] {
+  if (!repair?.edits.length) return [];
+  const { advice, edits } = repair;
+  const span = cover(present(edits[0]).span, present(edits.at(-1)).span);
+  const pieces = edits.map((edit, at) => {
+    const next = edits[at + 1]?.span.start ?? span.end;
+    return edit.text + source.text.slice(edit.span.end, next);
+  });
+  const label = kind === "crash at done" ? "Check that crash" : "Let crashes stop";
+  return [{ text: sanitize(advice), repair: { label, span, text: pieces.join("") } }];
+}

@@ -1,0 +1,100 @@
+import { present } from "../../base/present.js";
+import type { Source } from "../../base/source.js";
+import type { CrashEdit, CrashRepair } from "../../engine/crash-caveat.js";
+import type { Model } from "../model.js";
+import { crashOf } from "../processes/labels.js";
+import { scan } from "../syntax/tokens.js";
+import { declarationsOf } from "../syntax/visit.js";
+import type { EndingProcess } from "./exits.js";
+
+/** Gives processes a last label at which they can crash, and which counts as `done` wherever the spec tests that. */
+export function lastLabelRepair(ending: readonly EndingProcess[], model: Model): CrashRepair {
+  const repairs = ending.map((each) => addLastLabel(each, model));
+  const guards = ending.map(({ process: { name, parameter } }) => {
+    const member = parameter === undefined ? name : `${name}(${parameter.name})`;
+    return `\`when not (${member} at done)\``;
+  });
+  const changes = repairs.map(({ advice }) => advice).join(" Also ");
+  const alternative = `To rule it out instead, begin \`on crash\` with ${guards.join(" or ")}.`;
+  return {
+    advice: `To check that crash, ${changes} ${alternative}`,
+    edits: inTextOrder(repairs.flatMap(({ edits }) => edits)),
+  };
+}
+
+function addLastLabel({ process, exits, lastLabel, tests }: EndingProcess, { source, tree }: Model): CrashRepair {
+  const label = lastLabel ?? unusedName("end", source);
+  const widened = tests.map(({ span }): CrashEdit => {
+    const text = source.slice(span);
+    const start = span.start + present(scan(text).tokens.findLast((token) => token.text === "done")).span.start;
+    const both = `${label}, done`;
+    return { span: { start, end: start + "done".length }, text: text.endsWith("}") ? both : `{${both}}` };
+  });
+  const widen = `\`at {${label}, done}\` for \`at done\` ${linesOf(widened, source)}.`;
+  if (lastLabel !== undefined) return { advice: `write ${widen}`, edits: widened };
+
+  const declared = declarationsOf(tree.spec.declarations, "process");
+  const declaration = present(declared.find(({ name }) => name.text === process.name));
+  const crash = present(crashOf(declaration));
+  const last = present(declaration.body.statements.at(-1));
+  const statement = `${label}: skip`;
+  const separator = separatorBefore(crash.span.start, source);
+  const added =
+    last === crash ? insert(crash.span.start, statement + separator) : insert(last.span.end, separator + statement);
+  const written = exits.filter(({ span }) => span.start !== process.span.start);
+  const jumps = written.map(({ span }) => ({ span, text: `goto ${label}` }));
+  const sentences = [
+    `add \`${statement}\` ${last === crash ? "before `on crash` in" : "at the end of"} ${process.name}.`,
+    ...(jumps.length === 0 ? [] : [`Write \`goto ${label}\` for \`goto done\` ${linesOf(jumps, source)}.`]),
+    ...(widened.length === 0 ? [] : [`Write ${widen}`]),
+  ];
+  return { advice: sentences.join(" "), edits: [added, ...jumps, ...widened] };
+}
+
+/** Adds an action after which no process crashes. */
+export function stopCrashesRepair({ source, tree }: Model): CrashRepair {
+  const flag = unusedName("mayCrash", source);
+  const guard = `when ${flag}`;
+  const variable = `var ${flag}: bool = true`;
+  const action = `action ${unusedName("StopCrashes", source)} { ${guard}  ${flag} := false }`;
+  const crashes = declarationsOf(tree.spec.declarations, "process").flatMap((each) => crashOf(each) ?? []);
+  const guards = crashes.map(({ body }) => {
+    const { start } = present(body.statements[0]).span;
+    return insert(start, guard + separatorBefore(start, source));
+  });
+  return {
+    advice:
+      `To require a path without a crash, add \`${variable}\` and \`${action}\`. ` +
+      `Then begin ${crashes.length > 1 ? "each " : ""}\`on crash\` with \`${guard}\`.`,
+    edits: [...guards, insert(source.text.trimEnd().length, `\n\n${variable}\n${action}`)],
+  };
+}
+
+function unusedName(wanted: string, source: Source): string {
+  const texts = [source.text, ...source.others.map((file) => file.source.text)];
+  const words = new Set(texts.flatMap((text) => scan(text).tokens).map(({ text }) => text));
+  let name = wanted;
+  for (let number = 2; words.has(name); number++) name = `${wanted}${number}`;
+  return name;
+}
+
+function insert(offset: number, text: string): CrashEdit {
+  return { span: { start: offset, end: offset }, text };
+}
+
+/** Returns a line break with the indentation of a statement that begins its line, and otherwise two blanks. */
+function separatorBefore(offset: number, source: Source): string {
+  const before = source.text.slice(source.lineStart(source.lineOf(offset)), offset);
+  return before.trim() === "" ? `\n${before}` : "  ";
+}
+
+/** A piece of text can occur several times in a model. */
+function inTextOrder(edits: readonly CrashEdit[]): CrashEdit[] {
+  const distinct = new Map(edits.map((edit) => [edit.span.start, edit]));
+  return [...distinct.values()].sort((one, other) => one.span.start - other.span.start);
+}
+
+function linesOf(edits: readonly CrashEdit[], source: Source): string {
+  const lines = new Set(inTextOrder(edits).map(({ span }) => source.lineOf(span.start)));
+  return `in ${lines.size === 1 ? "line" : "lines"} ${[...lines].join(", ")}`;
+}
