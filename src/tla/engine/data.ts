@@ -16,6 +16,7 @@ import {
 } from "../evaluate/index.js";
 import { withData } from "../modules/index.js";
 import { Heap } from "../values/index.js";
+import { changedNumbersRead } from "./logs/changed-numbers.js";
 import { Machine, type MachineOptions } from "./machine.js";
 import { constantHooks } from "./orbits.js";
 import { load } from "./state.js";
@@ -35,7 +36,7 @@ export function lateAccess(spec: Spec): Expr | undefined {
 
 /** Returns the warnings about the variables, and the files that were read so far. */
 export function dataWarnings(spec: Spec, host: DataHost | undefined): readonly Diagnostic[] {
-  return [...(host?.warnings?.((name) => namesVariable(spec, name)) ?? []), ...storeOf(spec).warnings.values()];
+  return [...(host?.warnings?.((name) => namesVariable(spec, name)) ?? []), ...changedNumbersRead(spec)];
 }
 
 /** Returns the spec with the data that its constant expressions read. */

@@ -14,6 +14,7 @@ import { FiniteSets, FiniteSetsExt, Folds, Functions, Quorum } from "./sets.js";
 import { _Possible, Randomization, ShiViz, TLC, TLCExt, Toolbox } from "./tlc.js";
 
 export { missingVariable } from "./data/errors.js";
+export { NumberPlaces, type PlaceKey } from "./data/number-places.js";
 export { DataStore } from "./data/store.js";
 export type { ArgumentKind, Deferred, Hooks, Native, NativeContext, Operator } from "./native.js";
 

@@ -136,7 +136,7 @@ test.each([
 ])("the first changed number of %s has a warning", (numbers, expected) => {
   const data = { files: [{ path: "d", text: `[1,\n${numbers}]` }], strings: [] };
   const options = { name: "M.tla", config: { name: "M.cfg", text: STEPS }, data };
-  expect(compileTla(moduleOf(counter(`x < ${JSON_FILE}[1]`)), options).diagnostics).toMatchObject(
+  expect(compileTla(moduleOf(counter(`x < ${JSON_FILE}[x + 1]`)), options).diagnostics).toMatchObject(
     expected.map((end) => ({ code: "W0306", message: `line 2 of \`d\` has the number ${end}` })),
   );
 });

@@ -1,6 +1,7 @@
 import { limits } from "../../../base/limits.js";
-import { FALSE, fromInteger, functionFrom, TRUE, tupleOf, type Value } from "../../values/index.js";
+import { FALSE, fromInteger, functionFrom, TRUE, textOf, tupleOf, type Value } from "../../values/index.js";
 import { changedNumber, malformed } from "./errors.js";
+import type { PlaceKey } from "./number-places.js";
 import { type DataFile, linesOf, parseLines } from "./store.js";
 
 /* `JSON.parse` would reorder keys that are numbers, and round the long numbers of which TLC keeps the low bits. */
@@ -14,8 +15,9 @@ export function readJson(file: DataFile): Value {
 
 export function readJsonLines(file: DataFile): Value {
   const hint = "each line must be one whole value; for a value of several lines, use `JsonDeserialize`";
+  let count = 0;
   return parseLines(file, (line, number) =>
-    line.trim() === "" ? undefined : new JsonReader(file, line, number, hint).read(),
+    line.trim() === "" ? undefined : new JsonReader(file, line, number, hint, [++count]).read(),
   );
 }
 
@@ -40,12 +42,16 @@ class JsonReader {
   #breaks = 0;
   #counted = 0;
 
-  /** @param hint for a text that has more or less than one value */
+  /**
+   * @param hint for a text that has more or less than one value
+   * @param keys lead from the value of the file to the one that is being read
+   */
   constructor(
     private readonly file: DataFile,
     private readonly text: string,
     private readonly firstLine: number,
     private readonly hint: string,
+    private readonly keys: PlaceKey[] = [],
   ) {}
 
   read(): Value {
@@ -69,8 +75,9 @@ class JsonReader {
     if (number === null) return this.#nonFinite();
     this.#at = NUMBER.lastIndex;
     const integer = integerOf(number);
-    const { heap, path, warnOnce } = this.file;
-    if (!isExact(number, integer)) warnOnce(() => changedNumber(path, this.#line(), number[0], integer));
+    const { heap, path, noteChangedNumber } = this.file;
+    if (!isExact(number, integer))
+      noteChangedNumber(this.keys, () => changedNumber(path, this.#line(), number[0], integer));
     return fromInteger(heap, integer);
   }
 
@@ -88,7 +95,7 @@ class JsonReader {
     const { heap, onSequence } = this.file;
     while (this.#hasMore("]", items.length)) {
       if (onSequence && this.#peek()) lines.push(this.#line());
-      items.push(this.#value(depth + 1));
+      items.push(this.#part(items.length + 1, depth));
     }
     const sequence = tupleOf(heap, items);
     onSequence?.(sequence, lines);
@@ -100,12 +107,20 @@ class JsonReader {
     const values: Value[] = [];
     while (this.#hasMore("}", keys.length)) {
       if (this.#peek() !== '"') throw this.#expected("a name in double quotes");
-      keys.push(this.#string());
+      const key = this.#string();
+      keys.push(key);
       if (!this.#take(":")) throw this.#expected("`:`");
-      values.push(this.#value(depth + 1));
+      values.push(this.#part(textOf(this.file.heap, key), depth));
     }
     // The last value of a repeated key counts.
     return functionFrom(this.file.heap, keys.reverse(), values.reverse());
+  }
+
+  #part(key: PlaceKey, depth: number): Value {
+    this.keys.push(key);
+    const value = this.#value(depth + 1);
+    this.keys.pop();
+    return value;
   }
 
   #hasMore(closing: string, count: number): boolean {

@@ -3,8 +3,11 @@ import type { Diagnostic } from "../../../base/diagnostic.js";
 import type { DataHost, SpecData, WriteMode } from "../../core.js";
 import { fromString, type Heap, tupleOf, type Value } from "../../values/index.js";
 import { missingFile, noHost, notRecorded } from "./errors.js";
+import { type ChangedNumbers, NumberPlaces, type PlaceKey } from "./number-places.js";
 
 const VALUES_PER_RESERVATION = 2 ** 13;
+/** With this many places of changed numbers in a file, new keys are no longer told apart. */
+const MAX_PLACES = 2 ** 12;
 
 /** A file that is being turned into a value. */
 export interface DataFile {
@@ -15,7 +18,8 @@ export interface DataFile {
   intern(text: string): Value;
   /** Must be called for each value, so that the host can limit the memory. */
   count(): void;
-  warnOnce(warning: () => Diagnostic): void;
+  /** @param keys lead from the value of the file to the number */
+  noteChangedNumber(keys: readonly PlaceKey[], warning: () => Diagnostic): void;
   /** Receives each sequence, with the lines on which its items begin. */
   readonly onSequence?: (value: Value, lines: readonly number[]) => void;
 }
@@ -36,8 +40,8 @@ interface Parsed {
 export class DataStore {
   /** While it is set, it collects the strings that are read, in their order. */
   strings: Set<string> | undefined;
-  /** The first one of each file, by its path. */
-  readonly warnings = new Map<string, Diagnostic>();
+  /** By the path of the file. */
+  readonly changedNumbers = new Map<string, ChangedNumbers>();
   readonly #texts: Map<string, string | undefined>;
   readonly #lookedUp = new Set<string>();
   #count = 0;
@@ -89,10 +93,22 @@ export class DataStore {
         intern,
         count,
         isLenient,
-        warnOnce: (warning) => cached(this.warnings, path, warning),
+        noteChangedNumber: (keys, warning) => this.#noteChangedNumber(path, keys, warning),
       };
       return { value: parse(file), file, parse };
     }).value;
+  }
+
+  #noteChangedNumber(path: string, keys: readonly PlaceKey[], warning: () => Diagnostic): void {
+    const { places, warnings } = cached(
+      this.changedNumbers,
+      path,
+      (): ChangedNumbers => ({ places: new NumberPlaces(), warnings: [] }),
+    );
+    const place = places.descend(keys, warnings.length < MAX_PLACES);
+    if (place.warning !== undefined) return;
+    place.warning = warning();
+    warnings.push(place.warning);
   }
 
   /** Parses the files of a heap again, to list their sequences. */
