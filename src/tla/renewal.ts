@@ -8,7 +8,9 @@ import { present } from "../base/present.js";
 import { isInside } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
 import type { TlaCompilation } from "./compile.js";
+import { describeMissing } from "./modules/constants.js";
 import { codes } from "./modules/problems.js";
+import { DEFAULT_VALUE } from "./pluscal/comparison.js";
 import type { Doubt, Evidence } from "./pluscal/doubt.js";
 
 const CHANGED = "the algorithm has changed since it was translated; `--pluscal file` checks the old translation";
@@ -53,7 +55,8 @@ export function withRenewed(
 /** True unless edits of the old translation explain the errors of a compilation with a new one. */
 function hasChanged(file: string, evidence: Evidence, { diagnostics, source: root }: TlaCompilation): boolean {
   const aboutNames: readonly string[] = [codes.unknown, codes.arity, codes.instance, codes.constant, codes.config];
-  const isExplained = ({ code, span, source = root }: Diagnostic): boolean => {
+  const isExplained = ({ code, message, span, source = root }: Diagnostic): boolean => {
+    if (message === describeMissing(DEFAULT_VALUE) && evidence.hasOwnDefaults) return true;
     if (span === undefined || !aboutNames.includes(code)) return code === codes.twice;
     return evidence.mayHaveAdded(source.slice(span), source.name === file && isInside(span, evidence.span));
   };

@@ -4,16 +4,18 @@ import type { OldValueNote, PlusCalChoice, TranslationState } from "../../base/p
 import type { Origin, Span } from "../../base/source.js";
 import { areSame, moveOrigins, type Parts, partsOf } from "./comparison.js";
 import { type Doubt, Evidence, isBroken } from "./doubt.js";
+import { formatFlags, type Retranslated, retranslate } from "./flags.js";
 import {
   findMarkers,
   findMisspeltKeyword,
   findSecondAlgorithm,
   isEdited,
   type Markers,
+  recordedFlags,
   storedChecksum,
 } from "./markers.js";
 import type { PlusCalOptions } from "./options.js";
-import { type Translated, type Translation, translate } from "./translate.js";
+import { type Translation, translate } from "./translate.js";
 
 export interface Chosen {
   readonly state: TranslationState;
@@ -43,25 +45,26 @@ const MAX_RENAMINGS = 3;
 
 type File = PlacedText & Markers;
 
-/** `Translated` is the new translation without flags, or why there is none. */
-interface Compared extends Translated {
+/** `Retranslated` is the new translation, or why there is none. */
+interface Compared extends Retranslated {
   readonly state: TranslationState;
   readonly origins: readonly Origin[];
-  /** The flag with which the two would match. */
-  readonly flag?: string | undefined;
+  /** The further flags with which the two would match. */
+  readonly guessed?: PlusCalOptions;
+  /** True if the checksums show that these explain the difference, and no change of the algorithm does. */
+  readonly isOnlyByFlags?: boolean;
   /** True if `chksum(pcal)` shows that the algorithm has not changed. */
   readonly isUnchanged?: boolean;
 }
 
-const MISSING: Compared = { state: "missing", origins: [], translation: undefined, diagnostics: [] };
+const MISSING: Compared = { state: "missing", origins: [], translation: undefined, diagnostics: [], flags: {} };
 
-/** A file does not record its flags: a translation with `-wf` looks like one from before `fair` was deleted. */
-const FLAGS: readonly PlusCalOptions[] = [
-  { fairness: "wf" },
-  { fairness: "sf" },
-  { fairness: "wfNext" },
-  { noDoneDisjunct: true },
-];
+/** Returns the flags that a translation may have without a record. `-wf` can look like a `fair` that was deleted. */
+function likelyFlags(written: string): readonly PlusCalOptions[] {
+  const fair = [{ fairness: "wf" }, { fairness: "sf" }, { fairness: "wfNext" }] as const;
+  if (/^Terminating ==/m.test(written)) return fair;
+  return [...fair, ...[{}, ...fair].map((flags) => ({ ...flags, noDoneDisjunct: true }))];
+}
 
 /** Returns undefined if the file has no algorithm. */
 export function chooseTranslation(placed: PlacedText, choice: PlusCalChoice): Chosen | undefined {
@@ -83,10 +86,11 @@ function chooseIn(file: File, choice: PlusCalChoice): Chosen {
   }
   const written = text.slice(body.start, body.end);
   const compared = written.trim() === "" ? MISSING : compare(file, body);
-  const { state } = compared;
+  const { state, flags } = compared;
   const isStale = state === "missing" ? choice !== "file" : state === "outdated" && choice === "auto";
   if (!isStale && choice !== "algorithm") return keepWritten(file, body, compared, choice);
-  const { translation, diagnostics } = translate(text, start, { label: /\bLbl_\d/.test(written) });
+  const label = flags.labelRoot !== undefined || /\bLbl_\d/.test(written);
+  const { translation, diagnostics } = translate(text, start, { ...flags, label });
   if (translation !== undefined) {
     const warnings = choice === "algorithm" ? [] : warningsOf(file, compared, "algorithm");
     return {
@@ -113,7 +117,7 @@ function keepWritten(file: File, body: Span, compared: Compared, choice: PlusCal
     origins,
     diagnostics: [...kept.diagnostics, ...(translation ? [...diagnostics, ...renamedNames(translation)] : [])],
     notes: translation?.notes,
-    doubt: state === "current" ? undefined : doubtOf(file, body, compared),
+    doubt: state === "current" || compared.isOnlyByFlags ? undefined : doubtOf(file, body, compared),
   };
 }
 
@@ -128,7 +132,7 @@ function doubtOf(file: File, body: Span, { translation, diagnostics, isUnchanged
 
 function compare(file: File, body: Span): Compared {
   const { text, start, keyword } = file;
-  const plain = translate(text, start, { label: true });
+  const plain = retranslate(file);
   const { translation } = plain;
   if (translation === undefined) return { ...plain, state: "not compared", origins: [] };
   const written = partsOf(text.slice(body.start, body.end), start + body.start);
@@ -138,16 +142,20 @@ function compare(file: File, body: Span): Compared {
   const common = { ...plain, origins: moveOrigins(translation.origins, made, written, moved(keyword, start)) };
   if (matches(made)) return { ...common, state: "current" };
 
-  const flagged = FLAGS.map((flags) => translate(text, start, { ...flags, label: true }).translation);
+  const likely = likelyFlags(text.slice(body.start, body.end));
+  const flagged = likely.map((flags) => translate(text, start, { ...plain.flags, ...flags, label: true }).translation);
   const isCorrected = translation.corrections.length > 0;
   const fits = (parts: Parts): boolean =>
     isCorrected ? [...parts.keys()].some((part) => written.has(part) && !made.has(part)) : matches(parts);
-  const flags = FLAGS[flagged.findIndex((each) => each !== undefined && fits(partsIn(each)))];
+  const guessed = likely[flagged.findIndex((each) => each !== undefined && fits(partsIn(each)))];
   const stored = storedChecksum(text, file, "pcal");
   const isSame = [translation, ...flagged].some((each) => each !== undefined && each.checksums.pcal === stored);
   const isFair = text.startsWith("--fair", keyword.start);
-  if (flags !== undefined && (isSame || isCorrected || stored === undefined))
-    return { ...common, state: "different", flag: flags.fairness ?? "noDoneDisjunct" };
+  if (guessed !== undefined && (isSame || isCorrected || stored === undefined)) {
+    const isUntouched = !isFair && translation.checksums.pcal === stored && isEdited(text, file) === false;
+    const isOnlyByFlags = isUntouched && !isCorrected && recordedFlags(text, file) === undefined;
+    return { ...common, state: "different", guessed, isOnlyByFlags };
+  }
   // All fair algorithms have one checksum, and a correction can change that of any other.
   const isOutdated = isCorrected || (isFair && isSame) ? isEdited(text, file) === false : !isSame;
   const state = stored !== undefined && isOutdated ? "outdated" : "different";
@@ -177,33 +185,39 @@ function moved({ start, end }: Span, by: number): Span {
 
 function warningsOf(
   file: File,
-  { state, translation, diagnostics, flag }: Compared,
+  { state, translation, diagnostics, flags, guessed, isOnlyByFlags }: Compared,
   choice: PlusCalChoice,
 ): Diagnostic[] {
   if (state === "current" || state === "missing") return [];
   const { text, start, keyword, begin = keyword } = file;
   const algorithm = isEdited(text, file) ? "the algorithm, without the edits of its translation" : "the algorithm";
   const one = `Everystep checks ${choice === "algorithm" ? algorithm : "the translation in the file"}`;
-  const checked = choice === "auto" && state === "different" ? "`check` checks both, unless `--pluscal` chooses" : one;
+  const isBoth = choice === "auto" && state === "different" && !isOnlyByFlags;
+  const checked = isBoth ? "`check` checks both, unless `--pluscal` chooses" : one;
   const [reason] = diagnostics.filter(isError);
   const [correction] = translation?.corrections ?? [];
   const notes = [
     ...(reason?.span ? [{ message: reason.message, span: reason.span }] : []),
     ...(correction ? [{ ...correction, message: `\`pcal.trans\` ${correction.message}` }] : []),
   ];
-  const warn = (span: Span, message: string, advice = "`everystep pcal` renews the file") => [
+  const warn = (span: Span, message: string, advice = `${pcalWith(flags)} renews the file`) => [
     warning("W0201", moved(span, start), message, { hint: `${checked}; ${advice}`, notes }),
   ];
   if (state === "not compared") return warn(keyword, "this PlusCal algorithm cannot be translated", "it may be stale");
   if (state === "outdated" && correction === undefined)
     return warn(keyword, "this PlusCal algorithm has changed since it was translated");
-  if (flag !== undefined) {
-    const advice = `add \`\\* PlusCal options (${flag})\` to keep that, or renew it with \`everystep pcal\``;
+  if (guessed !== undefined) {
+    const advice = `run ${pcalWith({ ...flags, ...guessed })} to keep that, or ${pcalWith(flags)} to drop it`;
     const what = correction === undefined ? "matches its algorithm only" : "differs from its algorithm, and seems made";
-    return warn(begin, `this translation ${what} with the flag \`-${flag}\``, advice);
+    return warn(begin, `this translation ${what} with \`${formatFlags(guessed)}\``, advice);
   }
   if (!isEdited(text, file)) return warn(begin, "this translation of PlusCal differs from its algorithm");
   return warn(begin, "this translation of PlusCal has been edited", "`everystep pcal` would discard the edits");
+}
+
+function pcalWith(flags: PlusCalOptions): string {
+  const command = `everystep pcal ${formatFlags(flags)}`;
+  return `\`${command.trimEnd()}\``;
 }
 
 /** For a file with a translation, whose algorithm has lost its keyword. */

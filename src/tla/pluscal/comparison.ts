@@ -11,6 +11,7 @@ import { parseModules } from "../syntax/parse.js";
 /** The tokens of each definition and each variable, by a text that stands for its meaning. */
 export type Parts = ReadonlyMap<string, readonly Span[]>;
 
+export const DEFAULT_VALUE = "defaultInitValue";
 const TERMINATING = "Terminating ==";
 const HEADER = "---- MODULE Translation ----\n";
 
@@ -84,6 +85,36 @@ function inlined(node: Expression, terminating: Expression | undefined): Express
 
 export function areSame(one: Parts, other: Parts): boolean {
   return [...one.keys(), ...other.keys()].every((part) => part === TERMINATING || one.has(part) === other.has(part));
+}
+
+/** True if a written translation has all parts of a new one, but values of its own for `defaultInitValue`. */
+export function replacesDefaultValue(made: Parts, written: Parts): boolean {
+  const unitsOnlyIn = (parts: Parts, others: Parts) =>
+    [...parts.keys()].filter((part) => !others.has(part) && part !== TERMINATING);
+  const missing = unitsOnlyIn(made, written);
+  if (missing.length === 0 || !missing.every((part) => part.includes(`"${DEFAULT_VALUE}"`))) return false;
+  // The other parts are variables, and the tuple of these.
+  const edited = unitsOnlyIn(written, made)
+    .filter((part) => part.startsWith('{"kind":"operator"'))
+    .map((part) => JSON.parse(part));
+  return missing.every((part) => {
+    const unit: Unit = JSON.parse(part);
+    return unit.kind === "constants" || edited.some((other) => matchesWithValues(unit, other));
+  });
+}
+
+/** Compares two trees. `defaultInitValue` matches any expression, and `x = defaultInitValue` also `x \in S`. */
+function matchesWithValues(made: unknown, written: unknown): boolean {
+  if (!(made instanceof Object && written instanceof Object)) return made === written;
+  const [node, other] = [made as Expression, written as Expression];
+  if (nameOf(node) === DEFAULT_VALUE) return true;
+  if (node.kind === "apply" && other.kind === "apply" && node.name.text === "=" && other.name.text === "\\in") {
+    const [variable, value] = node.operands;
+    const isDefault = nameOf(value && "body" in value ? value.body : value) === DEFAULT_VALUE;
+    return isDefault && matchesWithValues(variable, other.operands[0]);
+  }
+  const [ours, theirs] = [Object.values(made), Object.values(written)];
+  return ours.length === theirs.length && ours.every((each, at) => matchesWithValues(each, theirs[at]));
 }
 
 /** Moves the origins of a new translation to those parts of the written one that are the same. */

@@ -4,6 +4,7 @@
  */
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
+import { DEFAULT_VALUE, partsOf, replacesDefaultValue } from "./comparison.js";
 import { findSecondAlgorithm, isEdited, type Markers, storedChecksum } from "./markers.js";
 import type { Translation } from "./translate.js";
 
@@ -42,6 +43,8 @@ export class Evidence {
   readonly hasChanged: boolean | undefined;
   /** The kinds of errors in a search that the edits of the translation may prevent. */
   readonly excusedFaults: readonly string[];
+  /** True if the old translation is the new one with values in place of `defaultInitValue`. */
+  readonly hasOwnDefaults: boolean;
 
   /** @param isUnchanged true if `chksum(pcal)` shows that the algorithm has not changed */
   constructor(
@@ -53,16 +56,19 @@ export class Evidence {
     this.span = { start: file.keyword.start, end: span.end - file.start };
     const own = namesIn(`${file.text.slice(this.span.start, this.span.end)}\ndefaultInitValue Head`);
     const [old, made] = [namesIn(written), namesIn(lines.join("\n"))];
+    this.hasOwnDefaults =
+      made.has(DEFAULT_VALUE) && replacesDefaultValue(partsOf(lines.join("\n"), 0), partsOf(written, 0));
     // An edit of a translation rarely removes a name, unless it bounds a set.
-    const hasNewName = [...made].some(
-      (name) => own.has(name) && !old.has(name) && !/^(Nat|Int|Seq|STRING)$/.test(name),
-    );
+    const hasNewName =
+      !this.hasOwnDefaults &&
+      [...made].some((name) => own.has(name) && !old.has(name) && !/^(Nat|Int|Seq|STRING)$/.test(name));
     this.hasChanged = isUnchanged ? false : isEdited(file.text, file) === false || hasNewName || undefined;
     const mayAssignMore = [...written.matchAll(/\b(\w+)'|UNCHANGED (?:<<[^>]*|\w+)/g)].some(([part]) =>
       [...namesIn(part)].some((name) => name !== "UNCHANGED" && !made.has(name)),
     );
     const possible = this.hasChanged ? [] : ["limit", ...(mayAssignMore ? ["unassigned"] : [])];
-    this.excusedFaults = isUnchanged ? ["limit", "unassigned", "type"] : possible;
+    const isOnlyEdited = isUnchanged || (this.hasOwnDefaults && !this.hasChanged);
+    this.excusedFaults = isOnlyEdited ? ["limit", "unassigned", "type"] : possible;
   }
 
   /** True if the old translation may have got a name by hand, which the algorithm or the rest of the model needs. */

@@ -25,6 +25,9 @@ const CHECKSUMS = {
   tla: /(ch(?:ec)?ksum\(tla\+?\)\s*=\s*")([\da-f]*)"/i,
 };
 
+/** The end marker, and the record of flags behind it: `END TRANSLATION (19c22477 was made with -wf)`. */
+const RECORD = /(END +TRANSLATION)(?: \(([\da-f]+) was made with ([^)\r\n]*)\))?/;
+
 /** Returns undefined if the text has no algorithm. */
 export function findMarkers(text: string): Markers | undefined {
   const keyword = find(KEYWORD, text, 0);
@@ -73,9 +76,19 @@ export function storedChecksum(text: string, { begin }: Markers, of: keyof typeo
   return begin && CHECKSUMS[of].exec(text.slice(begin.start, begin.end))?.[2];
 }
 
+/** Other translators keep the record of flags, so it counts only for the translation whose checksum it has. */
+export function recordedFlags(text: string, markers: Markers): string | undefined {
+  const [, , sum, flags] = (markers.body && RECORD.exec(text.slice(markers.body.end))) ?? [];
+  if (sum === undefined) return undefined;
+  return sum === storedChecksum(text, markers, "tla") || isEdited(text, markers, sum) === false ? flags : undefined;
+}
+
 /** True if `chksum(tla)` does not match the translation. Undefined if no checksum can show that. */
-export function isEdited(text: string, markers: Markers): boolean | undefined {
-  const stored = storedChecksum(text, markers, "tla");
+export function isEdited(
+  text: string,
+  markers: Markers,
+  stored = storedChecksum(text, markers, "tla"),
+): boolean | undefined {
   if (stored === undefined || markers.body === undefined) return undefined;
   const body = text.slice(markers.body.start, markers.body.end).replace(/\r\n?/g, "\n");
   if ([body, withTrailingSpaces(body)].some((each) => stored === checksum(each.replaceAll("\n", "")))) return false;
@@ -94,18 +107,26 @@ export function lineEndOf(text: string): string {
 }
 
 /** Returns the file with a new translation. As with `pcal.trans`, a marker without checksums gets none. */
-export function withTranslation(text: string, begin: Span | undefined, body: Span, translation: Translation): string {
+export function withTranslation(
+  text: string,
+  begin: Span | undefined,
+  body: Span,
+  translation: Translation,
+  flags: string | undefined,
+): string {
   const { lines, checksums } = translation;
+  const record = flags === undefined ? "" : ` (${checksums.tla} was made with ${flags})`;
   const lineEnd = lineEndOf(text);
   const join = (all: readonly string[]): string => all.map((line) => line + lineEnd).join("");
   const [before, after] = [text.slice(0, body.start), text.slice(body.end)];
   if (begin === undefined) {
     const first = `\\* BEGIN TRANSLATION (chksum(pcal) = "${checksums.pcal}" /\\ chksum(tla) = "${checksums.tla}")`;
-    return before + (/[\r\n]$/.test(before) ? "" : lineEnd) + join([first, ...lines, "\\* END TRANSLATION "]) + after;
+    const last = `\\* END TRANSLATION${record} `;
+    return before + (/[\r\n]$/.test(before) ? "" : lineEnd) + join([first, ...lines, last]) + after;
   }
   const marker = before
     .slice(begin.start)
     .replace(CHECKSUMS.pcal, (_, head) => `${head}${checksums.pcal}"`)
     .replace(CHECKSUMS.tla, (_, head) => `${head}${checksums.tla}"`);
-  return before.slice(0, begin.start) + marker + join(lines) + after;
+  return before.slice(0, begin.start) + marker + join(lines) + after.replace(RECORD, (_, end) => end + record);
 }

@@ -1,6 +1,7 @@
 /* The texts that `everystep pcal` writes. */
 import { type Diagnostic, error } from "../../base/diagnostic.js";
 import { ignoredAlgorithm, missingEnd, renamedNames } from "./algorithm.js";
+import { flagsToRecord } from "./flags.js";
 import { findMarkers, isEdited, lineEndOf, withTranslation } from "./markers.js";
 import type { PlusCalOptions } from "./options.js";
 import { type Translation, translate } from "./translate.js";
@@ -30,7 +31,7 @@ export function rewriteModule(
   const { keyword, begin, body } = markers;
   if (body === undefined) return { diagnostics: [missingEnd(begin ?? keyword)] };
   const rewritten = {
-    module: withTranslation(text, begin, body, translation),
+    module: withTranslation(text, begin, body, translation, flagsToRecord(text, given, translation)),
     wasEdited: isEdited(text, markers) === true,
     addedLabels: translation.addedLabels,
     options: { ...given, ...translation.options },

@@ -57,7 +57,7 @@ test.each([
   ["different", "algorithm", "algorithm", broken(unmarked(CURRENT))],
   ["not compared", "file", "file", CURRENT.replace("add:", "add: if")],
   ["missing", "auto", "file", broken(CURRENT).replace(/.*TRANSLATION.*/g, "")],
-  ["different", "auto", "file", translated(RAW, { fairness: "sf" })],
+  ["different", "auto", "file", translated(RAW, { fairness: "sf" }).replace(/\(\w+ was made.*/, "")],
   ["missing", "auto", "file", `---- MODULE A ----\n${BY_HAND}\n====\n(* --algorithm A { { assert FALSE } } *)\n`],
   ["missing", "auto", "file", translated(broken(RAW)).replace(/.*BEGIN[\s\S]*END T.*/, `(*\n$&\n*)\n${BY_HAND}`)],
 ] as const)("a translation that is %s, with %s: checks the %s", async (translation, pluscal, what, text) => {
