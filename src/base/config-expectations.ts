@@ -7,16 +7,14 @@ import { editDistance } from "./suggest.js";
 
 const MARK = "\\* @everystep";
 const RETYPE = "write exactly this mark, with a plain space";
+const MOVE = `begin a line with \`${MARK}\`, or disable the mark with a second \`\\*\` before it`;
 const KEYWORDS = ["holds", "fails", "deadlock", "states", "steps", "depth", "proved", "reduced", "module"];
 /** A string, a block comment without a mark, or a character outside both. */
 const SKIPPED = /"(?:\\.|[^"\\\r\n])*"|\(\*(?:(?!\*\))[^@\r\n])*\*\)|(?![\\(]\*)[^"\r\n]/;
-/** Text between `\*` and a mark. A further `\*` disables the line. */
-const LEAD = /(?<=\\\*)(?:(?!\\\*)[^@\r\n])*(?=@everystep\s)/;
 /** A line with a comment that begins with a word. In a block comment, the line itself may begin with that. */
-const COMMENT = new RegExp(
-  String.raw`^((?:${SKIPPED.source})*[\\(]\*|)(${LEAD.source}|[*\t\p{Zs}]*)(@?) ?(\w+)(:?)(.*)`,
-  "gmu",
-);
+const COMMENT = new RegExp(String.raw`^((?:${SKIPPED.source})*[\\(]\*|)([*\t\p{Zs}]*)(@?) ?(\w+)(:?)(.*)`, "gmu");
+/** The signs of comments and strings, line breaks, and each word behind `@` that is no part of an address. */
+const SIGN = /\\\*|\(\*|\*\)|\\[\\"]|["\r\n]|[@＠][\p{Zs}\p{Cf}]*(\w+)(?![./]?\w)/gu;
 
 interface Word {
   readonly text: string;
@@ -33,26 +31,66 @@ function commentsIn(text: string) {
       const words = [...stated.matchAll(/[^\s,;]+|[,;]/g)].map(({ 0: text, index }): Word => {
         return { text, span: { start: start + index, end: start + index + text.length } };
       });
-      const isSimilar = editDistance(word.toLowerCase(), "everystep") <= 2;
+      const isSimilar = resemblesMark(word);
       const isMeant = at !== "" && isSimilar;
       const looksMarked = at !== "" || (isSimilar && (colon !== "" || word === "everystep"));
       const hasKeyword = KEYWORDS.includes(words[0]?.text ?? "");
-      if (!(isMeant && !/\w/.test(lead)) && !(looksMarked && hasKeyword)) return [];
+      if (!isMeant && !(looksMarked && hasKeyword)) return [];
       const isExact = isMeant && word === "everystep" && before.endsWith("\\*") && /^[* \t]*$/.test(lead);
       return { isMeant, isExact, words, span: { start: start - `${at}${word}${colon}`.length, end: start } };
     },
   );
 }
 
+function resemblesMark(word: string): boolean {
+  return /^everystep/i.test(word) || editDistance(word.toLowerCase(), "everystep") <= 2;
+}
+
+/** Returns each `@everystep` outside strings, unless two `\*` before it disable it. */
+function marksIn(text: string): Span[] {
+  const marks: Span[] = [];
+  let depth = 0;
+  let isInString = false;
+  let isInLineComment = false;
+  /** The `\*` since the start of the line, or since its last mark. */
+  let openings = 0;
+  for (const { 0: sign, 1: word, index } of text.matchAll(SIGN)) {
+    if (sign === "\r" || sign === "\n") [isInString, isInLineComment, openings] = [false, false, 0];
+    else if (isInString) isInString = sign !== '"';
+    else if (sign === "\\*") {
+      isInLineComment ||= depth === 0;
+      openings += 1;
+    } else if (word !== undefined) {
+      if (openings > 1 || !resemblesMark(word)) continue;
+      marks.push({ start: index, end: index + sign.length });
+      openings = 0;
+    } else if (isInLineComment) continue;
+    else if (sign === "(*") depth += 1;
+    else if (sign === "*)") [depth, openings] = [Math.max(0, depth - 1), 0];
+    else isInString = sign === '"' && depth === 0;
+  }
+  return marks;
+}
+
+/** Returns the first mark that a keyword follows, perhaps a misspelt one. Other marks may be parts of sentences. */
+export function findExpectation(text: string): Span | undefined {
+  const nextWord = /\W*(\w*)/y;
+  return marksIn(text).find(({ end }) => {
+    nextWord.lastIndex = end;
+    const word = nextWord.exec(text)?.[1]?.toLowerCase() ?? "";
+    return KEYWORDS.some((keyword) => editDistance(word, keyword) <= 1);
+  });
+}
+
 /** True also if they have errors. */
 export function hasExpectations(text: string): boolean {
-  return commentsIn(text).some(({ isMeant }) => isMeant);
+  return commentsIn(text).some(({ isMeant }) => isMeant) || findExpectation(text) !== undefined;
 }
 
 /** Returns the file after `module`, relative to the configuration, whether or not the other words are right. */
 export function namedModuleIn(text: string): Word | undefined {
   const named = commentsIn(text).find(({ isExact, words }) => isExact && words[0]?.text === "module")?.words[1];
-  return named && { ...named, text: named.text.replace(/(\.tla)?$/, ".tla") };
+  return named && { ...named, text: /\.tla$/i.test(named.text) ? named.text : `${named.text}.tla` };
 }
 
 export function wrongExpectation(source: Source, span: Span, message: string, hint?: string): CallError {
@@ -71,6 +109,10 @@ export function parseExpectations(source: Source, name: string): ChosenModel {
     if (!isExact) throw wrongExpectation(source, span, `each line of expectations begins with \`${MARK}\``, RETYPE);
     parser.readLine(words, span);
   }
+  const read = new Set(comments.map(({ span }) => span.start));
+  // A space may follow the `@` of a mark that is read.
+  const unread = marksIn(source.text).find(({ start }) => !read.has(start) && !read.has(start + 1));
+  if (unread !== undefined) throw wrongExpectation(source, unread, "this mark is not read as an expectation", MOVE);
   const { expectations, proofs, isReduced } = parser;
   const span = comments[0]?.span ?? { start: 0, end: 0 };
   return { name, expectations, span, ...(proofs.length > 0 && { proofs }), ...(isReduced && { isReduced }) };

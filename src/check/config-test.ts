@@ -30,7 +30,7 @@ export function compareConfig(result: CheckResult, chosen: ChosenModel, unreduce
   // Without claims, and with `CHECK_DEADLOCK FALSE`, nothing else shows these.
   if (failures.length === 0 && !isFinished) failures.push("the search was cut off");
   if (failures.length === 0 && result.noStart !== undefined) failures.push("there is no initial state");
-  return { failures, undecided: [...new Set(open.flatMap(({ kind, name }) => (kind === "deadlock" ? [] : name)))] };
+  return { failures, undecided: [...new Set(open.map(({ name }) => name))] };
 }
 
 /** Turns the postconditions that expectations name into claims. An error in one stays a fault. */

@@ -49,6 +49,11 @@ export function listUnmet(result: CheckResult, model: ChosenModel, unreduced?: C
     .map(({ text, message }) => `expected \`${text}\`, but ${message}`);
 }
 
+/** Returns the expected counts that a search without symmetry reduction leaves open. */
+export function listSkippedCounts({ symmetry }: CheckResult, { expectations }: ChosenModel): string[] {
+  return symmetry?.unreduced === DISABLED ? expectations.filter((each) => "count" in each).map(textOf) : [];
+}
+
 /** True for counts and lengths of lassos, if only one of the model and the check is `reduced`. */
 function isOfOtherReduction(expected: Expectation, result: CheckResult, { isReduced }: ChosenModel): boolean {
   const { reduction } = result;

@@ -1,8 +1,9 @@
+import { basename } from "node:path";
 import type { ChosenModel } from "../base/claims.js";
 import { present } from "../base/present.js";
 import { needsEdits } from "../check/both-versions.js";
 import { compareConfig, expectsOneFailure } from "../check/config-test.js";
-import { expectsOnlyProofs, listUnmet, unreducedOptions } from "../check/expectations.js";
+import { expectsOnlyProofs, listSkippedCounts, listUnmet, unreducedOptions } from "../check/expectations.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../index.js";
 import { isStepsModel } from "../languages.js";
@@ -10,10 +11,17 @@ import type { FileCompilation, SpecOptions } from "../node/compile-file.js";
 import { CallError } from "../node/errors.js";
 import { isStandardOutput, pathInCheckout, refuseEmptyPath, refuseUnwritable, writeOutput } from "../node/files.js";
 import { checkResources, explainDefaultLimit, memoryForRetry, type Resources } from "../node/resource-limits.js";
-import { compileTest, findTests } from "../node/tested-configs.js";
+import { type CompiledTest, compileTest, findTests, type SkippedFile } from "../node/tested-configs.js";
 import { formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
-import { formatJunit, formatOutcome, formatSummary, measureNames, type TestOutcome } from "../report/test-results.js";
+import {
+  formatJunit,
+  formatOutcome,
+  formatSummary,
+  measureNames,
+  type SkippedTest,
+  type TestOutcome,
+} from "../report/test-results.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import type { EngineName, Shard } from "./option-values.js";
 import { showPhase } from "./progress.js";
@@ -50,7 +58,7 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
 
 async function testFiles(
   files: readonly TestSuite[],
-  skipped: readonly string[],
+  skipped: readonly SkippedFile[],
   command: TestCommand,
   signal: AbortSignal,
 ): Promise<ExitStatus> {
@@ -71,16 +79,16 @@ async function testFiles(
   const isOver = (): boolean => isTerminated || signal.aborted;
   /** The results of a terminated thread. */
   const before = (termination()?.tested ?? []) as readonly CaseResult[];
-  let notRunCount = 0;
+  const remaining: Pick<TestCase, "file" | "model">[] = [];
   for (const file of files) {
     if (isOver()) {
-      notRunCount += file.names.length;
+      remaining.push(...file.names);
       continue;
     }
     if (process.stderr.isTTY) showPhase(sanitize(file.file));
     for (const each of file.cases(command.root)) {
       if (isOver()) {
-        notRunCount += 1;
+        remaining.push(each);
         continue;
       }
       const previous = before[outcomes.length];
@@ -106,17 +114,29 @@ async function testFiles(
   for (const [file, names] of unchecked) {
     print(`${style.caution("!")} ${sanitize(file)}: no model checks ${joinWords(names.map(sanitize), "or")}\n`);
   }
-  for (const file of skipped) print(`${style.faint(`– ${sanitize(file)}: skipped, no \`\\* @everystep\` comment`)}\n`);
+  for (const { file, reason } of skipped) print(`${style.faint(`– ${sanitize(file)}: skipped, ${reason}`)}\n`);
   for (const text of warnings) print(`\n${text}\n`);
-  print(`\n${formatSummary(outcomes, style)}${notRunCount === 0 ? "" : `, ${notRunCount} not run`}\n`);
+  print(`\n${formatSummary(outcomes, style)}${remaining.length === 0 ? "" : `, ${remaining.length} not run`}\n`);
   if (checkOfFailure !== undefined) print(`See: everystep check ${checkOfFailure}\n`);
   if (command.junit !== undefined) {
-    const reported = outcomes.map((outcome) => ({ ...outcome, file: pathInCheckout(outcome.file) }));
-    writeOutput(command.junit, formatJunit(reported));
+    // The reports of all shards together list each skipped file once.
+    const ownSkipped = (command.shard?.part ?? 1) === 1 ? skipped : [];
+    const untested: SkippedTest[] = [
+      ...[...unchecked].flatMap(([file, names]) =>
+        names.map((name) => ({ file, model: `claim ${name}`, reason: `no model checks ${name}` })),
+      ),
+      ...remaining.map(({ file, model }) => ({ file, model, reason: "not run, because the tests were stopped" })),
+      ...ownSkipped.map((each) => ({ ...each, model: basename(each.file) })),
+    ];
+    writeOutput(command.junit, formatJunit(outcomes.map(inCheckout), untested.map(inCheckout)));
   }
   if (hasInvalidSpec) return status.wrong;
   if (hasFailure) return status.fails;
   return isOver() ? status.incomplete : status.holds;
+}
+
+function inCheckout<T extends { readonly file: string }>(test: T): T {
+  return { ...test, file: pathInCheckout(test.file) };
 }
 
 interface CaseResult {
@@ -159,7 +179,7 @@ async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal
   const place = { file: each.file, model: each.model, line: lineOf(compilation) };
   if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");
   const searched = expectsOnlyProofs(model.chosen)
-    ? NO_SEARCH
+    ? withoutSearch(model, model.chosen)
     : (await runSearch(model, model.chosen, command, signal)).searched;
   const { isUndecided, ...outcome } = await addProofs(searched, model, command, signal);
   const unnamed = model.claims.flatMap((claim) => (claim.unnamed ? [claim.name] : []));
@@ -182,21 +202,19 @@ async function runConfig(
     };
   }
   send({ kind: "begun", seconds: command.time, isResumed: false });
-  const { compilation, chosen, line } = await compileTest(file, command, readSpec);
+  const test = await compileTest(file, command, readSpec);
+  const { compilation, chosen, line } = test;
   const [{ model, input }, place] = [compilation, { file, model: name, line }];
   if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");
   const claims = [...new Set(model.claims.map(({ name }) => name))];
-  const deadlock = model.isDeadlockAllowed ? [] : ["deadlock"];
   const searched = expectsOnlyProofs(chosen)
-    ? {
-        ...NO_SEARCH,
-        undecided: [...deadlock, ...claims, ...(model.postconditions ?? [])].filter(
-          (claim) => !input?.claims.includes(claim),
-        ),
-      }
-    : await searchVersions(compilation, chosen, command, signal);
+    ? withoutSearch(model, chosen, test.afterSearch)
+    : await searchVersions(test, command, signal);
+  const uncheckedAlgorithms = (model.pluscal ?? [])
+    .filter((each) => each.checked === "file" && !compilation.renewed?.files.includes(each.file))
+    .map((each) => algorithmIn(each.file));
   const { isUndecided, ...outcome } = await addProofs(
-    searched,
+    withUndecided(searched, uncheckedAlgorithms),
     { ...model, chosen },
     command,
     signal,
@@ -214,23 +232,38 @@ async function runConfig(
 
 /** If an algorithm differs from its translation, both must have the verdicts. The counts are those of the file. */
 async function searchVersions(
-  { model, renewed }: FileCompilation<Outline>,
-  chosen: ChosenModel,
+  { compilation: { model, renewed }, chosen, afterSearch }: CompiledTest,
   command: TestCommand,
   signal: AbortSignal,
 ): Promise<ModelResult> {
-  const { searched } = await runSearch(present(model), chosen, command, signal);
+  const ofFile = await runSearch(present(model), chosen, command, signal);
+  const hasViolation = ofFile.result.claims.some((claim) => claim.status === "fails");
+  const searched = withUndecided(ofFile.searched, hasViolation ? afterSearch : []);
   if (renewed === undefined || searched.failures.length > 0) return searched;
   const verdicts = { ...chosen, expectations: chosen.expectations.filter((each) => !("count" in each)) };
   const { searched: other, result } = await runSearch(present(renewed.compilation.model), verdicts, command, signal);
-  if (needsEdits(result, renewed)) return searched;
+  if (needsEdits(result, renewed)) return withUndecided(searched, renewed.files.map(algorithmIn));
   const failures = other.failures.map((text) => `in the algorithm, which differs from its translation: ${text}`);
   return { ...searched, failures, isUndecided: other.isUndecided, seconds: searched.seconds + other.seconds };
 }
 
 type ModelResult = Omit<TestOutcome, "file" | "model"> & Pick<CaseResult, "isUndecided">;
 
-const NO_SEARCH: ModelResult = { failures: [], counts: undefined, seconds: 0, isUndecided: false };
+/** Returns the result of a model that expects only proofs, before these. */
+function withoutSearch(model: Outline, chosen: ChosenModel | undefined, more: readonly string[] = []): ModelResult {
+  const deadlock = model.isDeadlockAllowed ? [] : ["deadlock"];
+  const names = new Set([...deadlock, ...model.claims.map(({ name }) => name), ...more]);
+  for (const { claim } of chosen?.proofs ?? []) names.delete(claim);
+  return { failures: [], counts: undefined, seconds: 0, isUndecided: false, undecided: [...names] };
+}
+
+function withUndecided(result: ModelResult, more: readonly string[]): ModelResult {
+  return { ...result, undecided: [...new Set([...(result.undecided ?? []), ...more])] };
+}
+
+function algorithmIn(file: string): string {
+  return `the algorithm in ${basename(file)}`;
+}
 
 async function runSearch(
   model: Outline,
@@ -256,7 +289,8 @@ async function runSearch(
   const origin = explainDefaultLimit(result, command);
   if (failures.length > 0 && origin !== undefined) failures.push(`memory was full. ${origin}`);
   const isUndecided = end !== undefined && last.cut?.kind !== "time";
-  return { searched: { ...compared, failures, counts: result.counts, seconds: result.seconds, isUndecided }, result };
+  const searched = { ...compared, failures, counts: result.counts, seconds: result.seconds, isUndecided };
+  return { searched: withUndecided(searched, chosen ? listSkippedCounts(result, chosen) : []), result };
 }
 
 async function addProofs(

@@ -32,6 +32,7 @@ import {
   tooLarge,
   unreadable,
 } from "./errors.js";
+import { hasEnding } from "./file-names.js";
 
 /** Bytes of the first read from a pipe. */
 const BLOCK = 2 ** 16;
@@ -111,7 +112,7 @@ export function readError(path: string, error: unknown): unknown {
 /** Returns a spec in the same folder with a name similar to that of the missing file. */
 function findLikelyFile(path: string): string | undefined {
   const folder = dirname(path);
-  const names = (attempt(() => readdirSync(folder)) ?? []).filter((name) => /\.(steps|tla)$/.test(name));
+  const names = (attempt(() => readdirSync(folder)) ?? []).filter((name) => /\.(steps|tla)$/i.test(name));
   const name = basename(path);
   const likely = [`${name}.steps`, `${name}.tla`].find((each) => names.includes(each)) ?? suggest(name, names);
   return likely === undefined ? undefined : join(folder, likely);
@@ -120,9 +121,9 @@ function findLikelyFile(path: string): string | undefined {
 /** Returns a TLA+ module of a folder without `.steps` specs, preferably one that has a configuration. */
 function findLikelyModule(folder: string): string | undefined {
   const names = (attempt(() => readdirSync(folder)) ?? []).sort();
-  if (names.some((name) => name.endsWith(".steps"))) return undefined;
-  const modules = names.filter((name) => name.endsWith(".tla"));
-  const likely = modules.find((name) => names.includes(name.replace(/tla$/, "cfg"))) ?? modules[0];
+  if (names.some((name) => hasEnding(name, ".steps"))) return undefined;
+  const modules = names.filter((name) => hasEnding(name, ".tla"));
+  const likely = modules.find((name) => names.includes(name.replace(/tla$/i, "cfg"))) ?? modules[0];
   return likely === undefined ? undefined : join(folder, likely);
 }
 
@@ -287,6 +288,6 @@ export function listSpecs(folder: string, ending = ".steps"): string[] {
     if (lstatSync(path).isDirectory()) return listSpecs(path, ending);
     const stat = () => statSync(path, { throwIfNoEntry: false });
     // A broken link with another ending may have nothing to do with specs.
-    return name.endsWith(ending) && (ending === ".steps" ? stat() : attempt(stat))?.isFile() ? [path] : [];
+    return hasEnding(name, ending) && (ending === ".steps" ? stat() : attempt(stat))?.isFile() ? [path] : [];
   });
 }

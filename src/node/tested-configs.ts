@@ -1,39 +1,62 @@
 /* Finds and compiles the TLA+ configurations of `everystep test`. */
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { dirname, join, parse, resolve } from "node:path";
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { basename, dirname, join, parse, resolve } from "node:path";
 import { type ChosenModel, UNKNOWN_TLA_CLAIM } from "../base/claims.js";
-import { hasExpectations, namedModuleIn, parseExpectations, wrongExpectation } from "../base/config-expectations.js";
+import {
+  findExpectation,
+  hasExpectations,
+  namedModuleIn,
+  parseExpectations,
+  wrongExpectation,
+} from "../base/config-expectations.js";
 import { suggestionHint } from "../base/diagnostic.js";
 import { Source } from "../base/source.js";
 import { expectsOnlyProofs } from "../check/expectations.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import { loadTla } from "../languages.js";
-import { attempt } from "./attempt.js";
 import type { FileCompilation, SpecOptions } from "./compile-file.js";
 import { callError, noSpecs } from "./errors.js";
+import { hasEnding, withActualEnding } from "./file-names.js";
 import { findSpecs, listSpecs } from "./files.js";
+import { isMisnamedConfig, peek, suggestsConfig } from "./near-configs.js";
 import { compileTlaFile, isConfig, readConfig } from "./tla-files.js";
 
 const HOW = "a TLA+ configuration is tested if it has a comment like `\\* @everystep holds TypeOK`";
 
-/** Returns the files to test. A configuration that is only found in a folder is `skipped` if it expects nothing. */
-export function findTests(paths: readonly string[]): Record<"specs" | "configs" | "skipped", readonly string[]> {
+const IN_MODULE = "expectations are not read in a module";
+
+export interface SkippedFile {
+  readonly file: string;
+  readonly reason: string;
+}
+
+interface FoundTests {
+  readonly specs: readonly string[];
+  readonly configs: readonly string[];
+  /** The other files of the folders that may be meant as tests. */
+  readonly skipped: readonly SkippedFile[];
+}
+
+/** Returns the files to test. A configuration that is only found in a folder is skipped if it expects nothing. */
+export function findTests(paths: readonly string[]): FoundTests {
   const seen = new Set<string>();
   const found = paths.flatMap((path) => {
     if (!statSync(path, { throwIfNoEntry: false })?.isDirectory())
       return findSpecs([path]).flatMap((file) => (isTla(file) && !isConfig(file) ? configsOf(file) : file));
-    const configs = listSpecs(path, ".cfg");
-    for (const each of configs) seen.add(each);
+    const all = listSpecs(path, "");
+    for (const each of all) seen.add(each);
+    const configs = all.filter(isConfig);
     const files = [...listSpecs(path), ...configs.filter((each) => hasExpectations(peek(each)))];
     if (files.length === 0) throw noSpecs(path, configs.length > 0 ? HOW : undefined);
     return files;
   });
   const files = [...new Set(found)];
-  // Other programs have `.cfg` files too.
-  const isOfTla = (file: string) =>
-    existsSync(moduleOf(file)) || /\b(SPECIFICATION|INIT|CONSTANTS?)\s/.test(peek(file));
-  const skipped = [...seen].filter((file) => !files.includes(file) && isOfTla(file));
+  const tested = new Set(files.map((file) => resolve(file)));
+  const skipped = [...seen].flatMap((file) => {
+    const reason = tested.has(resolve(file)) ? undefined : reasonToSkip(file);
+    return reason === undefined ? [] : { file, reason };
+  });
   return { specs: files.filter((file) => !isTla(file)), configs: files.filter(isTla), skipped };
 }
 
@@ -41,13 +64,21 @@ function isTla(path: string): boolean {
   return languageOfFile(path) === "tla";
 }
 
-/** Reads leniently, so that a stray file is no error, and a wrong encoding hides no expectation. */
-function peek(path: string): string {
-  return attempt(() => readFileSync(path, "utf8").replaceAll("\0", "")) ?? "";
+/** Returns undefined if nothing suggests that the file is a test. */
+function reasonToSkip(file: string): string | undefined {
+  if (isConfig(file)) {
+    // Other programs have `.cfg` files too.
+    const isOfTla = existsSync(moduleOf(file)) || /\b(SPECIFICATION|INIT|CONSTANTS?|INVARIANTS?)\s/.test(peek(file));
+    return isOfTla ? "no `\\* @everystep` comment" : undefined;
+  }
+  if (isTla(file)) return findExpectation(peek(file)) && IN_MODULE;
+  if (hasEnding(file, ".steps.txt")) return "the name does not end in `.steps`";
+  const mayBeConfig = suggestsConfig(basename(file)) || hasEnding(file, ".txt");
+  return mayBeConfig && isMisnamedConfig(file) ? "the name does not end in `.cfg`" : undefined;
 }
 
 export function moduleOf(config: string): string {
-  return join(dirname(config), namedModuleIn(peek(config))?.text ?? `${parse(config).name}.tla`);
+  return withActualEnding(join(dirname(config), namedModuleIn(peek(config))?.text ?? `${parse(config).name}.tla`));
 }
 
 function configsOf(module: string): readonly string[] {
@@ -58,8 +89,17 @@ function configsOf(module: string): readonly string[] {
   throw callError("E0771", `there is no configuration for \`${module}\``, hint);
 }
 
+export interface CompiledTest {
+  readonly compilation: FileCompilation<Outline>;
+  readonly chosen: ChosenModel;
+  /** That of the first expectation. */
+  readonly line: number;
+  /** The names under `POSTCONDITION` and `_POSSIBLE`. Only a complete search without a failure decides them. */
+  readonly afterSearch: readonly string[];
+}
+
 /**
- * Compiles a configuration with the claims that its expectations name. `line` is that of the first expectation.
+ * Compiles a configuration with the claims that its expectations name.
  *
  * @throws CallError if a file cannot be read, or an expectation is wrong
  */
@@ -67,16 +107,18 @@ export async function compileTest(
   path: string,
   { library, allowRead, env }: SpecOptions,
   readText: (path: string) => string,
-): Promise<{ readonly compilation: FileCompilation<Outline>; readonly chosen: ChosenModel; readonly line: number }> {
+): Promise<CompiledTest> {
   const source = new Source(path, readConfig(path, readText));
   const chosen = parseExpectations(source, parse(path).name);
   const named = [...chosen.expectations, ...(chosen.proofs ?? [])].filter((each) => "claim" in each);
   const claims = [...new Set(named.map(({ claim }) => claim))];
-  await refuseOtherSections(source, chosen);
+  const { config } = (await loadTla()).parseConfig(source.text, 0);
+  refuseOtherSections(source, config, chosen);
   const varying = expectsOnlyProofs(chosen)
     ? chosen.proofs?.[0]?.every.filter((name) => chosen.proofs?.every(({ every }) => every.includes(name)))
     : [];
   const compilation = await compileTlaFile(path, { library, allowRead, env, claims, varying }, readText);
+  refuseMarksInModules(compilation);
   const constraints = compilation.model?.constraints.map(({ name }) => name);
   for (const each of named) {
     const unknown = compilation.diagnostics.find(
@@ -89,12 +131,28 @@ export async function compileTest(
       throw wrongExpectation(source, each.span, message, suggestionHint(name, constraints));
     }
   }
-  return { compilation, chosen, line: source.position(chosen.span.start).line };
+  const afterSearch = config ? [...config.postconditions, ...config.possible].map(({ text }) => text) : [];
+  return { compilation, chosen, line: source.position(chosen.span.start).line, afterSearch };
 }
 
+function refuseMarksInModules({ input }: FileCompilation<Outline>): void {
+  for (const { name, text } of input ? [input, ...input.modules] : []) {
+    const mark = findExpectation(text);
+    if (mark) throw wrongExpectation(new Source(name, text), mark, IN_MODULE, "move this comment to the configuration");
+  }
+}
+
+type Sections = Record<
+  "invariants" | "properties" | "postconditions" | "possible",
+  readonly { readonly text: string }[]
+>;
+
 /** Refuses expectations that would take a name of `_POSSIBLE` or `POSTCONDITION` for an invariant. */
-async function refuseOtherSections(source: Source, { expectations, proofs = [] }: ChosenModel): Promise<void> {
-  const { config } = (await loadTla()).parseConfig(source.text, 0);
+function refuseOtherSections(
+  source: Source,
+  config: Sections | undefined,
+  { expectations, proofs = [] }: ChosenModel,
+): void {
   for (const each of [...expectations, ...proofs]) {
     if (config === undefined || !("claim" in each)) continue;
     const isIn = (names: readonly { readonly text: string }[]) => names.some(({ text }) => text === each.claim);

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join } from "node:path";
 import { namedModuleIn, wrongExpectation } from "../base/config-expectations.js";
 import { didYouMean, INCOMPLETE_CONFIG } from "../base/diagnostic.js";
@@ -11,7 +11,9 @@ import { attempt } from "./attempt.js";
 import type { FileCompilation, SpecOptions } from "./compile-file.js";
 import { confinedHost } from "./data-files.js";
 import { type CallError, callError, optionOfOtherLanguage, orCallError } from "./errors.js";
+import { filesBeside, withActualEnding } from "./file-names.js";
 import { refuseMissingFolder } from "./files.js";
+import { hasSameStem, listNearConfigs } from "./near-configs.js";
 
 /* Finds the files of a TLA+ model: the root module, its configuration, and the modules that it names. */
 
@@ -46,7 +48,7 @@ export async function compileTlaFile(
     if (!isNamed && !isConfig(path) && !existsSync(own)) {
       if (options.mayLackConfig) return { name: own, text: "" };
       const { config, behaviour } = defaultConfig(text, { ...options, name, findModule });
-      if (behaviour !== undefined && (behaviour.length === 0 || !mayMeanOtherConfig(name, options))) return config;
+      if (behaviour !== undefined && !mayMeanOtherConfig(name, options, behaviour.length > 0)) return config;
     }
     const found = isConfig(path) ? path : configOf(name, options, propose);
     return { name: found, text: readConfig(found, readText) };
@@ -129,12 +131,7 @@ export function isConfig(path: string): boolean {
 }
 
 function withEnding(path: string, ending: string): string {
-  return path.slice(0, -extname(path).length) + ending;
-}
-
-function filesBeside(path: string, ending: string): string[] {
-  const names = attempt(() => readdirSync(dirname(path))) ?? [];
-  return names.filter((name) => name.endsWith(ending)).sort();
+  return withActualEnding(path.slice(0, -extname(path).length) + ending);
 }
 
 const MAX_LISTED = 8;
@@ -149,7 +146,7 @@ function moduleBeside(path: string, { model, config }: SpecOptions, readText: (p
   if (model !== undefined) throw twoConfigs(path, `--model ${model}`);
   const text = attempt(() => readText(path)) ?? "";
   const named = namedModuleIn(text);
-  const module = named === undefined ? withEnding(path, ".tla") : join(dirname(path), named.text);
+  const module = named === undefined ? withEnding(path, ".tla") : withActualEnding(join(dirname(path), named.text));
   if (existsSync(module)) return module;
   if (named !== undefined) throw wrongExpectation(new Source(path, text), named.span, `there is no file \`${module}\``);
   if (!existsSync(path)) throw callError("E0701", `there is no file \`${path}\``, likelyConfig(path));
@@ -161,10 +158,11 @@ function moduleBeside(path: string, { model, config }: SpecOptions, readText: (p
   throw callError("E0771", `the configuration \`${path}\` has no module \`${basename(module)}\` beside it`, hint);
 }
 
-/** True if no option describes a model, and a configuration beside the module has no module of its own name. */
-function mayMeanOtherConfig(module: string, { claims = [], constants = {} }: SpecOptions): boolean {
-  if (claims.length + Object.keys(constants).length > 0) return false;
-  return filesBeside(module, ".cfg").some((name) => !existsSync(join(dirname(module), withEnding(name, ".tla"))));
+/** True if the default configuration would pass over the claims of a file beside the module. */
+function mayMeanOtherConfig(module: string, { claims = [], constants = {} }: SpecOptions, hasSteps: boolean): boolean {
+  if (claims.length > 0) return false;
+  const needsModel = hasSteps && Object.keys(constants).length === 0;
+  return listNearConfigs(module).some((name) => needsModel || hasSameStem(name, module));
 }
 
 function likelyConfig(path: string): string | undefined {
@@ -175,12 +173,12 @@ function likelyConfig(path: string): string | undefined {
 /** As in TLC, the ending of a configuration can be left out, and one that is not here can be beside the module. */
 function configOf(module: string, { model, config }: SpecOptions, propose: () => string | undefined): string {
   const ended = (name: string): string => (isConfig(name) ? name : `${name}.cfg`);
-  const beside = (name: string): string => join(dirname(module), ended(name));
+  const beside = (name: string): string => withActualEnding(join(dirname(module), ended(name)));
   const own = model === undefined ? withEnding(module, ".cfg") : beside(model);
-  const wanted = config === undefined ? [own] : [config, ended(config), beside(config)];
-  const found = wanted.find((path) => existsSync(path));
+  const pathsOf = (name: string) => [name, withActualEnding(ended(name)), beside(name), join(dirname(module), name)];
+  const found = (config === undefined ? [own] : pathsOf(config)).find((path) => existsSync(path));
   if (found !== undefined) return found;
-  const others = filesBeside(module, ".cfg");
+  const others = [...new Set([...filesBeside(module, ".cfg"), ...listNearConfigs(module)])];
   const proposal = config === undefined && model === undefined ? propose() : undefined;
   const otherwise = proposal === undefined ? "" : `; or ${proposal}`;
   const hint =

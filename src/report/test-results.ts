@@ -20,10 +20,17 @@ export interface TestOutcome {
   readonly ranges?: readonly string[] | undefined;
   /** The steps and claims for which the self-check of a proof reached a limit. */
   readonly unconfirmed?: readonly string[] | undefined;
-  /** The claims of a TLA+ configuration that no expectation names, and that have no verdict. */
+  /** The claims and other parts of the model that have no verdict, although that fails no test. */
   readonly undecided?: readonly string[] | undefined;
   readonly seconds: number;
 }
+
+/** A file, a model or a claim that was not tested. */
+export interface SkippedTest extends Pick<TestOutcome, "file" | "model" | "line"> {
+  readonly reason: string;
+}
+
+type JunitCase = TestOutcome & Partial<Pick<SkippedTest, "reason">>;
 
 /** Formats an outcome: `✓ specs/dijkstra.steps two   825 states, 412 ms`. If it failed, the reasons follow below. */
 export function formatOutcome(outcome: TestOutcome, column: number, style: Style): string {
@@ -63,16 +70,19 @@ function indent(text: string): string {
 }
 
 /**
- * Returns a JUnit file with a suite for each spec and a case for each model.
+ * Returns a JUnit file with a suite for each spec and a case for each model. Each undecided part of a model is a
+ * skipped case of its own.
  *
  * Tools that read it show one failure for each case and split class names at dots. They find the source position by
  * `file` and `line` of the case or the suite, or by a line of the failure that looks like one of a stack trace.
  */
-export function formatJunit(outcomes: readonly TestOutcome[]): string {
-  const suites = groupBy(outcomes, ({ file }) => file);
+export function formatJunit(outcomes: readonly TestOutcome[], skipped: readonly SkippedTest[] = []): string {
+  const open = [...outcomes.flatMap(listUndecided), ...skipped];
+  const all = [...outcomes, ...open.map((each) => ({ ...each, failures: [], counts: undefined, seconds: 0 }))];
+  const suites = groupBy(all, ({ file }) => file);
   const lines = [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites name="everystep" ${formatTotals(outcomes)}>`,
+    `<testsuites name="everystep" ${formatTotals(all)}>`,
     ...[...suites].flatMap(([file, cases]) => [
       `  <testsuite name="${escapeXml(file)}" file="${escapeXml(file)}" ${formatTotals(cases)}>`,
       ...cases.flatMap(formatCaseLines),
@@ -83,16 +93,24 @@ export function formatJunit(outcomes: readonly TestOutcome[]): string {
   return `${lines.join("\n")}\n`;
 }
 
-function formatTotals(outcomes: readonly TestOutcome[]): string {
-  const failures = outcomes.filter((outcome) => outcome.failures.length > 0).length;
-  const seconds = outcomes.reduce((sum, outcome) => sum + outcome.seconds, 0);
-  return `tests="${outcomes.length}" failures="${failures}" errors="0" time="${seconds.toFixed(3)}"`;
+function listUndecided({ file, line, model, undecided = [], unconfirmed = [] }: TestOutcome): SkippedTest[] {
+  const parts = [...undecided, ...unconfirmed.map((name) => `the proof's self-check for ${name}`)];
+  return parts.map((part) => ({ file, line, model: `${model}: ${part}`, reason: `not decided: ${part}` }));
 }
 
-function formatCaseLines({ file, line = 1, model, failures, seconds }: TestOutcome): string[] {
+function formatTotals(outcomes: readonly JunitCase[]): string {
+  const skippedCount = outcomes.filter(({ reason }) => reason !== undefined).length;
+  const skipped = skippedCount === 0 ? "" : ` skipped="${skippedCount}"`;
+  const failures = outcomes.filter((outcome) => outcome.failures.length > 0).length;
+  const seconds = outcomes.reduce((sum, outcome) => sum + outcome.seconds, 0);
+  return `tests="${outcomes.length}" failures="${failures}" errors="0"${skipped} time="${seconds.toFixed(3)}"`;
+}
+
+function formatCaseLines({ file, line = 1, model, failures, seconds, reason }: JunitCase): string[] {
   const name = model ?? "spec";
   const place = `classname="${escapeXml(toClassName(file))}" file="${escapeXml(file)}" line="${line}"`;
   const open = `    <testcase name="${escapeXml(name)}" ${place} time="${seconds.toFixed(3)}"`;
+  if (reason !== undefined) return [`${open}>`, `      <skipped message="${escapeXml(reason)}"/>`, "    </testcase>"];
   if (failures.length === 0) return [`${open}/>`];
   const message = failures.map((failure) => failure.split("\n", 1)[0]).join("; ");
   const text = [...failures.flatMap((failure) => failure.split("\n")), `    at ${name} (${file}:${line}:1)`];
@@ -105,6 +123,6 @@ function formatCaseLines({ file, line = 1, model, failures, seconds }: TestOutco
 
 /** Returns `specs.dijkstra` for `specs/dijkstra.steps`. */
 function toClassName(file: string): string {
-  const names = file.replace(/\.(steps|cfg)$/, "").split(/[\\/]/);
+  const names = file.replace(/\.(steps|cfg)$/i, "").split(/[\\/]/);
   return names.filter((name) => name !== "" && !/^\.+$/.test(name)).join(".");
 }

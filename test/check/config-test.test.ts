@@ -1,8 +1,9 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import type { CallError } from "../../src/base/call-error.js";
-import { hasExpectations } from "../../src/base/config-expectations.js";
+import { hasExpectations, parseExpectations } from "../../src/base/config-expectations.js";
 import { present } from "../../src/base/present.js";
+import { Source } from "../../src/base/source.js";
 import { compareConfig, expectsOneFailure } from "../../src/check/config-test.js";
 import { check } from "../../src/index.js";
 import { readSpec } from "../../src/node/files.js";
@@ -86,6 +87,22 @@ it.each([
   ["(*\n * @everystep holds Small\n *)", "@everystep"],
   ["\\*\u00a0@everystep\u00a0fails Typed", "@everystep"],
   ["\\* expected: @everystep fails Typed", "@everystep"],
+  ...[
+    "(* Expected: @everystep holds Small *)",
+    "(* a (* nested *) one: @everystep holds Small *)",
+    "(*\n - see @everystep\n holds Small *)",
+    '(* a 5" disk\n "@everystep holds Small" *)',
+    `(* ${mark("holds Small")} *)`,
+    "(* \\* a \\* b *) (* so @everystep holds Small *)",
+    "\\* by me@example.org: @everystep holds Small",
+    "\\* expected: @everystep Small holds",
+    "\\* (@everystep: holds Small)",
+    "// @everystep holds Small",
+    `${mark("holds Live")} \\* and @everystep holds Small`,
+    'CONSTANT S = "\\\\* \\\\*" (* so @everystep holds Small *)',
+  ].map((comment) => [comment, "@everystep"]),
+  ["(* so @EveryStep holds Small *)", "@EveryStep"],
+  ["\\* @everystep_holds Small", "@everystep_holds"],
   ["\\* everystep: holds Small", "everystep:"],
   ["\\* @expect holds Small", "@expect"],
   [`INVARIANT Zero (* why *) ${mark("fail Zero")}`, "fail"],
@@ -112,6 +129,20 @@ it.each([
   `\\* ${mark("deadlock")}`,
   `CONSTANT S = "(* @everystep deadlock"`,
 ])("takes `%s` for prose", (text) => expect(hasExpectations(text)).toBe(false));
+
+it.each([
+  `\\* ${mark("deadlock")}`,
+  `\\* INVARIANT Small ${mark("fails Small")}`,
+  "\\* write to team@everystep.example",
+  'CONSTANT S = "\\" @everystep deadlock"',
+])("reads nothing in `%s`", (line) => {
+  const source = new Source("M.cfg", `${mark("holds Typed")}\r${line}`);
+  expect(parseExpectations(source, "M").expectations).toMatchObject([{ claim: "Typed" }]);
+});
+
+it("does not skip a configuration whose only mark is misplaced", () => {
+  expect(hasExpectations("(* Expected: @everystep hold Small *)")).toBe(true);
+});
 
 it("reads expected proofs", async () => {
   const { chosen } = await compile(`${mark("proved Typed for every N, K \\* why")}\nSPECIFICATION Spec`);

@@ -63,3 +63,34 @@ it("lists what stays undecided if only a proof is expected", () => {
   });
   expect(stdout).toContain("Not decided: deadlock and Post.");
 });
+
+it("lists in JUnit all that was skipped or not decided", () => {
+  const claims = "invariant Low: n < 2\ninvariant One: n == 1";
+  const { status, stdout } = test(". --no-symmetry --junit /dev/stdout", {
+    "b.STEPS": `spec B\nvar n: 0..1 = 0\naction A { n := 0 }\n${claims}\nmodel m { proved Low }`,
+    "c.steps": "spec C\ntype P = symmetric 2\nvar p: P = any\ndone when true\nmodel m { states 1 }",
+    "c.steps.txt": "spec C",
+    "N.TLA": module("N", "INSTANCE TLC VARIABLE x INSTANCE M Two == x < 2 Post == FALSE One == x = 1"),
+    "N.CFG": "\\* @everystep proved Two\nSPECIFICATION Spec INVARIANT Zero CHECK_DEADLOCK FALSE",
+    "stop.Cfg": "\\* @everystep module N; fails Zero\nSPECIFICATION Spec POSTCONDITION Post _POSSIBLE One",
+    "M.cfg.txt": "\\* @everystep holds Zero\nSPECIFICATION Spec",
+    "O.tla": module("O", "\\* @everystep deadlock"),
+  });
+  const skipped = [...stdout.matchAll(/name="([^"]*)" classname.*\n *<skipped/g)].map(([, name]) => name);
+  expect(skipped).toEqual([
+    ...["m: deadlock", "m: One", "claim One", "m: states 1"],
+    ...["N: Zero", "N: deadlock", "N: Post", "N: One"],
+    ...["M.cfg", "M.cfg.txt", "O.tla", "c.steps.txt"],
+  ]);
+  expect(stdout).toContain('tests="17" failures="0" errors="0" skipped="12"');
+  expect(status).toBe(0);
+});
+
+it("lets `pcal` keep the claims of a configuration whose ending has capitals", () => {
+  const cwd = folderWith({
+    "M.TLA": module("M", "(* --algorithm M { variable x = 0; { a: x := 1 } } *)\nZero == x = 0"),
+    "M.CFG": "INVARIANT Zero",
+  });
+  const statuses = ["pcal", "check", "tlc"].map((command) => everystep([command, "M.TLA"], { cwd }).status);
+  expect(statuses).toEqual([0, 1, 12]);
+});

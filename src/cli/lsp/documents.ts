@@ -194,6 +194,6 @@ function listSpecs(folder: string, ending: string, isRecursive = true): readonly
     const path = join(folder, entry.name);
     if (entry.isDirectory())
       return !isRecursive || /^\.|^node_modules$/.test(entry.name) ? [] : listSpecs(path, ending);
-    return entry.name.endsWith(ending) ? [path] : [];
+    return entry.name.toLowerCase().endsWith(ending) ? [path] : [];
   });
 }

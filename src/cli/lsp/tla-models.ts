@@ -22,11 +22,12 @@ export function isConfig(path: string): boolean {
 /** Returns the names of the configurations of a module, its own first, or those of the modules of a configuration. */
 export function partnersOf(path: string, read: ReadText): readonly string[] {
   const names = (attempt(() => readdirSync(dirname(path))) ?? []).sort();
-  const modules = names.filter((name) => name.endsWith(".tla"));
+  const modules = names.filter((name) => /\.tla$/i.test(name));
   const textOf = (name: string): string => read(join(dirname(path), name)) ?? "";
   let used: readonly string[] | undefined;
   const modulesOf = (config: string): readonly string[] => {
-    if (modules.includes(namesakeOf(config))) return [namesakeOf(config)];
+    const namesake = modules.findLast((module) => parse(module).name === parse(config).name);
+    if (namesake !== undefined) return [namesake];
     // Other programs have `.cfg` files too.
     if (!/^\s*(SPECIFICATION|INIT|CONSTANTS?)\b/m.test(textOf(config))) return [];
     const parts = modules.filter((module) => parse(config).name.includes(parse(module).name));
@@ -36,7 +37,8 @@ export function partnersOf(path: string, read: ReadText): readonly string[] {
   };
   if (isConfig(path)) return modulesOf(basename(path));
   const configs = names.filter((name) => isConfig(name) && modulesOf(name).includes(basename(path)));
-  return configs.sort((one, other) => Number(other === namesakeOf(path)) - Number(one === namesakeOf(path)));
+  const isOwn = (config: string): boolean => parse(config).name === parse(path).name;
+  return configs.sort((one, other) => Number(isOwn(other)) - Number(isOwn(one)));
 }
 
 export function pairOf(path: string, partner = namesakeOf(path)): ModelPaths {

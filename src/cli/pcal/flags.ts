@@ -30,7 +30,7 @@ export function parseFlags(args: readonly string[]): PcalFlags {
   }
   const [file] = files;
   if (file === undefined || files.length > 1) throw wrongCall("`everystep pcal` needs exactly one module");
-  return { ...flags, ...(flags.reportLabels && { label: true }), stem: file.replace(/\.tla$/, "") };
+  return { ...flags, ...(flags.reportLabels && { label: true }), stem: file.replace(/\.tla$/i, "") };
 }
 
 /** Removes the value of the flag from `rest`. */

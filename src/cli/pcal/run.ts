@@ -4,6 +4,7 @@ import { limits } from "../../base/limits.js";
 import { Source } from "../../base/source.js";
 import { loadTla, type Rewritten } from "../../languages.js";
 import { CallError } from "../../node/errors.js";
+import { withActualEnding } from "../../node/file-names.js";
 import { readBytes, refuseUnwritable, writeOutput } from "../../node/files.js";
 import { formatDiagnostics } from "../../report/diagnostics.js";
 import { sanitize } from "../../report/printable-text.js";
@@ -25,7 +26,9 @@ export async function runPcal(args: readonly string[]): Promise<number> {
 }
 
 async function translateFile({ stem, unixEOL, ...options }: PcalFlags): Promise<number> {
-  const [path, configPath, oldPath] = [`${stem}.tla`, `${stem}.cfg`, `${stem}.old`];
+  const path = withActualEnding(`${stem}.tla`);
+  const configPath = withActualEnding(`${stem}.cfg`);
+  const oldPath = `${stem}.old`;
   const bytes = readBytes(path, limits.fileSize.value);
   const module = decode(bytes);
   const source = new Source(path, module.text);

@@ -7,6 +7,7 @@ import type { Outline } from "../../engine/outline.js";
 import { loadTla, type TlaCompilation, type TlcView } from "../../languages.js";
 import { tlcHost } from "../../node/data-files.js";
 import { cannotWrite, orCallError } from "../../node/errors.js";
+import { hasEnding, withActualEnding } from "../../node/file-names.js";
 import { isSameFile, refuseUnwritable } from "../../node/files.js";
 import { javaClassFinder, readConfig } from "../../node/tla-files.js";
 import { formatDiagnostic } from "../../report/diagnostics.js";
@@ -33,7 +34,7 @@ type Refused = Pick<TlaCompilation, "diagnostics"> & Partial<TlaCompilation>;
  */
 export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: string) => void): Promise<Job | number> {
   const { compileTla, statusOfRefusal, TlcView } = await loadTla();
-  const name = flags.module.endsWith(".tla") ? flags.module : `${flags.module}.tla`;
+  const name = hasEnding(flags.module, ".tla") ? flags.module : `${flags.module}.tla`;
   const near = isAbsolute(name) ? [dirname(name)] : [".", dirname(name)];
   const folders = [
     ...new Set([...near, ...flags.library, ...flags.classPath.filter((each) => !/\.jar$|\*$/.test(each))]),
@@ -129,8 +130,8 @@ function refuseOverwriting(input: string, flags: TlcFlags): void {
 }
 
 function configOf(module: string, given: string | undefined): string {
-  if (given === undefined) return module.replace(/tla$/, "cfg");
-  const name = /\.(cfg|tla)$/.test(given) ? given : `${given}.cfg`;
+  if (given === undefined) return withActualEnding(module.replace(/tla$/i, "cfg"));
+  const name = /\.(cfg|tla)$/i.test(given) ? given : `${given}.cfg`;
   const beside = join(dirname(module), name);
   return isAbsolute(name) || !existsSync(beside) || (!isAbsolute(module) && existsSync(name)) ? name : beside;
 }

@@ -116,6 +116,7 @@ describe("the first signal", () => {
     expect(status).toBe(3);
     expect(stdout()).toMatch(/✓ a\.steps +one .*\n✓ a\.steps +two .*\n✗ b\.steps +m .*\n.*interrupted/);
     expect(stdout()).toContain("2 passed, 1 failed, 2 not run");
+    expect(readFileSync(join(cwd, "out.xml"), "utf8").match(/<skipped message="not run/g)).toHaveLength(2);
   });
 
   it("SIGHUP is nothing to a command that prints elsewhere than to a terminal", async () => {

@@ -1,0 +1,22 @@
+/* The names of files as people save them. The case of an ending never counts, so all platforms find the same files. */
+import { existsSync, readdirSync } from "node:fs";
+import { dirname, join, parse } from "node:path";
+import { attempt } from "./attempt.js";
+
+/** @param ending in lower case */
+export function hasEnding(path: string, ending: string): boolean {
+  return path.toLowerCase().endsWith(ending);
+}
+
+export function filesBeside(path: string, ending = ""): string[] {
+  const names = attempt(() => readdirSync(dirname(path))) ?? [];
+  return names.filter((name) => hasEnding(name, ending)).sort();
+}
+
+/** Returns the path of `A.CFG` for `A.cfg`, if only that file exists. */
+export function withActualEnding(path: string): string {
+  if (existsSync(path)) return path;
+  const { name, ext } = parse(path);
+  const found = filesBeside(path, ext.toLowerCase()).find((each) => parse(each).name === name);
+  return found === undefined ? path : join(dirname(path), found);
+}
