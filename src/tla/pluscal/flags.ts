@@ -40,7 +40,7 @@ export interface Retranslated extends Translated {
   readonly flags: PlusCalOptions;
 }
 
-/** Translates an algorithm with the flags that its file records, or else with those that the text leaves no doubt of. */
+/** Translates an algorithm with the flags that its file records, and those that are evident from its text. */
 export function retranslate(file: Markers & { readonly text: string; readonly start: number }): Retranslated {
   const { text, start, body } = file;
   const using = (flags: PlusCalOptions): Retranslated => ({
