@@ -2,6 +2,7 @@ import { explainNoInitialState, MAY_BE_EMPTY } from "../../src/prove/report/init
 import { listBasis } from "../../src/prove/report/scope.js";
 import { formatScope, formatSize } from "../../src/prove/report/verdicts.js";
 import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
+import { describeCrashCaveat } from "../../src/report/advice/crashes.js";
 import { joinWords, pluralize } from "../../src/report/phrases.js";
 import { inLanguage } from "../../src/report/values.js";
 
@@ -68,10 +69,13 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
   const proved = isPartial ? `Only the ${subjectOf(table)} is proved` : "Proved";
   const where = basis ? `in every behaviour of ${basis.specification}` : "for ever";
   const reason = `All rows are true initially, and every step preserves them. So they are true ${where}.`;
+  const caveats = (table.crashCaveats ?? []).flatMap((each) => [describeCrashCaveat(each), each.repair?.advice ?? ""]);
   return {
-    tone: isPartial ? "warn" : "good",
+    tone: isPartial || caveats.length > 0 ? "warn" : "good",
     title: `${proved}${formatScope(table)}: ${listNames(names)}`,
-    text: [reason, ...(table.mayBeEmpty ? [MAY_BE_EMPTY] : []), ...(basis ? listBasis(basis) : [])].join(" "),
+    text: [reason, ...caveats, ...(table.mayBeEmpty ? [MAY_BE_EMPTY] : []), ...(basis ? listBasis(basis) : [])].join(
+      " ",
+    ),
   };
 }
 

@@ -157,7 +157,7 @@ export async function checkSpec(
   const { notes = [], crashCaveats = [] } = result;
   const crashTraces = crashCaveats
     .filter(isSerious)
-    .flatMap((each) => formatCrashTraces(each, { style: plain, source, full: false }));
+    .flatMap((each) => formatCrashTraces(each, { style: plain, source, full: false, lanes: false }));
   const remarks = crashCaveats.flatMap((each) =>
     isSerious(each) ? [] : { message: describeCrashCaveat(each), line: undefined },
   );

@@ -117,7 +117,8 @@ function caveatOf(question: CrashQuestion, found: CheckResult): CrashCaveat | un
   return { kind, claims, faults, undecided, repair: variant.repair?.([...claims, ...faults].flatMap(stepsOf)) };
 }
 
-function stepsOf(found: ClaimResult | FaultResult): TraceStep[] {
+/** Includes the step that closes a loop, or that ends in an error. */
+export function stepsOf(found: Pick<ClaimResult, "trace"> | FaultResult): TraceStep[] {
   const { states = [], loop } = found.trace ?? {};
   const last = "step" in found ? found.step : loop?.back;
   return [...states.map(({ step }) => step), last].filter((step) => step !== undefined);

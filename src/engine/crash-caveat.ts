@@ -21,3 +21,7 @@ export interface CrashEdit {
   readonly span: Span;
   readonly text: string;
 }
+
+export function applyEdits(old: string, edits: readonly CrashEdit[]): string {
+  return edits.reduceRight((text, edit) => text.slice(0, edit.span.start) + edit.text + text.slice(edit.span.end), old);
+}

@@ -105,6 +105,8 @@ export interface CrashCaveat {
   readonly claims: readonly ClaimResult[];
   /** The failed assertions and errors that a crash at `done` would cause. */
   readonly faults: readonly FaultResult[];
+  /** In a proof for many values of constants, those of the first counterexample: `N = 3`. */
+  readonly size?: string | undefined;
   /** The claims for which this is not known, with the limit that ended the extra search or with another reason. */
   readonly undecided?:
     | { readonly claims: readonly string[]; readonly cut?: Cut | undefined; readonly reason?: string | undefined }

@@ -190,15 +190,20 @@ function fillAdvice(text: string): string[] {
   return fillLines(text.match(/(?:`[^`]*`|\S)+/g) ?? [], " ", REPORT_WIDTH);
 }
 
+interface CrashDisplay extends SourceDisplay {
+  /** True if the traces are those of the repaired spec. */
+  readonly isRepaired?: boolean;
+}
+
 /** Formats the traces of a caveat, and its repair. */
-export function formatCrashBlocks(caveat: CrashCaveat, options: SourceDisplay): string[][] {
+export function formatCrashBlocks(caveat: CrashCaveat, options: CrashDisplay): string[][] {
   const traces = formatCrashTraces(caveat, options);
   if (caveat.repair === undefined) return traces;
   return [...traces, [...describeUndecided(caveat), sanitize(caveat.repair.advice)].flatMap(fillAdvice)];
 }
 
 /** Formats the first counterexample of a caveat, or with `full` all of them. */
-export function formatCrashTraces({ kind, claims, faults }: CrashCaveat, options: SourceDisplay): string[][] {
+export function formatCrashTraces({ kind, claims, faults }: CrashCaveat, options: CrashDisplay): string[][] {
   const { style, full } = options;
   const shown = (blocks: string[][]): string[][] => (full ? blocks : blocks.slice(0, 1));
   if (kind !== "crash at done") return shown(claims.map((claim) => formatCrashOnlyLines(claim, options)));
@@ -209,7 +214,8 @@ export function formatCrashTraces({ kind, claims, faults }: CrashCaveat, options
     ...faults.map((fault) => formatFaultLines(fault, options)),
     ...claims.filter((claim) => claim.kind === "deadlock").map(format),
   ];
-  const condition = style.caution("A process at `done` cannot crash. If it could, this would happen.");
+  const supposed = options.isRepaired ? "With the last label proposed below" : "If it could";
+  const condition = style.caution(`A process at \`done\` cannot crash. ${supposed}, this would happen.`);
   return shown(blocks).map((block) => [condition, ...block]);
 }
 

@@ -160,6 +160,15 @@ describe("caveats about crashes", () => {
     expect(await remark(spec, { maxStates: 50 })).toBe(`${unknown} at 50 states.`);
   });
 
+  it("keeps the verdict if the extra search is interrupted", async () => {
+    const signal = { aborted: false, reason: undefined };
+    const options = { signal, onProfile: () => Object.assign(signal, { aborted: true }) };
+    const spec = `${HEAD} var n: int = 0  process Db { a: n := n + 1  on crash { goto a } } invariant C: n >= 0`;
+    const result = await check(modelOf(spec), options);
+    expect([result.status, result.cut]).toEqual(["holds", undefined]);
+    expect(sentencesOf(result)).toMatch(/^It is not known .*: that search was interrupted\.$/);
+  });
+
   it("does not decide a refinement of a spec with the same rule", async () => {
     const result = await check(modelOf(`${HEAD + DB} refines C from "a.steps"`, HEAD + DB));
     expect(sentencesOf(result)).toMatch(/^It is not known .* break C: the refined spec needs a last label too\.$/);

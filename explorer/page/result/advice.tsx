@@ -62,8 +62,8 @@ export function CrashTraces({ traces }: { readonly traces: readonly string[] }) 
   if (traces.length === 0) return null;
   return (
     <details class="suggestion">
-      <summary>Show how</summary>
-      <pre class="rejection">{traces.join("\n\n")}</pre>
+      <summary>Show the trace</summary>
+      <pre>{traces.join("\n\n")}</pre>
     </details>
   );
 }

@@ -150,7 +150,6 @@ function Done({ session, spec, report }: DoneProps) {
           {report.fault && <SpecErrors session={session} errors={[report.fault]} class="errors fault" />}
         </div>
         {report.rejection && <pre class="rejection">{report.rejection}</pre>}
-        <CrashTraces traces={report.crashTraces} />
         {[...(surprises ?? []), ...noStart].map((line) => (
           <p key={line} class="surprise">
             <Prose text={line} />
@@ -170,6 +169,7 @@ function Done({ session, spec, report }: DoneProps) {
           <Advice session={session} advice={[...report.advice, ...(isOutdated ? report.modelAdvice : [])]} />
         )}
         <Proposal session={session} spec={spec} />
+        <CrashTraces traces={report.crashTraces} />
         {labOf(spec) === undefined && <UncheckedOffer session={session} claims={report.unchecked} />}
         {tone === "good" && <ProveOffer session={session} />}
         <ComparisonButton session={session} />

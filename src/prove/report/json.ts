@@ -1,6 +1,6 @@
 import type { Source } from "../../base/source.js";
 import { toDiagnosticJson, toSpanJson } from "../../report/diagnostics.js";
-import { toFaultJson, toTraceJson } from "../../report/formats/json.js";
+import { toCrashCaveatJson, toFaultJson, toTraceJson } from "../../report/formats/json.js";
 import type { CounterexampleToInduction, ProofResult, ProofVerdict } from "../result.js";
 import { hasErrorVerdict } from "./verdicts.js";
 
@@ -14,6 +14,7 @@ export function formatProofJson({ smt: _, ...result }: ProofResult, source: Sour
       ...toVerdictJson(claim, source),
       at: toSpanJson(span, source),
     })),
+    crashCaveats: result.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
     errors: hasErrorVerdict(result) ? toVerdictJson(result.errors, source) : undefined,
   };
   return `${JSON.stringify(document, undefined, 2)}\n`;

@@ -28,6 +28,8 @@ export function emptyResult(model: Outline, names: readonly string[] = []): Proo
 
 /** Returns the result of a proof that was ended from outside. If memory ran out, no answer of the solver counts. */
 export function cutShort(known: ProofResult, cut: Cut): ProofResult {
+  // The proof had ended, and only the one for the caveat was running.
+  if (known.crashCaveats !== undefined && known.cut === undefined) return known;
   const isTrusted = cut.kind !== "memory";
   if (known.status === "proved" && isTrusted) return known;
   const open = { status: "undecided", reason: describeCut(cut) } as const;

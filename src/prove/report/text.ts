@@ -1,8 +1,9 @@
+import { describeCrashCaveat } from "../../report/advice/crashes.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
 import { joinBlocks, joinWords, pluralize } from "../../report/phrases.js";
 import { padToWidth, sanitize, widthOf } from "../../report/printable-text.js";
 import type { Style } from "../../report/style.js";
-import { formatHeadingLines } from "../../report/text.js";
+import { formatCrashBlocks, formatHeadingLines } from "../../report/text.js";
 import { inLanguage } from "../../report/values.js";
 import { listUncheckedAlgorithms } from "../../report/verdict.js";
 import type { FoundInvariant, ProofBasis, ProofResult, ProofStatus } from "../result.js";
@@ -22,13 +23,16 @@ function formatBlocks(result: ProofResult, display: ProofDisplay): string {
   const claims = formatClaimLines(result, style);
   const { noInitialState, mayBeEmpty } = result.errors;
   const remarks = [...(mayBeEmpty ? [MAY_BE_EMPTY] : []), ...listUnconfirmed(result), ...listLimits(result)];
+  const { crashCaveats = [] } = result;
+  const caveats = crashCaveats.map(describeCrashCaveat).flatMap(wrap).map(style.caution);
   return joinBlocks([
     formatHeadingLines(result, style),
     ...formatEvidence(result, display),
+    ...crashCaveats.flatMap((caveat) => formatCrashBlocks(caveat, { ...display, isRepaired: true })),
     formatLemmaLines(result),
     formatConjectureLines(result),
     claims.length === 0 ? [] : [style.strong("Claims"), ...claims],
-    [...formatConclusion(result, style), ...remarks.flatMap(wrap)],
+    [...formatConclusion(result, style), ...caveats, ...remarks.flatMap(wrap)],
     (noInitialState ? explainNoInitialState(noInitialState) : []).flatMap(wrap),
     listUncheckedAlgorithms(result.pluscal).flatMap(wrap),
     listAdvice(result).flatMap(wrap),

@@ -4,10 +4,12 @@ import { transitionSources } from "../../typed/interpreter/semantics/successors.
 import { type Sizes, sizesOf } from "../check/every.js";
 import { isProvable } from "../check/obligations.js";
 import { ownSize } from "../check/small-sizes.js";
+import { findCrashCaveat, mayHaveCrashCaveat, SPARE_CRASH_WORK } from "../crash-caveat.js";
 import { Deadline, OutOfTime } from "../deadline.js";
 import { Unencodable } from "../encode/system.js";
 import { DEFAULT_PROOF_SECONDS } from "../options.js";
 import { Problem, type ProofInput, ProofRefused, type Size } from "../problem.js";
+import { proveClaims } from "../prove.js";
 import type { ProofVerdict } from "../result.js";
 import { scopeOf, withSize } from "../scope.js";
 import type { Solver } from "../solver/session.js";
@@ -39,7 +41,18 @@ export async function proofTable(input: ProofInput, solver: Solver, options: Tab
     else if (table.snapshot().status === "fails") table.stop(error.message);
     else throw new ProofRefused([{ source: table.model.source, ...error.diagnostic }]);
   }
-  return table.snapshot();
+  return withCrashCaveat(table.snapshot(), table, options);
+}
+
+async function withCrashCaveat(table: ProofTable, maker: TableMaker, { every }: TableOptions): Promise<ProofTable> {
+  const { model, problem, solver, deadline } = maker;
+  if (table.status !== "proved" || !mayHaveCrashCaveat(model)) return table;
+  const claims = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
+  const seconds = (deadline.stopTime - performance.now()) / 1000;
+  const caveat = await findCrashCaveat({ model, problem, claims }, (repaired) =>
+    proveClaims(Problem.forEvery(repaired, every), solver, { claims, every, seconds }, 0, SPARE_CRASH_WORK),
+  );
+  return caveat === undefined ? table : { ...table, crashCaveats: [caveat] };
 }
 
 class TableMaker {

@@ -16,7 +16,7 @@ export interface TableOptions extends Pick<ProofOptions, "every" | "seconds"> {
 }
 
 export interface ProofTable
-  extends Pick<ProofResult, "constants" | "derived" | "every" | "scope" | "basis" | "pluscal">,
+  extends Pick<ProofResult, "constants" | "derived" | "every" | "scope" | "basis" | "pluscal" | "crashCaveats">,
     Pick<ProofVerdict, "noInitialState" | "mayBeEmpty"> {
   /** Only `proved` is a proof: all cells can be `kept` while the guard is still working. */
   readonly status: "working" | "proved" | "not-inductive" | "fails" | "undecided";

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import { cover, type Source } from "../../base/source.js";
+import { applyEdits } from "../../engine/crash-caveat.js";
 import type { CrashCaveat } from "../../engine/result.js";
 import { formatCutReason, joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
@@ -15,12 +16,12 @@ export function isSerious({ kind }: CrashCaveat): boolean {
 
 /** Returns the sentence for a verdict. */
 export function describeCrashCaveat(caveat: CrashCaveat): string {
-  const { kind, claims, faults } = caveat;
+  const { kind, claims, faults, size } = caveat;
   if (claims.length + faults.length === 0) return describeUndecided(caveat).join("");
   const names = claims.filter((claim) => claim.kind !== "deadlock").map(({ name }) => sanitize(name));
   switch (kind) {
     case "crash at done":
-      return `A crash after the last statement would ${describeHarm(caveat, names)}.`;
+      return `A crash after the last statement would ${describeHarm(caveat, names)}${size ? `, for ${sanitize(size)}` : ""}.`;
     case "possible only by crash":
       return `From some state, only a crash leads to ${joinWords(names)}.`;
     case "reachable only by crash":
@@ -44,7 +45,7 @@ export function describeUndecided({ kind, undecided }: CrashCaveat): string[] {
   if (undecided === undefined) return [];
   const { claims, cut, reason = "" } = undecided;
   const names = joinWords(claims.filter((name) => name !== "deadlock").map(sanitize), "or");
-  const harm = names === "" ? "cause a deadlock or an error" : `break ${names}`;
+  const harm = names === "" ? `cause ${claims.length === 0 ? "" : "a deadlock or "}an error` : `break ${names}`;
   const question =
     kind === "crash at done" ? `a crash after the last statement would ${harm}` : `only a crash leads to ${names}`;
   const cause = cut ? `that search was ${formatCutReason(cut)}` : sanitize(reason).replace(/\.$/, "");
@@ -56,10 +57,7 @@ export function adviseOnCrashes({ kind, repair }: CrashCaveat, source: Source): 
   if (!repair?.edits.length) return [];
   const { advice, edits } = repair;
   const span = cover(present(edits[0]).span, present(edits.at(-1)).span);
-  const pieces = edits.map((edit, at) => {
-    const next = edits[at + 1]?.span.start ?? span.end;
-    return edit.text + source.text.slice(edit.span.end, next);
-  });
+  const text = applyEdits(source.text.slice(0, span.end), edits).slice(span.start);
   const label = kind === "crash at done" ? "Check that crash" : "Let crashes stop";
-  return [{ text: sanitize(advice), repair: { label, span, text: pieces.join("") } }];
+  return [{ text: sanitize(advice), repair: { label, span, text } }];
 }

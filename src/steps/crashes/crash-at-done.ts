@@ -33,16 +33,9 @@ export function withCrashAtDone(original: Model): CrashVariant | undefined {
     processes: widened.processes.map((each) => (counters.has(each.pc) ? crashingAtDone(each) : each)),
     claims: widened.claims.map((each) => (each.kind === "inductive invariant" ? { ...each, kind: "invariant" } : each)),
   };
-  const readsLabel = (value: Expr): boolean =>
-    hasPart(value, [], (part) => part.kind === "variable" && counters.has(part.slot));
-  const sharingLabels = original.claims.filter(
-    ({ refinement }) =>
-      refinement !== undefined &&
-      (refinement.parts.some(({ value }) => readsLabel(value)) || findEndingProcesses(refinement.abstract).length > 0),
-  );
   return {
     model,
-    excluded: { claims: sharingLabels.map(({ name }) => name), reason: "the refined spec needs a last label too" },
+    excluded: { claims: findSharingRefinements(original), reason: "the refined spec needs a last label too" },
     restate: (claim) => (claim.waits ? { ...claim, waits: claim.waits.filter(({ from }) => from !== "done") } : claim),
     repair: (steps) => {
       const crashed = new Set(steps.filter(({ from }) => from === "done").map(({ name }) => name));
@@ -50,6 +43,19 @@ export function withCrashAtDone(original: Model): CrashVariant | undefined {
       return lastLabelRepair(concerned, original);
     },
   };
+}
+
+/** Returns the refinements whose abstract spec has the labels of such a process, or has such a process itself. */
+export function findSharingRefinements(model: Model): string[] {
+  const counters = new Set(findEndingProcesses(model).map(({ process }) => process.pc));
+  const readsLabel = (value: Expr): boolean =>
+    hasPart(value, [], (part) => part.kind === "variable" && counters.has(part.slot));
+  const sharingLabels = model.claims.filter(
+    ({ refinement }) =>
+      refinement !== undefined &&
+      (refinement.parts.some(({ value }) => readsLabel(value)) || findEndingProcesses(refinement.abstract).length > 0),
+  );
+  return sharingLabels.map(({ name }) => name);
 }
 
 /** Adds to `done when` the rule that a spec may stop if all processes are at `done`. */

@@ -22,8 +22,14 @@ export function lastLabelRepair(ending: readonly EndingProcess[], model: Model):
   };
 }
 
-function addLastLabel({ process, exits, lastLabel, tests }: EndingProcess, { source, tree }: Model): CrashRepair {
-  const label = lastLabel ?? unusedName("end", source);
+/** Returns the name of the last label after the repair. */
+export function lastLabelOf({ lastLabel }: EndingProcess, source: Source): string {
+  return lastLabel ?? unusedName("end", source);
+}
+
+function addLastLabel(ending: EndingProcess, { source, tree }: Model): CrashRepair {
+  const { process, exits, lastLabel, tests } = ending;
+  const label = lastLabelOf(ending, source);
   const widened = tests.map(({ span }): CrashEdit => {
     const text = source.slice(span);
     const start = span.start + present(scan(text).tokens.findLast((token) => token.text === "done")).span.start;

@@ -47,6 +47,11 @@ function formsOf(random: Random) {
         either ${steps.map((body, at) => `{ when pc[i] == ${LABELS[at]}  ${plain(body)} }`).join(" or ")} }
       action Crash(i in Proc) { when pc[i] != end  ${plain(crash)} }
       done when true  invariant Live: enabled Step(_) or ${done} or forall i in Proc: pc[i] == end`,
+    late: `${head} type Label = a | b | c | end | down  var pc: Proc -> Label = [_: a]  var mine: Proc -> 0..2 = [_: 0]
+      ${fair} action Step(i in Proc) {
+        either ${steps.map((body, at) => `{ when pc[i] == ${LABELS[at]}  ${plain(body)} }`).join(" or ")} }
+      action Crash(i in Proc) { when pc[i] != down  ${plain(crash.replace("done", "down"))} }
+      done when true  invariant Live: enabled Step(_) or ${done} or forall i in Proc: pc[i] in {end, down}`,
   };
 }
 
@@ -54,11 +59,16 @@ it("a crash has the states of the written form, and the verdicts of an unfair ac
   const random = seeded(59);
   const differing = new Set<string>();
   for (let round = 0; round < 60; round++) {
-    const { short, written, actions } = formsOf(random);
+    const { short, written, actions, late } = formsOf(random);
     const result = await checkWithBoth(short);
     const { Live, ...others } = statusesOf(await check(modelOf(actions), { continue: true }));
     const expected: Record<string, string | undefined> = { ...others, deadlock: Live };
     expect(statusesOf(result), short).toEqual(expected);
+    const withLateCrash = statusesOf(await check(modelOf(late), { continue: true }));
+    const broken = result.claims.filter(
+      ({ name, status }) => status === "holds" && withLateCrash[name === "deadlock" ? "Live" : name] === "fails",
+    );
+    expect(result.crashCaveats?.[0]?.claims ?? [], short).toMatchObject(broken.map(({ name }) => ({ name })));
     const long = await check(modelOf(written), { continue: true });
     expect(result.counts, short).toEqual(long.counts);
     for (const { name, status } of long.claims) if (status !== expected[name]) differing.add(name);
