@@ -151,6 +151,8 @@ export interface InternalOptions extends CheckOptions {
   readonly reclaimMemory?: (() => Promise<void>) | undefined;
   /** The workers that the user has asked for, which may be more than `workers`. */
   readonly wantedWorkers?: number | undefined;
+  /** Stops the search like an interrupt, soon after it has taken more steps. */
+  readonly maxSteps?: number | undefined;
   /** See `ReduceOptions`. */
   readonly reduced?: Outline | undefined;
   /** Looks for no violation of a temporal claim during the search. */

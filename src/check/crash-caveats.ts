@@ -16,9 +16,10 @@ import { startClock } from "./progress.js";
 
 type Check = (model: Outline, options: InternalOptions) => Promise<CheckResult>;
 
-/** A variant may have this many times the states and the depth of its model, and the spare ones. */
+/** A variant may have this many times the states, steps and depth of its model, and the spare ones. */
 const GROWTH = 4;
 const SPARE_DEPTH = 1000;
+const STEPS_PER_SPARE_STATE = 8;
 const STATES = {
   generated: { spare: 250_000, max: 10_000_000 },
   reference: { spare: 5000, max: 200_000 },
@@ -52,6 +53,7 @@ export async function withCrashCaveats(
       seconds: options.seconds && Math.max(0, options.seconds - spent),
       onProgress: ({ queue }) => options.onProgress?.({ states, steps, depth, queue, seconds: totalSeconds() }),
     });
+    if (found.cut && found.counts.steps > maxStepsAfter(result)) return cutAtSteps(found, maxStepsAfter(result));
     return found.cut?.kind === "time" ? { ...found, cut: { kind: "time", seconds: options.seconds ?? 0 } } : found;
   };
   const crashCaveats: CrashCaveat[] = [];
@@ -65,7 +67,8 @@ export async function withCrashCaveats(
 }
 
 /** Keeps the resources and reductions of a check, but not its checkpoints and listeners. */
-function optionsAfter({ counts, engine }: CheckResult, options: InternalOptions): InternalOptions {
+function optionsAfter(result: CheckResult, options: InternalOptions): InternalOptions {
+  const { counts, engine } = result;
   const { keeper, from, why, onRestart, onProfile, onDecided, onSlowdown, ...kept } = options;
   const { spare, max } = STATES[engine.name];
   return {
@@ -73,8 +76,21 @@ function optionsAfter({ counts, engine }: CheckResult, options: InternalOptions)
     engine: engine.name,
     continue: true,
     maxStates: Math.min(GROWTH * counts.states + spare, max, options.maxStates ?? max),
+    maxSteps: maxStepsAfter(result),
     maxDepth: Math.min(GROWTH * counts.depth + SPARE_DEPTH, options.maxDepth ?? Number.POSITIVE_INFINITY),
   };
+}
+
+/** Few states can have many steps, for example if each restart doubles the range of a `pick`. */
+function maxStepsAfter({ counts, engine }: CheckResult): number {
+  return GROWTH * counts.steps + STEPS_PER_SPARE_STATE * STATES[engine.name].spare;
+}
+
+/** `Cut` has no kind for a limit on steps, so the undecided claims get it as their reason. */
+function cutAtSteps(found: CheckResult, limit: number): CheckResult {
+  const reason = `that search was cut off at ${limit.toLocaleString("en-US")} steps`;
+  const claims = found.claims.map((claim) => (claim.status === "undecided" ? { ...claim, reason } : claim));
+  return { ...found, claims, cut: undefined };
 }
 
 interface CrashQuestion {

@@ -136,6 +136,7 @@ function start<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): StartedSearch<S
   // Undefined while `startSearch` runs, which may call `stop`.
   let search: Search<S> | undefined;
   const isDiscarded = (): boolean => search !== undefined && reduction.retryAfter(search) !== undefined;
+  const hasTooManySteps = (): boolean => (search?.counters.steps ?? 0) > (options.maxSteps ?? Number.POSITIVE_INFINITY);
   if (reduction.isRestarted) options.onRestart?.("everystep 0.1.0 may have counted symmetric states twice");
   const started = startSearch(
     reduction.engine,
@@ -148,7 +149,7 @@ function start<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): StartedSearch<S
       from: reduction.isRestarted || isLowered(from) ? undefined : from,
       stop: () => {
         if (search !== undefined && search.follow === undefined) progress.reportInitial(search.counters);
-        return stop() || isDiscarded();
+        return stop() || isDiscarded() || hasTooManySteps();
       },
     },
     claims,

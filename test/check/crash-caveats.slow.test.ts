@@ -160,9 +160,14 @@ describe("caveats about crashes", () => {
     expect(await remark(spec, { maxStates: 50 })).toBe(`${unknown} at 50 states.`);
   });
 
+  it.each(["reference", "generated"] as const)("ends if few states have ever more steps: %s", async (engine) => {
+    const spec = "var n: int = 1  process Db { a: n := 2 * n  pick t in 1..n { lost := t == 1 }  on crash { goto a } }";
+    expect(await remark(HEAD + spec, { engine })).toMatch(/^It is not known .* was cut off at [\d,]+ steps\.$/);
+  });
+
   it("keeps the verdict if the extra search is interrupted", async () => {
-    const signal = { aborted: false, reason: undefined };
-    const options = { signal, onProfile: () => Object.assign(signal, { aborted: true }) };
+    const controller = new AbortController();
+    const options = { signal: controller.signal, onProfile: () => controller.abort() };
     const spec = `${HEAD} var n: int = 0  process Db { a: n := n + 1  on crash { goto a } } invariant C: n >= 0`;
     const result = await check(modelOf(spec), options);
     expect([result.status, result.cut]).toEqual(["holds", undefined]);
