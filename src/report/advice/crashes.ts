@@ -19,9 +19,10 @@ export function describeCrashCaveat(caveat: CrashCaveat): string {
   const { kind, claims, faults, size } = caveat;
   if (claims.length + faults.length === 0) return describeUndecided(caveat).join("");
   const names = claims.filter((claim) => claim.kind !== "deadlock").map(({ name }) => sanitize(name));
+  const where = size === undefined ? "" : `, for ${sanitize(size)}`;
   switch (kind) {
     case "crash at done":
-      return `A crash after the last statement would ${describeHarm(caveat, names)}${size ? `, for ${sanitize(size)}` : ""}.`;
+      return `A crash after the last statement would ${describeHarm(caveat, names)}${where}.`;
     case "possible only by crash":
       return `From some state, only a crash leads to ${joinWords(names)}.`;
     case "reachable only by crash":
