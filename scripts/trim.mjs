@@ -12,8 +12,7 @@ const HASH = "$hash$";
 
 /**
  * Removes the modules and declarations that no export reaches. Removes the comments of the other modules, because
- * editors show those of the declarations, and shortens their local variables. Lines stay, because Node prints the line
- * of an uncaught error.
+ * editors show those of the declarations. Names and lines stay, for debuggers and for uncaught errors.
  */
 export function trimLibrary(dist) {
   const entries = Object.values(manifest.exports).filter((entry) => entry.types !== undefined);
@@ -33,8 +32,7 @@ export function minify(script) {
 }
 
 function withoutComments(name, module) {
-  const mangle = { toplevel: false, keepNames: true };
-  return reprint(name, module, { module: true, mangle, codegen: { removeWhitespace: false } });
+  return reprint(name, module, { module: true, mangle: false, codegen: { removeWhitespace: false } });
 }
 
 /** Prints a script anew. It rewrites no expression, so the package runs the code that the unit tests run. */

@@ -118,7 +118,9 @@ describe("a clone of the project, with the settings of Git for Windows", () => {
       );
       expect(paths).toContain("dist/steps/syntax/generated/everystep.ohm-bundle.js");
       expect(paths.filter((path) => path.includes(".cache"))).toEqual([]);
-      expect.soft(packed[0].unpackedSize, "unpacked bytes").toBeLessThan(19_600_000);
+      expect.soft(packed[0].unpackedSize, "unpacked bytes").toBeLessThan(25_000_000);
+      const library = readFileSync(join(clone, "dist/prove/check/obligations.js"), "utf8");
+      expect(library, "local names").toContain("function casesOf(formula, step)");
       write("package.json", '{ "private": true, "type": "module" }\n');
       succeed(context, elsewhere, "npm", "install", ...fromCache, join(clone, packed[0].filename));
       installed = true;
