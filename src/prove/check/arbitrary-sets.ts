@@ -30,8 +30,8 @@ export function hasFamily({ variables }: Model): boolean {
 const LISTED_ELEMENTS = 8;
 
 /**
- * Returns arbitrary values of the sets of `--every` by slot, the assumptions about them, and for each set that it has an
- * element. If `isNarrow`, a set over `1..N` has none but the first few numbers.
+ * Returns arbitrary values of the sets of `--every` by slot, the assumptions about them, and for each set that it has
+ * an element. If `isNarrow`, a set over `1..N` has none but the first few numbers.
  */
 export function arbitrarySets(system: System, isNarrow: boolean) {
   const { slots = [], assumptions = [] } = system.model.proof?.sets ?? {};
