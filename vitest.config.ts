@@ -9,6 +9,9 @@ const slow = ["test/**/*.slow.test.ts"];
 /** The slow files that draw random `.steps` specs. */
 const random = ["test/steps/{random,metamorphic}/*.slow.test.ts"];
 
+/** The slow files that run the solver. */
+const prover = ["test/prove/**/*.slow.test.ts"];
+
 /** Files that replace an export of a module. Only modules that Vite has loaded allow that. */
 const mocks = ["test/**/*.mocks.test.ts"];
 
@@ -16,7 +19,7 @@ const mocks = ["test/**/*.mocks.test.ts"];
 const built = [
   "test/cli/**/*.test.ts",
   "test/compat/**/*.test.ts",
-  "test/project/**/*.test.ts",
+  "test/project/!(imports|hygiene).test.ts",
   "test/steps/diagnostics/golden.test.ts",
   "test/{search,tla}/**/workers.test.ts",
 ];
@@ -92,9 +95,13 @@ export default defineConfig({
           name: "slow",
           isolate: false,
           include: slow,
-          exclude: random,
+          exclude: [...random, ...prover],
           globalSetup: [build, modules],
         },
+      },
+      {
+        plugins: [builtModules],
+        test: { ...ofSource, name: "prover", isolate: false, include: prover, globalSetup: [build, modules] },
       },
       {
         plugins: [builtModules],

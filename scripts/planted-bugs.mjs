@@ -1,0 +1,101 @@
+// Tests the tests: puts each bug of a table into a copy of the project, and expects `npm test` to fail.
+//
+//   node scripts/planted-bugs.mjs [--table FILE] [NUMBER…]
+//
+// A row replaces `before` by `after` in `file`. Its `test` names files of `npm test` that run first, which saves time.
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, relative } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+
+const root = fileURLToPath(new URL("..", import.meta.url));
+/** A bug can make a test loop for ever. */
+const MAX_MINUTES = 15;
+
+export function readBugs(table = join(root, "test/soundness/planted-bugs.tsv")) {
+  const [, ...rows] = readFileSync(table, "utf8").trimEnd().split(/\r?\n/);
+  return rows.map((row, at) => {
+    const [file, before, after, effect, test] = row.split("\t");
+    return { number: at + 1, file, before, after, effect, test };
+  });
+}
+
+/** Returns the text of a file with its bug. Throws unless the bug has exactly one place. */
+export function textWith({ number, file, before, after }, folder = root) {
+  const parts = readFileSync(join(folder, file), "utf8").split(before);
+  if (parts.length !== 2) throw new Error(`bug ${number} has ${parts.length - 1} places in ${file}`);
+  return parts.join(after);
+}
+
+function copyProject(copy) {
+  const list = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
+  const paths = execFileSync("git", list, { cwd: root, encoding: "utf8" }).split("\0");
+  for (const path of [...paths, "src/node/validators.cjs"])
+    if (path !== "" && existsSync(join(root, path))) cpSync(join(root, path), join(copy, path));
+  symlinkSync(join(root, "node_modules"), join(copy, "node_modules"), "junction");
+  execFileSync("git", ["init", "--quiet"], { cwd: copy });
+}
+
+/** Returns the first test file that fails. The checks of layout do not count, since a bug can make a line too long. */
+async function firstFailure(copy, filters, interrupt) {
+  const report = join(copy, ".git/report.json");
+  rmSync(report, { force: true });
+  const flags = ["--bail=1", "--exclude=test/project/**", "--reporter=json", `--outputFile=${report}`];
+  const child = spawn("npm", ["test", "--", ...filters, ...flags], { cwd: copy, stdio: "ignore", detached: true });
+  const stop = () => process.kill(-child.pid, "SIGKILL");
+  const timer = setTimeout(stop, MAX_MINUTES * 60_000);
+  interrupt.onabort = stop;
+  const [status] = await once(child, "close");
+  clearTimeout(timer);
+  interrupt.onabort = null;
+  interrupt.throwIfAborted();
+  if (status === 0) return undefined;
+  const { testResults = [] } = existsSync(report) ? JSON.parse(readFileSync(report, "utf8")) : {};
+  const failed = testResults.find((each) => each.status === "failed");
+  if (failed === undefined) throw new Error("the tests did not start, or did not end");
+  return relative(copy, failed.name);
+}
+
+async function testBugs(bugs, copy, interrupt) {
+  const run = (...filters) => firstFailure(copy, filters, interrupt);
+  const texts = bugs.map((bug) => textWith(bug, copy));
+  const failure = await run();
+  if (failure !== undefined) throw new Error(`${failure} fails without a bug`);
+  let missed = 0;
+  for (const [at, { number, file, effect, test }] of bugs.entries()) {
+    const path = join(copy, file);
+    const original = readFileSync(path);
+    writeFileSync(path, texts[at]);
+    const catcher = (test && (await run(...test.split(" ")))) || (await run());
+    writeFileSync(path, original);
+    console.log(`${number}\t${file}\t${catcher ? `caught by ${catcher}` : `MISSED: ${effect}`}`);
+    if (catcher === undefined) missed += 1;
+  }
+  console.log(`${bugs.length - missed} caught, ${missed} missed`);
+  return missed === 0;
+}
+
+async function main() {
+  const { values, positionals } = parseArgs({ options: { table: { type: "string" } }, allowPositionals: true });
+  const all = readBugs(values.table);
+  const bugs = positionals.length === 0 ? all : positionals.map((number) => all[number - 1]);
+  if (bugs.includes(undefined)) throw new Error(`the bugs have the numbers 1 to ${all.length}`);
+  const interrupt = new AbortController();
+  for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => interrupt.abort());
+  const copy = mkdtempSync(join(tmpdir(), "everystep-bugs-"));
+  try {
+    copyProject(copy);
+    process.exitCode = (await testBugs(bugs, copy, interrupt.signal)) ? 0 : 1;
+  } finally {
+    rmSync(copy, { recursive: true, force: true });
+  }
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url))
+  await main().catch(({ message }) => {
+    console.error(`error: ${message}`);
+    process.exitCode = 2;
+  });
