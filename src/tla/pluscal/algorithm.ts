@@ -74,6 +74,14 @@ export function chooseTranslation(placed: PlacedText, choice: PlusCalChoice): Ch
   return { ...chosen, diagnostics: [...chosen.diagnostics, ...ignoredAlgorithm(placed.text, placed.start, markers)] };
 }
 
+/** True if a check takes the fairness of a translation for that of a flag, without a record. */
+export function showsFairnessFlag(text: string): boolean {
+  const markers = findMarkers(text);
+  if (markers?.body === undefined) return false;
+  const { isOnlyByFlags, guessed } = compare({ text, start: 0, ...markers }, markers.body);
+  return isOnlyByFlags === true && guessed?.fairness !== undefined;
+}
+
 function chooseIn(file: File, choice: PlusCalChoice): Chosen {
   const { text, start, body } = file;
   if (body === undefined) {
@@ -152,7 +160,10 @@ function compare(file: File, body: Span): Compared {
   const isSame = [translation, ...flagged].some((each) => each !== undefined && each.checksums.pcal === stored);
   const isFair = text.startsWith("--fair", keyword.start);
   if (guessed !== undefined && (isSame || isCorrected || stored === undefined)) {
-    const isUntouched = !isFair && translation.checksums.pcal === stored && isEdited(text, file) === false;
+    // `-wf` changes the checksum of processes as `fair` does. It counts as a flag if the text shows another one.
+    const showsFlag = plain.flags.labelRoot !== undefined || guessed.noDoneDisjunct === true;
+    const isSameAlgorithm = showsFlag ? isSame : translation.checksums.pcal === stored;
+    const isUntouched = !isFair && isSameAlgorithm && isEdited(text, file) === false;
     const isOnlyByFlags = isUntouched && !isCorrected && recordedFlags(text, file) === undefined;
     return { ...common, state: "different", guessed, isOnlyByFlags };
   }
@@ -207,7 +218,9 @@ function warningsOf(
   if (state === "outdated" && correction === undefined)
     return warn(keyword, "this PlusCal algorithm has changed since it was translated");
   if (guessed !== undefined) {
-    const advice = `run ${pcalWith({ ...flags, ...guessed })} to keep that, or ${pcalWith(flags)} to drop it`;
+    const options = `\`\\* PlusCal options (${formatFlags(guessed)})\``;
+    const keep = isOnlyByFlags ? `add ${options}` : `run ${pcalWith({ ...flags, ...guessed })}`;
+    const advice = `${keep} to keep that, or run ${pcalWith(flags)} to drop it`;
     const what = correction === undefined ? "matches its algorithm only" : "differs from its algorithm, and seems made";
     return warn(begin, `this translation ${what} with \`${formatFlags(guessed)}\``, advice);
   }

@@ -1,6 +1,6 @@
 /* The texts that `everystep pcal` writes. */
 import { type Diagnostic, error } from "../../base/diagnostic.js";
-import { ignoredAlgorithm, missingEnd, renamedNames } from "./algorithm.js";
+import { ignoredAlgorithm, missingEnd, renamedNames, showsFairnessFlag } from "./algorithm.js";
 import { flagsToRecord } from "./flags.js";
 import { findMarkers, isEdited, lineEndOf, withTranslation } from "./markers.js";
 import type { PlusCalOptions } from "./options.js";
@@ -30,8 +30,12 @@ export function rewriteModule(
   }
   const { keyword, begin, body } = markers;
   if (body === undefined) return { diagnostics: [missingEnd(begin ?? keyword)] };
+  // Where it can, the file has exactly the lines that `pcal.trans` writes.
+  const unrecorded = withTranslation(text, begin, body, translation, undefined);
+  const record = flagsToRecord(text, given, translation);
+  const needsRecord = record !== undefined && !showsFairnessFlag(unrecorded);
   const rewritten = {
-    module: withTranslation(text, begin, body, translation, flagsToRecord(text, given, translation)),
+    module: needsRecord ? withTranslation(text, begin, body, translation, record) : unrecorded,
     wasEdited: isEdited(text, markers) === true,
     addedLabels: translation.addedLabels,
     options: { ...given, ...translation.options },

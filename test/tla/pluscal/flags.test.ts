@@ -34,9 +34,8 @@ async function verdictOf(text: string, sections = ENDS): Promise<string> {
 
 test.each<[PlusCalOptions, string, string, string]>([
   [{ termination: true }, "holds", "fails W0201", SEVERAL],
-  [{ fairness: "sf", noDoneDisjunct: true }, "holds", "fails W0201", SEVERAL],
-  [{ fairness: "wfNext", noDoneDisjunct: true }, "holds", "holds W0201", SEVERAL],
-  [{ fairness: "wf", labelRoot: "at" }, "holds", "holds W0201", SINGLE],
+  [{ fairness: "sf" }, "holds", "fails W0201", SEVERAL],
+  [{ noDoneDisjunct: true }, "holds", "holds W0201", FAIR],
   [{ fairness: "nof" }, "fails", "fails W0201", FAIR],
   [{ version: "1.5" }, "holds", "holds", SINGLE.replace("{", "fair {")],
 ])("with %j, the verdict is `%s`, and `%s` without the record", async (flags, verdict, without, algorithm) => {
@@ -44,6 +43,17 @@ test.each<[PlusCalOptions, string, string, string]>([
   expect(await verdictOf(unsummed(text).replace(/ *\n/g, "\r\n"))).toBe(verdict);
   expect(await verdictOf(unrecorded(text))).toBe(without);
   expect(rewritten(text, flags)).toBe(text);
+});
+
+test.each<[PlusCalOptions, string]>([
+  [{ fairness: "sf", noDoneDisjunct: true }, SEVERAL],
+  [{ fairness: "wfNext" }, SEVERAL],
+  [{ fairness: "wf", labelRoot: "at" }, SINGLE],
+])("%j needs a record only in a file without checksums", async (flags, algorithm) => {
+  const text = translated(algorithm, flags);
+  expect(unrecorded(text)).toBe(text);
+  expect(await verdictOf(text)).toBe("holds W0201");
+  expect(await verdictOf(rewritten(unsummed(text), flags))).toBe("holds");
 });
 
 test("a translation without flags removes the record", () => {
@@ -58,6 +68,7 @@ test("a changed algorithm is checked, with the recorded flags", async () => {
 
 test("deleted fairness is not taken for a flag", async () => {
   const texts = [
+    translated(FAIR, { noDoneDisjunct: true }).replace("fair ", ""),
     translated(FAIR, { termination: true }).replace("fair ", ""),
     rewritten(translated(SINGLE).replace("--algorithm", "--fair algorithm")).replace("fair ", ""),
     translated(SINGLE, {}, "\\* PlusCal options (wf)").replace("(wf)", ""),
