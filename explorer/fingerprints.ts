@@ -1,4 +1,5 @@
 import type { StepperState, StepperStep } from "everystep";
+import { checksum } from "../src/base/text-checksum.js";
 
 /*
  * A link stores a walk as checksums. Each selects one of the initial states, or one of the steps out of a state. They
@@ -50,11 +51,4 @@ export function checksumsOf(start: StepperState, steps: readonly StepperStep[]) 
     details.push(sums[1]);
   }
   return { names, details };
-}
-
-/** FNV-1a, over UTF-16 code units. */
-function checksum(text: string, basis = 0x811c9dc5): number {
-  let sum = basis;
-  for (let at = 0; at < text.length; at++) sum = Math.imul(sum ^ text.charCodeAt(at), 0x01000193);
-  return sum >>> 0;
 }

@@ -1,5 +1,7 @@
 import type { StepperState, StepperStep } from "everystep";
 import type { SpecData } from "../src/base/spec-data.js";
+import type { DataNames } from "../src/report/sharing/data-names.js";
+import type { SpecWithData } from "../src/report/sharing/short-paths.js";
 
 /* Types that the page and its workers share. */
 
@@ -28,6 +30,9 @@ export interface SpecInput {
   readonly isRenewed?: boolean | undefined;
   /** The data files and variables that the command has read for a TLA+ module. */
   readonly data?: SpecData | undefined;
+  /** The data that the sender of a link or a page has left out. */
+  readonly missingData?: DataNames | undefined;
+  readonly withWholePaths?: SpecWithData["withWholePaths"];
 }
 
 /** An initial state and the steps that were taken from it. */

@@ -80,6 +80,14 @@ describe.skipIf(chromium === undefined)("Z3 in the page", () => {
     }
   });
 
+  it("says that the browser has refused the memory that Z3 asks for", async () => {
+    const { address, replaced } = await host();
+    const script = await (await fetch(`${address}z3/z3.js`)).text();
+    const refusal = 'WebAssembly.Memory = function () { throw new RangeError("Out of memory") };';
+    replaced.set("z3/z3.js", refusal + script);
+    await expectProof(await open(`${address}${SPEC}?proof`)).toMatch(/2 GiB of memory.*everystep prove/);
+  });
+
   it("comes from the installed package with `everystep explore`", async () => {
     const server = await servePage("dist/site");
     onTestFinished(server.close);

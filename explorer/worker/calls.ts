@@ -1,11 +1,11 @@
 import type { Progress } from "everystep";
-import { checkSpec } from "./check.js";
 import { readSettings } from "./compile.js";
 import { describeState } from "./describe-state.js";
 import { exampleWalk } from "./example-walk.js";
 import { narrationSpans } from "./narration-spans.js";
 import { avoidability, evaluate, find, listVariables } from "./queries.js";
 import { sampleStates } from "./sample-states.js";
+import { checkSharedSpec } from "./shared-data.js";
 import { findLinkedTrace, firstState, listInitialStates, replayLink, replayTrace } from "./walks.js";
 
 /** The second argument of every call. */
@@ -24,7 +24,7 @@ function lazy<Argument, Result, Report = Progress>(
 
 /** The functions that the page can call in a worker. Arguments and results are plain data. */
 export const calls = {
-  checkSpec,
+  checkSpec: checkSharedSpec,
   openLab: lazy(async () => (await import("./lab.js")).openLab),
   everyOfLab: lazy(async () => (await import("./lab.js")).everyOfLab),
   gradeLab: lazy(async () => (await import("./lab.js")).gradeLab),
@@ -37,6 +37,7 @@ export const calls = {
   readSettings,
   diagnose: lazy(async () => (await import("./language-service.js")).diagnose),
   diagnoseTla: lazy(async () => (await import("./tla.js")).diagnoseTla),
+  readData: lazy(async () => (await import("./tla.js")).readData),
   complete: lazy(async () => (await import("./language-service.js")).complete),
   hover: lazy(async () => (await import("./language-service.js")).hover),
   format: lazy(async () => (await import("./language-service.js")).format),

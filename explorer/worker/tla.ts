@@ -13,15 +13,7 @@ const OPEN_TOGETHER = "open both files together, or paste its text below the `==
 
 export async function compileModule(spec: SpecInput): Promise<Compilation> {
   const { compileTla } = await loadTla();
-  const { file: name, text, constants } = spec;
-  const compiled = compileTla(text, {
-    name,
-    config: fileOf(spec, configOf(spec)),
-    constants,
-    findModule: moduleFinder(spec),
-    pluscal: spec.pluscal,
-    data: spec.data,
-  });
+  const compiled = compileTla(spec.text, { ...inputOf(spec), data: spec.data });
   const { model, source, renewed } = (spec.isRenewed && compiled.renewed?.compilation) || compiled;
   // A proposal follows once the module has no error, so errors of the configuration would only distract.
   const ofModule = compiled.diagnostics.filter(({ code }) => code !== "E0910" && code !== "E0911");
@@ -30,6 +22,17 @@ export async function compileModule(spec: SpecInput): Promise<Compilation> {
   );
   const configs = configsOf(spec);
   return { model, diagnostics, source, renewed, models: configs.length > 1 ? configs : [] };
+}
+
+/** Returns the data of a module without the variables that it does not read. */
+export async function readData(spec: SpecInput): Promise<SpecInput["data"]> {
+  const { readVariables } = await loadTla();
+  return spec.data && { ...spec.data, environment: readVariables(spec.data, inputOf(spec)) };
+}
+
+function inputOf(spec: SpecInput) {
+  const { file: name, text, constants, pluscal } = spec;
+  return { name, text, config: fileOf(spec, configOf(spec)), constants, findModule: moduleFinder(spec), pluscal };
 }
 
 function fileOf(spec: SpecInput, name: string) {

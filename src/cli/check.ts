@@ -10,6 +10,7 @@ import { cannotWrite } from "../node/errors.js";
 import { FileCheck, type FileCheckSettings, type Host } from "../node/file-check.js";
 import { isSameFile, refuseUnwritable } from "../node/files.js";
 import type { ResumableCheck } from "../node/resumable-check.js";
+import { withoutUnreadVariables } from "../node/unread-variables.js";
 import { failsAsExpected, formatSurprises } from "../report/expected-result.js";
 import { formatResult, selectionOf } from "../report/formats/format-result.js";
 import { type Format, isFigureFormat, isOfKind } from "../report/formats/formats.js";
@@ -23,7 +24,6 @@ import { formatVerdictLines, VERDICTS } from "../report/verdict.js";
 import type { ClusterFlags } from "./cluster/commands.js";
 import { limitAssumptions, onPrint, printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { explorerSpec } from "./explorer-spec.js";
 import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import { ProgressLine, showPhase } from "./progress.js";
@@ -85,8 +85,10 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   if (compiled.model === undefined || !acceptColumns(compiled.model, command)) return status.wrong;
   if (command.out !== undefined) refuseInputs(command.out, compiled);
   if (expectsOnlyProofs(compiled.model.chosen)) host.onNotice(sanitize(describeProofs(compiled.model)));
-  const { result, compilation, profile } = await search(check, compiled, command);
+  const { result: found, compilation, profile } = await search(check, compiled, command);
   const [model, source] = [present(compilation.model), compilation.source];
+  const run = await withoutUnreadVariables({ result: found, source, ...filesOf(compilation) });
+  const { result } = run;
   const doubts = listDoubts(compiled.diagnostics, command.pluscal === "file");
   const options = {
     ...command,
@@ -101,7 +103,7 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   if (isOfKind(format, "trace", "table", "picture")) writeError(describeFigure(result));
   let hasRightColumns = true;
   if (isFigureFormat(format)) hasRightColumns = printFigure(figureOf(result), format, command, () => model);
-  else if (format === "html") writeOut(formatHtml(explorerSpec(check.file, compilation, command), result));
+  else if (format === "html") writeOut(await formatHtml(check.file, compilation, command, result));
   else printReport(formatResult(result, source, format, options, timed));
   // The expectations of a model are about its own constants.
   const isOfModel = Object.keys(command.constants ?? {}).length === 0 && command.format !== "json";
@@ -112,7 +114,7 @@ async function checkAndReport(check: FileCheck, command: CheckCommand): Promise<
   // The report is already printed, so a run that cannot be saved still has its verdict.
   if (command.out !== undefined) {
     const { saveRun } = await import("../node/saved-run.js");
-    saveRun(command.out, { result, source, ...filesOf(compilation) });
+    saveRun(command.out, run);
   }
   check.saved?.finish(result);
   return hasRightColumns ? statusOf(result, doubts, command.strict) : status.wrong;

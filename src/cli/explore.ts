@@ -7,6 +7,8 @@ import { attempt } from "../node/attempt.js";
 import type { SpecOptions } from "../node/compile-file.js";
 import { CallError, errorCode, portUnavailable } from "../node/errors.js";
 import { refuseMissingFolder } from "../node/files.js";
+import { dataNamesOf, formatDataNames } from "../report/sharing/data-names.js";
+import { withShortPaths } from "../report/sharing/short-paths.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { type ExplorerSpec, FollowedModule, FollowedSpec } from "./explorer-spec.js";
 import { linkBaseOfEnvironment, ONE_FILE_PAGE } from "./format-html.js";
@@ -56,6 +58,9 @@ async function exploreFile(path: string, command: ExploreCommand): Promise<void>
   const send = (spec: ExplorerSpec | undefined): void =>
     server.send({ spec, fileId, linkBase, verdict: hideVerdict ? "hidden" : undefined });
   send(first);
+  const names = dataNamesOf(first && withShortPaths(first, undefined).spec.data);
+  if (names !== undefined)
+    writeError(`Links and saved pages contain ${formatDataNames(names)}, unless you leave that out.\n`);
   const timer = setInterval(async () => {
     try {
       const next = await followed.readIfChanged();

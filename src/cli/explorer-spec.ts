@@ -1,5 +1,6 @@
 import { readdirSync, statSync } from "node:fs";
-import { basename, dirname, relative, sep } from "node:path";
+import { dirname, relative, sep, win32 } from "node:path";
+import { resolvePath } from "../base/sources/paths.js";
 import { type Read, ReadLog, type StoredFile } from "../base/sources/read-log.js";
 import type { SpecData } from "../base/spec-data.js";
 import type { Outline } from "../engine/outline.js";
@@ -13,8 +14,12 @@ import {
 } from "../node/compile-file.js";
 import { isIdleVariable } from "../node/data-variables.js";
 import { createFileReader, readSpec } from "../node/files.js";
+import { withoutUnreadVariables } from "../node/unread-variables.js";
 import { type NamedFiles, otherFiles, withShortNames } from "../steps/syntax/spec-graph.js";
 import { printDiagnostics } from "./compile-file.js";
+
+/** Knows both separators, since a saved run may come from another system. */
+const { basename } = win32;
 
 /** A spec with the files that it imports or refines, as the explorer takes it. */
 export interface ExplorerSpec extends NamedFiles {
@@ -30,6 +35,18 @@ export interface ExplorerSpec extends NamedFiles {
 export function explorerSpec(path: string, compilation: FileCompilation<Outline>, options: SpecOptions): ExplorerSpec {
   if (compilation.input !== undefined) return moduleSpec(compilation.input);
   return withFiles(path, compilation.source.text, filesOf(compilation).files ?? [], options);
+}
+
+/** Maps the names that the files of a compilation have in its results to their names in the explorer. */
+export function shortFileNames(compilation: FileCompilation<Outline>, spec: ExplorerSpec): ReadonlyMap<string, string> {
+  const { input, files = [] } = filesOf(compilation);
+  const main = compilation.source.name;
+  const ofTla = input === undefined ? [] : [input.config, ...input.modules];
+  return new Map([
+    [main, spec.file],
+    ...ofTla.map(({ name }) => [name, basename(name)] as const),
+    ...files.map(({ path }) => [resolvePath(main, path), resolvePath(spec.file, path)] as const),
+  ]);
 }
 
 /** The files of a TLA+ model keep no folders. */
@@ -61,9 +78,10 @@ function withFiles(
   path: string,
   text: string,
   others: readonly StoredFile[],
-  { root = dirname(path), model, constants = {} }: SpecOptions,
+  { root, model, constants = {} }: SpecOptions,
 ): ExplorerSpec {
-  return { ...withShortNames(relative(root, path).replaceAll(sep, "/"), others), text, model, constants };
+  const name = root === undefined ? basename(path) : relative(root, path).replaceAll(sep, "/");
+  return { ...withShortNames(name, others), text, model, constants };
 }
 
 /** Splits the text of a saved run: after the spec, it has the constants of `--const`, each as `N=3` on its own line. */
@@ -144,7 +162,7 @@ export class FollowedModule {
     // The page has neither the options nor the disk, so it cannot find these.
     const diagnostics = compilation.diagnostics.filter((each) => isIdleVariable(each) || /^E(144|070)/.test(each.code));
     printDiagnostics({ ...compilation, diagnostics }, "text");
-    return explorerSpec(this.path, compilation, this.options);
+    return explorerSpec(this.path, await withoutUnreadVariables(compilation), this.options);
   }
 }
 

@@ -10,6 +10,7 @@ import type { Visit } from "../explore/walk-text.js";
 import { filesOf, type SpecOptions } from "../node/compile-file.js";
 import { noTrace, runOfOtherSpec } from "../node/errors.js";
 import { loadRun, saveRun } from "../node/saved-run.js";
+import { withoutUnreadVariables } from "../node/unread-variables.js";
 import type { Style } from "../report/style.js";
 import { formatHeadingLines } from "../report/text.js";
 import { loadFile } from "./compile-file.js";
@@ -35,8 +36,9 @@ export async function runStep(path: string, command: StepCommand): Promise<ExitS
   const style = styleFor(process.stdout);
   const stepper = createStepper(model);
   const loaded = command.from === undefined ? undefined : await loadWalk(command.from, stepper, style, command.root);
+  const files = await withoutUnreadVariables(filesOf(compilation));
   const save = (file: string, visits: readonly Visit[]) =>
-    saveRun(file, { result: walkResult(visits, stepper), source: model.source, ...filesOf(compilation) });
+    saveRun(file, { result: walkResult(visits, stepper), source: model.source, ...files });
   const walk = new Walk(stepper, { style, start: loaded?.visits, save });
   writeOut(`${formatHeadingLines(stepper.about, style).join("\n")}\n${loaded?.report ?? ""}${walk.show()}`);
   if (process.stdin.isTTY) writeOut(style.faint("\nType the number of a step. `help` lists the other commands.\n"));

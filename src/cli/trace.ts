@@ -9,7 +9,6 @@ import type { TraceDisplay } from "../report/trace.js";
 import { useLanguage } from "../report/values.js";
 import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { explorerSpec } from "./explorer-spec.js";
 import { type ColumnOptions, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import { compileAnySaved, compileSaved } from "./saved-model.js";
@@ -50,7 +49,7 @@ async function printPage(run: Run): Promise<ExitStatus> {
   const { compilation, options } = await compileAnySaved(run.source.name, run);
   if (compilation.model === undefined) printDiagnostics(compilation, "text");
   if (compilation.model === undefined) return status.wrong;
-  writeOut(formatHtml(explorerSpec(run.source.name, compilation, options), run.result));
+  writeOut(await formatHtml(run.source.name, compilation, options, run.result));
   return status.holds;
 }
 

@@ -17,6 +17,7 @@ import { MIN_MEMORY } from "./free-memory.js";
 import { HeapWatch } from "./heap-watch.js";
 import { checkWithin } from "./resource-limits.js";
 import type { Run } from "./saved-run.js";
+import { withoutUnreadVariables } from "./unread-variables.js";
 
 export interface CompileFileOptions {
   /** Default: the first model of the spec. */
@@ -204,7 +205,8 @@ export async function checkFile(path: string, options: CheckFileOptions = {}): P
     if (result.cut !== undefined && isUnsaved) onNotice(writer.describeUnsaved());
     check.saved?.finish(result);
     const { files = [], input } = filesOf(compilation);
-    return { result, report, model, source, files, ...(input && { input }), warnings: compiled.diagnostics };
+    const run = await withoutUnreadVariables({ result, source, files, ...(input && { input }) });
+    return { ...run, report, model, warnings: compiled.diagnostics };
   } finally {
     heap.release();
     check.close();

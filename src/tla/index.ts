@@ -10,6 +10,8 @@ export { type CompileTlaOptions, compileTla, type TlaCompilation } from "./compi
 export type { DataHost, SpecData, WriteMode } from "./core.js";
 /** Internal to the command. It can change in any release. */
 export { defaultConfig } from "./default-config.js";
+/** Internal to the command and the explorer. It can change in any release. */
+export { readVariables } from "./engine/read-variables.js";
 export { createTlaEvaluator } from "./hosted.js";
 export type { PlusCalOptions } from "./pluscal/options.js";
 export { type Rewritten, rewriteModule } from "./pluscal/rewrite.js";

@@ -1,14 +1,17 @@
 import { signal, useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
 import { embedRun, readLinkBase } from "../../../src/report/formats/html-page.js";
-import { otherTexts } from "../../worker/spec-files.js";
-import { linkTo, type Snapshot, whyLocal } from "../session/link.js";
+import { dataNamesOf } from "../../../src/report/sharing/data-names.js";
+import { type Snapshot, usableLinkTo, whyLocal } from "../session/link.js";
 import { linkBase, setLinkBase } from "../session/link-base.js";
-import { isFileEntry, takeSnapshot } from "../session/navigation.js";
+import { showInAddress, takeSnapshot } from "../session/navigation.js";
 import { type GivenFile, ownDocument, savedResultOf } from "../session/saved-run.js";
 import { messageOf, type Session } from "../session/session.js";
+import { sharedSnapshot, withoutData } from "../session/shared-snapshot.js";
 import { Dialog, openDialog } from "../widgets/dialog.jsx";
 import { useReply } from "../widgets/use-reply.js";
 import { download, downloadFile, nameOf, stemOf } from "./local-files.js";
+import { SharedData } from "./shared-data.jsx";
 
 /* Takes the work out of the page: as a spec, as a page, or as a link. */
 
@@ -17,11 +20,19 @@ export const SHARE = "Save and share";
 const CONFIRMATION_MS = 2000;
 
 const isCopied = signal(false);
+/** The choice lasts until a reload. */
+const isDataIncluded = signal(true);
+/** True if the link of a spec with data was copied, until the dialog closes. */
+let hasCopiedData = false;
 
 export function CopyLink({ session }: { readonly session: Session }) {
   return (
     <>
-      <button type="button" onClick={() => copyLink(session)} title="Copy a link to this spec and this state">
+      <button
+        type="button"
+        onClick={() => copyLink(session).catch(session.reportError)}
+        title="Copy a link to this spec and this state"
+      >
         {isCopied.value ? "Link copied" : "Copy link"}
       </button>
       <span class="hidden" role="status">
@@ -31,22 +42,26 @@ export function CopyLink({ session }: { readonly session: Session }) {
   );
 }
 
-/** Opens the dialog if the link cannot be copied, or works for nobody else. */
+/** Opens the dialog if the link cannot be copied, works for nobody else, or is of a spec with data. */
 async function copyLink(session: Session): Promise<void> {
-  const link = await linkTo(await wholeSnapshot(session), linkBase.value ?? location.href);
+  const snapshot = await sharedSnapshot(session, takeSnapshot(session));
+  const link = await usableLinkTo(withChosenData(snapshot), linkBase.value ?? location.href);
+  if (link === undefined) return openDialog(SHARE);
   // A page that is served over plain HTTP has no clipboard.
   const copying = navigator.clipboard?.writeText(link).then(() => true);
   isCopied.value = (await copying?.catch(() => false)) ?? false;
   setTimeout(() => (isCopied.value = false), CONFIRMATION_MS);
-  if (!isFileEntry()) history.replaceState(history.state, "", new URL(link).hash);
-  if (!isCopied.value || whyLocal(link) !== undefined) openDialog(SHARE);
+  showInAddress(link);
+  hasCopiedData = hasData(snapshot);
+  if (!isCopied.value || whyLocal(link) !== undefined || hasData(snapshot)) openDialog(SHARE);
 }
 
-/** Adds the files that a bundled spec needs, because another version of the site may not have them. */
-async function wholeSnapshot(session: Session): Promise<Snapshot> {
-  const snapshot = takeSnapshot(session);
-  const files = await otherTexts(snapshot.spec);
-  return Object.keys(files).length === 0 ? snapshot : { ...snapshot, spec: { ...snapshot.spec, files } };
+function hasData({ spec }: Snapshot): boolean {
+  return dataNamesOf(spec.data) !== undefined;
+}
+
+function withChosenData(snapshot: Snapshot): Snapshot {
+  return hasData(snapshot) && !isDataIncluded.value ? withoutData(snapshot) : snapshot;
 }
 
 export function ShareDialog({ session }: { readonly session: Session }) {
@@ -56,28 +71,66 @@ export function ShareDialog({ session }: { readonly session: Session }) {
 function Share({ session }: { readonly session: Session }) {
   const error = useSignal("");
   const address = linkBase.value ?? location.href;
-  const link = useReply(async () => linkTo(await wholeSnapshot(session), address), [address])?.value ?? "";
+  const inputs = [session.spec.value, session.run.value.kind];
+  const snapshot = useReply(() => sharedSnapshot(session, takeSnapshot(session)), inputs)?.value;
+  const isIncluded = isDataIncluded.value;
+  const link = useReply(
+    async () => (snapshot ? usableLinkTo(withChosenData(snapshot), address) : ""),
+    [snapshot, address, isIncluded],
+  );
+  const isTooLarge = link !== undefined && link.value === undefined;
+  const data = snapshot && hasData(snapshot) ? snapshot.spec.data : undefined;
+  const choose = (isChosen: boolean): void => {
+    isDataIncluded.value = isChosen;
+    // The clipboard and the address bar follow the choice.
+    if (hasCopiedData) copyLink(session).catch(session.reportError);
+  };
+  useEffect(
+    () => () => {
+      hasCopiedData = false;
+    },
+    [],
+  );
   const reason = whyLocal(address);
   const save = (): Promise<unknown> => savePage(session).catch((thrown) => (error.value = messageOf(thrown)));
   return (
     <div class="share">
+      {data && <SharedData data={data} isIncluded={isIncluded} onChange={choose} />}
       <h3>Link</h3>
-      {reason && (
+      {isTooLarge && (
+        <p class="local" role="alert">
+          <b>This is too large for a link.</b> Use <b>Save as page</b>
+          {data && isIncluded && ", or leave out the data"}.
+        </p>
+      )}
+      {reason && !isTooLarge && (
         <p class="local" role="alert">
           <b>This link works only on this computer:</b> {reason}. Send a page instead, or name a hosted explorer.
         </p>
       )}
-      <div class="row">
-        <input readOnly aria-label="Link" value={link} onFocus={({ currentTarget }) => currentTarget.select()} />
-        <CopyLink session={session} />
-      </div>
+      {!isTooLarge && (
+        <div class="row">
+          <input
+            readOnly
+            aria-label="Link"
+            value={link?.value ?? ""}
+            onFocus={({ currentTarget }) => currentTarget.select()}
+          />
+          <CopyLink session={session} />
+        </div>
+      )}
       {session.spec.value.lab !== undefined && (
         <p>Links and pages hold the whole file of the lab, with any solution and hidden models in it.</p>
       )}
-      <LinkBase />
+      {!isTooLarge && <LinkBase />}
       <h3>Files</h3>
       <div class="row">
-        <button type="button" class={reason ? "main" : ""} onClick={save}>
+        <button
+          type="button"
+          class={reason || isTooLarge ? "main" : ""}
+          disabled={snapshot === undefined}
+          onClick={save}
+        >
           Save as page
         </button>
         <p>One HTML file that opens offline, at this spec, trace and state.</p>
@@ -124,8 +177,8 @@ function LinkBase() {
 
 /** @throws Error if the site lacks the explorer in one file */
 async function savePage(session: Session): Promise<void> {
-  const snapshot = takeSnapshot(session);
-  const spec = { ...snapshot.spec, files: await otherTexts(snapshot.spec) };
+  const snapshot = withChosenData(await sharedSnapshot(session, takeSnapshot(session)));
+  const spec = { ...snapshot.spec, files: snapshot.spec.files ?? {} };
   const file: GivenFile = { ...snapshot, spec, result: savedResultOf(spec), linkBase: linkBase.value };
   try {
     const page = ownDocument ?? (await (await fetch("one-file.html")).text());

@@ -95,7 +95,11 @@ export function mergeFile(
     ...lab,
     ...same,
     ...(page.pluscal !== file.pluscal && { pluscal: file.pluscal }),
-    ...(page.data !== file.data && { data: file.data }),
+    ...(page.data !== file.data && {
+      data: file.data,
+      missingData: file.missingData,
+      withWholePaths: file.withWholePaths,
+    }),
     file: file.file,
     text: file.text,
     model,

@@ -11,6 +11,8 @@ import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
 const VERSION = "1";
 /** Maximum number of characters of a spec. */
 export const MAX_TEXT = 1_000_000;
+/** Maximum number of characters of a link. Firefox opens up to 1 MiB, and Chrome 2 MiB. */
+const MAX_LINK = 1_000_000;
 
 export interface LinkedWalk {
   /** The fingerprints of the first state and of each step. */
@@ -47,7 +49,16 @@ export interface Snapshot {
 
 /** Returns a link to the explorer at an address. */
 export async function linkTo(snapshot: Snapshot, address: string): Promise<string> {
-  return new URL(`#${await pack(snapshot)}`, address).href;
+  // A browser may refuse to parse a long address.
+  return new URL("#", address).href + (await pack(snapshot));
+}
+
+/** Like `linkTo`, but undefined if the link is too large for a browser or for `readLink`. */
+export async function usableLinkTo(snapshot: Snapshot, address: string): Promise<string | undefined> {
+  const link = await linkTo(snapshot, address);
+  if (link.length > MAX_LINK) return undefined;
+  const opened = await readLink(new URL(link).hash).catch(() => undefined);
+  return opened && link;
 }
 
 /** Returns the reason why an address works only on this computer; undefined if it may work on others. */
@@ -71,7 +82,8 @@ export async function readLink(hash: string): Promise<string | Snapshot | undefi
     // A link of 0.3.0 was made from the translation in the file, even from a stale one.
     const isOfFile = hasTranslation(snapshot.spec) && record(record(data).spec).pluscal === undefined;
     return isOfFile ? { ...snapshot, spec: { ...snapshot.spec, pluscal: "file" } } : snapshot;
-  } catch {
+  } catch (error) {
+    if (error instanceof RangeError) throw new Error("This link holds too much. Ask its sender for a saved page.");
     throw new Error("This link is damaged. A part of it may be missing.");
   }
 }
@@ -142,6 +154,8 @@ export function parseSpec(spec: unknown): SpecInput {
     pluscal,
     isRenewed,
     data,
+    missingData,
+    withWholePaths,
   } = record(spec);
   return {
     file: string(file),
@@ -156,7 +170,19 @@ export function parseSpec(spec: unknown): SpecInput {
     ...((pluscal === "algorithm" || pluscal === "file") && { pluscal }),
     ...(isRenewed === true && { isRenewed }),
     ...(data !== undefined && { data: parseData(data) }),
+    ...(missingData !== undefined && { missingData: parseDataNames(missingData) }),
+    ...(withWholePaths !== undefined && { withWholePaths: parseVerdict(withWholePaths) }),
   };
+}
+
+function parseDataNames(data: unknown): SpecInput["missingData"] {
+  const { files, variables } = record(data);
+  return { files: strings(files), variables: strings(variables) };
+}
+
+function parseVerdict(data: unknown): SpecInput["withWholePaths"] {
+  const { holds, checksum } = record(data);
+  return { holds: holds === true, checksum: Number(checksum) };
 }
 
 function parseData(data: unknown): SpecInput["data"] {

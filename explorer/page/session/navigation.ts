@@ -10,11 +10,12 @@ import { MENU, openDialog } from "../widgets/dialog.jsx";
 import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
 import { mergeFile } from "./edits.js";
 import { firstExerciseLine, withHandout } from "./lab.js";
-import { optional, parsePath, parseSnapshot, readLink, type Snapshot } from "./link.js";
+import { optional, parsePath, parseSnapshot, readLink, type Snapshot, usableLinkTo } from "./link.js";
 import { linkBase } from "./link-base.js";
 import { followFile } from "./live.js";
 import { type GivenFile, savedResultOf, savedRun } from "./saved-run.js";
 import { messageOf, type Session } from "./session.js";
+import { sharedSnapshot } from "./shared-snapshot.js";
 
 /*
  * Connects the session to the browser's history. Each opened spec has an entry with a snapshot of the page, so that
@@ -199,9 +200,27 @@ function show(
   proofChoices.value = proof;
   session.edits.start(origin ?? { original: spec }, spec);
   maySave = true;
-  session.open(spec, { walk, verdict, result: savedResultOf(spec) }).catch(session.reportError);
+  const opening = session.open(spec, { walk, verdict, result: savedResultOf(spec) });
+  opening.then(() => renewAddress(session, spec)).catch(session.reportError);
   const line = spec.lab === undefined || activeTab.peek() !== "Spec" ? undefined : firstExerciseLine(spec.text);
   session.line.value = line === undefined ? undefined : { line, isAtEnd: true };
+}
+
+/** Puts a link into the address bar. Without one, the address bar keeps no earlier link either. */
+export function showInAddress(link: string | undefined): void {
+  if (!isFileEntry()) history.replaceState(history.state, "", link === undefined ? "#draft" : new URL(link).hash);
+}
+
+/** A link of release 0.5.0 can have unread variables and whole paths, and users copy links from the address bar. */
+async function renewAddress(session: Session, opened: SpecInput): Promise<void> {
+  if (opened.data === undefined || opened.data !== session.spec.peek().data) return;
+  const { hash } = location;
+  const linked = await readLink(hash).catch(() => undefined);
+  if (typeof linked !== "object" || linked.spec.data === undefined) return;
+  const shared = await sharedSnapshot(session, takeSnapshot(session));
+  if (isSameDatum(shared.spec.data, linked.spec.data)) return;
+  const link = await usableLinkTo(shared, location.href);
+  if (hash === location.hash) showInAddress(link);
 }
 
 async function readEntry(): Promise<Entry> {
