@@ -12,6 +12,7 @@ import { CallError } from "../node/errors.js";
 import { isStandardOutput, pathInCheckout, refuseEmptyPath, refuseUnwritable, writeOutput } from "../node/files.js";
 import { checkResources, explainDefaultLimit, memoryForRetry, type Resources } from "../node/resource-limits.js";
 import { type CompiledTest, compileTest, findTests, type SkippedFile } from "../node/tested-configs.js";
+import { describeCrashCaveat, isSerious } from "../report/advice/crashes.js";
 import { formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import {
@@ -289,7 +290,8 @@ async function runSearch(
   const origin = explainDefaultLimit(result, command);
   if (failures.length > 0 && origin !== undefined) failures.push(`memory was full. ${origin}`);
   const isUndecided = end !== undefined && last.cut?.kind !== "time";
-  const searched = { ...compared, failures, counts: result.counts, seconds: result.seconds, isUndecided };
+  const caveats = result.crashCaveats?.filter(isSerious).map(describeCrashCaveat);
+  const searched = { ...compared, failures, caveats, counts: result.counts, seconds: result.seconds, isUndecided };
   return { searched: withUndecided(searched, chosen ? listSkippedCounts(result, chosen) : []), result };
 }
 
@@ -305,7 +307,8 @@ async function addProofs(
   send({ kind: "decided" });
   const { testProofs } = await import("./prove/expected-proofs.js");
   const proofs = await testProofs(model, { seconds: time, signal }, renewed);
-  return { ...searched, ...proofs, seconds: searched.seconds + proofs.seconds, isUndecided: signal.aborted };
+  const caveats = [...new Set([...(searched.caveats ?? []), ...proofs.caveats])];
+  return { ...searched, ...proofs, caveats, seconds: searched.seconds + proofs.seconds, isUndecided: signal.aborted };
 }
 
 /** Returns what ended a check before it could decide the expectations; undefined if nothing did. */

@@ -22,6 +22,8 @@ export interface TestOutcome {
   readonly unconfirmed?: readonly string[] | undefined;
   /** The claims and other parts of the model that have no verdict, although that fails no test. */
   readonly undecided?: readonly string[] | undefined;
+  /** Sentences on how the verdicts depend on the rules for crashes. They fail no test. */
+  readonly caveats?: readonly string[] | undefined;
   readonly seconds: number;
 }
 
@@ -46,6 +48,7 @@ export function formatOutcome(outcome: TestOutcome, column: number, style: Style
   const names = (outcome.unconfirmed ?? []).map(sanitize);
   const notes = names.length === 0 ? [] : [`The proof's self-check is incomplete for ${joinWords(names)}.`];
   if (hasPassed && outcome.undecided?.length) notes.push(`Not decided: ${joinWords(outcome.undecided.map(sanitize))}.`);
+  notes.push(...(outcome.caveats ?? []));
   return [line, ...[...outcome.failures, ...notes].map(indent)].join("\n");
 }
 
@@ -106,11 +109,13 @@ function formatTotals(outcomes: readonly JunitCase[]): string {
   return `tests="${outcomes.length}" failures="${failures}" errors="0"${skipped} time="${seconds.toFixed(3)}"`;
 }
 
-function formatCaseLines({ file, line = 1, model, failures, seconds, reason }: JunitCase): string[] {
+function formatCaseLines({ file, line = 1, model, failures, seconds, reason, caveats = [] }: JunitCase): string[] {
   const name = model ?? "spec";
   const place = `classname="${escapeXml(toClassName(file))}" file="${escapeXml(file)}" line="${line}"`;
   const open = `    <testcase name="${escapeXml(name)}" ${place} time="${seconds.toFixed(3)}"`;
   if (reason !== undefined) return [`${open}>`, `      <skipped message="${escapeXml(reason)}"/>`, "    </testcase>"];
+  if (failures.length === 0 && caveats.length > 0)
+    return [`${open}>`, `      <system-out>${escapeXml(caveats.join(" "))}</system-out>`, "    </testcase>"];
   if (failures.length === 0) return [`${open}/>`];
   const message = failures.map((failure) => failure.split("\n", 1)[0]).join("; ");
   const text = [...failures.flatMap((failure) => failure.split("\n")), `    at ${name} (${file}:${line}:1)`];

@@ -4,6 +4,7 @@ import type { FileCompilation } from "../../node/compile-file.js";
 import type { ThreadProofOptions } from "../../node/prove-in-thread.js";
 import { proveVersions } from "../../node/prove-versions.js";
 import { describeVerdict, listRanges, NO_ERRORS } from "../../prove/report/verdicts.js";
+import { describeCrashCaveat } from "../../report/advice/crashes.js";
 import { inLanguage } from "../../report/values.js";
 import { withLessOptimising } from "../supervisor/optimiser.js";
 import { formatProveCommand, groupProofs, type ProofGroup } from "./proof-groups.js";
@@ -15,6 +16,7 @@ export interface TestedProofs {
   readonly proved: number;
   readonly ranges: readonly string[];
   readonly unconfirmed: readonly string[];
+  readonly caveats: readonly string[];
   /** Unmet expectations, and the commands that show them. */
   readonly failures: readonly string[];
   readonly seconds: number;
@@ -32,28 +34,34 @@ export async function testProofs(
   const failures: string[] = [];
   const ranges: string[] = [];
   const unconfirmed = new Set<string>();
+  const caveats: string[] = [];
   let proved = 0;
   for (const group of groupProofs(model)) {
     const unmet = await listUnmet(
       { model, ...(renewed && { renewed }) },
       group,
       { seconds, signal },
-      ranges,
-      unconfirmed,
+      { ranges, unconfirmed, caveats },
     );
     proved += group.claims.length - unmet.length;
     if (unmet.length > 0) failures.push(`${unmet.join("\n")}\nSee: ${formatProveCommand(model, group)}`);
   }
-  return { proved, ranges, unconfirmed: [...unconfirmed], failures, seconds: (performance.now() - start) / 1000 };
+  return {
+    proved,
+    ranges,
+    caveats,
+    unconfirmed: [...unconfirmed],
+    failures,
+    seconds: (performance.now() - start) / 1000,
+  };
 }
 
-/** Returns a sentence for each claim that is not proved. Adds to `ranges` and `unconfirmed`. */
+/** Returns a sentence for each claim that is not proved. Adds to `ranges`, `unconfirmed` and `caveats`. */
 async function listUnmet(
   versions: Pick<FileCompilation<Outline>, "model" | "renewed">,
   { claims, every }: ProofGroup,
   limits: Limits,
-  ranges: string[],
-  unconfirmed: Set<string>,
+  { ranges, unconfirmed, caveats }: { ranges: string[]; unconfirmed: Set<string>; caveats: string[] },
 ): Promise<string[]> {
   const scope = every.length === 0 ? "" : ` for every ${every.join(", ")}`;
   const unmet = (claim: string, outcome: string): string => `expected \`proved ${claim}${scope}\`, but ${outcome}`;
@@ -61,6 +69,7 @@ async function listUnmet(
     const { result } = await withLessOptimising(() => proveVersions(versions, { claims, every, ...limits }), "solver");
     const doubt = result.errors.mayBeEmpty ? " (not shown to have initial states)" : "";
     ranges.push(...listRanges(result).map((range) => `${claims.join(", ")} for ${range}${doubt}`));
+    caveats.push(...(result.crashCaveats ?? []).map(describeCrashCaveat));
     for (const name of [...result.claims, result.errors].flatMap((each) => each.unconfirmed ?? []))
       unconfirmed.add(name);
     return claims.flatMap((claim) => {
