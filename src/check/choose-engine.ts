@@ -7,6 +7,7 @@ import { languageOf } from "../languages.js";
 import { blockModule, graphCode } from "../search/graph/batch-code.js";
 import { mappedStepsCode } from "../search/graph/mapped-steps.js";
 import { predicateTableCode } from "../search/graph/step-predicates.js";
+import type { SearchHead } from "../search/packed/checkpoint.js";
 import { hasOldStepChecks } from "../search/packed/snapshot.js";
 import type { CheckOptions, InternalOptions, SearchOptions, StartedSearch, StartSearch } from "./check.js";
 import { CompiledSearch, type CompiledSearchOptions } from "./compiled-search.js";
@@ -42,11 +43,9 @@ export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
         effects: "ordered",
       });
       const onGraph = graphClaims(engine.model, limits.selected);
-      const isRestarted =
-        !refinements.every((each) => language.refinement?.isPlain(model, each)) &&
-        limits.from !== undefined &&
-        hasOldStepChecks(limits.from.head, compiled);
-      if (isRestarted) options.onRestart?.("everystep 0.2.0 may have checked a refinement wrongly");
+      const arePlain = refinements.every((each) => language.refinement?.isPlain(model, each));
+      const doubt = limits.from && doubtAbout(limits.from.head, compiled, arePlain);
+      if (doubt !== undefined) options.onRestart?.(doubt);
       const searchOf = (code: CompiledModel, changes: Partial<CompiledSearchOptions>): CompiledSearch<S> => {
         const atoms = onGraph.length > 0 ? requireGraphCode(engine, code, onGraph).atomNumbers : undefined;
         return new CompiledSearch(engine, code, {
@@ -60,7 +59,7 @@ export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
       };
       const { lowering } = language;
       return {
-        search: searchOf(compiled, { from: isRestarted ? undefined : limits.from }),
+        search: searchOf(compiled, { from: doubt === undefined ? limits.from : undefined }),
         engine: { name: "generated", refused: undefined, ...(isUnmemoised && { isUnmemoised }) },
         lowerable: lowering && {
           lowering: (budget) => lowering(model, claims, { isProfiled, isReduced, ...budget }) as Lowering<S>,
@@ -80,6 +79,15 @@ export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
       return startReferenceFor<S>(refused)(engine, limits, claims, isReduced);
     }
   };
+}
+
+/** Returns why a saved search has to start again, as a clause. */
+function doubtAbout(saved: SearchHead, compiled: CompiledModel, areRefinementsPlain: boolean): string | undefined {
+  if (!areRefinementsPlain && hasOldStepChecks(saved, compiled))
+    return "everystep 0.2.0 may have checked a refinement wrongly";
+  if (compiled.mayListViews && !saved.search.mayListViews)
+    return "an earlier release may have lost states under this `VIEW` with `SYMMETRY`";
+  return undefined;
 }
 
 export function isCompiledEngineRequired({ engine, keeper, from }: CheckOptions): boolean {

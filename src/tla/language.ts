@@ -11,6 +11,7 @@ import { unboundedVariables } from "./engine/notes/unbounded.js";
 import { uncheckedPredicates } from "./engine/notes/unchecked.js";
 import { planEffects } from "./engine/run-time-effects.js";
 import type { State } from "./engine/state.js";
+import { mayListViews } from "./engine/view.js";
 import { createTlaEvaluator } from "./hosted.js";
 import { TlaLowering } from "./lower/lowering.js";
 import { statePredicates } from "./packed/graph.js";
@@ -49,6 +50,7 @@ export const tla: Language<TlaModel, State> = {
     const packed = { spec, options, effects, isReduced, isUnmemoised, effectPlan };
     return {
       ...compileSearch(packed, { ...parts, transitions: transitions.length, armWords, isProfiled }),
+      mayListViews: (isReduced || options.symmetry === "trusted") && mayListViews(model.machine),
       statePredicates: (atoms) => statePredicates(packed, atoms),
       warnings: { found: effects.warnings, add: ({ span, message }) => effects.onWarning(span, message) },
     };

@@ -121,6 +121,8 @@ export interface CompiledModel extends MayBeHosted {
    * the first. Such a state has at least `MIN_KEYED_WORDS` words.
    */
   readonly keyWords64?: number | undefined;
+  /** True if a key may list the views of an orbit. Releases up to 0.5.0 have other keys there, and may lose states. */
+  readonly mayListViews?: boolean | undefined;
   readonly transitions: number;
   readonly invariants: number;
   readonly reachables: number;

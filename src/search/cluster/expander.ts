@@ -90,7 +90,8 @@ export class Expander {
     const { storage, transitions, invariants, reachables, constraints, stepInvariants, sites } = this.model;
     const counts = [transitions, invariants, reachables, constraints, stepInvariants, sites];
     const isReduced = this.code.emitted.moved !== undefined;
-    return JSON.stringify([RULES, storage?.().layout, this.width, isReduced, counts]);
+    const marks = this.model.mayListViews ? ["lists of views"] : [];
+    return JSON.stringify([RULES, storage?.().layout, this.width, isReduced, counts, ...marks]);
   }
 
   /**

@@ -61,6 +61,8 @@ export interface SavedSearch {
   readonly store?: Count | undefined;
   /** The `sealedEnd` of that store. Releases up to 0.4.0 seal nothing. */
   readonly sealed?: Count | undefined;
+  /** See `CompiledModel`. */
+  readonly mayListViews?: boolean | undefined;
   /** See saved-archive.ts. */
   readonly archive?: SavedArchive | undefined;
 }
@@ -124,6 +126,7 @@ export function headOf(parts: SearchParts, { next, levelEnd }: Position): SavedS
     gaps: workers.heapGaps.all,
     store: workers.store && endOf(workers.store),
     sealed: workers.store && sealedEnd(workers.store),
+    ...(model.mayListViews && { mayListViews: true }),
     ...(foundStates.archive && archiveHead(parts, foundStates.archive)),
   };
 }

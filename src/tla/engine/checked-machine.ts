@@ -1,5 +1,4 @@
 import { present } from "../../base/present.js";
-import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Span } from "../../base/source.js";
 import { EvaluationFault, type Fault, resultOrFault } from "../../engine/transition-system.js";
 import type { Spec } from "../core.js";
@@ -8,7 +7,7 @@ import type { Heap } from "../values/index.js";
 import { Identifier } from "./identity.js";
 import { ImageCosts } from "./image-costs.js";
 import { type BranchVisitor, Machine, type MachineOptions, type Predicate } from "./machine.js";
-import { Orbits } from "./orbits.js";
+import { Orbits, watchOf } from "./orbits.js";
 
 /*
  * Verifies SYMMETRY during the search. An evaluation can tell permuted values apart only if it uses one by name, or
@@ -37,18 +36,6 @@ export function asymmetryOf({ symmetry }: Spec, { span, message }: Fault): strin
 /** Makes a machine report each action and claim that it evaluates in the images of a state. */
 export function profileImages(machine: Machine): void {
   if (machine instanceof CheckedMachine) machine.costs.isProfiled = true;
-}
-
-export function watchOf(orbits: Orbits): AsymmetryWatch {
-  return {
-    events: 0,
-    cause: undefined,
-    repeats: 1,
-    permutations: orbits.group.length,
-    otherOrders: (set) => orbits.otherOrders(set),
-    isMoved: (value) => orbits.isMoved(value),
-    comparesFields: !isSwitchedOff("chosen-fields"),
-  };
 }
 
 class CheckedMachine extends Machine {

@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Spec } from "../core.js";
-import { Evaluator } from "../evaluate/index.js";
+import { type AsymmetryWatch, Evaluator } from "../evaluate/index.js";
 import {
   compare,
   elementsOf,
@@ -34,6 +34,18 @@ function refuseEffect(): never {
 }
 
 export const constantHooks = { print: () => {}, random: refuseEffect, get: refuseEffect, set: refuseEffect };
+
+export function watchOf(orbits: Orbits): AsymmetryWatch {
+  return {
+    events: 0,
+    cause: undefined,
+    repeats: 1,
+    permutations: orbits.group.length,
+    otherOrders: (set) => orbits.otherOrders(set),
+    isMoved: (value) => orbits.isMoved(value),
+    comparesFields: !isSwitchedOff("chosen-fields"),
+  };
+}
 
 /** The group that `SYMMETRY` generates, on one heap. */
 export class Orbits {

@@ -14,6 +14,7 @@ import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
 import { Orbits } from "./orbits.js";
 import type { State } from "./state.js";
+import { compileViewLists } from "./view.js";
 
 /**
  * Returns the `SYMMETRY` of a model. Undefined if it has none, or if keys already stand for orbits (identity.ts).
@@ -35,6 +36,7 @@ export function symmetryOf(
     checked.effects.onSlowdown = (slowdown) => machine.effects.onSlowdown(slowdown);
     return checked;
   };
+  const listViews = compileViewLists(machine, orbits);
   let eager: Engine<State> | undefined;
   const refuse = (): never => {
     throw new Error("internal error: liveness of TLA+ is checked without symmetry");
@@ -50,10 +52,13 @@ export function symmetryOf(
     asymmetryOf: (fault) => asymmetryOf(spec, fault),
     isReducedInFirstRelease: () => false,
     orderDependentSites: new Set(),
-    representative: (state) =>
-      state.identity !== undefined && spec.view !== undefined
-        ? { ...state, identity: { ...state.identity, key: orbits.leastOf(state.identity.key) } }
-        : { ...state, values: orbits.least(state.values, state.values.slice()) },
+    representative: (state) => {
+      const { values, identity } = state;
+      if (identity === undefined || spec.view === undefined)
+        return { ...state, values: orbits.least(values, values.slice()) };
+      const list = identity.isOutside ? undefined : listViews?.(values);
+      return { ...state, identity: { ...identity, key: list ?? orbits.leastOf(identity.key) } };
+    },
     toRepresentative: refuse,
     permute: refuse,
   };

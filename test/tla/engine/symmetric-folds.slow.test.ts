@@ -2,10 +2,9 @@ import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check, type InternalOptions } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import { watchOf } from "../../../src/tla/engine/checked-machine.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
-import { Orbits } from "../../../src/tla/engine/orbits.js";
+import { Orbits, watchOf } from "../../../src/tla/engine/orbits.js";
 import { checkBoth, modelOf } from "../packed/modules.js";
 
 /** Three counters. The small sets are tested by their subsets, and `Pairs` by its orders. */
