@@ -96,7 +96,7 @@ export class Machine {
     readonly spec: Spec,
     readonly heap: Heap,
     readonly options: MachineOptions = {},
-    watch: AsymmetryWatch | undefined = undefined,
+    readonly watch: AsymmetryWatch | undefined = undefined,
   ) {
     this.effects = new Effects(this);
     const { hooks, onWarning, onConstant } = this.effects;

@@ -1,7 +1,7 @@
 import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
 import type { Named } from "../core.js";
 import { Evaluator, part, type Term } from "../evaluate/index.js";
-import { compare, isStorable, modelValue, tupleOf, UNSET, type Value } from "../values/index.js";
+import { compare, FALSE, isStorable, modelValue, TRUE, tupleOf, UNSET, type Value, valueAt } from "../values/index.js";
 import type { Machine } from "./machine.js";
 import { constantHooks, Orbits, watchOf } from "./orbits.js";
 import { RecentRows } from "./recent-rows.js";
@@ -19,6 +19,8 @@ import { compileEventTest, mayHaveEvents } from "./view-events.js";
 
 /** The model value at the start of such a list. No configuration can name it, so no view is equal to a list. */
 const LIST_MARK = "(views of all images)";
+/** The index in the list of a Boolean: true if the view has an error in some image. The views follow it. */
+const HAS_ERROR = 1;
 
 /** Bounds the work on definitions that are recursive, or use each other many times. */
 const MAX_UNFOLDED = 1000;
@@ -33,12 +35,22 @@ export interface View {
 /** Without a `VIEW`, the view is the tuple of all variables. */
 export function compileView(machine: Machine, orbits: Orbits | undefined): View {
   const commuting = compileCommutingView(machine, orbits);
-  const listViews = orbits && compileViewLists(machine, orbits);
+  const { heap, watch } = machine;
+  const group = orbits ?? (watch && Orbits.of(machine));
+  const listViews = group && compileViewLists(machine, group);
   if (listViews === undefined) return commuting;
   const keyOf = (state: Int32Array): Value => {
+    const events = watch?.events ?? 0;
+    const cause = watch?.cause;
     // This evaluation has the errors and the effects of the view.
     const key = commuting.keyOf(state);
-    return listViews(state) ?? key;
+    const list = listViews(state);
+    // All images have one key, so the events of the view are not those of the step. But an error has to be found.
+    if (watch !== undefined && (list === undefined || valueAt(heap, list, HAS_ERROR) === FALSE)) {
+      watch.events = events;
+      watch.cause = cause;
+    }
+    return orbits === undefined ? key : (list ?? key);
   };
   return { keyOf, isEvaluated: true };
 }
@@ -76,7 +88,8 @@ export function compileViewLists(machine: Machine, orbits: Orbits): ListViews | 
     const [own = UNSET] = views;
     if (own !== UNSET && views.every((each, at) => each === orbits.image(own, at))) return mark;
     const distinct = [...new Set(views)].filter((each) => each !== UNSET);
-    return tupleOf(heap, [mark, ...distinct.sort((one, other) => compare(heap, one, other))]);
+    distinct.sort((one, other) => compare(heap, one, other));
+    return tupleOf(heap, [mark, views.includes(UNSET) ? TRUE : FALSE, ...distinct]);
   };
   return (state) => {
     if (!eventTests.some((hasEvent) => hasEvent(state))) return undefined;
