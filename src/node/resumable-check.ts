@@ -82,7 +82,12 @@ export function openResumableCheck(
       throw error;
     }
   };
-  const open = (name: string) => opened[opened.push(orClose(() => new OpenCheckpoint(name, listener.onRestored))) - 1];
+  let writer: CheckpointSaver | undefined;
+  const onRestored = (): void => {
+    writer?.restartInterval();
+    listener.onRestored?.();
+  };
+  const open = (name: string) => opened[opened.push(orClose(() => new OpenCheckpoint(name, onRestored))) - 1];
   const resumed = resume === undefined ? undefined : open(resume);
   const from = hasCheckpoint && !anew ? open(path) : resumed;
   const spec = resumed === undefined ? (file ?? "") : specPathOf(resumed.fileHead.asked, file);
@@ -94,7 +99,6 @@ export function openResumableCheck(
     command.pluscal !== "algorithm";
   const given = isOfFile ? { ...command, pluscal: undefined } : command;
   const flags = resumed === undefined ? given : orClose(() => restoreFlags(resumed, given));
-  let writer: CheckpointSaver | undefined;
   return {
     file: spec,
     flags: isOfFile ? { ...flags, pluscal: "file" } : flags,
@@ -138,9 +142,12 @@ function digestOf(text: string): string {
 /** The next checkpoint waits this many times as long as the last one took. */
 const PAUSE_FACTOR = 10;
 
+const REPLACED = "another check has written it";
+
 /** Saves checkpoints at intervals. */
 export class CheckpointSaver implements CheckpointWriter {
   readonly path: string;
+  /** True if the file has a checkpoint of this run. A later one that cannot be written leaves it intact. */
   hasSaved = false;
   /** True if a checkpoint could not be written, which is already reported. */
   hasFailed = false;
@@ -174,6 +181,11 @@ export class CheckpointSaver implements CheckpointWriter {
     this.#head = { ...this.#head, asked: { ...this.#head.asked, hasFileHeld: true } };
   }
 
+  /** Called when a checkpoint is loaded: that time adds nothing to save. */
+  restartInterval(): void {
+    this.#next = performance.now() + this.#every;
+  }
+
   due(): boolean {
     return performance.now() >= this.#next;
   }
@@ -185,15 +197,16 @@ export class CheckpointSaver implements CheckpointWriter {
     const reason = this.#save(search, seconds);
     const ended = performance.now();
     this.#next = ended + Math.max(this.#every, PAUSE_FACTOR * (ended - begun));
-    this.hasSaved = reason === undefined;
-    this.#listener.onSaving?.(this.hasSaved);
+    this.hasSaved = reason === undefined || (this.hasSaved && reason !== REPLACED);
+    this.#listener.onSaving?.(reason === undefined);
     if (reason === undefined) this.#removeSpare();
     else this.#reportFailure(reason);
   }
 
   #reportFailure(reason: string): void {
     const spare = this.#hasSpare ? ` It is saved as \`${spareOf(this.path)}\` instead.` : "";
-    const text = `The checkpoint \`${this.path}\` cannot be written (${reason}); the search goes on.${spare}`;
+    const earlier = this.hasSaved ? " The earlier checkpoint is intact." : "";
+    const text = `The checkpoint \`${this.path}\` cannot be written (${reason}); the search goes on.${spare || earlier}`;
     if (!this.hasFailed) this.#listener.onNotice(sanitize(text));
     this.hasFailed = true;
   }
@@ -216,7 +229,7 @@ export class CheckpointSaver implements CheckpointWriter {
 
   /** Returns the reason if nothing was saved. */
   #save(search: Snapshot, seconds: number): string | undefined {
-    if (identityOf(this.path) !== this.#identity) return "another check has written it";
+    if (identityOf(this.path) !== this.#identity) return REPLACED;
     const spare = identityOf(spareOf(this.path));
     const reason = saveCheckpoint(this.path, { ...this.#head, seconds }, search);
     this.#hasSpare ||= identityOf(spareOf(this.path)) !== spare;

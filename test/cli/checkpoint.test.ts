@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, it, vi } from "vitest";
 import { OpenCheckpoint, saveCheckpoint } from "../../src/node/checkpoint-file.js";
 import { type CheckFlags, restoreFlags, specPathOf } from "../../src/node/result-options.js";
-import { CheckpointSaver } from "../../src/node/resumable-check.js";
+import { CheckpointSaver, openResumableCheck } from "../../src/node/resumable-check.js";
 import type { CheckSettings } from "../../src/node/saved-file-types.js";
 import type { SearchHead } from "../../src/search/packed/checkpoint.js";
 import { temporaryFolder } from "../support/files.js";
@@ -96,6 +96,38 @@ describe("a checkpoint", () => {
     expect(existsSync(path)).toBe(true);
     first?.remove();
     expect(existsSync(path)).toBe(false);
+  });
+
+  it("can be resumed although a later one has not fitted the disk", () => {
+    const path = join(temporaryFolder(), "a.saved");
+    const onNotice = vi.fn();
+    const saver = new CheckpointSaver(path, 0, { version: "1.2.3", asked }, { onNotice });
+    const fillDisk = (): never => {
+      throw Object.assign(new Error("no space"), { code: "ENOSPC", errno: -28, syscall: "write" });
+    };
+    saver.keep({ head: search, pieces: () => [bulk] }, 1);
+    saver.keep({ head: search, pieces: fillDisk }, 2);
+    expect(saver.hasSaved).toBe(true);
+    expect(onNotice.mock.calls.join()).toContain("(ENOSPC); the search goes on. The earlier checkpoint is intact.");
+    expect(Buffer.compare(opened(path), bulk)).toBe(0);
+  });
+
+  it("is due one interval after the earlier one is loaded", ({ onTestFinished }) => {
+    const clock = vi.spyOn(performance, "now").mockReturnValue(0);
+    onTestFinished(() => clock.mockRestore());
+    const checkpoint = join(temporaryFolder(), "a.saved");
+    const begin = () => {
+      const check = openResumableCheck("a.steps", { checkpoint, every: 1 }, { onNotice: () => {} });
+      check.begin(["spec A"], ["a.steps"]);
+      return check;
+    };
+    begin().writer?.keep({ head: search, pieces: () => [] }, 1);
+    const { from, writer } = begin();
+    clock.mockReturnValue(5000);
+    from?.end();
+    expect(writer?.due()).toBe(false);
+    clock.mockReturnValue(6000);
+    expect(writer?.due()).toBe(true);
   });
 
   it("says why it cannot be written", () => {
