@@ -1,14 +1,17 @@
 import { constants, type PerformanceEntry, PerformanceObserver } from "node:perf_hooks";
 import { setTimeout } from "node:timers/promises";
-import { getHeapStatistics, setFlagsFromString } from "node:v8";
+import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
 /** Aborts a signal if another one is aborted, or with the reason `"memory"` while enough is left to report that. */
 export class HeapWatch {
   readonly signal: AbortSignal;
   readonly #controller = new AbortController();
+  /** The most bytes that a semi-space has had. It grows to its limit while a search fills the heap. */
+  #semiSpace = 0;
   readonly #collections = new PerformanceObserver((list) => {
-    if (list.getEntries().some(isFullCollection) && isLow()) this.#controller.abort("memory");
+    this.#semiSpace = Math.max(this.#semiSpace, measureSemiSpace());
+    if (list.getEntries().some(isFullCollection) && isLow(this.#semiSpace)) this.#controller.abort("memory");
   });
 
   constructor(other: AbortSignal | undefined) {
@@ -49,16 +52,29 @@ export async function reclaimMemory(limit = Number.POSITIVE_INFINITY): Promise<v
 /*
  * V8 ends the process if full collections leave more than 80 percent of the old generation in use and take most of the
  * time. The search therefore has to stop a little earlier. The limit that V8 returns includes the young generation,
- * some 48 MB.
+ * whose size depends on the release, the machine and the flags.
  */
 const MAX_USED = 0.78;
-const YOUNG_GENERATION = 48 << 20;
+/** The young generation is two semi-spaces, and a space of the same size for large objects. */
+const YOUNG_SPACES = 3;
 
 const MAJOR = constants.NODE_PERFORMANCE_GC_MAJOR;
 
-function isLow(): boolean {
+function isLow(semiSpace: number): boolean {
   const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
-  return used > MAX_USED * (limit - YOUNG_GENERATION);
+  return used > MAX_USED * Math.min(readOldSpaceFlag(), limit - YOUNG_SPACES * semiSpace);
+}
+
+function measureSemiSpace(): number {
+  const space = getHeapSpaceStatistics().find(({ space_name: name }) => name === "new_space");
+  return space === undefined ? 0 : space.space_used_size + space.space_available_size;
+}
+
+/** Returns the bytes of `--max-old-space-size`, or infinity. A small heap is full before its semi-spaces have grown. */
+function readOldSpaceFlag(): number {
+  const flags = [process.env.NODE_OPTIONS, ...process.execArgv].join(" ");
+  const last = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1);
+  return Number(last?.[1]) * 2 ** 20 || Number.POSITIVE_INFINITY;
 }
 
 /** The entry's `detail` is missing in its type. */
