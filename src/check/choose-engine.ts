@@ -9,8 +9,10 @@ import { mappedStepsCode } from "../search/graph/mapped-steps.js";
 import { predicateTableCode } from "../search/graph/step-predicates.js";
 import type { SearchHead } from "../search/packed/checkpoint.js";
 import { hasOldStepChecks } from "../search/packed/snapshot.js";
+import { Dismissal } from "../search/runtime/dismissal.js";
 import type { CheckOptions, InternalOptions, SearchOptions, StartedSearch, StartSearch } from "./check.js";
 import { CompiledSearch, type CompiledSearchOptions } from "./compiled-search.js";
+import { reportDismissal } from "./find-slowdowns.js";
 import { ReferenceSearch } from "./reference-search.js";
 import { requestedPredicates } from "./temporal/compiled-graph.js";
 import { graphClaims } from "./temporal/graph-claims.js";
@@ -46,11 +48,13 @@ export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
       const arePlain = refinements.every((each) => language.refinement?.isPlain(model, each));
       const doubt = limits.from && doubtAbout(limits.from.head, compiled, arePlain);
       if (doubt !== undefined) options.onRestart?.(doubt);
+      const dismissal = threads && new Dismissal(threads, () => reportDismissal(options, model));
       const searchOf = (code: CompiledModel, changes: Partial<CompiledSearchOptions>): CompiledSearch<S> => {
         const atoms = onGraph.length > 0 ? requireGraphCode(engine, code, onGraph).atomNumbers : undefined;
         return new CompiledSearch(engine, code, {
           ...limits,
           ...resources,
+          dismissal,
           retainStates: onGraph.length > 0,
           recordedAtoms: atoms && !isProfiled ? [...new Set(atoms)] : undefined,
           refinements: refined.map(({ claim }) => claim),

@@ -1,9 +1,9 @@
 import type { Span } from "../base/source.js";
 import type { Refused } from "../engine/engine.js";
-import type { Slowdown } from "../engine/note.js";
+import { NO_PLACE, type Slowdown } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import { languageOf } from "../languages.js";
-import type { StartedSearch } from "./check.js";
+import type { InternalOptions, StartedSearch } from "./check.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import type { PreparedCheck } from "./prepare.js";
 import type { SearchedCheck, SearchPlan } from "./run-search.js";
@@ -29,6 +29,12 @@ export function reportLosses<S>(check: PreparedCheck<S>, plan: SearchPlan<S>, st
     workers: workers < wantedWorkers && `the memory has room for only ${workers} of ${wantedWorkers} workers`,
   };
   for (const [name, message] of Object.entries(messages)) if (message) slowdowns.announce({ name, message });
+}
+
+/** Reports the loss of workers that the user has asked for. */
+export function reportDismissal({ wantedWorkers = 1, onSlowdown }: InternalOptions, model: Outline): void {
+  const message = "the states need the memory of the threads, so one worker goes on alone";
+  if (wantedWorkers > 1) onSlowdown?.({ kind: "search slowed", name: "workers", message, span: NO_PLACE }, model);
 }
 
 /** Reports the claim that keeps values from the disk, once half of the memory is used. */

@@ -7,6 +7,7 @@ import { undecidedResult } from "../check/undecided-result.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../index.js";
 import { languageOf } from "../languages.js";
+import { affordableThreads, THREAD_BYTES } from "../search/runtime/dismissal.js";
 import { unsupported } from "./compile-file.js";
 import { reserveWithin } from "./data-memory.js";
 import { unsupportedOption } from "./errors.js";
@@ -32,9 +33,11 @@ export interface Resources {
 /** Bytes for everything but the workers. */
 const BASE_MEMORY = 96 * 2 ** 20;
 const GRAPH_MEMORY = 32 * 2 ** 20;
-const MEMORY_PER_WORKER = 16 * 2 ** 20;
-/** A thread with an evaluator of TLA+ takes about half of this. The rest is left for states. */
-const MEMORY_PER_EVALUATOR = 160 * 2 ** 20;
+const MEMORY_PER_WORKER = THREAD_BYTES.compiled;
+/** A worker of TLA+ gets a second thread if the model is lowered. */
+const MEMORY_PER_EVALUATOR = THREAD_BYTES.hosted + THREAD_BYTES.compiled;
+/** Each evaluator parses and resolves the modules. */
+const MEMORY_PER_SOURCE_BYTE = 150;
 /** Each worker gets the texts of the data files, and parses them. */
 const MEMORY_PER_DATA_BYTE = 12;
 /** The fingerprint of a search copies these texts this many times. That matters only above `SMALL_DATA` bytes. */
@@ -66,10 +69,17 @@ export function checkResources(engine: EngineName | undefined, { workers, memory
 function workersWithin(memory: number, wanted: number, bytesEach = MEMORY_PER_WORKER): number {
   const max = Math.min(
     limits.workers.value,
-    Math.floor((memory - BASE_MEMORY) / bytesEach),
+    1 + affordableThreads(memory - BASE_MEMORY, bytesEach),
     Math.floor(readAddressLimit() / ADDRESSES_PER_WORKER),
   );
   return Math.max(1, Math.min(wanted, max));
+}
+
+function bytesPerWorker(model: Outline): number {
+  if (languageOf(model).name !== "tla") return MEMORY_PER_WORKER;
+  const { text, others } = model.source;
+  const sourceBytes = others.reduce((sum, { source }) => sum + source.text.length, text.length);
+  return MEMORY_PER_EVALUATOR + MEMORY_PER_SOURCE_BYTE * sourceBytes;
 }
 
 /** Returns the number of workers for a command without `--memory`. */
@@ -105,8 +115,7 @@ export async function checkWithin(
     const largest = files.toSorted((one, other) => other.size - one.size)[0];
     if (largest !== undefined && dataBytes > SMALL_DATA && !model.hasOnlyAssumptions)
       reserveWithin(limit)(largest.path, FINGERPRINT_COPIES * dataBytes);
-    const each =
-      (languageOf(model).name === "tla" ? MEMORY_PER_EVALUATOR : MEMORY_PER_WORKER) + MEMORY_PER_DATA_BYTE * dataBytes;
+    const each = bytesPerWorker(model) + MEMORY_PER_DATA_BYTE * dataBytes;
     const affordable = workersWithin(hasGraph ? limit - GRAPH_MEMORY : limit, workers ?? countCores(), each);
     const bounded: InternalOptions = {
       ...options,

@@ -1,5 +1,7 @@
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
-import { everystep } from "../support/command.js";
+import { everystep, root, run } from "../support/command.js";
 import { folderWith } from "./specs.js";
 
 it("memory that runs out ends a search with what is known so far and status 3", () => {
@@ -14,6 +16,17 @@ it("memory that runs out ends a search with what is known so far and status 3", 
     /\nIncomplete: cut off when memory ran out, with \d+ states? found but not explored\.\n/,
   );
   expect(ended.status).toBe(3);
+});
+
+it("a full heap does not abort the caller of the library, whatever the size of the young generation", () => {
+  const cwd = folderWith({
+    "grow.steps": "spec Grow\nvar s: seq of 0..3 = []\naction Add(k in 0..3) { s := append(s, k) }\n",
+    "caller.mjs": `import { checkFile } from "${pathToFileURL(join(root, "dist/node/index.js"))}";
+      const { result } = await checkFile("grow.steps", { engine: "reference" });
+      console.log(result.cut.kind);`,
+  });
+  const flags = ["--max-old-space-size=150", "--max-semi-space-size=32"];
+  expect(run(process.execPath, [...flags, "caller.mjs"], { cwd })).toMatchObject({ status: 0, stdout: "memory\n" });
 });
 
 describe("--memory", () => {
@@ -45,6 +58,14 @@ describe("--memory", () => {
     expect(Number(peak) / 1024).toBeLessThan(1.1 * 128);
     const { stderr: tooMany } = everystep([...args, "--workers", "65"]);
     expect(tooMany).toContain("error: option '--workers <n>' argument '65' is invalid. It must be at most 64.\n");
+  });
+
+  it("leaves the states their room among 64 workers", () => {
+    const args = ["check", "specs/conformance/dij.steps", "--const", "N=4", "--no-symmetry", "--claim", "Mutex"];
+    const limits = ["--memory", "400m", "--workers", "64", "--max-states", "3000000"];
+    const { stdout, stderr } = everystep([...args, ...limits], { env: { NODE_OPTIONS: printPeak } });
+    expect(stdout).toContain("\n3,000,000 states");
+    expect(Number(stderr.split("\n")[1]) / 1024).toBeLessThan(1.1 * 400);
   });
 
   it("bounds a check whose state graph goes to disk", () => {

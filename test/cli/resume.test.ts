@@ -197,7 +197,7 @@ describe("a check that is stopped", () => {
   });
 
   it("goes on with interned values whatever memory it may take, and shows where time goes when asked", () => {
-    const { status, goOn } = stopped(logs, "--memory", "128m", "--workers", "2");
+    const { status, goOn } = stopped(logs, "--memory", "170m", "--workers", "2");
     expect(status).toBe(3);
     const { stdout, stderr, status: end } = goOn("--memory", "1g", "--profile");
     expect([stderr, end]).toEqual(["", 1]);

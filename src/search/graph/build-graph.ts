@@ -109,6 +109,7 @@ export class GraphBuilder {
     this.#hasBeenFull ||= this.#workers?.isFull === true;
     this.#workers?.end();
     this.#workers = undefined;
+    this.#retained.memory.hasHelpers = false;
   }
 
   get left(): number {
@@ -199,6 +200,7 @@ export class GraphBuilder {
     }
     const isRecorded = (this.#recorded?.log.takeCovered() ?? 0) > MIN_RECORDED_SHARE * this.left;
     this.#workers = isRecorded ? undefined : this.#startWorkers(index);
+    this.#retained.memory.hasHelpers = this.#workers !== undefined;
     while (this.#inserted < states.length) {
       const end = Math.min(states.length, this.#inserted + BLOCKS_PER_INSERT * BLOCK);
       index.eachArea(this.#inserted, end, (first, area) => states.read(first, area));

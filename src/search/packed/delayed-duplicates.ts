@@ -142,7 +142,7 @@ export class DelayedDuplicates {
    */
   makeRoom(index: number, count = 1): void {
     this.#createRuns();
-    if (this.#isFull(index, count)) this.#spillShard(index);
+    if (this.#isFull(index, count) && !this.#spillShard(index)) this.#budget.dismissThreads();
   }
 
   /**
@@ -185,6 +185,7 @@ export class DelayedDuplicates {
    */
   load(index: number, count: number, take: (into: Uint8Array) => void): boolean {
     this.#createRuns();
+    if (this.#runs === undefined && !this.#workers.shards[index]?.fits(count)) this.#budget.dismissThreads();
     const target = this.#runs?.[index] ?? this.#workers.shards[index];
     return target?.load(count, take) ?? false;
   }

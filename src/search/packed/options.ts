@@ -1,3 +1,4 @@
+import { affordableThreads, type Dismissal, THREAD_BYTES } from "../runtime/dismissal.js";
 import type { Threads } from "../runtime/team.js";
 import type { Bounds, Collector, Purpose } from "../storage/memory-budget.js";
 import type { SavedBytes, SavedSearch } from "./checkpoint.js";
@@ -13,6 +14,8 @@ export interface PackedOptions extends Bounds, Collector, Purpose {
   readonly workers?: number | undefined;
   /** Starts the other workers. Without it, this thread works alone. */
   readonly threads?: Threads | undefined;
+  /** Ends `threads` if memory is short. */
+  readonly dismissal?: Dismissal | undefined;
   readonly shards?: number | undefined;
   readonly sizes?: Sizes | undefined;
   /** Called for each shard and batch. Returns true to move the shard to disk although it is not full. */
@@ -38,14 +41,20 @@ export function shardsFor({ workers = 1, memory = 0 }: PackedOptions): number {
   return workers * Math.max(1, Math.ceil((VISITED_SHARE * memory) / SHARD_BYTES / workers));
 }
 
-export function workersOptions(options: PackedOptions): WorkersOptions {
+export function workersOptions(given: PackedOptions, isHosted = false): WorkersOptions {
+  const threadBytes = THREAD_BYTES[isHosted ? "hosted" : "compiled"];
+  // Without `resident`, the limit applies only to what the search holds.
+  const processLimit = given.resident && given.memory;
+  const maxThreads = affordableThreads(processLimit ?? Number.POSITIVE_INFINITY, threadBytes);
+  const options = { ...given, workers: Math.min(given.workers ?? 1, 1 + maxThreads) };
   const saved = options.from?.head.search;
   const shards = saved && !saved.archive ? saved.shards.length : (options.shards ?? shardsFor(options));
   // Interned values keep their addresses only with the same number of workers and the same batch sizes.
   // Those of a store have no addresses, and each worker's evaluator needs memory.
-  const isFree = saved?.heap === undefined || (saved.store !== undefined && (options.workers ?? 1) !== saved.workers);
-  const { workers = 1, sizes } = isFree ? options : saved;
+  const isFree = saved?.heap === undefined || (saved.store !== undefined && options.workers !== saved.workers);
+  const { workers, sizes } = isFree ? options : saved;
   const memory = isFree ? options.memory : undefined;
-  const { threads, recordedAtoms, memory: storeBytes } = options;
-  return { workers, shards, sizes, memory, storeBytes, threads, recordedAtoms };
+  const { threads, dismissal, recordedAtoms, memory: storeBytes } = options;
+  const threadLimit = processLimit === undefined ? undefined : { count: maxThreads, bytesEach: threadBytes };
+  return { workers, shards, sizes, memory, storeBytes, threads, threadLimit, dismissal, recordedAtoms };
 }

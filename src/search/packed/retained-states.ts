@@ -42,6 +42,9 @@ export interface RetainedStates {
   load<T extends Loadable>(write: (base: number, maxPages: number | undefined) => T, isShared?: boolean): LoadedCode<T>;
 }
 
+/** A generous estimate of the bytes of a graph for each state and step. Threads must leave room for them. */
+const GRAPH_BYTES = 32;
+
 /** See `PackedSearch.retained`. */
 export function retainedStatesOf(
   { model, workers, counters, foundStates }: SearchParts,
@@ -55,6 +58,7 @@ export function retainedStatesOf(
   memory.lists = foundStates.lists;
   // After the search, the graph reuses the memory of the visited set, unless a checkpoint may need that.
   if (end !== undefined) memory.onSearchEnd(end === "stopped" ? [] : workers.shards.map(({ table }) => table));
+  const unmovable = memory.disk === undefined ? GRAPH_BYTES * (steps + length) : 0;
   return {
     words: workers.plan.words,
     keyWords64: model.keyWords64,
@@ -68,7 +72,7 @@ export function retainedStatesOf(
     log,
     memory,
     workers: workers.plan.workers,
-    helpers: end === undefined ? undefined : workers.helpersFor(length),
+    helpers: end === undefined ? undefined : workers.helpersFor(length, memory.room - unmovable),
     load: (write, isShared) => workers.load(write, isShared),
   };
 }

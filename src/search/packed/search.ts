@@ -74,7 +74,8 @@ export class PackedSearch {
     this.#options = options;
     this.#listener = listener;
     this.#model = model;
-    const workers = new Workers(model, workersOptions(options), (...verdict) => slowPath.onVerdict(...verdict));
+    const forWorkers = workersOptions(options, model.isHosted);
+    const workers = new Workers(model, forWorkers, (...verdict) => slowPath.onVerdict(...verdict));
     const mayArchive = options.disk && model.storage && !options.retainStates && workers.heapStart !== undefined;
     const values = mayArchive ? new ValueHeap(workers, model) : undefined;
     const heldByValues = (): number => values?.held ?? workers.worker.instance.storeBytes;
@@ -83,7 +84,13 @@ export class PackedSearch {
       options,
       () => workers.shards.reduce((sum, { bytes }) => sum + bytes, heldByValues()),
       plan.bytes,
+      {
+        bytes: () => workers.threadBytes,
+        dismiss: () => workers.dismissThreads(),
+        onDismissed: () => this.#setMemoryLimits(),
+      },
     );
+    workers.unusedMemory = () => this.#budget.unused;
     this.#workers = workers;
     this.#log = workers.recorders && new StepLog(workers.recorders, this.#budget);
     this.#foundStates = new FoundStates(

@@ -3,6 +3,7 @@ import { armsIn, joinArms } from "../../engine/abi/arm-sets.js";
 import { heap } from "../../engine/abi/heap-layout.js";
 import { createStore, type NodeStore, share } from "../../engine/abi/node-store.js";
 import { CELLS_END } from "../runtime/barrier.js";
+import { affordableThreads, type Dismissal } from "../runtime/dismissal.js";
 import { addressAfter, createMemory, type Loadable, MAX_PAGES, PAGE } from "../runtime/instance.js";
 import { type MoreThreads, Team, type Threads } from "../runtime/team.js";
 import { Shard, type ShardPlan } from "../visited/shard.js";
@@ -39,6 +40,9 @@ export interface WorkersOptions {
   readonly shards: number;
   /** Without threads, this thread works alone. */
   readonly threads: Threads | undefined;
+  /** Defined if threads count against a memory limit. A checkpoint may need areas for more workers than that. */
+  readonly threadLimit?: { readonly count: number; readonly bytesEach: number } | undefined;
+  readonly dismissal?: Dismissal | undefined;
   readonly sizes?: Sizes | undefined;
   /** Bytes for the whole search, if they are bounded. */
   readonly memory?: number | undefined;
@@ -67,10 +71,18 @@ export class Workers {
   readonly store: NodeStore | undefined;
   /** True if all workers take part in the current batch, false if this thread works alone. */
   isParallel = false;
+  /** Returns the bytes that new threads can take. */
+  unusedMemory = (): number => Number.POSITIVE_INFINITY;
   /** The code of each worker that has taken part so far. */
   #codes: readonly WorkerCode[];
   readonly #memory: WebAssembly.Memory;
-  readonly #threads: Threads | undefined;
+  readonly #givenThreads: Threads | undefined;
+  readonly #dismissal: Dismissal | undefined;
+  /** The threads that run, or may start. */
+  #threadCount: number;
+  /** Undefined if their memory is not limited. */
+  readonly #bytesPerThread: number | undefined;
+  #hasEnded = false;
   readonly #setupOf: (index: number) => SearchThreadSetup;
   #team: Team | undefined;
   /** The code of the threads that were started. */
@@ -80,11 +92,8 @@ export class Workers {
   readonly #decidedClaims = new Set<number>();
 
   /** @throws RangeError if there is not enough memory to begin; Unsupported */
-  constructor(
-    model: CompiledModel,
-    { workers, shards, sizes, memory, storeBytes = Infinity, threads, recordedAtoms }: WorkersOptions,
-    onVerdict: VerdictListener,
-  ) {
+  constructor(model: CompiledModel, options: WorkersOptions, onVerdict: VerdictListener) {
+    const { workers, shards, sizes, memory, storeBytes = Infinity, threads, threadLimit, recordedAtoms } = options;
     const { words, keyWords64, transitions, constraints, invariants, reachables, hasSleepSets, isHosted } = model;
     const hasPredicates = invariants + reachables + constraints > 0;
     const isShared = workers > 1;
@@ -108,7 +117,10 @@ export class Workers {
     this.worker = new SearchWorker({ ...setup, code, recorder: this.recorders?.[0] }, onVerdict);
     this.heapGaps = new HeapGaps(this.worker.instance);
     this.shards = memories.map((_, index) => this.worker.shardAt(index));
-    this.#threads = isShared ? threads : undefined;
+    this.#givenThreads = threads;
+    this.#dismissal = options.dismissal;
+    this.#threadCount = Math.min(workers - 1, threadLimit?.count ?? workers);
+    this.#bytesPerThread = threadLimit?.bytesEach;
     this.#setupOf = (index) => ({
       ...setup,
       kind: "search",
@@ -121,6 +133,23 @@ export class Workers {
 
   #withStore<T extends Loadable>(code: T): T {
     return code.hosted === undefined ? code : { ...code, hosted: { ...code.hosted, store: this.store } };
+  }
+
+  /** Undefined if this thread works alone from now on. */
+  get #threads(): Threads | undefined {
+    return this.#threadCount === 0 || this.#dismissal?.isDone ? undefined : this.#givenThreads;
+  }
+
+  /** Bytes that the threads have taken or will take. */
+  get threadBytes(): number {
+    return this.#threads === undefined || this.#hasEnded ? 0 : this.#threadCount * (this.#bytesPerThread ?? 0);
+  }
+
+  /** See `Dismissal.dismiss`. */
+  dismissThreads(): boolean {
+    if (this.plan.workers === 1 || this.#dismissal === undefined) return false;
+    this.endThreads();
+    return this.#dismissal.dismiss();
   }
 
   get codes(): readonly WorkerCode[] {
@@ -149,10 +178,12 @@ export class Workers {
 
   /** Starts the threads if they do not run yet. Returns true if all are ready. */
   #startThreads(threads: Threads): boolean {
-    const others = this.plan.workers - 1;
     if (this.#team === undefined) {
+      const fitting = this.#bytesPerThread ? Math.floor(this.unusedMemory() / this.#bytesPerThread) : this.#threadCount;
+      if (fitting < 1) return false;
+      this.#threadCount = Math.min(this.#threadCount, fitting);
       if (this.store !== undefined) share(this.store);
-      const setups = Array.from({ length: others }, (_, at) => this.#setupOf(at + 1));
+      const setups = Array.from({ length: this.#threadCount }, (_, at) => this.#setupOf(at + 1));
       this.#team = new Team(threads, this.#memory, setups);
       this.#started = setups.map(({ code }) => code);
     }
@@ -173,7 +204,7 @@ export class Workers {
    */
   run(phase: Phase, before?: () => void): void {
     const { worker } = this;
-    const others = this.isParallel ? this.#started.length : 0;
+    const others = this.isParallel && this.#threads !== undefined ? this.#started.length : 0;
     const runOwnPart = (): void => {
       before?.();
       worker.run(phase, 0, others + 1);
@@ -190,22 +221,28 @@ export class Workers {
 
   /** Starts the code of all workers anew, between two batches. Decided claims stay so. */
   restart(): void {
-    if (this.#codes.length === 1) this.worker.restart();
+    if (this.#codes.length === 1 || this.#threads === undefined) this.worker.restart();
     else this.#team?.run(RESTART, () => this.worker.restart());
     this.clearRecentStates();
     for (const index of this.#decidedClaims) this.markDecided(index);
   }
 
-  /** Returns the threads that help with the graph of this many states. They are free only after the search. */
-  helpersFor(states: number): MoreThreads | undefined {
-    const { workers, wide } = this.plan;
-    const threads = states < WIDE_LEVELS_PER_GRAPH * wide ? undefined : this.#threads;
-    return threads && { threads, count: workers - 1 };
+  /**
+   * Returns the threads that help with the graph of this many states. They are free only after the search.
+   *
+   * @param room free bytes
+   */
+  helpersFor(states: number, room: number): MoreThreads | undefined {
+    const affordable = this.#bytesPerThread ? affordableThreads(room, this.#bytesPerThread) : this.#threadCount;
+    const count = Math.min(this.#threadCount, affordable);
+    const threads = count === 0 || states < WIDE_LEVELS_PER_GRAPH * this.plan.wide ? undefined : this.#threads;
+    return threads && { threads, count };
   }
 
   endThreads(): void {
     this.#team?.end();
     this.#started = [];
+    this.#hasEnded = true;
   }
 
   /** Empties the front caches. Needed if records were dropped: their states are not in the visited set. */

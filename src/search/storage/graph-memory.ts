@@ -18,6 +18,8 @@ export class GraphMemory implements PageSource {
   /** Bytes that the graph holds, or has held, outside the pool. */
   reserved = 0;
   hasSearchEnded = false;
+  /** True while other threads work on the graph. */
+  hasHelpers = false;
   /** The lists of the search. */
   lists: readonly Movable[] = [];
   readonly #budget: MemoryBudget;
@@ -40,6 +42,7 @@ export class GraphMemory implements PageSource {
 
   /** @throws RangeError unless the process may grow by this many bytes */
   require(bytes: number): void {
+    if (this.#budget.unused < bytes) this.#awaitThreads();
     if (this.#budget.unused < bytes) throw new RangeError("no memory left");
   }
 
@@ -64,6 +67,7 @@ export class GraphMemory implements PageSource {
   take(held: number): Uint8Array | undefined {
     const { chunks, disk } = this.#budget;
     if (chunks.spare > 0) return chunks.take();
+    if (this.room < CHUNK && disk === undefined) this.#awaitThreads();
     if (this.room < CHUNK) {
       if (disk !== undefined && this.lists.some((list) => list.spill(disk, CHUNK) > 0)) return chunks.take();
       if (held >= MIN_POOL_BYTES) return undefined;
@@ -71,6 +75,11 @@ export class GraphMemory implements PageSource {
     }
     this.#taken += CHUNK;
     return chunks.take();
+  }
+
+  /** The threads of a search free their memory a little after its end. Until its end, the graph is optional. */
+  #awaitThreads(): void {
+    if (this.hasSearchEnded && !this.hasHelpers) this.#budget.dismissThreads();
   }
 
   give(chunk: Uint8Array): void {

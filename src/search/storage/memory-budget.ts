@@ -8,11 +8,12 @@ import { Chunks } from "./row-file.js";
  *
  *   measured   the resident memory when last measured, and what the search has taken since. It includes the JavaScript
  *              heap, but not memory that is reserved and not yet written to.
- *   accounted  the resident memory before the search, what batches will take, and all that the search holds.
+ *   accounted  the resident memory before the search, what batches and threads will take, and all that the search
+ *              holds.
  *
  * The visited set grows as long as there is room. Queues may take a quarter of the budget, and less once the visited
- * set has taken the rest. Their newest chunks then move to disk, and the next ones reuse the memory. No memory returns
- * to the system before the end, so that nothing depends on when that happens.
+ * set has taken the rest. Their newest chunks then move to disk, and the next ones reuse the memory. Only the memory of
+ * dismissed threads returns to the system before the end.
  */
 
 export interface Bounds {
@@ -41,6 +42,16 @@ export interface Purpose {
   readonly hasMappedStates?: boolean | undefined;
 }
 
+/** The threads of a search, as its budget counts them. */
+export interface BudgetedThreads {
+  /** Returns the bytes that they have taken or will take. */
+  bytes(): number;
+  /** Ends them. Returns false if there are none. */
+  dismiss(): boolean;
+  /** Called when their memory is free. */
+  onDismissed(): void;
+}
+
 /** Data that can move to disk, like `Rows`. */
 export interface Movable {
   readonly bytes: number;
@@ -54,6 +65,18 @@ export interface Movable {
 const SLACK = 0.02;
 const RESERVE = 0.04;
 const EXCESS = 0.1;
+
+/** The excess at which threads are dismissed. Garbage has been collected by then. */
+const EXCESS_WITH_THREADS = 2 * SLACK;
+
+/**
+ * The buffers of dismissed threads stay resident. A search without a disk ends below the limit, so it can take this
+ * share more to get as far as one worker does.
+ */
+const LEFT_BY_THREADS = 0.06;
+
+/** Dismissed threads have freed their memory if the process has not shrunk for this many milliseconds. */
+const SETTLING_TIME = 200;
 
 /** The share of the memory free at the start that queues may take. */
 const QUEUE_SHARE = 0.25;
@@ -90,7 +113,7 @@ export class MemoryBudget {
   /** Bytes that the visited set and the queues leave free for another use. */
   promised = 0;
   queueShare = QUEUE_SHARE;
-  readonly #limit: number;
+  #limit: number;
   readonly #resident: (() => number) | undefined;
   readonly #available: (() => number) | undefined;
   readonly #collectGarbage: (() => void) | undefined;
@@ -98,8 +121,9 @@ export class MemoryBudget {
   #collectAt: number;
   readonly #held: () => number;
   /** Resident memory before the search, without what the search holds. */
-  readonly #base: number;
+  #base: number;
   readonly #coming: number;
+  readonly #threads: BudgetedThreads | undefined;
   /** Bytes of the limit that the accounted memory leaves free. */
   readonly #setAside: number;
   #sample = { at: Number.NEGATIVE_INFINITY, resident: 0, held: 0 };
@@ -110,7 +134,7 @@ export class MemoryBudget {
    * @param held returns the bytes that the search holds in memory, without `chunks`
    * @param coming bytes that it will take besides
    */
-  constructor(bounds: Bounds & Collector & Purpose, held: () => number, coming = 0) {
+  constructor(bounds: Bounds & Collector & Purpose, held: () => number, coming = 0, threads?: BudgetedThreads) {
     const { memory = Number.POSITIVE_INFINITY, resident, available, disk } = bounds;
     this.#available = available;
     this.#limit = memory;
@@ -124,6 +148,7 @@ export class MemoryBudget {
     const runtime = bounds.retainStates && resident ? Math.min(RUNTIME_BYTES, RUNTIME_SHARE * initial) : 0;
     const mapped = bounds.hasMappedStates && disk && Number.isFinite(memory) ? MAPPED_SHARE * (initial - runtime) : 0;
     this.#coming = coming;
+    this.#threads = threads;
     this.#setAside = runtime + mapped;
     this.total = initial - this.#setAside;
   }
@@ -133,7 +158,8 @@ export class MemoryBudget {
     if (this.#limit === Number.POSITIVE_INFINITY) return this.#limit;
     const { unused } = this;
     const maxBytes = Math.min((1 - SLACK) * this.#limit - this.#setAside, this.#latest.maxBytes);
-    return Math.min(unused, maxBytes - (this.#base + this.#coming + this.#all));
+    const accounted = this.#base + this.#coming + (this.#threads?.bytes() ?? 0) + this.#all;
+    return Math.min(unused, maxBytes - accounted);
   }
 
   /** Like `free`, by the measured estimate alone. It includes what is left free for other purposes. */
@@ -157,7 +183,7 @@ export class MemoryBudget {
   }
 
   /**
-   * Moves queues to disk if memory is short. Returns false if the search cannot go on.
+   * Moves queues to disk if memory is short, and then dismisses the threads. Returns false if the search cannot go on.
    *
    * @throws DiskError
    */
@@ -166,9 +192,26 @@ export class MemoryBudget {
     const { free } = this;
     if (this.#isTight(free)) this.graph.pool.spill();
     const isTight = this.#isTight(free);
-    if (this.disk === undefined) return !isTight;
+    if (this.disk === undefined) return !isTight || (this.dismissThreads() && this.spillIfNeeded(queues));
     if (isTight || inUse > this.queueShare * this.total) this.#move(queues, SPILLED_SHARE * inUse, this.disk);
-    return Math.min(free + this.#setAside, this.unused) > -EXCESS * this.#limit;
+    const excess = -Math.min(free + this.#setAside, this.unused);
+    if (excess > EXCESS_WITH_THREADS * this.#limit && this.dismissThreads()) return this.spillIfNeeded(queues);
+    return excess < EXCESS * this.#limit;
+  }
+
+  /** Ends the threads, and waits for their memory. Returns false if there are none. */
+  dismissThreads(): boolean {
+    if (this.#resident === undefined || !this.#threads?.dismiss()) return false;
+    this.#collectGarbage?.();
+    const resident = settledValueOf(this.#resident);
+    const held = this.#all;
+    this.#sample = { at: performance.now(), resident, held };
+    if (this.disk === undefined) this.#limit *= 1 + LEFT_BY_THREADS;
+    this.#collectAt = (1 + SLACK) * this.#limit;
+    // The base of a lowered search includes the threads of the first one.
+    this.#base = Math.min(this.#base, Math.max(0, resident - held));
+    this.#threads.onDismissed();
+    return true;
   }
 
   #isTight(free: number): boolean {
@@ -198,6 +241,17 @@ export class MemoryBudget {
     for (const queue of [...queues].sort((one, other) => other.bytes - one.bytes)) {
       if (freed < wanted) freed += queue.spill(disk, wanted - freed);
     }
+  }
+}
+
+/** Blocks this thread until the resident memory has stopped falling. */
+function settledValueOf(resident: () => number): number {
+  const unchanging = new Int32Array(new SharedArrayBuffer(4));
+  for (;;) {
+    const before = resident();
+    Atomics.wait(unchanging, 0, 0, SETTLING_TIME);
+    const after = resident();
+    if (after >= before) return after;
   }
 }
 
