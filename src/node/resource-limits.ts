@@ -7,7 +7,7 @@ import { undecidedResult } from "../check/undecided-result.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../index.js";
 import { languageOf } from "../languages.js";
-import { affordableThreads, THREAD_BYTES } from "../search/runtime/dismissal.js";
+import { affordableThreads, THREAD_BYTES } from "../search/packed/dismissal.js";
 import { unsupported } from "./compile-file.js";
 import { reserveWithin } from "./data-memory.js";
 import { unsupportedOption } from "./errors.js";

@@ -206,8 +206,8 @@ export class CheckpointSaver implements CheckpointWriter {
   #reportFailure(reason: string): void {
     const spare = this.#hasSpare ? ` It is saved as \`${spareOf(this.path)}\` instead.` : "";
     const earlier = this.hasSaved ? " The earlier checkpoint is intact." : "";
-    const text = `The checkpoint \`${this.path}\` cannot be written (${reason}); the search goes on.${spare || earlier}`;
-    if (!this.hasFailed) this.#listener.onNotice(sanitize(text));
+    const text = `The checkpoint \`${this.path}\` cannot be written (${reason}); the search goes on.`;
+    if (!this.hasFailed) this.#listener.onNotice(sanitize(text + (spare || earlier)));
     this.hasFailed = true;
   }
 

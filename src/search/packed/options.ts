@@ -1,7 +1,7 @@
-import { affordableThreads, type Dismissal, THREAD_BYTES } from "../runtime/dismissal.js";
 import type { Threads } from "../runtime/team.js";
 import type { Bounds, Collector, Purpose } from "../storage/memory-budget.js";
 import type { SavedBytes, SavedSearch } from "./checkpoint.js";
+import { affordableThreads, type Dismissal, THREAD_BYTES } from "./dismissal.js";
 import type { Sizes } from "./worker/memory-map.js";
 import type { WorkersOptions } from "./workers.js";
 

@@ -1,4 +1,4 @@
-import type { Threads } from "./team.js";
+import type { Threads } from "../runtime/team.js";
 
 /*
  * Workers must not cost a verdict. Their threads get a bounded share of the memory, and a search that is about to run
