@@ -95,7 +95,7 @@ export function enumerated(set: Term, context: Context): Code {
   return folded(set, context, () => guarded(run, set.expr.span, built));
 }
 
-function isSmall(set: Value, { run: { heap } }: Context): boolean {
+export function isSmall(set: Value, { run: { heap } }: Context): boolean {
   try {
     return isEnumerable(heap, set) && cardinality(heap, set) <= MAX_BUILT;
   } catch {

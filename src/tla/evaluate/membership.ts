@@ -1,18 +1,32 @@
 import { catchFault } from "../../engine/transition-system.js";
 import type { Expr } from "../core.js";
 import { contains, forEach, isSubset, UNSET, type Value } from "../values/index.js";
-import { patternOf } from "./binders.js";
+import { armsOf } from "./arms.js";
+import { isSmall, patternOf, patternsOf } from "./binders.js";
+import { childrenOf } from "./children.js";
 import { lazy, truth, value } from "./compile.js";
-import { type Context, located, type Test } from "./context.js";
+import { type Cell, type Code, type Context, located, type Test } from "./context.js";
 import { reportingLookUps } from "./environment.js";
 import { is, part, type Term, type TermOf } from "./scope.js";
 import { isLazy } from "./sets.js";
 import { Trait } from "./summary.js";
-import { resolve } from "./unfold.js";
+import { placeOf, resolve } from "./unfold.js";
 
-/* `\in` and `\subseteq`. A union, difference or filter on the right side is tested part by part, and not built. */
+/*
+ * `\in` and `\subseteq`. A union, difference or filter on the right side is tested part by part, and not built. As in
+ * TLC, all its operands are evaluated first, so an error in one of them never depends on the element.
+ */
 
 type Member = (element: Value) => boolean;
+
+/** A set among the parts, and the cell that holds its value during a test. */
+interface Operand {
+  readonly code: Code;
+  readonly cell: Cell;
+}
+
+const ARITHMETIC: ReadonlySet<string> = new Set(["+", "-", "*", "<", ">", "<=", ">=", "\\leq", "\\geq"]);
+const CONNECTIVES: ReadonlySet<string> = new Set(["and", "or", "not", "implies", "equal", "unequal", "prime"]);
 
 /** Entries of the table in which a test against a constant set keeps its true results. */
 const KEPT_BITS = 12;
@@ -23,6 +37,67 @@ function hasValue(set: Term, context: Context): boolean {
     () => lazy(set, context)() !== UNSET,
     () => false,
   );
+}
+
+/** True if a term only computes with numbers and compares them, and is defined for all of them. */
+function isArithmetic(given: Term, context: Context): boolean {
+  const term = resolve(given, context);
+  const { expr } = term;
+  if (expr.kind === "integer") return true;
+  if (expr.kind === "call") return expr.target.kind !== "definition";
+  const areOperands = () => childrenOf(expr).every((child) => isArithmetic(part(term, child), context));
+  if (expr.kind !== "native") return CONNECTIVES.has("operator" in expr ? expr.operator : expr.kind) && areOperands();
+  const [, right] = expr.args;
+  const divisor = right && ["%", "\\div"].includes(expr.name) ? resolve(part(term, right), context).expr : undefined;
+  return (ARITHMETIC.has(expr.name) || (divisor?.kind === "integer" && divisor.value > 0)) && areOperands();
+}
+
+/** True if TLC has the set as a list or an interval, and it is no huge constant. */
+function isListed(given: Term, context: Context): boolean {
+  const term = resolve(given, context);
+  const { expr } = term;
+  const listed = (each: Expr | undefined): boolean => each === undefined || isListed(part(term, each), context);
+  switch (expr.kind) {
+    case "binary":
+      if (expr.operator === "union") return listed(expr.left) && listed(expr.right);
+      if (expr.operator === "intersection") return listed(expr.left) || listed(expr.right);
+      return expr.operator === "difference" && listed(expr.left);
+    case "filter":
+      return listed(expr.binder.set);
+    case "if":
+    case "case":
+      return armsOf(expr).every(listed);
+    case "unary":
+      return expr.operator === "unionAll" ? hasOnlyLists(part(term, expr.operand), context) : !isLazy(term, context);
+    case "product":
+    case "recordSet":
+      return false;
+    default:
+      if (!context.run.analysis.isFixed(term)) return expr.kind !== "native" || expr.name !== "Seq";
+      return catchFault(
+        () => isSmall(lazy(term, context)(), context),
+        () => true,
+      );
+  }
+}
+
+/** True if TLC has a set of sets as a list of lists. */
+function hasOnlyLists(given: Term, context: Context): boolean {
+  const term = resolve(given, context);
+  const isList = (set: Term): boolean => !isLazy(set, context) && isListed(set, context);
+  if (is(term, "set")) return term.expr.items.every((item) => isList(part(term, item)));
+  if (!is(term, "image")) return isList(term);
+  const { scope } = patternsOf(term.expr.binders, term, context).at(-1) ?? term;
+  return isList({ expr: term.expr.body, scope });
+}
+
+/** True if TLC tests all elements of a filter, and may meet an error that the test of one element would miss. */
+function mayHideError(filter: TermOf<"filter">, context: Context): boolean {
+  const { binder, body } = filter.expr;
+  if (binder.set === undefined || !isListed(filter, context)) return false;
+  const base = resolve(part(filter, binder.set), context).expr;
+  const isInterval = base.kind === "native" && base.name === "..";
+  return !isInterval || !isArithmetic({ expr: body, scope: patternOf(binder, filter, context).scope }, context);
 }
 
 /** Returns the filter or operation that a set names. Undefined if the set is best tested by its value. */
@@ -40,13 +115,14 @@ export function withParts(
   const isWhole = context.run.analysis.isFixed(given)
     ? hasValue(given, context)
     : (isNamed || term !== given) && !isLazy(base, context);
-  return isWhole ? undefined : term;
+  return isWhole || (is(term, "filter") && mayHideError(term, context)) ? undefined : term;
 }
 
-function byParts(given: Term, context: Context, isNamed: boolean): Member | undefined {
+/** @param operands receives the sets that have to be evaluated before a test */
+function byParts(given: Term, context: Context, isNamed: boolean, operands: Operand[]): Member | undefined {
   const term = withParts(given, context, isNamed);
   if (term === undefined) return undefined;
-  const of = (each: Expr): Member => memberOf(part(term, each), context, isNamed || term !== given);
+  const of = (each: Expr): Member => memberOf(part(term, each), context, isNamed || term !== given, operands);
   if (is(term, "filter") && term.expr.binder.set !== undefined) {
     const isInBase = of(term.expr.binder.set);
     const { cell, split, scope } = patternOf(term.expr.binder, term, context);
@@ -67,12 +143,32 @@ function byParts(given: Term, context: Context, isNamed: boolean): Member | unde
   return (element) => left(element) && right(element) === isInRight;
 }
 
-function memberOf(set: Term, context: Context, isNamed: boolean): Member {
-  const parts = byParts(set, context, isNamed);
+function memberOf(set: Term, context: Context, isNamed: boolean, operands: Operand[]): Member {
+  const parts = byParts(set, context, isNamed, operands);
   if (parts !== undefined) return parts;
+  // A variable is no error, and a kept result serves more states if it reads fewer variables.
+  if (placeOf(resolve(set, context), context) !== undefined) return byValue(set, context);
+  const { heap } = context.run;
+  const cell = context.frame.add();
+  operands.push({ code: lazy(set, context), cell });
+  return (element) => contains(heap, cell.value, element);
+}
+
+function byValue(set: Term, context: Context): Member {
   const code = lazy(set, context);
   const { heap } = context.run;
   return (element) => contains(heap, code(), element);
+}
+
+function afterOperands(operands: readonly Operand[], test: Member): Member {
+  return operands.reduceRight(
+    (rest: Member, { code, cell }) =>
+      (element) => {
+        cell.value = code();
+        return rest(element);
+      },
+    test,
+  );
 }
 
 /**
@@ -110,7 +206,9 @@ function tested(left: Term, code: () => Value, test: Member, whole: Term, { run 
 }
 
 export function membership(left: Term, right: Term, whole: Term, context: Context): Test {
-  const test = memberOf(right, context, false);
+  const operands: Operand[] = [];
+  const parts = byParts(right, context, false, operands);
+  const test = parts ? afterOperands(operands, parts) : byValue(right, context);
   const isCostly = context.run.analysis.isFixed(right) && isLazy(right, context);
   const element = reportingLookUps(value(left, context), right, context);
   return tested(left, element, isCostly ? kept(test, right, context) : test, whole, context);
@@ -118,8 +216,11 @@ export function membership(left: Term, right: Term, whole: Term, context: Contex
 
 export function inclusion(left: Term, right: Term, whole: Term, context: Context): Test {
   const { heap } = context.run;
-  const parts = byParts(right, context, true);
+  const operands: Operand[] = [];
+  const parts = byParts(right, context, true, operands);
   const set = lazy(right, context);
-  const test: Member = parts ? (items) => forEach(heap, items, parts) : (items) => isSubset(heap, items, set());
+  const test: Member = parts
+    ? afterOperands(operands, (items) => forEach(heap, items, parts))
+    : (items) => isSubset(heap, items, set());
   return tested(left, lazy(left, context), kept(test, right, context), whole, context);
 }

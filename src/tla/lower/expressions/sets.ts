@@ -119,8 +119,12 @@ function byParts(given: Term, frame: Frame, isNamed: boolean): Member | undefine
   return operator === "intersection" ? both(of(left), of(right)) : undefined;
 }
 
+/** Evaluates all operands of the set at once, so that they fail even where no test needs them. */
 export function memberOf(set: Term, frame: Frame, isNamed = false): Member {
-  return byParts(set, frame, isNamed) ?? ((element) => contains(frame.run, frame.lazy(set), element));
+  const parts = byParts(set, frame, isNamed);
+  if (parts !== undefined) return parts;
+  const whole = frame.lazy(set);
+  return (element) => contains(frame.run, whole, element);
 }
 
 /** `left \subseteq right` */
