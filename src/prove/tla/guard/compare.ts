@@ -192,12 +192,11 @@ export class Comparer {
     return !truths.includes(false);
   }
 
-  /** An error that only the evaluator has. The translation may skip unread values, or list a set in another order. */
+  /** An error that only the evaluator has. The proof does not show that its state is unreachable. */
   #noteError(name: string, fault: Fault, sample: Sample | undefined): void {
-    const isReachable = sample?.isReachable ?? true;
-    if (isReachable && !isLimit(fault))
+    if (!isLimit(fault))
       this.#report(`a check meets an error in ${sample ? `\`${name}\`` : name} (${fault.message})`, sample);
-    if (fault.kind !== "overflow" && (isReachable || !isLimit(fault))) this.coverage.open.add(name);
+    if (fault.kind !== "overflow" && (sample?.isReachable ?? true)) this.coverage.open.add(name);
   }
 
   #report(what: string, sample: Sample | undefined): never {

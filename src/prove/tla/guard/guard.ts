@@ -9,7 +9,7 @@ import type { CounterexampleToInduction, ProofVerdict } from "../../result.js";
 import { SECOND } from "../../work.js";
 import type { Translation } from "../translate/translation.js";
 import { Comparer, type Coverage, Difference, INITIAL } from "./compare.js";
-import { NoImage } from "./images.js";
+import { NoImage, type Strays } from "./images.js";
 import { NotReplayed, Replay } from "./replay.js";
 import { Samples } from "./samples.js";
 
@@ -90,7 +90,7 @@ export class Guard {
    */
   replay(verdict: ProofVerdict, claim: string | undefined): ProofVerdict {
     try {
-      const replay = this.#follow(verdict);
+      const replay = this.#follow(verdict, "refused");
       const found = claim ? replay.violation(claim, verdict.why) : { fault: replay.error(verdict.fault?.step) };
       // The evaluator gives some value to what TLA+ leaves open, such as a `CHOOSE` with several candidates.
       if (verdict.fault && !found.fault) throw new NotReplayed("the claim may have no definite value at its end");
@@ -103,8 +103,16 @@ export class Guard {
 
   /** Restates a counterexample to induction. Returns undefined unless the evaluator replays it. */
   counterexample(given: CounterexampleToInduction, claim: string | undefined): CounterexampleToInduction | undefined {
+    return this.#restate(given, claim, "replaced") ?? this.#restate(given, claim, "kept");
+  }
+
+  #restate(
+    given: CounterexampleToInduction,
+    claim: string | undefined,
+    strays: Strays,
+  ): CounterexampleToInduction | undefined {
     try {
-      const replay = this.#follow(given);
+      const replay = this.#follow(given, strays);
       const { fault, step } = given.error ? replay.error(given.error.step) : {};
       const why = claim && !given.error ? replay.violation(claim, given.why).why : undefined;
       const ids = given.relevant.map((slot) => given.trace.variables[slot]?.name);
@@ -116,10 +124,13 @@ export class Guard {
     }
   }
 
-  #follow({ trace = NO_TRACE, size, constants }: Pick<ProofVerdict, "trace" | "size" | "constants">): Replay {
+  #follow(
+    { trace = NO_TRACE, size, constants }: Pick<ProofVerdict, "trace" | "size" | "constants">,
+    strays: Strays,
+  ): Replay {
     const read = (id: string) => (constants ? constants.find(({ name }) => name === id)?.value : size);
     try {
-      return new Replay(this.spec, this.translation, read, trace);
+      return new Replay(this.spec, this.translation, read, trace, strays);
     } catch (error) {
       throw error instanceof NoImage ? new NotReplayed("a constant has a value of an unexpected kind") : error;
     }

@@ -6,6 +6,12 @@ import type { Translation } from "../translate/translation.js";
 /** Thrown for a value of the translation's types that stands for no value of TLA+. */
 export class NoImage extends Error {}
 
+/**
+ * What becomes of a *stray*: a value of a declared type that no run stores at its place, such as a string that is only
+ * compared there. The solver can choose one for the first state of a counterexample to induction.
+ */
+export type Strays = "refused" | "replaced" | "kept";
+
 type Compound = Exclude<Datum, boolean | number | null>;
 
 function asForm<Key extends string>(datum: Datum, key: Key): Extract<Compound, Record<Key, unknown>> {
@@ -23,7 +29,11 @@ export class Images {
   readonly #taken: Set<string>;
 
   /** @param words the names and strings of the spec */
-  constructor({ atoms, sorts }: Translation, words: readonly string[]) {
+  constructor(
+    { atoms, sorts }: Translation,
+    words: readonly string[],
+    readonly strays: Strays,
+  ) {
     this.#atoms = new Map(atoms.map(({ id, atom }) => [id, atom]));
     this.#sorts = new Map(sorts.map(({ name, elements }) => [name, [...elements]]));
     this.#taken = new Set([...words, ...sorts.flatMap(({ elements }) => elements.map(textOf))]);
@@ -45,7 +55,8 @@ export class Images {
   of(datum: Datum, form: Representation): Datum {
     switch (form.kind) {
       case "nothing":
-        throw new NoImage();
+        if (this.strays === "refused") throw new NoImage();
+        return datum;
       case "boolean":
       case "integer":
         return datum;
@@ -53,13 +64,13 @@ export class Images {
         return this.element(form.sort, Number(datum));
       case "atom": {
         const atom = this.#atoms.get(asForm(datum, "variant").variant);
-        if (atom === undefined || !form.possible.some((each) => isSame(each, atom))) throw new NoImage();
-        return atom;
+        const isPossible = atom !== undefined && form.possible.some((each) => isSame(each, atom));
+        return isPossible ? atom : this.#ofStray(atom, present(form.possible[0]));
       }
       case "set":
-        return { set: asForm(datum, "set").set.map((item) => this.of(item, form.of)) };
+        return { set: this.#ofItems(asForm(datum, "set").set, form.of) };
       case "sequence":
-        return { seq: asForm(datum, "seq").seq.map((item) => this.of(item, form.of)) };
+        return { seq: this.#ofItems(asForm(datum, "seq").seq, form.of) };
       case "tuple":
         return { seq: asForm(datum, "tuple").tuple.map((item, at) => this.of(item, present(form.items[at]))) };
       case "record": {
@@ -82,6 +93,19 @@ export class Images {
         return this.#ofVariant(items, found);
       }
     }
+  }
+
+  /** @param atom undefined for the second member that an enum of one atom gets */
+  #ofStray(atom: Atom | undefined, possible: Atom): Atom {
+    if (this.strays === "refused") throw new NoImage();
+    if (this.strays === "replaced") return possible;
+    let text = "other";
+    while (this.#taken.has(text)) text += "_";
+    return atom ?? ("string" in possible ? { string: text } : { variant: text });
+  }
+
+  #ofItems(items: readonly Datum[], form: Representation): Datum[] {
+    return form.kind === "nothing" && this.strays === "replaced" ? [] : items.map((item) => this.of(item, form));
   }
 
   #ofVariant(items: readonly Datum[], { of: whole, stores }: Variant): Datum {

@@ -14,7 +14,7 @@ import { specOf } from "../../../tla/modules/index.js";
 import { brief, fromDatum, Heap, type Value, ValueError } from "../../../tla/values/index.js";
 import type { Translation } from "../translate/translation.js";
 import { choicesIn } from "./choices.js";
-import { Images, NoImage } from "./images.js";
+import { Images, NoImage, type Strays } from "./images.js";
 import { Loops } from "./loops.js";
 
 /** Returns the value of a constant or variable of the translation. */
@@ -44,8 +44,9 @@ export class Original {
     readonly translation: Translation,
     read: Reader,
     sought: "steps" | "violations" = "steps",
+    strays: Strays = "refused",
   ) {
-    this.#images = new Images(translation, given.order);
+    this.#images = new Images(translation, given.order, strays);
     this.constants = constantsOf(translation, read, this.#images);
     const unused = { constraints: [], actionConstraints: [], possible: [], view: undefined, symmetry: undefined };
     const spec = Object.assign(specOf(given.input), unused);

@@ -13,6 +13,7 @@ import { omittedStates } from "../../concrete/omitted-states.js";
 import type { ProofVerdict } from "../../result.js";
 import type { Translation } from "../translate/translation.js";
 import { listingsFor, seekBranch } from "./branches.js";
+import type { Strays } from "./images.js";
 import { isLimit, Original, type Reader } from "./original.js";
 
 const MAX_VISITS = 5_000_000;
@@ -45,8 +46,9 @@ export class Replay {
     translation: Translation,
     readonly constants: Reader,
     readonly given: Trace,
+    readonly strays: Strays,
   ) {
-    this.original = new Original(spec, translation, constants);
+    this.original = new Original(spec, translation, constants, "steps", strays);
     this.#slots = new Map(given.variables.map(({ name }, slot) => [name, slot]));
     this.#length = (given.omitted ?? 0) + given.states.length;
     this.#checkAssumptions();
@@ -122,7 +124,7 @@ export class Replay {
 
   /** Returns why a claim is false at the end, or its error. `hints` are data with likely witnesses. */
   violation(id: string, hints: unknown): Pick<ProofVerdict, "why" | "fault"> {
-    const original = new Original(this.spec, this.original.translation, this.constants, "violations");
+    const original = new Original(this.spec, this.original.translation, this.constants, "violations", this.strays);
     const index = original.claimOf(id);
     const claim = original.machine.claims[index];
     if (claim === undefined) throw new NotReplayed("it violates no claim of the spec");

@@ -1,8 +1,9 @@
 import type { Span } from "../../../base/source.js";
 import type { Declaration, Expr, ExprNode } from "../../../tla/core.js";
 import { isTestBeforeAssertion } from "../../../tla/evaluate/choices.js";
+import { translateBoolean, translateCondition } from "./conditions.js";
 import { draft } from "./draft.js";
-import { bindings, exclude, OVERLAP, translateCondition, translateValue } from "./expressions.js";
+import { bindings, exclude, OVERLAP, setsOf, translateValue } from "./expressions.js";
 import { waysOf } from "./relations.js";
 import {
   asserts,
@@ -18,11 +19,12 @@ import {
   variableOf,
 } from "./scope.js";
 import { subsets } from "./sets.js";
-import { type Block, branch, conditionOf, either, isDisabled, pick, when } from "./statements.js";
+import { type Block, branch, conditionOf, either, isAlwaysEnabled, isDisabled, pick, when } from "./statements.js";
+import { skippedByLoop } from "./strict.js";
 import { ERROR, or } from "./text.js";
-import { refuse } from "./translation.js";
+import { refuse, Untranslatable } from "./translation.js";
 import type { Head, Value, Way } from "./value.js";
-import { after } from "./values.js";
+import { areSafe, evaluationOf, textOf } from "./values.js";
 import { type Variables, variableId } from "./variables.js";
 
 export interface Action {
@@ -32,17 +34,23 @@ export interface Action {
   readonly body: Block;
 }
 
-function pickFrom<T>(ways: readonly Way<T>[], span: Span, rest: (value: T) => Block): Block {
-  return either(
-    ways.map(({ heads, guard, value }) =>
-      pick(
-        heads,
-        span,
-        when(guard, span, () => rest(value)),
-      ),
-    ),
-    span,
-  );
+/** Some of the ways to take an element from each of the sets. */
+interface Choice<T> {
+  readonly sets: readonly Value[];
+  readonly ways: readonly Way<T>[];
+}
+
+function choiceOf({ binders }: ExprNode<"exists">, scope: Scope): Choice<Scope> {
+  const sets = setsOf(binders, scope);
+  return { sets, ways: bindings(binders, scope, sets) };
+}
+
+function pickFrom<T>({ sets, ways }: Choice<T>, span: Span, rest: (value: T) => Block): Block {
+  const blocks = ways.map(({ heads, guard, value }) => {
+    const body = when(guard, span, () => rest(value), areSafe(sets));
+    return pick(heads, span, body);
+  });
+  return when(evaluationOf(skippedByLoop(sets)), span, () => either(blocks, span));
 }
 
 const isVariable = (expr: Expr): boolean => expr.kind === "call" && expr.target.kind === "variable";
@@ -110,7 +118,8 @@ export class Solver {
         const right = translateValue(expr.right, scope);
         const store = (value: Value): Block => this.#store(variable, value, span, todo, found);
         if (expr.operator === "equal") return store(right);
-        return this.#pick(waysOf(expr.operator === "in" ? right : subsets(right), variable.name), span, store);
+        const set = expr.operator === "in" ? right : subsets(right);
+        return this.#pick({ sets: [set], ways: waysOf(set, variable.name) }, span, store);
       }
     }
     if (expr.kind === "binary" && expr.operator === "compose" && scope.instances.length === 0) {
@@ -123,15 +132,14 @@ export class Solver {
         }),
       );
     }
-    const mayAssign = (part: Expr) =>
-      found.size !== this.variables?.all.length && (this.now ? isOfStep : isVariable)(part);
+    const isBranching = found.size !== this.variables?.all.length;
+    const mayAssign = (part: Expr) => isBranching && (this.now ? isOfStep : isVariable)(part);
     const guard = hasAssertionInBranch({ expr, scope }, mayAssign)
       ? new Unassigned("an `Assert` beside a choice inside `\\A`", span)
-      : attempt(() => translateCondition(expr, scope));
-    if (typeof guard === "string") return when(guard, span, () => go([]));
+      : attempt(() => translateBoolean(expr, scope, { isBranching }));
+    if (!(guard instanceof Untranslatable)) return when(textOf(guard), span, () => go([]), guard.isSafe);
     // A choice from `Nat` is no quantifier, so it may succeed where the condition is refused.
-    if (expr.kind === "exists")
-      return this.#pick(bindings(expr.binders, scope), span, (inner) => go([expr.body], inner));
+    if (expr.kind === "exists") return this.#pick(choiceOf(expr, scope), span, (inner) => go([expr.body], inner));
     if (!(guard instanceof Unassigned)) throw guard;
     if (expr.kind === "or")
       return either(
@@ -159,10 +167,10 @@ export class Solver {
     return go([expr.action, { kind: "unary", operator: "not", operand: same, span }]);
   }
 
-  #pick<T>(ways: readonly Way<T>[], span: Span, rest: (value: T) => Block): Block {
-    if (this.variables === undefined && ways.some(({ isCut }) => isCut))
+  #pick<T>(choice: Choice<T>, span: Span, rest: (value: T) => Block): Block {
+    if (this.variables === undefined && choice.ways.some(({ isCut }) => isCut))
       refuse("a choice from an infinite set in `ENABLED` or `\\cdot`");
-    return pickFrom(ways, span, rest);
+    return pickFrom(choice, span, rest);
   }
 
   #targetOf(left: Expr, outer: Scope): Declaration | undefined {
@@ -174,10 +182,14 @@ export class Solver {
   #store(variable: Declaration, value: Value, span: Span, todo: readonly Term[], found: State): Block {
     const { variables } = this;
     if (variables === undefined)
-      return when(after([value], "true"), span, () => this.solve(todo, new Map(found).set(variable, value)));
+      return when(evaluationOf([value]), span, () => this.solve(todo, new Map(found).set(variable, value)));
     variables.admit(variable, value);
     const text = value.as(variables.typeOf(variable));
-    if (this.now !== undefined) return this.solve(todo, new Map(found).set(variable, value));
+    if (this.now !== undefined) {
+      const later = this.solve(todo, new Map(found).set(variable, value));
+      // The assignment comes last, so a guard before it would hide an error of the value.
+      return isAlwaysEnabled(later) ? later : when(evaluationOf([value]), span, () => later);
+    }
     const rest = this.solve(todo, new Map(found).set(variable, variables.read(variable)));
     return [{ kind: "assign", target: variableId(variable), text, span }, ...rest];
   }
@@ -222,19 +234,21 @@ export function actionsOf(
   term: Term,
   variables: Variables,
   outer: Pick<Action, "name" | "span">,
-  ways: readonly Way<Scope>[] = [],
+  choices: readonly Choice<Scope>[] = [],
 ): readonly Action[] {
   const { expr, scope, definition } = open(term.expr, { ...term.scope, now: variables.state() });
   const named = definition ?? outer;
   if (expr.kind === "or" || (expr.kind === "and" && expr.items.length === 1))
-    return expr.items.flatMap((item) => actionsOf({ expr: item, scope }, variables, named, ways));
+    return expr.items.flatMap((item) => actionsOf({ expr: item, scope }, variables, named, choices));
   if (expr.kind === "exists") {
-    const all = at(expr.span, scope, () => bindings(expr.binders, scope));
-    return all.flatMap((way) => actionsOf({ expr: expr.body, scope: way.value }, variables, named, [...ways, way]));
+    const { sets, ways } = at(expr.span, scope, () => choiceOf(expr, scope));
+    const follow = (way: Way<Scope>) =>
+      actionsOf({ expr: expr.body, scope: way.value }, variables, named, [...choices, { sets, ways: [way] }]);
+    if (ways.length > 0) return ways.flatMap(follow);
   }
   const { name, span } = named;
   const solved = new Solver(variables, scope.now, span).solve([{ expr, scope }]);
-  let body = ways.reduceRight((inner, way) => pickFrom([way], span, () => inner), solved);
+  let body = choices.reduceRight((inner, choice) => pickFrom(choice, span, () => inner), solved);
   const parameters: Head[] = [];
   for (let [first] = body; first?.kind === "pick" && first.head.binds && /^\w+$/.test(first.head.set); [first] = body) {
     parameters.push(first.head);

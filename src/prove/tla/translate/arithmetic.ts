@@ -7,7 +7,8 @@ import { boolean, constant, failure, integer, numberOf, numeral } from "./values
 
 export const intervalOf = (value: Value): Interval => partOf(value.type, "integer") ?? {};
 const isNatural = (value: Value): boolean => leastOf(intervalOf(value).lo) >= 0;
-const isNumber = (value: Value): boolean => value.isSafe === true && soleOf(value.type)?.kind === "integer";
+export const isNumber = (value: Value): boolean => value.isSafe === true && soleOf(value.type)?.kind === "integer";
+const isDivisor = (value: Value): boolean => isNumber(value) && leastOf(intervalOf(value).lo) > 0;
 const print = (a: Value, operator: string, b: Value): string => `(${numberOf(a)} ${operator} ${numberOf(b)})`;
 
 type Operation = (a: Value, b: Value) => Value;
@@ -36,26 +37,30 @@ function add(a: Value, b: Value, sign: 1 | -1): Value {
 function multiply(a: Value, b: Value): Value {
   const [other, factor] = a.literal ? [b, numberIn(a.bound)] : [a, numberIn(b.bound)];
   const text = print(a, "*", b);
-  if (factor === undefined || factor < 0) return integer(text, isNatural(a) && isNatural(b) ? { lo: fixed(0) } : {});
+  const details = { isSafe: isNumber(a) && isNumber(b) };
+  if (factor === undefined || factor < 0)
+    return integer(text, isNatural(a) && isNatural(b) ? { lo: fixed(0) } : {}, details);
   const { lo, hi } = intervalOf(other);
   const bound = scaled(other.bound, factor);
-  return bound ? constant(bound) : integer(text, { lo: scaled(lo, factor), hi: scaled(hi, factor) });
+  return bound ? constant(bound) : integer(text, { lo: scaled(lo, factor), hi: scaled(hi, factor) }, details);
 }
 
 function divide(a: Value, b: Value): Value {
-  return integer(print(a, "div", b), isNatural(a) ? { lo: fixed(0), hi: intervalOf(a).hi } : {});
+  const interval = isNatural(a) ? { lo: fixed(0), hi: intervalOf(a).hi } : {};
+  return integer(print(a, "div", b), interval, { isSafe: isNumber(a) && isDivisor(b) });
 }
 
 /** A symbolic divisor is not linear, so one turn of a ring in each direction has a case of its own. */
 function remainder(a: Value, b: Value): Value {
   const interval = { lo: fixed(0), hi: shifted(intervalOf(b).hi, -1) };
   const general = print(a, "mod", b);
-  if (b.bound === undefined || b.literal) return integer(general, interval);
+  const details = { isSafe: isNumber(a) && isDivisor(b) };
+  if (b.bound === undefined || b.literal) return integer(general, interval, details);
   const [n, d, { lo, hi }] = [numberOf(a), numberOf(b), intervalOf(a)];
   const forward = ifElse(`${n} < ${d}`, n, `${n} - ${d}`);
   const ring = isNatural(a) ? forward : ifElse(`${n} < 0`, `${n} + ${d}`, forward);
   const isNear = isAtMost(scaled(b.bound, -1), lo) && isAtMost(shifted(hi, 1), scaled(b.bound, 2));
-  return integer(isNear ? ring : ifElse(`0 - ${d} <= ${n} and ${n} < 2 * ${d}`, ring, general), interval);
+  return integer(isNear ? ring : ifElse(`0 - ${d} <= ${n} and ${n} < 2 * ${d}`, ring, general), interval, details);
 }
 
 /** Looks it up among the powers of 32 bits. Any other is an error, as in a check. */
@@ -67,7 +72,7 @@ function power(a: Value, b: Value): Value {
 }
 
 function comparison(operator: string, compute: (x: number, y: number) => boolean): Operation {
-  return operation(compute, (a, b) => ({ ...boolean(print(a, operator, b)), isSafe: isNumber(a) && isNumber(b) }));
+  return operation(compute, (a, b) => boolean(print(a, operator, b), isNumber(a) && isNumber(b)));
 }
 
 export const arithmetic = {

@@ -3,8 +3,9 @@ import type { Expr } from "../../../tla/core.js";
 import { childrenOf, reachedFrom } from "../../../tla/evaluate/index.js";
 import { intervalOf } from "./arithmetic.js";
 import { leastOf } from "./bounds.js";
+import { translateCondition } from "./conditions.js";
 import type { Constants } from "./constants.js";
-import { translateCondition, translateValue } from "./expressions.js";
+import { translateValue } from "./expressions.js";
 import { elementTypeOf, member } from "./relations.js";
 import { attempt, flattened, open, reaches, type Term } from "./scope.js";
 import { CUT, ERROR, mentions } from "./text.js";
@@ -79,7 +80,7 @@ function raiseLeast(constants: Constants, { expr, scope }: Term): void {
 
 /** Returns undefined to drop it, which only makes a proof harder. It must not depend on the cut, or be an error. */
 export function translateAssumption({ expr, scope }: Term, { subsets }: Constants): string | undefined {
-  const text = attempt(() => translateCondition(expr, scope));
+  const text = attempt(() => translateCondition(expr, scope, { claimed: true }));
   if (typeof text !== "string" || text.includes(CUT) || text.includes(ERROR)) return undefined;
   // The prover makes an error in an assumption about a set an obligation.
   if ([...subsets.values()].some(({ id }) => mentions(text, id))) return text;

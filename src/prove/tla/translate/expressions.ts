@@ -1,27 +1,31 @@
 import type { Binder, Expr, ExprNode } from "../../../tla/core.js";
+import { childrenOf } from "../../../tla/evaluate/index.js";
 import { isAtMost, shifted } from "./bounds.js";
+import { negation, translateBoolean, translateCondition } from "./conditions.js";
 import { draft } from "./draft.js";
 import { extremeOf } from "./extremes.js";
 import { functionSet, product } from "./function-sets.js";
 import { apply, domainOf, except, functionOf, functionsOn, sequenceOf } from "./functions.js";
 import { callNative } from "./library.js";
 import { applyAsFold, asFold, isRecursive } from "./recursion.js";
+import { crossWays, elementTypeOf, equal, mapWays, printSet } from "./relations.js";
 import {
-  crossWays,
-  elementTypeOf,
-  equal,
-  mapWays,
-  member,
-  printSet,
-  type Quantifier,
-  quantify,
-  subset,
-} from "./relations.js";
-import { asserts, at, attempt, bind, flattened, nameOf, open, primed, type Scope, Unassigned } from "./scope.js";
+  asserts,
+  at,
+  attempt,
+  bind,
+  flattened,
+  nameOf,
+  open,
+  primed,
+  reaches,
+  type Scope,
+  Unassigned,
+} from "./scope.js";
 import {
-  described,
   difference,
   filtered,
+  imageOf,
   intersection,
   listed,
   literalsOf,
@@ -32,15 +36,18 @@ import {
   unionOfAll,
   wholeSet,
 } from "./sets.js";
-import { and, ERROR, implies, not, or } from "./text.js";
+import { inclusion, membership, relation } from "./strict.js";
+import { and, ERROR, not, or } from "./text.js";
 import { refuse, Untranslatable } from "./translation.js";
 import { clashOf, isWithin, keyOf, soleOf } from "./types.js";
 import type { Value, Way } from "./value.js";
 import {
   after,
+  areSafe,
   boolean,
   choice,
   element,
+  evaluationOf,
   failure,
   local,
   numeral,
@@ -93,29 +100,6 @@ function translateAnew(given: Expr, outer: Scope): Value {
   });
 }
 
-/** @param merging the kind of quantifier that could be moved from here to an enclosing one over a cut of `Nat` */
-export function translateCondition(given: Expr, outer: Scope, merging?: Quantifier): string {
-  const { expr, scope } = open(given, outer);
-  const opposite = merging && (merging === "forall" ? "exists" : "forall");
-  function* each(items: readonly Expr[]): Iterable<string> {
-    for (const item of items) yield translateCondition(item, scope, merging);
-  }
-  return at(given.span, outer, () => {
-    if (expr.kind === "and" || expr.kind === "or")
-      return draft.spend((expr.kind === "and" ? and : or)(each(expr.items)));
-    if (expr.kind === "unary" && expr.operator === "not") return not(translateCondition(expr.operand, scope, opposite));
-    if (expr.kind === "binary" && expr.operator === "implies") {
-      const premise = translateCondition(expr.left, scope, opposite);
-      return premise === "false" ? "true" : implies(premise, translateCondition(expr.right, scope, merging));
-    }
-    if (expr.kind !== "forall" && expr.kind !== "exists") return truthOf(translateValue(given, outer));
-    const isMerged = merging === expr.kind;
-    const test = (inner: Scope, { isCut }: Way<Scope>): string =>
-      translateCondition(expr.body, inner, isCut || isMerged ? expr.kind : undefined);
-    return at(expr.span, scope, () => quantify(expr.kind, bindings(expr.binders, scope), test, isMerged));
-  });
-}
-
 function setIn({ set }: Binder, scope: Scope): Value {
   if (set !== undefined) return translateValue(set, scope);
   return refuse(
@@ -124,6 +108,8 @@ function setIn({ set }: Binder, scope: Scope): Value {
     "add `\\in S`, or replace the definition by a model value",
   );
 }
+
+export const setsOf = (binders: readonly Binder[], scope: Scope) => binders.map((each) => setIn(each, scope));
 
 function bindAll(binders: readonly Binder[], values: readonly Value[], scope: Scope): Scope {
   return binders.reduce((inner, { names, isTuple }, i) => {
@@ -140,11 +126,7 @@ function bindAll(binders: readonly Binder[], values: readonly Value[], scope: Sc
 }
 
 /** Returns the ways to bind the names. */
-export function bindings(
-  binders: readonly Binder[],
-  scope: Scope,
-  sets = binders.map((each) => setIn(each, scope)),
-): readonly Way<Scope>[] {
+export function bindings(binders: readonly Binder[], scope: Scope, sets: readonly Value[]): readonly Way<Scope>[] {
   const ways = crossWays(
     sets,
     binders.map(({ names }) => names[0]?.name ?? "x"),
@@ -178,29 +160,25 @@ function valueOfNode(expr: Expr, scope: Scope): Value {
     case "or":
     case "forall":
     case "exists":
-      return boolean(translateCondition(expr, scope));
+      return translateBoolean(expr, scope);
     case "unary":
       return valueOfUnary(expr, scope);
     case "binary":
       return valueOfBinary(expr, scope);
     case "if":
-      return choice(
-        translateCondition(expr.condition, scope),
-        () => value(expr.then),
-        () => value(expr.else),
-      );
+      return valueOfIf(expr, scope);
     case "case":
       return valueOfCase(expr, scope);
     case "choose":
     case "filter": {
       const set = setIn(expr.binder, scope);
-      const test = (each: Value): string => translateCondition(expr.body, bindAll([expr.binder], [each], scope));
+      const test = (each: Value): Value => translateBoolean(expr.body, bindAll([expr.binder], [each], scope));
       if (expr.kind === "filter") return filtered(set, test);
-      if (set.chosen && expr.body.kind === "boolean" && test(set.chosen) === "true") return set.chosen;
+      if (set.chosen && expr.body.kind === "boolean" && truthOf(test(set.chosen)) === "true") return set.chosen;
       const [x, candidate] = local(elementTypeOf(set), expr.binder.names[0]?.name);
       const extreme = soleOf(candidate.type)?.kind === "integer" && extremeOf(expr, scope);
       if (extreme) return opaque(`${extreme}(${printSet(set)})`, candidate.type);
-      const condition = test(candidate);
+      const condition = truthOf(test(candidate));
       const whole = set.isExact && condition === "true" ? soleOf(candidate.type) : undefined;
       // Nothing else tells these elements apart, so they can be numbered from the chosen one.
       if (whole?.kind === "element" && whole.sort.size && !whole.sort.first) return element(whole.sort, 1);
@@ -209,9 +187,9 @@ function valueOfNode(expr: Expr, scope: Scope): Value {
     case "image": {
       const selected = rangeSubjectOf(expr, scope)?.selection;
       if (selected) return selected.items();
-      const sets = expr.binders.map((each) => setIn(each, scope));
+      const sets = setsOf(expr.binders, scope);
       const ways = () => mapWays(bindings(expr.binders, scope, sets), (inner) => translateValue(expr.body, inner));
-      return described(ways, { isLazy: sets.some(({ isLazy }) => isLazy) });
+      return imageOf(sets, ways, { isLazy: sets.some(({ isLazy }) => isLazy) });
     }
     case "set":
       return listed(expr.items.map(value));
@@ -247,6 +225,19 @@ function valueOfNode(expr: Expr, scope: Scope): Value {
   }
 }
 
+function valueOfIf(expr: ExprNode<"if">, scope: Scope): Value {
+  const condition = translateBoolean(expr.condition, scope);
+  const text = truthOf(condition);
+  if (text === "true" || text === "false") return translateValue(text === "true" ? expr.then : expr.else, scope);
+  const [ifTrue, ifFalse] = [translateValue(expr.then, scope), translateValue(expr.else, scope)];
+  const value = choice(
+    text,
+    () => ifTrue,
+    () => ifFalse,
+  );
+  return { ...value, isSafe: areSafe([condition, ifTrue, ifFalse]) };
+}
+
 /** Returns f of `{f[k] : k \in DOMAIN f}`. */
 function rangeSubjectOf({ binders: [binder, second], body }: ExprNode<"image">, scope: Scope): Value | undefined {
   if (second || binder?.isTuple || binder?.set?.kind !== "unary" || binder.set.operator !== "domain") return undefined;
@@ -267,11 +258,24 @@ function valueOfNative({ name, args }: ExprNode<"native">, scope: Scope): Value 
   if (/^PrintT?$/.test(name) && asserts({ expr: args[0] as Expr, scope })) refuse("an `Assert` in a printed value");
   return callNative(name, args.length, {
     value: (i) => translateValue(args[i] as Expr, scope),
+    printed: (i) => boolean(evaluationOfPrinted(args[i] as Expr, scope)),
     operator(i) {
       const { parameters, body } = args[i] as ExprNode<"lambda">;
       return (...values) => translateValue(body, bind(scope, parameters, values));
     },
   });
+}
+
+/** Evaluates the parts of a message that have a translation, such as the `f[k]` of `"at " \o ToString(f[k])`. */
+function evaluationOfPrinted(given: Expr, outer: Scope): string {
+  const { expr, scope } = open(given, outer);
+  if (expr.kind === "string") return "true";
+  // A message may show any candidate of a choice.
+  const isOpen = reaches({ expr, scope }, ({ kind }) => kind === "choose" || kind === "case");
+  const whole = isOpen ? undefined : attempt(() => evaluationOf([translateValue(expr, scope)]));
+  if (typeof whole === "string") return whole;
+  const parts = ["native", "tuple", "record", "set"].includes(expr.kind) ? childrenOf(expr) : [];
+  return and(parts.map((part) => evaluationOfPrinted(part, scope)));
 }
 
 function unchanged(given: Expr, outer: Scope): string {
@@ -295,7 +299,7 @@ function valueOfUnary(expr: ExprNode<"unary">, scope: Scope): Value {
   const { operator, operand } = expr;
   switch (operator) {
     case "not":
-      return boolean(translateCondition(expr, scope));
+      return translateBoolean(expr, scope);
     case "prime":
       return translateValue(operand, primed(scope));
     case "unchanged":
@@ -314,12 +318,12 @@ function valueOfUnary(expr: ExprNode<"unary">, scope: Scope): Value {
 }
 
 const BINARY = {
-  equivalent: (a, b) => boolean(`(${truthOf(a)} <=> ${truthOf(b)})`),
-  equal: (a, b) => boolean(equal(a, b)),
-  unequal: (a, b) => boolean(not(equal(a, b))),
-  in: (a, b) => boolean(member(a, b)),
-  notIn: (a, b) => boolean(not(member(a, b))),
-  subsetEq: (a, b) => boolean(subset(a, b)),
+  equivalent: (a, b) => relation([a, b], `(${truthOf(a)} <=> ${truthOf(b)})`),
+  equal: (a, b) => relation([a, b], equal(a, b)),
+  unequal: (a, b) => relation([a, b], not(equal(a, b))),
+  in: membership,
+  notIn: (a, b) => negation(membership(a, b)),
+  subsetEq: inclusion,
   union,
   intersection,
   difference,
@@ -328,7 +332,7 @@ const BINARY = {
 
 function valueOfBinary(expr: ExprNode<"binary">, scope: Scope): Value {
   const { operator, left, right } = expr;
-  if (operator === "implies") return boolean(translateCondition(expr, scope));
+  if (operator === "implies") return translateBoolean(expr, scope);
   if (operator === "compose" || operator === "leadsTo") return refuse(operator === "compose" ? "`\\cdot`" : "`~>`");
   return BINARY[operator](translateValue(left, scope), translateValue(right, scope));
 }
@@ -363,7 +367,7 @@ function valueOfCase(expr: ExprNode<"case">, scope: Scope): Value {
 }
 
 function partsOfFunction({ binders, body }: ExprNode<"function">, scope: Scope) {
-  const sets = binders.map((each) => setIn(each, scope));
+  const sets = setsOf(binders, scope);
   const valueAt = (key: Value): Value => {
     const keys = sets.length > 1 ? sets.map((_, i) => apply(key, numeral(i + 1))) : [key];
     return translateValue(body, bindAll(binders, keys, scope));
@@ -396,5 +400,5 @@ function valueOfApplication(expr: ExprNode<"apply">, scope: Scope): Value {
   if (index?.kind === "integer" && indices?.kind === "integer" && isAtMost(shifted(index.hi, 1), indices.lo))
     return failure();
   if (domain.isExact && isWithin(key.type, elementTypeOf(domain))) return valueAfter([key], valueAt(key));
-  return choice(member(key, domain), () => valueAt(key), failure);
+  return choice(truthOf(membership(key, domain)), () => valueAt(key), failure);
 }

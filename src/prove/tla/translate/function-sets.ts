@@ -13,7 +13,7 @@ import {
   wayOver,
   waysOf,
 } from "./relations.js";
-import { described, listed, literalsOf, refuseInfinite, setOf } from "./sets.js";
+import { described, listed, literalsOf, refuseInfinite, setOf, unbuilt } from "./sets.js";
 import { and } from "./text.js";
 import { refuse } from "./translation.js";
 import { isBounded, isSame, isWhole, type Part, partOf, type Type, tagOf } from "./types.js";
@@ -30,6 +30,7 @@ import {
   splitCondition,
   textOf,
   tuple,
+  valueAfter,
 } from "./values.js";
 
 /** `S \X T`, or with names `[a : S, b : T]`. */
@@ -50,7 +51,7 @@ export function product(sets: readonly Value[], names?: readonly string[]): Valu
   });
   const isExact = sets.every((set) => set.isExact);
   const ways = (name: string) => mapWays(crossWays(sets, names ?? sets.map(() => name)), build);
-  return described(ways, { has, isExact, isSafe: isExact, isLazy: true }, type);
+  return described(ways, sets, { ...unbuilt(sets), has, isExact }, type);
 }
 
 /** Tests that a value of a bounded declared type belongs to its own type, which `has` takes for granted. */
@@ -69,7 +70,7 @@ function isGenuine(given: Value): string {
 
 /** `[domain -> range]` */
 export function functionSet(domain: Value, range: Value): Value {
-  if (domain.members?.length === 0) return listed([tuple([])]);
+  if (domain.members?.length === 0) return valueAfter([range], listed([tuple([])]));
   const own = functionsOn(domain, elementTypeOf(range));
   const has = amongst("a function", (f, part) => {
     const isOnDomain = own.isTotal && part.kind === "function" && part.isTotal && isSame(part.key, own.key);
@@ -97,7 +98,7 @@ export function functionSet(domain: Value, range: Value): Value {
     return [{ ...way, guard, isCut }];
   };
   const isExact = own.isTotal && range.isExact;
-  return described(ways, { has, isExact, isSafe: isExact, isLazy: true }, [own]);
+  return described(ways, [domain, range], { ...unbuilt([domain, range]), has, isExact }, [own]);
 }
 
 /** `Seq(set)` */
@@ -108,5 +109,5 @@ export function sequences(set: Value): Value {
     if (of.length === 0) return after([sequence], "true");
     return quantify("forall", [wayOver(textOf(sequence), of, "x")], (item) => member(item, set));
   });
-  return setOf([{ kind: "sequence", of: elementTypeOf(set) }], refuseInfinite, { has, isLazy: true });
+  return setOf([{ kind: "sequence", of: elementTypeOf(set) }], refuseInfinite, { ...unbuilt([set]), has });
 }

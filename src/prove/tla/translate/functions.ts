@@ -3,6 +3,7 @@ import { allOf, fieldId, printType, typed } from "./declarations.js";
 import { draft } from "./draft.js";
 import { elementTypeOf, equal, isType, member, printSet } from "./relations.js";
 import { listed, setType, union, wholeSet } from "./sets.js";
+import { membership } from "./strict.js";
 import { and, ifElse } from "./text.js";
 import {
   asFunction,
@@ -27,6 +28,7 @@ import {
 import type { Value } from "./value.js";
 import {
   areSafe,
+  boolean,
   choice,
   entryOf,
   failure,
@@ -43,6 +45,7 @@ import {
   single,
   split,
   textOf,
+  truthOf,
   tuple,
   valueAfter,
   withItems,
@@ -145,7 +148,7 @@ export function apply(f: Value, key: Value): Value {
     if (!isMapping(part) || key.type.length === 0) return failure();
     if (key.literal && ("items" in part || each.items)) {
       const item = itemsOf(each)[indexOf(part, key)];
-      return item ? valueAfter(each.items?.filter((other) => other !== item && !other.isLazy) ?? [], item) : failure();
+      return item ? valueAfter(each.items?.filter((other) => other !== item) ?? [], item) : failure();
     }
     if ("items" in part) return apply(generalised(each, part), key);
     const [text, index] = [textOf(each), printKey(each, part, key)];
@@ -186,7 +189,10 @@ export function except(f: Value, path: readonly Value[], replace: (old: Value) =
     const text = () => now.as(before.type);
     const step = fieldId(part.names[at] ?? "");
     const change = changeOf(each, "true", `.${step}`, before, now, text);
-    return opaque(`(${declared(each, each.type)} with {${step}: ${text()}})`, each.type, { change });
+    return opaque(`(${declared(each, each.type)} with {${step}: ${text()}})`, each.type, {
+      change,
+      isSafe: areSafe([each, now]),
+    });
   });
 }
 
@@ -196,7 +202,8 @@ function exceptEntry(
   key: Value,
   replace: (old: Value) => Value,
 ): Value {
-  const guard = isAlwaysKey(part, key) ? "true" : member(key, domainOf({ ...f, ...SAFE }));
+  const isKey = isAlwaysKey(part, key) ? boolean("true") : membership(key, domainOf({ ...f, ...SAFE }));
+  const guard = truthOf(isKey);
   if (guard === "false") return f;
   const before = apply(f, key);
   const now = replace(before);
@@ -206,7 +213,8 @@ function exceptEntry(
   const base = declared(f, [wider]);
   const changed = `(${base} with {${step}: ${text()}})`;
   const change = isSame([wider], f.type) ? changeOf(f, guard, step, before, now, text) : undefined;
-  return opaque(draft.spend(guard === "true" ? changed : ifElse(guard, changed, base)), [wider], { change });
+  const isSafe = areSafe([f, key, isKey, now]);
+  return opaque(draft.spend(guard === "true" ? changed : ifElse(guard, changed, base)), [wider], { change, isSafe });
 }
 
 /** `with` checks a new value against the type that the compiler has for the old one. */

@@ -4,13 +4,16 @@ import { typed } from "./declarations.js";
 import { functionSet, sequences } from "./function-sets.js";
 import { apply, asSequence, domainOf, functionOf, merged, tableOf } from "./functions.js";
 import { elementTypeOf, equal, mapWays, member, printSet, quantify, waysOf } from "./relations.js";
-import { described, filtered, listed, literalsOf, range, subsets, union, unionOfAll } from "./sets.js";
+import { filtered, imageOf, listed, literalsOf, range, subsets, union, unionOfAll } from "./sets.js";
+import { membership, relation } from "./strict.js";
 import { and, FAILED_ASSERTION, implies, mentions, or } from "./text.js";
 import { refuse } from "./translation.js";
 import { compared, integers, isWithin, join, partOf, soleOf, type Type, widened } from "./types.js";
 import type { Value } from "./value.js";
 import {
   after,
+  areSafe,
+  asSet,
   boolean,
   choice,
   constant,
@@ -35,11 +38,13 @@ export type Operator = (...args: Value[]) => Value;
 export interface Arguments {
   value(index: number): Value;
   operator(index: number): Operator;
+  /** Returns a Boolean that is true, or has the errors of an argument that is only printed. */
+  printed(index: number): Value;
 }
 
 const itemTypeOf = (sequence: Value): Type => partOf(sequence.type, "sequence")?.of ?? [];
 const printSequence = (sequence: Value, of: Type): string => sequence.as([{ kind: "sequence", of }]);
-const image = (set: Value, of: Operator): Value => described((name) => mapWays(waysOf(set, name), of));
+const image = (set: Value, of: Operator): Value => imageOf([set], (name) => mapWays(waysOf(set, name), of));
 const valuesOf = (f: Value): Value => f.selection?.items() ?? image(domainOf(f), (key) => apply(f, key));
 const forAll = (set: Value, test: (value: Value) => string): string => quantify("forall", waysOf(set), test);
 const copies = (bag: Value, key: Value): Value =>
@@ -52,7 +57,11 @@ const isPositive = (value: Value): string => truthOf(arithmetic[">"](value, nume
 
 export function cardinality(set: Value): Value {
   if (set.size !== undefined) return constant(set.size);
-  return integer(`size(${printSet(set, compared(elementTypeOf(set)))})`, { lo: fixed(0) });
+  return integer(
+    `size(${printSet(set, compared(elementTypeOf(set)))})`,
+    { lo: fixed(0) },
+    { isSafe: asSet(set).isSafe },
+  );
 }
 
 function withSequence(value: Value, use: (text: string, sequence: Value) => Value): Value {
@@ -145,10 +154,10 @@ const ON_VALUES: Readonly<Record<string, Operator>> = {
   "..": range,
   Cardinality: cardinality,
   // A set that has a text is finite.
-  IsFiniteSet: (set) => boolean(after([{ ...only(set, "set"), isSafe: set.isExact }], "true")),
+  IsFiniteSet: (set) => boolean(set.isExact ? "true" : after([opaque(printSet(set), asSet(set).type)], "true")),
   Max: (set) => extreme("max", set),
   Min: (set) => extreme("min", set),
-  kSubset: (k, set) => filtered(subsets(set), (each) => equal(cardinality(each), k)),
+  kSubset: (k, set) => filtered(subsets(set), (each) => relation([k], equal(cardinality(each), k)), [k]),
   Seq: sequences,
   SeqOf: (set, most) => {
     const lengths = literalsOf(range(numeral(0), most)) ?? refuse("`SeqOf` with a length that is not a small constant");
@@ -163,6 +172,7 @@ const ON_VALUES: Readonly<Record<string, Operator>> = {
       single(
         { kind: "sequence", of: join(itemTypeOf(a), item.type) },
         ({ of }) => `append(${printSequence(a, of)}, ${item.as(of)})`,
+        { isSafe: areSafe([a, item]) },
       ),
     ),
   "\\o": (s, t) =>
@@ -174,7 +184,7 @@ const ON_VALUES: Readonly<Record<string, Operator>> = {
         ),
       ),
     ),
-  Contains: (s, item) => boolean(member(item, valuesOf(asSequence(s)))),
+  Contains: (s, item) => membership(item, valuesOf(asSequence(s))),
   IsPrefix: (s, t) =>
     boolean(and([truthOf(arithmetic["<="](length(s), length(t))), equal(s, slice(t, numeral(1), length(s)))])),
   ":>": (key, value) => tableOf([[key, value]]),
@@ -192,30 +202,28 @@ const ON_VALUES: Readonly<Record<string, Operator>> = {
   "\\ominus": (a, b) => {
     const left = (key: Value): Value => arithmetic["-"](apply(a, key), copies(b, key));
     return functionOf(
-      filtered(domainOf(a), (key) => isPositive(left(key))),
+      filtered(domainOf(a), (key) => boolean(isPositive(left(key))), [b]),
       left,
     );
   },
 };
 
 const OTHERS: Readonly<Record<string, (args: Arguments) => Value>> = {
-  Assert: ({ value }) => boolean(or([truthOf(value(0)), FAILED_ASSERTION])),
-  Print: ({ value }) => value(1),
-  PrintT: () => boolean("true"),
+  Assert: ({ value, printed }) => boolean(and([truthOf(printed(1)), or([truthOf(value(0)), FAILED_ASSERTION])])),
+  Print: ({ value, printed }) => valueAfter([printed(0)], value(1)),
+  PrintT: ({ printed }) => printed(0),
   SelectSeq: ({ value, operator }) =>
     withSequence(value(0), (text, sequence) => {
       const [x, item] = local(itemTypeOf(sequence));
-      const test = (each: Value): string => truthOf(operator(1)(each));
+      const test = operator(1);
       const positions = () => filtered(domainOf(sequence), (at) => test(apply(sequence, at)));
-      // Membership in a filter tests one item, but an error for any other counts too.
-      const testsAll = () => boolean(forAll(valuesOf(sequence), (each) => after([boolean(test(each))], "true")));
-      const items = () => valueAfter([testsAll()], filtered(valuesOf(sequence), test));
+      const items = () => filtered(valuesOf(sequence), test);
       const selection = { positions, items };
-      return opaque(`[${x} for ${x} in ${text} when ${test(item)}]`, sequence.type, { selection });
+      return opaque(`[${x} for ${x} in ${text} when ${truthOf(test(item))}]`, sequence.type, { selection });
     }),
   FoldSet: ({ value, operator }) => foldSet(operator(0), value(1), value(2)),
   FoldFunctionOnSet: ({ value, operator }) =>
-    foldSet((key, rest) => operator(0)(apply(value(2), key), rest), value(1), value(3)),
+    foldSet((key, rest) => operator(0)(apply(value(2), key), rest), valueAfter([value(2)], value(1)), value(3)),
   FoldLeft: ({ value, operator }) =>
     withSequence(value(2), (text, sequence) => foldInOrder(operator(0), value(1), text, itemTypeOf(sequence))),
 };

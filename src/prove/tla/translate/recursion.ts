@@ -6,9 +6,10 @@ import { fixed, isAtMost } from "./bounds.js";
 import { translateValue } from "./expressions.js";
 import { apply, asSequence } from "./functions.js";
 import { foldInOrder, foldSet, length, type Operator, slice } from "./library.js";
-import { elementTypeOf, member, printSet, subset } from "./relations.js";
+import { elementTypeOf, printSet } from "./relations.js";
 import { attempt, bind, nameOf, open, type Scope, type Term } from "./scope.js";
 import { listed, range, setOf } from "./sets.js";
+import { inclusion, membership } from "./strict.js";
 import { and } from "./text.js";
 import { refuse, Untranslatable } from "./translation.js";
 import { soleOf } from "./types.js";
@@ -108,7 +109,11 @@ function overSet({ subject, domain, base, step }: Recursion): Value {
       return expr.right.kind === "set" && expr.right.items.length === 1 && is(chosen, expr.right.items[0], scope);
     });
   };
-  return choice(domain ? member(subject, domain) : "true", () => foldSet(add, base(listed([])), subject), failure);
+  return choice(
+    domain ? truthOf(membership(subject, domain)) : "true",
+    () => foldSet(add, base(listed([])), subject),
+    failure,
+  );
 }
 
 function overSequence({ subject, domain, base, step }: Recursion): Value {
@@ -134,7 +139,7 @@ function overNumbers({ subject, domain, base, step }: Recursion, least: Value): 
       return taken?.kind === "integer" && taken.value === 1 && is(current, from, scope);
     });
   const fold = () => overRange(add, base(least), range(arithmetic["+"](least, numeral(1)), subject));
-  const isInDomain = domain ? subset(range(least, subject), domain) : "true";
+  const isInDomain = domain ? truthOf(inclusion(range(least, subject), domain)) : "true";
   return choice(and([truthOf(arithmetic["<="](least, subject)), isInDomain]), fold, failure);
 }
 

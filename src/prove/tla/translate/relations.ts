@@ -8,6 +8,7 @@ import {
   fits,
   isUnion,
   isWhole,
+  join,
   natureOf,
   type Part,
   partOf,
@@ -16,7 +17,18 @@ import {
   tagOf,
 } from "./types.js";
 import type { Head, Value, Way } from "./value.js";
-import { after, areSafe, failure, local, only, patternOf, splitCondition, textOf, tuple } from "./values.js";
+import {
+  after,
+  areSafe,
+  evaluationOf,
+  failure,
+  local,
+  only,
+  patternOf,
+  splitCondition,
+  textOf,
+  tuple,
+} from "./values.js";
 
 /* Equality, membership and quantifiers. */
 
@@ -39,9 +51,9 @@ export function equal(a: Value, b: Value): string {
   if (first && second && a.items && b.items && first.kind === second.kind) {
     const { items } = b;
     if (tagOf(first) !== tagOf(second) || a.items.length !== items.length) return after([a, b], "false");
-    return and(a.items.map((item, i) => equal(item, items[i] as Value)));
+    return and([evaluationOf([a, b]), ...a.items.map((item, i) => equal(item, items[i] as Value))]);
   }
-  if (a.ways && b.members?.length === 0) return quantify("forall", waysOf(a), () => "false");
+  if (a.ways && b.members?.length === 0) return and([listingOf(a), quantify("forall", waysOf(a), () => "false")]);
   if (b.ways && a.members?.length === 0) return equal(b, a);
   const type = compared(a.type, b.type);
   return first && second && type.length > 1 ? after([a, b], "false") : `(${a.as(type)} == ${b.as(type)})`;
@@ -56,6 +68,13 @@ export function amongst(nature: string, test: (value: Value, part: Part) => stri
     });
 }
 
+/** True if an operator of `.steps` can compare values of this type with the elements. It evaluates both sides. */
+export function isPlainTest(type: Type, set: Value): boolean {
+  const of = elementTypeOf(set);
+  return !set.has && type.length === 1 && of.length === 1 && !clashOf(type, of) && fits(of, join(type, of));
+}
+
+/** It may skip an error of an operand. */
 export function member(value: Value, set: Value): string {
   if (value.type.length === 0) return textOf(value);
   if (set.has !== undefined) return set.has(value);
@@ -69,6 +88,7 @@ export function member(value: Value, set: Value): string {
   return quantify("exists", waysOf(set), (each) => equal(value, each));
 }
 
+/** It may skip an error of an operand. */
 export function subset(a: Value, b: Value): string {
   const [small, large] = [elementTypeOf(a), elementTypeOf(b)];
   if (!b.has && !a.ways && small.length > 0 && !clashOf(small, large)) {
@@ -132,6 +152,18 @@ export function crossWays(sets: readonly Value[], names: readonly string[]): rea
     (ways, set, i) => chainWays(ways, (row) => mapWays(waysOf(set, names[i]), (value) => [...row, value])),
     [{ heads: [], guard: "true", value: [] }],
   );
+}
+
+/** Returns a condition that is true, or an error if a head, a guard or a value is one for some element. */
+export function evaluationOfAll(ways: readonly Way[]): string {
+  // The condition is true at each cut, or an error from some cut on.
+  const uncut = ways.map((way) => ({ ...way, isCut: false }));
+  return quantify("forall", uncut, (value) => evaluationOf([value]));
+}
+
+/** Like `evaluationOf`, for a set whose elements are all listed. */
+export function listingOf(set: Value): string {
+  return and([evaluationOf([set]), set.isUnbuilt && !set.isSafe ? evaluationOfAll(waysOf(set)) : "true"]);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { arithmetic } from "./arithmetic.js";
+import { arithmetic, isNumber } from "./arithmetic.js";
 import { type Bound, fixed, isAtMost, numberIn, scaled, shifted, sum } from "./bounds.js";
 import { allOf, typed } from "./declarations.js";
 import {
@@ -6,7 +6,10 @@ import {
   chainWays,
   elementTypeOf,
   equal,
+  evaluationOfAll,
   isType,
+  listingOf,
+  mapWays,
   member,
   printHeads,
   printSet,
@@ -15,6 +18,8 @@ import {
   wayOver,
   waysOf,
 } from "./relations.js";
+import { attempt } from "./scope.js";
+import { relation, skippedByLoop } from "./strict.js";
 import { and, ifElse, not, or } from "./text.js";
 import { refuse } from "./translation.js";
 import {
@@ -36,9 +41,11 @@ import type { Details, Head, Value, Way } from "./value.js";
 import {
   after,
   areSafe,
+  asSet,
   atom,
   constant,
   element,
+  evaluationOf,
   numberOf,
   numeral,
   only,
@@ -46,10 +53,17 @@ import {
   SAFE,
   single,
   textOf,
+  truthOf,
 } from "./values.js";
 
 export const setType = (of: Type): Type => [{ kind: "set", of }];
 export const refuseInfinite = (): never => refuse("an infinite set, other than after `\\in` or `\\subseteq`");
+
+/** Returns the details of a set that TLC keeps as a description of these sets. */
+export function unbuilt(sets: readonly Value[]): Details {
+  const operands = sets.map(asSet);
+  return { isLazy: true, isUnbuilt: true, isSafe: areSafe(operands), evaluate: () => evaluationOf(operands) };
+}
 
 export function setOf(of: Type, write: (wider: Type) => string, details?: Details): Value {
   return single({ kind: "set", of }, (wider) => write(wider.of), details);
@@ -101,7 +115,7 @@ export function range(from: Value, to: Value): Value {
   const write = (): string => (isExact && isWhole(of) ? allOf(of) : `(${numberOf(from)}..${numberOf(to)})`);
   return deferred(of, write, {
     isExact,
-    isSafe: isExact,
+    isSafe: isNumber(from) && isNumber(to),
     isFromOne: numberIn(from.bound) === 1,
     size: isAtMost(fixed(0), count) ? count : undefined,
   });
@@ -111,8 +125,7 @@ export function range(from: Value, to: Value): Value {
 export function numbers(cut: Bound, hasNegatives: boolean): Value {
   const of = integers(hasNegatives ? scaled(cut, -1) : fixed(0), cut);
   return setOf(of, refuseInfinite, {
-    ...SAFE,
-    isLazy: true,
+    ...unbuilt([]),
     has: amongst("a number", (value) =>
       hasNegatives ? after([value], "true") : textOf(arithmetic[">="](value, numeral(0))),
     ),
@@ -126,11 +139,16 @@ export function strings(): Value {
     if (part.kind !== "atom") return refuse("`STRING` beside a set whose size varies");
     return member(value, listed(part.atoms.filter((each) => each.startsWith('"')).map(atom)));
   });
-  return setOf([{ kind: "atom", atoms: ['"'] }], refuseInfinite, { ...SAFE, has, ways: refuseInfinite, isLazy: true });
+  return setOf([{ kind: "atom", atoms: ['"'] }], refuseInfinite, { ...unbuilt([]), has, ways: refuseInfinite });
 }
 
-/** Makes a set from its ways. */
-export function described(ways: (name: string) => readonly Way[], details?: Details, type?: Type): Value {
+/** Makes a set from its ways. Its text evaluates the `operands` first, since the ways may skip them. */
+export function described(
+  ways: (name: string) => readonly Way[],
+  operands: readonly Value[],
+  details: Details,
+  type?: Type,
+): Value {
   const write = (wider: Type): string => {
     const parts = ways("x").map(({ heads, guard, value, isCut }) => {
       if (isCut) refuseInfinite();
@@ -141,13 +159,25 @@ export function described(ways: (name: string) => readonly Way[], details?: Deta
         return guard === "true" ? head.set : `{${printHeads(heads)}: ${guard}}`;
       return `{${text} for ${printHeads(heads)}${guard === "true" ? "" : ` when ${guard}`}}`;
     });
-    return parts.length < 2 ? (parts[0] ?? "{}") : `(${parts.join(" union ")})`;
+    return after(operands, parts.length < 2 ? (parts[0] ?? "{}") : `(${parts.join(" union ")})`);
   };
   const has = (value: Value): string => quantify("exists", ways("x"), (each) => equal(value, each));
-  return setOf(type ?? joinAll(ways("x").map(({ value }) => value.type)), write, { ways, has, ...details });
+  const evaluate = (): string => and([evaluationOf(operands), evaluationOfAll(ways("x"))]);
+  return setOf(type ?? typeOfWays(ways("x")), write, { ways, has, evaluate, ...details });
 }
 
-export function filtered(set: Value, test: (value: Value) => string): Value {
+const typeOfWays = (ways: readonly Way[]): Type => joinAll(ways.map(({ value }) => value.type));
+
+/** `{e : x \in S, y \in T}`. The ways range over the sets. */
+export function imageOf(sets: readonly Value[], ways: (name: string) => readonly Way[], details?: Details): Value {
+  const sample = ways("x");
+  const isSafe = areSafe([...sets.map(asSet), ...sample.map(({ value }) => value)]);
+  return described(ways, skippedByLoop(sets), { ...details, isSafe }, typeOfWays(sample));
+}
+
+/** @param others the operands that only `condition` reads */
+export function filtered(set: Value, condition: (value: Value) => Value, others: readonly Value[] = []): Value {
+  const test = (value: Value): string => truthOf(condition(value));
   const ways = (name: string): readonly Way[] => {
     const all = waysOf(set, name).map((way) => ({ ...way, guard: and([way.guard, test(way.value)]) }));
     const live = all.filter(({ guard }) => guard !== "false");
@@ -159,7 +189,19 @@ export function filtered(set: Value, test: (value: Value) => string): Value {
     return isMember === "false" ? isMember : and([isMember, test(value)]);
   };
   const of = elementTypeOf(set);
-  return described(ways, { has, isLazy: set.isLazy }, set.isLazy || of.length < 2 ? of : undefined);
+  const { isLazy, isUnbuilt } = set;
+  const isTestSafe = () => waysOf(set).every(({ value }) => only(condition(value), "boolean").isSafe);
+  const isSafe = areSafe([asSet(set), ...others]) && attempt(isTestSafe) === true;
+  const operands = [...skippedByLoop([set]), ...others];
+  const details = {
+    has,
+    failsInWays: areSafe(operands),
+    isLazy,
+    isUnbuilt,
+    isSafe,
+    ...(isUnbuilt && { evaluate: () => evaluationOf([set, ...others]) }),
+  };
+  return described(ways, operands, details, isLazy || of.length < 2 ? of : undefined);
 }
 
 /** True if the join of two types has no value that both lack. */
@@ -185,7 +227,9 @@ export function union(left: Value, right: Value): Value {
   return setOf(join(first, second), write, {
     operands: [left, right],
     isLazy,
+    isUnbuilt: a.isUnbuilt || b.isUnbuilt,
     isSafe: areSafe([a, b]),
+    evaluate: () => evaluationOf([a, b]),
     isExact: a.isExact && b.isExact && joinsExactly(first, second) && isBounded(join(first, second)),
     has: (value) => or([member(value, a), member(value, b)]),
     ways: isLazy ? (name) => [...waysOf(a, name), ...waysOf(b, name)] : undefined,
@@ -206,14 +250,15 @@ export function difference(a: Value, b: Value): Value {
 }
 
 function restricted(a: Value, operator: string, b: Value, test: (value: Value) => string): Value {
-  const kept = a.isSafe ? a.members?.map(test) : undefined;
+  const isSafe = areSafe([a, b].map(asSet));
+  const kept = isSafe ? a.members?.map(test) : undefined;
   if (a.members && kept?.every((each) => each === "true" || each === "false"))
     return listed(a.members.filter((_, i) => kept[i] === "true"));
   const [of, other] = [elementTypeOf(a), elementTypeOf(b)];
   if (a.isLazy || b.isLazy || of.length === 0 || clashOf(of, other) || !fits(of, join(of, other)))
-    return filtered(a, test);
+    return filtered(a, (value) => relation([value, b], test(value)), [asSet(b)]);
   const type = join(of, other);
-  return deferred(of, () => `(${printSet(a, type)} ${operator} ${printSet(b, type)})`);
+  return deferred(of, () => `(${printSet(a, type)} ${operator} ${printSet(b, type)})`, { isSafe });
 }
 
 export function subsets(base: Value): Value {
@@ -223,8 +268,7 @@ export function subsets(base: Value): Value {
     base,
     has,
     isExact,
-    isSafe: isExact,
-    isLazy: true,
+    ...unbuilt([base]),
   });
 }
 
@@ -235,7 +279,16 @@ export function unionOfAll(sets: Value): Value {
   const kept = (set: Value): Value =>
     elementTypeOf(set).length === 0 && !sets.isSafe ? opaque(textOf(set), set.type) : set;
   const ways = (name: string) => chainWays(waysOf(sets).map(guardInHead), (set) => waysOf(kept(set), name));
-  return described(ways, { has, isLazy: true }, partOf(elementTypeOf(sets), "set")?.of ?? []);
+  const parts = mapWays(waysOf(sets), asSet);
+  const areSets = soleOf(elementTypeOf(sets))?.kind === "set";
+  const details = {
+    has,
+    isLazy: true,
+    isUnbuilt: parts.some(({ value }) => value.isUnbuilt),
+    isSafe: areSets && asSet(sets).isSafe,
+    evaluate: () => and([listingOf(asSet(sets)), areSets ? "true" : evaluationOfAll(parts)]),
+  };
+  return described(ways, skippedByLoop([sets]), details, partOf(elementTypeOf(sets), "set")?.of ?? []);
 }
 
 /** Lets the guard of a way act before any later head is evaluated. */

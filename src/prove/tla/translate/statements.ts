@@ -1,12 +1,13 @@
 import type { Span } from "../../../base/source.js";
 import { draft } from "./draft.js";
 import { printHeads } from "./relations.js";
-import { and, FAILED_ASSERTION, ifElse, mentions, or, wordsOf } from "./text.js";
+import { quantifyStrictly } from "./strict.js";
+import { and, ifElse, mentions, or, wordsOf } from "./text.js";
 import type { Head } from "./value.js";
-import { areSafe } from "./values.js";
+import { areSafe, boolean } from "./values.js";
 
 export type Statement = { readonly span: Span } & (
-  | { readonly kind: "when"; readonly condition: string }
+  | { readonly kind: "when"; readonly condition: string; readonly isSafe?: boolean }
   | { readonly kind: "assign" | "let"; readonly target: string; readonly text: string }
   | { readonly kind: "pick"; readonly head: Head; readonly body: Block }
   | { readonly kind: "if"; readonly condition: string; readonly blocks: readonly [Block, Block] }
@@ -18,9 +19,23 @@ export type Block = readonly Statement[];
 
 export const isDisabled = ([first]: Block): boolean => first?.kind === "when" && first.condition === "false";
 
-export function when(condition: string, span: Span, rest: () => Block = () => []): Block {
+/** True if each run of the block reaches its end, or an error. */
+export function isAlwaysEnabled(block: Block): boolean {
+  return block.every((each) => ("blocks" in each ? each.blocks.every(isAlwaysEnabled) : "target" in each));
+}
+
+/** True if the block has only guards and choices, and none can be an error. */
+export function isSafeBlock(block: Block): boolean {
+  return block.every((each) => {
+    if (each.kind === "pick") return each.head.isSafe && isSafeBlock(each.body);
+    return each.kind === "either" ? each.blocks.every(isSafeBlock) : each.kind === "when" && each.isSafe;
+  });
+}
+
+/** @param isSafe true if the condition cannot be an error */
+export function when(condition: string, span: Span, rest: () => Block = () => [], isSafe = false): Block {
   if (condition === "true") return rest();
-  return [{ kind: "when", condition, span }, ...(condition === "false" ? [] : rest())];
+  return [{ kind: "when", condition, span, isSafe }, ...(condition === "false" ? [] : rest())];
 }
 
 export function branch(condition: string, span: Span, ifTrue: () => Block, ifFalse: () => Block): Block {
@@ -43,18 +58,26 @@ export function pick(heads: readonly Head[], span: Span, block: Block): Block {
     const [first, end] = [uses.indexOf(true), uses.lastIndexOf(true) + 1];
     const guards = body.slice(0, end).flatMap((each) => (each.kind === "when" ? [each.condition] : []));
     const isLarge = head.binds?.type.some(({ kind }) => kind === "function") || head.set.startsWith("powerset");
-    // `exists` would stop at its first witness, before an assertion fails for another.
-    const asserts = guards.some((guard) => guard.includes(FAILED_ASSERTION));
-    if (first < 0 || guards.length < end || isLarge || asserts) return [{ kind: "pick", head, body, span }];
-    const condition = `(exists ${printHeads([head])}: ${and(guards.slice(first))})`;
-    return [...body.slice(0, first), { kind: "when", condition, span }, ...body.slice(end)];
+    if (first < 0 || guards.length < end || isLarge) return [{ kind: "pick", head, body, span }];
+    // A guard that moves before the head would hide its error.
+    const start = head.isSafe ? first : 0;
+    const areGuardsSafe = isSafeBlock(body.slice(start, end));
+    const condition = printExists(head, and(guards.slice(start)), areGuardsSafe);
+    const isSafe = areGuardsSafe && head.isSafe === true;
+    return [...body.slice(0, start), { kind: "when", condition, span, isSafe }, ...body.slice(end)];
   }, block);
+}
+
+/** @param mayStop true if it may stop at its first witness, and miss an error for another element */
+function printExists(head: Head, body: string, mayStop: boolean): string {
+  if (mayStop) return `(exists ${printHeads([head])}: ${body})`;
+  return quantifyStrictly("exists", [{ heads: [head], guard: "true", value: boolean(body) }]);
 }
 
 /** Returns the condition that a block without assignments can run to its end. */
 export function conditionOf(block: Block): string {
   const parts = block.map((each) => {
-    if (each.kind === "pick") return `(exists ${printHeads([each.head])}: ${conditionOf(each.body)})`;
+    if (each.kind === "pick") return printExists(each.head, conditionOf(each.body), isSafeBlock(each.body));
     if (each.kind === "if") return ifElse(each.condition, conditionOf(each.blocks[0]), conditionOf(each.blocks[1]));
     return each.kind === "either" ? or(each.blocks.map(conditionOf)) : each.kind === "when" ? each.condition : "true";
   });

@@ -1,10 +1,10 @@
 import type { Spec } from "../../../tla/core.js";
 import { actionsOf, Solver } from "./actions.js";
 import { settleLeastValues, translateAssumption } from "./assumptions.js";
+import { translateCondition } from "./conditions.js";
 import { Constants } from "./constants.js";
 import { atomId, atomOf, representationOf } from "./declarations.js";
 import { draft, withNewDraft } from "./draft.js";
-import { translateCondition } from "./expressions.js";
 import { behaviourOf, safetyOf } from "./formulas.js";
 import { printHeads } from "./relations.js";
 import { attempt, type Scope, type Term } from "./scope.js";
@@ -135,7 +135,7 @@ function writeClaims(scope: Scope, options: TranslateOptions, lines: string[]) {
         : safetyOf(claim, scope);
       if (form === undefined) return refusedClaims.push({ name, span, what: "a temporal property", isTemporal: true });
       const id = draft.global("I", name);
-      const text = and(form.terms.map((term) => translateCondition(term.expr, term.scope)));
+      const text = and(form.terms.map((term) => translateCondition(term.expr, term.scope, { claimed: true })));
       lines.push(`${form.kind} ${id}: ${draft.site(text, span)}`);
       return claims.push({ name, id, span, kind: form.kind });
     });

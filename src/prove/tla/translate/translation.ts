@@ -84,7 +84,7 @@ export interface Parameter {
 
 /**
  * A `.steps` spec with the behaviours of a TLA+ spec, unless one of its steps or claims ends in an error. It may skip
- * an error in a value that nothing reads, so a proof does not show that a check meets none.
+ * an error in a value that nothing reads, such as another entry of an applied `[k \in S |-> e]`.
  */
 export interface Translation {
   readonly text: string;

@@ -13,6 +13,8 @@ export interface Value extends Details {
 export interface Details {
   /** True if it cannot be an error. Only then may a result follow from its type alone. */
   readonly isSafe?: boolean | undefined;
+  /** Returns a condition that is true, or has the errors of the value. It needs no text of a lazy set. */
+  readonly evaluate?: (() => string) | undefined;
   /** For a literal atom, number or element: a text that differs from that of each other one. */
   readonly literal?: string | undefined;
   /** Its value, if it is a constant integer. */
@@ -39,7 +41,7 @@ export interface Details {
   /** `Head(sequence)` */
   readonly head?: Value | undefined;
 
-  /* Of sets: */
+  /* Of sets. `has` and `ways` are right only if the set is no error, and may not notice one: see strict.ts. */
   readonly members?: readonly Value[] | undefined;
   readonly has?: ((value: Value) => string) | undefined;
   /** Each call binds new names. */
@@ -48,6 +50,10 @@ export interface Details {
   readonly isExact?: boolean | undefined;
   /** True if its text is costly, or refused because it may be infinite. */
   readonly isLazy?: boolean | undefined;
+  /** True if TLC does not list it when it evaluates it. A filter of it then tests only the elements that are used. */
+  readonly isUnbuilt?: boolean | undefined;
+  /** True if each of its errors is one of a head or a guard of its `ways`. */
+  readonly failsInWays?: boolean | undefined;
   /** True if it is `1..n`, for some n. */
   readonly isFromOne?: boolean | undefined;
   readonly size?: Bound | undefined;

@@ -43,11 +43,17 @@ export const areSafe = (values: readonly Pick<Details, "isSafe">[]): boolean => 
 
 /** Returns the text, or an error if one of the values is one. */
 export function after(values: readonly Value[], text: string): string {
-  return values.reduceRight(
-    (rest, each) => (each.isSafe ? rest : `(let ${draft.local()} = ${textOf(each)}: ${rest})`),
-    text,
-  );
+  return values.reduceRight((rest, each) => {
+    if (each.isSafe) return rest;
+    const parts = each.items ?? each.members;
+    if (parts !== undefined) return after(parts, rest);
+    const evaluated = each.evaluate?.() ?? textOf(each);
+    return evaluated === "true" ? rest : `(let ${draft.local()} = ${evaluated}: ${rest})`;
+  }, text);
 }
+
+/** Returns a condition that is true, or an error if one of the values is one. */
+export const evaluationOf = (values: readonly Value[]): string => after(values, "true");
 
 export function valueAfter(values: readonly Value[], value: Value): Value {
   return areSafe(values) ? value : { type: value.type, as: (type) => after(values, value.as(type)) };
@@ -82,8 +88,8 @@ function inMixture(value: Value, home: Part, type: Type): string {
   );
 }
 
-export function boolean(text: string): Value {
-  return single({ kind: "boolean" }, () => text, { isSafe: text === "true" || text === "false" });
+export function boolean(text: string, isSafe = false): Value {
+  return single({ kind: "boolean" }, () => text, { isSafe: isSafe || text === "true" || text === "false" });
 }
 
 export function integer(text: string, { lo, hi }: Interval = {}, details?: Details): Value {
@@ -285,5 +291,6 @@ export function operand(value: Value, tag: string): Value {
   return some !== undefined && tagOf(some) === tag ? opaque(textOf(value), [some]) : only(value, tag);
 }
 
+export const asSet = (value: Value): Value => only(value, "set");
 export const numberOf = (value: Value): string => textOf(operand(value, "integer"));
 export const truthOf = (value: Value): string => textOf(only(value, "boolean"));

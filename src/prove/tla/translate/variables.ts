@@ -3,7 +3,7 @@ import type { Declaration } from "../../../tla/core.js";
 import { blankOf, printType } from "./declarations.js";
 import { draft } from "./draft.js";
 import type { State } from "./scope.js";
-import { type Block, branch, printBlock, type Statement } from "./statements.js";
+import { type Block, branch, isSafeBlock, printBlock, type Statement } from "./statements.js";
 import { mentions } from "./text.js";
 import { isSame, join, type Type, widened } from "./types.js";
 import type { Value } from "./value.js";
@@ -85,6 +85,8 @@ export class Variables {
       else {
         const chosen = choiceOf(first);
         if (chosen === undefined) break;
+        // A choice from an empty set would hide the error of an earlier guard.
+        if (!isSafeBlock(guards) && !draft.declarations.has(chosen.set)) break;
         // After `in`, the range of each candidate is checked, which the prover cannot do for all functions.
         const functions = draft.declarations.get(chosen.set)?.type?.filter(({ kind }) => kind === "function") ?? [];
         if (functions.length === 0) add(chosen.id, `in ${draft.site(chosen.set, first.span)}`);

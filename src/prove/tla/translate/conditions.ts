@@ -1,0 +1,96 @@
+import type { Expr, ExprNode } from "../../../tla/core.js";
+import { draft } from "./draft.js";
+import { bindings, setsOf, translateValue } from "./expressions.js";
+import { type Quantifier, quantify } from "./relations.js";
+import { at, open, type Scope } from "./scope.js";
+import { isInOrder, quantifyStrictly, skippedByLoop } from "./strict.js";
+import { and, implies, not, or } from "./text.js";
+import type { Value } from "./value.js";
+import { areSafe, asSet, boolean, evaluationOf, only, textOf } from "./values.js";
+
+/* The connectives and quantifiers. */
+
+const OPEN_ORDER = "a quantifier whose body is an error for some of its elements";
+
+/** Where a condition stands. */
+export interface Position {
+  /** The kind of quantifier that could be moved from here to an enclosing one over a cut of `Nat`. */
+  readonly merging?: Quantifier | undefined;
+  /** The claim around it fails unless it has this value. */
+  readonly claimed?: boolean | undefined;
+  /** True in a guard, where TLC takes each element of an `\E` as a branch. */
+  readonly isBranching?: boolean | undefined;
+}
+
+export function translateCondition(expr: Expr, scope: Scope, position?: Position): string {
+  return textOf(translateBoolean(expr, scope, position));
+}
+
+export function translateBoolean(given: Expr, outer: Scope, position: Position = {}): Value {
+  const { expr, scope } = open(given, outer);
+  return at(given.span, outer, () => {
+    if (expr.kind === "and" || expr.kind === "or") return junction(expr, scope, position);
+    if (expr.kind === "forall" || expr.kind === "exists")
+      return at(expr.span, scope, () => quantified(expr, scope, position));
+    if (expr.kind === "unary" && expr.operator === "not")
+      return negation(translateBoolean(expr.operand, scope, opposite(position)));
+    if (expr.kind !== "binary" || expr.operator !== "implies") {
+      const value = only(translateValue(given, outer), "boolean");
+      return boolean(textOf(value), value.isSafe);
+    }
+    const premise = translateBoolean(expr.left, scope, opposite(insideOf(position, false)));
+    const text = textOf(premise);
+    if (text === "false") return boolean("true");
+    const conclusion = translateBoolean(expr.right, scope, position);
+    return boolean(implies(text, textOf(conclusion)), areSafe([premise, conclusion]));
+  });
+}
+
+export const negation = (value: Value): Value => boolean(not(textOf(value)), value.isSafe);
+
+function opposite({ merging, claimed }: Position): Position {
+  return {
+    merging: merging && (merging === "forall" ? "exists" : "forall"),
+    claimed: claimed === undefined ? undefined : !claimed,
+  };
+}
+
+/** Returns the position of a part of a conjunction or disjunction. */
+function insideOf(position: Position, isConjunction: boolean): Position {
+  return position.claimed === isConjunction ? position : { ...position, claimed: undefined };
+}
+
+function junction({ kind, items }: ExprNode<"and" | "or">, scope: Scope, position: Position): Value {
+  const parts: Value[] = [];
+  function* texts(): Iterable<string> {
+    for (const item of items) {
+      const part = translateBoolean(item, scope, insideOf(position, kind === "and"));
+      parts.push(part);
+      yield textOf(part);
+    }
+  }
+  const text = draft.spend((kind === "and" ? and : or)(texts()));
+  return boolean(text, areSafe(parts));
+}
+
+/** A quantifier stops at its first witness. If TLC may go on, or take another order, all elements are evaluated. */
+function quantified({ kind, binders, body, span }: ExprNode<Quantifier>, scope: Scope, position: Position): Value {
+  const isAll = kind === "forall";
+  const isMerged = position.merging === kind;
+  const sets = setsOf(binders, scope);
+  const ways = bindings(binders, scope, sets).map((way) => {
+    const inner = { ...insideOf(position, isAll), merging: way.isCut || isMerged ? kind : undefined };
+    return { ...way, value: translateBoolean(body, way.value, inner) };
+  });
+  const bodies = ways.map(({ value }) => value);
+  const mayFail = !areSafe([...bodies, ...sets.filter((set) => set.isUnbuilt || set.failsInWays)]);
+  const hasTlcOrder = ways.length === 1 && ways.every(({ heads }) => isInOrder(heads)) && !sets.some((set) => set.ways);
+  const hasLoop = ways.length > 1 || ways.some(({ heads }) => heads.length > 0);
+  const stopsLikeTlc = hasTlcOrder && (isAll || !position.isBranching);
+  const mayMissError = hasLoop && mayFail && !stopsLikeTlc && position.claimed !== isAll;
+  const loop = mayMissError
+    ? draft.site(quantifyStrictly(kind, ways, isMerged), span, OPEN_ORDER)
+    : quantify(kind, ways, textOf, isMerged);
+  const text = and([evaluationOf(skippedByLoop(sets)), loop]);
+  return boolean(text, areSafe([...sets.map(asSet), ...bodies]));
+}
