@@ -57,6 +57,12 @@ describe("the guard", () => {
   });
 });
 
+test("the guard accepts a drawn state whose records cannot be compared with a new one", () => {
+  const next = `x' = x \\cup {[kind |-> "a", item |-> 1], [kind |-> "b", item |-> "c"]}`;
+  const { guard, problem } = translated({ init: "x = {}", next, inv: '\\A m \\in x : m.kind # "c"' });
+  expect(guard.confirm(problem)).toEqual({ difference: undefined, unconfirmed: [] });
+});
+
 test.each<[string, string, Datum, Datum]>([
   ['"normal"', 'y = "service"', { variant: "s_service" }, { string: "service" }],
   ['"normal"', "TRUE", { variant: "unused_normal" }, { string: "normal" }],

@@ -74,6 +74,8 @@ Cardinality({k \in Image : FALSE}) = 0
 \E k \in {0 - j : j \in 1..2} : k = -1 \/ Ok(n)
 \E k \in 1..2 : (IF k = 1 THEN 1 % (3 - n) ELSE 0) \in Int
 \A s \in kSubset(At(n), {1, 2}) : TRUE
+BagCardinality(<<3 - n>>) < 5
+DOMAIN (<<1>> (+) <<3 - n>>) = {1}
 DOMAIN (EmptyBag (-) SetToBag(Bad)) = {}
 ENABLED (\E r \in {"writer", "reader"} : x' = (IF r = "reader" THEN 0 ELSE At(n)))`);
 

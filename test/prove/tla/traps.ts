@@ -188,6 +188,42 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
       inv: "x = 0",
     },
   ],
+  "a range whose type lacks a value": [
+    "open",
+    {
+      ...everyN("N > 0 Tier(d) == CASE d > 8 -> 1 [] TRUE -> 0"),
+      init: "x = [c \\in 1..2 |-> 0]",
+      next: "x' \\in [1..2 -> {Tier(d) : d \\in 1..N}]",
+      inv: "x[1] = 0",
+    },
+  ],
+  "an error behind the first witness of an image": [
+    "fails",
+    { ...everyN("N > 0"), inv: "x \\in {0 \\div (20 - p) : p \\in 1..N}" },
+  ],
+  "an error before a false guard": [
+    "fails",
+    { ...everyN("N > 0"), next: "x' = 0 \\div (20 - N) /\\ N < 20", inv: "x = 0" },
+  ],
+  "operands that could be errors, but are none": [
+    "proved",
+    {
+      ...everyN('N > 0 Has(v) == \\E r \\in {"a", "b"}, i \\in DOMAIN x : x[i] = <<r, v>>'),
+      init: "x = <<>>",
+      next: `\\/ \\E v \\in 1..N : ~Has(v) /\\ x' = Append(x, <<"a", v>>)
+        \\/ x # <<>> /\\ x' = Tail(x) /\\ \\E b \\in BOOLEAN : Has(1) \\/ Has(2) \\/ Has(3) \\/ Has(N)`,
+      inv: "{x[i][2] : i \\in DOMAIN x} \\subseteq 1..N /\\ \\A i, j \\in DOMAIN x : x[i] = x[j] => i = j",
+    },
+  ],
+  "a bag that grows and shrinks": [
+    "proved",
+    {
+      ...everyN("N > 0 INSTANCE Bags"),
+      init: "x = EmptyBag",
+      next: "\\E v \\in 1..N : x' = x (+) SetToBag({v}) \\/ x' = x (-) SetToBag({v})",
+      inv: "DOMAIN x \\subseteq 1..N",
+    },
+  ],
   "a negative dividend": ["fails", { next: "x' = (x - 1) \\div 2", inv: "x = 0" }],
 };
 

@@ -194,9 +194,12 @@ export class Comparer {
 
   /** An error that only the evaluator has. The proof does not show that its state is unreachable. */
   #noteError(name: string, fault: Fault, sample: Sample | undefined): void {
+    const isReachable = sample?.isReachable ?? true;
+    // A drawn state can mix the fields of two kinds of record. No proof covers the errors of such sets.
+    if (!isReachable && fault.kind === "type" && fault.message.startsWith("cannot compare")) return;
     if (!isLimit(fault))
       this.#report(`a check meets an error in ${sample ? `\`${name}\`` : name} (${fault.message})`, sample);
-    if (fault.kind !== "overflow" && (sample?.isReachable ?? true)) this.coverage.open.add(name);
+    if (fault.kind !== "overflow" && isReachable) this.coverage.open.add(name);
   }
 
   #report(what: string, sample: Sample | undefined): never {

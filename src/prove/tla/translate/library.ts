@@ -8,7 +8,7 @@ import { filtered, imageOf, listed, literalsOf, range, subsets, union, unionOfAl
 import { membership, relation } from "./strict.js";
 import { and, FAILED_ASSERTION, implies, mentions, or } from "./text.js";
 import { refuse } from "./translation.js";
-import { compared, integers, isWithin, join, partOf, soleOf, type Type, widened } from "./types.js";
+import { compared, integers, isWithin, join, type Part, partOf, soleOf, type Type, widened } from "./types.js";
 import type { Value } from "./value.js";
 import {
   after,
@@ -54,6 +54,25 @@ const copies = (bag: Value, key: Value): Value =>
     () => numeral(0),
   );
 const isPositive = (value: Value): string => truthOf(arithmetic[">"](value, numeral(0)));
+const isBag = (f: Value): string => forAll(valuesOf(f), isPositive);
+const positive = (count: Value): Value => integer(numberOf(count), { lo: fixed(1), hi: intervalOf(count).hi });
+
+/** Returns the value, or an error if it is no bag. */
+function asBag(f: Value): Value {
+  const isCount = (part: Part): boolean => part.kind === "integer" && leastOf(part.lo) > 0;
+  return choice(elementTypeOf(valuesOf(f)).every(isCount) ? "true" : isBag(f), () => f, failure);
+}
+
+function bagSum(a: Value, b: Value): Value {
+  const keys = union(domainOf(asBag(a)), domainOf(asBag(b)));
+  return functionOf(keys, (key) => positive(arithmetic["+"](copies(a, key), copies(b, key))));
+}
+
+function bagDifference(a: Value, b: Value): Value {
+  const left = (key: Value): Value => arithmetic["-"](apply(a, key), copies(b, key));
+  const keys = filtered(domainOf(a), (key) => boolean(isPositive(left(key))), [b]);
+  return functionOf(keys, (key) => positive(left(key)));
+}
 
 export function cardinality(set: Value): Value {
   if (set.size !== undefined) return constant(set.size);
@@ -195,17 +214,10 @@ const ON_VALUES: Readonly<Record<string, Operator>> = {
       forAll(domainOf(f), (a) => forAll(domainOf(f), (b) => implies(equal(apply(f, a), apply(f, b)), equal(a, b)))),
     ),
   TLCEval: (value) => value,
-  IsABag: (bag) => boolean(forAll(valuesOf(bag), isPositive)),
-  BagCardinality: (bag) => total(domainOf(bag), (key) => apply(bag, key)),
-  "\\oplus": (a, b) =>
-    functionOf(union(domainOf(a), domainOf(b)), (key) => arithmetic["+"](copies(a, key), copies(b, key))),
-  "\\ominus": (a, b) => {
-    const left = (key: Value): Value => arithmetic["-"](apply(a, key), copies(b, key));
-    return functionOf(
-      filtered(domainOf(a), (key) => boolean(isPositive(left(key))), [b]),
-      left,
-    );
-  },
+  IsABag: (bag) => boolean(isBag(bag)),
+  BagCardinality: (bag) => total(domainOf(asBag(bag)), (key) => apply(bag, key)),
+  "\\oplus": bagSum,
+  "\\ominus": bagDifference,
 };
 
 const OTHERS: Readonly<Record<string, (args: Arguments) => Value>> = {
