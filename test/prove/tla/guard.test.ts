@@ -94,6 +94,19 @@ test.each([
 });
 
 test.each([
+  "Cardinality(Permutations(1..N)) = 2",
+  "Cardinality(Permutations(1..(CHOOSE k \\in 1..2 : TRUE))) = 1",
+  "IsFiniteSet(Nat \\ {x})",
+  "\\A m \\in Nat : (\\A k \\in Nat : k <= m) => x = 0",
+  "\\A m \\in Nat : ~ \\A k \\in Nat : k <= m + x",
+  "LET RECURSIVE F(_) F(k) == IF k = 0 THEN 0 ELSE 1 + F(k - 2) IN F(x) = 0",
+  "FoldSet(LAMBDA a, b : a - b, 0, {x, 2}) = 1",
+])("the translator refuses the claim %s", (inv) => {
+  const spec = specOf({ declarations: "CONSTANT N INSTANCE FiniteSetsExt", config: "CONSTANT N = 2", inv });
+  expect(translate(spec, { every: ["N"] }).claims).toEqual([]);
+});
+
+test.each([
   ["N \\in Nat", 0],
   ["N \\in Nat \\ {0}", 1],
   ["N > 1", 2],

@@ -112,6 +112,7 @@ Assert(TRUE, <<"at", At(n)>>) /\ ${STAY}`);
 /** TLC has a step, with a value that the translation takes for an error. The type of a range lacks that value. */
 export const OPEN_STEPS = rowsOf(String.raw`
 x' = (CHOOSE k \in 2..n : TRUE) /\ n' = n
+n' = n /\ x' = CASE n = 3 -> 1 [] x = 0 -> 0
 n' = n /\ CASE n > 2 -> x' = 1 [] n > 1 -> x' = 0
 \E f \in [1..2 -> {Tier(k) : k \in 1..n}] : ${STAY}
 \E f \in [1..2 -> (0..1) \cup {1 \div (5 - 2 * n)}] : ${STAY}

@@ -33,6 +33,9 @@ Cardinality(0..N); Cardinality(5..N); Cardinality(P); Cardinality(SUBSET T); Car
 Cardinality([T -> {0, 2}]); Cardinality([1..2 -> T]); Cardinality(SeqOf(T, 2)); Cardinality(S \X T)
 Max(T); Min(S); SumSet(T); Sum(S); Alternate(q); FoldLeft(LAMBDA s, e : 2 * s - e, 1, q)
 CHOOSE k \in T : \A j \in T : j <= k; CHOOSE k \in T : \A j \in T \ {k} : j > k; CHOOSE k \in S : k = b
+CHOOSE k \in {b} : \A j \in S : j <= k; LET g[k \in 1..9] == IF k = 1 THEN a ELSE k + g[k - 1] IN g[3 * b]
+IF a > 0 THEN 0 ELSE CHOOSE k \in T : \A j \in T : j < k; (b + 2 * N) % N
+LET s == SelectSeq(q, LAMBDA e : e > 0) IN Cardinality({s[1] : k \in DOMAIN s})
 Len(q); Len(<<a, b>>); Head(q); q[b]; f[a]; r.v; <<a, b>>[2]; <<a, 7>>[b]; [k \in S |-> k + 1][b]
 (a :> 7 @@ f)[b]; Len(SelectSeq(q, LAMBDA e : e > 1)); I(b)!Less(a); I(<<>>)!Len(q); Twice(LAMBDA k : k - b, a)
 IF a < b THEN a ELSE 5; CASE a = 1 -> 4 [] a = 2 -> 5; CASE a > b -> 1 [] OTHER -> 2
