@@ -157,7 +157,11 @@ function listLimitsOfTla(result: ProofResult, basis: ProofBasis): string[] {
     ...(hasProof && result.status !== "proved" ? [scope] : []),
     ...(result.status === "proved" ? [] : listFreeSets(result)),
     ...listBasis(hasProof ? basis : { ...basis, assumptions: [] }),
-    ...(hasProof ? ["Not proved: the absence of deadlock, of overflow, and of errors in unread values."] : []),
+    ...(hasProof
+      ? [
+          "Not proved: the absence of deadlock, of overflow, of incomparable set elements, and of errors in unread values.",
+        ]
+      : []),
   ].map(sanitize);
 }
 
