@@ -70,8 +70,8 @@ export function CellDetail(props: CellDetailProps) {
       {hasPicture && <StateSets {...{ session, spec, claims, constants }} step={counterexample?.trace} />}
       {table.status === "proved" && (
         <p class="muted">
-          A proof covers neither deadlock nor liveness{table.basis && ", nor overflow or errors in unread values"}.
-          Check does.
+          A proof covers neither deadlock nor liveness
+          {table.basis && ", nor overflow, incomparable set elements or errors in unread values"}. Check does.
         </p>
       )}
       {table.room !== undefined && (

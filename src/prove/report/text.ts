@@ -158,9 +158,7 @@ function listLimitsOfTla(result: ProofResult, basis: ProofBasis): string[] {
     ...(result.status === "proved" ? [] : listFreeSets(result)),
     ...listBasis(hasProof ? basis : { ...basis, assumptions: [] }),
     ...(hasProof
-      ? [
-          "Not proved: the absence of deadlock, of overflow, of incomparable set elements, and of errors in unread values.",
-        ]
+      ? ["Not proved: the absence of deadlock, overflow, incomparable set elements, and errors in unread values."]
       : []),
   ].map(sanitize);
 }
