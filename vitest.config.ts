@@ -3,14 +3,17 @@ import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { builtModules } from "./test/support/modules.js";
 
-/** Files that take more than 1.5 seconds. `npm test` leaves them out. */
+/** `npm test` leaves these files out. Its time goes first to the code that can give a wrong verdict. */
 const slow = ["test/**/*.slow.test.ts"];
+
+/** These run whole with the slow files, and in `npm test` without their long tests. */
+const mixed = ["test/**/*.mixed.test.ts"];
 
 /** The slow files that draw random `.steps` specs. */
 const random = ["test/steps/{random,metamorphic}/*.slow.test.ts"];
 
 /** The slow files that run the solver. */
-const prover = ["test/prove/**/*.slow.test.ts"];
+const prover = ["test/prove/**/*.{slow,mixed}.test.ts"];
 
 /** Files that replace an export of a module. Only modules that Vite has loaded allow that. */
 const mocks = ["test/**/*.mocks.test.ts"];
@@ -81,6 +84,7 @@ export default defineConfig({
         test: {
           ...ofSource,
           name: "unit",
+          env: { ...shared.env, EVERYSTEP_QUICK_RUN: "yes" },
           // Sharing modules saves a third of the time. The random tests cannot: V8 would go on optimising their huge specs.
           isolate: false,
           include: ["test/**/*.test.ts"],
@@ -94,7 +98,7 @@ export default defineConfig({
           ...ofSource,
           name: "slow",
           isolate: false,
-          include: slow,
+          include: [...slow, ...mixed],
           exclude: [...random, ...prover],
           globalSetup: [build, modules],
         },

@@ -42,7 +42,7 @@ test(`${title} (seed ${SEED}) come out the same from both engines`, {
   if (isDefault || report.specs >= 2 * DEFAULT_SPECS) expect(missing(report)).toEqual({ unused: [], untold: [] });
 });
 
-/** Rules without a meaning of their own, and refinement, which test/check/temporal/refinement.slow.test.ts has. */
+/** Rules without a meaning of their own, and refinement, which test/check/temporal/refinement.test.ts has. */
 // imports.test.ts splits random specs into two files. No search reads a `narration`, a `compare` or a `proved`.
 const NOT_DRAWN =
   /^(Import|Narrat|Compar|qualified|Refines|Mapp|ProcessName|Primary_done$|string$|reserved$|far(Letter|Part)$|comment$)/;
