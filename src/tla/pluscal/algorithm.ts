@@ -78,7 +78,7 @@ export function chooseTranslation(placed: PlacedText, choice: PlusCalChoice): Ch
 export function showsFairnessFlag(text: string): boolean {
   const markers = findMarkers(text);
   if (markers?.body === undefined) return false;
-  const { isOnlyByFlags, guessed } = compare({ text, start: 0, ...markers }, markers.body);
+  const { isOnlyByFlags, guessed } = compare({ text, start: 0, copyStart: 0, ...markers }, markers.body);
   return isOnlyByFlags === true && guessed?.fairness !== undefined;
 }
 
