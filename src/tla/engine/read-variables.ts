@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import type { Expr, Name, Spec, SpecData } from "../core.js";
 import { accessOf, bodyOf, childrenOf, expressionsOf } from "../evaluate/index.js";
 import { type LoadOptions, loadSpec } from "../modules/index.js";
+import { knownKeysIn } from "./logs/known-keys.js";
 
 /* Finds the variables of the environment that a model can read, from the places at which it uses `IOEnv`. */
 
@@ -23,11 +24,12 @@ export function readVariables(data: SpecData, options: LoadOptions): SpecData["e
   const valid = specs.filter((spec) => spec !== undefined);
   const uses = valid.flatMap(usesOf);
   if (uses.length === 0) return undefined;
+  const knownKeys = knownKeysIn(valid.flatMap(expressionsOf));
   // A computed key can be any name if the model goes through all of them.
   const listsNames = uses.some(({ key }) => key === undefined);
   const entries = Object.entries(data.environment ?? {}).flatMap(([name, value]) => {
     const fits = ({ key }: Use): boolean =>
-      key === undefined || (key.kind === "string" ? key.value === name : listsNames || mayCompute(name, valid, data));
+      key === undefined || (knownKeys(key)?.includes(name) ?? (listsNames || mayCompute(name, valid, data)));
     const own = uses.filter(fits);
     return own.length === 0 ? [] : [[name, own.some(({ readsValue }) => readsValue) ? value : UNREAD_VALUE]];
   });

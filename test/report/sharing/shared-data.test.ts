@@ -13,6 +13,8 @@ describe("the variables that a model reads", () => {
     ['Unused == IOEnv.TOKEN ASSUME IOEnv.A # "TOKEN"', { A: "a" }],
     ['Env == IOEnv ASSUME Env.A # "TOKEN"', { A: "a" }],
     ['Get(env, name) == IF name \\in DOMAIN env THEN env[name] ELSE "" ASSUME Get(IOEnv, "A") = "a"', { A: "a" }],
+    ['Get(name) == IOEnv[name] ASSUME Get("A") # "TOKEN"', { A: "a" }],
+    ['ASSUME \\A name \\in {"A", "B1"} : IOEnv[name] # "TOKEN"', { A: "a", B1: "b" }],
     ['ASSUME (IOEnv @@ [A |-> ""]).A = "a"', { A: "a" }],
     ['ASSUME IOEnv["B" \\o ToString(1)] = "b"', { B1: "b" }],
     ['ASSUME IOEnv[ToString(C)] = "b"', { B1: "b" }],

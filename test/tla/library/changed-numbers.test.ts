@@ -38,6 +38,8 @@ const SELECTIONS = String.raw`e'.FIELD = 1
 (IF x = 1 THEN <<>> ELSE CASE x = 2 -> e).FIELD = 1
 LET r == [a |-> <<1, e>>] IN r.a[2]["FIELD"] = 1
 With(LAMBDA r : r.FIELD, e) = 1
+LET Get(k) == e[k] IN Get("op") = Get(IF x = 1 THEN "op" ELSE "FIELD")
+LET Keys == {"op", "FIELD"} IN [k \in Keys |-> e[k]] = x
 Final(SubSeq(Append(<<>>, e) \o <<>>, 1, 1)).FIELD = 1
 Len(SelectSeq(Log, LAMBDA r : r.FIELD = 1)) = 1
 SortSeq(Log, LAMBDA a, b : b.FIELD = 1) # <<>>
@@ -66,6 +68,8 @@ test.each([
   "(CHOOSE r \\in ToSet(Log) : TRUE).op = 1",
   "DOMAIN [r \\in {e} |-> 1] = x",
   "x[e] = 1",
+  'LET Get(k) == e[k] IN Get("op") = With(Get, "time")',
+  '\\E k \\in {"op", x} : e[k] = 1',
   "x' = [x EXCEPT ![1] = e]",
   "ToString(<<e>>) = x",
   "\\E key \\in DOMAIN e : e[key] = 1",

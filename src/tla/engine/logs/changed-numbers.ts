@@ -19,6 +19,7 @@ import {
   storeOf,
 } from "../../evaluate/index.js";
 import { type DataStore, NumberPlaces, type PlaceKey } from "../../library/index.js";
+import { type KnownKeys, knownKeysIn } from "./known-keys.js";
 
 type Places = readonly NumberPlaces[];
 type Operator = Pick<ExprNode<"lambda">, "parameters" | "body">;
@@ -29,7 +30,7 @@ export function changedNumbersRead(spec: Spec): Diagnostic[] {
   if (store.changedNumbers.size === 0) return [];
   // An alias only shows its value.
   const roots = [...searchedIn(spec), ...aroundSearch(spec), spec.symmetry].filter((each) => each !== spec.alias);
-  const read = new Flow(store).readBy(
+  const read = new Flow(store, knownKeysIn(expressionsOf(spec))).readBy(
     expressionsOf(spec),
     roots.flatMap((each) => each?.expr ?? []),
   );
@@ -58,7 +59,10 @@ class Flow {
   readonly #read = new Set<NumberPlaces>();
   #hasGrown = true;
 
-  constructor(private readonly store: DataStore) {}
+  constructor(
+    private readonly store: DataStore,
+    private readonly knownKeys: KnownKeys,
+  ) {}
 
   readBy(all: readonly Expr[], roots: readonly Expr[]): Places {
     const innerFirst = all.toReversed();
@@ -93,7 +97,7 @@ class Flow {
         return [...expr.arms.flatMap(({ value }) => this.#of(value)), ...this.#of(expr.other)];
       case "apply":
         this.#use([expr.key]);
-        return partsOf(this.#of(expr.function), this.#literal(expr.key));
+        return this.#select(this.#of(expr.function), expr.key);
       case "record":
         return expr.fields.flatMap(({ name, value }) => this.#build(expr, this.#of(value), name));
       case "tuple":
@@ -105,7 +109,7 @@ class Flow {
         return this.#build(expr, this.#of(expr.body));
       case "except":
         for (const { path, old, value } of expr.updates) {
-          const replaced = path.reduce((outer, key) => partsOf(outer, this.#literal(key)), this.#of(expr.function));
+          const replaced = path.reduce((outer, key) => this.#select(outer, key), this.#of(expr.function));
           this.#add(this.#places, old, replaced);
           this.#use([...path, value]);
         }
@@ -196,6 +200,12 @@ class Flow {
       default:
         return this.#use(args);
     }
+  }
+
+  #select(places: Places, key: Expr): Places {
+    if (places.length === 0) return [];
+    const keys = this.knownKeys(key) ?? [this.#literal(key)];
+    return keys.flatMap((each) => partsOf(places, each));
   }
 
   /** Returns the value of a string, a number or a variable of `IOEnv`, which may have a name of its own. */
