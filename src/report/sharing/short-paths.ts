@@ -23,6 +23,10 @@ export interface SpecWithData {
 
 /** The end of a text, from a path that is absolute or goes through `..`. Addresses like `https://a` have none. */
 const OUTER_PATH = /(?<=^|[\s=,;"']|:(?!\/\/))(?:file:|~|[A-Za-z]:|(?:[\w.-]+[\\/])*\.\.)?[\\/]+[^\s\\/].*/s;
+const FILE_ACCESS = /Serialize|Deserialize|\bCSV[A-Z]/;
+const DATA_ENDING = /\.(json|ndjson|jsonl|csv|tsv|log|txt)$/i;
+/** The start of a string that a message has cut off. */
+const CUT_STRING = /(?<=")[^"…\n]+(?=…)/g;
 
 /**
  * Returns the spec with short paths, and a function that shortens the same paths in its results and states.
@@ -33,11 +37,17 @@ export function withShortPaths<Spec extends SpecWithData>(spec: Spec, status: St
   const paths = shortPathsOf(spec);
   if (paths.size === 0) return { spec, shorten: <Data>(data: Data): Data => data };
   const replace = pathReplacer(paths);
-  const shorten = <Data>(data: Data): Data => mapStrings(data, replace);
+  const startsPath = (start: string) => [...paths.keys()].some((path) => JSON.stringify(path).startsWith(start, 1));
+  const inMessage = (text: string) => replace(text).replace(CUT_STRING, (start) => (startsPath(start) ? "" : start));
+  const shorten = <Data>(data: Data): Data => mapStrings(data, inMessage);
   // The padding keeps the columns of bullet lists, and the spans of a result.
   const inLiterals = (text: string) => text.replace(LITERAL, (literal) => replace(literal).padEnd(literal.length));
   const { text, files, constants, data } = spec;
-  const short: Spec = { ...spec, ...mapStrings({ text, files, constants }, inLiterals), data: shorten(data) };
+  const short: Spec = {
+    ...spec,
+    ...mapStrings({ text, files, constants }, inLiterals),
+    data: mapStrings(data, replace),
+  };
   const isDecided = status === "holds" || status === "fails";
   const withWholePaths = isDecided ? { holds: status === "holds", checksum: checksumOf(short) } : undefined;
   return { spec: { ...short, withWholePaths }, shorten };
@@ -61,12 +71,15 @@ function mapStrings<Data>(data: Data, change: (text: string) => string): Data {
 /** Maps each path to its short form. */
 function shortPathsOf(spec: SpecWithData): ReadonlyMap<string, string> {
   const paths = new Map<string, string>();
-  if (spec.data === undefined) return paths;
-  const files = spec.data.files.map(({ path }) => path);
+  const texts = [spec.text, ...Object.values(spec.files ?? {})];
+  const usesFiles = texts.some((text) => /----\s*MODULE/.test(text) && FILE_ACCESS.test(text));
+  if (spec.data === undefined && !usesFiles) return paths;
+  const data = spec.data ?? { files: [], strings: [] };
+  const files = data.files.map(({ path }) => path);
   const marks = new Map<string, string>();
   // A string of PlusCal has only ASCII characters.
   const markOf = (folder: string) => cached(marks, folder, () => `...${marks.size === 0 ? "" : marks.size + 1}`);
-  for (const path of outerPathsOf(spec, spec.data).sort((one, other) => one.length - other.length)) {
+  for (const path of outerPathsOf(spec, data).sort((one, other) => one.length - other.length)) {
     if ([...paths.keys()].some((known) => isBelow(path, known))) continue;
     const isFolder = files.some((file) => isBelow(file, path));
     const isFile = !isFolder && (files.some((file) => file.startsWith(path)) || /\.\w{1,6}$/.test(path));
@@ -80,15 +93,18 @@ function isBelow(path: string, folder: string): boolean {
   return path.startsWith(folder) && /[\\/]/.test(path.slice(folder.length - 1, folder.length + 1));
 }
 
-/** Returns the paths in variables and `--const`, and the other strings with which the path of a data file begins. */
+/** Returns the paths in variables and `--const`, and the other strings that are or begin the path of a data file. */
 function outerPathsOf({ text, files = {}, constants }: SpecWithData, data: SpecData): string[] {
   const outer = data.files.map(({ path }) => path).filter((path) => OUTER_PATH.test(path));
   const startsFile = (string: string): boolean => outer.some((path) => path.startsWith(string));
   const isInsideFile = (string: string): boolean => data.files.some(({ path }) => path.includes(string));
   const given = [...Object.values(data.environment ?? {}), ...Object.values(constants).flatMap(literalsIn)];
-  const written = [...[text, ...Object.values(files)].flatMap(literalsIn), ...data.strings];
+  const literals = [text, ...Object.values(files)].flatMap(literalsIn);
+  const written = [...literals, ...data.strings];
+  // A default that was not read, or a file that is written.
+  const named = literals.filter((string) => DATA_ENDING.test(string) && OUTER_PATH.exec(string)?.index === 0);
   const strings = [
-    ...given.filter((string) => startsFile(string) || !isInsideFile(string)),
+    ...[...given, ...named].filter((string) => startsFile(string) || !isInsideFile(string)),
     ...written.filter((string) => OUTER_PATH.test(string) && startsFile(string)),
   ];
   const paths = [...new Set(strings.flatMap((string) => OUTER_PATH.exec(string)?.[0] ?? []))];

@@ -47,6 +47,9 @@ describe("a model with short paths reads the same", () => {
     ['JsonDeserialize("C:\\\\ann\\\\x") = 1', {}, { "C:\\ann\\x": "1" }],
     ['JsonDeserialize(JsonDeserialize("list")) = 1', {}, { list: '"\\/ann\\/x"', "/ann/x": "1" }],
     ['JsonDeserialize(IOEnv.A) = IOEnv.A /\\ IOEnv.A = "/ann/x"', { A: "/ann/x" }, { "/ann/x": '"/ann/x"' }],
+    ['JsonDeserialize(IF TRUE THEN IOEnv.A ELSE "/ann/x.json") = 1', { A: "x" }, { x: "1" }],
+    ['JsonDeserialize(IOEnv.A \\o "/a/x.json") = 1', { A: "/ann" }, { "/ann/a/x.json": "1" }],
+    ['TRUE \\/ JsonSerialize("/ann/out.json", <<1>>)', {}, {}],
     ["IOEnv.A # IOEnv.B", { A: "--out=/srv/ann", B: "file:///ann/x.json" }, {}],
     ["Len(IOEnv.A) = 13 /\\ Len(IOEnv.B) = 5", { A: "https://a/b/c", B: "a/b/c" }, {}],
   ];
@@ -73,7 +76,11 @@ describe("a model with short paths reads the same", () => {
 
   it("and keeps its verdict until it is edited", () => {
     const data = { files: [{ path: "/ann/x", text: "1" }], strings: [] };
-    const { spec } = withShortPaths({ text: "", model: undefined, constants: { C: '"/ann/x"' }, data }, "fails");
+    const { spec, shorten } = withShortPaths(
+      { text: "", model: undefined, constants: { C: '"/ann/x"' }, data },
+      "fails",
+    );
+    expect(shorten('in `Read("/an…` and "other…')).toBe('in `Read("…` and "other…');
     expect(spec.constants.C.trim()).toBe('".../x"');
     expect([spec, { ...spec, text: " " }].map(statusWithWholePaths)).toEqual(["fails", undefined]);
   });
