@@ -72,10 +72,19 @@ function marksIn(text: string): Span[] {
   return marks;
 }
 
-/** Returns the first mark that a keyword follows, perhaps a misspelt one. Other marks may be parts of sentences. */
-export function findExpectation(text: string): Span | undefined {
+/** Returns the first expectation in a module that begins a line or a comment, or follows a colon. Others are prose. */
+export function findExpectation(module: string): Span | undefined {
+  const opening = /(?<=(?:^|(?<![`"][\\(])[*:])[\t\p{Zs}]*)/muy;
+  return marksWithKeyword(module).find(({ start }) => {
+    opening.lastIndex = start;
+    return opening.test(module);
+  });
+}
+
+/** Returns the marks that a keyword follows, perhaps a misspelt one. */
+function marksWithKeyword(text: string): Span[] {
   const nextWord = /\W*(\w*)/y;
-  return marksIn(text).find(({ end }) => {
+  return marksIn(text).filter(({ end }) => {
     nextWord.lastIndex = end;
     const word = nextWord.exec(text)?.[1]?.toLowerCase() ?? "";
     return KEYWORDS.some((keyword) => editDistance(word, keyword) <= 1);
@@ -84,7 +93,7 @@ export function findExpectation(text: string): Span | undefined {
 
 /** True also if they have errors. */
 export function hasExpectations(text: string): boolean {
-  return commentsIn(text).some(({ isMeant }) => isMeant) || findExpectation(text) !== undefined;
+  return commentsIn(text).some(({ isMeant }) => isMeant) || marksWithKeyword(text).length > 0;
 }
 
 /** Returns the file after `module`, relative to the configuration, whether or not the other words are right. */

@@ -18,7 +18,9 @@ export function isMisnamedConfig(path: string): boolean {
   const stat = attempt(() => statSync(path));
   if (hasEnding(path, ".cfg") || !stat?.isFile() || stat.size > limits.fileSize.value) return false;
   const text = peek(path);
-  return FIRST_WORD.test(text.replace(COMMENTS, " ")) && !/----\s*MODULE/.test(text);
+  const first = FIRST_WORD.exec(text.replace(COMMENTS, " "))?.[1];
+  const mayBeLog = first === "INIT" && !/\bNEXT\s/.test(text);
+  return first !== undefined && !mayBeLog && !/----\s*MODULE/.test(text);
 }
 
 /** True for names like `A.cfg`, `A.cfg.txt` and `A.config`. */

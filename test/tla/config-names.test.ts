@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { findExpectation } from "../../src/base/config-expectations.js";
 import type { SpecOptions } from "../../src/node/compile-file.js";
 import { readSpec } from "../../src/node/files.js";
 import { compileTest, findTests } from "../../src/node/tested-configs.js";
@@ -43,10 +44,12 @@ it.each(["MC.CFG", "MC.cfg.txt", "Count_cfg.txt"])("does not pass over %s", asyn
 it("takes the default configuration beside unrelated files", async () => {
   const ofOther = { "Other.TLA": MODULE, "Other.cfg": CONFIG, "Other.cfg.bak": CONFIG };
   const files = { "Count.tla": MODULE, "Count.old": MODULE, "Count.txt": "Notes", "redis.conf": "port 1", ...ofOther };
-  expect(await claimsOf("Count.tla", files)).toEqual([]);
+  expect(await claimsOf("Count.tla", { ...files, "Count.log": "INIT a\nSEND b" })).toEqual([]);
 });
 
 it("refuses an expectation in a module", async () => {
   const folder = folderWith({ "Count.tla": `\\* @everystep deadlock\n${MODULE}`, "Count.cfg": CONFIG });
   await expect(compileTest(join(folder, "Count.cfg"), {}, readSpec)).rejects.toThrow("not read in a module");
+  expect(findExpectation("(* Expected: @everystep holds Small *)")).toBeDefined();
+  expect(findExpectation("(* The @everystep state counts, and `\\* @everystep fails Small` *)")).toBeUndefined();
 });
