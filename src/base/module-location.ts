@@ -4,6 +4,6 @@ import type { Source, Span } from "./source.js";
 export function locationOf(source: Source, inTable: Span) {
   const span = source.origin(inTable);
   const [begin, end] = [source.position(span.start), source.position(Math.max(span.start, span.end - 1))];
-  const module = source.fileAt(span.start).source.name.replace(/^.*[/\\]|\.tla$/g, "");
+  const module = source.fileAt(span.start).source.name.replace(/^.*[/\\]|\.tla$/gi, "");
   return { beginLine: begin.line, beginColumn: begin.column, endLine: end.line, endColumn: end.column, module };
 }

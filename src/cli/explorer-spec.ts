@@ -61,7 +61,7 @@ function moduleSpec({
   data,
 }: NonNullable<FileCompilation["input"]>): ExplorerSpec {
   const others = modules.map((each) => [`${each.module}.tla`, each.text]);
-  const files = Object.fromEntries([[`${basename(config.name, ".cfg")}.cfg`, config.text], ...others]);
+  const files = Object.fromEntries([[basename(config.name).replace(/(\.cfg)?$/i, ".cfg"), config.text], ...others]);
   return {
     file: basename(name),
     text,
@@ -139,7 +139,7 @@ export class FollowedModule {
   ) {}
 
   async readIfChanged(): Promise<ExplorerSpec | undefined> {
-    const names = String(attempt(() => readdirSync(dirname(this.path)).filter((name) => /\.(tla|cfg)$/.test(name))));
+    const names = String(attempt(() => readdirSync(dirname(this.path)).filter((name) => /\.(tla|cfg)$/i.test(name))));
     const isSame = [...this.#texts].every(([path, known]) => attempt(() => readSpec(path)) === known);
     const hasSameData = this.#stamps.every(([path, known]) => stampOf(path) === known);
     if (names === this.#names && isSame && hasSameData) return undefined;

@@ -106,6 +106,20 @@ model five with N = 5 { holds Same }
     await poll(() => page.locator(".lab .verdict").allTextContents()).toEqual([expect.stringMatching(/^Solved/)]);
   });
 
+  it("opens a folder whose endings have capitals", async () => {
+    const folder = votingFolder();
+    writeFiles(folder, {
+      "M.TLA": "---- MODULE M ----\nVARIABLE n\nSpec == n = 0 /\\ [][n' = 1]_n\nZero == n = 0\n====",
+      "M.CFG": "SPECIFICATION Spec INVARIANT Zero",
+      "AM.cfg": "SPECIFICATION Spec",
+    });
+    const page = await open((await explore(folder)).replace("?live", "explorer.html"));
+    await page.getByRole("button", { name: "Open another spec" }).click();
+    await page.locator("[webkitdirectory]").setInputFiles(folder);
+    await page.getByRole("button", { name: /\bM\.tla/ }).click();
+    await expectVerdict(page).toBe("Fails: Zero.");
+  });
+
   it("opens a folder, and passes on a link and a page that outlive its files", async () => {
     const [folder, other] = [votingFolder(), votingFolder()];
     writeFiles(folder, { "private.steps": "spec Private" });

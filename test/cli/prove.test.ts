@@ -95,6 +95,7 @@ it("has a function that returns the whole trace, and an abridged report", () => 
 it.each([
   ["prove Count.tla --every N", 2, "no invariant to prove"],
   ["prove Count.tla --every N --smt Count.cfg", 2, "it names a spec"],
+  ["prove count.steps --smt Other.CFG", 2, "it names a spec"],
   ["prove count.steps --smt count.steps", 2, "it names a spec"],
   ["prove count.steps --claim Large", 2, "the spec has no claim `Large`"],
   ["check count.steps --max-states 200", 3, "See: everystep prove count.steps --model right --claim Natural"],

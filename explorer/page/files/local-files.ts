@@ -55,7 +55,7 @@ export async function readFiles(chosen: readonly File[]): Promise<SpecInput | un
 /** Reads the specs in and below a folder, by their paths. Each has the files that it needs, and no others. */
 export async function readFolder(chosen: readonly File[]): Promise<ReadonlyMap<string, SpecInput>> {
   const isSpec = ({ webkitRelativePath: path }: File): boolean =>
-    /\.(steps|tla|cfg)$/.test(path) && !/\/(\.|node_modules\/)/.test(path);
+    /\.(steps|tla|cfg)$/i.test(path) && !/\/(\.|node_modules\/)/.test(path);
   const texts = await readTexts(chosen.filter(isSpec));
   const own = [...texts].filter(([file]) => !isTla({ file }));
   const modules = own.length === texts.size ? [] : (await import("./tla-files.js")).modelsOfFolder(texts);
@@ -71,8 +71,13 @@ export async function readFolder(chosen: readonly File[]): Promise<ReadonlyMap<s
 async function readTexts(chosen: readonly File[]): Promise<Map<string, string>> {
   const large = chosen.find(({ size }) => size > MAX_TEXT);
   if (large !== undefined) throw new Error(`${large.name} is too large for a spec.`);
-  const read = async (file: File) => [file.webkitRelativePath || file.name, await file.text()] as const;
+  const read = async (file: File) => [pathOf(file), await file.text()] as const;
   return new Map(await Promise.all(chosen.map(read)));
+}
+
+/** Modules and configurations find each other by endings in lower case. */
+function pathOf(file: File): string {
+  return (file.webkitRelativePath || file.name).replace(/\.(tla|cfg)$/i, (ending) => ending.toLowerCase());
 }
 
 function neededFiles(name: string, text: string, texts: ReadonlyMap<string, string>) {
@@ -111,5 +116,5 @@ export function nameOf(path: string): string {
 
 /** Returns `bakery` for `specs/bakery.steps`. */
 export function stemOf(path: string): string {
-  return nameOf(path).replace(/\.(steps|tla|cfg)$/, "");
+  return nameOf(path).replace(/\.(steps|tla|cfg)$/i, "");
 }

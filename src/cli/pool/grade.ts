@@ -125,7 +125,7 @@ function writeHandout(lab: Lab, output: string | undefined): ExitStatus {
 }
 
 function refuseAsReport(output: string, inputs: readonly string[]): void {
-  if (output.endsWith(".steps") || inputs.some((input) => isSameInode(input, output)))
+  if (/\.steps$/i.test(output) || inputs.some((input) => isSameInode(input, output)))
     throw cannotWrite(output, "a report never takes the place of a lab or an answer");
   refuseUnwritable(output);
 }

@@ -51,7 +51,7 @@ export async function runProve(path: string, command: ProveCommand): Promise<Exi
 
 function refuseOutput(path: string, { source }: Outline): void {
   refuseUnwritable(path);
-  if (/\.(steps|tla|cfg)$/.test(path) || isSameFile(path, source.name)) throw cannotWrite(path, "it names a spec");
+  if (/\.(steps|tla|cfg)$/i.test(path) || isSameFile(path, source.name)) throw cannotWrite(path, "it names a spec");
 }
 
 /** If the proof is refused, prints the reasons and returns undefined. */
