@@ -124,7 +124,10 @@ describe.skipIf(chromium === undefined)("sharing a module with data", () => {
     };
     expect((await save("whole.html")).includes(basename(cwd))).toBe(false);
     await page.getByLabel("Include the data").uncheck();
-    await poll(() => page.getByLabel("Link", { exact: true }).inputValue()).toContain("#1.");
+    await expectText(page, ".share .local").toContain("would show your folders");
+    expect(await page.getByLabel("Link", { exact: true }).count()).toBe(0);
+    await page.getByLabel("Hosted explorer").fill(site.address);
+    await poll(() => page.getByLabel("Link", { exact: true }).inputValue()).toContain(`${site.address}#1.`);
     expect((await save("bare.html")).includes("Zoe-4711")).toBe(false);
     await expectVerdict(await openFile(join(cwd, "whole.html"))).toMatch(/^Fails/);
     const bare = await openFile(join(cwd, "bare.html"));

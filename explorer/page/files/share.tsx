@@ -2,7 +2,7 @@ import { signal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { embedRun, readLinkBase } from "../../../src/report/formats/html-page.js";
 import { dataNamesOf } from "../../../src/report/sharing/data-names.js";
-import { type Snapshot, usableLinkTo, whyLocal } from "../session/link.js";
+import { isOnDisk, type Snapshot, usableLinkTo, whyLocal } from "../session/link.js";
 import { linkBase, setLinkBase } from "../session/link-base.js";
 import { showInAddress, takeSnapshot } from "../session/navigation.js";
 import { type GivenFile, ownDocument, savedResultOf } from "../session/saved-run.js";
@@ -46,7 +46,7 @@ export function CopyLink({ session }: { readonly session: Session }) {
 async function copyLink(session: Session): Promise<void> {
   const snapshot = await sharedSnapshot(session, takeSnapshot(session));
   const link = await usableLinkTo(withChosenData(snapshot), linkBase.value ?? location.href);
-  if (link === undefined) return openDialog(SHARE);
+  if (link === undefined || isOnDisk(link)) return openDialog(SHARE);
   // A page that is served over plain HTTP has no clipboard.
   const copying = navigator.clipboard?.writeText(link).then(() => true);
   isCopied.value = (await copying?.catch(() => false)) ?? false;
@@ -105,10 +105,11 @@ function Share({ session }: { readonly session: Session }) {
       )}
       {reason && !isTooLarge && (
         <p class="local" role="alert">
-          <b>This link works only on this computer:</b> {reason}. Send a page instead, or name a hosted explorer.
+          <b>{isOnDisk(address) ? "A link would show your folders" : "This link works only on this computer"}:</b>{" "}
+          {reason}. Send a page instead, or name a hosted explorer.
         </p>
       )}
-      {!isTooLarge && (
+      {!isTooLarge && !isOnDisk(address) && (
         <div class="row">
           <input
             readOnly

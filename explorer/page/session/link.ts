@@ -61,10 +61,15 @@ export async function usableLinkTo(snapshot: Snapshot, address: string): Promise
   return opened && link;
 }
 
+/** True for the address of a file, which shows its folders. */
+export function isOnDisk(address: string): boolean {
+  return !/^https?:/i.test(address);
+}
+
 /** Returns the reason why an address works only on this computer; undefined if it may work on others. */
 export function whyLocal(address: string): string | undefined {
-  const { protocol, hostname } = new URL(address);
-  if (protocol !== "http:" && protocol !== "https:") return "it points to a file on your disk";
+  if (isOnDisk(address)) return "it points to a file on your disk";
+  const { hostname } = new URL(address);
   const isLoopback = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|(.+\.)?localhost\.?)$/.test(hostname);
   return isLoopback ? `every computer takes ${hostname} to mean itself` : undefined;
 }
