@@ -26,6 +26,11 @@ test("an error of the view in one state of an orbit is found", async () => {
 test.each([
   ["an ordered view", BY_NAME, 1],
   ["an ordinary view", "[p \\in P |-> waits[p]]", 0],
+  ["a view with a sum", "<<waits, Ext!FoldFunction(+, 0, [p \\in P |-> IF waits[p] = p THEN 1 ELSE 0])>>", 0],
+  ["a view with a count", "<<waits, Ext!Quantify(P, LAMBDA p : waits[p] = p)>>", 0],
+  ["a view with a union", "Ext!FoldSet(LAMBDA p, all : all \\cup {<<p, waits[p]>>}, {}, P)", 0],
+  ["a union that numbers", "Ext!FoldSet(LAMBDA p, all : all \\cup {<<Ext!Cardinality(all), waits[p]>>}, {}, P)", 1],
+  ["a union that names", "Ext!FoldSet(LAMBDA p, all : all \\cup {<<p = a, p = b, waits[p]>>}, {}, P)", 1],
 ])("a checkpoint of %s is resumed, unless its keys may have lost states", async (_, view, restarts) => {
   const saved: Saved[] = [];
   const keep = ({ head, pieces }: Snapshot) => void saved.push({ head, bytes: Buffer.concat([...pieces()]) });

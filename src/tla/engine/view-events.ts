@@ -3,6 +3,7 @@ import type { Expr } from "../core.js";
 import { isSymmetricNative } from "../evaluate/asymmetry.js";
 import { traverse } from "../evaluate/children.js";
 import { type AsymmetryWatch, type Evaluator, is, part, type Term, type TermOf } from "../evaluate/index.js";
+import { isSumOrUnion } from "../evaluate/symmetry/folds.js";
 import { resolve } from "../evaluate/unfold.js";
 import { FALSE, modelValue, TRUE, type Value } from "../values/index.js";
 import type { Orbits } from "./orbits.js";
@@ -27,6 +28,7 @@ export function mayHaveEvents(evaluator: Evaluator, orbits: Orbits, root: Term):
     const { expr } = term;
     if (is(term, "choose")) return !isChoiceOfNumber(term, meaningOf);
     if (expr.kind === "modelValue") return !areClosedUnderGroup([expr]);
+    if (is(term, "native") && isSumOrUnion(term, context)) return false;
     if (expr.kind === "native") {
       const readsStatistic = expr.name === "TLCGet" && expr.args[0]?.kind === "string";
       return !readsStatistic && !ON_NUMBERS.has(expr.name) && !isSymmetricNative(expr.module, expr.name);

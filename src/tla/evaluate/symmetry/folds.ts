@@ -87,7 +87,7 @@ export function watchedFold(term: TermOf<"native">, found: Native, context: Cont
   const fold = FOLDS[name];
   if (fold === undefined) return undefined;
   const total = FROM_LEFT.has(name) ? 0 : 1;
-  const isSum = adds(part(term, present(term.expr.args[0])), total, context);
+  const isSum = accumulates(part(term, present(term.expr.args[0])), total, context, summandsOf);
   return (natives, ...args) => {
     const [op, base, third, fourth] = args as [Operator, Value, Value, Value];
     // No partial sum of any order exceeds this.
@@ -173,8 +173,26 @@ function takesFirst(operator: Term, context: Context): boolean {
   return condition.kind === "boolean" && condition.value && isParameter(part(choice, binder.set));
 }
 
-/** True if an operator returns one of its parameters, plus a number that does not depend on that parameter. */
-function adds(operator: Term, parameter: number, context: Context): boolean {
+/** Returns the operands if the expression applies a certain operation, which is commutative and associative. */
+type OperandsOf = (expr: Expr) => readonly Expr[] | undefined;
+
+const summandsOf: OperandsOf = (expr) =>
+  expr.kind === "native" && expr.module === "Naturals" && expr.name === "+" ? expr.args : undefined;
+
+const unitedSetsOf: OperandsOf = (expr) =>
+  expr.kind === "binary" && expr.operator === "union" ? [expr.left, expr.right] : undefined;
+
+/** True for a fold whose text shows a sum or a union. All orders that have no error then give the same result. */
+export function isSumOrUnion(term: TermOf<"native">, context: Context): boolean {
+  const { name, args } = term.expr;
+  if (FOLDS[name] === undefined) return false;
+  const operator = part(term, present(args[0]));
+  const total = FROM_LEFT.has(name) ? 0 : 1;
+  return [summandsOf, unitedSetsOf].some((operandsOf) => accumulates(operator, total, context, operandsOf));
+}
+
+/** True if an operator returns one of its parameters, combined with a value that does not depend on that parameter. */
+function accumulates(operator: Term, parameter: number, context: Context, operandsOf: OperandsOf): boolean {
   const { body, own, isParameter } = opened(operator, parameter, context);
   const mayUse = ({ expr, scope }: Term, seen = new Set<Binding | undefined>()): boolean =>
     scope.module !== operator.scope.module ||
@@ -189,8 +207,9 @@ function adds(operator: Term, parameter: number, context: Context): boolean {
     const inner = (expr: Expr): Term => part(term, expr);
     if (is(term, "if"))
       return !mayUse(inner(term.expr.condition)) && isSum(inner(term.expr.then)) && isSum(inner(term.expr.else));
-    if (!is(term, "native") || term.expr.module !== "Naturals" || term.expr.name !== "+") return isParameter(term);
-    const [left, right] = term.expr.args.map(inner) as [Term, Term];
+    const operands = operandsOf(term.expr);
+    if (operands === undefined) return isParameter(term);
+    const [left, right] = operands.map(inner) as [Term, Term];
     return (isParameter(left) && !mayUse(right)) || (isParameter(right) && !mayUse(left));
   };
   return isSum(body);
