@@ -145,6 +145,8 @@ export type StartSearch<S> = (
 export interface InternalOptions extends CheckOptions {
   /** Called if the check has ended by itself, before its traces are replayed. `violated`: see `violatedInSearch`. */
   readonly onDecided?: ((violated: readonly string[]) => void) | undefined;
+  /** Called before each search for a crash caveat, with the result to report if that search never returns. */
+  readonly onProvisional?: ((result: CheckResult) => void) | undefined;
   /** Called as soon as the check loses speed, workers or the disk. */
   readonly onSlowdown?: ((note: CheckNote, model: Outline) => void) | undefined;
   /** Frees the memory of a discarded search, before the next one starts. */

@@ -56,14 +56,23 @@ export async function withCrashCaveats(
     if (found.cut && found.counts.steps > maxStepsAfter(result)) return cutAtSteps(found, maxStepsAfter(result));
     return found.cut?.kind === "time" ? { ...found, cut: { kind: "time", seconds: options.seconds ?? 0 } } : found;
   };
+  const questions = listQuestions(result, model);
   const crashCaveats: CrashCaveat[] = [];
-  for (const [kind, isSubject] of SUBJECTS) {
-    const claims = result.claims.filter((claim) => isGranted(claim) && isSubject(claim)).map(({ name }) => name);
-    const variant = claims.length === 0 ? undefined : languageOf(model).crashVariant?.(model, kind);
-    const caveat = variant && (await findCrashCaveat({ kind, variant, claims, faults: result.faults }, checkVariant));
+  for (const [at, question] of questions.entries()) {
+    const open = questions.slice(at).map((each) => undecidedCaveat(each, "that search was stopped"));
+    options.onProvisional?.({ ...result, crashCaveats: [...crashCaveats, ...open] });
+    const caveat = await findCrashCaveat(question, checkVariant);
     if (caveat !== undefined) crashCaveats.push(caveat);
   }
   return { ...result, seconds: totalSeconds(), ...(crashCaveats.length > 0 && { crashCaveats }) };
+}
+
+function listQuestions(result: CheckResult, model: Outline): CrashQuestion[] {
+  return SUBJECTS.flatMap(([kind, isSubject]) => {
+    const claims = result.claims.filter((claim) => isGranted(claim) && isSubject(claim)).map(({ name }) => name);
+    const variant = claims.length === 0 ? undefined : languageOf(model).crashVariant?.(model, kind);
+    return variant === undefined ? [] : { kind, variant, claims, faults: result.faults };
+  });
 }
 
 /** Keeps the resources and reductions of a check, but not its checkpoints and listeners. */
@@ -107,16 +116,19 @@ async function findCrashCaveat(
   question: CrashQuestion,
   check: (variant: Outline, claims: readonly string[]) => Promise<CheckResult>,
 ): Promise<CrashCaveat | undefined> {
-  const { kind, variant, claims } = question;
+  const { variant, claims } = question;
   const supported = claims.filter((name) => !variant.excluded?.claims.includes(name));
   try {
     return caveatOf(question, await check(variant.model, supported));
   } catch (error) {
     const refused = asUnsupported(error);
     if (refused === undefined) throw error;
-    const undecided = { claims, reason: `the compiled engine does not support ${refused.construct}` };
-    return { kind, claims: [], faults: [], undecided, repair: variant.repair?.([]) };
+    return undecidedCaveat(question, `the compiled engine does not support ${refused.construct}`);
   }
+}
+
+function undecidedCaveat({ kind, variant, claims }: CrashQuestion, reason: string): CrashCaveat {
+  return { kind, claims: [], faults: [], undecided: { claims, reason }, repair: variant.repair?.([]) };
 }
 
 function caveatOf(question: CrashQuestion, found: CheckResult): CrashCaveat | undefined {

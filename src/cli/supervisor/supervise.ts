@@ -1,6 +1,6 @@
 import { closeSync, fstatSync } from "node:fs";
 import { Worker } from "node:worker_threads";
-import type { Progress } from "../../index.js";
+import type { CheckResult, Progress } from "../../index.js";
 import { attempt } from "../../node/attempt.js";
 import { formatDuration } from "../../report/phrases.js";
 import { status } from "../exit-status.js";
@@ -64,6 +64,7 @@ class Supervisor {
   /** Data from the command for the report, in case it has to be terminated. */
   #startTime: number | undefined;
   #progress: Progress | undefined;
+  #result: CheckResult | undefined;
   #hasSaved = false;
   readonly #texts = new Map<string, string>();
   readonly #tested: unknown[] = [];
@@ -131,6 +132,7 @@ class Supervisor {
       case "begun":
         this.#startTime = performance.now();
         this.#progress = undefined;
+        this.#result = undefined;
         this.#isRestoring = message.isResumed;
         // The thread that reported for a terminated check continues with the next one.
         this.#isTerminated = false;
@@ -146,6 +148,11 @@ class Supervisor {
       case "decided":
         this.#clearTimeLimit();
         return;
+      case "provisional":
+        this.#result = message.result;
+        this.#clearTimeLimit();
+        if (message.seconds !== undefined) this.#setTimeLimit(message.seconds);
+        return;
       case "answer":
         // A command that answers observes the time limit itself.
         if (this.#stopRequestTime === undefined) clearTimeout(this.#terminationTimer);
@@ -158,6 +165,7 @@ class Supervisor {
         return;
       case "tested":
         this.#clearTimeLimit();
+        this.#result = undefined;
         this.#tested.push(message.outcome);
     }
   }
@@ -230,7 +238,7 @@ class Supervisor {
     }
     const seconds = (performance.now() - this.#startTime) / 1000;
     const known = { progress: this.#progress, isSaved: this.#hasSaved, texts: this.#texts, tested: this.#tested };
-    this.run({ cut, seconds, ...known });
+    this.run({ cut, seconds, result: this.#result, ...known });
   }
 
   async #onError(error: Error & { readonly code?: string }): Promise<void> {

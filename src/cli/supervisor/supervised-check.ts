@@ -1,4 +1,5 @@
 import type { InternalOptions } from "../../check/check.js";
+import { startClock } from "../../check/progress.js";
 import { undecidedResult } from "../../check/undecided-result.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Checkpoint, CheckResult, Progress } from "../../index.js";
@@ -6,7 +7,7 @@ import { isStepsModel } from "../../languages.js";
 import { checkWithin, type Resources } from "../../node/resource-limits.js";
 import { onSlowdown } from "../progress.js";
 import { withLessOptimising } from "./optimiser.js";
-import { send, termination } from "./supervisor-messages.js";
+import { continueAfterReport, send, termination } from "./supervisor-messages.js";
 
 /** Runs a check and informs the main thread. Returns at once if that has terminated the same check before. */
 export async function checkSupervised(
@@ -16,6 +17,10 @@ export async function checkSupervised(
   check = checkWithin,
 ): Promise<CheckResult> {
   const ended = termination();
+  if (ended?.result !== undefined) {
+    if (ended.cut !== "interrupted") continueAfterReport();
+    return { ...ended.result, seconds: (options.from?.seconds ?? 0) + ended.seconds };
+  }
   if (ended !== undefined) {
     const cut = ended.cut === "time" ? { kind: ended.cut, seconds: options.seconds ?? 0 } : { kind: ended.cut };
     return undecidedResult(model, options.claims, cut, ended.seconds, ended.progress);
@@ -30,7 +35,12 @@ export async function checkSupervised(
     send({ kind: "decided" });
     options.onDecided?.(violated);
   };
-  const supervised: InternalOptions = { ...options, onProgress, onDecided, onSlowdown };
+  const clock = startClock(options);
+  const onProvisional = (result: CheckResult): void => {
+    const seconds = options.seconds && Math.max(0, options.seconds - clock.elapsed());
+    send({ kind: "provisional", result, seconds });
+  };
+  const supervised: InternalOptions = { ...options, onProgress, onDecided, onProvisional, onSlowdown };
   const run = (): Promise<CheckResult> => check(model, supervised, resources);
   return isStepsModel(model) ? run() : withLessOptimising(run);
 }

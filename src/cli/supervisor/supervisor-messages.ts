@@ -1,5 +1,5 @@
 import { isMainThread, parentPort, workerData } from "node:worker_threads";
-import type { Progress } from "../../index.js";
+import type { CheckResult, Progress } from "../../index.js";
 
 /*
  * A command with long computations runs in a thread of its own, so that the main thread can always handle signals and
@@ -20,6 +20,8 @@ export type CommandMessage =
   | { readonly kind: "restored" }
   /** The verdicts are known, so the time limit has been met. */
   | { readonly kind: "decided" }
+  /** See `InternalOptions.onProvisional`. `seconds`: what is left of the time limit. */
+  | { readonly kind: "provisional"; readonly result: CheckResult; readonly seconds: number | undefined }
   | { readonly kind: "progress"; readonly progress: Progress }
   /** The progress line. `isImmediate`: shown at once, not only after a while without other output. */
   | { readonly kind: "line"; readonly line: ShownLine | undefined; readonly isImmediate: boolean }
@@ -52,6 +54,8 @@ export interface CommandData {
 export interface Termination {
   readonly cut: "interrupted" | "time" | "memory";
   readonly progress: Progress | undefined;
+  /** Present if the verdicts were known. */
+  readonly result: CheckResult | undefined;
   /** Duration of the check. */
   readonly seconds: number;
   readonly isSaved: boolean;

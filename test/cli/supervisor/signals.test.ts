@@ -129,6 +129,34 @@ describe("the first signal", () => {
   });
 });
 
+describe("a search for a crash caveat that is stuck in one state", () => {
+  const spec = `spec S
+var n: int = 1
+process P { a: n := 1000 * n  on crash { goto a } }
+invariant I: forall a, b in 1..n: a + b > 0
+model m { holds I }
+`;
+  const unknown = "It is not known whether a crash after the last statement would break I";
+
+  it("ends at a signal, and the verdict stays", async () => {
+    const env = preloading("supervisor", SHOW_BEGINNINGS.replace("begun", "provisional"));
+    const child = start(["check", "a.steps"], folderWith({ "a.steps": spec }), env);
+    const stdout = textOf(child.stdout);
+    await shows(textOf(child.stderr), "provisional");
+    await pause(500);
+    child.kill("SIGINT");
+    expect(await once(child, "close")).toEqual([0, null]);
+    expect(stdout()).toContain(`Holds: every reachable state was visited. ${unknown}`);
+  });
+
+  it("ends at the time limit, and a test goes on", () => {
+    const cwd = folderWith({ "a.steps": spec, "b.steps": light });
+    const { status, stdout } = everystep(["test", "a.steps", "b.steps", "--time", "4s"], { cwd });
+    expect(stdout).toContain(unknown);
+    expect([status, stdout]).toEqual([0, expect.stringContaining("3 passed")]);
+  });
+});
+
 it("a terminal that closes ends a search with a checkpoint and status 3", async (context) => {
   const hasTerminals = run("sh", ["-c", "script --version | grep util-linux"]).status === 0;
   if (!hasTerminals) context.skip("there is no `script` of util-linux, which makes a terminal");
