@@ -18,7 +18,7 @@ type Check = (model: Outline, options: InternalOptions) => Promise<CheckResult>;
 
 /** A variant may have this many times the states, steps and depth of its model, and the spare ones. */
 const GROWTH = 4;
-const SPARE_DEPTH = 1000;
+const SPARE_DEPTH = { generated: 1000, reference: 100 };
 const STEPS_PER_SPARE_STATE = 8;
 const STATES = {
   generated: { spare: 250_000, max: 10_000_000 },
@@ -86,7 +86,7 @@ function optionsAfter(result: CheckResult, options: InternalOptions): InternalOp
     continue: true,
     maxStates: Math.min(GROWTH * counts.states + spare, max, options.maxStates ?? max),
     maxSteps: maxStepsAfter(result),
-    maxDepth: Math.min(GROWTH * counts.depth + SPARE_DEPTH, options.maxDepth ?? Number.POSITIVE_INFINITY),
+    maxDepth: Math.min(GROWTH * counts.depth + SPARE_DEPTH[engine.name], options.maxDepth ?? Number.POSITIVE_INFINITY),
   };
 }
 

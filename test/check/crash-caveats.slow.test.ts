@@ -157,6 +157,7 @@ describe("caveats about crashes", () => {
     const spec = `${HEAD} var n: int = 0  process Db { a: n := n + 1  on crash { goto a } } invariant C: n >= 0`;
     const unknown = "It is not known whether a crash after the last statement would break C: that search was cut off";
     expect(await remark(spec)).toBe(`${unknown} at depth 1,008.`);
+    expect(await remark(spec, { engine: "reference" })).toBe(`${unknown} at depth 108.`);
     expect(await remark(spec, { maxStates: 50 })).toBe(`${unknown} at 50 states.`);
   });
 
