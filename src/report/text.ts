@@ -186,7 +186,7 @@ export function formatClaimBlock(
 }
 
 /** Code stays on one line, to be copied. */
-function fillAdvice(text: string): string[] {
+export function fillAdvice(text: string): string[] {
   return fillLines(text.match(/(?:`[^`]*`|\S)+/g) ?? [], " ", REPORT_WIDTH);
 }
 

@@ -62,6 +62,13 @@ describe("values without an initial state", () => {
     expect(claims.map(({ status }) => status)).toEqual(["fails", "undecided"]);
   });
 
+  it("have their `assume` in one line of the report", async () => {
+    const gap = "init { when N < 5 or N > 7 }";
+    const { source } = new Problem({ text: specOf(gap) }).model;
+    const report = formatProof(await proofOf(gap, "N"), { source, style: plain });
+    expect(report).toContain("`assume N != 5 and N != 6 and N != 7`");
+  });
+
   it("are named in the report and in the table", async () => {
     const text = specOf(QUORUM);
     const report = formatProof(await proofOf(QUORUM, "N"), {

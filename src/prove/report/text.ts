@@ -3,7 +3,7 @@ import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
 import { joinBlocks, joinWords, pluralize } from "../../report/phrases.js";
 import { padToWidth, sanitize, widthOf } from "../../report/printable-text.js";
 import type { Style } from "../../report/style.js";
-import { formatCrashBlocks, formatHeadingLines } from "../../report/text.js";
+import { fillAdvice, formatCrashBlocks, formatHeadingLines } from "../../report/text.js";
 import { inLanguage } from "../../report/values.js";
 import { listUncheckedAlgorithms } from "../../report/verdict.js";
 import type { FoundInvariant, ProofBasis, ProofResult, ProofStatus } from "../result.js";
@@ -33,7 +33,7 @@ function formatBlocks(result: ProofResult, display: ProofDisplay): string {
     formatConjectureLines(result),
     claims.length === 0 ? [] : [style.strong("Claims"), ...claims],
     [...formatConclusion(result, style), ...caveats, ...remarks.flatMap(wrap)],
-    (noInitialState ? explainNoInitialState(noInitialState) : []).flatMap(wrap),
+    (noInitialState ? explainNoInitialState(noInitialState) : []).flatMap(fillAdvice),
     listUncheckedAlgorithms(result.pluscal).flatMap(wrap),
     listAdvice(result).flatMap(wrap),
   ]);
