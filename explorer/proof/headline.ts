@@ -44,7 +44,11 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
   const wrong = falseRowOf(table, isLemma);
   if (wrong !== undefined) return falseHeadline(table, wrong, isLemma);
   if (table.status === "working") return undefined;
-  if (table.status === "not-inductive") return weakHeadline(table);
+  const caveats = (table.crashCaveats ?? []).flatMap((each) => [describeCrashCaveat(each), each.repair?.advice ?? ""]);
+  if (table.status === "not-inductive") {
+    const weak = weakHeadline(table);
+    return caveats.length === 0 ? weak : { ...weak, tone: "warn", text: [weak.text, ...caveats].join(" ") };
+  }
   const { noInitialState } = table;
   if (noInitialState !== undefined) {
     const sentences = inLanguage(table.basis && "tla", () => explainNoInitialState(noInitialState));
@@ -69,7 +73,6 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
   const proved = isPartial ? `Only the ${subjectOf(table)} is proved` : "Proved";
   const where = basis ? `in every behaviour of ${basis.specification}` : "for ever";
   const reason = `All rows are true initially, and every step preserves them. So they are true ${where}.`;
-  const caveats = (table.crashCaveats ?? []).flatMap((each) => [describeCrashCaveat(each), each.repair?.advice ?? ""]);
   return {
     tone: isPartial || caveats.length > 0 ? "warn" : "good",
     title: `${proved}${formatScope(table)}: ${listNames(names)}`,

@@ -14,6 +14,15 @@ invariant Durable: acked => cached`;
 describe.skipIf(chromium === undefined)("a verdict that rests on a rule for crashes", () => {
   const opened = openBrowser("/");
 
+  it("says so in the proof tab, with and without the lemmas", async () => {
+    const page = await opened.open(linkTo(CACHE));
+    await page.getByRole("button", { name: "Prove", exact: true }).click();
+    await expectText(page, ".verdict.warn").toMatch(/^True, but not inductive.*would break Durable/);
+    await page.fill("#lemma", "(Db at ack => cached) and (acked => Db at done)");
+    await page.press("#lemma", "Enter");
+    await expectText(page, ".verdict.warn").toMatch(/^Proved.*would break Durable/);
+  });
+
   it("shows its trace, and a button makes it a failure", async () => {
     const page = await opened.open(linkTo(CACHE));
     await expectText(page, ".verdict.warn .headline").toContain("after the last statement would break Durable.");

@@ -24,6 +24,8 @@ import { Searches } from "./searches.js";
 const REPORT_WORK = SECOND / 5;
 const MAX_SEARCHED_SIZE = 100;
 const GROWING_SIZES = 3;
+/** The seconds of work for a crash caveat while the proof has gaps. The user waits for it after each lemma. */
+const WEAK_CRASH_WORK = 2;
 
 /**
  * Checks each invariant against each step, and searches no lemmas. It blocks its thread while the solver works.
@@ -46,13 +48,18 @@ export async function proofTable(input: ProofInput, solver: Solver, options: Tab
 
 async function withCrashCaveat(table: ProofTable, maker: TableMaker, { every }: TableOptions): Promise<ProofTable> {
   const { model, problem, solver, deadline } = maker;
-  if (table.status !== "proved" || !mayHaveCrashCaveat(model)) return table;
+  const isWeak = table.status === "not-inductive";
+  if (!(isWeak || table.status === "proved") || !mayHaveCrashCaveat(model)) return table;
   const claims = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
   const seconds = (deadline.stopTime - performance.now()) / 1000;
+  const work = isWeak ? WEAK_CRASH_WORK : SPARE_CRASH_WORK;
   const caveat = await findCrashCaveat({ model, problem, claims }, (repaired) =>
-    proveClaims(Problem.forEvery(repaired, every), solver, { claims, every, seconds }, 0, SPARE_CRASH_WORK),
+    proveClaims(Problem.forEvery(repaired, every), solver, { claims, every, seconds }, 0, work),
   );
-  return caveat === undefined ? table : { ...table, crashCaveats: [caveat] };
+  if (caveat === undefined) return table;
+  // Rows that have no proof without that crash are not expected to have one with it.
+  const isRefuted = caveat.claims.length + caveat.faults.length > 0;
+  return isWeak && !isRefuted ? table : { ...table, crashCaveats: [caveat] };
 }
 
 class TableMaker {
