@@ -160,9 +160,10 @@ function compare(file: File, body: Span): Compared {
   const isSame = [translation, ...flagged].some((each) => each !== undefined && each.checksums.pcal === stored);
   const isFair = text.startsWith("--fair", keyword.start);
   if (guessed !== undefined && (isSame || isCorrected || stored === undefined)) {
-    // `-wf` changes the checksum of processes as `fair` does. It counts as a flag if the text shows another one.
-    const showsFlag = plain.flags.labelRoot !== undefined || guessed.noDoneDisjunct === true;
-    const isSameAlgorithm = showsFlag ? isSame : translation.checksums.pcal === stored;
+    // `-wf` changes the checksum of processes as `fair` does. It counts as a flag if the text shows two others.
+    const hasRareFlag = plain.flags.labelRoot !== undefined || guessed.noDoneDisjunct === true;
+    const showsFlags = hasRareFlag && translation.addedLabels.length > 0;
+    const isSameAlgorithm = showsFlags ? isSame : translation.checksums.pcal === stored;
     const isUntouched = !isFair && isSameAlgorithm && isEdited(text, file) === false;
     const isOnlyByFlags = isUntouched && !isCorrected && recordedFlags(text, file) === undefined;
     return { ...common, state: "different", guessed, isOnlyByFlags };

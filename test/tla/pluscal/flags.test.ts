@@ -34,7 +34,7 @@ async function verdictOf(text: string, sections = ENDS): Promise<string> {
 
 test.each<[PlusCalOptions, string, string, string]>([
   [{ termination: true }, "holds", "fails W0201", SEVERAL],
-  [{ fairness: "sf" }, "holds", "fails W0201", SEVERAL],
+  [{ fairness: "sf", noDoneDisjunct: true }, "holds", "fails W0201", SEVERAL],
   [{ noDoneDisjunct: true }, "holds", "holds W0201", FAIR],
   [{ fairness: "nof" }, "fails", "fails W0201", FAIR],
   [{ version: "1.5" }, "holds", "holds", SINGLE.replace("{", "fair {")],
@@ -46,7 +46,7 @@ test.each<[PlusCalOptions, string, string, string]>([
 });
 
 test.each<[PlusCalOptions, string]>([
-  [{ fairness: "sf", noDoneDisjunct: true }, SEVERAL],
+  [{ fairness: "sf", noDoneDisjunct: true, label: true }, SEVERAL.replace("a:", "")],
   [{ fairness: "wfNext" }, SEVERAL],
   [{ fairness: "wf", labelRoot: "at" }, SINGLE],
 ])("%j needs a record only in a file without checksums", async (flags, algorithm) => {
@@ -68,7 +68,7 @@ test("a changed algorithm is checked, with the recorded flags", async () => {
 
 test("deleted fairness is not taken for a flag", async () => {
   const texts = [
-    translated(FAIR, { noDoneDisjunct: true }).replace("fair ", ""),
+    translated(FAIR.replace("a:", ""), { noDoneDisjunct: true, label: true }).replace("fair ", ""),
     translated(FAIR, { termination: true }).replace("fair ", ""),
     rewritten(translated(SINGLE).replace("--algorithm", "--fair algorithm")).replace("fair ", ""),
     translated(SINGLE, {}, "\\* PlusCal options (wf)").replace("(wf)", ""),
