@@ -246,7 +246,7 @@ function first(all: Iterable<Lasso>, isSo: (lasso: Lasso) => boolean): Lasso | u
 
 test("random formulas over random graphs with random fairness: what is found refutes, and where nothing is, no lasso does", () => {
   const seed = Number(process.env.EVERYSTEP_SEED ?? 20261122);
-  const count = Number(process.env.EVERYSTEP_RUNS ?? 3000);
+  const count = Number(process.env.EVERYSTEP_RUNS ?? (isQuickRun ? 1500 : 3000));
   console.log(`liveness: seed ${seed}, ${count} graphs`);
   const random = new Random(seed);
   const outcomes = { refuted: 0, holds: 0, compared: 0, longer: 0 };
@@ -393,3 +393,25 @@ if (!isQuickRun)
     }
     expect(Math.min(held, 2000 - held)).toBeGreaterThan(200);
   });
+
+test("formulas that look like fairness get the verdict of their lassos, also behind 40 idle groups", () => {
+  const random = new Random(7);
+  const literal = () => (random.below(2) === 0 ? p : q);
+  const moment = () => (random.below(2) === 0 ? literal() : formulas.not(literal()));
+  const often = () => formulas.always(formulas.eventually(moment()));
+  const limit = () => (random.below(2) === 0 ? often() : formulas.not(often()));
+  const clause = () => (random.below(3) === 0 ? limit() : formulas.or(limit(), limit()));
+  const idle = fairTo(...Array<"weak">(40).fill("weak")).groups;
+  let refutations = 0;
+  for (let run = 0; run < 600; run++) {
+    const { graph, fair, truths } = draw(random);
+    const formula = formulas.not(formulas.and(clause(), clause()));
+    const groupsOf = (actor: number) => fair.groupsOf(actor).map((group) => group + idle.length);
+    const found = refuted(formula, graph, { ...fair, groups: [...idle, ...fair.groups], groupsOf }, truths);
+    const refutes = (lasso: Lasso): boolean =>
+      truthsAlong(lasso, formula, formulas, truths)[0] === FALSE && isFair(lasso, graph, fair);
+    expect(first(found ? [found] : lassos(graph, 4), refutes), `run ${run}`).toBe(found);
+    if (found !== undefined) refutations += 1;
+  }
+  expect(refutations).toBeGreaterThan(100);
+});

@@ -152,6 +152,11 @@ describe("some obligation has a solution", () => {
     const text = `${counter(start, gain)}  step refines A from "a.steps" with { ${mapping} }`;
     expect(isOpen(encode(problemOf(text, counter("0", "1")).model))).toBe(expected);
   });
+
+  it("for a refinement of a spec with any false `assume`", () => {
+    const other = `const N = 3  assume N > 0  assume N < 9  assume N > 1  ${SUM}`;
+    expect(isOpen(encode(problemOf(`${SUM}  step refines A from "a.steps"`, other).modelForEvery("N")))).toBe(true);
+  });
 });
 
 it.each([...dependentLoops, ...readsOfOrder.map((condition) => `channel c of P  action A { when ${condition} }`)])(

@@ -94,6 +94,12 @@ test.each(["invariant Added: x != 1", "step invariant Added: x != 1", "property 
   },
 );
 
+test.each(["invariant", "step invariant"])("a checkpoint of one %s does not serve another", async (kind) => {
+  const model = modelOf(line(`${kind} Saved: x != Bad\n${kind} Other: x != 1`));
+  const from = restored(await save(model, { claims: ["Saved"] }));
+  await expect(run(model, { from, claims: ["Other"] })).rejects.toThrow(/^(foreign|damaged): /);
+});
+
 test("violations and states outside a constraint survive a checkpoint", async () => {
   const model = modelOf(`${plain}\nvar y: bool = any\nconstraint C: y\ninvariant J: x != 1\nstep invariant S: x != 1`);
   const saved = await save(model, { continue: true });

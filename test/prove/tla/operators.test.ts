@@ -36,6 +36,7 @@ CHOOSE k \in T : \A j \in T : j <= k; CHOOSE k \in T : \A j \in T \ {k} : j > k;
 CHOOSE k \in {b} : \A j \in S : j <= k; LET g[k \in 1..9] == IF k = 1 THEN a ELSE k + g[k - 1] IN g[3 * b]
 IF a > 0 THEN 0 ELSE CHOOSE k \in T : \A j \in T : j < k; (b + 2 * N) % N
 LET s == SelectSeq(q, LAMBDA e : e > 0) IN Cardinality({s[1] : k \in DOMAIN s})
+(IF a > 0 THEN 2 * N ELSE 0) % N; (IF a > 0 THEN -N - 1 ELSE 0) % N
 Len(q); Len(<<a, b>>); Head(q); q[b]; f[a]; r.v; <<a, b>>[2]; <<a, 7>>[b]; [k \in S |-> k + 1][b]
 (a :> 7 @@ f)[b]; Len(SelectSeq(q, LAMBDA e : e > 1)); I(b)!Less(a); I(<<>>)!Len(q); Twice(LAMBDA k : k - b, a)
 IF a < b THEN a ELSE 5; CASE a = 1 -> 4 [] a = 2 -> 5; CASE a > b -> 1 [] OTHER -> 2
@@ -67,6 +68,7 @@ r \in [v : T, u : S]; r \in [u : S]; <<a, b>> \in S \X {1}; <<a, b>> = <<1, 2>>;
 r = [u |-> b, v |-> a]; [t |-> "ack"] \in m; \A e \in m : e.t = "ask"; \E e \in m : "k" \notin DOMAIN e
 \A k \in S : k < b; \E k \in S : k > b; \A j \in S, k \in T : j # k; \A k \in {j \in S : j > 1} : k = b
 \E k \in S : TRUE; \A k \in S : FALSE; \E p, s \in P : p # s; IsPrefix(<<b>>, q); Contains(q, 2); IsInjective(q)
+f \in [1..2 -> 0..2]; f \in [0..N -> 0..2]
 IsABag(q); IsFiniteSet(S); ENABLED (num' \in S /\ num' > b); ENABLED (a > 2 \/ (b > 2 /\ num' = 1))`);
 
 /** The type of this choice has to contain the number, since the candidates come from it. */

@@ -189,3 +189,18 @@ Next == \\/ y = 0 /\\ b' = ${changed} /\\ y' = b'[2]
         \\/ y = 0 /\\ b' = [${changed} EXCEPT ![2] = @ + 1] /\\ y' = 1`;
   expect(compare(body, "")).toBeGreaterThan(6);
 });
+
+test("each read of two changes in a row has its own result", () => {
+  const changes = ["[$ EXCEPT ![1] = 2]", "(3 :> 1) @@ $", "$ (-) (2 :> 1)", "$ (+) (2 :> 1)", "BagRemove($, 1)"];
+  const reads = [
+    "Cardinality(DOMAIN b')",
+    "IF 2 \\in DOMAIN b' THEN 1 ELSE 0",
+    "IF 3 \\in DOMAIN b' THEN b'[3] ELSE 0",
+  ];
+  const values = changes.flatMap((outer) => changes.map((inner) => outer.replace("$", `(${inner.replace("$", "b")})`)));
+  const actions = values.flatMap((value) => reads.map((read) => `  \\/ y = -1 /\\ b' = ${value} /\\ y' = ${read}`));
+  const body = `VARIABLES b, y
+Init == y = -1 /\\ b \\in UNION {[S -> 1..2] : S \\in SUBSET (1..3)}
+Next ==\n${actions.join("\n")}`;
+  expect(compare(body, "")).toBeGreaterThan(100);
+});

@@ -4,6 +4,7 @@ import { countOf } from "../../src/prove/terms/count.js";
 import { operate } from "../../src/prove/terms/evaluate.js";
 import * as t from "../../src/prove/terms/term.js";
 import { oneOf, seeded } from "../support/mutations.js";
+import { isQuickRun } from "../support/quick-run.js";
 
 /* Counts and the pigeonhole axiom against plain counting. A second solver takes the axiom as given, so it cannot. */
 
@@ -43,8 +44,9 @@ function valueIn(table: readonly boolean[], given: ReadonlyMap<t.Term, number>, 
 }
 
 it("random counts have the right values, and each instance of the axiom has a witness", () => {
+  const rounds = isQuickRun ? 200 : 500;
   let premises = 0;
-  for (let round = 0; round < 500; round++) {
+  for (let round = 0; round < rounds; round++) {
     const table = Array.from({ length: 97 }, () => random(2) === 0);
     const given = new Map<t.Term, number>([N, p, q].map((each) => [each, random(7)]));
     const value = (term: t.Term) => valueIn(table, given, term);
@@ -69,5 +71,5 @@ it("random counts have the right values, and each instance of the axiom has a wi
       `round ${round}`,
     ).toBe(true);
   }
-  expect(premises).toBeGreaterThan(100);
+  expect(premises).toBeGreaterThan(rounds / 5);
 });

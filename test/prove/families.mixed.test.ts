@@ -10,6 +10,7 @@ import { countOf } from "../../src/prove/terms/count.js";
 import { forSomeSet } from "../../src/prove/terms/largest-set.js";
 import * as t from "../../src/prove/terms/term.js";
 import { oneOf, seeded } from "../support/mutations.js";
+import { isQuickRun } from "../support/quick-run.js";
 import { testSolver } from "./support.js";
 
 const solver = await testSolver();
@@ -38,8 +39,9 @@ function formula(names: readonly t.Term[], depth: number): t.Term {
 
 it("a formula without its quantifier over a set agrees with trying all sets", () => {
   const seen = { true: 0, false: 0 };
+  const rounds = isQuickRun ? 600 : 3000;
   const refusal = new Error("refused");
-  for (let round = 0; round < 3000; round++) {
+  for (let round = 0; round < rounds; round++) {
     const [body, table] = [t.and(formula([], 3), formula([], 2), formula([], 1)), random(512)];
     const isTrue = (term: t.Term, set?: number): boolean => {
       const given = new Map<Unknown, (keys: readonly t.Scalar[]) => boolean>([
@@ -59,7 +61,15 @@ it("a formula without its quantifier over a set agrees with trying all sets", ()
       if (error !== refusal) throw error;
     }
   }
-  expect(Math.min(seen.true, seen.false)).toBeGreaterThan(300);
+  expect(Math.min(seen.true, seen.false)).toBeGreaterThan(rounds / 10);
+});
+
+it("the largest set is not tried for a formula that can become false as the set grows", () => {
+  const [x, n] = [t.intVariable("x"), t.intVariable("n")];
+  const size = countOf(x, t.and(t.le(0, x), t.le(x, n), t.apply(Q, [x])), () => expect.unreachable());
+  const numbers = [t.sub(n, size), t.mul(size, -1), t.mul(size, n), t.div(size, -2), t.div(n, size), t.mod(size, 2)];
+  const bodies = [t.le(size, n), t.eq(size, n), t.ne(size, n), ...numbers.map((each) => t.le(n, each))];
+  for (const body of bodies) expect(() => forSomeSet(Q, body, () => expect.fail("refused"))).toThrow("refused");
 });
 
 const FAMILY = "const Quorum: set of set of Node = {{1, 2}, {2, 3}}";
@@ -68,23 +78,24 @@ const subsets = (test: string) => `def Quorum = {S in powerset(Node): ${test}}`;
 const AGREED = "not ((exists A in Quorum: A subset of yes) and exists B in Quorum: forall p in B: p not in yes)";
 
 // No fixed size takes part, so none can hide a mistake.
-it.each([
-  [MEETING, AGREED, "kept"],
-  [FAMILY, AGREED, "open"],
-  [MEETING, "Quorum != {}", "open"],
-  [MEETING, "forall A, B, C in Quorum: (A intersect B) intersect C != {}", "open"],
-  [FAMILY, "forall A, B in Quorum: A != B => exists p in Node: (p in A) != (p in B)", "kept"],
-  [FAMILY, "size(Quorum) <= N", "refused"],
-  [subsets("2 * size(S) > N"), AGREED, "kept"],
-  [subsets("2 * size(S) >= N"), AGREED, "open"],
-  [subsets("2 * size(S) > N or size(S) > 50"), AGREED, "open"],
-  [subsets("2 * size(S) == N"), AGREED, "refused"],
-])("%s: %s is %s", (quorums, claim, expected) => {
-  const text = `spec S  const N = 3  assume N >= 1  type Node = 1..N  ${quorums}
+if (!isQuickRun)
+  it.each([
+    [MEETING, AGREED, "kept"],
+    [FAMILY, AGREED, "open"],
+    [MEETING, "Quorum != {}", "open"],
+    [MEETING, "forall A, B, C in Quorum: (A intersect B) intersect C != {}", "open"],
+    [FAMILY, "forall A, B in Quorum: A != B => exists p in Node: (p in A) != (p in B)", "kept"],
+    [FAMILY, "size(Quorum) <= N", "refused"],
+    [subsets("2 * size(S) > N"), AGREED, "kept"],
+    [subsets("2 * size(S) >= N"), AGREED, "open"],
+    [subsets("2 * size(S) > N or size(S) > 50"), AGREED, "open"],
+    [subsets("2 * size(S) == N"), AGREED, "refused"],
+  ])("%s: %s is %s", (quorums, claim, expected) => {
+    const text = `spec S  const N = 3  assume N >= 1  type Node = 1..N  ${quorums}
     var yes: set of Node = any  action Stay { skip }  invariant I: ${claim}`;
-  const system = encode(Problem.forEvery({ text }, quorums.includes(FAMILY) ? ["N", "Quorum"] : "N").model, {});
-  const induction = new Induction(new Obligations(system, system.assumptions), solver);
-  const failures = induction.failuresAmong([0], { deadline: new Deadline(60), querySeconds: 0.5 });
-  const [failure] = failures.values();
-  expect(failure?.kind === "refused" ? "refused" : failure ? "open" : "kept").toBe(expected);
-});
+    const system = encode(Problem.forEvery({ text }, quorums.includes(FAMILY) ? ["N", "Quorum"] : "N").model, {});
+    const induction = new Induction(new Obligations(system, system.assumptions), solver);
+    const failures = induction.failuresAmong([0], { deadline: new Deadline(60), querySeconds: 0.5 });
+    const [failure] = failures.values();
+    expect(failure?.kind === "refused" ? "refused" : failure ? "open" : "kept").toBe(expected);
+  });
