@@ -35,6 +35,9 @@ export const FAILING = rowsOf(String.raw`
 1 \in {k \in {1, n} : Ok(k)}
 3 \notin {k \in 1..2 : k \div (3 - n) > 0}
 1 \in {k \in UNION {{j} : j \in 1..n} : Ok(k)}
+1 \in {k \in Nat \cap UNION {{j} : j \in 1..n} : Ok(k)}
+{} \in UNION {{s \in SUBSET {n} : s = {} \/ Ok(n)}, {{}}}
+{} \in UNION {{s \in SUBSET {k} : s = {} \/ Ok(k)} : k \in 1..n}
 1 \in Image
 Valid # {}
 {} # Image
@@ -102,6 +105,10 @@ n > 0 /\ \E k \in Image : ${STAY}
 x' = At(n) /\ n < 3 /\ n' = n
 x' \in Image /\ n < 3 /\ n' = n
 \E f \in [1..2 -> (1..2) \cup Bad] : ${STAY}
+PrintT(CHOOSE k \in 1..2 : k >= n) /\ ${STAY}
+PrintT(<<CHOOSE k \in 1..2 : TRUE, CASE n = 2 -> "a" [] n < 3 -> "b">>) /\ ${STAY}
+PrintT(IF n > 2 THEN ToString(At(n)) ELSE "a") /\ ${STAY}
+PrintT([k \in 1..n |-> ToString(At(k))]) /\ ${STAY}
 PrintT("at " \o ToString(At(n))) /\ ${STAY}`);
 
 /** TLC has an error, which a check skips. */

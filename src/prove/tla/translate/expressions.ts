@@ -1,5 +1,4 @@
 import type { Binder, Expr, ExprNode } from "../../../tla/core.js";
-import { childrenOf } from "../../../tla/evaluate/index.js";
 import { isAtMost, shifted } from "./bounds.js";
 import { negation, translateBoolean, translateCondition } from "./conditions.js";
 import { draft } from "./draft.js";
@@ -7,6 +6,7 @@ import { extremeOf } from "./extremes.js";
 import { functionSet, product } from "./function-sets.js";
 import { apply, domainOf, except, functionOf, functionsOn, sequenceOf } from "./functions.js";
 import { callNative } from "./library.js";
+import { evaluationOfPrinted } from "./printed.js";
 import { applyAsFold, asFold, isRecursive } from "./recursion.js";
 import { crossWays, elementTypeOf, equal, mapWays, printSet } from "./relations.js";
 import {
@@ -18,7 +18,6 @@ import {
   nameOf,
   open,
   primed,
-  reaches,
   type Scope,
   Unassigned,
 } from "./scope.js";
@@ -264,18 +263,6 @@ function valueOfNative({ name, args }: ExprNode<"native">, scope: Scope): Value 
       return (...values) => translateValue(body, bind(scope, parameters, values));
     },
   });
-}
-
-/** Evaluates the parts of a message that have a translation, such as the `f[k]` of `"at " \o ToString(f[k])`. */
-function evaluationOfPrinted(given: Expr, outer: Scope): string {
-  const { expr, scope } = open(given, outer);
-  if (expr.kind === "string") return "true";
-  // A message may show any candidate of a choice.
-  const isOpen = reaches({ expr, scope }, ({ kind }) => kind === "choose" || kind === "case");
-  const whole = isOpen ? undefined : attempt(() => evaluationOf([translateValue(expr, scope)]));
-  if (typeof whole === "string") return whole;
-  const parts = ["native", "tuple", "record", "set"].includes(expr.kind) ? childrenOf(expr) : [];
-  return and(parts.map((part) => evaluationOfPrinted(part, scope)));
 }
 
 function unchanged(given: Expr, outer: Scope): string {

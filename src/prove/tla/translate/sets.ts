@@ -21,7 +21,7 @@ import {
 import { attempt } from "./scope.js";
 import { relation, skippedByLoop } from "./strict.js";
 import { and, ifElse, not, or } from "./text.js";
-import { refuse } from "./translation.js";
+import { refuse, Untranslatable } from "./translation.js";
 import {
   clashOf,
   fits,
@@ -43,6 +43,7 @@ import {
   areSafe,
   asSet,
   atom,
+  boolean,
   constant,
   element,
   evaluationOf,
@@ -237,7 +238,9 @@ export function union(left: Value, right: Value): Value {
 }
 
 export function intersection(a: Value, b: Value): Value {
-  return a.isLazy && !b.isLazy ? intersection(b, a) : restricted(a, "intersect", b, (value) => member(value, b));
+  // TLC tests each element of the operand that it has listed.
+  const isSwapped = (a.isLazy && !b.isLazy) || (a.isUnbuilt && !b.isUnbuilt);
+  return isSwapped ? intersection(b, a) : restricted(a, "intersect", b, (value) => member(value, b));
 }
 
 export function difference(a: Value, b: Value): Value {
@@ -272,8 +275,19 @@ export function subsets(base: Value): Value {
   });
 }
 
+/** TLC lists the elements of a set of sets to compare them. Returns a condition with the errors that this adds. */
+function comparisonOf(set: Value): string {
+  const ways = set.isUnbuilt && !set.isSafe ? attempt(() => waysOf(set)) : [];
+  return ways instanceof Untranslatable ? "true" : evaluationOfAll(ways);
+}
+
 export function unionOfAll(sets: Value): Value {
-  if (sets.members !== undefined) return sets.members.reduce(union, listed([]));
+  if (sets.members !== undefined) {
+    const { members } = sets;
+    const all = members.reduce(union, listed([]));
+    if (members.length < 2 || !all.isUnbuilt) return all;
+    return { ...all, evaluate: () => and([evaluationOf([all]), ...members.map(comparisonOf)]) };
+  }
   const has = (value: Value): string => quantify("exists", waysOf(sets), (set) => member(value, set));
   // A set that is not safe has a way even if it has no elements, so the outer heads are still evaluated.
   const kept = (set: Value): Value =>
@@ -286,7 +300,11 @@ export function unionOfAll(sets: Value): Value {
     isLazy: true,
     isUnbuilt: parts.some(({ value }) => value.isUnbuilt),
     isSafe: areSets && asSet(sets).isSafe,
-    evaluate: () => and([listingOf(asSet(sets)), areSets ? "true" : evaluationOfAll(parts)]),
+    evaluate: () => {
+      const compared = mapWays(parts, (part) => boolean(comparisonOf(part)));
+      const tests = evaluationOfAll(compared.filter(({ value }) => !value.isSafe));
+      return and([listingOf(asSet(sets)), areSets ? "true" : evaluationOfAll(parts), tests]);
+    },
   };
   return described(ways, skippedByLoop([sets]), details, partOf(elementTypeOf(sets), "set")?.of ?? []);
 }
