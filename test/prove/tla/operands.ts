@@ -11,6 +11,7 @@ Bad == {At(n)}
 Valid == {k \in 1..n : Ok(k)}
 Image == {At(k) : k \in 1..n}
 Tier(k) == CASE k > 2 -> 9 [] TRUE -> 0
+Settled == At(1) = 1 \/ At(3) = 1
 Start == n \in 2..3 /\ x = 0`;
 
 /** Makes a body too long to be written twice. */
@@ -92,6 +93,7 @@ export const TRUE = rowsOf(String.raw`
 0 \in {0} \cup (IF n < 3 THEN Bad ELSE {})
 \E k \in 1..n : Ok(k)
 [k \in 1..n |-> At(k)][1] = 1
+ENABLED (Settled /\ x' = 0)
 LET unused == At(n) IN n = 3 \/ unused > 0`);
 
 export const FAILING_STEPS = rowsOf(String.raw`
@@ -103,6 +105,8 @@ n > 0 /\ \E k \in Image : ${STAY}
 \E k \in 1..n : At(k) > 0 /\ ${STAY}
 \E k \in Bad : n < 3 /\ k > 0 /\ ${STAY}
 x' = At(n) /\ n < 3 /\ n' = n
+x' = x /\ (x' = 0 \/ At(n) > 0) /\ n' = n
+x' = x /\ [At(n) > 0]_x /\ n' = n
 x' \in Image /\ n < 3 /\ n' = n
 \E f \in [1..2 -> (1..2) \cup Bad] : ${STAY}
 PrintT(CHOOSE k \in 1..2 : k >= n) /\ ${STAY}
@@ -114,6 +118,11 @@ PrintT("at " \o ToString(At(n))) /\ ${STAY}`);
 /** TLC has an error, which a check skips. */
 export const SKIPPED_STEPS = rowsOf(String.raw`
 (\E k \in 1..n : At(k) > 0) /\ ${STAY}
+(n > 0 \/ At(n) > 0) /\ ${STAY}
+(TRUE \/ At(n) > 0) /\ ${STAY}
+(IF x = 0 THEN \E k \in 1..n : At(k) > 0 ELSE TRUE) /\ ${STAY}
+(CASE x = 0 -> n > 0 \/ At(n) > 0) /\ ${STAY}
+[j \in 1..2 |-> \E k \in 1..n : Ok(k)][1] /\ ${STAY}
 Assert(TRUE, <<"at", At(n)>>) /\ ${STAY}`);
 
 /** TLC has a step, with a value that the translation takes for an error. The type of a range lacks that value. */

@@ -10,6 +10,7 @@ import {
   at,
   attempt,
   flattened,
+  isVariable,
   open,
   reaches,
   type Scope,
@@ -53,7 +54,6 @@ function pickFrom<T>({ sets, ways }: Choice<T>, span: Span, rest: (value: T) => 
   return when(evaluationOf(skippedByLoop(sets)), span, () => either(blocks, span));
 }
 
-const isVariable = (expr: Expr): boolean => expr.kind === "call" && expr.target.kind === "variable";
 const isOfStep = (expr: Expr): boolean =>
   ["prime", "unchanged", "box", "angle"].includes(expr.kind === "unary" ? expr.operator : expr.kind);
 

@@ -1,16 +1,19 @@
 import type { Expr, ExprNode } from "../../../tla/core.js";
+import { isTestBeforeAssertion } from "../../../tla/evaluate/choices.js";
 import { draft } from "./draft.js";
 import { bindings, setsOf, translateValue } from "./expressions.js";
 import { type Quantifier, quantify } from "./relations.js";
-import { at, open, type Scope } from "./scope.js";
+import { at, attempt, isComputedOnce, open, type Scope } from "./scope.js";
 import { isInOrder, quantifyStrictly, skippedByLoop } from "./strict.js";
 import { and, implies, not, or } from "./text.js";
+import { Untranslatable } from "./translation.js";
 import type { Value } from "./value.js";
 import { areSafe, asSet, boolean, evaluationOf, only, textOf } from "./values.js";
 
 /* The connectives and quantifiers. */
 
 const OPEN_ORDER = "a quantifier whose body is an error for some of its elements";
+const LATER_BRANCH = "a guard `A \\/ B` whose B is an error while A is true, as TLC evaluates both";
 
 /** Where a condition stands. */
 export interface Position {
@@ -18,7 +21,7 @@ export interface Position {
   readonly merging?: Quantifier | undefined;
   /** The claim around it fails unless it has this value. */
   readonly claimed?: boolean | undefined;
-  /** True in a guard, where TLC takes each element of an `\E` as a branch. */
+  /** True in a guard, where TLC takes each part of a `\/` and each element of an `\E` as a branch. */
   readonly isBranching?: boolean | undefined;
 }
 
@@ -35,7 +38,7 @@ export function translateBoolean(given: Expr, outer: Scope, position: Position =
     if (expr.kind === "unary" && expr.operator === "not")
       return negation(translateBoolean(expr.operand, scope, opposite(position)));
     if (expr.kind !== "binary" || expr.operator !== "implies") {
-      const value = only(translateValue(given, outer), "boolean");
+      const value = only(translateValue(given, outer, position.isBranching), "boolean");
       return boolean(textOf(value), value.isSafe);
     }
     const premise = translateBoolean(expr.left, scope, opposite(insideOf(position, false)));
@@ -60,7 +63,8 @@ function insideOf(position: Position, isConjunction: boolean): Position {
   return position.claimed === isConjunction ? position : { ...position, claimed: undefined };
 }
 
-function junction({ kind, items }: ExprNode<"and" | "or">, scope: Scope, position: Position): Value {
+function junction(expr: ExprNode<"and" | "or">, scope: Scope, position: Position): Value {
+  const { kind, items, span } = expr;
   const parts: Value[] = [];
   function* texts(): Iterable<string> {
     for (const item of items) {
@@ -70,7 +74,15 @@ function junction({ kind, items }: ExprNode<"and" | "or">, scope: Scope, positio
     }
   }
   const text = draft.spend((kind === "and" ? and : or)(texts()));
-  return boolean(text, areSafe(parts));
+  const hasBranches = kind === "or" && position.isBranching && !isTestBeforeAssertion(expr) && !isComputedOnce(scope);
+  if (!hasBranches) return boolean(text, areSafe(parts));
+  for (const item of items.slice(parts.length)) {
+    const part = attempt(() => translateBoolean(item, scope, position));
+    if (!(part instanceof Untranslatable)) parts.push(part);
+  }
+  const later = parts.slice(1);
+  const evaluation = areSafe(later) ? "true" : draft.site(evaluationOf(later), span, LATER_BRANCH);
+  return boolean(draft.spend(and([evaluation, text])), areSafe(parts));
 }
 
 /** A quantifier stops at its first witness. If TLC may go on, or take another order, all elements are evaluated. */
@@ -86,7 +98,7 @@ function quantified({ kind, binders, body, span }: ExprNode<Quantifier>, scope: 
   const mayFail = !areSafe([...bodies, ...sets.filter((set) => set.isUnbuilt || set.failsInWays)]);
   const hasTlcOrder = ways.length === 1 && ways.every(({ heads }) => isInOrder(heads)) && !sets.some((set) => set.ways);
   const hasLoop = ways.length > 1 || ways.some(({ heads }) => heads.length > 0);
-  const stopsLikeTlc = hasTlcOrder && (isAll || !position.isBranching);
+  const stopsLikeTlc = hasTlcOrder && (isAll || !position.isBranching || isComputedOnce(scope));
   const mayMissError = hasLoop && mayFail && !stopsLikeTlc && position.claimed !== isAll;
   const loop = mayMissError
     ? draft.site(quantifyStrictly(kind, ways, isMerged), span, OPEN_ORDER)

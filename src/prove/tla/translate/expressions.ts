@@ -63,7 +63,9 @@ export const OVERLAP = "a `CASE` in which several arms apply";
 /** The last value of each argument. Without it, nested calls take exponential time. */
 const argumentValues = new WeakMap<object, Pick<Scope, "now" | "next"> & { readonly value: Value }>();
 
-export function translateValue(expr: Expr, scope: Scope): Value {
+/** @param isBranching as in `Position` */
+export function translateValue(expr: Expr, scope: Scope, isBranching = false): Value {
+  if (isBranching) return translateAnew(expr, scope, true);
   const { names, now, next } = scope;
   const argument = expr.kind === "call" && expr.args.length === 0 ? names.get(expr.target) : undefined;
   if (argument === undefined || now.size === 0) return translateAnew(expr, scope);
@@ -73,7 +75,7 @@ export function translateValue(expr: Expr, scope: Scope): Value {
   return value;
 }
 
-function translateAnew(given: Expr, outer: Scope): Value {
+function translateAnew(given: Expr, outer: Scope, isBranching = false): Value {
   return at(given.span, outer, () => {
     const { expr, scope, definition } = open(given, outer);
     if (expr.kind === "choose" && !expr.binder.set && definition?.parameters.length === 0 && !definition.isInLet) {
@@ -85,7 +87,7 @@ function translateAnew(given: Expr, outer: Scope): Value {
       const fold = asFold(definition, definition.parameters, { expr, scope });
       if (fold !== undefined) return scope.globals.folded({ expr: given, scope: outer }) ?? fold;
     }
-    const value = attempt(() => at(expr.span, scope, () => valueOfNode(expr, scope)));
+    const value = attempt(() => at(expr.span, scope, () => valueOfNode(expr, scope, isBranching)));
     if (value instanceof Untranslatable) {
       const folded = value instanceof Unassigned ? undefined : scope.globals.folded({ expr: given, scope: outer });
       if (folded === undefined) throw value;
@@ -137,7 +139,7 @@ export function bindings(binders: readonly Binder[], scope: Scope, sets: readonl
   });
 }
 
-function valueOfNode(expr: Expr, scope: Scope): Value {
+function valueOfNode(expr: Expr, scope: Scope, isBranching: boolean): Value {
   const { globals } = scope;
   const value = (inner: Expr): Value => translateValue(inner, scope);
   switch (expr.kind) {
@@ -159,15 +161,15 @@ function valueOfNode(expr: Expr, scope: Scope): Value {
     case "or":
     case "forall":
     case "exists":
-      return translateBoolean(expr, scope);
+      return translateBoolean(expr, scope, { isBranching });
     case "unary":
       return valueOfUnary(expr, scope);
     case "binary":
-      return valueOfBinary(expr, scope);
+      return valueOfBinary(expr, scope, isBranching);
     case "if":
-      return valueOfIf(expr, scope);
+      return valueOfIf(expr, scope, isBranching);
     case "case":
-      return valueOfCase(expr, scope);
+      return valueOfCase(expr, scope, isBranching);
     case "choose":
     case "filter": {
       const set = setIn(expr.binder, scope);
@@ -208,27 +210,33 @@ function valueOfNode(expr: Expr, scope: Scope): Value {
     case "function":
       return valueOfFunction(expr, scope);
     case "apply":
-      return valueOfApplication(expr, scope);
+      return valueOfApplication(expr, scope, isBranching);
     case "except":
       return expr.updates.reduce(
         (f, update) =>
           except(f, update.path.map(value), (old) => translateValue(update.value, bind(scope, [update.old], [old]))),
         value(expr.function),
       );
-    case "box":
-      return boolean(or([unchanged(expr.subscript, scope), translateCondition(expr.action, scope)]));
-    case "angle":
-      return boolean(and([translateCondition(expr.action, scope), not(unchanged(expr.subscript, scope))]));
+    case "box": {
+      const action = translateBoolean(expr.action, scope, { isBranching });
+      const text = or([unchanged(expr.subscript, scope), truthOf(action)]);
+      return boolean(and([evaluationOf(isBranching ? [action] : []), text]));
+    }
+    case "angle": {
+      const action = translateCondition(expr.action, scope, { isBranching });
+      return boolean(and([action, not(unchanged(expr.subscript, scope))]));
+    }
     default:
       return refuse(expr.kind === "unsupported" ? expr.what : "a temporal formula at this place");
   }
 }
 
-function valueOfIf(expr: ExprNode<"if">, scope: Scope): Value {
+function valueOfIf(expr: ExprNode<"if">, scope: Scope, isBranching: boolean): Value {
   const condition = translateBoolean(expr.condition, scope);
   const text = truthOf(condition);
-  if (text === "true" || text === "false") return translateValue(text === "true" ? expr.then : expr.else, scope);
-  const [ifTrue, ifFalse] = [translateValue(expr.then, scope), translateValue(expr.else, scope)];
+  const arm = (inner: Expr): Value => translateValue(inner, scope, isBranching);
+  if (text === "true" || text === "false") return arm(text === "true" ? expr.then : expr.else);
+  const [ifTrue, ifFalse] = [arm(expr.then), arm(expr.else)];
   const value = choice(
     text,
     () => ifTrue,
@@ -317,9 +325,9 @@ const BINARY = {
   functionSet,
 } satisfies Record<string, (a: Value, b: Value) => Value>;
 
-function valueOfBinary(expr: ExprNode<"binary">, scope: Scope): Value {
+function valueOfBinary(expr: ExprNode<"binary">, scope: Scope, isBranching: boolean): Value {
   const { operator, left, right } = expr;
-  if (operator === "implies") return translateBoolean(expr, scope);
+  if (operator === "implies") return translateBoolean(expr, scope, { isBranching });
   if (operator === "compose" || operator === "leadsTo") return refuse(operator === "compose" ? "`\\cdot`" : "`~>`");
   return BINARY[operator](translateValue(left, scope), translateValue(right, scope));
 }
@@ -331,13 +339,13 @@ export function exclude(a: string, b: string): boolean {
 }
 
 /** TLA+ does not say which arm is taken, so all that apply must agree. */
-function valueOfCase(expr: ExprNode<"case">, scope: Scope): Value {
+function valueOfCase(expr: ExprNode<"case">, scope: Scope, isBranching: boolean): Value {
   const arms = expr.arms.flatMap((arm) => {
     const guard = translateCondition(arm.guard, scope);
-    return guard === "false" ? [] : [{ guard, value: translateValue(arm.value, scope) }];
+    return guard === "false" ? [] : [{ guard, value: translateValue(arm.value, scope, isBranching) }];
   });
   const from = ([arm, ...later]: typeof arms): Value => {
-    if (arm === undefined) return expr.other ? translateValue(expr.other, scope) : failure();
+    if (arm === undefined) return expr.other ? translateValue(expr.other, scope, isBranching) : failure();
     const differs = (value: Value) => (clashOf(value.type, arm.value.type) ? "true" : not(equal(value, arm.value)));
     const isOpen = or(
       later.filter(({ guard }) => !exclude(guard, arm.guard)).map(({ guard, value }) => and([guard, differs(value)])),
@@ -353,11 +361,11 @@ function valueOfCase(expr: ExprNode<"case">, scope: Scope): Value {
   return from(arms);
 }
 
-function partsOfFunction({ binders, body }: ExprNode<"function">, scope: Scope) {
+function partsOfFunction({ binders, body }: ExprNode<"function">, scope: Scope, isBranching = false) {
   const sets = setsOf(binders, scope);
   const valueAt = (key: Value): Value => {
     const keys = sets.length > 1 ? sets.map((_, i) => apply(key, numeral(i + 1))) : [key];
-    return translateValue(body, bindAll(binders, keys, scope));
+    return translateValue(body, bindAll(binders, keys, scope), isBranching);
   };
   return { domain: sets.length > 1 ? product(sets) : (sets[0] as Value), valueAt };
 }
@@ -369,7 +377,7 @@ function valueOfFunction(expr: ExprNode<"function">, scope: Scope): Value {
 }
 
 /** A function that is written out is not built, so it may be recursive, or have an infinite domain. */
-function valueOfApplication(expr: ExprNode<"apply">, scope: Scope): Value {
+function valueOfApplication(expr: ExprNode<"apply">, scope: Scope, isBranching: boolean): Value {
   const f = open(expr.function, scope);
   const known =
     f.expr.kind === "call" && f.expr.args.length === 0 && f.expr.target.kind === "definition"
@@ -379,7 +387,7 @@ function valueOfApplication(expr: ExprNode<"apply">, scope: Scope): Value {
   const key = translateValue(expr.key, scope);
   if (f.expr.kind !== "function") return apply(translateValue(expr.function, scope), key);
   if (key.type.length === 0) return key;
-  const { domain, valueAt } = partsOfFunction(f.expr, f.scope);
+  const { domain, valueAt } = partsOfFunction(f.expr, f.scope, isBranching);
   const fold = f.definition?.body === f.expr && applyAsFold(f.definition, f.scope, key, domain);
   if (fold) return fold;
   // This ends a recursion on a number with constant bounds.

@@ -35,6 +35,8 @@ export interface Scope {
   readonly now: State;
   readonly next: State;
   readonly depth: number;
+  /** The last definition on the way here that has no parameters, and is in no `LET`. */
+  readonly closed?: Definition;
 }
 
 export interface Term<E extends Expr = Expr> {
@@ -118,7 +120,7 @@ function meaningOf({ target, args, span }: ExprNode<"call">, scope: Scope): Term
   if (body.kind === "native")
     return { expr: { ...body, args: args.slice(args.length - body.args.length), span }, scope };
   if (ignoresOverride(target, scope.globals)) return { expr: { kind: "native", module, name, args, span }, scope };
-  return enter(target, scope);
+  return enter(target, args.length > 0 || target.isInLet ? scope : { ...scope, closed: target });
 }
 
 /** Returns the items of nested conjunctions or tuples. */
@@ -139,6 +141,13 @@ export function reaches(root: Term, test: (expr: Expr) => boolean): boolean {
       if (known !== undefined && "expr" in known) terms.add(known);
     }
   return false;
+}
+
+export const isVariable = (expr: Expr): boolean => expr.kind === "call" && expr.target.kind === "variable";
+
+/** True inside a constant definition. TLC keeps only its value, so it has no branches in a guard. */
+export function isComputedOnce(scope: Scope): boolean {
+  return scope.closed !== undefined && !reaches({ expr: scope.closed.body, scope }, isVariable);
 }
 
 export const asserts = (term: Term) => reaches(term, (expr) => expr.kind === "native" && expr.name === "Assert");
