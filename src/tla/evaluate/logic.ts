@@ -5,7 +5,7 @@ import { loops } from "./binders.js";
 import { withAllBranches } from "./choices.js";
 import { keptTruth, truth, value } from "./compile.js";
 import { type Code, type Context, failing, located, type Test } from "./context.js";
-import { inclusion, membership } from "./membership.js";
+import { inclusion, membership } from "./membership/membership.js";
 import { underPrime } from "./names.js";
 import { comparison, isComparison } from "./natives.js";
 import { logged } from "./reads.js";

@@ -33,6 +33,13 @@ export const FAILING = rowsOf(String.raw`
 0 \in UNION {{0}, Image}
 1 \in UNION {{At(k)} : k \in 1..n}
 1 \in Valid
+1 \in (1..n) \cap {k \in Nat : Ok(k)}
+1 \in {k \in Nat : Ok(k)} \cap UNION {{j} : j \in 1..n}
+1 \notin {1, n} \ {k \in Nat : Ok(k)}
+<<1>> \in {<<1>>, <<n>>} \cap Seq({k \in Nat : Ok(k)})
+1 \in {k \in 1..3 : k > n \/ At(k) > 0}
+1 \in {k \in {1, Nil} : n = 2 \/ k > 0}
+1 \in {k \in 1..n : k \in {j \in Nat : Ok(j)}}
 1 \in {k \in {1, n} : Ok(k)}
 3 \notin {k \in 1..2 : k \div (3 - n) > 0}
 1 \in {k \in UNION {{j} : j \in 1..n} : Ok(k)}
@@ -94,6 +101,11 @@ export const TRUE = rowsOf(String.raw`
 \E k \in 1..n : Ok(k)
 [k \in 1..n |-> At(k)][1] = 1
 ENABLED (Settled /\ x' = 0)
+{1} \in {s \in kSubset(1, 1..n) : s = {1} \/ Ok(n)}
+<<>> \in {s \in SeqOf(1..n, 1) : s = <<>> \/ Ok(n)}
+{} \in {s \in [a |-> SUBSET {n}].a : s = {} \/ Ok(n)}
+{} \in {{}} \cap {s \in SUBSET {n} : s = {} \/ Ok(n)}
+1 \in {k \in 0..(n + 100000000) : k \notin {n, x}}
 LET unused == At(n) IN n = 3 \/ unused > 0`);
 
 export const FAILING_STEPS = rowsOf(String.raw`

@@ -9,18 +9,7 @@ import { callNative } from "./library.js";
 import { evaluationOfPrinted } from "./printed.js";
 import { applyAsFold, asFold, isRecursive } from "./recursion.js";
 import { crossWays, elementTypeOf, equal, mapWays, printSet } from "./relations.js";
-import {
-  asserts,
-  at,
-  attempt,
-  bind,
-  flattened,
-  nameOf,
-  open,
-  primed,
-  type Scope,
-  Unassigned,
-} from "./scope.js";
+import { asserts, at, attempt, bind, flattened, nameOf, open, primed, type Scope, Unassigned } from "./scope.js";
 import {
   difference,
   filtered,

@@ -2,7 +2,8 @@ import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Expr } from "../../core.js";
 import { is, part, type Term, type TermOf } from "../../evaluate/index.js";
-import { withParts } from "../../evaluate/membership.js";
+import { sievedBy } from "../../evaluate/membership/hidden-errors.js";
+import { withParts } from "../../evaluate/membership/membership.js";
 import { BINARY, unionOf } from "../../evaluate/sets.js";
 import { recordSet, subsets as subsetsOfValue, unionAll, type Value } from "../../values/index.js";
 import { ALWAYS, type Guarded, type Node, not } from "../terms/index.js";
@@ -114,6 +115,8 @@ function byParts(given: Term, frame: Frame, isNamed: boolean): Member | undefine
       not(test(element));
   if (is(term, "filter")) return term.expr.binder.set && both(of(term.expr.binder.set), conditionOf(term, frame));
   const { operator, left, right } = term.expr;
+  const sieved = sievedBy(term, frame.context);
+  if (sieved !== undefined) run.map(elementsIn(run, frame.lazy(part(term, sieved.list))), of(sieved.sieve));
   if (operator === "union") return outside(both(outside(of(left)), outside(of(right))));
   if (operator === "difference") return both(of(left), outside(of(right)));
   return operator === "intersection" ? both(of(left), of(right)) : undefined;

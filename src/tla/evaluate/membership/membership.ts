@@ -1,16 +1,15 @@
-import { catchFault } from "../../engine/transition-system.js";
-import type { Expr } from "../core.js";
-import { contains, forEach, isSubset, UNSET, type Value } from "../values/index.js";
-import { armsOf } from "./arms.js";
-import { isSmall, patternOf, patternsOf } from "./binders.js";
-import { childrenOf } from "./children.js";
-import { lazy, truth, value } from "./compile.js";
-import { type Cell, type Code, type Context, located, type Test } from "./context.js";
-import { reportingLookUps } from "./environment.js";
-import { is, part, type Term, type TermOf } from "./scope.js";
-import { isLazy } from "./sets.js";
-import { Trait } from "./summary.js";
-import { placeOf, resolve } from "./unfold.js";
+import { catchFault } from "../../../engine/transition-system.js";
+import type { Expr } from "../../core.js";
+import { contains, forEach, isSubset, UNSET, type Value } from "../../values/index.js";
+import { patternOf } from "../binders.js";
+import { lazy, truth, value } from "../compile.js";
+import { type Cell, type Code, type Context, located, type Test } from "../context.js";
+import { reportingLookUps } from "../environment.js";
+import { is, part, type Term, type TermOf } from "../scope.js";
+import { isLazy } from "../sets.js";
+import { Trait } from "../summary.js";
+import { placeOf, resolve } from "../unfold.js";
+import { mayHideError, sievedBy } from "./hidden-errors.js";
 
 /*
  * `\in` and `\subseteq`. A union, difference or filter on the right side is tested part by part, and not built. As in
@@ -25,9 +24,6 @@ interface Operand {
   readonly cell: Cell;
 }
 
-const ARITHMETIC: ReadonlySet<string> = new Set(["+", "-", "*", "<", ">", "<=", ">=", "\\leq", "\\geq"]);
-const CONNECTIVES: ReadonlySet<string> = new Set(["and", "or", "not", "implies", "equal", "unequal", "prime"]);
-
 /** Entries of the table in which a test against a constant set keeps its true results. */
 const KEPT_BITS = 12;
 
@@ -37,67 +33,6 @@ function hasValue(set: Term, context: Context): boolean {
     () => lazy(set, context)() !== UNSET,
     () => false,
   );
-}
-
-/** True if a term only computes with numbers and compares them, and is defined for all of them. */
-function isArithmetic(given: Term, context: Context): boolean {
-  const term = resolve(given, context);
-  const { expr } = term;
-  if (expr.kind === "integer") return true;
-  if (expr.kind === "call") return expr.target.kind !== "definition";
-  const areOperands = () => childrenOf(expr).every((child) => isArithmetic(part(term, child), context));
-  if (expr.kind !== "native") return CONNECTIVES.has("operator" in expr ? expr.operator : expr.kind) && areOperands();
-  const [, right] = expr.args;
-  const divisor = right && ["%", "\\div"].includes(expr.name) ? resolve(part(term, right), context).expr : undefined;
-  return (ARITHMETIC.has(expr.name) || (divisor?.kind === "integer" && divisor.value > 0)) && areOperands();
-}
-
-/** True if TLC has the set as a list or an interval, and it is no huge constant. */
-function isListed(given: Term, context: Context): boolean {
-  const term = resolve(given, context);
-  const { expr } = term;
-  const listed = (each: Expr | undefined): boolean => each === undefined || isListed(part(term, each), context);
-  switch (expr.kind) {
-    case "binary":
-      if (expr.operator === "union") return listed(expr.left) && listed(expr.right);
-      if (expr.operator === "intersection") return listed(expr.left) || listed(expr.right);
-      return expr.operator === "difference" && listed(expr.left);
-    case "filter":
-      return listed(expr.binder.set);
-    case "if":
-    case "case":
-      return armsOf(expr).every(listed);
-    case "unary":
-      return expr.operator === "unionAll" ? hasOnlyLists(part(term, expr.operand), context) : !isLazy(term, context);
-    case "product":
-    case "recordSet":
-      return false;
-    default:
-      if (!context.run.analysis.isFixed(term)) return expr.kind !== "native" || expr.name !== "Seq";
-      return catchFault(
-        () => isSmall(lazy(term, context)(), context),
-        () => true,
-      );
-  }
-}
-
-/** True if TLC has a set of sets as a list of lists. */
-function hasOnlyLists(given: Term, context: Context): boolean {
-  const term = resolve(given, context);
-  const isList = (set: Term): boolean => !isLazy(set, context) && isListed(set, context);
-  if (is(term, "set")) return term.expr.items.every((item) => isList(part(term, item)));
-  if (!is(term, "image")) return isList(term);
-  const { scope } = patternsOf(term.expr.binders, term, context).at(-1) ?? term;
-  return isList({ expr: term.expr.body, scope });
-}
-
-/** True if TLC tests all elements of a filter, and may meet an error that the test of one element would miss. */
-function mayHideError(filter: TermOf<"filter">, context: Context): boolean {
-  const { binder, body } = filter.expr;
-  if (binder.set === undefined || !isListed(filter, context)) return false;
-  const base = resolve(part(filter, binder.set), context).expr;
-  const isInterval = base.kind === "native" && base.name === "..";
-  return !isInterval || !isArithmetic({ expr: body, scope: patternOf(binder, filter, context).scope }, context);
 }
 
 /** Returns the filter or operation that a set names. Undefined if the set is best tested by its value. */
@@ -137,10 +72,27 @@ function byParts(given: Term, context: Context, isNamed: boolean, operands: Oper
   if (is(term, "filter")) return undefined;
   const { operator } = term.expr;
   if (operator !== "union" && operator !== "intersection" && operator !== "difference") return undefined;
+  const sieved = sievedBy(term, context);
+  if (sieved !== undefined) operands.push(testOfAll(part(term, sieved.list), of(sieved.sieve), context));
   const [left, right] = [of(term.expr.left), of(term.expr.right)];
   if (operator === "union") return (element) => left(element) || right(element);
   const isInRight = operator === "intersection";
   return (element) => left(element) && right(element) === isInRight;
+}
+
+/** Tests each element of a list, only for the errors of the test. */
+function testOfAll(list: Term, test: Member, context: Context): Operand {
+  const elements = lazy(list, context);
+  const visit = (element: Value): boolean => {
+    test(element);
+    return true;
+  };
+  const code = (): Value => {
+    const set = elements();
+    forEach(context.run.heap, set, visit);
+    return set;
+  };
+  return { code, cell: context.frame.add() };
 }
 
 function memberOf(set: Term, context: Context, isNamed: boolean, operands: Operand[]): Member {
