@@ -106,6 +106,7 @@ ENABLED (Settled /\ x' = 0)
 {} \in {s \in [a |-> SUBSET {n}].a : s = {} \/ Ok(n)}
 {} \in {{}} \cap {s \in SUBSET {n} : s = {} \/ Ok(n)}
 1 \in {k \in 0..(n + 100000000) : k \notin {n, x}}
+ENABLED ((n > 0 \/ 1 = CHOOSE k \in 1..n : TRUE) /\ x' = 0)
 LET unused == At(n) IN n = 3 \/ unused > 0`);
 
 export const FAILING_STEPS = rowsOf(String.raw`
@@ -131,6 +132,7 @@ PrintT("at " \o ToString(At(n))) /\ ${STAY}`);
 export const SKIPPED_STEPS = rowsOf(String.raw`
 (\E k \in 1..n : At(k) > 0) /\ ${STAY}
 (n > 0 \/ At(n) > 0) /\ ${STAY}
+(n > 0 \/ 2 = CHOOSE k \in 1..2 : k >= n) /\ ${STAY}
 (TRUE \/ At(n) > 0) /\ ${STAY}
 (IF x = 0 THEN \E k \in 1..n : At(k) > 0 ELSE TRUE) /\ ${STAY}
 (CASE x = 0 -> n > 0 \/ At(n) > 0) /\ ${STAY}

@@ -169,6 +169,15 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
     "fails",
     { ...everyN("N > 0"), next: "(TRUE \\/ (x = 0 /\\ Assert(N < 10, 0))) /\\ x' = x", inv: "x = 0" },
   ],
+  "an error in a later branch of a test of a new value": [
+    "fails",
+    {
+      ...everyN("N > 0 VARIABLE y"),
+      init: "x = 0 /\\ y = 0",
+      next: "x' = x /\\ (x' = 0 \\/ [k \\in 1..9 |-> TRUE][N]) /\\ y' = y",
+      inv: "x = 0",
+    },
+  ],
   "a subset whose sample lacks an element": [
     "fails",
     {

@@ -2,8 +2,9 @@ import type { Expr, ExprNode } from "../../../tla/core.js";
 import { isTestBeforeAssertion } from "../../../tla/evaluate/choices.js";
 import { draft } from "./draft.js";
 import { bindings, setsOf, translateValue } from "./expressions.js";
+import { evaluationOfPrinted } from "./printed.js";
 import { type Quantifier, quantify } from "./relations.js";
-import { at, attempt, isComputedOnce, open, type Scope } from "./scope.js";
+import { at, attempt, isComputedOnce, open, reaches, type Scope } from "./scope.js";
 import { isInOrder, quantifyStrictly, skippedByLoop } from "./strict.js";
 import { and, implies, not, or } from "./text.js";
 import { Untranslatable } from "./translation.js";
@@ -76,13 +77,17 @@ function junction(expr: ExprNode<"and" | "or">, scope: Scope, position: Position
   const text = draft.spend((kind === "and" ? and : or)(texts()));
   const hasBranches = kind === "or" && position.isBranching && !isTestBeforeAssertion(expr) && !isComputedOnce(scope);
   if (!hasBranches) return boolean(text, areSafe(parts));
-  for (const item of items.slice(parts.length)) {
-    const part = attempt(() => translateBoolean(item, scope, position));
-    if (!(part instanceof Untranslatable)) parts.push(part);
-  }
-  const later = parts.slice(1);
-  const evaluation = areSafe(later) ? "true" : draft.site(evaluationOf(later), span, LATER_BRANCH);
-  return boolean(draft.spend(and([evaluation, text])), areSafe(parts));
+  const later = and(items.slice(1).map((item, i) => evaluationOfBranch(item, scope, position, parts[i + 1])));
+  if (later === "true") return boolean(text, areSafe(parts));
+  return boolean(draft.spend(and([draft.site(later, span, LATER_BRANCH), text])));
+}
+
+/** The value of the branch may not matter, so a `CHOOSE` in it may have several candidates, as in a message. */
+function evaluationOfBranch(expr: Expr, scope: Scope, position: Position, known: Value | undefined): string {
+  const value = known ?? attempt(() => translateBoolean(expr, scope, position));
+  if (value instanceof Untranslatable) return evaluationOfPrinted(expr, scope);
+  const mayBeOpen = !value.isSafe && reaches({ expr, scope }, ({ kind }) => kind === "choose");
+  return mayBeOpen ? evaluationOfPrinted(expr, scope) : evaluationOf([value]);
 }
 
 /** A quantifier stops at its first witness. If TLC may go on, or take another order, all elements are evaluated. */

@@ -32,6 +32,10 @@ function evaluationOfParts(expr: Expr, scope: Scope): string {
     case "record":
     case "set":
       return and(childrenOf(expr).map((part) => evaluationOfPrinted(part, scope)));
+    case "binary": {
+      const operands = expr.operator === "implies" ? [expr.left] : [expr.left, expr.right];
+      return and(operands.map((part) => evaluationOfPrinted(part, scope)));
+    }
     case "apply":
       return evaluationOfPrinted(expr.key, scope);
     case "if":
