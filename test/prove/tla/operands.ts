@@ -107,6 +107,7 @@ ENABLED (Settled /\ x' = 0)
 {} \in {{}} \cap {s \in SUBSET {n} : s = {} \/ Ok(n)}
 1 \in {k \in 0..(n + 100000000) : k \notin {n, x}}
 ENABLED ((n > 0 \/ 1 = CHOOSE k \in 1..n : TRUE) /\ x' = 0)
+1 \in {k \in 1..40 : k < n /\ \A s \in SUBSET (1..k) : 0 \notin s}
 LET unused == At(n) IN n = 3 \/ unused > 0`);
 
 export const FAILING_STEPS = rowsOf(String.raw`

@@ -8,7 +8,7 @@ import { lazy } from "../compile.js";
 import { type Cell, type Context, Frame, guarded } from "../context.js";
 import { is, part, type Term, type TermOf } from "../scope.js";
 import { isLazy } from "../sets.js";
-import { Level } from "../summary.js";
+import { COSTLY, Level } from "../summary.js";
 import { resolve } from "../unfold.js";
 
 /*
@@ -53,6 +53,16 @@ function hasOnlyIntegers(given: Term, context: Context): boolean {
   );
 }
 
+/** True for a small term, and for an entry of a constant function on a list. */
+function isCheap(term: Term, context: Context): boolean {
+  const { analysis } = context.run;
+  if (analysis.facts(term).size < COSTLY) return true;
+  if (!is(term, "apply") || !isCheap(part(term, term.expr.key), context)) return false;
+  const f = resolve(part(term, term.expr.function), context);
+  if (!is(f, "function") || !analysis.isFixed(f)) return false;
+  return f.expr.binders.every(({ set }) => set !== undefined && isListed(part(f, set), context));
+}
+
 /** Like `isDefined`, by evaluation. False if the term reads more than constants and the element of a constant list. */
 function isDefinedByTrial(term: Term, kind: Kind | undefined, { set, cell }: Element, context: Context): boolean {
   const { run } = context;
@@ -62,6 +72,8 @@ function isDefinedByTrial(term: Term, kind: Kind | undefined, { set, cell }: Ele
   analysis.addFree(term, new Set(), cells);
   const readsElement = cells.delete(cell);
   if (cells.size > 0 || (readsElement && !(analysis.isFixed(set) && isListed(set, context)))) return false;
+  // The condition may guard a costly term against most elements.
+  if (readsElement && !isCheap(term, context)) return false;
   const code = lazy(term, context);
   const hasKind = (): boolean => {
     const result = code();
