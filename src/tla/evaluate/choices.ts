@@ -89,7 +89,7 @@ function assertingOf(spec: Spec): Asserting {
 }
 
 /** Returns all that each parameter, and each name that an instance replaces, can stand for. */
-function meaningsIn(exprs: readonly Expr[]): ReadonlyMap<unknown, readonly Expr[]> {
+export function meaningsIn(exprs: readonly Expr[]): ReadonlyMap<unknown, readonly Expr[]> {
   const meanings = new Map<unknown, Expr[]>();
   const add = (name: unknown, meaning: Expr) => cached(meanings, name, (): Expr[] => []).push(meaning);
   // Any `LAMBDA` may be the operator that these are passed to.

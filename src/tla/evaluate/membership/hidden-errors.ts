@@ -10,13 +10,12 @@ import { is, part, type Term, type TermOf } from "../scope.js";
 import { isLazy } from "../sets.js";
 import { COSTLY, Level } from "../summary.js";
 import { resolve } from "../unfold.js";
+import { mayBeUnlisted, operatorOf } from "./origins.js";
 
 /*
  * TLC tests all elements of a filtered list. A test of one element is faster, but can miss an error. It is taken if
  * the condition cannot fail, as long as numbers stay in range and other names have the kinds that their uses need.
  */
-
-const UNLISTED: ReadonlySet<string> = new Set(["Seq", "SeqOf", "kSubset"]);
 
 /** An operator that has a value for all operands of these kinds. The last kind is also that of further operands. */
 type Signature = readonly [names: string, result: Kind, operands: readonly (Kind | undefined)[]];
@@ -42,9 +41,6 @@ interface Element extends Pattern {
   readonly set: Term;
 }
 
-const operatorOf = (expr: Expr): string =>
-  expr.kind === "native" ? expr.name : "operator" in expr ? expr.operator : expr.kind;
-
 function hasOnlyIntegers(given: Term, context: Context): boolean {
   const term = resolve(given, context);
   if (!is(term, "binary")) return ["..", "Nat", "Int"].includes(operatorOf(term.expr));
@@ -59,7 +55,10 @@ function isCheap(term: Term, context: Context): boolean {
   if (analysis.facts(term).size < COSTLY) return true;
   if (!is(term, "apply") || !isCheap(part(term, term.expr.key), context)) return false;
   const f = resolve(part(term, term.expr.function), context);
-  if (!is(f, "function") || !analysis.isFixed(f)) return false;
+  return is(f, "function") && analysis.isFixed(f) && hasListedKeys(f, context);
+}
+
+function hasListedKeys(f: TermOf<"function">, context: Context): boolean {
   return f.expr.binders.every(({ set }) => set !== undefined && isListed(part(f, set), context));
 }
 
@@ -100,6 +99,7 @@ function isDefinedByForm(term: Term, kind: Kind | undefined, element: Element, c
   if (expr.kind === "call") {
     if (expr.target.kind !== "parameter") return expr.target.kind === "variable";
     const binding = scope.get(expr.target);
+    if (binding.kind === "cell" && binding.mayFail) return false;
     if (kind === undefined || binding.kind !== "cell" || binding.cell !== element.cell) return true;
     return kind === "integer" && hasOnlyIntegers(element.set, context);
   }
@@ -154,19 +154,23 @@ function isListed(given: Term, context: Context): boolean {
     case "if":
     case "case":
       return armsOf(expr).every(listed);
-    case "unary":
-      return expr.operator === "unionAll" ? hasOnlyLists(part(term, expr.operand), context) : !isLazy(term, context);
-    case "product":
-    case "recordSet":
-      return false;
-    default:
-      if (expr.kind === "native" && UNLISTED.has(expr.name)) return false;
-      if (is(term, "apply") && !entriesOf(term, context).every((entry) => isListed(entry, context))) return false;
+    case "unary": {
+      const operand = resolve(part(term, expr.operand), context);
+      if (expr.operator === "unionAll") return hasOnlyLists(operand, context);
+      if (expr.operator === "prime") return isListed(operand, context);
+      if (expr.operator !== "domain" || !is(operand, "function")) return !isLazy(term, context);
+      return context.run.analysis.isFixed(operand) || hasListedKeys(operand, context);
+    }
+    default: {
+      const entries = is(term, "apply") ? entriesOf(term, context) : [];
+      if (entries.length === 0 && mayBeUnlisted(expr, context.run.spec)) return false;
+      if (!entries.every((entry) => isListed(entry, context))) return false;
       if (!context.run.analysis.isFixed(term)) return true;
       return catchFault(
         () => isSmall(lazy(term, context)(), context),
         () => true,
       );
+    }
   }
 }
 
