@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { compareLowered } from "../../tla/random/compare-lowered.js";
 import { modelOf, outcomesOf } from "./both-sides.js";
-import { DEFINITIONS, FAILING, FAILING_STEPS, OPEN_STEPS, SKIPPED_STEPS, TRUE } from "./operands.js";
+import { DEFINITIONS, FAILING, FAILING_STEPS, OPEN_STEPS, SKIPPED_STEPS, TRUE, TRUE_IN_CHECK } from "./operands.js";
 
 const module = { definitions: DEFINITIONS, constants: "Nil = Nil" };
 const outcomes = outcomesOf({
   ...module,
-  claims: [...FAILING, ...TRUE],
+  claims: [...FAILING, ...TRUE, ...TRUE_IN_CHECK],
   steps: [...FAILING_STEPS, ...SKIPPED_STEPS, ...OPEN_STEPS],
 });
 
@@ -16,6 +16,10 @@ test.each(FAILING)("evaluates all operands of %s", (claim) => {
 
 test.each(TRUE)("adds no error to %s", (claim) => {
   expect(outcomes(claim)).toEqual({ evaluator: ["true", "true"], translation: ["true", "true"] });
+});
+
+test.each(TRUE_IN_CHECK)("a check adds no error to %s", (claim) => {
+  expect(outcomes(claim).evaluator).toEqual(["true", "true"]);
 });
 
 test.each([...FAILING_STEPS, ...SKIPPED_STEPS, ...OPEN_STEPS])("has an error in the step %s", (step) => {

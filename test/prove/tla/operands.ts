@@ -12,6 +12,9 @@ Valid == {k \in 1..n : Ok(k)}
 Image == {At(k) : k \in 1..n}
 Tier(k) == CASE k > 2 -> 9 [] TRUE -> 0
 Settled == At(1) = 1 \/ At(3) = 1
+RECURSIVE HasEmpty(_, _), HasOne(_, _)
+HasEmpty(S, d) == IF d = 0 THEN {} \in {s \in S : s = {} \/ Ok(n)} ELSE HasEmpty(S, d - 1)
+HasOne(a, d) == IF d = 0 THEN 1 \in {k \in 1..2 : k = 1 \/ a > 0} ELSE HasOne(a, d - 1)
 Start == n \in 2..3 /\ x = 0`;
 
 /** Makes a body too long to be written twice. */
@@ -46,6 +49,12 @@ export const FAILING = rowsOf(String.raw`
 1 \in {k \in Nat \cap UNION {{j} : j \in 1..n} : Ok(k)}
 {} \in UNION {{s \in SUBSET {n} : s = {} \/ Ok(n)}, {{}}}
 {} \in UNION {{s \in SUBSET {k} : s = {} \/ Ok(k)} : k \in 1..n}
+\A S \in {1..n} : 1 \in {k \in S : Ok(k)}
+\A S \in SUBSET (1..n) : 0 \notin {k \in S : Ok(k)}
+\A S \in {{{}, {n}}} : {} \in {s \in S : s = {} \/ Ok(n)}
+HasOne(At(n), 1)
+\A s \in {t \in SUBSET {n} : Ok(n)}, j \in {} : FALSE
+~ENABLED (x' = 0 /\ (x' = 0 \/ At(n) > 0) /\ n < 0)
 1 \in Image
 Valid # {}
 {} # Image
@@ -108,7 +117,20 @@ ENABLED (Settled /\ x' = 0)
 1 \in {k \in 0..(n + 100000000) : k \notin {n, x}}
 ENABLED ((n > 0 \/ 1 = CHOOSE k \in 1..n : TRUE) /\ x' = 0)
 1 \in {k \in 1..40 : k < n /\ \A s \in SUBSET (1..k) : 0 \notin s}
+\A S \in {SUBSET {n}} : {} \in {s \in S : s = {} \/ Ok(n)}
+\A S \in {SUBSET {k} : k \in 1..n} : {} \in {s \in S : s = {} \/ Ok(n)}
+\A r \in {[a |-> SUBSET {n}]} : {} \in {s \in r.a : s = {} \/ Ok(n)}
+HasEmpty(SUBSET {n}, 1)
+~ENABLED (Settled /\ n < 0)
+~ENABLED ((n > 0 \/ 1 = CHOOSE k \in 1..n : TRUE) /\ n < 0)
+ENABLED ((n = 3 \/ At(n) > 0) /\ x' = 0)
+ENABLED (x' = 0 /\ \E k \in 1..n : At(k) > 0)
 LET unused == At(n) IN n = 3 \/ unused > 0`);
+
+/** TLC does not reach the error, but the translation may. */
+export const TRUE_IN_CHECK = rowsOf(String.raw`
+{} \in {s \in Head(<<SUBSET {n}>>) : s = {} \/ Ok(n)}
+{} \in {s \in DOMAIN [t \in SUBSET {n} |-> 0] : s = {} \/ Ok(n)}`);
 
 export const FAILING_STEPS = rowsOf(String.raw`
 \E k \in Image : ${STAY}
@@ -138,6 +160,7 @@ export const SKIPPED_STEPS = rowsOf(String.raw`
 (IF x = 0 THEN \E k \in 1..n : At(k) > 0 ELSE TRUE) /\ ${STAY}
 (CASE x = 0 -> n > 0 \/ At(n) > 0) /\ ${STAY}
 [j \in 1..2 |-> \E k \in 1..n : Ok(k)][1] /\ ${STAY}
+[j \in 1..2 |-> n > 0 \/ (Ok(n) /\ 1 = CHOOSE k \in {1} : TRUE)][1] /\ ${STAY}
 Assert(TRUE, <<"at", At(n)>>) /\ ${STAY}`);
 
 /** TLC has a step, with a value that the translation takes for an error. The type of a range lacks that value. */

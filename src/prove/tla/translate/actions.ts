@@ -54,6 +54,7 @@ function pickFrom<T>({ sets, ways }: Choice<T>, span: Span, rest: (value: T) => 
   return when(evaluationOf(skippedByLoop(sets)), span, () => either(blocks, span));
 }
 
+const isChoice = ({ kind }: Expr): boolean => kind === "or" || kind === "exists";
 const isOfStep = (expr: Expr): boolean =>
   ["prime", "unchanged", "box", "angle"].includes(expr.kind === "unary" ? expr.operator : expr.kind);
 
@@ -81,12 +82,13 @@ export class Solver {
   /**
    * @param variables undefined to store nothing, and go on with `rest`
    * @param now the state before a step; undefined for the initial predicate
+   * @param rest undefined in `ENABLED`, which ends at its first solution
    */
   constructor(
     private readonly variables: Variables | undefined,
     private readonly now: State | undefined,
     private readonly span: Span,
-    private readonly rest: (found: State) => Block = () => [],
+    private readonly rest?: (found: State) => Block,
   ) {}
 
   solve([first, ...todo]: readonly Term[], found: State = new Map()): Block {
@@ -98,7 +100,7 @@ export class Solver {
   }
 
   #finish(found: State): Block {
-    if (this.variables === undefined) return this.rest(found);
+    if (this.variables === undefined) return this.rest?.(found) ?? [];
     const missing = this.variables.all.find((variable) => !found.has(variable));
     if (missing)
       return when(draft.site(ERROR, this.span, `a formula that gives \`${missing.name}\` no value`), this.span);
@@ -137,7 +139,7 @@ export class Solver {
     const guard = hasAssertionInBranch({ expr, scope }, mayAssign)
       ? new Unassigned("an `Assert` beside a choice inside `\\A`", span)
       : attempt(() => translateBoolean(expr, scope, { isBranching }));
-    if (!(guard instanceof Untranslatable)) return when(textOf(guard), span, () => go([]), guard.isSafe);
+    if (!(guard instanceof Untranslatable)) return this.#guard({ expr, scope }, guard, () => go([]));
     // A choice from `Nat` is no quantifier, so it may succeed where the condition is refused.
     if (expr.kind === "exists") return this.#pick(choiceOf(expr, scope), span, (inner) => go([expr.body], inner));
     if (!(guard instanceof Unassigned)) throw guard;
@@ -165,6 +167,18 @@ export class Solver {
     const same: Expr = { kind: "unary", operator: "unchanged", operand: expr.subscript, span };
     if (expr.kind === "box") return either([go([expr.action]), go([same])], span);
     return go([expr.action, { kind: "unary", operator: "not", operand: same, span }]);
+  }
+
+  /** `ENABLED` takes the later branches of a guard only if the first true one leads to no solution. */
+  #guard(term: Term, guard: Value, rest: () => Block): Block {
+    const { expr, scope } = term;
+    const { span } = expr;
+    const isInEnabled = this.variables === undefined && this.rest === undefined;
+    const maySkipError = isInEnabled && !guard.isSafe && reaches(term, isChoice) && !asserts(term);
+    if (!maySkipError) return when(textOf(guard), span, rest, guard.isSafe);
+    const first = when(translateCondition(expr, scope), span, rest);
+    const later = when(evaluationOf([guard]), span, () => when("false", span));
+    return either([first, later], span);
   }
 
   #pick<T>(choice: Choice<T>, span: Span, rest: (value: T) => Block): Block {

@@ -4,7 +4,7 @@ import { draft } from "./draft.js";
 import { bindings, setsOf, translateValue } from "./expressions.js";
 import { evaluationOfPrinted } from "./printed.js";
 import { type Quantifier, quantify } from "./relations.js";
-import { at, attempt, isComputedOnce, open, reaches, type Scope } from "./scope.js";
+import { asserts, at, attempt, isComputedOnce, open, reaches, type Scope } from "./scope.js";
 import { isInOrder, quantifyStrictly, skippedByLoop } from "./strict.js";
 import { and, implies, not, or } from "./text.js";
 import { Untranslatable } from "./translation.js";
@@ -82,8 +82,12 @@ function junction(expr: ExprNode<"and" | "or">, scope: Scope, position: Position
   return boolean(draft.spend(and([draft.site(later, span, LATER_BRANCH), text])));
 }
 
-/** The value of the branch may not matter, so a `CHOOSE` in it may have several candidates, as in a message. */
+/**
+ * The value of the branch may not matter, so a `CHOOSE` in it may have several candidates, as in a message. That skips
+ * some parts, so a branch with an `Assert` is evaluated as a whole.
+ */
 function evaluationOfBranch(expr: Expr, scope: Scope, position: Position, known: Value | undefined): string {
+  if (asserts({ expr, scope })) return evaluationOf([known ?? translateBoolean(expr, scope, position)]);
   const value = known ?? attempt(() => translateBoolean(expr, scope, position));
   if (value instanceof Untranslatable) return evaluationOfPrinted(expr, scope);
   const mayBeOpen = !value.isSafe && reaches({ expr, scope }, ({ kind }) => kind === "choose");

@@ -1,6 +1,7 @@
 import {
   evaluationOfAll,
   isPlainTest,
+  listingOf,
   mapWays,
   member,
   printHeads,
@@ -45,7 +46,10 @@ export function inclusion(a: Value, b: Value): Value {
 /** Returns the sets whose errors even a complete loop can miss. A sole set without `ways` is the head of its loop. */
 export function skippedByLoop(sets: readonly Value[]): readonly Value[] {
   const [first, second] = sets;
-  return !second && (!first?.ways || first.failsInWays) ? [] : sets.map(asSet);
+  if (!second && (!first?.ways || first.failsInWays)) return [];
+  // TLC starts to list a set before it finds that a later one is empty.
+  const listed = (set: Value): Value => (set.isUnbuilt ? { ...set, evaluate: () => listingOf(set) } : set);
+  return sets.map(asSet).map((set, i) => (i < sets.length - 1 ? listed(set) : set));
 }
 
 /** Like `quantify`, but evaluates the body for all elements. */
