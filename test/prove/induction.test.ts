@@ -10,8 +10,10 @@ import { BAGS, LISTS, type System, unlessRefused } from "../../src/prove/encode/
 import { Problem } from "../../src/prove/problem.js";
 import { type Solver, withSession } from "../../src/prove/solver/session.js";
 import { and, ge, le, ne, some, substitute, type Term, type Variable } from "../../src/prove/terms/term.js";
+import type { Model } from "../../src/steps/model.js";
 import { dependentLoops, HEAD, readsOfOrder, traps } from "./mailbox-traps.js";
 import { dischargedIn, provableClaims } from "./oracles.js";
+import { overflows, HEAD as WORDS } from "./overflow-traps.js";
 import { sizeTraps } from "./size-traps.js";
 import { AMPLE_SECONDS, ample, testSolver } from "./support.js";
 
@@ -134,13 +136,9 @@ describe("some obligation has a solution", () => {
     expect(isOpen(encode(problemOf(body).modelForEvery("N"), { room: BAGS }))).toBe(true);
   });
 
-  it.each(["x * x", "x * (-x)", "9007199254740000 + x", "-9007199254740000 - x", "sum({x * 2000000, x * 2000001})"])(
-    "for the overflow of %s",
-    (number) => {
-      const { model } = problemOf(`var x: 0..4000000000 = 0  action A { x := (${number}) mod 7 }`);
-      expect(isOpen(encode(model))).toBe(true);
-    },
-  );
+  it.each(overflows)("for the overflow in %s", (body) => {
+    expect(isOpen(encode(new Problem({ text: WORDS + body }).model))).toBe(true);
+  });
 
   it.each([
     ["x = x", "0", "1", false],
@@ -207,10 +205,11 @@ describe("the verdict", () => {
       return { size: { N }, model, symbolic: problem.modelForEvery("N"), induction: attempted(encode(model)) };
     });
     const other = problemOf(body.replace("y + 1", "y + x + 1"));
-    const statusWith = (change: object) =>
-      grantProved(induction, [0, 1], [present(two), { ...present(three), ...change }], ample()).status;
+    const statusWith = (change: object, ...further: Model[]) =>
+      grantProved(induction, [0, 1], [present(two), { ...present(three), ...change }], ample(), further).status;
     expect(statusWith({})).toBe("proved");
     expect(statusWith({ induction: inductionOf(encode(other.model)) })).toBe("undecided");
+    expect(statusWith({}, other.modelForEvery("N"))).toBe("undecided");
     expect(statusWith({ model: other.model })).toBe("undecided");
     expect(statusWith({ symbolic: other.modelForEvery("N") })).toBe("undecided");
     expect(grantProved(induction, [0, 1], [], ample()).status).toBe("undecided");
