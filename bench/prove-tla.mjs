@@ -49,7 +49,9 @@ function protocol(name) {
     const varying = entries.filter(({ constant, value }) => constant === "N" || value.startsWith("{"));
     const family = entries.find(({ value }) => value.startsWith("{{"))?.constant;
     const nodes = entries[0].constant;
-    const assumption = family && String.raw`\A A, B \in ${family} : A \subseteq ${nodes} /\ A \cap B # {}`;
+    const intersect = family && String.raw`\A A, B \in ${family} : A \subseteq ${nodes} /\ A \cap B # {}`;
+    const needsQuorum = readFileSync(join(source, `${name}.tla`), "utf8").includes(`voting_quorum \\in ${family}`);
+    const assumption = needsQuorum ? `${family} # {} /\\ ${intersect}` : intersect;
     const values = entries.map(({ constant, value }) => `${constant} = ${value}`).join("\n");
     const config = `INIT Init\nNEXT Next\nCONSTANTS\n${values}\nINVARIANT ${safety}\n`;
     return [copied(source, name, config, assumption), safety, ...every(...varying.map(({ constant }) => constant))];
