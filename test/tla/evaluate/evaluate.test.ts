@@ -52,6 +52,16 @@ Claim == ${claim}`;
   });
 });
 
+test.each([
+  ["SUBSET {1}", "holds"],
+  ["{{}, {1}}", "fails"],
+])("a filter of a variable with the value %s, which is an error for another element, %s", async (value, status) => {
+  const body = String.raw`Init == x = ${value} /\ y = 0
+Next == UNCHANGED <<x, y>>
+Claim == {} \in {s \in x : s = {} \/ 1 \div y = 1}`;
+  expect((await run(body, `${STEPS} INVARIANT Claim`)).status).toBe(status);
+});
+
 test("actions compose", async () => {
   const body = String.raw`Init == x = 0 /\ y = 0
 Inc == x < 6 /\ x' = x + 1 /\ y' = x

@@ -34,6 +34,12 @@ function originsOfNames(spec: Spec): ReadonlyMap<unknown, readonly Origin[]> {
   const binders = reached.flatMap((expr) => ("binder" in expr ? expr.binder : "binders" in expr ? expr.binders : []));
   for (const binder of binders)
     for (const name of binder.names) origins.set(name, at(binder.isTuple ? 2 : 1, setsOf([binder])));
+  for (const expr of reached) {
+    if (expr.kind !== "binary" || expr.operator !== "equal") continue;
+    const [left] = operatorOf(expr.left) === "prime" ? childrenOf(expr.left) : [expr.left];
+    if (left?.kind === "call" && left.target.kind === "variable")
+      cached(origins, left.target, (): Origin[] => []).push([expr.right, 0]);
+  }
   return origins;
 }
 
