@@ -39,7 +39,7 @@ function copyProject(copy) {
   execFileSync("git", ["init", "--quiet"], { cwd: copy });
 }
 
-/** Returns the first test file that fails. The checks of layout do not count, since a bug can make a line too long. */
+/** Returns the first failure of a test. The checks of layout do not count, since a bug can make a line too long. */
 async function firstFailure(copy, filters, interrupt) {
   const report = join(copy, ".git/report.json");
   rmSync(report, { force: true });
@@ -56,14 +56,15 @@ async function firstFailure(copy, filters, interrupt) {
   const { testResults = [] } = existsSync(report) ? JSON.parse(readFileSync(report, "utf8")) : {};
   const failed = testResults.find((each) => each.status === "failed");
   if (failed === undefined) throw new Error("the tests did not start, or did not end");
-  return relative(copy, failed.name);
+  const [message = failed.message] = failed.assertionResults.flatMap((each) => each.failureMessages);
+  return { file: relative(copy, failed.name), message };
 }
 
 async function testBugs(bugs, copy, interrupt) {
   const run = (...filters) => firstFailure(copy, filters, interrupt);
   const texts = bugs.map((bug) => textWith(bug, copy));
   const failure = await run();
-  if (failure !== undefined) throw new Error(`${failure} fails without a bug`);
+  if (failure !== undefined) throw new Error(`${failure.file} fails without a bug: ${failure.message}`);
   let missed = 0;
   for (const [at, { number, file, effect, test }] of bugs.entries()) {
     const path = join(copy, file);
@@ -71,7 +72,7 @@ async function testBugs(bugs, copy, interrupt) {
     writeFileSync(path, texts[at]);
     const catcher = (test && (await run(...test.split(" ")))) || (await run());
     writeFileSync(path, original);
-    console.log(`${number}\t${file}\t${catcher ? `caught by ${catcher}` : `MISSED: ${effect}`}`);
+    console.log(`${number}\t${file}\t${catcher ? `caught by ${catcher.file}` : `MISSED: ${effect}`}`);
     if (catcher === undefined) missed += 1;
   }
   console.log(`${bugs.length - missed} caught, ${missed} missed`);
