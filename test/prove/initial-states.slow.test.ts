@@ -89,6 +89,12 @@ it.each([
   ["var token: Node -> bool = any  init { when size({n in Node: token[n]}) == 1 }", "N"],
   ["var up: set of Node = any  init { when 2 * size(up) > N }", "N"],
   ["process P(i in Node) { var slot: int in i..N  a: skip }", "N"],
+  [
+    `var owns: Node -> set of 1..K = any
+     init { when forall k in 1..K: exists n in Node: k in owns[n]
+            when forall a, b in Node: a == b or owns[a] intersect owns[b] == {} }`,
+    "N K",
+  ],
   ["assume size(Bad) <= 4", "N Bad"],
   ["const Q: set of set of Node = {Node}  assume forall a, b in Q: a intersect b != {}", "N Q"],
   ["assume size(Bad) < N  var leader: Node in {n in Node: n not in Bad}", "N Bad"],

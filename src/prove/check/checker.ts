@@ -20,6 +20,8 @@ export interface CheckerOptions {
   /** True to drop claims with counts that are not inductive at a small size, without a symbolic answer. */
   readonly isScreening?: boolean | undefined;
   readonly smt?: boolean | undefined;
+  /** The checker of the same spec without found lemmas. Both have the same initial states. */
+  readonly original?: Checker | undefined;
 }
 
 export interface Attempt {
@@ -95,8 +97,9 @@ export class Checker {
     if (!induction.isDischarged(claims)) return grantProved(induction, claims, [], deadline);
     const { system, assumptions } = induction.obligations;
     const sizes = this.options.sizes?.least ?? [];
-    this.#initialStates ??= findInitialStates({ problem, system, assumptions, sizes, solver, deadline });
-    const found = this.#initialStates;
+    const original = this.options.original ?? this;
+    original.#initialStates ??= findInitialStates({ problem, system, assumptions, sizes, solver, deadline });
+    const found = original.#initialStates;
     if (typeof found === "object")
       return { status: "undecided", reason: "some values have no initial state", noInitialState: found };
     const verdict = this.#confirm(attempt, effort);

@@ -52,7 +52,7 @@ export function conditionsOfChoosing(guard: Term, choices: readonly Unknown[], c
       const body = withDefinitions(formula, definitions) ?? false;
       return exists(variables, and(body, ...cuts.map((each) => ge(each, LEAST_CUT))));
     };
-    return functions.length === 0 ? withShape(constantShape) : some(shapesWith(sets).map(withShape));
+    return functions.length === 0 ? withShape(constantShape) : some(shapesFor(functions, sets).map(withShape));
   });
 }
 
@@ -91,7 +91,8 @@ function unknownsOf(formula: Term, found = new Set<Unknown>()): ReadonlySet<Unkn
   return found;
 }
 
-const keyIn = (keys: readonly Term[]): Term => keys.findLast((key) => sortOf(key) === "Int") ?? 0;
+const firstKey = (keys: readonly Term[]): Term => keys.find((key) => sortOf(key) === "Int") ?? 0;
+const lastKey = (keys: readonly Term[]): Term => keys.findLast((key) => sortOf(key) === "Int") ?? 0;
 
 const constantShape: Shape = (choose) => {
   const result = choose("result");
@@ -99,7 +100,7 @@ const constantShape: Shape = (choose) => {
 };
 
 /** Has one result for the keys that pass a test, and another for the rest. */
-function twoValued(test: (key: Term, chosen: Term) => Term): Shape {
+function twoValued(test: (key: Term, chosen: Term) => Term, keyIn = lastKey): Shape {
   return (choose) => {
     const [chosen, one, other] = [choose("integer"), choose("result"), choose("result")];
     return (keys) => ite(test(keyIn(keys), chosen), one, other);
@@ -110,7 +111,7 @@ function shifted(offset: number): Shape {
   return (choose, symbol) => {
     if (symbol.sort === "Bool") return constantShape(choose, symbol);
     return (keys) => {
-      const result = add(keyIn(keys), offset);
+      const result = add(lastKey(keys), offset);
       const raised = Number.isFinite(symbol.low) ? max(result, symbol.low) : result;
       return Number.isFinite(symbol.high) ? min(raised, symbol.high) : raised;
     };
@@ -118,10 +119,13 @@ function shifted(offset: number): Shape {
 }
 
 /** `given`: the functions of the constant sets. */
-function shapesWith(given: readonly FunctionSymbol[]): readonly Shape[] {
+function shapesFor(chosen: readonly FunctionSymbol[], given: readonly FunctionSymbol[]): readonly Shape[] {
   const sets = given.filter(({ sort, parameters }) => sort === "Bool" && parameters.join() === "Int");
   const bySet = sets.map((set) => twoValued((key) => apply(set, [key])));
-  return [constantShape, shifted(0), shifted(-1), shifted(1), twoValued(eq), twoValued(le), ...bySet];
+  const hasNumbers = chosen.some(({ sort }) => sort === "Int");
+  const byOffset = hasNumbers ? [0, -1, 1].map(shifted) : [];
+  const byOwner = chosen.some(({ parameters }) => parameters.length > 1) ? [twoValued(eq, firstKey)] : [];
+  return [constantShape, ...byOffset, ...byOwner, twoValued(eq), twoValued(le), ...bySet];
 }
 
 /** Adds the choices of the shape to `variables`. */
