@@ -127,7 +127,8 @@ const SOURCES =
   /^src\/((steps|typed\/(ir|interpreter))\/(?!service|.*mistake-).*|check\/expectations|report\/findings)\.ts$/;
 
 /** The files of forms whose own tests follow their hints. */
-const TESTED_ELSEWHERE = /recursi|import|modules|bit-operators|taken|maps|var-parameters|builtin-names|crashes\/repairs/;
+const TESTED_ELSEWHERE =
+  /recursi|import|modules|bit-operators|taken|maps|var-parameters|builtin-names|crashes\/repairs/;
 
 /** Hints with code that have no row, by some of their words. */
 const WITHOUT_ROW: readonly string[] = [
