@@ -62,6 +62,18 @@ export const limits = {
     unit: "uses",
     beyond: "The spec is refused with [E0225](errors/E0225.md).",
   },
+  copiedLabels: {
+    name: "Labels of procedures, with a copy for each chain of calls in the text",
+    value: 2000,
+    unit: "labels",
+    beyond: "The spec is refused with [E0523](errors/E0523.md).",
+  },
+  copiedStatements: {
+    name: "Statements and uses of arguments, with their copies, in processes with calls, `break` or `continue`",
+    value: 50_000,
+    unit: "statements",
+    beyond: "The spec is refused with [E0523](errors/E0523.md).",
+  },
   tlaDefinitions: {
     name: "Definitions of TLA+ modules, with a copy for each instance",
     value: 200_000,

@@ -154,6 +154,9 @@ function statementMutants(s: ast.Statement, context: Context): readonly Mutant[]
     case "assign":
       return [dropped, ...targetMutants(s.target, context), ...within([...keysOf(s.target), s.value])];
     case "when":
+    case "break":
+    case "continue":
+    case "return":
     case "send":
       return [dropped, ...within(statementExpressions(s))];
     case "macro": {
@@ -188,6 +191,7 @@ function statementMutants(s: ast.Statement, context: Context): readonly Mutant[]
     case "for":
       return binderMutants(s.binders, context);
     case "let":
+    case "var":
     case "while":
     case "match":
       return within(statementExpressions(s));

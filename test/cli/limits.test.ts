@@ -61,6 +61,20 @@ const sides: Readonly<Record<OfLanguage, Sides>> = {
     text: (size) => `def Skip { skip }\naction A { when x > 3\n${"Skip\n".repeat(size)}}\ninvariant I: x < 4`,
     beyond: "E0225",
   },
+  copiedLabels: {
+    text: (size) =>
+      `procedure f() { b: skip }\nprocess P { a: when x > 3\n${"f()\n".repeat(size)}}\ninvariant I: x < 4`,
+    beyond: "E0523",
+  },
+  copiedStatements: {
+    // A call has 500 statements: itself at the entry and at the return, the label, and what follows the label.
+    text: (size) => {
+      const [calls, rest] = [Math.floor((size - 1) / 500), (size - 1) % 500];
+      const process = `process P { a: when x > 3\n${"f()\n".repeat(calls)}${"skip\n".repeat(rest)}}`;
+      return `procedure f() { b: ${"skip\n".repeat(497)}}\n${process}\ninvariant I: x < 4`;
+    },
+    beyond: "E0523",
+  },
   number: { text: (size) => `invariant I: x < ${BigInt(size)}`, beyond: "E0121" },
   storedNumber: { text: (size) => `var y: int = ${size}\ninvariant I: x < y`, beyond: "2147483648" },
   setSize: { text: (size) => `invariant I: size({y + x for y in 1..${size}}) > x`, beyond: "more than 1000000 values" },

@@ -160,6 +160,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "typing",
       "lower",
       "errors",
+      "reduce/live-locals",
       "choose-model",
       "check-repaired-spec",
       "compile-queries",

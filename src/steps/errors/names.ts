@@ -11,6 +11,7 @@ import {
   type LocalSymbol,
   type MacroSymbol,
   type ProcessSymbol,
+  type Routine,
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { INSTEAD_OF_STRINGS } from "../syntax/errors.js";
@@ -102,15 +103,15 @@ function isSet(symbol: AnySymbol): boolean {
   return value.kind === "binary" ? value.operator === ".." : ["set", "filter", "typeSet"].includes(value.kind);
 }
 
-export function unknownLabel(label: ast.Name, process: ProcessSymbol, owner: ProcessSymbol | undefined): Diagnostic {
+export function unknownLabel(label: ast.Name, process: Routine, owner: Routine | undefined): Diagnostic {
   const hint = owner === undefined ? labelsHint(label, process) : `\`${label.text}\` is a label of \`${owner.name}\``;
   return error("E0205", label.span, `\`${label.text}\` is not a label of \`${process.name}\``, { hint });
 }
 
-function labelsHint(label: ast.Name, process: ProcessSymbol): string | undefined {
+function labelsHint(label: ast.Name, process: Routine): string | undefined {
   if (/^(crash(ed)?|down|dead)$/.test(label.text))
     return "give a crashed process a label, as in `on crash { …  down: goto L }`, and use `down` here";
-  const labels = [...process.labels.map(({ text }) => text), "done"];
+  const labels = [...process.labels.map(({ text }) => text), ...(process.kind === "process" ? ["done"] : [])];
   return suggestionHint(label.text, labels) ?? (labels.length > 9 ? undefined : `its labels are ${joinCode(labels)}`);
 }
 
@@ -208,7 +209,7 @@ export function stepCalled(name: ast.Name, symbol: AnySymbol): Diagnostic {
   });
 }
 
-export function cycle(kind: "type" | "const" | "def" | "macro", names: readonly ast.Name[]): Diagnostic {
+export function cycle(kind: "type" | "const" | "def" | "macro" | "procedure", names: readonly ast.Name[]): Diagnostic {
   const first = names[0];
   if (first === undefined) throw new Error("a cycle has at least one name");
   const chain = [...names, first].map((name) => `\`${name.text}\``).join(" → ");
@@ -217,6 +218,7 @@ export function cycle(kind: "type" | "const" | "def" | "macro", names: readonly 
     const: "give one of them a value that does not depend on the others",
     def: "a recursive `def` needs a parameter that changes, and no constant or type may lie on its cycle",
     macro: "a `def` with statements cannot be recursive: repeat them with `for x in S { … }`, or use a `process`",
+    procedure: "a procedure cannot be recursive: repeat its steps with `while`, and keep pending work in a sequence",
   };
   return error("E0209", first.span, `\`${first.text}\` uses itself: ${chain}`, { hint: hints[kind] });
 }

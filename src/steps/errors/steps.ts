@@ -2,11 +2,12 @@ import { type Diagnostic, error } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import {
   type AnySymbol,
+  type Control,
   declarationNote,
   describeKind,
   firstNote,
   type LabelName,
-  type ProcessSymbol,
+  type Routine,
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { unknownLabel } from "./names.js";
@@ -28,12 +29,12 @@ export function noSteps(process: ast.Name): Diagnostic {
   });
 }
 
-/** `where`: "a `pick`", "an action". */
+/** `where`: "an action", "`init`". */
 export function labelNotAllowed(label: ast.Name, where: string): Diagnostic {
   return error("E0502", label.span, `${where} cannot contain labels: it runs within one step`, {
     hint: where.startsWith("a `")
-      ? "move the label and its statements after the block, and keep the values that they need in a local `var`"
-      : "labels are allowed in the body of a process, and in its `if`, `either` and `while`",
+      ? "for several steps, write `procedure` in place of `def`. Its head and its calls always have parentheses"
+      : "labels are allowed in processes and procedures",
   });
 }
 
@@ -49,21 +50,32 @@ export function labelTaken(label: ast.Name, other: AnySymbol | LabelName): Diagn
   });
 }
 
-export function gotoUnknown(label: ast.Name, process: ProcessSymbol, owner: ProcessSymbol | undefined): Diagnostic {
+export function gotoUnknown(label: ast.Name, process: Routine, owner: Routine | undefined): Diagnostic {
+  if (process.kind === "procedure" && (owner !== undefined || label.text === "done"))
+    return error("E0505", label.span, `\`goto\` stays inside the procedure \`${process.name}\``, {
+      hint: "leave the procedure with `return`. Its caller can test the result, and then jump",
+    });
   if (owner === undefined) return { ...unknownLabel(label, process, owner), code: "E0505" };
   const message = `\`${label.text}\` is a label of \`${owner.name}\`, and \`goto\` stays inside \`${process.name}\``;
   return error("E0505", label.span, message, {
-    hint: "a process can only affect another one through shared variables and channels",
+    hint:
+      owner.kind === "procedure"
+        ? "a procedure is entered by a call"
+        : "a process can only affect another one through shared variables and channels",
   });
 }
 
 export function gotoOutside(span: Span, where: string): Diagnostic {
-  return error("E0506", span, `${where} is one step: \`goto\` is allowed only in processes`, {
+  return error("E0506", span, `${where} is one step: \`goto\` is allowed only in processes and procedures`, {
     hint: "to leave out the rest of a step, use `if`; to restart a process, end it with `on crash { goto start }`",
   });
 }
 
-export function afterGoto(span: Span, goto: Span): Diagnostic {
+export function afterJump(span: Span, { kind, span: goto }: ast.Statement): Diagnostic {
+  if (kind !== "goto")
+    return error("E0507", span, `this is never reached: it follows \`${kind}\``, {
+      hint: `remove it, or put the \`${kind}\` into an \`if\``,
+    });
   return error("E0507", span, "this is never reached: `goto` ends the step", {
     notes: [{ message: "the step ends here", span: goto }],
     hint: "if another `goto` leads here, put a label before it",
@@ -91,7 +103,11 @@ export function loopInStep(span: Span, where: string): Diagnostic {
   });
 }
 
-export function nameAcrossLabel(span: Span, symbol: AnySymbol, label: ast.Name): Diagnostic {
+export function nameAcrossLabel(span: Span, symbol: AnySymbol, label: ast.Name, { calls }: Control): Diagnostic {
+  if ([...calls.values()].some(({ name }) => name === label))
+    return error("E0511", span, `\`${symbol.name}\` goes out of scope at the call of \`${label.text}\``, {
+      notes: [...declarationNote(symbol), { message: "the procedure has steps of its own", span: label.span }],
+    });
   return error("E0511", span, `\`${symbol.name}\` goes out of scope at the label \`${label.text}\``, {
     notes: [...declarationNote(symbol), { message: "a new step starts here", span: label.span }],
   });

@@ -1,15 +1,19 @@
 import type { BindingSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { patternText } from "../syntax/print/expressions.js";
-import { namesIn, patternsBoundBy, statementsIn } from "../syntax/visit.js";
+import { declarationStatements, namesIn, patternsBoundBy } from "../syntax/visit.js";
 import { boundText } from "./quote-expression.js";
 
 /* Advice for a name of `receive`, `let` or `pick` that is meant as a variable. */
 
 export function findBindingStatement(spec: ast.Spec, { node }: BindingSymbol): ast.Statement | undefined {
   return spec.declarations
-    .flatMap((d) => (d.kind === "process" || d.kind === "action" || d.kind === "macro" ? statementsIn(d.body) : []))
-    .find((s) => patternsBoundBy(s).some((pattern) => namesIn(pattern).some((each) => each === node)));
+    .flatMap(declarationStatements)
+    .find((s) =>
+      s.kind === "var"
+        ? s.name === node
+        : patternsBoundBy(s).some((pattern) => namesIn(pattern).some((each) => each === node)),
+    );
 }
 
 /** Returns the statement with new names in place of these, followed by their assignment to the variables. */
@@ -28,6 +32,8 @@ export function storingText(s: ast.Statement, names: readonly string[], isTaken:
     case "let":
       if (s.pattern.kind === "name") return `${s.pattern.text} := ${boundText(s.value)}`;
       return `let ${rename(patternText(s.pattern))} = ${boundText(s.value)}  ${assignments}`;
+    case "var":
+      return `${s.name.text} := ${boundText(s.value)}`;
     case "pick": {
       const binders = s.binders.map(({ patterns, set, condition }) => {
         const when = condition === undefined ? "" : ` when ${boundText(condition)}`;

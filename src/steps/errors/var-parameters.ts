@@ -1,6 +1,6 @@
 import { type Diagnostic, error } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
-import { type AnySymbol, describeKind, type MacroSymbol } from "../names/symbols.js";
+import { type AnySymbol, describeKind, type MacroSymbol, type ProcedureSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { quote } from "./quote-expression.js";
 
@@ -12,7 +12,11 @@ export function varParameterOfDefinition({ name, span }: ast.Parameter): Diagnos
   });
 }
 
-export function valueParameterAssigned(span: Span, { name }: ast.Parameter, macro: ast.MacroDeclaration): Diagnostic {
+export function valueParameterAssigned(
+  span: Span,
+  { name }: ast.Parameter,
+  macro: ast.MacroDeclaration | ast.ProcedureDeclaration,
+): Diagnostic {
   return error(
     "E0213",
     span,
@@ -28,7 +32,7 @@ export function valueParameterAssigned(span: Span, { name }: ast.Parameter, macr
 export function argumentNotAssignable(
   argument: ast.Expr,
   root: AnySymbol | undefined,
-  macro: MacroSymbol,
+  macro: MacroSymbol | ProcedureSymbol,
   parameter: ast.Parameter,
 ): Diagnostic {
   const is =
@@ -43,7 +47,7 @@ export function argumentNotAssignable(
       notes: [{ message: "the parameter is declared here", span: parameter.span }],
       hint:
         root?.kind === "channel"
-          ? "a channel cannot be passed: name it in the macro, and pass the key of the mailbox"
+          ? `a channel cannot be passed: name it in the ${macro.kind}, and pass the key of the mailbox`
           : "pass a variable or a part of one, as in `x`, `m[k]` or `r.f`; to pass a value, leave out `var`",
     },
   );

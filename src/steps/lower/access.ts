@@ -2,6 +2,7 @@ import type * as ir from "../../typed/ir/ir.js";
 import type * as ast from "../syntax/ast.js";
 import { rangeIn } from "../syntax/visit.js";
 import { isLiteralType } from "../typing/unify.js";
+import { lowerMember } from "./calls/lasting-names.js";
 import { type Context, INT, lookUp, readBinding } from "./context.js";
 import { asArgument, lowerArgument, lowerExpr, lowerPart, lowerValue, type NodeBase } from "./expressions.js";
 import { withKeysOf } from "./range-checks.js";
@@ -48,6 +49,8 @@ export function lowerIndex(expr: ast.ExprNode<"index">, { span }: NodeBase, cont
 }
 
 export function lowerField(expr: ast.ExprNode<"field">, node: NodeBase, context: Context): ir.Expr {
+  const member = context.typed.resolved.members.get(expr);
+  if (member !== undefined) return lowerMember(member, node, context);
   const found = processOf(expr.target, context);
   if (found !== undefined) {
     const local = found.process.locals.find((each) => each.name === expr.name.text);

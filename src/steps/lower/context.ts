@@ -3,6 +3,7 @@ import { limits } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { type BOUND_MEMBERS, hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
+import { tooManyCopies } from "../errors/calls.js";
 import { constantCycle } from "../errors/constants.js";
 import { tooManyExpansions } from "../errors/names.js";
 import type { AnySymbol, BindingSymbol, DefinitionSymbol, ProcessSymbol, ResolvedSpec } from "../names/symbols.js";
@@ -11,7 +12,10 @@ import { variantsIn } from "../syntax/visit.js";
 import type { Type, TypedSpec, TypeVariable } from "../typing/typed-spec.js";
 import { ArmNumbers } from "./arms.js";
 import { ConstantError, evaluateBound } from "./bounds.js";
+import type { Cell } from "./calls/cells.js";
+import type { Copy, Layout } from "./calls/copies.js";
 import type { Evaluator } from "./interpreted-bounds.js";
+import type { GuestCode } from "./places.js";
 import type { SymbolicConstants } from "./symbolic-constants.js";
 import type { Target } from "./var-parameters.js";
 
@@ -37,7 +41,7 @@ export function readBinding(binding: ir.Binding, span: Span): ir.Expr {
 }
 
 /** The type arguments of one use of a generic definition, and its own bindings. */
-interface Instance {
+export interface Instance {
   readonly substitution: ReadonlyMap<TypeVariable, ir.Type>;
   readonly bindings: Map<BindingSymbol, ir.Binding>;
 }
@@ -73,6 +77,16 @@ export class Context {
   readonly recursiveUses = new Map<ast.Expr, number>();
   /** What each `var` parameter means in the latest use of its macro. A macro cannot use itself. */
   readonly targets = new Map<BindingSymbol, Target>();
+  /** By slot. Temporaries are added while the steps are lowered. */
+  variables: ir.Variable[] = [];
+  readonly cells = new Map<string, Cell>();
+  readonly layouts = new Map<ProcessSymbol, Layout>();
+  /** The body of a process or procedure that is being lowered. */
+  copy: Copy | undefined;
+  copiedLabels = 0;
+  /** The result of each call at its latest `return`. */
+  readonly results = new Map<ast.Node, ir.Expr>();
+  readonly guestCode: GuestCode[] = [];
   /** The claim being lowered. Its implications and quantifiers get sites. */
   claim: number | undefined;
   /** Undefined unless a proof leaves constants symbolic. */
@@ -91,6 +105,7 @@ export class Context {
   readonly #evaluating: ast.ConstDeclaration[] = [];
   #bindings = 0;
   #expansions = 0;
+  #copiedStatements = 0;
   #typed: TypedSpec;
   /** The types for displayed expressions, if the rest has others. */
   readonly displayTypes: TypedSpec | undefined;
@@ -207,6 +222,10 @@ export class Context {
     }
   }
 
+  isRebound(symbol: BindingSymbol): boolean {
+    return this.#rebound.has(symbol);
+  }
+
   bindingType(symbol: BindingSymbol): ir.Type {
     return this.concrete(lookUp(symbol, this.typed.bindingType));
   }
@@ -232,6 +251,30 @@ export class Context {
     this.#expansions += 1;
     if (this.#expansions > limits.expansions.value) throw new ConstantError(tooManyExpansions(use.name));
     return this.#within({ substitution: this.substitution(use), bindings: new Map() }, lower);
+  }
+
+  inCopy<T>(copy: Copy, lower: () => T, instance = copy.instance ?? this.#root): T {
+    const outer = this.copy;
+    this.copy = copy;
+    try {
+      return this.#within(instance, lower);
+    } finally {
+      this.copy = outer;
+    }
+  }
+
+  /** Runs `lower` for one more occurrence of an expression of a copy. `member` replaces the running member. */
+  withNewBindings<T>(copy: Copy, lower: () => T, member?: ir.Binding): T {
+    const { parameter } = copy.layout.process;
+    const bindings = new Map(parameter && [[parameter, member ?? this.binding(parameter)]]);
+    return this.inCopy(copy, lower, { ...(copy.instance ?? this.#root), bindings });
+  }
+
+  /** Counts a statement or an argument that may be lowered many times. */
+  countCopy(span: Span): void {
+    this.#copiedStatements += 1;
+    if (this.#copiedStatements > limits.copiedStatements.value)
+      throw new ConstantError(tooManyCopies(span, "copiedStatements"));
   }
 
   /** Makes a name mean what another one is bound to, in this use of a macro. */

@@ -6,7 +6,7 @@ import { hasPart } from "../../typed/ir/visit.js";
 import type * as ast from "../syntax/ast.js";
 import { lowerField, lowerIndex, lowerWith } from "./access.js";
 import { lowerBuiltin } from "./builtins.js";
-import { asKind, type Context } from "./context.js";
+import { asKind, type Context, lookUp } from "./context.js";
 import { lowerFold, lowerSeqMap } from "./loops.js";
 import { asCompared, emptyMap, functionNode, lowerEntries, withOwnKeys } from "./maps.js";
 import { lowerBinder, lowerBinders, lowerPattern } from "./patterns.js";
@@ -139,7 +139,7 @@ export function lowerPart(expr: ast.Expr, type: ir.Type, context: Context): ir.E
   return withTypeCheck(lowerExpr(expr, context), ir.withAllInts(type));
 }
 
-function withTypeCheck(expr: ir.Expr, type: ir.Type): ir.Expr {
+export function withTypeCheck(expr: ir.Expr, type: ir.Type): ir.Expr {
   return isAlwaysInType(expr, type) ? expr : { kind: "check", type, span: expr.span, operand: expr };
 }
 
@@ -187,6 +187,8 @@ function lowerCall(expr: ast.ExprNode<"call">, node: NodeBase, context: Context)
           lowerChecked(argument, variantField(node.type, symbol.index, i), context),
         ),
       };
+    case "procedure":
+      return lookUp(expr, context.results);
     case "builtin":
       return lowerBuiltin(symbol.name, expr, node, context);
     default:

@@ -7,6 +7,8 @@ import type * as ast from "../syntax/ast.js";
 import { declarationsOf } from "../syntax/visit.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
 import { ConstantError, checkBounds, reportConstantErrors } from "./bounds.js";
+import { initialiseCells } from "./calls/cells.js";
+import { checkGuestCode } from "./calls/private-code.js";
 import { Context, lookUp } from "./context.js";
 import { lowerExpr, lowerTemplate, lowerValue } from "./expressions.js";
 import type { EvaluateConstants } from "./interpreted-bounds.js";
@@ -14,6 +16,7 @@ import { warnOfKeptValues } from "./kept-values.js";
 import { requireSameKeys } from "./maps.js";
 import { lowerComparison, lowerNarration } from "./narration.js";
 import { lowerBinders } from "./patterns.js";
+import { startOfStep } from "./places.js";
 import { lowerProcess } from "./processes.js";
 import { lowerConstant, lowerDefinition, lowerStepReference } from "./references.js";
 import { giveNumbers, lowerRefinement } from "./refinement.js";
@@ -55,6 +58,7 @@ export function lowerToIr(
   const model = reportConstantErrors(context, () => {
     if (typed.resolved.abstracts.size > 0) giveNumbers(evaluate(lowerSpec(chosen, source, context, [])), context);
     const lowered = lowerSpec(chosen, source, context);
+    if (context.diagnostics.length > 0) return undefined;
     warnOfKeptValues(lowered, context.warnings);
     if (every === undefined) return lowered;
     lowerUnusedConditions(context);
@@ -111,7 +115,7 @@ function lowerSpec(
   const variables = assignSlots(declared, processes, context);
   const claims = lowerClaims(declared, variables, context);
   const hasOtherTypesInDisplay = context.displayTypes !== undefined || context.typed.hasOtherOrderInDisplay;
-  return withReceivers<Model>({
+  const model = withReceivers<Model>({
     name: spec.name.text,
     doc: spec.doc,
     source,
@@ -120,7 +124,7 @@ function lowerSpec(
     variables,
     claims,
     initialisations: lowerInitialisations(declared, processes, context),
-    init: declarationsOf(declared, "init").flatMap((init) => lowerBlock(init.body, 0, undefined, context)),
+    init: declarationsOf(declared, "init").flatMap((init) => lowerBlock(init.body, 0, startOfStep("init"), context)),
     channels: declarationsOf(declared, "channel").map((channel) => lowerChannel(channel, context)),
     actions: declarationsOf(declared, "action").map((action) => lowerAction(action, context)),
     processes: processes.map(({ declaration }, index) =>
@@ -162,6 +166,9 @@ function lowerSpec(
     tree: { spec, chosen, imported, files },
     ...(hasOtherTypesInDisplay && { isCorrected: true }),
   });
+  const initialisations = [...model.initialisations, ...initialiseCells(context)].toSorted((a, b) => a.slot - b.slot);
+  checkGuestCode(model, context);
+  return { ...model, initialisations, bindings: context.bindingCount };
 }
 
 /** With several symbolic constants or a set, each conjunct is an assumption, since they may be about different ones. */
@@ -214,7 +221,7 @@ function lowerAction(action: ast.ActionDeclaration, context: Context): ir.Action
     doc: action.doc,
     fairness: action.fairness,
     parameters: lowerBinders(action.parameters, context),
-    body: lowerBlock(action.body, 0, undefined, context),
+    body: lowerBlock(action.body, 0, startOfStep(action.name.text), context),
     ...lowerNarration(action.name, undefined, action.says, context),
     span: action.span,
   };

@@ -5,7 +5,7 @@ import type * as ir from "../../typed/ir/ir.js";
 import type * as ast from "../syntax/ast.js";
 import { narratedName, narratedSteps } from "../syntax/narration.js";
 import { lineOf } from "../syntax/print/expressions.js";
-import { declarationsOf, labelsIn } from "../syntax/visit.js";
+import { labelsIn } from "../syntax/visit.js";
 import type { Context } from "./context.js";
 import { lowerTemplate } from "./expressions.js";
 
@@ -29,7 +29,9 @@ export function lowerNarration(
 ): ir.Narration {
   const templates = cached(templatesBySpec, context.typed.resolved.spec, templatesIn);
   const find = (word: ast.NarrationWord) =>
-    templates.get(`${narratedName(owner, label)} ${word}`) ?? templates.get(`${owner.text} ${word}`);
+    templates.get(`${narratedName(owner, label)} ${word}`) ??
+    templates.get(`${owner.text} ${word}`) ??
+    (context.copy && templates.get(`${context.copy.layout.process.name} ${word}`));
   return lowerClauses(find, inline, context);
 }
 
@@ -38,7 +40,9 @@ export function lowerNamedBranch(branch: ast.Branch, context: Context): ir.Named
   const { name, says, span } = branch;
   if (name === undefined && says === undefined) return undefined;
   const { spec } = context.typed.resolved;
-  const steppers = [...declarationsOf(spec.declarations, "action"), ...declarationsOf(spec.declarations, "process")];
+  const steppers = spec.declarations.filter(
+    (d) => d.kind === "action" || d.kind === "process" || d.kind === "procedure",
+  );
   const owner = steppers.find((each) => isInside(span, each.span));
   // If a label has the same name, the entry is the label's.
   const hasEntry = owner && name && labelsIn(owner.body).every((label) => label.name.text !== name.text);

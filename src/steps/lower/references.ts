@@ -1,6 +1,8 @@
 import type * as ir from "../../typed/ir/ir.js";
 import { type AnySymbol, type DefinitionSymbol, type ProcessSymbol, processNamedBy } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { labelsOfPath } from "./calls/copies.js";
+import { readLasting } from "./calls/lasting-names.js";
 import { asKind, type Context, lookUp, readBinding } from "./context.js";
 import { asFormula, lowerArgument, lowerExpr, lowerPart, type NodeBase } from "./expressions.js";
 import { emptyMap } from "./maps.js";
@@ -27,6 +29,7 @@ export function lowerName(expr: ast.ExprNode<"name">, node: NodeBase, context: C
     case "local":
       return lowerLocal(symbol, currentInstance(context.process(symbol.process), expr, context), node, context);
     case "binding":
+      if (symbol.isLasting && !context.isRebound(symbol)) return readLasting(symbol, node, context);
       if (context.targets.has(symbol)) return readTarget(lookUp(symbol, context.targets), node);
       // A sentence may take a `[]` for a map that its step takes for a sequence.
       if (node.type.kind === "function" && context.binding(symbol).type.kind === "seq") return emptyMap(node);
@@ -70,12 +73,10 @@ export function processOf(
 export function lowerAt(expr: ast.ExprNode<"at">, context: Context): ir.ExprOf["at"] {
   const found = processOf(expr.process, context);
   if (found === undefined) throw new Error("lower: `at` without a process");
-  const labels = expr.labels.map((label) => labelIndex(found.process, label.text));
+  const labels = [
+    ...new Set(expr.labels.flatMap(({ text }) => labelsOfPath(text, lookUp(found.process, context.layouts)))),
+  ];
   return { process: lookUp(found.process.declaration, context.processOf), instance: found.instance, labels };
-}
-
-export function labelIndex(process: ProcessSymbol, name: string): number {
-  return process.labelIndices.get(name) ?? process.labels.length;
 }
 
 export function lowerStepReference(step: ast.StepReference, context: Context): ir.StepReference {

@@ -1,50 +1,67 @@
+import { present } from "../../base/present.js";
 import type * as ir from "../../typed/ir/ir.js";
-import type { BindingSymbol, ProcessSymbol } from "../names/symbols.js";
+import { type BindingSymbol, type Call, isTemporary } from "../names/symbols.js";
+import { hasSteps, isEndless, isLoop } from "../processes/paths.js";
 import type * as ast from "../syntax/ast.js";
-import { fieldIndex, fieldType, lowerKey, lowerPosition } from "./access.js";
+import { isJump } from "../syntax/statement-kinds.js";
+import { lowerEntry, lowerReturn } from "./calls/calls.js";
+import { blankCells, fillCell } from "./calls/cells.js";
+import { type Position, statementAt } from "./calls/copies.js";
 import { asKind, type Context, lookUp } from "./context.js";
+import { isEndOfStep, lowerAfter, lowerEndOfBlock, lowerGoto, ownLabel } from "./continuations.js";
 import { asArgument, lowerChecked, lowerExpr, lowerLet, lowerValue } from "./expressions.js";
-import { lowerFor } from "./loops.js";
+import { lowerFirstIteration } from "./loops-with-steps.js";
 import { lowerMailbox, lowerReceive } from "./messages.js";
 import { lowerNamedBranch } from "./narration.js";
 import { lowerBinders, lowerPattern, namingBlock } from "./patterns.js";
-import { currentInstance, labelIndex } from "./references.js";
-import { bindVarParameter, type Target } from "./var-parameters.js";
+import { noteGuest, type Place } from "./places.js";
+import { lowerAssignment, lowerTarget } from "./targets.js";
+import { flagsOf, lowerForInStep, lowerTemporary, raiseFlag, unless } from "./temporaries.js";
+import { bindVarParameter } from "./var-parameters.js";
 
 /**
- * Lowers the statements of a block from `index` on, up to the first label: reaching a label is a `goto` that ends the
- * step. `process` contains the statements; undefined in actions and `init`.
+ * Lowers the statements of a block from `from` on, up to the first label: reaching a label is a `goto` that ends the
+ * step.
+ *
+ * @param returned the call in the first statement, if it has just returned
  */
-export function lowerBlock(
-  block: ast.Block,
-  index: number,
-  process: ProcessSymbol | undefined,
-  context: Context,
-): ir.Block {
+export function lowerBlock(block: ast.Block, from: number, start: Place, context: Context, returned?: Call): ir.Block {
   const lowered: ir.Statement[] = [];
-  for (let i = index; i < block.statements.length; i++) {
-    const statement = block.statements[i];
-    if (statement === undefined) break;
-    lowered.push(...[lowerStatement(statement, i, block, process, context)].flat());
-    if (statement.kind === "label" || statement.kind === "goto") break;
+  const dropsDeadCode = context.copy?.layout.dropsDeadCode;
+  let place = start;
+  for (let index = from; index < block.statements.length; index++) {
+    const position = { block, index, outer: place.outer };
+    const statement = statementAt(position);
+    const call = context.typed.resolved.calls.get(statement);
+    if (dropsDeadCode) context.countCopy(statement.span);
+    place = noteGuest(statement, statement === returned?.statement ? "result" : "whole", place, context);
+    const lowerRest = (inner: Place): ir.Block => lowerBlock(block, index + 1, inner, context);
+    const add = (own: ir.Block): ir.Block => {
+      place.guest?.previous?.lowered.push(...own);
+      lowered.push(...own);
+      return lowered;
+    };
+    if (call !== undefined && call !== returned) return add(lowerEntry(call, place, context));
+    if (statement.kind === "var" && isTemporary(context.symbol(statement.name)))
+      return add(lowerTemporary(statement, place, context, lowerRest));
+    if (statement !== call?.use) add([lowerStatement(statement, position, place, context)].flat());
+    if (statement.kind === "label" || isJump(statement) || (dropsDeadCode && isEndOfStep(lowered, context))) break;
+    const flags = flagsOf(statement, place);
+    if (flags.length > 0) return add(flags.reduce((rest, flag) => unless(flag, rest), lowerRest(place)));
   }
   return lowered;
 }
 
 function lowerStatement(
   statement: ast.Statement,
-  index: number,
-  block: ast.Block,
-  process: ProcessSymbol | undefined,
+  position: Position,
+  place: Place,
   context: Context,
 ): ir.Statement | ir.Block {
   const { span } = statement;
-  const inner = (body: ast.Block): ir.Block => lowerBlock(body, 0, process, context);
-  const jumpTo = ({ text }: ast.Name): ir.Statement => ({
-    kind: "goto",
-    span,
-    label: labelIndex(asKind(process, "process"), text),
-  });
+  const inside = { ...place, outer: position };
+  const inner = (body: ast.Block): ir.Block => lowerBlock(body, 0, inside, context);
+  const jumpTo = ({ text }: ast.Name): ir.Block => lowerGoto(text, span, place, context);
   switch (statement.kind) {
     case "skip":
     case "crash":
@@ -53,6 +70,17 @@ function lowerStatement(
       return jumpTo(statement.name);
     case "goto":
       return jumpTo(statement.label);
+    case "break":
+    case "continue":
+      return lowerLoopExit(statement, place, context);
+    case "return":
+      return lowerReturn(statement.value, span, place, context);
+    case "var": {
+      const cell = lookUp(statement.name, present(context.copy).cells);
+      // A proof by induction does not know that the cell is blank already.
+      if (cell.constant !== undefined) return blankCells([cell], span, context);
+      return fillCell(cell, lowerExpr(statement.value, context), context);
+    }
     case "assign":
       return lowerAssignment(statement, context);
     case "when":
@@ -78,12 +106,17 @@ function lowerStatement(
     case "pick":
       return { kind: "pick", span, binders: lowerBinders(statement.binders, context), body: inner(statement.body) };
     case "for":
-      return lowerFor(statement, () => inner(statement.body), context);
+      if (hasSteps(statement, context.typed.resolved)) return lowerFirstIteration(statement, inside, context);
+      return lowerForInStep(statement, inside, context);
     case "while": {
       const condition = lowerValue(statement.condition, context);
       // Every iteration reaches a label: one inside the body, or the loop's own, which is reached before each test.
-      const own = ownLabel(block, index);
-      const then = [...inner(statement.body), ...(own === undefined ? [] : [jumpTo(own)])];
+      const own = ownLabel(position);
+      const dropsDeadCode = context.copy?.layout.dropsDeadCode;
+      const body = inner(statement.body);
+      const then =
+        own === undefined || (dropsDeadCode && isEndOfStep(body, context)) ? body : [...body, ...jumpTo(own)];
+      if (dropsDeadCode && isEndless(statement)) return then;
       const marks = [context.arms.of(statement.body, "while", statement.condition)];
       return { kind: "if", span, condition, then, else: [], marks };
     }
@@ -103,68 +136,21 @@ function lowerStatement(
       return { kind: "match", span, subject, arms, marks };
     }
     case "macro":
-      return expandMacro(statement, context);
+      return expandMacro(statement, place, context);
   }
 }
 
-export function ownLabel(block: ast.Block, index: number): ast.Name | undefined {
-  const before = block.statements[index - 1];
-  return before?.kind === "label" ? before.name : undefined;
-}
-
-/** Lowers `x[k].f := e` to a slot, a path, and the value checked against the type at the end of the path. */
-function lowerAssignment(statement: ast.StatementNode<"assign">, context: Context): ir.Statement {
-  const { slot, path, type } = lowerTarget(statement.target, context);
-  return { kind: "assign", span: statement.span, slot, path, value: lowerChecked(statement.value, type, context) };
-}
-
-function lowerTarget(target: ast.Expr, context: Context): Target {
-  switch (target.kind) {
-    case "paren":
-      return lowerTarget(target.inner, context);
-    case "index": {
-      const outer = lowerTarget(target.target, context);
-      const type = nonOptional(outer.type);
-      const { span } = target;
-      if (type.kind === "seq") {
-        const index = lowerPosition(target.keys, context);
-        return extend(outer, { kind: "element", index, span }, type.of);
-      }
-      const { key, value } = asKind(type, "function");
-      return extend(outer, { kind: "key", key: lowerKey(target.keys, key, context), span }, value);
-    }
-    case "field": {
-      const outer = lowerTarget(target.target, context);
-      const type = nonOptional(outer.type);
-      const field = fieldIndex(type, target.name.text);
-      return extend(outer, { kind: "field", field, span: target.span }, fieldType(type, field));
-    }
-    default:
-      return lowerRoot(asKind(target, "name"), context);
-  }
-}
-
-function nonOptional(type: ir.Type): ir.Type {
-  return type.kind === "option" ? type.of : type;
-}
-
-function extend(outer: Target, access: ir.Access, type: ir.Type): Target {
-  return { ...outer, path: [...outer.path, access], type };
-}
-
-function lowerRoot(target: ast.ExprNode<"name">, context: Context): Target {
-  const symbol = asKind(context.symbol(target), "variable", "local", "binding");
-  if (symbol.kind === "binding") return lookUp(symbol, context.targets);
-  const root = {
-    slot: lookUp(symbol.declaration, context.slotOf),
-    name: target.span,
-    type: context.declaredType(symbol.declaration),
-  };
-  if (symbol.kind === "variable") return { ...root, whole: root.type, path: [] };
-  const key = currentInstance(context.process(symbol.process), target, context);
-  if (key === undefined) return { ...root, whole: root.type, path: [] };
-  const whole: ir.Type = { kind: "function", key: key.type, value: root.type };
-  return { ...root, whole, path: [{ kind: "key", key, span: target.span }] };
+/** A loop with labels continues within the step, with the code after it or with its next iteration. */
+function lowerLoopExit(
+  { kind, span }: ast.StatementNode<"break" | "continue">,
+  place: Place,
+  context: Context,
+): ir.Block {
+  const flag = place.loops.at(-1)?.[kind];
+  if (flag !== undefined) return raiseFlag(flag, span);
+  let loop = present(place.outer);
+  while (!isLoop(statementAt(loop))) loop = present(loop.outer);
+  return kind === "break" ? lowerAfter(loop, place, context) : lowerEndOfBlock({ ...place, outer: loop }, context);
 }
 
 /**
@@ -173,7 +159,7 @@ function lowerRoot(target: ast.ExprNode<"name">, context: Context): Target {
  *
  * @throws ConstantError if there are too many uses
  */
-function expandMacro(use: ast.StatementNode<"macro">, context: Context): ir.Block {
+function expandMacro(use: ast.StatementNode<"macro">, place: Place, context: Context): ir.Block {
   const { parameters, body } = asKind(context.symbol(use.name), "macro").declaration;
   const given = use.arguments.map((argument, i) =>
     parameters[i]?.isVariable ? lowerTarget(argument, context) : lowerExpr(argument, context),
@@ -190,7 +176,8 @@ function expandMacro(use: ast.StatementNode<"macro">, context: Context): ir.Bloc
       const symbol = asKind(parameter, "binding");
       return "kind" in value ? bindParameter(symbol, value, context) : bindVarParameter(symbol, value, context);
     });
-    return [...bound, ...lowerBlock(body, 0, undefined, context)];
+    // An error about guest code belongs to the use, where a label can stand.
+    return [...bound, ...lowerBlock(body, 0, { ...place, guest: undefined }, context)];
   });
 }
 

@@ -3,6 +3,8 @@ import { isSparse } from "../../typed/ir/sizes.js";
 import type { ProcessSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { declarationsOf } from "../syntax/visit.js";
+import { type Layout, layOut } from "./calls/copies.js";
+import { allocateFrames } from "./calls/frames.js";
 import { asKind, type Context, lookUp } from "./context.js";
 import { lowerChecked } from "./expressions.js";
 
@@ -13,6 +15,7 @@ export function assignSlots(
   context: Context,
 ): readonly ir.Variable[] {
   const variables: ir.Variable[] = [];
+  context.variables = variables;
   for (const declaration of declarationsOf(declared, "var")) {
     context.slotOf.set(declaration, variables.length);
     variables.push(variableOf(declaration, { kind: "variable" }, context.declaredType(declaration)));
@@ -29,12 +32,14 @@ export function assignSlots(
   processes.forEach((process, index) => {
     const { name, doc, span } = process.declaration;
     const role = { kind: "pc", process: index } as const;
+    const layout = layOut(process, context);
+    context.layouts.set(process, layout);
     variables.push({
       // No local can have this name.
       name: `${name.text}.at`,
       doc,
       role,
-      type: perMember(process, labelsType(process), context),
+      type: perMember(process, labelsType(layout), context),
       span,
     });
     for (const { declaration } of process.locals) {
@@ -43,6 +48,7 @@ export function assignSlots(
       const variable = variableOf(declaration, { kind: "local", process: index }, type);
       variables.push({ ...variable, name: `${name.text}.${variable.name}` });
     }
+    allocateFrames(layout, context);
   });
   return variables;
 }
@@ -51,15 +57,15 @@ function variableOf(declaration: ast.VarDeclaration, role: ir.VariableRole, type
   return { name: declaration.name.text, doc: declaration.doc, role, type, span: declaration.span };
 }
 
-function perMember(process: ProcessSymbol, value: ir.Type, context: Context): ir.Type {
+export function perMember(process: ProcessSymbol, value: ir.Type, context: Context): ir.Type {
   if (process.parameter === undefined) return value;
   const type = { kind: "function", key: context.binding(process.parameter).type, value } as const;
   // Only the members are keys, whatever their type is.
   return isSparse(type) ? { ...type, isDense: true } : type;
 }
 
-function labelsType(process: ProcessSymbol): ir.Type {
-  const names = [...process.labels.map((label) => label.text), "done"];
+function labelsType({ process, labels }: Layout): ir.Type {
+  const names = [...labels.map((label) => label.name), "done"];
   return { kind: "variants", name: process.name, variants: names.map((name) => ({ name, fields: [] })) };
 }
 

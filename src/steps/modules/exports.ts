@@ -1,5 +1,5 @@
 import type * as ast from "../syntax/ast.js";
-import { expressionsIn, statementsIn, variantsIn } from "../syntax/visit.js";
+import { declarationStatements, expressionsIn, variantsIn } from "../syntax/visit.js";
 
 /** A name of a file that an import leaves out. */
 export interface Withheld {
@@ -15,14 +15,20 @@ export interface Exports {
   readonly withheld: ReadonlyMap<string, Withheld>;
 }
 
-const EXPORTED: ReadonlySet<string> = new Set(["const", "type", "assume", "def", "macro"]);
+const EXPORTED: ReadonlySet<string> = new Set(["const", "type", "assume", "def", "macro", "procedure"]);
+
+type Callable = ast.DefDeclaration | ast.MacroDeclaration | ast.ProcedureDeclaration;
+
+function isCallable(d: ast.Declaration): d is Callable {
+  return d.kind === "def" || d.kind === "macro" || d.kind === "procedure";
+}
 
 /** Splits the declarations of a file. No name shadows another, so the text of a name identifies its declaration. */
 export function exportsOf({ declarations }: ast.Spec): Exports {
   const withheld = new Map<string, Withheld>();
-  const users = new Map<string, (ast.DefDeclaration | ast.MacroDeclaration)[]>();
+  const users = new Map<string, Callable[]>();
   for (const d of declarations) {
-    if (d.kind === "def" || d.kind === "macro") {
+    if (isCallable(d)) {
       for (const name of new Set(namesUsedBy(d))) users.set(name, [...(users.get(name) ?? []), d]);
     } else if (!EXPORTED.has(d.kind)) {
       for (const name of declaredNames(d)) withheld.set(name.text, { name, kind: d.kind, needs: undefined });
@@ -35,13 +41,13 @@ export function exportsOf({ declarations }: ast.Spec): Exports {
       if (!withheld.has(name.text)) withheld.set(name.text, { name, kind, needs: used.needs ?? used });
   }
   const isExported = (d: ast.Declaration): boolean =>
-    EXPORTED.has(d.kind) && !((d.kind === "def" || d.kind === "macro") && withheld.has(d.name.text));
+    EXPORTED.has(d.kind) && !(isCallable(d) && withheld.has(d.name.text));
   return { declarations: declarations.filter(isExported), withheld };
 }
 
 /** Returns the names in a declaration, those of calls with `()` after them. */
-function namesUsedBy(d: ast.DefDeclaration | ast.MacroDeclaration): readonly string[] {
-  const macros = d.kind === "macro" ? statementsIn(d.body).filter((s) => s.kind === "macro") : [];
+function namesUsedBy(d: Callable): readonly string[] {
+  const macros = declarationStatements(d).filter((s) => s.kind === "macro");
   const inExpressions = expressionsIn(d).flatMap((e) => {
     if (e.kind === "name") return [e.text];
     if (e.kind === "call") return [`${e.callee.text}()`];

@@ -1,5 +1,6 @@
 import type * as ast from "../syntax/ast.js";
 import { declaredNames, type Exports, exportsOf } from "./exports.js";
+import { withImportedExits } from "./imported-exits.js";
 import type { Loaded, Module } from "./load.js";
 
 /*
@@ -38,8 +39,9 @@ export interface Flattened {
  */
 export function flatten({ root, imported }: Loaded, shared: readonly Part[]): Flattened {
   const parts = [...imported, root].map((module) => {
-    const exports = exportsOf(module.spec);
-    const declarations = module === root ? module.spec.declarations : exports.declarations;
+    const spec = withImportedExits(module);
+    const exports = exportsOf(spec);
+    const declarations = module === root ? spec.declarations : exports.declarations;
     return { module, exports, declarations, names: new Map<string, string>() };
   });
   const prefixes = prefixesOf(root, imported);

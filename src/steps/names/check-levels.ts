@@ -48,6 +48,8 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
       return check(oneState("a step of `init`", false));
     case "macro":
       return check(oneState("a `def` with statements", false));
+    case "procedure":
+      return check(oneState("a step of a procedure", false));
     case "action":
       return check(oneState("a step of an action", false));
     case "process": {

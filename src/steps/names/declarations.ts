@@ -4,18 +4,19 @@ import { nameShadows, repeatedName } from "../errors/names.js";
 import { labelTaken } from "../errors/steps.js";
 import { varParameterOfDefinition } from "../errors/var-parameters.js";
 import { controlFlowOf, findUnreachable } from "../processes/control-flow.js";
-import { checkProcess, checkSingleStep, crashOf } from "../processes/labels.js";
+import { checkProcedure, checkProcess, checkSingleStep, crashOf } from "../processes/labels.js";
 import type * as ast from "../syntax/ast.js";
 import { localNamedAt } from "../syntax/errors.js";
 import { describedBranchesOf, narratedName } from "../syntax/narration.js";
-import { declarationExpressions, labelsIn, repeatedNames, statementsIn, typesIn } from "../syntax/visit.js";
+import { declarationExpressions, labelsIn, localsOf, repeatedNames, statementsIn, typesIn } from "../syntax/visit.js";
+import { withLoopNames } from "./calls.js";
 import { resolveBinders, resolveExpression } from "./expressions.js";
 import { declareBranches, declareStep, resolveComparison } from "./narration.js";
 import { resolvePattern } from "./patterns.js";
 import { resolveStep } from "./processes.js";
 import { bind, globalContext, type NameContext, type NameResolver, nestedContext, type Scope } from "./scope.js";
 import { resolveBlock } from "./statements.js";
-import type { ProcessSymbol } from "./symbols.js";
+import type { ProcedureSymbol, ProcessSymbol, Routine } from "./symbols.js";
 import { resolveType } from "./types.js";
 
 export function resolveDeclaration(r: NameResolver, globals: Scope, d: ast.Declaration): void {
@@ -25,14 +26,14 @@ export function resolveDeclaration(r: NameResolver, globals: Scope, d: ast.Decla
       if (says !== undefined) r.report(sentenceOutsideStep(says.span));
   switch (d.kind) {
     case "init":
-      r.diagnostics.push(...checkSingleStep(d.body, "`init`"));
+      r.diagnostics.push(...checkSingleStep(d.body, "`init`", r));
       resolveBlock(r, context, d.body);
       return;
     case "def":
       resolveDefinition(r, context, d);
       return;
     case "macro":
-      r.diagnostics.push(...checkSingleStep(d.body, "a `def` with statements"));
+      r.diagnostics.push(...checkSingleStep(d.body, "a `def` with statements", r));
       resolveBlock(r, resolveParameters(r, context, d.parameters), d.body);
       return;
     case "action":
@@ -41,6 +42,11 @@ export function resolveDeclaration(r: NameResolver, globals: Scope, d: ast.Decla
     case "process": {
       const symbol = r.processes.get(d);
       if (symbol !== undefined) resolveProcessBody(r, globals, symbol);
+      return;
+    }
+    case "procedure": {
+      const symbol = r.procedures.get(d);
+      if (symbol !== undefined) resolveProcedure(r, context, symbol);
       return;
     }
     case "fairness": {
@@ -88,7 +94,7 @@ function resolveParameters(r: NameResolver, context: NameContext, parameters: re
 }
 
 function resolveAction(r: NameResolver, context: NameContext, d: ast.ActionDeclaration): void {
-  r.diagnostics.push(...checkSingleStep(d.body, "an action"));
+  r.diagnostics.push(...checkSingleStep(d.body, "an action", r));
   const within = resolveBinders(r, context, d.parameters);
   resolveBlock(r, within, d.body);
   declareStep(r, within, d.name.text, d.says, statementsIn(d.body));
@@ -99,21 +105,37 @@ function resolveProcessBody(r: NameResolver, globals: Scope, process: ProcessSym
   const { declaration: d } = process;
   const outside = globalContext(globals);
   if (d.parameter !== undefined) resolveExpression(r, outside, d.parameter.set);
-  const within = { ...nestedContext(outside), process };
+  const within = { ...nestedContext(outside), process, routine: process };
   declareParameter(r, globals, process);
   if (process.parameter !== undefined) within.scope.add(process.parameter);
   declareLocals(r, within);
   for (const local of d.locals) resolveParts(r, within, local);
-  const structure = checkProcess(d);
-  r.diagnostics.push(...(structure.length > 0 ? structure : findUnreachable(d)));
-  for (const label of process.labels) {
-    const other = within.scope.find(label.text);
-    if (other !== undefined) r.report(labelTaken(label, other));
-  }
+  const structure = checkProcess(d, r);
+  r.diagnostics.push(...(structure.length > 0 ? structure : findUnreachable(d, r)));
+  checkLabelNames(r, within, process);
   resolveBlock(r, within, d.body);
   const crash = crashOf(d);
   if (crash !== undefined) resolveBlock(r, { ...within, passed: { latest: undefined } }, crash.body);
   declareSteps(r, { ...within, passed: { latest: undefined } }, d);
+}
+
+function resolveProcedure(r: NameResolver, outside: NameContext, procedure: ProcedureSymbol): void {
+  const { declaration: d } = procedure;
+  const within = resolveParameters(r, { ...outside, routine: procedure }, d.parameters);
+  if (d.result !== undefined) resolveType(r, outside, d.result);
+  const structure = checkProcedure(d, r);
+  r.diagnostics.push(...(structure.length > 0 ? structure : findUnreachable(d, r)));
+  checkLabelNames(r, outside, procedure);
+  resolveBlock(r, within, d.body);
+  for (const local of localsOf(d).flatMap(({ name }) => r.symbolOf.get(name) ?? [])) within.scope.add(local);
+  declareSteps(r, { ...within, passed: { latest: undefined } }, d);
+}
+
+function checkLabelNames(r: NameResolver, { scope }: NameContext, { labels }: Routine): void {
+  for (const label of labels) {
+    const other = scope.find(label.text);
+    if (other !== undefined) r.report(labelTaken(label, other));
+  }
 }
 
 function declareParameter(r: NameResolver, globals: Scope, process: ProcessSymbol): void {
@@ -134,12 +156,18 @@ function declareLocals(r: NameResolver, context: NameContext): void {
   }
 }
 
-function declareSteps(r: NameResolver, context: NameContext, d: ast.ProcessDeclaration): void {
-  const flow = controlFlowOf(d);
+function declareSteps(r: NameResolver, context: NameContext, d: Routine["declaration"]): void {
+  const flow = controlFlowOf(d, r);
   declareStep(r, context, d.name.text, undefined, []);
   declareBranches(r, context, d, [...flow.statements.values()]);
   for (const { name, says } of labelsIn(d.body))
-    declareStep(r, context, narratedName(d.name, name), says, flow.statements.get(name.text) ?? []);
+    declareStep(
+      r,
+      withLoopNames(r, context, name),
+      narratedName(d.name, name),
+      says,
+      flow.statements.get(name.text) ?? [],
+    );
 }
 
 export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDeclaration): void {

@@ -1,4 +1,5 @@
 import { suggest } from "../../base/suggest.js";
+import { callInExpression, emptyParentheses } from "../errors/calls.js";
 import {
   argumentCount,
   comparedProcess,
@@ -15,8 +16,10 @@ import { processUse } from "../errors/suggested-uses.js";
 import type * as ast from "../syntax/ast.js";
 import { subexpressions } from "../syntax/visit.js";
 import { builtins, calleeOf } from "./builtin-names.js";
+import { resolveLabelPath } from "./label-paths.js";
+import { resolveMember } from "./members.js";
 import { reportRepeatedFields, resolveSelectingPattern, withPattern } from "./patterns.js";
-import { checkLabel, labelIn, processIn, resolveLocal, resolveProcess, resolveStep } from "./processes.js";
+import { labelIn, processIn, resolveLocal, resolveProcess, resolveStep } from "./processes.js";
 import { bind, labelSinceBinding, type NameContext, type NameResolver, nestedContext } from "./scope.js";
 import { type AnySymbol, isValue, type ProcessSymbol } from "./symbols.js";
 import { resolveType } from "./types.js";
@@ -115,7 +118,8 @@ function resolveName(r: NameResolver, context: NameContext, e: ast.ExprNode<"nam
   }
   if (r.isAmbiguous(symbol)) return;
   const label = labelSinceBinding(r, context, symbol);
-  if (label !== undefined && symbol.kind === "binding") r.reportLost(symbol, nameAcrossLabel(e.span, symbol, label));
+  if (label !== undefined && symbol.kind === "binding") r.reportLost(symbol, nameAcrossLabel(e.span, symbol, label, r));
+  else if (symbol.kind === "procedure") r.report(callInExpression(e, symbol, context.routine));
   else if (symbol.kind === "macro") r.report(macroAsValue(e.span, symbol));
   else if (!isValue(symbol)) r.report(notAValue(e.span, symbol));
   else if (parametersOf(symbol).length > 0) checkArgumentCount(r, { span: e.span, arguments: [] }, symbol);
@@ -127,7 +131,9 @@ function resolveName(r: NameResolver, context: NameContext, e: ast.ExprNode<"nam
 
 function parametersOf(symbol: AnySymbol): readonly { readonly name: ast.Name }[] {
   if (symbol.kind === "variant") return symbol.declaration.fields;
-  return symbol.kind === "definition" || symbol.kind === "macro" ? symbol.declaration.parameters : [];
+  return symbol.kind === "definition" || symbol.kind === "macro" || symbol.kind === "procedure"
+    ? symbol.declaration.parameters
+    : [];
 }
 
 function countText(count: number): string {
@@ -148,6 +154,10 @@ function resolveCall(r: NameResolver, context: NameContext, e: ast.ExprNode<"cal
       r.symbolOf.set(e.callee, symbol);
       r.read.add(symbol);
       checkArgumentCount(r, e, symbol);
+      if (e.arguments.length + parametersOf(symbol).length === 0) r.report(emptyParentheses(e.span, symbol));
+      return;
+    case "procedure":
+      r.report(callInExpression(e, symbol, context.routine));
       return;
     case "builtin":
       r.symbolOf.set(e.callee, symbol);
@@ -173,7 +183,7 @@ export function checkArgumentCount(
 ): void {
   const names = parametersOf(symbol).map(({ name }) => name.text);
   if (e.arguments.length === names.length) return;
-  const use = names.length === 0 ? symbol.name : `${symbol.name}(${names.join(", ")})`;
+  const use = names.length === 0 && symbol.kind !== "procedure" ? symbol.name : `${symbol.name}(${names.join(", ")})`;
   r.report(argumentCount(e.span, symbol, use, countText(names.length), e.arguments.length));
 }
 
@@ -186,6 +196,7 @@ function checkBuiltinCount(r: NameResolver, e: ast.ExprNode<"call">, symbol: Any
 }
 
 function resolveField(r: NameResolver, context: NameContext, e: ast.ExprNode<"field">): void {
+  if (resolveMember(r, context, e)) return;
   const process = processIn(context, e.target);
   if (process === undefined) {
     resolveExpression(r, context, e.target);
@@ -203,7 +214,7 @@ function resolveAt(r: NameResolver, context: NameContext, e: ast.ExprNode<"at">)
     return;
   }
   resolveProcess(r, context, e.process, process);
-  for (const label of e.labels) checkLabel(r, label, process);
+  for (const label of e.labels) resolveLabelPath(r, label, process);
 }
 
 function reportNoProcess(r: NameResolver, context: NameContext, at: ast.ExprNode<"at">): void {

@@ -2,7 +2,7 @@ import { declaredTwice, repeatedName, secondDeclaration } from "../errors/names.
 import type * as ast from "../syntax/ast.js";
 import { declarationsOf, labelsIn, repeatedNames, variantsIn } from "../syntax/visit.js";
 import { type NameResolver, Scope } from "./scope.js";
-import type { AnySymbol, BindingSymbol, LocalSymbol, ProcessSymbol } from "./symbols.js";
+import type { AnySymbol, BindingSymbol, LocalSymbol, ProcessSymbol, Routine } from "./symbols.js";
 
 /** Enters every declaration and variant into `r.globals`, and returns the outermost scope. */
 export function declareGlobals(r: NameResolver): Scope {
@@ -38,6 +38,11 @@ function symbolsOf(r: NameResolver, d: ast.Declaration): readonly (readonly [ast
       return [[d.name, { kind: "definition", name: d.name.text, declaration: d }]];
     case "macro":
       return [[d.name, { kind: "macro", name: d.name.text, declaration: d }]];
+    case "procedure": {
+      const symbol = { kind: "procedure", name: d.name.text, declaration: d, ...stepsOf(d.body) } as const;
+      r.procedures.set(d, symbol);
+      return [[d.name, symbol]];
+    }
     case "action":
       return [[d.name, { kind: "action", name: d.name.text, declaration: d }]];
     case "process":
@@ -68,8 +73,13 @@ function variantsOf(type: ast.TypeDeclaration): readonly (readonly [ast.Name, An
   );
 }
 
+function stepsOf(body: ast.Block): Pick<Routine, "labels" | "labelIndices" | "calls"> {
+  const labels = labelsIn(body).map(({ name }) => name);
+  const labelIndices = new Map(labels.map(({ text }, index) => [text, index] as const).toReversed());
+  return { labels, labelIndices, calls: [] };
+}
+
 function declareProcess(r: NameResolver, declaration: ast.ProcessDeclaration): ProcessSymbol {
-  const labels = labelsIn(declaration.body).map(({ name }) => name);
   const locals = declaration.locals.map(
     (local): LocalSymbol => ({ kind: "local", name: local.name.text, process: declaration, declaration: local }),
   );
@@ -80,8 +90,7 @@ function declareProcess(r: NameResolver, declaration: ast.ProcessDeclaration): P
     kind: "process",
     name: declaration.name.text,
     declaration,
-    labels,
-    labelIndices: new Map(labels.map(({ text }, index) => [text, index] as const).toReversed()),
+    ...stepsOf(declaration.body),
     locals,
     parameter,
   };

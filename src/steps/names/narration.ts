@@ -11,6 +11,7 @@ import {
   statementsIn,
   templateExpressions,
 } from "../syntax/visit.js";
+import { withLoopNames } from "./calls.js";
 import { resolveExpression } from "./expressions.js";
 import { checkLabel, labelIn, resolveStepName } from "./processes.js";
 import { type NameContext, type NameResolver, nestedContext } from "./scope.js";
@@ -41,7 +42,7 @@ export function declareStep(
 export function declareBranches(
   r: NameResolver,
   context: NameContext,
-  { name: owner, body }: ast.ActionDeclaration | ast.ProcessDeclaration,
+  { name: owner, body }: ast.ActionDeclaration | ast.ProcessDeclaration | ast.ProcedureDeclaration,
   steps: readonly ReadonlySet<ast.Statement>[],
 ): void {
   const namesakes = new Map<string, ast.Statement[]>();
@@ -50,7 +51,7 @@ export function declareBranches(
       const around = steps.flatMap((step) => (step.has(statement) ? [...step] : []));
       const name = `${owner.text}.${branch.name?.text ?? ""}`;
       const own = [...statementsIn(branch), ...around];
-      declareStep(r, context, name, branch.says, own);
+      declareStep(r, withLoopNames(r, context, branch), name, branch.says, own);
       // One entry of `narration` describes all branches of this name.
       const all = [...(namesakes.get(name) ?? []), ...own];
       if (namesakes.has(name)) declareStep(r, context, name, undefined, all);
@@ -68,14 +69,16 @@ export function resolveNarration(r: NameResolver, globals: NameContext): void {
       r.report(labelWithoutProcess(owner, process.name));
       continue;
     }
-    const symbol = resolveStepName(r, globals, owner);
+    const named = globals.scope.find(owner.text);
+    const symbol = named?.kind === "procedure" ? named : resolveStepName(r, globals, owner);
     if (symbol === undefined) continue;
+    r.symbolOf.set(owner, symbol);
     const name = narratedName(owner, label);
     const step = r.steps.get(name);
     if (step === undefined) {
       if (label === undefined) continue;
       const branches = statementsIn(symbol.declaration.body).flatMap(branchNamesOf);
-      const labels = symbol.kind === "process" ? symbol.labels : [];
+      const labels = symbol.kind === "action" ? [] : symbol.labels;
       if (branches.length > 0 && label.text !== "done")
         r.report(unknownBranch(label, symbol.name, [...labels, ...branches]));
       else if (symbol.kind === "action") r.report(labelOfAction(label, symbol.name));

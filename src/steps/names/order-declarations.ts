@@ -1,11 +1,11 @@
 import { limits } from "../../base/limits.js";
 import { chainTooLong, cycle } from "../errors/names.js";
 import type * as ast from "../syntax/ast.js";
-import { allTypes, expressionsIn, statementsIn, typesIn } from "../syntax/visit.js";
+import { allTypes, declarationStatements, expressionsIn, typesIn } from "../syntax/visit.js";
 import type { NameResolver } from "./scope.js";
 import type { AnySymbol, ResolvedSpec } from "./symbols.js";
 
-export type Ordered = ast.TypeDeclaration | ast.ConstDeclaration | ast.DefDeclaration | ast.MacroDeclaration;
+export type Ordered = ResolvedSpec["order"][number];
 
 interface Visit {
   readonly declaration: Ordered;
@@ -59,7 +59,7 @@ export function orderDeclarations(
 }
 
 function isOrdered(d: ast.Declaration): d is Ordered {
-  return d.kind === "type" || d.kind === "const" || d.kind === "def" || d.kind === "macro";
+  return d.kind === "type" || d.kind === "const" || d.kind === "def" || d.kind === "macro" || d.kind === "procedure";
 }
 
 /** Leaves out recursive calls with arguments. A cycle without any would repeat the same evaluation, and is reported. */
@@ -84,7 +84,7 @@ function usedBy(r: NameResolver, d: Ordered): ReadonlySet<Ordered> {
     for (const type of allTypes(types)) if (type.kind === "namedType") add(r.symbolOf.get(type.name));
   };
   addTypes(typesIn(d));
-  if (d.kind === "macro") for (const s of statementsIn(d.body)) if (s.kind === "macro") add(r.symbolOf.get(s.name));
+  for (const s of declarationStatements(d)) if (s.kind === "macro") add(r.symbolOf.get(s.name));
   for (const e of expressionsIn(d)) {
     if (e.kind === "name") add(r.symbolOf.get(e));
     if (e.kind === "call") add(r.symbolOf.get(e.callee));

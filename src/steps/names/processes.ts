@@ -4,7 +4,7 @@ import type * as ast from "../syntax/ast.js";
 import { calleeOf } from "./builtin-names.js";
 import { resolveExpression } from "./expressions.js";
 import type { NameContext, NameResolver } from "./scope.js";
-import type { ActionSymbol, LocalSymbol, ProcessSymbol } from "./symbols.js";
+import type { ActionSymbol, LocalSymbol, ProcessSymbol, Routine } from "./symbols.js";
 
 export function processIn(context: NameContext, e: ast.Expr): ProcessSymbol | undefined {
   if (e.kind !== "name" && e.kind !== "call") return undefined;
@@ -56,9 +56,9 @@ function parametersOf(symbol: ActionSymbol | ProcessSymbol): readonly string[] {
 }
 
 /** Reports a label after `at` or `goto` that the process does not have. Every process has `done`. */
-export function checkLabel(r: NameResolver, label: ast.Name, process: ProcessSymbol, toError = unknownLabel): void {
-  if (label.text === "done" || process.labelIndices.has(label.text)) return;
-  const elsewhere = [...r.processes.values()].find((p) => p.labelIndices.has(label.text));
+export function checkLabel(r: NameResolver, label: ast.Name, process: Routine, toError = unknownLabel): void {
+  if ((label.text === "done" && process.kind === "process") || process.labelIndices.has(label.text)) return;
+  const elsewhere = [...r.processes.values(), ...r.procedures.values()].find((p) => p.labelIndices.has(label.text));
   r.report(toError(label, process, elsewhere));
 }
 

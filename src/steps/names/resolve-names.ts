@@ -6,9 +6,11 @@ import { flatten, type Part } from "../modules/flatten.js";
 import { type Loaded, loadModules, shiftedCopy } from "../modules/load.js";
 import { explainUnknown } from "../modules/unknown-imports.js";
 import type * as ast from "../syntax/ast.js";
+import { findCalls } from "./calls.js";
 import { checkLevels } from "./check-levels.js";
 import { resolveDeclaration, resolveModel } from "./declarations.js";
 import { declareGlobals } from "./globals.js";
+import { findLabelsBeforeCalls } from "./label-paths.js";
 import { resolveNarration } from "./narration.js";
 import { orderDeclarations } from "./order-declarations.js";
 import { findRecursion } from "./recursion.js";
@@ -44,6 +46,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
   const scopes = parts.map((part) => (parts.length === 1 && isPlain ? all : scopeOf(r, part, parts)));
   const globals = scopes.at(-1) ?? all;
   const eachPart = parts.map((part, at) => ({ ...part, scope: scopes[at] ?? all }));
+  for (const { declarations, scope } of eachPart) for (const d of declarations) findCalls(r, scope, d);
   for (const { declarations, scope } of eachPart) for (const d of declarations) resolveDeclaration(r, scope, d);
   resolveNarration(r, globalContext(globals));
   for (const model of spec.declarations) if (model.kind === "model") resolveModel(r, globals, model);
@@ -55,6 +58,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
   const order = orderDeclarations(r, recursion);
   const levels = order === undefined ? [] : checkLevels(spec, new StateUses(r.symbolOf, recursion));
   findDoubtfulNames(r, parts);
+  r.diagnostics.push(...findLabelsBeforeCalls(r));
   const unused = eachPart.flatMap(({ module, declarations, scope }) =>
     findUnusedNames(r, declarations, scope).filter((each) => module === loaded.root || isError(each)),
   );
@@ -62,6 +66,10 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
   const resolved: ResolvedSpec = {
     spec,
     symbolOf,
+    calls: r.calls,
+    nonEmptyLoops: r.nonEmptyLoops,
+    loopOf: r.loopOf,
+    members: r.members,
     doubtfulNames: r.doubtfulNames,
     lostNames: r.lostNames,
     globals: r.globals,

@@ -2,7 +2,16 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import { nameShadows } from "../errors/names.js";
 import { findBindingStatement, storingText } from "../errors/stored-names.js";
 import type * as ast from "../syntax/ast.js";
-import type { AnySymbol, BindingSymbol, DoubtfulName, ProcessSymbol } from "./symbols.js";
+import type {
+  AnySymbol,
+  BindingSymbol,
+  Call,
+  DoubtfulName,
+  Member,
+  ProcedureSymbol,
+  ProcessSymbol,
+  Routine,
+} from "./symbols.js";
 
 /**
  * Where a pattern stands. A `part` is inside another pattern, and a `selecting part` inside that of a binder or a
@@ -41,6 +50,13 @@ export class NameResolver {
   readonly symbolOf = new Map<ast.Node, AnySymbol>();
   readonly globals = new Map<string, AnySymbol>();
   readonly processes = new Map<ast.ProcessDeclaration, ProcessSymbol>();
+  readonly procedures = new Map<ast.ProcedureDeclaration, ProcedureSymbol>();
+  readonly calls = new Map<ast.Statement, Call>();
+  readonly nonEmptyLoops = new Set<ast.Statement>();
+  readonly loopOf = new Map<ast.Name, ast.StatementNode<"for">>();
+  readonly members = new Map<ast.Expr, Member>();
+  /** The flags that the symbols of these nodes get when they are bound. */
+  readonly flags = new Map<ast.Node, Pick<BindingSymbol, "isVar" | "isLasting">>();
   /** For each `A`, `P` and `P.L`: the names that its narration sees, and its inline sentence. */
   readonly steps = new Map<string, { readonly context: NameContext; readonly says: ast.Template | undefined }>();
   readonly diagnostics: Diagnostic[] = [];
@@ -99,12 +115,12 @@ export interface NameContext {
   readonly process: ProcessSymbol | undefined;
   /** The latest label so far. All contexts of one branch share the object. */
   readonly passed: { latest: PassedLabel | undefined };
-  /** True inside a `pick`, a `for` or a `match`, where labels are not allowed. */
-  readonly isWithinStep: boolean;
+  /** The surrounding process or procedure. */
+  readonly routine: Routine | undefined;
 }
 
 export function globalContext(scope: Scope): NameContext {
-  return { scope, process: undefined, passed: { latest: undefined }, isWithinStep: false };
+  return { scope, process: undefined, passed: { latest: undefined }, routine: undefined };
 }
 
 /** Returns a nested context with a scope of its own. */
@@ -119,6 +135,7 @@ export function passLabel(r: NameResolver, { passed }: NameContext, label: ast.N
 
 /** Returns the label that ended the step in which the name was bound. Undefined within that step. */
 export function labelSinceBinding(r: NameResolver, { passed }: NameContext, symbol: AnySymbol): ast.Name | undefined {
+  if (symbol.kind === "binding" && symbol.isLasting) return undefined;
   const before = r.boundBefore.get(symbol) ?? Number.POSITIVE_INFINITY;
   let first: ast.Name | undefined;
   for (let each = passed.latest; each !== undefined && each.bound > before; each = each.earlier) first = each.label;
@@ -133,9 +150,9 @@ export function bind(
   name: string,
   mayCompare = false,
 ): BindingSymbol {
-  const symbol: BindingSymbol = { kind: "binding", name, node };
+  const symbol: BindingSymbol = { kind: "binding", name, node, ...r.flags.get(node) };
   const other = context.scope.find(name);
-  const label = context.process?.labels[context.process.labelIndices.get(name) ?? -1];
+  const label = context.routine?.labels[context.routine.labelIndices.get(name) ?? -1];
   if (other !== undefined && labelSinceBinding(r, context, other) === undefined) {
     const isQuantified = other.kind === "binding" && r.quantified.has(other.node);
     const statement = findBindingStatement(r.spec, symbol);

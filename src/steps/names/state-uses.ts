@@ -86,8 +86,10 @@ export class StateUses {
         return this.#ofSymbol(this.symbolOf.get(e.callee), e.callee.span, context);
       case "field": {
         const process = processNamedBy(e.target, this);
-        const symbol = process?.locals.find((local) => local.name === e.name.text);
-        return symbol === undefined ? [] : useOf({ kind: "local", symbol, isOwn: false });
+        if (process === undefined) return [];
+        const symbol = process.locals.find((local) => local.name === e.name.text);
+        // The names of calls and loops depend on the label.
+        return useOf(symbol === undefined ? { kind: "label", process } : { kind: "local", symbol, isOwn: false });
       }
       case "at": {
         const process = processNamedBy(e.process, this);

@@ -1,19 +1,32 @@
+import { isError } from "../../base/diagnostic.js";
 import { suggest } from "../../base/suggest.js";
+import { callWithoutParentheses, emptyParentheses, noResult, temporaryPassed } from "../errors/calls.js";
 import { branchNamedLikeValue, crashMisplaced, crashTwice } from "../errors/crashes.js";
 import { unknownMacro } from "../errors/imports.js";
 import { assignedFromOutside, notAChannel, notAssignable, targetNotAssignable, unknownName } from "../errors/names.js";
 import { quote, shortText } from "../errors/quote-expression.js";
-import { gotoUnknown } from "../errors/steps.js";
+import { gotoUnknown, nameAcrossLabel } from "../errors/steps.js";
 import { processUse } from "../errors/suggested-uses.js";
 import { argumentNotAssignable, valueParameterAssigned } from "../errors/var-parameters.js";
-import { crashOf, pathsOf, pathsThrough } from "../processes/labels.js";
+import { crashOf } from "../processes/labels.js";
+import { pathsOf, roundsOf } from "../processes/paths.js";
 import type * as ast from "../syntax/ast.js";
-import { declarationsOf } from "../syntax/visit.js";
+import { unknownStatement } from "../syntax/statement-kinds.js";
+import { rootOf } from "../syntax/visit.js";
 import { checkArgumentCount, resolveBinders, resolveExpression } from "./expressions.js";
 import { resolvePattern, resolveSelectingPattern, withPattern } from "./patterns.js";
 import { checkLabel, processIn, resolveProcess } from "./processes.js";
-import { type NameContext, type NameResolver, nestedContext, passLabel } from "./scope.js";
-import { type AnySymbol, isVarParameter, type MacroSymbol } from "./symbols.js";
+import { bind, labelSinceBinding, type NameContext, type NameResolver, nestedContext, passLabel } from "./scope.js";
+import {
+  type AnySymbol,
+  type Call,
+  isAssignable,
+  isTemporary,
+  type MacroSymbol,
+  type ProcedureSymbol,
+  varArgumentsOf,
+} from "./symbols.js";
+import { resolveType } from "./types.js";
 
 /** Resolves a block in a scope of its own. */
 export function resolveBlock(r: NameResolver, context: NameContext, block: ast.Block): void {
@@ -22,23 +35,31 @@ export function resolveBlock(r: NameResolver, context: NameContext, block: ast.B
 }
 
 function resolveStatement(r: NameResolver, context: NameContext, s: ast.Statement): void {
+  const call = r.calls.get(s);
+  if (call !== undefined) resolveProcedureCall(r, context, call);
+  else if ("value" in s && s.value !== undefined) resolveExpression(r, context, s.value);
   switch (s.kind) {
     case "label":
       endStepAt(r, context, s.name);
       // The sentence of a label may use names that its step binds, which are declared further on.
       return;
     case "skip":
+    case "break":
+    case "continue":
+    case "return":
       return;
     case "assign":
-      resolveExpression(r, context, s.value);
       resolveTarget(r, context, s.target);
       return;
     case "when":
     case "assert":
       resolveExpression(r, context, s.condition);
       return;
+    case "var":
+      if (s.type !== undefined) resolveType(r, context, s.type);
+      bind(r, context, s.name, s.name.text);
+      return;
     case "let":
-      resolveExpression(r, context, s.value);
       resolvePattern(r, context, s.pattern, "let");
       return;
     case "if":
@@ -65,19 +86,22 @@ function resolveStatement(r: NameResolver, context: NameContext, s: ast.Statemen
       return;
     }
     case "pick":
-    case "for":
-      resolveBlock(r, withinStep(resolveBinders(r, context, s.binders)), s.body);
-      return;
-    case "while": {
-      // The condition is tested again after each iteration, and the iteration may have passed a label.
-      const { label } = pathsThrough(s.body);
-      if (label !== undefined) endStepAt(r, context, label);
-      resolveExpression(r, context, s.condition);
-      resolveBranch(r, context, s.body);
+    case "for": {
+      const within = resolveBinders(r, context, s.binders);
+      if (s.kind === "for") endStepAt(r, context, roundsOf(s, r).label);
+      resolveBranch(r, within, s.body);
+      endStepWithin(r, context, s);
       return;
     }
+    case "while":
+      // The condition is tested again after each iteration, and the iteration may have passed a label.
+      endStepAt(r, context, roundsOf(s, r).label);
+      resolveExpression(r, context, s.condition);
+      resolveBranch(r, context, s.body);
+      endStepWithin(r, context, s);
+      return;
     case "goto":
-      if (context.process !== undefined) checkLabel(r, s.label, context.process, gotoUnknown);
+      if (context.routine !== undefined) checkLabel(r, s.label, context.routine, gotoUnknown);
       return;
     case "send":
       resolveExpression(r, context, s.message);
@@ -89,11 +113,14 @@ function resolveStatement(r: NameResolver, context: NameContext, s: ast.Statemen
       return;
     case "match":
       resolveExpression(r, context, s.subject);
-      for (const arm of s.arms) resolveBlock(r, withinStep(withPattern(r, context, arm.pattern, "arm")), arm.body);
+      for (const arm of s.arms) resolveBranch(r, withPattern(r, context, arm.pattern, "arm"), arm.body);
+      endStepWithin(r, context, s);
       return;
     case "macro":
-      resolveMacro(r, context, s);
+      if (call === undefined) resolveMacro(r, context, s);
       return;
+    default:
+      unknownStatement(s);
   }
 }
 
@@ -109,19 +136,13 @@ function resolveBranch(r: NameResolver, context: NameContext, block: ast.Block):
   resolveBlock(r, { ...context, passed: { ...context.passed } }, block);
 }
 
-/** Returns a context where labels are not allowed. One that occurs is reported, and begins no step. */
-function withinStep(context: NameContext): NameContext {
-  return { ...context, isWithinStep: true };
-}
-
-/** Ends the step at a label. Misplaced labels, which are reported elsewhere, end none. */
-function endStepAt(r: NameResolver, context: NameContext, label: ast.Name): void {
-  if (!context.isWithinStep && context.process !== undefined) passLabel(r, context, label);
+/** Ends the step at a label or a call. Misplaced ones, which are reported elsewhere, end none. */
+function endStepAt(r: NameResolver, context: NameContext, label: ast.Name | undefined): void {
+  if (label !== undefined && context.routine !== undefined) passLabel(r, context, label);
 }
 
 function endStepWithin(r: NameResolver, context: NameContext, s: ast.Statement): void {
-  const { label } = pathsOf(s);
-  if (label !== undefined) endStepAt(r, context, label);
+  endStepAt(r, context, pathsOf(s, r).end.label);
 }
 
 /** Resolves the left side of `:=`: a variable or a local of the process, with a path of keys and fields. */
@@ -156,7 +177,10 @@ function resolveTarget(r: NameResolver, context: NameContext, target: ast.Expr):
 function resolveAssigned(r: NameResolver, context: NameContext, target: ast.ExprNode<"name">): void {
   const symbol = context.scope.find(target.text);
   if (r.isAmbiguous(symbol)) return;
-  if (symbol !== undefined && isAssignable(symbol)) {
+  const label = symbol && isTemporary(symbol) ? labelSinceBinding(r, context, symbol) : undefined;
+  if (label !== undefined && symbol?.kind === "binding") {
+    r.reportLost(symbol, nameAcrossLabel(target.span, symbol, label, r));
+  } else if (symbol !== undefined && isAssignable(symbol)) {
     r.symbolOf.set(target, symbol);
   } else if (symbol !== undefined) {
     const declared = macroParameterOf(r, symbol);
@@ -175,12 +199,10 @@ function resolveAssigned(r: NameResolver, context: NameContext, target: ast.Expr
   }
 }
 
-function isAssignable(symbol: AnySymbol): boolean {
-  return symbol.kind === "variable" || symbol.kind === "local" || isVarParameter(symbol);
-}
+type Callee = MacroSymbol | ProcedureSymbol;
 
-function macroParameterOf(r: NameResolver, symbol: AnySymbol): [ast.Parameter, ast.MacroDeclaration] | undefined {
-  for (const macro of declarationsOf(r.spec.declarations, "macro"))
+function macroParameterOf(r: NameResolver, symbol: AnySymbol): [ast.Parameter, Callee["declaration"]] | undefined {
+  for (const macro of r.spec.declarations.filter((d) => d.kind === "macro" || d.kind === "procedure"))
     for (const parameter of macro.parameters) if (r.symbolOf.get(parameter) === symbol) return [parameter, macro];
   return undefined;
 }
@@ -202,20 +224,44 @@ function resolveChannel(r: NameResolver, context: NameContext, channel: ast.Expr
 /** Resolves `Crash(s)` as a statement. Without imports, the parser takes only names that are declared as macros. */
 function resolveMacro(r: NameResolver, context: NameContext, use: ast.StatementNode<"macro">): void {
   const symbol = context.scope.find(use.name.text);
-  for (const [i, argument] of use.arguments.entries()) {
-    const parameter = symbol?.kind === "macro" ? symbol.declaration.parameters[i] : undefined;
-    if (symbol?.kind === "macro" && parameter?.isVariable) resolveVarArgument(r, context, argument, symbol, parameter);
-    else resolveExpression(r, context, argument);
-  }
+  resolveArguments(r, context, use, symbol?.kind === "macro" ? symbol : undefined);
   // A name that is declared twice is already reported.
   if (r.isAmbiguous(symbol)) return;
   if (symbol?.kind !== "macro") {
-    const similar = symbol === undefined ? suggest(use.name.text, [...r.namesOf("macro"), "skip"]) : undefined;
-    if (r.spec.declarations.some(({ kind }) => kind === "import")) r.report(unknownMacro(use.name, symbol, similar));
+    const similar =
+      symbol === undefined ? suggest(use.name.text, [...r.namesOf("macro", "procedure"), "skip"]) : undefined;
+    if (r.spec.declarations.some(({ kind }) => kind === "import") || r.diagnostics.every((each) => !isError(each)))
+      r.report(unknownMacro(use.name, symbol, similar));
     return;
   }
   r.symbolOf.set(use.name, symbol);
   checkArgumentCount(r, use, symbol);
+  if (use.hasEmptyParentheses && symbol.declaration.parameters.length === 0)
+    r.report(emptyParentheses(use.span, symbol));
+}
+
+/** Resolves the part of a statement that runs before the procedure does. */
+function resolveProcedureCall(r: NameResolver, context: NameContext, call: Call): void {
+  const { use, name, procedure } = call;
+  resolveArguments(r, context, use, procedure);
+  r.symbolOf.set(name, procedure);
+  if (use.kind === "macro" && use.arguments.length === 0 && !use.hasEmptyParentheses)
+    r.report(callWithoutParentheses(call));
+  else checkArgumentCount(r, use, procedure);
+  if (use.kind === "call" && procedure.declaration.result === undefined) r.report(noResult(call));
+  for (const root of varArgumentsOf(use, procedure).flatMap((argument) => rootOf(argument) ?? [])) {
+    const symbol = r.symbolOf.get(root);
+    if (symbol?.kind === "binding" && isTemporary(symbol)) r.reportLost(symbol, temporaryPassed(root, symbol, call));
+  }
+  endStepAt(r, context, name);
+}
+
+function resolveArguments(r: NameResolver, context: NameContext, use: Call["use"], callee: Callee | undefined): void {
+  for (const [i, argument] of use.arguments.entries()) {
+    const parameter = callee?.declaration.parameters[i];
+    if (callee !== undefined && parameter?.isVariable) resolveVarArgument(r, context, argument, callee, parameter);
+    else resolveExpression(r, context, argument);
+  }
 }
 
 /** Resolves the argument of a `var` parameter like the left side of `:=`. */
@@ -223,7 +269,7 @@ function resolveVarArgument(
   r: NameResolver,
   context: NameContext,
   argument: ast.Expr,
-  macro: MacroSymbol,
+  macro: Callee,
   parameter: ast.Parameter,
 ): void {
   let root = argument;

@@ -21,6 +21,7 @@ export type AnySymbol =
   | ChannelSymbol
   | DefinitionSymbol
   | MacroSymbol
+  | ProcedureSymbol
   | ActionSymbol
   | ProcessSymbol
   | LocalSymbol
@@ -40,11 +41,48 @@ export type DefinitionSymbol = Declared<"definition", ast.DefDeclaration>;
 export type MacroSymbol = Declared<"macro", ast.MacroDeclaration>;
 export type ActionSymbol = Declared<"action", ast.ActionDeclaration>;
 
-export interface ProcessSymbol extends Declared<"process", ast.ProcessDeclaration> {
+interface HasSteps {
   /** Its labels in source order, without `done`. */
   readonly labels: readonly ast.Name[];
   /** Maps the text of each label to its index, the first one if there are several. */
   readonly labelIndices: ReadonlyMap<string, number>;
+  /** The calls in its text, in source order. `findCalls` fills the list before any body is resolved. */
+  readonly calls: Call[];
+}
+
+export interface ProcedureSymbol extends Declared<"procedure", ast.ProcedureDeclaration>, HasSteps {}
+
+/** A body with labels. */
+export type Routine = ProcessSymbol | ProcedureSymbol;
+
+/** `f(…)` as a statement, or as the whole value of `:=`, `let`, `var` or `return`. */
+export interface Call {
+  readonly statement: ast.Statement;
+  /** The statement itself, or its value. */
+  readonly use: ast.StatementNode<"macro"> | ast.ExprNode<"call">;
+  readonly name: ast.Name;
+  readonly procedure: ProcedureSymbol;
+  /** The label directly before the statement. */
+  readonly label: ast.Name | undefined;
+}
+
+/** The facts about control flow that depend on the meaning of names. */
+export interface Control {
+  readonly calls: ReadonlyMap<ast.Statement, Call>;
+  /** The `for` loops that have an iteration, whatever the constants and the state are. */
+  readonly nonEmptyLoops: Pick<ReadonlySet<ast.Statement>, "has">;
+}
+
+/** `P(i).rpc.tries`, or `P(i).j` for the name of a `for` with labels. */
+export interface Member {
+  /** `P(i)` */
+  readonly process: ast.Expr;
+  readonly routine: Routine;
+  /** The nodes that bind the name. Only loops can be several. */
+  readonly binders: readonly ast.Node[];
+}
+
+export interface ProcessSymbol extends Declared<"process", ast.ProcessDeclaration>, HasSteps {
   readonly locals: readonly LocalSymbol[];
   /** Undefined for a single process. */
   readonly parameter: BindingSymbol | undefined;
@@ -60,6 +98,10 @@ export interface BindingSymbol {
   readonly name: string;
   /** The pattern, parameter or name that binds it. */
   readonly node: ast.Node;
+  /** Present for the name of a `var` statement. */
+  readonly isVar?: true;
+  /** Present if labels do not end it: a parameter or local of a procedure, or the name of a `for` with labels. */
+  readonly isLasting?: true;
 }
 
 /** A variant that is not in scope under its own name. */
@@ -85,7 +127,10 @@ export interface DoubtfulName {
  * expectation; every pattern of kind `name` (a binding or a variant); and the node that introduces each binding
  * (`ast.Parameter`, `ast.Name` of a process's parameter or a fold's accumulator).
  */
-export interface ResolvedSpec {
+export interface ResolvedSpec extends Control {
+  /** The names of the `for` loops that have labels or calls. */
+  readonly loopOf: ReadonlyMap<ast.Name, ast.StatementNode<"for">>;
+  readonly members: ReadonlyMap<ast.Expr, Member>;
   /** For each recursive definition, all that it calls and that call it in turn, itself included. */
   readonly recursion: ReadonlyMap<ast.Declaration, readonly DefinitionSymbol[]>;
   readonly spec: ast.Spec;
@@ -95,8 +140,14 @@ export interface ResolvedSpec {
   readonly lostNames: ReadonlyMap<BindingSymbol, Diagnostic>;
   readonly globals: ReadonlyMap<string, AnySymbol>;
   readonly processes: ReadonlyMap<ast.ProcessDeclaration, ProcessSymbol>;
-  /** Type declarations, constants, definitions and macros, each after those that it uses. */
-  readonly order: readonly (ast.TypeDeclaration | ast.ConstDeclaration | ast.DefDeclaration | ast.MacroDeclaration)[];
+  /** Type declarations, constants, definitions, macros and procedures, each after those that it uses. */
+  readonly order: readonly (
+    | ast.TypeDeclaration
+    | ast.ConstDeclaration
+    | ast.DefDeclaration
+    | ast.MacroDeclaration
+    | ast.ProcedureDeclaration
+  )[];
   /** The specs that `refines` declarations name. Absent if reading or compiling one failed, which is reported. */
   readonly abstracts: ReadonlyMap<ast.RefinesDeclaration, ResolvedSpec>;
   /** The file table: the text of the spec, and those of the files that it imports. */
@@ -168,18 +219,29 @@ export function processNamedBy(e: ast.Expr, { symbolOf }: Pick<ResolvedSpec, "sy
   return symbol?.kind === "process" ? symbol : undefined;
 }
 
-/** True for a `var` parameter of a macro. */
+/** True for a `var` parameter of a macro or a procedure. */
 export function isVarParameter(symbol: AnySymbol | undefined): boolean {
   return symbol?.kind === "binding" && "isVariable" in symbol.node;
 }
 
-/** Returns the arguments of the use of a macro that are given for `var` parameters. */
-export function varArgumentsOf(use: ast.StatementNode<"macro">, macro: AnySymbol | undefined): readonly ast.Expr[] {
-  return macro?.kind === "macro" ? use.arguments.filter((_, i) => macro.declaration.parameters[i]?.isVariable) : [];
+/** True for a `var` that ends with its step. */
+export function isTemporary(symbol: AnySymbol | undefined): boolean {
+  return symbol?.kind === "binding" && symbol.isVar === true && !symbol.isLasting;
+}
+
+export function isAssignable(symbol: AnySymbol): boolean {
+  if (symbol.kind === "binding") return symbol.isVar ?? isVarParameter(symbol);
+  return symbol.kind === "variable" || symbol.kind === "local";
+}
+
+/** Returns the arguments of the use of a macro or a procedure that are given for `var` parameters. */
+export function varArgumentsOf(use: Call["use"], macro: AnySymbol | undefined): readonly ast.Expr[] {
+  if (macro?.kind !== "macro" && macro?.kind !== "procedure") return [];
+  return use.arguments.filter((_, i) => macro.declaration.parameters[i]?.isVariable);
 }
 
 export function isValue({ kind }: AnySymbol): boolean {
-  return !["macro", "action", "process", "claim", "constraint", "builtin"].includes(kind);
+  return !["macro", "procedure", "action", "process", "claim", "constraint", "builtin"].includes(kind);
 }
 
 export interface Resolution {

@@ -3,7 +3,7 @@ import { suggest } from "../../base/suggest.js";
 import { almostVariant } from "../errors/names.js";
 import { nameNeverUsed, neverRead, neverReceived } from "../errors/warnings.js";
 import type * as ast from "../syntax/ast.js";
-import { expressionsIn, namesIn, patternsOf, statementsIn } from "../syntax/visit.js";
+import { declarationStatements, expressionsIn, namesIn, patternsOf } from "../syntax/visit.js";
 import type { NameResolver, Scope } from "./scope.js";
 
 /**
@@ -21,6 +21,7 @@ export function findUnusedNames(
   const variants = scope.namesOf("variant");
   return [
     ...declarations.flatMap((d) => unreadState(r, d)),
+    ...declarations.flatMap((d) => unreadVars(r, d)),
     ...declarations.flatMap((d) => unusedNames(r, d, variants)),
   ];
 }
@@ -38,13 +39,22 @@ function unreadState(r: NameResolver, d: ast.Declaration): readonly Diagnostic[]
   return [d.kind === "var" ? neverRead(d.name, "variable") : neverReceived(d.name)];
 }
 
+function unreadVars(r: NameResolver, d: ast.Declaration): readonly Diagnostic[] {
+  return declarationStatements(d).flatMap((statement) => {
+    if (statement.kind !== "var") return [];
+    const { name } = statement;
+    const symbol = r.symbolOf.get(name);
+    if (symbol === undefined || r.read.has(symbol)) return [];
+    const isMember = [...r.members.values()].some(({ binders }) => binders.includes(name));
+    return isMember ? [] : [neverRead(name, "local variable")];
+  });
+}
+
 function unusedNames(r: NameResolver, d: ast.Declaration, variants: readonly string[]): readonly Diagnostic[] {
   const patterns: ast.Pattern[] = [];
-  if (d.kind === "action" || d.kind === "process" || d.kind === "init" || d.kind === "macro") {
-    for (const statement of statementsIn(d.body)) {
-      if (statement.kind === "let" || statement.kind === "receive") patterns.push(statement.pattern);
-      if (statement.kind === "match") patterns.push(...statement.arms.map((arm) => arm.pattern));
-    }
+  for (const statement of declarationStatements(d)) {
+    if (statement.kind === "let" || statement.kind === "receive") patterns.push(statement.pattern);
+    if (statement.kind === "match") patterns.push(...statement.arms.map((arm) => arm.pattern));
   }
   for (const e of expressionsIn(d)) if (e.kind === "let" || e.kind === "match") patterns.push(...patternsOf(e));
   return patterns.flatMap(namesIn).flatMap((name) => {

@@ -34,7 +34,7 @@ export function findNonAtomicSteps(resolved: ResolvedSpec): readonly Diagnostic[
 function checkProcess(resolved: ResolvedSpec, process: ProcessSymbol): readonly Diagnostic[] {
   const reader = new SharedAccessReader(resolved.symbolOf, process, resolved.recursion);
   const worst = new Map<string, SharedVariables>();
-  followSteps<AtomicityAnalysis>(process.declaration, {
+  followSteps<AtomicityAnalysis>(process.declaration, resolved, {
     start: (label) => ({ label, variables: new Map() }),
     transfer: ({ label, variables }, statement, parts) => {
       // Passing a variable evaluates only its keys.

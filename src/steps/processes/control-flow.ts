@@ -1,8 +1,10 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { labelNeverReached, statementNeverReached } from "../errors/warnings.js";
+import type { Control, Routine } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { isJump } from "../syntax/statement-kinds.js";
 import { binderExpressions, blocksOf, statementExpressions, statementsIn } from "../syntax/visit.js";
-import { firstStatementOf } from "./labels.js";
+import { hasSteps } from "./paths.js";
 
 /** The callbacks of a data-flow analysis over the steps of a process; `S` is the state of the analysis. */
 export interface FlowAnalysis<S> {
@@ -24,11 +26,12 @@ type States<S> = ReadonlyMap<string, S>;
 
 /**
  * Follows the control flow of a process through every branch of every step. Every condition is assumed to be either
- * true or false. Of more than a hundred different states at one point, the rest is dropped.
+ * true or false. Of more than a hundred different states at one point, the rest is dropped. A call counts as a
+ * label, because the code that runs in a step of another body is private.
  */
-export function followSteps<S>(process: ast.ProcessDeclaration, analysis: FlowAnalysis<S>): void {
-  const solver = new FlowSolver(analysis);
-  solver.arrive(solver.followBlock(process.body, new Map()), "done");
+export function followSteps<S>({ body }: Routine["declaration"], control: Control, analysis: FlowAnalysis<S>): void {
+  const solver = new FlowSolver(analysis, control);
+  solver.arrive(solver.followBlock(body, solver.collect([analysis.start(ENTRY)])), "done");
 }
 
 const MAX_STATES = 100;
@@ -36,8 +39,17 @@ const MAX_STATES = 100;
 /** Stands for the label at which a crash starts. */
 const CRASH = "on crash";
 
+/** Stands for a label before the first statement. */
+const ENTRY = "on entry";
+
 class FlowSolver<S> {
-  constructor(readonly analysis: FlowAnalysis<S>) {}
+  /** The states at the jumps of the innermost loop. */
+  #jumps: Record<"break" | "continue", States<S>[]> = { break: [], continue: [] };
+
+  constructor(
+    readonly analysis: FlowAnalysis<S>,
+    readonly control: Control,
+  ) {}
 
   arrive(from: States<S>, label: string): void {
     for (const state of from.values()) this.analysis.arrive(state, label);
@@ -53,7 +65,20 @@ class FlowSolver<S> {
   }
 
   followStatement(s: ast.Statement, from: States<S>, before: ast.Statement | undefined): States<S> {
+    const call = this.control.calls.get(s);
+    if (call !== undefined) {
+      const label = `call at ${s.span.start}`;
+      this.arrive(this.transfer(from, s, call.use.arguments), label);
+      return this.collect(s.kind === "return" ? [] : [this.analysis.start(label)]);
+    }
     switch (s.kind) {
+      case "break":
+      case "continue":
+        this.#jumps[s.kind].push(this.transfer(from, s, []));
+        return new Map();
+      case "return":
+        this.arrive(this.transfer(from, s, statementExpressions(s)), "done");
+        return new Map();
       case "label":
         this.arrive(from, s.name.text);
         return this.collect([this.analysis.start(s.name.text)]);
@@ -82,8 +107,10 @@ class FlowSolver<S> {
       case "pick":
       case "for": {
         const here = this.transfer(from, s, s.binders.flatMap(binderExpressions));
-        const end = this.followBlock(s.body, here);
-        return s.kind === "pick" ? end : this.union([here, end]);
+        if (s.kind === "pick") return this.followBlock(s.body, here);
+        const first = this.followIteration(s.body, here);
+        const later = hasSteps(s, this.control) ? this.followIteration(s.body, first.ends) : first;
+        return this.union([here, later.ends, first.breaks, later.breaks]);
       }
       case "while":
         return this.followLoop(s, from, before);
@@ -96,6 +123,7 @@ class FlowSolver<S> {
       case "when":
       case "assert":
       case "let":
+      case "var":
       case "send":
       case "receive":
       case "skip":
@@ -105,13 +133,23 @@ class FlowSolver<S> {
 
   followLoop(s: ast.StatementNode<"while">, from: States<S>, before: ast.Statement | undefined): States<S> {
     const tested = this.transfer(from, s, [s.condition]);
-    const afterBody = this.followBlock(s.body, tested);
+    const first = this.followIteration(s.body, tested);
     if (before?.kind === "label") {
-      this.arrive(afterBody, before.name.text);
-      return tested;
+      this.arrive(first.ends, before.name.text);
+      return this.union([tested, first.breaks]);
     }
-    const repeated = this.union([tested, this.transfer(afterBody, s, [s.condition])]);
-    return this.union([repeated, this.transfer(this.followBlock(s.body, repeated), s, [s.condition])]);
+    const repeated = this.union([tested, this.transfer(first.ends, s, [s.condition])]);
+    const later = this.followIteration(s.body, repeated);
+    return this.union([repeated, this.transfer(later.ends, s, [s.condition]), later.breaks]);
+  }
+
+  followIteration(body: ast.Block, from: States<S>): { readonly ends: States<S>; readonly breaks: States<S> } {
+    const outer = this.#jumps;
+    this.#jumps = { break: [], continue: [] };
+    const end = this.followBlock(body, from);
+    const jumps = this.#jumps;
+    this.#jumps = outer;
+    return { ends: this.union([end, ...jumps.continue]), breaks: this.union(jumps.break) };
   }
 
   transfer(from: States<S>, s: ast.Statement, parts: readonly ast.Expr[]): States<S> {
@@ -137,10 +175,10 @@ export interface ControlFlow {
   readonly statements: ReadonlyMap<string, ReadonlySet<ast.Statement>>;
 }
 
-export function controlFlowOf(process: ast.ProcessDeclaration): ControlFlow {
+export function controlFlowOf(process: Routine["declaration"], control: Control): ControlFlow {
   const next = new Map<string, Set<string>>();
   const statements = new Map<string, Set<ast.Statement>>();
-  followSteps<string>(process, {
+  followSteps<string>(process, control, {
     start: (label) => label,
     transfer: (label, statement) => {
       entryOf(statements, label).add(statement);
@@ -158,18 +196,16 @@ function entryOf<T>(map: Map<string, Set<T>>, key: string): Set<T> {
   return found;
 }
 
-function reachableLabels(flow: ControlFlow, first: string): ReadonlySet<string> {
-  const found = new Set([first, CRASH]);
+function reachableLabels(flow: ControlFlow): ReadonlySet<string> {
+  const found = new Set([ENTRY, CRASH]);
   // Iteration over a set includes the elements added meanwhile.
   for (const label of found) for (const next of flow.next.get(label) ?? []) found.add(next);
   return found;
 }
 
-export function findUnreachable(process: ast.ProcessDeclaration): readonly Diagnostic[] {
-  const first = firstStatementOf(process);
-  if (first?.kind !== "label") return [];
-  const flow = controlFlowOf(process);
-  const labels = reachableLabels(flow, first.name.text);
+export function findUnreachable(process: Routine["declaration"], control: Control): readonly Diagnostic[] {
+  const flow = controlFlowOf(process, control);
+  const labels = reachableLabels(flow);
   const reached = new Set([...labels].flatMap((label) => [...(flow.statements.get(label) ?? [])]));
   const isReached = (s: ast.Statement) => (s.kind === "label" ? labels.has(s.name.text) : reached.has(s));
   const found = statementsIn(process.body).flatMap((s) =>
@@ -187,7 +223,7 @@ export function findUnreachable(process: ast.ProcessDeclaration): readonly Diagn
 function unreachableStatements(block: ast.Block, isReached: (s: ast.Statement) => boolean): readonly Diagnostic[] {
   return block.statements.flatMap((statement, index) => {
     const before = block.statements[index - 1];
-    if (before === undefined || before.kind === "goto" || statement.kind === "label") return [];
+    if (before === undefined || isJump(before) || statement.kind === "label") return [];
     return isReached(before) && !isReached(statement) ? [statementNeverReached(statement.span)] : [];
   });
 }

@@ -1,8 +1,10 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
+import { callInSingleStep, missingReturn, pathWithoutLabel, procedureWithoutLabel } from "../errors/calls.js";
 import { crashWithoutGoto } from "../errors/crashes.js";
+import { exitOutsideLoop, gotoIntoLoop, iterationWithoutLabel, severalNamesWithLabels } from "../errors/loops.js";
 import {
-  afterGoto,
+  afterJump,
   gotoOutside,
   labelNotAllowed,
   labelTwice,
@@ -11,70 +13,27 @@ import {
   noFirstLabel,
   noSteps,
 } from "../errors/steps.js";
+import type { Call, Control } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { isJump } from "../syntax/statement-kinds.js";
 import { blocksOf, labelsIn, repeatedNames, statementsIn } from "../syntax/visit.js";
-
-/**
- * The paths from the start of a statement or block to its end. `hasUnlabelled`: there is one without a label. `label`:
- * the last label on one with a label. If there is neither, every path ends in `goto`.
- */
-export interface Paths {
-  readonly hasUnlabelled: boolean;
-  readonly label: ast.Name | undefined;
-}
-
-const STRAIGHT: Paths = { hasUnlabelled: true, label: undefined };
-const NO_PATH: Paths = { hasUnlabelled: false, label: undefined };
-
-export function pathsThrough(block: ast.Block): Paths {
-  return block.statements.reduce((before, statement) => followedBy(before, statement), STRAIGHT);
-}
-
-function followedBy(before: Paths, statement: ast.Statement): Paths {
-  const own = pathsOf(statement);
-  // Statements after a `goto` can still be entered at a label inside them.
-  if (!before.hasUnlabelled && before.label === undefined) return { hasUnlabelled: false, label: own.label };
-  return {
-    hasUnlabelled: before.hasUnlabelled && own.hasUnlabelled,
-    label: own.label ?? (own.hasUnlabelled ? before.label : undefined),
-  };
-}
-
-export function pathsOf(statement: ast.Statement): Paths {
-  switch (statement.kind) {
-    case "label":
-      return { hasUnlabelled: false, label: statement.name };
-    case "goto":
-      return NO_PATH;
-    case "if": {
-      const branches = statement.branches.map((branch) => pathsThrough(branch.body));
-      return anyOf([...branches, statement.else === undefined ? STRAIGHT : pathsThrough(statement.else)]);
-    }
-    case "either":
-      return anyOf(statement.branches.map(pathsThrough));
-    case "match":
-      return anyOf(statement.arms.map((arm) => pathsThrough(arm.body)));
-    case "pick":
-      return pathsThrough(statement.body);
-    case "for":
-    case "while":
-      return { hasUnlabelled: true, label: pathsThrough(statement.body).label };
-    default:
-      return STRAIGHT;
-  }
-}
-
-function anyOf(paths: readonly Paths[]): Paths {
-  return {
-    hasUnlabelled: paths.some((path) => path.hasUnlabelled),
-    label: paths.find((path) => path.label !== undefined)?.label,
-  };
-}
+import {
+  type Exits,
+  endsStep,
+  exists,
+  hasSteps,
+  isLoop,
+  jumpsOf,
+  mayTakeNoStep,
+  pathsOf,
+  pathsThrough,
+  roundsOf,
+} from "./paths.js";
 
 /** Returns the `on crash` of a process. It is the last statement or, if it has no labels, the first. */
 export function crashOf({ body: { statements } }: ast.ProcessDeclaration): ast.StatementNode<"crash"> | undefined {
   const [first, last] = [statements[0], statements.at(-1)];
-  if (first?.kind === "crash" && !hasLabel(first)) return first;
+  if (first?.kind === "crash" && labelsIn(first.body).length === 0) return first;
   return last?.kind === "crash" ? last : undefined;
 }
 
@@ -83,7 +42,7 @@ export function firstStatementOf({ body }: ast.ProcessDeclaration): ast.Statemen
 }
 
 /** Checks that a process starts at a label, and that labels and loops are where a step can end. */
-export function checkProcess(process: ast.ProcessDeclaration): readonly Diagnostic[] {
+export function checkProcess(process: ast.ProcessDeclaration, control: Control): readonly Diagnostic[] {
   const found: Diagnostic[] = [];
   const first = firstStatementOf(process);
   if (first === undefined) found.push(noSteps(process.name));
@@ -91,32 +50,66 @@ export function checkProcess(process: ast.ProcessDeclaration): readonly Diagnost
   const labels = labelsIn(process.body).map(({ name }) => name);
   const crash = crashOf(process);
   if (crash !== undefined) {
-    const { hasUnlabelled, label } = pathsThrough(crash.body);
-    if (hasUnlabelled || label) found.push(crashWithoutGoto(crash, labels[0]?.text ?? "start"));
+    if (exists(pathsThrough(crash.body, control).end)) found.push(crashWithoutGoto(crash, labels[0]?.text ?? "start"));
     // `P.crash` names the crash in narration and in a driver.
     if (crash.body.name) labels.unshift(crash.body.name);
   }
   for (const { name, first } of repeatedNames(labels)) found.push(labelTwice(name, first.span));
-  checkBlock(process.body, undefined, found);
-  return found;
+  return [...found, ...checkJumps(process.body), ...checkLoops(process.body, process.body, control)];
 }
 
-/** `within`: the surrounding construct in which labels are not allowed. */
-function checkBlock(block: ast.Block, within: string | undefined, found: Diagnostic[]): void {
-  block.statements.forEach((statement, index) => {
-    if (statement.kind === "label" && within !== undefined) found.push(labelNotAllowed(statement.name, within));
+/** Checks that every call of a procedure takes a step, and ends with a result if it has to. */
+export function checkProcedure(procedure: ast.ProcedureDeclaration, control: Control): readonly Diagnostic[] {
+  const { body, result } = procedure;
+  const found: Diagnostic[] = [];
+  // A call may do nothing because a `for` has no elements. Only a loop around such a call needs a further label.
+  const withElements: Control = { calls: control.calls, nonEmptyLoops: { has: () => true } };
+  const isStepless = ({ procedure: callee }: Call) => mayTakeNoStep(callee.declaration, withElements);
+  const calls = statementsIn(body).flatMap((statement) => control.calls.get(statement) ?? []);
+  if (!statementsIn(body).some((statement) => endsStep(statement, control)))
+    found.push(procedureWithoutLabel(procedure));
+  else if (mayTakeNoStep(procedure, withElements) && !calls.some(isStepless))
+    found.push(pathWithoutLabel(procedure, unlabelledPath(body, withElements)));
+  if (result !== undefined && exists(pathsThrough(body, control).end)) found.push(missingReturn(procedure));
+  const labels = labelsIn(body).map(({ name }) => name);
+  for (const { name, first } of repeatedNames(labels)) found.push(labelTwice(name, first.span));
+  return [...found, ...checkJumps(body), ...checkLoops(body, body, control)];
+}
+
+/** Checks that a jump ends its block, and that `break` and `continue` have a loop. */
+function checkJumps(block: ast.Block, isInLoop = false): readonly Diagnostic[] {
+  return block.statements.flatMap((statement, index) => {
+    const { kind } = statement;
     const before = block.statements[index - 1];
-    if (before?.kind === "goto" && statement.kind !== "label" && statement.kind !== "crash")
-      found.push(afterGoto(statement.span, before.span));
-    if (statement.kind === "while" && before?.kind !== "label" && pathsThrough(statement.body).hasUnlabelled) {
-      found.push(loopWithoutLabel(loopHead(statement), unlabelledPath(statement.body)));
-    }
-    for (const inner of blocksOf(statement)) checkBlock(inner, within ?? constructWithoutLabels(statement), found);
+    if (before && isJump(before) && kind !== "label" && kind !== "crash") return afterJump(statement.span, before);
+    if ((kind === "break" || kind === "continue") && !isInLoop) return exitOutsideLoop(statement);
+    return blocksOf(statement).flatMap((inner) => checkJumps(inner, isInLoop || isLoop(statement)));
   });
 }
 
-function constructWithoutLabels({ kind }: ast.Statement): string | undefined {
-  return kind === "pick" || kind === "for" || kind === "match" ? `a \`${kind}\`` : undefined;
+/** Checks the loops of several steps in a block of `body`. */
+function checkLoops(block: ast.Block, body: ast.Block, control: Control): readonly Diagnostic[] {
+  return block.statements.flatMap((statement, index) => {
+    const inner = blocksOf(statement).flatMap((each) => checkLoops(each, body, control));
+    if (statement.kind === "for" && hasSteps(statement, control))
+      return [...checkFor(statement, body, control), ...inner];
+    if (statement.kind !== "while" || block.statements[index - 1]?.kind === "label") return inner;
+    const isWithinStep = !hasSteps(statement, control) && jumpsOf(statement.body.statements).length > 0;
+    if (!isWithinStep && !roundsOf(statement, control).hasUnlabelled) return inner;
+    return [loopWithoutLabel(loopHead(statement), unlabelledPath(statement.body, control)), ...inner];
+  });
+}
+
+function checkFor(loop: ast.StatementNode<"for">, body: ast.Block, control: Control): readonly Diagnostic[] {
+  if (loop.binders.flatMap(({ patterns }) => patterns).length > 1) return [severalNamesWithLabels(loop)];
+  if (roundsOf(loop, control).hasUnlabelled) return [iterationWithoutLabel(loop, unlabelledPath(loop.body, control))];
+  const labels = new Set(labelsIn(loop.body).map(({ name }) => name.text));
+  const inside = new Set(statementsIn(loop.body));
+  return statementsIn(body).flatMap((statement) =>
+    statement.kind === "goto" && labels.has(statement.label.text) && !inside.has(statement)
+      ? gotoIntoLoop(statement, loop)
+      : [],
+  );
 }
 
 function loopHead(loop: ast.StatementNode<"while">): Span {
@@ -124,27 +117,30 @@ function loopHead(loop: ast.StatementNode<"while">): Span {
 }
 
 /** Returns the span of a branch without a label, in a block that has labels elsewhere. */
-function unlabelledPath(block: ast.Block): Span | undefined {
-  const statement = block.statements.find((s) => s.kind !== "label" && pathsOf(s).hasUnlabelled && hasLabel(s));
-  if (statement?.kind === "if" && statement.else === undefined) {
-    return statement.branches[0]?.condition.span;
-  }
-  const unlabelled =
-    statement === undefined ? undefined : blocksOf(statement).find((inner) => pathsThrough(inner).hasUnlabelled);
+function unlabelledPath(block: ast.Block, control: Control): Span | undefined {
+  const isPassed = ({ end, continue: repeat, return: leave }: Exits): boolean =>
+    end.hasUnlabelled || repeat.hasUnlabelled || leave.hasUnlabelled;
+  const first = block.statements.findIndex((s) => hasSteps(s, control));
+  if (first < 0) return undefined;
+  const early = statementsIn({ ...block, statements: block.statements.slice(0, first) });
+  const jump = early.find(({ kind }) => kind === "continue" || kind === "return");
+  if (jump !== undefined) return jump.span;
+  const statement = block.statements.find((s) => isPassed(pathsOf(s, control)) && hasSteps(s, control));
+  if (statement?.kind === "if" && statement.else === undefined) return statement.branches[0]?.condition.span;
+  const unlabelled = statement && blocksOf(statement).find((inner) => isPassed(pathsThrough(inner, control)));
   return unlabelled?.span ?? statement?.span;
 }
 
-function hasLabel(statement: ast.Statement): boolean {
-  return blocksOf(statement).some((block) => block.statements.some((s) => s.kind === "label" || hasLabel(s)));
-}
-
-/** Checks an action or `init`, which is one step: no labels, no `goto`, no `while`. `where`: "an action", "`init`". */
-export function checkSingleStep(body: ast.Block, where: string): readonly Diagnostic[] {
+/** Checks a body that is one step: no labels, calls, `goto` or `while`. `where`: "an action", "`init`". */
+export function checkSingleStep(body: ast.Block, where: string, { calls }: Control): readonly Diagnostic[] {
   // Moving that block to its process also moves its `goto`.
   if (statementsIn(body).some(({ kind }) => kind === "crash")) return [];
-  return statementsIn(body).flatMap((statement) => {
+  const found = statementsIn(body).flatMap((statement) => {
+    const call = calls.get(statement);
+    if (call !== undefined) return callInSingleStep(call, where);
     if (statement.kind === "label") return labelNotAllowed(statement.name, where);
     if (statement.kind === "goto") return gotoOutside(statement.span, where);
     return statement.kind === "while" ? loopInStep(loopHead(statement), where) : [];
   });
+  return found.length > 0 ? found : checkJumps(body);
 }

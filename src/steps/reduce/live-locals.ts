@@ -69,15 +69,22 @@ export function assignsWhole({ path }: StatementNode<"assign">, { parameter }: P
  */
 const MAY_STAY = -1;
 
-/** Returns the live slots for each label. The result is valid only for locals that are not observed. */
-export function findLive(process: Process, model: Model): readonly Slots[] {
+/**
+ * Returns the live slots for each label. The result is valid only for locals that are not observed.
+ *
+ * @param uses with `reads`, a value that only decides whether a step stutters is dead
+ */
+export function findLive(process: Process, model: Model, uses: "all" | "reads" = "all"): readonly Slots[] {
   const live = process.labels.map(() => new Set<number>());
   const reads = new Map<Statement, Slots>();
   const beforeBlock = (block: Block, end: Slots, from: number): Slots =>
     block.reduceRight((after, statement) => before(statement, after, from), end);
   const before = (statement: Statement, after: Slots, from: number): Slots => {
     if (statement.kind === "goto")
-      return new Set([...present(live[statement.label]), ...(statement.label === from ? [MAY_STAY] : [])]);
+      return new Set([
+        ...present(live[statement.label]),
+        ...(statement.label === from && uses === "all" ? [MAY_STAY] : []),
+      ]);
     const isLoop = statement.kind === "for";
     const end = isLoop ? new Set([...after, ...beforeBlock(statement.body, after, from)]) : after;
     const blocks = blocksOf(statement);

@@ -49,6 +49,7 @@ export const NAME_KINDS = {
   builtin: { token: "function", item: "function" },
   claim: { token: "function", item: "function" },
   constraint: { token: "function", item: "function" },
+  procedure: { token: "function", item: "function" },
   macro: { token: "macro", item: "function" },
   action: { token: "event", item: "event" },
   process: { token: "class", item: "class" },

@@ -14,6 +14,7 @@ const KINDS = {
   label: { detail: "label", kind: 20 },
   var: { detail: "variable", kind: 13 },
   def: { detail: "definition", kind: 12 },
+  procedure: { detail: "procedure", kind: 12 },
   macro: { detail: "definition", kind: 12 },
   action: { detail: "action", kind: 24 },
   claim: { detail: "claim", kind: 17 },

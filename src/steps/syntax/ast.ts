@@ -41,6 +41,7 @@ export type Declaration =
   | InitDeclaration
   | DefDeclaration
   | MacroDeclaration
+  | ProcedureDeclaration
   | ActionDeclaration
   | ProcessDeclaration
   | FairnessDeclaration
@@ -114,6 +115,15 @@ export interface MacroDeclaration extends Declared {
   readonly kind: "macro";
   readonly name: Name;
   readonly parameters: readonly Parameter[];
+  readonly body: Block;
+}
+
+/** `procedure f(a: T, var b): R { … }`. Its locals are statements of its body: see `localsOf` in visit.ts. */
+export interface ProcedureDeclaration extends Declared {
+  readonly kind: "procedure";
+  readonly name: Name;
+  readonly parameters: readonly Parameter[];
+  readonly result: TypeExpr | undefined;
   readonly body: Block;
 }
 
@@ -282,6 +292,8 @@ export interface StatementOf {
   when: { readonly condition: Expr };
   assert: { readonly condition: Expr };
   let: { readonly pattern: Pattern; readonly value: Expr };
+  /** A local of a procedure, or a temporary: a `let` that can be assigned. */
+  var: { readonly name: Name; readonly type: TypeExpr | undefined; readonly value: Expr };
   if: {
     readonly branches: readonly { readonly condition: Expr; readonly body: Block }[];
     readonly else: Block | undefined;
@@ -294,12 +306,15 @@ export interface StatementOf {
   while: { readonly condition: Expr; readonly body: Block };
   /** `goto done` has the label name `done`. */
   goto: { readonly label: Name };
+  break: object;
+  continue: object;
+  return: { readonly value: Expr | undefined };
   /** `channel` is a name or a name with an index. */
   send: { readonly message: Expr; readonly channel: Expr };
   receive: { readonly pattern: Pattern; readonly channel: Expr };
   match: { readonly subject: Expr; readonly arms: readonly Arm<Block>[] };
-  /** The use of a `MacroDeclaration`. */
-  macro: { readonly name: Name; readonly arguments: readonly Expr[] };
+  /** The use of a macro, or the call of a procedure. `hasEmptyParentheses`: it is written `f()`. */
+  macro: { readonly name: Name; readonly arguments: readonly Expr[]; readonly hasEmptyParentheses?: true };
 }
 
 export type Statement = {

@@ -98,6 +98,45 @@ intercept("macroName", ({ inputStream }, match) => {
   return (name.includes(".") || declared.has(ANY_IMPORTED)) && AFTER_MACRO.test(inputStream.source);
 });
 
+/* The set of macros has `f()` for `procedure f`. */
+
+intercept("procedureName", ({ inputStream }, match) => {
+  const start = inputStream.pos;
+  if (!match()) return false;
+  const name = inputStream.source.slice(start, inputStream.pos).normalize();
+  if (declared?.has(`${name}()`)) return true;
+  // With arguments, the call of an imported procedure is parsed like the use of a macro.
+  NO_ARGUMENTS.lastIndex = inputStream.pos;
+  const mayBeImported = declared === undefined || name.includes(".") || declared.has(ANY_IMPORTED);
+  return mayBeImported && NO_ARGUMENTS.test(inputStream.source);
+});
+
+const NO_ARGUMENTS = /\s*\(\s*\)/y;
+
+intercept("loopExit", ({ inputStream }, match) => {
+  const start = inputStream.pos;
+  return match() && !declared?.has(inputStream.source.slice(start, inputStream.pos));
+});
+
+/** The rule of the `return` that the surrounding procedure takes. */
+let returnRule: string | undefined;
+
+for (const [body, statement] of [
+  ["ProcedureBody_result", "Statement_result"],
+  ["ProcedureBody_plain", "Statement_return"],
+] as const) {
+  intercept(statement, (_, match) => returnRule === statement && match());
+  intercept(body, (_, match) => {
+    const outer = returnRule;
+    returnRule = statement;
+    try {
+      return match();
+    } finally {
+      returnRule = outer;
+    }
+  });
+}
+
 /*
  * A text is parsed without the files that it imports. So the set of its macros also has `Q.` for `import … as Q`, and
  * ANY_IMPORTED for an import without an alias. A name that may be imported is a macro if it looks like a statement.
@@ -145,14 +184,15 @@ export function withMacros<T>(macros: ReadonlySet<string>, parse: () => T): T {
 }
 
 /** Words before a name that may be declared with statements. Recovery replaces those of other languages. */
-const DECLARING: ReadonlySet<string> = new Set(["def", "macro", "procedure", "inline"]);
+const DECLARING: ReadonlySet<string> = new Set(["def", "macro", "inline"]);
 
-/** Returns the names that a `{` follows, directly or after their parameters, and those of imports. */
+/** Returns the names that a `{` follows, directly or after their parameters, and those of procedures and imports. */
 export function macrosIn(tokens: readonly Token[]): ReadonlySet<string> {
   const imports = referencesAmong(tokens).filter(({ kind }) => kind === "import");
   const macros = new Set(imports.map(({ alias }) => importedMacros(alias)));
   for (const [at, { text }] of tokens.entries())
     if (KEYWORD_NAMES.has(text) && ["const", "def"].includes(tokens[at - 1]?.text ?? "")) macros.add(`=${text}`);
+  for (const name of proceduresIn(tokens)) macros.add(`${name}()`);
   let name: string | undefined;
   let depth = 0;
   let before = "";
@@ -171,4 +211,12 @@ export function macrosIn(tokens: readonly Token[]): ReadonlySet<string> {
     before = text;
   }
   return macros;
+}
+
+/** A macro that is used after one named `procedure` is among them. Its uses get the same trees either way. */
+function proceduresIn(tokens: readonly Token[]): readonly string[] {
+  return tokens.flatMap(({ kind, text }, at) => {
+    const isHead = kind === "word" && tokens[at - 1]?.text === "procedure" && tokens[at + 1]?.text === "(";
+    return isHead ? [text.normalize()] : [];
+  });
 }

@@ -187,7 +187,11 @@ export function statementExpressions(s: ast.Statement): readonly ast.Expr[] {
       return sentencesOf(s).flatMap(templateExpressions);
     case "skip":
     case "goto":
+    case "break":
+    case "continue":
       return [];
+    case "return":
+      return definedOnly([s.value]);
     case "assign":
       return [s.target, s.value];
     case "when":
@@ -195,6 +199,7 @@ export function statementExpressions(s: ast.Statement): readonly ast.Expr[] {
     case "while":
       return [s.condition];
     case "let":
+    case "var":
       return [s.value];
     case "if":
       return s.branches.map((branch) => branch.condition);
@@ -240,6 +245,21 @@ export function labelsIn(block: ast.Block): readonly ast.StatementNode<"label">[
   return statementsIn(block).filter((statement) => statement.kind === "label");
 }
 
+export function leadingVars({ statements }: ast.Block): readonly ast.StatementNode<"var">[] {
+  const end = statements.findIndex(({ kind }) => kind !== "var");
+  return statements.slice(0, end < 0 ? undefined : end).filter((statement) => statement.kind === "var");
+}
+
+/** Returns the `var` statements whose values last for the whole call. All others are temporaries. */
+export function localsOf({ body }: ast.ProcedureDeclaration): readonly ast.StatementNode<"var">[] {
+  return leadingVars(body).filter(({ type }) => type !== undefined);
+}
+
+/** Returns the statements at any depth of a declaration. */
+export function declarationStatements(d: ast.Declaration): readonly ast.Statement[] {
+  return "body" in d && d.kind !== "def" ? statementsIn(d.body) : [];
+}
+
 export function templateExpressions(template: ast.Template | undefined): readonly ast.Expr[] {
   if (template === undefined) return [];
   const { parts, condition, otherwise } = template;
@@ -265,6 +285,7 @@ export function declarationExpressions(d: ast.Declaration): readonly ast.Expr[] 
       return d.initial.kind === "any" ? [] : [d.initial.kind === "in" ? d.initial.set : d.initial.value];
     case "init":
     case "macro":
+    case "procedure":
       return blockExpressions(d.body);
     case "def":
       return [d.body];
@@ -335,6 +356,11 @@ export function repeatedNames(
 }
 
 export function typesIn(d: ast.Declaration): readonly ast.TypeExpr[] {
+  const inBody = declarationStatements(d).map((statement) => (statement.kind === "var" ? statement.type : undefined));
+  return [...typesInHead(d), ...definedOnly(inBody)];
+}
+
+function typesInHead(d: ast.Declaration): readonly ast.TypeExpr[] {
   switch (d.kind) {
     case "const":
     case "var":
@@ -342,6 +368,7 @@ export function typesIn(d: ast.Declaration): readonly ast.TypeExpr[] {
     case "type":
       return [d.definition];
     case "def":
+    case "procedure":
       return definedOnly([...d.parameters.map(({ type }) => type), d.result]);
     case "macro":
       return definedOnly(d.parameters.map(({ type }) => type));

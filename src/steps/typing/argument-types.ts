@@ -1,7 +1,7 @@
 import { isInside } from "../../base/source.js";
 import { withFirstUse } from "../errors/maps.js";
 import { isUndetermined } from "../errors/types.js";
-import type { DefinitionSymbol, MacroSymbol } from "../names/symbols.js";
+import type { DefinitionSymbol, MacroSymbol, ProcedureSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import type { Inference } from "./context.js";
 import { infer } from "./expressions.js";
@@ -15,7 +15,7 @@ import { ERROR_TYPE, mapParts, unbounded } from "./unify.js";
  * without errors in its first pass has no open definition.
  */
 
-type Callable = DefinitionSymbol | MacroSymbol;
+type Callable = DefinitionSymbol | MacroSymbol | ProcedureSymbol;
 
 /** Marks definitions as open if the diagnostics from index `reported` on are about a type that nothing decides. */
 export function markIfOpen(t: Inference, symbols: readonly Callable[], reported: number): void {
@@ -52,7 +52,7 @@ export function withKeysOf(t: Inference, parameter: ast.Parameter, type: Type, a
 }
 
 /** Infers an expression that is inferred again later, and so drops its diagnostics and checks. */
-function inferTentatively(t: Inference, e: ast.Expr): Type {
+export function inferTentatively(t: Inference, e: ast.Expr): Type {
   const [reported, deferred, final] = [t.diagnostics.length, t.deferred.length, t.finalChecks.length];
   const type = infer(t, e);
   t.diagnostics.length = reported;
@@ -82,7 +82,7 @@ export function mentionFirstUse(
 export function excuseUnusedImports(t: Inference): void {
   const { spec, imported } = t.resolved;
   if (imported.size === 0 || !t.diagnostics.some(isUndetermined)) return;
-  const isOffered = (d: ast.Declaration): boolean => (d.kind === "def" || d.kind === "macro") && imported.has(d);
+  const isOffered = (d: ast.Declaration): boolean => ["def", "macro", "procedure"].includes(d.kind) && imported.has(d);
   const roots = spec.declarations.filter((d) => !isOffered(d));
   const used = reachedFrom(t.resolved, roots);
   const unused = spec.declarations.filter((d) => !used.has(d));

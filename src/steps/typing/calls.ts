@@ -2,6 +2,7 @@ import { wrongFieldName } from "../errors/maps.js";
 import {
   type DefinitionSymbol,
   type MacroSymbol,
+  type ProcedureSymbol,
   type ProcessSymbol,
   processNamedBy,
   type VariantSymbol,
@@ -11,6 +12,7 @@ import { markIfSequence, mentionFirstUse, recordArguments, withKeysOf } from "./
 import type { Inference } from "./context.js";
 import { inferActionParameters, inferProcessParameter, inferSignature } from "./declarations.js";
 import { checkDeclared, infer } from "./expressions.js";
+import { inferMember } from "./members.js";
 import { orderArguments } from "./order.js";
 import { passKeys } from "./shared-keys.js";
 import type { Signature, Type, TypeVariable } from "./typed-spec.js";
@@ -20,7 +22,7 @@ import { BOOL, ERROR_TYPE, stateTypeOf } from "./unify.js";
 export function inferUse(
   t: Inference,
   use: ast.Node,
-  symbol: DefinitionSymbol | MacroSymbol,
+  symbol: DefinitionSymbol | MacroSymbol | ProcedureSymbol,
   given: readonly ast.Expr[],
 ): Type {
   if (!t.firstUse.has(symbol)) t.firstUse.set(symbol, use);
@@ -79,6 +81,11 @@ export function checkFieldNames(t: Inference, { callee, fields }: ast.ExprNode<"
 
 /** Returns the type of `P(i).x`; undefined if the left side is no process. */
 export function inferLocal(t: Inference, e: ast.ExprNode<"field">): Type | undefined {
+  const member = t.resolved.members.get(e);
+  if (member !== undefined) {
+    checkInstance(t, member.process, processNamedBy(member.process, t.resolved));
+    return inferMember(t, e, member);
+  }
   const process = processNamedBy(e.target, t.resolved);
   if (process === undefined) return undefined;
   checkInstance(t, e.target, process);

@@ -6,6 +6,7 @@ import type {
   ChannelSymbol,
   DefinitionSymbol,
   MacroSymbol,
+  ProcedureSymbol,
   ResolvedSpec,
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -35,7 +36,7 @@ export class Inference {
   readonly bindingType = new Map<BindingSymbol, Type>();
   readonly declaredType = new Map<ast.ConstDeclaration | ast.VarDeclaration, Type>();
   readonly channelType = new Map<ChannelSymbol, { readonly key: Type | undefined; readonly message: Type }>();
-  readonly signature = new Map<DefinitionSymbol | MacroSymbol, Signature>();
+  readonly signature = new Map<DefinitionSymbol | MacroSymbol | ProcedureSymbol, Signature>();
   readonly instantiation = new Map<ast.Node, ReadonlyMap<TypeVariable, Type>>();
   readonly variantFields = new Map<ast.VariantDeclaration, readonly Type[]>();
   readonly writtenType = new Map<ast.TypeExpr, Type>();
@@ -44,7 +45,7 @@ export class Inference {
   readonly parameterTypes = new Map<ast.ActionDeclaration, readonly Type[]>();
   readonly inferred = new Set<ast.Declaration>();
   /** Definitions and macros whose type is being inferred or is known. */
-  readonly inProgress = new Set<DefinitionSymbol | MacroSymbol>();
+  readonly inProgress = new Set<DefinitionSymbol | MacroSymbol | ProcedureSymbol>();
   /** Type parameters of definitions, which are never bound. */
   readonly generic = new Set<number>();
   /** The types that `<`, `min` and `max` have met, outside the definitions that are already generalised. */
@@ -66,9 +67,9 @@ export class Inference {
   readonly lateOptionals: LatePart[] = [];
 
   /** Definitions whose parameters need the types of their arguments (argument-types.ts), and these types. */
-  readonly foundOpen = new Set<DefinitionSymbol | MacroSymbol>();
+  readonly foundOpen = new Set<DefinitionSymbol | MacroSymbol | ProcedureSymbol>();
   readonly argumentType = new Map<ast.Parameter, Type>();
-  readonly firstUse = new Map<DefinitionSymbol | MacroSymbol, ast.Node>();
+  readonly firstUse = new Map<DefinitionSymbol | MacroSymbol | ProcedureSymbol, ast.Node>();
   readonly passedKeys: PassedKeys[] = [];
 
   /** @param knownOptionals the `lateOptionals` of earlier passes */
@@ -78,7 +79,7 @@ export class Inference {
     /** See `inferTypes`. */
     readonly numbers: GivenNumbers | undefined = undefined,
     /** The `foundOpen` of earlier passes. */
-    readonly open: ReadonlySet<DefinitionSymbol | MacroSymbol> = new Set(),
+    readonly open: ReadonlySet<DefinitionSymbol | MacroSymbol | ProcedureSymbol> = new Set(),
     readonly lateMaps: LateMaps = new Map(),
     /** False to leave out the expressions that are only displayed. */
     readonly hasDisplay = true,

@@ -1,4 +1,4 @@
-import type { DefinitionSymbol, MacroSymbol, ProcessSymbol } from "../names/symbols.js";
+import type { DefinitionSymbol, MacroSymbol, ProcedureSymbol, ProcessSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { boundsIn } from "../syntax/visit.js";
 import { markIfOpen, startingType } from "./argument-types.js";
@@ -56,9 +56,13 @@ export function inferDeclaration(t: Inference, d: ast.Declaration): void {
       inferBlock(t, d.body);
       return;
     case "def":
-    case "macro": {
+    case "macro":
+    case "procedure": {
       const symbol = t.resolved.globals.get(d.name.text);
-      if ((symbol?.kind === "definition" || symbol?.kind === "macro") && symbol.declaration === d)
+      if (
+        (symbol?.kind === "definition" || symbol?.kind === "macro" || symbol?.kind === "procedure") &&
+        symbol.declaration === d
+      )
         inferSignature(t, symbol);
       return;
     }
@@ -155,7 +159,10 @@ export function inferConstant(t: Inference, d: ast.ConstDeclaration): Type {
  * Returns the type of a definition or macro. Undefined while it is being inferred: then it lies on a cycle that is
  * already reported.
  */
-export function inferSignature(t: Inference, symbol: DefinitionSymbol | MacroSymbol): Signature | undefined {
+export function inferSignature(
+  t: Inference,
+  symbol: DefinitionSymbol | MacroSymbol | ProcedureSymbol,
+): Signature | undefined {
   const cached = t.signature.get(symbol);
   if (cached !== undefined || t.inProgress.has(symbol)) return cached;
   const members = t.resolved.recursion.get(symbol.declaration);
@@ -181,7 +188,10 @@ export function inferSignature(t: Inference, symbol: DefinitionSymbol | MacroSym
   return signature;
 }
 
-export function inferParameters(t: Inference, d: ast.DefDeclaration | ast.MacroDeclaration): readonly Type[] {
+export function inferParameters(
+  t: Inference,
+  d: ast.DefDeclaration | ast.MacroDeclaration | ast.ProcedureDeclaration,
+): readonly Type[] {
   return d.parameters.map((parameter) => {
     const type = parameter.type === undefined ? startingType(t, parameter) : inferAnnotation(t, parameter.type);
     const binding = t.symbol(parameter);
@@ -194,7 +204,12 @@ export function inferParameters(t: Inference, d: ast.DefDeclaration | ast.MacroD
   });
 }
 
-function inferBody(t: Inference, d: ast.DefDeclaration | ast.MacroDeclaration): Type {
+function inferBody(t: Inference, d: ast.DefDeclaration | ast.MacroDeclaration | ast.ProcedureDeclaration): Type {
+  if (d.kind === "procedure") {
+    const type = d.result === undefined ? ERROR_TYPE : inferAnnotation(t, d.result);
+    inferBlock(t, d.body, { name: d.name.text, type });
+    return type;
+  }
   if (d.kind === "macro") {
     inferBlock(t, d.body);
     return ERROR_TYPE;

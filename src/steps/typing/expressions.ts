@@ -1,7 +1,8 @@
 import { differentParts, neverNone } from "../errors/types.js";
+import { varArgumentsOf } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { typeExpressions } from "../syntax/visit.js";
-import { inferField, inferIndex, inferWith } from "./access.js";
+import { inferField, inferIndex, inferWith, requireAssignable } from "./access.js";
 import { inferBuiltin } from "./builtins.js";
 import { checkFieldNames, checkStep, inferAt, inferUse, inferVariant } from "./calls.js";
 import {
@@ -167,6 +168,11 @@ function inferCall(t: Inference, e: ast.ExprNode<"call">, hint: Type | undefined
       return inferUse(t, e, symbol, e.arguments);
     case "variant":
       return inferVariant(t, symbol, e.arguments);
+    case "procedure": {
+      const result = inferUse(t, e, symbol, e.arguments);
+      for (const argument of varArgumentsOf(e, symbol)) requireAssignable(t, argument);
+      return result;
+    }
     case "builtin":
       return inferBuiltin(t, e, symbol.name, hint);
     default:

@@ -3,28 +3,48 @@ import { channelKey } from "../errors/types.js";
 import { varArgumentsOf } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { sentencesOf } from "../syntax/narration.js";
+import { unknownStatement } from "../syntax/statement-kinds.js";
 import { requireAssignable } from "./access.js";
 import { inferUse } from "./calls.js";
 import { inferBinders } from "./collections.js";
 import type { Inference } from "./context.js";
-import { check, infer } from "./expressions.js";
+import { check, checkDeclared, infer } from "./expressions.js";
 import { inferArms, inferPattern, refuseComparison } from "./patterns.js";
 import { checkSymmetricFor } from "./symmetric-loops.js";
+import { inferAnnotation } from "./type-annotations.js";
 import type { Type } from "./typed-spec.js";
-import { BOOL, ERROR_TYPE } from "./unify.js";
+import { BOOL, ERROR_TYPE, unbounded } from "./unify.js";
 
-export function inferBlock(t: Inference, block: ast.Block): void {
-  for (const statement of block.statements) inferStatement(t, statement);
+/** The result of the surrounding procedure. */
+interface Result {
+  readonly name: string;
+  readonly type: Type;
 }
 
-function inferStatement(t: Inference, s: ast.Statement): void {
+export function inferBlock(t: Inference, block: ast.Block, result?: Result): void {
+  for (const statement of block.statements) inferStatement(t, statement, result);
+}
+
+function inferStatement(t: Inference, s: ast.Statement, result: Result | undefined): void {
   // A sentence may use names that its step binds further on.
   t.labelTemplates.push(...sentencesOf(s));
   switch (s.kind) {
     case "label":
     case "skip":
     case "goto":
+    case "break":
+    case "continue":
       return;
+    case "return":
+      if (s.value !== undefined) checkDeclared(t, s.value, result?.type, (is) => `\`${result?.name}\` returns ${is}`);
+      return;
+    case "var": {
+      const written = s.type && inferAnnotation(t, s.type);
+      const type = checkDeclared(t, s.value, written, (is) => `\`${s.name.text}\` is ${is}`);
+      const symbol = t.symbol(s.name);
+      if (symbol?.kind === "binding") t.bindingType.set(symbol, written ?? unbounded(t.types.prune(type)));
+      return;
+    }
     case "assign": {
       const target = infer(t, s.target);
       requireAssignable(t, s.target);
@@ -42,25 +62,25 @@ function inferStatement(t: Inference, s: ast.Statement): void {
     case "if":
       for (const branch of s.branches) {
         check(t, branch.condition, BOOL, "the condition of an `if` must be a bool");
-        inferBlock(t, branch.body);
+        inferBlock(t, branch.body, result);
       }
-      if (s.else !== undefined) inferBlock(t, s.else);
+      if (s.else !== undefined) inferBlock(t, s.else, result);
       return;
     case "either":
-      for (const branch of s.branches) inferBlock(t, branch);
+      for (const branch of s.branches) inferBlock(t, branch, result);
       return;
     case "crash":
-      inferBlock(t, s.body);
+      inferBlock(t, s.body, result);
       return;
     case "pick":
     case "for":
       inferBinders(t, s.binders, `\`${s.kind}\``, s.kind === "for" ? "a set or a sequence" : "a set");
-      inferBlock(t, s.body);
+      inferBlock(t, s.body, result);
       if (s.kind === "for") t.finalChecks.push(() => checkSymmetricFor(t, s));
       return;
     case "while":
       check(t, s.condition, BOOL, "the condition of a `while` must be a bool");
-      inferBlock(t, s.body);
+      inferBlock(t, s.body, result);
       return;
     case "send": {
       const message = inferMailbox(t, s.channel);
@@ -73,15 +93,17 @@ function inferStatement(t: Inference, s: ast.Statement): void {
     case "match": {
       const subject = infer(t, s.subject);
       inferArms(t, s, subject);
-      for (const arm of s.arms) inferBlock(t, arm.body);
+      for (const arm of s.arms) inferBlock(t, arm.body, result);
       return;
     }
     case "macro": {
       const symbol = t.symbol(s.name);
-      if (symbol?.kind === "macro") inferUse(t, s, symbol, s.arguments);
+      if (symbol?.kind === "macro" || symbol?.kind === "procedure") inferUse(t, s, symbol, s.arguments);
       for (const argument of varArgumentsOf(s, symbol)) requireAssignable(t, argument);
       return;
     }
+    default:
+      unknownStatement(s);
   }
 }
 

@@ -1,5 +1,7 @@
+import { earlyExitOfSymmetricFor, stepsInSymmetricFor } from "../errors/loops.js";
 import { sharedInSymmetricFor } from "../errors/types.js";
 import { type AnySymbol, varArgumentsOf } from "../names/symbols.js";
+import { hasSteps, jumpsOf } from "../processes/paths.js";
 import type * as ast from "../syntax/ast.js";
 import { allExpressions, keysOf, rootOf, statementExpressions, statementsIn } from "../syntax/visit.js";
 import type { Inference } from "./context.js";
@@ -14,7 +16,13 @@ type For = ast.StatementNode<"for">;
 export function checkSymmetricFor(t: Inference, loop: For): void {
   for (const binder of loop.binders) {
     const symmetric = symmetricOrderOf(t, binder.set);
-    if (symmetric !== undefined) for (const pattern of binder.patterns) checkPaths(t, loop, pattern, symmetric);
+    if (symmetric === undefined) continue;
+    const exit = jumpsOf(loop.body.statements).find(({ kind }) => kind !== "continue");
+    if (hasSteps(loop, t.resolved)) {
+      const type = t.typeOf.get(binder.set);
+      t.report(stepsInSymmetricFor(loop, binder, symmetric, type && t.describe.text(type)));
+    } else if (exit !== undefined) t.report(earlyExitOfSymmetricFor(exit, binder, symmetric));
+    else for (const pattern of binder.patterns) checkPaths(t, loop, pattern, symmetric);
   }
 }
 
@@ -49,6 +57,8 @@ function checkPaths(t: Inference, loop: For, pattern: ast.Pattern, type: string)
   };
   const written = new Set<AnySymbol>();
   eachExpanded(t, loop.body, outer, (statement, names) => {
+    // Each iteration has temporaries of its own.
+    if (statement.kind === "var") reported.add(t.symbol(statement.name));
     const target = targetOf(statement);
     if (target === undefined) return;
     const place = placeOf(t, target, names);

@@ -1,4 +1,11 @@
-import type { BindingSymbol, ChannelSymbol, DefinitionSymbol, MacroSymbol, ResolvedSpec } from "../names/symbols.js";
+import type {
+  BindingSymbol,
+  ChannelSymbol,
+  DefinitionSymbol,
+  MacroSymbol,
+  ProcedureSymbol,
+  ResolvedSpec,
+} from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 
 /**
@@ -35,7 +42,7 @@ export interface TypedSpec {
   readonly bindingType: ReadonlyMap<BindingSymbol, Type>;
   readonly declaredType: ReadonlyMap<ast.ConstDeclaration | ast.VarDeclaration, Type>;
   readonly channelType: ReadonlyMap<ChannelSymbol, { readonly key: Type | undefined; readonly message: Type }>;
-  readonly signature: ReadonlyMap<DefinitionSymbol | MacroSymbol, Signature>;
+  readonly signature: ReadonlyMap<DefinitionSymbol | MacroSymbol | ProcedureSymbol, Signature>;
   /**
    * The type arguments of each use of a generic definition or macro, by its `parametric` variables. A use is a `name`
    * or `call` expression, or the statement.

@@ -55,7 +55,21 @@ export interface Variable {
    * are keys.
    */
   readonly type: Type;
+  /** Present if the text does not declare it as a variable or as a local of a process. */
+  readonly scope?: Scope;
   readonly span: Span;
+}
+
+/** Outside its scope, a variable has its initial value. Each step that enters the scope assigns it before any read. */
+export interface Scope {
+  /**
+   * - `named`: a local or a stored parameter of a procedure, or the name of a `for` with labels.
+   * - `hidden`: a key of a `var` argument, or the pending elements of such a `for`. No expression can name it.
+   * - `temporary`: it is in use only within a step. These variables follow all others of the spec.
+   */
+  readonly kind: "named" | "hidden" | "temporary";
+  /** The labels of its process at which it is in use. */
+  readonly labels: readonly number[];
 }
 
 export type Initial =
@@ -128,8 +142,28 @@ export interface Action extends Narration {
   readonly span: Span;
 }
 
+/** One copy of a procedure in a process. It is only displayed. */
+export interface CallSite {
+  readonly procedure: string;
+  /** Means this copy alone after `at`: `charge.rpc`. */
+  readonly path: string;
+  /** A value can be evaluated during the call. A `var` parameter has the text of its argument instead. */
+  readonly parameters: readonly { readonly name: string; readonly value: Expr | string }[];
+  /** The call in the text. */
+  readonly span: Span;
+}
+
+/** A call follows the assignments of its arguments. At a return, the `let` binds the result, if there is one. */
+export interface CallEvent {
+  readonly kind: "call" | "return";
+  readonly call: CallSite;
+}
+
 export interface Label extends Narration {
+  /** Means this label alone after `at`: `charge.rpc.await`. */
   readonly name: string;
+  /** Present in a procedure: the name of all copies, `rpc.await`, and the calls in progress, the outermost first. */
+  readonly copyOf?: { readonly name: string; readonly calls: readonly CallSite[] };
   /**
    * The statements from the label to the next one. Every branch ends in `goto`. Empty for `done`, where no step starts.
    */
@@ -331,12 +365,18 @@ export interface Forking {
 export interface StatementOf {
   /**
    * `variables[slot]` at the path := value. The value is already `check`ed. A path through a missing key is a fault.
+   * `implicit`: the text has no `:=` for it. It fills or blanks a variable that has a `Scope`.
    */
-  assign: { readonly slot: number; readonly path: readonly Access[]; readonly value: Expr };
+  assign: {
+    readonly slot: number;
+    readonly path: readonly Access[];
+    readonly value: Expr;
+    readonly implicit?: "fill" | "blank";
+  };
   when: { readonly condition: Expr };
   assert: { readonly condition: Expr };
   /** `isParameter`: binds a parameter of a macro or the name of a `for`, which a trace does not list. */
-  let: { readonly pattern: Pattern; readonly value: Expr; readonly isParameter?: boolean };
+  let: { readonly pattern: Pattern; readonly value: Expr; readonly isParameter?: boolean; readonly event?: CallEvent };
   if: Forking & { readonly condition: Expr; readonly then: Block; readonly else: Block };
   /** `hasCrash`: it is the whole body of a label, and its second branch is `on crash`. See crashes.ts. */
   either: Forking & {

@@ -54,7 +54,7 @@ export interface ExprOf {
   bool: { readonly value: boolean };
   none: object;
   name: { readonly text: string };
-  /** A definition, a built-in, a variant, or a process if it is left of `.` or `at`. */
+  /** A definition, a procedure, a built-in, a variant, or a process if it is left of `.` or `at`. */
   call: {
     readonly callee: Name;
     readonly arguments: readonly Expr[];
@@ -70,7 +70,7 @@ export interface ExprOf {
   prime: { readonly operand: Expr };
   unary: { readonly operator: UnaryOperator; readonly operand: Expr };
   binary: { readonly operator: BinaryOperator; readonly left: Expr; readonly right: Expr };
-  /** `P(i) at cs`, `P at {L2, L3}`. `done` is a label here. */
+  /** `P(i) at cs`, `P at {L2, L3}`. `done` is a label here. A path such as `rpc[2].await` is one name. */
   at: { readonly process: Expr; readonly labels: readonly Name[]; readonly hasBraces: boolean };
   with: { readonly target: Expr; readonly updates: readonly Update[] };
   quantifier: { readonly quantifier: "forall" | "exists"; readonly binders: readonly Binder[]; readonly body: Expr };

@@ -224,6 +224,17 @@ export const declarations: EverystepActionDict<Declaration> = {
       ...baseOf(this),
     };
   },
+  Procedure(head, rest) {
+    const form = rest.child(0);
+    return {
+      kind: "procedure",
+      name: nameOf(head.child(1)),
+      parameters: listOf(head.child(3)).map(parameterOf),
+      result: form.ctorName === "ProcedureBody_result" ? typeOf(form.child(0)) : undefined,
+      body: blockOf(form.child(1)),
+      ...baseOf(this),
+    };
+  },
   FairnessGroup(_fairness, strength, binders, _colon, group, condition) {
     return {
       kind: "fairness",

@@ -160,6 +160,9 @@ export const expressions: EverystepActionDict<Expr> = {
   Call_values(callee, _open, list, _close) {
     return exprNode(this, "call", { callee: nameOf(callee), arguments: listOf(list).map(exprOf) });
   },
+  Call_empty(callee, _open, _close) {
+    return exprNode(this, "call", { callee: nameOf(callee), arguments: [] });
+  },
   Call_fields(callee, _open, list, _close) {
     const fields = listOf(list).map((field) => nameOf(field.child(0)));
     const values = listOf(list).map((field) => exprOf(field.child(2)));

@@ -2,7 +2,18 @@ import type { Node } from "ohm-js";
 import type { Block, Branch, Expr, Statement, StatementOf } from "../ast.js";
 import type { EverystepActionDict } from "../generated/everystep.ohm-bundle.js";
 import { applyPostfix, armsOf, templateOf } from "./expressions.js";
-import { bindersOf, blockOf, exprOf, listOf, nameOf, optional, patternOf, spanOf, statementOf } from "./ohm-nodes.js";
+import {
+  bindersOf,
+  blockOf,
+  exprOf,
+  listOf,
+  nameOf,
+  optional,
+  patternOf,
+  spanOf,
+  statementOf,
+  typeOf,
+} from "./ohm-nodes.js";
 
 function statement<K extends keyof StatementOf>(source: Node, kind: K, parts: StatementOf[K]) {
   return { kind, span: spanOf(source), ...parts };
@@ -91,6 +102,22 @@ export const statements: EverystepActionDict<Statement> = {
   },
   Statement_match(_match, subject, _open, arms, _close) {
     return statement(this, "match", { subject: exprOf(subject), arms: armsOf(arms, blockOf) });
+  },
+  Statement_var(_var, name, type, _equals, value) {
+    return statement(this, "var", { name: nameOf(name), type: optional(type, typeOf), value: exprOf(value) });
+  },
+  Statement_result(_return, value) {
+    return statement(this, "return", { value: exprOf(value) });
+  },
+  Statement_return(_return) {
+    return statement(this, "return", { value: undefined });
+  },
+  Statement_exit(word) {
+    return { kind: word.sourceString === "break" ? "break" : "continue", span: spanOf(word) };
+  },
+  Statement_call(name, _open, given, _close) {
+    const parts = { name: nameOf(name), arguments: listOf(given).map(exprOf) };
+    return statement(this, "macro", parts.arguments.length > 0 ? parts : { ...parts, hasEmptyParentheses: true });
   },
   Statement_macro(name, given) {
     const parts = optional(given, (list) => listOf(list.child(1)).map(exprOf));

@@ -9,12 +9,13 @@ import type {
   ModelDeclaration,
   Node,
   Parameter,
+  ProcedureDeclaration,
   ProcessDeclaration,
   RefinesDeclaration,
   Template,
   VarDeclaration,
 } from "../ast.js";
-import { labelsIn } from "../visit.js";
+import { labelsIn, leadingVars } from "../visit.js";
 import type { PrintContext } from "./context.js";
 import { bindersDoc, conditionDoc, exprDoc, saysLines, stepReferenceDoc, valueAfterSign } from "./expressions.js";
 import { braced, bracketed, commaSeparated, type SequenceItem, sequence } from "./lists.js";
@@ -57,6 +58,8 @@ function declarationDoc(declaration: Declaration, ctx: PrintContext): Doc {
       const head = [`${FAIRNESS[fairness]}action ${name.text}`, bindersInParentheses(parameters, ctx)];
       return [head, saysDoc(says, parameters.at(-1) ?? name, ctx), " ", blockGroup(body, ctx)];
     }
+    case "procedure":
+      return procedureDoc(declaration, ctx);
     case "process":
       return processDoc(declaration, ctx);
     case "fairness": {
@@ -122,6 +125,16 @@ function parametersDoc(parameters: readonly Parameter[], ctx: PrintContext): Doc
     return type === undefined ? head : [head, ": ", typeDoc(type, ctx)];
   };
   return ["(", commaSeparated(parameters, ctx, parameterDoc), ")"];
+}
+
+function procedureDoc({ name, parameters, result, body }: ProcedureDeclaration, ctx: PrintContext): Doc {
+  const head: Doc[] = [`procedure ${name.text}`, parameters.length === 0 ? "()" : parametersDoc(parameters, ctx)];
+  if (result !== undefined) head.push(": ", typeDoc(result, ctx));
+  const isFlat = ctx.source !== undefined && ctx.isOnOneLine(body.span) && !ctx.hasComments(body.span.end);
+  const indent = bodyIndent(body.statements) - 2;
+  const locals = leadingVars(body).length;
+  const items = statementItems(body.statements, ctx).map((item, at) => (at < locals ? item : { ...item, indent }));
+  return [head, " ", group(!isFlat, braced(sequence(items, inside(body.span), ctx, isFlat), isFlat))];
 }
 
 function processDoc(process: ProcessDeclaration, ctx: PrintContext): Doc {

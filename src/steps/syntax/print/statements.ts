@@ -5,6 +5,7 @@ import type { PrintContext } from "./context.js";
 import { bindersDoc, exprDoc, patternText, saysLines, valueAfterSign } from "./expressions.js";
 import { braced, bracketed, type SequenceItem, sequence } from "./lists.js";
 import { type Doc, group, hardLine, join, rowsDoc } from "./pretty-printer.js";
+import { typeDoc } from "./types.js";
 
 /** Column of labels: that of the statements of a process without labels. */
 const LABEL_COLUMN = 2;
@@ -88,7 +89,16 @@ function statementDoc(statement: Statement, ctx: PrintContext): Doc {
       return [exprDoc(target, ctx), valueAfterSign(" :=", target.span.end, value, ctx)];
     }
     case "skip":
-      return "skip";
+    case "break":
+    case "continue":
+      return statement.kind;
+    case "return":
+      return statement.value === undefined ? "return" : ["return ", exprDoc(statement.value, ctx)];
+    case "var": {
+      const { name, type, value } = statement;
+      const head = [`var ${name.text}`, type === undefined ? "" : [": ", typeDoc(type, ctx)]];
+      return [head, valueAfterSign(" =", (type ?? name).span.end, value, ctx)];
+    }
     case "when":
     case "assert":
       return [statement.kind, " ", exprDoc(statement.condition, ctx)];
@@ -133,7 +143,7 @@ function statementDoc(statement: Statement, ctx: PrintContext): Doc {
       return matchDoc(["match ", exprDoc(statement.subject, ctx), " "], statement.arms, statement.span, ctx);
     case "macro": {
       const { name, arguments: given, span } = statement;
-      if (given.length === 0) return name.text;
+      if (given.length === 0) return statement.hasEmptyParentheses ? `${name.text}()` : name.text;
       return [name.text, bracketed("(", given, ")", { start: name.span.end, end: span.end }, ctx, exprDoc)];
     }
   }

@@ -1,0 +1,152 @@
+import { type Diagnostic, error, warning } from "../../base/diagnostic.js";
+import { limits } from "../../base/limits.js";
+import { characterAt, isInside, type Span } from "../../base/source.js";
+import { suggest } from "../../base/suggest.js";
+import {
+  type AnySymbol,
+  type Call,
+  declarationNote,
+  describeKind,
+  type ProcedureSymbol,
+  type ProcessSymbol,
+  type Routine,
+} from "../names/symbols.js";
+import type * as ast from "../syntax/ast.js";
+import { lineOf } from "../syntax/print/expressions.js";
+import { statementExpressions, statementsIn } from "../syntax/visit.js";
+
+/* Procedures, their calls, and the names of their labels and locals. */
+
+function usageOf({ name, declaration }: ProcedureSymbol): string {
+  return `${name}(${declaration.parameters.map((parameter) => parameter.name.text).join(", ")})`;
+}
+
+export function callInExpression(e: ast.Expr, procedure: ProcedureSymbol, caller: Routine | undefined): Diagnostic {
+  const message = `the procedure \`${procedure.name}\` takes steps, so it cannot be called within an expression`;
+  const call = e.kind === "call" ? lineOf(e) : usageOf(procedure);
+  const statements = caller === undefined ? [] : statementsIn(caller.declaration.body);
+  const statement = statements.find((s) => statementExpressions(s).some(({ span }) => isInside(e.span, span)));
+  const hint =
+    statement === undefined
+      ? `only statements of processes and procedures can call it. To test for a call, write \`P at ${procedure.name}\``
+      : statement.kind === "while"
+        ? `call it in the loop: \`while true { let result = ${call}  if … { break }  … }\``
+        : `write \`let result = ${call}\` before this statement, and use \`result\` here`;
+  return error("E0515", e.span, message, { hint });
+}
+
+export function callWithoutParentheses({ name, procedure }: Call): Diagnostic {
+  return error("E0515", name.span, "the call of a procedure always has parentheses", {
+    hint: `write \`${usageOf(procedure)}\``,
+  });
+}
+
+export function emptyParentheses(span: Span, symbol: AnySymbol): Diagnostic {
+  return error("E0515", span, `\`${symbol.name}\` is ${describeKind(symbol)}, and only a procedure takes \`()\``, {
+    hint: "leave out the parentheses",
+  });
+}
+
+/** `where`: "an action". */
+export function callInSingleStep({ name }: Call, where: string): Diagnostic {
+  return error("E0516", name.span, `${where} runs within one step, but \`${name.text}\` has steps of its own`, {
+    hint: where.startsWith("a `def`")
+      ? "make this `def` a `procedure` too"
+      : "call the procedure from a `process`. Statements that run within one step belong in a `def`",
+  });
+}
+
+export function procedureWithoutLabel({ name, parameters, result }: ast.ProcedureDeclaration): Diagnostic {
+  const parentheses = parameters.length === 0 ? ", and leave out each `()`" : "";
+  const asMacro = `write \`def\` in place of \`procedure\`${parentheses}`;
+  const within = result === undefined ? asMacro : `write \`def ${name.text}${parameters.length > 0 ? "(…)" : ""} = …\``;
+  return error("E0517", name.span, `the procedure \`${name.text}\` has no label, so it takes no step`, {
+    hint: `to run it within the caller's step, ${within}. For a step of its own, put a label before its statements`,
+  });
+}
+
+export function pathWithoutLabel({ name }: ast.ProcedureDeclaration, path: Span | undefined): Diagnostic {
+  return error("E0517", name.span, `a path through the procedure \`${name.text}\` reaches no label`, {
+    notes: path === undefined ? [] : [{ message: "this path has none", span: path }],
+    hint: "put a label before its first statement, after the locals",
+  });
+}
+
+export function missingReturn({ name, body }: ast.ProcedureDeclaration): Diagnostic {
+  return error("E0518", characterAt(body.span.end - 1), `\`${name.text}\` can reach its end without a result`, {
+    hint: "end each path with `return` and a value",
+  });
+}
+
+export function noResult({ name, procedure }: Call): Diagnostic {
+  return error("E0518", name.span, `the procedure \`${name.text}\` has no result`, {
+    notes: declarationNote(procedure),
+    hint: `call it as a statement, or declare the type of its result: \`procedure ${name.text}(…): T\``,
+  });
+}
+
+export function temporaryPassed(root: ast.Name, symbol: AnySymbol, { name }: Call): Diagnostic {
+  return error("E0511", root.span, `\`${root.text}\` ends with its step, but \`${name.text}\` needs it in later ones`, {
+    notes: declarationNote(symbol),
+  });
+}
+
+export function storedWithoutType({ name }: ast.Parameter, argument: ast.Expr, type: string): Diagnostic {
+  return error("E0521", name.span, `\`${name.text}\` is stored during the call, so it needs a declared type`, {
+    notes: [{ message: "this argument is not constant", span: argument.span }],
+    hint: `write \`${name.text}: ${type}\``,
+  });
+}
+
+export function memberWithoutType(name: ast.Name, binders: readonly ast.Node[]): Diagnostic {
+  return error("E0521", name.span, `\`${name.text}\` has no single declared type, so only its own body can read it`, {
+    notes: binders.map(({ span }) => ({ message: `\`${name.text}\` is bound here`, span })),
+    hint: "declare the type of the parameter, or copy the value to a local",
+  });
+}
+
+export function tooManyCopies(span: Span, limit: "copiedLabels" | "copiedStatements"): Diagnostic {
+  const { value, unit } = limits[limit];
+  return error("E0523", span, `calls and jumps expand to more than ${value.toLocaleString("en-US")} ${unit}`, {
+    hint:
+      limit === "copiedLabels"
+        ? "each call in the text has its own copy of the procedure: replace repeated calls by one call in a loop"
+        : "each `return` or `break` copies the code up to the next label: put a label after the call or loop",
+  });
+}
+
+export function unknownMember(
+  { name }: ast.ExprNode<"field">,
+  process: ast.Expr,
+  procedure: ProcedureSymbol,
+  members: readonly string[],
+): Diagnostic {
+  const isProcedure = `.${procedure.name}`.endsWith(`.${name.text}`);
+  const message = isProcedure
+    ? `\`${procedure.name}\` is a procedure, not a local variable`
+    : `\`${procedure.name}\` has no local variable or value parameter \`${name.text}\``;
+  const path = isProcedure ? procedure.name : `${procedure.name}.${name.text}`;
+  const similar = suggest(name.text, members);
+  const isPlace = isProcedure || procedure.labelIndices.has(name.text);
+  return error("E0206", name.span, message, {
+    hint: isPlace ? `write \`${lineOf(process)} at ${path}\`` : similar && `did you mean \`${similar}\`?`,
+  });
+}
+
+export function unknownPath(path: ast.Name, process: ProcessSymbol, called: readonly ProcedureSymbol[]): Diagnostic {
+  const inCalls = called.flatMap(({ name, labels }) => [name, ...labels.map(({ text }) => `${name}.${text}`)]);
+  const last = path.text.replace(/.*\./, "");
+  const similar =
+    inCalls.find((each) => `.${each}`.endsWith(`.${last}`)) ??
+    suggest(path.text, [...process.labels.map(({ text }) => text), ...inCalls]);
+  return error("E0205", path.span, `\`${path.text}\` is neither a label nor a call of \`${process.name}\``, {
+    hint: similar && `did you mean \`${similar}\`?`,
+  });
+}
+
+export function labelBeforeCall({ text, span }: ast.Name, { name, procedure }: Call): Diagnostic {
+  return warning("W0112", span, `\`at ${text}\` is false while \`${name.text}\` runs`, {
+    notes: [{ message: "the call leaves the label", span: name.span }],
+    hint: `to include it, write \`{${text}, ${text}.${procedure.name}}\`. Otherwise, put \`skip\` before the call`,
+  });
+}

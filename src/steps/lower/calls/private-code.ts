@@ -1,0 +1,119 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
+import {
+  AccessWalk,
+  type Facts,
+  firstKeyOf,
+  isRunningProcess,
+  type StateAccess,
+} from "../../../typed/ir/analysis/accesses.js";
+import { crashBlockOf } from "../../../typed/ir/crashes.js";
+import type * as ir from "../../../typed/ir/ir.js";
+import { blocksOf, withParts } from "../../../typed/ir/visit.js";
+import { crashHiddenFromClaim, notPrivate, type Offence } from "../../errors/private-code.js";
+import { findLive, findObserved, type Slots } from "../../reduce/live-locals.js";
+import { type Context, lookUp } from "../context.js";
+import type { GuestCode } from "../places.js";
+
+/*
+ * Guest code stands between an entry or a return and the next label, so it runs in a step of another body. Its reader
+ * expects that other processes and crashes can come before it. They cannot, and that makes no difference if the code is
+ * private: it never blocks, and it commutes with every step of the others and with a crash. This is Lipton's reduction
+ * ("Reduction: a method of proving properties of parallel programs", CACM 1975).
+ *
+ * No error here depends on the claims, because lemmas and queries are added to a spec that has compiled.
+ */
+
+interface Privacy {
+  readonly process: ir.Process;
+  /** The variables that a step of another process or an action reads. */
+  readonly observed: Slots;
+  /** The variables whose values a step may read after a crash. */
+  readonly durable: Slots;
+  /** The variables that a claim reads, and that a crash may keep. */
+  readonly claimed: Slots;
+}
+
+export function checkGuestCode(model: ir.Model, context: Context): void {
+  if (context.guestCode.length === 0) return;
+  const observed = findObserved({ ...model, constraints: [], fairness: [], done: undefined }, []);
+  const privacies = new Map<ir.Process, Privacy>();
+  const offences = new Map<GuestCode, Offence>();
+  const visited = new Set<ir.Statement>();
+  // Inner code comes first, so that each lowered statement counts for the innermost written one.
+  for (const code of context.guestCode.toReversed()) {
+    const process = present(model.processes[lookUp(code.process.declaration, context.processOf)]);
+    const privacy = cached(privacies, process, () => ({ process, observed, ...findSurvivors(process, model) }));
+    const found = unvisited(code.lowered, visited).flatMap((statement) => offencesOf(statement, privacy, model));
+    const offence = found.find(({ kind }) => kind !== "claimed");
+    if (offence !== undefined) offences.set(code, offence);
+    else if (found[0] !== undefined)
+      context.warnings.set(code.statement.span.start, crashHiddenFromClaim(code, found[0]));
+  }
+  const reported = new Set<object>();
+  // The label that repairs one statement also repairs those after it.
+  const repaired = new Set<GuestCode | undefined>();
+  for (const code of context.guestCode) {
+    const offence = offences.get(code);
+    if (offence !== undefined || repaired.has(code.previous)) repaired.add(code);
+    if (offence === undefined || repaired.has(code.previous) || reported.has(code.statement)) continue;
+    reported.add(code.statement);
+    context.diagnostics.push(notPrivate(code, offence, context.typed));
+  }
+}
+
+function unvisited(block: ir.Block, visited: Set<ir.Statement>): readonly ir.Statement[] {
+  return block.flatMap((statement) => {
+    if (visited.has(statement)) return [];
+    visited.add(statement);
+    return [statement, ...blocksOf(statement).flatMap((inner) => unvisited(inner, visited))];
+  });
+}
+
+function findSurvivors(process: ir.Process, model: ir.Model): Pick<Privacy, "durable" | "claimed"> {
+  const crash = crashBlockOf(process);
+  if (crash === undefined) return { durable: new Set(), claimed: new Set() };
+  const liveAtCrash = (labels: readonly ir.Label[]): Slots => {
+    const start: ir.Label = { name: "crash", body: crash, says: undefined, span: process.span };
+    return present(findLive({ ...process, labels: [...labels, start] }, model, "reads").at(-1));
+  };
+  // A claim reads its variables at every label.
+  const { span } = process;
+  const observers = model.claims.flatMap(
+    ({ predicate, refinement }) => predicate ?? refinement?.parts.map(({ value }) => value) ?? [],
+  );
+  const body = observers.map((value): ir.Statement => ({ kind: "let", span, pattern: { kind: "wildcard" }, value }));
+  return {
+    durable: liveAtCrash(process.labels),
+    claimed: liveAtCrash(process.labels.map((label) => ({ ...label, body }))),
+  };
+}
+
+/** Does not look into the blocks of the statement. */
+function offencesOf(statement: ir.Statement, privacy: Privacy, model: ir.Model): readonly Offence[] {
+  const { kind, span } = statement;
+  if (kind === "when" || kind === "pick" || kind === "receive") return [{ kind: "blocks", name: kind, span }];
+  if (kind === "assign" && statement.implicit === "blank") return [];
+  const { parameter, locals } = privacy.process;
+  const found: Offence[] = [];
+  const access = (each: StateAccess, facts: Facts<boolean>): void => {
+    const { slot, mode } = each;
+    const { name, scope } = present(model.variables[slot]);
+    const isOwn = locals.includes(slot) && (parameter === undefined || isRunningProcess(firstKeyOf(each), facts));
+    const add = (reason: Offence["kind"]) => found.push({ kind: reason, name, span: each.span });
+    if (!isOwn) add("shared");
+    if (!isOwn || mode !== "assign") return;
+    if (privacy.observed.has(slot)) add("observed");
+    // A crash blanks the cells.
+    if (scope === undefined && privacy.durable.has(slot)) add("durable");
+    if (scope === undefined && privacy.claimed.has(slot)) add("claimed");
+  };
+  const facts = new Map(parameter && [[parameter.number, true]]);
+  const head = withParts(
+    statement,
+    (expr) => expr,
+    () => [],
+  );
+  new AccessWalk(model, { access, factOf: isRunningProcess }, facts).visitBlock([head]);
+  return found;
+}

@@ -1,0 +1,44 @@
+import { isInside } from "../../base/source.js";
+import { unknownMember } from "../errors/calls.js";
+import type * as ast from "../syntax/ast.js";
+import { localsOf } from "../syntax/visit.js";
+import { proceduresBelow } from "./label-paths.js";
+import { processIn, resolveProcess } from "./processes.js";
+import type { NameContext, NameResolver } from "./scope.js";
+import type { ResolvedSpec, Routine } from "./symbols.js";
+
+/** Resolves `P(i).rpc.tries`, or `P(i).j` for the name of a loop. Returns false for any other field. */
+export function resolveMember(r: NameResolver, context: NameContext, e: ast.ExprNode<"field">): boolean {
+  const path: string[] = [];
+  let root = e.target;
+  for (; root.kind === "field"; root = root.target) path.unshift(root.name.text);
+  const process = processIn(context, root);
+  if (process === undefined) return false;
+  const named = (names: readonly string[]) => proceduresBelow(process).find(({ name }) => name === names.join("."));
+  const routine = path.length === 0 ? process : named(path);
+  const members = routine === undefined ? [] : membersOf(routine, r);
+  const binders = members.filter(({ name }) => name === e.name.text).map(({ node }) => node);
+  if (routine !== undefined && binders.length > 0) r.members.set(e, { process: root, routine, binders });
+  else {
+    const procedure = named(path) ?? named([...path, e.name.text]);
+    if (procedure === undefined) return false;
+    const names = membersOf(procedure, r).map(({ name }) => name);
+    r.report(unknownMember(e, root, procedure, names));
+  }
+  resolveProcess(r, context, root, process);
+  return true;
+}
+
+/** Returns the value parameters, the locals of a procedure, and the names of loops with labels. */
+export function membersOf(
+  { declaration: d }: Routine,
+  { loopOf }: Pick<ResolvedSpec, "loopOf">,
+): readonly { readonly name: string; readonly node: ast.Node }[] {
+  const ofLoops = [...loopOf.keys()].filter(({ span }) => isInside(span, d.span));
+  const locals = d.kind === "procedure" ? localsOf(d).map(({ name }) => name) : [];
+  const parameters = d.kind === "procedure" ? d.parameters.filter(({ isVariable }) => !isVariable) : [];
+  return [
+    ...parameters.map((node) => ({ name: node.name.text, node })),
+    ...[...locals, ...ofLoops].map((node) => ({ name: node.text, node })),
+  ];
+}

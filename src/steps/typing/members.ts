@@ -1,0 +1,54 @@
+import { isInside } from "../../base/source.js";
+import { memberWithoutType } from "../errors/calls.js";
+import type { Member } from "../names/symbols.js";
+import type * as ast from "../syntax/ast.js";
+import { allExpressions, localsOf } from "../syntax/visit.js";
+import { inferTentatively } from "./argument-types.js";
+import type { Inference } from "./context.js";
+import { inferProcessParameter } from "./declarations.js";
+import { symmetricTypeIn } from "./infinite-types.js";
+import { inferAnnotation } from "./type-annotations.js";
+import type { Type } from "./typed-spec.js";
+import { ERROR_TYPE, optional } from "./unify.js";
+
+/** Returns the type of `P(i).rpc.tries`. It does not infer the body of the routine, which may use this expression. */
+export function inferMember(t: Inference, e: ast.ExprNode<"field">, { routine, binders }: Member): Type {
+  if (routine.kind === "process") inferProcessParameter(t, routine);
+  else declareVariables(t, routine.declaration);
+  const [type, ...others] = binders.map((binder) => typeOfBinder(t, binder));
+  if (type === undefined || others.some((other) => other === undefined || !t.types.unify(other, type))) {
+    t.report(memberWithoutType(e.name, binders));
+    return ERROR_TYPE;
+  }
+  // Outside its call, a symmetric value is `none`.
+  return symmetricTypeIn(t, type) === undefined ? type : optional(t.types.nonOptional(type));
+}
+
+function declareVariables(t: Inference, d: ast.ProcedureDeclaration): void {
+  for (const variable of [...d.parameters, ...localsOf(d)]) {
+    const symbol = t.symbol("kind" in variable ? variable.name : variable);
+    if (symbol?.kind === "binding" && variable.type !== undefined && !t.bindingType.has(symbol))
+      t.bindingType.set(symbol, inferAnnotation(t, variable.type));
+  }
+}
+
+/** Returns undefined if the type of a name depends on the call, or on a name that ends with its step. */
+function typeOfBinder(t: Inference, node: ast.Node): Type | undefined {
+  const symbol = t.symbol(node);
+  if (symbol?.kind !== "binding" || ("type" in node && node.type === undefined)) return undefined;
+  const binder = [...t.resolved.loopOf].find(([name]) => name === node)?.[1].binders[0];
+  if (binder === undefined) return t.bindingType.get(symbol);
+  const parameters = [...t.resolved.processes.values()].map(({ parameter }) => parameter);
+  const hasType = (part: ast.Expr): boolean => {
+    const used = t.symbol(part);
+    if (t.resolved.members.has(part)) return false;
+    if (used?.kind !== "binding" || isInside(used.node.span, binder.set.span) || parameters.includes(used)) return true;
+    return used.isLasting === true && typeOfBinder(t, used.node) !== undefined;
+  };
+  if (binder.patterns[0] !== node || !allExpressions([binder.set]).every(hasType)) return undefined;
+  if (!t.bindingType.has(symbol)) {
+    const values = t.types.nonOptional(inferTentatively(t, binder.set));
+    if (values.kind === "set" || values.kind === "seq") t.bindingType.set(symbol, values.of);
+  }
+  return t.bindingType.get(symbol);
+}
