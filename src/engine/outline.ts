@@ -70,12 +70,23 @@ export interface ProcessOutline {
   /** Index of the variable that holds the label. */
   readonly pc: number;
   /** The last one is `done`. */
-  readonly labels: readonly { readonly name: string; readonly span: Span }[];
+  readonly labels: readonly LabelOutline[];
   /** True if it has `on crash`. */
   readonly mayCrash?: true;
   /** The set of its members; undefined if it has no parameter. */
   readonly set: { readonly span: Span } | undefined;
   readonly span: Span;
+}
+
+export interface LabelOutline {
+  readonly name: string;
+  /** Present in a procedure: the name that the label has in all calls, `rpc.await`. */
+  readonly copyOf?: { readonly name: string };
+  readonly span: Span;
+}
+
+export function writtenName({ name, copyOf }: LabelOutline): string {
+  return copyOf?.name ?? name;
 }
 
 const MAX_TEXT_LENGTH = 60;

@@ -9,6 +9,7 @@ import type { LanguageName } from "./notation.js";
 import type { CheckNote } from "./note.js";
 import type { ReductionUsed, SymmetryUsed } from "./reduction.js";
 import type { LogRejection } from "./rejection.js";
+import type { VariableScope } from "./scopes.js";
 import type { AlgorithmProcess, MessageEvent, NamedValue, TraceStep } from "./trace-step.js";
 import type { Fault, Part } from "./transition-system.js";
 import type { Type } from "./types.js";
@@ -344,6 +345,8 @@ export interface TraceVariable {
   readonly isStack?: boolean | undefined;
   /** The procedure of PlusCal that declares it. */
   readonly procedure?: string | undefined;
+  /** Present if it belongs to a procedure, a loop or a step of a `.steps` spec. */
+  readonly scope?: VariableScope | undefined;
 }
 
 export interface TraceState {

@@ -19,8 +19,13 @@ export interface TraceStep {
   readonly name: string;
   /** Parameter values; for `lose`, the key of the mailbox. */
   readonly arguments: readonly Datum[];
+  /** A label in a procedure has the path of its call: `charge.rpc.await`. */
   readonly from: string | undefined;
   readonly to: string | undefined;
+  /** Present if `from` or `to` is in a procedure: both labels without the path, as in `rpc.await`. */
+  readonly written?: { readonly from: string; readonly to: string | undefined } | undefined;
+  /** The calls of procedures and the returns from them, in order. Omitted if there are none. */
+  readonly calls?: readonly CallEvent[] | undefined;
   readonly says: string | undefined;
   /** What a step without a sentence did, in order, apart from its messages: `reads number[1] = 0`, `got := db (0)`. */
   readonly effects?: readonly string[] | undefined;
@@ -53,3 +58,17 @@ export interface MessageEvent {
   readonly key: Datum | undefined;
   readonly message: Datum;
 }
+
+export interface CallEvent {
+  readonly kind: "call" | "return";
+  readonly procedure: string;
+  /** Means this call alone after `at`: `charge.rpc`. */
+  readonly path: string;
+  /** Present in a call. */
+  readonly arguments?: readonly CallArgument[] | undefined;
+  /** Present in the return of a procedure with a result. */
+  readonly result?: Datum | undefined;
+}
+
+/** `name` is that of the parameter. A `var` parameter has the text of its argument. */
+export type CallArgument = NamedValue | { readonly name: string; readonly text: string };

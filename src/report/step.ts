@@ -13,8 +13,9 @@ export function formatStep(step: TraceStep): string {
     case "action":
       return name + formatArguments(step.arguments) + formatBranches(step);
     case "label": {
-      const to = step.to === undefined ? "" : ` → ${sanitize(step.to)}`;
-      return `${name}${formatArguments(step.arguments)}: ${sanitize(step.from ?? "")}${to}${formatBranches(step)}`;
+      const { from = "", to } = step.written ?? step;
+      const target = to === undefined ? "" : ` → ${sanitize(to)}`;
+      return `${name}${formatArguments(step.arguments)}: ${sanitize(from)}${target}${formatBranches(step)}`;
     }
     case "lose": {
       const lost = step.messages.map(({ message }) => formatDatum(message)).join(", ");

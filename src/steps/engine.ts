@@ -123,7 +123,10 @@ function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State
   };
 }
 
-function traceVariable({ name, role, type }: Variable, model: Model): TraceVariable {
-  const process = "process" in role ? present(model.processes[role.process]).name : undefined;
-  return { name, role: role.kind, process, type };
+function traceVariable({ name, role, type, scope }: Variable, model: Model): TraceVariable {
+  const process = "process" in role ? present(model.processes[role.process]) : undefined;
+  const variable = { name, role: role.kind, process: process?.name, type };
+  if (scope === undefined) return variable;
+  const labels = scope.labels.map((label) => present(process?.labels[label]).name);
+  return { ...variable, scope: { kind: scope.kind, labels } };
 }

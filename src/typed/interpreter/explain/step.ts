@@ -1,6 +1,7 @@
 import { present } from "../../../base/present.js";
 import type { Datum } from "../../../engine/datum.js";
 import { datumText } from "../../../engine/datum-text.js";
+import { writtenName } from "../../../engine/outline.js";
 import type { MessageEvent, TraceStep } from "../../../engine/result.js";
 import { EvaluationFault, type Fault } from "../../../engine/transition-system.js";
 import type { Action, Binder, Executed, Expr, Label, Narration, Stepper, Template } from "../../ir/ir.js";
@@ -21,6 +22,7 @@ import {
   transitionSources,
 } from "../semantics/successors.js";
 import { TOO_COSTLY, withinTextWork } from "../semantics/work.js";
+import { bindMember, describeCalls } from "./call-events.js";
 import { findDataParameters } from "./data-parameters.js";
 import { describeEffects } from "./effects.js";
 
@@ -67,11 +69,16 @@ export function describeStep(
     case "process": {
       const process = present(model.processes[source.stepper.process]);
       const label = present(process.labels[source.label]);
-      const to = isComplete
-        ? present(process.labels[currentLabel(frame, process.pc, running?.instance)]).name
-        : undefined;
+      const to = isComplete ? present(process.labels[currentLabel(frame, process.pc, running?.instance)]) : undefined;
+      const calls = describeCalls(frame, running);
+      const control = {
+        from: label.name,
+        to: to?.name,
+        ...((label.copyOf ?? to?.copyOf) && { written: { from: writtenName(label), to: to && writtenName(to) } }),
+        ...(calls.length > 0 && { calls }),
+      };
       const { name, doc } = process;
-      return { kind: "label", name, arguments: data, from: label.name, to, ...narrate(label, []), doc, ...trail };
+      return { kind: "label", name, arguments: data, ...control, ...narrate(label, []), doc, ...trail };
     }
     case "lose": {
       const { name } = present(model.channels[source.stepper.channel]);
@@ -124,9 +131,7 @@ function formatSays(
   // After an error in the set of a parameter, the step has no arguments.
   if (parameters.length < patterns.length) return undefined;
   for (const [at, pattern] of patterns.entries()) matches(pattern, present(parameters[at]), after);
-  if (running?.process.parameter && running.instance !== undefined) {
-    after.bind(running.process.parameter, running.instance);
-  }
+  bindMember(running, after);
   const named = (frame.trail ?? []).filter((event) => event.kind === "name");
   for (const { binding, value } of named) after.bind(binding, value);
   eachTemplateExpr(template, (part) => bindNamesakes(part, named, after));

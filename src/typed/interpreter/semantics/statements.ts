@@ -49,6 +49,7 @@ export function runBlock(
       case "let":
         frame = bindLet(statement, frame);
         if (!statement.isParameter) frame = recordNames([statement.pattern], frame);
+        else if (frame.trail !== undefined) frame = recordCall(statement, frame);
         break;
       case "send": {
         const next = send(statement, frame);
@@ -73,6 +74,12 @@ export function runBlock(
     }
   }
   return continuation(frame);
+}
+
+function recordCall({ event, pattern }: StatementNode<"let">, frame: Frame): Frame {
+  if (event === undefined) return frame;
+  const result = pattern.kind === "binding" ? frame.lookUp(pattern.binding) : undefined;
+  return frame.record({ ...event, values: frame.values, result });
 }
 
 function runArm(
