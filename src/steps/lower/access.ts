@@ -3,7 +3,7 @@ import type * as ast from "../syntax/ast.js";
 import { rangeIn } from "../syntax/visit.js";
 import { isLiteralType } from "../typing/unify.js";
 import { lowerMember } from "./calls/lasting-names.js";
-import { type Context, INT, lookUp, readBinding } from "./context.js";
+import { asKind, type Context, INT, lookUp, readBinding } from "./context.js";
 import { asArgument, lowerArgument, lowerExpr, lowerPart, lowerValue, type NodeBase } from "./expressions.js";
 import { withKeysOf } from "./range-checks.js";
 import { lowerLocal, processOf } from "./references.js";
@@ -46,6 +46,20 @@ export function lowerIndex(expr: ast.ExprNode<"index">, { span }: NodeBase, cont
     return { kind: "element", type: type.of, span, target, index: lowerPosition(expr.keys, context) };
   if (type.kind !== "function") throw new Error("lower: a key of neither a function nor a sequence");
   return { kind: "apply", type: type.value, span, target, key: lowerKey(expr.keys, type.key, context) };
+}
+
+/** Lowers `s[i..]` to `s[i..len(s)]`, with s evaluated once. */
+export function lowerSuffix({ target, from, span }: ast.ExprNode<"suffix">, context: Context): ir.Expr {
+  const value = lowerValue(target, context);
+  const type: ir.Type = { kind: "seq", of: asKind(value.type, "seq").of, max: undefined };
+  const sliceOf = (whole: ir.Expr): ir.Expr => {
+    const length: ir.Expr = { kind: "builtin", type: INT, span, name: "len", arguments: [whole] };
+    return { kind: "builtin", type, span, name: "slice", arguments: [whole, lowerValue(from, context), length] };
+  };
+  if (target.kind === "name" && value.kind !== "call") return sliceOf(value);
+  const binding = context.newBinding("", value.type);
+  const body = sliceOf(readBinding(binding, value.span));
+  return { kind: "let", type, span, pattern: { kind: "binding", binding }, value, body };
 }
 
 export function lowerField(expr: ast.ExprNode<"field">, node: NodeBase, context: Context): ir.Expr {

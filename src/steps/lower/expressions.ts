@@ -4,7 +4,7 @@ import { ownLevelOf } from "../../typed/ir/analysis/levels.js";
 import * as ir from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import type * as ast from "../syntax/ast.js";
-import { lowerField, lowerIndex, lowerWith } from "./access.js";
+import { lowerField, lowerIndex, lowerSuffix, lowerWith } from "./access.js";
 import { lowerBuiltin } from "./builtins.js";
 import { asKind, type Context, lookUp } from "./context.js";
 import { lowerFold, lowerSeqMap } from "./loops.js";
@@ -38,6 +38,8 @@ export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
       return { kind: expr.kind, ...node, step: lowerStepReference(expr.step, context) };
     case "index":
       return lowerIndex(expr, node, context);
+    case "suffix":
+      return lowerSuffix(expr, context);
     case "field":
       return lowerField(expr, node, context);
     case "prime":
@@ -46,8 +48,10 @@ export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
       return lowerUnary(expr, node, context);
     case "binary":
       return lowerBinary(expr, node, context);
-    case "at":
-      return { kind: "at", ...node, ...lowerAt(expr, context) };
+    case "at": {
+      const test: ir.Expr = { kind: "at", ...node, ...lowerAt(expr, context) };
+      return expr.isNegated ? { kind: "not", ...node, operand: test } : test;
+    }
     case "with":
       return lowerWith(expr, context);
     case "quantifier": {

@@ -7,9 +7,9 @@ import { isJump } from "../syntax/statement-kinds.js";
 import { lowerEntry, lowerReturn } from "./calls/calls.js";
 import { blankCells, fillCell } from "./calls/cells.js";
 import { type Position, statementAt } from "./calls/copies.js";
-import { asKind, type Context, lookUp } from "./context.js";
+import { asKind, type Context, INT, lookUp } from "./context.js";
 import { isEndOfStep, lowerAfter, lowerEndOfBlock, lowerGoto, ownLabel } from "./continuations.js";
-import { asArgument, lowerChecked, lowerExpr, lowerLet, lowerValue } from "./expressions.js";
+import { asArgument, lowerChecked, lowerExpr, lowerLet, lowerValue, withTypeCheck } from "./expressions.js";
 import { lowerFirstIteration } from "./loops-with-steps.js";
 import { lowerMailbox, lowerReceive } from "./messages.js";
 import { lowerNamedBranch } from "./narration.js";
@@ -82,6 +82,7 @@ function lowerStatement(
       return fillCell(cell, lowerExpr(statement.value, context), context);
     }
     case "assign":
+      if (statement.operator !== undefined) return lowerIncrement(statement, statement.operator, context);
       return lowerAssignment(statement, context);
     case "when":
     case "assert":
@@ -138,6 +139,18 @@ function lowerStatement(
     case "macro":
       return expandMacro(statement, place, context);
   }
+}
+
+/** Lowers `x += e` like `x := x + e`. */
+function lowerIncrement(
+  { target, value, span }: ast.StatementNode<"assign">,
+  operator: "+" | "-",
+  context: Context,
+): ir.Statement {
+  const { slot, path, type } = lowerTarget(target, context);
+  const sides = { left: lowerValue(target, context), right: lowerValue(value, context) };
+  const result: ir.Expr = { kind: "arithmetic", type: INT, span, operator, ...sides };
+  return { kind: "assign", span, slot, path, value: withTypeCheck(result, type) };
 }
 
 /** A loop with labels continues within the step, with the code after it or with its next iteration. */

@@ -12,7 +12,7 @@ import { crashOf } from "../processes/labels.js";
 import { pathsOf, roundsOf } from "../processes/paths.js";
 import type * as ast from "../syntax/ast.js";
 import { unknownStatement } from "../syntax/statement-kinds.js";
-import { rootOf } from "../syntax/visit.js";
+import { rootOf, statementExpressions } from "../syntax/visit.js";
 import { checkArgumentCount, resolveBinders, resolveExpression } from "./expressions.js";
 import { resolvePattern, resolveSelectingPattern, withPattern } from "./patterns.js";
 import { checkLabel, processIn, resolveProcess } from "./processes.js";
@@ -48,12 +48,15 @@ function resolveStatement(r: NameResolver, context: NameContext, s: ast.Statemen
     case "continue":
     case "return":
       return;
-    case "assign":
+    case "assign": {
       resolveTarget(r, context, s.target);
+      const read = s.operator && r.symbolOf.get(rootOf(s.target) ?? s.target);
+      if (read !== undefined) r.read.add(read);
       return;
+    }
     case "when":
     case "assert":
-      resolveExpression(r, context, s.condition);
+      for (const e of statementExpressions(s)) resolveExpression(r, context, e);
       return;
     case "var":
       if (s.type !== undefined) resolveType(r, context, s.type);

@@ -286,11 +286,11 @@ export interface Branch extends Block {
 export interface StatementOf {
   /** A label belongs to the next statement of its block. Another label or the end of the block may follow it. */
   label: { readonly name: Name; readonly says: Template | undefined };
-  /** `target` is a name, or indices and fields of one. */
-  assign: { readonly target: Expr; readonly value: Expr };
+  /** `target` is a name, or indices and fields of one. `x += e` has the operator `+` and the value e. */
+  assign: { readonly target: Expr; readonly value: Expr; readonly operator?: "+" | "-" };
   skip: object;
   when: { readonly condition: Expr };
-  assert: { readonly condition: Expr };
+  assert: { readonly condition: Expr; readonly says?: Template };
   let: { readonly pattern: Pattern; readonly value: Expr };
   /** A local of a procedure, or a temporary: a `let` that can be assigned. */
   var: { readonly name: Name; readonly type: TypeExpr | undefined; readonly value: Expr };

@@ -1,5 +1,5 @@
 import { cover, type Span } from "../../base/source.js";
-import type { BinaryOperator, Expr, Name, UnaryOperator } from "./ast.js";
+import type { BinaryOperator, Expr, ExprNode, UnaryOperator } from "./ast.js";
 
 /*
  * Applies precedence to the flat list `operand (operator operand)*` that the grammar returns, by Dijkstra's shunting
@@ -78,7 +78,7 @@ export type FlatItem =
   | { readonly kind: "operand"; readonly expr: Expr }
   | { readonly kind: "prefix"; readonly operator: UnaryOperator; readonly span: Span }
   | { readonly kind: "infix"; readonly operator: BinaryOperator }
-  | { readonly kind: "at"; readonly labels: readonly Name[]; readonly hasBraces: boolean; readonly span: Span };
+  | Omit<ExprNode<"at">, "process">;
 
 type PendingOperator = Extract<FlatItem, { kind: "prefix" | "infix" }>;
 
@@ -130,13 +130,7 @@ export function foldOperators(items: readonly FlatItem[]): Expr {
       case "at": {
         applyPending((top) => top < AT_LEVEL);
         const process = takeOperand(operands);
-        operands.push({
-          kind: "at",
-          process,
-          labels: item.labels,
-          hasBraces: item.hasBraces,
-          span: cover(process.span, item.span),
-        });
+        operands.push({ ...item, process, span: cover(process.span, item.span) });
         break;
       }
     }

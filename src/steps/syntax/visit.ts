@@ -15,6 +15,8 @@ export function subexpressions(e: ast.Expr): readonly ast.Expr[] {
       return definedOnly(e.step.arguments);
     case "index":
       return [e.target, ...e.keys];
+    case "suffix":
+      return [e.target, e.from];
     case "field":
       return [e.target];
     case "prime":
@@ -194,8 +196,9 @@ export function statementExpressions(s: ast.Statement): readonly ast.Expr[] {
       return definedOnly([s.value]);
     case "assign":
       return [s.target, s.value];
-    case "when":
     case "assert":
+      return [s.condition, ...templateExpressions(s.says)];
+    case "when":
     case "while":
       return [s.condition];
     case "let":

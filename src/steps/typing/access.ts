@@ -36,6 +36,13 @@ export function inferIndex(t: Inference, e: ast.ExprNode<"index">): Type {
   return inferIndexLater(t, e.target, unwrapped, e.keys, e.span, seqOf);
 }
 
+export function inferSuffix(t: Inference, { target, from }: ast.ExprNode<"suffix">): Type {
+  const element = t.fresh();
+  check(t, target, seqOf(element), "`[i..]` takes the end of a sequence");
+  check(t, from, INT, `a position in ${quote(target)} is an int`);
+  return t.sequenceFrom(element, target);
+}
+
 /** Reports an assignment to something that cannot be assigned: `s[a..b]`, or a field of a variant. */
 export function requireAssignable(t: Inference, target: ast.Expr): void {
   if (target.kind !== "index" && target.kind !== "field") return;

@@ -2,7 +2,7 @@ import { differentParts, neverNone } from "../errors/types.js";
 import { varArgumentsOf } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { typeExpressions } from "../syntax/visit.js";
-import { inferField, inferIndex, inferWith, requireAssignable } from "./access.js";
+import { inferField, inferIndex, inferSuffix, inferWith, requireAssignable } from "./access.js";
 import { inferBuiltin } from "./builtins.js";
 import { checkFieldNames, checkStep, inferAt, inferUse, inferVariant } from "./calls.js";
 import {
@@ -83,6 +83,8 @@ function inferKind(t: Inference, e: ast.Expr, hint: Type | undefined): Type {
     case "taken":
       checkStep(t, e.step);
       return BOOL;
+    case "suffix":
+      return inferSuffix(t, e);
     case "index":
       return inferIndex(t, e);
     case "field":

@@ -86,7 +86,8 @@ function inferAddition(t: Inference, e: ast.ExprNode<"binary">, but: string): Ty
     } else {
       // The hint for one side also applies to the other.
       for (const other of sides.slice(sides.indexOf(side) + 1)) infer(t, other);
-      t.report(mismatch(side, t.describe.value(type), but, rewrittenHint(t, e) ?? hint));
+      const rewritten = forCollection(t, e);
+      t.report(mismatch(side, t.describe.value(type), but, rewritten ? `write \`${rewritten}\`` : hint));
       return INT;
     }
   }
@@ -94,17 +95,19 @@ function inferAddition(t: Inference, e: ast.ExprNode<"binary">, but: string): Ty
 }
 
 /** Returns `a + b` or `a - b` with the operator for the collection `a`. Undefined if it is too long to quote. */
-function rewrittenHint(t: Inference, e: ast.ExprNode<"binary">): string | undefined {
+export function forCollection(t: Inference, e: ast.ExprOf["binary"]): string | undefined {
   const [left, right] = [e.left, e.right].map((side) => t.types.nonOptional(t.typeOf.get(side) ?? ERROR_TYPE));
   const [a, b] = [shortText(e.left), shortText(e.right)];
   if ((left?.kind !== "set" && left?.kind !== "seq") || a === undefined || b === undefined) return undefined;
   if (t.types.nonOptional(left.of).kind === left.kind || right?.kind === "unknown") return undefined;
   const isWhole = right?.kind === left.kind;
-  if (left.kind === "set") return `write \`${a} ${e.operator === "+" ? "union" : "\\"} ${isWhole ? b : `{${b}}`}\``;
-  return e.operator === "+" ? `write \`${isWhole ? `${a} ++ ${b}` : `append(${a}, ${b})`}\`` : undefined;
+  const operand = e.right.kind === "binary" ? `(${b})` : b;
+  if (left.kind === "set") return `${a} ${e.operator === "+" ? "union" : "\\"} ${isWhole ? operand : `{${b}}`}`;
+  if (e.operator !== "+") return undefined;
+  return isWhole ? `${a} ++ ${b}` : `append(${a}, ${b})`;
 }
 
-function collectionHint(t: Inference, operator: ast.BinaryOperator, type: Type): string | undefined {
+export function collectionHint(t: Inference, operator: ast.BinaryOperator, type: Type): string | undefined {
   const { kind } = t.types.nonOptional(type);
   if (kind === "seq" && operator === "+") return "to join sequences, write `s ++ t`; for one element, `append(s, x)`";
   if (kind === "seq") return "to remove the element at position i, write `s[1..i - 1] ++ s[i + 1..len(s)]`";

@@ -1,5 +1,5 @@
-import { quote } from "../errors/quote-expression.js";
-import { channelKey } from "../errors/types.js";
+import { quote, shortText } from "../errors/quote-expression.js";
+import { channelKey, mismatch } from "../errors/types.js";
 import { varArgumentsOf } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { sentencesOf } from "../syntax/narration.js";
@@ -9,11 +9,12 @@ import { inferUse } from "./calls.js";
 import { inferBinders } from "./collections.js";
 import type { Inference } from "./context.js";
 import { check, checkDeclared, infer } from "./expressions.js";
+import { collectionHint, forCollection } from "./operators.js";
 import { inferArms, inferPattern, refuseComparison } from "./patterns.js";
 import { checkSymmetricFor } from "./symmetric-loops.js";
 import { inferAnnotation } from "./type-annotations.js";
 import type { Type } from "./typed-spec.js";
-import { BOOL, ERROR_TYPE, unbounded } from "./unify.js";
+import { BOOL, ERROR_TYPE, INT, unbounded } from "./unify.js";
 
 /** The result of the surrounding procedure. */
 interface Result {
@@ -48,12 +49,14 @@ function inferStatement(t: Inference, s: ast.Statement, result: Result | undefin
     case "assign": {
       const target = infer(t, s.target);
       requireAssignable(t, s.target);
-      check(t, s.value, target, `${quote(s.target)} is ${t.describe.value(target)}`);
+      if (s.operator !== undefined) checkIncrement(t, s, target);
+      else check(t, s.value, target, `${quote(s.target)} is ${t.describe.value(target)}`);
       return;
     }
     case "when":
     case "assert":
       check(t, s.condition, BOOL, `\`${s.kind}\` needs a bool`);
+      if (s.kind === "assert" && s.says !== undefined) t.labelTemplates.push(s.says);
       return;
     case "let":
       inferPattern(t, s.pattern, infer(t, s.value));
@@ -105,6 +108,20 @@ function inferStatement(t: Inference, s: ast.Statement, result: Result | undefin
     default:
       unknownStatement(s);
   }
+}
+
+/** `x += e` and `x -= e` take ints. Other languages also use them for collections. */
+function checkIncrement(t: Inference, s: ast.StatementNode<"assign">, type: Type): void {
+  const { target, value, operator = "+" } = s;
+  const but = operator === "+" ? "`+=` adds ints" : "`-=` subtracts ints";
+  if (t.types.unify(type, INT)) {
+    check(t, value, INT, but);
+    return;
+  }
+  infer(t, value);
+  const rewritten = forCollection(t, { operator, left: target, right: value });
+  const hint = rewritten ? `write \`${shortText(target)} := ${rewritten}\`` : collectionHint(t, operator, type);
+  t.report(mismatch(target, t.describe.value(type), but, hint));
 }
 
 function inferMailbox(t: Inference, e: ast.Expr): Type {

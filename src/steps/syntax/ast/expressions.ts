@@ -4,6 +4,8 @@ import type { Span } from "../../../base/source.js";
 export interface StepReference extends Node {
   readonly name: Name;
   readonly arguments: readonly (Expr | undefined)[];
+  /** Only in `fairness`: the branch or the label after the dot. A path such as `rpc.reply` is one name. */
+  readonly part?: Name;
 }
 
 export type UnaryOperator = "not" | "-" | "always" | "eventually";
@@ -65,13 +67,20 @@ export interface ExprOf {
   taken: { readonly step: StepReference };
   /** `m[k]`; several keys are one tuple key. */
   index: { readonly target: Expr; readonly keys: readonly Expr[] };
+  /** `s[2..]` */
+  suffix: { readonly target: Expr; readonly from: Expr };
   /** A field of a record, or a local of a process: `P(i).x`. */
   field: { readonly target: Expr; readonly name: Name };
   prime: { readonly operand: Expr };
   unary: { readonly operator: UnaryOperator; readonly operand: Expr };
   binary: { readonly operator: BinaryOperator; readonly left: Expr; readonly right: Expr };
-  /** `P(i) at cs`, `P at {L2, L3}`. `done` is a label here. A path such as `rpc[2].await` is one name. */
-  at: { readonly process: Expr; readonly labels: readonly Name[]; readonly hasBraces: boolean };
+  /** `P(i) at cs`, `P not at {L2, L3}`. `done` is a label here. A path such as `rpc[2].await` is one name. */
+  at: {
+    readonly process: Expr;
+    readonly labels: readonly Name[];
+    readonly hasBraces: boolean;
+    readonly isNegated?: true;
+  };
   with: { readonly target: Expr; readonly updates: readonly Update[] };
   quantifier: { readonly quantifier: "forall" | "exists"; readonly binders: readonly Binder[]; readonly body: Expr };
   the: { readonly pattern: Pattern; readonly set: Expr; readonly body: Expr };

@@ -65,6 +65,7 @@ function tailItems(tail: Node): readonly FlatItem[] {
     const labels = labelsOf(second);
     return [{ kind: "at", ...labels, span: spanOf(tail) }];
   }
+  if (tail.ctorName === "Tail_notAt") return [{ kind: "at", ...labelsOf(third), isNegated: true, span: spanOf(tail) }];
   return [{ kind: "infix", operator: operatorOf(first) }, ...operandItems(second, third)];
 }
 
@@ -95,6 +96,8 @@ export function applyPostfix(target: Expr, postfix: Node): Expr {
     case "Postfix_index":
     case "TargetStep_index":
       return { kind: "index", target, keys: listOf(form.child(1)).map(exprOf), span };
+    case "Postfix_suffix":
+      return { kind: "suffix", target, from: exprOf(form.child(1)), span };
     case "Postfix_field":
     case "TargetStep_field":
       return { kind: "field", target, name: nameOf(form.child(1)), span };
@@ -171,10 +174,11 @@ export const expressions: EverystepActionDict<Expr> = {
   Name(name) {
     return exprNode(this, "name", { text: nameText(name) });
   },
-  Paren_tuple(_open, list, _close) {
-    const items = listOf(list).map(exprOf);
-    const inner = items.length === 1 ? items[0] : undefined;
-    return inner === undefined ? exprNode(this, "tuple", { items }) : exprNode(this, "paren", { inner });
+  Paren_one(_open, inner, _close) {
+    return exprNode(this, "paren", { inner: exprOf(inner) });
+  },
+  Paren_tuple(_open, first, _commas, rest, _close) {
+    return exprNode(this, "tuple", { items: [first, ...rest.children].map(exprOf) });
   },
   Paren_type(_open, key, tail, _close) {
     return exprNode(this, "typeSet", { type: functionTypeOf(key, tail) });
@@ -270,6 +274,10 @@ export function conditionOf(phrase: Node): Expr {
 }
 
 export const stepReferences: EverystepActionDict<StepReference> = {
+  FairStep(step, _dot, path) {
+    const part = optional(path, nameOf);
+    return part === undefined ? stepReferenceOf(step) : { ...stepReferenceOf(step), part, span: spanOf(this) };
+  },
   StepReference(name, list) {
     const stepArguments = optional(list, (phrase) => listOf(phrase.child(1)).map(stepArgumentOf)) ?? [];
     return { name: nameOf(name), arguments: stepArguments, span: spanOf(this) };

@@ -48,9 +48,11 @@ export const statements: EverystepActionDict<Statement> = {
   Statement_label(name, says, _colon) {
     return statement(this, "label", { name: nameOf(name), says: optional(says, templateOf) });
   },
-  Statement_assign(target, _becomes, value) {
+  Statement_assign(target, sign, value) {
     const path = target.child(1).children.reduce(applyPostfix, exprOf(target.child(0)));
-    return statement(this, "assign", { target: path, value: exprOf(value) });
+    const parts = { target: path, value: exprOf(value) };
+    const [operator] = sign.sourceString;
+    return statement(this, "assign", operator === "+" || operator === "-" ? { ...parts, operator } : parts);
   },
   Statement_skip(_skip) {
     return statement(this, "skip", {});
@@ -58,8 +60,9 @@ export const statements: EverystepActionDict<Statement> = {
   Statement_when(_when, condition) {
     return statement(this, "when", { condition: exprOf(condition) });
   },
-  Statement_assert(_assert, condition) {
-    return statement(this, "assert", { condition: exprOf(condition) });
+  Statement_assert(_assert, condition, reason) {
+    const says = optional(reason, templateOf);
+    return statement(this, "assert", { condition: exprOf(condition), ...(says && { says }) });
   },
   Statement_let(_let, pattern, _equals, value) {
     return statement(this, "let", { pattern: patternOf(pattern), value: exprOf(value) });

@@ -70,10 +70,9 @@ export const types: EverystepActionDict<TypeExpr> = {
   AtomType_record(_open, fields, _close) {
     return { kind: "recordType", fields: listOf(fields).map(fieldOf), span: spanOf(this) };
   },
-  AtomType_tuple(_open, list, _close) {
-    const items = listOf(list).map(typeOf);
-    const only = items.length === 1 ? items[0] : undefined;
-    return only ?? { kind: "tupleType", items, span: spanOf(this) };
+  AtomType_one: (_open, type, _close) => typeOf(type),
+  AtomType_tuple(_open, first, _commas, rest, _close) {
+    return { kind: "tupleType", items: [first, ...rest.children].map(typeOf), span: spanOf(this) };
   },
   Variants_several(first, _bars, rest) {
     return { kind: "variantsType", variants: [first, ...rest.children].map(variantOf), span: spanOf(this) };

@@ -33,6 +33,8 @@ function uncommentedDoc(expr: Expr, ctx: PrintContext): Doc {
       return [`${expr.kind} `, stepReferenceDoc(expr.step, ctx)];
     case "index":
       return [exprDoc(expr.target, ctx), keysDoc(expr.keys, { start: expr.target.span.end, end: expr.span.end }, ctx)];
+    case "suffix":
+      return [exprDoc(expr.target, ctx), "[", exprDoc(expr.from, ctx), "..]"];
     case "field":
       return [exprDoc(expr.target, ctx), ".", expr.name.text];
     case "prime":
@@ -43,7 +45,7 @@ function uncommentedDoc(expr: Expr, ctx: PrintContext): Doc {
       return binaryDoc(expr, ctx);
     case "at": {
       const names = expr.labels.map(({ text }) => text).join(", ");
-      return [exprDoc(expr.process, ctx), " at ", expr.hasBraces ? `{${names}}` : names];
+      return [exprDoc(expr.process, ctx), expr.isNegated ? " not at " : " at ", expr.hasBraces ? `{${names}}` : names];
     }
     case "with":
       return withDoc(expr, ctx);
@@ -234,10 +236,11 @@ function matchDoc({ subject, arms, span }: ExprNode<"match">, ctx: PrintContext)
 }
 
 /** `A(p, _)` */
-export function stepReferenceDoc({ name, arguments: list }: StepReference, ctx: PrintContext): Doc {
-  if (list.length === 0) return name.text;
+export function stepReferenceDoc({ name, arguments: list, part }: StepReference, ctx: PrintContext): Doc {
+  const path = part === undefined ? "" : `.${part.text}`;
+  if (list.length === 0) return name.text + path;
   const docs = list.map((argument) => (argument === undefined ? "_" : exprDoc(argument, ctx)));
-  return [name.text, "(", join(docs, ", "), ")"];
+  return [name.text, "(", join(docs, ", "), ")", path];
 }
 
 /** Prints an expression without comments on one line of any length. */

@@ -4,7 +4,7 @@ import { blocksOf } from "../visit.js";
 import type { PrintContext } from "./context.js";
 import { bindersDoc, exprDoc, patternText, saysLines, valueAfterSign } from "./expressions.js";
 import { braced, bracketed, type SequenceItem, sequence } from "./lists.js";
-import { type Doc, group, hardLine, join, rowsDoc } from "./pretty-printer.js";
+import { type Doc, group, hardLine, join, line, nest, rowsDoc } from "./pretty-printer.js";
 import { typeDoc } from "./types.js";
 
 /** Column of labels: that of the statements of a process without labels. */
@@ -85,8 +85,8 @@ function statementDoc(statement: Statement, ctx: PrintContext): Doc {
       return join(lines, hardLine());
     }
     case "assign": {
-      const { target, value } = statement;
-      return [exprDoc(target, ctx), valueAfterSign(" :=", target.span.end, value, ctx)];
+      const { target, value, operator = ":" } = statement;
+      return [exprDoc(target, ctx), valueAfterSign(` ${operator}=`, target.span.end, value, ctx)];
     }
     case "skip":
     case "break":
@@ -100,8 +100,15 @@ function statementDoc(statement: Statement, ctx: PrintContext): Doc {
       return [head, valueAfterSign(" =", (type ?? name).span.end, value, ctx)];
     }
     case "when":
-    case "assert":
-      return [statement.kind, " ", exprDoc(statement.condition, ctx)];
+      return ["when ", exprDoc(statement.condition, ctx)];
+    case "assert": {
+      const { condition, says } = statement;
+      const head = ["assert ", exprDoc(condition, ctx)];
+      if (says === undefined) return head;
+      const comments = ctx.takeComments(says.span.start);
+      const hasBreak = ctx.hasLineBreak(condition.span.end, says.span.start);
+      return [head, group(hasBreak, nest(2, ...comments, line, join(saysLines(says, ctx), hardLine())))];
+    }
     case "let": {
       const { pattern, value } = statement;
       const body = valueAfterSign(" =", pattern.span.end, value, ctx);
