@@ -1,9 +1,12 @@
 import type { ClaimValue, Ending, StepperState, StepperStep } from "everystep";
+import { isInside } from "../../src/base/source.js";
+import type { LabelOutline, Outline } from "../../src/engine/outline.js";
 import type { TraceVariable } from "../../src/engine/result.js";
 import { actionsOf, engineOf } from "../../src/explore/engine-of.js";
 import { executedText } from "../../src/explore/executed-text.js";
 import { findStep, type Stepper } from "../../src/explore/stepper.js";
 import { processPositions } from "../../src/explore/walk-text.js";
+import { languageOf } from "../../src/languages.js";
 import { type BlockedGroup, groupBlocked } from "../../src/report/blocked-steps.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import { formatArguments, formatBindings, formatBrief } from "../../src/report/values.js";
@@ -111,9 +114,17 @@ function describeClaim({ name, kind, value, why, fault }: ClaimValue): ClaimView
 function positionsIn(stepper: Stepper, state: StepperState): readonly { process: string; span: Range | undefined }[] {
   const { actions, stateOf } = engineOf(stepper.model);
   if (actions === undefined)
-    return processPositions(stepper, state).map(({ process, label }) => ({ process, span: label.span }));
+    return processPositions(stepper, state).map(({ process, label }) => ({
+      process,
+      span: placeOf(label, stepper.model),
+    }));
   const positions = actions.positions(stateOf(state.values));
   return positions.map(({ process, span }) => ({ process: process.name + formatArguments(process.arguments), span }));
+}
+
+/** Returns the place of a label in the main file. For that of an imported procedure, it is the call. */
+function placeOf(label: LabelOutline, { source }: Outline): Range | undefined {
+  return [...(label.copyOf?.calls ?? []), label].findLast(({ span }) => source.fileAt(span.start).start === 0)?.span;
 }
 
 function processNames(stepper: Stepper): readonly string[] {
@@ -127,9 +138,14 @@ function statementsOf({ model }: Stepper, { step: { kind, name, from } }: Steppe
   if (kind === "action") return actionsOf(model).find((action) => action.name === name)?.span;
   const process = model.processes?.find((each) => each.name === name);
   const labels = process?.labels.slice(0, -1) ?? [];
-  const at = labels.findIndex((label) => label.name === from);
-  const start = labels[at]?.span.start;
-  if (process === undefined || start === undefined) return undefined;
-  const next = labels[at + 1]?.span.start ?? text.lastIndexOf("}", process.span.end);
+  const label = labels.find((each) => each.name === from);
+  if (process === undefined || label === undefined) return undefined;
+  const place = placeOf(label, model);
+  if (place !== label.span) return place;
+  const { start } = place;
+  const procedures = languageOf(model).procedures?.(model) ?? [];
+  const body = procedures.find((span) => isInside(place, span)) ?? process.span;
+  const later = labels.map(({ span }) => span.start).filter((each) => each > start);
+  const next = Math.min(...later, text.lastIndexOf("}", body.end));
   return { start, end: start + text.slice(start, next).trimEnd().length };
 }

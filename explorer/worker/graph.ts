@@ -108,7 +108,7 @@ export async function projections(spec: SpecInput): Promise<readonly Projection[
   const model = await modelOf(spec);
   const places = (model.processes ?? []).flatMap((process) => labelsOf(process, model).map(({ text }) => text));
   const claims = model.claims.filter(({ kind }) => kind === "invariant" || kind === "reachable");
-  const variables = engineOf(model).variables.filter(({ role }) => role === "variable");
+  const variables = engineOf(model).variables.filter(({ role, scope }) => role === "variable" && scope === undefined);
   return [
     { title: "nothing", by: [] },
     ...(places.length === 0 ? [] : [{ title: "process labels", by: places }]),

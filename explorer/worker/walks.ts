@@ -1,4 +1,5 @@
 import type { StepperState, StepperStep, Trace } from "everystep";
+import { completeTrace } from "../../src/explore/complete-trace.js";
 import { findStep, type Stepper } from "../../src/explore/stepper.js";
 import { detailOf, stateFingerprint, stepFingerprint, UP_TO_0_3, type Visit } from "../fingerprints.js";
 import type { SpecInput, Walk } from "../types.js";
@@ -38,8 +39,9 @@ export async function listInitialStates(spec: SpecInput): Promise<InitialStateLi
 }
 
 /** Returns the steps of a trace. It ends early if the spec does not take one of them. */
-export async function replayTrace({ spec, trace }: { readonly spec: SpecInput; readonly trace: Trace }): Promise<Walk> {
-  const stepper = await stepperOf(spec);
+export async function replayTrace(request: { readonly spec: SpecInput; readonly trace: Trace }): Promise<Walk> {
+  const stepper = await stepperOf(request.spec);
+  const trace = completeTrace(request.trace, stepper);
   const [first, ...others] = trace.states;
   if (first === undefined) throw new Error("The trace has no state.");
   const start = { values: first.values, shows: first.shows };

@@ -4,6 +4,7 @@ import type { Engine } from "../engine/engine.js";
 import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import type { Finding } from "../engine/result.js";
+import { writtenTransitions } from "../engine/transition-system.js";
 import { languageOf } from "../languages.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
@@ -67,12 +68,13 @@ function findUncheckedClaims({ chosen, claims }: Outline): Finding[] {
 function findIdleSteps<S>({ system, counters: own }: Engine<S>, search: SearchResult<S>): Finding[] {
   const { taken, changed, evaluations = own } = search;
   if (search.counters.states === 0) return [];
-  return system.transitions.flatMap(({ kind, name, span }, index): Finding[] => {
-    if (taken[index] === 0) {
-      const isReached = kind !== "label" || (evaluations.tried[index] ?? 0) > 0 || search.counters.outside > 0;
+  return writtenTransitions(system.transitions).flatMap(({ kind, name, span, copies }): Finding[] => {
+    if (copies.every((index) => taken[index] === 0)) {
+      const isTried = copies.some((index) => (evaluations.tried[index] ?? 0) > 0);
+      const isReached = kind !== "label" || isTried || search.counters.outside > 0;
       return [{ kind: isReached ? "step never taken" : "label never reached", name, span }];
     }
-    return changed[index] === 0 ? [{ kind: "step changes nothing", name, span }] : [];
+    return copies.every((index) => changed[index] === 0) ? [{ kind: "step changes nothing", name, span }] : [];
   });
 }
 

@@ -80,8 +80,8 @@ export interface ProcessOutline {
 
 export interface LabelOutline {
   readonly name: string;
-  /** Present in a procedure: the name that the label has in all calls, `rpc.await`. */
-  readonly copyOf?: { readonly name: string };
+  /** Present in a procedure: the name of all copies, `rpc.await`, and the calls in progress, the outermost first. */
+  readonly copyOf?: { readonly name: string; readonly calls: readonly { readonly span: Span }[] };
   readonly span: Span;
 }
 

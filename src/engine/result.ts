@@ -9,7 +9,6 @@ import type { LanguageName } from "./notation.js";
 import type { CheckNote } from "./note.js";
 import type { ReductionUsed, SymmetryUsed } from "./reduction.js";
 import type { LogRejection } from "./rejection.js";
-import type { VariableScope } from "./scopes.js";
 import type { AlgorithmProcess, MessageEvent, NamedValue, TraceStep } from "./trace-step.js";
 import type { Fault, Part } from "./transition-system.js";
 import type { Type } from "./types.js";
@@ -347,6 +346,18 @@ export interface TraceVariable {
   readonly procedure?: string | undefined;
   /** Present if it belongs to a procedure, a loop or a step of a `.steps` spec. */
   readonly scope?: VariableScope | undefined;
+}
+
+/** The part of a spec in which a variable is in use. Elsewhere it has its initial value, and reports omit it. */
+export interface VariableScope {
+  /**
+   * - `named`: a local or a parameter of a procedure, or the name of a `for` with labels.
+   * - `hidden`: a key of a `var` argument, or the pending elements of such a `for`.
+   * - `temporary`: it is in use only within a step.
+   */
+  readonly kind: "named" | "hidden" | "temporary";
+  /** The labels of its process at which it is in use, as in `TraceStep.from`. */
+  readonly labels: readonly string[];
 }
 
 export interface TraceState {

@@ -1,3 +1,4 @@
+import { cached } from "../base/cached.js";
 import type { Span } from "../base/source.js";
 import type { Datum } from "./datum.js";
 import type { Draws } from "./draws.js";
@@ -95,7 +96,17 @@ export interface Transition {
   readonly kind: "action" | "label" | "lose";
   /** `Read`, `P.Li3`, `lose road` */
   readonly name: string;
+  /** For a label of a procedure, its name in all calls and processes: `rpc.await`. */
+  readonly copyOf?: string;
   readonly span: Span;
+}
+
+/** Returns each step of the text once, with the indices of the transitions that stand for it. */
+export function writtenTransitions(all: readonly Transition[]): (Transition & { readonly copies: number[] })[] {
+  const written = new Map<string | number, Transition & { readonly copies: number[] }>();
+  for (const [index, { kind, name, copyOf, span }] of all.entries())
+    cached(written, copyOf ?? index, () => ({ kind, name: copyOf ?? name, span, copies: [] })).copies.push(index);
+  return [...written.values()];
 }
 
 export interface TransitionSystem<S> {

@@ -234,11 +234,11 @@ export class StepMatcher {
   }
 
   #parts(state: StepperState): Parts {
-    return namedParts(this.#stepper.variables, state);
+    return namedParts(this.#stepper.variables, state, true);
   }
 
   #oldParts(state: Pick<TraceState, "values">): Parts {
-    return namedParts(this.#trace.variables, state);
+    return namedParts(this.#trace.variables, state, true);
   }
 }
 

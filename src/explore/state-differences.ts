@@ -1,10 +1,11 @@
 import type { Datum } from "../engine/datum.js";
 import type { Trace, TraceState, TraceVariable } from "../engine/result.js";
+import { isInternal } from "../engine/scopes.js";
 import { MAX_DENSE_KEYS } from "../engine/types.js";
 import { hasForm } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { withSameKeys } from "../report/sparse-maps.js";
-import { partsOf } from "../report/state.js";
+import { partsInScope, partsOf } from "../report/state.js";
 import { formatKey } from "../report/values.js";
 
 /* Compares values and states of two models. Their variables, and the order of their values, may differ. */
@@ -30,11 +31,17 @@ export function isSameValue(one: Datum, other: Datum): boolean {
 /** The variables, locals and mailboxes of a state by their names. The labels of processes are not among them. */
 export type Parts = ReadonlyMap<string, { readonly value: Datum; readonly isMailbox: boolean }>;
 
-export function namedParts(variables: readonly TraceVariable[], { values }: Pick<TraceState, "values">): Parts {
+/** `hasBlanks`: it also has the locals that are out of scope. */
+export function namedParts(
+  variables: readonly TraceVariable[],
+  { values }: Pick<TraceState, "values">,
+  hasBlanks = false,
+): Parts {
   const trace: Trace = { variables, states: [{ step: undefined, values, shows: [] }] };
-  const parts = variables.flatMap((variable, slot) =>
-    variable.role === "pc" ? [] : partsOf(variable, values[slot] ?? null, trace),
-  );
+  const parts = variables.flatMap((variable, slot) => {
+    if (variable.role === "pc" || isInternal(variable)) return [];
+    return hasBlanks ? partsOf(variable, values[slot] ?? null, trace) : partsInScope(trace, slot, values);
+  });
   return new Map(parts.map(({ path, value, kind }) => [path, { value, isMailbox: kind === "mailbox" }]));
 }
 

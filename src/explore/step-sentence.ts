@@ -2,13 +2,13 @@ import type { Trace, TraceStep } from "../engine/result.js";
 import { drawSpaceTime, type SpaceTimeDiagram } from "../report/messages/space-time-diagram.js";
 import { describeStep } from "../report/messages/step-description.js";
 import { sanitize } from "../report/printable-text.js";
-import { formatMergedChoices, formatMessages, formatStep } from "../report/step.js";
+import { formatCalls, formatMergedChoices, formatMessages, formatStep } from "../report/step.js";
 
 /** Returns the sentence of a step, or else its name with what it did; undefined if the step records neither. */
 export function sentenceOf(step: TraceStep): string | undefined {
   if (step.says !== undefined)
     return step.kind === "label" ? `${formatStep(step)} — ${sanitize(step.says)}` : sanitize(step.says);
-  const phrases = [...(step.effects ?? []).map(sanitize), ...formatMessages(step)];
+  const phrases = [...(step.effects ?? []).map(sanitize), ...formatMessages(step), ...formatCalls(step)];
   return phrases.length === 0 ? undefined : `${formatStep(step)} — ${phrases.join(", ")}`;
 }
 

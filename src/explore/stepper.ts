@@ -25,7 +25,14 @@ import { isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatStateLines } from "../report/state.js";
 import { describeChanges } from "../report/state-changes.js";
-import { formatChoices, formatMessageLines, formatMessages, formatSentence, formatStep } from "../report/step.js";
+import {
+  formatCalls,
+  formatChoices,
+  formatMessageLines,
+  formatMessages,
+  formatSentence,
+  formatStep,
+} from "../report/step.js";
 import { formatArguments, formatDatum, inLanguage } from "../report/values.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
 import { engineOf, plainState } from "./engine-of.js";
@@ -298,7 +305,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     const trace = this.trace(before, []);
     const messages = formatMessageLines(trace, { step: undefined, ...before }, { step, ...after }, step);
     const changed = describeChanges(trace, before, { ...after, step });
-    return [...messages, ...changed];
+    return [...messages, ...formatCalls(step), ...changed];
   }
 
   #findViolations(before: S, after: S): readonly string[] {

@@ -1,6 +1,7 @@
 import { present } from "../base/present.js";
 import { isInside, type Span } from "../base/source.js";
 import type { ProcessOutline } from "../engine/outline.js";
+import { languageOf } from "../languages.js";
 import { formatBlockedLines } from "../report/blocked-steps.js";
 import { groupDigits, pluralize } from "../report/phrases.js";
 import { hasForm } from "../report/plain-data.js";
@@ -156,12 +157,18 @@ export function formatInitialLines(
   ];
 }
 
-/** Shows the text of all processes and actions, with each process beside the line where it is. */
+/** Shows the text of all processes, procedures and actions, with each process beside the line where it is. */
 export function formatCodeLines(stepper: Stepper, state: StepperState | undefined, style: Style): string[] {
   const { source, processes = [] } = stepper.model;
   const positions = state === undefined ? [] : processPositions(stepper, state);
-  const spans = [...processes, ...actionsOf(stepper.model)]
-    .map(({ span }) => source.origin(span))
+  const procedures = languageOf(stepper.model).procedures?.(stepper.model) ?? [];
+  const steppers = [...processes, ...actionsOf(stepper.model)].map(({ span }) => span);
+  const marks = positions.flatMap(({ process, label }) => [
+    { name: process, span: label.span },
+    ...(label.copyOf?.calls ?? []).map(({ span }) => ({ name: `${process} in this call`, span })),
+  ]);
+  const spans = [...steppers, ...procedures]
+    .map((span) => source.origin(span))
     .sort((one, other) => one.start - other.start);
   // Several actions of TLA+ can have one definition.
   const outermost = spans.filter((span, at) => !spans.slice(0, at).some((other) => isInside(span, other)));
@@ -173,11 +180,11 @@ export function formatCodeLines(stepper: Stepper, state: StepperState | undefine
     const digits = String(file.lineCount).length;
     return Array.from({ length: last - first + 1 }, (_, at) => {
       const number = first + at;
-      const here = positions.filter(({ label }) => source.lineOf(label.span.start) === number);
+      const here = marks.filter(
+        ({ span }) => source.fileAt(span.start).source === file && source.lineOf(span.start) === number,
+      );
       const text = `${style.faint(String(number).padStart(digits))}  ${sanitize(file.line(number))}`;
-      return here.length === 0
-        ? text
-        : `${text}   ${style.strong(`← ${here.map(({ process }) => process).join(", ")}`)}`;
+      return here.length === 0 ? text : `${text}   ${style.strong(`← ${here.map(({ name }) => name).join(", ")}`)}`;
     });
   }
 }

@@ -1,9 +1,10 @@
 import type { Datum } from "../engine/datum.js";
 import type { ShowLine, Trace, TraceState } from "../engine/result.js";
+import { isInScope } from "../engine/scopes.js";
 import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { isSparseMap } from "./sparse-maps.js";
-import { formatValueLines, partsOf } from "./state.js";
+import { formatValueLines, partsInScope, partsOf } from "./state.js";
 import { formatActor } from "./step.js";
 import { formatDatum } from "./values.js";
 
@@ -56,9 +57,10 @@ export function listInitialValues(trace: Trace, { values }: TraceState, counters
   return trace.variables.flatMap((variable, slot) => {
     const value = values[slot] ?? null;
     const { role, name } = variable;
+    if (!isInScope(variable, trace, values)) return [];
     if (role === "pc" || counters.has(slot) || (hasForm(value, "function") && isNone(value))) return [];
     if (role === "variable") return formatInitialValue(sanitize(name), value);
-    const parts = partsOf(variable, value, trace).filter(
+    const parts = partsInScope(trace, slot, values).filter(
       (part) => role === "local" || !isSameDatum(part.value, { seq: [] }),
     );
     return [...groupBy(parts, (part) => formatDatum(part.value))].map(

@@ -6,7 +6,7 @@ import { groupDigits, joinWords, pluralize } from "./phrases.js";
 import { groupBy } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { describeChanges } from "./state-changes.js";
-import { formatChoices, formatMessages, formatSentenceFirst, formatStep } from "./step.js";
+import { formatCalls, formatChoices, formatMessages, formatSentenceFirst, formatStep } from "./step.js";
 import type { Style } from "./style.js";
 import { formatArguments } from "./values.js";
 
@@ -45,7 +45,7 @@ interface Line {
 /** Returns one line for each step. Steps with the same text and mark share one. */
 function formatOthers(others: readonly OtherChoice[], trace: Trace, at: number): Line[] {
   const lines = others.map((other): Line => {
-    const text = [formatChoice(other, others), ...effectsOf(other, trace, at)].join("; ");
+    const text = [formatChoice(other, others), ...formatCalls(other.step), ...effectsOf(other, trace, at)].join("; ");
     return { avoidable: other.avoidable, text };
   });
   return [...groupBy(lines, ({ avoidable, text }) => `${avoidable} ${text}`).values()].map(([first]) => first);

@@ -1,10 +1,12 @@
 import type { Datum } from "../engine/datum.js";
 import type { Trace, TraceState, TraceStep } from "../engine/result.js";
+import { isInScope } from "../engine/scopes.js";
+import type { CallEvent } from "../engine/trace-step.js";
 import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
 import { widthOf } from "./printable-text.js";
 import { withSameKeys } from "./sparse-maps.js";
 import { partsOf, type StatePart } from "./state.js";
-import { formatStep, isShownByMessages } from "./step.js";
+import { formatActor, formatStep, isShownByMessages } from "./step.js";
 import { plain } from "./style.js";
 import { isCompound } from "./untyped-values.js";
 import { currentNotation, formatDatum, formatField, formatKey } from "./values.js";
@@ -13,19 +15,40 @@ type Before = Pick<TraceState, "values">;
 type After = Pick<TraceState, "values" | "step">;
 
 /** Returns the changes that neither the step's own line nor its messages show. */
-export function describeChanges(trace: Trace, before: Before, after: After, style = plain): string[] {
+export function describeChanges(
+  trace: Trace,
+  before: Before,
+  after: After,
+  style = plain,
+  isHidden?: (slot: number) => boolean,
+): string[] {
   return trace.variables.flatMap((variable, slot) => {
+    if (isHidden?.(slot)) return [];
     if (after.step?.process !== undefined && (variable.processes !== undefined || variable.isStack)) return [];
     const old = partsOf(variable, before.values[slot] ?? null, trace);
     const present = partsOf(variable, after.values[slot] ?? null, trace);
+    const entered: string[] = [];
     const found = old.flatMap((part, at): Change[] => {
       const value = present[at]?.value ?? null;
-      if (isShown(part, value, after.step)) return [];
+      if (isShown(part, value, after.step) || !isInScope(variable, trace, after.values, at)) return [];
+      const call = variable.scope && callOf(part, after.step);
+      if (call !== undefined || !isInScope(variable, trace, before.values, at)) {
+        const isArgument = call?.arguments?.some(({ name }) => part.path.endsWith(`.${name}`));
+        if (!isArgument) entered.push(`${part.path} = ${style.changed(formatDatum(value))}`);
+        return [];
+      }
       if (part.kind === "value") return findChanges(part.path, part.value, value);
       return isSameDatum(part.value, value) ? [] : [{ path: part.path, before: part.value, after: value }];
     });
-    return formatChangeLines(found).map(({ paths, text }) => `${paths}: ${style.changed(text)}`);
+    return [...entered, ...formatChangeLines(found).map(({ paths, text }) => `${paths}: ${style.changed(text)}`)];
   });
+}
+
+/** Returns the call by which a step gives a local or a parameter its first value. */
+function callOf({ path }: StatePart, step: TraceStep | undefined): CallEvent | undefined {
+  return step?.calls?.find(
+    ({ kind, procedure }) => kind === "call" && path.startsWith(`${formatActor(step)}.${procedure}.`),
+  );
 }
 
 /** True if the line of the step or its messages show this change. */

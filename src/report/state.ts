@@ -1,5 +1,7 @@
+import { present } from "../base/present.js";
 import type { Datum } from "../engine/datum.js";
 import type { Trace, TraceVariable } from "../engine/result.js";
+import { isInScope, isInternal, shownName } from "../engine/scopes.js";
 import { formatPlace, formatProcess, isInRecursion, type Position, positionsIn } from "./algorithm-state.js";
 import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize, widthOf } from "./printable-text.js";
@@ -21,7 +23,7 @@ export interface StatePart {
 
 /** Splits the value of a variable into the parts that have names in the language. */
 export function partsOf(variable: TraceVariable, value: Datum, trace: Trace): StatePart[] {
-  const name = sanitize(variable.name);
+  const name = sanitize(shownName(variable));
   if (variable.role === "variable") return [{ path: name, kind: "value", value }];
   if (variable.role === "channel") {
     const kind = "mailbox";
@@ -33,6 +35,12 @@ export function partsOf(variable: TraceVariable, value: Datum, trace: Trace): St
   const local = kind === "pc" ? "" : name.startsWith(`${process}.`) ? name.slice(process.length) : `.${name}`;
   if (!hasForm(value, "function") || !hasParameter(trace, variable)) return [{ path: process + local, kind, value }];
   return value.function.map(([key, own]) => ({ path: `${process}(${formatDatum(key)})${local}`, kind, value: own }));
+}
+
+/** Like `partsOf`, for the parts that a state shows. */
+export function partsInScope(trace: Trace, slot: number, values: readonly Datum[]): StatePart[] {
+  const variable = present(trace.variables[slot]);
+  return partsOf(variable, values[slot] ?? null, trace).filter((_, at) => isInScope(variable, trace, values, at));
 }
 
 /** A line about a state, and whether it differs from the previous state. */
@@ -54,6 +62,11 @@ export function formatStateLines(
     procedure !== undefined && positions.length > 0 && !trace.arbitrary && !called.includes(procedure);
   return trace.variables.flatMap((variable, slot) => {
     if (slots === undefined ? isUnused(variable) : !slots.includes(slot)) return [];
+    if (variable.scope !== undefined && slots === undefined) {
+      const old = new Map(partsInScope(trace, slot, before).map(({ path, value }) => [path, value]));
+      const parts = partsInScope(trace, slot, values).map((part) => ({ ...part, old: old.get(part.path) }));
+      return formatSharedLines(parts, " = ");
+    }
     const control = trace.arbitrary || slots ? undefined : formatControlLines(variable, positions, earlier, true);
     return control ?? formatVariableLines(trace, variable, values[slot] ?? null, before[slot] ?? null);
   });
@@ -90,20 +103,26 @@ export function formatFixedLines(trace: Trace, values: readonly Datum[], before 
   const lineOf = (text: string, value: Datum, old: Datum | undefined) => ({ text, changed: !isSameDatum(value, old) });
   const partsAt = (variable: TraceVariable, slot: number) => {
     const old = partsOf(variable, before[slot] ?? null, trace);
-    return partsOf(variable, values[slot] ?? null, trace).map((part, at) => ({ ...part, old: old[at]?.value }));
+    return partsOf(variable, values[slot] ?? null, trace).map((part, at) => ({
+      ...part,
+      old: old[at]?.value,
+      variable,
+    }));
   };
   const [positions, earlier] = [positionsIn(trace, values), positionsIn(trace, before)];
   return trace.variables.flatMap((variable, slot) => {
     const control = trace.arbitrary ? undefined : formatControlLines(variable, positions, earlier, false);
     if (control !== undefined) return control;
     const [value = null, old = null] = [values[slot], before[slot]];
-    if (variable.role === "local") return [];
+    if (variable.role === "local" || isInternal(variable)) return [];
     if (variable.role === "pc") {
       const locals = trace.variables.flatMap((each, at) =>
         each.role === "local" && each.process === variable.process ? [partsAt(each, at)] : [],
       );
       return partsAt(variable, slot).map((label, at) => {
-        const own = locals.flatMap((parts) => parts[at] ?? []);
+        const own = locals
+          .flatMap((parts) => parts[at] ?? [])
+          .filter((part) => isInScope(part.variable, trace, values, at));
         const texts = own.map((part) => `, ${part.path.slice(label.path.length + 1)} = ${formatDatum(part.value)}`);
         const changed = [label, ...own].some((part) => !isSameDatum(part.value, part.old));
         return { text: `${label.path} at ${formatDatum(label.value)}${texts.join("")}`, changed };
@@ -134,7 +153,10 @@ function formatVariableLines(trace: Trace, variable: TraceVariable, value: Datum
   return lines.length > 0 ? lines : [{ text: `${name} empty`, changed: !isSameDatum(value, old) }];
 }
 
-function formatSharedLines(parts: readonly { path: string; value: Datum; old: Datum }[], sign: string): StateLine[] {
+function formatSharedLines(
+  parts: readonly { path: string; value: Datum; old: Datum | undefined }[],
+  sign: string,
+): StateLine[] {
   const equal = groupBy(parts, ({ value, old }) => `${isSameDatum(value, old)} ${formatDatum(value)}`);
   return [...equal.values()].map((group) => ({
     text: group.map(({ path }) => path).join(", ") + sign + formatDatum(group[0].value),

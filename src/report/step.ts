@@ -4,7 +4,7 @@ import type { MessageEvent, NamedValue, Trace, TraceState, TraceStep } from "../
 import { groupBy, hasForm } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { partsOf, type StatePart } from "./state.js";
-import { currentNotation, formatArguments, formatBindings, formatDatum, formatKey } from "./values.js";
+import { currentNotation, formatArguments, formatBindings, formatBrief, formatDatum, formatKey } from "./values.js";
 
 /** Formats a step: `Read(John)`, `P(2): Li3 → Li1` (`P(2): Li3` if it did not finish), `lose road[John]: Plan(1)`. */
 export function formatStep(step: TraceStep): string {
@@ -13,8 +13,8 @@ export function formatStep(step: TraceStep): string {
     case "action":
       return name + formatArguments(step.arguments) + formatBranches(step);
     case "label": {
-      const { from = "", to } = step.written ?? step;
-      const target = to === undefined ? "" : ` → ${sanitize(to)}`;
+      const { from = "", to = "" } = step.written ?? step;
+      const target = step.to === undefined ? "" : ` → ${sanitize(to)}`;
       return `${name}${formatArguments(step.arguments)}: ${sanitize(from)}${target}${formatBranches(step)}`;
     }
     case "lose": {
@@ -28,6 +28,25 @@ export function formatStep(step: TraceStep): string {
 export function formatBranches({ isCrash, branches = [] }: TraceStep): string {
   const names = new Set(isCrash ? ["crash", ...branches] : branches);
   return names.size === 0 ? "" : ` (${[...names].map(sanitize).join(", ")})`;
+}
+
+/** Formats the calls and returns of a step: `calls rpc(1, stock)`, `rpc returns ok`. */
+export function formatCalls({ calls = [] }: TraceStep): string[] {
+  const brief = (value: Datum): string => formatBrief(value, MAX_CALL_VALUE);
+  return calls.map(({ kind, procedure, arguments: given = [], result }) => {
+    const name = sanitize(procedure);
+    if (kind === "return") return result === undefined ? `${name} returns` : `${name} returns ${brief(result)}`;
+    const texts = given.map((each) => ("text" in each ? sanitize(each.text) : brief(each.value)));
+    return `calls ${name}(${texts.join(", ")})`;
+  });
+}
+
+/** About the most characters of an argument or a result. */
+const MAX_CALL_VALUE = 200;
+
+/** Appends the calls and returns of a step to its name. */
+export function withCalls(name: string, step: TraceStep): string {
+  return [name, ...formatCalls(step)].join(", ");
 }
 
 /** Returns the actor of a step: `P(2)`, the first parameter of an action, or `system` without one. */

@@ -1,5 +1,6 @@
 import type { Datum } from "../engine/datum.js";
 import type { Shown, Trace, TraceVariable } from "../engine/result.js";
+import { isInScope, isInternal, shownName } from "../engine/scopes.js";
 import { groupBy, hasForm, isEqual } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { currentNotation, formatDatum, formatField, formatKey } from "./values.js";
@@ -29,6 +30,9 @@ export interface ColumnGroup {
 /** A function or record is split only as far as this many of its parts change. */
 export const MAX_PARTS = 24;
 
+/** An empty cell. */
+export const OUT_OF_SCOPE: Shown = { said: "" };
+
 const ORDER: readonly TraceVariable["role"][] = ["pc", "variable", "local", "channel"];
 
 /** Returns the groups of the shows, labels, variables, locals and channels, in this order. */
@@ -36,10 +40,24 @@ export function listColumnGroups(trace: Trace): ColumnGroup[] {
   if (trace.states.length === 0) return [];
   const variables = ORDER.flatMap((role) =>
     trace.variables.flatMap((variable, slot) =>
-      variable.role === role ? [groupOfVariable(trace, variable, slot)] : [],
+      variable.role === role && !isInternal(variable) ? [groupOfVariable(trace, variable, slot)] : [],
     ),
   );
-  return [...listShowGroups(trace, new Set(variables.map(({ name }) => name))), ...variables];
+  const merged = [...groupBy(variables, ({ name }) => name).values()].map(mergeNamesakes);
+  return [...listShowGroups(trace, new Set(variables.map(({ name }) => name))), ...merged];
+}
+
+/** Two loops can give one name values of two types. It then has two variables, of which at most one is in scope. */
+function mergeNamesakes(groups: readonly [ColumnGroup, ...ColumnGroup[]]): ColumnGroup {
+  if (groups.length === 1) return groups[0];
+  const all = groups.flatMap((group) => group.columns);
+  const columns = [...groupBy(all, ({ name }) => name).values()].map((namesakes) => {
+    const [first] = namesakes;
+    const columnAt = (at: number) => namesakes.find(({ values }) => values[at] !== OUT_OF_SCOPE) ?? first;
+    const values = first.values.map((_, at) => columnAt(at).values[at] ?? null);
+    return createColumn(first.name, first.key, values);
+  });
+  return { name: groups[0].name, columns };
 }
 
 /** Returns the groups with only the columns that change; all of them if none does. */
@@ -85,7 +103,7 @@ function listShowGroups({ states }: Trace, taken: ReadonlySet<string>): ColumnGr
 
 function groupOfVariable({ states, variables }: Trace, variable: TraceVariable, slot: number): ColumnGroup {
   const values = states.map((state) => state.values[slot] ?? null);
-  const own = sanitize(variable.name);
+  const own = sanitize(shownName(variable));
   if (variable.role === "variable" || variable.role === "channel")
     return { name: own, columns: splitWhileFew([createColumn(own, "", values)]) };
   const process = sanitize(variable.process ?? own);
@@ -94,11 +112,15 @@ function groupOfVariable({ states, variables }: Trace, variable: TraceVariable, 
   // A local may be a function in a process without a parameter, so the label decides.
   const labels =
     states[0]?.values[variables.findIndex((each) => each.role === "pc" && each.process === variable.process)];
-  if (!hasForm(labels, "function")) return { name, columns: splitWhileFew([createColumn(name, "", values)]) };
+  const inScope = (history: readonly Shown[], member?: number): Shown[] =>
+    history.map((value, at) =>
+      isInScope(variable, { variables }, states[at]?.values ?? [], member) ? value : OUT_OF_SCOPE,
+    );
+  if (!hasForm(labels, "function")) return { name, columns: splitWhileFew([createColumn(name, "", inScope(values))]) };
   const all = values.map(entriesOf);
   const members = labels.function.map(([key], at) => {
     const member = `${process}(${formatDatum(key)})`;
-    return createColumn(member + local, member, partAt(all, at));
+    return createColumn(member + local, member, inScope(partAt(all, at), at));
   });
   return { name, columns: splitWhileFew(members) };
 }

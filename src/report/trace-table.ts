@@ -4,7 +4,7 @@ import { pluralize } from "./phrases.js";
 import { hasForm, isEqual } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import type { Figure } from "./titled-traces.js";
-import type { Column, ColumnGroup } from "./trace-columns.js";
+import { type Column, type ColumnGroup, OUT_OF_SCOPE } from "./trace-columns.js";
 import { formatBrief, formatDatum, formatKey } from "./values.js";
 
 /* The rows and cells of a trace as a table. The page, Markdown and CSV share them. */
@@ -88,7 +88,7 @@ const MAX_CHANGES = 8;
 /** Returns a cell. A long collection is not repeated: its cell has the change, or `…` if there is none. */
 export function cellOf({ values }: Column, { state, before }: Row): Cell {
   const value = state === undefined ? undefined : values[state];
-  if (value === undefined) return { lines: [], isChanged: false };
+  if (value === undefined || value === OUT_OF_SCOPE) return { lines: [], isChanged: false };
   const old = before === undefined ? undefined : values[before];
   const isChanged = old !== undefined && !isEqual(old, value);
   if (!isDatum(value)) return { lines: [formatShown(value)], isChanged };

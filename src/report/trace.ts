@@ -3,7 +3,7 @@ import { asLabelStep } from "../engine/label-step.js";
 import type { Choices, Trace, TraceState, TraceStep } from "../engine/result.js";
 import { fillLines, fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
 import { type Lanes, lanesOf } from "./messages/message-lanes.js";
-import { listEffects } from "./messages/step-effects.js";
+import { listAccesses } from "./messages/step-effects.js";
 import { findLoopCounters, isNarrated, listInitialShows, listInitialValues } from "./narrated-trace.js";
 import { pluralize } from "./phrases.js";
 import { isSameDatum } from "./plain-data.js";
@@ -12,7 +12,7 @@ import { sanitize } from "./printable-text.js";
 import { formatShowLines } from "./show-lines.js";
 import { formatFixedLines, formatStateLines } from "./state.js";
 import { describeChanges } from "./state-changes.js";
-import { formatChoices, formatMessageLines, formatMessages, formatStep, KEEPS_COPY } from "./step.js";
+import { formatCalls, formatChoices, formatMessageLines, formatMessages, formatStep, KEEPS_COPY } from "./step.js";
 import { type Style, withoutStyle } from "./style.js";
 import { formatLoopNote } from "./trace-table.js";
 
@@ -207,7 +207,8 @@ function formatStepRows(context: TraceContext, move: Move): Row[] {
   const messages = formatMessageRows(context, move);
   const isDescribed = Boolean(step.says || step.effects?.length || messages.length);
   const hasBindings = options.full || options.hasBindings || states === undefined || !isDescribed;
-  const { lines, rest } = formatHeading(context, move, hasBindings ? formatChoices(step) : "");
+  const calls = step.calls === undefined ? "" : `   ${formatCalls(step).join(", ")}`;
+  const { lines, rest } = formatHeading(context, move, (hasBindings ? formatChoices(step) : "") + calls);
   const [text = "", ...more] = lines;
   const isShort = Boolean(step.says) && !options.full;
   const summary = isShort ? lanes?.summarize(index) : undefined;
@@ -231,15 +232,15 @@ function formatStepRows(context: TraceContext, move: Move): Row[] {
 
 /** Returns the recorded effects if they have every assigned value. Otherwise returns only the reads. */
 function selectEffects({ trace, lanes, options }: TraceContext, { step, index, states }: Move) {
-  if (step.says !== undefined || step.effects === undefined) return { effects: [], isComplete: false };
-  const all = listEffects(trace, index, { step, owner: undefined }, lanes?.slotsShownAt(index) ?? []);
+  if (step.says !== undefined || (step.effects ?? step.calls) === undefined) return { effects: [], isComplete: false };
+  const all = listAccesses(trace, index, { step, owner: undefined }, lanes?.slotsShownAt(index) ?? []);
   const isRead = (text: string): boolean => /^reads (?!:=)/.test(text);
   const isComplete =
     states === undefined || (!options.full && all.every((text) => isRead(text) || text.includes(" := ")));
   return { effects: isComplete ? all : all.filter(isRead), isComplete };
 }
 
-/** Formats the sentence, the name and the bindings of a step. `rest` has those for which the line has no room. */
+/** Formats the sentence, the name, the bindings and the calls of a step. `rest` has those for which the line has no room. */
 function formatHeading({ options: { style }, width }: TraceContext, { step, note }: Move, choices: string) {
   const name = style.place(formatStep(asLabelStep(step)));
   const end = formatNote(step.mark && sanitize(step.mark), style) + note;
@@ -288,8 +289,7 @@ function formatChanges(
     if (lanes?.slotsShownAt(index).includes(slot)) return true;
     return step.says ? counters.has(slot) : isComplete && variable?.role !== "channel";
   };
-  const values = before.values.map((value, slot) => (isHidden(slot) ? (after.values[slot] ?? null) : value));
-  const lines = describeChanges(trace, { values }, after, style);
+  const lines = describeChanges(trace, before, after, style, isHidden);
   if (!hasMessages && isSameDatum(before.values, after.values)) lines.push(style.faint("nothing changes"));
   return [...lines, ...formatShowLines(before, after, style, step.says ? "" : undefined)];
 }

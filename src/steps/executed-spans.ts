@@ -1,13 +1,15 @@
+import { present } from "../base/present.js";
 import { isInside, type Span } from "../base/source.js";
 import type { TraceStep } from "../engine/result.js";
-import type { Block, Executed, Statement } from "../typed/ir/ir.js";
-import type { Model } from "./model.js";
+import type { Block, CallEvent, Executed, Statement } from "../typed/ir/ir.js";
+import { type Model, routineAt } from "./model.js";
 import type * as ast from "./syntax/ast.js";
+import { isJump } from "./syntax/statement-kinds.js";
 import { blocksOf, declarationsOf, labelsIn } from "./syntax/visit.js";
 
 /*
- * Maps what one branch of a step executed to the text of the spec. `skip` and the use of a macro have no statement in
- * the model. They ran if the branch entered their block and passed the statements before them.
+ * Maps what one branch of a step executed to the text of the spec. `skip`, `var`, the exits of a loop and the use of a
+ * macro have no statement of their own in the model. They ran if the branch passed the statements before them.
  */
 
 /**
@@ -15,58 +17,128 @@ import { blocksOf, declarationsOf, labelsIn } from "./syntax/visit.js";
  * blocks, only its keyword and what it evaluated are included. The loss of a message has no text.
  */
 export function executedSpans(
-  { tree, source }: Model,
+  model: Model,
   step: Pick<TraceStep, "name" | "from" | "isCrash">,
   executed: readonly Executed[],
 ): readonly Span[] {
   const { name, from, isCrash = false } = step;
-  const { declarations } = tree.spec;
+  const { declarations } = model.tree.spec;
   const steppers = [...declarationsOf(declarations, "action"), ...declarationsOf(declarations, "process")];
   const declaration = steppers.find((each) => each.name.text === name);
   if (declaration === undefined) return [];
-  const entered = new Set(executed);
-  const reached = [...entered].filter((each): each is Statement => "kind" in each);
-  const label = labelsIn(declaration.body).find((each) => each.name.text === from);
+  const label = model.processes.find((each) => each.name === name)?.labels.find((each) => each.name === from)?.span;
+  const first = (label && routineAt(label, model)) ?? declaration;
+  const statement = labelsIn(first.body).find((each) => each.name.span.start === label?.start);
   const { start } = declaration.span;
-  const head = source.slice({ start, end: declaration.body.span.start }).replace(/\s*\{?\s*$/, "");
-  const spans = new Map<number, Span>();
-  const mark = (span: Span): unknown => spans.set(span.start, span);
-  mark(label?.span ?? { start, end: start + head.length });
+  const head = model.source.slice({ start, end: declaration.body.span.start }).replace(/\s*\{?\s*$/, "");
+  const text = new ExecutedText(declarations, executed, isCrash ? "crash" : statement);
+  text.mark(statement?.span ?? { start, end: start + head.length });
+  text.visit((isCrash ? declaration : first).body, statement === undefined);
+  for (const { kind, call } of text.events) {
+    const callee = declarationsOf(declarations, "procedure").find((each) => each.name.text === call.procedure);
+    text.visit(present(kind === "call" ? callee : routineAt(call.span, model)).body, kind === "call");
+  }
+  return [...text.spans.values()];
+}
 
-  const visit = ({ statements }: ast.Block, isEntered: boolean): void => {
-    let isReached = isEntered;
-    for (const statement of statements) {
-      if (statement.kind === "label") {
-        isReached = statement === label && !isCrash;
-      } else if (statement.kind === "crash") {
-        if (isCrash) mark({ start: statement.span.start, end: (statement.body.name ?? statement).span.end });
-        visit(statement.body, isCrash);
-      } else if (statement.kind === "skip" || statement.kind === "macro") {
-        if (isReached) mark(statement.span);
-        if (isReached && statement.kind === "macro") visitMacro(statement.name.text);
-      } else {
-        const own = reached.filter(({ span }) => span.start === statement.span.start);
-        if (own.length > 0) for (const span of headsOf(statement, own)) mark(span);
-        for (const [at, block] of blocksOf(statement).entries()) {
-          const lowered = loweredBlocks(statement, at, own);
-          visit(
-            block,
-            lowered.some((each) => each !== undefined && entered.has(each)),
-          );
-        }
-        // A step that begins inside a loop leaves it only through its condition.
-        const beginsInside =
-          !isCrash && statement.kind !== "while" && label !== undefined && isInside(label.span, statement.span);
-        const endsInside = reached.some(({ kind, span }) => kind === "goto" && isInside(span, statement.span));
-        isReached = (own.length > 0 || beginsInside) && !endsInside;
-      }
+class ExecutedText {
+  readonly spans = new Map<number, Span>();
+  readonly events: readonly CallEvent[];
+  readonly #entered: ReadonlySet<Executed>;
+  readonly #reached: readonly Statement[];
+  /** The exits of the innermost loop that ran. */
+  #exits = new Set<"break" | "continue">();
+
+  constructor(
+    readonly declarations: readonly ast.Declaration[],
+    executed: readonly Executed[],
+    readonly start: ast.Statement | "crash" | undefined,
+  ) {
+    this.#entered = new Set(executed);
+    const statements = [...this.#entered].filter((each): each is Statement => "kind" in each);
+    this.#reached = statements.filter((each) => each.kind !== "assign" || each.implicit !== "blank");
+    this.events = statements.flatMap((each) => (each.kind === "let" && each.event) || []);
+  }
+
+  mark(span: Span): void {
+    this.spans.set(span.start, span);
+  }
+
+  /** Marks what ran in a block. Returns true if the branch reached its end. */
+  visit({ statements }: ast.Block, isEntered: boolean): boolean {
+    return statements.reduce((isReached, statement) => this.#visitStatement(statement, isReached), isEntered);
+  }
+
+  /** Returns true if the branch went on after the statement. */
+  #visitStatement(statement: ast.Statement, isReached: boolean): boolean {
+    const { span } = statement;
+    const events = blocksOf(statement).length > 0 ? [] : this.events.filter(({ call }) => isInside(call.span, span));
+    if (events.length > 0) {
+      this.mark(span);
+      return !isJump(statement) && events.some(({ kind }) => kind === "return");
     }
-  };
-  const visitMacro = (macro: string): void => {
-    for (const each of declarationsOf(declarations, "macro")) if (each.name.text === macro) visit(each.body, true);
-  };
-  visit(declaration.body, label === undefined);
-  return [...spans.values()];
+    switch (statement.kind) {
+      case "label":
+        return statement === this.start;
+      case "crash":
+        if (this.start === "crash") this.mark({ start: span.start, end: (statement.body.name ?? statement).span.end });
+        this.visit(statement.body, this.start === "crash");
+        return isReached;
+      case "skip":
+      case "var":
+      case "macro":
+      case "break":
+      case "continue":
+        if (isReached) this.#visitUnlowered(statement);
+        return isReached && !isJump(statement);
+      default:
+        return this.#visitLowered(statement, isReached);
+    }
+  }
+
+  #visitUnlowered(statement: ast.Statement): void {
+    this.mark(statement.span);
+    if (statement.kind === "break" || statement.kind === "continue") this.#exits.add(statement.kind);
+    if (statement.kind !== "macro") return;
+    for (const { name, body } of declarationsOf(this.declarations, "macro"))
+      if (name.text === statement.name.text) this.visit(body, true);
+  }
+
+  #visitLowered(statement: ast.Statement, isReached: boolean): boolean {
+    const own = this.#reached.filter(({ span }) => span.start === statement.span.start);
+    if (own.length > 0) for (const span of headsOf(statement, own)) this.mark(span);
+    const isEntered = (at: number): boolean =>
+      loweredBlocks(statement, at, own).some((each) => each !== undefined && this.#entered.has(each));
+    if (statement.kind === "while" || statement.kind === "for")
+      return this.#visitLoop(statement, own, isReached, isEntered(0));
+    const ends = blocksOf(statement).map((block, at) => this.visit(block, isEntered(at)));
+    if (statement.kind === "if" && statement.else === undefined) ends.push(isEntered(ends.length));
+    return ends.length === 0 ? own.length > 0 && !isJump(statement) : ends.includes(true);
+  }
+
+  #visitLoop(
+    loop: ast.StatementNode<"while" | "for">,
+    own: readonly Statement[],
+    isReached: boolean,
+    isEntered: boolean,
+  ): boolean {
+    const outer = this.#exits;
+    this.#exits = new Set();
+    const isRepeated = this.visit(loop.body, isEntered) || this.#exits.has("continue");
+    // The model has no test for `while true`, nor for the first iteration over a set that cannot be empty.
+    const isTested = own.some(({ kind }) => kind !== "goto");
+    const hasRunBody = this.#reached.some(({ span }) => isInside(span, loop.body.span));
+    const endsBeforeHead = this.#reached.some(({ kind, span }) => kind === "goto" && span.start <= loop.span.start);
+    if (!isTested && hasRunBody && (isReached || (isRepeated && !endsBeforeHead))) {
+      for (const span of headsOf(loop, own)) this.mark(span);
+      this.visit(loop.body, true);
+    }
+    const isLeft = this.#exits.has("break");
+    this.#exits = outer;
+    const endsInside = this.#reached.some(({ kind, span }) => kind === "goto" && isInside(span, loop.span));
+    const returns = this.#reached.some((each) => each.kind === "let" && each.event && isInside(each.span, loop.span));
+    return isLeft || own.some((each) => (each.kind === "if" ? this.#entered.has(each.else) : !endsInside && !returns));
+  }
 }
 
 /** `own`: the statements of the model that stand for this one, and were reached. */

@@ -2,6 +2,7 @@ import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import type { Language } from "../engine/language.js";
 import type { Finding } from "../engine/result.js";
+import { isInternal } from "../engine/scopes.js";
 import { evaluateCompiled } from "../typed/compiled-loops.js";
 import type { CompileProgramOptions } from "../typed/compiler/compile.js";
 import { compileModel } from "../typed/compiler/compile.js";
@@ -18,10 +19,12 @@ import { findUnrelated } from "./findings/cone-of-influence.js";
 import { endingOf } from "./findings/ending.js";
 import { findStutteringBranches } from "./findings/stuttering-branches.js";
 import { findMergedSums } from "./findings/sums-over-sets.js";
+import { findUncalledProcedures } from "./findings/uncalled-procedures.js";
 import { compileGrouping, labelsIn } from "./grouping.js";
 import type { Model } from "./model.js";
 import { partialOrders } from "./partial-order/partial-order.js";
 import { resetDeadLocals } from "./reduce/reset-locals.js";
+import { declarationsOf } from "./syntax/visit.js";
 
 const replayPrograms = new WeakMap<Model, Program>();
 
@@ -46,11 +49,13 @@ export const steps: Language<Model> = {
   grouping: { compile: compileGrouping, labelsIn },
   guard: "a `when`",
   findings: (model) => [
+    ...findUncalledProcedures(model),
     ...findMergedSums(model),
     ...findStutteringBranches(model).map((each): Finding => ({ kind: "fair branch only stutters", ...each })),
   ],
   unrelated: findUnrelated,
   unbounded,
+  procedures: ({ tree }) => declarationsOf(tree.spec.declarations, "procedure").map(({ span }) => span),
   ending: (model, trace, waits) => endingOf(model, interpret(model, []), trace, waits),
 };
 
@@ -76,5 +81,7 @@ function unbounded(model: Model): Model["variables"] {
     model.constraints.some(({ predicate }) =>
       hasPart(predicate, model.definitions, (part) => part.kind === "variable" && part.slot === slot),
     );
-  return model.variables.filter(({ type }, slot) => magnitudeOf(type) === undefined && !isConstrained(slot));
+  return model.variables.filter(
+    (each, slot) => !isInternal(each) && magnitudeOf(each.type) === undefined && !isConstrained(slot),
+  );
 }

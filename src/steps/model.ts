@@ -1,3 +1,4 @@
+import { isInside, type Span } from "../base/source.js";
 import type * as ir from "../typed/ir/ir.js";
 import type { ResolvedSpec } from "./names/symbols.js";
 import type * as ast from "./syntax/ast.js";
@@ -23,4 +24,10 @@ export interface Model extends ir.Model {
 export function withTree(model: ir.Model): Model {
   if (!("tree" in model)) throw new Error("internal error: a model without a syntax tree");
   return model as Model;
+}
+
+/** Returns the process or the procedure whose text contains a span. */
+export function routineAt(span: Span, { tree }: Model): ast.ProcessDeclaration | ast.ProcedureDeclaration | undefined {
+  const routines = tree.spec.declarations.filter((each) => each.kind === "process" || each.kind === "procedure");
+  return routines.find((each) => isInside(span, each.span));
 }

@@ -1,4 +1,5 @@
 import type { Engine } from "../../engine/engine.js";
+import { writtenTransitions } from "../../engine/transition-system.js";
 import type { SearchResult } from "./search-result.js";
 
 /** The time that each part of a check and each step of the spec took, in seconds. */
@@ -30,7 +31,7 @@ export interface WorkerProfile {
   readonly idle: number;
 }
 
-/** An action, a label of a process, or the losses of a channel. */
+/** An action, a label of a process or a procedure, or the losses of a channel. */
 export interface StepProfile {
   /** `Read`, `P.Li3`, `lose road` */
   readonly name: string;
@@ -79,13 +80,16 @@ export function profileOf<S>(
       accept: accept / 1000,
       idle: Math.max(0, search - (expand + probe + accept) / 1000),
     })),
-    steps: system.transitions.map(({ name }, index) => {
-      const cost = effort?.costs?.[index];
+    steps: writtenTransitions(system.transitions).map(({ name, copies }) => {
+      const costs = effort?.costs ?? [];
+      const sum = (part: (index: number) => number | undefined): number =>
+        copies.reduce((total, index) => total + (part(index) ?? 0), 0);
+      const isTimed = copies.some((index) => costs[index]?.time !== undefined);
       return {
         name,
-        tried: cost?.tried ?? counters.tried[index] ?? 0,
-        taken: cost?.taken ?? taken[index] ?? 0,
-        seconds: cost?.time === undefined ? undefined : (scale * cost.time) / 1000,
+        tried: sum((index) => costs[index]?.tried ?? counters.tried[index]),
+        taken: sum((index) => costs[index]?.taken ?? taken[index]),
+        seconds: isTimed ? (scale * sum((index) => costs[index]?.time)) / 1000 : undefined,
       };
     }),
   };

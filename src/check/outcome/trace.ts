@@ -116,12 +116,14 @@ function describeDuring<S>(
 
 /** `Read(John)`, `P(2) at Li3`, `lose road[John]` */
 function describeStart(step: TraceStep, language: LanguageName | undefined): string {
-  return step.kind === "label" ? `${describeActor(step)} at ${step.from}` : describeActor(step, language);
+  const { from } = step.written ?? step;
+  return step.kind === "label" ? `${describeActor(step)} at ${from}` : describeActor(step, language);
 }
 
 /** `Read(John)`, `P(2): Li3 → Li4`, `lose road[John]` */
 export function stepName(step: TraceStep): string {
-  return step.kind === "label" ? `${describeActor(step)}: ${step.from} → ${step.to}` : describeActor(step);
+  const { from, to } = step.written ?? step;
+  return step.kind === "label" ? `${describeActor(step)}: ${from} → ${to}` : describeActor(step);
 }
 
 function describeActor({ kind, name, arguments: values }: TraceStep, language?: LanguageName): string {

@@ -1,6 +1,7 @@
 import { isRefinement } from "../../base/claims.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Trace, TraceState, TraceStep } from "../../engine/result.js";
+import { withoutInternal } from "../../engine/scopes.js";
 import type { RefinementMapping } from "../../engine/temporal.js";
 import type { Fault } from "../../engine/transition-system.js";
 import type { PathState } from "../../search/path.js";
@@ -143,7 +144,11 @@ export class RefinementCheck<S> {
         name: `${this.name}.${name}`,
         value: mappedValues[slot] ?? null,
       }));
-      return { ...state, shows: [...state.shows, ...shown], ...stepTo(mappedStates[at - 1], mapped) };
+      return {
+        ...state,
+        shows: [...state.shows, ...withoutInternal(shown, { variables })],
+        ...stepTo(mappedStates[at - 1], mapped),
+      };
     });
     const { loop } = trace;
     if (loop?.back === undefined) return { ...trace, states };

@@ -1,6 +1,7 @@
 import type { Datum } from "../../engine/datum.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Explanation, Trace } from "../../engine/result.js";
+import { shownName } from "../../engine/scopes.js";
 import { hasForm, isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
 import { isCompound } from "../../report/untyped-values.js";
@@ -110,7 +111,9 @@ function shownIn({ states }: Trace, state: number, lines: readonly number[]): re
 
 /** Without a `show`, a lane has the earlier values of its latest cause. */
 function bandsOfCause(scene: Scene, column: number, causes: readonly Cause[]): readonly Band[] {
-  const cause = causes.find((each) => !isLabel(each) && isScalar(each) && ownerOf(scene, each) === column);
+  const cause = causes.find(
+    (each) => !isLabel(each) && !each.variable.scope && isScalar(each) && ownerOf(scene, each) === column,
+  );
   if (cause === undefined) return [];
   return changesOf(cause).flatMap((from, at, changes) => {
     if (cause.isMembership && !cause.history[from]) return [];
@@ -181,7 +184,7 @@ function formatCause(scene: Scene, cause: Cause, value: Datum): string {
   const isOwned = ownerOf(scene, cause) !== undefined;
   if (isLabel(cause) && isOwned) return `at ${hasForm(value, "string") ? sanitize(value.string) : formatDatum(value)}`;
   const hasOwnKey = isOwned && (variable.process === undefined || scene.findColumn(variable.process) < 0);
-  const name = sanitize(variable.role === "local" ? variable.name.replace(/.*\./, "") : variable.name);
+  const name = sanitize(variable.role === "local" ? shownName(variable).replace(/.*?\./, "") : variable.name);
   const isIndexOmitted =
     hasOwnKey && (variable.role === "local" || !mayBeData(scene, cause)) && !selectors[1]?.startsWith("[");
   return `${name}${selectors.slice(isIndexOmitted ? 1 : 0).join("")} = ${formatBrief(value, MAX_VALUE)}`;

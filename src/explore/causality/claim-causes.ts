@@ -1,6 +1,7 @@
 import type { Datum } from "../../engine/datum.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Explanation, Trace, TraceVariable } from "../../engine/result.js";
+import { isInternal } from "../../engine/scopes.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import { hasForm, isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
@@ -119,7 +120,7 @@ function listCells({ variables, states, language }: Trace): readonly Cell[] {
   };
   return variables
     .flatMap((variable, slot) => {
-      if (variable.role === "channel") return [];
+      if (variable.role === "channel" || isInternal(variable)) return [];
       return split({ variable, slot, keys: [], selectors: [], history: states.map(({ values }) => values[slot]) });
     })
     .map((cell) => ({ cell, changed: lastChangeOf(cell) }))

@@ -1,9 +1,10 @@
 import type { Datum } from "../../engine/datum.js";
 import { notationOf } from "../../engine/notation.js";
 import type { Trace, TraceState } from "../../engine/result.js";
+import { withoutInternal } from "../../engine/scopes.js";
 import { componentsOf, type Type } from "../../engine/types.js";
 import { hasForm } from "../plain-data.js";
-import { formatStep } from "../step.js";
+import { formatCalls, formatStep } from "../step.js";
 import type { TitledTrace } from "../titled-traces.js";
 import { type Form, type Itf, variableForm } from "./itf-forms.js";
 
@@ -22,8 +23,10 @@ export const UNIT = { tag: "UNIT" };
  * @param file the path of the spec
  */
 export function formatItf(titled: TitledTrace, file: string): string {
-  const { trace } = titled;
-  const { meta, names, forms } = itfHead(titled, file);
+  const whole = titled.trace;
+  const shown = whole.states.map((state) => ({ ...state, values: withoutInternal(state.values, whole) }));
+  const trace = { ...whole, variables: withoutInternal(whole.variables, whole), states: shown };
+  const { meta, names, forms } = itfHead({ ...titled, trace }, file);
   const states = trace.states.map((state, index) => JSON.stringify(stateToItf(trace, forms, state, index)));
   return itfText(meta, names, states, trace.loop?.start);
 }
@@ -73,6 +76,7 @@ function stateToItf({ variables }: Trace, forms: readonly Form[], { step, values
   if (step !== undefined) {
     meta.action = formatStep(step);
     if (step.says !== undefined) meta.says = step.says;
+    if (step.calls !== undefined) meta.calls = formatCalls(step);
   }
   const entries = variables.map(({ name }, slot) => [name, forms[slot]?.write(values[slot] ?? null)] as const);
   return { "#meta": meta, ...Object.fromEntries(entries) };

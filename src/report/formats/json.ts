@@ -16,6 +16,7 @@ import type {
   TraceVariable,
   UnplacedFinding,
 } from "../../engine/result.js";
+import { withoutInternal } from "../../engine/scopes.js";
 import type { SimulationResult } from "../../engine/simulation-result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { type SpanJson, toSpanJson } from "../diagnostics.js";
@@ -208,11 +209,17 @@ function toChoicesJson({ states, ...choices }: Choices, trace: Trace): ChoicesJs
 export function toTraceJson({ language: _, ...trace }: Trace): TraceJson {
   return {
     ...trace,
-    variables: trace.variables.map(({ name, role, process }) => ({ name, role, process })),
+    variables: withoutInternal(trace.variables, trace).map(({ name, role, process, scope }) => ({
+      name,
+      role,
+      process,
+      ...(scope && { scope }),
+    })),
     states: trace.states.map((state) => ({ ...state, values: toValues(trace, state.values) })),
   };
 }
 
 function toValues({ variables }: Trace, values: readonly Datum[]): Values {
-  return Object.fromEntries(variables.map(({ name }, slot) => [name, values[slot] ?? null]));
+  const entries = variables.map(({ name }, slot) => [name, values[slot] ?? null] as const);
+  return Object.fromEntries(withoutInternal(entries, { variables }));
 }

@@ -4,7 +4,7 @@ import { listEffects } from "../messages/step-effects.js";
 import { tagsOf } from "../messages/step-tags.js";
 import { groupDigits, pluralize } from "../phrases.js";
 import { sanitize, truncate } from "../printable-text.js";
-import { formatStep } from "../step.js";
+import { formatCalls, formatStep } from "../step.js";
 import type { TitledTrace } from "../titled-traces.js";
 
 /*
@@ -92,8 +92,10 @@ function formatStepLines(
   });
   if (actor === undefined) return received;
   const number = state >= trace.states.length ? "" : `${state}. `;
-  const name = step.kind === "label" ? `${step.from} → ${step.to}` : formatStep(step);
-  const effects = step.effects === undefined ? [] : listEffects(trace, state, { step, owner: undefined }, slots);
+  const labels = step.written ?? step;
+  const name = step.kind === "label" ? `${labels.from} → ${labels.to}` : formatStep(step);
+  const effects =
+    step.effects === undefined ? formatCalls(step) : listEffects(trace, state, { step, owner: undefined }, slots);
   const tags = tagsOf(step).join(", ");
   const caption = step.says ?? (effects.length === 0 ? name : `${name}: ${effects.join(", ")}`);
   return [...received, `Note over ${idOf(actor)}:${formatLabel(number + caption, tags && ` ← ${tags}`)}`];

@@ -1,6 +1,6 @@
 import { asLabelStep } from "../../engine/label-step.js";
 import { padToWidth, sanitize, widthOf } from "../printable-text.js";
-import { formatMergedChoices, formatStep } from "../step.js";
+import { formatMergedChoices, formatStep, withCalls } from "../step.js";
 import { type Cell, cellOf, markerOf, type Row, type TraceTable } from "../trace-table.js";
 
 /** Cells are padded up to this width, so that the table is also readable as plain text. */
@@ -38,8 +38,8 @@ function formatStepCell({ step, text, note }: Row): string {
     step === undefined
       ? text
       : says
-        ? `${says} — ${formatStep(step)}`
-        : formatStep(asLabelStep(step)) + formatMergedChoices(step);
+        ? `${says} — ${withCalls(formatStep(step), step)}`
+        : withCalls(formatStep(asLabelStep(step)) + formatMergedChoices(step), step);
   return escapeMarkdown(step?.mark ? `${what} ← ${step.mark}` : what) + (note === "" ? "" : ` ← *${note}*`);
 }
 

@@ -200,8 +200,8 @@ function memberOf({ name, arguments: values, self }: AlgorithmProcess) {
 
 /** Returns the keys of functions, and the parts of these keys, in the form in which steps name their actors. */
 function listValueKeys(trace: Trace): string[] {
-  return trace.variables.flatMap(({ role }, slot) => {
-    if (role === "pc" || role === "local") return [];
+  return trace.variables.flatMap(({ role, scope }, slot) => {
+    if (role === "pc" || role === "local" || scope !== undefined) return [];
     const keys = keysOf(trace.states[0]?.values[slot] ?? null).filter(mayBeParticipant);
     return keys.flatMap((key) => [key, ...splitKey(key)].map(formatDatum));
   });

@@ -53,9 +53,9 @@ const MESSAGE_TYPE = /^(msg|message|packet|rpc|letter|envelope)s?$/;
 
 export function findMessageVariables(trace: Trace, moves: readonly Move[]): readonly MessageVariable[] {
   const notation = notationOf(trace.language);
-  const candidates = trace.variables.flatMap(({ name, role, type }, slot) => {
+  const candidates = trace.variables.flatMap(({ name, role, type, scope }, slot) => {
     const words = wordsOf(name);
-    if (role !== "variable" || words.some((word) => HISTORY.test(word))) return [];
+    if (role !== "variable" || scope !== undefined || words.some((word) => HISTORY.test(word))) return [];
     const depth = notation.isTyped ? 0 : depthOfBoxes(trace.states.map(({ values }) => values[slot] ?? null));
     const valueIn = (values: readonly Datum[] | undefined): Datum => asBoxes(values?.[slot] ?? null, depth);
     const first = valueIn(trace.states[0]?.values);

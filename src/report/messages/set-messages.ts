@@ -93,8 +93,8 @@ const RECEIVES = /^(receive|recv|rcv|deliver|handle|process|on|get|read|ignore|s
 const LOSES = /^(drop|lose|loss|lost|discard|omit|crash|restart|reboot|partition|disconnect|network|fault)s?$/;
 const DUPLICATES = /^(dup|duplicate|duplicates|duplication)$/;
 
-function hasWord({ name, from }: TraceStep, pattern: RegExp): boolean {
-  return wordsOf(`${name} ${from ?? ""}`).some((word) => pattern.test(word));
+function hasWord({ name, from, written }: TraceStep, pattern: RegExp): boolean {
+  return wordsOf(`${name} ${written?.from ?? from ?? ""}`).some((word) => pattern.test(word));
 }
 
 /** Reads the steps in their order, and keeps track of the messages. */

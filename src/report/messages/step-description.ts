@@ -1,7 +1,8 @@
 import type { Trace } from "../../engine/result.js";
 import { groupBy } from "../plain-data.js";
+import { formatCalls } from "../step.js";
 import { type Arrow, type SpaceTimeDiagram, SYSTEM } from "./space-time-diagram.js";
-import { listEffects } from "./step-effects.js";
+import { listAccesses } from "./step-effects.js";
 
 /** One thing that a step did. */
 export interface StepPhrase {
@@ -21,7 +22,8 @@ export function describeStep(trace: Trace, diagram: SpaceTimeDiagram, state: num
   const all = taken.arrows.map((arrow, at) => ({ ...arrow, at }));
   const incoming = all.filter(({ kind }) => kind !== "send");
   const outgoing = all.filter(({ kind }) => kind === "send");
-  const effects = listEffects(trace, state, { step: taken.step, owner: undefined }, diagram.slots);
+  const effects = listAccesses(trace, state, { step: taken.step, owner: undefined }, diagram.slots);
+  const calls = taken.step.says === undefined ? formatCalls(taken.step) : [];
   return [
     ...incoming.map((arrow) => ({ text: describeArrow(arrow), arrows: [arrow.at] })),
     ...effects.map((text) => ({ text, arrows: [] })),
@@ -29,6 +31,7 @@ export function describeStep(trace: Trace, diagram: SpaceTimeDiagram, state: num
       text: `sends ${content} to ${equal.map((each, at) => separatorAt(at, equal.length) + receiverOf(each)).join("")}`,
       arrows: equal.map(({ at }) => at),
     })),
+    ...calls.map((text) => ({ text, arrows: [] })),
   ];
 }
 

@@ -1,11 +1,13 @@
 import type { Datum } from "../../engine/datum.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
+import { isInScope, shownName } from "../../engine/scopes.js";
 import { joinWords } from "../phrases.js";
 import { hasForm, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { withSameKeys } from "../sparse-maps.js";
 import { partsOf } from "../state.js";
 import { findChanges, formatChange } from "../state-changes.js";
+import { formatCalls } from "../step.js";
 import { formatBrief, formatDatum } from "../values.js";
 import { keysOf } from "./diagram-actors.js";
 
@@ -30,21 +32,34 @@ interface Mover {
   readonly owner: string | undefined;
 }
 
+/** Returns `listAccesses`, and then the calls and returns. */
+export function listEffects(trace: Trace, state: number, mover: Mover, hidden: readonly number[]): string[] {
+  return mover.step.says === undefined
+    ? [...listAccesses(trace, state, mover, hidden), ...formatCalls(mover.step)]
+    : [];
+}
+
 /**
  * Returns the effects of the step that leads to a state: `reads turn = 1`, `fork[1] := 0`. It omits labels, channels
  * and `hidden` variables, which the name of the step and its messages show.
  */
-export function listEffects(trace: Trace, state: number, { step, owner }: Mover, hidden: readonly number[]): string[] {
+export function listAccesses(trace: Trace, state: number, { step, owner }: Mover, hidden: readonly number[]): string[] {
   if (step.says !== undefined) return [];
   const names = hidden.map((slot) => trace.variables[slot]?.name);
-  const recorded = step.effects?.map(sanitize).filter((effect) => !names.includes(variableOf(effect)));
+  // A call can change a state without any effect.
+  const effectsOfStep = step.effects ?? (step.calls && []);
+  const recorded = effectsOfStep?.map(sanitize).filter((effect) => !names.includes(variableOf(effect)));
   const changes = recorded?.some((effect) => CHANGES.test(effect)) === false ? [] : listChanges(trace, state, hidden);
   const isUnfinished = state === trace.states.length && trace.loop === undefined;
+  const isScoped = (place: string): boolean =>
+    trace.variables.some((each) => each.scope && isWithin(`${step.name}.${place}`, shownName(each)));
   const expand = (effect: string): readonly string[] => {
     if (!CHANGES.test(effect)) return [effect];
     const place = effect.replace(CHANGES, "");
     const own = changes.filter(({ path }) => isWithin(path, place) || isWithin(place, path));
-    return own.length === 0 ? [isUnfinished ? effect : `leaves ${place} unchanged`] : own.map(({ text }) => text);
+    return own.length === 0
+      ? [isUnfinished || isScoped(place) ? effect : `leaves ${place} unchanged`]
+      : own.map(({ text }) => text);
   };
   const effects = new Set(recorded?.flatMap(expand) ?? changes.map(({ text }) => text));
   return abridge([...effects].map((effect) => withoutIndex(effect, owner)));
@@ -105,13 +120,14 @@ function listChanges(trace: Trace, state: number, hidden: readonly number[], sin
   return variables.flatMap((variable, slot) => {
     if (variable.role === "pc" || variable.role === "channel" || hidden.includes(slot)) return [];
     if (variable.processes !== undefined) return [];
-    const [old, now] = withoutEqualEntries(before.values[slot] ?? null, after.values[slot] ?? null);
+    const whole = [before.values[slot] ?? null, after.values[slot] ?? null] as const;
+    const [old, now] = variable.scope === undefined ? withoutEqualEntries(...whole) : whole;
     const parts = partsOf(variable, now, trace);
     const found = partsOf(variable, old, trace).flatMap(({ path, value }, at) =>
-      findChanges(path, value, parts[at]?.value ?? null),
+      isInScope(variable, trace, after.values, at) ? findChanges(path, value, parts[at]?.value ?? null) : [],
     );
     return found.map((change) => {
-      const path = variable.role === "local" ? localPath(change.path, variable.name) : change.path;
+      const path = variable.role === "local" ? localPath(change.path, shownName(variable)) : change.path;
       return { path, place: change.path, before: change.before, text: formatEffect(path, change.before, change.after) };
     });
   });
@@ -133,7 +149,7 @@ function withoutEqualEntries(before: Datum, after: Datum): readonly [Datum, Datu
 
 /** Only its own process assigns a local, so `P(1).j` becomes `j`. */
 function localPath(path: string, name: string): string {
-  return path.slice(path.indexOf(`.${name.split(".").at(-1)}`) + 1);
+  return path.slice(path.indexOf(`.${name.slice(name.indexOf(".") + 1)}`) + 1);
 }
 
 function formatEffect(path: string, before: Datum, after: Datum): string {

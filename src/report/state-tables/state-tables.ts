@@ -1,4 +1,5 @@
 import type { TraceVariable } from "../../engine/result.js";
+import { isInScope, valuesInScope } from "../../engine/scopes.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import type { Block, Context, Scalars } from "./blocks.js";
 import { cellOf, compactWidthOf, widthOfCell } from "./cell.js";
@@ -38,7 +39,7 @@ export class StateTables {
   readonly #survey: Survey;
   readonly #pointers = new Map<string, Pointers>();
 
-  constructor(variables: readonly TraceVariable[]) {
+  constructor(readonly variables: readonly TraceVariable[]) {
     this.#survey = new Survey(variables);
   }
 
@@ -50,12 +51,14 @@ export class StateTables {
   layOut(state: State, before: State, { room, hidden, graphs, hasIdleKeys = false }: Choices): StateLayout {
     this.#survey.add(before);
     this.#survey.add(state);
-    const context = { state, before, room, hasIdleKeys };
+    const inScope = (each: State): State => ({ ...each, values: valuesInScope(this, each.values, state.values) });
+    const context = { state: inScope(state), before: inScope(before), room, hasIdleKeys };
     // Only some states have the variables of a refined spec.
     const all = this.#survey.parts().filter((part) => part.role !== "mapped" || part.read(state) !== undefined);
     const possible = this.#possibleGraphs(all);
     const drawn = possible.filter((each) => graphs?.get(each.part.id) ?? isDrawnByDefault(each, possible));
-    const isVisible = ({ id }: Part): boolean => hidden?.has(id) !== true;
+    const isVisible = ({ id, variable }: Part): boolean =>
+      hidden?.has(id) !== true && (variable === undefined || isInScope(variable, this, state.values));
     const plain = all.filter((part) => isVisible(part) && !drawn.some((each) => each.part === part));
     const details = plain.filter(
       (part) => !possible.some((each) => each.part === part && each.pointers.isLikely(part)),

@@ -1,5 +1,6 @@
 import type { Datum } from "../../engine/datum.js";
 import type { ShowLine, TraceState, TraceVariable } from "../../engine/result.js";
+import { isInternal, shownName } from "../../engine/scopes.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { entriesOf } from "../untyped-values.js";
@@ -26,6 +27,8 @@ export interface Part {
   /** The shape of the value; for a function, the shape of its values. */
   readonly shape: Shape;
   read(state: State): Datum | undefined;
+  /** Missing for a `show`. */
+  readonly variable?: TraceVariable;
 }
 
 type Source = Omit<Part, "keys">;
@@ -48,7 +51,9 @@ export class Survey {
   constructor(variables: readonly TraceVariable[]) {
     const places = new Places(variables);
     const sources = [
-      ...variables.map((each, slot) => variableSource(each, ({ values }) => values[slot])),
+      ...variables.flatMap((each, slot) =>
+        isInternal(each) ? [] : variableSource(each, ({ values }) => values[slot]),
+      ),
       ...places.variables.map((each) => variableSource(each, ({ values }) => places.read(each, values))),
     ];
     for (const source of sources) this.#sources.set(source.id, source);
@@ -112,13 +117,15 @@ export class Survey {
   }
 }
 
-function variableSource({ name: written, role, process: owner }: TraceVariable, read: Source["read"]): Source {
-  const name = sanitize(written);
+function variableSource(variable: TraceVariable, read: Source["read"]): Source {
+  const { role, process: owner } = variable;
+  const name = sanitize(shownName(variable));
   const process = owner === undefined ? undefined : sanitize(owner);
   const local = name.startsWith(`${process}.`) ? name.slice(`${process}.`.length) : name;
   const label = role === "pc" ? `${process} at` : role === "local" ? local : name;
   return {
-    id: name,
+    id: sanitize(variable.name),
+    variable,
     name: role === "pc" ? label : name,
     label,
     role,

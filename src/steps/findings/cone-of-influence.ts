@@ -11,15 +11,16 @@ import { summaryOf } from "../../typed/values/evaluation-rules.js";
  * step which writes the variable reads: in guards and values alike, the label of the process, and the source of the
  * initial value. `done when`, constraints, fairness and `assert` count as claims, because they affect the result.
  * `says` and `show` do not. A constant that a type uses determines the possible values, and is never reported.
- * Nor is an imported constant: a spec may use only a part of a library.
+ * Nor is an imported constant: a spec may use only a part of a library. The names of a procedure, a loop or a step
+ * are left to the warnings about unused names.
  */
 
 /** Returns the variables and constants that no claim depends on; none if this is unknown or there are no claims. */
 export function findUnrelated(model: Model): Finding[] {
   if (model.claims.length === 0 || model.claims.some(({ predicate }) => predicate === undefined)) return [];
   const needed = new Cone(model);
-  const variables = model.variables.flatMap(({ name, role, span }, slot): Finding[] => {
-    if (role.kind === "pc" || needed.slots.has(slot)) return [];
+  const variables = model.variables.flatMap(({ name, role, scope, span }, slot): Finding[] => {
+    if (role.kind === "pc" || scope !== undefined || needed.slots.has(slot)) return [];
     return [{ kind: "no claim depends on", what: role.kind === "channel" ? "channel" : "variable", name, span }];
   });
   const constants = model.constants.flatMap(({ name, inTypes, span }, index): Finding[] => {

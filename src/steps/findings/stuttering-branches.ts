@@ -1,4 +1,5 @@
 import type { Span } from "../../base/source.js";
+import { writtenName } from "../../engine/outline.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Binder, Block, Expr, FairnessGroup, Process, Statement, StepReference } from "../../typed/ir/ir.js";
 import { blocksOf, eachBinding, eachExpr, hasPart } from "../../typed/ir/visit.js";
@@ -27,13 +28,21 @@ export function findStutteringBranches(model: Model): StutteringBranch[] {
     if (fairness === "none" && groupOf(model, "action", index, undefined) === undefined) return [];
     return new Step(model, undefined).find(body).map((span) => ({ name, instead: undefined, span }));
   });
+  const reported = new Set<string>();
   const inProcesses = model.processes.flatMap((process, index) =>
-    process.labels.flatMap(({ name, body }, label) => {
+    process.labels.flatMap((at, label) => {
       const strength =
         process.fairness === "none" ? groupOf(model, "process", index, label)?.strength : process.fairness;
       if (strength === undefined) return [];
+      const name = writtenName(at);
       const about = { name: `${process.name}.${name}`, instead: fairnessWithout(name, process, strength, model) };
-      return new Step(model, label).find(withoutCrash(body)).map((span) => ({ ...about, span }));
+      return new Step(model, label).find(withoutCrash(at.body)).flatMap((span) => {
+        // The copies of a label have the same place.
+        const key = `${at.span.start} ${span.start}`;
+        if (reported.has(key)) return [];
+        reported.add(key);
+        return { ...about, span };
+      });
     }),
   );
   return [...inActions, ...inProcesses].sort((one, other) => one.span.start - other.span.start);
@@ -137,8 +146,10 @@ class Step {
   }
 
   /** True for a statement that can change a variable. `x := x` cannot. */
-  #isChange({ kind, span }: Statement): boolean {
+  #isChange(statement: Statement): boolean {
+    const { kind, span } = statement;
     if (kind !== "assign") return kind === "send" || kind === "receive";
+    if (this.model.variables[statement.slot]?.scope?.kind === "temporary") return false;
     const [target, value] = this.model.source.slice(span).replace(/\s+/g, "").split(":=");
     return target !== value;
   }
@@ -200,7 +211,7 @@ function armOf({ branches }: ast.StatementNode<"if">, condition: Span): number {
 
 function findWritten({ declarations }: ast.Spec, { start, end }: Span): ast.Statement | undefined {
   let blocks = declarations.flatMap((d) =>
-    d.kind === "action" || d.kind === "process" || d.kind === "macro" ? [d.body] : [],
+    d.kind === "action" || d.kind === "process" || d.kind === "procedure" || d.kind === "macro" ? [d.body] : [],
   );
   for (;;) {
     const around = blocks

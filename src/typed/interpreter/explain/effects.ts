@@ -1,6 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { briefText, datumText, keyText } from "../../../engine/datum-text.js";
+import { isInternal, shownName } from "../../../engine/scopes.js";
 import type { Expr, Model } from "../../ir/ir.js";
 import { toDatum } from "../../values/datum.js";
 import { same, type Value } from "../../values/value.js";
@@ -37,7 +38,7 @@ interface Effect<Use = Read | Assignment> {
 
 export function describeEffects(frame: Frame, running: RunningProcess | undefined): readonly string[] {
   const names = new PlaceNames(frame.program.model, running);
-  const { reads, writes } = selectUses(frame.accesses?.uses() ?? [], names);
+  const { reads, writes } = selectUses(frame.accesses?.uses() ?? [], names, parametersIn(frame));
   const texts: (readonly [at: number, text: string])[] = [];
   for (const own of byVariable(writes.values())) {
     const { use, at } = present(own[0]);
@@ -46,7 +47,8 @@ export function describeEffects(frame: Frame, running: RunningProcess | undefine
   }
   // A process has assigned its own locals in earlier steps, so they are listed only if nothing else is.
   const shared = [...reads.values()].filter(({ use }) => !names.isOwn(use));
-  const isIdle = texts.length + shared.length === 0 && !frame.trail?.some((event) => "message" in event);
+  const isIdle =
+    texts.length + shared.length === 0 && !frame.trail?.some((event) => "message" in event || "call" in event);
   for (const own of byVariable(isIdle ? reads.values() : shared)) {
     // The last read decides a quantifier that ends early.
     const omitted = own.length > MAX_PARTS ? own.splice(1, own.length - 2) : [];
@@ -60,20 +62,31 @@ export function describeEffects(frame: Frame, running: RunningProcess | undefine
   return texts.sort(([one], [other]) => one - other).map(([, text]) => text);
 }
 
+/** Returns the parameters that the calls of a branch show: `rpc.s`. */
+function parametersIn({ trail = [] }: Frame): readonly string[] {
+  const calls = trail.flatMap((event) => (event.kind === "call" ? event.call : []));
+  return calls.flatMap(({ procedure, parameters }) => parameters.map(({ name }) => `${procedure}.${name}`));
+}
+
 /** Returns the first read and the last assignment of each place, by its name. */
-function selectUses(uses: readonly (Read | Assignment)[], names: PlaceNames) {
+function selectUses(uses: readonly (Read | Assignment)[], names: PlaceNames, parameters: readonly string[]) {
   const [reads, writes] = [new Map<string, Effect<Read>>(), new Map<string, Effect<Assignment>>()];
   const overwritten = new Map<string, Value>();
   const counts: number[] = [];
   for (const { kind, slot } of uses) if (kind === "read") counts[slot] = (counts[slot] ?? 0) + 1;
   /** The places that contain an assigned one. */
   const changed = new Set<string>();
+  /** The variables that were assigned without an effect. */
+  const replaced = new Set<string>();
   for (const [at, use] of uses.entries()) {
+    if (names.isInternal(use)) continue;
     if (use.kind === "read" && present(counts[use.slot]) > MAX_READS) continue;
     const outer = names.along(use);
     const name = present(outer.at(-1));
-    const isFirst = !changed.has(name) && !outer.some((each) => writes.has(each));
-    if (use.kind === "write") {
+    const isFirst = !changed.has(name) && !outer.some((each) => writes.has(each) || replaced.has(each));
+    if (use.kind === "write" && (use.implicit === "blank" || (use.implicit && parameters.includes(name)))) {
+      replaced.add(name);
+    } else if (use.kind === "write") {
       // The read in `n := n + 1` adds nothing.
       if ((reads.get(name)?.at ?? -1) >= at - use.reads) reads.delete(name);
       else if (isFirst && !isBlank(use.old)) overwritten.set(name, use.old);
@@ -103,7 +116,7 @@ function describeAssignment(
 ) {
   const value = shortText(use.value);
   if (value === undefined) return `changes ${name}`;
-  const offset = offsetOfCopy(use.expr, names.model);
+  const offset = use.lastRead && names.isInternal(use.lastRead) ? undefined : offsetOfCopy(use.expr, names.model);
   const source = offset === undefined || use.lastRead === undefined ? name : present(names.along(use.lastRead).at(-1));
   if (source !== name) {
     if (same(reads.get(source)?.use.value ?? null, use.lastRead?.value ?? null)) reads.delete(source);
@@ -143,6 +156,10 @@ class PlaceNames {
     readonly running: RunningProcess | undefined,
   ) {}
 
+  isInternal({ slot }: Place): boolean {
+    return isInternal(present(this.model.variables[slot]));
+  }
+
   isLabel({ slot }: Place): boolean {
     return this.model.variables[slot]?.role.kind === "pc";
   }
@@ -164,11 +181,11 @@ class PlaceNames {
   along(place: Place): readonly string[] {
     const process = this.#processOf(place);
     const path = place.path.map((part) => (typeof part === "string" ? `.${part}` : `[${keyText(toDatum(part))}]`));
-    let { name } = present(this.model.variables[place.slot]);
+    let name = shownName(present(this.model.variables[place.slot]));
     if (process !== undefined) {
       const member = process.parameter && path.shift()?.slice(1, -1);
       const owner = member === undefined ? process.name : `${process.name}(${member})`;
-      const local = name.slice(name.lastIndexOf(".") + 1);
+      const local = name.slice(process.name.length + 1);
       name = this.isLabel(place) ? owner : this.isOwn(place) ? local : `${owner}.${local}`;
     }
     const names = [name];

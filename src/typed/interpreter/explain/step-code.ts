@@ -1,6 +1,7 @@
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { TraceStep } from "../../../engine/result.js";
+import { isInternal } from "../../../engine/scopes.js";
 import type { Access, BlockedBranch, StepCode } from "../../../engine/step-code.js";
 import type { Executed, Model } from "../../ir/ir.js";
 import { hasFewInstances } from "../../program/atoms.js";
@@ -20,11 +21,13 @@ type SpansOf = (step: TraceStep, executed: readonly Executed[]) => readonly Span
 
 export function stepCodeOf(system: Interpreter, spansOf: SpansOf): StepCode<State> {
   const { model } = system.program;
+  const plainAccesses = (all: readonly ValueAccess[] = []): readonly Access[] =>
+    all.filter(({ slot }) => !isInternal(present(model.variables[slot]))).map(plainAccess);
   return {
     branches: (state, like) =>
       describeBranches(system, state, instanceOf(like, model)).map((branch) => ({
         ...branch,
-        accesses: () => branch.accesses.map(plainAccess),
+        accesses: () => plainAccesses(branch.accesses),
         executed: () => spansOf(branch.step, branch.executed),
       })),
     waits: (state, isWanted) => blockedIn(system.frame(state), isWanted),
@@ -37,7 +40,7 @@ export function stepCodeOf(system: Interpreter, spansOf: SpansOf): StepCode<Stat
         blocked(point, frame, transition, running) {
           const step = describeStep(present(sources[transition]), frame, running, false);
           const mailbox = blockingMailbox(point, frame);
-          visit({ step, mailbox, accesses: frame.accesses?.all().map(plainAccess) ?? [] });
+          visit({ step, mailbox, accesses: plainAccesses(frame.accesses?.all()) });
           return true;
         },
       });

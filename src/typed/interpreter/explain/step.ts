@@ -3,6 +3,7 @@ import type { Datum } from "../../../engine/datum.js";
 import { datumText } from "../../../engine/datum-text.js";
 import { writtenName } from "../../../engine/outline.js";
 import type { MessageEvent, TraceStep } from "../../../engine/result.js";
+import { isInternal } from "../../../engine/scopes.js";
 import { EvaluationFault, type Fault } from "../../../engine/transition-system.js";
 import type { Action, Binder, Executed, Expr, Label, Narration, Stepper, Template } from "../../ir/ir.js";
 import { eachExpr, eachTemplateExpr } from "../../ir/visit.js";
@@ -25,6 +26,7 @@ import { TOO_COSTLY, withinTextWork } from "../semantics/work.js";
 import { bindMember, describeCalls } from "./call-events.js";
 import { findDataParameters } from "./data-parameters.js";
 import { describeEffects } from "./effects.js";
+import { valuesForSentence } from "./sentence-values.js";
 
 /** Describes a branch from the frame at its end. If `isComplete` is false, the frame is that of its last choice. */
 export function describeStep(
@@ -35,7 +37,7 @@ export function describeStep(
 ): TraceStep {
   const { model } = frame.program;
   const events = frame.trail ?? [];
-  const named = events.flatMap((event) => ("branch" in event ? event.branch : []));
+  const named = events.flatMap((event, start) => ("branch" in event ? { ...event.branch, start } : []));
   const branches = events.flatMap((event) => (event.kind === "branch" ? (event.branch.name ?? []) : []));
   const trail = {
     ...(branches.length > 0 && { branches }),
@@ -47,10 +49,13 @@ export function describeStep(
   const values = events.flatMap((event) => (event.kind === "argument" ? [event.value] : []));
   const narrate = (step: Action | Label, binders: readonly Binder[]) => {
     // The innermost text applies. A crash does not do what its label says.
-    const narrations: readonly Narration[] = [frame.isCrash ? { says: undefined, by: step.by } : step, ...named];
+    const own: Narration = frame.isCrash ? { says: undefined, by: step.by } : step;
+    const narrations = [{ ...own, start: 0 }, ...named];
+    const frameFrom = (start: number): Frame => frame.withValues(valuesForSentence(frame, source.label, start));
     const format = (word: keyof Narration) =>
       narrations.reduceRight<string | undefined>(
-        (text, { [word]: template }) => text ?? (template && formatSays(template, binders, values, running, frame)),
+        (text, { [word]: template, start }) =>
+          text ?? (template && formatSays(template, binders, values, running, frameFrom(start))),
         undefined,
       );
     const [mark, actor] = [isComplete ? format("marks") : undefined, format("by")];
@@ -92,7 +97,9 @@ function withEffects(step: TraceStep, frame: Frame, running: RunningProcess | un
   const effects = step.says === undefined ? describeEffects(frame, running) : [];
   const accesses = step.kind === "action" && step.arguments.length === 0 ? frame.accesses?.uses() : undefined;
   const slots = new Set(accesses?.map(({ slot }) => slot));
-  const variables = frame.program.model.variables.filter((_, slot) => slots.has(slot)).map(({ name }) => name);
+  const variables = frame.program.model.variables
+    .filter((variable, slot) => slots.has(slot) && !isInternal(variable))
+    .map(({ name }) => name);
   return { ...step, ...(effects.length > 0 && { effects }), ...(variables.length > 0 && { variables }) };
 }
 
@@ -103,10 +110,10 @@ export function bindingsIn(trail: readonly StepEvent[]): TraceStep["bindings"] {
 }
 
 function witnessesOf({ accesses, program }: Frame): Pick<TraceStep, "witnesses"> {
-  const found = (accesses?.witnesses() ?? []).map(({ slot, value }) => ({
-    name: present(program.model.variables[slot]).name,
-    value: toDatum(value),
-  }));
+  const found = (accesses?.witnesses() ?? []).flatMap(({ slot, value }) => {
+    const variable = present(program.model.variables[slot]);
+    return isInternal(variable) ? [] : { name: variable.name, value: toDatum(value) };
+  });
   if (found.length === 0) return {};
   return { witnesses: [...new Map(found.map((witness) => [JSON.stringify(witness), witness])).values()] };
 }

@@ -2,7 +2,7 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { NamedValue } from "../../../engine/result.js";
-import type { Binding, CallEvent, Executed, Expr, NamedBranch } from "../../ir/ir.js";
+import type { Binding, CallEvent, Executed, Expr, NamedBranch, StatementNode } from "../../ir/ir.js";
 import type { ExprAtom } from "../../program/atoms.js";
 import type { Program, SiteCounters } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
@@ -15,6 +15,8 @@ export type StepEvent =
   | { readonly kind: "argument"; readonly value: Value }
   | { readonly kind: "branch" | "crash"; readonly branch: NamedBranch }
   | { readonly kind: "name"; readonly binding: Binding; readonly value: Value }
+  /** A call or an iteration begins or ends, and so replaces the value of a named variable. */
+  | { readonly kind: "scope"; readonly slot: number; readonly old: Value }
   | (CallEvent & { readonly values: readonly Value[]; readonly result: Value | undefined })
   | {
       readonly kind: "send" | "receive" | "lose";
@@ -45,6 +47,7 @@ export interface Read extends Access, Place {
 export interface Assignment extends Access, Place {
   readonly kind: "write";
   readonly old: Value;
+  readonly implicit: StatementNode<"assign">["implicit"];
   /** The right side. */
   readonly expr: Expr;
   /** The number of reads in the statement. */

@@ -1,7 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { componentsOf, type Type } from "../../../engine/types.js";
-import type { Access, Block, Statement, StatementNode } from "../../ir/ir.js";
+import type { Access, Block, Statement, StatementNode, Variable } from "../../ir/ir.js";
 import { blocksOf } from "../../ir/visit.js";
 import { statementsIn } from "../../program/program.js";
 import { unwrapped } from "../../values/bounded-types.js";
@@ -93,7 +93,7 @@ function runArm(
   return runBlock(present(blocksOf(statement)[index]), frame, visitor, continuation);
 }
 
-function assign({ slot, path, value: expr }: StatementNode<"assign">, frame: Frame): Frame {
+function assign({ slot, path, value: expr, implicit }: StatementNode<"assign">, frame: Frame): Frame {
   const { accesses } = frame;
   const variable = present(frame.program.model.variables[slot]);
   const parts: Place["path"] | undefined = accesses && [];
@@ -107,7 +107,7 @@ function assign({ slot, path, value: expr }: StatementNode<"assign">, frame: Fra
       return value;
     }
     const outer = path[depth - 1];
-    const text = outer ? frame.text(outer.span) : variable.name;
+    const text = outer ? frame.text(outer.span) : writtenRoot(variable, frame);
     const whole = unwrapped(type);
     const part = present(componentsOf(whole).at(access.kind === "field" ? access.field : -1));
     return updatePart(old, access, (inner) => change(inner, part, depth + 1), { text, type: whole, parts }, frame);
@@ -119,8 +119,15 @@ function assign({ slot, path, value: expr }: StatementNode<"assign">, frame: Fra
   const assigned = accesses.withoutWitnesses(slot, compute);
   const key = path[0]?.kind === "key" && typeof parts[0] !== "string" ? parts[0] : undefined;
   const [reads, lastRead] = [accesses.reads - earlier, accesses.lastRead];
-  accesses.addAssignment({ kind: "write", slot, key, path: parts, value, old: replaced, expr, reads, lastRead });
-  return frame.assign(slot, assigned);
+  const place = { slot, key, path: parts, value };
+  accesses.addAssignment({ kind: "write", ...place, old: replaced, implicit, expr, reads, lastRead });
+  const after = frame.assign(slot, assigned);
+  if (implicit === undefined || variable.scope?.kind !== "named") return after;
+  return after.record({ kind: "scope", slot, old: frame.value(slot) });
+}
+
+function writtenRoot({ name, scope, span }: Variable, frame: Frame): string {
+  return scope === undefined ? name : frame.text(span);
 }
 
 /**

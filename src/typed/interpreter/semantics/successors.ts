@@ -137,7 +137,12 @@ function sourcesOfStepper(stepper: Stepper, model: Model): readonly TransitionSo
       return labels.slice(0, -1).map((at, label) => ({
         stepper,
         label,
-        transition: { kind: "label", name: `${name}.${at.name}`, span: at.span },
+        transition: {
+          kind: "label",
+          name: `${name}.${at.name}`,
+          span: at.span,
+          ...(at.copyOf && { copyOf: at.copyOf.name }),
+        },
       }));
     }
     case "lose": {

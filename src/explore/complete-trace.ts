@@ -1,0 +1,39 @@
+import type { Datum } from "../engine/datum.js";
+import type { Trace } from "../engine/result.js";
+import { isInternal, withoutInternal } from "../engine/scopes.js";
+import { isSameDatum } from "../report/plain-data.js";
+import type { Stepper, StepperState } from "./stepper.js";
+
+interface Path {
+  readonly state: StepperState;
+  readonly before?: Path;
+}
+
+/**
+ * Restores the internal variables, which a trace in JSON omits, by taking its steps again. Several states can look
+ * alike until a later step tells them apart. The result ends early if the spec does not take a step.
+ */
+export function completeTrace(trace: Trace, stepper: Stepper): Trace {
+  const { variables } = stepper;
+  const shown = variables.filter((variable) => !isInternal(variable));
+  const [first, ...others] = trace.states;
+  if (shown.length === variables.length || first?.values.length !== shown.length) return trace;
+  const blanks = stepper.initialStates(1)[0]?.values ?? [];
+  const start = variables.map((each, slot) => (isInternal(each) ? blanks[slot] : first.values[shown.indexOf(each)]));
+  let paths: readonly Path[] = [{ state: { ...first, values: start.map((value) => value ?? null) } }];
+  for (const { values } of others) {
+    const longer = new Map<string, Path>();
+    for (const before of paths) {
+      for (const { state } of stepper.steps(before.state))
+        if (state !== undefined && isSameDatum(withoutInternal(state.values, stepper), values))
+          longer.set(JSON.stringify(state.values), { state, before });
+    }
+    if (longer.size === 0) break;
+    paths = [...longer.values()];
+  }
+  const found: (readonly Datum[])[] = [];
+  for (let path = paths[0]; path !== undefined; path = path.before) found.push(path.state.values);
+  found.reverse();
+  const states = trace.states.slice(0, found.length).map((state, at) => ({ ...state, values: found[at] ?? [] }));
+  return { ...trace, variables, states, loop: found.length === trace.states.length ? trace.loop : undefined };
+}
