@@ -240,7 +240,7 @@ function selectEffects({ trace, lanes, options }: TraceContext, { step, index, s
   return { effects: isComplete ? all : all.filter(isRead), isComplete };
 }
 
-/** Formats the sentence, the name, the bindings and the calls of a step. `rest` has those for which the line has no room. */
+/** Formats the sentence, name, bindings and calls of a step. `rest` has those for which the line has no room. */
 function formatHeading({ options: { style }, width }: TraceContext, { step, note }: Move, choices: string) {
   const name = style.place(formatStep(asLabelStep(step)));
   const end = formatNote(step.mark && sanitize(step.mark), style) + note;
