@@ -17,6 +17,7 @@ import { lowerBlock } from "./statements.js";
  *     pending := S  while pending != {} { x := min(pending)  pending := pending \ {x}  … }
  *
  * A sequence has `head` and `tail` instead. A loop over a range whose end cannot change only counts its name up.
+ * Any other set that cannot change is not stored either: its elements above the name are pending.
  * `place.outer` is the position of the loop. Each iteration reaches a label, so only the test falls through.
  */
 
@@ -51,11 +52,26 @@ function nextIteration(loop: For, context: Context): Iteration {
   const copy = present(context.copy);
   const { patterns, span } = present(loop.binders[0]);
   const range = countedRange(loop, copy, context);
-  if (range === undefined) return takeFirst(readCell(lookUp(loop, copy.cells), span, context), loop, context);
+  if (range === undefined) return takeFirst(pendingValues(loop, context), loop, context);
   const name = present(patterns[0]);
   const left = readCell(lookUp(name, copy.cells), name.span, context);
   const right: ir.Expr = { kind: "literal", type: INT, span, value: 1 };
   return count({ kind: "arithmetic", type: INT, span, operator: "+", left, right }, range.high, loop, context);
+}
+
+function pendingValues(loop: For, context: Context): ir.Expr {
+  const { cells } = present(context.copy);
+  const written = present(loop.binders[0]);
+  const { span } = written;
+  const stored = cells.get(loop);
+  if (stored !== undefined) return readCell(stored, span, context);
+  const set = selectedValues(written, context);
+  const binding = context.newBinding("", asKind(set.type, "set").of);
+  const left = readCell(lookUp(present(written.patterns[0]), cells), span, context);
+  const right = readBinding(binding, span);
+  const predicate: ir.Expr = { kind: "compare", type: BOOL, span, operator: "<", left, right };
+  const binder: ir.Binder = { patterns: [{ kind: "binding", binding }], set };
+  return { kind: "filter", type: set.type, span, binder, predicate };
 }
 
 function count(next: ir.Expr, high: ast.Expr, loop: For, context: Context): Iteration {
@@ -87,7 +103,7 @@ function takeFirst(values: ir.Expr, loop: For, context: Context): Iteration {
   const fill = (name: ast.Node, value: ir.Expr) => fillCell(lookUp(name, cells), value, context);
   const take = [
     ...namingBlock({ pattern: { kind: "binding", binding }, value: firstOf(values, context) }),
-    fill(loop, rest),
+    ...(cells.has(loop) ? [fill(loop, rest)] : []),
     ...namingBlock({ pattern: lowerPattern(pattern, context), value: first }),
     ...names.map((name) => fill(name, readBinding(context.bindingOf(name), span))),
   ];

@@ -81,7 +81,7 @@ function allocateLoop(loop: For, copy: Copy, context: Context): void {
   const names = patterns.flatMap(namesIn).filter((name) => context.symbol(name).kind === "binding");
   for (const name of names)
     allocate(name, loop, { name: name.text, type: typeOfName(name, context), kind: "named" }, copy, context);
-  if (countedRange(loop, copy, context) !== undefined) return;
+  if (countedRange(loop, copy, context) !== undefined || hasStableSet(loop, copy, context)) return;
   const values = nonOptional(context.typeOf(set));
   const root = rootOf(set);
   // Only a declared `max` is known to hold.
@@ -99,6 +99,15 @@ export function countedRange(loop: For, copy: Copy, context: Context): { low: as
   if (set.kind !== "name" || context.symbol(set).kind !== "type") return undefined;
   const { of } = asKind(lookUp(set, context.typed.typeOf), "set");
   return of.kind === "range" && of.high !== undefined ? { low: of.low, high: of.high } : undefined;
+}
+
+/** True if the pending elements are those of the set above the name. A lemma can then describe them. */
+function hasStableSet(loop: For, copy: Copy, context: Context): boolean {
+  const { patterns, set, condition } = present(loop.binders[0]);
+  const type = context.typeOf(set);
+  const isOfScalars = type.kind === "set" && ["int", "range", "variants"].includes(type.of.kind);
+  if (!isOfScalars || !copy.cells.has(present(patterns[0]))) return false;
+  return isStable(set, copy, context) && (condition === undefined || isStable(condition, copy, context));
 }
 
 export function typeOfName(node: ast.Node, context: Context): ir.Type {
