@@ -1,3 +1,4 @@
+import { abbreviate } from "../vocabulary/names.js";
 import type { Atom, Scope } from "../vocabulary/vocabulary.js";
 import type { Cube, Literal } from "./view-table.js";
 
@@ -87,10 +88,16 @@ function formatLiteral(literal: Literal, atoms: readonly Atom[]): string {
     ? [reachable(listed), reachable(others)]
     : [reachable(others), reachable(listed)];
   if (allowed.length === 0 || excluded.length === 0) return `${allowed.length > 0}`;
-  const isPositive = allowed.length <= 2 * excluded.length;
+  const namesOf = (some: readonly Atom[]): readonly string[] =>
+    abbreviate(
+      some.flatMap((atom) => atom.group?.member ?? []),
+      group.abbreviations,
+    );
+  const isPositive = namesOf(allowed).length <= 2 * namesOf(excluded).length;
   const members = isPositive ? allowed : excluded;
-  if (members.length === 1) return (members[0] as Atom)[isPositive ? "text" : "negated"];
-  const set = `{${members.map((atom) => atom.group?.member).join(", ")}}`;
+  if (members.length === 1 && !group.abbreviations) return (members[0] as Atom)[isPositive ? "text" : "negated"];
+  const names = namesOf(members);
+  const set = names.length === 1 ? names[0] : `{${names.join(", ")}}`;
   if (isPositive) return `${group.subject} ${set}`;
   return group.subject.endsWith(" in") ? `${group.subject.slice(0, -2)}not in ${set}` : `not ${group.subject} ${set}`;
 }

@@ -1,7 +1,7 @@
 import { cached } from "../../base/cached.js";
 
 const EQUATION = /^(forall [^:]*: )?([^=:]+) == ([^=:]+)$/;
-const INDICATOR = /^(?:(\d+) \* )?\(if (\S+) at (\w+) then 1 else 0\)$/;
+const INDICATOR = /^(?:(\d+) \* )?\(if (\S+) at (\S+) then 1 else 0\)$/;
 /** With one of these, a part between two plus signs may not be a summand of the equation. */
 const NOT_A_SUMMAND = /\b(?:if|and|or|not|for)\b|\([^)]*$|\[[^\]]*$/;
 

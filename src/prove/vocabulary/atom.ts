@@ -1,3 +1,5 @@
+import type { Abbreviations } from "./names.js";
+
 /** `name in set`. The name can be a pattern. */
 export interface Binder {
   readonly name: string;
@@ -24,6 +26,13 @@ export interface Test {
   readonly modulus?: Reading;
 }
 
+interface Group {
+  readonly subject: string;
+  readonly member: string;
+  readonly isUnreachable?: boolean;
+  readonly abbreviations?: Abbreviations;
+}
+
 /** A condition in the language of specs. Both texts can be operands of `and`. */
 export interface Atom {
   readonly text: string;
@@ -32,7 +41,7 @@ export interface Atom {
   readonly cost: number;
   readonly binders: readonly string[];
   /** Exactly one atom of a group is true. Several of them are written `subject {member, member}`. */
-  readonly group?: { readonly subject: string; readonly member: string; readonly isUnreachable?: boolean } | undefined;
+  readonly group?: Group | undefined;
   /** The parts of the texts, if they have guards. */
   readonly guarded?: { readonly guards: readonly string[]; readonly text: string; readonly negated: string };
   /** Means the same as the text. */

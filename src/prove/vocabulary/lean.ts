@@ -6,6 +6,7 @@
 import { componentsOf, type Type } from "../../engine/types.js";
 import type { Model } from "../../steps/model.js";
 import { typeName } from "../../typed/ir/ir.js";
+import { hasName } from "./names.js";
 import { isNumber, type Term } from "./term.js";
 
 /** Less than that of a quoted condition, an indirection, or a relation of two sets. */
@@ -19,7 +20,7 @@ export function isLeanTerm(term: Term): boolean {
 
 /** True if processes with many labels each hold a set of processes. */
 export function scansSets({ variables }: Model): boolean {
-  const functions = variables.flatMap(({ type }) => (type.kind === "function" ? type : []));
+  const functions = variables.filter(hasName).flatMap(({ type }) => (type.kind === "function" ? type : []));
   const hasSetOf = (key: Type, type: Type): boolean =>
     type.kind === "set" ? typeName(type.of) === typeName(key) : componentsOf(type).some((part) => hasSetOf(key, part));
   return (

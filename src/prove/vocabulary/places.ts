@@ -2,6 +2,7 @@ import type { Process, Type } from "../../typed/ir/ir.js";
 import { eachStatement } from "../../typed/ir/visit.js";
 import { itemTypes } from "../../typed/values/value.js";
 import { Sort } from "./flow.js";
+import { abbreviationsOf, hasName, localName } from "./names.js";
 import type { Survey } from "./survey.js";
 import {
   asOperand,
@@ -65,8 +66,8 @@ class Places {
 
   all(binders: readonly Bound[]): Term[] {
     const { model, flow } = this.#survey;
-    const variables = model.variables.flatMap(({ name, type, role }, slot): Term[] => {
-      if ("process" in role) return [];
+    const variables = model.variables.flatMap(({ name, type, role, scope }, slot): Term[] => {
+      if ("process" in role || scope !== undefined) return [];
       const isUnordered = role.kind === "channel" && model.channels[role.channel]?.fifo === false;
       return [{ ...termOf(name, type, flow.variable(slot)), role: isUnordered ? "unordered" : undefined }];
     });
@@ -96,15 +97,17 @@ class Places {
   #ofProcess(process: Process): Term[] {
     const { model, flow } = this.#survey;
     const targets = targetsOf(process);
+    const abbreviations = abbreviationsOf(process, targets);
     return this.#membersOf(process).flatMap((member) => {
       const subject = `${member.text} at`;
       const labels = process.labels.map(({ name }, label) => ({
         ...conditionOf(`${subject} ${name}`, `not ${subject} ${name}`, [member]),
-        group: { subject, member: name, isUnreachable: !process.mayCrash && !targets.has(label) },
+        group: { subject, member: name, abbreviations, isUnreachable: !process.mayCrash && !targets.has(label) },
       }));
-      const locals = model.variables.flatMap(({ name, type }, slot) => {
-        if (!process.locals.includes(slot)) return [];
-        const [text, sort] = [`${member.text}.${name.split(".").at(-1)}`, flow.variable(slot)];
+      const locals = model.variables.flatMap((variable, slot) => {
+        if (!process.locals.includes(slot) || !hasName(variable)) return [];
+        const { type } = variable;
+        const [text, sort] = [`${member.text}.${localName(variable, process)}`, flow.variable(slot)];
         const isByMember = process.set !== undefined && type.kind === "function";
         return isByMember ? termOf(text, type.value, sort.element, [member]) : termOf(text, type, sort);
       });

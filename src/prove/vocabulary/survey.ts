@@ -13,6 +13,7 @@ import { freeNamesIn } from "../../typed/values/evaluation-rules.js";
 import { asSet, elementsOf } from "../../typed/values/value.js";
 import type { NominalParts, VocabularyLimits } from "../problem.js";
 import { Flow, type Sort } from "./flow.js";
+import { hasName } from "./names.js";
 import { type Index, isScalar, isWithin, kindsIn } from "./term.js";
 
 /** A larger type has no binder of its own. */
@@ -54,7 +55,9 @@ export class Survey {
     this.isWide = isWide;
     this.#declared = declaredNames(model);
     for (const { set } of model.processes) if (set !== undefined) this.#addSet(set);
-    for (const [slot, { type, role }] of (general ?? model).variables.entries()) {
+    for (const [slot, variable] of (general ?? model).variables.entries()) {
+      if (!hasName(variable)) continue;
+      const { type, role } = variable;
       const sort = this.flow.variable(slot);
       const isByMember = "process" in role && model.processes[role.process]?.set !== undefined;
       if (isByMember && type.kind === "function") this.#addKeysIn(type.value, sort.element);

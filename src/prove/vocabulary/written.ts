@@ -3,6 +3,7 @@ import type { Binding, Expr } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import { childrenOf, freeNamesIn } from "../../typed/values/evaluation-rules.js";
 import { Sort } from "./flow.js";
+import { hasName, localName } from "./names.js";
 import { variantText } from "./places.js";
 import { namesIn } from "./scopes.js";
 import type { Survey } from "./survey.js";
@@ -100,7 +101,8 @@ function isClaimedBound(expr: Expr, { model }: Survey): boolean {
 }
 
 function isAboutOneState(expr: Expr, { model }: Survey): boolean {
-  return !hasPart(expr, model.definitions, ({ kind }) => UNUSABLE.has(kind));
+  const isHidden = (part: Expr): boolean => part.kind === "variable" && !hasName(present(model.variables[part.slot]));
+  return !hasPart(expr, model.definitions, (part) => UNUSABLE.has(part.kind) || isHidden(part));
 }
 
 function valuesFor(binding: Binding, bound: readonly Term[], { flow }: Survey): Term[] {
@@ -204,10 +206,21 @@ class Instance {
     const { variables, processes } = this.#survey.model;
     const target = name.kind === "apply" ? name.target : name;
     const variable = target.kind === "variable" ? variables[target.slot] : undefined;
-    if (variable?.role.kind !== "local") return undefined;
-    const { name: process, parameter } = present(processes[variable.role.process]);
-    const member = parameter && this.#given.get(parameter.number);
-    return `${variantText(process, member ? [member.text] : [])}.${variable.name.split(".").at(-1)}`;
+    const process = variable?.role.kind === "local" ? processes[variable.role.process] : undefined;
+    if (variable === undefined || process === undefined || (target !== name && process.parameter === undefined))
+      return this.#argumentOf(name);
+    const member = process.parameter && this.#given.get(process.parameter.number);
+    return `${variantText(process.name, member ? [member.text] : [])}.${localName(variable, process)}`;
+  }
+
+  /** Returns the part of a variable that a `var` parameter stands for. */
+  #argumentOf(name: Expr): string | undefined {
+    if (name.kind === "variable") return this.#survey.model.variables[name.slot]?.name;
+    if (name.kind !== "apply" && name.kind !== "field") return undefined;
+    const { target } = name;
+    const whole = this.#replacementOf(target);
+    if (name.kind === "apply") return whole && `${whole}[${this.#write(name.key)}]`;
+    return whole && target.type.kind === "record" ? `${whole}.${target.type.fields[name.field]?.name}` : undefined;
   }
 
   /** Returns conditions that prevent the usual errors of an expression. */

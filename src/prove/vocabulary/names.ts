@@ -1,0 +1,34 @@
+import { cached } from "../../base/cached.js";
+import type { Process, Variable } from "../../typed/ir/ir.js";
+
+/* How a lemma names the labels and the variables of calls. */
+
+/** False for the variables that lowering adds, and that no expression can read. */
+export function hasName({ scope }: Variable): boolean {
+  return scope === undefined || scope.kind === "named";
+}
+
+/** Returns what follows `P(i).` in an expression. Loops with one name and different types have numbered variables. */
+export function localName({ name }: Variable, process: Process): string {
+  return name.slice(process.name.length + 1).replace(/#\d+$/, "");
+}
+
+/** The names after `at` that stand for labels of procedures, with these labels. Those with more labels come first. */
+export type Abbreviations = readonly (readonly [name: string, labels: readonly string[]])[];
+
+/** `targets`: the labels that a step can reach. */
+export function abbreviationsOf({ labels }: Process, targets: ReadonlySet<number>): Abbreviations {
+  const meanings = new Map<string, string[]>();
+  for (const { name, copyOf } of labels.filter((_, label) => targets.has(label))) {
+    if (copyOf === undefined) continue;
+    const ofCalls = copyOf.calls.flatMap(({ procedure, path }) => [procedure, path]);
+    for (const each of new Set([...ofCalls, copyOf.name])) cached(meanings, each, () => []).push(name);
+  }
+  return [...meanings].sort(([one, some], [other, others]) => others.length - some.length || one.length - other.length);
+}
+
+/** Returns fewer or shorter names for the same labels. */
+export function abbreviate(labels: readonly string[], abbreviations: Abbreviations = []): readonly string[] {
+  const covered = abbreviations.filter(([, meant]) => meant.every((label) => labels.includes(label)));
+  return [...new Set(labels.map((label) => covered.find(([, meant]) => meant.includes(label))?.[0] ?? label))];
+}
