@@ -1,5 +1,5 @@
 import type { StateLayout } from "../engine/state-layout.js";
-import { layoutOf } from "./compiler/layout/state-layout.js";
+import { isScratch, layoutOf } from "./compiler/layout/state-layout.js";
 import { hasInterned, widthOf } from "./compiler/layout/value-encoding.js";
 import { programOf } from "./interpreter/semantics/program.js";
 import { type Model, typeName } from "./ir/ir.js";
@@ -11,7 +11,9 @@ import { magnitudeOf } from "./values/domain.js";
  * @throws Unsupported if the compiled engine does not support the type of a variable
  */
 export function stateLayout(model: Model): StateLayout {
-  const { words, packed, slots } = layoutOf(programOf(model));
+  const layout = layoutOf(programOf(model));
+  const { words, packed } = layout;
+  const slots = layout.slots.filter((slot) => !isScratch(slot, layout));
   const variables = slots.map(({ type, bit }, index) => ({
     name: model.variables[index]?.name ?? "",
     type: typeName(type),

@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { AccessWalk, type Facts, isChange, type StateAccess } from "../../typed/ir/analysis/accesses.js";
+import { temporariesWithin } from "../../typed/ir/analysis/scopes.js";
 import type { Block, Expr, Model, Pattern, StatementNode } from "../../typed/ir/ir.js";
 import { statementsIn } from "../../typed/program/program.js";
 
@@ -27,6 +28,8 @@ export function sharingOf(pattern: Pattern, body: Block, model: Model) {
   const access = (use: StateAccess, names: Facts<boolean>) =>
     cached(uses, use.slot, (): Use[] => []).push({ ...use, names });
   new AccessWalk(model, { access, factOf: isElement }, namesOf(pattern, body)).visitBlock(body);
+  // Each iteration assigns these first, and leaves them blank.
+  for (const slot of temporariesWithin(body, model)) uses.delete(slot);
   const changed = [...uses].filter(([, own]) => own.some(isChange));
   return new Map(changed.map(([slot, own]) => [slot, divisionOf(own, 0) ?? accumulationOf(slot, own, body)]));
 }

@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { isTemporary } from "../../typed/ir/analysis/scopes.js";
 import type { StatementNode, Type } from "../../typed/ir/ir.js";
 import { statementsIn } from "../../typed/program/program.js";
 import { unwrapped } from "../../typed/values/bounded-types.js";
@@ -135,13 +136,24 @@ function analyse(loop: StatementNode<"for">, position: number, flow: Flow) {
 }
 
 function refuseDependent(slot: number, { spec }: Flow): never {
-  const { name, role } = present(spec.model.variables[slot]);
+  const variable = present(spec.model.variables[slot]);
+  const { name, role, span } = variable;
+  if (isTemporary(variable)) refuseSharedTemporary(spec.model.source.slice(span));
   return refuse(
     `a \`for\` whose iterations share \`${name}\`, over a set whose elements cannot be listed`,
     role.kind === "channel"
       ? "make the loop variable a key of the mailbox. Without `fifo` and `max`, it can be a field of the message, " +
           "if the loop only sends, or has one `receive Ack(== q)` outside any branch"
       : `use \`${name}\` only with the loop variable as a key, or assign it once with a comprehension or \`size\``,
+  );
+}
+
+function refuseSharedTemporary(name: string): never {
+  if (name === "break")
+    refuseUnlisted("a `break` in a `for` over", "find the element without a loop, by `exists`, `min` or `pick`");
+  return refuse(
+    `a \`for\` whose iterations share \`${name}\`, over a set whose elements cannot be listed`,
+    `compute \`${name}\` without a loop, by a comprehension, a quantifier, \`size\` or \`sum\``,
   );
 }
 

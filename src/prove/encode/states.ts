@@ -1,8 +1,10 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { blankIn, isTemporary, predicateOfFact, scopeFactsOf } from "../../typed/ir/analysis/scopes.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
 import { all, and, isNode, not, type Scalar, type Term } from "../terms/term.js";
 import { locate } from "./errors.js";
+import { evaluate } from "./expressions.js";
 import { functionOn } from "./functions.js";
 import { functionLayout, type Layout, layoutOf } from "./layout.js";
 import { holds } from "./quantifiers.js";
@@ -15,11 +17,12 @@ import { needsRoom } from "./types.js";
 import { asKind, isSequence, type SymbolicValue } from "./values.js";
 
 /*
- * A proof assumes four things of a state. Each step establishes them again:
+ * A proof assumes five things of a state. Each step establishes them again:
  * - Its values have their types. statements.ts and initial.ts check each value that they store.
  * - Mailboxes that are neither `fifo` nor bags are sorted. They only change by `insertSorted` and `without`.
  * - Its sequences are lists, or within the room. `withinRoom` adds a fault for that.
  * - The sets of `--every` satisfy their `assume`s. They do so initially, and no step can assign a constant.
+ * - Temporaries are blank, and the variables of calls and loops satisfy `scopeFactsOf`.
  */
 
 const layoutsByState = new WeakMap<FreshState, readonly Layout[]>();
@@ -31,6 +34,10 @@ export function freshState(name: string, spec: Spec): FreshState {
       const [type, owners] = [present(types[slot]), spec.ownersOf(slot)];
       const unknowns: Unknown[] = [];
       const place = { name: `${name}.${variable.name}`, parameters: [], unknowns, universe };
+      if (isTemporary(variable)) {
+        const value = blankValue(slot, spec);
+        return { layout: { read: () => value, write: () => undefined }, value, unknowns, wellFormed: true };
+      }
       const layout = owners ? functionLayout(owners, kindOf(type, "function"), place) : layoutOf(type, place);
       const value = layout.read([]);
       return { layout, value, unknowns, wellFormed: and(hasType(value, slot, spec), isOrdered(value, slot, spec)) };
@@ -40,14 +47,23 @@ export function freshState(name: string, spec: Spec): FreshState {
   const assumed = (model.proof?.sets?.assumptions ?? []).map(({ condition, span }) =>
     locate(span, model.source, () => holds(condition, newScope(spec, values))),
   );
+  const scoped = scopeFactsOf(model)
+    .map((fact) => predicateOfFact(fact, model))
+    .map((predicate) => locate(predicate.span, model.source, () => holds(predicate, newScope(spec, values))));
   const state = {
     values,
     unknowns: slots.map(({ unknowns }) => unknowns),
-    wellFormed: all([...slots.map(({ wellFormed }) => wellFormed), ...assumed]),
+    wellFormed: all([...slots.map(({ wellFormed }) => wellFormed), ...assumed, ...scoped]),
   };
   const layouts = slots.map(({ layout }) => layout);
   layoutsByState.set(state, layouts);
   return state;
+}
+
+function blankValue(slot: number, spec: Spec): SymbolicValue {
+  const blank = evaluate(blankIn(slot, spec.model), newScope(spec));
+  const owners = spec.ownersOf(slot);
+  return owners ? functionOn(owners, () => blank) : blank;
 }
 
 function everyValue(value: SymbolicValue, test: (part: SymbolicValue) => Term): Term {

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import { type TransitionSource, transitionSources } from "../../typed/interpreter/semantics/successors.js";
+import { isTemporary } from "../../typed/ir/analysis/scopes.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, ExprNode, Stepper, StepReference } from "../../typed/ir/ir.js";
 import { unwrapped } from "../../typed/values/bounded-types.js";
@@ -42,10 +43,23 @@ export function stepsFrom(scope: Scope, only?: StepReference, required: Required
     const { name, span } = source.transition;
     return locate(span, model.source, () =>
       runTransition(source, scope, required, only !== undefined).map(({ flow, values }) => {
-        return { ...branchesOf(flow), transition, name, span, arguments: values };
+        const branches = branchesOf(flow);
+        return {
+          ...branches,
+          next: withOldTemporaries(branches.next, scope),
+          transition,
+          name,
+          span,
+          arguments: values,
+        };
       }),
     );
   });
+}
+
+/** A step leaves its temporaries blank, as they were. The terms of their assignments would only burden the solver. */
+function withOldTemporaries({ values }: Branches["next"], { spec, state }: Scope): Branches["next"] {
+  return { values: spec.model.variables.map((each, slot) => present((isTemporary(each) ? state : values)[slot])) };
 }
 
 function isReferenced(stepper: Stepper, { kind, index }: StepReference): boolean {

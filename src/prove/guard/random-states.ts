@@ -2,12 +2,22 @@ import { Set as ImmutableSet, List } from "immutable";
 import { present } from "../../base/present.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Random } from "../../search/walk/random-walk.js";
-import { holds } from "../../typed/interpreter/semantics/expressions.js";
+import { evaluate, holds } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame, State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
+import { blankIn, type ScopeFact, scopeFactsOf } from "../../typed/ir/analysis/scopes.js";
 import type { Model, Type } from "../../typed/ir/ir.js";
+import { unwrapped } from "../../typed/values/bounded-types.js";
 import { functionFrom, isSparse, sizeOf, valuesOf } from "../../typed/values/domain.js";
-import { compare, entriesOf, FunctionValue, itemTypes, product, type Value } from "../../typed/values/value.js";
+import {
+  asProduct,
+  compare,
+  entriesOf,
+  FunctionValue,
+  itemTypes,
+  product,
+  type Value,
+} from "../../typed/values/value.js";
 import { thresholdsOf, withNeighbours } from "../concrete/large-numbers.js";
 import { DEFAULT_ROOM } from "../encode/encode.js";
 import { BAGS } from "../encode/system.js";
@@ -41,7 +51,22 @@ export class RandomStates {
         const old = present(values[slot]);
         varied[slot] = draws < MAX_DRAWS ? this.#variable(slot, old) : old;
       }
+    for (const fact of scopeFactsOf(this.model)) varied[fact.slot] = this.#satisfying(fact, varied);
     return new State(varied);
+  }
+
+  /** Returns a value of the fact's variable that suits the labels. */
+  #satisfying({ kind, slot, process, labels }: ScopeFact, values: readonly Value[]): Value {
+    const { pc, parameter } = present(this.model.processes[process]);
+    const blank = blankIn(slot, this.model);
+    const repair = (own: Value, label: Value | undefined): Value => {
+      if (!labels.includes(asProduct(present(label)).shape.index)) return own;
+      if (kind === "blank") return evaluate(blank, new Frame(programOf(this.model), values));
+      return own ?? this.value(unwrapped(blank.type));
+    };
+    const [whole, current] = [present(values[slot]), present(values[pc])];
+    if (parameter === undefined) return repair(whole, current);
+    return new FunctionValue(entriesOf(whole).map((own, member) => repair(own, entriesOf(current).get(member))));
   }
 
   /** True if the sets of `--every` satisfy their `assume`s. */
@@ -56,7 +81,8 @@ export class RandomStates {
   }
 
   #variable(slot: number, old: Value): Value {
-    const { type, role } = present(this.model.variables[slot]);
+    const { type, role, scope } = present(this.model.variables[slot]);
+    if (scope?.kind === "temporary") return old;
     const forEachKey = (draw: () => Value): Value => new FunctionValue(entriesOf(old).map(draw));
     if (role.kind === "channel") {
       const { key, message, max, fifo } = present(this.model.channels[role.channel]);

@@ -20,8 +20,6 @@ export interface Place {
 }
 
 export interface InnerLoop {
-  /** The names by which the temporaries of its iterations are kept apart. */
-  readonly keys: readonly ir.Binding[];
   /** The flags that its jumps set. */
   readonly break?: Target | undefined;
   readonly continue?: Target | undefined;

@@ -24,7 +24,7 @@ import { same } from "../values/value.js";
 import { FunctionContext } from "./context/function-context.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
 import { writeTruth } from "./invariants.js";
-import { layoutOf } from "./layout/state-layout.js";
+import { isScratch, layoutOf } from "./layout/state-layout.js";
 import { hasInterned, imageOf, wordsOf, wordsOfImage } from "./layout/value-encoding.js";
 import { evaluateEnabled } from "./steps/enabled.js";
 import { expand } from "./steps/successors.js";
@@ -48,11 +48,12 @@ const BASE = 1024;
  * @throws Unsupported if the values of cells are interned, or too many
  */
 export function compileInduction(program: Program, choices: ExprChoices): InductionCode {
-  const { words, slots } = layoutOf(program);
+  const { words, slots, scratch } = layoutOf(program);
   // No state is stored, so chunks would save nothing.
-  const layout = { words, slots, chunks: [], packed: words };
+  const layout = { words, slots, scratch, chunks: [], packed: words };
   const sizes = choices.cells.map(({ size }) => size);
-  if (slots.some(({ type }) => hasInterned(type)) || sizes.length > MAX_CELLS || sizes.includes(0))
+  const storesNodes = slots.some((slot) => hasInterned(slot.type) && !isScratch(slot, layout));
+  if (storesNodes || sizes.length > MAX_CELLS || sizes.includes(0))
     throw new Unsupported("induction over these types", undefined);
 
   const module = new Module();

@@ -5,7 +5,7 @@ import { BOOL } from "../values/bounded-types.js";
 import { FunctionContext } from "./context/function-context.js";
 import { ModuleContext } from "./context/module-context.js";
 import { evaluate } from "./expressions/expressions.js";
-import { layoutOf, type Slot } from "./layout/state-layout.js";
+import { frameWordsOf, layoutOf, type Slot } from "./layout/state-layout.js";
 import { wordsOf } from "./layout/value-encoding.js";
 import { evaluateEnabled } from "./steps/enabled.js";
 import { discardAll } from "./values/heap-nodes.js";
@@ -56,7 +56,7 @@ export function compileExpression(
   const cellOf = (type: Type): Cell => ({ type, ...allocate(wordsOf(type)) });
   const { length } = program.model.sites;
   const counters = { evaluated: allocate(length).address, witnessed: allocate(length).address };
-  const [before, after] = [allocate(layout.words), allocate(layout.words)];
+  const [before, after] = [allocate(frameWordsOf(layout)), allocate(frameWordsOf(layout))];
   module.export("intern", defineIntern(context));
   if (context.heap.functions !== undefined) module.export("rehash", context.heap.functions.rehash);
 

@@ -11,6 +11,8 @@ export interface Program {
   /** For each process its members in canonical order; a process without a parameter has the one member `undefined`. */
   readonly members: readonly (readonly (Value | undefined)[])[];
   readonly labels: readonly (readonly Value[])[];
+  /** By slot: the value that a temporary has in every state. */
+  readonly blanks?: ReadonlyMap<number, Value>;
   /**
    * Evaluates a costly loop with compiled code. Returns undefined if that is unsupported, or ends in an error. Missing
    * if the interpreter has to evaluate everything itself.

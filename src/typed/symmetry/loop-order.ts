@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import { AccessWalk, isChange, type StateAccess } from "../ir/analysis/accesses.js";
+import { temporariesWithin } from "../ir/analysis/scopes.js";
 import type { Access, Binding, Expr, Statement, StatementNode } from "../ir/ir.js";
 import { type Program, statementsIn } from "../program/program.js";
 import { isStatementTotal, isTotal } from "./totality.js";
@@ -12,7 +13,8 @@ import { isStatementTotal, isTotal } from "./totality.js";
  * The order does not matter if no iteration leaves the `for`, and none accesses a location that another one changes.
  * Two accesses of different iterations are disjoint if both have the loop's name at the same position among their keys.
  * Then each iteration does the same whether or not others precede it. An iteration that ends the branch may still hide
- * errors of the others: eager-evaluation.ts takes care of that.
+ * errors of the others: eager-evaluation.ts takes care of that. The temporaries of the body do not count: each
+ * iteration assigns them first, and leaves them blank.
  */
 
 export type OrderDependence =
@@ -32,9 +34,10 @@ export function whyOrderMatters(
   if (patterns.some(({ kind }) => kind !== "binding" && kind !== "wildcard")) return { kind: "pattern" };
   const exit = statementsIn(body).find(({ kind }) => kind === "goto");
   if (exit !== undefined) return { kind: "exit", at: exit.span };
+  const own = temporariesWithin(body, program.model);
   for (const [index, binder] of binders.entries()) {
     const accesses: StateAccess[] = [];
-    const walk = new AccessWalk(program.model, { access: (access) => accesses.push(access) });
+    const walk = new AccessWalk(program.model, { access: (access) => own.has(access.slot) || accesses.push(access) });
     for (const { set } of binders.slice(index + 1)) walk.visitExpr(set);
     walk.visitBlock(body);
     if (!accesses.some(isChange)) return undefined;

@@ -1,6 +1,7 @@
 import { Map as ImmutableMap } from "immutable";
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { isTemporary } from "../ir/analysis/scopes.js";
 import { componentsOf, type Model, type Type, type Variable } from "../ir/ir.js";
 import { membersOf, type Program } from "../program/program.js";
 import { toDatum } from "../values/datum.js";
@@ -67,11 +68,12 @@ const MARKS_LIMIT = 2 ** 48;
 export function stateSymmetryOf(program: Program): StateSymmetry | undefined {
   const { model } = program;
   const sizes = new Map<string, number>();
-  for (const { type } of model.variables) eachSymmetric(type, ({ name, size }) => sizes.set(name, size));
+  const stored = model.variables.filter((each) => !isTemporary(each));
+  for (const { type } of stored) eachSymmetric(type, ({ name, size }) => sizes.set(name, size));
   const types = [...sizes].flatMap(([name, size]) => (size > 1 ? [{ name, size }] : []));
   if (types.length === 0) return undefined;
-  const slots = model.variables.flatMap(({ type }, slot) =>
-    types.some(({ name }) => symmetricIn(type).has(name)) ? [slot] : [],
+  const slots = model.variables.flatMap((each, slot) =>
+    !isTemporary(each) && types.some(({ name }) => symmetricIn(each.type).has(name)) ? [slot] : [],
   );
   const marks = types.map((): Mark[] => []);
   const combinedSizes = types.map(() => 1);

@@ -6,6 +6,7 @@ import type { ValueType } from "../../../wasm/opcodes.js";
 import type { Binding, Type } from "../../ir/ir.js";
 import { Typing } from "../../values/infer-bounds.js";
 import type { Value } from "../../values/value.js";
+import { frameWordsOf } from "../layout/state-layout.js";
 import { isWide } from "../layout/value-encoding.js";
 import type { StackFrame } from "./call-stack.js";
 import type { Frames, ModuleContext } from "./module-context.js";
@@ -49,6 +50,8 @@ export class FunctionContext {
    * choices and names come later. Undefined if it is never called recursively.
    */
   live: Region[] | undefined;
+  /** True once the code of this step has assigned a temporary. */
+  usesScratch = false;
   /** Holds the wide values in the function of a recursive definition. Undefined elsewhere. */
   stackFrame: StackFrame | undefined;
   /** The functions that hold the code of one step. */
@@ -79,6 +82,7 @@ export class FunctionContext {
   /** Continues the code of another function: takes over its types, and binds its names to the first parameters. */
   continueFrom(from: FunctionContext, names: readonly number[]): void {
     this.next = from.next;
+    this.usesScratch = from.usesScratch;
     this.functions = from.functions;
     this.functions.push(this.code);
     names.forEach((number, at) => {
@@ -221,17 +225,22 @@ export class FunctionContext {
 
   /** Copies the state if it must not be changed in place. Call this before each write. */
   copyBeforeWrite(): void {
-    const { frame, copy } = this;
+    const { copy } = this;
     if (copy === undefined) return;
-    this.copyState(frame, copy);
+    this.copyFrame(copy);
     this.frame = copy;
     this.copy = undefined;
   }
 
+  /** Copies the state and the temporaries to the frame in which the step continues. */
+  copyFrame(to: number): void {
+    const { layout } = this.context;
+    this.copyState(this.frame, to, this.usesScratch ? frameWordsOf(layout) : layout.words);
+  }
+
   /** Copies the state from an address, constant or in a local, to another. */
-  copyState(from: number | Local, to: number): void {
+  copyState(from: number | Local, to: number, words = this.context.layout.words): void {
     const { code } = this;
-    const { words } = this.context.layout;
     if (words > MAX_COPIED_WORDS) {
       code.i32(to).push(from);
       code.i32(words * 4).memoryCopy();

@@ -11,7 +11,7 @@ import type { StateSymmetry } from "../../symmetry/orbits.js";
 import { withBounds } from "../../values/bounded-types.js";
 import type { Cycle } from "../../values/recursive-bounds.js";
 import type { Value } from "../../values/value.js";
-import type { Layout, Slot } from "../layout/state-layout.js";
+import { frameWordsOf, type Layout, type Slot } from "../layout/state-layout.js";
 import { imageOf, wordsOf, wordsOfImage } from "../layout/value-encoding.js";
 import { CallStack } from "./call-stack.js";
 import { FunctionContext } from "./function-context.js";
@@ -35,7 +35,7 @@ export class Frames {
   constructor(readonly context: ModuleContext) {}
 
   get bytes(): number {
-    return this.context.layout.words * 4 + 8;
+    return frameWordsOf(this.context.layout) * 4 + 8;
   }
 
   at(depth: number): number {

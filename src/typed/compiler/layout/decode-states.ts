@@ -16,7 +16,7 @@ import type { Program } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
 import { functionFrom, isSparse, MIN_STORED_INT, valuesOf } from "../../values/domain.js";
 import { asProduct, itemTypes, product, same, setOfSorted, type Value } from "../../values/value.js";
-import { keysOf, type Layout, layoutOf, packChunks } from "./state-layout.js";
+import { isScratch, keysOf, type Layout, layoutOf, packChunks } from "./state-layout.js";
 import {
   elementWords,
   headOf,
@@ -66,7 +66,9 @@ function createRecoder(
   oldNodes: Nodes,
   newNodes: Nodes,
 ): Recode {
-  const moves = layout.slots.map((_, slot) => createMove(slot, program, layout, stored, oldNodes, newNodes));
+  const moves = layout.slots.flatMap((place, slot) =>
+    isScratch(place, layout) ? [] : createMove(slot, program, layout, stored, oldNodes, newNodes),
+  );
   const { chunks, words } = layout;
   const whole = new Uint32Array(words);
   return (from, to) => {
@@ -133,16 +135,18 @@ function putBits(to: Uint32Array, bit: number, image: bigint): void {
   }
 }
 
-export function describeLayout({ words, packed, chunks, slots }: Layout, { model }: Program): StoredLayout {
+export function describeLayout({ words, packed, chunks, slots }: Layout, { model, blanks }: Program): StoredLayout {
   return {
     words,
     packed,
     chunks: chunks.map((chunk) => [chunk.first, chunk.words]),
-    variables: slots.map(({ type, bit }, slot) => ({
-      name: present(model.variables[slot]).name,
-      bit,
-      form: formOf(type),
-    })),
+    variables: slots
+      .map(({ type, bit }, slot) => ({
+        name: present(model.variables[slot]).name,
+        bit,
+        form: formOf(type),
+      }))
+      .filter((_, slot) => !blanks?.has(slot)),
     node: [WORD_COUNT, NODE_HEADER],
   };
 }
@@ -296,6 +300,8 @@ export function unpackValues(
 ): readonly Value[] {
   const words = unpack(packed, stored, nodes);
   return layout.slots.map(({ type }, slot) => {
+    const blank = program.blanks?.get(slot);
+    if (blank !== undefined) return blank;
     const variable = present(program.model.variables[slot]);
     const { bit, form } = requirePart(stored.variables.find(({ name }) => name === variable.name));
     return decode(readBits(words, bit, form.width), form, type, nodes, keysOf(variable, program));

@@ -1,6 +1,7 @@
 import { present } from "../../../base/present.js";
 import type { Nodes } from "../../../engine/abi/stored-layout.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { isTemporary } from "../../ir/analysis/scopes.js";
 import type { Channel, Type, Variable } from "../../ir/ir.js";
 import { membersOf, type Program } from "../../program/program.js";
 import { withBoundsFor } from "../../values/bounded-types.js";
@@ -18,6 +19,9 @@ import { hasInterned, imageOf, isOrdered, isWide, toWholeWords, widthOf, wordsOf
  * the remaining words. A step changes few chunks, and most chunks recur in other states, so packed states are much
  * smaller and nodes are few (Holzmann, "State compression in SPIN: recursive indexing and compression training runs",
  * 1997).
+ *
+ * Temporaries are in no state. They have *scratch* words behind it, only in the frames in which a step runs. A step
+ * assigns a temporary before it reads it, so these words may hold anything otherwise.
  */
 
 /** Words of a state that a packed state stores as one heap node. */
@@ -30,6 +34,8 @@ export interface Chunk {
 const MAX_WHOLE_WITH_HEAP = 4;
 const MAX_WHOLE = 8;
 const TAIL_WORDS = 2;
+/** An 8-byte read at the end of a state does not reach the scratch words. */
+const PADDING_WORDS = 2;
 
 /** The widest variable in bits. Positions of bits have to fit in 32-bit numbers. */
 const MAX_WIDTH = 2 ** 30;
@@ -45,6 +51,7 @@ export interface Layout {
   /** The chunks cover the first words, in order. */
   readonly chunks: readonly Chunk[];
   readonly packed: number;
+  readonly scratch?: Chunk | undefined;
   /** In the order of `Model.variables`. */
   readonly slots: readonly Slot[];
 }
@@ -57,7 +64,9 @@ export function layoutOf(program: Program, storedAs = (type: Type): Type => type
   const tooWide = model.variables.find((_, slot) => !(widthOf(present(types[slot])) <= MAX_WIDTH));
   if (tooWide !== undefined) throw new Unsupported("a variable of more than 128 MiB", tooWide.span);
   const slots = new Array<Slot>(types.length);
-  const order = types.map((_, slot) => slot).sort((a, b) => widthOf(present(types[b])) - widthOf(present(types[a])));
+  const temporaries = [...(program.blanks?.keys() ?? [])];
+  const stored = [...types.keys()].filter((slot) => !temporaries.includes(slot));
+  const order = stored.sort((a, b) => widthOf(present(types[b])) - widthOf(present(types[a])));
   const free: { bit: number; room: number }[] = [];
   let end = 0;
   for (const slot of order) {
@@ -78,7 +87,24 @@ export function layoutOf(program: Program, storedAs = (type: Type): Type => type
   const words = Math.max(1, end / 32);
   const chunks =
     words > (types.some(hasInterned) ? MAX_WHOLE_WITH_HEAP : MAX_WHOLE) ? chunksOf(words - TAIL_WORDS) : [];
-  return { words, chunks, packed: chunks.length === 0 ? words : chunks.length + TAIL_WORDS, slots };
+  const packed = chunks.length === 0 ? words : chunks.length + TAIL_WORDS;
+  if (temporaries.length === 0) return { words, chunks, packed, slots };
+  const scratch = { first: words + PADDING_WORDS, words: 0 };
+  for (const slot of temporaries) {
+    const type = present(types[slot]);
+    slots[slot] = { type, bit: 32 * (scratch.first + scratch.words) };
+    scratch.words += toWholeWords(widthOf(type)) / 32;
+  }
+  return { words, chunks, packed, slots, scratch };
+}
+
+/** Returns the words of a state with its scratch words. */
+export function frameWordsOf({ words, scratch }: Layout): number {
+  return scratch === undefined ? words : scratch.first + scratch.words;
+}
+
+export function isScratch({ bit }: Slot, { scratch }: Layout): boolean {
+  return scratch !== undefined && bit >= 32 * scratch.first;
 }
 
 function chunksOf(words: number): readonly Chunk[] {
@@ -102,7 +128,9 @@ function slotType(variable: Variable, program: Program): Type {
   const type = withMemberKeys(variable, program);
   if (role.kind === "pc" && type.kind === "function" && sizeOf(type.key) > MAX_SET_SIZE)
     throw new Unsupported("a process whose members have a type of more than a million values", span);
-  return type;
+  // The assignment of one entry of a sparse map would read the others.
+  const isByMember = isTemporary(variable) && keysOf(variable, program) !== undefined;
+  return isByMember && type.kind === "function" ? { ...type, isDense: true } : type;
 }
 
 /**
@@ -134,6 +162,7 @@ function mailboxType({ key, message, max, fifo, lossy }: Channel): Type {
 export function pack(values: readonly Value[], layout: Layout, nodes?: Nodes): Uint32Array {
   let image = 0n;
   layout.slots.forEach(({ type, bit }, slot) => {
+    if (isScratch({ type, bit }, layout)) return;
     image |= imageOf(present(values[slot]), type, nodes) << BigInt(bit);
   });
   const whole = wordsOfImage(image, layout.words);

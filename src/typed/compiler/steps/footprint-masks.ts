@@ -1,5 +1,6 @@
 import { present } from "../../../base/present.js";
 import { type CacheableMember, MAX_CACHED_MEMBERS, MAX_CACHED_WORDS } from "../../../engine/abi/abi.js";
+import { isTemporary } from "../../ir/analysis/scopes.js";
 import { hasCrashes } from "../../ir/crashes.js";
 import type { Expr } from "../../ir/ir.js";
 import type { Value } from "../../values/value.js";
@@ -61,7 +62,8 @@ function isSmall({ layout }: ModuleContext): boolean {
 }
 
 function wholeState(context: ModuleContext): bigint {
-  return maskOf(context.model.variables.map((_, slot) => fieldOf(slot, undefined, context)));
+  const stored = context.model.variables.flatMap((each, slot) => (isTemporary(each) ? [] : slot));
+  return maskOf(stored.map((slot) => fieldOf(slot, undefined, context)));
 }
 
 /** Returns the bits of a variable's element, or of the whole variable if it has no such key. */

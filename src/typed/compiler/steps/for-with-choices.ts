@@ -135,7 +135,7 @@ function continueLoop(loop: IterationFunction, f: FunctionContext, branch: Branc
   const live = f.live ?? [];
   const stop = f.local("i32");
   withSavedFrames(live === loop.live ? live.slice(loop.from) : live, f, () => {
-    if (f.frame !== loop.frame) f.copyState(f.frame, loop.frame);
+    if (f.frame !== loop.frame) f.copyFrame(loop.frame);
     code.get(present(f.names.get(loop.positionName)));
     callFunction(loop, f);
     code.set(stop);

@@ -1,5 +1,6 @@
 import { present } from "../../../base/present.js";
 import { AccessWalk, type Facts, firstKeyOf, isRunningProcess, type StateAccess } from "../../ir/analysis/accesses.js";
+import { isTemporary } from "../../ir/analysis/scopes.js";
 import type { Block, Expr, Model, Process, Stepper } from "../../ir/ir.js";
 
 /*
@@ -73,6 +74,7 @@ function footprintOf(exprs: readonly Expr[], body: Block, model: Model, running?
   if (running !== undefined) uses.set(running.pc, running.parameter === undefined ? WHOLE : OWN);
   if (running?.parameter !== undefined) own.set(running.parameter.number, true);
   const access = (each: StateAccess, facts: Facts<boolean>): void => {
+    if (isTemporary(present(model.variables[each.slot]))) return;
     uses.set(each.slot, (uses.get(each.slot) ?? 0) | useOf(each, isRunningProcess(firstKeyOf(each), facts), model));
   };
   const walk = new AccessWalk(model, { access, factOf: isRunningProcess }, own);

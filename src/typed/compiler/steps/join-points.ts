@@ -66,7 +66,7 @@ function writeJoinPoint(continuation: Continuation, f: FunctionContext, branch: 
 
 function callJoinPoint({ defined, names, frame }: JoinPoint, f: FunctionContext): void {
   const { code } = f;
-  f.copyState(f.frame, frame);
+  f.copyFrame(frame);
   const stop = f.local("i32");
   withSavedFrames(f.live ?? [], f, () => {
     for (const [number, { type }] of names) {

@@ -82,6 +82,10 @@ function writeDeterministic(statement: Statement, f: FunctionContext, branch: Br
   const { code } = f;
   switch (statement.kind) {
     case "assign":
+      if (f.context.program.blanks?.has(statement.slot)) {
+        if (statement.implicit === "blank") return;
+        f.usesScratch = true;
+      }
       f.scoped(() => assignAt(variablePlace(statement.slot, f), statement, 0, f));
       return;
     case "when":

@@ -1,6 +1,7 @@
 import { present } from "../../../base/present.js";
 import type { Induction, InductionCell, InductionCounterexample, InductionOptions } from "../../../engine/temporal.js";
 import { type Fault, resultOrFault, type Truth } from "../../../engine/transition-system.js";
+import { blankIn, predicateOfFact, scopeFactsOf } from "../../ir/analysis/scopes.js";
 import type { Binding, Expr, Model } from "../../ir/ir.js";
 import type { ExprChoices, ExprPart } from "../../program/atoms.js";
 import type { Program } from "../../program/program.js";
@@ -9,7 +10,7 @@ import { namesOfBinders } from "../../values/evaluation-rules.js";
 import { withValueAt } from "../../values/maps.js";
 import type { Value } from "../../values/value.js";
 import { forEachChoice } from "../semantics/binders.js";
-import { holds } from "../semantics/expressions.js";
+import { evaluate, holds } from "../semantics/expressions.js";
 import { Frame, State } from "../semantics/frame.js";
 import { bindArguments } from "../semantics/sets.js";
 import { eachBranch } from "../semantics/successors.js";
@@ -68,13 +69,15 @@ export class InterpretedInduction implements Induction<State> {
     const partsOf = (expr: Expr): readonly Part[] => split(expr, new Frame(program), [], this.#cells);
     const constraints = this.#constraints.flatMap((each) => partsOf(each.predicate));
     this.#predicateParts = partsOf(predicate);
-    const all = [...constraints, ...this.#predicateParts];
+    const facts = scopeFactsOf(program.model).flatMap((fact) => partsOf(predicateOfFact(fact, program.model)));
+    const all = [...facts, ...constraints, ...this.#predicateParts];
     this.#parts = this.#cells.map((_, cell) => all.filter(({ lastCell }) => Math.max(0, lastCell) === cell));
     this.#chosen = this.#cells.map(() => -1);
     this.#hasFailed = this.#cells.map(() => false);
-    this.#values = program.model.variables.map(({ type }) =>
-      type.kind === "function" ? functionFrom(type, []) : null,
-    );
+    this.#values = program.model.variables.map(({ type, scope }, slot) => {
+      if (scope?.kind === "temporary") return present(program.blanks?.get(slot));
+      return type.kind === "function" ? functionFrom(type, []) : null;
+    });
     this.choices = samples === undefined && this.isEnumerable && this.#cells.length > 0 ? this.#describe() : undefined;
   }
 
@@ -145,7 +148,11 @@ export class InterpretedInduction implements Induction<State> {
         this.#assign(cell, drawCell(cell, this.#program.model, below, tries));
         if (this.#holdsSoFar(at)) return true;
       }
-      return false;
+      const { model } = this.#program;
+      if (model.variables[cell.slot]?.scope === undefined) return false;
+      // Outside its scope, only one value fits.
+      this.#assign(cell, evaluate(blankIn(cell.slot, model), new Frame(this.#program)));
+      return this.#holdsSoFar(at);
     });
     return isComplete ? this.#checkState() : true;
   }

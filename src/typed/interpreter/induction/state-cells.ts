@@ -27,16 +27,18 @@ import type { Frame } from "../semantics/frame.js";
  * they depend on constants and bound names alone.
  */
 
-/** Returns the cells of all variables. Those of functions are sorted by key, so that related ones are adjacent. */
+/** Temporaries have no cells. Those of functions are sorted by key, so that related ones are adjacent. */
 export function cellsOf(program: Program): readonly InductionCell<Value>[] {
   const { model } = program;
-  const tables = model.variables.map(({ type, role }, slot): readonly InductionCell<Value>[] => {
+  const tables = model.variables.map(({ type, role, scope }, slot): readonly InductionCell<Value>[] => {
+    if (scope?.kind === "temporary") return [];
     if (role.kind === "channel") return channelCells(slot, role.channel, model);
     const members = "process" in role ? program.members[role.process] : undefined;
     if (members !== undefined && !members.includes(undefined) && type.kind === "function") {
       return members.map((key) => cell(slot, key, type.value));
     }
-    if (type.kind !== "function" || sizeOf(type.key) > MAX_SET_SIZE) return [cell(slot, undefined, type)];
+    if (type.kind !== "function" || scope !== undefined || sizeOf(type.key) > MAX_SET_SIZE)
+      return [cell(slot, undefined, type)];
     return valuesOf(type.key).map((key) => cell(slot, key, type.value));
   });
   const alone = tables.flatMap((cells) => cells.filter(({ key }) => key === undefined));

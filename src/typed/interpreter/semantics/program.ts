@@ -8,7 +8,7 @@ import type { Expr, Model, Process } from "../../ir/ir.js";
 import { eachExpr } from "../../ir/visit.js";
 import type { Program } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
-import { asSet, elementsOf, product, type Value } from "../../values/value.js";
+import { asSet, denseFunction, elementsOf, product, type Value } from "../../values/value.js";
 import { evaluate, holds } from "./expressions.js";
 import { Frame } from "./frame.js";
 
@@ -61,14 +61,23 @@ function evaluateProgram(model: Model, knownConstants: ReadonlyMap<string, Value
     const known = knownConstants.get(name);
     constants.push(known === undefined ? evaluate(value, frame) : known);
   }
-  return {
-    model,
-    constants,
-    members: model.processes.map(({ set }) =>
-      set === undefined ? [undefined] : elementsOf(asSet(evaluate(set, frame))),
-    ),
-    labels: model.processes.map((process) => labelsOf(process, model)),
-  };
+  const members = model.processes.map(({ set }) =>
+    set === undefined ? [undefined] : elementsOf(asSet(evaluate(set, frame))),
+  );
+  const labels = model.processes.map((process) => labelsOf(process, model));
+  return { model, constants, members, labels, blanks: blanksOf(model, members, frame) };
+}
+
+function blanksOf(model: Model, members: Program["members"], frame: Frame): ReadonlyMap<number, Value> {
+  const blanks = new Map<number, Value>();
+  for (const { slot, initial, parameter } of model.initialisations) {
+    const { role, scope } = present(model.variables[slot]);
+    if (scope?.kind !== "temporary" || initial.kind !== "value") continue;
+    const blank = evaluate(initial.value, frame);
+    const owners = parameter && role.kind === "local" ? members[role.process] : undefined;
+    blanks.set(slot, owners ? denseFunction(owners.map((owner) => [present(owner), blank])) : blank);
+  }
+  return blanks;
 }
 
 function labelsOf(process: Process, model: Model): readonly Value[] {
