@@ -1,5 +1,6 @@
 import type { Explanation, Trace, TraceStep } from "everystep";
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { isInternal } from "../../src/engine/scopes.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import { joinWords, pluralize } from "../../src/report/phrases.js";
 import { sanitize } from "../../src/report/printable-text.js";
@@ -44,7 +45,7 @@ export function BreakingStep(props: BreakingStepProps) {
   const reply = useReply(() => session.workers.stepper.call("describeBreak", request), [key]);
   const relevant = counterexample.relevant ?? reply?.value?.relevant;
   const needed = useMemo(() => restrict(trace, relevant), [key, relevant?.join()]);
-  const omitted = trace.variables.length - needed.variables.length;
+  const omitted = trace.variables.filter((each) => !isInternal(each) && !needed.variables.includes(each)).length;
   const values = { trace: hasAll ? trace : needed, actors: session.shown.value?.view.actors ?? [] };
   return (
     <section class={`breaking-step ${firstState}`} aria-label="Counterexample to induction" aria-busy={!reply}>

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
-import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
+import type { ProofTable, TableColumn, TableRow } from "../../src/prove/table/result.js";
 
 export interface Place {
   readonly row: number;
@@ -14,6 +14,7 @@ interface GridProps {
   mayRemove(row: TableRow): boolean;
   onSelect(place: Place): void;
   onToggle(name: string): void;
+  onToggleCalls(label: string): void;
   onEdit(name: string): void;
   onRemove(name: string): void;
 }
@@ -62,7 +63,7 @@ export function ProofGrid(props: GridProps) {
             <th scope="col">Does each step preserve it?</th>
             {names.map((name, column) => (
               <th key={column} scope="col" class={column === selected?.column ? "chosen" : undefined}>
-                <span>{name}</span>
+                <ColumnHead {...props} text={name} column={table.columns[column]} />
               </th>
             ))}
           </tr>
@@ -97,6 +98,23 @@ export function ProofGrid(props: GridProps) {
         </tbody>
       </table>
     </div>
+  );
+}
+
+function ColumnHead(props: GridProps & { readonly text: string; readonly column: TableColumn | undefined }) {
+  const { name, copyOf } = props.column ?? {};
+  if (copyOf === undefined) return <span>{props.text}</span>;
+  const isExpanded = name !== copyOf;
+  return (
+    <button
+      type="button"
+      class="link"
+      aria-expanded={isExpanded}
+      title={isExpanded ? "Join the calls" : "Show each call"}
+      onClick={() => props.onToggleCalls(copyOf)}
+    >
+      <span>{props.text}</span>
+    </button>
   );
 }
 

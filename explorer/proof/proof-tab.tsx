@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { groupCalls } from "../../src/prove/table/group-calls.js";
 import type { ProofTable } from "../../src/prove/table/result.js";
 import { pluralize } from "../../src/report/phrases.js";
 import { labOf } from "../page/session/lab.js";
@@ -32,7 +33,9 @@ export function ProofTab({ session }: { readonly session: Session }) {
 function Proof({ session, draft }: { readonly session: Session; readonly draft: LemmaDraft }) {
   const job = useJob(session);
   const { spec } = job;
-  const [table, task, failure] = [job.table.value, job.task.value, job.failure.value];
+  const [byCall, task, failure] = [job.table.value, job.task.value, job.failure.value];
+  const [expanded, setExpanded] = useState<readonly string[]>([]);
+  const table = useMemo(() => byCall && groupCalls(byCall, expanded), [byCall, expanded]);
   const [invariants, earlier] = [useLatest(job.invariants.value), useLatest(table)];
   const grid = table ?? (failure === undefined ? earlier && withoutAnswers(earlier) : undefined);
   const lemmas = draft.lemmasAmong(invariants?.written ?? []);
@@ -51,6 +54,10 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
   const findProof = (): void => {
     setChosen(undefined);
     void job.findProof();
+  };
+  const toggleCalls = (label: string): void => {
+    setChosen(undefined);
+    setExpanded(toggled(expanded, label));
   };
   return (
     <div class="proof">
@@ -84,6 +91,7 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
             mayRemove={({ name }) => !writtenAs(name)?.isAnswer}
             onSelect={(to) => setChosen({ ...to, job })}
             onToggle={(name) => chooseProof({ without: toggled(job.without, name) })}
+            onToggleCalls={toggleCalls}
             onEdit={(name) => draft.start(name, writtenAs(name)?.formula)}
             onRemove={(name) => draft.apply([undefined], name)}
           />
@@ -227,9 +235,8 @@ function firstFailure(table: ProofTable, isLemma: IsLemma): Place | undefined {
   const wrong = falseRowOf(table, isLemma);
   if (wrong !== undefined) {
     const step = wrong.violation?.fault?.step ?? wrong.violation?.trace?.states.at(-1)?.step;
-    const column = table.columns.findIndex(
-      ({ name }) => name === (step?.from ? `${step.name}.${step.from}` : step?.name),
-    );
+    const names = [step?.from, step?.written?.from].map((label) => (label ? `${step?.name}.${label}` : step?.name));
+    const column = table.columns.findIndex(({ name }) => names.includes(name));
     return { row: table.rows.indexOf(wrong), column: Math.max(0, column) };
   }
   return ["broken", "undecided"]

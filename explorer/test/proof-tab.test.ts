@@ -57,6 +57,24 @@ invariant Behind: served <= drawn`;
     await expectText(page, ".breaking-step .before").toContain("not reachable");
   });
 
+  it("has one column for a label of a procedure, which expands to its calls", async () => {
+    const text = `spec Calls  var x: 0..2 = 0  var y: 0..2 = 0
+procedure copy(var to) { put: to := y }
+process P { first: copy(y)  second: copy(x) }
+invariant Small: x < 2`;
+    const page = await opened.open(linkTo(text));
+    const button = (name: string) => page.getByRole("button", { name, exact: true });
+    await button("Prove").click();
+    await expectVerdict(page).toBe("True, but not inductive");
+    expect(await button("Small, copy.put: not preserved").getAttribute("aria-pressed")).toBe("true");
+    expect(await axeViolations(page)).toEqual([]);
+    await button("copy.put").click();
+    await button("Small, first.copy.put: preserved").waitFor();
+    expect(await button("Small, second.copy.put: not preserved").getAttribute("aria-pressed")).toBe("true");
+    await button("second.copy.put").click();
+    await button("copy.put").waitFor();
+  });
+
   it("leads from a weak invariant to a proof for every N", async () => {
     const page = await opened.open(linkTo(LOCK), { viewport: { width: 1280, height: 720 } });
     const button = (name: string) => page.getByRole("button", { name, exact: true });

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import { traceOf } from "../../check/outcome/trace.js";
+import { isInternal } from "../../engine/scopes.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { type InterpretedEngine, interpret } from "../../steps/engine.js";
 import { withTree } from "../../steps/model.js";
@@ -143,6 +144,6 @@ function relevantSlots(state: State, solution: Solution, { step, violation }: Ob
       const pinned = pins.filter((_, each) => others.includes(each));
       if (session.check(pinned, { ...search.deadline.limits, confirm: false }).kind === "unsat") slots = others;
     }
-    return slots;
+    return slots.filter((slot) => !isInternal(present(system.model.variables[slot])));
   });
 }

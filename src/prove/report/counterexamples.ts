@@ -1,3 +1,4 @@
+import { isInternal } from "../../engine/scopes.js";
 import { formatDiagnostic } from "../../report/diagnostics.js";
 import { formatWhyLines } from "../../report/explain-violation.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
@@ -58,7 +59,8 @@ function formatInductionBlock(
 ): string[] {
   const { style, full } = display;
   const name = claim === undefined ? "the absence of errors" : sanitize(claim.name);
-  const slots = full || relevant.length === trace.variables.length ? undefined : relevant;
+  const named = trace.variables.filter((each) => !isInternal(each));
+  const slots = full || relevant.length === named.length ? undefined : relevant;
   const marked = error === undefined ? `this step breaks ${name}` : undefined;
   const options = { ...display, slots, marked, hasBindings: true, causes: why && [why, ...why.parts] };
   const where =

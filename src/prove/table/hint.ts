@@ -99,8 +99,10 @@ function ranked(formulas: readonly string[], problem: Problem, table: ProofTable
     const excluded = broken.filter(({ runner, state }) => (runner.truthOf(claim, undefined, state) ?? true) !== true);
     return { kind: "lemma", name: present(rows[0]).name, formula, excludes: excluded.map((each) => each.name) };
   });
+  // A written label shows the counterexample of its first broken call.
+  const calls = table.columns.filter(({ name, copyOf = name }) => name === cell?.column || copyOf === cell?.column);
+  const chosen = broken.find(({ name }) => name.row === cell?.row && calls.some((each) => each.name === name.column));
   const scoreOf = ({ excludes }: Lemma): number =>
-    excludes.length +
-    (excludes.some(({ row, column }) => row === cell?.row && column === cell.column) ? broken.length : 0);
+    excludes.length + (chosen && excludes.includes(chosen.name) ? broken.length : 0);
   return lemmas.sort((one, other) => scoreOf(other) - scoreOf(one) || one.formula.length - other.formula.length);
 }

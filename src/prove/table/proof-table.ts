@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Model } from "../../steps/model.js";
-import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
+import { type TransitionSource, transitionSources } from "../../typed/interpreter/semantics/successors.js";
 import { type Sizes, sizesOf } from "../check/every.js";
 import { isProvable } from "../check/obligations.js";
 import { ownSize } from "../check/small-sizes.js";
@@ -62,6 +62,12 @@ async function withCrashCaveat(table: ProofTable, maker: TableMaker, { every }: 
   return isWeak && !isRefuted ? table : { ...table, crashCaveats: [caveat] };
 }
 
+function columnOf({ stepper, label, transition: { name, span } }: TransitionSource, model: Model): TableColumn {
+  const process = stepper.kind === "process" ? model.processes[stepper.process] : undefined;
+  const written = process?.labels[label]?.copyOf;
+  return { name, span, ...(written && { copyOf: `${process.name}.${written.name}` }) };
+}
+
 class TableMaker {
   /** The spec as written, with the symbolic constants. */
   readonly model: Model;
@@ -99,7 +105,7 @@ class TableMaker {
     for (const row of found) this.#heads.set(names.indexOf(row.name), row);
     this.#heads.set("errors", ERRORS_ROW);
     this.claims = [...this.#heads.keys()].filter((subject) => subject !== "errors");
-    const steps = transitionSources(model).map(({ transition: { name, span } }) => ({ name, span }));
+    const steps = transitionSources(model).map((source) => columnOf(source, model));
     this.#columns = [{ name: "initial states", span: undefined }, ...steps];
     this.cells = ["errors" as const, ...this.claims].flatMap((subject) =>
       [undefined, ...steps.keys()].map((transition): Cell => ({ subject, transition, value: { status: "working" } })),

@@ -42,6 +42,8 @@ export type TableOutcome = Pick<ProofTable, "status" | "reason" | "unconfirmed" 
 export interface TableColumn {
   /** `P.wait`. One column stands for a step of all members of a process. */
   readonly name: string;
+  /** For a label of a procedure: the name that its calls share, `P.acquire.wait`. See `groupCalls`. */
+  readonly copyOf?: string;
   readonly span: Span | undefined;
 }
 

@@ -1,5 +1,3 @@
-import type { Abbreviations } from "./names.js";
-
 /** `name in set`. The name can be a pattern. */
 export interface Binder {
   readonly name: string;
@@ -25,6 +23,9 @@ export interface Test {
   readonly relation: "==" | ">";
   readonly modulus?: Reading;
 }
+
+/** The names after `at` that stand for labels of procedures, with these labels. Those with more labels come first. */
+export type Abbreviations = readonly (readonly [name: string, labels: readonly string[]])[];
 
 interface Group {
   readonly subject: string;

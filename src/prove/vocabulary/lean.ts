@@ -3,10 +3,10 @@
  * terms like `todo[p] == {}` and `pc[next[p]]` give countless cheap lemmas, which hide the few about `q in todo[p]`.
  */
 
+import { isInternal } from "../../engine/scopes.js";
 import { componentsOf, type Type } from "../../engine/types.js";
 import type { Model } from "../../steps/model.js";
 import { typeName } from "../../typed/ir/ir.js";
-import { hasName } from "./names.js";
 import { isNumber, type Term } from "./term.js";
 
 /** Less than that of a quoted condition, an indirection, or a relation of two sets. */
@@ -20,7 +20,9 @@ export function isLeanTerm(term: Term): boolean {
 
 /** True if processes with many labels each hold a set of processes. */
 export function scansSets({ variables }: Model): boolean {
-  const functions = variables.filter(hasName).flatMap(({ type }) => (type.kind === "function" ? type : []));
+  const functions = variables
+    .filter((each) => !isInternal(each))
+    .flatMap(({ type }) => (type.kind === "function" ? type : []));
   const hasSetOf = (key: Type, type: Type): boolean =>
     type.kind === "set" ? typeName(type.of) === typeName(key) : componentsOf(type).some((part) => hasSetOf(key, part));
   return (

@@ -1,20 +1,13 @@
 import { cached } from "../../base/cached.js";
 import type { Process, Variable } from "../../typed/ir/ir.js";
+import type { Abbreviations } from "./atom.js";
 
 /* How a lemma names the labels and the variables of calls. */
-
-/** False for the variables that lowering adds, and that no expression can read. */
-export function hasName({ scope }: Variable): boolean {
-  return scope === undefined || scope.kind === "named";
-}
 
 /** Returns what follows `P(i).` in an expression. Loops with one name and different types have numbered variables. */
 export function localName({ name }: Variable, process: Process): string {
   return name.slice(process.name.length + 1).replace(/#\d+$/, "");
 }
-
-/** The names after `at` that stand for labels of procedures, with these labels. Those with more labels come first. */
-export type Abbreviations = readonly (readonly [name: string, labels: readonly string[]])[];
 
 /** `targets`: the labels that a step can reach. */
 export function abbreviationsOf({ labels }: Process, targets: ReadonlySet<number>): Abbreviations {

@@ -1,8 +1,9 @@
+import { isInternal } from "../../engine/scopes.js";
 import type { Process, Type } from "../../typed/ir/ir.js";
 import { eachStatement } from "../../typed/ir/visit.js";
 import { itemTypes } from "../../typed/values/value.js";
 import { Sort } from "./flow.js";
-import { abbreviationsOf, hasName, localName } from "./names.js";
+import { abbreviationsOf, localName } from "./names.js";
 import type { Survey } from "./survey.js";
 import {
   asOperand,
@@ -105,7 +106,7 @@ class Places {
         group: { subject, member: name, abbreviations, isUnreachable: !process.mayCrash && !targets.has(label) },
       }));
       const locals = model.variables.flatMap((variable, slot) => {
-        if (!process.locals.includes(slot) || !hasName(variable)) return [];
+        if (!process.locals.includes(slot) || isInternal(variable)) return [];
         const { type } = variable;
         const [text, sort] = [`${member.text}.${localName(variable, process)}`, flow.variable(slot)];
         const isByMember = process.set !== undefined && type.kind === "function";

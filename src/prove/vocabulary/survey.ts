@@ -1,3 +1,4 @@
+import { isInternal } from "../../engine/scopes.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { componentsOf } from "../../engine/types.js";
 import type { Model } from "../../steps/model.js";
@@ -13,7 +14,6 @@ import { freeNamesIn } from "../../typed/values/evaluation-rules.js";
 import { asSet, elementsOf } from "../../typed/values/value.js";
 import type { NominalParts, VocabularyLimits } from "../problem.js";
 import { Flow, type Sort } from "./flow.js";
-import { hasName } from "./names.js";
 import { type Index, isScalar, isWithin, kindsIn } from "./term.js";
 
 /** A larger type has no binder of its own. */
@@ -56,7 +56,7 @@ export class Survey {
     this.#declared = declaredNames(model);
     for (const { set } of model.processes) if (set !== undefined) this.#addSet(set);
     for (const [slot, variable] of (general ?? model).variables.entries()) {
-      if (!hasName(variable)) continue;
+      if (isInternal(variable)) continue;
       const { type, role } = variable;
       const sort = this.flow.variable(slot);
       const isByMember = "process" in role && model.processes[role.process]?.set !== undefined;

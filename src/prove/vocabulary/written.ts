@@ -1,9 +1,10 @@
 import { present } from "../../base/present.js";
+import { isInternal } from "../../engine/scopes.js";
 import type { Binding, Expr } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import { childrenOf, freeNamesIn } from "../../typed/values/evaluation-rules.js";
 import { Sort } from "./flow.js";
-import { hasName, localName } from "./names.js";
+import { localName } from "./names.js";
 import { variantText } from "./places.js";
 import { namesIn } from "./scopes.js";
 import type { Survey } from "./survey.js";
@@ -101,7 +102,7 @@ function isClaimedBound(expr: Expr, { model }: Survey): boolean {
 }
 
 function isAboutOneState(expr: Expr, { model }: Survey): boolean {
-  const isHidden = (part: Expr): boolean => part.kind === "variable" && !hasName(present(model.variables[part.slot]));
+  const isHidden = (part: Expr): boolean => part.kind === "variable" && isInternal(present(model.variables[part.slot]));
   return !hasPart(expr, model.definitions, (part) => UNUSABLE.has(part.kind) || isHidden(part));
 }
 

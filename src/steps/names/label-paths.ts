@@ -99,7 +99,11 @@ export function findLabelsBeforeCalls(r: NameResolver): readonly Diagnostic[] {
   if (r.calls.size === 0) return [];
   // A goal that is true in fewer states is only harder to reach.
   const isGoal = (d: ast.ClaimDeclaration): boolean => d.claim === "reachable" || d.claim === "always possible";
-  const claims = r.spec.declarations.filter((d) => d.kind === "def" || (d.kind === "claim" && !isGoal(d)));
+  // The prover gives these names to its lemmas, which mean exactly the labels that they list.
+  const isLemma = (d: ast.ClaimDeclaration): boolean => /^(Reason\d*|Lemma\d+)$/.test(d.name.text);
+  const claims = r.spec.declarations.filter(
+    (d) => d.kind === "def" || (d.kind === "claim" && !isGoal(d) && !isLemma(d)),
+  );
   return claims.flatMap((d) => {
     const ends = expressionsIn(d).flatMap((e) => {
       const process = e.kind === "at" ? processNamedBy(e.process, r) : undefined;

@@ -5,6 +5,7 @@ import type { Span } from "../../../base/source.js";
 import { printSize, type Size } from "../../problem.js";
 import type { ProofVerdict } from "../../result.js";
 import { undecided } from "../../table/cells.js";
+import { worstOf } from "../../table/group-calls.js";
 import type { ProofTable, TableCell, TableOutcome, TableRow } from "../../table/result.js";
 import { ERRORS_ROW, type RowHead } from "../../table/rows.js";
 import { cannotTake } from "../errors.js";
@@ -21,7 +22,6 @@ export interface TableTask {
   readonly leftOut: readonly string[];
 }
 
-const WORST_FIRST = ["broken", "undecided", "working", "kept"] as const;
 const NOT_REPLAYED = "the solver found neither a proof nor a counterexample that can be replayed";
 
 export function restateTable(table: ProofTable, task: TableTask): ProofTable {
@@ -105,10 +105,6 @@ function restateRow(row: TableRow, table: ProofTable, proof: TranslatedProof): T
   }));
   const bySize = new Map(searches.map((each) => [printSize(each.at ?? {}), each]));
   return { ...row, cells, violation, violatedAt: sizeOf(row.violatedAt, proof), searches: [...bySize.values()] };
-}
-
-function worstOf(cells: readonly TableCell[]): TableCell {
-  return present(WORST_FIRST.flatMap((status) => cells.filter((cell) => cell.status === status))[0]);
 }
 
 function headOf(name: string, { proof, found }: TableTask): RowHead {
