@@ -155,6 +155,7 @@ describe("every folder", () => {
       "steps/diagnostics",
       "steps/language",
       "steps/metamorphic",
+      "steps/procedures",
       "steps/random",
       "tla/pluscal/interpreter",
       "tla/random",
