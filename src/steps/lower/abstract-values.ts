@@ -180,7 +180,10 @@ class Converter {
     const arms = from.variants.map(({ name, fields }, own): ir.ExprOf["match"]["arms"][number] => {
       const { patterns, values } = this.#nameItems(fields.map(({ type }) => type));
       const pattern: ir.Pattern = { kind: "variant", variant: own, arguments: patterns };
-      const variant = to.variants.findIndex((each) => withoutAlias(each.name) === withoutAlias(name));
+      // The labels of calls differ only before their last dot.
+      const same = to.variants.findIndex((each) => each.name === name);
+      const variant =
+        same >= 0 ? same : to.variants.findIndex((each) => withoutAlias(each.name) === withoutAlias(name));
       const theirs = to.variants[variant]?.fields;
       const positions = theirs && variantPositionsOf(fields, theirs);
       if (theirs === undefined || positions === undefined) return { pattern, body: this.#fail(to) };

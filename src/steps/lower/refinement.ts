@@ -1,10 +1,13 @@
 import { isError } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
 import type { Source, Span } from "../../base/source.js";
 import { differentConstant } from "../../typed/ir/constant-errors.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { componentsOf, typeName, withAllInts } from "../../typed/ir/ir.js";
 import { constantOutsideType, differentType } from "../errors/claims.js";
 import { typesDependOnValue } from "../errors/proofs.js";
+import { cellWithoutNamesake, labelWithoutNamesake } from "../errors/refined-calls.js";
+import { processUse } from "../errors/suggested-uses.js";
 import type { Model } from "../model.js";
 import type { ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -14,6 +17,7 @@ import type { Type } from "../typing/typed-spec.js";
 import { partsOf } from "../typing/unify.js";
 import { conversionOf, isSameType, withSortedFields } from "./abstract-values.js";
 import { ConstantError, checkBounds, reportConstantErrors } from "./bounds.js";
+import { blankOf } from "./calls/blanks.js";
 import { asKind, Context, lookUp, readBinding } from "./context.js";
 import { lowerExpr, lowerValue } from "./expressions.js";
 import { type EvaluateConstants, lacksGivenValue } from "./interpreted-bounds.js";
@@ -209,16 +213,37 @@ function lowerMappedPart(
   const key = abstract.processes[process]?.parameter?.type;
   const type = key === undefined ? variable.type : asKind(variable.type, "function").value;
   const mapping = d.mappings.find((each) => mappedName(each) === variable.name);
-  const { value, parameter, namesake } =
-    mapping === undefined ? readNamesake(variable, variables, context) : lowerMapping(mapping, type, context);
+  const lowerValueOfPart = (): Mapped => {
+    if (variable.scope?.kind === "temporary")
+      return { value: blankOf(type, d.name.span, context), parameter: key && context.newBinding("member", key) };
+    if (mapping !== undefined) return lowerMapping(mapping, type, context);
+    requireNamesake(d.name.span, variable, abstract, context);
+    return readNamesake(variable, variables, context);
+  };
+  const { value, parameter, namesake } = lowerValueOfPart();
   const isSorted = role.kind === "channel" && !abstract.channels[role.channel]?.fifo;
   // Stored values and labels belong to their types. The type of any other expression is no such guarantee.
-  const isInType = (mapping === undefined || mapping.kind === "at") && isSameType(value.type, type);
+  const isStored = mapping === undefined && variable.scope?.kind !== "temporary";
+  const isInType = (isStored || mapping?.kind === "at") && isSameType(value.type, type);
   const isAbstract = isInType && (!isSorted || isUnordered(variable.name, context));
   const conversion = isAbstract ? undefined : conversionOf(value.type, type, value.span, context, isSorted);
   if (key === undefined || parameter === undefined) return { value, conversion, member: undefined };
   const ofMember = conversionOf(key, withAnyBounds(parameter.type), value.span, context);
   return { value, conversion, member: { process, parameter, conversion: ofMember, namesake } };
+}
+
+/** Checks the labels and variables of calls, which only lowering knows. */
+function requireNamesake(span: Span, { name, role }: ir.Variable, abstract: Model, context: Context): void {
+  if (!("process" in role)) return;
+  const theirs = present(abstract.processes[role.process]);
+  const ours = [...context.layouts.values()].find(({ process }) => process.name === theirs.name);
+  const isAlike = ours !== undefined && (ours.process.parameter === undefined) === (theirs.parameter === undefined);
+  if (!isAlike || !context.variables.some((each) => each.name === name))
+    throw new ConstantError(cellWithoutNamesake(span, abstract.name, name));
+  if (role.kind !== "pc") return;
+  const extra = ours.labels.find((label) => theirs.labels.every((each) => each.name !== label.name));
+  if (extra !== undefined)
+    throw new ConstantError(labelWithoutNamesake(span, abstract.name, processUse(ours.process), extra.name));
 }
 
 function isUnordered(channel: string, context: Context): boolean {

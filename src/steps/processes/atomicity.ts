@@ -5,9 +5,11 @@ import { stepNotAtomic } from "../errors/warnings.js";
 import { StateUses } from "../names/state-uses.js";
 import {
   type AnySymbol,
+  type Call,
   isVarParameter,
   type ProcessSymbol,
   type ResolvedSpec,
+  type Routine,
   varArgumentsOf,
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -28,36 +30,45 @@ interface AtomicityAnalysis {
  * name among its keys counts as several. The process's own locals are not shared.
  */
 export function findNonAtomicSteps(resolved: ResolvedSpec): readonly Diagnostic[] {
-  return [...resolved.processes.values()].flatMap((process) => checkProcess(resolved, process));
+  const worst = new Map<ast.Name, SharedVariables>();
+  for (const process of resolved.processes.values())
+    followRoutine(process, new SharedAccessReader(resolved.symbolOf, process, resolved.recursion), resolved, worst);
+  return [...worst].map(([label, variables]) => stepNotAtomic(label, [...variables.keys()], [...variables.values()]));
 }
 
-function checkProcess(resolved: ResolvedSpec, process: ProcessSymbol): readonly Diagnostic[] {
-  const reader = new SharedAccessReader(resolved.symbolOf, process, resolved.recursion);
-  const worst = new Map<string, SharedVariables>();
-  followSteps<AtomicityAnalysis>(process.declaration, resolved, {
+/** Updates `worst` for the labels of a process, or of one call, and for those of the calls in it. */
+function followRoutine(
+  routine: Routine,
+  reader: SharedAccessReader,
+  resolved: ResolvedSpec,
+  worst: Map<ast.Name, SharedVariables>,
+): void {
+  followSteps<AtomicityAnalysis>(routine.declaration, resolved, {
     start: (label) => ({ label, variables: new Map() }),
     transfer: ({ label, variables }, statement, parts) => {
       // Passing a variable evaluates only its keys.
-      const passed = statement.kind === "macro" ? varArgumentsOf(statement, resolved.symbolOf.get(statement.name)) : [];
+      const use = statement.kind === "macro" ? statement : resolved.calls.get(statement)?.use;
+      const passed = use === undefined ? [] : varArgumentsOf(use, reader.calleeOf(use));
       const evaluated = parts.flatMap((part) => (passed.includes(part) ? keysOf(part) : [part]));
       return { label, variables: reader.withAccessesOf(evaluated, variables) };
     },
     enter: (use) => reader.enter(use),
     arrive: ({ label, variables }) => {
-      if (variables.size > (worst.get(label)?.size ?? 1)) worst.set(label, variables);
+      const name = routine.labels[routine.labelIndices.get(label) ?? -1];
+      if (name !== undefined && variables.size > (worst.get(name)?.size ?? 1)) worst.set(name, variables);
     },
     key: ({ label, variables }) => `${label}: ${[...variables.keys()].toSorted().join("; ")}`,
   });
-  return process.labels.flatMap((label) => {
-    const variables = worst.get(label.text);
-    return variables === undefined ? [] : [stepNotAtomic(label, [...variables.keys()], [...variables.values()])];
-  });
+  for (const { use, procedure } of routine.calls) {
+    reader.enter(use);
+    followRoutine(procedure, reader, resolved, worst);
+  }
 }
 
 class SharedAccessReader {
   readonly #uses: StateUses;
   readonly #binders = new Set<ast.Node>();
-  /** The arguments of the macros that are being followed, by parameter. */
+  /** The arguments of the macros and calls that are being followed, by parameter. */
   readonly #arguments = new Map<AnySymbol, ast.Expr>();
 
   constructor(
@@ -68,9 +79,13 @@ class SharedAccessReader {
     this.#uses = new StateUses(symbolOf, recursion);
   }
 
-  enter(use: ast.StatementNode<"macro">): ast.Block | undefined {
-    const symbol = this.symbolOf.get(use.name);
-    if (symbol?.kind !== "macro") return undefined;
+  calleeOf(use: Call["use"]): AnySymbol | undefined {
+    return this.symbolOf.get(use.kind === "macro" ? use.name : use.callee);
+  }
+
+  enter(use: Call["use"]): ast.Block | undefined {
+    const symbol = this.calleeOf(use);
+    if (symbol?.kind !== "macro" && symbol?.kind !== "procedure") return undefined;
     const given = use.arguments.map((argument) => this.#inCaller(argument));
     symbol.declaration.parameters.forEach((parameter, i) => {
       const [bound, argument] = [this.symbolOf.get(parameter), given[i]];
@@ -148,6 +163,6 @@ class SharedAccessReader {
     if (target?.kind === "name") return this.symbolOf.get(target) === this.process;
     if (target?.kind !== "call" || this.symbolOf.get(target.callee) !== this.process) return false;
     const [argument] = target.arguments;
-    return argument !== undefined && this.symbolOf.get(argument) === this.process.parameter;
+    return argument !== undefined && this.symbolOf.get(this.#inCaller(argument)) === this.process.parameter;
   }
 }
