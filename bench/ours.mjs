@@ -26,6 +26,10 @@ export function ours(root, model) {
     const withClaim = ([kind, claim]) => contender(nameOfRun(workers, kind), ...options, "--claim", claim);
     return [contender(nameOfRun(workers), ...options), ...Object.entries(claims).map(withClaim)];
   });
+  if (model.expansion !== undefined) {
+    const [expanded] = ours(root, { ...model, spec: model.expansion, expansion: undefined });
+    compiled.push({ ...expanded, name: "its calls written out" });
+  }
   return model.reference ? [...compiled, contender("reference interpreter", "--engine", "reference")] : compiled;
 }
 
