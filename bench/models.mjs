@@ -5,7 +5,7 @@
  * @typedef {object} Model
  * @property {string} name
  * @property {string} spec path from the project's folder
- * @property {Record<string, number>} constants
+ * @property {Record<string, number | boolean>} constants
  * @property {number} states
  * @property {number} steps
  * @property {number} [depth]
@@ -17,6 +17,7 @@
  * @property {string} [constraint]
  * @property {Record<string, string>} [claims] further claims by their kind, each checked in a run of its own
  * @property {boolean} [isInductive] measure `induct`; `states` are the type-correct ones that satisfy the invariant
+ * @property {string} [expansion] also measure this spec, which has the same steps without procedures
  * @property {boolean} [reference] also measure the reference interpreter
  * @property {boolean} [isReduced] measure `--reduce`; the numbers are those of the reduced search
  * @property {number} [unreducedStates] decides the size of the tables of SPIN
@@ -252,6 +253,19 @@ export const models = [
     invariant: "Kept",
     isInductive: true,
     workers: [1, 2],
+    peers: [],
+  },
+  {
+    name: "saga, 2 orders",
+    spec: "test/steps/procedures/pairs/saga.steps",
+    expansion: "test/steps/procedures/pairs/saga.expanded.steps",
+    constants: { Orders: 2, MaxTries: 1, Tombstones: true },
+    states: 3_624_072,
+    steps: 12_553_638,
+    depth: 75,
+    source: "the same spec with its calls written out",
+    invariant: "NoChargeIfCancelled",
+    workers: [1],
     peers: [],
   },
   {

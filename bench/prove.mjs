@@ -11,6 +11,7 @@ const [part, limit = part === "specs" ? "60" : "300"] = process.argv.slice(2);
 const mainProofs = [
   ["bakery.steps", "MutualExclusion", "--every", "N"],
   ["dijkstra.steps", "MutualExclusion", "--every", "N"],
+  ["proofs/account.steps", "MutualExclusion", "--every", "N"],
   ["proofs/ticket_lock.steps", "MutualExclusion", "--every", "N"],
   ["two_phase_commit.steps", "Consistent", "--every", "M"],
   ["proofs/bakery_invariant.steps", "MutualExclusion", "--every", "N"],
