@@ -13,6 +13,7 @@ import type { AlgorithmProcess, MessageEvent, NamedValue, TraceStep } from "./tr
 import type { Fault, Part } from "./transition-system.js";
 import type { Type } from "./types.js";
 
+export type { CallArgument, CallEvent } from "./trace-step.js";
 export type { FieldType, Type, VariantType } from "./types.js";
 export type { AlgorithmProcess, Cut, Finding, LanguageName, MessageEvent, NamedValue, TraceStep, UnplacedFinding };
 

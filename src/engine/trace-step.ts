@@ -40,7 +40,7 @@ export interface TraceStep {
   /** For an action that translates a label of PlusCal: its process, and the labels before and after the step. */
   readonly process?: (AlgorithmProcess & { readonly from: string; readonly to: string | undefined }) | undefined;
   readonly doc: string | undefined;
-  /** Names bound by `pick`, `let` and `receive`, in order. */
+  /** Names bound by `pick`, `let` and `receive`, and the last value of each `var` in the step, in order. */
   readonly bindings: readonly NamedValue[];
   /** Messages sent, received and lost, in order. */
   readonly messages: readonly MessageEvent[];

@@ -116,13 +116,14 @@ export function changesOf({ changes, crashes, bands = [] }: Story, event: number
   return own.length === 1 && boxed.length > 0 && !crashes?.[event] ? [] : own.filter((text) => !boxed.includes(text));
 }
 
-/** A fold lists the last assignment to each variable. */
+/** A fold lists its calls, and the last assignment to each variable. */
 function effectsOf({ causality: { events } }: Story, { first, last }: Fold): readonly string[] {
   if (first === last) return events[last]?.effects ?? [];
-  const assignments = events
-    .slice(first, last + 1)
-    .flatMap(({ effects = [] }) => effects.filter((each) => each.includes(" := ")));
-  return [...new Map(assignments.map((each) => [each.split(" := ")[0], each])).values()].slice(-MAX_FOLDED_EFFECTS);
+  const all = events.slice(first, last + 1).flatMap(({ effects = [] }) => effects);
+  const calls = all.filter((each) => /^calls \S+\(/.test(each));
+  const assignments = all.filter((each) => each.includes(" := "));
+  const latest = [...new Map(assignments.map((each) => [each.split(" := ")[0], each])).values()];
+  return [...calls.slice(0, MAX_FOLDED_EFFECTS), ...latest.slice(-MAX_FOLDED_EFFECTS)];
 }
 
 /** The event -1 stands for the first state. */

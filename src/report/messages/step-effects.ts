@@ -32,10 +32,10 @@ interface Mover {
   readonly owner: string | undefined;
 }
 
-/** Returns `listAccesses`, and then the calls and returns. */
+/** Returns the calls and returns, and then `listAccesses`. */
 export function listEffects(trace: Trace, state: number, mover: Mover, hidden: readonly number[]): string[] {
   return mover.step.says === undefined
-    ? [...listAccesses(trace, state, mover, hidden), ...formatCalls(mover.step)]
+    ? [...formatCalls(mover.step), ...listAccesses(trace, state, mover, hidden)]
     : [];
 }
 

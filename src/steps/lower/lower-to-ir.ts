@@ -9,6 +9,7 @@ import type { TypedSpec } from "../typing/typed-spec.js";
 import { ConstantError, checkBounds, reportConstantErrors } from "./bounds.js";
 import { initialiseCells } from "./calls/cells.js";
 import { checkGuestCode } from "./calls/private-code.js";
+import { findStandIns } from "./calls/stand-ins.js";
 import { Context, lookUp } from "./context.js";
 import { lowerExpr, lowerTemplate, lowerValue } from "./expressions.js";
 import type { EvaluateConstants } from "./interpreted-bounds.js";
@@ -163,6 +164,7 @@ function lowerSpec(
     arms: context.arms.all,
     bindings: context.bindingCount,
     aliases: spec.declarations.flatMap((each) => (each.kind === "import" && each.alias ? [each.alias.text] : [])),
+    ...findStandIns(context.typed.resolved),
     tree: { spec, chosen, imported, files },
     ...(hasOtherTypesInDisplay && { isCorrected: true }),
   });

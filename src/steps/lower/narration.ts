@@ -2,6 +2,7 @@ import { cached } from "../../base/cached.js";
 import type { DeclaredComparison } from "../../base/claims.js";
 import { isInside } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
+import { isTemporary } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { narratedName, narratedSteps } from "../syntax/narration.js";
 import { lineOf } from "../syntax/print/expressions.js";
@@ -57,11 +58,16 @@ function lowerClauses(
   inline: ast.Template | undefined,
   context: Context,
 ): ir.Narration {
-  return context.inDisplay(() => ({
+  // A sentence follows the end of a temporary, so it reads the name that has its last value.
+  const temporaries = [...context.targets].filter(([symbol]) => isTemporary(symbol));
+  for (const [symbol] of temporaries) context.targets.delete(symbol);
+  const narration = context.inDisplay(() => ({
     says: lowerTemplate(inline ?? find("says"), context),
     marks: lowerTemplate(find("marks"), context),
     by: lowerTemplate(find("by"), context),
   }));
+  for (const [symbol, target] of temporaries) context.targets.set(symbol, target);
+  return narration;
 }
 
 export function lowerComparison({ title, model, view, ends }: ast.Comparison): DeclaredComparison {

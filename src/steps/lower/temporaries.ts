@@ -22,11 +22,12 @@ interface Temporary {
   readonly name: ast.Name;
   readonly type: ir.Type;
   readonly initial: ir.Expr;
+  readonly shownAs?: ir.Binding;
 }
 
 /** Lowers the scope of a temporary, and blanks it on each way out. */
 function withTemporary(
-  { name, type, initial }: Temporary,
+  { name, type, initial, shownAs }: Temporary,
   place: Place,
   context: Context,
   lowerScope: (target: Target, inner: Place) => ir.Block,
@@ -35,7 +36,7 @@ function withTemporary(
   const request = { key: `${text} ${span.start}`, name: text, span, process: context.copy?.layout.process };
   const cell = cellFor({ ...request, type, kind: "temporary" }, context);
   const target = targetOfCell(cell, span, context);
-  const blanks = blankCells([cell], span, context);
+  const blanks = blankCells([cell], span, context).map((blank) => ({ ...blank, shownAs }));
   const scope = lowerScope(target, { ...place, cleanUp: [...blanks, ...place.cleanUp] });
   const assign: ir.Statement = { kind: "assign", span, slot: target.slot, path: target.path, value: initial };
   return [assign, ...scope, ...(isEndOfStep(scope, context) ? [] : blanks)];
@@ -50,7 +51,8 @@ export function lowerTemporary(
 ): ir.Block {
   const symbol = asKind(context.symbol(name), "binding");
   const type = declared === undefined ? withAnyBounds(context.bindingType(symbol)) : context.bindingType(symbol);
-  return withTemporary({ name, type, initial: lowerChecked(value, type, context) }, place, context, (target, inner) => {
+  const temporary = { name, type, initial: lowerChecked(value, type, context), shownAs: context.binding(symbol) };
+  return withTemporary(temporary, place, context, (target, inner) => {
     // After a `return`, another copy of the same statement may follow within this scope.
     const outer = context.targets.get(symbol);
     context.targets.set(symbol, target);

@@ -29,7 +29,8 @@ export function declareStep(
 ): void {
   const within = nestedContext(context);
   for (const statement of statements) {
-    for (const bound of patternsBoundBy(statement).flatMap(namesIn)) {
+    const names = statement.kind === "var" ? [statement.name] : patternsBoundBy(statement).flatMap(namesIn);
+    for (const bound of names) {
       const symbol = r.symbolOf.get(bound);
       if (symbol?.kind === "binding" && within.scope.find(symbol.name) === undefined) within.scope.add(symbol);
     }

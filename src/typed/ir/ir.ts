@@ -317,6 +317,8 @@ export interface Model {
   readonly bindings: number;
   /** The names under which files are imported: `Q` of `Q.yes`. */
   readonly aliases?: readonly string[];
+  /** Names that may have become any expression, such as the argument of a parameter. Explanations show them whole. */
+  readonly standIns?: readonly Span[];
   /** Present in a model for proofs, but not in those that it refines. */
   readonly proof?: ProofParts;
 }
@@ -372,6 +374,8 @@ export interface StatementOf {
     readonly path: readonly Access[];
     readonly value: Expr;
     readonly implicit?: "fill" | "blank";
+    /** At the end of a temporary: traces and sentences have its last value under this name. */
+    readonly shownAs?: Binding | undefined;
   };
   when: { readonly condition: Expr };
   assert: { readonly condition: Expr };

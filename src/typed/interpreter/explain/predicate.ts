@@ -9,7 +9,7 @@ import { forEachChoice } from "../semantics/binders.js";
 import { bindLet, holds, selectArm } from "../semantics/expressions.js";
 import type { Frame } from "../semantics/frame.js";
 import { bindArguments } from "../semantics/sets.js";
-import { InformativeParts } from "../semantics/subexpression-values.js";
+import { InformativeParts, isStandIn } from "../semantics/subexpression-values.js";
 
 /*
  * Explains why a predicate is true or false, by the parts that decide it. A false `and` leads to its first false side,
@@ -52,6 +52,10 @@ class PredicateExplainer {
 
   /** `isAlone`: this part decides by itself, so the names of definitions are unambiguous. */
   explain(expr: Expr, isAlone: boolean): void {
+    if (isStandIn(expr, this.frame)) {
+      this.#addLeaf(expr);
+      return;
+    }
     switch (expr.kind) {
       case "not":
       case "check":

@@ -93,7 +93,7 @@ function runArm(
   return runBlock(present(blocksOf(statement)[index]), frame, visitor, continuation);
 }
 
-function assign({ slot, path, value: expr, implicit }: StatementNode<"assign">, frame: Frame): Frame {
+function assign({ slot, path, value: expr, implicit, shownAs }: StatementNode<"assign">, frame: Frame): Frame {
   const { accesses } = frame;
   const variable = present(frame.program.model.variables[slot]);
   const parts: Place["path"] | undefined = accesses && [];
@@ -122,6 +122,7 @@ function assign({ slot, path, value: expr, implicit }: StatementNode<"assign">, 
   const place = { slot, key, path: parts, value };
   accesses.addAssignment({ kind: "write", ...place, old: replaced, implicit, expr, reads, lastRead });
   const after = frame.assign(slot, assigned);
+  if (shownAs !== undefined) return after.record({ kind: "name", binding: shownAs, value: replaced });
   if (implicit === undefined || variable.scope?.kind !== "named") return after;
   return after.record({ kind: "scope", slot, old: frame.value(slot) });
 }

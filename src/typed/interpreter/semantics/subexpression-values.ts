@@ -35,9 +35,18 @@ export class InformativeParts {
       const { kind } =
         expr.kind === "let" && expr.body.span.start === expr.span.start && expr.body.kind === "fold" ? expr.body : expr;
       if (REPORTED.has(kind) || also.includes(expr.kind)) this.add(expr, frame);
-      this.addWithin(evaluableParts(expr), frame, also);
+      if (isStandIn(expr, frame)) this.add(expr, frame);
+      else this.addWithin(evaluableParts(expr), frame, also);
     }
   }
+}
+
+/** See `Model.standIns`. */
+export function isStandIn(expr: Expr, { program }: Frame): boolean {
+  const { standIns = [] } = program.model;
+  return (
+    standIns.some(({ start, end }) => start === expr.span.start && end === expr.span.end) && !isAddedByLowering(expr)
+  );
 }
 
 /** True for the positions or elements of a sequence that a name ranges over. They have the text of the sequence. */

@@ -1,0 +1,227 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { completeTrace } from "../../../src/explore/complete-trace.js";
+import { executedText } from "../../../src/explore/executed-text.js";
+import { tabulate } from "../../../src/explore/tabulate.js";
+import { check, createStepper, formatSpaceTimeSvg, replay, type StepperStep } from "../../../src/index.js";
+import { formatBlocked } from "../../../src/report/blocked-steps.js";
+import { formatFinding } from "../../../src/report/findings.js";
+import { formatItf } from "../../../src/report/formats/itf.js";
+import { toTraceJson } from "../../../src/report/formats/json.js";
+import { formatCsv } from "../../../src/report/formats/table-csv.js";
+import { StateTables } from "../../../src/report/state-tables/state-tables.js";
+import { plain } from "../../../src/report/style.js";
+import { formatTraceLines } from "../../../src/report/trace.js";
+import { modelOf } from "../../support/spec.js";
+
+const HEAD = "spec S\nvar x: 0..9 = 0\n";
+
+/** Takes the steps with these indices. */
+function walk(declarations: string, choices: readonly number[]) {
+  const model = modelOf(HEAD + declarations);
+  const stepper = createStepper(model);
+  const first = present(stepper.initialStates()[0]);
+  const steps: StepperStep[] = [];
+  const ran: string[] = [];
+  let state = first;
+  for (const choice of choices) {
+    const step = present(stepper.steps(state)[choice]);
+    const texts = executedText(model, state, step).map((span) => model.source.slice(span));
+    ran.push(texts.join(" · "));
+    steps.push(step);
+    state = step.state ?? state;
+  }
+  return { model, stepper, state, steps, ran, trace: stepper.trace(first, steps) };
+}
+
+describe("a run with nested calls, a loop and a crash", () => {
+  const { model, stepper, trace, steps } = walk(
+    `var todo: set of 1..2 = {1, 2}
+    var held: 1..2 -> bool = [k in 1..2: false]
+    procedure take(var lock: bool) { wait: when not lock  lock := true }
+    procedure rpc(s: 1..2): int {
+      var tries: 0..2 = 0
+      var target: 1..2 = s
+      take(held[target])
+      ask: tries := tries + 1
+      await: var total = x
+        for k in 1..2 { total := total + tries  if k == 1 { break } }
+        x := total
+        return x
+    }
+    process P(i in 1..1) {
+      begin: for s in todo { rpc(s) }
+      again: rpc(1)
+      on crash { goto again }
+    }`,
+    [0, 0, 0, 0, 0, 0, 1, 0],
+  );
+
+  it("shows calls, and no blanks", () => {
+    expect(formatTraceLines(trace, { style: plain }).join("\n")).toMatchInlineSnapshot(`
+      "  0  initial state
+             x = 0
+             todo = {1, 2}
+             held = [1: false, 2: false]
+             P(1) at begin
+        1  P(1): begin → take.wait   calls rpc(1), calls take(held[target])
+             reads todo = {1, 2}; s := 1; rpc.target := s (1)
+        2  P(1): take.wait → rpc.ask   take returns
+             held[1] := true (was false)
+        3  P(1): rpc.ask → rpc.await
+             rpc.tries := 1
+        4  P(1): rpc.await → take.wait   rpc returns 1, calls rpc(2), calls take(held[target])
+             x := 1 (was 0); s := 2; rpc.target := s (2)
+        5  P(1): take.wait → rpc.ask   take returns
+             held[2] := true (was false)
+        6  P(1): rpc.ask → rpc.await
+             rpc.tries := 1
+        7  P(1): rpc.await → again (crash)
+        8  P(1): again → take.wait   calls rpc(1), calls take(held[target])
+             rpc.target := 1"
+    `);
+    expect(steps.map(({ changes }) => changes.join("; "))).toMatchInlineSnapshot(`
+      [
+        "calls rpc(1); calls take(held[target]); P(1).s = 1; P(1).rpc.tries = 0; P(1).rpc.target = 1",
+        "take returns; held[1]: false → true",
+        "P(1).rpc.tries: 0 → 1",
+        "rpc returns 1; calls rpc(2); calls take(held[target]); x: 0 → 1; P(1).s: 1 → 2; P(1).rpc.tries = 0; P(1).rpc.target = 2",
+        "take returns; held[2]: false → true",
+        "P(1).rpc.tries: 0 → 1",
+        "",
+        "calls rpc(1); calls take(held[target]); P(1).rpc.tries = 0; P(1).rpc.target = 1",
+      ]
+    `);
+  });
+
+  it("has a local in a table only during its call", () => {
+    expect(formatCsv(tabulate({ title: "", trace }, ["P", "P.rpc.tries"], () => model))).toMatchInlineSnapshot(`
+      "state,step,P(1),P(1).rpc.tries,note
+      1,initial state,begin,,
+      2,"P(1): begin → take.wait, calls rpc(1), calls take(held[target])",rpc[1].take.wait,0,
+      3,"P(1): take.wait → rpc.ask, take returns",rpc[1].ask,0,
+      4,P(1): rpc.ask → rpc.await,rpc[1].await,1,
+      5,"P(1): rpc.await → take.wait with total = 1, rpc returns 1, calls rpc(2), calls take(held[target])",rpc[1].take.wait,0,
+      6,"P(1): take.wait → rpc.ask, take returns",rpc[1].ask,0,
+      7,P(1): rpc.ask → rpc.await,rpc[1].await,1,
+      8,P(1): rpc.await → again (crash),again,,
+      9,"P(1): again → take.wait, calls rpc(1), calls take(held[target])",again.rpc.take.wait,0,
+      "
+    `);
+    const tables = new StateTables(trace.variables);
+    const hasLocal = trace.states.map((state, at) => {
+      const { blocks } = tables.layOut(state, trace.states[at - 1] ?? state, { room: 200 });
+      return JSON.stringify(blocks).includes("tries");
+    });
+    expect(hasLocal).toEqual([false, true, true, true, true, true, true, false, true]);
+  });
+
+  it("has internal variables in no format", () => {
+    const internal = /pending|key1|P\S*\.total|\.break/;
+    expect(trace.variables.filter(({ name }) => internal.test(name))).toHaveLength(4);
+    const texts = [
+      formatTraceLines(trace, { style: plain, full: true }).join("\n"),
+      JSON.stringify(toTraceJson(trace)),
+      formatItf({ title: "", trace }, ""),
+      formatCsv(tabulate({ title: "", trace }, [], () => model)),
+      formatSpaceTimeSvg(trace, model),
+    ];
+    for (const text of texts) expect(text).not.toMatch(internal);
+  });
+
+  it("gives the full path in JSON and for a blocked process", () => {
+    expect(toTraceJson(trace).states[8]?.step).toMatchObject({
+      to: "again.rpc.take.wait",
+      written: { to: "take.wait" },
+    });
+    expect(formatBlocked(stepper.blocked(present(trace.states[8])))[0]).toContain("P(1) at again.rpc.take.wait");
+  });
+
+  it("is replayed, also from JSON", () => {
+    expect(replay(stepper, trace)?.steps).toEqual(steps);
+    const json = toTraceJson(trace);
+    const states = json.states.map((state) => ({ ...state, values: Object.values(state.values) }));
+    expect(completeTrace({ ...json, states }, stepper)).toEqual(trace);
+  });
+});
+
+it.each([
+  [
+    `procedure f(n: int) { var t: int = 0  l says "{n} {t}": t := n + 5 }
+    process P { a: for j in 1..2 { f(j) } }`,
+    [undefined, "1 6", "2 7"],
+  ],
+  [`procedure f(n: int) { l: skip }  process P { a: x := 3  f(x) }  narration { f.l says "{n}" }`, [undefined, "3"]],
+  [`process P { a: for j in 1..2 { either says "{j}" { x := j } or { skip }  b: skip } }`, ["1", "2", undefined]],
+  [`action A says "{t + 1}" { var t = x  t := t + 2  x := t }`, ["3", "5"]],
+  [`action A { var t = 1  either says "{t}" { t := 4 } or { skip }  x := t }`, ["4"]],
+  [
+    `procedure f() { l says "{t}": var t = x + 1  x := t }  process P { a: f() }  process Q { a: f() }`,
+    [undefined, "1", undefined, "2"],
+  ],
+])("has the last values in the sentences of %s", (text, sentences) => {
+  const { steps } = walk(text, new Array(sentences.length).fill(0));
+  expect(steps.map(({ step }) => step.says)).toEqual(sentences);
+});
+
+it("marks the text that ran, across calls and loops", () => {
+  const { ran } = walk(
+    `procedure f(): bool {
+      var n: int = 0
+      while true { skip  l: n := n + 1  if n < 2 { continue }  break }
+      return n > 1
+    }
+    process P {
+      a: for j in 1..1 { let r = f()  if not r { break }  skip }
+      b: for k in 1..2 { if k == 3 { break }  if k == 1 { continue }  var t = k  x := t }
+    }`,
+    [0, 0, 0, 0],
+  );
+  expect(ran).toMatchInlineSnapshot(`
+    [
+      "a: · let r = f() · for j in 1..1 · var n: int = 0 · while true · skip",
+      "l: · n := n + 1 · if n < 2 · continue · while true · skip",
+      "l: · n := n + 1 · if n < 2 · break · return n > 1 · for j in 1..1 · let r = f() · if not r · skip",
+      "b: · for k in 1..2 · if k == 3 · if k == 1 · continue · var t = k · x := t",
+    ]
+  `);
+});
+
+it("explains with the values of parameters", () => {
+  const { stepper, state } = walk(
+    `procedure f(n: int, isOn: bool) { l: when isOn and x > n }
+    process P { a: f(1 + 2, 1 < 2 or false) }
+    invariant I: P.f.n != 3 or not P.f.isOn`,
+    [0],
+  );
+  expect(formatBlocked(stepper.blocked(state))[0]).toMatch(/— x > n is false, x is 0, n is 3$/);
+  expect(stepper.claims(state)[0]?.why?.parts).toEqual([
+    { text: "P.f.n != 3", value: false },
+    { text: "P.f.n", value: 3 },
+    { text: "P.f.isOn", value: true },
+  ]);
+});
+
+it("reports a written label once, and only if no call takes it", async () => {
+  const model = modelOf(`${HEAD}
+    procedure f(n: int) {
+      l: if x == 7 { never: skip }
+      m: if n == 2 { second: var t = 1  x := t }
+      o: if x == 8 { x := 0 }
+    }
+    procedure idle() { w: either { goto w } or { skip } }
+    procedure unused() { u: skip }
+    fair process P { a: f(1)  f(2)  idle()  idle() }
+    fair process Q { var k: int = 0  a: for j in {1, 3} { f(1) }  idle()  if k == 1 { k := 2 } }
+    invariant I: x < 5`);
+  const { findings, notes = [] } = await check(model, { engine: "reference" });
+  expect([...findings.map(formatFinding), ...notes.map(({ message }) => message)]).toMatchInlineSnapshot(`
+    [
+      "label f.never is never reached",
+      "no process calls the procedure unused",
+      "a branch of P.idle.w only stutters, so fairness still forces another branch; to let the process stay for ever, write \`goto done\` there, or make it fair only by \`fairness weak: P when not P at idle.w\`",
+      "f.o never takes the branch \`if x == 8\`",
+      "Q never takes the branch \`if k == 1\`",
+    ]
+  `);
+});
