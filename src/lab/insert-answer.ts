@@ -117,7 +117,7 @@ function withoutClashes(lab: Lab, { source, written, helpers }: TakenAnswer): La
   const hidden = new Set(lab.hidden.flatMap(namesOf).flatMap(({ text }) => (words.has(text) ? [text] : [])));
   if (hidden.size === 0 && declared.size === 0) return lab;
   const occurrences = occurrencesIn(lab.resolved).flatMap(({ span, named }) => {
-    const owner = named.kind === "label" ? named.process.declaration : named.kind === "local" && named.process;
+    const owner = named.kind === "label" ? named.routine.declaration : named.kind === "local" && named.process;
     const isBound = declared.has(named.name) && (named.kind === "binding" || lab.hidden.some((d) => d === owner));
     return isBound || (hidden.has(named.name) && lab.resolved.globals.get(named.name) === named) ? [span] : [];
   });

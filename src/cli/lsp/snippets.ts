@@ -29,6 +29,7 @@ const SNIPPETS: readonly (readonly [label: string, description: string, ...lines
   ["def", "A name for an expression", "def ‹isReady›(‹i›: ‹Proc›) = ‹true›"],
   ["action", "One step", "action ‹Name›(‹i› in ‹Proc›) {", "  when ‹true›", "  ‹skip›", "}"],
   ["process", "Steps from label to label", "process ‹P›(‹i› in ‹Proc›) {", "  ‹start›: ‹skip›", "}"],
+  ["procedure", "Steps that a process can call", "procedure ‹work›(‹i›: ‹Proc›) {", "  ‹begin›: ‹skip›", "}"],
   ["invariant", "True in every state", "invariant ‹Name›: ‹true›"],
   [
     "mutex",

@@ -1,10 +1,12 @@
 import type { Span } from "../../base/source.js";
+import type { Control } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
-import { blocksOf, expressionsIn, namesIn, patternsBoundBy, patternsOf, statementsIn } from "../syntax/visit.js";
+import { blocksOf, expressionsIn, localsOf, namesIn, patternsBoundBy, patternsOf, statementsIn } from "../syntax/visit.js";
 
 /** Returns the names that are bound at an offset: parameters, locals, and those of `let`, binders and patterns. */
-export function boundAt(d: ast.Declaration, offset: number): readonly string[] {
-  const names = [...parametersOf(d), ...("body" in d && "statements" in d.body ? inBlock(d.body, offset) : [])];
+export function boundAt(d: ast.Declaration, offset: number, control: Control): readonly string[] {
+  const inBody = "body" in d && "statements" in d.body ? inBlock(d.body, offset, control) : [];
+  const names = [...parametersOf(d), ...inBody];
   for (const e of expressionsIn(d)) {
     if (!hasOffset(e.span, offset)) continue;
     if (e.kind === "fold") names.push(e.accumulator.text);
@@ -24,6 +26,8 @@ function parametersOf(d: ast.Declaration): readonly string[] {
     case "def":
     case "macro":
       return d.parameters.flatMap(({ name, pattern }) => (pattern === undefined ? [name.text] : textsIn([pattern])));
+    case "procedure":
+      return [...d.parameters, ...localsOf(d)].map(({ name }) => name.text);
     case "action":
     case "show":
       return textsIn(d.parameters.flatMap(({ patterns }) => patterns));
@@ -38,32 +42,33 @@ function parametersOf(d: ast.Declaration): readonly string[] {
   }
 }
 
-/** A label ends the step, and with it what the statements before it bind. */
-function inBlock({ statements }: ast.Block, offset: number): readonly string[] {
-  let names: readonly string[] = [];
+/** A label or a call ends the step, and with it what the statements before it bind. */
+function inBlock({ statements }: ast.Block, offset: number, control: Control): readonly string[] {
+  let names: string[] = [];
   for (const s of statements) {
     if (s.span.start >= offset) break;
-    if (s.kind === "label" || s.kind === "crash") names = [];
-    if (!hasOffset(s.span, offset))
-      names = s.kind === "let" || s.kind === "receive" ? [...names, ...textsIn([s.pattern])] : names;
-    else names = [...names, ...inStatement(s, offset)];
+    const isAround = hasOffset(s.span, offset);
+    if (s.kind === "label" || s.kind === "crash" || (!isAround && control.calls.has(s))) names = [];
+    if (isAround) names.push(...inStatement(s, offset, control));
+    else if (s.kind === "var") names.push(s.name.text);
+    else if (s.kind === "let" || s.kind === "receive") names.push(...textsIn([s.pattern]));
   }
   return names;
 }
 
-function inStatement(s: ast.Statement, offset: number): readonly string[] {
+function inStatement(s: ast.Statement, offset: number, control: Control): readonly string[] {
   switch (s.kind) {
     case "pick":
     case "for":
-      return [...textsIn(s.binders.flatMap(({ patterns }) => patterns)), ...inBlock(s.body, offset)];
+      return [...textsIn(s.binders.flatMap(({ patterns }) => patterns)), ...inBlock(s.body, offset, control)];
     case "while":
-      return inBlock(s.body, offset);
+      return inBlock(s.body, offset, control);
     case "match": {
       const arms = s.arms.filter(({ span }) => hasOffset(span, offset));
-      return arms.flatMap(({ pattern, body }) => [...textsIn([pattern]), ...inBlock(body, offset)]);
+      return arms.flatMap(({ pattern, body }) => [...textsIn([pattern]), ...inBlock(body, offset, control)]);
     }
     default:
-      return blocksOf(s).flatMap((block) => (hasOffset(block.span, offset) ? inBlock(block, offset) : []));
+      return blocksOf(s).flatMap((block) => (hasOffset(block.span, offset) ? inBlock(block, offset, control) : []));
   }
 }
 

@@ -3,7 +3,7 @@ import { findOpenBracket, nestingOf, type Token } from "../syntax/tokens.js";
 /** After these words and signs, an expression or a declaration goes on. */
 export const OPEN: ReadonlySet<string> = new Set([
   ..."=:,([{|<>+*\\-",
-  ...[":=", "==", "!=", "<=", ">=", "=>", "<=>", "~>", "->", "..", "++"],
+  ...[":=", "+=", "-=", "==", "!=", "<=", ">=", "=>", "<=>", "~>", "->", "..", "++"],
   ...["and", "or", "not", "in", "union", "intersect", "div", "mod", "then", "else", "if", "when", "until", "always"],
   ...["eventually", "of", "for", "weak", "strong", "fair", "strongly"],
 ]);
@@ -12,7 +12,7 @@ export const OPEN: ReadonlySet<string> = new Set([
 const BEFORE_VALUE: ReadonlySet<string> = new Set(["send", "receive", "let", "assert"]);
 
 /** Declarations whose braces can hold statements. */
-const WITH_BLOCK: ReadonlySet<string> = new Set(["action", "process", "init", "def"]);
+const WITH_BLOCK: ReadonlySet<string> = new Set(["action", "process", "procedure", "init", "def"]);
 
 /** What the innermost open bracket holds. */
 export type Bracket =
@@ -44,6 +44,7 @@ function isBlockStart(tokens: readonly Token[], index: number, declaration: stri
   const around = outer < 0 ? "other" : bracketAt(tokens, outer, declaration);
   // `match m { Ask(p): { … } }`
   if (head === ":") return around === "arms";
+  if (head === "return" && declaration === "procedure") return false;
   return ["either", "or", "else"].includes(head) ? around === "block" : !(OPEN.has(head) || BEFORE_VALUE.has(head));
 }
 
@@ -112,7 +113,7 @@ export function closersOf(tokens: readonly Token[]): string {
       if (text !== "for" || isStatement) open.push(openConstruct(text, isStatement));
     }
   }
-  const block = { action: " { skip }", process: " { zzz8: skip }" }[declaration];
+  const block = { action: " { skip }", process: " { zzz8: skip }", procedure: " { zzz8: skip }" }[declaration];
   return `${open
     .map(({ missing }) => missing)
     .toReversed()

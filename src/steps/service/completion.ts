@@ -1,11 +1,11 @@
 import type { CompletionItem } from "../../base/editor/protocol.js";
 import { builtins, hidesBuiltin } from "../names/builtin-names.js";
-import { type AnySymbol, type ProcessSymbol, processNamedBy, type ResolvedSpec } from "../names/symbols.js";
+import { type AnySymbol, type ProcedureSymbol, type ResolvedSpec, type Routine } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { isReserved } from "../syntax/errors.js";
 import { branchNamesOf } from "../syntax/narration.js";
 import type { Token } from "../syntax/tokens.js";
-import { blocksOf, expressionsIn, statementsIn, variantsIn } from "../syntax/visit.js";
+import { expressionsIn, statementsIn, variantsIn } from "../syntax/visit.js";
 import type { Type } from "../typing/typed-spec.js";
 import { boundAt, boundIn } from "./bindings.js";
 import { closersOf } from "./brackets.js";
@@ -16,6 +16,8 @@ import { docOf, kindText } from "./hover.js";
 import { aliasBefore, visibleNames } from "./imports.js";
 import { findCondition, isNarration } from "./narration.js";
 import { NAME_KINDS } from "./occurrences.js";
+import { membersAfter, pathPartsAfter } from "./path-completion.js";
+import { statementKeywordsAt } from "./statement-keywords.js";
 import { withoutConditions } from "./sentences.js";
 
 /** Values of `CompletionItemKind` in the protocol. */
@@ -23,8 +25,7 @@ const KIND = { function: 3, field: 5, variable: 6, class: 7, keyword: 14, enumMe
 
 const DECLARATIONS =
   "const assume type var init def action fair process channel fairness invariant inductive step property reachable " +
-  "always done constraint show refines model import narration";
-const STATEMENTS = "when if either pick for while match let goto skip assert send receive";
+  "always done constraint show refines model import narration procedure";
 const EXPRESSIONS =
   "not forall exists if let match fold the enabled taken true false none always eventually and or in union intersect " +
   "subset div mod with until at";
@@ -93,7 +94,8 @@ function itemsFor(document: SpecDocument, start: number, end: number): readonly 
 function fillers(expected: Expected): readonly string[] {
   if (expected === "updated field" || (typeof expected === "object" && "fieldBeside" in expected)) return [": 0"];
   if (expected === "mapped name" || (typeof expected === "object" && "mapped" in expected)) return ["", " = 0"];
-  return expected === "field" ? ["", " := 0"] : [""];
+  const mayBeTarget = expected === "field" || (typeof expected === "string" && expected.endsWith("statement"));
+  return mayBeTarget ? ["", " := 0"] : [""];
 }
 
 function hasTree({ parsed }: Analysis, offset: number): boolean {
@@ -157,7 +159,7 @@ class Completion {
   items(expected: Expected): readonly CompletionItem[] {
     if (typeof expected === "object") {
       if ("words" in expected) return keywords(expected.words);
-      if ("labelOf" in expected) return this.#labels(this.#process(expected.labelOf));
+      if ("labelOf" in expected) return this.#pathParts(expected.labelOf, expected.path);
       if ("stepOf" in expected) return this.#narratable(expected.stepOf);
       if ("fieldBeside" in expected) return this.#recordFields(expected.fieldBeside);
       const process = this.#abstract()?.globals.get(expected.of);
@@ -188,13 +190,11 @@ class Completion {
       case "step":
         return this.#symbols("action", "process");
       case "step or clause":
-        return [...this.items("step"), ...keywords("says marks by else")];
+        return [...this.items("step"), ...this.#symbols("procedure"), ...keywords("says marks by else")];
       case "step or operator":
         return [...this.items("step"), ...(this.analysis.resolved.globals.has("taken") ? this.items("operator") : [])];
-      case "label of this process": {
-        const around = this.#declaration();
-        return this.#labels(around?.kind === "process" ? this.analysis.resolved.processes.get(around) : undefined);
-      }
+      case "label of this body":
+        return this.#labels(this.#routine());
       case "field":
       case "updated field":
         return this.#fields();
@@ -206,16 +206,14 @@ class Completion {
         return keywords(OPERATORS);
       case "operator or statement":
         return [...keywords(OPERATORS), ...this.items("statement")];
-      case "local or statement":
-        return [...keywords("var"), ...this.items("statement")];
       case "branch or statement":
         return [...keywords("else or"), ...this.items("statement")];
       case "statement":
         return [
           ...this.#bound(boundAt),
           ...this.#symbols("variable", "macro"),
-          ...keywords(STATEMENTS),
-          ...this.#crash(),
+          ...this.#callable().map(itemOf),
+          ...statementKeywordsAt(this.#declaration(), this.start).map((label) => ({ label, kind: KIND.keyword })),
         ];
       case "element":
         return [...this.items("expression"), ...this.#recordFields([])];
@@ -225,6 +223,7 @@ class Completion {
           ...this.#bound(boundAt),
           ...(expected === "sentence" ? this.#bound(boundIn, this.#narrated()) : []),
           ...this.#symbols("variable", "const", "variant", "definition", "type", "channel", "process"),
+          ...this.#callsWithResult(),
           ...[...builtins.keys()]
             .filter((name) => !hidesBuiltin(this.analysis.resolved.globals.get(name)))
             .map((name) => itemOf({ kind: "builtin", name })),
@@ -250,52 +249,66 @@ class Completion {
     return this.analysis.parsed.spec.declarations.findLast(({ span }) => span.start <= this.start);
   }
 
-  /** The action or process that the entry of a `narration` around the place describes. */
+  /** The declaration that the entry of a `narration` around the place describes. */
   #narrated(): ast.Declaration | undefined {
     const around = this.#declaration();
     const steps = around?.kind === "narration" ? around.steps : [];
     const owner = steps.findLast(({ span }) => span.start <= this.start)?.owner;
     const symbol = owner && this.analysis.resolved.symbolOf.get(owner);
-    return symbol?.kind === "action" || symbol?.kind === "process" ? symbol.declaration : undefined;
+    return symbol !== undefined && (symbol.kind === "action" || "labels" in symbol) ? symbol.declaration : undefined;
   }
 
   #bound(names: typeof boundAt, around = this.#declaration()): readonly CompletionItem[] {
-    return [...new Set([...this.written, ...(around === undefined ? [] : names(around, this.start))])]
+    const bound = around === undefined ? [] : names(around, this.start, this.analysis.resolved);
+    return [...new Set([...this.written, ...bound])]
       .filter((name) => name !== PLACEHOLDER && !this.analysis.resolved.globals.has(name))
       .map((label) => ({ label, kind: KIND.variable, detail: "a name of this declaration" }));
   }
 
-  #process(name: string): ProcessSymbol | undefined {
-    const symbol = this.analysis.resolved.globals.get(name);
-    return symbol?.kind === "process" ? symbol : undefined;
+  /** The process or procedure around the place. */
+  #routine(): Routine | undefined {
+    const around = this.#declaration();
+    const symbol = around && "name" in around ? this.analysis.resolved.globals.get(around.name.text) : undefined;
+    return symbol && "labels" in symbol && symbol.kind === around?.kind ? symbol : undefined;
   }
 
-  #labels(process: ProcessSymbol | undefined): readonly CompletionItem[] {
-    const names = process?.labels.map(({ text }) => text).filter((name) => name !== PLACEHOLDER) ?? [];
-    return [...new Set([...names, "done"])].map((label) => ({ label, kind: KIND.constant, detail: "a label" }));
+  #callable(): readonly ProcedureSymbol[] {
+    const caller = this.#routine();
+    const procedures = visibleNames(this.analysis.resolved).filter((symbol) => symbol.kind === "procedure");
+    return caller === undefined ? [] : procedures.filter((procedure) => procedure !== caller);
+  }
+
+  /** A call is the whole value of its statement. */
+  #callsWithResult(): readonly CompletionItem[] {
+    const before = this.analysis.parsed.tokens.findLast(({ span }) => span.start < this.start);
+    const procedures = [":=", "=", "return"].includes(before?.text ?? "") ? this.#callable() : [];
+    return procedures.filter(({ declaration }) => declaration.result !== undefined).map(itemOf);
+  }
+
+  #pathParts(name: string, path: string): readonly CompletionItem[] {
+    const process = this.analysis.resolved.globals.get(name);
+    if (process?.kind !== "process") return this.#labels(undefined);
+    const { labels, procedures } = pathPartsAfter(path, process);
+    return [...labels.map(labelItem), ...procedures.map(itemOf)];
+  }
+
+  #labels(routine: Routine | undefined): readonly CompletionItem[] {
+    const names = routine?.labels.map(({ text }) => text).filter((name) => name !== PLACEHOLDER) ?? [];
+    return [...new Set(routine?.kind === "procedure" ? names : [...names, "done"])].map(labelItem);
   }
 
   /** The labels and branches that can follow the dot in an entry of a `narration`. */
   #narratable(owner: string): readonly CompletionItem[] {
     const symbol = this.analysis.resolved.globals.get(owner);
-    if (symbol?.kind !== "action" && symbol?.kind !== "process") return [];
+    if (symbol?.kind !== "action" && symbol?.kind !== "process" && symbol?.kind !== "procedure") return [];
     const names = statementsIn(symbol.declaration.body).flatMap(branchNamesOf);
-    const labels = symbol.kind === "process" ? this.#labels(symbol) : [];
+    const labels = symbol.kind === "action" ? [] : this.#labels(symbol);
     const branches = new Set(names.map(({ text }) => text));
     for (const { label } of labels) branches.delete(label);
     return [...labels, ...[...branches].map((label) => ({ label, kind: KIND.constant, detail: "a branch" }))];
   }
 
-  /** `on crash`, directly in a process that has none. */
-  #crash(): readonly CompletionItem[] {
-    const around = this.#declaration();
-    const isInTheWay = (s: ast.Statement): boolean =>
-      s.kind === "crash" || blocksOf(s).some(({ span }) => span.start < this.start && this.start < span.end);
-    if (around?.kind !== "process" || around.body.statements.some(isInTheWay)) return [];
-    return [{ label: "on crash", kind: KIND.keyword }];
-  }
-
-  /** The locals of a process, or the fields of a record or of every variant. */
+  /** The members of a process or a procedure, or the fields of a record or of every variant. */
   #fields(): readonly CompletionItem[] {
     let target: ast.Expr | undefined;
     const isHere = ({ span }: ast.Name): boolean => span.start === this.start;
@@ -304,8 +317,8 @@ class Completion {
       if (e.kind === "with" && e.updates.some((each) => each.kind === "field" && isHere(each.name))) target = e.target;
     }
     if (target === undefined) return [];
-    const process = processNamedBy(target, this.analysis.resolved);
-    if (process !== undefined) return process.locals.map(itemOf);
+    const members = membersAfter(target, this.analysis.resolved);
+    if (members !== undefined) return members.map(itemOf);
     const type = this.analysis.typed.typeOf.get(target);
     return (type === undefined ? [] : fieldsOf(type)).map(fieldItem);
   }
@@ -323,6 +336,10 @@ class Completion {
 function mappedNames(abstract: ResolvedSpec | undefined): readonly CompletionItem[] {
   const parts = [...(abstract?.globals.values() ?? [])];
   return parts.filter(({ kind }) => ["variable", "channel", "process"].includes(kind)).map(itemOf);
+}
+
+function labelItem(label: string): CompletionItem {
+  return { label, kind: KIND.constant, detail: "a label" };
 }
 
 function fieldItem(label: string): CompletionItem {

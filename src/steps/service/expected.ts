@@ -11,8 +11,6 @@ export type Expected =
   | "operator or declaration"
   | "initial value"
   | "statement"
-  /** A statement, or a local variable of the process. */
-  | "local or statement"
   /** After `}`, an `if` or `either` can go on. */
   | "branch or statement"
   | "expression"
@@ -27,7 +25,7 @@ export type Expected =
   | "type"
   | "field"
   | "updated field"
-  | "label of this process"
+  | "label of this body"
   | "claim"
   | "constraint"
   | "constant"
@@ -42,7 +40,8 @@ export type Expected =
   /** The left side of a mapping in a `refines`. */
   | "mapped name"
   | { readonly words: string }
-  | { readonly labelOf: string }
+  /** `path`: the parts after `at` that are written, such as `rpc[2].` */
+  | { readonly labelOf: string; readonly path: string }
   /** A label or a branch, in an entry of a `narration`. */
   | { readonly stepOf: string }
   /** A field of a record that has these fields already. */
@@ -75,15 +74,18 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   if (kind === "narration") return isFirst || last === "{" ? "step or clause" : { words: "says marks by if else" };
   const bracket = open < 0 ? "other" : bracketAt(before, open, kind);
   if (kind === "refines" && bracket === "mappings") return expectedInMapping(before.slice(open + 1));
+  const place = expectedAfterAt(before);
+  if (place !== undefined) return place;
+  if (kind === "procedure" && before.length === 1) return "new name";
+  if (kind === "procedure" && open === 2 && (last === "(" || last === ",")) return { words: "var" };
   if (last === "." && before.at(-1)?.span.end === start) return "field";
   if (NAMING.has(last) && (open < 0 || last === "var")) return "new name";
   const isInBody = before[open]?.text === "{" && !OPEN.has(before[open - 1]?.text ?? "");
   if (kind === "model" && (open < 0 || isInBody)) return expectedInModel(before, open < 0);
   if (kind === "channel" && open < 0 && last === ",") return { words: "fifo lossy duplicating max" };
   if (["seq", "set", "subset"].includes(last)) return { words: "of" };
-  if (last === "goto") return "label of this process";
-  const process = processBeforeAt(before);
-  if (process !== undefined) return { labelOf: process };
+  if (last === "goto") return "label of this body";
+  if (last === "return" && kind === "procedure" && !isFirst) return "expression";
   if (last === "enabled" || (kind === "fairness" && open < 0 && [":", "or"].includes(last))) return "step";
   if (last === "taken" && !isFirst && MAY_USE_TAKEN.includes(kind) && !NAMING.has(before.at(-2)?.text ?? ""))
     return "step or operator";
@@ -95,10 +97,11 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   const isNext = isFirst && !OPEN.has(last);
   if (bracket === "block" && last === "}" && isBlockEnd(before, kind)) return "branch or statement";
   if (bracket === "block" && (["{", ";", "skip"].includes(last) || isNext || isLabel(before, source)))
-    return kind === "process" && !hasLabel(before, source) ? "local or statement" : "statement";
+    return "statement";
   if (!isNext && isValueEnd(before.at(-1))) return bracket === "block" ? "operator or statement" : "operator";
   const binder = before.findLast(({ text }) => text === "var" || text === "let" || text === "fold");
-  return last === "=" && binder?.text === "var" ? "initial value" : "expression";
+  const isState = kind === "var" || (kind === "process" && !hasLabel(before, source));
+  return last === "=" && binder?.text === "var" && isState ? "initial value" : "expression";
 }
 
 /** Returns what can stand in the braces of a sentence, after a part of an expression. */
@@ -135,8 +138,8 @@ function expectedInMapping(tokens: readonly Token[]): Expected {
   if (mapping.length === 0) return "mapped name";
   if (equals < 0) return last === "." ? { mapped: "local", of } : { words: "at" };
   if (mapping[equals - 1] === "at" && ["=", "then", "else"].includes(last)) return { mapped: "label", of };
-  const process = processBeforeAt(tokens);
-  if (process !== undefined) return { labelOf: process };
+  const place = expectedAfterAt(tokens);
+  if (place !== undefined) return place;
   if (last === ".") return "field";
   return isValueEnd(tokens.at(-1)) ? "operator" : "expression";
 }
@@ -164,17 +167,19 @@ function isBlockEnd(before: readonly Token[], declaration: string): boolean {
   return ["block", "arms"].includes(bracketAt(before, opener, declaration));
 }
 
-/** Returns the name of the process in `P at`, `P(i) at {A,`. */
-function processBeforeAt(before: readonly Token[]): string | undefined {
-  let index = before.length - 1;
-  if (before[index]?.text !== "at") {
-    while (before[index]?.kind === "word" || before[index]?.text === ",") index -= 1;
-    if (before[index]?.text !== "{") return undefined;
-    index -= 1;
-  }
-  if (before[index]?.text !== "at") return undefined;
+/** Matches the words and signs after `at`, each with a space behind it. Its group has the unfinished path. */
+const AFTER_AT = /^(?:\{ (?:[^{}]*, )?)?((?:\S+ (?:\[ \d+ \] )?\. )*)$/;
+
+/** Returns what follows `P at`, `P(i) not at {A,` or `P at rpc[2].` */
+function expectedAfterAt(before: readonly Token[]): Expected | undefined {
+  const at = before.findLastIndex(({ text }) => text === "at");
+  if (at < 1 || before[at - 1]?.text === ".") return undefined;
+  const after = before.slice(at + 1).map(({ text }) => `${text} `);
+  const path = AFTER_AT.exec(after.join(""))?.[1]?.replaceAll(" ", "");
+  const index = before[at - 1]?.text === "not" ? at - 1 : at;
   const end = before[index - 1]?.text === ")" ? findOpenBracket(before.slice(0, index - 1)) : index;
-  return before[end - 1]?.text;
+  const labelOf = before[end - 1]?.text;
+  return path === undefined || labelOf === undefined ? undefined : { labelOf, path };
 }
 
 function isMailbox(before: readonly Token[]): boolean {
@@ -187,10 +192,12 @@ function isMailbox(before: readonly Token[]): boolean {
 
 /** True after `:` in a declaration with a type, and after the words and signs of types. */
 function isType(before: readonly Token[], kind: string): boolean {
-  const start = before.findLastIndex(({ text }) => ["var", "const", "def", "channel", "type"].includes(text));
+  const word = before.findLastIndex(({ text }) => ["var", "const", "def", "channel", "type"].includes(text));
+  const start = kind === "procedure" ? Math.max(word, 0) : word;
   const part = before.slice(Math.max(start, 0)).map(({ text }) => text);
   if (start < 0 || (kind !== "type" && part.some((text) => text === "=" || text === "in"))) return false;
   if (part[0] === "def" && part.includes("{")) return false;
+  if (part.some((_, index) => bracketAt(before, start + index, kind) === "block")) return false;
   return [":", "of", "->"].includes(part.at(-1) ?? "") || (kind === "type" && ["=", "("].includes(part.at(-1) ?? ""));
 }
 

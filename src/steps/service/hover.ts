@@ -33,12 +33,14 @@ export function hoverAt(analysis: Analysis, offset: number): Hover | undefined {
 }
 
 export function kindText(named: Named): string {
-  if (named.kind === "label") return `a label of \`${named.process.name}\``;
+  if (named.kind === "label") return `a label of \`${named.routine.name}\``;
   if (named.kind === "branch") return "the name of a branch: traces show it, and it changes no verdict";
   if (named.kind === "field") return "a field";
   if (named.kind === "alias") return "the alias of an import";
   if (named.kind === "binding" && isVarParameter(named))
     return "a `var` parameter: it stands for the variable that is passed";
+  if (named.kind === "binding" && named.isVar)
+    return named.isLasting ? "a local variable: it lasts for one call" : "a temporary: it ends with its block or step";
   return named.kind === "binding" ? "a bound name" : describeKind(named);
 }
 
@@ -65,6 +67,7 @@ export function headOf(analysis: Analysis, named: Named): string {
     case "definition":
       return signatureOf(analysis, named).text;
     case "macro":
+    case "procedure":
     case "action":
     case "process":
       return text({ start: named.declaration.span.start, end: named.declaration.body.span.start }).replace(
@@ -120,7 +123,7 @@ export function declaringFile(resolved: ResolvedSpec, named: Named): { table: So
 /** Returns the spec that declares a name, if a `refines` reads it from another file. */
 function abstractOf({ abstracts }: ResolvedSpec, named: Named): ResolvedSpec | undefined {
   if (named.kind === "local") return [...abstracts.values()].find(({ processes }) => processes.has(named.process));
-  const global = named.kind === "label" ? named.process : named;
+  const global = named.kind === "label" ? named.routine : named;
   return [...abstracts.values()].find(({ globals }) => globals.get(global.name) === global);
 }
 

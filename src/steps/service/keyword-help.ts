@@ -6,17 +6,21 @@ import { isKeyword } from "./semantic-tokens.js";
 /** Words, and one line of help for them. Two words stand for either of them, if they stand together. */
 const HELP: readonly (readonly [words: string, help: string])[] = [
   ["spec", "`spec Name` begins a spec. One file is one spec."],
-  ["import", '`import "a.steps"` adds the constants, types, definitions and macros of another file.'],
+  ["import", '`import "a.steps"` adds the constants, types, definitions, macros and procedures of another file.'],
   ["as", '`import "a.steps" as Q` adds the names of the file as `Q.name`.'],
   ["const", "`const N = 3` declares a constant. A model or `--const` can give it another value."],
   ["assume", "`assume p` is a condition on constants. It is checked before the search."],
   ["type", "`type T = …` names a type. The name of a finite type is also the set of its values."],
-  ["var", "`var x: T = e` declares a part of the state. `def M(var a) { … }` can assign its argument."],
+  ["var", "`var x: T = e` declares a part of the state, or a temporary in a step. A `var` parameter can be assigned."],
   ["any", "`var x: T = any` gives one initial state for each value of T."],
   ["init", "`init { … }` runs on the initial values. Each branch gives one initial state."],
   ["def", "`def f(x) = e` names an expression, which may call `f` again. `def M(x) { … }` names statements."],
   ["action", "`action A(p in S) { … }` is one atomic step for each p. It is enabled if it can run to its end."],
   ["process", "`process P(p in S) { … }` is one process for each p. A step runs from one label to the next."],
+  ["procedure", "`procedure f(a: T): R { … }` has steps of its own. They belong to the process that calls it."],
+  ["return", "`return` ends the call, and `return e` gives its result. The step runs on to the caller's next label."],
+  ["break", "`break` leaves the innermost loop. The step runs on to the next label."],
+  ["continue", "`continue` skips the rest of this iteration of the innermost loop."],
   ["fair, weak", "Weak fairness: a step that stays enabled is eventually taken."],
   ["strongly, strong, strongly fair", "Strong fairness: a step that is enabled infinitely often is eventually taken."],
   ["fairness", "`fairness weak: A or B` declares fairness for a group of steps."],
@@ -61,7 +65,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["done when", "`done when p`: the system may stop where p is true. That is not a deadlock."],
   ["done", "A process is at `done` after its last statement."],
   ["when", "`when p`: the step is enabled only if p is true here. After `x in S`, it selects the elements with p."],
-  ["assert", "`assert p` claims that p is true here."],
+  ["assert", '`assert p` claims that p is true here. `assert p says "…"` adds a sentence for its failure.'],
   ["skip", "`skip` does nothing."],
   ["either", "`either { … } or { … }` gives one step for each branch. A branch can have a name: `or timeout { … }`."],
   [
@@ -69,7 +73,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
     "`on crash { … goto L }` lets the process crash at each label, but not at `done`. Unassigned values stay.",
   ],
   ["pick", "`pick x in S { … }` gives one step for each element. If S is empty, the step is not enabled."],
-  ["for", "`for x in S` ranges over a set or a sequence, in order. A `for` statement runs within one step."],
+  ["for", "`for x in S` ranges over a set or a sequence, in order. Without labels or calls, it runs within one step."],
   ["while", "`while p { … }` repeats while p is true. Each iteration must reach a label."],
   ["goto", "`goto L` ends the step. The process continues at the label L."],
   ["send, to", "`send m to c[k]` adds a message to a mailbox."],
@@ -83,7 +87,8 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["fold", "`fold t = 0 for x in S: t + x` computes a new t for each element, in order."],
   ["enabled", "`enabled A(p, _)` is true if a step of A with this p is enabled."],
   ["taken", "`taken A(p, _)` is true of a step that changes the state as a step of A with this p does."],
-  ["at", "`P(i) at L` is true if the next step of the process begins at the label L."],
+  ["at", "`P(i) at L` is true if the next step of the process begins at the label L, or within the procedure L."],
+  ["not at", "`P(i) not at L` is true if `P(i) at L` is false."],
   ["always", "`always f`: f is true now and in every later state."],
   ["eventually", "`eventually f`: f is true now or in some later state."],
   ["until", "`f until g`: g is eventually true, and f is true in every state before that."],
@@ -122,10 +127,11 @@ export function orderHelpAt({ parsed: { tokens }, source }: Analysis, offset: nu
 }
 
 /** Returns one line of help for the keyword at an offset. */
-export function keywordHelpAt({ parsed: { tokens }, source }: Analysis, offset: number): Hover | undefined {
+export function keywordHelpAt({ parsed, source }: Analysis, offset: number): Hover | undefined {
+  const { tokens } = parsed;
   const at = tokens.findIndex(({ kind, span }) => kind === "word" && span.start <= offset && offset <= span.end);
   const token = tokens[at];
-  if (token === undefined || !isKeyword(tokens, at)) return undefined;
+  if (token === undefined || !isKeyword(parsed, at)) return undefined;
   const neighbour = (index: number): string | undefined => {
     const other = tokens[index];
     return other && source.lineOf(other.span.start) === source.lineOf(token.span.start) ? other.text : undefined;

@@ -1,10 +1,12 @@
 import type { Source, Span } from "../../base/source.js";
+import { followWrittenPath } from "../names/label-paths.js";
 import {
   type AnySymbol,
   declarationSpan,
   type ProcessSymbol,
   processNamedBy,
   type ResolvedSpec,
+  type Routine,
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { branchNamesOf, narratedSteps } from "../syntax/narration.js";
@@ -12,15 +14,15 @@ import { declarationsOf, expressionsIn, mappedLabels, statementsIn, variantsIn }
 import type { Type, TypedSpec } from "../typing/typed-spec.js";
 import { isOwn } from "./imports.js";
 
-/** A label of a process. There is one object for each. */
+/** A label of a process or a procedure. There is one object for each. */
 export interface LabelSymbol {
   readonly kind: "label";
   readonly name: string;
-  readonly process: ProcessSymbol;
+  readonly routine: Routine;
   readonly declaration: { readonly name: ast.Name };
 }
 
-/** The branches of one name in an action or a process. */
+/** The branches of one name in an action, a process or a procedure. */
 export interface BranchSymbol {
   readonly kind: "branch";
   readonly name: string;
@@ -69,13 +71,13 @@ export interface Occurrence {
 /** Returns the occurrences of all names in a spec's own text, in its order. `Q.x` is two: the alias and the name. */
 export function occurrencesIn(resolved: ResolvedSpec): readonly Occurrence[] {
   const { source } = resolved;
+  const aliases = aliasesIn(resolved);
   const all = [
     ...usesIn(resolved),
     ...declarationsIn(resolved),
-    ...new LabelOccurrences(resolved).occurrences,
+    ...new LabelOccurrences(resolved, aliases).occurrences,
     ...branchesIn(resolved),
   ];
-  const aliases = aliasesIn(resolved);
   const own = all.filter(({ span }) => isOwn(span, source));
   const found = aliases.length === 0 ? own : [...aliases, ...own.flatMap((each) => splitAtDot(each, aliases, source))];
   return found.toSorted((left, right) => left.span.start - right.span.start);
@@ -83,7 +85,7 @@ export function occurrencesIn(resolved: ResolvedSpec): readonly Occurrence[] {
 
 function branchesIn({ globals, spec, symbolOf }: ResolvedSpec): readonly Occurrence[] {
   return [...globals.values()].flatMap((owner) => {
-    if (owner.kind !== "action" && owner.kind !== "process") return [];
+    if (owner.kind !== "action" && owner.kind !== "process" && owner.kind !== "procedure") return [];
     const written = statementsIn(owner.declaration.body).flatMap((s) => (s.kind === "either" ? branchNamesOf(s) : []));
     const symbols = new Map<string, BranchSymbol>(
       written.toReversed().map((name) => [name.text, { kind: "branch", name: name.text, declaration: { name } }]),
@@ -117,10 +119,16 @@ function splitAtDot(use: Occurrence, aliases: readonly Occurrence[], source: Sou
   ];
 }
 
-function usesIn({ symbolOf }: ResolvedSpec): readonly Occurrence[] {
+function usesIn({ symbolOf, members }: ResolvedSpec): readonly Occurrence[] {
+  // `P.j` reads the names of all loops over a `j`, so these count as one name.
+  const joined = new Map<AnySymbol | undefined, AnySymbol | undefined>();
+  for (const { binders } of members.values()) {
+    const symbols = binders.map((binder) => symbolOf.get(binder));
+    for (const symbol of symbols) joined.set(symbol, symbols[0]);
+  }
   return [...symbolOf].map(([node, named]) => ({
     span: nameSpan(node),
-    named,
+    named: joined.get(named) ?? named,
     isDeclaration: named.kind === "binding" && named.node === node,
   }));
 }
@@ -153,16 +161,20 @@ class LabelOccurrences {
   readonly occurrences: Occurrence[] = [];
   readonly #labels = new Map<ast.Name, LabelSymbol>();
 
-  constructor(readonly resolved: ResolvedSpec) {
-    for (const process of resolved.processes.values()) {
-      for (const statement of statementsIn(process.declaration.body)) {
-        if (statement.kind === "label") this.#add(statement.name, process, true);
-        else if (statement.kind === "goto") this.#add(statement.label, process, false);
+  constructor(
+    readonly resolved: ResolvedSpec,
+    readonly aliases: readonly Occurrence[],
+  ) {
+    const procedures = [...resolved.globals.values()].filter((symbol) => symbol.kind === "procedure");
+    for (const routine of [...resolved.processes.values(), ...procedures]) {
+      for (const statement of statementsIn(routine.declaration.body)) {
+        if (statement.kind === "label") this.#add(statement.name, routine, true);
+        else if (statement.kind === "goto") this.#add(statement.label, routine, false);
       }
     }
     for (const { owner, label } of narratedSteps(resolved.spec)) {
-      const process = resolved.symbolOf.get(owner);
-      if (label !== undefined && process?.kind === "process") this.#add(label, process, false);
+      const routine = resolved.symbolOf.get(owner);
+      if (label !== undefined && routine !== undefined && "labels" in routine) this.#add(label, routine, false);
     }
     for (const [{ mappings }, abstract] of resolved.abstracts)
       for (const mapping of mappings) this.#addMapping(mapping, abstract);
@@ -181,10 +193,43 @@ class LabelOccurrences {
   #addExpression(e: ast.Expr): void {
     if (e.kind === "at") {
       const process = processNamedBy(e.process, this.resolved);
-      if (process !== undefined) for (const label of e.labels) this.#add(label, process, false);
+      if (process !== undefined) for (const path of e.labels) this.#addPath(path, process);
     } else if (e.kind === "field") {
       this.#addLocal(e.name, processNamedBy(e.target, this.resolved));
+      this.#addMember(e);
     }
+  }
+
+  /** Each word of `charge.rpc.await` means what the path up to it does. */
+  #addPath(path: ast.Name, process: ProcessSymbol): void {
+    const written = this.resolved.source.slice(path.span);
+    for (const { 0: part, 1: word = "", index } of written.matchAll(/([^.[]+)[^.]*/g)) {
+      const start = path.span.start + index;
+      const name = { text: word.normalize(), span: { start, end: start + word.length } };
+      const [end] = followWrittenPath(written.slice(0, index + part.length).normalize(), process);
+      if (end === undefined) this.#addAlias(name);
+      else if (end.label === undefined) this.#addUse(name, end.node);
+      else this.#add(name, end.node, false);
+    }
+  }
+
+  /** `P(i).j`, `P(i).rpc.tries` or `P(i).Q.rpc.tries` */
+  #addMember(e: ast.ExprNode<"field">): void {
+    const member = this.resolved.members.get(e);
+    const binder = member?.binders[0];
+    if (member === undefined || binder === undefined) return;
+    this.#addUse(e.name, this.resolved.symbolOf.get(binder));
+    if (e.target.kind !== "field") return;
+    this.#addUse(e.target.name, member.routine);
+    if (e.target.target.kind === "field") this.#addAlias(e.target.target.name);
+  }
+
+  #addAlias(name: ast.Name): void {
+    this.#addUse(name, this.aliases.find(({ named }) => named.name === name.text)?.named);
+  }
+
+  #addUse({ span }: ast.Name, named: Named | undefined): void {
+    if (named !== undefined) this.occurrences.push({ span, named, isDeclaration: false });
   }
 
   #addLocal({ text, span }: ast.Name, process: ProcessSymbol | undefined): void {
@@ -192,11 +237,11 @@ class LabelOccurrences {
     if (named !== undefined) this.occurrences.push({ span, named, isDeclaration: false });
   }
 
-  #add({ text, span }: ast.Name, process: ProcessSymbol, isDeclaration: boolean): void {
-    const name = process.labels[process.labelIndices.get(text) ?? -1];
+  #add({ text, span }: ast.Name, routine: Routine, isDeclaration: boolean): void {
+    const name = routine.labels[routine.labelIndices.get(text) ?? -1];
     if (name === undefined) return;
     const known = this.#labels.get(name);
-    const named: LabelSymbol = known ?? { kind: "label", name: name.text, process, declaration: { name } };
+    const named: LabelSymbol = known ?? { kind: "label", name: name.text, routine, declaration: { name } };
     this.#labels.set(name, named);
     this.occurrences.push({ span, named, isDeclaration });
   }

@@ -60,7 +60,8 @@ export class RelatedSpecs {
     const own = document.analysis.occurrencesOf(named);
     const starts = new Set(own.map(({ span }) => span.start));
     const found = new Map([[document, own]]);
-    for (const other of named.kind === "binding" || named.kind === "alias" ? [] : this.findDependent(document)) {
+    const isPrivate = named.kind === "alias" || (named.kind === "binding" && !named.isLasting);
+    for (const other of isPrivate ? [] : this.findDependent(document)) {
       const same =
         named.kind === "field" ? fieldsAt(other, document.uri, starts) : namesAt(other, document.uri, starts);
       const used = [...same].flatMap((each) => other.analysis.occurrencesOf(each));
@@ -149,7 +150,7 @@ function isNamesake(one: Named, other: Named): boolean {
 }
 
 function processOf(named: Named): string | undefined {
-  if (named.kind === "label") return named.process.name;
+  if (named.kind === "label") return named.routine.name;
   return named.kind === "local" ? named.process.name.text : undefined;
 }
 

@@ -1,9 +1,11 @@
 import { positionAt } from "../../base/editor/positions.js";
 import type { SemanticTokens } from "../../base/editor/protocol.js";
 import type { Source, Span } from "../../base/source.js";
-import { isVarParameter } from "../names/symbols.js";
+import { isAssignable } from "../names/symbols.js";
 import { isReserved } from "../syntax/errors.js";
 import { DECLARING, type Token } from "../syntax/tokens.js";
+import { declarationStatements } from "../syntax/visit.js";
+import type { ParsedText } from "./incremental-parser.js";
 import type { Analysis } from "./document.js";
 import { NAME_KINDS, type Occurrence } from "./occurrences.js";
 
@@ -51,13 +53,16 @@ export const WORDS: ReadonlySet<string> = new Set(
 
 const BEFORE_STRINGS = ["import", "marks", "by", "compare"];
 
+/** Each is a keyword only at the start of the declaration or statement whose kind it is. */
+const CONTEXTUAL: ReadonlySet<string> = new Set(["procedure", "return", "break", "continue"]);
+
 export function semanticTokensOf({ parsed, occurrences, source }: Analysis): SemanticTokens {
   const names = new Map(occurrences.map((each) => [each.span.start, each]));
   const words = parsed.tokens.flatMap((token, index): readonly Piece[] => {
     if (token.kind === "string") return stringPieces(token, occurrences);
     const name = names.get(token.span.start);
     if (name !== undefined) return [pieceOf(name)];
-    const type = typeOf(token, parsed.tokens[index - 1]?.text, parsed.tokens[index + 1]?.text);
+    const type = typeAt(parsed, index);
     return type === undefined ? [] : [{ span: token.span, type, modifiers: 0 }];
   });
   const comments = parsed.spec.comments.map(({ span }): Piece => ({ span, type: "comment", modifiers: 0 }));
@@ -66,9 +71,21 @@ export function semanticTokensOf({ parsed, occurrences, source }: Analysis): Sem
 }
 
 /** True if a token that is no name of the spec is a word of the language, and not a field. */
-export function isKeyword(tokens: readonly Token[], index: number): boolean {
+export function isKeyword(parsed: ParsedText, index: number): boolean {
+  return typeAt(parsed, index) === "keyword";
+}
+
+function typeAt({ tokens, spec }: ParsedText, index: number): TokenType | undefined {
   const token = tokens[index];
-  return token !== undefined && typeOf(token, tokens[index - 1]?.text, tokens[index + 1]?.text) === "keyword";
+  if (token === undefined) return undefined;
+  const type = typeOf(token, tokens[index - 1]?.text, tokens[index + 1]?.text);
+  const { start } = token.span;
+  if (type !== undefined || !CONTEXTUAL.has(token.text) || start === spec.name.span.start) return type;
+  const around = spec.declarations.find(({ span }) => span.start <= start && start < span.end);
+  // A declaration with an error may have no tree.
+  if (around === undefined) return "keyword";
+  const nodes = [around, ...declarationStatements(around)];
+  return nodes.some(({ kind, span }) => kind === token.text && span.start === start) ? "keyword" : undefined;
 }
 
 function typeOf({ kind, text }: Token, before: string | undefined, after: string | undefined): TokenType | undefined {
@@ -109,11 +126,11 @@ function stringPieces({ text, span: { start, end } }: Token, occurrences: readon
 }
 
 function pieceOf({ span, named, isDeclaration }: Occurrence): Piece {
-  const readonly = named.kind === "const" || (named.kind === "binding" && !isVarParameter(named)) ? READONLY : 0;
+  const readonly = named.kind === "const" || (named.kind === "binding" && !isAssignable(named)) ? READONLY : 0;
   const builtIn = named.kind === "builtin" ? BUILT_IN : 0;
   return {
     span,
-    type: NAME_KINDS[named.kind].token,
+    type: named.kind === "binding" && named.isVar ? "variable" : NAME_KINDS[named.kind].token,
     modifiers: (isDeclaration ? DECLARATION : 0) | readonly | builtIn,
   };
 }

@@ -62,6 +62,7 @@ function signaturesOf(analysis: Analysis, name: string): readonly Signature[] {
 
 /** True if help for a name that is also built in shows the spec's own. Tokens do not separate a macro from a call. */
 function isOwnCall(symbol: AnySymbol | undefined): boolean {
+  if (symbol?.kind === "procedure") return true;
   return hidesBuiltin(symbol) || (symbol?.kind === "macro" && symbol.declaration.parameters.length > 0);
 }
 
@@ -74,6 +75,7 @@ function parametersOf(analysis: Analysis, symbol: AnySymbol): readonly string[] 
     case "variant":
       return symbol.declaration.fields.map(({ span }) => source.slice(span));
     case "macro":
+    case "procedure":
       return symbol.declaration.parameters.map(({ span }) => source.slice(span));
     case "action":
       return symbol.declaration.parameters.flatMap(({ patterns, set }) =>

@@ -2,7 +2,7 @@ import { rangeOf } from "../../base/editor/positions.js";
 import type { DocumentSymbol } from "../../base/editor/protocol.js";
 import type { Source } from "../../base/source.js";
 import type * as ast from "../syntax/ast.js";
-import { labelsIn, variantsIn } from "../syntax/visit.js";
+import { labelsIn, localsOf, variantsIn } from "../syntax/visit.js";
 
 /** For each kind of declaration: its name in words, and its `SymbolKind` in the protocol. */
 const KINDS = {
@@ -25,7 +25,7 @@ const KINDS = {
   model: { detail: "model", kind: 2 },
 };
 
-/** Returns the declarations of a spec. Variants, and the locals and labels of a process, are children. */
+/** Returns the declarations of a spec. Variants, and the locals and labels of a body, are children. */
 export function symbolsIn(spec: ast.Spec, source: Source): readonly DocumentSymbol[] {
   const symbol = ({ name, span }: ast.Node & { readonly name: ast.Name }, kind: keyof typeof KINDS) => ({
     name: name.text,
@@ -36,8 +36,9 @@ export function symbolsIn(spec: ast.Spec, source: Source): readonly DocumentSymb
   });
   const childrenOf = (d: ast.Declaration): readonly DocumentSymbol[] => {
     if (d.kind === "type") return variantsIn(d).map((each) => symbol(each, "variant"));
-    if (d.kind !== "process") return [];
-    return [...d.locals.map((each) => symbol(each, "local")), ...labelsIn(d.body).map((each) => symbol(each, "label"))];
+    if (d.kind !== "process" && d.kind !== "procedure") return [];
+    const locals = d.kind === "process" ? d.locals : localsOf(d);
+    return [...locals.map((each) => symbol(each, "local")), ...labelsIn(d.body).map((each) => symbol(each, "label"))];
   };
   return spec.declarations
     .filter((d) => "name" in d)
