@@ -6,7 +6,7 @@ import { AT_LEVEL, isNonAssociative, levelOf, prefixLevelOf } from "../steps/syn
 import { scan } from "../steps/syntax/tokens.js";
 import { patternsOf, subexpressions } from "../steps/syntax/visit.js";
 import { type Mutant, quoted, replaced } from "./mutant.js";
-import { adjacentLabels, type Context, otherNames, withBound } from "./other-names.js";
+import { adjacentPaths, type Context, otherNames, withBound } from "./other-names.js";
 
 /** The operators that replace an operator. Those of a comparison include its negation. */
 const OTHER_OPERATORS: Readonly<Partial<Record<BinaryOperator, readonly BinaryOperator[]>>> = {
@@ -108,7 +108,7 @@ function ownMutants(e: Expr, context: Context, parent: Expr | undefined): readon
       if (e.labels.length > 1) return droppedItems(e.labels, context);
       const process = processNamedBy(e.process, typed.resolved);
       return e.labels.flatMap(({ text, span }) =>
-        adjacentLabels(text, process).map((to) => replaced(source, span, to)),
+        adjacentPaths(text, process).map((to) => replaced(source, span, to)),
       );
     }
     default:
@@ -192,7 +192,7 @@ function droppedItems(items: readonly Node[], { source }: Context): readonly Mut
   });
 }
 
-function operatorSpan({ left, right }: ExprNode<"binary">, { source }: Context): Span {
+export function operatorSpan({ left, right }: Pick<ExprNode<"binary">, "left" | "right">, { source }: Context): Span {
   const start = left.span.end;
   const { tokens } = scan(source.text.slice(start, right.span.start));
   return { start: start + (tokens[0]?.span.start ?? 0), end: start + (tokens.at(-2)?.span.end ?? 0) };

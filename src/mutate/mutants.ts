@@ -1,7 +1,7 @@
 import { characterAt, type Source, type Span } from "../base/source.js";
 import type { CompileOptions } from "../steps/compile.js";
 import { resolveNames } from "../steps/names/resolve-names.js";
-import { isVarParameter, varArgumentsOf } from "../steps/names/symbols.js";
+import { type Call, isAssignable, varArgumentsOf } from "../steps/names/symbols.js";
 import type * as ast from "../steps/syntax/ast.js";
 import {
   binderExpressions,
@@ -15,7 +15,7 @@ import {
   statementExpressions,
 } from "../steps/syntax/visit.js";
 import { inferTypes } from "../steps/typing/infer-types.js";
-import { expressionMutants, fixedConditions, nameMutants } from "./expression-mutants.js";
+import { expressionMutants, fixedConditions, nameMutants, operatorSpan } from "./expression-mutants.js";
 import { applyMutant, type Mutant, quoted, replaced } from "./mutant.js";
 import { adjacentLabels, type Context, otherNames, withBound } from "./other-names.js";
 import { systemOf } from "./targets.js";
@@ -61,6 +61,11 @@ function declarationMutants(d: ast.Declaration, context: Context): readonly Muta
       return blockMutants(d.body, context);
     case "macro":
       return blockMutants(d.body, withBound(context, [], d.parameters));
+    case "procedure": {
+      const symbol = context.typed.resolved.globals.get(d.name.text);
+      const routine = symbol?.kind === "procedure" ? symbol : undefined;
+      return blockMutants(d.body, withBound({ ...context, routine }, [], d.parameters));
+    }
     case "def": {
       const isCondition = context.typed.typeOf.get(d.body)?.kind === "bool";
       const fixed = isCondition ? fixedConditions(d.body, context, true, false) : [];
@@ -74,7 +79,7 @@ function declarationMutants(d: ast.Declaration, context: Context): readonly Muta
     }
     case "process": {
       const process = context.typed.resolved.processes.get(d);
-      const outer = { ...context, process, scope: definedOnly([process?.parameter]) };
+      const outer = { ...context, routine: process, scope: definedOnly([process?.parameter]) };
       return [
         ...fairnessMutants(d, context),
         ...d.locals.flatMap((local) => declarationMutants(local, outer)),
@@ -129,10 +134,18 @@ function blockMutants({ statements }: ast.Block, outer: Context): readonly Mutan
   let context = outer;
   return statements.flatMap((s) => {
     const mutants = [...statementMutants(s, context), ...nestedMutants(s, context)];
-    if (s.kind === "label") context = outer;
+    if (s.kind === "label" || context.typed.resolved.calls.has(s)) context = afterStep(context);
+    if (s.kind === "var") context = withBound(context, [], [s.name]);
     else if (s.kind !== "pick") context = withBound(context, patternsBoundBy(s));
     return mutants;
   });
+}
+
+/** Removes the names that end with a step. */
+function afterStep(context: Context): Context {
+  const parameter = context.routine?.kind === "process" ? context.routine.parameter : undefined;
+  const scope = context.scope.filter((symbol) => symbol.kind !== "binding" || symbol.isLasting || symbol === parameter);
+  return { ...context, scope };
 }
 
 function nestedMutants(s: ast.Statement, context: Context): readonly Mutant[] {
@@ -144,33 +157,37 @@ function nestedMutants(s: ast.Statement, context: Context): readonly Mutant[] {
 
 function statementMutants(s: ast.Statement, context: Context): readonly Mutant[] {
   const { source } = context;
-  const within = (parts: readonly ast.Expr[]): readonly Mutant[] => parts.flatMap((e) => expressionMutants(e, context));
-  const dropped = { span: s.span, replacement: "skip", focus: s.span, description: `drop ${quoted(source, s.span)}` };
+  const call = context.typed.resolved.calls.get(s);
+  const within = (parts: readonly ast.Expr[]): readonly Mutant[] =>
+    parts.flatMap((e) => (e === call?.use ? argumentMutants(call.use, context) : expressionMutants(e, context)));
+  // A call stays in the text, because claims may name it, or count it as in `rpc[2]`.
+  const replacement = call === undefined ? "skip" : `if false { ${source.slice(s.span)} }`;
+  const dropped = { span: s.span, replacement, focus: s.span, description: `drop ${quoted(source, s.span)}` };
   switch (s.kind) {
     case "label":
     case "skip":
     case "assert":
       return [];
     case "assign":
-      return [dropped, ...targetMutants(s.target, context), ...within([...keysOf(s.target), s.value])];
-    case "when":
+      return [dropped, ...targetMutants(s.target, context), ...signMutants(s, context), ...within([...keysOf(s.target), s.value])];
     case "break":
     case "continue":
-    case "return":
+      return [dropped, replaced(source, s.span, s.kind === "break" ? "continue" : "break")];
+    case "return": {
+      const isLast = context.routine?.declaration.body.statements.at(-1) === s;
+      return [...(isLast ? [] : [dropped]), ...within(statementExpressions(s))];
+    }
+    case "when":
     case "send":
       return [dropped, ...within(statementExpressions(s))];
-    case "macro": {
-      const passed = varArgumentsOf(s, context.typed.resolved.symbolOf.get(s.name));
-      const ofArgument = (e: ast.Expr): readonly Mutant[] =>
-        passed.includes(e) ? [...targetMutants(e, context), ...within(keysOf(e))] : within([e]);
-      return [dropped, ...s.arguments.flatMap(ofArgument)];
-    }
+    case "macro":
+      return [dropped, ...argumentMutants(s, context)];
     case "receive": {
       const variants = s.pattern.kind === "variant" ? nameMutants(s.pattern.name, context) : [];
       return [...variants, ...within([s.channel, ...comparedIn(s.pattern)])];
     }
     case "goto": {
-      const labels = adjacentLabels(s.label.text, context.process);
+      const labels = adjacentLabels(s.label.text, context.routine);
       return [dropped, ...labels.map((label) => replaced(source, s.label.span, label))];
     }
     case "if":
@@ -198,14 +215,28 @@ function statementMutants(s: ast.Statement, context: Context): readonly Mutant[]
   }
 }
 
+function argumentMutants(use: Call["use"], context: Context): readonly Mutant[] {
+  const callee = context.typed.resolved.symbolOf.get(use.kind === "macro" ? use.name : use.callee);
+  const passed = varArgumentsOf(use, callee);
+  return use.arguments.flatMap((e) =>
+    passed.includes(e)
+      ? [...targetMutants(e, context), ...keysOf(e).flatMap((key) => expressionMutants(key, context))]
+      : expressionMutants(e, context),
+  );
+}
+
+/** Replaces `+=` and `-=` with each other, and with `:=`. */
+function signMutants({ operator, target, value }: ast.StatementNode<"assign">, context: Context): readonly Mutant[] {
+  if (operator === undefined) return [];
+  const sign = operatorSpan({ left: target, right: value }, context);
+  return [operator === "+" ? "-=" : "+=", ":="].map((other) => replaced(context.source, sign, other));
+}
+
 /** Assigns to another variable of a like type. */
 function targetMutants(target: ast.Expr, context: Context): readonly Mutant[] {
   const root = rootOf(target);
   const symbol = root && context.typed.resolved.symbolOf.get(root);
   if (root === undefined || symbol === undefined) return [];
-  const others = otherNames(symbol, {
-    ...context,
-    scope: [...context.scope.filter(isVarParameter), ...(context.process?.locals ?? [])],
-  });
+  const others = otherNames(symbol, { ...context, scope: context.scope.filter(isAssignable) });
   return others.map((other) => replaced(context.source, root.span, other));
 }

@@ -1,5 +1,6 @@
 import type { Source } from "../base/source.js";
-import type { AnySymbol, ProcessSymbol } from "../steps/names/symbols.js";
+import { followWrittenPath } from "../steps/names/label-paths.js";
+import type { AnySymbol, ProcessSymbol, Routine } from "../steps/names/symbols.js";
 import type * as ast from "../steps/syntax/ast.js";
 import { namesIn, variantsIn } from "../steps/syntax/visit.js";
 import type { Type, TypedSpec } from "../steps/typing/typed-spec.js";
@@ -10,7 +11,7 @@ export interface Context {
   readonly typed: TypedSpec;
   /** The bound names and locals that are visible, innermost first. */
   readonly scope: readonly AnySymbol[];
-  readonly process?: ProcessSymbol | undefined;
+  readonly routine?: Routine | undefined;
 }
 
 /** A name has at most this many mutants, so that their number grows linearly with the spec. */
@@ -46,10 +47,18 @@ export function otherNames(symbol: AnySymbol, context: Context): readonly string
     .map(({ name }) => name);
 }
 
-/** Returns the labels before and after a label. `done` follows the last one, and the first one follows `done`. */
-export function adjacentLabels(label: string, process: ProcessSymbol | undefined): readonly string[] {
-  if (process === undefined) return [];
-  const labels = [...process.labels.map(({ text }) => text), "done"];
+/** Returns the paths after `at` that end in an adjacent label. A path that means a whole call has none. */
+export function adjacentPaths(path: string, process: ProcessSymbol | undefined): readonly string[] {
+  const [end] = process === undefined ? [] : followWrittenPath(path, process);
+  if (end === undefined) return adjacentLabels(path, process);
+  const { label, node } = end;
+  return label === undefined ? [] : adjacentLabels(label, node).map((other) => path.slice(0, -label.length) + other);
+}
+
+/** Returns the labels before and after a label, in a circle. In a process, `done` follows the last one. */
+export function adjacentLabels(label: string, routine: Routine | undefined): readonly string[] {
+  if (routine === undefined) return [];
+  const labels = [...routine.labels.map(({ text }) => text), ...(routine.kind === "process" ? ["done"] : [])];
   const others = following(labels, labels.indexOf(label));
   return [...others.slice(-1), ...others.slice(0, 1)];
 }

@@ -1,3 +1,4 @@
+import { isError } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import { type CheckOptions, checkClaims } from "../check/check.js";
 import { expectsOnlyProofs } from "../check/expectations.js";
@@ -75,5 +76,5 @@ export async function checkOriginals(compilations: readonly Compilation[], optio
 }
 
 export function skipped({ diagnostics }: Pick<Compilation, "diagnostics">): Outcome {
-  return { status: "skipped", reason: diagnostics[0]?.message ?? "it has errors" };
+  return { status: "skipped", reason: diagnostics.find(isError)?.message ?? "it has errors" };
 }

@@ -5,15 +5,15 @@ import {
   binderExpressions,
   declarationExpressions,
   statementExpressions,
-  statementsIn,
+  declarationStatements,
 } from "../steps/syntax/visit.js";
 
 const SYSTEM: readonly ast.Declaration["kind"][] = ["var", "init", "action", "process", "fairness"];
 
-/** Returns the declarations that say what the system does, with the definitions and macros that they use. */
+/** Returns the declarations that say what the system does, with the definitions, macros and procedures that they use. */
 export function systemOf(resolved: ResolvedSpec): readonly ast.Declaration[] {
   const roots = resolved.spec.declarations.filter(({ kind }) => SYSTEM.includes(kind));
-  return withUsed(roots, resolved, ({ kind }) => kind === "def" || kind === "macro");
+  return withUsed(roots, resolved, ({ kind }) => kind === "def" || kind === "macro" || kind === "procedure");
 }
 
 /** Adds the accepted declarations that the roots use, directly or through accepted ones. */
@@ -24,13 +24,14 @@ export function withUsed(
 ): readonly ast.Declaration[] {
   const found = new Set(roots);
   for (const declaration of found) {
-    const statements = bodyOf(declaration);
+    const statements = declarationStatements(declaration);
     const symbols = [
       ...allExpressions(effectiveExpressions(declaration)).map((e) => symbolOf.get(e.kind === "call" ? e.callee : e)),
       ...statements.map((s) => (s.kind === "macro" ? globals.get(s.name.text) : undefined)),
     ];
     for (const symbol of symbols) {
-      const isHelper = symbol?.kind === "definition" || symbol?.kind === "macro" || symbol?.kind === "const";
+      const hasStatements = symbol?.kind === "macro" || symbol?.kind === "procedure";
+      const isHelper = hasStatements || symbol?.kind === "definition" || symbol?.kind === "const";
       if (isHelper && isAccepted(symbol.declaration)) found.add(symbol.declaration);
     }
   }
@@ -39,10 +40,11 @@ export function withUsed(
 
 /** Returns the outermost expressions of a declaration, without those of `assert` and `says`. */
 function effectiveExpressions(d: ast.Declaration): readonly ast.Expr[] {
-  const inBody = bodyOf(d).flatMap((s) => (s.kind === "assert" || s.kind === "label" ? [] : statementExpressions(s)));
+  const inBody = declarationStatements(d).flatMap((s) => (s.kind === "assert" || s.kind === "label" ? [] : statementExpressions(s)));
   switch (d.kind) {
     case "init":
     case "macro":
+    case "procedure":
       return inBody;
     case "action":
       return [...d.parameters.flatMap(binderExpressions), ...inBody];
@@ -51,8 +53,4 @@ function effectiveExpressions(d: ast.Declaration): readonly ast.Expr[] {
     default:
       return declarationExpressions(d);
   }
-}
-
-function bodyOf(d: ast.Declaration): readonly ast.Statement[] {
-  return "body" in d && d.kind !== "def" ? statementsIn(d.body) : [];
 }
