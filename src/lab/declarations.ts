@@ -19,12 +19,12 @@ export function headingOf(d: Declaration): string {
 }
 
 export function isAnswerable(d: Declaration): d is Answerable {
-  return ["def", "macro", "action", "process", "claim", "const"].includes(d.kind);
+  return ["def", "macro", "procedure", "action", "process", "claim", "const"].includes(d.kind);
 }
 
 /** True for the kinds of declaration that have no effect unless another one names them. */
 export function isHelper({ kind }: Declaration): boolean {
-  return kind === "def" || kind === "macro" || kind === "const" || kind === "type";
+  return kind === "def" || kind === "macro" || kind === "procedure" || kind === "const" || kind === "type";
 }
 
 export function isInvariant(d: Declaration): boolean {
@@ -82,7 +82,7 @@ export function trialsOf({ spec, tests }: Lab): readonly Trial[] {
 }
 
 /**
- * Returns the visible narration of the actions and processes that a student writes, with the comments around it. It is
+ * Returns the visible narration of the declarations that a student writes, with the comments around it. It is
  * a part of the solution, whose labels and names it uses.
  */
 export function solutionNarration({ spec, exercises, hidden, source: { text } }: Lab): readonly Span[] {

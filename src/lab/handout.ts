@@ -60,10 +60,16 @@ function withComments(source: Source, span: Span, after: number): Span {
   return { start, end: text.slice(end, lineEnd(text, end)).trim() === "" ? lineEnd(text, end) + 1 : end };
 }
 
+/** No value fits every type, so a procedure with a result starts as one that never returns. */
+function firstStepOf(declaration: Exercise["declaration"]): string {
+  return declaration.kind === "procedure" && declaration.result !== undefined ? "start: goto start" : "start: skip";
+}
+
 function startOf({ declaration, start }: Exercise, source: Source): Replacement {
   const { kind, span } = declaration;
   const tokens = scan(source.slice(span)).tokens.slice(0, -1);
-  const isBlock = kind === "macro" || kind === "action" || kind === "process";
+  const hasLabels = kind === "process" || kind === "procedure";
+  const isBlock = hasLabels || kind === "macro" || kind === "action";
   let depth = 0;
   const opening = isBlock
     ? tokens[findOpenBracket(tokens.slice(0, -1))]
@@ -71,8 +77,8 @@ function startOf({ declaration, start }: Exercise, source: Source): Replacement 
         depth += nestingOf(token);
         return depth === 0 && token.text === (kind === "claim" ? ":" : "=");
       });
-  const lines = (start ?? (kind === "process" ? "start: skip" : isBlock ? "skip" : "true")).split("\n");
-  const isInline = lines.length === 1 && kind !== "process" && !lines[0]?.includes("//");
+  const lines = (start ?? (hasLabels ? firstStepOf(declaration) : isBlock ? "skip" : "true")).split("\n");
+  const isInline = lines.length === 1 && !hasLabels && !lines[0]?.includes("//");
   const body = isInline ? ` ${lines[0]}` : lines.map((line) => `\n  ${line}`.trimEnd() || "\n").join("");
   return {
     span: { start: span.start + (opening?.span.end ?? 0), end: afterComments(source.text, span) },

@@ -1,6 +1,7 @@
 import type { Source } from "../base/source.js";
 import type { AnySymbol } from "../steps/names/symbols.js";
-import { filesBehind, isOwn, namesFrom } from "../steps/service/imports.js";
+import { filesBehind, namesFrom } from "../steps/service/imports.js";
+import { type Named, occurrencesIn } from "../steps/service/occurrences.js";
 import { declarationsOf } from "../steps/syntax/visit.js";
 import { type Replacement, wordsIn } from "./declarations.js";
 import type { Lab } from "./lab.js";
@@ -26,19 +27,20 @@ export function hiddenFiles({ spec, resolved: { source }, hidden }: Marked): Rea
 
 /** Gives a fresh alias to each hidden import whose names occur in an answer, so that they mean nothing there. */
 export function withSecretAliases({ resolved, hidden }: Marked, answer: Source): readonly Replacement[] {
-  const { source, symbolOf } = resolved;
+  const { source } = resolved;
   return declarationsOf(hidden, "import").flatMap((d, index) => {
-    const names = new Set(namesFrom(resolved, d));
+    const names = new Set<Named>(namesFrom(resolved, d));
     const words = new Set(wordsIn(answer, { start: 0, end: answer.text.length }));
     if (!(d.alias ? words.has(d.alias.text) : [...names].some(({ name }) => words.has(name)))) return [];
     let alias = `${d.alias?.text ?? `Hidden${index + 1}`}_`;
     while ((source.text + answer.text).normalize().includes(alias)) alias += "_";
-    const uses = [...symbolOf].filter(([{ span }, symbol]) => names.has(symbol) && isOwn(span, source));
-    // A use without an alias has no dot.
-    const prefixes = new Map(uses.map(([{ span }]) => [span.start, source.slice(span).indexOf(".") + 1]));
+    const isPrefixed = (named: Named): boolean =>
+      d.alias === undefined ? names.has(named) : named.kind === "alias" && named.name === d.alias.text;
+    const uses = occurrencesIn(resolved).filter(({ named, isDeclaration }) => !isDeclaration && isPrefixed(named));
+    const spans = new Map(uses.map(({ span }) => [span.start, span]));
     return [
       { span: { start: d.file.span.end, end: d.span.end }, text: ` as ${alias}` },
-      ...[...prefixes].map(([start, length]) => ({ span: { start, end: start + length }, text: `${alias}.` })),
+      ...[...spans.values()].map((span) => ({ span, text: d.alias ? alias : `${alias}.${source.slice(span)}` })),
     ];
   });
 }

@@ -208,7 +208,7 @@ class HintFinder {
     const { start, steps, stop } = replayed;
     const run = stepper.trace(start, steps);
     const step = stop && (trace.states[stop.original]?.step ?? trace.loop?.back);
-    const own = stepper.variables.filter(({ role }) => role === "variable").map(({ name }) => name);
+    const own = stepper.variables.filter(({ role, scope }) => role === "variable" && !scope).map(({ name }) => name);
     const wanted = present(trace.states.at(-1)).values;
     const goal = trace.variables.flatMap(({ name }, slot) =>
       own.includes(name) ? [`  ${name} = ${formatDatum(wanted[slot] ?? null)}`] : [],

@@ -114,7 +114,7 @@ export function markedLab(spec: Spec, source: Source, read: Lab["read"], report:
   return { source, spec, resolved, read, exercises, hidden, exact, proofs, tests, cases: [], hasSolution };
 }
 
-const ANSWERABLE = { above: "a definition, macro, action, process, claim or constant", fits: isAnswerable };
+const ANSWERABLE = { above: "a definition, macro, procedure, action, process, claim or constant", fits: isAnswerable };
 
 /** What each mark can stand above. */
 const PLACES = new Map<string, { readonly above: string; readonly fits: (d: Declaration) => boolean }>([

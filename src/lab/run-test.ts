@@ -140,9 +140,9 @@ function valueText(expr: Expr, frame: Frame): string | undefined {
 function describeState({ exercises, hidden }: Lab, { frame, initial }: Failure): string[] {
   const entriesOf = (value: Datum) => (typeof value === "object" && value && "function" in value ? value.function : []);
   return frame.values.flatMap((value, slot) => {
-    const { name, role } = present(frame.program.model.variables[slot]);
+    const { name, role, scope } = present(frame.program.model.variables[slot]);
     const isHidden = role.kind !== "variable" || hidden.some((d) => d.kind === "var" && d.name.text === name);
-    if (isHidden || !exercises.some(({ uses }) => uses?.includes(name) ?? true)) return [];
+    if (isHidden || scope !== undefined || !exercises.some(({ uses }) => uses?.includes(name) ?? true)) return [];
     const [now, before] = [toDatum(value), entriesOf(toDatum(initial.value(slot)))];
     if (before.length === 0) return [`${name} = ${briefText(now, MAX_VALUE_LENGTH)}`];
     const changed = entriesOf(now)

@@ -111,11 +111,12 @@ export class Secrets {
 
 const CANNOT_EVALUATE = "a hidden part of the lab cannot be evaluated here";
 
-/** Keeps the name of a step and its messages, without its narration, its reads and the names that it binds. */
+/** Keeps the name of a step and its messages, without its narration, its calls, its reads and the names that it binds. */
 export function withoutText(step: TraceStep): TraceStep {
   return {
     ...step,
     says: undefined,
+    calls: undefined,
     effects: undefined,
     variables: undefined,
     mark: undefined,

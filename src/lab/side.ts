@@ -12,7 +12,7 @@ import type { Lab } from "./lab.js";
 /** One model of a lab, with the answer or with the solution. */
 export class Side {
   readonly engine: Engine<State>;
-  /** The slots in the order of their names. A process of the answer can declare its locals in another order. */
+  /** The slots in the order of their names, without temporaries. An answer can declare its locals in another order. */
   readonly #slots: readonly number[];
 
   /** `claims`: names of the invariants and step invariants to evaluate. They are numbered in this order. */
@@ -20,7 +20,7 @@ export class Side {
     const indices = claims.map((name) => model.claims.findIndex((claim) => claim.name === name));
     this.engine = interpret(model, indices);
     const names = model.variables.map(({ name }) => name);
-    this.#slots = [...names].sort().map((name) => names.indexOf(name));
+    this.#slots = lastingNames(model, [...names.keys()]).map((name) => names.indexOf(name));
   }
 
   /** Returns a text that is the same for equal states of both sides. */
@@ -34,7 +34,16 @@ export class Side {
 
   /** Converts the values of a state of the other side. */
   valuesFrom(other: Side, values: readonly Datum[]): readonly Datum[] {
-    return this.engine.variables.map((_, slot) => values[present(other.#slots[this.#slots.indexOf(slot)])] ?? null);
+    return this.engine.variables.map(({ scope }, slot) => {
+      if (scope?.kind === "temporary") return this.#blankOf(slot);
+      return values[present(other.#slots[this.#slots.indexOf(slot)])] ?? null;
+    });
+  }
+
+  /** A temporary has the same value in all states. */
+  #blankOf(slot: number): Datum {
+    const [initial] = this.successors(undefined, () => false).values();
+    return (initial && this.engine.values(initial.state)[slot]) ?? null;
   }
 
   /**
@@ -104,6 +113,12 @@ export class Side {
   }
 }
 
+/** Returns the sorted names of some variables, without temporaries. */
+function lastingNames({ variables }: Model, slots: readonly number[]): readonly string[] {
+  const lasting = slots.map((slot) => present(variables[slot])).filter(({ scope }) => scope?.kind !== "temporary");
+  return lasting.map(({ name }) => name).sort();
+}
+
 export interface Followed {
   readonly path: readonly PathState<State>[];
   /** For each state of the trace that the path covers, its index in the path. */
@@ -117,7 +132,7 @@ export function findReshapedProcess(answer: Model, solution: Model): string | un
     JSON.stringify([
       process?.parameter === undefined,
       process?.labels.map(({ name }) => name).sort(),
-      process?.locals.map((slot) => model.variables[slot]?.name).sort(),
+      process && lastingNames(model, process.locals),
     ]);
   const namesake = ({ name }: Process) => answer.processes.find((each) => each.name === name);
   return solution.processes.find((each) => shapeOf(solution, each) !== shapeOf(answer, namesake(each)))?.name;

@@ -4,7 +4,7 @@ import type { Declaration, Parameter } from "../steps/syntax/ast.js";
 import { importedMacros, macrosIn } from "../steps/syntax/grammar.js";
 import { parse } from "../steps/syntax/parse.js";
 import { scan } from "../steps/syntax/tokens.js";
-import { changedCalls } from "./builtin-calls.js";
+import { changedCalls, changedExits } from "./builtin-calls.js";
 import { asksForInvariant, headingOf, isHelper, isInvariant, namesOf, reachedFrom, wordsIn } from "./declarations.js";
 import * as errors from "./errors.js";
 import { importedNames } from "./hidden-imports.js";
@@ -17,7 +17,7 @@ export interface TakenAnswer {
   readonly offset: number;
   /** One for each exercise of the lab. */
   readonly written: readonly Declaration[];
-  /** The answer's own definitions, macros, constants and types that `written` uses, and its lemmas. */
+  /** The answer's own definitions, macros, procedures, constants and types that `written` uses, and its lemmas. */
   readonly helpers: readonly Declaration[];
   /** Other declarations that the lab does not have. */
   readonly added: readonly Declaration[];
@@ -40,6 +40,7 @@ export function takeAnswer(lab: Lab, file: Source): TakenAnswer | Refusal {
   for (const { name } of importedNames(lab, false)) given.add(name);
   const macros = new Set([...macrosIn(tokens), ...visible.flatMap((d) => (d.kind === "macro" ? [d.name.text] : []))]);
   for (const d of visible) if (d.kind === "import") macros.add(importedMacros(d.alias?.text));
+  for (const d of visible) if (d.kind === "procedure") macros.add(`${d.name.text}()`);
   const declared = new Set([...given, ...tokens.map(({ text }) => text)]);
   const { spec, diagnostics } = parse(source, header === "" ? undefined : { macros, declared });
   const refuse = (found: readonly Diagnostic[], ignored: readonly string[]): Refusal => ({
@@ -64,7 +65,7 @@ export function takeAnswer(lab: Lab, file: Source): TakenAnswer | Refusal {
     return [...own].filter((d) => isHelper(d) && namesOf(d).some(({ text }) => words.has(text)));
   });
   const helpers = [...own].filter((d) => reached.has(d));
-  problems.push(...changedCalls(lab, [...written, ...helpers]));
+  problems.push(...changedCalls(lab, [...written, ...helpers]), ...changedExits(lab, helpers));
 
   const rest = spec.declarations.filter((d) => !reached.has(d) && !(own.has(d) && isHelper(d)));
   const ignored = editsOf(lab, rest, source, header === "");
@@ -85,9 +86,9 @@ function mismatchOf(wanted: Answerable, found: readonly Declaration[], others: r
     return errors.otherDeclaration(at(d), `the lab asks for \`${form}\``);
   }
   // With a further `var`, an answer could assign a variable that the lab passes as a value.
-  const isAdded = (each: Parameter, i: number) =>
-    each.isVariable && wanted.kind === "macro" && !wanted.parameters[i]?.isVariable;
-  const added = d.kind === "macro" ? d.parameters.find(isAdded) : undefined;
+  const parametersOf = (each: Declaration): readonly Parameter[] =>
+    each.kind === "macro" || each.kind === "procedure" ? each.parameters : [];
+  const added = parametersOf(d).find(({ isVariable }, i) => isVariable && !parametersOf(wanted)[i]?.isVariable);
   return (
     added && errors.otherDeclaration(added.span, `\`${added.name.text}\` is not a \`var\` parameter in the handout`)
   );
