@@ -2,7 +2,7 @@ import { Source, type Span } from "../../src/base/source.js";
 import type { Declaration, Template } from "../../src/steps/syntax/ast.js";
 import { sentencesOf } from "../../src/steps/syntax/narration.js";
 import { parse } from "../../src/steps/syntax/parse.js";
-import { statementsIn } from "../../src/steps/syntax/visit.js";
+import { declarationStatements } from "../../src/steps/syntax/visit.js";
 
 /**
  * Returns the parts of a spec that only describe its steps: each inline `says` with the blanks before it, and the
@@ -21,9 +21,10 @@ export function narrationSpans(text: string): readonly Span[] {
 }
 
 function sentencesIn(declaration: Declaration): readonly Template[] {
-  if (declaration.kind !== "process" && declaration.kind !== "action") return [];
   const own = declaration.kind === "action" && declaration.says !== undefined ? [declaration.says] : [];
-  return [...own, ...statementsIn(declaration.body).flatMap(sentencesOf)].sort((a, b) => a.span.start - b.span.start);
+  return [...own, ...declarationStatements(declaration).flatMap(sentencesOf)].sort(
+    (a, b) => a.span.start - b.span.start,
+  );
 }
 
 function endOf({ span, condition, otherwise }: Template): number {

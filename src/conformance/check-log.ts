@@ -12,6 +12,7 @@ import { emptyLog, listSome } from "./errors.js";
 import { type Line, LogMatcher, MAX_POSSIBLE_STATES, type MatchOptions, TooManyStates } from "./log-matcher.js";
 import { toJson, toMembers } from "./plain-values.js";
 import { type LogSource, placeOf, readLog } from "./read-log.js";
+import { namedValues } from "./shown-values.js";
 
 export interface LogResult {
   readonly status: "matches" | "fails" | "undecided";
@@ -119,8 +120,7 @@ function explain(matcher: LogMatcher, line: Line): Pick<LogResult, "allowed" | "
     repeats ? ["The line repeats the state. `--stuttering` allows that."] : [],
   ]);
 
-  const stateOf = (state: unknown) =>
-    toMembers(engine.variables.map(({ name }, slot) => ({ name, value: calls.value(state, slot) })));
+  const stateOf = (state: unknown) => toMembers(namedValues(engine, calls, state));
   const allowed = new Map<string, object>();
   const add = (step: object): void => void allowed.set(JSON.stringify(toJson(step)), toJson(step) as object);
   for (const state of line.mayStep ? [] : sorted.slice(0, MAX_ALLOWED)) add({ state: stateOf(state) });

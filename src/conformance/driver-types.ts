@@ -2,12 +2,14 @@ import { statSync } from "node:fs";
 import { present } from "../base/present.js";
 import type { Parameter, Signature } from "../engine/calls.js";
 import type { Outline } from "../engine/outline.js";
+import { isInternal } from "../engine/scopes.js";
 import type { Type } from "../engine/types.js";
 import { languageOf } from "../languages.js";
 import { attempt } from "../node/attempt.js";
 import { readBytes, writeOutput } from "../node/files.js";
 import { groupBy } from "../report/plain-data.js";
 import { foreignFile } from "./errors.js";
+import { viewOf } from "./shown-values.js";
 
 const MARK = "// Written by `everystep types`";
 
@@ -21,10 +23,12 @@ export function writeTypes(model: Outline, path: string): void {
 /** Returns a TypeScript module with the types of a driver. It imports nothing. */
 export function formatDriverTypes(model: Outline): string {
   const engine = languageOf(model).engine(model, []);
-  const { variables } = engine;
-  const { signatures: chains, definitions } = engine.calls();
+  const calls = engine.calls();
+  const { signatures: chains, definitions } = calls;
+  const variables = engine.variables.filter((variable) => !isInternal(variable));
+  const shown = variables.map((each) => ({ ...each, ...viewOf(engine, calls, engine.variables.indexOf(each)) }));
   const queries = definitions.map((name) => ({ name, ...engine.query(name, "value") }));
-  const observed = [...variables, ...queries.filter((query) => "valueIn" in query)];
+  const observed = [...shown, ...queries.filter((query) => "valueIn" in query)];
   const actions = chains.flatMap((chain) => (chain.length === 1 ? chain : []));
   const processes = groupBy(
     chains.filter(({ length }) => length > 1),
@@ -75,7 +79,9 @@ function action({ name, parameters, choices }: Signature, mark = ""): string {
 
 function members(all: readonly Parameter[]): string {
   const texts = [...groupBy(all, ({ name }) => name)].map(([name, own]) => {
-    const types = new Set(own.map(({ type }) => given(present(type))));
+    const types = new Set(
+      own.flatMap(({ type, otherTypes = [] }) => (type ? [type, ...otherTypes].map(given) : "string")),
+    );
     return `${key(name)}${own.every(({ isOptional }) => isOptional) ? "?" : ""}: ${[...types].join(" | ")}`;
   });
   return texts.length === 0 ? "object" : `{ ${texts.join("; ")} }`;

@@ -10,8 +10,9 @@ export interface Driver<System = unknown> {
   /** Called at the end of each path, also after a failure. */
   stop?(system: System): unknown;
   /**
-   * A function for each action, label (`P.wait`) or process. `args` has the parameters by name. `choices` has the other
-   * names that the step binds: the program has to follow those that the function reads.
+   * A function for each action, label (`P.wait`, `P.rpc.await`) or process. `args` has the parameters by name, for a
+   * label of a procedure also those of the procedure. `choices` has the other names that the step binds: the program
+   * has to follow those that the function reads.
    */
   readonly actions: Readonly<Record<string, Action<System> | undefined>>;
   /** Returns the values of some variables, parts of variables, or definitions without parameters. */

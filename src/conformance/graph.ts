@@ -11,6 +11,7 @@ import { isInConstraints } from "../search/traversal.js";
 import { NOWHERE, VisitedSet } from "../search/visited-set.js";
 import { brokenModel, tooManySteps } from "./errors.js";
 import { eachInitialState } from "./initial-states.js";
+import { namedValues } from "./shown-values.js";
 
 /*
  * The reachable states, without any reduction, and one edge for each branch. The root stands for a program that has
@@ -130,7 +131,7 @@ export class Graph {
   }
 
   valuesOf({ state }: Node): readonly NamedValue[] {
-    return this.engine.variables.map(({ name }, slot) => ({ name, value: this.calls.value(state, slot) }));
+    return namedValues(this.engine, this.calls, state);
   }
 
   describe({ from, branch }: Edge): TraceStep {

@@ -5,6 +5,7 @@ import { limits } from "../base/limits.js";
 import { present } from "../base/present.js";
 import type { Datum } from "../engine/datum.js";
 import type { Outline } from "../engine/outline.js";
+import { isInternal } from "../engine/scopes.js";
 import { languageOf } from "../languages.js";
 import { attempt } from "../node/attempt.js";
 import { cannotWrite } from "../node/errors.js";
@@ -83,7 +84,8 @@ function distinctValues(graph: Graph): Datum[][] {
 function itfFormatter(graph: Graph, file: string): (path: readonly Edge[]) => Uint8Array {
   const { calls, root } = graph;
   let columns: readonly (readonly Datum[])[] | undefined;
-  const { meta, names, forms } = itfHead({ title: TITLE, trace: graph.traceOf([]) }, file, (slot) => {
+  const trace = { ...graph.traceOf([]), variables: graph.engine.variables.filter((each) => !isInternal(each)) };
+  const { meta, names, forms } = itfHead({ title: TITLE, trace }, file, (slot) => {
     columns ??= distinctValues(graph);
     return columns[slot] ?? [];
   });
@@ -101,7 +103,8 @@ function itfFormatter(graph: Graph, file: string): (path: readonly Edge[]) => Ui
     const hasChoices = from !== root && own.length > call.args.length;
     return cached(shared, hasChoices ? edge : call, () => {
       const picks = [...call.args, ...(hasChoices ? graph.choices(edge) : [])].reverse().map(({ name, value }) => {
-        const [type, other] = new Set(own.flatMap((each) => (each.name === name ? [each.type] : [])));
+        const namesakes = own.filter((each) => each.name === name);
+        const [type, other] = new Set(namesakes.flatMap((each) => [each.type, ...(each.otherTypes ?? [])]));
         return [name, { tag: "Some", value: toItf(value, other === undefined ? type : undefined) }];
       });
       const members = {

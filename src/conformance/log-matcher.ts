@@ -198,7 +198,11 @@ export class LogMatcher {
     const place = placeOf(entry, this.name);
     const parameters = this.#signaturesOf(wanted?.name, () => place).flatMap(parametersOf);
     const values = [
-      ...args.map(([name, value]) => ({ name, value, of: parameters.filter((each) => each.name === name) })),
+      ...args.map(([name, value]) => ({
+        name,
+        value,
+        of: parameters.filter((each) => each.name === name).flatMap(withEachType),
+      })),
       ...observed.map(({ name, value, of }) => ({ name, value, of: [of] })),
     ];
     for (const { name, value, of } of values) {
@@ -211,6 +215,10 @@ export class LogMatcher {
     }
     return false;
   }
+}
+
+function withEachType(parameter: Parameter): readonly Parameter[] {
+  return [parameter, ...(parameter.otherTypes ?? []).map((type) => ({ ...parameter, type }))];
 }
 
 function parametersOf({ parameters, choices }: Signature): readonly Parameter[] {

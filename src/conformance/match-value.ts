@@ -10,12 +10,24 @@ import { formatJson, isObject } from "./plain-values.js";
 
 type Entry = readonly [key: Datum, value: Datum];
 
+/** Stands for a local outside its call or loop. This object matches every value. */
+export const BLANK: Datum = { variant: "any value" };
+
+/** A label of a procedure. It matches its written name, `rpc.await`, and its path, `charge.rpc.await`. */
+export class LabelInCall {
+  constructor(
+    readonly variant: string,
+    readonly path: string,
+  ) {}
+}
+
 /**
  * @param isTyped true for a `.steps` spec, in which `{"tag": "Some", "value": v}` can stand for v
  * @param given the type, if it is known. It decides between two readings, so that a value matches only one datum
  */
 export function matches(datum: Datum, value: unknown, isTyped: boolean, given?: Type): boolean {
-  if (datum === value) return true;
+  if (datum === value || datum === BLANK) return true;
+  if (datum instanceof LabelInCall && matches({ variant: datum.path }, value, isTyped, given)) return true;
   const type = given?.kind === "option" ? given.of : given;
   const fits = (part: unknown, of: Type | undefined): boolean => of !== undefined && findMisfit(part, of) === undefined;
   if (datum === null) return value === undefined || (tagOf(value) === "None" && isUnit(value) && !fits(value, type));

@@ -2,10 +2,12 @@ import type { Calls, Parameter } from "../engine/calls.js";
 import type { Datum } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
 import { notationOf } from "../engine/notation.js";
+import { isInternal } from "../engine/scopes.js";
 import type { Type } from "../engine/types.js";
 import { hasForm } from "../report/plain-data.js";
-import { findMisfit, isIntegerText, matches, scalarOf } from "./match-value.js";
+import { BLANK, findMisfit, isIntegerText, matches, scalarOf } from "./match-value.js";
 import type { Members } from "./plain-values.js";
+import { viewOf } from "./shown-values.js";
 
 /** A variable, a definition without parameters, or a part of one: `pc[1]`, `log[2].term`, `P(1).at`. */
 export interface Observable {
@@ -13,7 +15,7 @@ export interface Observable {
   valueIn(state: unknown): Datum | undefined;
   /** Undefined in TLA+. */
   readonly type: Type | undefined;
-  /** The index of the variable, if it is a whole one. */
+  /** The index of the variable, if a matching value determines all of it. */
   readonly slot: number | undefined;
 }
 
@@ -46,7 +48,7 @@ export class Observer {
   }
 
   get variables(): readonly string[] {
-    return this.engine.variables.map(({ name }) => name);
+    return this.engine.variables.filter((variable) => !isInternal(variable)).map(({ name }) => name);
   }
 
   get names(): readonly string[] {
@@ -64,7 +66,7 @@ export class Observer {
   /** Returns undefined in TLA+, and if several names of the step are written alike. */
   typeOfArgument(step: string, name: string): Type | undefined {
     const [only, other] = this.#arguments.get(step)?.filter((each) => each.name === name) ?? [];
-    return other === undefined ? only?.type : undefined;
+    return other === undefined && !only?.otherTypes?.length ? only?.type : undefined;
   }
 
   agrees(state: unknown, observed: readonly Observed[]): boolean {
@@ -73,9 +75,18 @@ export class Observer {
 
   #find(name: string): Observable | undefined {
     if (this.#known.size > MAX_KEPT) this.#known.clear();
-    if (!this.#known.has(name))
-      this.#known.set(name, this.#parse(name.normalize("NFC").replace(/^([^([]+)\((.+)\)(\.[^.[]+)/, "$1$3[$2]")));
+    if (!this.#known.has(name)) this.#known.set(name, this.#parse(this.#withMemberAsKey(name.normalize("NFC"))));
     return this.#known.get(name);
+  }
+
+  /** Turns `P(1).x` into `P.x[1]`, and `P(1).rpc.tries` into `P.rpc.tries[1]`. */
+  #withMemberAsKey(path: string): string {
+    const [, process, member, first, rest] = /^([^([]+)\((.+)\)(\.[^.[]+)(.*)$/s.exec(path) ?? [];
+    if (process === undefined) return path;
+    const whole = `${process}${first}${rest}`;
+    const variable = this.variables.find((name) => [".", "["].some((sign) => `${whole}.`.startsWith(name + sign)));
+    const { length } = variable ?? `${process}${first}`;
+    return `${whole.slice(0, length)}[${member}]${whole.slice(length)}`;
   }
 
   /** The name of a variable can contain dots, so the longest name counts. */
@@ -95,12 +106,15 @@ export class Observer {
   }
 
   readonly #variable = (name: string): Observable | undefined => {
-    const slot = this.variables.indexOf(name);
+    const slot = this.engine.variables.findIndex((variable) => variable.name === name && !isInternal(variable));
+    if (slot < 0) return undefined;
+    const view = viewOf(this.engine, this.calls, slot);
+    if (view !== undefined) return { ...view, slot: undefined };
     const isBag = this.calls.bags?.includes(slot);
     const declared = this.engine.variables[slot]?.type;
     const type = declared && isBag ? typeOfBags(declared) : declared;
     const convert = isBag ? asBags : (datum: Datum) => datum;
-    return slot < 0 ? undefined : { valueIn: (state) => convert(this.calls.value(state, slot)), type, slot };
+    return { valueIn: (state) => convert(this.calls.value(state, slot)), type, slot };
   };
 
   readonly #definition = (name: string): Observable | undefined => {
@@ -142,6 +156,7 @@ function partOf(whole: Observable, selector = ""): Observable | undefined {
   };
   const valueIn = (state: unknown): Datum | undefined => {
     const datum = whole.valueIn(state);
+    if (datum === BLANK) return BLANK;
     if (hasForm(datum, "record")) return datum.record.find(([name]) => name === key)?.[1];
     if (hasForm(datum, "tuple")) return datum.tuple[Number(key) - 1];
     if (hasForm(datum, "seq")) return isIntegerText(key) ? datum.seq[Number(key) - 1] : undefined;

@@ -157,7 +157,7 @@ function finite(milliseconds: number): number {
 /** A test that passes without its calls would look like one that has found nothing. */
 function refuseVacuous({ hasObserved, called, refused, undetermined }: Subject, tour: Tour): Coverage {
   if (!hasObserved) throw new TypeError("the driver's `observe` never returned a variable");
-  const variables = listSome([...undetermined].map(quote));
+  const variables = listSome([...undetermined].map(quote)) || "the state";
   const coverage = coverageOf(tour, variables);
   const never = tour.isCut ? [] : [...refused].filter((name) => !called.has(name));
   if (never.length === 0 && (coverage.covered > 0 || coverage.reasons.ambiguous === 0)) return coverage;

@@ -35,7 +35,7 @@ export interface Calls<S> {
 }
 
 export interface Signature {
-  /** `Read`, `P.Li3`, `P`, `lose road` */
+  /** `Read`, `P.Li3`, `P.rpc.await`, `P`, `lose road` */
   readonly name: string;
   readonly parameters: readonly Parameter[];
   /** The other names that its branches bind. */
@@ -44,8 +44,10 @@ export interface Signature {
 
 export interface Parameter {
   readonly name: string;
-  /** Missing in TLA+. */
+  /** Missing in TLA+, and for a `var` parameter of a procedure, whose value is a string such as `locks[2]`. */
   readonly type?: Type;
+  /** The types that it has in other calls of a generic procedure. */
+  readonly otherTypes?: readonly Type[];
   /** True if a branch may end without binding it. */
   readonly isOptional?: boolean;
 }

@@ -41,7 +41,9 @@ export function changedExits(lab: Lab, helpers: readonly Declaration[]): readonl
   const exits = statements.filter(({ kind }) => kind === "break" || kind === "continue");
   return declarationsOf(helpers, "macro")
     .filter(({ name }) => exits.some(({ kind }) => kind === name.text))
-    .map(({ name }) => errors.otherDeclaration(name.span, `the lab uses \`${name.text}\`, so a macro needs another name`));
+    .map(({ name }) =>
+      errors.otherDeclaration(name.span, `the lab uses \`${name.text}\`, so a macro needs another name`),
+    );
 }
 
 /** Returns the declarations that see the names of an answer. Those of an imported file do not. */

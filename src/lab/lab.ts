@@ -40,7 +40,10 @@ export type Trial = ModelDeclaration | MacroDeclaration;
 /** Values for some constants. */
 export type Case = readonly { readonly name: Name; readonly value: Expr; readonly text: string }[];
 
-export type Answerable = Extract<Declaration, { kind: "def" | "macro" | "procedure" | "action" | "process" | "claim" | "const" }>;
+export type Answerable = Extract<
+  Declaration,
+  { kind: "def" | "macro" | "procedure" | "action" | "process" | "claim" | "const" }
+>;
 
 /** A declaration that the student writes. */
 export interface Exercise {

@@ -1,7 +1,9 @@
+import { present } from "../base/present.js";
+import { writtenName } from "../engine/outline.js";
 import type { CheckResult, Finding } from "../engine/result.js";
 import { formatFinding } from "../report/findings.js";
 import type { Model } from "../steps/model.js";
-import type { Expr } from "../typed/ir/ir.js";
+import type { CallSite, Expr, Label } from "../typed/ir/ir.js";
 import { hasPart } from "../typed/ir/visit.js";
 
 /** Returns the findings of an answer that can mean that it passes a model vacuously. */
@@ -18,12 +20,20 @@ export function withoutKnown(findings: readonly Finding[], known: readonly Findi
 /** Returns a label that is never reached, with a checked claim that names it. */
 export function findDeadLabel(findings: readonly Finding[], { processes, ...model }: Model, { claims }: CheckResult) {
   const checked = claims.filter(({ status }) => status !== "not selected").map(({ name }) => name);
+  const dead = findings.flatMap((finding) => (finding.kind === "label never reached" ? [finding.name] : []));
   for (const finding of findings) {
     if (finding.kind !== "label never reached") continue;
     const isLabel = (expr: Expr): boolean => {
       if (expr.kind !== "at") return false;
-      const process = processes[expr.process];
-      return expr.labels.some((at) => `${process?.name}.${process?.labels[at]?.name}` === finding.name);
+      const process = present(processes[expr.process]);
+      const nameOf = (label: Label): string => `${process.name}.${writtenName(label)}`;
+      const named = expr.labels.map((at) => present(process.labels[at]));
+      // `P at rpc` needs only one reachable label in the call.
+      const isLiveCall = (call: CallSite): boolean => {
+        const within = process.labels.filter(({ copyOf }) => copyOf?.calls.some(({ path }) => path === call.path));
+        return within.every((label) => named.includes(label)) && within.some((label) => !dead.includes(nameOf(label)));
+      };
+      return named.some((label) => nameOf(label) === finding.name && !label.copyOf?.calls.some(isLiveCall));
     };
     const claim = model.claims.find(
       ({ name, predicate }) => checked.includes(name) && predicate && hasPart(predicate, model.definitions, isLabel),

@@ -107,9 +107,7 @@ function ownMutants(e: Expr, context: Context, parent: Expr | undefined): readon
     case "at": {
       if (e.labels.length > 1) return droppedItems(e.labels, context);
       const process = processNamedBy(e.process, typed.resolved);
-      return e.labels.flatMap(({ text, span }) =>
-        adjacentPaths(text, process).map((to) => replaced(source, span, to)),
-      );
+      return e.labels.flatMap(({ text, span }) => adjacentPaths(text, process).map((to) => replaced(source, span, to)));
     }
     default:
       return [];

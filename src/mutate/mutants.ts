@@ -169,7 +169,12 @@ function statementMutants(s: ast.Statement, context: Context): readonly Mutant[]
     case "assert":
       return [];
     case "assign":
-      return [dropped, ...targetMutants(s.target, context), ...signMutants(s, context), ...within([...keysOf(s.target), s.value])];
+      return [
+        dropped,
+        ...targetMutants(s.target, context),
+        ...signMutants(s, context),
+        ...within([...keysOf(s.target), s.value]),
+      ];
     case "break":
     case "continue":
       return [dropped, replaced(source, s.span, s.kind === "break" ? "continue" : "break")];

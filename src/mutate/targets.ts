@@ -4,8 +4,8 @@ import {
   allExpressions,
   binderExpressions,
   declarationExpressions,
-  statementExpressions,
   declarationStatements,
+  statementExpressions,
 } from "../steps/syntax/visit.js";
 
 const SYSTEM: readonly ast.Declaration["kind"][] = ["var", "init", "action", "process", "fairness"];
@@ -40,7 +40,9 @@ export function withUsed(
 
 /** Returns the outermost expressions of a declaration, without those of `assert` and `says`. */
 function effectiveExpressions(d: ast.Declaration): readonly ast.Expr[] {
-  const inBody = declarationStatements(d).flatMap((s) => (s.kind === "assert" || s.kind === "label" ? [] : statementExpressions(s)));
+  const inBody = declarationStatements(d).flatMap((s) =>
+    s.kind === "assert" || s.kind === "label" ? [] : statementExpressions(s),
+  );
   switch (d.kind) {
     case "init":
     case "macro":

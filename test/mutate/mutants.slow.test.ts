@@ -101,3 +101,39 @@ describe("mutants", () => {
     for (const mutant of mutants) parsed(applyMutant(source.text, mutant));
   });
 });
+
+describe("mutants of procedures", () => {
+  const text = `procedure f(var n: 0..N, most: 0..N): bool {
+  var tries: 0..N = 0
+  one: while tries < most { tries += 1  if a { break } }
+  two: if b { goto one }
+  var t = n
+  n := t
+  return tries > 0
+}
+procedure unused() { never: x := 1 }
+process P { var ok: bool = false  go: ok := f(x, 1)  ok := f(y, 2) }`;
+  const all = changed(text);
+
+  it.each([
+    ["tries += 1", ["tries -= 1", "tries := 1", "n += 1", "skip"]],
+    ["break", ["continue", "skip"]],
+    ["goto one", ["goto two"]],
+    ["N = 0", ["N = 1"]],
+    ["n := t", ["n := tries", "t := t"]],
+    ["tries > 0", ["tries >= 0"]],
+    ["ok := f(x, 1)", ["if false { ok := f(x, 1) }", "ok := f(y, 1)", "ok := f(x, 2)"]],
+  ])("change `%s` once", (part, others) => {
+    for (const other of others) expect(all.filter((each) => each === text.replace(part, other))).toHaveLength(1);
+  });
+
+  it.each([
+    ["goto one", "goto done"],
+    ["return tries > 0", "skip"],
+    ["f(x, 1)", "not f(x, 1)"],
+    ["tries += 1", "most += 1"],
+    ["x := 1", "skip"],
+  ])("do not change `%s` to `%s`", (part, other) => {
+    expect(all).not.toContain(text.replace(part, other));
+  });
+});

@@ -1,7 +1,15 @@
 import type { Span } from "../../base/source.js";
 import type { Control } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
-import { blocksOf, expressionsIn, localsOf, namesIn, patternsBoundBy, patternsOf, statementsIn } from "../syntax/visit.js";
+import {
+  blocksOf,
+  expressionsIn,
+  localsOf,
+  namesIn,
+  patternsBoundBy,
+  patternsOf,
+  statementsIn,
+} from "../syntax/visit.js";
 
 /** Returns the names that are bound at an offset: parameters, locals, and those of `let`, binders and patterns. */
 export function boundAt(d: ast.Declaration, offset: number, control: Control): readonly string[] {

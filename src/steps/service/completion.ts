@@ -1,6 +1,6 @@
 import type { CompletionItem } from "../../base/editor/protocol.js";
 import { builtins, hidesBuiltin } from "../names/builtin-names.js";
-import { type AnySymbol, type ProcedureSymbol, type ResolvedSpec, type Routine } from "../names/symbols.js";
+import type { AnySymbol, ProcedureSymbol, ResolvedSpec, Routine } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { isReserved } from "../syntax/errors.js";
 import { branchNamesOf } from "../syntax/narration.js";
@@ -17,8 +17,8 @@ import { aliasBefore, visibleNames } from "./imports.js";
 import { findCondition, isNarration } from "./narration.js";
 import { NAME_KINDS } from "./occurrences.js";
 import { membersAfter, pathPartsAfter } from "./path-completion.js";
-import { statementKeywordsAt } from "./statement-keywords.js";
 import { withoutConditions } from "./sentences.js";
+import { statementKeywordsAt } from "./statement-keywords.js";
 
 /** Values of `CompletionItemKind` in the protocol. */
 const KIND = { function: 3, field: 5, variable: 6, class: 7, keyword: 14, enumMember: 20, constant: 21, event: 23 };

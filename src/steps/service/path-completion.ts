@@ -1,6 +1,12 @@
 import { followWrittenPath, proceduresBelow } from "../names/label-paths.js";
 import { membersOf } from "../names/members.js";
-import { type AnySymbol, type ProcedureSymbol, type ProcessSymbol, processNamedBy, type ResolvedSpec } from "../names/symbols.js";
+import {
+  type AnySymbol,
+  type ProcedureSymbol,
+  type ProcessSymbol,
+  processNamedBy,
+  type ResolvedSpec,
+} from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 
 /** Returns what can continue a path after `at`. The path is empty, or ends with a dot. */

@@ -5,8 +5,8 @@ import { isAssignable } from "../names/symbols.js";
 import { isReserved } from "../syntax/errors.js";
 import { DECLARING, type Token } from "../syntax/tokens.js";
 import { declarationStatements } from "../syntax/visit.js";
-import type { ParsedText } from "./incremental-parser.js";
 import type { Analysis } from "./document.js";
+import type { ParsedText } from "./incremental-parser.js";
 import { NAME_KINDS, type Occurrence } from "./occurrences.js";
 
 /** The legend of semantic tokens, for the capabilities of a server. */

@@ -23,6 +23,7 @@ export function displayedIn(d: ast.Declaration): readonly ast.Expr[] {
     case "action":
       return [d.says, ...statementsIn(d.body).flatMap(sentencesOf)].flatMap(templateExpressions);
     case "process":
+    case "procedure":
       return statementsIn(d.body).flatMap(sentencesOf).flatMap(templateExpressions);
     default:
       return [];

@@ -1,14 +1,24 @@
+import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
-import { type CallBranch, type Calls, keepingLast, type Parameter, type WantedCall } from "../../engine/calls.js";
+import {
+  type CallBranch,
+  type Calls,
+  keepingLast,
+  type Parameter,
+  type Signature,
+  type WantedCall,
+} from "../../engine/calls.js";
+import { writtenName } from "../../engine/outline.js";
 import type { NamedValue, TraceStep } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { crashBlockOf, withoutCrash } from "../ir/crashes.js";
-import type { Binding, Block, Model, Pattern, Statement, Stepper } from "../ir/ir.js";
+import type { Binding, Block, CallSite, Label, Model, Pattern, Process, Statement, Stepper } from "../ir/ir.js";
 import { statementsIn } from "../program/program.js";
 import { fromDatum, toDatum } from "../values/datum.js";
 import { bindingsOf, namesOfBinders } from "../values/evaluation-rules.js";
 import type { Value } from "../values/value.js";
+import { argumentsOf, innermostCall, type ProcedureParameter, procedureParameters } from "./call-arguments.js";
 import { blockedIn } from "./explain/deadlock.js";
 import { describeBranches, type Instance } from "./explain/step.js";
 import { type Frame, State, type StepEvent } from "./semantics/frame.js";
@@ -21,12 +31,19 @@ interface Source {
   /** A model without the other sources. */
   readonly alone: Model;
   /** One entry for each of its transitions, and a last one for `on crash`. */
-  readonly signatures: Calls<State>["signatures"];
+  readonly kinds: readonly StepKind[];
   readonly bindings: readonly Binding[];
   /** For each argument of a step, its binding, if it has a single name. */
   readonly positions: readonly (Binding | undefined)[];
+}
+
+interface StepKind {
+  /** The copies of a label share this list. */
+  readonly names: readonly Signature[];
   /** The names that its own text binds, and no macro. */
   readonly own: ReadonlySet<Binding>;
+  /** In a procedure: the call, and the parameters that it adds to the first of `names`. */
+  readonly within?: { readonly call: CallSite; readonly parameters: readonly ProcedureParameter[] } | undefined;
 }
 
 /** With more blocked branches than this, a call is not explained. */
@@ -36,10 +53,17 @@ const MAX_EXPLAINED = 100_000;
 export function callsOf(system: Interpreter, definitions: readonly string[]): Calls<State> {
   const { model } = system.program;
   const sources = model.steppers.map((stepper) => sourceOf(stepper, model));
-  const byName = new Map(sources.flatMap((source) => source.signatures.flat().map(({ name }) => [name, source])));
+  const signaturesOf = ({ kinds }: Source) => [...new Set(kinds.map(({ names }) => names))];
+  const byName = new Map(
+    sources.flatMap((source) =>
+      signaturesOf(source)
+        .flat()
+        .map(({ name }) => [name, source]),
+    ),
+  );
   const datumOf = keepingLast(toDatum);
   return {
-    signatures: sources.flatMap(({ signatures }) => signatures),
+    signatures: sources.flatMap(signaturesOf),
     definitions: [...definitions, ...model.constants.map(({ name }) => name)],
     branches(state, wanted, most = Infinity) {
       const branches: CallBranch<State>[] = [];
@@ -51,8 +75,8 @@ export function callsOf(system: Interpreter, definitions: readonly string[]): Ca
       const source = present(byName.get(wanted.name));
       const instance = instanceOf(source, wanted);
       if (!addBranches([], source, instance, state, system, MAX_EXPLAINED)) return [];
-      const isWanted = ({ name, from, isCrash }: TraceStep): boolean =>
-        (isCrash ? [`${name}.crash`] : [name, `${name}.${from}`]).includes(wanted.name);
+      const isWanted = ({ name, from, written, isCrash }: TraceStep): boolean =>
+        (isCrash ? [`${name}.crash`] : [name, `${name}.${written?.from ?? from}`]).includes(wanted.name);
       return blockedIn(system.frame(state), isWanted, instance);
     },
     value: (state, slot) => datumOf(present(state.values[slot]), slot),
@@ -69,7 +93,7 @@ function instanceOf({ stepper, positions }: Source, wanted: WantedCall | undefin
 /** Returns false if it has stopped after `most` branches. */
 function addBranches(
   branches: CallBranch<State>[],
-  { stepper, alone, signatures, bindings, own }: Source,
+  { stepper, alone, kinds, bindings }: Source,
   instance: Instance,
   state: State,
   system: Interpreter,
@@ -81,19 +105,26 @@ function addBranches(
     const { trail = [] } = frame;
     const { length } = branches;
     const args = stepper.kind === "lose" ? lostMessage(trail) : frame.boundOf(bindings).map(namedValue);
+    const { names, own, within } = present(kinds.at(frame.isCrash ? -1 : transition));
+    const calls = names.map(({ name }) => ({ name, args }));
+    if (within !== undefined) {
+      const before = system.frame(state);
+      for (const { binding, value } of frame.boundOf(bindings)) before.bind(binding, value);
+      present(calls[0]).args = [...args, ...argumentsOf(within.call, within.parameters, before)];
+    }
     branches.push({
       next: fault === undefined ? new State(frame.values, state) : undefined,
       fault,
-      calls: present(signatures.at(frame.isCrash ? -1 : transition)).map(({ name }) => ({ name, args })),
+      calls,
       describe: () => present(describeBranches(system, state, instance)[length - first]).step,
       choices() {
-        const names = trail.filter((event) => event.kind === "name");
-        return names.sort((a, b) => Number(own.has(b.binding)) - Number(own.has(a.binding))).map(namedValue);
+        const bound = trail.filter((event) => event.kind === "name");
+        return bound.sort((a, b) => Number(own.has(b.binding)) - Number(own.has(a.binding))).map(namedValue);
       },
     });
     return --left > 0;
   };
-  const hasTrail = system.hasCrashes || stepper.kind === "lose" || signatures.some(([names]) => names?.choices.length);
+  const hasTrail = system.hasCrashes || stepper.kind === "lose" || kinds.some(({ names }) => names[0]?.choices.length);
   const frame = hasTrail ? system.frame(state).startTrail() : system.frame(state);
   const end = (at: Frame, transition: number): boolean => add(undefined, at, transition);
   const visitor = most === Infinity ? { end, fault: add } : { end, fault: add, blocked: () => --left > 0 };
@@ -128,25 +159,13 @@ function sourceOf(stepper: Stepper, model: Model): Source {
       const positions = parameters.flatMap(({ patterns }) =>
         patterns.map((pattern) => (pattern.kind === "binding" ? pattern.binding : undefined)),
       );
-      const signatures = [[{ name, parameters: bindings, choices: choicesIn(body) }]];
-      return { ...common, signatures, bindings, positions, own: boundWithin(span, body) };
+      const names = [{ name, parameters: bindings, choices: choicesIn(body) }];
+      return { ...common, kinds: [{ names, own: boundWithin(span, body) }], bindings, positions };
     }
     case "process": {
       const process = present(model.processes[stepper.process]);
-      const { name, parameter, labels, span } = process;
-      const parameters = parameter === undefined ? [] : [parameter];
-      const ofLabels = labels
-        .slice(0, -1)
-        .map((label) => ({ name: `${name}.${label.name}`, parameters, choices: choicesIn(withoutCrash(label.body)) }));
-      const choices = ofLabels.flatMap((label) => label.choices.map((each) => ({ ...each, isOptional: true })));
-      const signatures = ofLabels.map((label) => [label, { name, parameters, choices }]);
-      const crash = crashBlockOf(process);
-      if (crash !== undefined) signatures.push([{ name: `${name}.crash`, parameters, choices: choicesIn(crash) }]);
-      const own = boundWithin(
-        span,
-        labels.flatMap(({ body }) => body),
-      );
-      return { ...common, signatures, bindings: parameters, positions: parameters, own };
+      const parameters = process.parameter === undefined ? [] : [process.parameter];
+      return { ...common, kinds: kindsOf(process, parameters), bindings: parameters, positions: parameters };
     }
     case "lose": {
       const { name, key, message } = present(model.channels[stepper.channel]);
@@ -154,10 +173,48 @@ function sourceOf(stepper: Stepper, model: Model): Source {
         ...(key === undefined ? [] : [{ name: "key", type: key }]),
         { name: "message", type: message },
       ];
-      const signatures = [[{ name: `lose ${name}`, parameters, choices: [] }]];
-      return { ...common, signatures, bindings: [], positions: [], own: new Set() };
+      const names = [{ name: `lose ${name}`, parameters, choices: [] }];
+      return { ...common, kinds: [{ names, own: new Set() }], bindings: [], positions: [] };
     }
   }
+}
+
+function kindsOf(process: Process, parameters: readonly Binding[]): readonly StepKind[] {
+  const { name, span } = process;
+  const labels = process.labels.slice(0, -1);
+  const byName = new Map<string, Label[]>();
+  for (const label of labels) cached(byName, writtenName(label), () => []).push(label);
+  const allChoices: Parameter[] = [];
+  const ofProcess = { name, parameters, choices: allChoices };
+  const byLabel = new Map<Label, StepKind>();
+  for (const [written, copies] of byName) {
+    const added = procedureParameters(copies, process.parameter);
+    const choices = choicesOfCopies(copies);
+    allChoices.push(...choices.map((each) => ({ ...each, isOptional: true })));
+    const names = [{ name: `${name}.${written}`, parameters: [...parameters, ...added], choices }, ofProcess];
+    for (const label of copies) {
+      const call = innermostCall(label);
+      const own = boundWithin(call?.declaration ?? span, label.body);
+      byLabel.set(label, { names, own, within: call && { call, parameters: added } });
+    }
+  }
+  const kinds = labels.map((label) => present(byLabel.get(label)));
+  const crash = crashBlockOf(process);
+  if (crash === undefined) return kinds;
+  const names = [{ name: `${name}.crash`, parameters, choices: choicesIn(crash) }];
+  const bodies = labels.flatMap(({ body }) => body);
+  return [...kinds, { names, own: boundWithin(span, bodies) }];
+}
+
+/** The last step of a procedure runs on in its caller, so the copies of a label can bind different names. */
+function choicesOfCopies(copies: readonly Label[]): readonly Parameter[] {
+  const lists = copies.map(({ body }) => choicesIn(withoutCrash(body)));
+  if (copies[0]?.copyOf === undefined) return lists.flat();
+  const distinct = new Map(lists.flat().map((each) => [JSON.stringify([each.name, each.type]), each]));
+  return [...distinct.values()].map((choice) => {
+    const isCertain = lists.every((list) => list.some(({ name, isOptional }) => name === choice.name && !isOptional));
+    return { ...choice, isOptional: !isCertain };
+  });
 }
 
 function boundWithin({ start, end }: Span, body: Block): ReadonlySet<Binding> {

@@ -147,8 +147,10 @@ export interface CallSite {
   readonly procedure: string;
   /** Means this copy alone after `at`: `charge.rpc`. */
   readonly path: string;
-  /** A value can be evaluated during the call. A `var` parameter has the text of its argument instead. */
-  readonly parameters: readonly { readonly name: string; readonly value: Expr | string }[];
+  /** A value can be evaluated during the call. A `var` parameter has the text of its argument, and a `target`. */
+  readonly parameters: readonly { readonly name: string; readonly value: Expr | string; readonly target?: Expr }[];
+  /** The procedure in the text. */
+  readonly declaration: Span;
   /** The call in the text. */
   readonly span: Span;
 }

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
@@ -11,6 +11,8 @@ import { textOf } from "../../support/models.js";
 /* The TextMate grammar, which VS Code, GitHub and Shiki use, as VS Code reads it. */
 
 const file = "grammar/everystep.tmLanguage.json";
+/** Specs that have the words of procedures as names. */
+const WORDS = "test/compat/121a01e9/specs/words";
 let grammar: IGrammar;
 
 beforeAll(async () => {
@@ -58,6 +60,11 @@ const constructs: readonly (readonly [text: string, scopes: Readonly<Record<stri
     { import: "storage.type", "a.steps": "string.quoted.double", as: "storage.type", Q: "entity.name.namespace" },
   ],
   ["const Most = 3", { const: "storage.type", Most: "variable.other.constant", 3: "constant.numeric.integer" }],
+  ["procedure f(var l: T): int {", { procedure: "storage.type", f: "entity.name.function", l: DECLARED }],
+  ["  a: if p { break } else { x += 1  continue }", { break: KEYWORD, "+=": OPERATOR, continue: KEYWORD }],
+  ["  a: return not p", { return: KEYWORD }],
+  ["  match m { A: { return } }", { return: KEYWORD }],
+  ['  assert P not at a says "no"', { not: WORD, at: WORD, says: "keyword.other.says" }],
   ["assume N >= 2", { assume: "storage.type", ">=": OPERATOR }],
   [
     "type Light = red | green",
@@ -198,6 +205,23 @@ describe("the TextMate grammar", () => {
     });
     expect(Object.fromEntries(found)).toEqual(scopes);
   });
+
+  it.each(readdirSync(join(root, WORDS)).filter((name) => name.endsWith(".steps")))(
+    "and the language service take no name of %s for a keyword",
+    (name) => {
+      const text = textOf(`${WORDS}/${name}`);
+      const scopeAt = scopesOf(text);
+      const service = createLanguageService({ read: textOf });
+      service.open(`${WORDS}/${name}`, text);
+      for (const [line, code] of text.split("\n").entries()) {
+        for (const { 0: word, index: character } of code.matchAll(/\b(procedure|return|break|continue)\b/g)) {
+          expect(scopeAt(line, character), code).not.toMatch(/^(keyword|storage)/);
+          const help = service.hover(`${WORDS}/${name}`, { line, character })?.contents.value ?? "";
+          expect(help.startsWith(`\`${word}`), code).toBe(false);
+        }
+      }
+    },
+  );
 
   it.each(["bakery", "two_phase_commit", "treiber", "oral_messages", "request_queue"])(
     "agrees with the language service on %s.steps",

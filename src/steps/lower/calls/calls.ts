@@ -91,11 +91,14 @@ export function describeCall(callee: Copy, context: Context): ir.CallSite {
     const { use, procedure } = present(callee.caller).call;
     const parameters = procedure.declaration.parameters.map((parameter, at) => {
       const { text: name, span } = parameter.name;
-      if (parameter.isVariable) return { name, value: lineOf(present(use.arguments[at])) };
       const symbol = asKind(context.symbol(parameter), "binding");
       const read = () => readLasting(symbol, { type: context.bindingType(symbol), span }, context);
-      return { name, value: context.inCopy(callee, read) };
+      const value = context.inCopy(callee, read);
+      return parameter.isVariable
+        ? { name, value: lineOf(present(use.arguments[at])), target: value }
+        : { name, value };
     });
-    return { procedure: procedure.name, path: callee.path.join("."), parameters, span: use.span };
+    const declaration = procedure.declaration.span;
+    return { procedure: procedure.name, path: callee.path.join("."), parameters, declaration, span: use.span };
   });
 }
