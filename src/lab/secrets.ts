@@ -1,7 +1,7 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import { lineAt } from "../base/sources/locate.js";
 import type { ClaimResult, FaultResult, Finding, NamedValue, Trace, TraceStep, Wait } from "../engine/result.js";
-import type { Fault } from "../engine/transition-system.js";
+import type { Fault, Part } from "../engine/transition-system.js";
 import { formatFinding } from "../report/findings.js";
 import type { Model } from "../steps/model.js";
 import type { Declaration } from "../steps/syntax/ast.js";
@@ -33,7 +33,7 @@ export class Secrets {
   }
 
   claim(claim: ClaimResult): ClaimResult {
-    const { name, trace, induction, waits } = claim;
+    const { name, trace, induction, waits, why } = claim;
     const isHidden = claim.kind !== "deadlock" && this.#hasName(name, "claim", "refines");
     // The message of an error can quote any declaration that the step or the claim uses.
     const error = induction?.error && {
@@ -42,7 +42,9 @@ export class Secrets {
     };
     return {
       ...claim,
-      ...(isHidden ? { span: undefined, why: undefined, reason: undefined } : {}),
+      ...(isHidden
+        ? { span: undefined, why: undefined, reason: undefined }
+        : { why: why && { ...why, parts: this.#parts(why.parts) } }),
       trace: trace && this.trace(trace),
       induction: induction && { ...induction, error },
       waits: waits && this.waits(waits),
@@ -56,7 +58,20 @@ export class Secrets {
 
   error(fault: Fault): Fault {
     const message = fault.kind === "assert" ? "a hidden assertion is false" : CANNOT_EVALUATE;
-    return this.#covers(fault) ? { kind: fault.kind, message, span: { start: 0, end: 0 }, parts: [] } : fault;
+    if (this.#covers(fault)) return { kind: fault.kind, message, span: { start: 0, end: 0 }, parts: [] };
+    return { ...fault, parts: this.#parts(fault.parts) };
+  }
+
+  /** A parameter of a visible procedure can stand for the text of a hidden argument. */
+  #parts(parts: readonly Part[]): readonly Part[] {
+    const { source, tree } = this.#model;
+    const compact = (text: string): string => text.replace(/\/\/.*|[\s…]/g, "");
+    return parts.filter(({ text }) => {
+      const owners = tree.spec.declarations.filter(({ span }) => compact(source.slice(span)).includes(compact(text)));
+      const isHiddenName = this.#hidden.some((each) => nameOf(each) === text);
+      const isHiddenText = owners.length > 0 && owners.every((each) => this.#hidden.includes(each));
+      return !isHiddenName && !isHiddenText;
+    });
   }
 
   /** Returns the sentence of a finding. */
@@ -77,9 +92,13 @@ export class Secrets {
   waits(waits: readonly Wait[]): readonly Wait[] {
     const { source } = this.#model;
     const lines = this.#hidden.map(({ span }) => ({ ...lineAt(source, span.start), last: source.lineOf(span.end) }));
-    return waits.filter(
+    const visible = waits.filter(
       (wait) => !lines.some(({ file, line, last }) => file === wait.file && line <= wait.line && wait.line <= last),
     );
+    return visible.map((wait) => ({
+      ...wait,
+      ways: wait.ways.map((way) => ({ ...way, parts: this.#parts(way.parts) })),
+    }));
   }
 
   trace(trace: Trace): Trace {
@@ -111,7 +130,7 @@ export class Secrets {
 
 const CANNOT_EVALUATE = "a hidden part of the lab cannot be evaluated here";
 
-/** Keeps the name of a step and its messages, without its narration, its calls, its reads and the names that it binds. */
+/** Keeps the name of a step and its messages, without its narration, calls, reads and the names that it binds. */
 export function withoutText(step: TraceStep): TraceStep {
   return {
     ...step,
