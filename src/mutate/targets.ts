@@ -10,7 +10,7 @@ import {
 
 const SYSTEM: readonly ast.Declaration["kind"][] = ["var", "init", "action", "process", "fairness"];
 
-/** Returns the declarations that say what the system does, with the definitions, macros and procedures that they use. */
+/** Returns the declarations that say what the system does, with their definitions, macros and procedures. */
 export function systemOf(resolved: ResolvedSpec): readonly ast.Declaration[] {
   const roots = resolved.spec.declarations.filter(({ kind }) => SYSTEM.includes(kind));
   return withUsed(roots, resolved, ({ kind }) => kind === "def" || kind === "macro" || kind === "procedure");

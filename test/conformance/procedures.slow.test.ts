@@ -107,7 +107,6 @@ describe("a driver of a spec with procedures", () => {
 
   it.each([true, false])("finds retries that two calls share", async (showsTries) => {
     const { message } = await failureOf(testProgram(shop, driver(true, showsTries), { timeout: Infinity }));
-    console.log(message);
     expect(message).toMatch(showsTries ? /P\.rpc\.tries .*←/ : /P\.rpc\.await\(\d, bank\)/);
   });
 

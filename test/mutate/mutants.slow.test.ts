@@ -107,7 +107,7 @@ describe("mutants of procedures", () => {
   var tries: 0..N = 0
   one: while tries < most { tries += 1  if a { break } }
   two: if b { goto one }
-  var t = n
+  var t: 0..N = n
   n := t
   return tries > 0
 }

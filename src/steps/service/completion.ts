@@ -1,5 +1,6 @@
 import type { CompletionItem } from "../../base/editor/protocol.js";
 import { builtins, hidesBuiltin } from "../names/builtin-names.js";
+import { followWrittenPath } from "../names/label-paths.js";
 import type { AnySymbol, ProcedureSymbol, ResolvedSpec, Routine } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { isReserved } from "../syntax/errors.js";
@@ -160,6 +161,7 @@ class Completion {
     if (typeof expected === "object") {
       if ("words" in expected) return keywords(expected.words);
       if ("labelOf" in expected) return this.#pathParts(expected.labelOf, expected.path);
+      if ("partOf" in expected) return this.#fairParts(expected.partOf, expected.path);
       if ("stepOf" in expected) return this.#narratable(expected.stepOf);
       if ("fieldBeside" in expected) return this.#recordFields(expected.fieldBeside);
       const process = this.#abstract()?.globals.get(expected.of);
@@ -292,6 +294,16 @@ class Completion {
     return [...labels.map(labelItem), ...procedures.map(itemOf)];
   }
 
+  #fairParts(name: string, path: string): readonly CompletionItem[] {
+    const step = this.analysis.resolved.globals.get(name);
+    if (step?.kind !== "process") return this.#narratable(name);
+    const [end] = followWrittenPath(path.slice(0, -1), step);
+    const statements = end === undefined || end.label !== undefined ? [] : statementsIn(end.node.declaration.body);
+    const branches = statements.filter(({ kind }) => kind === "either").flatMap(branchNamesOf);
+    const names = new Set(branches.map(({ text }) => text));
+    return [...this.#pathParts(name, path).filter(({ label }) => label !== "done"), ...[...names].map(branchItem)];
+  }
+
   #labels(routine: Routine | undefined): readonly CompletionItem[] {
     const names = routine?.labels.map(({ text }) => text).filter((name) => name !== PLACEHOLDER) ?? [];
     return [...new Set(routine?.kind === "procedure" ? names : [...names, "done"])].map(labelItem);
@@ -305,7 +317,7 @@ class Completion {
     const labels = symbol.kind === "action" ? [] : this.#labels(symbol);
     const branches = new Set(names.map(({ text }) => text));
     for (const { label } of labels) branches.delete(label);
-    return [...labels, ...[...branches].map((label) => ({ label, kind: KIND.constant, detail: "a branch" }))];
+    return [...labels, ...[...branches].map(branchItem)];
   }
 
   /** The members of a process or a procedure, or the fields of a record or of every variant. */
@@ -340,6 +352,10 @@ function mappedNames(abstract: ResolvedSpec | undefined): readonly CompletionIte
 
 function labelItem(label: string): CompletionItem {
   return { label, kind: KIND.constant, detail: "a label" };
+}
+
+function branchItem(label: string): CompletionItem {
+  return { label, kind: KIND.constant, detail: "a branch" };
 }
 
 function fieldItem(label: string): CompletionItem {

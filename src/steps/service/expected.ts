@@ -42,6 +42,8 @@ export type Expected =
   | { readonly words: string }
   /** `path`: the parts after `at` that are written, such as `rpc[2].` */
   | { readonly labelOf: string; readonly path: string }
+  /** The same after a step of a `fairness`, where a branch can follow too. */
+  | { readonly partOf: string; readonly path: string }
   /** A label or a branch, in an entry of a `narration`. */
   | { readonly stepOf: string }
   /** A field of a record that has these fields already. */
@@ -52,6 +54,8 @@ export type Expected =
 const MODIFIERS = ["fair", "strongly", "inductive", "step"];
 const NAMING: ReadonlySet<string> = new Set([...DECLARING, "spec", "refines"]);
 const MAY_USE_TAKEN = ["property", "invariant", "def", "fairness"];
+/** `P.` or `Q.rpc.` at the end of a text. */
+const NARRATED = /([\p{L}\p{M}\d_.]+)\s*\.\s*$/u;
 const LITERALS = ["true", "false", "none", "bool", "int"];
 
 /**
@@ -70,11 +74,13 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   if (open < 0 && isFirst && !OPEN.has(last))
     return source.text[start - 1] === "\n" ? "declaration" : "operator or declaration";
   if (kind === "import") return before.length === 2 ? { words: "as" } : "new name";
-  if (kind === "narration" && last === ".") return { stepOf: before.at(-2)?.text ?? "" };
+  if (kind === "narration" && last === ".")
+    return { stepOf: NARRATED.exec(source.text.slice(before.at(-4)?.span.start, start))?.[1] ?? "" };
   if (kind === "narration") return isFirst || last === "{" ? "step or clause" : { words: "says marks by if else" };
   const bracket = open < 0 ? "other" : bracketAt(before, open, kind);
   if (kind === "refines" && bracket === "mappings") return expectedInMapping(before.slice(open + 1));
-  const place = expectedAfterAt(before);
+  const isInGroup = kind === "fairness" && open < 0 && last === ".";
+  const place = (isInGroup ? expectedInGroup(before) : undefined) ?? expectedAfterAt(before);
   if (place !== undefined) return place;
   if (kind === "procedure" && before.length === 1) return "new name";
   if (kind === "procedure" && open === 2 && (last === "(" || last === ",")) return { words: "var" };
@@ -180,6 +186,16 @@ function expectedAfterAt(before: readonly Token[]): Expected | undefined {
   const end = before[index - 1]?.text === ")" ? findOpenBracket(before.slice(0, index - 1)) : index;
   const labelOf = before[end - 1]?.text;
   return path === undefined || labelOf === undefined ? undefined : { labelOf, path };
+}
+
+/** Returns what follows `fairness weak: A or P(i).rpc.` */
+function expectedInGroup(before: readonly Token[]): Expected | undefined {
+  const outer = before.filter((_, index) => findOpenBracket(before.slice(0, index)) < 0);
+  const step = outer.slice(outer.findLastIndex(({ text }) => text === ":" || text === "or") + 1);
+  const dot = step.find(({ text }) => text === ".");
+  if (dot === undefined || outer.some(({ text }) => text === "when")) return undefined;
+  const parts = before.slice(before.indexOf(dot) + 1).map(({ text }) => text);
+  return { partOf: step[0]?.text ?? "", path: parts.join("") };
 }
 
 function isMailbox(before: readonly Token[]): boolean {

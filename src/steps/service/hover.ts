@@ -34,7 +34,7 @@ export function hoverAt(analysis: Analysis, offset: number): Hover | undefined {
 
 export function kindText(named: Named): string {
   if (named.kind === "label") return `a label of \`${named.routine.name}\``;
-  if (named.kind === "branch") return "the name of a branch: traces show it, and it changes no verdict";
+  if (named.kind === "branch") return "the name of a branch: traces show it, and `fairness` can name it";
   if (named.kind === "field") return "a field";
   if (named.kind === "alias") return "the alias of an import";
   if (named.kind === "binding" && isVarParameter(named))

@@ -23,7 +23,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["continue", "`continue` skips the rest of this iteration of the innermost loop."],
   ["fair, weak", "Weak fairness: a step that stays enabled is eventually taken."],
   ["strongly, strong, strongly fair", "Strong fairness: a step that is enabled infinitely often is eventually taken."],
-  ["fairness", "`fairness weak: A or B` declares fairness for a group of steps."],
+  ["fairness", "`fairness weak: A or B` declares fairness for a group of steps. `P(i).b` is one branch or label."],
   ["says", '`says "…"` gives a sentence for traces. Braces in it hold expressions.'],
   ["narration", '`narration { A says "…"  P.L says "…" }` describes steps apart from their code.'],
   ["marks", '`A marks "lie" if p` makes a step stand out in traces and diagrams.'],

@@ -83,7 +83,9 @@ export function occurrencesIn(resolved: ResolvedSpec): readonly Occurrence[] {
   return found.toSorted((left, right) => left.span.start - right.span.start);
 }
 
-function branchesIn({ globals, spec, symbolOf }: ResolvedSpec): readonly Occurrence[] {
+function branchesIn(resolved: ResolvedSpec): readonly Occurrence[] {
+  const { globals, spec, symbolOf } = resolved;
+  const fairBranches = fairBranchesIn(resolved);
   return [...globals.values()].flatMap((owner) => {
     if (owner.kind !== "action" && owner.kind !== "process" && owner.kind !== "procedure") return [];
     const written = statementsIn(owner.declaration.body).flatMap((s) => (s.kind === "either" ? branchNamesOf(s) : []));
@@ -93,10 +95,28 @@ function branchesIn({ globals, spec, symbolOf }: ResolvedSpec): readonly Occurre
     const entries = narratedSteps(spec)
       .flatMap((step) => (symbolOf.get(step.owner) === owner ? (step.label ?? []) : []))
       .filter(({ text }) => owner.kind === "action" || !owner.labelIndices.has(text));
-    return [...written, ...entries].flatMap((name) => {
+    const fair = fairBranches.filter((each) => each.owner === owner).map(({ name }) => name);
+    return [...written, ...entries, ...fair].flatMap((name) => {
       const named = symbols.get(name.text);
       return named ? { span: name.span, named, isDeclaration: named.declaration.name === name } : [];
     });
+  });
+}
+
+/** Returns each `P(i).rpc.reply` of a `fairness`. */
+function fairPartsIn({ spec, symbolOf }: ResolvedSpec) {
+  const steps = declarationsOf(spec.declarations, "fairness").flatMap(({ group }) => group);
+  return steps.flatMap(({ name, part }) => (part === undefined ? [] : [{ step: symbolOf.get(name), part }]));
+}
+
+/** Returns their last words, each with the declaration in which it may name a branch. */
+function fairBranchesIn(resolved: ResolvedSpec) {
+  return fairPartsIn(resolved).map(({ step, part }) => {
+    const words = part.text.split(".");
+    const start = part.span.start + resolved.source.slice(part.span).lastIndexOf(".") + 1;
+    const name = { text: words.pop() ?? "", span: { start, end: part.span.end } };
+    const owner = step?.kind === "process" ? followWrittenPath(words.join("."), step)[0]?.node : step;
+    return { owner, name };
   });
 }
 
@@ -176,6 +196,7 @@ class LabelOccurrences {
       const routine = resolved.symbolOf.get(owner);
       if (label !== undefined && routine !== undefined && "labels" in routine) this.#add(label, routine, false);
     }
+    for (const { step, part } of fairPartsIn(resolved)) if (step?.kind === "process") this.#addPath(part, step);
     for (const [{ mappings }, abstract] of resolved.abstracts)
       for (const mapping of mappings) this.#addMapping(mapping, abstract);
     for (const e of resolved.spec.declarations.flatMap(expressionsIn)) this.#addExpression(e);

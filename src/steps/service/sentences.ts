@@ -4,6 +4,7 @@ import { OPEN } from "./brackets.js";
 /* The conditions of a sentence look like `if` statements. So completion reads a declaration without them. */
 
 const BINDING = ["forall", "exists", "the", "let", "fold"];
+const PREFIXES = [...BINDING, "match", "enabled", "taken", "."];
 
 export interface Simplified {
   /** With `says "a"` in place of each `says "a" if p else "b"`. */
@@ -28,12 +29,13 @@ export function withoutConditions(all: readonly Token[]): Simplified {
   return { tokens, condition: undefined };
 }
 
-/** Returns the index of the colon of the label, or of the brace of the action. */
+/** Returns the index of the colon of the label, of the brace of the action, or of what follows an `assert`. */
 function endOfSentence(tokens: readonly Token[], start: number): number | undefined {
   let [depth, colons, matches] = [0, 0, 0];
   for (let index = start; index < tokens.length; index++) {
     const token = tokens[index] as Token;
     if (depth === 0) {
+      if (index > start && colons === 0 && isAfterAssertion(token, tokens[index - 1])) return index;
       if (BINDING.includes(token.text)) colons += 1;
       if (token.text === "match") matches += 1;
       if (token.text === ":" && colons-- === 0) return index;
@@ -42,6 +44,15 @@ function endOfSentence(tokens: readonly Token[], start: number): number | undefi
     depth += nestingOf(token);
   }
   return undefined;
+}
+
+/** The sentence of an `assert` ends with its block, or at a word that cannot continue its value. */
+function isAfterAssertion({ kind, text }: Token, before: Token | undefined): boolean {
+  if (text === "}" || text === ";") return true;
+  const isOperand = endsValue(before) && !PREFIXES.includes(before?.text ?? "");
+  if (kind !== "word" || !isOperand) return false;
+  if (text === "if") return before?.kind !== "string";
+  return text === "when" || !(OPEN.has(text) || ["at", "with", "subset"].includes(text));
 }
 
 function endsValue(token: Token | undefined): boolean {

@@ -8,7 +8,7 @@ import { toDatum } from "../values/datum.js";
 import { evaluate } from "./semantics/expressions.js";
 import type { Frame } from "./semantics/frame.js";
 
-/* One function of a driver serves a label of a procedure in all calls. So it gets the arguments of the innermost call. */
+/* One function of a driver serves all copies of a label. So it gets the arguments of the innermost call. */
 
 export interface ProcedureParameter extends Parameter {
   /** Its position in `CallSite.parameters`. */

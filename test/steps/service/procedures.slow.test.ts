@@ -112,6 +112,7 @@ describe("procedures in an editor", () => {
     ["action B { total += | }", "total", "when"],
     ['action B { let t = 1  assert gate says "{|}" }', "t total", "when"],
     ['action B { assert gate says "a" if gate else "b"\n  total := 1\n  | }', "when", "forall"],
+    ['action B { assert gate says "a" if gate\n  when gate\n  | }', "when", "forall"],
     ["process R { a: while gate { | } }", "break rpc goto", "return"],
     ["procedure f(a: |", "bool", "gate"],
     ["procedure f(var a: bool): |", "bool", "gate"],
