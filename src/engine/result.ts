@@ -318,6 +318,17 @@ export interface Loop {
   readonly seen?: MappedStep | undefined;
   /** For each fair group, why the loop is fair to it. */
   readonly fairness: readonly LoopFairness[];
+  /** Named branches of steps with fairness that the loop could take, and never does. */
+  readonly avoidedBranches?: readonly AvoidedBranch[] | undefined;
+}
+
+export interface AvoidedBranch {
+  /** `Clock.fire`, `P(2).rpc.reply` */
+  readonly name: string;
+  /** True if it can change every state of the loop. */
+  readonly isAlwaysEnabled: boolean;
+  /** The `fairness` declaration that rules the loop out. */
+  readonly declaration: string;
 }
 
 export interface LoopFairness {

@@ -3,7 +3,7 @@ import type { Atom, RefinedSpec, ViewPart } from "./abi/parts.js";
 import type { Engine } from "./engine.js";
 import type { Formula, Formulas } from "./ltl.js";
 import type { Permutation } from "./permutations.js";
-import type { Explanation, NamedValue } from "./result.js";
+import type { AvoidedBranch, Explanation, NamedValue } from "./result.js";
 import type { Fault, Truth } from "./transition-system.js";
 
 export type { Atom, RefinedSpec, ViewPart };
@@ -30,6 +30,8 @@ export interface TemporalSemantics<S> {
   readonly fairnessFault: { readonly fault: Fault; readonly state: S | undefined } | undefined;
   /** Evaluates one of `Fairness.conditions` for the step to `next`. One about steps is false if nothing changes. */
   conditionIn(state: S, condition: number, next: S): Truth;
+  /** `loop`: the states of a cycle, in order. Missing if the language has no named branches. */
+  avoidedBranches?(loop: readonly S[]): readonly AvoidedBranch[];
   stepInvariant(claim: number, before: S, after: S): Truth;
   /** Evaluates an invariant or the predicate of an `always possible` in a state. */
   holdsIn(claim: number, state: S): Truth;

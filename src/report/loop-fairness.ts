@@ -45,6 +45,7 @@ export function formatFairnessLines(trace: Trace, style: Style): string[] {
         `so fairness does not force ${isSingular ? "it" : "them"}`,
     ),
     ...formatInterruptedLines(fairness),
+    ...adviseOnBranches(trace.loop),
     ...adviseOnProcesses(trace, trace.loop),
   ];
   return lines.map((line, at) => `${at === 0 ? title : "     "} ${line}`);
@@ -52,6 +53,22 @@ export function formatFairnessLines(trace: Trace, style: Style): string[] {
 
 function processesOf({ variables }: Trace): readonly AlgorithmProcess[] {
   return variables.flatMap(({ processes }) => processes ?? []);
+}
+
+/** Maximum number of declarations that are proposed for branches. */
+const MAX_PROPOSED = 3;
+
+function adviseOnBranches({ avoidedBranches = [], fairness }: Loop): string[] {
+  // A branch that has fairness already is explained with its group.
+  const unfair = avoidedBranches.filter(({ name }) => fairness.every((group) => group.name !== name));
+  const lines = [...groupBy(unfair, ({ declaration }) => declaration).values()]
+    .flatMap((alike) => alike.slice(0, 1))
+    .slice(0, MAX_PROPOSED)
+    .map(({ name, isAlwaysEnabled, declaration }) => {
+      const enabled = isAlwaysEnabled ? "always enabled" : "enabled now and then";
+      return sanitize(`  ${name} is ${enabled}, and never taken; to force it, add \`${declaration}\``);
+    });
+  return lines.length === 0 ? [] : ["fairness does not choose among the branches of a step:", ...lines];
 }
 
 /** Says how PlusCal declares the fairness that the loop lacks. */
@@ -129,7 +146,7 @@ function shortenNames(names: readonly string[], all: readonly LoopFairness[]): s
     const members = unordered.toSorted(byNumbers.compare);
     if (members.length <= MAX_NAMED) return members;
     const total = all.filter(({ name }) => stemOf(sanitize(name)) === stem).length;
-    if (total === members.length) return [`each ${formatPlaceholders(stem, members[0] ?? "")}`];
+    if (total === members.length) return [`each ${formatPlaceholders(members[0] ?? "")}`];
     return [...members.slice(0, 2), `${members.length - 2} more of ${stem}`];
   });
   return texts.length <= MAX_LISTED
@@ -137,20 +154,24 @@ function shortenNames(names: readonly string[], all: readonly LoopFairness[]): s
     : [...texts.slice(0, MAX_LISTED - 1), `${texts.length - MAX_LISTED + 1} more`];
 }
 
+/** The name, the arguments and the optional part of `P(2).fire`. */
+const INSTANCE = /^([A-Za-z]\w*)(\(.*\))((?<! when .*)\.\S+)?$/;
+
 /** Returns `P` for `P(2)`. A group declared for several processes or actions, or with `_`, keeps its name. */
 function stemOf(name: string): string {
   if (name.includes(" or ") || name.includes("_)") || name.includes("_, ")) return name;
-  return /^[A-Za-z][A-Za-z0-9_]*(?=\(.*\)$)/.exec(name)?.[0] ?? name;
+  return name.replace(INSTANCE, "$1$3");
 }
 
 /** Returns `Send(_, _)` for `Send(1, {1, 2})`, with the same number of arguments. */
-function formatPlaceholders(stem: string, name: string): string {
+function formatPlaceholders(name: string): string {
+  const [, stem = name, list = "", part = ""] = INSTANCE.exec(name) ?? [];
   let depth = 0;
   let commas = 0;
-  for (const sign of name.slice(stem.length)) {
+  for (const sign of list) {
     if ("([{".includes(sign)) depth += 1;
     else if (")]}".includes(sign)) depth -= 1;
     else if (sign === "," && depth === 1) commas += 1;
   }
-  return `${stem}(${"_, ".repeat(commas)}_)`;
+  return `${stem}(${"_, ".repeat(commas)}_)${part}`;
 }

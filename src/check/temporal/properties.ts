@@ -189,10 +189,13 @@ export function* lassoTrace<S>(
   if (isPrefix(lasso)) return traceOf(engine, path);
   const last = lasso.states.at(-1) ?? 0;
   const back = lasso.steps.at(-1) ?? -1;
+  const cycle = path.slice(lasso.start).map(({ state }) => state);
+  const avoidedBranches = back < 0 ? [] : (engine.temporal().avoidedBranches?.(cycle) ?? []);
   const loop: Loop = {
     start: lasso.start,
     back: back < 0 ? undefined : engine.describeStep(graph.state(last), graph.branchOf(last, back)),
     fairness: fairnessOfLoop(lasso, fairness, graph),
+    ...(avoidedBranches.length > 0 && { avoidedBranches }),
   };
   return { ...traceOf(engine, path), loop };
 }

@@ -44,8 +44,9 @@ export function formatErrorReason(trace: Trace, model: Outline, failing: TraceSt
   const fault = branches.find((each) => each.fault && isSameDatum(keyOf(each.step), keyOf(failing)))?.fault;
   if (fault === undefined) return undefined;
   const values = formatReason({ text: "", value: false, bindings: [], parts: fault.parts }, trace, model);
-  if (fault.kind === "assert" && values.endsWith(" is false")) return values;
-  const text = sanitize(fault.kind === "assert" ? excerptOf(fault.span, model) : fault.message);
+  const isBareAssertion = fault.kind === "assert" && !fault.message.includes("` is false: ");
+  if (isBareAssertion && values.endsWith(" is false")) return values;
+  const text = sanitize(isBareAssertion ? excerptOf(fault.span, model) : fault.message);
   return values === "" ? text : `${text}, with ${values}`;
 }
 

@@ -53,7 +53,7 @@ export function lowerSuffix({ target, from, span }: ast.ExprNode<"suffix">, cont
   const value = lowerValue(target, context);
   const type: ir.Type = { kind: "seq", of: asKind(value.type, "seq").of, max: undefined };
   const sliceOf = (whole: ir.Expr): ir.Expr => {
-    const length: ir.Expr = { kind: "builtin", type: INT, span, name: "len", arguments: [whole] };
+    const length: ir.Expr = { kind: "builtin", type: INT, span: whole.span, name: "len", arguments: [whole] };
     return { kind: "builtin", type, span, name: "slice", arguments: [whole, lowerValue(from, context), length] };
   };
   if (target.kind === "name" && value.kind !== "call") return sliceOf(value);

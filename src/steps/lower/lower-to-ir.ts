@@ -12,6 +12,7 @@ import { checkGuestCode } from "./calls/private-code.js";
 import { findStandIns } from "./calls/stand-ins.js";
 import { Context, lookUp } from "./context.js";
 import { lowerExpr, lowerTemplate, lowerValue } from "./expressions.js";
+import { lowerFairness } from "./fairness.js";
 import type { EvaluateConstants } from "./interpreted-bounds.js";
 import { warnOfKeptValues } from "./kept-values.js";
 import { requireSameKeys } from "./maps.js";
@@ -19,7 +20,7 @@ import { lowerComparison, lowerNarration } from "./narration.js";
 import { lowerBinders } from "./patterns.js";
 import { startOfStep } from "./places.js";
 import { lowerProcess } from "./processes.js";
-import { lowerConstant, lowerDefinition, lowerStepReference } from "./references.js";
+import { lowerConstant, lowerDefinition } from "./references.js";
 import { giveNumbers, lowerRefinement } from "./refinement.js";
 import { lowerBlock } from "./statements.js";
 import { constantToVary, SymbolicConstants } from "./symbolic-constants.js";
@@ -132,13 +133,7 @@ function lowerSpec(
       lowerProcess(declaration, programCounterOf(index, variables), context),
     ),
     steppers: lowerSteppers(declared, context),
-    fairness: declarationsOf(declared, "fairness").map((fairness) => ({
-      strength: fairness.strength,
-      binders: lowerBinders(fairness.binders, context),
-      group: fairness.group.map((step) => lowerStepReference(step, context)),
-      condition: fairness.condition && lowerValue(fairness.condition, context),
-      span: fairness.span,
-    })),
+    fairness: declarationsOf(declared, "fairness").map((fairness) => lowerFairness(fairness, context)),
     done: declarationsOf(declared, "done").map((done) => lowerValue(done.condition, context))[0],
     constraints: declarationsOf(declared, "constraint").map((constraint) => ({
       name: constraint.name.text,

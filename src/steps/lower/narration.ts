@@ -50,7 +50,12 @@ export function lowerNamedBranch(branch: ast.Branch, context: Context): ir.Named
   const templates = cached(templatesBySpec, spec, templatesIn);
   const find = (word: ast.NarrationWord) =>
     hasEntry ? templates.get(`${narratedName(owner.name, name)} ${word}`) : undefined;
-  return { name: name?.text, ...lowerClauses(find, says, context) };
+  const { copy } = context;
+  const paths = name && {
+    path: [...(copy?.path ?? []), name.text].join("."),
+    writtenPath: copy?.caller ? `${copy.routine.name}.${name.text}` : name.text,
+  };
+  return { name: name?.text, ...paths, ...lowerClauses(find, says, context) };
 }
 
 function lowerClauses(

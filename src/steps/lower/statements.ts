@@ -9,7 +9,15 @@ import { blankCells, fillCell } from "./calls/cells.js";
 import { type Position, statementAt } from "./calls/copies.js";
 import { asKind, type Context, INT, lookUp } from "./context.js";
 import { isEndOfStep, lowerAfter, lowerEndOfBlock, lowerGoto, ownLabel } from "./continuations.js";
-import { asArgument, lowerChecked, lowerExpr, lowerLet, lowerValue, withTypeCheck } from "./expressions.js";
+import {
+  asArgument,
+  lowerChecked,
+  lowerExpr,
+  lowerLet,
+  lowerTemplate,
+  lowerValue,
+  withTypeCheck,
+} from "./expressions.js";
 import { lowerFirstIteration } from "./loops-with-steps.js";
 import { lowerMailbox, lowerReceive } from "./messages.js";
 import { lowerNamedBranch } from "./narration.js";
@@ -85,8 +93,11 @@ function lowerStatement(
       if (statement.operator !== undefined) return lowerIncrement(statement, statement.operator, context);
       return lowerAssignment(statement, context);
     case "when":
-    case "assert":
-      return { kind: statement.kind, span, condition: lowerValue(statement.condition, context) };
+      return { kind: "when", span, condition: lowerValue(statement.condition, context) };
+    case "assert": {
+      const condition = lowerValue(statement.condition, context);
+      return { kind: "assert", span, condition, says: lowerTemplate(statement.says, context) };
+    }
     case "let":
       return { kind: "let", span, ...lowerLet(statement, context) };
     case "if": {

@@ -20,7 +20,7 @@ export interface CallGraph<Node> {
   calleeOf(node: Node, call: Call): Node;
 }
 
-const ROUTINES: CallGraph<Routine> = { routineOf: (routine) => routine, calleeOf: (_, call) => call.procedure };
+export const ROUTINES: CallGraph<Routine> = { routineOf: (routine) => routine, calleeOf: (_, call) => call.procedure };
 
 /** Without a label, the path means all labels of the node and of those below it. */
 export interface PathEnd<Node> {

@@ -18,6 +18,7 @@ import { readAbstract, resolveMappings } from "./refinement.js";
 import { joinRestartErrors } from "./restarts.js";
 import { globalContext, NameResolver, type Scope } from "./scope.js";
 import { StateUses } from "./state-uses.js";
+import { resolveStepParts } from "./step-parts.js";
 import type { Resolution, ResolvedSpec } from "./symbols.js";
 import { findUnusedNames } from "./unused-names.js";
 
@@ -48,6 +49,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
   const eachPart = parts.map((part, at) => ({ ...part, scope: scopes[at] ?? all }));
   for (const { declarations, scope } of eachPart) for (const d of declarations) findCalls(r, scope, d);
   for (const { declarations, scope } of eachPart) for (const d of declarations) resolveDeclaration(r, scope, d);
+  resolveStepParts(r);
   resolveNarration(r, globalContext(globals));
   for (const model of spec.declarations) if (model.kind === "model") resolveModel(r, globals, model);
   // A `refines` inside an abstract spec is a claim of that spec, and is checked there.

@@ -173,6 +173,17 @@ export interface StepReference {
   /** Index into `Model.actions` or `Model.processes`. */
   readonly index: number;
   readonly arguments: readonly (Expr | undefined)[];
+  /** Only in a group of fairness, and in the `taken` of its condition. */
+  readonly part?: StepPart;
+}
+
+/** The steps that start at one of the labels, or that enter one of the branches. */
+export interface StepPart {
+  /** As written after the dot. */
+  readonly text: string;
+  readonly labels: readonly number[];
+  /** Values of `NamedBranch.path`. */
+  readonly branches: readonly string[];
 }
 
 export interface Template {

@@ -130,6 +130,10 @@ export interface Narration {
 /** A branch of `either`. Its clauses take precedence over those of its step. */
 export interface NamedBranch extends Narration {
   readonly name: string | undefined;
+  /** The name after the path of its copy: `charge.rpc.reply`. */
+  readonly path?: string;
+  /** The name of all copies: `rpc.reply`. */
+  readonly writtenPath?: string;
 }
 
 export interface Action extends Narration {
@@ -282,6 +286,8 @@ export interface FairnessGroup {
   readonly group: readonly StepReference[];
   /** Steps count from states in which it is true. With a prime or `taken`, the steps of which it is true count. */
   readonly condition: Expr | undefined;
+  /** What follows `when` in the text. `condition` also limits the steps to the parts that the group names. */
+  readonly writtenCondition: Expr | undefined;
   readonly span: Span;
 }
 
@@ -380,7 +386,8 @@ export interface StatementOf {
     readonly shownAs?: Binding | undefined;
   };
   when: { readonly condition: Expr };
-  assert: { readonly condition: Expr };
+  /** The sentence is evaluated only after a failure, by the interpreter. */
+  assert: { readonly condition: Expr; readonly says?: Template | undefined };
   /** `isParameter`: binds a parameter of a macro or the name of a `for`, which a trace does not list. */
   let: { readonly pattern: Pattern; readonly value: Expr; readonly isParameter?: boolean; readonly event?: CallEvent };
   if: Forking & { readonly condition: Expr; readonly then: Block; readonly else: Block };

@@ -111,8 +111,9 @@ export function withParts(statement: Statement, change: Change, block: (block: B
         value: change(statement.value),
       };
     case "when":
-    case "assert":
       return { ...statement, condition: change(statement.condition) };
+    case "assert":
+      return { ...statement, condition: change(statement.condition), says: withHoles(statement.says, change) };
     case "let":
       return { ...statement, value: change(statement.value) };
     case "if":
@@ -138,6 +139,15 @@ export function withParts(statement: Statement, change: Change, block: (block: B
     case "goto":
       return statement;
   }
+}
+
+function withHoles(template: Template | undefined, change: Change): Template | undefined {
+  if (template === undefined) return undefined;
+  return {
+    parts: template.parts.map((part) => (typeof part === "string" ? part : change(part))),
+    condition: template.condition && change(template.condition),
+    otherwise: withHoles(template.otherwise, change),
+  };
 }
 
 function withAccess(access: Access, change: Change): Access {
@@ -237,9 +247,7 @@ export function blocksOf(statement: Statement): readonly Block[] {
 }
 
 export function eachTemplateExpr(template: Template | undefined, visit: (expr: Expr) => void): void {
-  for (const part of template?.parts ?? []) if (typeof part !== "string") visit(part);
-  if (template?.condition !== undefined) visit(template.condition);
-  if (template?.otherwise !== undefined) eachTemplateExpr(template.otherwise, visit);
+  withHoles(template, asChange(visit));
 }
 
 /** Calls `visit` on the names that a pattern binds, from left to right. */

@@ -68,7 +68,7 @@ export interface Layout {
   readonly dropsDeadCode: boolean;
 }
 
-const COPIES: CallGraph<Copy> = {
+export const COPIES: CallGraph<Copy> = {
   routineOf: ({ routine }) => routine,
   calleeOf: ({ callees }, call) => lookUp(call, callees),
 };

@@ -1,6 +1,6 @@
 import type { Callee, Label } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
-import type { Process } from "../../ir/ir.js";
+import type { NamedBranch, Process, StepPart } from "../../ir/ir.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { discardAll } from "../values/heap-nodes.js";
@@ -21,6 +21,8 @@ export interface Branch {
   readonly mayDraw?: boolean | undefined;
   /** Address of a state. If nothing is emitted, only a branch that ends in it stops the function. */
   readonly target?: number | undefined;
+  /** Defined if a branch counts only within a part of the step. */
+  readonly part?: WantedPart | undefined;
   /** The target at the end of a branch, or if it is blocked. */
   readonly next: Label;
   /** Checks the step to the successor in a frame: see compiler/invariants.ts. */
@@ -31,6 +33,27 @@ export interface Branch {
   readonly actors?: { setOther(f: FunctionContext): void } | undefined;
   /** The process that takes the step. Its parameter is a bound name. */
   readonly running: Process | undefined;
+}
+
+export interface WantedPart extends StepPart {
+  /** Address of a 32-bit cell: how many of its branches the current path has entered. */
+  readonly entered: number;
+}
+
+/** Writes an alternative of `either`. It includes the rest of the step, so the count is right at each end. */
+export function whileEntered(
+  named: NamedBranch | undefined,
+  { code }: FunctionContext,
+  { part }: Branch,
+  write: () => void,
+): void {
+  const add = (change: number): void => {
+    if (part?.branches.includes(named?.path ?? ""))
+      code.i32(part.entered).i32(part.entered).memory("i32.load").i32(change).op("i32.add").memory("i32.store");
+  };
+  add(1);
+  write();
+  add(-1);
 }
 
 /** Writes one alternative of a choice. An error in it is reported and ends only this alternative. */
@@ -82,7 +105,8 @@ export function onCopy(f: FunctionContext, body: () => void): void {
 }
 
 /** Emits the successor in the frame. */
-export function endBranch(f: FunctionContext, { transition, next, checkStep, target, arms }: Branch): void {
+export function endBranch(f: FunctionContext, { transition, next, checkStep, target, part, arms }: Branch): void {
+  if (part !== undefined) f.code.i32(part.entered).memory("i32.load").op("i32.eqz").brIf(next);
   if (target !== undefined) f.code.i32(f.frame).call(defineDiffers(f.context, target)).brIf(next);
   if (transition === undefined) {
     f.code.i32(1).op("return");

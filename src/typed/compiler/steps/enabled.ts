@@ -36,7 +36,10 @@ function testBranch(step: StepReference, search: Pick<StepContext, "isStrict" | 
   const { code, context } = f;
   const wanted = step.arguments.map((argument) => argument && evaluateToLocal(argument, f));
   const types = wanted.map((each) => each?.type);
+  const part = step.part && { ...step.part, entered: context.allocate(4) };
+  if (part !== undefined) code.i32(part.entered).i32(0).memory("i32.store");
   const probing: StepContext = {
+    part,
     context,
     frames: context.enabledFrames,
     tried: undefined,

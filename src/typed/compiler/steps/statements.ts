@@ -17,7 +17,7 @@ import { element, fill, itemIn, newPlace, type Place, pushBuilt, read, unwrap, w
 import { replaceInNode, type SequenceView, viewOf } from "../values/sequences.js";
 import { copyValue, writeValue } from "../values/sparse-maps.js";
 import { enterArm } from "./arms.js";
-import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
+import { type Branch, endBranch, onCopy, whileEntered, writeAlternative } from "./branches.js";
 import { receive, send } from "./channels.js";
 import { drawnFrom } from "./drawn-choices.js";
 import { writeBranchingLoop } from "./for-with-choices.js";
@@ -161,12 +161,13 @@ function writeBranching(statement: Statement, f: FunctionContext, branch: Branch
       return;
     case "either":
       for (const [index, body] of statement.branches.entries()) {
-        writeAlternative(f, branch, (inner) => {
+        const write = (inner: Branch): void => {
           enterArm(statement, index, branch.arms, f);
           // The crash is the last branch of its member, so the actor need not be restored.
           if (statement.hasCrash && index > 0) branch.actors?.setOther(f);
           onCopy(f, () => writeStatements(body, f, inner, after));
-        });
+        };
+        whileEntered(statement.names?.[index], f, branch, () => writeAlternative(f, branch, write));
       }
       return;
     case "pick":

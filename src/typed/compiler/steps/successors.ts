@@ -40,6 +40,7 @@ export interface StepContext {
   readonly mayDraw?: boolean;
   /** See `Branch.target`. */
   readonly target?: number | undefined;
+  readonly part?: Branch["part"];
   /** Defined if the actor of each branch is needed. */
   readonly actors?: Actors | undefined;
   /** Defined if sleep sets are possible. The search decides whether to use them. */
@@ -158,7 +159,7 @@ function countTried(transition: number, { tried }: StepContext, f: FunctionConte
 
 function branchOf(
   transition: number,
-  { tried, isStrict, mayDraw, checkStep, target, arms, actors }: StepContext,
+  { tried, isStrict, mayDraw, checkStep, target, part, arms, actors }: StepContext,
   running: Process | undefined,
 ): Omit<Branch, "next"> {
   return {
@@ -168,6 +169,7 @@ function branchOf(
     mayDraw,
     checkStep,
     target,
+    part,
     arms,
     actors,
   };
@@ -326,7 +328,8 @@ function writeLabel(
   const body = stepContext.omitsCrashes ? withoutCrash(whole) : whole;
   deferArms(body, stepContext.arms, f);
   countTried(transition, stepContext, f);
-  writeAlternative(f, branchOf(transition, stepContext, process), (branch) =>
+  const part = stepContext.part?.labels.includes(label) ? undefined : stepContext.part;
+  writeAlternative(f, branchOf(transition, { ...stepContext, part }, process), (branch) =>
     onCopy(f, () => writeStatements(body, f, branch, endBranch)),
   );
   f.code.i32(0);

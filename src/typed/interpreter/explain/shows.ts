@@ -8,8 +8,8 @@ import type { Value } from "../../values/value.js";
 import { choicePointsOf, choicesAt } from "../semantics/binders.js";
 import { evaluate } from "../semantics/expressions.js";
 import type { Frame } from "../semantics/frame.js";
+import { formatTemplate } from "../semantics/templates.js";
 import { TOO_COSTLY, withinTextWork } from "../semantics/work.js";
-import { formatTemplate } from "./step.js";
 
 /** Of one `show` with parameters. */
 const MAX_LINES = 256;

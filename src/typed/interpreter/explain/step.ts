@@ -1,18 +1,16 @@
 import { present } from "../../../base/present.js";
 import type { Datum } from "../../../engine/datum.js";
-import { datumText } from "../../../engine/datum-text.js";
 import { writtenName } from "../../../engine/outline.js";
 import type { MessageEvent, TraceStep } from "../../../engine/result.js";
 import { isInternal } from "../../../engine/scopes.js";
-import { EvaluationFault, type Fault } from "../../../engine/transition-system.js";
+import type { Fault } from "../../../engine/transition-system.js";
 import type { Action, Binder, Executed, Expr, Label, Narration, Stepper, Template } from "../../ir/ir.js";
 import { eachExpr, eachTemplateExpr } from "../../ir/visit.js";
 import { toDatum } from "../../values/datum.js";
 import type { Value } from "../../values/value.js";
 import { matches } from "../semantics/binders.js";
 import type { RunningProcess } from "../semantics/branches.js";
-import { evaluate } from "../semantics/expressions.js";
-import { type Access, type Frame, State, type StepEvent, UnboundName } from "../semantics/frame.js";
+import { type Access, type Frame, State, type StepEvent } from "../semantics/frame.js";
 import type { Interpreter } from "../semantics/interpreter.js";
 import {
   currentLabel,
@@ -22,6 +20,7 @@ import {
   type TransitionSource,
   transitionSources,
 } from "../semantics/successors.js";
+import { formatTemplate } from "../semantics/templates.js";
 import { TOO_COSTLY, withinTextWork } from "../semantics/work.js";
 import { bindMember, describeCalls } from "./call-events.js";
 import { findDataParameters } from "./data-parameters.js";
@@ -150,17 +149,6 @@ function formatSays(
  * Formats the first sentence whose condition is true; undefined if there is none. An expression that cannot be
  * evaluated is replaced by the reason. A condition with a name that this branch has not bound is false.
  */
-export function formatTemplate({ parts, condition, otherwise }: Template, frame: Frame): string | undefined {
-  try {
-    if (condition === undefined || evaluate(condition, frame) === true)
-      return parts.map((part) => (typeof part === "string" ? part : formatPart(part, frame))).join("");
-  } catch (error) {
-    if (error instanceof EvaluationFault) return `(${error.fault.message})`;
-    if (!(error instanceof UnboundName)) throw error;
-  }
-  return otherwise && formatTemplate(otherwise, frame);
-}
-
 /**
  * Several branches of a step may bind the same name, and a template means the one on this branch. If its type differs,
  * the name can be shown but not used in an expression.
@@ -172,17 +160,6 @@ function bindNamesakes(part: Expr, named: readonly Extract<StepEvent, { kind: "n
     const namesake = named.findLast(({ binding }) => binding.name === name && (expr === part || binding.type === type));
     if (namesake !== undefined) frame.bind(expr.binding, namesake.value);
   });
-}
-
-/** Formats the value of an expression. A name that this branch has not bound is printed as written. */
-function formatPart(part: Expr, frame: Frame): string {
-  try {
-    return datumText(toDatum(evaluate(part, frame)));
-  } catch (error) {
-    if (error instanceof UnboundName) return `{${frame.text(part.span)}}`;
-    if (error instanceof EvaluationFault) return `(${error.fault.message})`;
-    throw error;
-  }
 }
 
 /** A branch out of a state. It ends either in a successor or in an error. */

@@ -2,13 +2,16 @@ import { limits } from "../../../base/limits.js";
 import type { Span } from "../../../base/source.js";
 import { briefText, expressionText } from "../../../engine/datum-text.js";
 import { EvaluationFault, type FaultKind } from "../../../engine/transition-system.js";
-import { type Expr, type Type, typeName } from "../../ir/ir.js";
+import { type Expr, type StatementNode, type Type, typeName } from "../../ir/ir.js";
+import { spelledOut } from "../../ir/short-forms.js";
 import { toDatum } from "../../values/datum.js";
 import { findOutsideType, MAX_SET_SIZE, MAX_STORED_INT, MIN_STORED_INT } from "../../values/domain.js";
 import type { Value } from "../../values/value.js";
 import type { Frame } from "./frame.js";
 import type { Activation } from "./recursion.js";
 import { informativePartsOf } from "./subexpression-values.js";
+import { formatTemplate } from "./templates.js";
+import { PART_WORK, withinWork } from "./work.js";
 
 /*
  * The errors of a spec at run time, with one constructor each. `operands` are the sub-expressions whose values explain
@@ -24,7 +27,7 @@ function withHint(error: EvaluationFault, hint: string | undefined): EvaluationF
 }
 
 export function outsideType(operand: Expr, value: Value, type: Type, frame: Frame): EvaluationFault {
-  const text = frame.text(operand.span);
+  const text = spelledOut(operand, (span) => frame.text(span));
   const subject = text === expressionText(toDatum(value)) ? `\`${text}\`` : `\`${text}\` is ${valueText(value)}, which`;
   const outside = findOutsideType(value, type);
   const why = outside === undefined ? "" : `: ${outside.value} is not ${typeText(outside.type)}`;
@@ -142,8 +145,10 @@ export function keyOutsideType(key: Value, expr: Expr, keys: Type, frame: Frame)
   return fault("key", `the key ${valueText(key)} is not ${typeText(keys)}`, expr.span, [expr], frame);
 }
 
-export function assertionFailed(condition: Expr, span: Span, frame: Frame): EvaluationFault {
-  return fault("assert", `the assertion \`${frame.text(condition.span)}\` is false`, span, [condition], frame);
+export function assertionFailed({ condition, says, span }: StatementNode<"assert">, frame: Frame): EvaluationFault {
+  const failure = `the assertion \`${frame.text(condition.span)}\` is false`;
+  const sentence = says && withinWork(PART_WORK, () => formatTemplate(says, frame));
+  return fault("assert", sentence ? `${failure}: ${sentence}` : failure, span, [condition], frame);
 }
 
 export function tooLarge(span: Span, frame: Frame): EvaluationFault {

@@ -44,7 +44,7 @@ export function runBlock(
         if (!holds(statement.condition, frame)) return reportBlocked(statement, frame, visitor);
         break;
       case "assert":
-        if (!holds(statement.condition, frame)) throw assertionFailed(statement.condition, statement.span, frame);
+        if (!holds(statement.condition, frame)) throw assertionFailed(statement, frame);
         break;
       case "let":
         frame = bindLet(statement, frame);

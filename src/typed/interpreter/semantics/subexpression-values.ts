@@ -1,6 +1,7 @@
 import { expressionText } from "../../../engine/datum-text.js";
 import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
 import type { Expr } from "../../ir/ir.js";
+import { spelledOut } from "../../ir/short-forms.js";
 import { toDatum } from "../../values/datum.js";
 import { childrenOf } from "../../values/evaluation-rules.js";
 import { evaluate } from "./expressions.js";
@@ -15,7 +16,7 @@ export class InformativeParts {
   readonly list: Part[] = [];
 
   add(expr: Expr, frame: Frame): void {
-    const text = frame.text(expr.span);
+    const text = spelledOut(expr, (span) => frame.text(span));
     if (text === "" || isAddedByLowering(expr)) return;
     if (this.list.length >= MAX_PARTS || this.list.some((part) => part.text === text)) return;
     // Such a part may fail in the same way, and would then be explained in turn.
@@ -31,9 +32,9 @@ export class InformativeParts {
   /** Adds the informative parts of expressions: names, look-ups and calls, but not literals. */
   addWithin(exprs: readonly Expr[], frame: Frame, also: readonly Expr["kind"][] = []): void {
     for (const expr of exprs) {
-      // Lowering puts a `let` around a `fold` over a computed sequence.
-      const { kind } =
-        expr.kind === "let" && expr.body.span.start === expr.span.start && expr.body.kind === "fold" ? expr.body : expr;
+      // Lowering puts a `let` around a `fold` over a computed sequence, and around `s[i..]`.
+      const inner = expr.kind === "let" && expr.body.span.start === expr.span.start ? expr.body : expr;
+      const { kind } = inner.kind === "fold" || (inner.kind === "builtin" && inner.name === "slice") ? inner : expr;
       if (REPORTED.has(kind) || also.includes(expr.kind)) this.add(expr, frame);
       if (isStandIn(expr, frame)) this.add(expr, frame);
       else this.addWithin(evaluableParts(expr), frame, also);

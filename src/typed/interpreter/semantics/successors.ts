@@ -1,7 +1,7 @@
 import { present } from "../../../base/present.js";
 import { EvaluationFault, type Fault, type Transition } from "../../../engine/transition-system.js";
 import { withoutCrash } from "../../ir/crashes.js";
-import type { ExprNode, Model, Stepper, StepReference } from "../../ir/ir.js";
+import type { ExprNode, Model, StepPart, Stepper, StepReference } from "../../ir/ir.js";
 import { asProduct, entriesOf, same, type Value } from "../../values/value.js";
 import { branchPointsOf, choicesAt } from "./binders.js";
 import {
@@ -90,20 +90,28 @@ function hasBranchTo(
   const required = step.arguments.map((argument) => (argument === undefined ? undefined : evaluate(argument, frame)));
   for (const slot of frame.values.keys()) frame.accesses?.add("read", slot, undefined);
   let hasBranch = false;
-  const visitor: BranchVisitor = {
+  const { part } = step;
+  const visitorAt = (label: number, running?: RunningProcess): BranchVisitor => ({
+    running,
     omitsCrashes: true,
     end: (after) => {
-      hasBranch = isWanted(after);
+      hasBranch = isWanted(after) && (part === undefined || isInPart(part, label, after));
       return !hasBranch;
     },
     fault: (fault) => {
       if (isStrict) throw new EvaluationFault(fault);
       return true;
     },
-  };
-  if (step.kind === "action") eachActionBranch(step.index, frame.withoutBindings(), visitor, required);
-  else eachProcessBranch(step.index, frame.withoutBindings(), (_, running) => ({ ...visitor, running }), required);
+  });
+  const start = part === undefined ? frame.withoutBindings() : frame.withoutBindings().startTrail();
+  if (step.kind === "action") eachActionBranch(step.index, start, visitorAt(0), required);
+  else eachProcessBranch(step.index, start, visitorAt, required);
   return hasBranch;
+}
+
+function isInPart({ labels, branches }: StepPart, label: number, { trail = [] }: Frame): boolean {
+  if (labels.includes(label)) return true;
+  return trail.some((event) => event.kind === "branch" && branches.includes(event.branch.path ?? ""));
 }
 
 /** Receives the branches out of a state, each with the index of its transition. */

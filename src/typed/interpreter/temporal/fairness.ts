@@ -5,7 +5,7 @@ import { datumText } from "../../../engine/datum-text.js";
 import type { Permutation } from "../../../engine/permutations.js";
 import type { FairGroup, Fairness } from "../../../engine/temporal.js";
 import { type Fault, resultOrFault } from "../../../engine/transition-system.js";
-import type { Expr, FairnessGroup, Stepper, StepReference } from "../../ir/ir.js";
+import type { Expr, FairnessGroup, StepPart, Stepper, StepReference } from "../../ir/ir.js";
 import { type ExprCondition, trueAtom } from "../../program/atoms.js";
 import type { Program } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
@@ -22,6 +22,7 @@ interface Member {
   readonly kind: "action" | "process";
   readonly index: number;
   readonly wanted: RequiredArguments;
+  readonly part: StepPart | undefined;
 }
 
 interface DeclaredGroup {
@@ -133,7 +134,7 @@ export class Actors implements Fairness {
     return actor;
   }
 
-  #declare({ strength, binders, group, condition, span }: FairnessGroup): DeclaredGroup[] {
+  #declare({ strength, binders, group, condition, writtenCondition: written, span }: FairnessGroup): DeclaredGroup[] {
     const frame = new Frame(this.#program);
     const declared: DeclaredGroup[] = [];
     const groups = ImmutableMap<List<Value>, number>().asMutable();
@@ -141,10 +142,10 @@ export class Actors implements Fairness {
       groups.set(List(values), this.groups.length);
       const instance: GroupInstance = { values: [...values], groupFor: (others) => groups.get(List(others)) };
       const members = group.map((step) => memberOf(step, frame));
-      const steps = members.map((member) => groupName(this.#nameOf(member), member.wanted)).join(" or ");
+      const steps = members.map((member) => this.#nameOf(member)).join(" or ");
       const about = condition && frame.summaryOf(condition).isStep ? "step" : "state";
-      const outcome = condition && about === "step" ? valuesText(condition, group, frame) : "";
-      const name = condition === undefined ? steps : `${steps} when ${frame.text(condition.span)}${outcome}`;
+      const outcome = written && frame.summaryOf(written).isStep ? valuesText(written, group, frame) : "";
+      const name = written === undefined ? steps : `${steps} when ${frame.text(written.span)}${outcome}`;
       const names = frame.boundOf(namesOfBinders(binders));
       declared.push({
         group: this.#addGroup({ strength, name, declared: span }, instance),
@@ -156,14 +157,20 @@ export class Actors implements Fairness {
     return declared;
   }
 
-  #nameOf({ kind, index }: Member): string {
+  #nameOf({ kind, index, wanted, part }: Member): string {
     const { actions, processes } = this.#program.model;
-    return present(kind === "action" ? actions[index] : processes[index]).name;
+    const { name } = present(kind === "action" ? actions[index] : processes[index]);
+    return groupName(name, wanted) + (part === undefined ? "" : `.${part.text}`);
   }
 }
 
-function memberOf({ kind, index, arguments: values }: StepReference, frame: Frame): Member {
-  return { kind, index, wanted: values.map((value) => (value === undefined ? undefined : evaluate(value, frame))) };
+function memberOf({ kind, index, arguments: values, part }: StepReference, frame: Frame): Member {
+  return {
+    kind,
+    index,
+    part,
+    wanted: values.map((value) => (value === undefined ? undefined : evaluate(value, frame))),
+  };
 }
 
 /** Returns ` (t = 1)` for the names in a condition that the arguments of the steps do not show. */
@@ -177,7 +184,7 @@ function hasArguments(values: readonly Value[], wanted: RequiredArguments): bool
   return wanted.every((want, at) => want === undefined || same(want, present(values[at])));
 }
 
-function groupName(name: string, values: RequiredArguments): string {
+export function groupName(name: string, values: RequiredArguments): string {
   if (values.length === 0) return name;
   return `${name}(${values.map((value) => (value === undefined ? "_" : datumText(toDatum(value)))).join(", ")})`;
 }

@@ -1,5 +1,5 @@
 import { present } from "../../../base/present.js";
-import type { Explanation } from "../../../engine/result.js";
+import type { AvoidedBranch, Explanation } from "../../../engine/result.js";
 import type { InductionOptions, Property, TemporalSemantics } from "../../../engine/temporal.js";
 import { resultOrFault, type Truth } from "../../../engine/transition-system.js";
 import type { Expr } from "../../ir/ir.js";
@@ -12,6 +12,7 @@ import { holds } from "../semantics/expressions.js";
 import { Frame, State } from "../semantics/frame.js";
 import type { Interpreter } from "../semantics/interpreter.js";
 import { eachBranch, type TransitionSource, transitionSources } from "../semantics/successors.js";
+import { findAvoidedBranches } from "./avoided-branches.js";
 import { Actors, NO_ACTOR } from "./fairness.js";
 import { finestPropertyOf, propertyOf } from "./property-to-ltl.js";
 import { type EngineOfProgram, type InterpretedMapping, refinementOf } from "./refinement.js";
@@ -72,6 +73,10 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
         return true;
       },
     });
+  }
+
+  avoidedBranches(loop: readonly State[]): readonly AvoidedBranch[] {
+    return findAvoidedBranches(loop, this.#system.program, this.#mayBeFair);
   }
 
   stepInvariant(claim: number, before: State, after: State): Truth {

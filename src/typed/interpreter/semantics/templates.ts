@@ -1,0 +1,28 @@
+import { datumText } from "../../../engine/datum-text.js";
+import { EvaluationFault } from "../../../engine/transition-system.js";
+import type { Expr, Template } from "../../ir/ir.js";
+import { toDatum } from "../../values/datum.js";
+import { evaluate } from "./expressions.js";
+import { type Frame, UnboundName } from "./frame.js";
+
+export function formatTemplate({ parts, condition, otherwise }: Template, frame: Frame): string | undefined {
+  try {
+    if (condition === undefined || evaluate(condition, frame) === true)
+      return parts.map((part) => (typeof part === "string" ? part : formatPart(part, frame))).join("");
+  } catch (error) {
+    if (error instanceof EvaluationFault) return `(${error.fault.message})`;
+    if (!(error instanceof UnboundName)) throw error;
+  }
+  return otherwise && formatTemplate(otherwise, frame);
+}
+
+/** Formats the value of an expression. A name that this branch has not bound is printed as written. */
+function formatPart(part: Expr, frame: Frame): string {
+  try {
+    return datumText(toDatum(evaluate(part, frame)));
+  } catch (error) {
+    if (error instanceof UnboundName) return `{${frame.text(part.span)}}`;
+    if (error instanceof EvaluationFault) return `(${error.fault.message})`;
+    throw error;
+  }
+}
