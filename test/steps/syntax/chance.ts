@@ -1,7 +1,23 @@
 import type * as ast from "../../../src/steps/syntax/ast.js";
 
 const span = { start: 0, end: 0 };
-const NAMES = ["a", "b", "i", "x", "K", "Req", "model", "step", "max", "var", "fifo", "n_1", "ä"];
+const NAMES = [
+  "a",
+  "b",
+  "i",
+  "x",
+  "K",
+  "Req",
+  "model",
+  "step",
+  "max",
+  "var",
+  "fifo",
+  "procedure",
+  "return",
+  "n_1",
+  "ä",
+];
 const WORDS = [...NAMES, "in", "set", "done", "not"];
 const DOCS = ["About it.", "One.\nTwo.\n\n Four.", ""];
 
@@ -23,6 +39,10 @@ export class Chance {
 
   protected label(): ast.Name {
     return { text: this.of([...NAMES, "done"]), span };
+  }
+
+  protected path(): ast.Name {
+    return { text: this.label().text + this.of(["", "", ".a", "[2]", ".b[1].x"]), span };
   }
 
   protected doc(): string | undefined {

@@ -101,9 +101,15 @@ const GAPS = [
   "\n/// above something\n",
 ];
 
+/** `+=`, `-=` and the paths of labels consist of several tokens. */
+const WITHOUT_BLANKS = /[+-]=|(?<=\bat (\{[^}]*)?|^fairness .*)\w+(\.\w+|\[\d+\])+/gm;
+
 /** The text with gaps put in before tokens, counted cyclically. */
 function disturbed(text: string, gaps: readonly (readonly [number, string])[]): string {
-  const tokens = scan(text).tokens;
+  const wholes = [...text.matchAll(WITHOUT_BLANKS)];
+  const isInWhole = ({ span }: ast.Node): boolean =>
+    wholes.some(({ index, 0: whole }) => index < span.start && span.start < index + whole.length);
+  const tokens = scan(text).tokens.filter((token) => !isInWhole(token));
   const starts = gaps.map(([index, gap]) => ({ start: tokens[index % tokens.length]?.span.start ?? 0, gap }));
   return starts
     .toSorted((a, b) => b.start - a.start)

@@ -16,9 +16,13 @@ const FAIRNESS: readonly ast.Fairness[] = ["none", "weak", "strong"];
 
 /** The parser takes only the names of declared macros as statements. */
 const MACRO: ast.Name = { text: "macro", span };
+const PROCEDURE: ast.Name = { text: "rpc", span };
 
 /** Grows trees from a seed. Each level has less depth left. */
 export class Grower extends ValueGrower {
+  /** Defined within a procedure. */
+  #hasResult: boolean | undefined;
+
   spec(): ast.Spec {
     const macro: ast.Declaration = {
       kind: "macro",
@@ -28,7 +32,7 @@ export class Grower extends ValueGrower {
       doc: undefined,
       span,
     };
-    const declarations = [...this.list(() => this.declaration(), 1, 4), macro];
+    const declarations = [...this.list(() => this.declaration(), 1, 4), this.#procedure(), macro];
     return { name: this.name(), doc: this.doc(), declarations, comments: [], span };
   }
 
@@ -39,13 +43,6 @@ export class Grower extends ValueGrower {
     const name = this.name();
     const expr = (): ast.Expr => this.expr(4);
     const block = (): ast.Block => this.block(3);
-    const parameters = (): ast.Parameter[] =>
-      this.list(() => ({
-        ...this.perhaps(() => ({ isVariable: true as const })),
-        name: this.name(),
-        type: this.perhaps(() => this.type(2)),
-        span,
-      }));
     return this.one<ast.Declaration>(
       () => ({ kind: "const", name, type: this.perhaps(() => this.type(3)), value: expr(), ...declared }),
       () => ({ kind: "assume", condition: expr(), ...declared }),
@@ -63,7 +60,7 @@ export class Grower extends ValueGrower {
       () => ({
         kind: "def",
         name,
-        parameters: parameters(),
+        parameters: this.#parameters(),
         result: this.perhaps(() => this.type(2)),
         body: expr(),
         ...declared,
@@ -71,7 +68,7 @@ export class Grower extends ValueGrower {
       () => ({
         kind: "macro",
         name,
-        parameters: parameters(),
+        parameters: this.#parameters(),
         body: block(),
         ...declared,
       }),
@@ -90,14 +87,14 @@ export class Grower extends ValueGrower {
         name,
         parameter: this.perhaps(() => ({ name: this.name(), set: expr() })),
         locals: this.list(() => this.#local()),
-        body: block(),
+        body: this.#withoutLeadingVar(block()),
         ...declared,
       }),
       () => ({
         kind: "fairness",
         strength: this.of(["weak", "strong"]),
         binders: this.list(() => this.binder(2)),
-        group: this.list(() => this.step(2), 1),
+        group: this.list(() => ({ ...this.step(2), ...this.perhaps(() => ({ part: this.path() })) }), 1),
         condition: this.perhaps(expr),
         ...declared,
       }),
@@ -141,6 +138,28 @@ export class Grower extends ValueGrower {
         ...declared,
       }),
     );
+  }
+
+  #parameters(): ast.Parameter[] {
+    return this.list(() => ({
+      ...this.perhaps(() => ({ isVariable: true as const })),
+      name: this.name(),
+      type: this.perhaps(() => this.type(2)),
+      span,
+    }));
+  }
+
+  #procedure(): ast.Declaration {
+    const result = this.perhaps(() => this.type(2));
+    this.#hasResult = result !== undefined;
+    const body = this.block(2);
+    this.#hasResult = undefined;
+    return { kind: "procedure", name: PROCEDURE, parameters: this.#parameters(), result, body, doc: this.doc(), span };
+  }
+
+  /** In a process, it would be a local. */
+  #withoutLeadingVar({ statements }: ast.Block): ast.Block {
+    return { statements: statements[0]?.kind === "var" ? [{ kind: "skip", span }, ...statements] : statements, span };
   }
 
   #local(): ast.VarDeclaration {
@@ -195,6 +214,8 @@ export class Grower extends ValueGrower {
     const expr = (): ast.Expr => this.expr(2);
     const block = (): ast.Block => this.block(depth - 1);
     const binders = (): ast.Binder[] => this.list(() => this.binder(1), 1);
+    const value = (): ast.Expr =>
+      this.flip() ? expr() : { kind: "call", callee: PROCEDURE, arguments: this.list(expr), span };
     const leaves: (() => ast.Statement)[] = [
       () => ({ kind: "skip", span }),
       () => ({ kind: "goto", label: this.label(), span }),
@@ -206,7 +227,15 @@ export class Grower extends ValueGrower {
       () => ({ kind: "send", message: expr(), channel: this.#mailbox(), span }),
       () => ({ kind: "receive", pattern: this.pattern(2), channel: this.#mailbox(), span }),
       () => ({ kind: "macro", name: MACRO, arguments: this.list(expr), span }),
+      () => ({ kind: "macro", name: PROCEDURE, arguments: this.list(expr, 1), span }),
+      () => ({ kind: "macro", name: PROCEDURE, arguments: [], hasEmptyParentheses: true, span }),
+      () => ({ kind: "assign", target: this.#place(), operator: this.of(["+", "-"]), value: value(), span }),
+      () => ({ kind: "assert", condition: expr(), says: this.template(), span }),
+      () => ({ kind: "var", name: this.name(), type: this.perhaps(() => this.type(2)), value: value(), span }),
+      () => ({ kind: this.of(["break", "continue"]), span }),
     ];
+    if (this.#hasResult !== undefined)
+      leaves.push(() => ({ kind: "return", value: this.#hasResult ? value() : undefined, span }));
     if (depth <= 0) return this.one(...leaves);
     return this.one<ast.Statement>(
       ...leaves,

@@ -111,6 +111,7 @@ export class ValueGrower extends Chance {
       () => ({ kind: "enabled", step: this.step(depth - 1), span }),
       () => ({ kind: "index", target: tight(), keys: several(), span }),
       () => ({ kind: "field", target: tight(), name: this.word(), span }),
+      () => ({ kind: "suffix", target: tight(), from: inner(), span }),
       () => ({ kind: "prime", operand: tight(), span }),
       () => ({ kind: "unary", operator: this.of(["not", "-", "always", "eventually"]), operand: tight(), span }),
       () => ({ kind: "binary", operator: this.of(BINARY), left: tight(), right: tight(), span }),
@@ -169,8 +170,9 @@ export class ValueGrower extends Chance {
   }
 
   #at(process: ast.Expr): ast.Expr {
-    const labels = this.list(() => this.label(), 1);
-    return { kind: "at", process, labels, hasBraces: labels.length > 1 || this.flip(), span };
+    const labels = this.list(() => this.path(), 1);
+    const negation = this.perhaps(() => ({ isNegated: true as const }));
+    return { kind: "at", process, labels, hasBraces: labels.length > 1 || this.flip(), ...negation, span };
   }
 
   #update(depth: number): ast.Update {
