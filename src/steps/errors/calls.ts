@@ -1,6 +1,6 @@
 import { type Diagnostic, error, warning } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
-import { characterAt, isInside, type Span } from "../../base/source.js";
+import { characterAt, type Span } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
 import {
   type AnySymbol,
@@ -9,11 +9,12 @@ import {
   describeKind,
   type ProcedureSymbol,
   type ProcessSymbol,
-  type Routine,
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { lineOf } from "../syntax/print/expressions.js";
-import { statementExpressions, statementsIn } from "../syntax/visit.js";
+import { typeText } from "../syntax/print/types.js";
+import { statementsIn } from "../syntax/visit.js";
+import { callText } from "./suggested-uses.js";
 
 /* Procedures, their calls, and the names of their labels and locals. */
 
@@ -21,21 +22,7 @@ function usageOf({ name, declaration }: ProcedureSymbol): string {
   return `${name}(${declaration.parameters.map((parameter) => parameter.name.text).join(", ")})`;
 }
 
-export function callInExpression(e: ast.Expr, procedure: ProcedureSymbol, caller: Routine | undefined): Diagnostic {
-  const message = `the procedure \`${procedure.name}\` takes steps, so it cannot be called within an expression`;
-  const call = e.kind === "call" ? lineOf(e) : usageOf(procedure);
-  const statements = caller === undefined ? [] : statementsIn(caller.declaration.body);
-  const statement = statements.find((s) => statementExpressions(s).some(({ span }) => isInside(e.span, span)));
-  const hint =
-    statement === undefined
-      ? `only statements of processes and procedures can call it. To test for a call, write \`P at ${procedure.name}\``
-      : statement.kind === "while"
-        ? `call it in the loop: \`while true { let result = ${call}  if … { break }  … }\``
-        : `write \`let result = ${call}\` before this statement, and use \`result\` here`;
-  return error("E0515", e.span, message, { hint });
-}
-
-export function callWithoutParentheses({ name, procedure }: Call): Diagnostic {
+export function callWithoutParentheses({ name, procedure }: Pick<Call, "name" | "procedure">): Diagnostic {
   return error("E0515", name.span, "the call of a procedure always has parentheses", {
     hint: `write \`${usageOf(procedure)}\``,
   });
@@ -51,24 +38,31 @@ export function emptyParentheses(span: Span, symbol: AnySymbol): Diagnostic {
 export function callInSingleStep({ name }: Call, where: string): Diagnostic {
   return error("E0516", name.span, `${where} runs within one step, but \`${name.text}\` has steps of its own`, {
     hint: where.startsWith("a `def`")
-      ? "make this `def` a `procedure` too"
+      ? "make this `def` a `procedure` too. Its head and its calls always have parentheses"
       : "call the procedure from a `process`. Statements that run within one step belong in a `def`",
   });
 }
 
-export function procedureWithoutLabel({ name, parameters, result }: ast.ProcedureDeclaration): Diagnostic {
+export function procedureWithoutLabel({ name, parameters, result, body }: ast.ProcedureDeclaration): Diagnostic {
+  const kinds = statementsIn(body).map(({ kind }) => kind);
   const parentheses = parameters.length === 0 ? ", and leave out each `()`" : "";
-  const asMacro = `write \`def\` in place of \`procedure\`${parentheses}`;
-  const within = result === undefined ? asMacro : `write \`def ${name.text}${parameters.length > 0 ? "(…)" : ""} = …\``;
+  const [first] = body.statements;
+  const value = first?.kind === "return" && first.value !== undefined ? lineOf(first.value) : "…";
+  const names = parameters.map((parameter) => parameter.name.text);
+  const form = result ? `\`def ${callText(name.text, names)} = ${value}\`` : "`def` in place of `procedure`";
+  const fitsDef = result
+    ? kinds.every((kind) => ["return", "if", "let", "match"].includes(kind))
+    : kinds.every((kind) => !["return", "while", "goto"].includes(kind));
+  const within = fitsDef ? `. To run it within the caller's step, write ${form}${parentheses}` : "";
   return error("E0517", name.span, `the procedure \`${name.text}\` has no label, so it takes no step`, {
-    hint: `to run it within the caller's step, ${within}. For a step of its own, put a label before its statements`,
+    hint: `for a step of its own, put a label before its first statement, after any locals${within}`,
   });
 }
 
 export function pathWithoutLabel({ name }: ast.ProcedureDeclaration, path: Span | undefined): Diagnostic {
   return error("E0517", name.span, `a path through the procedure \`${name.text}\` reaches no label`, {
     notes: path === undefined ? [] : [{ message: "this path has none", span: path }],
-    hint: "put a label before its first statement, after the locals",
+    hint: "put a label before its first statement, after any locals",
   });
 }
 
@@ -78,11 +72,32 @@ export function missingReturn({ name, body }: ast.ProcedureDeclaration): Diagnos
   });
 }
 
-export function noResult({ name, procedure }: Call): Diagnostic {
+export function noResult({ name, procedure }: Pick<Call, "name" | "procedure">): Diagnostic {
   return error("E0518", name.span, `the procedure \`${name.text}\` has no result`, {
     notes: declarationNote(procedure),
     hint: `call it as a statement, or declare the type of its result: \`procedure ${name.text}(…): T\``,
   });
+}
+
+/** A local or the parameter of a process, in the text of a procedure. */
+export function nameOfCaller(
+  name: ast.Name,
+  process: ProcessSymbol,
+  procedure: ProcedureSymbol,
+  isAssigned: boolean,
+): Diagnostic {
+  const { text } = name;
+  const local = process.locals.find((each) => each.name === text);
+  const parameter = local ? `${isAssigned ? "var " : ""}${text}: ${typeText(local.declaration.type)}` : text;
+  return error(
+    "E0215",
+    name.span,
+    `\`${text}\` belongs to \`${process.name}\`: a procedure sees no names of its caller`,
+    {
+      notes: declarationNote(local ?? process.parameter),
+      hint: `add the parameter \`${parameter}\` to \`${procedure.name}\`, and pass \`${text}\` in each call`,
+    },
+  );
 }
 
 export function temporaryPassed(root: ast.Name, symbol: AnySymbol, { name }: Call): Diagnostic {

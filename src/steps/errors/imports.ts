@@ -89,8 +89,8 @@ export function notImported(span: Span, written: string, file: string, { name, k
 
 /** A name by itself as a statement, in a file with imports. */
 export function unknownMacro(name: ast.Name, symbol: AnySymbol | undefined, similar: string | undefined): Diagnostic {
-  const what = symbol === undefined ? "is not declared here" : `is ${describeKind(symbol)}, not a macro`;
-  const hint = "a name by itself is a statement only if it is a macro: `def Crash(s) { … }`";
+  const what = symbol === undefined ? "is not declared here" : `is ${describeKind(symbol)}, not a macro or a procedure`;
+  const hint = "only a `procedure` or a macro, `def Crash(s) { … }`, can be used as a statement";
   return error("E0203", name.span, `\`${name.text}\` ${what}`, {
     notes: declarationNote(symbol),
     hint: didYouMean(similar, name.text) ?? hint,

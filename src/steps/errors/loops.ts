@@ -1,7 +1,14 @@
 import { type Diagnostic, error } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
+import type { Control } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { lineOf, patternText } from "../syntax/print/expressions.js";
+import { namesIn } from "../syntax/visit.js";
+import type { Type } from "../typing/typed-spec.js";
+import { type Body, declareText, joinChanges, type RepairWriter, renameTexts, replaceText } from "./repairs.js";
+import { pathNote } from "./steps.js";
+import { assignmentsText, binderText, storedNames, withNewNames } from "./stored-names.js";
 
 /* `break`, `continue`, and a `for` with labels or calls. */
 
@@ -11,20 +18,15 @@ function headOf({ span, binders }: For): Span {
   return { start: span.start, end: (binders.at(-1)?.span ?? span).end };
 }
 
-function binderText({ patterns, set, condition }: ast.Binder): string {
-  const names = patterns.map((pattern) => patternText(pattern)).join(", ");
-  return `${names} in ${lineOf(set)}${condition === undefined ? "" : ` when ${lineOf(condition)}`}`;
-}
-
 export function exitOutsideLoop({ kind, span }: ast.Statement): Diagnostic {
   return error("E0520", span, `\`${kind}\` needs a \`while\` or a \`for\` around it, in the same body`, {
     hint: "to leave out the rest of a step, use `if`. An arm of a `match` ends by itself",
   });
 }
 
-export function iterationWithoutLabel(loop: For, path: Span | undefined): Diagnostic {
+export function iterationWithoutLabel(loop: For, path: Span | undefined, control: Control): Diagnostic {
   return error("E0508", headOf(loop), "this `for` takes steps, so each of its iterations must reach a label", {
-    notes: path === undefined ? [] : [{ message: "this path may reach none", span: path }],
+    notes: path === undefined ? [] : [pathNote(path, control)],
     hint: "put a label at the start of its block. To skip elements without a step, write `for x in S when p`",
   });
 }
@@ -48,25 +50,38 @@ export function gotoIntoLoop({ label }: ast.StatementNode<"goto">, loop: For): D
   });
 }
 
-/** `setType`: the type of the binder's set. */
-export function stepsInSymmetricFor(
-  loop: For,
+export function stepsInSymmetricFor(loop: For, type: string, changes: readonly string[]): Diagnostic {
+  const message = `this \`for\` takes steps in order, but the values of \`${type}\` have no order`;
+  return error("E0314", headOf(loop), message, { hint: `take them in every order: ${joinChanges(changes)}` });
+}
+
+/** Returns the changes that make a `while` with `pick` of a `for`. `type`: that of the binder's set. */
+export function pickingChanges(
   binder: ast.Binder,
-  type: string,
-  setType = `set of ${type}`,
-): Diagnostic {
-  const [pattern] = binder.patterns;
-  const name = pattern?.kind === "name" ? pattern.text : "x";
-  const set = binder.condition ? `{${name} in ${lineOf(binder.set)}: ${lineOf(binder.condition)}}` : lineOf(binder.set);
-  const form = `todo := ${set}  each: while todo != {} { pick ${name} in todo { todo := todo \\ {${name}}  … } }`;
-  return error(
-    "E0314",
-    headOf(loop),
-    `this \`for\` takes steps in order, but the values of \`${type}\` have no order`,
-    {
-      hint: `take them in every order: declare the local \`var todo: ${setType} = {}\`, and write \`${form}\``,
-    },
+  type: Type | undefined,
+  body: Body,
+  writer: RepairWriter,
+): readonly string[] {
+  const pattern = present(binder.patterns[0]);
+  const symbols = namesIn(pattern).flatMap((name) => writer.resolved.symbolOf.get(name) ?? []);
+  const names = storedNames(
+    symbols.filter((symbol) => symbol.kind === "binding"),
+    writer,
   );
+  const [todo, label] = [writer.newName("todo"), writer.newName("each")];
+  const isName = pattern.kind === "name" && names.length === 1;
+  const renamed = withNewNames(patternText(pattern), names);
+  const element = isName ? renamed : writer.newName("element");
+  const condition = binder.condition === undefined ? "true" : withNewNames(lineOf(binder.condition), names);
+  const set = isName && !binder.condition ? lineOf(binder.set) : `{${renamed} in ${lineOf(binder.set)}: ${condition}}`;
+  const take = isName ? assignmentsText(names) : `let ${renamed} = ${element}  ${assignmentsText(names)}`;
+  const pick = `pick ${element} in ${todo} { ${take}  ${todo} := ${todo} \\ {${element}} }`;
+  const locals = names.map(({ symbol, variable }) => writer.localText(variable, writer.typed.bindingType.get(symbol)));
+  return [
+    declareText([writer.localText(todo, type), ...locals], body),
+    replaceText(`for ${binderText(binder)} { … }`, `${todo} := ${set}  ${label}: while ${todo} != {} { ${pick}  … }`),
+    ...renameTexts(new Map(names.map(({ symbol, variable }) => [symbol.name, variable]))),
+  ];
 }
 
 export function earlyExitOfSymmetricFor({ kind, span }: ast.Statement, binder: ast.Binder, type: string): Diagnostic {

@@ -75,6 +75,10 @@ export function unknownName(span: Span, name: string, suggestion: string | undef
 export function unknownType(name: ast.Name, suggestion: string | undefined, isAlone: boolean): Diagnostic {
   if (/^(string|str|text|char)$/i.test(name.text) && suggestion === undefined)
     return error("E0204", name.span, `there is no type \`${name.text}\``, { hint: INSTEAD_OF_STRINGS });
+  if (["fifo", "lossy", "duplicating"].includes(name.text))
+    return error("E0204", name.span, `\`${name.text}\` is an option of a channel, not a type`, {
+      hint: `write it after the type of the messages: \`channel c of T, ${name.text}\``,
+    });
   const variants = `${name.text} | other`;
   const enumeration = `an enumeration needs two variants or more: \`${variants}\`; for one value, write \`1..1\``;
   const declare = `declare it with its values, as in \`type ${name.text} = 1..2\` or \`type ${name.text} = a | b\``;
@@ -275,7 +279,7 @@ function assignHint(symbol: AnySymbol): string | undefined {
     case "definition":
       return "a definition is computed from variables: assign those";
     case "binding":
-      return "a name has one value until its block ends: use a `var` for a value that changes";
+      return `for a value that changes, write \`var ${symbol.name} = …\` in place of \`let\`, or copy it to a new \`var\``;
     case "macro":
       return "it is used as a statement, and changes the variables that it assigns";
     case "type":
@@ -333,7 +337,10 @@ export function notAChannel(
 export function unknownStep(name: ast.Name, suggestion: string | undefined, symbol: AnySymbol | undefined): Diagnostic {
   const what = symbol === undefined ? "" : `: it is ${describeKind(symbol)}`;
   return error("E0218", name.span, `\`${name.text}\` is not an action or process${what}`, {
-    hint: didYouMean(suggestion, name.text),
+    hint:
+      symbol?.kind === "procedure"
+        ? `its steps are those of the process that calls it: name that process. \`P at ${name.text}\` tests for a call`
+        : didYouMean(suggestion, name.text),
   });
 }
 

@@ -1,8 +1,16 @@
 import { type Diagnostic, error, warning } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import { present } from "../../base/present.js";
+import { characterAt, isInside, type Span } from "../../base/source.js";
 import type { GuestCode } from "../lower/places.js";
+import { findVariablePart } from "../names/constant-expressions.js";
 import { lineOf } from "../syntax/print/expressions.js";
+import { blocksOf } from "../syntax/visit.js";
+import { TypeDescriber } from "../typing/describe-types.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
+import { Unifier } from "../typing/unify.js";
+import { findLabelPlace, isRepairedBy, type LabelPlace, prologueOf } from "./label-places.js";
+import { declareText, joinChanges, RepairWriter, replaceText } from "./repairs.js";
+import { textBeforeValue } from "./stored-names.js";
 
 /* Code that runs in a step of another body. */
 
@@ -27,12 +35,38 @@ function reasonOf({ kind, name }: Offence): string {
   }
 }
 
-export function notPrivate(code: GuestCode, offence: Offence, typed: TypedSpec): Diagnostic {
-  const message = `this would run in the step \`${code.step}\`: ${reasonOf(offence)}`;
-  return error("E0519", code.statement.span, message, {
-    notes: [{ message: "only a label ends a step, and this call does not", span: code.call.name.span }],
-    hint: repairOf(code, typed),
+/** Returns one error for each label that is needed. */
+export function notPrivate(offences: ReadonlyMap<GuestCode, Offence>, typed: TypedSpec): readonly Diagnostic[] {
+  if (offences.size === 0) return [];
+  const writer = new RepairWriter(typed, new TypeDescriber(new Unifier()));
+  const startOf = ({ statement, part }: Pick<LabelPlace, "statement" | "part">): number =>
+    part === "advance" ? statement.span.end : statement.span.start;
+  let needed: { readonly code: GuestCode; readonly offence: Offence; readonly place: LabelPlace }[] = [];
+  for (const [code, offence] of [...offences].sort(([a], [b]) => startOf(a) - startOf(b))) {
+    if (needed.some(({ place }) => isRepairedBy(place, code))) continue;
+    const place = findLabelPlace(code, typed.resolved);
+    const isNeedless = (other: LabelPlace): boolean =>
+      [...offences.keys()].every((each) => !isRepairedBy(other, each) || isRepairedBy(place, each));
+    needed = [...needed.filter((other) => !isNeedless(other.place)), { code, offence, place }];
+  }
+  return needed.map(({ code, offence, place }) => {
+    const span = spanOf(code, offence);
+    const notes = [{ message: "only a label ends a step: a call and its return do not", span: code.call.name.span }];
+    if (place.part === "whole" && place.statement !== code.statement)
+      notes.push({ message: "the label belongs here", span: characterAt(place.statement.span.start) });
+    const message = `this would run in the step \`${code.step}\`: ${reasonOf(offence)}`;
+    const hint = `give it a step of its own: ${joinChanges(changesAt(place, code, writer))}`;
+    return error("E0519", span, message, { notes, hint });
   });
+}
+
+/** Of a statement with blocks, only the head or the offending condition is meant. */
+function spanOf({ statement }: GuestCode, offence: Offence): Span {
+  const { span } = statement;
+  const [block] = blocksOf(statement);
+  if (block === undefined) return span;
+  const isPart = isInside(offence.span, span) && offence.span.start > span.start;
+  return isPart ? offence.span : { start: span.start, end: span.start + statement.kind.length };
 }
 
 export function crashHiddenFromClaim(code: GuestCode, offence: Offence): Diagnostic {
@@ -41,14 +75,46 @@ export function crashHiddenFromClaim(code: GuestCode, offence: Offence): Diagnos
   });
 }
 
-function repairOf({ statement, part, call }: GuestCode, { resolved }: TypedSpec): string {
-  if (part === "advance") return "put a label at the end of the loop's block";
-  if (part === "result" && statement.kind === "assign") {
-    const rewritten = `result := ${lineOf(statement.value)}  store: ${lineOf(statement.target)} := result`;
-    return `declare a new local \`result\` for the result of \`${call.name.text}\`, and write \`${rewritten}\``;
+function changesAt(place: LabelPlace, code: GuestCode, writer: RepairWriter): readonly string[] {
+  const { statement, part, body } = place;
+  if (part === "locals") return movedInitialValues(place, writer);
+  const isEntry = code.call.procedure.declaration === body;
+  const label = isEntry ? writer.newName("start") : writer.newName("after", code.call.name.text);
+  if (part === "advance") return [`put the label \`${label}:\` at the end of the loop's block`];
+  if (part === "whole") {
+    const isPlain = statement === code.statement && blocksOf(statement).length === 0;
+    return [`put the label \`${label}:\` before ${isPlain ? "this statement" : `the \`${statement.kind}\``}`];
   }
-  const symbol = statement.kind === "var" ? resolved.symbolOf.get(statement.name) : undefined;
-  if (statement.kind === "var" && symbol?.kind === "binding" && symbol.isLasting)
-    return `start with a constant, and write \`${statement.name.text} := ${lineOf(statement.value)}\` after a label`;
-  return "give it a step of its own: put a label before it";
+  const { procedure, use } = present(writer.resolved.calls.get(statement));
+  const call = use.kind === "call" ? lineOf(use) : "";
+  const head = textBeforeValue(statement);
+  const symbol = statement.kind === "let" ? writer.resolved.symbolOf.get(statement.pattern) : undefined;
+  const own = symbol?.kind === "binding" && writer.isUnique(symbol) ? symbol.name : undefined;
+  const name = own ?? writer.newName("result");
+  const rest = own === undefined ? ` ${head} ${name}` : "";
+  return [
+    declareText([writer.resultText(name, procedure)], body),
+    replaceText(`${head} ${call}`, `${name} := ${call}  ${label}:${rest}`),
+  ];
+}
+
+/** Gives all locals constant values, and assigns the written ones after a label. */
+function movedInitialValues({ body }: LabelPlace, writer: RepairWriter): readonly string[] {
+  const { resolved, typed } = writer;
+  const changes: string[] = [];
+  const steps = [`${writer.newName("start")}:`];
+  const locals = prologueOf(body);
+  for (const [at, local] of locals.entries()) {
+    const call = resolved.calls.get(local);
+    if (local.type !== undefined && call === undefined && !findVariablePart(local.value, resolved)) continue;
+    const symbol = resolved.symbolOf.get(local.name);
+    const type = symbol?.kind === "binding" ? typed.bindingType.get(symbol) : undefined;
+    const [name, value] = [local.name.text, lineOf(local.value)];
+    changes.push(replaceText(`${textBeforeValue(local)} ${value}`, writer.localText(name, type, local.type)));
+    steps.push(` ${name} := ${value}`);
+    if (call !== undefined && body.body.statements[at + 1]?.kind !== "label")
+      steps.push(` ${writer.newName("after", call.name.text)}:`);
+  }
+  const text = steps.join(" ").replaceAll(":  ", ": ");
+  return [...changes, `write \`${text}\` after the declaration of \`${locals.at(-1)?.name.text}\``];
 }

@@ -1,5 +1,5 @@
-import { type Diagnostic, error } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import { type Diagnostic, error, type Note } from "../../base/diagnostic.js";
+import { isInside, type Span } from "../../base/source.js";
 import {
   type AnySymbol,
   type Control,
@@ -9,6 +9,7 @@ import {
   type LabelName,
   type Routine,
 } from "../names/symbols.js";
+import { mayTakeNoStep } from "../processes/paths.js";
 import type * as ast from "../syntax/ast.js";
 import { unknownLabel } from "./names.js";
 
@@ -36,6 +37,11 @@ export function labelNotAllowed(label: ast.Name, where: string): Diagnostic {
       ? "for several steps, write `procedure` in place of `def`. Its head and its calls always have parentheses"
       : "labels are allowed in processes and procedures",
   });
+}
+
+/** True for the error about a label or a call in a body that is one step. */
+export function isStepInSingleStep({ code }: Diagnostic): boolean {
+  return code === "E0502" || code === "E0516";
 }
 
 export function labelTwice(label: ast.Name, first: Span): Diagnostic {
@@ -72,9 +78,10 @@ export function gotoOutside(span: Span, where: string): Diagnostic {
 }
 
 export function afterJump(span: Span, { kind, span: goto }: ast.Statement): Diagnostic {
+  const asResult = ". To return it as a value, declare the type of the result in the head of the procedure";
   if (kind !== "goto")
     return error("E0507", span, `this is never reached: it follows \`${kind}\``, {
-      hint: `remove it, or put the \`${kind}\` into an \`if\``,
+      hint: `remove it, or put the \`${kind}\` into an \`if\`${kind === "return" ? asResult : ""}`,
     });
   return error("E0507", span, "this is never reached: `goto` ends the step", {
     notes: [{ message: "the step ends here", span: goto }],
@@ -83,15 +90,26 @@ export function afterJump(span: Span, { kind, span: goto }: ast.Statement): Diag
 }
 
 /** `path`: the part of the loop that passes no label; undefined if the loop contains no label. */
-export function loopWithoutLabel(span: Span, path: Span | undefined): Diagnostic {
-  const message =
-    path === undefined
-      ? "this loop has no label, so its step might never end"
-      : "this loop has a path without a label, so its step might never end";
-  return error("E0508", span, message, {
-    notes: path === undefined ? [] : [{ message: "this path has none", span: path }],
+export function loopWithoutLabel(span: Span, path: Span | undefined, control: Control): Diagnostic {
+  if (path === undefined)
+    return error("E0508", span, "this loop has no label, so its step might never end", {
+      hint: "put a label before `while`, which makes each iteration a step. Within one step, write `for x in S { … }`",
+    });
+  return error("E0508", span, "this loop has a path without a label, so its step might never end", {
+    notes: [pathNote(path, control)],
     hint: "put a label before `while`, or inside it on every path",
   });
+}
+
+export function pathNote(path: Span, control: Control): Note {
+  const call = [...control.calls.values()].find(
+    ({ use, procedure }) => isInside(use.span, path) && mayTakeNoStep(procedure.declaration, control),
+  );
+  if (call === undefined) return { message: "this path has none", span: path };
+  return {
+    message: `\`${call.name.text}\` can return without a step, as it does if a \`for\` is empty`,
+    span: call.use.span,
+  };
 }
 
 export function loopInStep(span: Span, where: string): Diagnostic {
@@ -99,7 +117,7 @@ export function loopInStep(span: Span, where: string): Diagnostic {
   return error("E0510", span, message, {
     hint:
       "to iterate within a step, write `for x in S { … }` or a `fold`; " +
-      "a loop over several steps needs a `process`",
+      "a loop over several steps needs a `process` or a `procedure`",
   });
 }
 

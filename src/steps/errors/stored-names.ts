@@ -1,10 +1,12 @@
+import { isInside } from "../../base/source.js";
 import type { BindingSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
-import { patternText } from "../syntax/print/expressions.js";
-import { declarationStatements, namesIn, patternsBoundBy } from "../syntax/visit.js";
-import { boundText } from "./quote-expression.js";
+import { lineOf, patternText } from "../syntax/print/expressions.js";
+import { typeText } from "../syntax/print/types.js";
+import { declarationStatements, leadingVars, namesIn, patternsBoundBy } from "../syntax/visit.js";
+import { type Body, declareText, type RepairWriter, renameTexts, replaceText } from "./repairs.js";
 
-/* Advice for a name of `receive`, `let` or `pick` that is meant as a variable. */
+/* Advice for a name of `receive`, `let`, `var`, `pick` or `match` that is meant as a variable. */
 
 export function findBindingStatement(spec: ast.Spec, { node }: BindingSymbol): ast.Statement | undefined {
   return spec.declarations
@@ -16,32 +18,99 @@ export function findBindingStatement(spec: ast.Spec, { node }: BindingSymbol): a
     );
 }
 
-/** Returns the statement with new names in place of these, followed by their assignment to the variables. */
-export function storingText(s: ast.Statement, names: readonly string[], isTaken: (name: string) => boolean): string {
-  const renamed = (name: string): string => {
-    let other = `new${name.charAt(0).toUpperCase()}${name.slice(1)}`;
-    while (isTaken(other)) other += "_";
-    return other;
-  };
-  const rename = (text: string): string =>
-    text.replace(/(?<!\.)[\p{L}\d_]+:?/gu, (word) => (names.includes(word) ? renamed(word) : word));
-  const assignments = names.map((name) => `${name} := ${renamed(name)}`).join("  ");
+export function binderText({ patterns, set, condition }: ast.Binder): string {
+  const names = patterns.map((pattern) => patternText(pattern)).join(", ");
+  return `${names} in ${lineOf(set)}${condition === undefined ? "" : ` when ${lineOf(condition)}`}`;
+}
+
+/** Returns the text of a statement before its value. */
+export function textBeforeValue(s: ast.Statement): string {
+  if (s.kind === "assign") return `${lineOf(s.target)} ${s.operator ?? ":"}=`;
+  if (s.kind === "let") return `let ${patternText(s.pattern)} =`;
+  return s.kind === "var" ? `var ${s.name.text}${s.type ? `: ${typeText(s.type)}` : ""} =` : s.kind;
+}
+
+/** A name that a statement binds, the name to bind instead, and the variable to which that one is assigned. */
+export interface StoredName {
+  readonly symbol: BindingSymbol;
+  readonly bound: string;
+  readonly variable: string;
+}
+
+export function storedNames(symbols: readonly BindingSymbol[], writer: RepairWriter): readonly StoredName[] {
+  return symbols.map((symbol) => ({
+    symbol,
+    bound: writer.newName("new", symbol.name),
+    variable: writer.localName(symbol),
+  }));
+}
+
+export function withNewNames(text: string, names: readonly StoredName[]): string {
+  const renamed = (word: string): string => names.find(({ symbol }) => symbol.name === word)?.bound ?? word;
+  return text.replace(/(?<![^.]\.|[\p{L}\d_])[\p{L}\d_]+:?/gu, renamed);
+}
+
+export function assignmentsText(names: readonly StoredName[]): string {
+  return names.map(({ variable, bound }) => `${variable} := ${bound}`).join("  ");
+}
+
+/** Returns the text that binds the names, and the text that stores their values instead. */
+export function storingTexts(s: ast.Statement, names: readonly StoredName[]): readonly [old: string, text: string] {
+  const assignments = assignmentsText(names);
+  const simple = (old: string) => [old, `${withNewNames(old, names)}  ${assignments}`] as const;
+  const withBlock = (head: string, sign = "") =>
+    [`${head}${sign} { … }`, `${withNewNames(head, names)}${sign} { ${assignments}  … }`] as const;
   switch (s.kind) {
     case "receive":
-      return `receive ${rename(patternText(s.pattern))} from ${boundText(s.channel)}  ${assignments}`;
+      return simple(`receive ${patternText(s.pattern)} from ${lineOf(s.channel)}`);
     case "let":
-      if (s.pattern.kind === "name") return `${s.pattern.text} := ${boundText(s.value)}`;
-      return `let ${rename(patternText(s.pattern))} = ${boundText(s.value)}  ${assignments}`;
-    case "var":
-      return `${s.name.text} := ${boundText(s.value)}`;
-    case "pick": {
-      const binders = s.binders.map(({ patterns, set, condition }) => {
-        const when = condition === undefined ? "" : ` when ${boundText(condition)}`;
-        return `${patterns.map((pattern) => patternText(pattern)).join(", ")} in ${boundText(set)}${when}`;
-      });
-      return `pick ${rename(binders.join(", "))} { ${assignments}  … }`;
+    case "var": {
+      const [head, value] = [textBeforeValue(s), lineOf(s.value)];
+      if (s.kind === "var" || s.pattern.kind === "name")
+        return [`${head} ${value}`, `${names[0]?.variable} := ${value}`];
+      return [`${head} ${value}`, `${withNewNames(head, names)} ${value}  ${assignments}`];
     }
-    default:
-      return assignments;
+    case "pick":
+    case "for":
+      return withBlock(`${s.kind} ${s.binders.map(binderText).join(", ")}`);
+    default: {
+      const pattern = patternsBoundBy(s).find(({ span }) =>
+        names.some(({ symbol }) => isInside(symbol.node.span, span)),
+      );
+      return withBlock(pattern === undefined ? "…" : patternText(pattern), ":");
+    }
   }
+}
+
+/** Groups names by the statement, or by the arm of a `match`, that binds them. */
+export function groupByBinder(
+  symbols: Iterable<BindingSymbol>,
+  spec: ast.Spec,
+): readonly { readonly statement: ast.Statement | undefined; readonly symbols: readonly BindingSymbol[] }[] {
+  const groups = new Map<object, { statement: ast.Statement | undefined; symbols: BindingSymbol[] }>();
+  for (const symbol of symbols) {
+    const statement = findBindingStatement(spec, symbol);
+    const arms = statement?.kind === "match" ? statement.arms : [];
+    const key = arms.find(({ pattern }) => isInside(symbol.node.span, pattern.span)) ?? statement ?? symbol;
+    groups.set(key, { statement, symbols: [...(groups.get(key)?.symbols ?? []), symbol] });
+  }
+  return [...groups.values()];
+}
+
+/** Returns the changes that make locals of some names of a statement. */
+export function keepingChanges(
+  s: ast.Statement,
+  symbols: readonly BindingSymbol[],
+  body: Body,
+  writer: RepairWriter,
+): readonly string[] {
+  const names = storedNames(symbols, writer);
+  const written = s.kind === "var" ? s.type : undefined;
+  const locals = names.map(({ symbol, variable }) =>
+    writer.localText(variable, writer.typed.bindingType.get(symbol), written),
+  );
+  const renames = renameTexts(new Map(names.map(({ symbol, variable }) => [symbol.name, variable])));
+  if (s.kind === "var" && body.kind === "procedure" && leadingVars(body.body).includes(s))
+    return [replaceText(textBeforeValue(s), locals.join("").replace(/ = .*/, " =")), ...renames];
+  return [declareText(locals, body), replaceText(...storingTexts(s, names)), ...renames];
 }

@@ -23,7 +23,9 @@ export function valueParameterAssigned(
     `\`${name.text}\` is a value parameter of \`${macro.name.text}\` and cannot be assigned`,
     {
       notes: [{ message: `\`${name.text}\` is declared here`, span: name.span }],
-      hint: `to assign the variable that is passed for it, declare it as \`var ${name.text}\``,
+      hint:
+        `to assign the variable that is passed for it, declare it as \`var ${name.text}\`. ` +
+        "Otherwise, copy it to a new `var`",
     },
   );
 }

@@ -1,7 +1,7 @@
 import { listedTwice, unknownConstant, unknownInModel } from "../errors/claims.js";
 import { sentenceOutsideStep } from "../errors/crashes.js";
 import { nameShadows, repeatedName } from "../errors/names.js";
-import { labelTaken } from "../errors/steps.js";
+import { isStepInSingleStep, labelTaken } from "../errors/steps.js";
 import { varParameterOfDefinition } from "../errors/var-parameters.js";
 import { controlFlowOf, findUnreachable } from "../processes/control-flow.js";
 import { checkProcedure, checkProcess, checkSingleStep, crashOf } from "../processes/labels.js";
@@ -32,10 +32,14 @@ export function resolveDeclaration(r: NameResolver, globals: Scope, d: ast.Decla
     case "def":
       resolveDefinition(r, context, d);
       return;
-    case "macro":
-      r.diagnostics.push(...checkSingleStep(d.body, "a `def` with statements", r));
+    case "macro": {
+      const structure = checkSingleStep(d.body, "a `def` with statements", r);
+      // To make it a procedure repairs all of them.
+      const step = structure.find(isStepInSingleStep);
+      r.diagnostics.push(...(step === undefined ? structure : [step]));
       resolveBlock(r, resolveParameters(r, context, d.parameters), d.body);
       return;
+    }
     case "action":
       resolveAction(r, context, d);
       return;

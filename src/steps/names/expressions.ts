@@ -1,5 +1,5 @@
 import { suggest } from "../../base/suggest.js";
-import { callInExpression, emptyParentheses } from "../errors/calls.js";
+import { emptyParentheses } from "../errors/calls.js";
 import {
   argumentCount,
   comparedProcess,
@@ -119,7 +119,7 @@ function resolveName(r: NameResolver, context: NameContext, e: ast.ExprNode<"nam
   if (r.isAmbiguous(symbol)) return;
   const label = labelSinceBinding(r, context, symbol);
   if (label !== undefined && symbol.kind === "binding") r.reportLost(symbol, nameAcrossLabel(e.span, symbol, label, r));
-  else if (symbol.kind === "procedure") r.report(callInExpression(e, symbol, context.routine));
+  else if (symbol.kind === "procedure") r.nestedCalls.set(e, symbol);
   else if (symbol.kind === "macro") r.report(macroAsValue(e.span, symbol));
   else if (!isValue(symbol)) r.report(notAValue(e.span, symbol));
   else if (parametersOf(symbol).length > 0) checkArgumentCount(r, { span: e.span, arguments: [] }, symbol);
@@ -157,7 +157,7 @@ function resolveCall(r: NameResolver, context: NameContext, e: ast.ExprNode<"cal
       if (e.arguments.length + parametersOf(symbol).length === 0) r.report(emptyParentheses(e.span, symbol));
       return;
     case "procedure":
-      r.report(callInExpression(e, symbol, context.routine));
+      r.nestedCalls.set(e, symbol);
       return;
     case "builtin":
       r.symbolOf.set(e.callee, symbol);

@@ -6,6 +6,7 @@ import { flatten, type Part } from "../modules/flatten.js";
 import { type Loaded, loadModules, shiftedCopy } from "../modules/load.js";
 import { explainUnknown } from "../modules/unknown-imports.js";
 import type * as ast from "../syntax/ast.js";
+import { joinCallersNames } from "./callers-names.js";
 import { findCalls } from "./calls.js";
 import { checkLevels } from "./check-levels.js";
 import { resolveDeclaration, resolveModel } from "./declarations.js";
@@ -74,6 +75,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
     members: r.members,
     doubtfulNames: r.doubtfulNames,
     lostNames: r.lostNames,
+    nestedCalls: r.nestedCalls,
     globals: r.globals,
     processes,
     order: order ?? [],
@@ -85,7 +87,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
     files: files.stored,
   };
   if (loaded.diagnostics.length > 0) return { resolved, isIncomplete: true, diagnostics: loaded.diagnostics };
-  const found = joinRestartErrors(r, source).map((each) =>
+  const found = joinCallersNames(r, joinRestartErrors(r, source)).map((each) =>
     parts.length > 1 ? explainUnknown(each, parts, source) : each,
   );
   return { resolved, isIncomplete: false, diagnostics: withoutDoubtfulWarnings([...found, ...levels, ...unused]) };

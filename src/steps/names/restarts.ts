@@ -12,6 +12,8 @@ export function joinRestartErrors(r: NameResolver, source: Source): readonly Dia
   for (const d of found.length === 0 ? [] : r.spec.declarations) {
     if (d.kind !== "action" && d.kind !== "macro") continue;
     const statements = statementsIn(d.body);
+    // A macro with labels is meant as a procedure.
+    if (d.kind === "macro" && statements.some(({ kind }) => kind === "label")) continue;
     const process = [...r.processes.values()].find((each) => statements.some((s) => isAimedAt(r, s, each)));
     if (process === undefined) continue;
     const aimed = statements.filter((s) => isAimedAt(r, s, process));

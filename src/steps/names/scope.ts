@@ -1,16 +1,17 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { nameShadows } from "../errors/names.js";
-import { findBindingStatement, storingText } from "../errors/stored-names.js";
+import { findBindingStatement, storingTexts } from "../errors/stored-names.js";
 import type * as ast from "../syntax/ast.js";
-import type {
-  AnySymbol,
-  BindingSymbol,
-  Call,
-  DoubtfulName,
-  Member,
-  ProcedureSymbol,
-  ProcessSymbol,
-  Routine,
+import {
+  type AnySymbol,
+  type BindingSymbol,
+  type Call,
+  type DoubtfulName,
+  isAssignable,
+  type Member,
+  type ProcedureSymbol,
+  type ProcessSymbol,
+  type Routine,
 } from "./symbols.js";
 
 /**
@@ -70,6 +71,7 @@ export class NameResolver {
   readonly quantified = new Set<ast.Node>();
   readonly patternNames = new Map<BindingSymbol, PatternPlace>();
   readonly doubtfulNames = new Map<BindingSymbol, DoubtfulName>();
+  readonly nestedCalls = new Map<ast.Expr, ProcedureSymbol>();
   readonly lostNames = new Map<BindingSymbol, Diagnostic>();
   /** Symbols that share their name with another one. That is reported, and a use may mean either of them. */
   readonly #ambiguous = new Set<AnySymbol>();
@@ -160,8 +162,10 @@ export function bind(
       mayCompare: mayCompare || statement?.kind === "receive",
       isQuantified,
     });
-    const isVariable = other.kind === "local" || other.kind === "variable";
-    const storing = isVariable && statement && storingText(statement, [name], (word) => !!context.scope.find(word));
+    const isVariable = isAssignable(other);
+    let bound = `new${name.charAt(0).toUpperCase()}${name.slice(1)}`;
+    while (context.scope.find(bound)) bound += "_";
+    const storing = isVariable && statement && storingTexts(statement, [{ symbol, bound, variable: name }])[1];
     const hint = `to store the value in it, write \`${storing}\`. Otherwise, ${shadows.hint}`;
     r.reportClash(symbol, storing ? { ...shadows, hint } : shadows);
   } else if (label !== undefined)

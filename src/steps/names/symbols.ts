@@ -138,6 +138,8 @@ export interface ResolvedSpec extends Control {
   readonly doubtfulNames: ReadonlyMap<BindingSymbol, DoubtfulName>;
   /** Errors for names that are used after their step or block. `inferTypes` reports them: the advice needs types. */
   readonly lostNames: ReadonlyMap<BindingSymbol, Diagnostic>;
+  /** Uses of procedures within expressions. `inferTypes` reports them too. */
+  readonly nestedCalls: ReadonlyMap<ast.Expr, ProcedureSymbol>;
   readonly globals: ReadonlyMap<string, AnySymbol>;
   readonly processes: ReadonlyMap<ast.ProcessDeclaration, ProcessSymbol>;
   /** Type declarations, constants, definitions, macros and procedures, each after those that it uses. */

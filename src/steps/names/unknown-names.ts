@@ -2,7 +2,8 @@ import { suggest } from "../../base/suggest.js";
 import { bareLocal, notAValue, unknownName } from "../errors/names.js";
 import { boundText, shortText } from "../errors/quote-expression.js";
 import type * as ast from "../syntax/ast.js";
-import { declarationsOf, statementsIn } from "../syntax/visit.js";
+import { INSTEAD_OF_NEXT } from "../syntax/errors.js";
+import { declarationStatements, declarationsOf } from "../syntax/visit.js";
 import { builtinNamed, builtins } from "./builtin-names.js";
 import type { NameContext, NameResolver } from "./scope.js";
 import { type AnySymbol, type BindingSymbol, isValue } from "./symbols.js";
@@ -10,7 +11,7 @@ import { type AnySymbol, type BindingSymbol, isValue } from "./symbols.js";
 export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast.ExprNode<"name">): void {
   const ended = findEnded(r, context, e.text);
   if (ended !== undefined) {
-    const keep = "to keep its value, use a local `var` of the process";
+    const keep = "to keep its value, use a local `var`";
     r.reportLost(
       ended,
       unknownName(e.span, e.text, undefined, `\`${e.text}\` ends with the block that binds it: ${keep}`),
@@ -46,8 +47,8 @@ export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast
 
 /** True if the expression is the whole message of a `send`. */
 function isMessage({ spec }: NameResolver, e: ast.Expr): boolean {
-  return [...declarationsOf(spec.declarations, "action"), ...declarationsOf(spec.declarations, "process")]
-    .flatMap(({ body }) => statementsIn(body))
+  return spec.declarations
+    .flatMap(declarationStatements)
     .some((statement) => statement.kind === "send" && statement.message === e);
 }
 
@@ -57,7 +58,7 @@ function messageHint(name: string): string {
 }
 
 export function reportUnknownFunction(r: NameResolver, context: NameContext, e: ast.ExprNode<"call">): void {
-  const isFunction = ({ kind }: AnySymbol) => kind === "definition" || kind === "variant";
+  const isFunction = ({ kind }: AnySymbol) => ["definition", "variant", "procedure"].includes(kind);
   const own = [...context.scope.visible()].filter(isFunction).map((symbol) => symbol.name);
   const candidates = [...builtins.keys(), ...own];
   const { span, text } = e.callee;
@@ -71,13 +72,14 @@ function functionHint(name: string): string | undefined {
   if (/^(choose|choice|random|rand|randint|oneof)$/i.test(name))
     return "to try each element of a set, write the statement `pick x in S { … }`";
   if (/^(is_?)?empty$/i.test(name)) return "for a sequence or a channel, write `s == []`; for a set, `s == {}`";
+  if (name === "next") return INSTEAD_OF_NEXT;
   if (name === "taken") return "write `taken A` without parentheses, and `taken A or taken B` for several actions";
   return /^abs$/i.test(name) ? "for the distance of two numbers, write `max(a - b, b - a)`" : undefined;
 }
 
-/** Finds the name in an earlier block of the same process. */
+/** Finds the name in an earlier block of the same process or procedure. */
 function findEnded(r: NameResolver, context: NameContext, name: string): BindingSymbol | undefined {
-  const { start, end } = context.process?.declaration.span ?? { start: 0, end: 0 };
+  const { start, end } = context.routine?.declaration.span ?? { start: 0, end: 0 };
   return [...r.boundBefore.keys()]
     .filter((symbol) => symbol.kind === "binding")
     .findLast((symbol) => symbol.name === name && symbol.node.span.start > start && symbol.node.span.end < end);
@@ -109,7 +111,7 @@ function valueHint(name: string): string | undefined {
   if (name === "timeout") return "a timeout is a branch that can be taken at any time: `either { … } or timeout { … }`";
   if (["Nat", "Int"].includes(name)) return "a set of numbers must be finite: write a range, such as `0..9`";
   return ["self", "pid", "_pid", "this"].includes(name)
-    ? "a process refers to itself by its parameter: `i` in `process P(i in S)`"
+    ? "a process refers to itself by its parameter: `i` in `process P(i in S)`. Pass it to a procedure that needs it"
     : undefined;
 }
 

@@ -96,13 +96,14 @@ function checkLoops(block: ast.Block, body: ast.Block, control: Control): readon
     if (statement.kind !== "while" || block.statements[index - 1]?.kind === "label") return inner;
     const isWithinStep = !hasSteps(statement, control) && jumpsOf(statement.body.statements).length > 0;
     if (!isWithinStep && !roundsOf(statement, control).hasUnlabelled) return inner;
-    return [loopWithoutLabel(loopHead(statement), unlabelledPath(statement.body, control)), ...inner];
+    return [loopWithoutLabel(loopHead(statement), unlabelledPath(statement.body, control), control), ...inner];
   });
 }
 
 function checkFor(loop: ast.StatementNode<"for">, body: ast.Block, control: Control): readonly Diagnostic[] {
   if (loop.binders.flatMap(({ patterns }) => patterns).length > 1) return [severalNamesWithLabels(loop)];
-  if (roundsOf(loop, control).hasUnlabelled) return [iterationWithoutLabel(loop, unlabelledPath(loop.body, control))];
+  if (roundsOf(loop, control).hasUnlabelled)
+    return [iterationWithoutLabel(loop, unlabelledPath(loop.body, control), control)];
   const labels = new Set(labelsIn(loop.body).map(({ name }) => name.text));
   const inside = new Set(statementsIn(loop.body));
   return statementsIn(body).flatMap((statement) =>

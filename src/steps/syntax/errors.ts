@@ -2,6 +2,7 @@ import { type Diagnostic, didYouMean, error } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import { formatCodePoint } from "../../base/suggest.js";
+import { STATEMENT_KEYWORDS } from "./statement-kinds.js";
 
 /* E01xx: text and grammar. Messages use the terms of the language, not those of the parser. */
 
@@ -153,11 +154,17 @@ export function strayBracket(span: Span, closer: string): Diagnostic {
   return error("E0112", span, `this ${quote(closer)} has no opening bracket`);
 }
 
-const RESERVED = (
-  "and or not in subset of union intersect div mod with always eventually until enabled forall exists the let if " +
-  "then else fold for match true false none any done skip when assert either pick while goto send receive says " +
-  "bool int set"
-).split(" ");
+/** These begin statements, and can also be names. */
+const UNRESERVED = ["var", "on crash", "break", "continue", "return"];
+
+/** The words that begin a statement and cannot be names. */
+export const RESERVED_STATEMENT_WORDS = STATEMENT_KEYWORDS.filter((word) => !UNRESERVED.includes(word));
+
+const RESERVED = [
+  ...RESERVED_STATEMENT_WORDS,
+  ..."and or not in subset of union intersect div mod with always eventually until enabled forall exists".split(" "),
+  ..."the then else fold true false none any done says bool int set".split(" "),
+];
 
 export function isReserved(word: string): boolean {
   return RESERVED.includes(word);
@@ -277,6 +284,8 @@ export function foreignPower(span: Span): Diagnostic {
 export const INSTEAD_OF_STRINGS =
   "for names, declare `type Colour = red | green`. For a path or a text, use a `seq of` such values";
 
+export const INSTEAD_OF_NEXT = "a prime means the value after a step: write `step invariant Name: p'`";
+
 export function unknownDeclaration(span: Span, word: string, suggestion: string | undefined): Diagnostic {
   return error("E0134", span, `no declaration begins with ${quote(word)}`, { hint: didYouMean(suggestion, word) });
 }
@@ -311,14 +320,11 @@ export function misspeltWord(span: Span, word: string, meant: string): Diagnosti
 }
 
 export function statementOutside(span: Span): Diagnostic {
-  return error("E0136", span, "statements are only allowed in an `action`, a `process` or `init`");
+  return error("E0136", span, "statements are only allowed in an `action`, a `process`, a `procedure` or `init`");
 }
 
 export function declarationInside(span: Span, word: string): Diagnostic {
-  const hint =
-    word === "var"
-      ? "declare the `var`s of a process before its first label; for a temporary value, write `let x = e`"
-      : "move it out of the braces, or close them before it";
+  const hint = "move it out of the braces, or close them before it";
   return error("E0137", span, `${quote(word)} cannot be declared among statements`, { hint });
 }
 
@@ -329,7 +335,7 @@ export function ifWithoutElse(span: Span): Diagnostic {
 /** The name of an action or a process as a statement. */
 export function stepAsStatement(span: Span, name: string): Diagnostic {
   return error("E0143", span, `${quote(name)} takes steps by itself and cannot be called`, {
-    hint: "to use the same statements in several places, put them in a macro: `def Reset(i) { … }`",
+    hint: "to share statements, put them in a macro, `def Reset(i) { … }`, or with labels in a `procedure`",
   });
 }
 

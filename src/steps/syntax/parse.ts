@@ -7,6 +7,7 @@ import { buildExpr, buildSpec } from "./build/tree.js";
 import { structureErrors } from "./check-structure.js";
 import { nestedTooDeeply, stackTooSmall } from "./errors.js";
 import grammar, { importedMacros, macrosIn, TooDeep, withMacros } from "./grammar.js";
+import { withIntendedProcedures } from "./recovery/procedure-heads.js";
 import { type Recovery, recover } from "./recovery/recover.js";
 import { refusedCharacter } from "./recovery/repair-characters.js";
 import { inOriginal, isInBrokenPiece, type RepairedText, tracedText } from "./recovery/repaired-text.js";
@@ -105,7 +106,10 @@ function parseRule<Tree extends Spec | Expr>(
     const control = refusedCharacter(source.text);
     if (control !== undefined) return refuse(control);
     const match = withMacros(known, () => grammar.match(withoutCommentLines(source.text), rule));
-    if (match.failed()) return { tree: undefined, ...withMacros(known, () => repair(source)) };
+    if (match.failed()) {
+      const intended = withIntendedProcedures(known, source.text, scan(source.text).tokens);
+      return { tree: undefined, ...withMacros(intended, () => repair(source)) };
+    }
     const tree = build(match);
     const { diagnostics, tooDeep } = structureErrors(tree);
     return tooDeep === undefined ? { tree, diagnostics, repaired: undefined } : refuse(tooDeep);

@@ -1,4 +1,5 @@
-import { earlyExitOfSymmetricFor, stepsInSymmetricFor } from "../errors/loops.js";
+import { earlyExitOfSymmetricFor, pickingChanges, stepsInSymmetricFor } from "../errors/loops.js";
+import { bodyAround } from "../errors/repairs.js";
 import { sharedInSymmetricFor } from "../errors/types.js";
 import { type AnySymbol, varArgumentsOf } from "../names/symbols.js";
 import { hasSteps, jumpsOf } from "../processes/paths.js";
@@ -6,6 +7,7 @@ import type * as ast from "../syntax/ast.js";
 import { allExpressions, keysOf, rootOf, statementExpressions, statementsIn } from "../syntax/visit.js";
 import type { Inference } from "./context.js";
 import { symmetricOrderOf } from "./infinite-types.js";
+import { repairWriterOf } from "./lost-names.js";
 
 type For = ast.StatementNode<"for">;
 
@@ -19,8 +21,11 @@ export function checkSymmetricFor(t: Inference, loop: For): void {
     if (symmetric === undefined) continue;
     const exit = jumpsOf(loop.body.statements).find(({ kind }) => kind !== "continue");
     if (hasSteps(loop, t.resolved)) {
-      const type = t.typeOf.get(binder.set);
-      t.report(stepsInSymmetricFor(loop, binder, symmetric, type && t.describe.text(type)));
+      const body = bodyAround(loop, t.resolved);
+      // Elsewhere, its labels and calls are errors.
+      if (body === undefined) return;
+      const changes = pickingChanges(binder, t.typeOf.get(binder.set), body, repairWriterOf(t));
+      t.report(stepsInSymmetricFor(loop, symmetric, changes));
     } else if (exit !== undefined) t.report(earlyExitOfSymmetricFor(exit, binder, symmetric));
     else for (const pattern of binder.patterns) checkPaths(t, loop, pattern, symmetric);
   }

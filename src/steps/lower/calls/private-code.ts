@@ -50,16 +50,7 @@ export function checkGuestCode(model: ir.Model, context: Context): void {
     else if (found[0] !== undefined)
       context.warnings.set(code.statement.span.start, crashHiddenFromClaim(code, found[0]));
   }
-  const reported = new Set<object>();
-  // The label that repairs one statement also repairs those after it.
-  const repaired = new Set<GuestCode | undefined>();
-  for (const code of context.guestCode) {
-    const offence = offences.get(code);
-    if (offence !== undefined || repaired.has(code.previous)) repaired.add(code);
-    if (offence === undefined || repaired.has(code.previous) || reported.has(code.statement)) continue;
-    reported.add(code.statement);
-    context.diagnostics.push(notPrivate(code, offence, context.typed));
-  }
+  context.diagnostics.push(...notPrivate(new Map([...offences].reverse()), context.typed));
 }
 
 function unvisited(block: ir.Block, visited: Set<ir.Statement>): readonly ir.Statement[] {

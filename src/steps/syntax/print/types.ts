@@ -1,8 +1,8 @@
 import type { FieldDeclaration, Node, TypeExpr, VariantDeclaration } from "../ast.js";
-import type { PrintContext } from "./context.js";
+import { PrintContext } from "./context.js";
 import { exprDoc } from "./expressions.js";
 import { bracketed } from "./lists.js";
-import { align, type Doc, group, line, nest } from "./pretty-printer.js";
+import { align, type Doc, group, line, nest, render } from "./pretty-printer.js";
 
 export function typeDoc(type: TypeExpr, ctx: PrintContext): Doc {
   switch (type.kind) {
@@ -100,4 +100,8 @@ function variantsDoc(variants: readonly VariantDeclaration[], ctx: PrintContext)
   const last = variants.at(-1);
   const hasBreak = first !== undefined && last !== undefined && ctx.hasLineBreak(first.span.end, last.span.start);
   return group(hasBreak, align(...docs));
+}
+
+export function typeText(type: TypeExpr): string {
+  return render(typeDoc(type, new PrintContext(undefined, [])), Number.POSITIVE_INFINITY).trimEnd();
 }

@@ -10,8 +10,15 @@ import { SIGNS } from "./mistake-tables/signs.js";
 import { STATEMENTS } from "./mistake-tables/statements.js";
 import { OPTIONAL_TYPES, TYPES, VARIANTS } from "./mistake-tables/types.js";
 import { WORDS } from "./mistake-tables/words.js";
-import { foreignArms, indentedBlocks, restartsFromOutside } from "./mistakes/blocks.js";
+import { foreignArms, indentedBlocks, restartsFromOutside, shorthandFields } from "./mistakes/blocks.js";
 import { narratedSteps } from "./mistakes/narrated-steps.js";
+import {
+  foreignCalls,
+  malformedProcedures,
+  misplacedReturns,
+  undeclaredCalls,
+  varsWithoutValue,
+} from "./mistakes/procedures.js";
 import {
   bodiesWithoutBraces,
   calledSteps,
@@ -127,7 +134,7 @@ function repairLine(draft: Draft): RepairedLine {
 
 /** True for a word or a sign of another language or of another construct, whatever follows it. */
 function isCertain({ code }: Diagnostic): boolean {
-  return ["E0107", "E0117", "E0127", "E0128", "E0135", "E0138", "E0140"].includes(code);
+  return ["E0107", "E0117", "E0127", "E0128", "E0135", "E0138", "E0140", "E0154", "E0155"].includes(code);
 }
 
 /** True for words and signs of another language. A line of TLA+ has several, and is still understood. */
@@ -235,6 +242,8 @@ const PLACEHOLDER_LINES: Readonly<Record<string, readonly string[]>> = {
     "x: if true {",
     "action x {",
     "process x {",
+    "procedure x() {",
+    "procedure x(): x {",
     "_: {",
     "match x {",
     "either {",
@@ -303,6 +312,11 @@ function placeholdersFor(line: readonly Token[]): readonly Edit[] {
 const RULES: readonly (readonly string[] | ((failure: ParseFailure) => readonly Repair[]))[] = [
   OPTIONAL_TYPES,
   reservedWordsDeclared,
+  malformedProcedures,
+  misplacedReturns,
+  foreignCalls,
+  varsWithoutValue,
+  shorthandFields,
   narratedSteps,
   restartsFromOutside,
   foreignArms,
@@ -321,6 +335,7 @@ const RULES: readonly (readonly string[] | ((failure: ParseFailure) => readonly 
   misspeltKeywords,
   calledSteps,
   valuesInBraces,
+  undeclaredCalls,
   DECLARATIONS,
   misplacedWords,
   unknownOptions,

@@ -9,7 +9,7 @@ export interface Repair {
   readonly edits: readonly Edit[];
 }
 
-const DECLARATION_WORDS = new Set([...DECLARING, "init", "fairness", "narration"]);
+const DECLARATION_WORDS = new Set([...DECLARING, "procedure", "init", "fairness", "narration"]);
 
 const END: Token = { kind: "end", text: "", span: { start: 0, end: 0 } };
 

@@ -8,10 +8,22 @@ import { DECLARING, lineEnd, lineStart, nestingOf, SECOND_WORDS, type Token } fr
  * outside all brackets. In the first column, `var` may also begin a local.
  */
 
-const WORDS_BEFORE_NAMES = new Set([...DECLARING, "spec", "refines"].filter((word) => word !== "possible"));
+const WORDS_BEFORE_NAMES = new Set(
+  [...DECLARING, "procedure", "spec", "refines"].filter((word) => word !== "possible"),
+);
 
 /** Words that begin a declaration of another language, in any case. */
-const FOREIGN_WORDS = new Set(["constant", "constants", "variable", "variables", "enum", "func", "function", "struct"]);
+const FOREIGN_WORDS = new Set([
+  "constant",
+  "constants",
+  "variable",
+  "variables",
+  "enum",
+  "fn",
+  "func",
+  "function",
+  "struct",
+]);
 
 export function isDeclarationStart(first: Token, second: Token | undefined): boolean {
   if (first.kind !== "word" || second === undefined) return false;
@@ -20,6 +32,7 @@ export function isDeclarationStart(first: Token, second: Token | undefined): boo
   if (WORDS_BEFORE_NAMES.has(first.text)) return second.kind === "word";
   if (first.text === "import") return second.kind === "string";
   if (first.text === "init" || first.text === "narration") return second.text === "{";
+  if (first.text === "fair" && second.text === "procedure") return true;
   return SECOND_WORDS.get(first.text)?.includes(second.text) ?? false;
 }
 
@@ -43,7 +56,7 @@ export function splitDeclarations(text: string, tokens: readonly Token[]): reado
         depth = 0;
       }
     }
-    if (token.text === "process") isInProcess = true;
+    if (token.text === "process" || token.text === "procedure") isInProcess = true;
     else if (token.text === "}") isInProcess = false;
     isClosed = token.text === "}" && text[token.span.start - 1] === "\n";
     depth = Math.max(0, depth + nestingOf(token));
@@ -53,10 +66,10 @@ export function splitDeclarations(text: string, tokens: readonly Token[]): reado
 
 /*
  * The names that a text seems to declare, in spite of its errors. A word that the author declares is not taken for one
- * of another language, nor for a misspelt keyword.
+ * of another language, nor for a misspelt keyword. A procedure `f` also has the entry `f()`.
  */
 
-const NAMING: ReadonlySet<string> = new Set([...DECLARING, "let", "pick"]);
+const NAMING: ReadonlySet<string> = new Set([...DECLARING, "procedure", "let", "pick"]);
 
 export function declaredNames(tokens: readonly Token[]): ReadonlySet<string> {
   const names = tokens.filter((token, index) => {
@@ -67,7 +80,8 @@ export function declaredNames(tokens: readonly Token[]): ReadonlySet<string> {
     if (before?.kind === "word") return NAMING.has(before.text) || (BINDING.has(before.text) && after?.text === "in");
     return (after?.text === "in" && OPENING.has(before?.text ?? "")) || isVariant(tokens, index);
   });
-  return new Set(names.map(({ text }) => text));
+  const procedures = tokens.filter((_, index) => tokens[index - 1]?.text === "procedure");
+  return new Set([...names.map(({ text }) => text), ...procedures.map(({ text }) => `${text}()`)]);
 }
 
 const BINDING: ReadonlySet<string> = new Set(["forall", "exists", "for", "the"]);

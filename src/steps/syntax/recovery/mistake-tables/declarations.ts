@@ -31,7 +31,7 @@ export const DECLARATIONS: readonly string[] = [
   "^ «! $c $w=holds/fails» # $w $c # model M { I fails } # E0146 the result comes before the claim # write `$ours`",
   "let $x «: $t…» = # let $x = # let x: T = 1 # E0129 `let` has no type: Everystep infers it",
 
-  "$f «( )» # $f # n := f() # E0131 `$f` has no parameters: write it without parentheses",
+  "$f «( )» # $f # def f() = 1 # E0131 `$f` has no parameters: write it without parentheses",
   "$w=action/process $a «» ! $p… $z={/says # $w $a($p) $z # action Up x in S { n := 1 } # " +
     "E0114 `(` is missing after `$a`",
   "process $p ( $i «=» $e… ) # process $p($i in {$e}) # process P(i = 3) { skip } # " +
@@ -54,10 +54,10 @@ export const DECLARATIONS: readonly string[] = [
     "inside the process, write `$x := …`; if other processes write it too, declare it as a `var` of the spec",
   "$f=append ( $q… , $e… ) # skip # append(q, 1) # " +
     "E0143 an expression is not a statement # to change `$q`, write `$q := append($q, $e)`",
-  "$f ( $a… ) # skip # f(1) # " +
+  "$f ( $a… ) # skip # len(q) # " +
     "E0143 an expression is not a statement # " +
     "to store a value, write `x := …`; to wait for a condition, `when …`; " +
-    "actions and processes run by themselves, and only a macro, `def Crash(s) { … }`, can be used as a statement",
+    "only a `procedure` or a macro, `def Crash(s) { … }`, can be used as a statement",
 
   "«IF» $p⋮ THEN $a⋮ ELSE $b… # «if» $p then $a else $b # n := IF n == 1 THEN 2 ELSE 3",
   "«IF» $p⋮ THEN $a⋮ ELSE $b… # if $p { $a } else { $b } # IF n == 1 THEN n := 2 ELSE n := 3 # " +
@@ -110,7 +110,8 @@ export const BODIES: readonly string[] = [
 
   // Separators
   "spec $n «:» # spec $n # spec S: # E0116 there is no `:` after `$n`",
-  "«,» $z=x/)/]/} # $z # n := max(1, 2,) # E0116 there is no comma after the last element",
+  "«,» ! ) # ) # n := (1,) # E0116 remove this `,`: a tuple has two parts or more",
+  "«,» $z=x/]/} # $z # model M { holds I, } # E0116 remove this `,`",
   "! ; # , # type R = {a: int; b: int} # E0116 fields are separated by `,`",
   "! ;/, #  # action A { n := 1 }, # " +
     "E0116 remove this `$0` # declarations need no separators; between statements, `;` is optional",

@@ -91,8 +91,7 @@ export const PHRASES: readonly string[] = [
   "$s→ [ $a… «:» $b… ] # $s[$a..$b] ‖ $s # n := len(q[1:2]) # " +
     "E0124 there is no `:` between two positions # " +
     "for the elements at positions a to b, write `s[a..b]`; positions start at 1",
-  "$s→ [ $a… «..» ] # $s[$a..len($s)] # q := q[2..] # E0114 the last position is missing after `..` # " +
-    "write `$ours`",
+  "$s→ [ «..» $b… ] # $s[1..$b] # q := q[..2] # E0114 the first position is missing before `..` # write `$ours`",
   "{ $k : $e… for $x in $s… } # [$x in $s: $e] # f := {k: 0 for k in S} # " +
     "E0124 a function has square brackets, and its keys come first # write `$ours`",
   "{ ... $r , $f… } # $r with {$f} # r := {...r, at: 2}",
@@ -156,14 +155,15 @@ export const PHRASES: readonly string[] = [
 
   // Assignments
   "«$x '» =/:=/== # $x := # n' = n + 1 # " + "E0124 in a step, write an assignment instead of `'` # write `$x := …`",
-  "$x→ «+/| ~=» { $e… } # $x := $x union {$e} # s += {1} # E0124 there is no `$0` # write `$ours`",
-  "$x→ «- ~=» { $e… } # $x := $x \\ {$e} # s -= {1} # E0124 there is no `$0` # write `$ours`",
-  "$x→ «+/++ ~=» [ $e… ] # $x := $x ++ [$e] # q += [1] # E0124 there is no `$0` # write `$ours`",
-  "$x→ «+ ~=» $e‥ # $x := $x + $e # g[1] += 1 # E0124 there is no `$0` # write `$ours`",
-  "$x→ «$o=-/* ~=» $e‥ # $x := $x $o ($e) # when n < 3  n -= 1 # E0124 there is no `$0` # write `$ours`",
-  "$x→ «$o=+/-/* ~=» # $x := $x $o # n +=\n1 # E0124 there is no `$0` # write `$ours (…)`",
+  "$x→ «| ~=» { $e… } # $x := $x union {$e} # s |= {1} # E0124 there is no `$0` # write `$ours`",
+  "$x→ «++ ~=» [ $e… ] # $x := $x ++ [$e] # q ++= [1] # E0124 there is no `$0` # write `$ours`",
+  "$x→ «$o=* ~=» $e‥ # $x := $x $o ($e) # when n < 3  n *= 2 # E0124 there is no `$0` # write `$ours`",
+  "$x→ «* ~=» # $x := $x * # n *=\n2 # E0124 there is no `$0` # write `$ours (…)`",
   "$x→ «++» # $x := $x + 1 # f[1]++ # E0124 there is no `$0` # write `$ours`",
   "$x→ «--» # $x := $x - 1 # f[1]-- # E0124 there is no `$0` # write `$ours`",
+  "^ «$x , $y» := $f ( $a… ) # let ($x, $y) = $f($a) # n, m := f(1) # " +
+    "E0129 an assignment can have only one variable on its left # to name the parts of a tuple, write `$ours`",
+  "let «$x , $y…» = # let «($x, $y)» = # let a, b = (1, 2)",
   "^ «$x , … := …» # skip # n, m := m, n # " +
     "E0129 an assignment can have only one variable on its left # " +
     "assign one after the other; to swap two values, write `let old = x  x := y  y := old`",
@@ -179,7 +179,6 @@ export const PHRASES: readonly string[] = [
     "E0138 an `if` with a value has no braces # write `if p then a else b`",
   "«?» $a… : # + $a + # n := n == 1 ? 2 : 3 # E0124 for a choice between two values, write `if p then a else b`",
   "? «?» # ? # type U = T?? # E0130 one `?` is enough: `T?` already contains `none`",
-  "«not at» # at # invariant I: P(1) not at a # E0124 there is no `not at` # write `not P(i) at label`",
   "= «any» in # in # var x: T = any in S # " +
     "E0145 `any` means every value of the type # for the values of a set, leave out `any`: `var x: T in S`",
   "_ # 1 # n := _ # " +

@@ -40,7 +40,7 @@ export const SIGNS: readonly string[] = [
   "[ $a… «_ : $d…» , $b… ] # [$a $b, _: $d] # f := [_: 0, 1: 2] # " +
     "E0113 the entry for all other keys must come last # move `$0` to the end, before the `]`",
   "$m ( $a… «var» $x # $m($a $x # n := max(var n, 1) # " +
-    "E0113 an argument has no `var` # leave it out: only the parameter of the macro has `var`",
+    "E0113 an argument has no `var` # leave it out: only the declaration of the parameter has `var`",
   "! -> # => # invariant I: n == 1 -> n < 2 # E0123 for implication, write `=>`; `->` is for types of functions",
   "! => # -> # var f: S => T = [x in S: 1] # E0123 for the type of a function, write `->`; `=>` is implication",
   "! ->/=> # : # n := match n { 1 => 2, _: 3 } # E0122",

@@ -54,10 +54,17 @@ export const STATEMENTS: readonly string[] = [
     "write `either { receive m from c  … } or timeout { … }`",
 
   // Others
-  "«$w=var/const» ! $x =/:= # let $x = # skip  var x = 1 # E0137 `$w` cannot be declared among statements # " +
+  "«const» ! $x =/:= # let $x = # skip  const x = 1 # E0137 `const` cannot be declared among statements # " +
     "for a value within one step, write `let $x = …`",
+  "«let mut» $x # «var» $x # let mut x = 1",
+  "var $x «:=» # var $x = # skip  var x := 1 # E0122 declare with `=`, not with `$0`",
+  "$w=break/continue & «$l» ¶ # $w # while true { break outer } # " +
+    "E0113 `$w` takes no label: it applies to the innermost loop # to leave several loops, jump with `goto`",
   "^ «pass/noop/nothing» ¶ # skip # pass",
   "^ «! done» # goto done # if n == 1 { done }",
-  'assert $p… «, ""» # assert $p # assert n < 3, "large" # E0140 an assertion has no text # write `$ours`',
+  'assert $p… «,/:» $t="" # assert $p says "$t" # assert n < 3, "large" # ' +
+    "E0140 the text of an assertion follows `says` # write `$ours`",
+  'assert ( $p… «,» $t="" ) # assert $p says "$t" # assert(n < 3, "large") # ' +
+    "E0140 the text of an assertion follows `says` # write `$ours`",
   "^ «del/delete» $m [ $k… ] # $m[$k] := none # del f[1] # E0135 # to remove an entry of a map, write `$ours`",
 ];

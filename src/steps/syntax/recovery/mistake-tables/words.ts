@@ -1,5 +1,7 @@
 /* Words of other languages. */
 
+import { INSTEAD_OF_NEXT } from "../../errors.js";
+
 export const WORDS: readonly string[] = [
   "«active proctype» $p ( ) # process $p # active proctype P() { skip } # " +
     "E0135 # every declared process runs: write `process P { … }`, or `process P(i in 1..N) { … }` for N of them",
@@ -13,7 +15,7 @@ export const WORDS: readonly string[] = [
   "await/wait # when # await n == 1 # E0135 # to wait for a condition, write `when p`",
   "guard/require # when # guard n == 1 # E0135 # to guard a step, write `when p`",
   "function/fn/fun/func/define # def # function f(x) = 1 # E0135 # for a definition, write `def f(x) = e`",
-  "macro/procedure/inline # def # macro M(v) { n := v } # " +
+  "macro/inline # def # macro M(v) { n := v } # " +
     "E0135 # for a macro, write `def Crash(s) { … }`, and use it as the statement `Crash(s)`",
   "constant/constants # const # CONSTANT N = 3 # E0135 # for a constant, write `const N = 3`",
   "variable/variables # var # VARIABLE x: T = 1 # E0135 # for a variable, write `var x: T = e`",
@@ -49,14 +51,9 @@ export const WORDS: readonly string[] = [
 
   // Words that begin a statement or a declaration
   "^^ def $f… : «return» # def $f = # def f(x): return x # " +
-    "E0135 # a definition is one expression, without `return`; a step has no result: assign it, or end the step " +
-    "with `goto`",
-  "«return» $e… # $e ‖ skip # return 1 # " +
-    "E0135 # a definition is one expression, without `return`; a step has no result: assign it, or end the step " +
-    "with `goto`",
-  "«break» # skip # break # E0135 # to leave a loop, write `goto` and a label after it",
-  "«continue» # skip # continue # E0135 # to continue a loop, write `goto` and its label",
-  "«end $w=if/while/with/either/process/algorithm/macro/define» #  # if n == 1 { skip } end if # " +
+    "E0155 a definition is one expression, without `return` # write `$ours …`",
+  "= «return» # = # def f(x) = return x # E0155 a definition is one expression, without `return` # leave it out",
+  "«end $w=if/while/with/either/process/algorithm/macro/procedure/define» #  # if n == 1 { skip } end if # " +
     "E0135 # a block ends with `}`",
   "«print» $e… # skip # print n # " +
     'E0135 # `show name = e` adds a value to each state of a trace; `says "…"` describes a step',
@@ -67,8 +64,9 @@ export const WORDS: readonly string[] = [
     'numbers, sets and sequences are built in: leave this line out. For a file of your own, write `import "a.steps"`',
   "«unchanged» $e… # true ‖ skip # UNCHANGED n # E0135 # " +
     "leave it out: a variable keeps its value unless a step assigns it",
-  "«call» $e… # skip # call f(1) # " + "E0135 # to use a macro, write its name alone: `Crash(s)`",
+  "«call» $e… # skip # call f(1) # " + "E0135 # leave it out: the name of a procedure or a macro begins the statement",
 
+  `«next» $p‥ # $p # property F: next n == 1 # E0135 there is no temporal operator \`$0\` # ${INSTEAD_OF_NEXT}`,
   "is not empty # != {} # when s is not empty # " +
     "E0107 write `!= []` for a sequence or a channel, and `$ours` for a set",
   "is empty # == {} # when s is empty # " + "E0107 write `== []` for a sequence or a channel, and `$ours` for a set",

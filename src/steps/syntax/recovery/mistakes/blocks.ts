@@ -1,4 +1,4 @@
-import { error } from "../../../../base/diagnostic.js";
+import { error, joinCode } from "../../../../base/diagnostic.js";
 import { isReserved, missingBraces } from "../../errors.js";
 import { findRestarted, restartHint } from "../../restart-advice.js";
 import { lineBefore, nestingOf } from "../../tokens.js";
@@ -26,8 +26,8 @@ export function foreignArms(failure: ParseFailure): readonly Repair[] {
   const hasCase = head.first < head.pattern;
   const isStatement =
     failure.depthAt(word) > 0 &&
-    ![":=", "=", "(", "when", "send"].includes(failure.at(word - 1).text) &&
-    ["action", "process", "init", "def"].includes(failure.head?.text ?? "");
+    ![":=", "=", "(", "when", "send", "return"].includes(failure.at(word - 1).text) &&
+    ["action", "process", "procedure", "init", "def"].includes(failure.head?.text ?? "");
   const edits = isSwitch ? [replace(failure.at(word).span, "match")] : [];
   const arms = heads.map(({ first, pattern, sign }, index) => {
     const body = failure.at(sign).text === "{" ? sign : sign + 1;
@@ -40,7 +40,8 @@ export function foreignArms(failure: ParseFailure): readonly Repair[] {
     if (body === sign) edits.push(insert(failure.at(sign).span.start, ":"));
     else if (isBare || failure.at(sign).text !== ":") edits.push(replace(failure.at(sign).span, isBare ? ": {" : ":"));
     const gap = { start: failure.at(last).span.end, end: failure.at(end).span.end };
-    const ending = `${isBare ? " }" : ""}${index < heads.length - 1 ? "," : ""}`;
+    const hasComma = index < heads.length - 1 || failure.at(end).text === ",";
+    const ending = `${isBare ? " }" : ""}${hasComma ? "," : ""}`;
     if (failure.slice(gap).trim() !== ending) edits.push(replace(gap, ending));
     return `${isDefault ? "_" : failure.slice(failure.span(pattern, sign - 1))}: ${isStatement ? "{ … }" : "…"}`;
   });
@@ -103,4 +104,22 @@ export function restartsFromOutside(failure: ParseFailure): readonly Repair[] {
   const message = `only \`${found.process}\` itself can change its label and its local variables`;
   const hint = restartHint(failure.slice(body), found.process);
   return [{ diagnostic: error("E0142", span, message, { hint }), edits: [replace(body, "skip")] }];
+}
+
+/** `{op: x, result}` for `{op: x, result: result}`. */
+export function shorthandFields(failure: ParseFailure): readonly Repair[] {
+  const close = [",", "}", ":"].includes(failure.token.text) ? failure.closing(0) : undefined;
+  if (close === undefined || failure.at(close).text !== "}" || failure.head?.text === "type") return [];
+  const { depth } = failure;
+  const starts: number[] = [];
+  for (let at = close - 1; failure.depthAt(at) >= depth && depth > 0; at--)
+    if (failure.depthAt(at) === depth && ["{", ","].includes(failure.at(at - 1).text)) starts.unshift(at);
+  const followedBy = (...signs: readonly string[]) =>
+    starts.filter((at) => failure.at(at).kind === "word" && signs.includes(failure.at(at + 1).text));
+  const bare = followedBy(",", "}").map((at) => failure.at(at));
+  const [first] = bare;
+  if (first === undefined || followedBy(":").length === 0) return [];
+  const hint = `write ${joinCode(bare.map(({ text }) => `${text}: ${text}`))}`;
+  const diagnostic = error("E0114", first.span, "each field of a record needs its name and its value", { hint });
+  return [{ diagnostic, edits: bare.map(({ text, span }) => insert(span.end, `: ${text}`)) }];
 }

@@ -14,6 +14,15 @@ export function narratedSteps(failure: ParseFailure): readonly Repair[] {
     );
   }
   if (before.kind !== "word") return [];
+  if (token.text === "." && failure.at(-2).text === ".") {
+    let last = 1;
+    while (failure.at(last + 1).text === ".") last += 2;
+    const [span, short] = [failure.span(-3, last), failure.slice(failure.span(last - 2, last))];
+    const message = "a narration names the label of a procedure without its callers";
+    return [
+      { diagnostic: error("E0113", span, message, { hint: `write \`${short}\`` }), edits: [replace(span, short)] },
+    ];
+  }
   if (token.text === "(") {
     const span = failure.span(0, failure.partner(0) ?? 0);
     const diagnostic = error("E0131", span, `a narration names \`${before.text}\` without parameters`, {

@@ -1,6 +1,7 @@
 import { error } from "../../../../base/diagnostic.js";
 import type { Span } from "../../../../base/source.js";
 import * as errors from "../../errors.js";
+import { STATEMENT_KEYWORDS } from "../../statement-kinds.js";
 import { lineBefore, lineEnd, nestingOf, type Token } from "../../tokens.js";
 import { insert, type ParseFailure, type Repair, remove, replace } from "../parse-failure.js";
 import { DECLARATION_WORDS } from "./words.js";
@@ -13,7 +14,7 @@ import { DECLARATION_WORDS } from "./words.js";
 /** A head without `{` on its line, if the draft has one closing brace too many. */
 export function headWithoutBrace(failure: ParseFailure): Repair | undefined {
   if (failure.balance >= 0) return undefined;
-  const words = ["action", "process", "init", "model", "narration"];
+  const words = ["action", "process", "procedure", "init", "model", "narration"];
   const head = failure.tokens.findIndex(({ text, span: { start } }) => {
     const before = lineBefore(failure.text, start).trim();
     return words.includes(text) && ["", "fair", "strongly fair"].includes(before);
@@ -32,7 +33,7 @@ export function misplacedWords(failure: ParseFailure): readonly Repair[] {
   const repairs: Repair[] = [];
   const { before } = failure;
   const isInside = failure.depth > 0;
-  if (isInside && DECLARATION_WORDS.includes(before.text)) {
+  if (isInside && before.text !== "var" && DECLARATION_WORDS.includes(before.text)) {
     const span = { start: before.span.start, end: failure.phraseEnd(before.span.start) };
     repairs.push({ diagnostic: errors.declarationInside(before.span, before.text), edits: [remove(span)] });
   }
@@ -44,7 +45,11 @@ export function misplacedWords(failure: ParseFailure): readonly Repair[] {
     const isDeclaration =
       failure.at(distance + 1).text === ":" &&
       failure.tokens.some((other) => other.text === "=" && isOnLine(failure, other, span));
-    if (isDeclaration || !failure.isFirstOnLine(distance) || !(isAssignment || STATEMENT_WORDS.includes(text)))
+    if (
+      isDeclaration ||
+      !failure.isFirstOnLine(distance) ||
+      !(isAssignment || errors.RESERVED_STATEMENT_WORDS.includes(text))
+    )
       continue;
     const edits = [remove({ start: span.start, end: failure.lineEnd(span.start) })];
     repairs.push({ diagnostic: errors.statementOutside(span), edits });
@@ -56,8 +61,6 @@ function isOnLine(failure: ParseFailure, { span }: Token, { start }: Span): bool
   return span.start > start && span.end <= failure.lineEnd(start);
 }
 
-const STATEMENT_WORDS = "skip when assert let if either pick for while goto send receive match".split(" ");
-
 /** `action Up when n < 3 … }`: no brace before the first statement. */
 export function missingBody(failure: ParseFailure): Repair | undefined {
   if (failure.depth > 0) return undefined;
@@ -68,7 +71,7 @@ export function missingBody(failure: ParseFailure): Repair | undefined {
   const line = failure.slice({ start: failure.token.span.start, end: failure.lineEnd(failure.token.span.start) });
   if (failure.token.text === "when" && line.includes("{") && failure.balance === 0) return undefined;
   const isStatementStart =
-    STATEMENT_WORDS.includes(failure.token.text) || [":=", "[", ":"].includes(failure.after.text);
+    errors.RESERVED_STATEMENT_WORDS.includes(failure.token.text) || [":=", "[", ":"].includes(failure.after.text);
   if (!isStatementStart) return undefined;
   const owner = word.text === "init" ? "init" : `${word.text} ${name.text}`;
   const end = failure.text.trimEnd().length;
@@ -199,8 +202,10 @@ export function namedFields(failure: ParseFailure): readonly Repair[] {
   return [{ diagnostic: error("E0149", failure.span(-1, 0), message), edits }];
 }
 
+/** `return` stands before the value in other languages. */
+const ALSO_IN_VALUES = ["if", "let", "match", "for", "when", "return"];
 /** No expression has one of these. */
-const ONLY_IN_STATEMENTS = ":= skip assert either pick while goto send receive".split(" ");
+const ONLY_IN_STATEMENTS = [":=", ...STATEMENT_KEYWORDS.filter((word) => !ALSO_IN_VALUES.includes(word))];
 
 /** `def f(x) { x + 1 }`. If the body seems to have statements, it is a macro, whose errors are those of an action. */
 export function valuesInBraces(failure: ParseFailure): readonly Repair[] {

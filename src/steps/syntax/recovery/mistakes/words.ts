@@ -1,5 +1,6 @@
 import { suggest } from "../../../../base/suggest.js";
 import * as errors from "../../errors.js";
+import { STATEMENT_KEYWORDS } from "../../statement-kinds.js";
 import { DECLARING, type Token } from "../../tokens.js";
 import { insert, type ParseFailure, type Repair, replace } from "../parse-failure.js";
 
@@ -14,6 +15,7 @@ export const DECLARATION_WORDS = [
   "def",
   "action",
   "process",
+  "procedure",
   "channel",
   "fair",
   "strongly",
@@ -31,10 +33,11 @@ export const DECLARATION_WORDS = [
 ];
 
 /** Words that begin or join statements and expressions, and are long enough to be recognised if misspelt. */
-const INNER_WORDS = (
-  "when skip assert either pick while goto send receive from match let forall exists not and union intersect subset " +
-  "with always eventually until enabled then else fold for the true false none"
-).split(" ");
+const INNER_WORDS = [
+  ...STATEMENT_KEYWORDS.filter((word) => /^\w{3,}$/.test(word)),
+  ..."from forall exists not and union intersect subset with always eventually until enabled".split(" "),
+  ..."then else fold the true false none".split(" "),
+];
 
 /** A misspelt keyword, or one in capitals. */
 export function misspeltKeywords(failure: ParseFailure): readonly Repair[] {
@@ -178,12 +181,13 @@ function bindingOf(failure: ParseFailure, distance: number): Token | undefined {
 
 function isBinding(failure: ParseFailure, distance: number): boolean {
   const [before, after] = [failure.at(distance - 1), failure.at(distance + 1)];
-  if (DECLARING.has(before.text) && AFTER_DECLARED.has(after.text)) return true;
+  const owner = failure.head?.text ?? "";
+  if ((DECLARING.has(before.text) || before.text === "procedure") && AFTER_DECLARED.has(after.text)) return true;
   if (failure.head?.text === "type" && (before.text === "|" || after.text === "|")) return true;
-  const isInParameters = failure.head?.text === "def" && failure.depthAt(distance) === 1;
+  const isInParameters = ["def", "procedure"].includes(owner) && failure.depthAt(distance) === 1;
   if (isInParameters && ["(", ","].includes(before.text) && after.text === ":") return true;
   if (LITERALS.has(failure.at(distance).text)) return false;
-  const isAtLabel = failure.isFirstOnLine(distance) && after.text === ":" && failure.head?.text === "process";
+  const isAtLabel = failure.isFirstOnLine(distance) && after.text === ":" && ["process", "procedure"].includes(owner);
   const isAtBranch = ["either", "or"].includes(before.text) && ["{", "says"].includes(after.text);
   if ((isAtLabel || isAtBranch) && VERBS.has(failure.at(distance).text)) return true;
   return (OPENING.has(before.text) && isBeforeSet(failure, distance)) || isInPattern(failure, distance);

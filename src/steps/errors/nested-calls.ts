@@ -1,0 +1,145 @@
+import { type Diagnostic, error } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
+import { isInside } from "../../base/source.js";
+import { isVarParameter, type ProcedureSymbol, type ResolvedSpec } from "../names/symbols.js";
+import type * as ast from "../syntax/ast.js";
+import { lineOf } from "../syntax/print/expressions.js";
+import {
+  allExpressions,
+  blockExpressions,
+  statementExpressions,
+  statementsIn,
+  subexpressions,
+} from "../syntax/visit.js";
+import { callWithoutParentheses, noResult } from "./calls.js";
+import {
+  type Body,
+  bodyAround,
+  declareText,
+  joinChanges,
+  levelsAround,
+  type RepairWriter,
+  replaceText,
+  restOfStep,
+  usesAcross,
+} from "./repairs.js";
+import { groupByBinder, keepingChanges } from "./stored-names.js";
+
+/* E0515: a call within an expression. The hint moves it into a statement of its own. */
+
+type NestedCall = readonly [use: ast.Expr, procedure: ProcedureSymbol];
+
+/** Returns one error for each statement with such calls. */
+export function nestedCallErrors(writer: RepairWriter): readonly Diagnostic[] {
+  const { resolved } = writer;
+  const all = [...resolved.nestedCalls];
+  return all.flatMap(([use, procedure]) => {
+    const report = (hint: string): Diagnostic => {
+      const message = `the procedure \`${procedure.name}\` takes steps, so it cannot be called within an expression`;
+      return error("E0515", use.span, message, { hint });
+    };
+    const body = bodyAround(use, resolved);
+    const statement = body && levelsAround(use, body.body)[0]?.[0];
+    const local = body?.kind === "process" ? body.locals.find(({ span }) => isInside(use.span, span)) : undefined;
+    if (body === undefined || (statement ?? local) === undefined || statement?.kind === "label")
+      return report("only processes and procedures can call it. For a value without steps, declare a `def`");
+    const name = { text: procedure.name, span: use.span };
+    if (use.kind !== "call") return callWithoutParentheses({ name, procedure });
+    if (procedure.declaration.result === undefined) return noResult({ name, procedure });
+    if (statement === undefined) return report(initialValueHint(present(local), [use, procedure], body, writer));
+    const own = allExpressions(statementExpressions(statement));
+    const calls = all.filter(([each]) => own.includes(each));
+    return calls[0]?.[0] === use ? report(statementHint(statement, calls, body, writer)) : [];
+  });
+}
+
+function initialValueHint(local: ast.VarDeclaration, [use, procedure]: NestedCall, body: Body, writer: RepairWriter) {
+  const result = writer.newName("result");
+  const [start, after] = [writer.newName("start"), writer.newName("after", procedure.name)];
+  const whole = local.initial.kind === "value" ? lineOf(local.initial.value) : lineOf(use);
+  const value = whole.replace(lineOf(use), result);
+  const steps = `${start}: ${result} := ${lineOf(use)}  ${after}: ${local.name.text} := ${value}`;
+  const changes = [
+    declareText([writer.resultText(result, procedure)], body),
+    replaceText(lineOf(use), result),
+    `write \`${steps}\` before the first label`,
+  ];
+  return `a local has its initial value before any step: ${joinChanges(changes)}`;
+}
+
+function statementHint(s: ast.Statement, calls: readonly NestedCall[], body: Body, writer: RepairWriter): string {
+  const [first] = present(calls[0]);
+  const naming = (): string => `let ${writer.newName("result")} = ${lineOf(first)}`;
+  if (s.kind === "when")
+    return `to repeat the call until the condition holds, write \`while true { ${naming()}  if … { break } }\``;
+  if (calls.some(([use]) => !isEvaluatedOnce(use, s)))
+    return (
+      "this part is not always evaluated exactly once. Express that with the statements `if` or `for`, " +
+      `and write \`${naming()}\` in their block`
+    );
+  const needsLabel = !isPrivate(s, body, writer.resolved);
+  const needsLocals = needsLabel || calls.length > 1;
+  // Inner calls come first, so the text of an outer one has their results.
+  const results: { readonly name: string; readonly call: string; readonly callee: ProcedureSymbol }[] = [];
+  const withResults = (e: ast.Expr) =>
+    results.reduce((text, { name, call }) => replaceCall(text, call, name), lineOf(e));
+  for (const [use, callee] of calls) {
+    const inner = results.filter((_, at) => isInside(present(calls[at])[0].span, use.span));
+    const call = inner.reduce((text, each) => replaceCall(text, each.call, each.name), lineOf(use));
+    results.push({ name: writer.newName("result"), call, callee });
+  }
+  const moved = results.flatMap(({ name, call, callee }) => [
+    needsLocals ? `${name} := ${call}` : `let ${name} = ${call}`,
+    ...(needsLabel ? [`${writer.newName("after", callee.name)}:`] : []),
+  ]);
+  const locals = results.map(({ name, callee }) => writer.resultText(name, callee));
+  const changes = needsLocals ? [declareText(locals, body)] : [];
+  if (s.kind === "while") {
+    const loop = `while true { ${moved.join("  ")}  if not (${withResults(s.condition)}) { break }  … }`;
+    changes.push(replaceText(`while ${lineOf(s.condition)} { … }`, loop));
+  } else {
+    changes.push(...results.map(({ name, call }) => replaceText(call, name)));
+    changes.push(`write \`${moved.join("  ")}\` before this statement`);
+  }
+  const ended = usesAcross(s, body, writer.resolved).filter(({ use }) => !isInside(use.span, first.span));
+  for (const { statement, symbols } of groupByBinder(new Set(ended.map(({ symbol }) => symbol)), writer.resolved.spec))
+    if (statement && statement.kind !== "for") changes.push(...keepingChanges(statement, symbols, body, writer));
+  return joinChanges(changes);
+}
+
+/** Replaces the first `f(x)` that is not the end of `half(x)`. */
+function replaceCall(text: string, call: string, name: string): string {
+  const words = [...text.matchAll(/[\p{L}\d_]+/gu)];
+  const at = words.find(({ index }) => text.startsWith(call, index))?.index;
+  return at === undefined ? text : text.slice(0, at) + name + text.slice(at + call.length);
+}
+
+const STRICT_KINDS: readonly string[] = "binary unary paren call index field tuple set seq record with".split(" ");
+
+/** False after `and`, in an `else if`, under a quantifier, and so on: moving such a call would change its meaning. */
+function isEvaluatedOnce(use: ast.Expr, s: ast.Statement): boolean {
+  const isIn = (e: ast.Expr | undefined): boolean => e !== undefined && isInside(use.span, e.span);
+  if (s.kind === "if" && !isIn(s.branches[0]?.condition)) return false;
+  if ((s.kind === "for" || s.kind === "pick") && !isIn(s.binders[0]?.set)) return false;
+  return allExpressions(statementExpressions(s))
+    .filter(isIn)
+    .every((e) => {
+      const isLazy = e.kind === "binary" ? ["and", "or", "=>"].includes(e.operator) : ["if", "match"].includes(e.kind);
+      return isLazy ? isIn(subexpressions(e)[0]) : STRICT_KINDS.includes(e.kind);
+    });
+}
+
+/** True if the text shows that the rest of the step needs no label after a call. See lower/calls/private-code.ts. */
+function isPrivate(s: ast.Statement, body: Body, { symbolOf, calls }: ResolvedSpec): boolean {
+  const rest = restOfStep(s, body).filter(({ kind }) => kind !== "crash");
+  const around = levelsAround(s, body.body).flatMap((level) => level[0] ?? []);
+  const loops = around.filter(({ kind }) => kind === "for" || kind === "while");
+  const block = { span: s.span, statements: [...rest, ...loops] };
+  const mayCrash = body.body.statements.some(({ kind }) => kind === "crash");
+  const doubtful = ["when", "pick", "receive", "send", "macro", ...(mayCrash ? ["assign"] : [])];
+  if (statementsIn(block).some((each) => doubtful.includes(each.kind) && calls.get(each)?.use !== each)) return false;
+  return allExpressions(blockExpressions(block)).every((e) => {
+    const symbol = symbolOf.get(e.kind === "call" ? e.callee : e);
+    return !isVarParameter(symbol) && !["variable", "channel", "definition", "process"].includes(symbol?.kind ?? "");
+  });
+}
