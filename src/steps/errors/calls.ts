@@ -14,7 +14,7 @@ import type * as ast from "../syntax/ast.js";
 import { lineOf } from "../syntax/print/expressions.js";
 import { typeText } from "../syntax/print/types.js";
 import { statementsIn } from "../syntax/visit.js";
-import { callText } from "./suggested-uses.js";
+import { callText, processUse } from "./suggested-uses.js";
 
 /* Procedures, their calls, and the names of their labels and locals. */
 
@@ -145,6 +145,18 @@ export function unknownMember(
   const isPlace = isProcedure || procedure.labelIndices.has(name.text);
   return error("E0206", name.span, message, {
     hint: isPlace ? `write \`${lineOf(process)} at ${path}\`` : similar && `did you mean \`${similar}\`?`,
+  });
+}
+
+/** `rest`: the text to write after the process. */
+export function procedureAsProcess(
+  span: Span,
+  { name }: ProcedureSymbol,
+  caller: ProcessSymbol | undefined,
+  rest: string,
+): Diagnostic {
+  return error("E0214", span, `\`${name}\` is a procedure: its labels and locals belong to the process that calls it`, {
+    hint: `write \`${caller === undefined ? "P" : processUse(caller)}${rest}\``,
   });
 }
 

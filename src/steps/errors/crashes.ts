@@ -13,7 +13,7 @@ function headOf({ span, body }: Crash): Span {
 
 export function crashMisplaced(crash: Crash): Diagnostic {
   return error("E0512", headOf(crash), "`on crash` belongs to a whole process, and applies at each of its labels", {
-    hint: "move it before the closing `}` of the process that can crash. It also applies within the calls of that process",
+    hint: "move it before the closing `}` of the process that can crash",
   });
 }
 

@@ -330,7 +330,9 @@ export function notAChannel(
       didYouMean(suggestion, text.replaceAll("`", "")) ??
       (symbol?.kind === "variable"
         ? `declare it as a channel: \`channel ${symbol.name} of T\`, or with keys \`channel ${symbol.name}: K of T\``
-        : "messages go through a channel: declare `channel c of T`, and write `c` here"),
+        : symbol?.kind === "binding"
+          ? "a channel cannot be passed or renamed: write its own name, and pass the key of the mailbox"
+          : "messages go through a channel: declare `channel c of T`, and write `c` here"),
   });
 }
 

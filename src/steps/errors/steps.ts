@@ -44,6 +44,14 @@ export function isStepInSingleStep({ code }: Diagnostic): boolean {
   return code === "E0502" || code === "E0516";
 }
 
+export function isAfterJump({ code }: Diagnostic): boolean {
+  return code === "E0507";
+}
+
+export function isLackOfLabel({ code }: Diagnostic): boolean {
+  return code === "E0508" || code === "E0517";
+}
+
 export function labelTwice(label: ast.Name, first: Span): Diagnostic {
   return error("E0503", label.span, `the label \`${label.text}\` appears twice`, { notes: firstNote(first) });
 }

@@ -14,8 +14,12 @@ export function findBindingStatement(spec: ast.Spec, { node }: BindingSymbol): a
     .find((s) =>
       s.kind === "var"
         ? s.name === node
-        : patternsBoundBy(s).some((pattern) => namesIn(pattern).some((each) => each === node)),
+        : patternsOf(s).some((pattern) => namesIn(pattern).some((each) => each === node)),
     );
+}
+
+function patternsOf(s: ast.Statement): readonly ast.Pattern[] {
+  return s.kind === "match" ? s.arms.map(({ pattern }) => pattern) : patternsBoundBy(s);
 }
 
 export function binderText({ patterns, set, condition }: ast.Binder): string {
@@ -74,9 +78,7 @@ export function storingTexts(s: ast.Statement, names: readonly StoredName[]): re
     case "for":
       return withBlock(`${s.kind} ${s.binders.map(binderText).join(", ")}`);
     default: {
-      const pattern = patternsBoundBy(s).find(({ span }) =>
-        names.some(({ symbol }) => isInside(symbol.node.span, span)),
-      );
+      const pattern = patternsOf(s).find(({ span }) => names.some(({ symbol }) => isInside(symbol.node.span, span)));
       return withBlock(pattern === undefined ? "…" : patternText(pattern), ":");
     }
   }

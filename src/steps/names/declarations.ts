@@ -1,14 +1,23 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
 import { listedTwice, unknownConstant, unknownInModel } from "../errors/claims.js";
 import { sentenceOutsideStep } from "../errors/crashes.js";
 import { nameShadows, repeatedName } from "../errors/names.js";
-import { isStepInSingleStep, labelTaken } from "../errors/steps.js";
+import { isAfterJump, isLackOfLabel, isStepInSingleStep, labelTaken } from "../errors/steps.js";
 import { varParameterOfDefinition } from "../errors/var-parameters.js";
 import { controlFlowOf, findUnreachable } from "../processes/control-flow.js";
 import { checkProcedure, checkProcess, checkSingleStep, crashOf } from "../processes/labels.js";
 import type * as ast from "../syntax/ast.js";
 import { localNamedAt } from "../syntax/errors.js";
 import { describedBranchesOf, narratedName } from "../syntax/narration.js";
-import { declarationExpressions, labelsIn, localsOf, repeatedNames, statementsIn, typesIn } from "../syntax/visit.js";
+import {
+  declarationExpressions,
+  expressionsIn,
+  labelsIn,
+  localsOf,
+  repeatedNames,
+  statementsIn,
+  typesIn,
+} from "../syntax/visit.js";
 import { withLoopNames } from "./calls.js";
 import { resolveBinders, resolveExpression } from "./expressions.js";
 import { declareBranches, declareStep, resolveComparison } from "./narration.js";
@@ -115,7 +124,7 @@ function resolveProcessBody(r: NameResolver, globals: Scope, process: ProcessSym
   declareLocals(r, within);
   for (const local of d.locals) resolveParts(r, within, local);
   const structure = checkProcess(d, r);
-  r.diagnostics.push(...(structure.length > 0 ? structure : findUnreachable(d, r)));
+  reportStructure(r, d, structure);
   checkLabelNames(r, within, process);
   resolveBlock(r, within, d.body);
   const crash = crashOf(d);
@@ -128,11 +137,25 @@ function resolveProcedure(r: NameResolver, outside: NameContext, procedure: Proc
   const within = resolveParameters(r, { ...outside, routine: procedure }, d.parameters);
   if (d.result !== undefined) resolveType(r, outside, d.result);
   const structure = checkProcedure(d, r);
-  r.diagnostics.push(...(structure.length > 0 ? structure : findUnreachable(d, r)));
+  reportStructure(r, d, structure);
   checkLabelNames(r, outside, procedure);
   resolveBlock(r, within, d.body);
   for (const local of localsOf(d).flatMap(({ name }) => r.symbolOf.get(name) ?? [])) within.scope.add(local);
   declareSteps(r, { ...within, passed: { latest: undefined } }, d);
+}
+
+/** A path may lack a label only because its call is misplaced, which has an error of its own. */
+function reportStructure(r: NameResolver, d: Routine["declaration"], errors: readonly Diagnostic[]): void {
+  if (errors.length === 0) {
+    r.diagnostics.push(...findUnreachable(d, r));
+    return;
+  }
+  const placed = new Set<ast.Node>([...r.calls.values()].map(({ use }) => use));
+  const hasNestedCall = expressionsIn(d).some(
+    (e) => e.kind === "call" && !placed.has(e) && r.globals.get(e.callee.text)?.kind === "procedure",
+  );
+  const isDoubtful = hasNestedCall || errors.some(isAfterJump);
+  r.diagnostics.push(...errors.filter((each) => !(isDoubtful && isLackOfLabel(each))));
 }
 
 function checkLabelNames(r: NameResolver, { scope }: NameContext, { labels }: Routine): void {

@@ -1,5 +1,5 @@
 import { suggest } from "../../base/suggest.js";
-import { emptyParentheses } from "../errors/calls.js";
+import { emptyParentheses, procedureAsProcess } from "../errors/calls.js";
 import {
   argumentCount,
   comparedProcess,
@@ -16,7 +16,7 @@ import { processUse } from "../errors/suggested-uses.js";
 import type * as ast from "../syntax/ast.js";
 import { subexpressions } from "../syntax/visit.js";
 import { builtins, calleeOf } from "./builtin-names.js";
-import { resolveLabelPath } from "./label-paths.js";
+import { callerOf, resolveLabelPath } from "./label-paths.js";
 import { resolveMember } from "./members.js";
 import { reportRepeatedFields, resolveSelectingPattern, withPattern } from "./patterns.js";
 import { labelIn, processIn, resolveLocal, resolveProcess, resolveStep } from "./processes.js";
@@ -227,6 +227,10 @@ function reportNoProcess(r: NameResolver, context: NameContext, at: ast.ExprNode
   const named = name === undefined ? undefined : context.scope.find(name);
   if (name !== undefined && named === undefined) {
     r.report(notAProcess(e.span, `\`${name}\``, suggestProcess(name, processes)));
+    return;
+  }
+  if (named?.kind === "procedure") {
+    r.report(procedureAsProcess(e.span, named, callerOf(r, named), ` at ${named.name}.${at.labels[0]?.text}`));
     return;
   }
   const before = r.diagnostics.length;

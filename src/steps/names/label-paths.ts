@@ -42,6 +42,10 @@ export function proceduresBelow(routine: Routine): readonly ProcedureSymbol[] {
     .filter((each) => each !== routine);
 }
 
+export function callerOf(r: NameResolver, procedure: ProcedureSymbol): ProcessSymbol | undefined {
+  return [...r.processes.values()].find((process) => proceduresBelow(process).includes(procedure));
+}
+
 /** Returns `rpc[2]`. */
 export function numberedName(call: Call, caller: Routine): string {
   const namesakes = caller.calls.filter(({ procedure }) => procedure === call.procedure);

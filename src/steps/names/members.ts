@@ -1,17 +1,23 @@
 import { isInside } from "../../base/source.js";
-import { unknownMember } from "../errors/calls.js";
+import { procedureAsProcess, unknownMember } from "../errors/calls.js";
+import { unknownLocal } from "../errors/names.js";
 import type * as ast from "../syntax/ast.js";
 import { localsOf } from "../syntax/visit.js";
-import { proceduresBelow } from "./label-paths.js";
+import { callerOf, proceduresBelow } from "./label-paths.js";
 import { processIn, resolveProcess } from "./processes.js";
 import type { NameContext, NameResolver } from "./scope.js";
-import type { ResolvedSpec, Routine } from "./symbols.js";
+import type { ProcessSymbol, ResolvedSpec, Routine } from "./symbols.js";
 
 /** Resolves `P(i).rpc.tries`, or `P(i).j` for the name of a loop. Returns false for any other field. */
 export function resolveMember(r: NameResolver, context: NameContext, e: ast.ExprNode<"field">): boolean {
   const path: string[] = [];
   let root = e.target;
   for (; root.kind === "field"; root = root.target) path.unshift(root.name.text);
+  const symbol = e.target.kind === "name" ? context.scope.find(e.target.text) : undefined;
+  if (symbol?.kind === "procedure") {
+    r.report(procedureAsProcess(root.span, symbol, callerOf(r, symbol), `.${symbol.name}.${e.name.text}`));
+    return true;
+  }
   const process = processIn(context, root);
   if (process === undefined) return false;
   const named = (names: readonly string[]) => proceduresBelow(process).find(({ name }) => name === names.join("."));
@@ -21,12 +27,21 @@ export function resolveMember(r: NameResolver, context: NameContext, e: ast.Expr
   if (routine !== undefined && binders.length > 0) r.members.set(e, { process: root, routine, binders });
   else {
     const procedure = named(path) ?? named([...path, e.name.text]);
-    if (procedure === undefined) return false;
+    if (procedure === undefined) return path.length === 0 && reportSkippedProcedure(r, e, process);
     const names = membersOf(procedure, r).map(({ name }) => name);
     r.report(unknownMember(e, root, procedure, names));
   }
   resolveProcess(r, context, root, process);
   return true;
+}
+
+/** Reports `P.tries` for `P.rpc.tries`. Returns false for any other field. */
+function reportSkippedProcedure(r: NameResolver, e: ast.ExprNode<"field">, process: ProcessSymbol): boolean {
+  const isMeant = ({ name }: { readonly name: string }): boolean => name === e.name.text;
+  if (process.locals.some(isMeant)) return false;
+  const owner = proceduresBelow(process).find((each) => membersOf(each, r).some(isMeant));
+  if (owner !== undefined) r.report(unknownLocal(e.name, process, `${owner.name}.${e.name.text}`));
+  return owner !== undefined;
 }
 
 /** Returns the value parameters, the locals of a procedure, and the names of loops with labels. */

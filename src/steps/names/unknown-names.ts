@@ -1,5 +1,6 @@
+import { isInside } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
-import { bareLocal, notAValue, unknownName } from "../errors/names.js";
+import { bareLocal, notAValue, UNKNOWN_NAME, unknownName } from "../errors/names.js";
 import { boundText, shortText } from "../errors/quote-expression.js";
 import type * as ast from "../syntax/ast.js";
 import { INSTEAD_OF_NEXT } from "../syntax/errors.js";
@@ -18,6 +19,7 @@ export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast
     );
     return;
   }
+  if (isAssignedAbove(r, e)) return;
   const enumeration = findEnumeration(r, e);
   if (enumeration !== undefined) {
     if (enumeration.first === e) r.report(unknownName(e.span, e.text, undefined, enumeration.hint));
@@ -43,6 +45,15 @@ export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast
   const advice = parameterHint(r, context, e.text) ?? valueHint(e.text);
   const fallback = isSent && suggestion === undefined ? messageHint(e.text) : undefined;
   r.report(unknownName(e.span, e.text, suggestion, advice ?? fallback));
+}
+
+/** True after `x := e` in the same declaration, where the error about `x` is reported. */
+function isAssignedAbove(r: NameResolver, e: ast.ExprNode<"name">): boolean {
+  const statements = r.spec.declarations.filter(({ span }) => isInside(e.span, span)).flatMap(declarationStatements);
+  const targets = statements.flatMap((s) => (s.kind === "assign" && shortText(s.target) === e.text ? [s.target] : []));
+  return r.diagnostics.some(
+    ({ code, span }) => code === UNKNOWN_NAME && targets.some((target) => target.span === span),
+  );
 }
 
 /** True if the expression is the whole message of a `send`. */
@@ -108,6 +119,7 @@ function parameterHint(r: NameResolver, context: NameContext, name: string): str
 function valueHint(name: string): string | undefined {
   if (/^(null|nil|undefined)$/i.test(name)) return "for a missing value, write `none`, and declare the type as `T?`";
   if (name === "taken") return "`taken` needs an action or a process after it: `taken A(p, _)`";
+  if (["await", "call"].includes(name)) return "leave it out: a call runs the procedure until it returns";
   if (name === "timeout") return "a timeout is a branch that can be taken at any time: `either { … } or timeout { … }`";
   if (["Nat", "Int"].includes(name)) return "a set of numbers must be finite: write a range, such as `0..9`";
   return ["self", "pid", "_pid", "this"].includes(name)

@@ -1,8 +1,9 @@
 import { cached } from "../../base/cached.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
+import { UNKNOWN_NAME } from "../errors/names.js";
 import { nestedCallErrors } from "../errors/nested-calls.js";
-import { bodyAround, joinChanges, RepairWriter } from "../errors/repairs.js";
+import { bodyAround, declareText, joinChanges, RepairWriter } from "../errors/repairs.js";
 import { groupByBinder, keepingChanges } from "../errors/stored-names.js";
 import type { Inference } from "./context.js";
 
@@ -19,7 +20,16 @@ export function lostNameErrors(t: Inference): readonly Diagnostic[] {
     const error = present(lostNames.get(present(symbols[0])));
     const body = statement && bodyAround(statement, t.resolved);
     if (statement === undefined || body === undefined) return error;
-    const changes = keepingChanges(statement, symbols, body, repairWriterOf(t));
+    const writer = repairWriterOf(t);
+    // The use may mean the name of any branch.
+    const shared = error.code === UNKNOWN_NAME ? symbols.find((each) => !writer.isUnique(each)) : undefined;
+    const changes =
+      shared === undefined
+        ? keepingChanges(statement, symbols, body, writer)
+        : [
+            declareText([writer.localText(shared.name, t.bindingType.get(shared))], body),
+            `assign it wherever \`${shared.name}\` is bound`,
+          ];
     return { ...error, hint: `only a local keeps its value: ${joinChanges(changes)}` };
   });
   return nestedCalls.size === 0 ? lost : [...lost, ...nestedCallErrors(repairWriterOf(t))];

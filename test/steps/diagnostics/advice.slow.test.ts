@@ -144,7 +144,10 @@ const WITHOUT_ROW: readonly string[] = [
   "into a `def`",
   "use `fold` over a set or a range",
   "to run statements for each element",
+  "copies the code up to the next label",
   // The tests of these forms follow them.
+  "` before the first label",
+  "` after the declaration of",
   "say which elements it can have",
   "declare a process for each value",
   "types cannot be united",

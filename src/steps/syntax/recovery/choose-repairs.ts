@@ -16,6 +16,7 @@ import {
   foreignCalls,
   malformedProcedures,
   misplacedReturns,
+  namedArguments,
   undeclaredCalls,
   varsWithoutValue,
 } from "./mistakes/procedures.js";
@@ -315,6 +316,7 @@ const RULES: readonly (readonly string[] | ((failure: ParseFailure) => readonly 
   malformedProcedures,
   misplacedReturns,
   foreignCalls,
+  namedArguments,
   varsWithoutValue,
   shorthandFields,
   narratedSteps,

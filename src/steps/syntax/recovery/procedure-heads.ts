@@ -11,7 +11,7 @@ export interface ProcedureHead {
   readonly name: string;
   /** The token after the name and the parameters. */
   readonly afterParameters: number;
-  /** The braces of the body. */
+  /** The braces of the body. For an indented body, the colon before it and its last token. */
   readonly open: number;
   readonly close: number;
 }
@@ -27,7 +27,8 @@ export function procedureHeads(text: string, tokens: readonly Token[]): readonly
     // `proc P(i in S)` is a process.
     if (tokens[keyword]?.text === "proc" && (afterParameters === keyword + 2 || tokens[keyword + 4]?.text === "in"))
       return false;
-    const hasResult = open > afterParameters && words.includes("return") && words.includes(":=");
+    const isMacro = tokens[keyword]?.text === "def" && open === afterParameters;
+    const hasResult = !isMacro && words.includes("return") && words.includes(":=");
     return hasResult || words.some((_, at) => isLabel(tokens, open + at));
   });
 }
@@ -41,6 +42,11 @@ function headAt(text: string, tokens: readonly Token[], keyword: number): Proced
   if (tokens[keyword + 1]?.kind !== "word" || isReserved(name) || !isFirstOnLine(first)) return undefined;
   const afterParameters = textAt(keyword + 2) === "(" ? endOf(tokens, keyword + 2) + 1 : keyword + 2;
   for (let open = afterParameters; open < tokens.length; open = endOf(tokens, open) + 1) {
+    if (textAt(open) === ":" && isFirstOnLine(open + 1)) {
+      const isOutdented = ({ span }: Token, at: number) => at > open && text[span.start - 1] === "\n";
+      const next = tokens.findIndex((token, at) => token.kind === "end" || isOutdented(token, at));
+      return { first, keyword, name, afterParameters, open, close: next - 1 };
+    }
     const isRecord = [":", "->", "of", "returns"].includes(textAt(open - 1));
     if (textAt(open) === "{" && !isRecord)
       return { first, keyword, name, afterParameters, open, close: endOf(tokens, open) };
@@ -68,7 +74,7 @@ function isLabel(tokens: readonly Token[], at: number): boolean {
   const before = tokens[at - 1];
   const isOperand = before?.kind === "symbol" ? nestingOf(before) === 0 : isReserved(textAt(at - 1));
   if (["var", "case"].includes(textAt(at - 1))) return false;
-  if (isOperand && ![";", "true", "false", "none", "skip"].includes(textAt(at - 1))) return false;
+  if (isOperand && ![";", ":", "true", "false", "none", "skip"].includes(textAt(at - 1))) return false;
   let sign = at + 3;
   while (["[", "."].includes(textAt(sign))) sign = textAt(sign) === "." ? sign + 2 : endOf(tokens, sign) + 1;
   const isAssignment = textAt(sign) === ":=" || ["+=", "-="].includes(textAt(sign) + textAt(sign + 1));
@@ -85,7 +91,10 @@ export function withIntendedProcedures(
 ): ReadonlySet<string> {
   const wrong = procedureHeads(text, tokens).filter(
     ({ keyword, afterParameters, open }) =>
-      tokens[keyword]?.text !== "def" || open > afterParameters || afterParameters === keyword + 4,
+      tokens[keyword]?.text !== "def" ||
+      tokens[open]?.text === ":" ||
+      open > afterParameters ||
+      afterParameters === keyword + 4,
   );
   return new Set([...macros, ...wrong.map(({ name }) => `${name.normalize()}()`)]);
 }

@@ -39,7 +39,9 @@ function editsOf(text: string, { hint = "", span, notes }: Diagnostic): readonly
     [/put a label before `while`/g, () => insert(here, "again:")],
     [/put a label (?:at the start|before its first)/g, () => insert(text.indexOf("{", here) + 1, "first:")],
   ];
-  return forms.flatMap(([form, edit]) => [...hint.matchAll(form)].map(([, first = "", second = ""]) => edit(first, second)));
+  return forms.flatMap(([form, edit]) =>
+    [...hint.matchAll(form)].map(([, first = "", second = ""]) => edit(first, second)),
+  );
 }
 
 function startOf(keyword: string, text: string, from: number): number {

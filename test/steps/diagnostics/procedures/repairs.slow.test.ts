@@ -13,7 +13,10 @@ function errorsOf(text: string): readonly Diagnostic[] {
 /** Requires that the spec compiles, and has no error in a step. Returns the claims that fail, a deadlock included. */
 async function failuresOf(text: string): Promise<readonly string[]> {
   const { model, diagnostics } = compile(text);
-  expect(diagnostics.filter(isError).map(({ message }) => message), text.slice(-400)).toEqual([]);
+  expect(
+    diagnostics.filter(isError).map(({ message }) => message),
+    text.slice(-400),
+  ).toEqual([]);
   const { faults, claims } = await check(present(model), { engine: "reference" });
   expect(faults).toEqual([]);
   return claims.filter(({ status }) => status === "fails").map(({ name }) => name);
@@ -38,17 +41,21 @@ describe("one round of following the hints", () => {
     expect(await failuresOf(followHints(text, errors))).toEqual([claim]);
   });
 
-  test.each(["def unlock(o: Order) {", "procedure unlock(o: Order) { free:"])("runs a first saga, with %s", async (head) => {
-    const text = readCase("saga_as_typed.steps");
-    expect(errorsOf(text).map(({ hint }) => hint)).toEqual([
-      expect.stringMatching(/put a label before its first statement.*`def` in place of `procedure`/),
-      "write `match status[o] { new: { … }, running: { … }, _: { … } }`",
-      "write `result: result`",
-    ]);
-    const repaired = text
-      .replace("procedure unlock(o: Order) {", head)
-      .replace(/ => (goto \w+)/g, ": { $1 },")
-      .replace(", result }", ", result: result }");
-    expect(await failuresOf(repaired)).toEqual(["NoChargeIfCancelled"]);
-  });
+  test.each(["def unlock(o: Order) {", "procedure unlock(o: Order) { free:"])(
+    "runs a first saga, with %s",
+    async (head) => {
+      const text = readCase("saga_as_typed.steps");
+      expect(errorsOf(text).map(({ hint }) => hint)).toEqual([
+        expect.stringMatching(/put a label before its first statement.*`def` in place of `procedure`/),
+        "write `match status[o] { new: { … }, running: { … }, _: { … } }`",
+        "write `result: result`",
+      ]);
+      const repaired = text
+        .replace("procedure unlock(o: Order) {", head)
+        .replace(/ => (goto \w+)/g, ": { $1 },")
+        .replace(", result }", ", result: result }");
+      // Its servers wait for ever after the last order.
+      expect(await failuresOf(repaired)).toEqual(["deadlock"]);
+    },
+  );
 });

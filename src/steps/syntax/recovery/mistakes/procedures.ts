@@ -53,8 +53,9 @@ export function malformedProcedures(failure: ParseFailure): readonly Repair[] {
   const span = failure.span(first, open - 1);
   const isWritten = (text: string): boolean =>
     text.replace(/\s/g, "") === failure.slice(span).replace(/\s|,\s*(?=\))/g, "");
-  if (isWritten(right)) return [];
-  const hint = `write \`${right}\`${valued === undefined ? "" : ", where T is the type of the result"}`;
+  const isIndented = failure.at(open).text === ":";
+  if (isWritten(right) && !isIndented) return [];
+  const hint = `write \`${right}${isIndented ? " { … }" : ""}\`${valued === undefined ? "" : ", where T is the type of the result"}`;
   let diagnostic: Diagnostic;
   if (valued !== undefined && isWritten(right.slice(0, -result.length)))
     diagnostic = error("E0154", failure.at(valued).span, `\`${name}\` returns a value, but declares no result`, {
@@ -63,11 +64,13 @@ export function malformedProcedures(failure: ParseFailure): readonly Repair[] {
   else diagnostic = error("E0154", span, headMessage(failure, head), { hint });
   // The head decides how a `return` is parsed, so the matcher has to forget what it knows about each.
   const forgotten = returns.map((at) => replace(failure.at(at).span, "return"));
-  return [{ diagnostic, edits: [replace(span, right), ...forgotten] }];
+  const braces = isIndented ? [replace(failure.at(open).span, " {"), insert(failure.at(close).span.end, " }")] : [];
+  return [{ diagnostic, edits: [replace(span, right), ...braces, ...forgotten] }];
 }
 
-function headMessage(failure: ParseFailure, { first, keyword, name, afterParameters }: ProcedureHead): string {
+function headMessage(failure: ParseFailure, { first, keyword, name, afterParameters, open }: ProcedureHead): string {
   if (failure.at(keyword).text !== "procedure") return `\`${name}\` has steps of its own, so it is a \`procedure\``;
+  if (failure.at(open).text === ":") return "the statements of a procedure need braces";
   if (first < keyword) return "the steps of a procedure belong to the process that calls it, and have its fairness";
   if (afterParameters === keyword + 2) return "the head of a procedure always has parentheses";
   return "a procedure has the types of its parameters and of its result after `:`";
@@ -141,6 +144,19 @@ export function foreignCalls(failure: ParseFailure): readonly Repair[] {
   });
 }
 
+/** `f(k = 1)` and `f(k: 1)`. */
+export function namedArguments(failure: ParseFailure): readonly Repair[] {
+  if (!["=", ":"].includes(failure.token.text) || !["(", ","].includes(failure.at(-2).text)) return [];
+  const { depth } = failure;
+  if (depth < 2) return [];
+  let open = -2;
+  while (failure.depthAt(open) >= depth) open--;
+  if (!failure.declaredNames.has(`${failure.at(open - 1).text}()`)) return [];
+  const span = failure.span(-1, 0);
+  const diagnostic = error("E0149", span, "arguments are written in order, without their names");
+  return [{ diagnostic, edits: [remove(span)] }];
+}
+
 const CALL_HINTS: ReadonlyMap<string, string> = new Map([
   ...["call", "await", "do"].map((word) => [word, "leave it out: a call runs the procedure until it returns"] as const),
   ...["go", "spawn", "run"].map(
@@ -178,6 +194,7 @@ export function varsWithoutValue(failure: ParseFailure): readonly Repair[] {
   const written = failure.slice({ start: rest.start, end: failure.gap.end });
   const isChoice = ["in", "any"].includes(failure.token.text);
   if (/=\s*\S|\n/.test(written) || (!isChoice && (written.includes("=") || !/^\s*(:|$)/.test(written)))) return [];
+  if (!isChoice && written === "" && rest.start < rest.end) return [];
   const type = written.replace(/^\s*:|=/g, "").trim() || "T";
   const declared = `write \`var ${name.text}: ${type} = …\``;
   const set = failure.token.text === "in" ? failure.slice({ start: failure.after.span.start, end: rest.end }) : type;

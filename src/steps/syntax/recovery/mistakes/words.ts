@@ -34,7 +34,7 @@ export const DECLARATION_WORDS = [
 
 /** Words that begin or join statements and expressions, and are long enough to be recognised if misspelt. */
 const INNER_WORDS = [
-  ...STATEMENT_KEYWORDS.filter((word) => /^\w{3,}$/.test(word)),
+  ...STATEMENT_KEYWORDS.filter((word) => /^\w{3,}$/.test(word) && !DECLARING.has(word)),
   ..."from forall exists not and union intersect subset with always eventually until enabled".split(" "),
   ..."then else fold the true false none".split(" "),
 ];
