@@ -1,12 +1,10 @@
 import type { ClaimValue, Ending, StepperState, StepperStep } from "everystep";
-import { isInside } from "../../src/base/source.js";
 import type { LabelOutline, Outline } from "../../src/engine/outline.js";
 import type { TraceVariable } from "../../src/engine/result.js";
 import { actionsOf, engineOf } from "../../src/explore/engine-of.js";
 import { executedText } from "../../src/explore/executed-text.js";
 import { findStep, type Stepper } from "../../src/explore/stepper.js";
 import { processPositions } from "../../src/explore/walk-text.js";
-import { languageOf } from "../../src/languages.js";
 import { type BlockedGroup, groupBlocked } from "../../src/report/blocked-steps.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import { formatArguments, formatBindings, formatBrief } from "../../src/report/values.js";
@@ -143,8 +141,7 @@ function statementsOf({ model }: Stepper, { step: { kind, name, from } }: Steppe
   const place = placeOf(label, model);
   if (place !== label.span) return place;
   const { start } = place;
-  const procedures = languageOf(model).procedures?.(model) ?? [];
-  const body = procedures.find((span) => isInside(place, span)) ?? process.span;
+  const body = label.copyOf?.calls.at(-1)?.declaration ?? process.span;
   const later = labels.map(({ span }) => span.start).filter((each) => each > start);
   const next = Math.min(...later, text.lastIndexOf("}", body.end));
   return { start, end: start + text.slice(start, next).trimEnd().length };

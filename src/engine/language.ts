@@ -66,8 +66,6 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   unrelated?(model: M): readonly Finding[];
   /** Returns the variables that have no declared bound and that no constraint reads. */
   unbounded?(model: M): readonly { readonly name: string; readonly span: Span }[];
-  /** Returns the declarations that have labels of processes, apart from the processes themselves. */
-  procedures?(model: M): readonly Span[];
   /** Describes the deadlock at the end of a trace. Throws a `RangeError` for a trace of another model. */
   ending?(model: M, trace: Trace, waits: readonly Wait[]): Ending;
   /** Returns the data files that the model has read so far. `size` counts characters. */

@@ -81,7 +81,13 @@ export interface ProcessOutline {
 export interface LabelOutline {
   readonly name: string;
   /** Present in a procedure: the name of all copies, `rpc.await`, and the calls in progress, the outermost first. */
-  readonly copyOf?: { readonly name: string; readonly calls: readonly { readonly span: Span }[] };
+  readonly copyOf?: { readonly name: string; readonly calls: readonly CallOutline[] };
+  readonly span: Span;
+}
+
+interface CallOutline {
+  /** The procedure in the text. */
+  readonly declaration: Span;
   readonly span: Span;
 }
 

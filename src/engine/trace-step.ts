@@ -70,5 +70,5 @@ export interface CallEvent {
   readonly result?: Datum | undefined;
 }
 
-/** `name` is that of the parameter. A `var` parameter has the text of its argument. */
+/** `name` is that of the parameter. A `var` parameter has the part of a variable that it names: `forks[2]`. */
 export type CallArgument = NamedValue | { readonly name: string; readonly text: string };

@@ -1,7 +1,6 @@
 import { present } from "../base/present.js";
 import { isInside, type Span } from "../base/source.js";
 import type { ProcessOutline } from "../engine/outline.js";
-import { languageOf } from "../languages.js";
 import { formatBlockedLines } from "../report/blocked-steps.js";
 import { groupDigits, pluralize } from "../report/phrases.js";
 import { hasForm } from "../report/plain-data.js";
@@ -161,7 +160,8 @@ export function formatInitialLines(
 export function formatCodeLines(stepper: Stepper, state: StepperState | undefined, style: Style): string[] {
   const { source, processes = [] } = stepper.model;
   const positions = state === undefined ? [] : processPositions(stepper, state);
-  const procedures = languageOf(stepper.model).procedures?.(stepper.model) ?? [];
+  const calls = processes.flatMap(({ labels }) => labels).flatMap(({ copyOf }) => copyOf?.calls ?? []);
+  const procedures = new Set(calls.map(({ declaration }) => declaration));
   const steppers = [...processes, ...actionsOf(stepper.model)].map(({ span }) => span);
   const marks = positions.flatMap(({ process, label }) => [
     { name: process, span: label.span },

@@ -24,7 +24,6 @@ import { compileGrouping, labelsIn } from "./grouping.js";
 import type { Model } from "./model.js";
 import { partialOrders } from "./partial-order/partial-order.js";
 import { resetDeadLocals } from "./reduce/reset-locals.js";
-import { declarationsOf } from "./syntax/visit.js";
 
 const replayPrograms = new WeakMap<Model, Program>();
 
@@ -55,7 +54,6 @@ export const steps: Language<Model> = {
   ],
   unrelated: findUnrelated,
   unbounded,
-  procedures: ({ tree }) => declarationsOf(tree.spec.declarations, "procedure").map(({ span }) => span),
   ending: (model, trace, waits) => endingOf(model, interpret(model, []), trace, waits),
 };
 

@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Span } from "../../base/source.js";
+import { shownName } from "../../engine/scopes.js";
 import type { Access, Block, Expr, Process, Statement, StatementNode, Type } from "../../typed/ir/ir.js";
 import { blocksOf, eachStatement, withParts } from "../../typed/ir/visit.js";
 import type { Model } from "../model.js";
@@ -18,10 +19,16 @@ export function resetDeadLocals(model: Model, selected: readonly number[]): Mode
   const observed = findObserved(model, selected);
   const rewriters = model.processes.map((process) => new ProcessRewriter(process, model, observed));
   const processes = rewriters.map((each) => each.rewrite());
-  const locals = model.variables.flatMap(({ name }, slot) =>
-    rewriters.some(({ reset }) => reset.has(slot)) ? name : [],
+  const locals = model.variables.flatMap((variable, slot) =>
+    rewriters.some(({ reset }) => reset.has(slot)) ? writtenLocal(variable) : [],
   );
   return locals.length === 0 ? undefined : { ...model, processes, reduction: { original: model, locals } };
+}
+
+/** A hidden variable counts as the parameter or the loop name to which it belongs. */
+function writtenLocal(variable: Model["variables"][number]): string {
+  const name = shownName(variable);
+  return variable.scope?.kind === "hidden" ? name.slice(0, name.lastIndexOf(".")) : name;
 }
 
 class ProcessRewriter {

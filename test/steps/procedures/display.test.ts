@@ -64,32 +64,32 @@ describe("a run with nested calls, a loop and a crash", () => {
              todo = {1, 2}
              held = [1: false, 2: false]
              P(1) at begin
-        1  P(1): begin → take.wait   calls rpc(1), calls take(held[target])
+        1  P(1): begin → take.wait   calls rpc(1), calls take(held[1])
              reads todo = {1, 2}; s := 1; rpc.target := s (1)
         2  P(1): take.wait → rpc.ask   take returns
              held[1] := true (was false)
         3  P(1): rpc.ask → rpc.await
              rpc.tries := 1
-        4  P(1): rpc.await → take.wait   rpc returns 1, calls rpc(2), calls take(held[target])
+        4  P(1): rpc.await → take.wait   rpc returns 1, calls rpc(2), calls take(held[2])
              x := 1 (was 0); s := 2; rpc.target := s (2)
         5  P(1): take.wait → rpc.ask   take returns
              held[2] := true (was false)
         6  P(1): rpc.ask → rpc.await
              rpc.tries := 1
         7  P(1): rpc.await → again (crash)
-        8  P(1): again → take.wait   calls rpc(1), calls take(held[target])
+        8  P(1): again → take.wait   calls rpc(1), calls take(held[1])
              rpc.target := 1"
     `);
     expect(steps.map(({ changes }) => changes.join("; "))).toMatchInlineSnapshot(`
       [
-        "calls rpc(1); calls take(held[target]); P(1).s = 1; P(1).rpc.tries = 0; P(1).rpc.target = 1",
+        "calls rpc(1); calls take(held[1]); P(1).s = 1; P(1).rpc.tries = 0; P(1).rpc.target = 1",
         "take returns; held[1]: false → true",
         "P(1).rpc.tries: 0 → 1",
-        "rpc returns 1; calls rpc(2); calls take(held[target]); x: 0 → 1; P(1).s: 1 → 2; P(1).rpc.tries = 0; P(1).rpc.target = 2",
+        "rpc returns 1; calls rpc(2); calls take(held[2]); x: 0 → 1; P(1).s: 1 → 2; P(1).rpc.tries = 0; P(1).rpc.target = 2",
         "take returns; held[2]: false → true",
         "P(1).rpc.tries: 0 → 1",
         "",
-        "calls rpc(1); calls take(held[target]); P(1).rpc.tries = 0; P(1).rpc.target = 1",
+        "calls rpc(1); calls take(held[1]); P(1).rpc.tries = 0; P(1).rpc.target = 1",
       ]
     `);
   });
@@ -98,14 +98,14 @@ describe("a run with nested calls, a loop and a crash", () => {
     expect(formatCsv(tabulate({ title: "", trace }, ["P", "P.rpc.tries"], () => model))).toMatchInlineSnapshot(`
       "state,step,P(1),P(1).rpc.tries,note
       1,initial state,begin,,
-      2,"P(1): begin → take.wait, calls rpc(1), calls take(held[target])",rpc[1].take.wait,0,
+      2,"P(1): begin → take.wait, calls rpc(1), calls take(held[1])",rpc[1].take.wait,0,
       3,"P(1): take.wait → rpc.ask, take returns",rpc[1].ask,0,
       4,P(1): rpc.ask → rpc.await,rpc[1].await,1,
-      5,"P(1): rpc.await → take.wait with total = 1, rpc returns 1, calls rpc(2), calls take(held[target])",rpc[1].take.wait,0,
+      5,"P(1): rpc.await → take.wait with total = 1, rpc returns 1, calls rpc(2), calls take(held[2])",rpc[1].take.wait,0,
       6,"P(1): take.wait → rpc.ask, take returns",rpc[1].ask,0,
       7,P(1): rpc.ask → rpc.await,rpc[1].await,1,
       8,P(1): rpc.await → again (crash),again,,
-      9,"P(1): again → take.wait, calls rpc(1), calls take(held[target])",again.rpc.take.wait,0,
+      9,"P(1): again → take.wait, calls rpc(1), calls take(held[1])",again.rpc.take.wait,0,
       "
     `);
     const tables = new StateTables(trace.variables);
@@ -224,4 +224,26 @@ it("reports a written label once, and only if no call takes it", async () => {
       "Q never takes the branch \`if k == 1\`",
     ]
   `);
+});
+
+it("gives no name the value of a stored key or of the process's parameter", () => {
+  const { steps } = walk(
+    `var m: 0..9 -> int = [k in 0..9: 5]
+    procedure f(var c: int) { var r: {a: int} = {a: 7}  l: x := 1  x := r.a + c }
+    process P(i in 1..1) { a: f(m[x]) }`,
+    [0, 0],
+  );
+  expect(steps[0]?.changes).toContain("calls f(m[0])");
+  expect(steps[1]?.fault?.parts).toEqual([
+    { text: "r.a + c", value: 12 },
+    { text: "r.a", value: 7 },
+    { text: "c", value: 5 },
+  ]);
+});
+
+it("shows one name for loops over two types", () => {
+  const { trace, model } = walk("process P { a: for j in 1..1 { b: skip }  for j in [true] { c: skip } }", [0, 0, 0]);
+  const csv = formatCsv(tabulate({ title: "", trace }, ["P.j"], () => model));
+  expect(csv).toContain("2,P: a → b,1,\n3,P: b → c,true,\n4,P: c → done,,");
+  expect(formatTraceLines(trace, { style: plain }).join()).toContain("j := true");
 });

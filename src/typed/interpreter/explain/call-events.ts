@@ -5,6 +5,7 @@ import { toDatum } from "../../values/datum.js";
 import type { RunningProcess } from "../semantics/branches.js";
 import { evaluate } from "../semantics/expressions.js";
 import { Frame } from "../semantics/frame.js";
+import { describePlace } from "./effects.js";
 
 /** Describes the calls and returns on a branch, in order. */
 export function describeCalls({ trail = [], program }: Frame, running: RunningProcess | undefined): CallEvent[] {
@@ -15,7 +16,7 @@ export function describeCalls({ trail = [], program }: Frame, running: RunningPr
     if (kind === "return") return [result === undefined ? head : { ...head, result: toDatum(result) }];
     const frame = new Frame(program, values);
     bindMember(running, frame);
-    return [{ ...head, arguments: call.parameters.map((parameter) => describeArgument(parameter, frame)) }];
+    return [{ ...head, arguments: call.parameters.map((parameter) => describeArgument(parameter, frame, running)) }];
   });
 }
 
@@ -24,13 +25,17 @@ export function bindMember(running: RunningProcess | undefined, frame: Frame): v
     frame.bind(running.process.parameter, running.instance);
 }
 
-function describeArgument({ name, value }: CallSite["parameters"][number], frame: Frame): CallArgument {
-  if (typeof value === "string") return { name, text: value };
+function describeArgument(
+  { name, value, target }: CallSite["parameters"][number],
+  frame: Frame,
+  running: RunningProcess | undefined,
+): CallArgument {
   try {
-    return { name, value: toDatum(evaluate(value, frame)) };
+    if (typeof value !== "string") return { name, value: toDatum(evaluate(value, frame)) };
+    return { name, text: (target && describePlace(target, frame, running)) ?? value };
   } catch (error) {
-    // Only from an arbitrary state, since a call has evaluated its arguments.
-    if (error instanceof EvaluationFault) return { name, text: name };
+    // The part that a `var` argument names need not exist yet.
+    if (error instanceof EvaluationFault) return { name, text: typeof value === "string" ? value : name };
     throw error;
   }
 }

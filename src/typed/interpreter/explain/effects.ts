@@ -7,6 +7,7 @@ import { toDatum } from "../../values/datum.js";
 import { same, type Value } from "../../values/value.js";
 import { isPlace } from "../semantics/access.js";
 import type { RunningProcess } from "../semantics/branches.js";
+import { evaluate } from "../semantics/expressions.js";
 import type { Assignment, Frame, Place, Read } from "../semantics/frame.js";
 
 /*
@@ -60,6 +61,14 @@ export function describeEffects(frame: Frame, running: RunningProcess | undefine
     if (first) texts.push([first.at, `reads ${names.variableOf(first.use)} in ${omitted.length} more places`]);
   }
   return texts.sort(([one], [other]) => one - other).map(([, text]) => text);
+}
+
+/** Names a part of a variable by the values of its keys: `forks[2]`. */
+export function describePlace(place: Expr, frame: Frame, running: RunningProcess | undefined): string | undefined {
+  const recording = frame.startTrail();
+  evaluate(place, recording);
+  const read = recording.accesses?.lastRead;
+  return read && new PlaceNames(frame.program.model, running).along(read).at(-1);
 }
 
 /** Returns the parameters that the calls of a branch show: `rpc.s`. */

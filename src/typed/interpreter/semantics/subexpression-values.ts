@@ -32,6 +32,7 @@ export class InformativeParts {
   /** Adds the informative parts of expressions: names, look-ups and calls, but not literals. */
   addWithin(exprs: readonly Expr[], frame: Frame, also: readonly Expr["kind"][] = []): void {
     for (const expr of exprs) {
+      if (isStoredKey(expr, frame)) continue;
       // Lowering puts a `let` around a `fold` over a computed sequence, and around `s[i..]`.
       const inner = expr.kind === "let" && expr.body.span.start === expr.span.start ? expr.body : expr;
       const { kind } = inner.kind === "fold" || (inner.kind === "builtin" && inner.name === "slice") ? inner : expr;
@@ -40,6 +41,12 @@ export class InformativeParts {
       else this.addWithin(evaluableParts(expr), frame, also);
     }
   }
+}
+
+/** The key of a `var` argument has the text of an expression whose value may have changed since the call. */
+function isStoredKey(expr: Expr, frame: Frame): boolean {
+  const variable = expr.kind === "apply" ? expr.target : expr;
+  return variable.kind === "variable" && frame.program.model.variables[variable.slot]?.scope?.kind === "hidden";
 }
 
 /** See `Model.standIns`. */
@@ -103,6 +110,8 @@ function evaluableParts(expr: Expr): readonly Expr[] {
     case "prime":
       return [];
     case "apply":
+      // The key of a process's own local has no text of its own.
+      if (expr.target.kind === "variable" && expr.key.span.start === expr.target.span.start) return [];
       return [...keysOfPath(expr.target), expr.key];
     case "element":
       return [...keysOfPath(expr.target), expr.index];
