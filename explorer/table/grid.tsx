@@ -2,7 +2,7 @@ import type { TraceStep } from "everystep";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { hasForm } from "../../src/report/plain-data.js";
 import { sanitize } from "../../src/report/printable-text.js";
-import { formatStep } from "../../src/report/step.js";
+import { formatStep, withCalls } from "../../src/report/step.js";
 import type { Column, ColumnGroup } from "../../src/report/trace-columns.js";
 import { cellOf, markerOf, type Row, type TraceTable } from "../../src/report/trace-table.js";
 import { StepName } from "../page/trace/step-name.jsx";
@@ -135,7 +135,7 @@ function GridRow({ row, columns, starts, layout, colour, isCurrent, failure, go 
     () => (
       <tr class={`${colour} ${isCurrent ? "selected" : ""}`} onClick={() => go(state ?? before ?? 0)}>
         <th scope="row" class="step-cell">
-          <button type="button" {...rovingItem(isCurrent)} title={step && formatStep(step)}>
+          <button type="button" {...rovingItem(isCurrent)} title={step && withCalls(formatStep(step), step)}>
             <span class="number">{markerOf(row)}</span>{" "}
             <span class="what">
               {step?.says ? sanitize(step.says) : step && <StepName step={step} hasChoices={false} />}

@@ -11,6 +11,8 @@ import type { Part } from "./survey.js";
 const WRAPPED_WIDTH = 11;
 /** Other values wrap only beyond this width. */
 const MAX_UNWRAPPED_WIDTH = 24;
+/** A label with the path of its calls has no space at which it could wrap. */
+const MAX_PATH_WIDTH = 40;
 
 /** Groups functions by their keys. Keys that are names also join a group that has more of them. */
 export function groupByKeys(parts: readonly Part[]): readonly (readonly Part[])[] {
@@ -70,6 +72,7 @@ function readColumn(part: Part, all: readonly Part[], keys: ReadonlyMap<string, 
   const [values, old] = [entriesOf(part.read(state)), entriesOf(part.read(before))];
   const width = widthOfCell(part.shape);
   const mayWrap = part.isProse || part.shape.is("set", "seq", "function");
+  const isPath = part.role === "pc" && part.variable?.type !== undefined;
   const isAmbiguous = all.some((other) => other !== part && other.label === part.label);
   const hasOwner = all.filter(({ role }) => role === "pc").every(({ process }) => process === part.process);
   const isClear = !isAmbiguous && (part.role !== "local" || (hasOwner && all.some(({ role }) => role === "pc")));
@@ -83,7 +86,7 @@ function readColumn(part: Part, all: readonly Part[], keys: ReadonlyMap<string, 
     part,
     heading,
     width,
-    least: Math.min(width, mayWrap ? WRAPPED_WIDTH : MAX_UNWRAPPED_WIDTH),
+    least: Math.min(width, mayWrap ? WRAPPED_WIDTH : isPath ? MAX_PATH_WIDTH : MAX_UNWRAPPED_WIDTH),
     isChanged: (key: string) => !isSameDatum(values.get(key), old.get(key)),
     cell: (key: string) => ({
       ...cellOf(values.get(key), old.get(key)),
