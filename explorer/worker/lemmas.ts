@@ -3,7 +3,7 @@
 import { Source, type Span } from "../../src/base/source.js";
 import type { ClaimDeclaration, Spec, VarDeclaration } from "../../src/steps/syntax/ast.js";
 import { parse } from "../../src/steps/syntax/parse.js";
-import { declarationsOf, labelsIn } from "../../src/steps/syntax/visit.js";
+import { declarationsOf, labelsIn, localsOf } from "../../src/steps/syntax/visit.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { SpecError } from "./check.js";
@@ -36,6 +36,7 @@ export async function readInvariants(spec: SpecInput): Promise<Invariants> {
   const named = [
     ...(["var", "def", "const", "type", "channel"] as const).flatMap((kind) => declarationsOf(tree.declarations, kind)),
     ...declarationsOf(tree.declarations, "process").flatMap((each) => [each, ...each.locals, ...labelsIn(each.body)]),
+    ...declarationsOf(tree.declarations, "procedure").flatMap((d) => [d, ...localsOf(d), ...labelsIn(d.body)]),
   ];
   return {
     errors,
