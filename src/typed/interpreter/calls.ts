@@ -30,6 +30,8 @@ interface Source {
   readonly stepper: Stepper;
   /** A model without the other sources. */
   readonly alone: Model;
+  /** The names under which a trail records temporaries. They are no choices. */
+  readonly temporaries: ReadonlySet<Binding>;
   /** One entry for each of its transitions, and a last one for `on crash`. */
   readonly kinds: readonly StepKind[];
   readonly bindings: readonly Binding[];
@@ -52,7 +54,8 @@ const MAX_EXPLAINED = 100_000;
 /** `definitions`: the names of the definitions without parameters. */
 export function callsOf(system: Interpreter, definitions: readonly string[]): Calls<State> {
   const { model } = system.program;
-  const sources = model.steppers.map((stepper) => sourceOf(stepper, model));
+  const temporaries = temporariesOf(model);
+  const sources = model.steppers.map((stepper) => sourceOf(stepper, model, temporaries));
   const signaturesOf = ({ kinds }: Source) => [...new Set(kinds.map(({ names }) => names))];
   const byName = new Map(
     sources.flatMap((source) =>
@@ -93,7 +96,7 @@ function instanceOf({ stepper, positions }: Source, wanted: WantedCall | undefin
 /** Returns false if it has stopped after `most` branches. */
 function addBranches(
   branches: CallBranch<State>[],
-  { stepper, alone, kinds, bindings }: Source,
+  { stepper, alone, kinds, bindings, temporaries }: Source,
   instance: Instance,
   state: State,
   system: Interpreter,
@@ -118,7 +121,7 @@ function addBranches(
       calls,
       describe: () => present(describeBranches(system, state, instance)[length - first]).step,
       choices() {
-        const bound = trail.filter((event) => event.kind === "name");
+        const bound = trail.filter((event) => event.kind === "name").filter(({ binding }) => !temporaries.has(binding));
         return bound.sort((a, b) => Number(own.has(b.binding)) - Number(own.has(a.binding))).map(namedValue);
       },
     });
@@ -150,8 +153,14 @@ function lostMessage(trail: readonly StepEvent[]): readonly NamedValue[] {
   return [...keys, { name: "message", value: toDatum(message) }];
 }
 
-function sourceOf(stepper: Stepper, model: Model): Source {
-  const common = { stepper, alone: { ...model, steppers: [stepper] } };
+function temporariesOf({ actions, processes }: Model): ReadonlySet<Binding> {
+  const steps = [...actions, ...processes.flatMap(({ labels }) => labels)];
+  const statements = steps.flatMap(({ body }) => statementsIn(body));
+  return new Set(statements.flatMap((each) => (each.kind === "assign" ? (each.shownAs ?? []) : [])));
+}
+
+function sourceOf(stepper: Stepper, model: Model, temporaries: ReadonlySet<Binding>): Source {
+  const common = { stepper, temporaries, alone: { ...model, steppers: [stepper] } };
   switch (stepper.kind) {
     case "action": {
       const { name, parameters, body, span } = present(model.actions[stepper.action]);
