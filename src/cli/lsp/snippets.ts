@@ -23,7 +23,7 @@ const SNIPPETS: readonly (readonly [label: string, description: string, ...lines
   ["import", "The constants, types, definitions and macros of another file", 'import "‹shared›.steps"'],
   ["const", "A value that each model can choose", "const ‹N› = ‹2›"],
   ["type", "A range, variants, a record, a set or a sequence", "type ‹Proc› = ‹1..N›"],
-  ["var", "A part of the state, with its initial value", "var ‹count›: ‹0..3› = ‹0›"],
+  ["var", "A variable, with its initial value", "var ‹count›: ‹0..3› = ‹0›"],
   ["var", "A function with one value for each key", "var ‹flag›: ‹Proc› -> ‹bool› = [i in ‹Proc›: ‹false›]"],
   ["channel", "Messages in any order. Add , fifo, , lossy or , duplicating", "channel ‹mail› of ‹Proc› max ‹3›"],
   ["def", "A name for an expression", "def ‹isReady›(‹i›: ‹Proc›) = ‹true›"],
