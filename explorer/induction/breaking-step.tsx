@@ -5,7 +5,7 @@ import { formatOneLine } from "../../src/report/explain-violation.js";
 import { joinWords, pluralize } from "../../src/report/phrases.js";
 import { sanitize } from "../../src/report/printable-text.js";
 import { StateTables } from "../../src/report/state-tables/state-tables.js";
-import { formatChoices, formatMessages, formatStep } from "../../src/report/step.js";
+import { formatCalls, formatChoices, formatMessages, formatStep } from "../../src/report/step.js";
 import { formatBindings, formatBrief } from "../../src/report/values.js";
 import type { Session } from "../page/session/session.js";
 import { Content, useRoom } from "../page/state/state-values.jsx";
@@ -152,7 +152,9 @@ function Step({ step, code }: { readonly step: TraceStep; readonly code: string 
     <div class="move">
       <h3>{formatStep(step) + formatChoices(step)}</h3>
       {code && <code>{code}</code>}
-      <p>{sanitize(step.says || [...formatMessages(step), ...(step.effects ?? [])].join(", "))}</p>
+      <p>
+        {sanitize(step.says || [...formatCalls(step), ...formatMessages(step), ...(step.effects ?? [])].join(", "))}
+      </p>
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import { expressionText } from "../../src/engine/datum-text.js";
+import { isInScope } from "../../src/engine/scopes.js";
 import type { ProofVerdict } from "../../src/prove/result.js";
 import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
@@ -155,7 +156,11 @@ function Violation(props: DetailProps & { readonly row: TableRow; readonly viola
           const before = states[first + index - 1];
           const values = before
             ? describeChanges(trace, before, state)
-            : state.values.map((value, slot) => `${variables[slot]?.name} = ${formatBrief(value, MAX_VALUE_TEXT)}`);
+            : variables.flatMap((each, slot) =>
+                isInScope(each, trace, state.values)
+                  ? `${each.name} = ${formatBrief(state.values[slot] ?? null, MAX_VALUE_TEXT)}`
+                  : [],
+              );
           return (
             <li key={index}>
               <span class="muted">{first + index}</span>
