@@ -59,7 +59,7 @@ invariant Behind: served <= drawn`;
 
   it("has one column for a label of a procedure, which expands to its calls", async () => {
     const text = `spec Calls  var x: 0..2 = 0  var y: 0..2 = 0
-procedure copy(var to) { put: to := y }
+procedure copy(var into) { put: into := y }
 process P { first: copy(y)  second: copy(x) }
 invariant Small: x < 2`;
     const page = await opened.open(linkTo(text));

@@ -37,6 +37,18 @@ describe.each([
      invariant T: isLost => P at done  invariant F: not isLost`,
   ],
   [
+    "a key that is a local of the caller needs no lemma of its own",
+    `var x: Proc -> bool = [_: false]  procedure raise(var flag) { a: flag := true }
+     process P { var k: Proc = any  idle: raise(x[k]) }
+     invariant T: P at done => x[P.k]  invariant F: P at done => x[1]`,
+  ],
+  [
+    "a key keeps its value if the call changes the local",
+    `var x: Proc -> bool = [_: false]  procedure raise(var flag, var n) { a: n := N  flag := true }
+     process P { var k: Proc = 1  idle: raise(x[k], k) }
+     invariant T: P at done => P.k == N  invariant F: P at done => x[P.k]`,
+  ],
+  [
     "a crash blanks the locals",
     `var x: 0..2 = 0  procedure f() { var n: 0..2 = 0  a: n := 2  b: x := n }
      process P { on crash { goto again }  idle: f()  again: skip }

@@ -5,7 +5,7 @@ import * as ir from "../../../typed/ir/ir.js";
 import { storedWithoutType } from "../../errors/calls.js";
 import { findVariablePart } from "../../names/constant-expressions.js";
 import { StateUses } from "../../names/state-uses.js";
-import { type Call, isAssignable } from "../../names/symbols.js";
+import { type AnySymbol, type Call, isAssignable, varArgumentsOf } from "../../names/symbols.js";
 import { hasSteps } from "../../processes/paths.js";
 import type * as ast from "../../syntax/ast.js";
 import { allExpressions, localsOf, namesIn, rootOf, statementsIn } from "../../syntax/visit.js";
@@ -48,15 +48,20 @@ function allocate(node: ast.Node, scope: ast.Node, wish: Wish, copy: Copy, conte
   cached(copy.scopes, scope, () => []).push(cell);
 }
 
-function allocateCall({ use, procedure: { declaration } }: Call, copy: Copy, context: Context): void {
+function allocateCall({ use, procedure }: Call, copy: Copy, context: Context): void {
+  const { declaration } = procedure;
   const { resolved } = context.typed;
   const caller = present(copy.caller).copy;
+  // A call can change a local of its caller only through a `var` parameter.
+  const passed = varArgumentsOf(use, procedure).map((each) => resolved.symbolOf.get(rootOf(each) ?? each));
+  const isUnchanged = (symbol: AnySymbol): boolean =>
+    isLocal(symbol) && passed.every((root) => root !== undefined && root !== symbol);
   for (const [at, parameter] of declaration.parameters.entries()) {
     const argument = present(use.arguments[at]);
     const name = parameter.name.text;
     if (parameter.isVariable) {
       for (const [depth, index] of indicesIn(argument).entries()) {
-        if (index.keys.every((key) => isStable(key, copy, context))) continue;
+        if (index.keys.every((key) => isStable(key, copy, context, isUnchanged))) continue;
         const outer = nonOptional(context.inCopy(caller, () => context.typeOf(index.target)));
         const type = outer.kind === "function" ? outer.key : INT;
         allocate(index, declaration, { name: `${name}.key${depth + 1}`, type, kind: "hidden" }, copy, context);
@@ -122,17 +127,27 @@ export function indicesIn(path: ast.Expr): readonly ast.ExprNode<"index">[] {
 
 /**
  * True if the value cannot change before the statement with the expression has ended. It may use constants, the
- * parameter of the process, value parameters, and the names of loops with labels.
+ * parameter of the process, value parameters, the names of loops with labels, and those that are `isUnchanged`.
  */
-function isStable(e: ast.Expr, { layout }: Copy, context: Context): boolean {
+function isStable(
+  e: ast.Expr,
+  { layout }: Copy,
+  context: Context,
+  isUnchanged?: (symbol: AnySymbol) => boolean,
+): boolean {
   const { symbolOf, recursion } = context.typed.resolved;
   const uses = new StateUses(symbolOf, recursion);
   return allExpressions([e]).every((part) => {
     const symbol = symbolOf.get(part);
+    if (part.kind === "name" && symbol !== undefined && isUnchanged?.(symbol)) return true;
     if (symbol?.kind !== "binding") return uses.directUses(part).length === 0;
     if (symbol === layout.process.parameter || isInside(symbol.node.span, e.span)) return true;
     return symbol.isLasting === true && !isAssignable(symbol);
   });
+}
+
+function isLocal(symbol: AnySymbol): boolean {
+  return symbol.kind === "binding" ? symbol.isVar === true && symbol.isLasting === true : symbol.kind === "local";
 }
 
 /** Returns the cells of the loops around a position, and of its call. */
