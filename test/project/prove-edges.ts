@@ -5,7 +5,14 @@ import { bothLanguages, check, frontEnd, outline, semantics, symbolic, translate
 export const proveRows: Readonly<Record<string, Row>> = {
   "prove/work": { also: ["prove/deadline"], folders: semantics },
   "prove/problem": {
-    also: ["prove/errors", "prove/options", "prove/result", "prove/table/result", "prove/table/every-choices"],
+    also: [
+      "prove/errors",
+      "prove/options",
+      "prove/result",
+      "prove/table/result",
+      "prove/table/every-choices",
+      "prove/table/group-calls",
+    ],
     folders: [...frontEnd, ...semantics, "prove/terms", "prove/solver"],
   },
   "prove/terms": { folders: ["base", "prove/work"] },
