@@ -46,7 +46,8 @@ class ProcessRewriter {
     this.#filled = process.labels.map(() => new Set());
     for (const { slot, initial, span } of model.initialisations) {
       if (!process.locals.includes(slot) || observed.has(slot)) continue;
-      const { type } = present(model.variables[slot]);
+      const { type, scope } = present(model.variables[slot]);
+      if (scope?.kind === "temporary") continue;
       const isConstant = initial.kind === "value" && readsOf([initial.value], model).size === 0;
       const ofMember = process.parameter !== undefined && type.kind === "function" ? type.value : type;
       const blank = isConstant ? initial.value : someValueOf(ofMember, span);

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { check } from "../../../src/index.js";
+import { resetDeadLocals } from "../../../src/steps/reduce/reset-locals.js";
 import { stateLayout } from "../../../src/typed/describe-layout.js";
 import { isQuickRun } from "../../support/quick-run.js";
 import { modelOf } from "../../support/spec.js";
@@ -42,4 +43,8 @@ describe.each([
     expect(found.counts).toMatchObject({ states: expected.counts.states, steps: expected.counts.steps });
     expect(stateLayout(own)).toEqual(stateLayout(other));
   });
+});
+
+test("`--reduce` has no temporary to reset", () => {
+  expect(resetDeadLocals(modelOf(specWith("for k in 1..2 { var f = [q in Node: k]  x := f[i] }")), [])).toBeUndefined();
 });
