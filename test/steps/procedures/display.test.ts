@@ -42,7 +42,8 @@ describe("a run with nested calls, a loop and a crash", () => {
     procedure rpc(s: 1..2): int {
       var tries: 0..2 = 0
       var target: 1..2 = s
-      take(held[target])
+      let key = target
+      take(held[key])
       ask: tries := tries + 1
       await: var total = x
         for k in 1..2 { total := total + tries  if k == 1 { break } }
@@ -98,14 +99,14 @@ describe("a run with nested calls, a loop and a crash", () => {
     expect(formatCsv(tabulate({ title: "", trace }, ["P", "P.rpc.tries"], () => model))).toMatchInlineSnapshot(`
       "state,step,P(1),P(1).rpc.tries,note
       1,initial state,begin,,
-      2,"P(1): begin → take.wait, calls rpc(1), calls take(held[1])",rpc[1].take.wait,0,
+      2,"P(1): begin → take.wait with key = 1, calls rpc(1), calls take(held[1])",rpc[1].take.wait,0,
       3,"P(1): take.wait → rpc.ask, take returns",rpc[1].ask,0,
       4,P(1): rpc.ask → rpc.await,rpc[1].await,1,
-      5,"P(1): rpc.await → take.wait with total = 1, rpc returns 1, calls rpc(2), calls take(held[2])",rpc[1].take.wait,0,
+      5,"P(1): rpc.await → take.wait with key = 2, total = 1, rpc returns 1, calls rpc(2), calls take(held[2])",rpc[1].take.wait,0,
       6,"P(1): take.wait → rpc.ask, take returns",rpc[1].ask,0,
       7,P(1): rpc.ask → rpc.await,rpc[1].await,1,
       8,P(1): rpc.await → again (crash),again,,
-      9,"P(1): again → take.wait, calls rpc(1), calls take(held[1])",again.rpc.take.wait,0,
+      9,"P(1): again → take.wait with key = 1, calls rpc(1), calls take(held[1])",again.rpc.take.wait,0,
       "
     `);
     const tables = new StateTables(trace.variables);
