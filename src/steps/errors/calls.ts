@@ -59,9 +59,11 @@ export function procedureWithoutLabel({ name, parameters, result, body }: ast.Pr
   });
 }
 
-export function pathWithoutLabel({ name }: ast.ProcedureDeclaration, path: Span | undefined): Diagnostic {
+export function pathWithoutLabel({ name, body }: ast.ProcedureDeclaration, path: Span | undefined): Diagnostic {
+  const isLoop = body.statements.some(({ kind, span }) => kind === "while" && span === path);
+  const message = isLoop ? "it reaches none if this condition is false at once" : "this path has none";
   return error("E0517", name.span, `a path through the procedure \`${name.text}\` reaches no label`, {
-    notes: path === undefined ? [] : [{ message: "this path has none", span: path }],
+    notes: path === undefined ? [] : [{ message, span: path }],
     hint: "put a label before its first statement, after any locals",
   });
 }

@@ -135,12 +135,13 @@ export function restOfStep(statement: ast.Statement, { body }: Body): readonly a
 export function usesAcross(
   statement: ast.Statement,
   body: Body,
-  { symbolOf }: ResolvedSpec,
+  { symbolOf, lostNames }: ResolvedSpec,
 ): readonly { readonly use: ast.Node; readonly symbol: BindingSymbol }[] {
   const rest = restOfStep(statement, body);
   const before = { start: present(body.body.statements[0]).span.start, end: statement.span.start };
   return [...symbolOf].flatMap(([use, symbol]) => {
     if (symbol.kind !== "binding" || symbol.isLasting || !isInside(symbol.node.span, before)) return [];
+    if (lostNames.has(symbol)) return [];
     return rest.some(({ span }) => isInside(use.span, span)) ? [{ use, symbol }] : [];
   });
 }

@@ -115,7 +115,7 @@ export function pathNote(path: Span, control: Control): Note {
   );
   if (call === undefined) return { message: "this path has none", span: path };
   return {
-    message: `\`${call.name.text}\` can return without a step, as it does if a \`for\` is empty`,
+    message: `\`${call.name.text}\` takes no step if its \`for\` has no elements`,
     span: call.use.span,
   };
 }

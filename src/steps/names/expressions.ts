@@ -118,7 +118,8 @@ function resolveName(r: NameResolver, context: NameContext, e: ast.ExprNode<"nam
   }
   if (r.isAmbiguous(symbol)) return;
   const label = labelSinceBinding(r, context, symbol);
-  if (label !== undefined && symbol.kind === "binding") r.reportLost(symbol, nameAcrossLabel(e.span, symbol, label, r));
+  if (label !== undefined && symbol.kind === "binding")
+    r.reportLost(symbol, nameAcrossLabel(e.span, symbol, label, r), e);
   else if (symbol.kind === "procedure") r.nestedCalls.set(e, symbol);
   else if (symbol.kind === "macro") r.report(macroAsValue(e.span, symbol));
   else if (!isValue(symbol)) r.report(notAValue(e.span, symbol));

@@ -11,7 +11,7 @@ export function resolvePattern(r: NameResolver, context: NameContext, pattern: a
   const mayCompare = place === "selecting part";
   if (pattern.kind === "name") {
     const symbol = context.scope.find(pattern.text);
-    if (symbol?.kind === "variant") r.symbolOf.set(pattern, symbol);
+    if (symbol?.kind === "variant" && !(place === "let" && namesResult(r, pattern))) r.symbolOf.set(pattern, symbol);
     else if (pattern.text.includes(".")) r.report(notAVariant(pattern, symbol, r.namesOf("variant")));
     else r.patternNames.set(bind(r, context, pattern, pattern.text, mayCompare), place);
   }
@@ -19,6 +19,11 @@ export function resolvePattern(r: NameResolver, context: NameContext, pattern: a
   if (pattern.kind === "variant") resolveVariant(r, context, pattern.name);
   if (pattern.kind === "record") reportRepeatedFields(r, pattern.fields);
   for (const part of subpatterns(pattern)) resolvePattern(r, context, part, mayCompare ? place : "part");
+}
+
+/** In `let ok = f()`, `ok` is meant as a new name, even if a variant has it. */
+function namesResult({ calls }: NameResolver, pattern: ast.Pattern): boolean {
+  return [...calls.keys()].some((statement) => statement.kind === "let" && statement.pattern === pattern);
 }
 
 /** Resolves a pattern, and returns a nested context in which its names are visible. */

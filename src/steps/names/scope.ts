@@ -94,7 +94,9 @@ export class NameResolver {
   }
 
   /** Keeps the first error about a name that is used after its end. See `ResolvedSpec.lostNames`. */
-  reportLost(symbol: BindingSymbol, diagnostic: Diagnostic): void {
+  reportLost(symbol: BindingSymbol, diagnostic: Diagnostic, use?: ast.Expr): void {
+    // The use may decide the type that the hint declares.
+    if (use !== undefined) this.symbolOf.set(use, symbol);
     this.read.add(symbol);
     if (!this.lostNames.has(symbol)) this.lostNames.set(symbol, diagnostic);
   }

@@ -182,7 +182,7 @@ function resolveAssigned(r: NameResolver, context: NameContext, target: ast.Expr
   if (r.isAmbiguous(symbol)) return;
   const label = symbol && isTemporary(symbol) ? labelSinceBinding(r, context, symbol) : undefined;
   if (label !== undefined && symbol?.kind === "binding") {
-    r.reportLost(symbol, nameAcrossLabel(target.span, symbol, label, r));
+    r.reportLost(symbol, nameAcrossLabel(target.span, symbol, label, r), target);
   } else if (symbol !== undefined && isAssignable(symbol)) {
     r.symbolOf.set(target, symbol);
   } else if (symbol !== undefined) {

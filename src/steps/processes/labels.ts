@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { callInSingleStep, missingReturn, pathWithoutLabel, procedureWithoutLabel } from "../errors/calls.js";
@@ -13,7 +14,7 @@ import {
   noFirstLabel,
   noSteps,
 } from "../errors/steps.js";
-import type { Call, Control } from "../names/symbols.js";
+import type { Control } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { isJump } from "../syntax/statement-kinds.js";
 import { blocksOf, labelsIn, repeatedNames, statementsIn } from "../syntax/visit.js";
@@ -62,18 +63,28 @@ export function checkProcess(process: ast.ProcessDeclaration, control: Control):
 export function checkProcedure(procedure: ast.ProcedureDeclaration, control: Control): readonly Diagnostic[] {
   const { body, result } = procedure;
   const found: Diagnostic[] = [];
-  // A call may do nothing because a `for` has no elements. Only a loop around such a call needs a further label.
-  const withElements: Control = { calls: control.calls, nonEmptyLoops: { has: () => true } };
-  const isStepless = ({ procedure: callee }: Call) => mayTakeNoStep(callee.declaration, withElements);
-  const calls = statementsIn(body).flatMap((statement) => control.calls.get(statement) ?? []);
+  const withElements = assumingElements(control);
   if (!statementsIn(body).some((statement) => endsStep(statement, control)))
     found.push(procedureWithoutLabel(procedure));
-  else if (mayTakeNoStep(procedure, withElements) && !calls.some(isStepless))
+  else if (mayTakeNoStep(procedure, withElements) && !callsStepless(body, control))
     found.push(pathWithoutLabel(procedure, unlabelledPath(body, withElements)));
   if (result !== undefined && exists(pathsThrough(body, control).end)) found.push(missingReturn(procedure));
   const labels = labelsIn(body).map(({ name }) => name);
   for (const { name, first } of repeatedNames(labels)) found.push(labelTwice(name, first.span));
   return [...found, ...checkJumps(body), ...checkLoops(body, body, control)];
+}
+
+const assumed = new WeakMap<Control, Control>();
+
+/** A call may do nothing because a `for` has no elements. Only a loop around such a call needs a further label. */
+function assumingElements(control: Control): Control {
+  return cached(assumed, control, () => ({ calls: control.calls, nonEmptyLoops: { has: () => true } }));
+}
+
+/** True if the block calls a procedure that lacks a label, which is reported there. */
+function callsStepless(block: ast.Block, control: Control): boolean {
+  const calls = statementsIn(block).flatMap((statement) => control.calls.get(statement) ?? []);
+  return calls.some(({ procedure }) => mayTakeNoStep(procedure.declaration, assumingElements(control)));
 }
 
 /** Checks that a jump ends its block, and that `break` and `continue` have a loop. */
@@ -91,6 +102,7 @@ function checkJumps(block: ast.Block, isInLoop = false): readonly Diagnostic[] {
 function checkLoops(block: ast.Block, body: ast.Block, control: Control): readonly Diagnostic[] {
   return block.statements.flatMap((statement, index) => {
     const inner = blocksOf(statement).flatMap((each) => checkLoops(each, body, control));
+    if (isLoop(statement) && callsStepless(statement.body, control)) return inner;
     if (statement.kind === "for" && hasSteps(statement, control))
       return [...checkFor(statement, body, control), ...inner];
     if (statement.kind !== "while" || block.statements[index - 1]?.kind === "label") return inner;

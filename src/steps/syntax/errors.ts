@@ -269,6 +269,11 @@ export function foreignDefine(span: Span): Diagnostic {
   return error("E0135", span, "there is no `#define` in the language", { hint: "for a constant, write `const N = 3`" });
 }
 
+/** `f(&x)`. */
+export function foreignAddress(span: Span): Diagnostic {
+  return error("E0124", span, "leave out this `&`: a `var` parameter takes the variable itself");
+}
+
 /** `c ! m`. */
 export function foreignSend(span: Span): Diagnostic {
   return error("E0124", span, "`!` does not send a message", { hint: "write `send m to c`" });

@@ -243,8 +243,6 @@ const PLACEHOLDER_LINES: Readonly<Record<string, readonly string[]>> = {
     "x: if true {",
     "action x {",
     "process x {",
-    "procedure x() {",
-    "procedure x(): x {",
     "_: {",
     "match x {",
     "either {",
@@ -304,6 +302,11 @@ function placeholdersFor(line: readonly Token[]): readonly Edit[] {
     else if (text === "{") open += 1;
     else if (text === "}" && open > 0) open -= 1;
     else if (text === "}") closed += 1;
+  }
+  // The head decides which `return` its body can have.
+  if (first.text === "procedure" && last.text === "{") {
+    const head = line.at(-2)?.text === ")" ? "procedure x() {" : "procedure x(): x {";
+    return [replace({ start: first.span.start, end: last.span.end }, head)];
   }
   const texts = inner === 0 ? (PLACEHOLDER_LINES[`${closed} ${open}`] ?? []) : [];
   return texts.map((text) => replace({ start: first.span.start, end: last.span.end }, text));

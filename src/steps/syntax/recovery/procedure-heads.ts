@@ -2,10 +2,10 @@ import { isReserved } from "../errors.js";
 import { STATEMENT_KEYWORDS } from "../statement-kinds.js";
 import { lineBefore, nestingOf, type Token } from "../tokens.js";
 
-/* Finds the declarations that are meant as procedures, in whichever language their heads are written. */
+/* Finds the declarations that are meant as procedures, macros or definitions, in whichever language their heads are written. */
 
 /** The numbers are indices of tokens. */
-export interface ProcedureHead {
+interface Head {
   readonly first: number;
   readonly keyword: number;
   readonly name: string;
@@ -16,24 +16,54 @@ export interface ProcedureHead {
   readonly close: number;
 }
 
+export interface ProcedureHead extends Head {
+  /** What its body suggests. */
+  readonly kind: "procedure" | "macro" | "definition";
+}
+
 const KEYWORDS = "procedure def function func fn fun proc sub method macro inline void".split(" ");
 const MODIFIERS = ["fair", "strongly", "async"];
 
-export function procedureHeads(text: string, tokens: readonly Token[]): readonly ProcedureHead[] {
+/** `declared` has `f()` for each `procedure f`. */
+export function procedureHeads(
+  text: string,
+  tokens: readonly Token[],
+  declared: ReadonlySet<string>,
+): readonly ProcedureHead[] {
   const heads = tokens.flatMap((token, at) => (KEYWORDS.includes(token.text) && headAt(text, tokens, at)) || []);
-  return heads.filter(({ keyword, afterParameters, open, close }) => {
-    if (tokens[keyword]?.text === "procedure") return true;
-    const words = tokens.slice(open, close).map((token) => token.text);
-    // `proc P(i in S)` is a process.
-    if (tokens[keyword]?.text === "proc" && (afterParameters === keyword + 2 || tokens[keyword + 4]?.text === "in"))
-      return false;
-    const isMacro = tokens[keyword]?.text === "def" && open === afterParameters;
-    const hasResult = !isMacro && words.includes("return") && words.includes(":=");
-    return hasResult || words.some((_, at) => isLabel(tokens, open + at));
+  return heads.flatMap((head) => {
+    const kind = kindOf(head, tokens, declared);
+    return kind === undefined ? [] : { ...head, kind };
   });
 }
 
-function headAt(text: string, tokens: readonly Token[], keyword: number): ProcedureHead | undefined {
+/** Returns undefined for a head that is right, or that a table of mistakes explains. */
+function kindOf(
+  head: Head,
+  tokens: readonly Token[],
+  declared: ReadonlySet<string>,
+): ProcedureHead["kind"] | undefined {
+  const { keyword, afterParameters, open, close } = head;
+  const word = tokens[keyword]?.text ?? "";
+  if (word === "procedure") return "procedure";
+  // `proc P(i in S)` is a process.
+  if (word === "proc" && (afterParameters === keyword + 2 || tokens[keyword + 4]?.text === "in")) return undefined;
+  const words = tokens.slice(open, close + 1).map(({ text }) => text);
+  if (words.some((each, at) => isLabel(tokens, open + at) || declared.has(`${each}()`))) return "procedure";
+  const isOwn = (name: string | undefined): boolean =>
+    words.some((each, at) => each === name && ["var", "let", "fold"].includes(words[at - 1] ?? ""));
+  const assigns = words.some((each, at) => {
+    const target = ["+", "-"].includes(words[at - 1] ?? "") ? words[at - 2] : words[at - 1];
+    return [":=", "="].includes(each) && !isOwn(target);
+  });
+  const isIndented = words[0] === ":";
+  if (assigns && open > afterParameters && words.includes("return")) return "procedure";
+  if (["macro", "inline"].includes(word) || (word === "def" && !isIndented)) return undefined;
+  if (assigns || words.includes("send")) return "macro";
+  return word !== "def" && afterParameters > keyword + 4 && words.includes("return") ? "definition" : undefined;
+}
+
+function headAt(text: string, tokens: readonly Token[], keyword: number): Head | undefined {
   const textAt = (at: number): string => tokens[at]?.text ?? "";
   const isFirstOnLine = (at: number): boolean => lineBefore(text, tokens[at]?.span.start ?? 0).trim() === "";
   let first = keyword;
@@ -83,18 +113,19 @@ function isLabel(tokens: readonly Token[], at: number): boolean {
   return isAssignment || isIf || AFTER_LABELS.includes(textAt(at + 2));
 }
 
-/** Adds the procedures with a wrong head to the names of `macrosIn`, so that their calls are no further errors. */
+/** Adds the names with a wrong head to those of `macrosIn`, so that their uses are no further errors. */
 export function withIntendedProcedures(
   macros: ReadonlySet<string>,
   text: string,
   tokens: readonly Token[],
 ): ReadonlySet<string> {
-  const wrong = procedureHeads(text, tokens).filter(
+  const wrong = procedureHeads(text, tokens, macros).filter(
     ({ keyword, afterParameters, open }) =>
       tokens[keyword]?.text !== "def" ||
       tokens[open]?.text === ":" ||
       open > afterParameters ||
       afterParameters === keyword + 4,
   );
-  return new Set([...macros, ...wrong.map(({ name }) => `${name.normalize()}()`)]);
+  const names = wrong.flatMap(({ name, kind }) => ({ procedure: [`${name}()`], macro: [name], definition: [] })[kind]);
+  return new Set([...macros, ...names.map((name) => name.normalize())]);
 }

@@ -5,6 +5,7 @@ import {
   codeBlock,
   curlyQuotes,
   FMT_REPLACES_SIGNS,
+  foreignAddress,
   foreignComment,
   foreignDefine,
   foreignExcept,
@@ -169,7 +170,11 @@ function repairToken(text: string, token: Token): RepairedToken | undefined {
   if (copy !== undefined) {
     return { diagnostic: foreignExcept(copy.word), edits: [blankEdit(text, copy.rest)], isDoubtful: true };
   }
-  if (token.text === "!" && ENDS_WITH_CHANNEL_NAME.test(lineBefore(text, start).replace(/^.*[{;]/, ""))) {
+  if (token.text === "&" && /[(,]\s*$/.test(lineBefore(text, start)))
+    return { diagnostic: foreignAddress(token.span), edits: [{ start, end, text: " " }] };
+  const isSend =
+    token.text === "!" && !/\b(when|await|assert|if|while|match|return|send)\s*$/.test(lineBefore(text, start));
+  if (isSend && ENDS_WITH_CHANNEL_NAME.test(lineBefore(text, start).replace(/^.*[{;]/, ""))) {
     return { diagnostic: foreignSend(token.span), edits: [{ start, end, text: " := " }] };
   }
   if (token.text === "^") return { diagnostic: foreignPower(token.span), edits: [{ start, end, text: " * " }] };

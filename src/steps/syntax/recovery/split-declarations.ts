@@ -69,7 +69,7 @@ export function splitDeclarations(text: string, tokens: readonly Token[]): reado
  * of another language, nor for a misspelt keyword. A procedure `f` also has the entry `f()`.
  */
 
-const NAMING: ReadonlySet<string> = new Set([...DECLARING, "procedure", "let", "pick"]);
+const NAMING: ReadonlySet<string> = new Set([...DECLARING, "procedure", "func", "function", "fn", "let", "pick"]);
 
 export function declaredNames(tokens: readonly Token[]): ReadonlySet<string> {
   const names = tokens.filter((token, index) => {

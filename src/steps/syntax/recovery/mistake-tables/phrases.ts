@@ -163,6 +163,8 @@ export const PHRASES: readonly string[] = [
   "$x→ «--» # $x := $x - 1 # f[1]-- # E0124 there is no `$0` # write `$ours`",
   "^ «$x , $y» := $f ( $a… ) # let ($x, $y) = $f($a) # n, m := f(1) # " +
     "E0129 an assignment can have only one variable on its left # to name the parts of a tuple, write `$ours`",
+  "^ «( $x , $y )» := $f ( $a… ) # let (first, second) = $f($a)  $x := first  $y := second # (n, m) := f(1) # " +
+    "E0129 an assignment can have only one variable on its left # write `$ours`",
   "let «$x , $y…» = # let «($x, $y)» = # let a, b = (1, 2)",
   "^ «$x , … := …» # skip # n, m := m, n # " +
     "E0129 an assignment can have only one variable on its left # " +

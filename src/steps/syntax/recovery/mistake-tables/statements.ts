@@ -1,5 +1,9 @@
 /* Guesses at statements: choices, messages, and the end of a process. */
 
+const NO_EXCEPTIONS =
+  "E0135 there is no `$0`: the language has no exceptions # " +
+  "return a failure as a value, and test it in the caller. For what must never happen, write `assert false`";
+
 export const STATEMENTS: readonly string[] = [
   // Choices
   "let $y = «choose» $x in $s… :/where/when $p… # let $y = 1 # let y = choose x in S: x < 2 # E0135 # " +
@@ -35,6 +39,21 @@ export const STATEMENTS: readonly string[] = [
   "^ «! forall» $b… { # «for» $b { # forall x in S { skip }",
   "$w=for/pick $x «of/from» # $w $x «in» # for x of S { skip }",
   "^ «for/forever» { $b⋮ } # «while true» { $b } # for { n := 1 }",
+  "for «_ , $x := range» $s… { # «for $x in $s» { # for _, x := range S { skip } # E0135 # write `$ours`",
+  "for «$x := range» $s… { # «for $x in $s» { # for x := range S { skip } # E0135 # write `$ours`",
+  "for «$i :=/= $a… ; x < $b… ; x ++» { # «for $i in $a..$b - 1» { # for i := 0; i < 3; i++ { skip } # " +
+    "E0135 `for` has no counter: it iterates over a set, in order # write `$ours`",
+  "for «$i :=/= $a… ; x <= $b… ; x ++» { # «for $i in $a..$b» { # for i := 1; i <= 3; i++ { skip } # " +
+    "E0135 `for` has no counter: it iterates over a set, in order # write `$ours`",
+  "^ «for» $a… ! $o=</<=/>/>=/==/!=/not # «while» $a $o # for n < 3 { skip }",
+
+  // Calls and errors
+  "^ «_ =/:=» #  # _ = skip # E0113 leave out `$0`: a call as a statement ignores its result",
+  "if «$x := $e… ;» # let $x = $e  if # if ok := n < 3; ok { skip } # " +
+    "E0113 an `if` has only a condition # write `$ours …`",
+  `^ «try» { $b⋮ } catch/except/finally … { $c⋮ } # $b $c # try { skip } finally { skip } # ${NO_EXCEPTIONS}`,
+  `^ «raise/throw/panic» $e‥ # skip # raise Error # ${NO_EXCEPTIONS}`,
+  '^ "" ~"" ~"" #  # """Counts.""" # E0110 a string is not a comment # comments start with `//`',
 
   // Messages
   "^ «broadcast» $m… to $c # for each in domain($c) { send $m to $c[each] } # broadcast 1 to d # E0135 # " +

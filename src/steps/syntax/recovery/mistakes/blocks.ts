@@ -10,6 +10,8 @@ import { insert, type ParseFailure, type Repair, remove, replace } from "../pars
 interface ArmHead {
   readonly first: number;
   readonly pattern: number;
+  /** The comma of `case a, b:`. Without one, this is `sign`. */
+  readonly others: number;
   readonly sign: number;
 }
 
@@ -29,7 +31,7 @@ export function foreignArms(failure: ParseFailure): readonly Repair[] {
     ![":=", "=", "(", "when", "send", "return"].includes(failure.at(word - 1).text) &&
     ["action", "process", "procedure", "init", "def"].includes(failure.head?.text ?? "");
   const edits = isSwitch ? [replace(failure.at(word).span, "match")] : [];
-  const arms = heads.map(({ first, pattern, sign }, index) => {
+  const arms = heads.map(({ first, pattern, others, sign }, index) => {
     const body = failure.at(sign).text === "{" ? sign : sign + 1;
     const end = (heads[index + 1]?.first ?? close) - 1;
     const last = [",", ";"].includes(failure.at(end).text) ? end - 1 : end;
@@ -43,7 +45,10 @@ export function foreignArms(failure: ParseFailure): readonly Repair[] {
     const hasComma = index < heads.length - 1 || failure.at(end).text === ",";
     const ending = `${isBare ? " }" : ""}${hasComma ? "," : ""}`;
     if (failure.slice(gap).trim() !== ending) edits.push(replace(gap, ending));
-    return `${isDefault ? "_" : failure.slice(failure.span(pattern, sign - 1))}: ${isStatement ? "{ … }" : "…"}`;
+    if (others < sign) edits.push(replace(failure.span(others, sign - 1), ""));
+    const written = isDefault ? "_" : failure.slice(failure.span(pattern, sign - 1));
+    const patterns = others < sign ? written.split(/\s*,\s*/) : [written];
+    return patterns.map((each) => `${each}: ${isStatement ? "{ … }" : "…"}`).join(", ");
   });
   // A single slip has a more exact message.
   if (edits.length < 2) return [];
@@ -65,10 +70,14 @@ function armHeads(failure: ParseFailure, open: number, close: number): readonly 
   for (let first = open + 1; first < close; first = after(first)) {
     const pattern = failure.at(first).text === "case" ? first + 1 : first;
     const { text } = failure.at(pattern);
-    const sign = after(text !== "(" && failure.at(pattern + 1).text === "(" ? pattern + 1 : pattern);
+    let sign = after(text !== "(" && failure.at(pattern + 1).text === "(" ? pattern + 1 : pattern);
+    if (first < (heads.at(-1)?.sign ?? open)) continue;
+    const others = sign;
+    while (first < pattern && failure.at(sign).text === ",") sign += 2;
     const isAtStart = failure.isFirstOnLine(first) || ["{", "}", ",", ";"].includes(failure.at(first - 1).text);
     const signs = isReserved(text) ? [":", "=>", "->"] : [":", "=>", "->", "{"];
-    if ((isAtStart || first < pattern) && signs.includes(failure.at(sign).text)) heads.push({ first, pattern, sign });
+    if ((isAtStart || first < pattern) && signs.includes(failure.at(sign).text))
+      heads.push({ first, pattern, others, sign });
   }
   return heads;
 }

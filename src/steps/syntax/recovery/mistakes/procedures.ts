@@ -9,11 +9,13 @@ import type { Edit } from "../repaired-text.js";
 /* Mistakes in procedures, in their calls, and in the statements `return` and `var`. */
 
 /** Returns the procedure with the failure. Its numbers are distances. */
-function procedureAround({ text, tokens, index }: ParseFailure): ProcedureHead | undefined {
-  const head = procedureHeads(text, tokens).findLast(({ first, close }) => first <= index && index <= close);
+function procedureAround({ text, tokens, index, declaredNames }: ParseFailure): ProcedureHead | undefined {
+  const head = procedureHeads(text, tokens, declaredNames).findLast(
+    ({ first, close }) => first <= index && index <= close,
+  );
   return (
     head && {
-      name: head.name,
+      ...head,
       first: head.first - index,
       keyword: head.keyword - index,
       afterParameters: head.afterParameters - index,
@@ -47,6 +49,7 @@ export function malformedProcedures(failure: ParseFailure): readonly Repair[] {
   const returns = returnsIn(failure, head);
   const written = open > afterParameters ? failure.slice(failure.span(afterParameters, open - 1)) : "";
   const type = written.replace(/^(:|->|=>|returns?\b)\s*/, "").replace(/^(void|None)$/, "");
+  if (head.kind !== "procedure") return [asDefinition(failure, head, type)];
   const valued = type === "" ? returns.find((at) => hasValue(failure, at)) : undefined;
   const result = valued === undefined ? type && `: ${type}` : ": T";
   const right = `procedure ${name}(${parametersOf(failure, head).join(", ")})${result}`;
@@ -64,8 +67,30 @@ export function malformedProcedures(failure: ParseFailure): readonly Repair[] {
   else diagnostic = error("E0154", span, headMessage(failure, head), { hint });
   // The head decides how a `return` is parsed, so the matcher has to forget what it knows about each.
   const forgotten = returns.map((at) => replace(failure.at(at).span, "return"));
-  const braces = isIndented ? [replace(failure.at(open).span, " {"), insert(failure.at(close).span.end, " }")] : [];
-  return [{ diagnostic, edits: [replace(span, right), ...braces, ...forgotten] }];
+  return [{ diagnostic, edits: [replace(span, right), ...bracesOf(failure, head), ...forgotten] }];
+}
+
+function bracesOf(failure: ParseFailure, { open, close }: ProcedureHead): readonly Edit[] {
+  if (failure.at(open).text !== ":") return [];
+  return [replace(failure.at(open).span, " {"), insert(failure.at(close).span.end, " }")];
+}
+
+/** A function of another language whose body has no steps. */
+function asDefinition(failure: ParseFailure, head: ProcedureHead, type: string): Repair {
+  const { kind, first, keyword, name, open, close } = head;
+  const parameters = parametersOf(failure, head).join(", ");
+  const right = `def ${name}${parameters && `(${parameters})`}${type && `: ${type}`}`;
+  const { span, text } = failure.at(keyword);
+  const hint = `write \`${right} ${kind === "macro" ? "{ … }" : "= …"}\``;
+  const diagnostic =
+    text === "def"
+      ? error("E0115", failure.at(open).span, `the statements of \`${name}\` need braces`, { hint })
+      : error("E0135", span, `there is no \`${text}\` in the language`, { hint });
+  const edits =
+    kind === "macro"
+      ? [replace(failure.span(first, open - 1), right), ...bracesOf(failure, head)]
+      : [replace(failure.span(first, close), `${right} = 0`)];
+  return { diagnostic, edits };
 }
 
 function headMessage(failure: ParseFailure, { first, keyword, name, afterParameters, open }: ProcedureHead): string {
@@ -73,6 +98,8 @@ function headMessage(failure: ParseFailure, { first, keyword, name, afterParamet
   if (failure.at(open).text === ":") return "the statements of a procedure need braces";
   if (first < keyword) return "the steps of a procedure belong to the process that calls it, and have its fairness";
   if (afterParameters === keyword + 2) return "the head of a procedure always has parentheses";
+  if (failure.slice(failure.span(keyword, afterParameters - 1)).includes("="))
+    return "a parameter has no default: each call passes all arguments";
   return "a procedure has the types of its parameters and of its result after `:`";
 }
 
@@ -89,6 +116,7 @@ function parametersOf(failure: ParseFailure, { keyword, afterParameters }: Proce
   }
   return parameters.map((text) =>
     text
+      .replace(/\s*(?<![=<>!])=(?![=>]).*/s, "")
       .replace(/^(ref|inout|out|mut) (?=\S+:)/, "var ")
       .replace(/^(var \s*)?(?!var )([\p{L}\d_]+)\s+(?:in\s+)?(?=[^:\s])/u, "$1$2: ")
       .replace(/^(\S+): *(\*|var )/, "var $1: "),
@@ -105,7 +133,7 @@ export function misplacedReturns(failure: ParseFailure): readonly Repair[] {
     { diagnostic: error("E0155", span, message, { hint }), edits: [edit] },
   ];
   const head = procedureAround(failure);
-  if (head !== undefined) {
+  if (head?.kind === "procedure") {
     const values = { start: failure.at(at + 1).span.start, end };
     if (failure.token.text === "," && failure.offset < end) {
       const tuple = `(${failure.slice(values)})`;
@@ -125,12 +153,17 @@ export function misplacedReturns(failure: ParseFailure): readonly Repair[] {
   return repair("`return` is allowed only in a procedure", hint, replace({ start: span.start, end }, "skip"));
 }
 
-/** `call f(x)`, `await f(x)`, and `f` without parentheses. */
+/** `call f(x)`, `await f(x)`, `y = f(x)`, and `f` without parentheses. */
 export function foreignCalls(failure: ParseFailure): readonly Repair[] {
   return [1, 0, -1].flatMap((at) => {
     const { text, span } = failure.at(at);
     const before = failure.at(at - 1);
     if (!failure.declaredNames.has(`${text}()`) || failure.depthAt(at) === 0) return [];
+    // With `:` for the sign, this would parse too, as a label.
+    if (at === 1 && before.text === "=") {
+      const diagnostic = error("E0122", before.span, "assign a variable with `:=`, not with `=`");
+      return [{ diagnostic, edits: [replace(before.span, ":=")] }];
+    }
     const hint = failure.declaredNames.has(before.text) ? undefined : CALL_HINTS.get(before.text);
     const hasParentheses = failure.at(at + 1).text === "(";
     const parentheses = hasParentheses ? [] : [insert(span.end, "()")];

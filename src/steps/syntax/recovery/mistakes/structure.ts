@@ -221,7 +221,10 @@ export function valuesInBraces(failure: ParseFailure): readonly Repair[] {
   if (!hasResultType && body.some((_, at) => isOfStatement(failure, open + 1 + at))) return [];
   const { text } = failure.at(name);
   const diagnostic = error("E0132", failure.at(open).span, "the value of a definition is one expression after `=`", {
-    hint: `write \`def ${text}(…) = e\`; braces are for statements: \`def ${text}(…) { x := e }\``,
+    hint:
+      ["var", "for", "if", "let"].includes(body[0] ?? "") && body.includes("return")
+        ? `write \`def ${text}(…) = e\`, with \`if p then a else b\`, \`let x = a: e\` or \`fold\` for its statements`
+        : `write \`def ${text}(…) = e\`; braces are for statements: \`def ${text}(…) { x := e }\``,
   });
   // Such a body is no expression either: `{ return x }`, `{ if p { 1 } else { 2 } }`.
   const isForeign = hasResultType || body.includes("return") || ["if", "let", "match"].includes(body[0] ?? "");
