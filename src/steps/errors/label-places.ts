@@ -10,8 +10,8 @@ import { findBindingStatement } from "./stored-names.js";
 
 /*
  * Finds the place of the label that gives guest code a step of its own. Directly before the code, a label could end a
- * name that is in use, split a `for`, or commit an `either` to a branch that then blocks. So it moves up, at most to the
- * call. The code that it passes is private, so it does not matter in which step that runs.
+ * name that is in use, split a `for`, or commit an `either` to a branch that then blocks. So it moves up, at most to
+ * the call. The code that it passes is private, so it does not matter in which step that runs.
  */
 
 export interface LabelPlace {

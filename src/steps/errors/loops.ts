@@ -38,8 +38,9 @@ export function severalNamesWithLabels(loop: For): Diagnostic {
       return `for ${binderText({ ...binder, patterns: [pattern], condition })}`;
     }),
   );
+  const nested = heads.reduceRight((inner, head) => `${head} { ${inner} }`, "…");
   return error("E0522", headOf(loop), "a `for` with labels or calls has one name", {
-    hint: `nest the loops: \`${heads.reduceRight((inner, head) => `${head} { ${inner} }`, "…")}\``,
+    hint: `nest the loops: \`${nested}\`. Unless an inner loop ranges over a whole type, put a label before it`,
   });
 }
 

@@ -279,7 +279,7 @@ function assignHint(symbol: AnySymbol): string | undefined {
     case "definition":
       return "a definition is computed from variables: assign those";
     case "binding":
-      return `for a value that changes, write \`var ${symbol.name} = …\` in place of \`let\`, or copy it to a new \`var\``;
+      return `to change it, write \`var ${symbol.name} = …\` in place of \`let\`, or copy it to a new \`var\``;
     case "macro":
       return "it is used as a statement, and changes the variables that it assigns";
     case "type":

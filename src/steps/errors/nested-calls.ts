@@ -3,6 +3,7 @@ import { present } from "../../base/present.js";
 import { isInside } from "../../base/source.js";
 import { isVarParameter, type ProcedureSymbol, type ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { sentencesOf } from "../syntax/narration.js";
 import { lineOf } from "../syntax/print/expressions.js";
 import {
   allExpressions,
@@ -41,13 +42,16 @@ export function nestedCallErrors(writer: RepairWriter): readonly Diagnostic[] {
     const body = bodyAround(use, resolved);
     const statement = body && levelsAround(use, body.body)[0]?.[0];
     const local = body?.kind === "process" ? body.locals.find(({ span }) => isInside(use.span, span)) : undefined;
-    if (body === undefined || (statement ?? local) === undefined || statement?.kind === "label")
-      return report("only processes and procedures can call it. For a value without steps, declare a `def`");
+    const own = statement === undefined ? [] : allExpressions(statementExpressions(statement));
+    const isInSentence = statement !== undefined && sentencesOf(statement).some(({ span }) => isInside(use.span, span));
+    if (body === undefined || isInSentence || (local === undefined && !own.includes(use)))
+      return report(
+        "only statements of processes and procedures can call it. For a value without steps, declare a `def`",
+      );
     const name = { text: procedure.name, span: use.span };
     if (use.kind !== "call") return callWithoutParentheses({ name, procedure });
     if (procedure.declaration.result === undefined) return noResult({ name, procedure });
     if (statement === undefined) return report(initialValueHint(present(local), [use, procedure], body, writer));
-    const own = allExpressions(statementExpressions(statement));
     const calls = all.filter(([each]) => own.includes(each));
     return calls[0]?.[0] === use ? report(statementHint(statement, calls, body, writer)) : [];
   });

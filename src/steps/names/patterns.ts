@@ -11,7 +11,9 @@ export function resolvePattern(r: NameResolver, context: NameContext, pattern: a
   const mayCompare = place === "selecting part";
   if (pattern.kind === "name") {
     const symbol = context.scope.find(pattern.text);
-    if (symbol?.kind === "variant" && !(place === "let" && namesResult(r, pattern))) r.symbolOf.set(pattern, symbol);
+    if (symbol?.kind === "variant" && place === "let" && namesResult(r, pattern))
+      bind(r, context, pattern, pattern.text);
+    else if (symbol?.kind === "variant") r.symbolOf.set(pattern, symbol);
     else if (pattern.text.includes(".")) r.report(notAVariant(pattern, symbol, r.namesOf("variant")));
     else r.patternNames.set(bind(r, context, pattern, pattern.text, mayCompare), place);
   }

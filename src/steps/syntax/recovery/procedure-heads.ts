@@ -2,7 +2,7 @@ import { isReserved } from "../errors.js";
 import { STATEMENT_KEYWORDS } from "../statement-kinds.js";
 import { lineBefore, nestingOf, type Token } from "../tokens.js";
 
-/* Finds the declarations that are meant as procedures, macros or definitions, in whichever language their heads are written. */
+/* Finds the declarations that are meant as procedures, macros or definitions, with heads of any language. */
 
 /** The numbers are indices of tokens. */
 interface Head {

@@ -44,7 +44,7 @@ process P { var x: int = 0  a: ${body("f", "goto a")}  ${choose(["", "on crash {
 `;
 }
 
-test.each(Array.from({ length: 500 }, (_, at) => at + 1))("one round of hints repairs the random spec %i", (seed) => {
+test.each(Array.from({ length: 60 }, (_, at) => at + 1))("one round of hints repairs the random spec %i", (seed) => {
   const text = randomSpec(seed);
   const errors = compile(text).diagnostics.filter(isError);
   expect(

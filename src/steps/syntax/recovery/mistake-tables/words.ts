@@ -66,7 +66,8 @@ export const WORDS: readonly string[] = [
     "leave it out: a variable keeps its value unless a step assigns it",
   "«call» $e… # skip # call f(1) # " + "E0135 # leave it out: the name of a procedure or a macro begins the statement",
 
-  `«next» ! $p=x/not/forall/exists # $p # property F: next n == 1 # E0135 there is no temporal operator \`$0\` # ${INSTEAD_OF_NEXT}`,
+  "«next» ! $p=x/not/forall/exists # $p # property F: next n == 1 # " +
+    `E0135 there is no temporal operator \`$0\` # ${INSTEAD_OF_NEXT}`,
   "is not empty # != {} # when s is not empty # " +
     "E0107 write `!= []` for a sequence or a channel, and `$ours` for a set",
   "is empty # == {} # when s is empty # " + "E0107 write `== []` for a sequence or a channel, and `$ours` for a set",

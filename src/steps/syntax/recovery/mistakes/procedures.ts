@@ -58,7 +58,8 @@ export function malformedProcedures(failure: ParseFailure): readonly Repair[] {
     text.replace(/\s/g, "") === failure.slice(span).replace(/\s|,\s*(?=\))/g, "");
   const isIndented = failure.at(open).text === ":";
   if (isWritten(right) && !isIndented) return [];
-  const hint = `write \`${right}${isIndented ? " { … }" : ""}\`${valued === undefined ? "" : ", where T is the type of the result"}`;
+  const remark = valued === undefined ? "" : ", where T is the type of the result";
+  const hint = `write \`${right}${isIndented ? " { … }" : ""}\`${remark}`;
   let diagnostic: Diagnostic;
   if (valued !== undefined && isWritten(right.slice(0, -result.length)))
     diagnostic = error("E0154", failure.at(valued).span, `\`${name}\` returns a value, but declares no result`, {
