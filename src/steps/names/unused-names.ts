@@ -59,7 +59,7 @@ function unusedNames(r: NameResolver, d: ast.Declaration, variants: readonly str
   for (const e of expressionsIn(d)) if (e.kind === "let" || e.kind === "match") patterns.push(...patternsOf(e));
   return patterns.flatMap(namesIn).flatMap((name) => {
     const symbol = r.symbolOf.get(name);
-    if (symbol?.kind !== "binding" || r.read.has(symbol)) return [];
+    if (symbol?.kind !== "binding" || r.read.has(symbol) || r.isAmbiguous(symbol)) return [];
     if (r.doubtfulNames.get(symbol)?.namesakes.length === 0) r.doubtfulNames.delete(symbol);
     const variant = suggest(name.text, variants);
     return [variant === undefined ? nameNeverUsed(name.span, name.text) : almostVariant(name.span, name.text, variant)];

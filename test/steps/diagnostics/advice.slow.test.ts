@@ -57,6 +57,7 @@ const FILES: Readonly<Record<string, string>> = {
   "empty.steps": "spec Empty\n",
   "file.steps": "spec Abstract\nvar count: 0..9 = 1\n",
   "process.steps": "spec Three\nprocess P(i in 1..3) { cs: when false }\n",
+  "single.steps": "spec Single\nprocess Q { go: when false }\n",
 };
 
 function specOf(row: string): string {

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { isError } from "../../../../src/base/diagnostic.js";
-import { present } from "../../../../src/base/present.js";
-import { compile } from "../../../../src/steps/compile.js";
-import { followHints } from "./follow-hints.js";
+import { isError } from "../../../src/base/diagnostic.js";
+import { present } from "../../../src/base/present.js";
+import { compile } from "../../../src/steps/compile.js";
+import { followHints } from "./procedures/follow-hints.js";
 
 /** Returns a spec whose only possible errors are those about code in a step of another body. */
 function randomSpec(seed: number): string {

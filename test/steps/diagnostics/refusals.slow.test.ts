@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { compile } from "../../../../src/steps/compile.js";
-import { root } from "../../../support/command.js";
-import { rowsOf, specOf } from "./prelude.js";
+import { compile } from "../../../src/steps/compile.js";
+import { root } from "../../support/command.js";
+import { rowsOf, specOf } from "./procedures/prelude.js";
 
 const LIBRARY = `spec Library
 var count: 0..3 = 0

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { type Diagnostic, isError } from "../../../../src/base/diagnostic.js";
-import { present } from "../../../../src/base/present.js";
-import { check } from "../../../../src/check/check.js";
-import { compile } from "../../../../src/steps/compile.js";
-import { followHints } from "./follow-hints.js";
-import { readCase, rowsOf, specOf } from "./prelude.js";
+import { type Diagnostic, isError } from "../../../src/base/diagnostic.js";
+import { present } from "../../../src/base/present.js";
+import { check } from "../../../src/check/check.js";
+import { compile } from "../../../src/steps/compile.js";
+import { followHints } from "./procedures/follow-hints.js";
+import { readCase, rowsOf, specOf } from "./procedures/prelude.js";
 
 function errorsOf(text: string): readonly Diagnostic[] {
   return compile(text.replaceAll("•", " ")).diagnostics.filter(isError);
