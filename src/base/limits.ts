@@ -62,6 +62,12 @@ export const limits = {
     unit: "uses",
     beyond: "The spec is refused with [E0225](errors/E0225.md).",
   },
+  callDepth: {
+    name: "Calls of procedures that a process has in progress",
+    value: 128,
+    unit: "calls",
+    beyond: "The spec is refused with [E0523](errors/E0523.md).",
+  },
   copiedLabels: {
     name: "Labels of procedures, with a copy for each chain of calls in the text",
     value: 2000,

@@ -61,6 +61,13 @@ const sides: Readonly<Record<OfLanguage, Sides>> = {
     text: (size) => `def Skip { skip }\naction A { when x > 3\n${"Skip\n".repeat(size)}}\ninvariant I: x < 4`,
     beyond: "E0225",
   },
+  callDepth: {
+    text: (size) => {
+      const callers = Array.from({ length: size - 1 }, (_, at) => `procedure f${at + 2}() { f${at + 1}() }\n`);
+      return `procedure f1() { b: skip }\n${callers.join("")}process P { a: when x > 3  f${size}() }\ninvariant I: x < 4`;
+    },
+    beyond: "E0523",
+  },
   copiedLabels: {
     text: (size) =>
       `procedure f() { b: skip }\nprocess P { a: when x > 3\n${"f()\n".repeat(size)}}\ninvariant I: x < 4`,

@@ -122,6 +122,12 @@ export function memberWithoutType(name: ast.Name, binders: readonly ast.Node[]):
   });
 }
 
+export function callsTooDeep(span: Span): Diagnostic {
+  return error("E0523", span, `this call leads to more than ${limits.callDepth.value} nested calls`, {
+    hint: "replace the chain of procedures by a loop",
+  });
+}
+
 export function tooManyCopies(span: Span, limit: "copiedLabels" | "copiedStatements"): Diagnostic {
   const { value, unit } = limits[limit];
   return error("E0523", span, `calls and jumps expand to more than ${value.toLocaleString("en-US")} ${unit}`, {

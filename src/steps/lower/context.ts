@@ -271,8 +271,8 @@ export class Context {
   }
 
   /** Counts a statement or an argument that may be lowered many times. */
-  countCopy(span: Span): void {
-    this.#copiedStatements += 1;
+  countCopy(span: Span, size = 1): void {
+    this.#copiedStatements += size;
     if (this.#copiedStatements > limits.copiedStatements.value)
       throw new ConstantError(tooManyCopies(span, "copiedStatements"));
   }

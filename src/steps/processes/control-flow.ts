@@ -23,6 +23,7 @@ export interface FlowAnalysis<S> {
 }
 
 type States<S> = ReadonlyMap<string, S>;
+type Iteration<S> = Readonly<Record<"from" | "ends" | "breaks", States<S>>>;
 
 /**
  * Follows the control flow of a process through every branch of every step. Every condition is assumed to be either
@@ -109,7 +110,7 @@ class FlowSolver<S> {
         const here = this.transfer(from, s, s.binders.flatMap(binderExpressions));
         if (s.kind === "pick") return this.followBlock(s.body, here);
         const first = this.followIteration(s.body, here);
-        const later = hasSteps(s, this.control) ? this.followIteration(s.body, first.ends) : first;
+        const later = hasSteps(s, this.control) ? this.followAgain(s.body, first.ends, first) : first;
         return this.union([here, later.ends, first.breaks, later.breaks]);
       }
       case "while":
@@ -139,17 +140,22 @@ class FlowSolver<S> {
       return this.union([tested, first.breaks]);
     }
     const repeated = this.union([tested, this.transfer(first.ends, s, [s.condition])]);
-    const later = this.followIteration(s.body, repeated);
+    const later = this.followAgain(s.body, repeated, first);
     return this.union([repeated, this.transfer(later.ends, s, [s.condition]), later.breaks]);
   }
 
-  followIteration(body: ast.Block, from: States<S>): { readonly ends: States<S>; readonly breaks: States<S> } {
+  /** Follows a later iteration, unless it starts as the first did. Nested loops would take exponential time. */
+  followAgain(body: ast.Block, from: States<S>, first: Iteration<S>): Iteration<S> {
+    return [...from.keys()].every((key) => first.from.has(key)) ? first : this.followIteration(body, from);
+  }
+
+  followIteration(body: ast.Block, from: States<S>): Iteration<S> {
     const outer = this.#jumps;
     this.#jumps = { break: [], continue: [] };
     const end = this.followBlock(body, from);
     const jumps = this.#jumps;
     this.#jumps = outer;
-    return { ends: this.union([end, ...jumps.continue]), breaks: this.union(jumps.break) };
+    return { from, ends: this.union([end, ...jumps.continue]), breaks: this.union(jumps.break) };
   }
 
   transfer(from: States<S>, s: ast.Statement, parts: readonly ast.Expr[]): States<S> {

@@ -31,7 +31,21 @@ export function lowerEntry(call: Call, place: Place, context: Context): ir.Block
   const entry = context.inCopy(callee, () =>
     lowerFrom({ block: body, index: 0, outer: undefined }, inOtherBody(place, call), context),
   );
-  return [...passed, eventStatement(event, call.use.span), ...entry];
+  return [...evaluateBeforeStoring(passed, context), eventStatement(event, call.use.span), ...entry];
+}
+
+/** An argument can read `P(i).f.x`, which is blank until all arguments are evaluated. */
+function evaluateBeforeStoring(passed: ir.Block, context: Context): ir.Block {
+  const last = passed.findLast(({ kind }) => kind === "assign");
+  const stores: ir.Statement[] = [];
+  const evaluations = passed.flatMap((statement) => {
+    if (statement.kind !== "assign" || statement === last) return statement;
+    const { value, span } = statement;
+    const binding = context.newBinding("", value.type);
+    stores.push({ ...statement, value: readBinding(binding, span) });
+    return namingBlock({ pattern: { kind: "binding", binding }, value });
+  });
+  return [...evaluations, ...stores];
 }
 
 /** Evaluates an argument, or the keys of a `var` argument. One that is not stored may still be an error. */

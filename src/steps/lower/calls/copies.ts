@@ -1,5 +1,5 @@
 import { limits } from "../../../base/limits.js";
-import { tooManyCopies } from "../../errors/calls.js";
+import { callsTooDeep, tooManyCopies } from "../../errors/calls.js";
 import {
   type CallGraph,
   followPath,
@@ -111,9 +111,10 @@ function addLabels(block: ast.Block, outer: Position | undefined, copy: Copy, co
 function addCallee(caller: NonNullable<Copy["caller"]>, context: Context): Copy {
   const { copy, call } = caller;
   const { layout } = copy;
+  const { span } = (stackOf(copy)[1]?.caller ?? caller).call.name;
+  if (copy.path.length >= limits.callDepth.value) throw new ConstantError(callsTooDeep(span));
   context.copiedLabels += Math.max(1, call.procedure.labels.length);
-  if (context.copiedLabels > limits.copiedLabels.value)
-    throw new ConstantError(tooManyCopies((stackOf(copy)[1]?.caller ?? caller).call.name.span, "copiedLabels"));
+  if (context.copiedLabels > limits.copiedLabels.value) throw new ConstantError(tooManyCopies(span, "copiedLabels"));
   const substitution = context.inCopy(copy, () => context.substitution(call.use));
   const { parameter } = layout.process;
   const instance = { substitution, bindings: new Map(parameter && [[parameter, context.binding(parameter)]]) };

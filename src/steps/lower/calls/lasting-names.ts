@@ -3,10 +3,11 @@ import type { Span } from "../../../base/source.js";
 import * as ir from "../../../typed/ir/ir.js";
 import { type BindingSymbol, isVarParameter, type Member } from "../../names/symbols.js";
 import type * as ast from "../../syntax/ast.js";
+import { allExpressions } from "../../syntax/visit.js";
 import { asKind, BOOL, type Context, lookUp, readBinding } from "../context.js";
 import { asArgument, lowerExpr, type NodeBase } from "../expressions.js";
 import { withNaming } from "../patterns.js";
-import { withAnyBounds } from "../range-checks.js";
+import { withAnyBounds, withKeysOf } from "../range-checks.js";
 import { processOf } from "../references.js";
 import { lowerTarget } from "../targets.js";
 import { readTarget, type Target } from "../var-parameters.js";
@@ -20,12 +21,15 @@ import { typeOfName } from "./frames.js";
  * stands for its argument, so that symmetry, sleep sets and proofs still recognise `flag[i]`.
  */
 
+/** A large argument counts as several statements towards the limit on copies. */
+const NODES_PER_STATEMENT = 4;
+
 /** Lowers the argument of a parameter of the current copy, in the terms of its caller. */
 function inCaller<T>({ node }: BindingSymbol, context: Context, lower: (argument: ast.Expr) => T): T {
   const { copy, call } = present(context.copy?.caller);
   const parameters: readonly ast.Node[] = call.procedure.declaration.parameters;
   const argument = present(call.use.arguments[parameters.indexOf(node)]);
-  context.countCopy(call.name.span);
+  context.countCopy(call.name.span, Math.ceil(allExpressions([argument]).length / NODES_PER_STATEMENT));
   return context.withNewBindings(copy, () => lower(argument));
 }
 
@@ -49,7 +53,12 @@ export function readLasting(symbol: BindingSymbol, node: NodeBase, context: Cont
   const isSimple = ["bool", "int", "range", "variants", "symmetric"].includes(type.kind);
   if (isSimple || operand.type === type) return operand;
   const isDeclared = "type" in symbol.node && symbol.node.type !== undefined;
-  return { kind: "check", type: isDeclared ? ir.withAllInts(type) : withAnyBounds(type), span, operand };
+  return {
+    kind: "check",
+    type: isDeclared ? ir.withAllInts(type) : withKeysOf(withAnyBounds(type), operand.type),
+    span,
+    operand,
+  };
 }
 
 /** Lowers `P(i).rpc.tries` to a choice by the label, unless all copies have it in one cell. */
@@ -82,10 +91,15 @@ export function lowerMember(member: Member, node: NodeBase, context: Context): i
     process: lookUp(process.declaration, context.processOf),
     instance: key,
   } as const;
-  const choice = cases.reduceRight<ir.Expr>(
-    (rest, { labels, value }) => ({ kind: "if", ...node, condition: { ...at, labels }, then: value, else: rest }),
-    first === undefined ? blankOf(withBlank(type), span, context) : read(first, key),
-  );
+  // Halving keeps the expression shallow, also for thousands of copies. The last case needs no test.
+  const choose = (among: readonly { labels: readonly number[]; value: ir.Expr }[]): ir.Expr => {
+    if (among.length === 1) return present(among[0]).value;
+    const half = among.slice(0, Math.floor(among.length / 2));
+    const condition = { ...at, labels: half.flatMap(({ labels }) => labels) };
+    return { kind: "if", ...node, condition, then: choose(half), else: choose(among.slice(half.length)) };
+  };
+  const elsewhere = first === undefined ? blankOf(withBlank(type), span, context) : read(first, key);
+  const choice = choose([...cases, { labels: [], value: elsewhere }]);
   if (binding === undefined || instance === undefined || instance.kind === "binding") return choice;
   return withNaming({ pattern: { kind: "binding", binding }, value: instance }, choice);
 }
