@@ -156,6 +156,7 @@ describe("every folder", () => {
       "steps/language",
       "steps/metamorphic",
       "steps/procedures",
+      "steps/procedures/random",
       "steps/random",
       "tla/pluscal/interpreter",
       "tla/random",
