@@ -152,6 +152,13 @@ procedure outer(var m${type}) { c: inner(m[k]) }
 ${process("outer(v)  end: assert v[2] == 5")}`),
   );
 
+  it.each(["inner(v[k], k)", "outer(k, k)"])("also if the call changes a local key: %s", (call) =>
+    expectRun(`var v: 1..2 -> int = [_: 0]
+procedure inner(var n, var key) { a: key := 2  b: n := 5 }
+procedure outer(var key: 1..2, var alias) { inner(v[key], alias) }
+fair process P { var k: 1..2 = 1  start: ${call}  end: assert v[1] == 5 }`),
+  );
+
   it("also for functions with different keys", () =>
     expectRun(`var v: 1..2 -> int = [_: 0]
 var w: 3..4 -> int = [_: 0]

@@ -209,8 +209,9 @@ class Writer {
     if (name === "m") return place(name, place("i"));
     if (name !== "a" && name !== "b") return place(name);
     const key = this.atom(flow);
-    const isVariable = flow.names.some((each) => each.name === key.text && each.isAssignable);
-    return place(name, mayMiss && isVariable ? this.mayExceed(key) : key);
+    // A stored key is checked at the call, and any other where it is used. A global is certain to be stored.
+    const isStored = key.text === "g" || key.text === "h";
+    return place(name, mayMiss && isStored ? this.mayExceed(key) : key);
   }
 
   private atom(flow: Flow): Term {

@@ -8,7 +8,7 @@ const FIRST = Number(process.env.SEED ?? 1);
 const COUNT = Number(process.env.SPECS ?? 100);
 
 /** Together these reveal the bugs of planted-bugs.tsv that name this file. A change of the generator needs new ones. */
-const REVEALING = [9, 24, 30, 44, 45, 46, 55, 70, 149, 151];
+const REVEALING = [9, 24, 30, 44, 45, 46, 55, 70, 151, 226];
 
 function compareSeed(seed: number, sample: Sample, isThorough: boolean): ReturnType<typeof compare> {
   return compare(sample, isThorough).catch((cause) => {
