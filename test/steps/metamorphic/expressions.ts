@@ -3,7 +3,7 @@ import { constant, UP_TO_LIMIT } from "./constants.js";
 import { call } from "./definitions.js";
 import { type Draw, type Form, type Name, type Process, type Scope, within } from "./draw.js";
 import { pathsIn, placeOf } from "./places.js";
-import { argumentList, join, shrinkable, type Text, t } from "./text.js";
+import { argumentList, byChange, join, shrinkable, type Text, t } from "./text.js";
 import {
   BOOL,
   domainOf,
@@ -169,7 +169,10 @@ function atoms({ d, scope, of }: Parts): readonly Form<Text>[] {
     const other = d.isOneIn(valuesOf(d, type) ? 4 : 2) ? undefined : constant(d, type);
     return t`(${text} ${d.oneOf(operators)} ${other ?? of(type.kind === "option" ? type.of : type)})`;
   };
-  const at = (process = d.oneOf(d.processes)) => t`(${instanceOf(process, of)} at ${d.oneOf(process.labels)})`;
+  const at = (process = d.oneOf(d.processes)) => {
+    const not = byChange("short forms", "", "not ");
+    return t`(${not}${instanceOf(process, of)} ${not}at ${d.oneOf(process.labels)})`;
+  };
   const local = (process = d.oneOf(d.processes)) => {
     const { id, type } = d.oneOf(process.locals);
     return test({ type, text: t`${instanceOf(process, of)}.${id}` });

@@ -152,6 +152,12 @@ export const RELATIONS: Readonly<Record<string, Relation>> = {
     needs: { isTotal: true, abstract: "none", addition: "functions" },
     change: "sides",
   },
+  short: {
+    title: "`-=`, `not at`, `s[i..]` and trailing commas are used",
+    specs: 8,
+    needs: { isTotal: true, weights: { at: 5, range: 5 } },
+    change: "short forms",
+  },
   outside: {
     title: "`--const` repeats the constants of a model",
     specs: 8,

@@ -4,7 +4,7 @@ import { define } from "./definitions.js";
 import { type Draw, type Form, type Name, type Scope, within } from "./draw.js";
 import { anyPlace, expression, mailboxOf, typeIn } from "./expressions.js";
 import { type Path, pathsIn, placeOf } from "./places.js";
-import { byRole, join, print, type Style, substitute, type Text, t, withNewName } from "./text.js";
+import { byChange, byRole, join, print, type Style, substitute, type Text, t, withNewName } from "./text.js";
 import { BOOL, domainOf, NODE, NUMBER, setOf, type Type } from "./types.js";
 
 export interface Statement {
@@ -80,7 +80,9 @@ export function assignment(d: Draw, scope: Scope): Statement {
       ["T? as T", type.kind !== "option" && d.mayFail && 1, () => of({ kind: "option", of: type })],
     ),
   );
-  return { text: t`${text} := ${value}`, meaning: (after) => assigned(root, update(value), after) };
+  const long = t`${text} := ${value}`;
+  const short = type === NUMBER ? t`${text} -= ${text} - (${value})` : long;
+  return { text: byChange("short forms", long, short), meaning: (after) => assigned(root, update(value), after) };
 }
 
 function statement(d: Draw, scope: Scope, depth: number): Statement {
@@ -200,7 +202,7 @@ function channelForms(d: Draw, scope: Scope, block: Block): readonly Form<Statem
     const { text, names } = pattern(d, message, scope);
     const [body, { text: i }] = [block(...names), d.bound(NUMBER)];
     const binders = t`${i} in 1..min(len(${c}), ${isAbstractFifo ? "1" : "2"}), ${text} in {${c}[${i}]}`;
-    const rest = t`${c}[1..${i} - 1] ++ ${c}[${i} + 1..len(${c})]`;
+    const rest = t`${c}[1..${i} - 1] ++ ${c}[${i} + 1..${byChange("short forms", t`len(${c})`, "")}]`;
     return {
       text: t`receive ${text} from ${c}; ${body.text}`,
       meaning: (after) => t`(exists ${binders}: ${assigned(name, rest, body.meaning(after))})`,

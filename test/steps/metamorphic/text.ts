@@ -18,7 +18,8 @@ export type Change =
   | "naming"
   | "sides"
   | "outside"
-  | "import";
+  | "import"
+  | "short forms";
 
 export interface Style {
   readonly changes: readonly Change[];
@@ -51,7 +52,7 @@ export function join(parts: readonly Text[], separator = ", "): Text {
 }
 
 export function argumentList(parts: readonly Text[]): Text {
-  return parts.length === 0 ? "" : t`(${join(parts)})`;
+  return parts.length === 0 ? "" : t`(${join(parts)}${byChange("short forms", "", ",")})`;
 }
 
 export function byChange(change: Change, plain: Text, changed: Text): Text {
