@@ -41,7 +41,7 @@ interface State {
 }
 
 export function addFastPaths(grammar: Grammar): void {
-  for (const [rule, { body }] of Object.entries(grammar.rules)) speedUp(body as object as Expression, rule);
+  for (const [rule, { body }] of Object.entries(grammar.rules)) speedUp(body as object as Expression, rule, grammar);
   Object.assign(grammar, {
     _matchStateInitializer(state: State) {
       state.skipSpaces = skipperOf(state.inputStream);
@@ -50,11 +50,12 @@ export function addFastPaths(grammar: Grammar): void {
   });
 }
 
-function speedUp(expression: Expression, rule: string): void {
-  const { expr, terms, factors, args = [], ruleName } = expression;
-  for (const part of expr ? [expr] : (terms ?? factors ?? args)) speedUp(part, rule);
+function speedUp(expression: Expression, rule: string, grammar: Grammar): void {
+  const { expr, terms, factors, args = [] } = expression;
+  for (const part of expr ? [expr] : (terms ?? factors ?? args)) speedUp(part, rule, grammar);
   if (args.length > 0) keepSubstitutions(expression);
-  if (ruleName === "word" && args[0]?.obj !== undefined) failEarly(expression, args[0].obj);
+  const first = expression.ruleName && firstTextOf(expression, grammar);
+  if (first) failEarly(expression, first);
   if (terms?.some(({ obj }) => obj) && !isSyntactic(rule)) chooseByInitial(expression, terms);
   else if (terms) expression.eval = matchAny;
   if (factors) expression.eval = matchAll;
@@ -93,7 +94,15 @@ function keepSubstitutions(application: Expression): void {
     actuals.length === 0 ? application : cached(copies, actuals, substitute);
 }
 
-/** `word<"when">` fails without a memo if the text differs. */
+/** Returns the terminal with which every match begins, if that is obvious. */
+function firstTextOf({ obj, factors, ruleName, args }: Expression, grammar: Grammar): string | undefined {
+  if (ruleName === "word") return args?.[0]?.obj;
+  const first =
+    ruleName && isSyntactic(ruleName) ? (grammar.rules[ruleName]?.body as object as Expression) : factors?.[0];
+  return first === undefined ? obj : firstTextOf(first, grammar);
+}
+
+/** `word<"when">`, or a rule that begins with a terminal, fails without a memo if the text differs. */
 function failEarly(application: Expression, word: string): void {
   const evaluate = application.eval;
   application.eval = (state) => {

@@ -130,7 +130,8 @@ export function foldOperators(items: readonly FlatItem[]): Expr {
       case "at": {
         applyPending((top) => top < AT_LEVEL);
         const process = takeOperand(operands);
-        operands.push({ ...item, process, span: cover(process.span, item.span) });
+        const { kind, ...rest } = item;
+        operands.push({ kind, process, ...rest, span: cover(process.span, item.span) });
         break;
       }
     }

@@ -87,3 +87,12 @@ test.each([
   const text = `spec S  var s: set of 0..1 = {}  var q: seq of int = []  action A { ${statement} }`;
   expect(compile(text).diagnostics).toContainEqual(expect.objectContaining({ hint: `write \`${rewritten}\`` }));
 });
+
+test.each(["break", "continue", "return", "procedure", "var"])(
+  "an import can still be named %s, or have such a macro",
+  (word) => {
+    const read = (): string => `spec L  def ${word} { skip }`;
+    expect(compile(`spec S  import "l.steps" as ${word}  action A { ${word}.${word} }`, { read }).model).toBeDefined();
+    expect(compile(`spec S  import "l.steps"  action A { ${word} }`, { read }).model).toBeDefined();
+  },
+);
