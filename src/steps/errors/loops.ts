@@ -40,7 +40,7 @@ export function severalNamesWithLabels(loop: For): Diagnostic {
   );
   const nested = heads.reduceRight((inner, head) => `${head} { ${inner} }`, "…");
   return error("E0522", headOf(loop), "a `for` with labels or calls has one name", {
-    hint: `nest the loops: \`${nested}\`. Unless an inner loop ranges over a whole type, put a label before it`,
+    hint: `nest the loops: \`${nested}\`. If an inner loop may be empty, put a label before it`,
   });
 }
 

@@ -53,6 +53,8 @@ export function typesDependOnValue(span: Span): Diagnostic {
 
 /** Rewords an error about two types that differ only in their symbolic bounds: it would print equal numbers. */
 export function asErrorOfProof(found: Diagnostic): Diagnostic {
+  if (found.code === "E0508")
+    return { ...found, message: `${found.message}. With --every, an inner loop may be empty` };
   if (found.code.startsWith("E131") || found.span === undefined) return found;
   return { ...found, ...typesDependOnValue(found.span) };
 }

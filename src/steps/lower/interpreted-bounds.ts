@@ -65,6 +65,22 @@ function interpret(expr: ast.Expr, context: Context, { source, evaluate, modelOf
   return Number(values.at(-1));
 }
 
+/** True if a constant set or sequence has an element. False if that may depend on a symbolic constant. */
+export function isNonEmptyConstant(expr: ast.Expr, context: Context): boolean {
+  const { evaluator } = context;
+  if (evaluator === undefined || findVariablePart(expr, context.typed.resolved) !== undefined) return false;
+  const part = partOf(context);
+  const values = lowerValue(expr, part);
+  const given = evaluator.refining && givenBy(evaluator.refining, part.constants);
+  if (part.usesSymbolic || given?.usesSymbolic) return false;
+  const node = { type: INT, span: expr.span };
+  const name = values.type.kind === "seq" ? "len" : "size";
+  const value: ir.Expr = { kind: "builtin", ...node, name, arguments: [values] };
+  part.constants.push({ name: "", ...node, value, inTypes: false });
+  const found = evaluator.evaluate(evaluator.modelOf(part, evaluator.source), given);
+  return !("code" in found) && found.at(-1) !== 0;
+}
+
 /** True if the type of an abstract constant lacks the value of its namesake. */
 export function lacksGivenValue(declaration: ast.ConstDeclaration, abstract: Context, refining: Context): boolean {
   const { name, span } = declaration;

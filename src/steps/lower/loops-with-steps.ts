@@ -36,7 +36,7 @@ export function lowerFirstIteration(loop: For, place: Place, context: Context): 
     ? takeFirst(values, loop, context)
     : count(lowerValue(present(range).low, context), present(range).high, loop, context);
   const then = [...take, ...lowerBlock(loop.body, 0, place, context)];
-  if (context.typed.resolved.nonEmptyLoops.has(loop)) return then;
+  if (context.copy?.layout.enteredLoops.has(loop)) return then;
   return [{ kind: "if", span: loop.span, condition, then, else: [] }];
 }
 

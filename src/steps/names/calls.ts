@@ -1,7 +1,7 @@
 import { isInside } from "../../base/source.js";
 import { hasSteps } from "../processes/paths.js";
 import type * as ast from "../syntax/ast.js";
-import { blocksOf, declarationStatements, localsOf, namesIn } from "../syntax/visit.js";
+import { allExpressions, blocksOf, declarationStatements, localsOf, namesIn } from "../syntax/visit.js";
 import { type NameContext, type NameResolver, nestedContext, type Scope } from "./scope.js";
 import type { Call } from "./symbols.js";
 
@@ -13,7 +13,11 @@ export function findCalls(r: NameResolver, globals: Scope, d: ast.Declaration): 
   for (const statement of declarationStatements(d)) {
     if (statement.kind === "var") r.flags.set(statement.name, { isVar: true });
     if (statement.kind !== "for" || !hasSteps(statement, r)) continue;
-    if (statement.binders.every((binder) => hasElement(binder, globals))) r.nonEmptyLoops.add(statement);
+    const sets = statement.binders.map(({ set }) => set);
+    if (statement.binders.every((binder) => takesAll(binder, globals))) {
+      if (sets.every((set) => hasElement(set, globals))) r.nonEmptyLoops.add(statement);
+      else if (allExpressions(sets).every((part) => mayBeConstant(part, globals))) r.constantLoops.add(statement);
+    }
     for (const name of statement.binders.flatMap(({ patterns }) => patterns.flatMap(namesIn))) {
       r.flags.set(name, { isLasting: true });
       r.loopOf.set(name, statement);
@@ -41,10 +45,19 @@ function callsIn({ statements }: ast.Block, globals: Scope): readonly Call[] {
   });
 }
 
-function hasElement({ patterns, set, condition }: ast.Binder, globals: Scope): boolean {
-  const takesAll = (pattern: ast.Pattern): boolean =>
+function takesAll({ patterns, condition }: ast.Binder, globals: Scope): boolean {
+  const matchesAll = (pattern: ast.Pattern): boolean =>
     pattern.kind === "wildcard" || (pattern.kind === "name" && globals.find(pattern.text) === undefined);
-  if (condition !== undefined || !patterns.every(takesAll)) return false;
+  return condition === undefined && patterns.every(matchesAll);
+}
+
+function mayBeConstant(part: ast.Expr, globals: Scope): boolean {
+  return (
+    part.kind !== "name" || ["const", "type", "variant", "definition"].includes(globals.find(part.text)?.kind ?? "")
+  );
+}
+
+function hasElement(set: ast.Expr, globals: Scope): boolean {
   if (set.kind === "name") return globals.find(set.text)?.kind === "type";
   if (set.kind === "set" || set.kind === "seq") return set.elements.length > 0;
   if (set.kind !== "binary" || set.operator !== "..") return set.kind === "typeSet";

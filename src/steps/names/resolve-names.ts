@@ -71,6 +71,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
     symbolOf,
     calls: r.calls,
     nonEmptyLoops: r.nonEmptyLoops,
+    constantLoops: r.constantLoops,
     loopOf: r.loopOf,
     members: r.members,
     doubtfulNames: r.doubtfulNames,

@@ -54,6 +54,7 @@ export class NameResolver {
   readonly procedures = new Map<ast.ProcedureDeclaration, ProcedureSymbol>();
   readonly calls = new Map<ast.Statement, Call>();
   readonly nonEmptyLoops = new Set<ast.Statement>();
+  readonly constantLoops = new Set<ast.Statement>();
   readonly loopOf = new Map<ast.Name, ast.StatementNode<"for">>();
   readonly members = new Map<ast.Expr, Member>();
   /** The flags that the symbols of these nodes get when they are bound. */

@@ -71,6 +71,8 @@ export interface Control {
   readonly calls: ReadonlyMap<ast.Statement, Call>;
   /** The `for` loops that have an iteration, whatever the constants and the state are. */
   readonly nonEmptyLoops: Pick<ReadonlySet<ast.Statement>, "has">;
+  /** Other loops that take all elements of a set that seems constant. Lowering finds out whether it is empty. */
+  readonly constantLoops: ReadonlySet<ast.Statement>;
 }
 
 /** `P(i).rpc.tries`, or `P(i).j` for the name of a `for` with labels. */

@@ -56,7 +56,7 @@ export function checkProcess(process: ast.ProcessDeclaration, control: Control):
     if (crash.body.name) labels.unshift(crash.body.name);
   }
   for (const { name, first } of repeatedNames(labels)) found.push(labelTwice(name, first.span));
-  return [...found, ...checkJumps(process.body), ...checkLoops(process.body, process.body, control)];
+  return [...found, ...checkJumps(process.body), ...checkLoops(process.body, process.body, assumingConstants(control))];
 }
 
 /** Checks that every call of a procedure takes a step, and ends with a result if it has to. */
@@ -71,14 +71,22 @@ export function checkProcedure(procedure: ast.ProcedureDeclaration, control: Con
   if (result !== undefined && exists(pathsThrough(body, control).end)) found.push(missingReturn(procedure));
   const labels = labelsIn(body).map(({ name }) => name);
   for (const { name, first } of repeatedNames(labels)) found.push(labelTwice(name, first.span));
-  return [...found, ...checkJumps(body), ...checkLoops(body, body, control)];
+  return [...found, ...checkJumps(body), ...checkLoops(body, body, assumingConstants(control))];
 }
 
 const assumed = new WeakMap<Control, Control>();
 
 /** A call may do nothing because a `for` has no elements. Only a loop around such a call needs a further label. */
 function assumingElements(control: Control): Control {
-  return cached(assumed, control, () => ({ calls: control.calls, nonEmptyLoops: { has: () => true } }));
+  return cached(assumed, control, () => ({ ...control, nonEmptyLoops: { has: () => true } }));
+}
+
+const assumedConstants = new WeakMap<Control, Control>();
+
+/** Lowering checks the loops again, with the values of the constants. */
+function assumingConstants(control: Control): Control {
+  const has = (loop: ast.Statement): boolean => control.nonEmptyLoops.has(loop) || control.constantLoops.has(loop);
+  return cached(assumedConstants, control, () => ({ ...control, nonEmptyLoops: { has } }));
 }
 
 /** True if the block calls a procedure that lacks a label, which is reported there. */
@@ -99,7 +107,7 @@ function checkJumps(block: ast.Block, isInLoop = false): readonly Diagnostic[] {
 }
 
 /** Checks the loops of several steps in a block of `body`. */
-function checkLoops(block: ast.Block, body: ast.Block, control: Control): readonly Diagnostic[] {
+export function checkLoops(block: ast.Block, body: ast.Block, control: Control): readonly Diagnostic[] {
   return block.statements.flatMap((statement, index) => {
     const inner = blocksOf(statement).flatMap((each) => checkLoops(each, body, control));
     if (isLoop(statement) && callsStepless(statement.body, control)) return inner;

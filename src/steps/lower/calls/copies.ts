@@ -8,13 +8,14 @@ import {
   proceduresBelow,
   withCallees,
 } from "../../names/label-paths.js";
-import type { Call, ProcessSymbol, Routine } from "../../names/symbols.js";
+import type { Call, Control, ProcessSymbol, Routine } from "../../names/symbols.js";
 import { hasSteps } from "../../processes/paths.js";
 import type * as ast from "../../syntax/ast.js";
 import { blocksOf, statementsIn } from "../../syntax/visit.js";
 import { ConstantError } from "../bounds.js";
 import { type Context, type Instance, lookUp } from "../context.js";
 import type { Cell } from "./cells.js";
+import { findEnteredLoops } from "./entered-loops.js";
 
 /*
  * A process has a copy of a procedure's labels for each chain of calls that leads to it. So a label determines the
@@ -66,6 +67,7 @@ export interface Layout {
    * it: checkpoints store the numbers of its arms.
    */
   readonly dropsDeadCode: boolean;
+  readonly enteredLoops: Control["nonEmptyLoops"];
 }
 
 export const COPIES: CallGraph<Copy> = {
@@ -78,7 +80,13 @@ export function layOut(process: ProcessSymbol, context: Context): Layout {
   const isInlining = (s: ast.Statement): boolean =>
     s.kind === "break" || s.kind === "continue" || (s.kind === "for" && hasSteps(s, context.typed.resolved));
   const dropsDeadCode = process.calls.length > 0 || statementsIn(process.declaration.body).some(isInlining);
-  const layout: Layout = { process, copies: [], labels: [], dropsDeadCode };
+  const layout: Layout = {
+    process,
+    copies: [],
+    labels: [],
+    dropsDeadCode,
+    enteredLoops: findEnteredLoops(process, context),
+  };
   addCopy({ layout, routine: process, caller: undefined, path: [], instance: undefined }, context);
   return layout;
 }
