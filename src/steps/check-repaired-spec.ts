@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import { Source, type Span } from "../base/source.js";
 import { withBitOperators } from "./errors/bit-operators.js";
+import { withoutEffectsOfBrokenCalls } from "./names/broken-calls.js";
 import { resolveNames } from "./names/resolve-names.js";
 import type { RepairedSpec } from "./syntax/parse.js";
 import { inOriginal, isInBrokenPiece, originalSpan } from "./syntax/recovery/repaired-text.js";
@@ -39,7 +40,7 @@ export function errorsInRepairedSpec(
     const [name = ""] = /^[\p{L}\p{M}\d_]*/u.exec(text.text.slice(span.start, span.end)) ?? [];
     return !isInBrokenPiece(text, span) && !guessedNames.has(name);
   };
-  const others = [...diagnostics, ...types]
+  const others = [...withoutEffectsOfBrokenCalls(diagnostics, resolved, text.broken), ...types]
     .filter(({ severity, span }) => severity === "error" && span !== undefined && isReliable(span))
     .filter((diagnostic) => (declaring.length === 0 && claims.length === 0) || !isUnknownName(diagnostic))
     .filter(({ code }) => code !== UNREADABLE_SPEC)

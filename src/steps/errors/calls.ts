@@ -29,7 +29,7 @@ export function callWithoutParentheses({ name, procedure }: Pick<Call, "name" | 
 }
 
 export function emptyParentheses(span: Span, symbol: AnySymbol): Diagnostic {
-  return error("E0515", span, `\`${symbol.name}\` is ${describeKind(symbol)}, and only a procedure takes \`()\``, {
+  return error("E0131", span, `\`${symbol.name}\` is ${describeKind(symbol)}, and only a procedure takes \`()\``, {
     hint: "leave out the parentheses",
   });
 }
@@ -153,6 +153,16 @@ export function unknownMember(
   const isPlace = isProcedure || procedure.labelIndices.has(name.text);
   return error("E0206", name.span, message, {
     hint: isPlace ? `write \`${lineOf(process)} at ${path}\`` : similar && `did you mean \`${similar}\`?`,
+  });
+}
+
+export function memberAfterPath(
+  { name, span }: ast.ExprNode<"field">,
+  process: ast.Expr,
+  owner: ProcedureSymbol,
+): Diagnostic {
+  return error("E0206", span, `\`${name.text}\` belongs to \`${owner.name}\`, and has one name in all of its calls`, {
+    hint: `write \`${lineOf(process)}.${owner.name}.${name.text}\``,
   });
 }
 

@@ -19,7 +19,7 @@ function headOf({ span, binders }: For): Span {
 }
 
 export function exitOutsideLoop({ kind, span }: ast.Statement): Diagnostic {
-  return error("E0520", span, `\`${kind}\` needs a \`while\` or a \`for\` around it, in the same body`, {
+  return error("E0135", span, `\`${kind}\` needs a \`while\` or a \`for\` around it, in the same body`, {
     hint: "to leave out the rest of a step, use `if`. An arm of a `match` ends by itself",
   });
 }

@@ -1,4 +1,4 @@
-import { type Diagnostic, error } from "../../base/diagnostic.js";
+import { type Diagnostic, error, joinCode } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import { isInside } from "../../base/source.js";
 import { isVarParameter, type ProcedureSymbol, type ResolvedSpec } from "../names/symbols.js";
@@ -59,7 +59,7 @@ export function nestedCallErrors(writer: RepairWriter): readonly Diagnostic[] {
 
 function initialValueHint(local: ast.VarDeclaration, [use, procedure]: NestedCall, body: Body, writer: RepairWriter) {
   const result = writer.newName("result");
-  const [start, after] = [writer.newName("start"), writer.newName("after", procedure.name)];
+  const [start, after] = [writer.newLabel(body), writer.newLabel(body, procedure.name)];
   const whole = local.initial.kind === "value" ? lineOf(local.initial.value) : lineOf(use);
   const value = whole.replace(lineOf(use), result);
   const steps = `${start}: ${result} := ${lineOf(use)}  ${after}: ${local.name.text} := ${value}`;
@@ -94,7 +94,7 @@ function statementHint(s: ast.Statement, calls: readonly NestedCall[], body: Bod
   }
   const moved = results.flatMap(({ name, call, callee }) => [
     needsLocals ? `${name} := ${call}` : `let ${name} = ${call}`,
-    ...(needsLabel ? [`${writer.newName("after", callee.name)}:`] : []),
+    ...(needsLabel ? [`${writer.newLabel(body, callee.name)}:`] : []),
   ]);
   const locals = results.map(({ name, callee }) => writer.resultText(name, callee));
   const changes = needsLocals ? [declareText(locals, body)] : [];
@@ -106,9 +106,13 @@ function statementHint(s: ast.Statement, calls: readonly NestedCall[], body: Bod
     changes.push(`write \`${moved.join("  ")}\` before this statement`);
   }
   const ended = usesAcross(s, body, writer.resolved).filter(({ use }) => !isInside(use.span, first.span));
-  for (const { statement, symbols } of groupByBinder(new Set(ended.map(({ symbol }) => symbol)), writer.resolved.spec))
-    if (statement && statement.kind !== "for") changes.push(...keepingChanges(statement, symbols, body, writer));
-  return joinChanges(changes);
+  const groups = groupByBinder(new Set(ended.map(({ symbol }) => symbol)), writer.resolved.spec);
+  const keeping = groups.flatMap(({ statement, symbols }) => {
+    if (statement === undefined || statement.kind === "for") return [];
+    const names = joinCode(symbols.map(({ name }) => name));
+    return `To keep ${names} beyond the call, ${joinChanges(keepingChanges(statement, symbols, body, writer))}`;
+  });
+  return [joinChanges(changes), ...keeping].join(". ");
 }
 
 /** Replaces the first `f(x)` that is not the end of `half(x)`. */

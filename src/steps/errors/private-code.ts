@@ -54,10 +54,19 @@ export function notPrivate(offences: ReadonlyMap<GuestCode, Offence>, typed: Typ
     const notes = [{ message: "only a label ends a step: a call and its return do not", span: code.call.name.span }];
     if (place.part === "whole" && place.statement !== code.statement)
       notes.push({ message: "the label belongs here", span: characterAt(place.statement.span.start) });
-    const message = `this would run in the step \`${code.step}\`: ${reasonOf(offence)}`;
+    const message = `this would run in the step \`${nearestStep(code, [...offences.keys()])}\`: ${reasonOf(offence)}`;
     const hint = `give it a step of its own: ${joinChanges(changesAt(place, code, writer))}`;
     return error("E0519", span, message, { notes, hint });
   });
+}
+
+/** Several steps may reach the code. One that first passes a whole call or loop may never do so in a behaviour. */
+function nearestStep(code: GuestCode, all: readonly GuestCode[]): string {
+  const distanceOf = ({ previous }: GuestCode): number => (previous === undefined ? 0 : 1 + distanceOf(previous));
+  const copies = all.filter(
+    ({ statement, call, process }) => statement === code.statement && call === code.call && process === code.process,
+  );
+  return copies.reduce((nearest, each) => (distanceOf(each) <= distanceOf(nearest) ? each : nearest)).step;
 }
 
 /** Of a statement with blocks, only the head or the offending condition is meant. */
@@ -79,7 +88,7 @@ function changesAt(place: LabelPlace, code: GuestCode, writer: RepairWriter): re
   const { statement, part, body } = place;
   if (part === "locals") return movedInitialValues(place, writer);
   const isEntry = code.call.procedure.declaration === body;
-  const label = isEntry ? writer.newName("start") : writer.newName("after", code.call.name.text);
+  const label = isEntry ? writer.newLabel(body) : writer.newLabel(body, code.call.name.text);
   if (part === "advance") return [`put the label \`${label}:\` at the end of the loop's block`];
   if (part === "whole") {
     const isPlain = statement === code.statement && blocksOf(statement).length === 0;
@@ -102,7 +111,7 @@ function changesAt(place: LabelPlace, code: GuestCode, writer: RepairWriter): re
 function movedInitialValues({ body }: LabelPlace, writer: RepairWriter): readonly string[] {
   const { resolved, typed } = writer;
   const changes: string[] = [];
-  const steps = [`${writer.newName("start")}:`];
+  const steps = [`${writer.newLabel(body)}:`];
   const locals = prologueOf(body);
   for (const [at, local] of locals.entries()) {
     const call = resolved.calls.get(local);
@@ -113,7 +122,7 @@ function movedInitialValues({ body }: LabelPlace, writer: RepairWriter): readonl
     changes.push(replaceText(`${textBeforeValue(local)} ${value}`, writer.localText(name, type, local.type)));
     steps.push(` ${name} := ${value}`);
     if (call !== undefined && body.body.statements[at + 1]?.kind !== "label")
-      steps.push(` ${writer.newName("after", call.name.text)}:`);
+      steps.push(` ${writer.newLabel(body, call.name.text)}:`);
   }
   const text = steps.join(" ").replaceAll(":  ", ": ");
   return [...changes, `write \`${text}\` after the declaration of \`${locals.at(-1)?.name.text}\``];

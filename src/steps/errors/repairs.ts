@@ -1,10 +1,12 @@
+import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { isInside } from "../../base/source.js";
 import type { BindingSymbol, ProcedureSymbol, ResolvedSpec, Routine } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { branchNamesOf } from "../syntax/narration.js";
+import { MAX_LABEL_WIDTH } from "../syntax/print/statements.js";
 import { typeText } from "../syntax/print/types.js";
-import { blocksOf, declarationStatements, variantsIn } from "../syntax/visit.js";
+import { blocksOf, declarationStatements, labelsIn, variantsIn } from "../syntax/visit.js";
 import type { TypeDescriber } from "../typing/describe-types.js";
 import type { Type, TypedSpec } from "../typing/typed-spec.js";
 import { boundText } from "./quote-expression.js";
@@ -17,6 +19,9 @@ export type Body = Routine["declaration"];
 export class RepairWriter {
   readonly resolved: ResolvedSpec;
   readonly #taken: Set<string>;
+  /** The names that no label can have. Two bodies can have the same label. */
+  readonly #nonLabels: readonly string[];
+  readonly #takenIn = new Map<Body, Set<string>>();
 
   constructor(
     readonly typed: Pick<TypedSpec, "resolved" | "variantFields" | "bindingType" | "signature">,
@@ -26,19 +31,24 @@ export class RepairWriter {
     const { globals, symbolOf, processes, spec } = typed.resolved;
     const locals = [...processes.values()].flatMap((process) => process.locals);
     const statements = spec.declarations.flatMap(declarationStatements);
-    const places = statements.flatMap((s) => (s.kind === "label" ? [s.name] : branchNamesOf(s)));
+    const labels = statements.flatMap((s) => (s.kind === "label" ? s.name.text : []));
+    const branches = statements.flatMap(branchNamesOf);
     const symbols = [...globals.values(), ...symbolOf.values(), ...locals];
-    this.#taken = new Set([...symbols.map(({ name }) => name), ...places.map(({ text }) => text)]);
+    this.#nonLabels = [...symbols.map(({ name }) => name), ...branches.map(({ text }) => text)];
+    this.#taken = new Set([...this.#nonLabels, ...labels]);
   }
 
-  /** Returns a name that neither the spec nor an earlier hint has: `afterGet` for "after" and "get". */
+  /** Returns a name that neither the spec nor an earlier hint has: `newKey` for "new" and "key". */
   newName(first: string, second = ""): string {
-    const plain = second.replace(/.*\./, "");
-    const stem = `${first}${plain.charAt(0).toUpperCase()}${plain.slice(1)}`;
-    let name = stem;
-    for (let number = 2; this.#taken.has(name); number++) name = `${stem}${number}`;
-    this.#taken.add(name);
-    return name;
+    return takeName(camelCase(first, second), this.#taken);
+  }
+
+  /** Returns a label for the start of a body, or for the step after a call. It fits the formatter's column of labels. */
+  newLabel(body: Body, callee?: string): string {
+    const own = labelsIn(body.body).map(({ name }) => name.text);
+    const taken = cached(this.#takenIn, body, () => new Set([...this.#nonLabels, ...own]));
+    const label = takeName(callee === undefined ? "start" : camelCase("after", callee), taken);
+    return label.length <= MAX_LABEL_WIDTH ? label : takeName("resume", taken);
   }
 
   /** True if no other name in the body of the binding is spelt like it, so that it can become a local. */
@@ -91,6 +101,18 @@ export class RepairWriter {
         return FIRST_VALUES[type.kind];
     }
   }
+}
+
+function camelCase(first: string, second: string): string {
+  const plain = second.replace(/.*\./, "");
+  return `${first}${plain.charAt(0).toUpperCase()}${plain.slice(1)}`;
+}
+
+function takeName(stem: string, taken: Set<string>): string {
+  let name = stem;
+  for (let number = 2; taken.has(name); number++) name = `${stem}${number}`;
+  taken.add(name);
+  return name;
 }
 
 const FIRST_VALUES = { bool: "false", int: "0", option: "none", set: "{}", seq: "[]", symmetric: "…", unknown: "…" };

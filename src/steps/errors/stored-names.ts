@@ -4,6 +4,7 @@ import type * as ast from "../syntax/ast.js";
 import { lineOf, patternText } from "../syntax/print/expressions.js";
 import { typeText } from "../syntax/print/types.js";
 import { declarationStatements, leadingVars, namesIn, patternsBoundBy } from "../syntax/visit.js";
+import type { Type } from "../typing/typed-spec.js";
 import { type Body, declareText, type RepairWriter, renameTexts, replaceText } from "./repairs.js";
 
 /* Advice for a name of `receive`, `let`, `var`, `pick` or `match` that is meant as a variable. */
@@ -99,6 +100,15 @@ export function groupByBinder(
   return [...groups.values()];
 }
 
+/** The `max` of optional values has their type, but is never `none`. */
+function storedType(s: ast.Statement, symbol: BindingSymbol, writer: RepairWriter): Type | undefined {
+  const type = writer.typed.bindingType.get(symbol);
+  const isNamedCall = s.kind === "let" && s.pattern.kind === "name" && s.value.kind === "call";
+  const callee = isNamedCall ? writer.resolved.symbolOf.get(s.value.callee) : undefined;
+  const isExtreme = callee?.kind === "builtin" && ["min", "max"].includes(callee.name);
+  return type && isExtreme ? writer.describe.types.nonOptional(type) : type;
+}
+
 /** Returns the changes that make locals of some names of a statement. */
 export function keepingChanges(
   s: ast.Statement,
@@ -109,7 +119,7 @@ export function keepingChanges(
   const names = storedNames(symbols, writer);
   const written = s.kind === "var" ? s.type : undefined;
   const locals = names.map(({ symbol, variable }) =>
-    writer.localText(variable, writer.typed.bindingType.get(symbol), written),
+    writer.localText(variable, storedType(s, symbol, writer), written),
   );
   const renames = renameTexts(new Map(names.map(({ symbol, variable }) => [symbol.name, variable])));
   if (s.kind === "var" && body.kind === "procedure" && leadingVars(body.body).includes(s))

@@ -9,15 +9,7 @@ import { checkProcedure, checkProcess, checkSingleStep, crashOf } from "../proce
 import type * as ast from "../syntax/ast.js";
 import { localNamedAt } from "../syntax/errors.js";
 import { describedBranchesOf, narratedName } from "../syntax/narration.js";
-import {
-  declarationExpressions,
-  expressionsIn,
-  labelsIn,
-  localsOf,
-  repeatedNames,
-  statementsIn,
-  typesIn,
-} from "../syntax/visit.js";
+import { declarationExpressions, labelsIn, localsOf, repeatedNames, statementsIn, typesIn } from "../syntax/visit.js";
 import { withLoopNames } from "./calls.js";
 import { resolveBinders, resolveExpression } from "./expressions.js";
 import { declareBranches, declareStep, resolveComparison } from "./narration.js";
@@ -144,17 +136,13 @@ function resolveProcedure(r: NameResolver, outside: NameContext, procedure: Proc
   declareSteps(r, { ...within, passed: { latest: undefined } }, d);
 }
 
-/** A path may lack a label only because its call is misplaced, which has an error of its own. */
+/** A path may lack a label only because a jump is misplaced, which has an error of its own. */
 function reportStructure(r: NameResolver, d: Routine["declaration"], errors: readonly Diagnostic[]): void {
   if (errors.length === 0) {
     r.diagnostics.push(...findUnreachable(d, r));
     return;
   }
-  const placed = new Set<ast.Node>([...r.calls.values()].map(({ use }) => use));
-  const hasNestedCall = expressionsIn(d).some(
-    (e) => e.kind === "call" && !placed.has(e) && r.globals.get(e.callee.text)?.kind === "procedure",
-  );
-  const isDoubtful = hasNestedCall || errors.some(isAfterJump);
+  const isDoubtful = errors.some(isAfterJump);
   r.diagnostics.push(...errors.filter((each) => !(isDoubtful && isLackOfLabel(each))));
 }
 

@@ -1,5 +1,5 @@
 import { isInside } from "../../base/source.js";
-import { procedureAsProcess, unknownMember } from "../errors/calls.js";
+import { memberAfterPath, procedureAsProcess, unknownMember } from "../errors/calls.js";
 import { unknownLocal } from "../errors/names.js";
 import type * as ast from "../syntax/ast.js";
 import { localsOf } from "../syntax/visit.js";
@@ -10,6 +10,7 @@ import type { ProcessSymbol, ResolvedSpec, Routine } from "./symbols.js";
 
 /** Resolves `P(i).rpc.tries`, or `P(i).j` for the name of a loop. Returns false for any other field. */
 export function resolveMember(r: NameResolver, context: NameContext, e: ast.ExprNode<"field">): boolean {
+  if (reportPathOfCalls(r, context, e)) return true;
   const path: string[] = [];
   let root = e.target;
   for (; root.kind === "field"; root = root.target) path.unshift(root.name.text);
@@ -31,6 +32,39 @@ export function resolveMember(r: NameResolver, context: NameContext, e: ast.Expr
     const names = membersOf(procedure, r).map(({ name }) => name);
     r.report(unknownMember(e, root, procedure, names));
   }
+  resolveProcess(r, context, root, process);
+  return true;
+}
+
+/** Returns `P(i)` and the fields of `P(i).rpc[2].tries`, from left to right. */
+export function fieldPathOf(e: ast.Expr): {
+  readonly root: ast.Expr;
+  readonly fields: readonly ast.ExprNode<"field">[];
+} {
+  const fields: ast.ExprNode<"field">[] = [];
+  let root = e;
+  for (; root.kind === "field" || root.kind === "index"; root = root.target)
+    if (root.kind === "field") fields.unshift(root);
+  return { root, fields };
+}
+
+/** Reports `P.charge.rpc.tries` and `P.rpc[2].tries` for `P.rpc.tries`. Returns false for any other field. */
+function reportPathOfCalls(r: NameResolver, context: NameContext, e: ast.ExprNode<"field">): boolean {
+  const { root, fields } = fieldPathOf(e);
+  const process = processIn(context, root);
+  if (process === undefined || fields[0]?.target !== root) return false;
+  const names = fields.map(({ name }) => name.text);
+  if ([...process.locals, ...membersOf(process, r)].some(({ name }) => name === names[0])) return false;
+  const readings = fields.slice(1).flatMap((field, at) => {
+    const path = names.slice(0, at + 1).join(".");
+    const hasIndex = fields.slice(0, at + 2).some(({ target }) => target.kind === "index");
+    return proceduresBelow(process)
+      .filter((owner) => membersOf(owner, r).some(({ name }) => name === field.name.text))
+      .map((owner) => ({ field, owner, path, isRight: path === owner.name && !hasIndex }));
+  });
+  const meant = readings.find(({ path, owner }) => `.${path}`.endsWith(`.${owner.name}`)) ?? readings[0];
+  if (meant === undefined || readings.some(({ isRight }) => isRight)) return false;
+  r.report(memberAfterPath(meant.field, root, meant.owner));
   resolveProcess(r, context, root, process);
   return true;
 }

@@ -6,6 +6,7 @@ import { flatten, type Part } from "../modules/flatten.js";
 import { type Loaded, loadModules, shiftedCopy } from "../modules/load.js";
 import { explainUnknown } from "../modules/unknown-imports.js";
 import type * as ast from "../syntax/ast.js";
+import { withoutEffectsOfBrokenCalls } from "./broken-calls.js";
 import { joinCallersNames } from "./callers-names.js";
 import { findCalls } from "./calls.js";
 import { checkLevels } from "./check-levels.js";
@@ -88,7 +89,8 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
     files: files.stored,
   };
   if (loaded.diagnostics.length > 0) return { resolved, isIncomplete: true, diagnostics: loaded.diagnostics };
-  const found = joinCallersNames(r, joinRestartErrors(r, source)).map((each) =>
+  const joined = joinCallersNames(r, joinRestartErrors(r, source));
+  const found = withoutEffectsOfBrokenCalls(joined, resolved).map((each) =>
     parts.length > 1 ? explainUnknown(each, parts, source) : each,
   );
   return { resolved, isIncomplete: false, diagnostics: withoutDoubtfulWarnings([...found, ...levels, ...unused]) };

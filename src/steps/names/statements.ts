@@ -252,6 +252,7 @@ function resolveProcedureCall(r: NameResolver, context: NameContext, call: Call)
     r.report(callWithoutParentheses(call));
   else checkArgumentCount(r, use, procedure);
   if (use.kind === "call" && procedure.declaration.result === undefined) r.report(noResult(call));
+  if (context.routine === undefined) return;
   for (const root of varArgumentsOf(use, procedure).flatMap((argument) => rootOf(argument) ?? [])) {
     const symbol = r.symbolOf.get(root);
     if (symbol?.kind === "binding" && isTemporary(symbol)) r.reportLost(symbol, temporaryPassed(root, symbol, call));

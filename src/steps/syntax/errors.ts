@@ -271,7 +271,7 @@ export function foreignDefine(span: Span): Diagnostic {
 
 /** `f(&x)`. */
 export function foreignAddress(span: Span): Diagnostic {
-  return error("E0124", span, "leave out this `&`: a `var` parameter takes the variable itself");
+  return error("E0107", span, "leave out this `&`: a `var` parameter takes the variable itself");
 }
 
 /** `c ! m`. */

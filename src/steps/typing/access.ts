@@ -80,6 +80,7 @@ function inferIndexLater(
   read: (of: Type) => Type,
 ): Type {
   const given = keys.map((key) => infer(t, key));
+  if (unwrapped === ERROR_TYPE) return ERROR_TYPE;
   const result = t.assumePart(target);
   t.whenKnown(
     unwrapped,
@@ -162,6 +163,7 @@ export function inferField(t: Inference, e: ast.ExprNode<"field">): Type {
   const local = inferLocal(t, e);
   if (local !== undefined) return local;
   const target = infer(t, e.target);
+  if (target === ERROR_TYPE) return ERROR_TYPE;
   const result = t.assumePart(e.target);
   t.whenKnown(
     target,

@@ -41,3 +41,11 @@ describe("a file", () => {
     expect(formatted(pasted)).toEqual({ text: plain });
   });
 });
+
+test.each([
+  ["a label", "  var k: int = 0\n  each: k += 1\n"],
+  ["a statement", "      var k: int = 0\n      for i in 1..2 {\n  each: k += i\n      }\n"],
+])("the locals of a procedure line up with %s after them", (_, body) => {
+  const text = `spec Calls\n\nprocedure f() {\n${body}}\n`;
+  expect(format(new Source("a.steps", text.replace(/^ +/gm, "")))).toEqual({ text });
+});

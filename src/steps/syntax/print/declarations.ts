@@ -133,7 +133,9 @@ function procedureDoc({ name, parameters, result, body }: ProcedureDeclaration, 
   const isFlat = ctx.source !== undefined && ctx.isOnOneLine(body.span) && !ctx.hasComments(body.span.end);
   const indent = bodyIndent(body.statements) - 2;
   const locals = leadingVars(body).length;
-  const items = statementItems(body.statements, ctx).map((item, at) => (at < locals ? item : { ...item, indent }));
+  // The locals line up with what follows them: a label, or a statement.
+  const outdented = body.statements[locals]?.kind === "label" ? locals : 0;
+  const items = statementItems(body.statements, ctx).map((item, at) => (at < outdented ? item : { ...item, indent }));
   return [head, " ", group(!isFlat, braced(sequence(items, inside(body.span), ctx, isFlat), isFlat))];
 }
 

@@ -9,7 +9,7 @@ import { typeDoc } from "./types.js";
 
 /** Column of labels: that of the statements of a process without labels. */
 const LABEL_COLUMN = 2;
-const MAX_LABEL_WIDTH = 10;
+export const MAX_LABEL_WIDTH = 10;
 
 /** Returns the indentation of the statements of a body; labels increase it. */
 export function bodyIndent(statements: readonly Statement[]): number {

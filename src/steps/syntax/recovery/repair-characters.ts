@@ -232,8 +232,15 @@ function symmetricValueAt(text: string, at: number): SymmetricValue | undefined 
   const number = /^#\d+/.exec(text.slice(at, lineEnd(text, at)))?.[0];
   if (type === undefined || number === undefined) return undefined;
   const size = new RegExp(`\\btype\\s+${type}\\s*=\\s*symmetric\\s+(\\w+)`).exec(text)?.[1];
-  if (size === undefined) return undefined;
-  return { type, size, span: { start: at - type.length, end: at + number.length } };
+  const span = { start: at - type.length, end: at + number.length };
+  return size !== undefined || looksLikeValue(text, type, span) ? { type, size: size ?? "N", span } : undefined;
+}
+
+/** A query, or a spec that imports the type, lacks its declaration. `N#1` as a condition is the `!=` of TLA+. */
+function looksLikeValue(text: string, type: string, { start, end }: Span): boolean {
+  if (!/^[A-Z]/.test(type) || new RegExp(`\\b(const|var|def|let)\\s+${type}\\b`).test(text)) return false;
+  const isOperand = /(\w\(|[[{,=])\s*(\w+\.)*$/.test(lineBefore(text, start));
+  return isOperand || /^\s*(==|!=|(not )?in\b)/.test(text.slice(end, lineEnd(text, end)));
 }
 
 /** Finds `f EXCEPT ![k] = e`, up to the bracket that encloses it; `at`: the offset of its `!`. */

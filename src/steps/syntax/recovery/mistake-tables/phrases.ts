@@ -91,7 +91,7 @@ export const PHRASES: readonly string[] = [
   "$s→ [ $a… «:» $b… ] # $s[$a..$b] ‖ $s # n := len(q[1:2]) # " +
     "E0124 there is no `:` between two positions # " +
     "for the elements at positions a to b, write `s[a..b]`; positions start at 1",
-  "$s→ [ «..» $b… ] # $s[1..$b] # q := q[..2] # E0114 the first position is missing before `..` # write `$ours`",
+  "$s→ [ «..» $b… ] # $s[1..$b] # q := q[..2] # E0113 the first position is missing before `..` # write `$ours`",
   "{ $k : $e… for $x in $s… } # [$x in $s: $e] # f := {k: 0 for k in S} # " +
     "E0124 a function has square brackets, and its keys come first # write `$ours`",
   "{ ... $r , $f… } # $r with {$f} # r := {...r, at: 2}",

@@ -1,7 +1,7 @@
 /* Guesses at statements: choices, messages, and the end of a process. */
 
 const NO_EXCEPTIONS =
-  "E0135 there is no `$0`: the language has no exceptions # " +
+  "there is no `$0`: the language has no exceptions # " +
   "return a failure as a value, and test it in the caller. For what must never happen, write `assert false`";
 
 export const STATEMENTS: readonly string[] = [
@@ -42,17 +42,18 @@ export const STATEMENTS: readonly string[] = [
   "for «_ , $x := range» $s… { # «for $x in $s» { # for _, x := range S { skip } # E0135 # write `$ours`",
   "for «$x := range» $s… { # «for $x in $s» { # for x := range S { skip } # E0135 # write `$ours`",
   "for «$i :=/= $a… ; x < $b… ; x ++» { # «for $i in $a..$b - 1» { # for i := 0; i < 3; i++ { skip } # " +
-    "E0135 `for` has no counter: it iterates over a set, in order # write `$ours`",
+    "E0113 `for` has no counter: it iterates over a set, in order # write `$ours`",
   "for «$i :=/= $a… ; x <= $b… ; x ++» { # «for $i in $a..$b» { # for i := 1; i <= 3; i++ { skip } # " +
-    "E0135 `for` has no counter: it iterates over a set, in order # write `$ours`",
+    "E0113 `for` has no counter: it iterates over a set, in order # write `$ours`",
   "^ «for» $a… ! $o=</<=/>/>=/==/!=/not # «while» $a $o # for n < 3 { skip }",
 
   // Calls and errors
   "^ «_ =/:=» #  # _ = skip # E0113 leave out `$0`: a call as a statement ignores its result",
   "if «$x := $e… ;» # let $x = $e  if # if ok := n < 3; ok { skip } # " +
     "E0113 an `if` has only a condition # write `$ours …`",
-  `^ «try» { $b⋮ } catch/except/finally … { $c⋮ } # $b $c # try { skip } finally { skip } # ${NO_EXCEPTIONS}`,
-  `^ «raise/throw/panic» $e‥ # skip # raise Error # ${NO_EXCEPTIONS}`,
+  `^ «try» { $b⋮ } catch/except/finally … { $c⋮ } # $b $c # try { skip } finally { skip } # E0135 ${NO_EXCEPTIONS}`,
+  `^ «panic» $e‥ # skip # panic(1) # E0143 ${NO_EXCEPTIONS}`,
+  `^ «raise/throw» $e‥ # skip # raise Error # E0135 ${NO_EXCEPTIONS}`,
   '^ "" ~"" ~"" #  # """Counts.""" # E0110 a string is not a comment # comments start with `//`',
 
   // Messages

@@ -51,8 +51,8 @@ export const WORDS: readonly string[] = [
 
   // Words that begin a statement or a declaration
   "^^ def $f… : «return» # def $f = # def f(x): return x # " +
-    "E0155 a definition is one expression, without `return` # write `$ours …`",
-  "= «return» # = # def f(x) = return x # E0155 a definition is one expression, without `return` # leave it out",
+    "E0135 a definition is one expression, without `return` # write `$ours …`",
+  "= «return» # = # def f(x) = return x # E0135 a definition is one expression, without `return` # leave it out",
   "«end $w=if/while/with/either/process/algorithm/macro/procedure/define» #  # if n == 1 { skip } end if # " +
     "E0135 # a block ends with `}`",
   "«print» $e… # skip # print n # " +
@@ -67,7 +67,7 @@ export const WORDS: readonly string[] = [
   "«call» $e… # skip # call f(1) # " + "E0135 # leave it out: the name of a procedure or a macro begins the statement",
 
   "«next» ! $p=x/not/forall/exists # $p # property F: next n == 1 # " +
-    `E0135 there is no temporal operator \`$0\` # ${INSTEAD_OF_NEXT}`,
+    `E0114 there is no temporal operator \`$0\` # ${INSTEAD_OF_NEXT}`,
   "is not empty # != {} # when s is not empty # " +
     "E0107 write `!= []` for a sequence or a channel, and `$ours` for a set",
   "is empty # == {} # when s is empty # " + "E0107 write `== []` for a sequence or a channel, and `$ours` for a set",

@@ -1,4 +1,6 @@
-import { error, joinCode } from "../../../../base/diagnostic.js";
+import { type Diagnostic, error, joinCode } from "../../../../base/diagnostic.js";
+import { present } from "../../../../base/present.js";
+import type { Span } from "../../../../base/source.js";
 import { isReserved, missingBraces } from "../../errors.js";
 import { findRestarted, restartHint } from "../../restart-advice.js";
 import { lineBefore, nestingOf } from "../../tokens.js";
@@ -50,6 +52,8 @@ export function foreignArms(failure: ParseFailure): readonly Repair[] {
     const patterns = others < sign ? written.split(/\s*,\s*/) : [written];
     return patterns.map((each) => `${each}: ${isStatement ? "{ … }" : "…"}`).join(", ");
   });
+  const lacksOnlyCommas = edits.length > 0 && edits.every(({ start, end, text }) => start === end && text === ",");
+  if (isStatement && lacksOnlyCommas) return [{ diagnostic: missingCommas(edits), edits }];
   // A single slip has a more exact message.
   if (edits.length < 2) return [];
   const subject = failure.slice(failure.span(word + 1, open - 1));
@@ -62,6 +66,14 @@ export function foreignArms(failure: ParseFailure): readonly Repair[] {
       ? error("E0135", foreign.span, `there is no \`${foreign.text}\` in the language`, { hint })
       : error(["=>", "->"].includes(failure.token.text) ? "E0122" : "E0114", failure.token.span, form, { hint });
   return [{ diagnostic, edits }];
+}
+
+function missingCommas(gaps: readonly Span[]): Diagnostic {
+  const [first, ...others] = gaps.map(({ start, end }) => ({ start, end }));
+  return error("E0114", present(first), "`,` is missing after `}`", {
+    notes: others.map((span) => ({ message: "it is missing here too", span })),
+    hint: "commas separate the arms of a `match`, even if they are blocks",
+  });
 }
 
 function armHeads(failure: ParseFailure, open: number, close: number): readonly ArmHead[] {
@@ -129,6 +141,7 @@ export function shorthandFields(failure: ParseFailure): readonly Repair[] {
   const [first] = bare;
   if (first === undefined || followedBy(":").length === 0) return [];
   const hint = `write ${joinCode(bare.map(({ text }) => `${text}: ${text}`))}`;
-  const diagnostic = error("E0114", first.span, "each field of a record needs its name and its value", { hint });
+  const code = failure.token.text === ":" ? "E0116" : "E0113";
+  const diagnostic = error(code, first.span, "each field of a record needs its name and its value", { hint });
   return [{ diagnostic, edits: bare.map(({ text, span }) => insert(span.end, `: ${text}`)) }];
 }

@@ -60,12 +60,13 @@ export function malformedProcedures(failure: ParseFailure): readonly Repair[] {
   if (isWritten(right) && !isIndented) return [];
   const remark = valued === undefined ? "" : ", where T is the type of the result";
   const hint = `write \`${right}${isIndented ? " { … }" : ""}\`${remark}`;
+  const code = ["procedure", "def"].includes(word.text) ? "E0154" : "E0135";
   let diagnostic: Diagnostic;
   if (valued !== undefined && isWritten(right.slice(0, -result.length)))
     diagnostic = error("E0154", failure.at(valued).span, `\`${name}\` returns a value, but declares no result`, {
       hint,
     });
-  else diagnostic = error("E0154", span, headMessage(failure, head), { hint });
+  else diagnostic = error(code, span, headMessage(failure, head), { hint });
   // The head decides how a `return` is parsed, so the matcher has to forget what it knows about each.
   const forgotten = returns.map((at) => replace(failure.at(at).span, "return"));
   return [{ diagnostic, edits: [replace(span, right), ...bracesOf(failure, head), ...forgotten] }];
@@ -85,7 +86,7 @@ function asDefinition(failure: ParseFailure, head: ProcedureHead, type: string):
   const hint = `write \`${right} ${kind === "macro" ? "{ … }" : "= …"}\``;
   const diagnostic =
     text === "def"
-      ? error("E0115", failure.at(open).span, `the statements of \`${name}\` need braces`, { hint })
+      ? error("E0122", failure.at(open).span, `the statements of \`${name}\` need braces`, { hint })
       : error("E0135", span, `there is no \`${text}\` in the language`, { hint });
   const edits =
     kind === "macro"
@@ -130,10 +131,11 @@ export function misplacedReturns(failure: ParseFailure): readonly Repair[] {
   if (!isReturn(failure, at)) return [];
   const { span } = failure.at(at);
   const end = hasValue(failure, at) ? failure.phraseEnd(span.start) : span.end;
-  const repair = (message: string, hint: string, edit: Edit): readonly Repair[] => [
-    { diagnostic: error("E0155", span, message, { hint }), edits: [edit] },
-  ];
   const head = procedureAround(failure);
+  const code = head?.kind === "procedure" ? "E0155" : "E0135";
+  const repair = (message: string, hint: string, edit: Edit): readonly Repair[] => [
+    { diagnostic: error(code, span, message, { hint }), edits: [edit] },
+  ];
   if (head?.kind === "procedure") {
     const values = { start: failure.at(at + 1).span.start, end };
     if (failure.token.text === "," && failure.offset < end) {

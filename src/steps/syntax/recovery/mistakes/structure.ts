@@ -220,7 +220,9 @@ export function valuesInBraces(failure: ParseFailure): readonly Repair[] {
   const body = tokens.slice(index + open + 1, index + close).map(({ text }) => text);
   if (!hasResultType && body.some((_, at) => isOfStatement(failure, open + 1 + at))) return [];
   const { text } = failure.at(name);
-  const diagnostic = error("E0132", failure.at(open).span, "the value of a definition is one expression after `=`", {
+  const failsAtReturn = [failure.at(-1), failure.token].some((each) => each.text === "return");
+  const code = failsAtReturn && body[0] !== "if" ? "E0135" : "E0132";
+  const diagnostic = error(code, failure.at(open).span, "the value of a definition is one expression after `=`", {
     hint:
       ["var", "for", "if", "let"].includes(body[0] ?? "") && body.includes("return")
         ? `write \`def ${text}(…) = e\`, with \`if p then a else b\`, \`let x = a: e\` or \`fold\` for its statements`
