@@ -6,7 +6,6 @@ import {
   type AnySymbol,
   type Call,
   declarationNote,
-  describeKind,
   type ProcedureSymbol,
   type ProcessSymbol,
 } from "../names/symbols.js";
@@ -25,12 +24,6 @@ function usageOf({ name, declaration }: ProcedureSymbol): string {
 export function callWithoutParentheses({ name, procedure }: Pick<Call, "name" | "procedure">): Diagnostic {
   return error("E0515", name.span, "the call of a procedure always has parentheses", {
     hint: `write \`${usageOf(procedure)}\``,
-  });
-}
-
-export function emptyParentheses(span: Span, symbol: AnySymbol): Diagnostic {
-  return error("E0131", span, `\`${symbol.name}\` is ${describeKind(symbol)}, and only a procedure takes \`()\``, {
-    hint: "leave out the parentheses",
   });
 }
 

@@ -10,18 +10,12 @@ import { type Body, declareText, joinChanges, type RepairWriter, renameTexts, re
 import { pathNote } from "./steps.js";
 import { assignmentsText, binderText, storedNames, withNewNames } from "./stored-names.js";
 
-/* `break`, `continue`, and a `for` with labels or calls. */
+/* A `for` with labels, calls or an early exit. */
 
 type For = ast.StatementNode<"for">;
 
 function headOf({ span, binders }: For): Span {
   return { start: span.start, end: (binders.at(-1)?.span ?? span).end };
-}
-
-export function exitOutsideLoop({ kind, span }: ast.Statement): Diagnostic {
-  return error("E0135", span, `\`${kind}\` needs a \`while\` or a \`for\` around it, in the same body`, {
-    hint: "to leave out the rest of a step, use `if`. An arm of a `match` ends by itself",
-  });
 }
 
 export function iterationWithoutLabel(loop: For, path: Span | undefined, control: Control): Diagnostic {

@@ -1,5 +1,5 @@
 import { suggest } from "../../base/suggest.js";
-import { emptyParentheses, procedureAsProcess } from "../errors/calls.js";
+import { procedureAsProcess } from "../errors/calls.js";
 import {
   argumentCount,
   comparedProcess,
@@ -14,6 +14,7 @@ import { quote, shortText } from "../errors/quote-expression.js";
 import { nameAcrossLabel } from "../errors/steps.js";
 import { processUse } from "../errors/suggested-uses.js";
 import type * as ast from "../syntax/ast.js";
+import { emptyParentheses } from "../syntax/errors.js";
 import { subexpressions } from "../syntax/visit.js";
 import { builtins, calleeOf } from "./builtin-names.js";
 import { callerOf, resolveLabelPath } from "./label-paths.js";
@@ -155,7 +156,7 @@ function resolveCall(r: NameResolver, context: NameContext, e: ast.ExprNode<"cal
       r.symbolOf.set(e.callee, symbol);
       r.read.add(symbol);
       checkArgumentCount(r, e, symbol);
-      if (e.arguments.length + parametersOf(symbol).length === 0) r.report(emptyParentheses(e.span, symbol));
+      if (e.arguments.length + parametersOf(symbol).length === 0) r.report(emptyParentheses(e.span, symbol.name));
       return;
     case "procedure":
       r.nestedCalls.set(e, symbol);

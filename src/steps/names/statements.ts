@@ -1,6 +1,6 @@
 import { isError } from "../../base/diagnostic.js";
 import { suggest } from "../../base/suggest.js";
-import { callWithoutParentheses, emptyParentheses, noResult, temporaryPassed } from "../errors/calls.js";
+import { callWithoutParentheses, noResult, temporaryPassed } from "../errors/calls.js";
 import { branchNamedLikeValue, crashMisplaced, crashTwice } from "../errors/crashes.js";
 import { unknownMacro } from "../errors/imports.js";
 import { assignedFromOutside, notAChannel, notAssignable, targetNotAssignable, unknownName } from "../errors/names.js";
@@ -11,6 +11,7 @@ import { argumentNotAssignable, valueParameterAssigned } from "../errors/var-par
 import { crashOf } from "../processes/labels.js";
 import { pathsOf, roundsOf } from "../processes/paths.js";
 import type * as ast from "../syntax/ast.js";
+import { emptyParentheses } from "../syntax/errors.js";
 import { unknownStatement } from "../syntax/statement-kinds.js";
 import { rootOf, statementExpressions } from "../syntax/visit.js";
 import { checkArgumentCount, resolveBinders, resolveExpression } from "./expressions.js";
@@ -240,7 +241,7 @@ function resolveMacro(r: NameResolver, context: NameContext, use: ast.StatementN
   r.symbolOf.set(use.name, symbol);
   checkArgumentCount(r, use, symbol);
   if (use.hasEmptyParentheses && symbol.declaration.parameters.length === 0)
-    r.report(emptyParentheses(use.span, symbol));
+    r.report(emptyParentheses(use.span, symbol.name));
 }
 
 /** Resolves the part of a statement that runs before the procedure does. */

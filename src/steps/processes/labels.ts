@@ -3,7 +3,7 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { callInSingleStep, missingReturn, pathWithoutLabel, procedureWithoutLabel } from "../errors/calls.js";
 import { crashWithoutGoto } from "../errors/crashes.js";
-import { exitOutsideLoop, gotoIntoLoop, iterationWithoutLabel, severalNamesWithLabels } from "../errors/loops.js";
+import { gotoIntoLoop, iterationWithoutLabel, severalNamesWithLabels } from "../errors/loops.js";
 import {
   afterJump,
   gotoOutside,
@@ -16,6 +16,7 @@ import {
 } from "../errors/steps.js";
 import type { Control } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { exitOutsideLoop } from "../syntax/errors.js";
 import { isJump } from "../syntax/statement-kinds.js";
 import { blocksOf, labelsIn, repeatedNames, statementsIn } from "../syntax/visit.js";
 import {

@@ -2,6 +2,7 @@ import { type Diagnostic, didYouMean, error } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import { formatCodePoint } from "../../base/suggest.js";
+import type { Statement } from "./ast.js";
 import { STATEMENT_KEYWORDS } from "./statement-kinds.js";
 
 /* E01xx: text and grammar. Messages use the terms of the language, not those of the parser. */
@@ -326,6 +327,17 @@ export function misspeltWord(span: Span, word: string, meant: string): Diagnosti
 
 export function statementOutside(span: Span): Diagnostic {
   return error("E0136", span, "statements are only allowed in an `action`, a `process`, a `procedure` or `init`");
+}
+
+export function exitOutsideLoop({ kind, span }: Statement): Diagnostic {
+  return error("E0135", span, `${quote(kind)} needs a \`while\` or a \`for\` around it, in the same body`, {
+    hint: "to leave out the rest of a step, use `if`. An arm of a `match` ends by itself",
+  });
+}
+
+/** `f()` for a name that the parser could not tell from an imported procedure. */
+export function emptyParentheses(span: Span, name: string): Diagnostic {
+  return error("E0131", span, `${quote(name)} has no parameters: write it without parentheses`);
 }
 
 export function declarationInside(span: Span, word: string): Diagnostic {
