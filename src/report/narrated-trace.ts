@@ -30,6 +30,8 @@ export function findLoopCounters(trace: Trace, causes: readonly { readonly text:
   });
   const slots = trace.variables.flatMap((variable, slot) => {
     if (variable.role !== "local" || named.some((end) => variable.name.endsWith(end))) return [];
+    // A trace shows the first value of a loop's name or a procedure's local, so it has to show the later ones.
+    if (variable.scope !== undefined) return [];
     const own = moves.filter(({ step }) => step.name === variable.process);
     // A process that stays at one label keeps its data in locals, such as a clock.
     if (own.every(({ step }) => step.from === step.to)) return [];

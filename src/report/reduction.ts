@@ -22,7 +22,7 @@ export function formatReductionHint({ locals, channels }: ReductionUsed): string
   return `${joinWords(names)} ${keep} never read again. Try \`--reduce\`.`;
 }
 
-/** Returns the names as their processes declare them. */
+/** Returns the names without that of the process: `t`, or `rpc.t` in a procedure. */
 function namesOf(locals: readonly string[]): string[] {
-  return [...new Set(locals.map((name) => `\`${sanitize(name.slice(name.lastIndexOf(".") + 1))}\``))];
+  return [...new Set(locals.map((name) => `\`${sanitize(name.slice(name.indexOf(".") + 1))}\``))];
 }

@@ -207,8 +207,7 @@ function formatStepRows(context: TraceContext, move: Move): Row[] {
   const messages = formatMessageRows(context, move);
   const isDescribed = Boolean(step.says || step.effects?.length || messages.length);
   const hasBindings = options.full || options.hasBindings || states === undefined || !isDescribed;
-  const calls = step.calls === undefined ? "" : `   ${formatCalls(step).join(", ")}`;
-  const { lines, rest } = formatHeading(context, move, (hasBindings ? formatChoices(step) : "") + calls);
+  const { lines, rest } = formatHeading(context, move, hasBindings ? formatChoices(step) : "");
   const [text = "", ...more] = lines;
   const isShort = Boolean(step.says) && !options.full;
   const summary = isShort ? lanes?.summarize(index) : undefined;
@@ -248,9 +247,13 @@ function formatHeading({ options: { style }, width }: TraceContext, { step, note
   const last = sentence.pop();
   const named = last === undefined ? name : `${last} — ${name}`;
   const endWith = (line: string, ...rest: string[]) => ({ lines: [...sentence, line + end], rest });
-  if (fits(named + choices + end, width)) return endWith(named + style.faint(choices));
-  if (last !== undefined && !fits(named + end, width)) return endWith(last, name + style.faint(choices));
-  return choices === "" ? endWith(named) : endWith(named, style.faint(choices.trimStart()));
+  const calls = fillLines(formatCalls(step), ", ", width - 2);
+  const details = [choices, ...calls].join("   ");
+  if (fits(named + details + end, width)) return endWith(named + style.faint(details));
+  const beforeCalls = (...texts: string[]) => fillLines([...texts, ...calls.map(style.faint)], "   ", width - 2);
+  if (last !== undefined && !fits(named + end, width))
+    return endWith(last, ...beforeCalls(name + style.faint(choices)));
+  return endWith(named, ...(choices === "" ? beforeCalls() : beforeCalls(style.faint(choices.trimStart()))));
 }
 
 interface MessageRow extends Row {

@@ -1,4 +1,5 @@
 import { present } from "../base/present.js";
+import { isInside, type Span } from "../base/source.js";
 import type { Engine, Symmetry } from "../engine/engine.js";
 import type { TraceVariable } from "../engine/result.js";
 import { callsOf } from "../typed/interpreter/calls.js";
@@ -29,8 +30,9 @@ import { symmetricIn } from "../typed/values/permute.js";
 import { executedSpans } from "./executed-spans.js";
 import { findUntakenArms } from "./findings/untaken-arms.js";
 import type { Model } from "./model.js";
-import { withTree } from "./model.js";
+import { routineAt, withTree } from "./model.js";
 import { QueryCompiler } from "./queries.js";
+import { localsOf } from "./syntax/visit.js";
 
 /** The engine of a `.steps` model. */
 export interface InterpretedEngine extends Engine<State> {
@@ -123,10 +125,22 @@ function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State
   };
 }
 
-function traceVariable({ name, role, type, scope }: Variable, model: Model): TraceVariable {
+function traceVariable({ name, role, type, scope, span }: Variable, model: Model): TraceVariable {
   const process = "process" in role ? present(model.processes[role.process]) : undefined;
   const variable = { name, role: role.kind, process: process?.name, type };
   if (scope === undefined) return variable;
-  const labels = scope.labels.map((label) => present(process?.labels[label]).name);
+  // During the call in `var c: T = f()`, neither `c` nor a later local has its first value.
+  const earlier = localsUpTo(span, model);
+  const labels = scope.labels
+    .map((label) => present(process?.labels[label]))
+    .filter(({ copyOf }) => !copyOf?.calls.some((call) => earlier.some((local) => isInside(call.span, local))))
+    .map((label) => label.name);
   return { ...variable, scope: { kind: scope.kind, labels } };
+}
+
+/** Returns the declarations of a procedure's locals up to the one with this name. Any other name has none. */
+function localsUpTo(name: Span, model: Model): readonly Span[] {
+  const routine = routineAt(name, model);
+  const locals = routine?.kind === "procedure" ? localsOf(routine).map(({ span }) => span) : [];
+  return locals.slice(0, locals.findIndex((local) => isInside(name, local)) + 1);
 }

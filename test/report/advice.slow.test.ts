@@ -134,3 +134,38 @@ it("has the hint of a value outside its range", async () => {
   const model = modelOf("spec S  var n: 0..1 = 0  action Up { n := n + 1 }");
   expect(listAdvice(await run(model), model)).toEqual([{ text: expect.stringMatching(/^Hint: .*`when/) }]);
 });
+
+describe("a deadlock at a `receive`", () => {
+  const waiting = (step: string, kind = "") =>
+    modelOf(`spec S  var x: 0..3 = 3  channel c of (0..3, bool) ${kind}
+    process P { a: send (1, true) to c  send (2, true) to c  b: ${step} }`);
+
+  it.each([
+    ["(3, _)", ""],
+    ["(== x, _)", ""],
+    ["(== x, _)", ", duplicating"],
+    ["(== x - 1, _)", ", fifo"],
+    ["(== x - 1, == (x < 0))", ""],
+    ["(== len(c) + 1, _)", ""],
+  ])("names the message that %s does not match %s", async (pattern, kind) => {
+    const { text } = await advise(waiting(`receive ${pattern} from c`, kind));
+    expect(text).toContain(`for \`receive ${pattern} from c\`. The message (1, true) in \`c\` does not match.`);
+  });
+
+  it("shows the mailbox and the expected value once", async () => {
+    const { claims } = await run(waiting("receive (== x, _) from c"));
+    const parts = [{ text: "c" }, { text: "x", value: 3 }];
+    expect(claims[0]?.waits).toMatchObject([{ reason: "no message", ways: [{ parts }] }]);
+  });
+
+  it("names only the later guard if a message matches", async () => {
+    const { text } = await advise(waiting("receive (== x - 1, _) from c  when x == 0"));
+    expect(text).toContain("waiting for `when x == 0`. Let");
+  });
+
+  it("names the guard of a timeout", async () => {
+    const { text } = await advise(waiting("either { receive (3, _) from c } or timeout { when x == 0 }"));
+    expect(text).toContain("enable the branch that `when x == 0` blocks");
+    expect(text).not.toContain("add a timeout");
+  });
+});

@@ -6,14 +6,16 @@ import { languageOf } from "../../languages.js";
 import { DONE, formatProcess, positionsIn } from "../algorithm-state.js";
 import { formatOneLine, quote } from "../explain-violation.js";
 import { joinWords } from "../phrases.js";
-import { groupBy } from "../plain-data.js";
+import { groupBy, hasForm, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
-import { formatArguments } from "../values.js";
+import { formatArguments, formatBrief } from "../values.js";
 import type { Suggestion } from "./suggestion.js";
 
 /* Tells a finished run from a stuck one. A stuck one gets no repair that would only silence the check. */
 
 const MAX_NAMED = 3;
+/** About the most characters of a message. */
+const MAX_MESSAGE = 80;
 const UNBLOCK = "Let another step make the condition true, take locks in one order, or add a branch that gives up.";
 const TIMEOUT = "Send the message that is missing, or add a timeout: `either { receive … } or timeout { … }`.";
 
@@ -44,9 +46,34 @@ export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], mode
       { text: `If it is enough that one finishes, ${write}`, repair },
     ];
   }
-  const has = (wanted: Wait["reason"]): boolean => stuck.some(({ reason }) => reason === wanted);
-  const cure = has("full") ? "Receive from the mailbox, or raise its `max`." : has("no message") ? TIMEOUT : UNBLOCK;
+  const cure = proposeCure(stuck, waits);
   return [{ text: waiting }, { text: cure + (line ? ` Only if waiting for ever is acceptable, ${write}` : "") }];
+}
+
+function proposeCure(stuck: readonly Wait[], waits: readonly Wait[]): string {
+  if (stuck.some(({ reason }) => reason === "full")) return "Receive from the mailbox, or raise its `max`.";
+  const receives = stuck.filter(({ reason }) => reason === "no message");
+  if (receives.length === 0) return UNBLOCK;
+  const [mismatch = ""] = receives.flatMap(describeMismatch);
+  const guard = waits.find((wait) => wait.reason !== "no message" && receives.some((each) => isSameStep(each, wait)));
+  if (guard === undefined) return mismatch + TIMEOUT;
+  return `${mismatch}Send the message that is missing, or enable the branch that ${quote(guard.text)} blocks.`;
+}
+
+/** True if both block branches of one member or instance. */
+function isSameStep(one: Wait, other: Wait): boolean {
+  if (one.name !== other.name || one.from !== other.from) return false;
+  return one.ways.some((way) => other.ways.some((each) => isSameDatum(each.arguments, way.arguments)));
+}
+
+/** Names the first message of each mailbox at which a `receive` waits, before a blank. */
+function describeMismatch({ ways }: Wait): readonly string[] {
+  return ways.flatMap(({ parts: [mailbox] }) => {
+    if (mailbox === undefined || !hasForm(mailbox.value, "seq")) return [];
+    const [first] = mailbox.value.seq;
+    if (first === undefined) return [];
+    return `The message ${formatBrief(first, MAX_MESSAGE)} in ${quote(mailbox.text)} does not match. `;
+  });
 }
 
 /** Says what an allowance hides, after a blank. */

@@ -1,7 +1,8 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import type { Span } from "../../base/source.js";
 import { hasArm, quoteStart, type Taken, type UntakenArm } from "../../engine/arms.js";
-import { catchFault, type Transition } from "../../engine/transition-system.js";
+import { catchFault } from "../../engine/transition-system.js";
 import { matches } from "../../typed/interpreter/semantics/binders.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
@@ -12,7 +13,7 @@ import { blocksOf, hasPart } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
 import { bindingsOf, childrenOf, isLoop } from "../../typed/values/evaluation-rules.js";
 import type { Value } from "../../typed/values/value.js";
-import { type Model, routineAt, withTree } from "../model.js";
+import { routineAt, withTree } from "../model.js";
 
 const PHRASES: Readonly<Record<WrittenArm["kind"], (text: string) => string>> = {
   if: (text) => `the branch ${quoteStart(`if ${text}`)}`,
@@ -34,14 +35,22 @@ export function findUntakenArms(program: Program, taken: Taken): readonly Untake
   const found = new Map<number, UntakenArm>();
   /** A process without crashes has no arm for a label, which it may share with one that has them. */
   const takenLabels = new Set<number>();
-  const visit = (block: Block, transition: Transition): void => {
+  const routineName = (span: Span) => routineAt(span, withTree(model))?.name.text;
+  /** Code after a call or a return runs in the steps of other bodies, so it has the name of its own body. */
+  const visit = (block: Block, outer: string, crash: string): void => {
+    let owner = outer;
     for (const statement of block) {
+      if (statement.kind === "let" && statement.event !== undefined) {
+        const { kind, call } = statement.event;
+        owner = routineName(kind === "call" ? call.declaration : call.span) ?? owner;
+      }
       for (const [at, inner] of constants.openBlocksOf(statement)) {
         const arm = "marks" in statement ? statement.marks?.[at]?.[0] : undefined;
-        if (arm === undefined || hasArm(taken.arms, arm)) visit(inner, transition);
+        const isCrash = statement.kind === "either" && statement.hasCrash && at > 0;
+        if (arm === undefined || hasArm(taken.arms, arm)) visit(inner, isCrash ? crash : owner, crash);
         else if (!found.has(arm) && !constants.isBlocked(inner)) {
           const { kind, span } = present(arms[arm]);
-          const name = ownerOf({ kind, span }, transition, withTree(model));
+          const name = kind === "label" || kind === "crash" ? (routineName(span) ?? owner) : owner;
           found.set(arm, { name, phrase: PHRASES[kind](frame.text(span)), span });
         }
       }
@@ -53,17 +62,11 @@ export function findUntakenArms(program: Program, taken: Taken): readonly Untake
     const { parameters, body } =
       stepper.kind === "action" ? present(actions[stepper.action]) : stepAt(label, present(processes[stepper.process]));
     const names = parameters.flatMap(({ patterns, set }) => patterns.map((pattern) => ({ pattern, set })));
-    constants.forEachCase(names, () => visit(body, transition));
+    const crash = stepper.kind === "process" ? `${present(processes[stepper.process]).name}.crash` : "";
+    constants.forEachCase(names, () => visit(body, transition.copyOf ?? transition.name, crash));
     if (stepper.kind === "process" && !processes[stepper.process]?.mayCrash) takenLabels.add(transition.span.start);
   }
   return [...found.values()].filter(({ span }) => !takenLabels.has(span.start));
-}
-
-/** Returns the name of the step that has an arm. If it runs in a step of another body, that of its own body. */
-function ownerOf({ kind, span }: WrittenArm, transition: Transition, model: Model): string {
-  const routine = routineAt(span, model);
-  const isOfStep = kind !== "label" && kind !== "crash" && routine === routineAt(transition.span, model);
-  return routine === undefined || isOfStep ? (transition.copyOf ?? transition.name) : routine.name.text;
 }
 
 function stepAt(label: number, { parameter: binding, set, labels }: Process): Pick<Action, "parameters" | "body"> {

@@ -9,6 +9,7 @@ import { formatFinding } from "../../../src/report/findings.js";
 import { formatItf } from "../../../src/report/formats/itf.js";
 import { toTraceJson } from "../../../src/report/formats/json.js";
 import { formatCsv } from "../../../src/report/formats/table-csv.js";
+import { formatReduction } from "../../../src/report/reduction.js";
 import { StateTables } from "../../../src/report/state-tables/state-tables.js";
 import { plain } from "../../../src/report/style.js";
 import { formatTraceLines } from "../../../src/report/trace.js";
@@ -102,7 +103,7 @@ describe("a run with nested calls, a loop and a crash", () => {
       2,"P(1): begin → take.wait with key = 1, calls rpc(1), calls take(held[1])",rpc[1].take.wait,0,
       3,"P(1): take.wait → rpc.ask, take returns",rpc[1].ask,0,
       4,P(1): rpc.ask → rpc.await,rpc[1].await,1,
-      5,"P(1): rpc.await → take.wait with key = 2, total = 1, rpc returns 1, calls rpc(2), calls take(held[2])",rpc[1].take.wait,0,
+      5,"P(1): rpc.await → take.wait with key = 2, rpc returns 1, calls rpc(2), calls take(held[2])",rpc[1].take.wait,0,
       6,"P(1): take.wait → rpc.ask, take returns",rpc[1].ask,0,
       7,P(1): rpc.ask → rpc.await,rpc[1].await,1,
       8,P(1): rpc.await → again (crash),again,,
@@ -247,4 +248,46 @@ it("shows one name for loops over two types", () => {
   const csv = formatCsv(tabulate({ title: "", trace }, ["P.j"], () => model));
   expect(csv).toContain("2,P: a → b,1,\n3,P: b → c,true,\n4,P: c → done,,");
   expect(formatTraceLines(trace, { style: plain }).join()).toContain("j := true");
+});
+
+it.each([
+  ["P", "procedure f() { for j in 1..2 { l: skip } }  process P { a: f()  if 7 == k { k := 1 } }"],
+  ["P", "def M(n) { if n == 7 { skip } }  procedure f() { l: skip }  process P { a: f()  M(k) }"],
+  ["P.crash", "process P { a: skip  b: skip  on crash { if x == 7 { k := 1 }  goto a } }"],
+  ["P.crash", "def M { if x == 7 { skip } }  process P { a: skip  on crash { M  goto a } }"],
+])("attributes an untaken branch to %s in %s", async (name, text) => {
+  const model = modelOf(HEAD + text.replace("process P {", "process P { var k: int = 0 "));
+  const { notes = [] } = await check(model, { engine: "reference" });
+  expect(notes.filter(({ kind }) => kind === "branch never taken")).toMatchObject([{ name }]);
+});
+
+it("shows each value of a loop's name beside sentences", () => {
+  const { trace } = walk(`process P { a: for j in 1..2 { b says "works": skip } }`, [0, 0, 0]);
+  expect(formatTraceLines(trace, { style: plain }).join()).toMatch(/j := 1.*P.j: 1 → 2/);
+});
+
+it("shows a local only after the calls before its first value", () => {
+  const { steps } = walk(
+    `procedure g(): int { l: return 2 }
+    procedure f() { var a: int = 5  var b: int = g()  var c: int = b + 1  m: x := a + c }
+    process P { s: f() }`,
+    [0, 0],
+  );
+  expect(steps.map(({ changes }) => changes)).toEqual([
+    ["calls f()", "calls g()", "P.f.a = 5"],
+    ["g returns 2", "P.f.b = 2", "P.f.c = 3"],
+  ]);
+});
+
+it.each(["", `says "${"word ".repeat(17)}"`])("wraps many calls and returns %s", (says) => {
+  const callers = [1, 2, 3, 4, 5, 6, 7].map((n) => `procedure withLongName${n}() { withLongName${n - 1}() }`);
+  const last = `procedure withLongName0() { l ${says}: skip }`;
+  const { trace } = walk(`${last} ${callers.join(" ")} process P { a: withLongName7()  withLongName7() }`, [0, 0]);
+  const lines = formatTraceLines(trace, { style: plain });
+  expect(lines.filter(({ length }) => length > 100)).toEqual([]);
+  expect(lines.join().match(/calls|returns/g)).toHaveLength(24);
+});
+
+it("names a reset local with its procedure", () => {
+  expect(formatReduction({ locals: ["P.c", "P.f.c", "Q.f.c"] })).toContain("old values of `c` and `f.c` count");
 });

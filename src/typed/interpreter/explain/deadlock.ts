@@ -138,7 +138,8 @@ function describePoint(point: BlockingPoint, frame: Frame): PointDescription {
     case "receive": {
       const { channel, key, messages } = mailboxOf(point, frame);
       const name = key === undefined ? channel.name : `${channel.name}[${keyText(toDatum(key))}]`;
-      const parts = [{ text: name, value: toDatum(messages) }];
+      const compared = point.kind === "receive" ? comparedParts(point.mismatches, frame) : [];
+      const parts = [{ text: name, value: toDatum(messages) }, ...compared];
       return { reason: point.kind === "send" ? "full" : "no message", span, text, parts };
     }
     case "pick":
@@ -155,6 +156,14 @@ function describePoint(point: BlockingPoint, frame: Frame): PointDescription {
       return { reason: "empty", span, text, parts };
     }
   }
+}
+
+/** Returns the values that a pattern expects. */
+function comparedParts(comparisons: readonly Expr[], frame: Frame): readonly Part[] {
+  const expected = comparisons.flatMap((each) => (each.kind === "equal" ? each.right : []));
+  const parts = new InformativeParts();
+  parts.addWithin(expected, frame);
+  return parts.list;
 }
 
 /** Finds the first binder without elements, after the first choices for those before it. */

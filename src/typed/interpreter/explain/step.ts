@@ -104,7 +104,7 @@ function withEffects(step: TraceStep, frame: Frame, running: RunningProcess | un
 
 export function bindingsIn(trail: readonly StepEvent[]): TraceStep["bindings"] {
   return trail.flatMap((event) =>
-    event.kind === "name" ? [{ name: event.binding.name, value: toDatum(event.value) }] : [],
+    event.kind === "name" && !event.isTemporary ? [{ name: event.binding.name, value: toDatum(event.value) }] : [],
   );
 }
 

@@ -1,7 +1,7 @@
 import type { Span } from "../../../base/source.js";
 import type { Draws } from "../../../engine/draws.js";
 import { EvaluationFault, type Fault } from "../../../engine/transition-system.js";
-import type { Binder, Initialisation, Process, StatementNode } from "../../ir/ir.js";
+import type { Binder, Expr, Initialisation, Process, StatementNode } from "../../ir/ir.js";
 import type { Value } from "../../values/value.js";
 import type { Frame } from "./frame.js";
 
@@ -29,7 +29,9 @@ export interface RunningProcess {
 
 /** The point at which a branch is blocked: a false guard, a mailbox, or a set without elements. */
 export type BlockingPoint =
-  | StatementNode<"when" | "receive" | "send" | "pick">
+  | StatementNode<"when" | "send" | "pick">
+  /** `mismatches`: the parts `== e` of its pattern that have rejected a message. */
+  | (StatementNode<"receive"> & { readonly mismatches: readonly Expr[] })
   | { readonly kind: "parameters"; readonly binders: readonly Binder[]; readonly span: Span }
   | { readonly kind: "first value"; readonly initialisation: Initialisation; readonly span: Span };
 

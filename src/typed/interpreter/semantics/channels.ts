@@ -1,6 +1,7 @@
 import { List } from "immutable";
 import { present } from "../../../base/present.js";
-import type { Channel, StatementNode } from "../../ir/ir.js";
+import { catchFault } from "../../../engine/transition-system.js";
+import type { Channel, Expr, StatementNode } from "../../ir/ir.js";
 import { valuesOf } from "../../values/domain.js";
 import {
   asSequence,
@@ -16,7 +17,7 @@ import {
 import { matches, recordNames } from "./binders.js";
 import { type Alternative, type BranchVisitor, type Progress, reportBlocked } from "./branches.js";
 import { noSuchKey } from "./errors.js";
-import { evaluate } from "./expressions.js";
+import { evaluate, holds } from "./expressions.js";
 import type { Frame } from "./frame.js";
 
 /*
@@ -44,9 +45,14 @@ export function send(statement: StatementNode<"send">, frame: Frame): Frame | un
   return after.record({ kind: "send", channel: statement.channel, key, message });
 }
 
-/** Continues once for each message that can be received. A duplicating channel then continues with it still there. */
+/**
+ * Continues once for each message that can be received. A duplicating channel then continues with it still there.
+ *
+ * @param comparisons guards at the start of the continuation. If one is false, the message counts as not matching.
+ */
 export function* receive(
   statement: StatementNode<"receive">,
+  comparisons: readonly Expr[],
   frame: Frame,
   visitor: BranchVisitor,
   continuation: (frame: Frame) => Progress,
@@ -54,9 +60,17 @@ export function* receive(
   const continueIn = (next: Frame): Alternative => ({ frame: next, run: () => continuation(next) });
   const mailbox = mailboxOf(statement, frame);
   const { channel, key, messages } = mailbox;
+  const findMismatch = () => comparisons.find((condition) => !holds(condition, frame));
+  const mismatches: Expr[] = [];
   let hasMatch = false;
   for (const { message, at } of distinctMessages(channel.fifo ? messages.take(1) : messages)) {
     if (!matches(statement.pattern, message, frame)) continue;
+    // The continuation reports an error in a comparison.
+    const mismatch = catchFault(findMismatch, () => undefined);
+    if (mismatch !== undefined) {
+      mismatches.push(mismatch);
+      continue;
+    }
     hasMatch = true;
     const received = recordNames(
       [statement.pattern],
@@ -65,7 +79,7 @@ export function* receive(
     yield continueIn(replaceMessages(mailbox, messages.delete(at), received));
     if (channel.duplicating) yield continueIn(received);
   }
-  if (!hasMatch) yield { frame, run: () => reportBlocked(statement, frame, visitor) };
+  if (!hasMatch) yield { frame, run: () => reportBlocked({ ...statement, mismatches }, frame, visitor) };
 }
 
 /**

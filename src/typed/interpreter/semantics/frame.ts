@@ -14,7 +14,7 @@ import type { Activation } from "./recursion.js";
 export type StepEvent =
   | { readonly kind: "argument"; readonly value: Value }
   | { readonly kind: "branch" | "crash"; readonly branch: NamedBranch }
-  | { readonly kind: "name"; readonly binding: Binding; readonly value: Value }
+  | { readonly kind: "name"; readonly binding: Binding; readonly value: Value; readonly isTemporary?: true }
   /** A call or an iteration begins or ends, and so replaces the value of a named variable. */
   | { readonly kind: "scope"; readonly slot: number; readonly old: Value }
   | (CallEvent & { readonly values: readonly Value[]; readonly result: Value | undefined })

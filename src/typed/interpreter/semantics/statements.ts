@@ -1,5 +1,6 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
+import { isInside } from "../../../base/source.js";
 import { componentsOf, type Type } from "../../../engine/types.js";
 import type { Access, Block, Statement, StatementNode, Variable } from "../../ir/ir.js";
 import { blocksOf } from "../../ir/visit.js";
@@ -67,13 +68,26 @@ export function runBlock(
         return runPick(statement, frame, visitor, after);
       case "for":
         return runFor(statement, frame, visitor, after);
-      case "receive":
-        return receive(statement, frame, visitor, after);
+      case "receive": {
+        const isExplained = visitor.blocked !== undefined && frame.trail !== undefined;
+        return receive(statement, isExplained ? comparisonsOf(block, at) : [], frame, visitor, after);
+      }
       case "goto":
         return visitor.end(goTo(statement.label, frame, visitor));
     }
   }
   return continuation(frame);
+}
+
+/** Returns the conditions for the parts `== e` of a `receive`. They follow it as guards. */
+function comparisonsOf(block: Block, at: number): readonly Expr[] {
+  const { span } = present(block[at]);
+  const conditions: Expr[] = [];
+  for (const next of block.slice(at + 1)) {
+    if (next.kind !== "when" || !isInside(next.span, span)) break;
+    conditions.push(next.condition);
+  }
+  return conditions;
 }
 
 function recordCall({ event, pattern }: StatementNode<"let">, frame: Frame): Frame {
@@ -122,7 +136,8 @@ function assign({ slot, path, value: expr, implicit, shownAs }: StatementNode<"a
   const place = { slot, key, path: parts, value };
   accesses.addAssignment({ kind: "write", ...place, old: replaced, implicit, expr, reads, lastRead });
   const after = frame.assign(slot, assigned);
-  if (shownAs !== undefined) return after.record({ kind: "name", binding: shownAs, value: replaced });
+  if (shownAs !== undefined)
+    return after.record({ kind: "name", binding: shownAs, value: replaced, isTemporary: true });
   if (implicit === undefined || variable.scope?.kind !== "named") return after;
   return after.record({ kind: "scope", slot, old: frame.value(slot) });
 }
