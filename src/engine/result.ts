@@ -320,6 +320,8 @@ export interface Loop {
   readonly fairness: readonly LoopFairness[];
   /** Named branches of steps with fairness that the loop could take, and never does. */
   readonly avoidedBranches?: readonly AvoidedBranch[] | undefined;
+  /** In a spec with fairness: the actions and processes without any that stay enabled in the loop, and take no step. */
+  readonly idleWithoutFairness?: readonly string[] | undefined;
 }
 
 export interface AvoidedBranch {

@@ -32,6 +32,8 @@ export interface TemporalSemantics<S> {
   conditionIn(state: S, condition: number, next: S): Truth;
   /** `loop`: the states of a cycle, in order. Missing if the language has no named branches. */
   avoidedBranches?(loop: readonly S[]): readonly AvoidedBranch[];
+  /** See `Loop.idleWithoutFairness`. */
+  idleWithoutFairness?(loop: readonly S[]): readonly string[];
   stepInvariant(claim: number, before: S, after: S): Truth;
   /** Evaluates an invariant or the predicate of an `always possible` in a state. */
   holdsIn(claim: number, state: S): Truth;

@@ -45,10 +45,19 @@ export function formatFairnessLines(trace: Trace, style: Style): string[] {
         `so fairness does not force ${isSingular ? "it" : "them"}`,
     ),
     ...formatInterruptedLines(fairness),
+    ...describeIdle(trace.loop),
     ...adviseOnBranches(trace.loop),
     ...adviseOnProcesses(trace, trace.loop),
   ];
   return lines.map((line, at) => `${at === 0 ? title : "     "} ${line}`);
+}
+
+function describeIdle({ idleWithoutFairness = [] }: Loop): string[] {
+  const names = shortenNames(idleWithoutFairness.map(sanitize), []);
+  if (names.length === 0) return [];
+  return [
+    `${joinWords(names)} ${names.length === 1 ? "stays enabled, but has" : "stay enabled, but have"} no fairness`,
+  ];
 }
 
 function processesOf({ variables }: Trace): readonly AlgorithmProcess[] {

@@ -169,3 +169,15 @@ describe("a deadlock at a `receive`", () => {
     expect(text).not.toContain("add a timeout");
   });
 });
+
+it.each(["when x", "while not x { Tick }"])("names an enabled process without fairness beside `%s`", async (wait) => {
+  const model = modelOf(`spec S  var x: bool = false  var y: bool = false
+    def Tick { y := not y }
+    fair process W { a: ${wait} }
+    process Reaper { r: x := true  s: skip }
+    action Later { when x  Tick }
+    action Stutter { skip }
+    property L: eventually W at done`);
+  const options = { style: plain, source: model.source, ...selectionOf(model, undefined) };
+  expect(formatCheck(await run(model), options)).toContain("  Reaper stays enabled, but has no fairness\n");
+});

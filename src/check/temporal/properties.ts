@@ -191,11 +191,14 @@ export function* lassoTrace<S>(
   const back = lasso.steps.at(-1) ?? -1;
   const cycle = path.slice(lasso.start).map(({ state }) => state);
   const avoidedBranches = back < 0 ? [] : (engine.temporal().avoidedBranches?.(cycle) ?? []);
+  const groups = fairnessOfLoop(lasso, fairness, graph);
+  const idleWithoutFairness = groups.length === 0 ? [] : (engine.temporal().idleWithoutFairness?.(cycle) ?? []);
   const loop: Loop = {
     start: lasso.start,
     back: back < 0 ? undefined : engine.describeStep(graph.state(last), graph.branchOf(last, back)),
-    fairness: fairnessOfLoop(lasso, fairness, graph),
+    fairness: groups,
     ...(avoidedBranches.length > 0 && { avoidedBranches }),
+    ...(idleWithoutFairness.length > 0 && { idleWithoutFairness }),
   };
   return { ...traceOf(engine, path), loop };
 }

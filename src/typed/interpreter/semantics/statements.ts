@@ -2,7 +2,7 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { isInside } from "../../../base/source.js";
 import { componentsOf, type Type } from "../../../engine/types.js";
-import type { Access, Block, Statement, StatementNode, Variable } from "../../ir/ir.js";
+import type { Access, Block, Expr, Statement, StatementNode, Variable } from "../../ir/ir.js";
 import { blocksOf } from "../../ir/visit.js";
 import { statementsIn } from "../../program/program.js";
 import { unwrapped } from "../../values/bounded-types.js";

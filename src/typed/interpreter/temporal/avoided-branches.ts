@@ -53,6 +53,35 @@ export function findAvoidedBranches(
     });
 }
 
+/** See `Loop.idleWithoutFairness`. Finds none if that takes too much work. */
+export function findIdleWithoutFairness(
+  loop: readonly State[],
+  program: Program,
+  mayBeFair: readonly boolean[],
+): readonly string[] {
+  const unfair = transitionSources(program.model).flatMap(({ stepper }, at) =>
+    mayBeFair[at] || stepper.kind === "lose" ? [] : stepper,
+  );
+  const isIdleIn = (stepper: Stepper, state: State, at: number): boolean => {
+    let isIdle = false;
+    eachBranch({ ...program.model, steppers: [stepper] }, new Frame(program, state.values), {
+      omitsCrashes: true,
+      fault: () => true,
+      end: (after) => {
+        const next = new State(after.values, state);
+        if (next.equals(state)) return true;
+        isIdle = !next.equals(present(loop[(at + 1) % loop.length]));
+        return isIdle;
+      },
+    });
+    return isIdle;
+  };
+  const idle = withinWork(PART_WORK, () =>
+    [...new Set(unfair)].filter((stepper) => loop.every((state, at) => isIdleIn(stepper, state, at))),
+  );
+  return (idle ?? []).map((stepper) => headOf(stepper, program.model).name);
+}
+
 function hasNamedBranches({ actions, processes }: Model): boolean {
   const steps = [...actions, ...processes.flatMap(({ labels }) => labels)];
   return steps

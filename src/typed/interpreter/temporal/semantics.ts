@@ -12,7 +12,7 @@ import { holds } from "../semantics/expressions.js";
 import { Frame, State } from "../semantics/frame.js";
 import type { Interpreter } from "../semantics/interpreter.js";
 import { eachBranch, type TransitionSource, transitionSources } from "../semantics/successors.js";
-import { findAvoidedBranches } from "./avoided-branches.js";
+import { findAvoidedBranches, findIdleWithoutFairness } from "./avoided-branches.js";
 import { Actors, NO_ACTOR } from "./fairness.js";
 import { finestPropertyOf, propertyOf } from "./property-to-ltl.js";
 import { type EngineOfProgram, type InterpretedMapping, refinementOf } from "./refinement.js";
@@ -77,6 +77,10 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
 
   avoidedBranches(loop: readonly State[]): readonly AvoidedBranch[] {
     return findAvoidedBranches(loop, this.#system.program, this.#mayBeFair);
+  }
+
+  idleWithoutFairness(loop: readonly State[]): readonly string[] {
+    return findIdleWithoutFairness(loop, this.#system.program, this.#mayBeFair);
   }
 
   stepInvariant(claim: number, before: State, after: State): Truth {
