@@ -43,7 +43,7 @@ export class RepairWriter {
     return takeName(camelCase(first, second), this.#taken);
   }
 
-  /** Returns a label for the start of a body, or for the step after a call. It fits the formatter's column of labels. */
+  /** Returns a label for the start of a body, or for the step after a call. It fits the column of labels. */
   newLabel(body: Body, callee?: string): string {
     const own = labelsIn(body.body).map(({ name }) => name.text);
     const taken = cached(this.#takenIn, body, () => new Set([...this.#nonLabels, ...own]));

@@ -36,6 +36,10 @@ export function isDeclarationStart(first: Token, second: Token | undefined): boo
   return SECOND_WORDS.get(first.text)?.includes(second.text) ?? false;
 }
 
+function isProcedureHead(name: Token | undefined, endOfLine: number): boolean {
+  return name !== undefined && name.span.end <= endOfLine && !isReserved(name.text);
+}
+
 /** Splits a text into pieces of one or more declarations. The first piece includes the line `spec`. */
 export function splitDeclarations(text: string, tokens: readonly Token[]): readonly Span[] {
   const starts = [0];
@@ -51,7 +55,9 @@ export function splitDeclarations(text: string, tokens: readonly Token[]): reado
       const isInFirstColumn = lineStart(text, token.span.start) === token.span.start;
       const mayBeGlobal = token.text !== "var" || !isInProcess || isInFirstColumn;
       const isTopLevel = (depth === 0 && mayBeGlobal) || (isInFirstColumn && (token.text !== "var" || isClosed));
-      if (index > 0 && isTopLevel && isDeclarationStart(token, tokens[index + 1])) {
+      // A variable can have this name.
+      const isValue = token.text === "procedure" && !isProcedureHead(tokens[index + 1], endOfLine);
+      if (index > 0 && isTopLevel && !isValue && isDeclarationStart(token, tokens[index + 1])) {
         starts.push(token.span.start);
         depth = 0;
       }
