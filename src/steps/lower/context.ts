@@ -6,7 +6,14 @@ import { type BOUND_MEMBERS, hasSymbolicBound } from "../../typed/ir/symbolic-bo
 import { tooManyCopies } from "../errors/calls.js";
 import { constantCycle } from "../errors/constants.js";
 import { tooManyExpansions } from "../errors/names.js";
-import type { AnySymbol, BindingSymbol, DefinitionSymbol, ProcessSymbol, ResolvedSpec } from "../names/symbols.js";
+import type {
+  AnySymbol,
+  BindingSymbol,
+  Call,
+  DefinitionSymbol,
+  ProcessSymbol,
+  ResolvedSpec,
+} from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { variantsIn } from "../syntax/visit.js";
 import type { Type, TypedSpec, TypeVariable } from "../typing/typed-spec.js";
@@ -230,6 +237,11 @@ export class Context {
     return this.concrete(lookUp(symbol, this.typed.bindingType));
   }
 
+  /** The sentences in a macro or a procedure may have type variables of their own. */
+  substitutionWithDisplay(use: Call["use"]): Instance["substitution"] {
+    return new Map([...this.inDisplay(() => this.substitution(use)), ...this.substitution(use)]);
+  }
+
   /** Runs `lower` inside one use of a generic definition. */
   inInstance<T>(substitution: ReadonlyMap<TypeVariable, ir.Type>, lower: () => T): T {
     const isShared = substitution.size === 0 && !this.hasDisplayTypes;
@@ -250,7 +262,7 @@ export class Context {
   inMacro<T>(use: ast.StatementNode<"macro">, lower: () => T): T {
     this.#expansions += 1;
     if (this.#expansions > limits.expansions.value) throw new ConstantError(tooManyExpansions(use.name));
-    return this.#within({ substitution: this.substitution(use), bindings: new Map() }, lower);
+    return this.#within({ substitution: this.substitutionWithDisplay(use), bindings: new Map() }, lower);
   }
 
   inCopy<T>(copy: Copy, lower: () => T, instance = copy.instance ?? this.#root): T {

@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import { characterAt, type Span } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
-import { blocksOf } from "../../typed/ir/visit.js";
+import { blocksOf, withParts } from "../../typed/ir/visit.js";
 import type { Call } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { lowerReturn } from "./calls/calls.js";
@@ -78,4 +78,21 @@ export function isEndOfStep(block: ir.Block, context: Context): boolean {
   if (last === undefined || last.kind === "goto") return last !== undefined;
   const forks = context.copy?.layout.dropsDeadCode ? ["if", "either", "match", "pick"] : ["if", "either"];
   return forks.includes(last.kind) && blocksOf(last).every((branch) => isEndOfStep(branch, context));
+}
+
+/** Replaces the code that no branch reaches by `goto done`. It may use names that an earlier step has bound. */
+export function withoutDeadCode(block: ir.Block, done: number): ir.Block {
+  const end = block.findIndex(isNeverPassed);
+  const dead = end < 0 ? undefined : block[end + 1];
+  const isKept = dead === undefined || dead.kind === "goto";
+  const kept: ir.Block = isKept ? block : [...block.slice(0, end + 1), { kind: "goto", span: dead.span, label: done }];
+  const prune = (inner: ir.Block): ir.Block => withoutDeadCode(inner, done);
+  return kept.map((statement) => withParts(statement, (expr) => expr, prune));
+}
+
+function isNeverPassed(statement: ir.Statement): boolean {
+  if (statement.kind === "goto") return true;
+  const isEndless = statement.kind === "if" && statement.condition.kind === "literal" && statement.condition.value;
+  const branches = isEndless ? [statement.then] : blocksOf(statement);
+  return statement.kind !== "for" && branches.length > 0 && branches.every((branch) => branch.some(isNeverPassed));
 }

@@ -7,7 +7,7 @@ import { blankCells } from "./calls/cells.js";
 import { type CopiedLabel, stackOf } from "./calls/copies.js";
 import { cellsOnStack } from "./calls/frames.js";
 import { type Context, lookUp } from "./context.js";
-import { lowerFrom } from "./continuations.js";
+import { lowerFrom, withoutDeadCode } from "./continuations.js";
 import { lowerValue } from "./expressions.js";
 import { lowerNamedBranch, lowerNarration } from "./narration.js";
 import { startOfStep } from "./places.js";
@@ -42,7 +42,8 @@ function lowerLabel(label: CopiedLabel, context: Context): ir.Label {
   const { name, statement, copy, position } = label;
   const written = `${copy.routine.name}.${statement.name.text}`;
   const step = lowerFrom({ ...position, index: position.index + 1 }, startOfStep(written), context);
-  const body = withCrash(step, label, context);
+  const { dropsDeadCode, labels } = copy.layout;
+  const body = withCrash(dropsDeadCode ? step : withoutDeadCode(step, labels.length), label, context);
   const narration = lowerNarration(copy.routine.declaration.name, statement.name, statement.says, context);
   const calls = stackOf(copy)
     .slice(1)

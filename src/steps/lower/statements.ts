@@ -96,7 +96,7 @@ function lowerStatement(
       return { kind: "when", span, condition: lowerValue(statement.condition, context) };
     case "assert": {
       const condition = lowerValue(statement.condition, context);
-      return { kind: "assert", span, condition, says: lowerTemplate(statement.says, context) };
+      return { kind: "assert", span, condition, says: context.inDisplay(() => lowerTemplate(statement.says, context)) };
     }
     case "let":
       return { kind: "let", span, ...lowerLet(statement, context) };

@@ -70,9 +70,12 @@ export class SymbolicConstants {
   /** Records that the spec compiles only if `low <= high`. */
   require(low: ir.Bound, high: ir.Bound, span: Span, { evaluator }: Context): void {
     if (evaluator === undefined || (typeof low === "number" && typeof high === "number")) return;
+    if (!this.isRequired(low, high)) this.conditions.push({ low, high, span, source: evaluator.source });
+  }
+
+  isRequired(low: ir.Bound, high: ir.Bound): boolean {
     const key = JSON.stringify([low, high]);
-    if (this.conditions.some((each) => JSON.stringify([each.low, each.high]) === key)) return;
-    this.conditions.push({ low, high, span, source: evaluator.source });
+    return this.conditions.some((each) => JSON.stringify([each.low, each.high]) === key);
   }
 
   /**

@@ -2,7 +2,7 @@ import { type Diagnostic, isError } from "../../base/diagnostic.js";
 import { isInside } from "../../base/source.js";
 import type * as ast from "../syntax/ast.js";
 import { sentencesOf } from "../syntax/narration.js";
-import { declarationExpressions, statementsIn, templateExpressions } from "../syntax/visit.js";
+import { declarationExpressions, declarationStatements, templateExpressions } from "../syntax/visit.js";
 import { reachedFrom } from "./reached.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
 import { BOOL, Unifier } from "./unify.js";
@@ -21,13 +21,14 @@ export function displayedIn(d: ast.Declaration): readonly ast.Expr[] {
     case "model":
       return declarationExpressions({ ...d, constants: [] });
     case "action":
-      return [d.says, ...statementsIn(d.body).flatMap(sentencesOf)].flatMap(templateExpressions);
-    case "process":
-    case "procedure":
-      return statementsIn(d.body).flatMap(sentencesOf).flatMap(templateExpressions);
+      return [d.says, ...sentencesIn(d)].flatMap(templateExpressions);
     default:
-      return [];
+      return sentencesIn(d).flatMap(templateExpressions);
   }
+}
+
+function sentencesIn(d: ast.Declaration): readonly ast.Template[] {
+  return declarationStatements(d).flatMap((s) => (s.kind === "assert" ? (s.says ?? []) : sentencesOf(s)));
 }
 
 /** Returns `TypedSpec.withoutDisplay`. `bare` and its diagnostics are inferred without displayed expressions. */

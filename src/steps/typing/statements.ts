@@ -56,7 +56,7 @@ function inferStatement(t: Inference, s: ast.Statement, result: Result | undefin
     case "when":
     case "assert":
       check(t, s.condition, BOOL, `\`${s.kind}\` needs a bool`);
-      if (s.kind === "assert" && s.says !== undefined) inferHoles(t, s.says);
+      if (s.kind === "assert" && s.says !== undefined) inferTemplate(t, s.says);
       return;
     case "let":
       inferPattern(t, s.pattern, infer(t, s.value));
@@ -144,11 +144,8 @@ function inferMailbox(t: Inference, e: ast.Expr): Type {
 }
 
 export function inferTemplate(t: Inference, says: ast.Template): void {
-  if (t.hasDisplay) inferHoles(t, says);
-}
-
-function inferHoles(t: Inference, says: ast.Template): void {
+  if (!t.hasDisplay) return;
   for (const part of says.parts) if (typeof part !== "string") infer(t, part);
   if (says.condition !== undefined) check(t, says.condition, BOOL, "the condition of a sentence must be a bool");
-  if (says.otherwise !== undefined) inferHoles(t, says.otherwise);
+  if (says.otherwise !== undefined) inferTemplate(t, says.otherwise);
 }

@@ -168,9 +168,11 @@ ${process("outer(v, 2)  outer(w, 3)  end: assert v[2] == 5 and w[3] == 5")}`));
 });
 
 describe("a `for` with labels stores its element", () => {
-  it.each(["{same(7)}", "{5000000000}"])("so one outside the type of %s is an error", (set) =>
-    expectRun(`def same(v: 0..2) = v\n${process(`for j in ${set} { a: skip }`)}`, ["range"]),
-  );
+  it("so one that no int variable holds is an error", () =>
+    expectRun(process("for j in {5000000000} { a: skip }"), ["range"]));
+
+  it("whatever bounds a definition declares for it", () =>
+    expectRun(`def same(v: 0..2) = v\n${process("for j in {same(7)} { a: assert j == 7 }")}`));
 
   it.each([
     ["var m", "domain(m.table)"],

@@ -123,7 +123,7 @@ function addCallee(caller: NonNullable<Copy["caller"]>, context: Context): Copy 
   if (copy.path.length >= limits.callDepth.value) throw new ConstantError(callsTooDeep(span));
   context.copiedLabels += Math.max(1, call.procedure.labels.length);
   if (context.copiedLabels > limits.copiedLabels.value) throw new ConstantError(tooManyCopies(span, "copiedLabels"));
-  const substitution = context.inCopy(copy, () => context.substitution(call.use));
+  const substitution = context.inCopy(copy, () => context.substitutionWithDisplay(call.use));
   const { parameter } = layout.process;
   const instance = { substitution, bindings: new Map(parameter && [[parameter, context.binding(parameter)]]) };
   const path = [...copy.path, nameOfCall(call, copy.routine)];

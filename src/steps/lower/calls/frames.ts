@@ -8,14 +8,14 @@ import { StateUses } from "../../names/state-uses.js";
 import { type AnySymbol, type Call, isAssignable, varArgumentsOf } from "../../names/symbols.js";
 import { hasSteps } from "../../processes/paths.js";
 import type * as ast from "../../syntax/ast.js";
-import { allExpressions, localsOf, namesIn, rangeIn, rootOf, statementsIn } from "../../syntax/visit.js";
-import { fieldIndex, fieldType } from "../access.js";
+import { allExpressions, localsOf, namesIn, rootOf, statementsIn } from "../../syntax/visit.js";
 import { ConstantError } from "../bounds.js";
 import { asKind, type Context, INT, lookUp } from "../context.js";
 import { withAnyBounds, withoutMax } from "../range-checks.js";
 import { nonOptional } from "../targets.js";
 import { type Cell, type CellRequest, cellFor } from "./cells.js";
 import { type Copy, type Layout, type Position, statementsAround } from "./copies.js";
+import { declaredTypeOf, mayExceedType, withNonEmptyRanges } from "./inferred-types.js";
 
 /*
  * Decides what calls and loops store. All copies of a procedure in a process share their cells, since there is no
@@ -82,39 +82,11 @@ function allocateCall({ use, procedure }: Call, copy: Copy, context: Context): v
   }
 }
 
-/** Returns the argument for a name, if that is a parameter whose bounds no call checks. */
-function uncheckedArgument(name: ast.Expr, { caller }: Copy, context: Context): ast.Expr | undefined {
-  const symbol = context.typed.resolved.symbolOf.get(name);
-  if (caller === undefined || symbol?.kind !== "binding") return undefined;
-  const { use, procedure } = caller.call;
-  const isUnchecked = (each: ast.Parameter) => each === symbol.node && (each.isVariable || each.type === undefined);
-  return use.arguments[procedure.declaration.parameters.findIndex(isUnchecked)];
-}
-
-/** Follows parameters to their arguments. Inference may give a parameter the bounds of another call. */
-function declaredTypeOf(e: ast.Expr, copy: Copy, context: Context): ir.Type {
-  const argument = uncheckedArgument(e, copy, context);
-  if (argument !== undefined) return declaredTypeOf(argument, present(copy.caller).copy, context);
-  const root = rootOf(e);
-  if ((e.kind === "index" || e.kind === "field") && root && uncheckedArgument(root, copy, context)) {
-    const outer = nonOptional(declaredTypeOf(e.target, copy, context));
-    if (e.kind === "field" && outer.kind === "record") return fieldType(outer, fieldIndex(outer, e.name.text));
-    if (outer.kind === "function") return outer.value;
-    if (e.kind === "index" && outer.kind === "seq" && rangeIn(e.keys) === undefined) return outer.of;
-  }
-  return context.inCopy(copy, () => context.typeOf(e));
-}
-
-/** True if the expression uses a parameter whose argument has other bounds than inference assumed. */
-function mayExceedType(e: ast.Expr, copy: Copy, context: Context): boolean {
-  const parameters = allExpressions([e]).filter((part) => uncheckedArgument(part, copy, context));
-  return parameters.some((name) => declaredTypeOf(name, copy, context) !== context.typeOf(name));
-}
-
 function allocateLoop(loop: For, copy: Copy, context: Context): void {
   const { patterns, set } = present(loop.binders[0]);
   const names = patterns.flatMap(namesIn).filter((name) => context.symbol(name).kind === "binding");
-  const widen = (type: ir.Type) => (mayExceedType(set, copy, context) ? withAnyBounds(type) : type);
+  const isLoose = mayExceedType(set, copy, context);
+  const widen = (type: ir.Type) => (isLoose ? withAnyBounds(type) : withNonEmptyRanges(type, context));
   for (const name of names)
     allocate(name, loop, { name: name.text, type: widen(typeOfName(name, context)), kind: "named" }, copy, context);
   if (countedRange(loop, copy, context) !== undefined || hasStableSet(loop, copy, context)) return;

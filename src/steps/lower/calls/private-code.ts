@@ -101,7 +101,7 @@ function offencesOf(statement: ir.Statement, privacy: Privacy, model: ir.Model):
   };
   const facts = new Map(parameter && [[parameter.number, true]]);
   const head = withParts(
-    statement,
+    kind === "assert" ? { ...statement, says: undefined } : statement,
     (expr) => expr,
     () => [],
   );
