@@ -88,7 +88,10 @@ export async function runOurTlc(root, cwd, { module, config, workers, seconds, m
 
 /** Deadlock is not checked, because TLA+ has no `done when`. */
 function configuration({ constants, invariant, constraint }, property) {
-  const values = Object.entries(constants).map(([name, value]) => ["CONSTANT", `${name} = ${value}`]);
+  const values = Object.entries(constants).map(([name, value]) => [
+    "CONSTANT",
+    `${name} = ${String(value).toUpperCase()}`,
+  ]);
   const names = { SPECIFICATION: "Spec", INVARIANT: invariant, CONSTRAINT: constraint, PROPERTY: property };
   const lines = [...values, ...Object.entries(names), ["CHECK_DEADLOCK", "FALSE"]].filter(
     ([, value]) => value !== undefined,

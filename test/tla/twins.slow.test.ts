@@ -9,7 +9,7 @@ import { compileTla } from "../../src/tla/index.js";
 const root = new URL("../../", import.meta.url);
 const read = (path: string | URL): string => readFileSync(new URL(path, root), "utf8");
 
-type Twin = readonly [spec: string, constants: Record<string, number>, claims: readonly string[]];
+type Twin = readonly [spec: string, constants: Record<string, number | boolean>, claims: readonly string[]];
 
 const twins: readonly Twin[] = [
   ["specs/bakery_clocks.steps", { N: 2, Top: 2 }, ["MutualExclusion", "BakeryDistributed"]],
@@ -24,6 +24,7 @@ const twins: readonly Twin[] = [
   ["bench/models/narrow.steps", { Depth: 200 }, ["Bounded"]],
   ["bench/models/paxos.steps", { Ballots: 2, Values: 2 }, ["Agreement"]],
   ["specs/conformance/request.steps", { N: 2, MaxClock: 5 }, ["Mutex"]],
+  ["test/steps/procedures/pairs/saga.steps", { Orders: 1, MaxTries: 1, Tombstones: true }, ["NoChargeIfCancelled"]],
   ["specs/teaching.steps", { N: 3 }, ["Kept"]],
   ["bench/models/ticket.steps", { N: 3 }, ["Exclusive", "InTurn", "Served", "Mutex"]],
   ["specs/conformance/twophase.steps", { M: 3 }, ["Consistent"]],
@@ -43,7 +44,8 @@ test.each(twins)("%s has the states and verdicts of its module", async (spec, co
   const { name, text } = findModule(moduleOf(spec));
   const bound = /^Bound ==/m.test(text) ? "CONSTRAINT Bound" : "";
   const config = { name: "twin.cfg", text: `SPECIFICATION Spec CHECK_DEADLOCK FALSE ${bound}` };
-  const tla = compileTla(text, { name, config, constants: given, claims, findModule });
+  const inTla = Object.fromEntries(Object.entries(given).map(([constant, value]) => [constant, value.toUpperCase()]));
+  const tla = compileTla(text, { name, config, constants: inTla, claims, findModule });
   if (steps.model === undefined || tla.model === undefined) {
     throw new Error([...steps.diagnostics, ...tla.diagnostics].map(({ message }) => message).join("\n"));
   }
