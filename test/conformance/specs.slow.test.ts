@@ -1,10 +1,12 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
 import { formatDriverTypes } from "../../src/conformance/driver-types.js";
 import { writePaths } from "../../src/conformance/itf-paths.js";
 import { toJson, toPlain } from "../../src/conformance/plain-values.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { isInternal } from "../../src/engine/scopes.js";
 import { check as checkModel } from "../../src/index.js";
 import { languageOf } from "../../src/languages.js";
 import { CallError } from "../../src/node/errors.js";
@@ -31,10 +33,13 @@ function walk(model: Outline): object[] {
     if (step === undefined) break;
     const action = {
       action: step.name,
-      label: `${step.name}.${step.isCrash ? "crash" : step.from}`,
+      label: `${step.name}.${step.isCrash ? "crash" : (step.written ?? step).from}`,
       lose: `lose ${step.name}`,
     }[step.kind];
-    const values = engine.values(next).map((value, slot) => [engine.variables[slot]?.name, toJson(toPlain(value))]);
+    const values = engine.values(next).flatMap((value, slot) => {
+      const variable = present(engine.variables[slot]);
+      return isInternal(variable) ? [] : [[variable.name, toJson(toPlain(value))]];
+    });
     lines.push({ action, state: Object.fromEntries(values) });
     state = next;
   }

@@ -18,14 +18,16 @@ import { modelOf } from "../../support/spec.js";
 /* A checkpoint written with another layout of states resumes with the current one, and ends with the same result. */
 
 const layouts = { other: false };
-const { layoutOf } = stateLayout;
+const { isScratch, layoutOf } = stateLayout;
 const spy = vi.spyOn(stateLayout, "layoutOf");
 spy.mockImplementation((program) => (layouts.other ? spread(layoutOf(program)) : layoutOf(program)));
 afterAll(() => spy.mockRestore());
 
 /** Puts each variable into a word of its own, in reverse order after an empty word, and more into chunks. */
-function spread({ slots, words }: Layout): Layout {
-  const order = slots.map(({ bit }, slot) => ({ bit, slot })).sort((one, other) => other.bit - one.bit);
+function spread(layout: Layout): Layout {
+  const { slots, words } = layout;
+  const stored = slots.map((place, slot) => ({ ...place, slot })).filter((place) => !isScratch(place, layout));
+  const order = stored.sort((one, other) => other.bit - one.bit);
   const ends = [...new Set(slots.map(({ bit }) => bit)), words * 32].sort((one, other) => one - other);
   const spread = [...slots];
   let end = 32;
@@ -37,7 +39,11 @@ function spread({ slots, words }: Layout): Layout {
   }
   const all = end / 32;
   const chunks = all > 3 ? [{ first: 0, words: all - 2 }] : [];
-  return { words: all, chunks, packed: all > 3 ? 3 : all, slots: spread };
+  const added = all - words;
+  for (const [slot, place] of slots.entries())
+    if (isScratch(place, layout)) spread[slot] = { ...place, bit: place.bit + 32 * added };
+  const scratch = layout.scratch && { ...layout.scratch, first: layout.scratch.first + added };
+  return { words: all, chunks, packed: all > 3 ? 3 : all, slots: spread, scratch };
 }
 
 async function run(
