@@ -55,6 +55,23 @@ test.each([
   expectFaults(`process P { a: let y = 1  if n == 0 { ${block} }  n := y }`, []),
 );
 
+test.each(["pick z in {y} { n := z }", "match n { 0: { skip }, z: { n := z + y } }", 'assert n == 0 says "{y}"'])(
+  "a name is unbound in the dead code `%s`",
+  (rest) => expectFaults(`process P { a: let y = 1  if n == 0 { while true { b: n := 1 - n } }  ${rest} }`, []),
+);
+
+test.each(["skip", "let y = i  n := y", "pick y in {i} { n := y }", "match n { 0: { skip }, y: { n := y } }"])(
+  "other dead code keeps a local alive under --reduce, as the checkpoints of 0.5.0 need: %s",
+  async (rest) => {
+    const model = modelOf(`${HEAD}process P(i in 1..1) {
+      var x: 0..2 = 0
+      a: pick d in 1..2 { x := d }
+      b: if true { goto a }  n := x  ${rest}
+    }`);
+    expect((await check(model, { reduce: true })).counts.states).toBe(3);
+  },
+);
+
 describe("the sentence of an assertion", () => {
   const assertion = 'assert true says "{[{b: 1, a: 2}]}"';
 

@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { usesUnboundName } from "../../typed/ir/analysis/unbound-names.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { crashOf } from "../processes/labels.js";
 import type * as ast from "../syntax/ast.js";
@@ -42,8 +43,11 @@ function lowerLabel(label: CopiedLabel, context: Context): ir.Label {
   const { name, statement, copy, position } = label;
   const written = `${copy.routine.name}.${statement.name.text}`;
   const step = lowerFrom({ ...position, index: position.index + 1 }, startOfStep(written), context);
-  const { dropsDeadCode, labels } = copy.layout;
-  const body = withCrash(dropsDeadCode ? step : withoutDeadCode(step, labels.length), label, context);
+  const { dropsDeadCode, labels, process } = copy.layout;
+  const parameters = process.parameter === undefined ? [] : [context.binding(process.parameter)];
+  // Dead code that compiles has to stay: the reductions read it, so the states in a checkpoint depend on it.
+  const needsPruning = !dropsDeadCode && usesUnboundName(step, parameters);
+  const body = withCrash(needsPruning ? withoutDeadCode(step, labels.length) : step, label, context);
   const narration = lowerNarration(copy.routine.declaration.name, statement.name, statement.says, context);
   const calls = stackOf(copy)
     .slice(1)

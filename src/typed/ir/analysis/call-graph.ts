@@ -68,7 +68,8 @@ function buildCallGraph(definitions: readonly Definition[]): CallGraph {
   return { components, componentOf, belowRecursion };
 }
 
-function bindingsIn({ parameters, body }: Definition): readonly Binding[] {
+/** Returns the parameters, and all names that are bound inside the body. */
+export function bindingsIn({ parameters, body }: Pick<Definition, "parameters" | "body">): readonly Binding[] {
   const bindings = new Set(parameters);
   eachExpr(body, (expr) => {
     if (expr.kind === "fold") bindings.add(expr.accumulator);
