@@ -252,7 +252,7 @@ describe.skipIf(isMissing("queue")).concurrent("a cluster", PATIENT, () => {
   });
 
   it("runs the commands of its page in the manual", async (context) => {
-    const page = readFileSync(`${root}docs/large-models.md`, "utf8");
+    const page = readFileSync(`${root}docs/cluster.md`, "utf8");
     const [onOneMachine = "", forSlurm = ""] = [...page.matchAll(/^```sh\n(.*?)^```$/gms)].map(([, text]) => text);
     const forKubernetes: string[] = JSON.parse(/^ +args: (.*)$/m.exec(page)?.[1] ?? "");
     const own = await startQueue();
