@@ -85,6 +85,29 @@ describe("the manual", () => {
     expect(teaching.filter((page) => !/^# .*\n\n(.*\n\n)?\[?!\[/.test(read(page)))).toEqual([]);
   });
 
+  it("says in its contents what each page is for", () => {
+    const entries = read("docs/README.md").match(/^ *- .*/gm) ?? [];
+    expect(entries.length).toBeGreaterThan(30);
+    expect(entries.filter((entry) => !/\.md\): \S+ \S/.test(entry))).toEqual([]);
+  });
+
+  it("names old releases only in the changelog", () => {
+    const [, ...releases] = read("CHANGELOG.md").match(/(?<=^## )\d+\.\d+\.\d+/gm) ?? [];
+    expect(releases).toContain("0.1.0");
+    const isRemark = (line: string): boolean =>
+      /\b(earlier|older|old|previous) releases?\b/i.test(line) ||
+      (line.match(/\d+(\.\d+)+/g) ?? []).some((version) => releases.includes(version));
+    const remarks = pages
+      .filter((page) => page !== "CHANGELOG.md")
+      .flatMap((page) =>
+        readProse(page)
+          .split("\n")
+          .filter(isRemark)
+          .map((line) => `${page}: ${line}`),
+      );
+    expect(remarks).toEqual([]);
+  });
+
   it("has a command for each SVG picture, and shows each picture", () => {
     const drawn = pages.flatMap((page) => picturesOf(read(page)).map(({ path }) => posix.join(page, "..", path)));
     const shown = pages.flatMap(linksOf).map(({ path }) => path);
