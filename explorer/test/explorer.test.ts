@@ -92,7 +92,7 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
 
   it("opens at the failure of its first spec", async () => {
     const page = await open();
-    await expectVerdict(page).toBe("Fails: Two.");
+    await expectVerdict(page).toBe("Fails: NoLostUpdate.");
     await expectState(page).toBe("State 4 of 4");
     await showDetails(page);
     expect(await page.locator(".claims .violated").textContent()).toContain("counter == 2false");

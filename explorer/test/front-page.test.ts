@@ -93,7 +93,7 @@ describe.skipIf(chromium === undefined)("the front page", () => {
       "dijkstra dijkstra_no_question bakery bakery_no_choosing clocks clocks_same_time byzantine 01-counter",
     );
     await closeDialog(page);
-    await expectVerdict(page).toBe("Fails: Two.");
+    await expectVerdict(page).toBe("Fails: NoLostUpdate.");
     await page.getByRole("button", { name: "Menu", exact: true }).click();
     const about = page.getByRole("link", { name: "Read about this spec" });
     expect(await about.getAttribute("href")).toMatch(/^manual\/tutorial\/01-[\w-]+\.html$/);

@@ -99,7 +99,7 @@ describe.skipIf(chromium === undefined)("the site", () => {
   });
 
   it.each([
-    ["a quote", "tutorial/01-a-race", ".steps .open", /^Fails: Two/],
+    ["a quote", "tutorial/01-a-race", ".steps .open", /^Fails: NoLostUpdate/],
     ["a link with a model", "project/specs/index", 'a[href$="byzantine.steps?model=three"]', /^Fails: IC2/],
     ["a whole spec with an import", "language", '.bar:has-text("ballot.steps") .open', /^Holds/],
     ["a TLA+ module with its data", "tla", '.bar:has-text("LockLog.tla") .open', /^Fails: Mutex/],

@@ -66,7 +66,7 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", () => {
     expect(readFileSync(await saved.path(), "utf8")).toContain(`<title>${name}</title>`);
     const link = await copyLink(page, dialog);
     await visit(page, `${opened.address}explorer.html#examples/01-counter.steps`);
-    await expectVerdict(page).toBe("Fails: Two.");
+    await expectVerdict(page).toBe("Fails: NoLostUpdate.");
     await waitForOutcome(page);
     expect(await dialog.count()).toBe(0);
     await visit(page, opened.address + link);
