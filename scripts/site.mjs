@@ -1,7 +1,9 @@
 // Copies the front page, the manual and the explorer to site/. "Save as page" fills one-file.html with a spec and a trace.
-import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync, execSync } from "node:child_process";
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { z3Files } from "../dist/node/z3-files.js";
+import { offerDownloads } from "./manual/downloads.mjs";
 
 const path = (name) => new URL(`../${name}`, import.meta.url);
 
@@ -14,3 +16,12 @@ const z3 = z3Files(gzipSync);
 if (z3.size === 0) console.error("The site runs no proofs: z3-solver is missing. `npm ci --include=optional` adds it.");
 else mkdirSync(path("site/z3"));
 for (const [name, read] of z3) writeFileSync(path(`site/${name}`), read());
+
+// Only site/ has these files: the package cannot contain itself.
+const { version } = JSON.parse(readFileSync(path("package.json"), "utf8"));
+const inRoot = { cwd: path(""), stdio: ["ignore", "inherit", "inherit"] };
+mkdirSync(path("site/downloads"));
+// On Windows, only a shell can start npm.
+execSync("npm pack --ignore-scripts --loglevel=error --pack-destination site/downloads", inRoot);
+execFileSync(process.execPath, ["scripts/vscode.mjs", `site/downloads/everystep-${version}.vsix`], inRoot);
+offerDownloads(path("site/"), version);

@@ -80,7 +80,10 @@ describe("the manual", () => {
     const listed = linksOf("docs/README.md").map(({ path }) => path);
     const own = pages.filter((page) => /^docs\/(?!errors\/|internals\/|teaching\/labs\/|README)/.test(page));
     expect(own.filter((page) => !listed.includes(page))).toEqual([]);
-    const teaching = listed.slice(0, listed.indexOf("docs/language.md"));
+    // Readers of these two came for a command.
+    const settingUp = ["docs/install.md", "docs/editors.md"];
+    for (const page of settingUp) expect(read(page).split("\n", 12), page).toContain("```sh");
+    const teaching = listed.slice(0, listed.indexOf("docs/language.md")).filter((page) => !settingUp.includes(page));
     expect(teaching.length).toBeGreaterThan(20);
     expect(teaching.filter((page) => !/^# .*\n\n(.*\n\n)?\[?!\[/.test(read(page)))).toEqual([]);
   });

@@ -1,4 +1,5 @@
 import { restoreTheme, toggleTheme } from "../../../explorer/page/theme.js";
+import { showDownloadAddress } from "./downloads.js";
 import { startSearch } from "./search.js";
 import "../../../explorer/theme.css";
 import "./layout.css";
@@ -18,6 +19,7 @@ addEventListener("DOMContentLoaded", () => {
   reveal(document.querySelector(".contents [aria-current]"));
   followSections();
   startSearch();
+  showDownloadAddress();
 });
 
 /** Of a terminal, the button copies only the commands. */

@@ -1,0 +1,1 @@
+export function offerDownloads(site: URL, version: string): void;
