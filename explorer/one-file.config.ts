@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { mergeConfig, type Plugin } from "vite";
+import { mergeConfig, normalizePath, type Plugin } from "vite";
 import { addLicences, recordModules } from "./licences-plugin.js";
 import pageConfig from "./vite.config.js";
 
@@ -17,8 +17,8 @@ const noProver: Plugin = {
   enforce: "pre",
   resolveId: (source, importer) =>
     ["./solver.js", "./proof.js", "./proof-supervisor.js", "./run-proof.js"].includes(source) &&
-    /\/(explorer\/worker|src\/lab)\//.test(importer ?? "")
-      ? fileURLToPath(new URL("worker/without-solver.ts", import.meta.url))
+    /\/(explorer\/worker|src\/lab)\//.test(normalizePath(importer ?? ""))
+      ? normalizePath(fileURLToPath(new URL("worker/without-solver.ts", import.meta.url)))
       : undefined,
 };
 const input = fileURLToPath(new URL("explorer.html", import.meta.url));

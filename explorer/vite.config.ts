@@ -1,10 +1,11 @@
 import { fileURLToPath } from "node:url";
-import { defineConfig, type Plugin } from "vite";
+import { defineConfig, normalizePath, type Plugin } from "vite";
 import { frontPage } from "./front/plugin.js";
 import { addLicences, recordModules } from "./licences-plugin.js";
 import { menuPlugin } from "./menu-plugin.js";
 
-const path = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
+/** The ids of Vite have `/` on Windows too. */
+const path = (relative: string): string => normalizePath(fileURLToPath(new URL(relative, import.meta.url)));
 
 /** The browser fetches the page while the first script starts the checker. */
 const preloadPage: Plugin = {

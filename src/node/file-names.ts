@@ -1,5 +1,5 @@
 /* The names of files as people save them. The case of an ending never counts, so all platforms find the same files. */
-import { existsSync, readdirSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { dirname, join, parse } from "node:path";
 import { attempt } from "./attempt.js";
 
@@ -15,8 +15,10 @@ export function filesBeside(path: string, ending = ""): string[] {
 
 /** Returns the path of `A.CFG` for `A.cfg`, if only that file exists. */
 export function withActualEnding(path: string): string {
-  if (existsSync(path)) return path;
-  const { name, ext } = parse(path);
-  const found = filesBeside(path, ext.toLowerCase()).find((each) => parse(each).name === name);
+  const { base, name, ext } = parse(path);
+  // On Windows and macOS, `existsSync` is true for both spellings.
+  const files = filesBeside(path, ext.toLowerCase());
+  if (files.includes(base)) return path;
+  const found = files.find((each) => parse(each).name === name);
   return found === undefined ? path : join(dirname(path), found);
 }

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { copyFileSync, cpSync, existsSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "vitest/config";
 import generateParser from "./grammar.js";
@@ -21,7 +21,8 @@ export const builtModules: Plugin = {
   resolveId(name, importer) {
     if (importer === undefined || !name.startsWith(".")) return undefined;
     const path = relative(source, resolve(dirname(importer), name));
-    return path.startsWith("..") ? undefined : join(modules, path);
+    // The ids of Vite have `/` on Windows too.
+    return path.startsWith("..") ? undefined : join(modules, path).replaceAll(sep, "/");
   },
 };
 
