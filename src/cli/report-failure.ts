@@ -5,6 +5,7 @@ import { isStackOverflow } from "../base/limits.js";
 import type { DiskError } from "../index.js";
 import { CallError, errorCode, isOutOfMemory, systemError, usageError } from "../node/errors.js";
 import { readAddressLimit } from "../node/free-memory.js";
+import { whereToReport } from "../node/version.js";
 import { formatDiagnostic, formatDiagnosticsJson } from "../report/diagnostics.js";
 import { sanitize } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
@@ -47,9 +48,8 @@ export function reportFailure(error: unknown, args: readonly string[] = process.
     return reportInvalid(systemError(String(error)));
   }
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  writeError(
-    `${stack}\n\nThis is a bug of everystep, not of your spec. Please report it, with the spec and the command.\n`,
-  );
+  const request = `Please report it ${whereToReport()}, with the spec and the command.`;
+  writeError(`${stack}\n\nThis is a bug of everystep, not of your spec. ${request}\n`);
   return status.internal;
 }
 

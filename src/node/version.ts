@@ -1,8 +1,16 @@
 import { readFileSync } from "node:fs";
+import { attempt } from "./attempt.js";
+
+function readManifest(): { readonly version: string; readonly bugs?: { readonly url?: string } } {
+  return JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
+}
 
 export function readVersion(): string {
-  const { version: text }: { version: string } = JSON.parse(
-    readFileSync(new URL("../../package.json", import.meta.url), "utf8"),
-  );
-  return text;
+  return readManifest().version;
+}
+
+/** Completes "Please report it …". It never throws, because it runs after a crash. */
+export function whereToReport(): string {
+  const address = attempt(readManifest)?.bugs?.url;
+  return address === undefined ? "where you got everystep" : `at ${address}`;
 }
