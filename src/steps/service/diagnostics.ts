@@ -1,5 +1,7 @@
-import { type Diagnostic, isError } from "../../base/diagnostic.js";
+import type { Diagnostic } from "../../base/diagnostic.js";
+import { applyFix, codeActionOf, removesError } from "../../base/editor/fixes.js";
 import { rangeOf } from "../../base/editor/positions.js";
+import { proposeFixes } from "../../base/editor/propose-fixes.js";
 import type { CodeAction, EditorDiagnostic, Location } from "../../base/editor/protocol.js";
 import type { Source, Span } from "../../base/source.js";
 import { type Analysis, resolveUri, type SpecDocument } from "./document.js";
@@ -75,38 +77,18 @@ function inOwnFile(diagnostic: Diagnostic, table: Source, uri: string): EditorDi
 /** Returns the corrections that the diagnostics in a part of the text propose, if they remove the error. */
 export function fixesIn(document: SpecDocument, { start, end }: Span): readonly CodeAction[] {
   const { analysis, source, uri } = document;
-  return analysis.compilation.diagnostics.flatMap((diagnostic) => {
+  const before = ownDiagnostics(analysis);
+  return before.flatMap((diagnostic) => {
     const { span } = diagnostic;
-    const newText = diagnostic.source === undefined ? proposedCode(diagnostic) : undefined;
-    if (span === undefined || newText === undefined || span.start > end || span.end < start) return [];
-    const text = source.text.slice(0, span.start) + newText + source.text.slice(span.end);
-    if (!isBetter(document.analyse(text), analysis, diagnostic)) return [];
-    return {
-      title: `Replace with \`${newText}\``,
-      kind: "quickfix",
-      diagnostics: editorDiagnostics([diagnostic], analysis.resolved.source, uri),
-      edit: { changes: { [uri]: [{ range: rangeOf(source, span), newText }] } },
-    };
+    if (span === undefined || span.start > end || span.end < start) return [];
+    const fix = proposeFixes(diagnostic, source).find((each) => {
+      const after = ownDiagnostics(document.analyse(applyFix(source, each)));
+      return removesError(each, diagnostic, { source, before, after });
+    });
+    return fix ? codeActionOf(fix, source, editorDiagnostics([diagnostic], analysis.resolved.source, uri)) : [];
   });
 }
 
-/** Returns the code that a hint or message proposes in place of the marked text. */
-function proposedCode({ hint = "", message }: Diagnostic): string | undefined {
-  const [, code] = /^(?:did you mean|write) `([^`…]+)`/.exec(hint) ?? /^write `([^`…]+)`, not /.exec(message) ?? [];
-  return code;
-}
-
-/**
- * True if a text has fewer diagnostics of the kind that is corrected. A phase of the compiler runs only if the earlier
- * ones find no error, so the first phase that differs decides. Warnings come last.
- */
-function isBetter(after: Analysis, before: Analysis, corrected: Diagnostic): boolean {
-  const phases = [
-    ({ parsed }: Analysis) => parsed.diagnostics.length,
-    (analysis: Analysis) => analysis.nameAndTypeErrors.length,
-    ({ compilation }: Analysis) => compilation.diagnostics.filter(isError).length,
-    ({ compilation }: Analysis) => (isError(corrected) ? 0 : compilation.diagnostics.length),
-  ];
-  const count = phases.find((each) => each(after) !== each(before));
-  return count !== undefined && count(after) < count(before);
+function ownDiagnostics({ compilation }: Analysis): readonly Diagnostic[] {
+  return compilation.diagnostics.filter(({ source }) => source === undefined);
 }

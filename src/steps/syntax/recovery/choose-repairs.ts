@@ -196,16 +196,20 @@ function isStatementOutside({ code }: Diagnostic): boolean {
   return code === "E0136";
 }
 
-/** Closes a `(` or `[` at the last position on its line at which everything matches. */
+/** These more often follow a call or an element than stand in its brackets. */
+const AFTER_OPERANDS = ": := == != < <= > >= => and or not in union {".split(" ");
+
+/** Closes a `(` or `[` at the last position on its line at which everything matches, or where its operand ends. */
 function closeAtBestPosition(draft: Draft, bracket: UnmatchedBracket | undefined): UnmatchedBracket | undefined {
   if (bracket?.opener === undefined || bracket.opener.text === "{") return bracket;
   const { span } = bracket.opener;
   const end = lineEnd(draft.text, span.start);
   const tokens = draft.tokens.filter((token) => token.span.start >= span.end && token.span.end <= end);
-  const last = tokens.findLast(
-    (token) =>
-      draft.reach([{ ...bracket.edit, start: token.span.end, end: token.span.end }]) === Number.POSITIVE_INFINITY,
-  );
+  const isMatch = ({ span: at }: Token): boolean =>
+    draft.reach([{ ...bracket.edit, start: at.end, end: at.end }]) === Number.POSITIVE_INFINITY;
+  const isApplied = /[\w\])]/.test(draft.text.charAt(span.start - 1));
+  const operandEnds = [bracket.opener, ...tokens].filter((_, at) => AFTER_OPERANDS.includes(tokens[at]?.text ?? ""));
+  const last = (isApplied ? operandEnds.find(isMatch) : undefined) ?? tokens.findLast(isMatch);
   return last === undefined ? bracket : neverClosed(bracket.opener, last.span.end);
 }
 

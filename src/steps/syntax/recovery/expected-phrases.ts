@@ -31,7 +31,12 @@ export function missingSigns(failure: ParseFailure): readonly Repair[] {
   ) {
     signs.splice(signs.indexOf(","), 0, "to", "from");
   }
-  if (BEFORE_BINDERS.includes(failure.at(-2).text)) signs.unshift("in");
+  // `f(a b)` more likely lacks a comma.
+  const isInList = ["(", ","].includes(failure.at(-2).text);
+  if (BEFORE_BINDERS.includes(failure.at(-2).text)) signs.splice(isInList ? signs.length : 0, 0, "in");
+  // Only a variant has named fields, and its name usually has a capital.
+  const isCall = /^[a-z]/.test(failure.at(-3).text) && !["def", "procedure", "|"].includes(failure.at(-4).text);
+  if (isCall && failure.at(-2).text === "(") signs.unshift(",");
   if (failure.before.text === "}") signs.push("or");
   if (failure.before.kind === "int" && failure.at(-2).text === "in") signs.push("steps");
   if (failure.before.text === ")") signs.push("at");

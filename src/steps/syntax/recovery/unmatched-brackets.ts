@@ -13,40 +13,48 @@ export interface UnmatchedBracket {
   readonly opener?: Token;
 }
 
-interface OpenBracket {
-  readonly token: Token;
-  /** Column of the statement on the bracket's line, without labels. */
+interface Indentation {
+  /** Column of the statement of a line, without labels. */
   readonly column: number;
-  /** Column in which that line begins. */
+  /** Column in which the line begins. */
   readonly margin: number;
+}
+
+interface OpenBracket extends Indentation {
+  readonly token: Token;
+  /** The next line, if the bracket ends its own. */
+  body?: Indentation;
+  /** The offset at which the indentation ends the block. */
+  end?: number | undefined;
 }
 
 /**
  * Finds the first unmatched bracket. Brackets are paired in order. For an unmatched `{`, the indentation decides which
- * open one is meant: the first for which a later line either begins no further right than the statement on its own line
- * without closing it, or closes a bracket further left than its own line begins.
+ * open one is meant: the first whose block it ends early, and whose `}` is not aligned with it.
  */
 export function findUnmatchedBracket(text: string, tokens: readonly Token[]): UnmatchedBracket | undefined {
   const open: OpenBracket[] = [];
-  let suspect: { readonly open: OpenBracket; readonly before: number } | undefined;
+  const suspects: OpenBracket[] = [];
   let previous: Token | undefined;
-  let column = 0;
-  let margin = 0;
+  let line: Indentation = { column: 0, margin: 0 };
   for (const [index, token] of tokens.entries()) {
     const isFirstOnLine = previous === undefined || text.slice(previous.span.end, token.span.start).includes("\n");
+    const top = open.at(-1);
     if (isFirstOnLine) {
-      column = statementColumn(text, tokens, index);
-      margin = token.span.start - lineStart(text, token.span.start);
-      const top = open.at(-1);
-      const isClosing = nestingOf(token) < 0;
-      const isOutdented = top !== undefined && (isClosing ? margin < top.margin : column <= top.column);
-      if (suspect === undefined && top?.token.text === "{" && isOutdented && token.kind !== "end") {
-        suspect = { open: top, before: previous?.span.end ?? 0 };
+      const margin = token.span.start - lineStart(text, token.span.start);
+      line = { column: statementColumn(text, tokens, index), margin };
+    }
+    if (isFirstOnLine && top?.token.text === "{" && token.kind !== "end") {
+      if (previous === top.token) top.body = line;
+      const isAligned = nestingOf(token) < 0 && (line.margin === top.margin || line.margin === top.column);
+      if (isAligned && top.body !== undefined) top.end = undefined;
+      else if (!isAligned && top.end === undefined && isOutside(line, top)) {
+        top.end = previous?.span.end;
+        suspects.push(top);
       }
     }
-    if (nestingOf(token) > 0) open.push({ token, column, margin });
+    if (nestingOf(token) > 0) open.push({ token, ...line });
     else if (nestingOf(token) < 0) {
-      const top = open.at(-1);
       if (top !== undefined && closerOf(top.token.text) === token.text) open.pop();
       else if (!open.some(({ token: { text: opener } }) => closerOf(opener) === token.text)) return stray(token);
       else if (top !== undefined) return neverClosed(top.token, previous?.span.end ?? token.span.start);
@@ -56,9 +64,16 @@ export function findUnmatchedBracket(text: string, tokens: readonly Token[]): Un
   const last = open.at(-1);
   if (last === undefined) return undefined;
   if (last.token.text !== "{") return neverClosed(last.token, endOfCode(text, last.token.span.end));
-  return suspect === undefined
-    ? neverClosed(last.token, previous?.span.end ?? text.length)
-    : neverClosed(suspect.open.token, suspect.before);
+  const suspect = suspects.find(({ end }) => end !== undefined) ?? last;
+  return neverClosed(suspect.token, suspect.end ?? previous?.span.end ?? text.length);
+}
+
+/** True if a line is not indented as a part of a block. Labels stand either in the margin or with their statements. */
+function isOutside(line: Indentation, { column, margin, body }: OpenBracket): boolean {
+  if (body === undefined) return line.column <= column || line.margin <= margin;
+  const isIndentedFromLabel = body.margin > margin && body.margin <= column;
+  if (isIndentedFromLabel) return line.margin <= margin;
+  return line.column <= column || (line.margin <= margin && line.column !== body.column);
 }
 
 function endOfCode(text: string, offset: number): number {
