@@ -4,10 +4,13 @@ import { bracketMatching } from "@codemirror/language";
 import { lintGutter, lintKeymap } from "@codemirror/lint";
 import { Annotation, EditorState, type Transaction } from "@codemirror/state";
 import { drawSelection, EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
-import { pastedSpec } from "../page/files/pasted-spec.js";
+import { specNameIn } from "../../src/base/pasted-text.js";
+import { pastedSpec, withDeclaredSettings } from "../page/files/pasted-spec.js";
 import { openPasted } from "../page/session/navigation.js";
 import type { Session } from "../page/session/session.js";
+import { proofChoices } from "../proof/choices.js";
 import { isConfig, isTla } from "../spec-texts.js";
+import type { SpecInput } from "../types.js";
 import { expectationMarks } from "./expectation-marks.js";
 import { highlighting } from "./highlighting.js";
 import { indentation, tlaIndentation } from "./indentation.js";
@@ -47,8 +50,10 @@ export function createEditorState(doc: string, session: Session, file: string): 
       ]),
       EditorState.transactionFilter.of((change) => (openIfOtherSpec(change, session, file) ? [] : change)),
       EditorView.updateListener.of((update) => {
-        if (update.docChanged && !update.transactions.some((each) => each.annotation(isFromSession)))
-          session.edit(file, update.state.doc.toString());
+        if (!update.docChanged || update.transactions.some((each) => each.annotation(isFromSession))) return;
+        const old = session.spec.peek();
+        session.edit(file, update.state.doc.toString());
+        for (const change of update.transactions) followPaste(change, session, old);
       }),
       languageFeatures(session, file),
       highlighting(session, file),
@@ -63,13 +68,36 @@ export function createEditorState(doc: string, session: Session, file: string): 
 function openIfOtherSpec(change: Transaction, session: Session, file: string): boolean {
   const open = session.spec.peek();
   if (!change.isUserEvent("input") || (file !== open.file && !isConfig(file))) return false;
-  let text = "";
-  change.changes.iterChanges((...[, , , , inserted]) => {
-    text = inserted.toString();
-  });
+  const text = insertedText(change);
   const spec = text.includes("\n") && pastedSpec(open, text, text.trim() === change.newDoc.toString().trim());
   if (spec) queueMicrotask(() => openPasted(session, spec));
   return Boolean(spec);
+}
+
+function insertedText({ changes }: Transaction): string {
+  let text = "";
+  changes.iterChanges((...[, , , , inserted]) => {
+    text = inserted.toString();
+  });
+  return text;
+}
+
+/** Drops the choices that were made for the old text, if a whole `.steps` spec replaces it. Checks another spec. */
+function followPaste(change: Transaction, session: Session, old: SpecInput): void {
+  const [spec, run] = [session.spec.peek(), session.run.peek()];
+  const isWhole = spec.text.trim().includes("\n") && insertedText(change).trim() === spec.text.trim();
+  if (!isWhole || isTla(spec) || spec.lab !== undefined) return;
+  // The user may have emptied the editor first.
+  const oldText = old.text.trim() === "" && run.kind === "done" ? run.spec.text : old.text;
+  if (specNameIn(oldText) === specNameIn(spec.text)) {
+    session.spec.value = withDeclaredSettings(spec);
+    return;
+  }
+  session.spec.value = { ...spec, model: undefined, constants: {} };
+  session.expressions.value = [];
+  session.groupBy.value = undefined;
+  proofChoices.value = undefined;
+  if (change.isUserEvent("input.paste")) session.configure({}).catch(session.reportError);
 }
 
 function checkText(view: EditorView, session: Session): true {

@@ -1,3 +1,4 @@
+import { isolateHistory } from "@codemirror/commands";
 import type { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -8,6 +9,7 @@ import type { Session } from "../page/session/session.js";
 import { markedStep } from "../proof/choices.js";
 import { editableFiles, isConfig, textOf } from "../spec-texts.js";
 import { createEditorState, isFromSession } from "./editor-state.js";
+import { offsetOf } from "./positions.js";
 import { markSpan, markState } from "./walk-markers.js";
 
 /** The source of the spec. The editor has a shadow root of its own, so that its styles need no inline style sheet. */
@@ -44,10 +46,10 @@ export function Editor({ session }: { readonly session: Session }) {
     const isCurrent = (state: EditorState): boolean => state.doc.eq(state.toText(latest));
     if (editor === undefined || (open.file === file && isCurrent(editor.state))) return;
     // A button has changed the text. As a change of the editor, that can be undone.
-    if (open.file === file && open.original === session.edits.origin.peek()?.original && session.edits.isUnsaved.peek())
+    if (open.file === file && open.original === session.edits.origin.peek()?.original)
       return editor.dispatch({
         changes: changeBetween(editor.state.doc.toString(), editor.state.toText(latest).toString()),
-        annotations: isFromSession.of(true),
+        annotations: [isFromSession.of(true), isolateHistory.of("full")],
       });
     open.original = session.edits.origin.peek()?.original;
     open.others.set(open.file, editor.state);
@@ -80,10 +82,12 @@ export function Editor({ session }: { readonly session: Session }) {
     if (!request.isQuiet) editor.focus();
     if (request.line === 0) return;
     const { from, to } = editor.state.doc.line(Math.min(request.line, editor.state.doc.lines));
-    const anchor = request.isAtEnd ? to : from;
-    const effects = EditorView.scrollIntoView(from, { y: "center" });
+    const { range, isAtEnd } = request;
+    const anchor = range ? offsetOf(editor.state.doc, range.start) : isAtEnd ? to : from;
+    const head = range ? offsetOf(editor.state.doc, range.end) : anchor;
+    const effects = EditorView.scrollIntoView(range ? anchor : from, { y: "center" });
     // The cursor of a user who is typing stays.
-    editor.dispatch(request.isQuiet ? { effects } : { selection: { anchor }, effects });
+    editor.dispatch(request.isQuiet ? { effects } : { selection: { anchor, head }, effects });
   }, [editor, request, isVisible]);
 
   return <div class="editor" ref={host} />;

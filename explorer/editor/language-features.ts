@@ -4,11 +4,13 @@ import {
   type CompletionContext,
   type CompletionResult,
 } from "@codemirror/autocomplete";
+import { isolateHistory } from "@codemirror/commands";
 import { type Action, type Diagnostic, linter } from "@codemirror/lint";
-import { type EditorState, StateEffect } from "@codemirror/state";
+import { type EditorState, StateEffect, type Text } from "@codemirror/state";
 import { type EditorView, hoverTooltip, ViewPlugin } from "@codemirror/view";
 import type { CodeAction, CompletionItem, TextEdit } from "everystep";
 import { isSameDatum } from "../../src/report/plain-data.js";
+import { diagnoseFile } from "../page/result/fixes.jsx";
 import type { Session } from "../page/session/session.js";
 import { isTla, withText } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
@@ -79,10 +81,7 @@ async function findDiagnostics(
 ): Promise<Diagnostic[]> {
   const text = view.state.doc;
   if (text.toString().trim() === "") return [];
-  const { service } = session.workers;
-  const { diagnostics, fixes } = await (isTla(spec)
-    ? service.call("diagnoseTla", { spec, file })
-    : service.call("diagnose", spec));
+  const { diagnostics, fixes } = await diagnoseFile(session, spec, file);
   if (!view.state.doc.eq(text)) return [];
   return diagnostics.map(({ range, severity, message, code }) => {
     const from = offsetOf(text, range.start);
@@ -92,18 +91,34 @@ async function findDiagnostics(
       to: Math.max(from, offsetOf(text, range.end)),
       severity: severity === 1 ? "error" : "warning",
       message,
-      renderMessage: () => {
-        const text = document.createElement("div");
-        text.append(...markdownNodes(message));
-        return text;
-      },
-      actions: own.map((fix) => actionOf(fix, spec.file)),
+      renderMessage: () => renderMessage(message, code),
+      actions: own.map((fix) => actionOf(fix, file, text)),
     };
   });
 }
 
-function actionOf({ title, edit }: CodeAction, file: string): Action {
-  return { name: title.replaceAll("`", ""), apply: (view) => apply(view, edit.changes[file] ?? []) };
+/** The hint of a diagnostic follows its first line. */
+function renderMessage(text: string, code: string): HTMLElement {
+  const [message = "", ...hint] = text.split("\n");
+  const part = (className: string, content: string): HTMLElement => {
+    const element = Object.assign(document.createElement("div"), { className });
+    element.append(...markdownNodes(content));
+    return element;
+  };
+  const whole = document.createElement("div");
+  whole.append(part("code", code), part("message", message), part("hint", hint.join("\n")));
+  return whole;
+}
+
+/** A diagnostic outlives an edit for a moment, but its fix is only valid for `text`. */
+function actionOf({ title, edit }: CodeAction, file: string, text: Text): Action {
+  return {
+    name: title.replaceAll("`", ""),
+    apply: (view) => {
+      if (view.state.doc.eq(text)) apply(view, edit.changes[file] ?? []);
+      view.focus();
+    },
+  };
 }
 
 function apply(view: EditorView, edits: readonly TextEdit[]): void {
@@ -113,7 +128,7 @@ function apply(view: EditorView, edits: readonly TextEdit[]): void {
     to: offsetOf(text, end),
     insert: newText,
   }));
-  view.dispatch({ changes });
+  view.dispatch({ changes, annotations: isolateHistory.of("full") });
 }
 
 async function complete(

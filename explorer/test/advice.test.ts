@@ -52,7 +52,7 @@ describe.skipIf(chromium === undefined)("the advice of the page", () => {
     await expectText(page, ".cm-content").toContain("MODULE Stock");
 
     await paste(page, `spec Far\nvar n: 0..1 = 0${"\n".repeat(300)}action Up { n := n + 1 }`);
-    await expectText(page, ".headline .fault").toMatch(/^Line 302: .*0\.\.1/);
+    await expectText(page, ".headline .fault").toMatch(/^Line 302 .*0\.\.1/);
     await poll(() => page.locator(".cm-line", { hasText: "action Up" }).count()).toBe(1);
     await page.goBack();
     await expectVerdict(page).toBe("Fails: Covered.");

@@ -129,7 +129,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", () => {
     await expectHeadline(page).toBe("Not solved");
     await expectState(page).toBe("State 4 of 4");
     await answer(page, "missing");
-    await expectText(page, ".lab .errors button").toMatch(/^Line \d+: .*missing/);
+    await expectText(page, ".lab .errors li:has(button)").toMatch(/^Line \d+ .*missing/);
   });
 
   it("keeps the lab and the answer in links, after a reload and in drafts", async () => {
@@ -161,7 +161,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", () => {
     await choose((await editorText(page)).replace("= true", "= cars < Places and cars < 3"));
     await expectText(page, ".lab").toMatch(/^Solved.*visible models only/);
     await choose(lab.replace("@exact", "@exakt"));
-    await expectText(page, ".lab").toMatch(/^The lab has errors.*Line 28 of the lab's file.*exakt/);
+    await expectText(page, ".lab").toMatch(/^The lab has errors.*The lab's file, line 28.*exakt/);
     await poll(() => editorText(page)).toBe("");
   });
 

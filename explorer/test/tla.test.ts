@@ -92,7 +92,7 @@ describe.skipIf(chromium === undefined)("TLA+ in the explorer", () => {
     await expectText(page, ".unsaved").toContain("Room.cfg");
     await fileTab(page, "Room.tla").click();
     await expectText(page, ".cm-content").toContain("EXTENDS Lamp");
-    await page.locator(".errors button").click();
+    await page.locator(".errors button.diagnostic-place").click();
     await page.locator(".cm-content:focus", { hasText: "CONSTANT" }).waitFor();
     await page.keyboard.press("Control+End");
     for (const _ of " INVARIANT Fev") await page.keyboard.press("Backspace");

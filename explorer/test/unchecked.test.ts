@@ -30,7 +30,10 @@ describe.skipIf(chromium === undefined)("a claim that is not checked", () => {
     const page = await opened.open(new URL(await linkToSpec({ spec }, opened.address)).hash);
     await expectText(page, ".verdict.warn strong").toMatch(/No claim was checked\. Not checked: Covered and Falls\.$/);
     expect(await axeViolations(page)).toEqual([]);
-    await page.getByRole("button", { name: "Stock.tla, line 4: Covered is not checked" }).click();
+    await page
+      .locator("li", { hasText: "Covered is not checked" })
+      .getByRole("button", { name: "Stock.tla, line 4" })
+      .click();
     await expectText(page, ".cm-content").toContain("define { Covered");
     await page.getByRole("button", { name: "Check Falls too" }).click();
     await expectVerdict(page).toMatch(/visited\. Not checked: Covered\.$/);

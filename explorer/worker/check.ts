@@ -29,6 +29,7 @@ import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import { compileSpec, specError } from "./compile.js";
 import type { Counterexample, FirstState } from "./induction.js";
+import { placeIn, type SpecError } from "./spec-error.js";
 
 /* Checks a spec, and describes the result in words. */
 
@@ -75,13 +76,7 @@ export type CheckReport =
 
 export type Unchecked = Pick<CheckNote, "name" | "entry">;
 
-export interface SpecError {
-  readonly message: string;
-  /** Line of the spec, counted from 1; undefined if the error is in a constant that was typed in. */
-  readonly line: number | undefined;
-  /** The imported or refined file that has the line; absent for the text of the editor. */
-  readonly file?: string;
-}
+export type { SpecError };
 
 /** The result of a claim, or an error in evaluating the spec. */
 export interface Outcome {
@@ -194,8 +189,8 @@ export async function checkSpec(
 
 function placeNote({ message, span }: Pick<CheckNote, "message" | "span">, table: Source): SpecError {
   if (span.end === 0) return { message, line: undefined };
-  const { source } = table.locate(span);
-  return { message, line: table.lineOf(span.start), ...(source.name !== table.name && { file: source.name }) };
+  const { source, span: inFile } = table.locate(span);
+  return { message, ...placeIn(source, inFile, source.name === table.name) };
 }
 
 function hasGap(result: CheckResult): boolean {

@@ -7,9 +7,9 @@ import { languageOfFile } from "../../src/engine/language.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Stepper } from "../../src/explore/stepper.js";
 import { formatDatum, useLanguage } from "../../src/report/values.js";
-import { isTla } from "../spec-texts.js";
+import { isTla, mayPropose, withProposal } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
-import type { SpecError } from "./check.js";
+import { describeDiagnostic, placeIn, type SpecError } from "./spec-error.js";
 import { readerFor } from "./spec-files.js";
 
 export type Compilation = Omit<StepsCompilation, "model"> & {
@@ -72,10 +72,18 @@ export function diagnosticText({ message, hint }: Pick<Diagnostic, "message" | "
 
 /** Returns an error with its line, and with its file if that is not the spec's own. */
 export function specError(diagnostic: Diagnostic, table: Source, spec: SpecInput): SpecError {
-  const message = diagnosticText(diagnostic);
-  const { span, source = table } = locateDiagnostic(diagnostic, table);
-  if (span === undefined || isInConstant(diagnostic, table, spec)) return { message, line: undefined };
-  return { message, line: source.lineOf(span.start), ...(source !== table && { file: source.name }) };
+  return describeDiagnostic(locateDiagnostic(diagnostic, table), (span, source = table) => {
+    const isTyped = source === table ? (span?.start ?? 0) > spec.text.length : source.name === "--const";
+    return placeIn(source, isTyped ? undefined : span, source === table);
+  });
+}
+
+/** Returns the diagnostics of a spec that does not compile, and none for any other. */
+export async function listErrors(spec: SpecInput): Promise<readonly SpecError[]> {
+  // The next check would use a new proposal.
+  const proposal = mayPropose(spec) ? await (await import("./tla.js")).newProposal(spec) : undefined;
+  const { model, diagnostics, source } = await compileSpec(proposal ? withProposal(spec, proposal) : spec);
+  return model === undefined ? diagnostics.map((each) => specError(each, source, spec)) : [];
 }
 
 /** True if an error is in the value of a constant that was typed in. */

@@ -11,8 +11,8 @@ import { readLab } from "../../src/lab/read-lab.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import { MEMORY, type SpecError } from "./check.js";
-import { diagnosticText } from "./compile.js";
 import { type HintRun, runOfHint } from "./hint-run.js";
+import { describeDiagnostic, placeIn } from "./spec-error.js";
 import { readerFor } from "./spec-files.js";
 
 /* Makes the handout of a lab, and grades the text of the editor. */
@@ -108,14 +108,12 @@ async function read(spec: SpecInput, text: string): Promise<ReturnType<typeof re
   return readLab(text, { name: spec.file, read: await readerFor(spec) });
 }
 
-/** Only an error in the text of the editor has a line to go to. */
+/** Only an error in the text of the editor shows its source: the lab's file has the solution. */
 function errorOf(diagnostic: Diagnostic, answer: Source): SpecError {
-  const { span, source = answer } = diagnostic;
-  const message = diagnosticText(diagnostic);
-  const line = span && source.position(span.start).line;
-  if (line === undefined || source.text === answer.text) return { message, line };
-  if (source.name !== answer.name) return { message, line, file: source.name };
-  return { message: `Line ${line} of the lab's file: ${message}`, line: undefined };
+  return describeDiagnostic(diagnostic, (span, source = answer) => {
+    if (span === undefined || source.text === answer.text) return placeIn(source, span, true);
+    return { line: source.lineOf(span.start), file: source.name === answer.name ? "The lab's file" : source.name };
+  });
 }
 
 function commentOn({ spec }: Lab, model: string | undefined): string | undefined {

@@ -10,6 +10,7 @@ import {
   type TextPosition,
 } from "everystep";
 import type { SpecInput } from "../types.js";
+import { MAX_FIXES } from "./spec-error.js";
 import { filesOf } from "./spec-files.js";
 
 /* The language service for the editor. Each call has the whole text. */
@@ -34,20 +35,23 @@ async function open(spec: SpecInput): Promise<string> {
   return spec.file;
 }
 
-/** With more diagnostics, there are no corrections, because testing each one takes too long. */
-const MAX_CORRECTED = 10;
-
 export interface Diagnosed {
   readonly diagnostics: readonly EditorDiagnostic[];
   readonly fixes: readonly CodeAction[];
 }
 
+/** The editor and the list of errors ask about the same text. */
+let latest: { readonly key: string; readonly diagnosed: Diagnosed } | undefined;
+
 export async function diagnose(spec: SpecInput): Promise<Diagnosed> {
-  const uri = await open(spec);
-  const diagnostics = service.diagnostics(uri);
-  if (diagnostics.length === 0 || diagnostics.length > MAX_CORRECTED) return { diagnostics, fixes: [] };
-  const end = { line: spec.text.split("\n").length, character: 0 };
-  return { diagnostics, fixes: service.codeActions(uri, { start: { line: 0, character: 0 }, end }) };
+  await open(spec);
+  const key = JSON.stringify([workspace, spec.text, spec.model]);
+  if (latest?.key === key) return latest.diagnosed;
+  const diagnostics = service.diagnostics(spec.file);
+  const end = diagnostics[MAX_FIXES - 1]?.range.start ?? { line: spec.text.split("\n").length, character: 0 };
+  const fixes = service.codeActions(spec.file, { start: { line: 0, character: 0 }, end });
+  latest = { key, diagnosed: { diagnostics, fixes } };
+  return latest.diagnosed;
 }
 
 export async function complete({ spec, position }: PositionRequest): Promise<readonly CompletionItem[]> {

@@ -1,11 +1,16 @@
-import { isError } from "../../src/base/diagnostic.js";
+import type { CodeAction, EditorDiagnostic } from "everystep";
+import { type Diagnostic, isError } from "../../src/base/diagnostic.js";
+import { applyFix, codeActionOf, removesError } from "../../src/base/editor/fixes.js";
 import { rangeOf } from "../../src/base/editor/positions.js";
+import { proposeFixes } from "../../src/base/editor/propose-fixes.js";
+import { Source } from "../../src/base/source.js";
 import { locateDiagnostic } from "../../src/base/sources/locate.js";
 import { loadTla } from "../../src/languages.js";
-import { configOf, configsOf, mayPropose, PROPOSED, textOf } from "../spec-texts.js";
+import { configOf, configsOf, mayPropose, PROPOSED, textOf, withText } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { type Compilation, compileSpec } from "./compile.js";
 import type { Diagnosed } from "./language-service.js";
+import { MAX_FIXES } from "./spec-error.js";
 
 /* TLA+ modules. A page with a `.steps` spec never loads this file. */
 
@@ -59,12 +64,30 @@ export async function diagnoseTla({
   readonly spec: SpecInput;
   readonly file: string;
 }): Promise<Diagnosed> {
-  const { diagnostics, source: table } = await compileSpec(spec);
-  const inFile = diagnostics.flatMap((diagnostic): Diagnosed["diagnostics"] => {
-    const { code, severity, message, hint, span, source = table } = locateDiagnostic(diagnostic, table);
-    if (span === undefined || source.name !== file) return [];
-    const shown = { code, source: "everystep", message: hint === undefined ? message : `${message}\n${hint}` } as const;
-    return [{ ...shown, range: rangeOf(source, span), severity: severity === "error" ? 1 : 2 }];
-  });
-  return { diagnostics: inFile, fixes: [] };
+  const source = new Source(file, textOf(spec, file));
+  const before = diagnosticsIn(await compileSpec(spec), file);
+  const fixes: CodeAction[] = [];
+  for (const diagnostic of before.slice(0, MAX_FIXES))
+    for (const fix of proposeFixes(diagnostic, source)) {
+      const after = diagnosticsIn(await compileModule(withText(spec, file, applyFix(source, fix))), file);
+      if (removesError(fix, diagnostic, { source, before, after }))
+        fixes.push(codeActionOf(fix, source, [editorDiagnostic(diagnostic, source)]));
+    }
+  return { diagnostics: before.map((each) => editorDiagnostic(each, source)), fixes };
+}
+
+function diagnosticsIn({ diagnostics, source: table }: Compilation, file: string): readonly Diagnostic[] {
+  const located = diagnostics.map((each) => locateDiagnostic(each, table));
+  return located.filter(({ span, source = table }) => span !== undefined && source.name === file);
+}
+
+function editorDiagnostic(diagnostic: Diagnostic, source: Source): EditorDiagnostic {
+  const { code, message, hint, span = { start: 0, end: 0 } } = diagnostic;
+  return {
+    code,
+    source: "everystep",
+    message: hint === undefined ? message : `${message}\n${hint}`,
+    range: rangeOf(source, span),
+    severity: isError(diagnostic) ? 1 : 2,
+  };
 }

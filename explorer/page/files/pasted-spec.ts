@@ -30,3 +30,14 @@ export function pastedSpec(open: SpecInput, text: string, isWhole: boolean): Spe
   const isNeeded = modules.some(([other]) => words.has(other.replace(/\.tla$/, "")));
   return { ...settings, file, text: module.text, files: isNeeded ? Object.fromEntries(modules) : {} };
 }
+
+/** Drops the chosen model and the typed constants that a `.steps` text does not declare. The text may have errors. */
+export function withDeclaredSettings(spec: SpecInput): SpecInput {
+  const heads = spec.text.replace(/\/\/.*/g, "").matchAll(/\b(model|const)\s+([\p{L}\p{N}_]+)/gu);
+  const declared = new Set(Array.from(heads, ([, keyword, name]) => `${keyword} ${name}`));
+  // An imported file may declare a constant.
+  const hasImport = /^\s*import\s/m.test(spec.text);
+  const constants = Object.entries(spec.constants).filter(([name]) => hasImport || declared.has(`const ${name}`));
+  const model = declared.has(`model ${spec.model}`) ? spec.model : undefined;
+  return { ...spec, model, constants: Object.fromEntries(constants) };
+}

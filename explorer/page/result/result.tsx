@@ -7,15 +7,13 @@ import { changedFiles, isProposed } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { CheckReport, Outcome } from "../../worker/check.js";
 import type { LabReport } from "../../worker/lab.js";
-import { pastedSpec } from "../files/pasted-spec.js";
 import { hasDetails, isNarrow } from "../layout.js";
-import { isEmbedded } from "../session/embedded.js";
 import { labOf } from "../session/lab.js";
-import { openPasted } from "../session/navigation.js";
 import type { Session } from "../session/session.js";
 import { CorrectLink } from "../site-links.jsx";
 import { Prose } from "../widgets/prose.jsx";
 import { Advice, CrashTraces, Proposal } from "./advice.jsx";
+import { ErrorResult } from "./error-result.jsx";
 import { LabResult } from "./lab-result.jsx";
 import { Meaning } from "./meaning.jsx";
 import { SpecErrors } from "./spec-errors.jsx";
@@ -35,7 +33,7 @@ export function Result({ session }: { readonly session: Session }) {
           The check has no result. {run.message}
         </p>
       )}
-      {run.kind === "done" && run.lab === undefined && session.isStale.value && (
+      {run.kind === "done" && run.lab === undefined && run.report.errors === undefined && session.isStale.value && (
         <p class="stale">
           The spec has changed since this check. <kbd>Ctrl</kbd> <kbd>Enter</kbd> checks it again.
         </p>
@@ -100,26 +98,7 @@ interface DoneProps {
 }
 
 function Done({ session, spec, report }: DoneProps) {
-  if (report.errors !== undefined) {
-    const other = isEmbedded || session.isStale.value ? undefined : pastedSpec(spec, spec.text, true);
-    return (
-      <div class="verdict bad" role="status">
-        <strong>{report.errors.length === 1 ? "The spec has an error" : "The spec has errors"}</strong>
-        <SpecErrors session={session} errors={report.errors} />
-        <Proposal session={session} spec={spec} />
-        {other && (
-          <button type="button" onClick={() => openPasted(session, other)}>
-            Check it as {other.file}
-          </button>
-        )}
-        {spec.model !== undefined && !session.settings.value.models.includes(spec.model) && (
-          <button type="button" onClick={() => session.configure({ model: undefined, constants: {} })}>
-            Use the default model
-          </button>
-        )}
-      </div>
-    );
-  }
+  if (report.errors !== undefined) return <ErrorResult session={session} spec={spec} errors={report.errors} />;
   if (session.verdict.value === "hidden") return <Hidden session={session} />;
   const { status, isTimedOut, noStart, headline, surprises, caveat, comment, basis, outcomes, findings } = report;
   const original = session.edits.origin.value?.original;

@@ -1,5 +1,5 @@
 import { batch, computed, signal } from "@preact/signals";
-import type { CheckResult, Progress, StepperState, StepperStep, Trace } from "everystep";
+import type { CheckResult, Progress, StepperState, StepperStep, TextRange, Trace } from "everystep";
 import type { DeclaredComparison } from "../../../src/base/claims.js";
 import { languageOfFile } from "../../../src/engine/language.js";
 import { isSameDatum } from "../../../src/report/plain-data.js";
@@ -50,6 +50,14 @@ interface OpenOptions {
   readonly verdict?: VerdictMode | undefined;
 }
 
+interface LineRequest {
+  readonly line: number;
+  /** The text to select. */
+  readonly range?: TextRange | undefined;
+  readonly isAtEnd?: boolean;
+  readonly isQuiet?: boolean;
+}
+
 export class Session {
   readonly spec = signal<SpecInput>({ file: "new.steps", text: "", model: undefined, constants: {} });
   readonly settings = signal<Settings>({ models: [], constants: [], errors: [] });
@@ -64,7 +72,7 @@ export class Session {
   /** The comparison that fills the window. */
   readonly comparison = signal<DeclaredComparison | undefined>(undefined);
   /** The line that the editor has to show. 0 only moves the focus there. A quiet request only scrolls. */
-  readonly line = signal<Readonly<{ line: number; isAtEnd?: boolean; isQuiet?: boolean }> | undefined>(undefined);
+  readonly line = signal<LineRequest | undefined>(undefined);
   readonly verdict = signal<VerdictMode>("shown");
   readonly edits = new Edits(this.spec);
 
