@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { withDeclaredSettings } from "../page/files/pasted-spec.js";
+import { diagnoseTla } from "../worker/tla.js";
 import { chromium, expectText, expectVerdict, focusEditor, linkTo, openBrowser, poll } from "./open-browser.js";
 
 const COUNT = `spec Count
@@ -29,6 +30,23 @@ it("keeps only the settings that a pasted version declares", () => {
   expect(withDeclaredSettings({ ...spec, text: `${COUNT}\n// model big {}` }).model).toBeUndefined();
 });
 
+const MODULE = `---- MODULE M ----
+(* --algorithm M { variables x = 0, y = 0; { a: x := 1; y := 2 } } *)
+Known == \\E i \\in {0, 1} : x = i
+====`;
+
+it.each([
+  ["M.tla", "1; y", "1\ny", "Insert `;`"],
+  ["M.tla", "y := 2", "y = 2", "Assign with `:=`"],
+  ["M.tla", "\\in", "in", "Replace with `\\in`"],
+  ["M.tla", "} : x", "} x", "Insert `:`"],
+  ["M.cfg", "T Known", "T Knwon", "Replace with `Known`"],
+])("has a fix in %s if %j becomes %j", async (file, right, wrong, title) => {
+  const files = { "M.cfg": "SPECIFICATION Spec INVARIANT Known".replace(right, wrong) };
+  const spec = { file: "M.tla", text: MODULE.replace(right, wrong), files, model: undefined, constants: {} };
+  expect((await diagnoseTla({ spec, file })).fixes).toMatchObject([{ title }]);
+});
+
 describe.skipIf(chromium === undefined)("the errors of the page", () => {
   const opened = openBrowser("/");
 
@@ -55,10 +73,12 @@ describe.skipIf(chromium === undefined)("the errors of the page", () => {
   });
 
   it("are not about the model of an earlier spec, and have fixes in TLA+", async () => {
-    const page = await opened.open("explorer.html#specs/saga.steps?model=broken");
+    const page = await opened.open(linkTo(`${COUNT.replace("Count", "Old")}\nmodel one {}\nmodel two {}`));
     await focusEditor(page);
-    await paste(page, COUNT);
-    await expectVerdict(page).toMatch(/^Holds/);
+    await page.getByRole("combobox", { name: "Model" }).selectOption("two");
+    await paste(page, COUNT.replace("<=", "<"));
+    await expectVerdict(page).toBe("Fails: Low.");
+    await focusEditor(page);
 
     await paste(page, "---- MODULE Flip ----\nVARIABLE bit\nInit == bit = 0\nNext == bit' = 1 - bti\n====");
     await press(page, "Add EXTENDS Naturals");

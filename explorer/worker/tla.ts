@@ -70,8 +70,9 @@ export async function diagnoseTla({
   for (const diagnostic of before.slice(0, MAX_FIXES))
     for (const fix of proposeFixes(diagnostic, source)) {
       const after = diagnosticsIn(await compileModule(withText(spec, file, applyFix(source, fix))), file);
-      if (removesError(fix, diagnostic, { source, before, after }))
-        fixes.push(codeActionOf(fix, source, [editorDiagnostic(diagnostic, source)]));
+      if (!removesError(fix, diagnostic, { source, before, after })) continue;
+      fixes.push(codeActionOf(fix, source, [editorDiagnostic(diagnostic, source)]));
+      break;
     }
   return { diagnostics: before.map((each) => editorDiagnostic(each, source)), fixes };
 }

@@ -43,7 +43,7 @@ export function removesError(fix: Fix, corrected: Diagnostic, { source, before, 
 }
 
 /** The codes of syntax, of names and types, of the other errors, and of warnings. */
-const PHASES = [/^E0[18]/, /^E0[239]/, /^E/, /^W/];
+const PHASES = [/^E(01|08|1401)/, /^E0[239]/, /^E/, /^W/];
 const NAMES = 1;
 
 function phaseOf({ code }: Diagnostic): number {

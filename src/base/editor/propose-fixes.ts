@@ -23,6 +23,7 @@ interface Place extends Span {
 const RULES = [
   replaceCode,
   insertSign,
+  makeAssignment,
   closeBracket,
   addBraces,
   removeMarked,
@@ -66,6 +67,8 @@ const PROPOSALS = [
   /^did you mean `([^`…]+)`/,
   /^(?:(?:for|to) [^`;]+, )?write (?:this type as )?`([^`…]+)`/,
   /with `([^`…]+)`, not with /,
+  /; compare with `([^`]+)`$/,
+  /^expected `(==|\\in)`, found `(?:=|:=|in)`/,
   /^comments start with `([^`]+)`/,
   /^for a constant, write `(const [^`]+) …`/,
 ];
@@ -111,11 +114,20 @@ function isPhrase(text: string): boolean {
   return /[^()[\]{}]/.test(text);
 }
 
-function insertSign({ message }: Diagnostic, { start, marked, after }: Place): readonly Fix[] {
+function insertSign({ message }: Diagnostic, { start, end, marked, after }: Place): readonly Fix[] {
+  const [, expected] = /^expected `(:|THEN)`, found `\w/.exec(message) ?? [];
+  if (expected !== undefined) return [insertion(`Insert \`${expected}\``, start, `${expected} `)];
   const [, sign] = /^`([^`]+)` is missing/.exec(message) ?? [];
-  if (sign === undefined || marked !== "") return [];
+  if (sign === undefined || (marked !== "" && !message.endsWith(`after \`${marked}\``))) return [];
   const text = /^[:,;)\]]$/.test(sign) ? sign : ` ${sign}`;
-  return [insertion(`Insert \`${sign}\``, start, text + gapBetween(text, after))];
+  return [insertion(`Insert \`${sign}\``, end, text + gapBetween(text, after))];
+}
+
+/** `x = 1` as a statement of PlusCal. */
+function makeAssignment({ hint }: Diagnostic, { start, marked }: Place): readonly Fix[] {
+  const at = marked.indexOf(" = ");
+  if (at < 0 || !hint?.startsWith("to assign, write")) return [];
+  return [insertion("Assign with `:=`", start + at + 1, ":")];
 }
 
 function closeBracket({ notes: [note] }: Diagnostic, opener: Place, source: Source): readonly Fix[] {
