@@ -12,7 +12,7 @@ export function followResults({ shown, run, spec, edits, line, isStale }: Sessio
   const scrollTo = (error: SpecError | undefined): void => {
     const file = error?.file ?? spec.peek().file;
     if (error?.line === undefined || isStale.peek() || labOf(spec.peek()) !== undefined) return;
-    if (!editableFiles(spec.peek()).includes(file)) return;
+    if (!editableFiles(spec.peek()).includes(file) || spec.peek() === edits.fixed) return;
     edits.showFile(file);
     line.value = { line: error.line, isQuiet: true };
   };

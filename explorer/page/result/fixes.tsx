@@ -29,13 +29,6 @@ export function useFixes(session: Session, errors: readonly SpecError[]): Fixes 
   });
 }
 
-/** The spec after the latest fix. Its check leaves the editor at the fix. */
-let fixed: SpecInput | undefined;
-
-export function isJustFixed(spec: SpecInput): boolean {
-  return isSameDatum(spec, fixed);
-}
-
 interface Props {
   readonly session: Session;
   readonly error: SpecError;
@@ -63,7 +56,7 @@ export function FixButton({ session, error, fixes: { spec, value: all } }: Props
     session.edits.showFile(file);
     // On a touch screen, the focus would open the keyboard.
     session.line.value = { line: range.start.line + 1, range, isQuiet: matchMedia("(pointer: coarse)").matches };
-    fixed = session.spec.peek();
+    session.edits.fixed = session.spec.peek();
     session.check().catch(session.reportError);
   };
   return (

@@ -25,12 +25,15 @@ const HEADLINES: Partial<Record<LabReport["status"], string>> = {
 export function LabResult({ session, spec, report }: LabProps) {
   const { status, cause, errors = [], comment, hint, ignored = [], exercises = [], every } = report;
   if (session.spec.value.text !== spec.text) {
+    const lines = session.spec.value.text.split("\n");
+    const unedited = errors.filter(({ excerpt }) => excerpt && lines.includes(excerpt));
     return (
       <div class="verdict concealed">
         <strong role="status">Edited, not checked yet</strong>
         <button type="button" onClick={() => session.check()} title="Ctrl+Enter">
           Check my answer
         </button>
+        {unedited.length > 0 && <SpecErrors session={session} errors={unedited} />}
       </div>
     );
   }

@@ -17,6 +17,9 @@ export class Edits {
   });
   readonly isUnsaved = computed(() => this.unsaved.value.length > 0);
 
+  /** The spec after the latest fix of an error. Its check leaves the editor at that fix. */
+  fixed: SpecInput | undefined;
+
   readonly #chosenFile = signal("");
   /** The name of the file that the editor shows. */
   readonly file = computed(() => {
