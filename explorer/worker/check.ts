@@ -14,7 +14,7 @@ import { formatClaimName, formatOutcome, isNotInductive, wholeClaims } from "../
 import { findSurprises, listUnconfirmed } from "../../src/report/expected-result.js";
 import { formatFailing, formatOneLine, quote } from "../../src/report/explain-violation.js";
 import { formatFinding } from "../../src/report/findings.js";
-import { formatFairnessLines } from "../../src/report/loop-fairness.js";
+import { explainFairness } from "../../src/report/loop-fairness.js";
 import { formatAfterSteps, joinWords } from "../../src/report/phrases.js";
 import { formatRejectionLines } from "../../src/report/rejected-log.js";
 import { formatFaultMessage, formatFaultTitle } from "../../src/report/runtime-errors.js";
@@ -292,8 +292,12 @@ function reasonsFor({ kind, trace, why, reason, induction }: ClaimResult): reado
   const witnesses = why?.bindings.length ? ` for ${formatBindings(why.bindings)}` : "";
   if (loop !== undefined || kind === "property") {
     const failing = (why?.failing ?? []).map((each) => formatFailing(each, trace));
-    const fairness = formatFairnessLines(trace, plain).map((line) => line.replace("Fair:", "").trim());
-    return [...given, ...(witnesses === "" ? [] : [`the property is false${witnesses}`]), ...failing, ...fairness];
+    const falsehood = [...(witnesses === "" ? [] : [`the property is false${witnesses}`]), ...failing];
+    if (loop === undefined) return [...given, ...falsehood];
+    const values = (why?.bindings ?? []).map(({ value }) => formatDatum(value));
+    const { unforced, disabled, taken } = explainFairness(trace, loop, values);
+    const causes = unforced.map((text) => text.replace(/:\n +/, ": ").replace(/\n +/g, ". "));
+    return [...given, ...causes, ...falsehood, ...disabled, ...taken];
   }
   if (arbitrary && induction?.reachable) return [...given, "state 0 is reachable"];
   if (arbitrary) return [...given, "state 0 satisfies the invariant, but need not be reachable"];

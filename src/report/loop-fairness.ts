@@ -25,31 +25,50 @@ export function formatWhen(trace: Trace): string {
 /** Explains why fairness does not force the behaviour out of its loop, one sentence in each line. */
 export function formatFairnessLines(trace: Trace, style: Style): string[] {
   if (trace.loop === undefined) return [];
-  const { fairness, back, start } = trace.loop;
-  const title = style.strong("Fair:");
-  if (fairness.length === 0) {
-    const may = back === undefined ? "stop for ever in any state" : "repeat this loop for ever";
-    const [process] = processesOf(trace);
-    if (process === undefined) return [`${title} ${advice().noFairness}, so a behaviour may ${may}`];
-    const keyword = process.self === undefined && processesOf(trace).length === 1 ? "--fair algorithm" : "fair process";
-    return [`${title} nothing is fair, so a behaviour may ${may}; \`${keyword}\` adds fairness to \`Spec\``];
-  }
+  const { taken, disabled, unforced } = explainFairness(trace, trace.loop, []);
+  const lines = [...taken, ...disabled, ...unforced].flatMap((reason) => reason.split("\n"));
+  return lines.map((line, at) => `${at === 0 ? style.strong("Fair:") : "     "} ${line}`);
+}
+
+interface FairnessReasons {
+  /** About steps that could leave the loop, but need not. They are the likely cause, and can have several lines. */
+  readonly unforced: readonly string[];
+  readonly disabled: readonly string[];
+  readonly taken: readonly string[];
+}
+
+/** `witnesses`: the values for which the property is false. The steps with such an argument come first. */
+export function explainFairness(trace: Trace, loop: Loop, witnesses: readonly string[]): FairnessReasons {
+  const { fairness, back, start } = loop;
+  if (fairness.length === 0) return { unforced: [describeNoFairness(trace, loop)], disabled: [], taken: [] };
   const where = back === undefined ? `in state ${start}` : "in the loop";
-  const lines = [
-    ...describeGroups(fairness, ({ treatment }) => treatment === "taken").map(
-      ({ text, isSingular }) => `${text} ${isSingular ? "takes" : "take"} steps in the loop`,
-    ),
-    ...describeGroups(fairness, ({ treatment }) => treatment === "never possible").map(
-      ({ text, isSingular }) =>
-        `${text} can take no step ${where} that changes anything, ` +
-        `so fairness does not force ${isSingular ? "it" : "them"}`,
-    ),
-    ...formatInterruptedLines(fairness),
-    ...describeIdle(trace.loop),
-    ...adviseOnBranches(trace.loop),
-    ...adviseOnProcesses(trace, trace.loop),
+  const taken = describeGroups(fairness, ({ treatment }) => treatment === "taken").map(
+    ({ text, isSingular }) => `${text} ${isSingular ? "takes" : "take"} steps in the loop`,
+  );
+  const disabled = describeGroups(fairness, ({ treatment }) => treatment === "never possible").map(
+    ({ text, isSingular }) =>
+      `${text} can take no step ${where} that changes anything, ` +
+      `so fairness does not force ${isSingular ? "it" : "them"}`,
+  );
+  const forms = witnesses.flatMap((value) => [`(${value})`, `(${value},`, `, ${value},`, `, ${value})`]);
+  const hasWitness = (text: string): boolean => forms.some((form) => text.includes(form));
+  const unforced = [
+    ...formatInterruptedLines(fairness, hasWitness),
+    ...formatInterruptedLines(fairness, (name) => !hasWitness(name)),
+    ...describeIdle(loop),
+    ...adviseOnBranches(loop),
+    ...adviseOnProcesses(trace, loop),
   ];
-  return lines.map((line, at) => `${at === 0 ? title : "     "} ${line}`);
+  unforced.sort((one, other) => Number(hasWitness(other)) - Number(hasWitness(one)));
+  return { unforced, disabled, taken };
+}
+
+function describeNoFairness(trace: Trace, { back }: Loop): string {
+  const may = back === undefined ? "stop for ever in any state" : "repeat this loop for ever";
+  const [process] = processesOf(trace);
+  if (process === undefined) return `${advice().noFairness}, so a behaviour may ${may}`;
+  const keyword = process.self === undefined && processesOf(trace).length === 1 ? "--fair algorithm" : "fair process";
+  return `nothing is fair, so a behaviour may ${may}; \`${keyword}\` adds fairness to \`Spec\``;
 }
 
 function describeIdle({ idleWithoutFairness = [] }: Loop): string[] {
@@ -77,7 +96,7 @@ function adviseOnBranches({ avoidedBranches = [], fairness }: Loop): string[] {
       const enabled = isAlwaysEnabled ? "always enabled" : "enabled now and then";
       return sanitize(`  ${name} is ${enabled}, and never taken; to force it, add \`${declaration}\``);
     });
-  return lines.length === 0 ? [] : ["fairness does not choose among the branches of a step:", ...lines];
+  return lines.length === 0 ? [] : [`fairness does not choose among the branches of a step:\n${lines.join("\n")}`];
 }
 
 /** Says how PlusCal declares the fairness that the loop lacks. */
@@ -116,8 +135,8 @@ function describeGroups(
 const MAX_STATES = 3;
 
 /** Lists the weakly fair groups that are not continuously enabled, by the state in which they are disabled. */
-function formatInterruptedLines(fairness: readonly LoopFairness[]): string[] {
-  const isInterrupted = ({ treatment }: LoopFairness): boolean => treatment === "impossible";
+function formatInterruptedLines(fairness: readonly LoopFairness[], isIncluded: (name: string) => boolean): string[] {
+  const isInterrupted = ({ treatment, name }: LoopFairness): boolean => treatment === "impossible" && isIncluded(name);
   const stateOf = ({ state }: LoopFairness): number => state ?? 0;
   const states = [...new Set(fairness.filter(isInterrupted).map(stateOf))].sort((one, other) => one - other);
   const first = states.length > MAX_STATES + 1 ? states.slice(0, MAX_STATES) : states;

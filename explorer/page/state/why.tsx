@@ -23,9 +23,10 @@ export function Why({ session, shown: { outcome, view } }: { readonly session: S
   const ending = loop?.back
     ? `after state ${last}, the behaviour returns to state ${loop.start} and repeats`
     : `the behaviour stays in state ${last}`;
-  const reasons = [...(loop ? [`${ending} forever`] : []), ...outcome.reasons];
+  const reasons = [...outcome.reasons, ...(loop ? [`${ending} forever`] : [])];
   const items = [...reasons.map((text) => ({ text, values: "" })), ...blocked];
-  const listed = isBrief ? items.slice(0, MAX_LISTED) : items;
+  // No state shows why a loop is fair, so none of its reasons is left out.
+  const listed = isBrief && loop === undefined ? items.slice(0, MAX_LISTED) : items;
   if (items.length === 0 && !outcome.doc && !outcome.formula) return null;
   const title = outcome.formula ? "Required in every state" : "Why";
   return (
