@@ -1,7 +1,7 @@
 import { expressionText } from "../../src/engine/datum-text.js";
 import { isInScope } from "../../src/engine/scopes.js";
 import type { ProofVerdict } from "../../src/prove/result.js";
-import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
+import type { ProofTable, TableCell, TableRow } from "../../src/prove/table/result.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import { joinWords, pluralize } from "../../src/report/phrases.js";
 import { describeChanges } from "../../src/report/state-changes.js";
@@ -14,8 +14,8 @@ import { StepName } from "../page/trace/step-name.jsx";
 import { Prose } from "../page/widgets/prose.jsx";
 import type { SpecInput } from "../types.js";
 import type { Invariants } from "../worker/lemmas.js";
-import { subjectOf } from "./headline.js";
-import type { Place } from "./proof-grid.jsx";
+import { endOfRun, falseAssumptionsOf, kindOfCell, lastColumnOf, type Place } from "./false-rows.js";
+import { listNames, subjectOf } from "./headline.js";
 
 interface DetailProps {
   readonly session: Session;
@@ -25,7 +25,10 @@ interface DetailProps {
 
 interface CellDetailProps extends DetailProps, Pick<Invariants, "written"> {
   readonly place: Place | undefined;
+  /** The false row that the verdict names. */
+  readonly wrong: TableRow | undefined;
   readonly hasHint: boolean;
+  onSelect(place: Place): void;
 }
 
 const MAX_STATES = 40;
@@ -46,6 +49,7 @@ export function CellDetail(props: CellDetailProps) {
     table.rows.every(({ kind }) => kind !== "found");
   return (
     <div class="proof-detail">
+      <FalseRowNotes {...props} />
       {row?.violation ? (
         <Violation {...props} row={row} violation={row.violation} />
       ) : row && counterexample ? (
@@ -92,6 +96,40 @@ export function CellDetail(props: CellDetailProps) {
       )}
     </div>
   );
+}
+
+/** Explains the grey ticks, and how the chosen cell relates to the run that the verdict is about. */
+function FalseRowNotes({ table, place, wrong, onSelect }: CellDetailProps) {
+  const row = place && table.rows[place.row];
+  if (wrong === undefined || place === undefined || row === undefined) return null;
+  const names = falseAssumptionsOf(table);
+  const hasGrey = names.length > 0 && table.rows.some(({ cells }) => cells.slice(1).some(isKept));
+  const verb = names.length === 1 ? "is" : "are";
+  return (
+    <p class="false-rows">
+      <Prose text={describeBreak(table, row, place.column)} />{" "}
+      {hasGrey && `A grey ✓ proves nothing: it assumes ${listNames(names)}, which ${verb} false. `}
+      {row !== wrong && (
+        <button type="button" class="link" onClick={() => onSelect(endOfRun(table, wrong))}>
+          Show the run {wrong.kind === "errors" ? "with the error" : `that violates ${wrong.name}`}
+        </button>
+      )}
+    </p>
+  );
+}
+
+function isKept({ status }: TableCell): boolean {
+  return status === "kept";
+}
+
+/** Empty unless the step breaks a false row. */
+function describeBreak(table: ProofTable, row: TableRow, column: number): string {
+  const kind = kindOfCell(table, row, column);
+  if (row.violation === undefined || column === 0 || (kind !== "violated" && kind !== "broken")) return "";
+  const effect = row.kind === "errors" ? "ends in an error" : `breaks ${row.name}`;
+  const where = kind === "violated" ? "in a real run" : "from a state that no known run reaches";
+  const isLast = [-1, column].includes(lastColumnOf(table, row));
+  return `\`${table.columns[column]?.name}\` ${effect} ${where}.${isLast ? "" : " The run below ends elsewhere."}`;
 }
 
 function Obligation({

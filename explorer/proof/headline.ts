@@ -5,6 +5,7 @@ import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
 import { describeCrashCaveat } from "../../src/report/advice/crashes.js";
 import { joinWords, pluralize } from "../../src/report/phrases.js";
 import { inLanguage } from "../../src/report/values.js";
+import { falseRowOf, type IsLemma } from "./false-rows.js";
 
 export interface Headline {
   readonly tone: "good" | "weak" | "bad" | "warn" | "running" | "expected";
@@ -13,16 +14,7 @@ export interface Headline {
   readonly text: string;
 }
 
-/** True for an invariant that the user has added or changed. The others are claims of the algorithm. */
-export type IsLemma = (row: TableRow) => boolean;
-
 const MAX_NAMES = 4;
-
-/** A false claim of the algorithm matters more than a false lemma. */
-export function falseRowOf({ rows }: ProofTable, isLemma: IsLemma): TableRow | undefined {
-  const wrong = rows.filter(({ violation }) => violation);
-  return wrong.find((row) => !isLemma(row)) ?? wrong[0];
-}
 
 /** Returns what the table is about. A check decides that, if an algorithm and its translation differ. */
 export function subjectOf({ pluscal = [] }: ProofTable): string {
@@ -84,17 +76,19 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
 
 function falseHeadline(table: ProofTable, row: TableRow, isLemma: IsLemma): Headline {
   const [size, subject] = [formatSize(table, row.violation ?? {}), subjectOf(table)];
-  const claims = table.rows.filter((each) => each.kind === "written" && !isLemma(each)).map(({ name }) => name);
-  const advice =
-    claims.length === 0
-      ? `Correct it, or the ${subject}.`
-      : `That does not refute ${listNames(claims)}. Edit the lemma, or remove it.`;
-  if (isLemma(row))
-    return {
-      tone: "warn",
-      title: `Your ${claims.length === 0 ? "invariant" : "lemma"} is false: ${row.name}`,
-      text: `A real run breaks it${size}. ${advice}`,
-    };
+  if (isLemma(row.name) && !row.isExpectedToFail) {
+    const written = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
+    const claims = written.filter((name) => !isLemma(name));
+    const hasRequirement = claims.length > 0 || table.leftOut?.some((name) => !isLemma(name));
+    const sentences = [
+      `A real run breaks it${size}.`,
+      ...(claims.length === 0 ? [] : [`That does not refute ${listNames(claims)}.`]),
+      `If this run must not happen, the ${subject} has a bug.`,
+      ...(hasRequirement ? ["Otherwise, correct the lemma."] : []),
+    ];
+    const title = `Your ${hasRequirement ? "lemma" : "invariant"} is false: ${row.name}`;
+    return { tone: hasRequirement ? "warn" : "bad", title, text: sentences.join(" ") };
+  }
   return {
     tone: "bad",
     title: row.kind === "errors" ? `The ${subject} runs into an error` : `False: the ${subject} violates ${row.name}`,
@@ -139,7 +133,7 @@ function listSizes(sizes: readonly string[]): string {
   return joinWords(shown.map((size, at) => (at === 0 ? size : size.replace(/^.* = /, ""))));
 }
 
-function listNames(names: readonly string[]): string {
+export function listNames(names: readonly string[]): string {
   const shown = MAX_NAMES - 1;
   return joinWords(names.length > MAX_NAMES ? [...names.slice(0, shown), `${names.length - shown} more`] : names);
 }

@@ -2,7 +2,6 @@ import { batch, computed, signal } from "@preact/signals";
 import { messageOf, type Session } from "../page/session/session.js";
 import { changedFiles, textOf, withTextsOf } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
-import type { Invariants } from "../worker/lemmas.js";
 import { chooseProof, proofChoices } from "./choices.js";
 
 /** The text of the lemma field, and the edits that the proof tab makes in the spec. */
@@ -18,29 +17,7 @@ export class LemmaDraft {
     return last && changedFiles(last.after, this.session.spec.value).length === 0 ? last : undefined;
   });
 
-  /** The text when the tab first showed this spec. */
-  readonly #firstText: string;
-
-  constructor(private readonly session: Session) {
-    this.#firstText = session.spec.peek().text;
-  }
-
-  /** Returns the invariants that the user has added or changed. The others are claims of the algorithm. */
-  lemmasAmong(written: Invariants["written"]): readonly string[] {
-    const original = this.session.edits.origin.value?.original.text ?? "";
-    const states = (text: string, formula: string) => text.replace(/\s/g, "").includes(formula.replace(/\s/g, ""));
-    // A pasted spec has no original with its claims.
-    const given = [original, this.#firstText].find((text) =>
-      written.some(({ name }) => new RegExp(`invariant ${name}:|^ *${name} *==`, "m").test(text)),
-    );
-    const typed = proofChoices.value?.lemmas ?? [];
-    return written
-      .filter(
-        ({ name, formula, isAnswer }) =>
-          isAnswer || typed.includes(name) || name.startsWith("Lemma") || (given && !states(given, formula)),
-      )
-      .map(({ name }) => name);
-  }
+  constructor(private readonly session: Session) {}
 
   start(replaces?: string, formula = ""): void {
     this.replaces.value = replaces;
@@ -62,7 +39,6 @@ export class LemmaDraft {
   async apply(formulas: readonly (string | undefined)[], replaces?: string): Promise<boolean> {
     const { session } = this;
     const spec = session.spec.peek();
-    const lemmas = new Set(proofChoices.peek()?.lemmas);
     const without = new Set(proofChoices.peek()?.without);
     let after = spec;
     for (const typed of formulas) {
@@ -75,12 +51,11 @@ export class LemmaDraft {
       }
       after = withTextsOf(spec, { ...spec, ...edited });
       without.delete(edited.name);
-      if (replaces === undefined || lemmas.has(replaces)) lemmas.add(edited.name);
     }
     if (spec !== session.spec.peek()) return false;
     batch(() => {
       this.#edits.value = [...this.#edits.peek(), { before: spec, after }];
-      chooseProof({ lemmas: [...lemmas], without: [...without] });
+      chooseProof({ without: [...without] });
       this.#write(after);
     });
     return true;

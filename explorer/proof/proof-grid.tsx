@@ -1,10 +1,6 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { ProofTable, TableColumn, TableRow } from "../../src/prove/table/result.js";
-
-export interface Place {
-  readonly row: number;
-  readonly column: number;
-}
+import { kindOfCell, type Place } from "./false-rows.js";
 
 interface GridProps {
   readonly table: Pick<ProofTable, "columns" | "rows">;
@@ -22,6 +18,7 @@ interface GridProps {
 const SIGNS = {
   working: ["·", "no answer yet"],
   kept: ["✓", "preserved"],
+  unfounded: ["✓", "assumes a false row"],
   broken: ["↛", "not preserved"],
   violated: ["✗", "violated"],
   undecided: ["?", "undecided"],
@@ -72,8 +69,8 @@ export function ProofGrid(props: GridProps) {
           {table.rows.map((each, row) => (
             <tr key={`${each.kind} ${each.name}`}>
               <RowHead {...props} row={each} />
-              {each.cells.map(({ status }, column) => {
-                const kind = status === "broken" && each.violation ? "violated" : status;
+              {each.cells.map((_, column) => {
+                const kind = kindOfCell(table, each, column);
                 const [sign, text] = SIGNS[kind];
                 const label = `${each.name}, ${names[column]}: ${column === 0 && kind === "kept" ? "true" : text}`;
                 return (
@@ -128,7 +125,7 @@ function RowHead({ row, mayEdit, mayRemove, onToggle, onEdit, onRemove }: GridPr
             type="checkbox"
             checked
             aria-label={`Use ${name}`}
-            title="Untick to leave it out"
+            title={violation ? undefined : "Untick to leave it out"}
             onChange={() => onToggle(name)}
           />
         )}

@@ -8,10 +8,10 @@ import { Prose } from "../page/widgets/prose.jsx";
 import type { SpecInput } from "../types.js";
 import { CellDetail } from "./cell-detail.jsx";
 import { chooseProof, markedStep, proofChoices, toggled } from "./choices.js";
-import { falseRowOf, type IsLemma } from "./headline.js";
+import { falseRowOf, firstFailure, type IsLemma, type Place } from "./false-rows.js";
 import { LemmaDraft } from "./lemma-draft.js";
 import { LemmaField } from "./lemma-field.jsx";
-import { type Place, ProofGrid } from "./proof-grid.jsx";
+import { ProofGrid } from "./proof-grid.jsx";
 import { ProofJob } from "./proof-job.js";
 import { ProofVerdict } from "./proof-verdict.jsx";
 import "./proof.css";
@@ -38,8 +38,8 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
   const table = useMemo(() => byCall && groupCalls(byCall, expanded), [byCall, expanded]);
   const [invariants, earlier] = [useLatest(job.invariants.value), useLatest(table)];
   const grid = table ?? (failure === undefined ? earlier && withoutAnswers(earlier) : undefined);
-  const lemmas = draft.lemmasAmong(invariants?.written ?? []);
-  const isLemma: IsLemma = ({ name }) => lemmas.includes(name);
+  const writtenAs = (name: string) => invariants?.written.find((each) => each.name === name);
+  const isLemma: IsLemma = (name) => writtenAs(name)?.isLemma === true;
   const [chosen, setChosen] = useState<Place & { readonly job: ProofJob }>();
   const place = chosen?.job === job ? chosen : table && firstFailure(table, isLemma);
   const [row, column] = [place && table?.rows[place.row], place && table?.columns[place.column]];
@@ -48,7 +48,6 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
     markedStep.value = span && { text: spec.text, span };
     return () => (markedStep.value = undefined);
   }, [spec.text, span?.start]);
-  const writtenAs = (name: string) => invariants?.written.find((each) => each.name === name);
   const isLab = labOf(spec) !== undefined;
   const maySearch = task === undefined && (table?.status === "not-inductive" || table?.status === "undecided");
   const findProof = (): void => {
@@ -87,8 +86,8 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
             table={grid}
             selected={place}
             isWorking={task === "table"}
-            mayEdit={(each) => writtenAs(each.name) !== undefined && (!isLab || isLemma(each))}
-            mayRemove={({ name }) => !writtenAs(name)?.isAnswer}
+            mayEdit={(each) => writtenAs(each.name) !== undefined && (!isLab || isLemma(each.name))}
+            mayRemove={({ name, violation }) => !writtenAs(name)?.isAnswer && (isLemma(name) || !violation)}
             onSelect={(to) => setChosen({ ...to, job })}
             onToggle={(name) => chooseProof({ without: toggled(job.without, name) })}
             onToggleCalls={toggleCalls}
@@ -102,6 +101,8 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
             spec={spec}
             table={table}
             place={place}
+            wrong={falseRowOf(table, isLemma)}
+            onSelect={(to) => setChosen({ ...to, job })}
             written={invariants?.written ?? []}
             hasHint={job.hint.value !== undefined}
           />
@@ -228,20 +229,4 @@ function useLatest<Value>(value: Value | undefined): Value | undefined {
 function withoutAnswers({ columns, rows }: ProofTable): Pick<ProofTable, "columns" | "rows"> {
   const cells = columns.map(() => ({ status: "working" }) as const);
   return { columns, rows: rows.map((row) => ({ ...row, cells, violation: undefined })) };
-}
-
-function firstFailure(table: ProofTable, isLemma: IsLemma): Place | undefined {
-  if (table.status === "working") return undefined;
-  const wrong = falseRowOf(table, isLemma);
-  if (wrong !== undefined) {
-    const step = wrong.violation?.fault?.step ?? wrong.violation?.trace?.states.at(-1)?.step;
-    const names = [step?.from, step?.written?.from].map((label) => (label ? `${step?.name}.${label}` : step?.name));
-    const column = table.columns.findIndex(({ name }) => names.includes(name));
-    return { row: table.rows.indexOf(wrong), column: Math.max(0, column) };
-  }
-  return ["broken", "undecided"]
-    .flatMap((kind) =>
-      table.rows.map(({ cells }, row) => ({ row, column: cells.findIndex(({ status }) => status === kind) })),
-    )
-    .find(({ column }) => column >= 0);
 }

@@ -3,7 +3,8 @@ import { SpecErrors } from "../page/result/spec-errors.jsx";
 import type { Session } from "../page/session/session.js";
 import { Prose } from "../page/widgets/prose.jsx";
 import { chooseProof } from "./choices.js";
-import { type Headline, headlineOf, type IsLemma } from "./headline.js";
+import type { IsLemma } from "./false-rows.js";
+import { type Headline, headlineOf } from "./headline.js";
 import { describeFailure, type ProofJob } from "./proof-job.js";
 
 interface VerdictProps {

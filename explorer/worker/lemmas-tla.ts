@@ -6,6 +6,7 @@ import { definitionsIn, invariantNames, type TlaModel, withInvariant } from "../
 import { configOf, withText } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { compileSpec, diagnosticText, specError } from "./compile.js";
+import { isLemmaAt, withLemmaMark, withoutLemmaMark } from "./lemma-marks.js";
 import type { EditedSpec, Invariants, LemmaEdit } from "./lemmas.js";
 
 export async function tlaModelOf(spec: SpecInput): Promise<TlaModel | undefined> {
@@ -19,8 +20,10 @@ export async function readInvariants(spec: SpecInput): Promise<Invariants> {
   const { names, variables } = model.spec;
   const definitions = definitionsIn(spec.text);
   const written = invariantNames(model.spec).flatMap((name) => {
-    const formula = definitions.get(name)?.formula;
-    return formula === undefined ? [] : { name, formula, doc: undefined, isAnswer: false };
+    const definition = definitions.get(name);
+    if (definition === undefined) return [];
+    const isLemma = isLemmaAt(spec.text, definition.span.start, name);
+    return { name, formula: definition.formula, doc: undefined, isAnswer: false, isLemma };
   });
   const [, variable, set] =
     names.has("ProcSet") && names.has("pc")
@@ -61,7 +64,13 @@ export async function editLemma({ spec, typed, replaces }: LemmaEdit): Promise<E
     .replace(/^\s*\n/, "")
     .trimEnd();
   const lemma = lines === undefined ? undefined : { name, formula: lines.includes("\n") ? lines : lines.trim() };
-  const { text, config } = withInvariant(loaded, lemma, replaces);
+  const { text: changed, config } = withInvariant(loaded, lemma, replaces);
+  const [old, added] = [definitionsIn(spec.text).get(replaces ?? "")?.span, definitionsIn(changed).get(name)?.span];
+  // The first invariant of a model is what there is to prove.
+  const isLemma = old ? isLemmaAt(spec.text, old.start, replaces ?? "") : loaded.invariants.length > 0;
+  let text = changed;
+  if (old && lemma === undefined) text = withoutLemmaMark(changed, old.start);
+  else if (added && isLemma) text = withLemmaMark(changed, added.start, name, "\\*");
   const edited = withText({ ...spec, text }, configOf(spec), config);
   const { model, diagnostics } = await compileSpec(edited);
   const [error] = model === undefined ? diagnostics : [];

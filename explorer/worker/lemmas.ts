@@ -8,6 +8,7 @@ import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { SpecError } from "./check.js";
 import { compileSpec, diagnosticText, specError } from "./compile.js";
+import { isLemmaAt, withLemmaMark, withoutLemmaMark } from "./lemma-marks.js";
 
 export interface Invariants {
   readonly errors: readonly SpecError[];
@@ -17,6 +18,8 @@ export interface Invariants {
     readonly formula: string;
     readonly doc: string | undefined;
     readonly isAnswer: boolean;
+    /** Otherwise it is a requirement. In a lab, the invariants that the student writes are lemmas too. */
+    readonly isLemma: boolean;
   }[];
   /** Formulas in the names of the spec. They show the syntax, and need not be true. */
   readonly examples: readonly string[];
@@ -38,14 +41,15 @@ export async function readInvariants(spec: SpecInput): Promise<Invariants> {
     ...declarationsOf(tree.declarations, "process").flatMap((each) => [each, ...each.locals, ...labelsIn(each.body)]),
     ...declarationsOf(tree.declarations, "procedure").flatMap((d) => [d, ...localsOf(d), ...labelsIn(d.body)]),
   ];
+  const lab = spec.lab === undefined ? undefined : treeOf(spec.lab);
+  const given = invariantsOf(lab ?? tree).map(({ name }) => name.text);
   return {
     errors,
-    written: invariantsOf(tree).map(({ name, predicate, span, doc }) => ({
-      name: name.text,
-      formula: quote(predicate.span),
-      doc,
-      isAnswer: hasAnswerMark(spec.text.slice(0, span.start)),
-    })),
+    written: invariantsOf(tree).map(({ name: { text: name }, predicate, span, doc }) => {
+      const isAnswer = hasAnswerMark(spec.text.slice(0, span.start));
+      const isLemma = isAnswer || !given.includes(name) || isLemmaAt(spec.text, span.start, name);
+      return { name, formula: quote(predicate.span), doc, isAnswer, isLemma };
+    }),
     plainText: spec.text.replace(/\binductive(?=\s+invariant\b)/g, (word) => " ".repeat(word.length)),
     examples: examplesOf(tree, quote),
     words: [...new Set([...named.map(({ name }) => name.text), "forall", "exists"])],
@@ -75,10 +79,14 @@ export async function editLemma({ spec, typed, replaces }: LemmaEdit): Promise<E
   const body = `${name}:${formula?.includes("\n") ? "\n  " : " "}${formula}`;
   let { text } = spec;
   if (old !== undefined && formula === undefined) text = withoutDeclaration(text, old.span);
-  else if (old !== undefined) text = text.slice(0, old.name.span.start) + body + text.slice(old.span.end);
-  else if (formula !== undefined) {
+  else if (old !== undefined) {
+    text = text.slice(0, old.name.span.start) + body + text.slice(old.span.end);
+    if (isLemmaAt(spec.text, old.span.start, old.name.text)) text = withLemmaMark(text, old.span.start, name, "//");
+  } else if (formula !== undefined) {
     const at = placeOfLemma(tree, text);
     text = `${text.slice(0, at)}\ninvariant ${body}${text.slice(at)}`;
+    // The first invariant of a spec is what there is to prove.
+    if (invariantsOf(tree).length > 0) text = withLemmaMark(text, at + 1, name, "//");
   }
   const { model, diagnostics } = await compileSpec({ ...spec, text });
   const [error] = model === undefined ? diagnostics : [];
@@ -117,7 +125,7 @@ function placeOfLemma(tree: Spec, text: string): number {
 
 /** Also removes its documentation, which would otherwise describe the next declaration. */
 function withoutDeclaration(text: string, { start, end }: Span): string {
-  const lines = text.slice(0, start).split("\n");
+  const lines = withoutLemmaMark(text.slice(0, start), start).split("\n");
   if (lines.at(-1)?.trim() === "") lines.pop();
   while (lines.at(-1)?.trimStart().startsWith("///")) lines.pop();
   return lines.join("\n") + text.slice(end).replace(/^[ \t]*\/\/.*/, "");

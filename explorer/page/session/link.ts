@@ -30,7 +30,7 @@ export interface ProofChoices {
   readonly every?: readonly string[] | undefined;
   /** The invariants that the table leaves out. */
   readonly without?: readonly string[] | undefined;
-  /** The invariants that were typed into the lemma field. */
+  /** Links of earlier releases have it. It has no effect: the text says what is a lemma. */
   readonly lemmas?: readonly string[] | undefined;
 }
 

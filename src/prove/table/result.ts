@@ -52,6 +52,8 @@ export interface TableRow {
   readonly kind: "written" | "found" | "errors";
   readonly name: string;
   readonly formula: string;
+  /** No cell assumes such a row. */
+  readonly isStepInvariant?: boolean | undefined;
   /** The whole declaration. */
   readonly span: Span | undefined;
   /** One for each column. */

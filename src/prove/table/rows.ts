@@ -10,7 +10,7 @@ import type { TableOptions, TableRow } from "./result.js";
 
 /* The rows of a table, from the text of a `.steps` spec. */
 
-export type RowHead = Pick<TableRow, "kind" | "name" | "formula" | "span" | "isExpectedToFail">;
+export type RowHead = Pick<TableRow, "kind" | "name" | "formula" | "span" | "isExpectedToFail" | "isStepInvariant">;
 
 export const ERRORS_ROW: RowHead = {
   kind: "errors",
@@ -36,7 +36,7 @@ export function writtenClaims(model: Model, { claims, without = [] }: Pick<Table
 }
 
 export function writtenRow(claim: number, model: Model): RowHead {
-  const { name, span } = present(model.claims[claim]);
+  const { name, span, kind } = present(model.claims[claim]);
   const declared = model.tree.spec.declarations
     .filter((each) => each.kind === "claim")
     .find((each) => each.name.text === name);
@@ -48,6 +48,7 @@ export function writtenRow(claim: number, model: Model): RowHead {
     formula,
     span: declared?.span ?? span,
     ...(isExpectedToFail && { isExpectedToFail }),
+    ...(kind === "step invariant" && { isStepInvariant: true }),
   };
 }
 

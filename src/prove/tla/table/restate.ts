@@ -112,7 +112,9 @@ function headOf(name: string, { proof, found }: TableTask): RowHead {
   if (formula !== undefined) return { kind: "found", name, formula, span: undefined };
   const named = proof.model.spec.names.get(name);
   const text = named?.kind === "definition" ? quote(named.body.span, proof.model) : name;
-  return { kind: "written", name, formula: text, span: ownSpan(named?.span, proof) };
+  const isStepInvariant = proof.model.claims.some((each) => each.name === name && each.kind === "step invariant");
+  const span = ownSpan(named?.span, proof);
+  return { kind: "written", name, formula: text, span, ...(isStepInvariant && { isStepInvariant }) };
 }
 
 /** Returns undefined outside the root module. */
