@@ -10,7 +10,9 @@ export interface Ending {
   readonly hasClient?: boolean;
   /** True if each stuck process waits for a message, and another one of its kind has finished. */
   readonly isOutrun?: boolean;
-  /** A declaration that allows the state, and the text that it replaces or, if that is empty, its place. */
+  /** The `done when` of the spec. It is a requirement that the state violates, so there is no allowance. */
+  readonly violated?: string | undefined;
+  /** A declaration that allows the state, and its place. */
   readonly allowance?: { readonly text: string; readonly span: Span } | undefined;
   /** True if the form of the steps shows that the allowance is true wherever none is enabled. */
   readonly allowsAll?: boolean;

@@ -34,7 +34,6 @@ action Run(j in 1..2) { when free and phase[j] == queued  phase[j] := over  free
 describe("a deadlock of a .steps spec", () => {
   it.each([
     ["Client at done", service("")],
-    ["(exists b in {false}: b) or Client at done", `${service("")}\ndone when exists b in {false}: b // why`],
     ["n >= 3", "var n: 0..3 = 0  action Up { when n < 3  n := n + 1 } // last"],
     ["forall j in 1..2: phase[j] != fresh and phase[j] != queued", jobs("true")],
     [
@@ -63,6 +62,15 @@ describe("a deadlock of a .steps spec", () => {
       /^Client is stuck at wait, .* `replies` lost a message\. .* timeout/,
       `${service(", lossy")} done when Client at done`,
     ],
+    [
+      /^No step is left, but `done when exists b in \{false\}: b` is false\.[^`]*$/,
+      `${service("")}\ndone when exists b in {false}: b // why`,
+    ],
+    [
+      /^No step is left, but `done when n == 2` is false\.[^`]*$/,
+      "var n: 0..2 = 0  action Up { when n < 1  n := n + 1 }  done when n == 2",
+    ],
+    [/^Client is stuck(?!.*done when)/, `${service("", "on crash { goto idle }")} done when Client at done`],
     [/^Client is stuck at wait, .* Server crashed\./, service("", "on crash { goto done }")],
     [/^Client is stuck at wait, .* Server crashed\./, service("", "on crash { goto idle }")],
     [/^Run is stuck.* Only if .* not enabled Run/, jobs("false")],

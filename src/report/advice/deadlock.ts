@@ -21,20 +21,19 @@ const TIMEOUT = "Send the message that is missing, or add a timeout: `either { r
 
 export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], model: Outline): readonly Suggestion[] {
   const ending = findEnding(trace, waits, model);
-  const { stuck, hasClient, isOutrun, allowance } = ending;
+  const { stuck, hasClient, isOutrun, allowance, violated } = ending;
   const line = allowance && `\`${sanitize(formatOneLine(allowance.text))}\``;
-  const isNew = allowance?.span.start === allowance?.span.end;
-  const write = `${isNew ? "add" : "write"} ${line}.${describeRisk(ending)}`;
-  const repair = allowance && {
-    label: isNew ? "Add this line" : "Change the line",
-    span: allowance.span,
-    text: isNew ? `\n\n${allowance.text}` : allowance.text,
-  };
+  const write = `add ${line}.${describeRisk(ending)}`;
+  const repair = allowance && { label: "Add this line", span: allowance.span, text: `\n\n${allowance.text}` };
   const mishap = describeMishap(trace);
   if (stuck.length === 0) {
+    if (violated !== undefined) {
+      const cause = "Look for a step that is missing, or for one that gives a wrong result.";
+      return [{ text: `No step is left, but ${quote(violated)} is false.${mishap} ${cause}` }];
+    }
     if (line === undefined) return [{ text: "If a step should be enabled here, correct its condition." }];
     const text =
-      isNew && hasClient && mishap === ""
+      hasClient && mishap === ""
         ? `Every process is done or waits for new work. If the run may end like this, ${write}`
         : `No step is left.${mishap} If work remains, a step is missing. If the run may end here, ${write}`;
     return [{ text, repair }];

@@ -41,6 +41,8 @@ export function endingOf<S>(model: Model, engine: Engine<S>, trace: Trace, waits
   const condition = conjoin([...new Set(clauses)]);
   const stuck = [...processes, ...actions].flatMap((each) => each.stuck);
   const isAllowed = trace.states.length > 1 && condition !== "" && evaluate(condition).atEnd;
+  const written = model.tree.spec.declarations.find(({ kind }) => kind === "done");
+  if (written !== undefined) return { stuck, violated: model.source.slice(written.span) };
   return {
     stuck,
     hasClient,
@@ -225,12 +227,6 @@ function conjoin(clauses: readonly string[]): string {
 
 function allowanceOf({ tree, source }: Model, condition: string): Ending["allowance"] {
   const own = tree.spec.declarations.filter(({ span }) => span.end <= source.text.length);
-  const old = own.find((each) => each.kind === "done");
-  if (old !== undefined) {
-    const written = source.slice(old.span).replace(/^done\s+when\s*/, "");
-    const added = condition.includes(" and ") ? `(${condition})` : enclose(condition);
-    return { text: `done when ${enclose(written)} or ${added}`, span: old.span };
-  }
   const steps = own.filter(({ kind }) => kind === "action" || kind === "process" || kind === "claim");
   const last = Math.max(0, ...steps.map(({ span }) => span.end));
   const end = last + (/^[ \t]*\/\/.*/.exec(source.text.slice(last))?.[0].length ?? 0);
