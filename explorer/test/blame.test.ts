@@ -16,7 +16,13 @@ invariant Typed: y <= 2
 const TLA = "---- MODULE A ----\nVARIABLE x\nInit == x = 0\nNext == x' = x\nTyped == x = 0\n====\n";
 const files = { "A.cfg": "INIT Init\nNEXT Next\nINVARIANT Typed\n" };
 
-const specOf = (given: Partial<SpecInput>): SpecInput => ({ file: "a.steps", text: STEPS, ...given });
+const specOf = (given: Partial<SpecInput>): SpecInput => ({
+  file: "a.steps",
+  text: STEPS,
+  model: undefined,
+  constants: {},
+  ...given,
+});
 
 async function lemmasIn(spec: SpecInput): Promise<readonly string[]> {
   return (await readInvariants(spec)).written.filter(({ isLemma }) => isLemma).map(({ name }) => name);

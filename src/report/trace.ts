@@ -232,7 +232,8 @@ function formatStepRows(context: TraceContext, move: Move): Row[] {
 /** Returns the recorded effects if they have every assigned value. Otherwise returns only the reads. */
 function selectEffects({ trace, lanes, options }: TraceContext, { step, index, states }: Move) {
   if (step.says !== undefined || (step.effects ?? step.calls) === undefined) return { effects: [], isComplete: false };
-  const all = listAccesses(trace, index, { step, owner: undefined }, lanes?.slotsShownAt(index) ?? []);
+  const mover = { step, owner: undefined, isDrawn: lanes !== undefined };
+  const all = listAccesses(trace, index, mover, lanes?.slotsShownAt(index) ?? []);
   const isRead = (text: string): boolean => /^reads (?!:=)/.test(text);
   const isComplete =
     states === undefined || (!options.full && all.every((text) => isRead(text) || text.includes(" := ")));

@@ -133,7 +133,8 @@ export function orderSteps(
     const after = [...new Set([...sends, lastOf.get(actor)])].filter((other) => other !== undefined);
     if (actor !== undefined) lastOf.set(actor, event);
     const inVariables = arrows.slice(step.messages.length).map(({ message }) => message);
-    const effects = listEffects(trace, state, { step, owner: messages.length > 0 ? actor : undefined }, slots);
+    const owner = messages.length > 0 ? actor : undefined;
+    const effects = listEffects(trace, state, { step, owner, isDrawn: true }, slots);
     const brief = effects.length > 0 || arrows.length > 0 ? withChoicesOnly(step, model) : step;
     const label = labelStep(brief, inVariables) ?? formatStep(brief) + formatChoices(brief);
     const texts = { text, ...(label !== text && { label }), ...(effects.length > 0 && { effects }) };

@@ -45,6 +45,8 @@ export interface Story {
   readonly changes?: readonly (readonly string[])[] | undefined;
   /** For each event, all its messages, reads and assignments. */
   readonly details?: readonly (readonly string[])[] | undefined;
+  /** The locals of processes, as effects name them. A row that is too short omits them before shared variables. */
+  readonly locals?: readonly string[] | undefined;
   /** For each column, the index of its colour. Default: that of the column. */
   readonly colours?: readonly number[] | undefined;
   /** The labels of all messages that are to be told apart. Default: those of this story. */

@@ -1,3 +1,4 @@
+import { isUnchanged } from "../../report/messages/step-effects.js";
 import { abridge, type Font, type Text, wrap, wrapEvenly } from "../text.js";
 import { type Fold, findBookkeeping } from "./folds.js";
 import type { Room, Story } from "./layout.js";
@@ -9,6 +10,7 @@ const NOTE: Font = { size: 14, lineHeight: 21, isBold: true };
 export const EFFECTS: Font = { size: 12, lineHeight: 16, isBold: false };
 const CHANGES: Font = { ...EFFECTS, isBold: true };
 const MAX_FOLDED_EFFECTS = 4;
+const CALL = /^calls \S+\(/;
 /** Between a sentence and effects on the same line. */
 export const INLINE_GAP = 8;
 
@@ -59,28 +61,40 @@ export function measureRows(story: Story, rows: readonly Fold[], width: number, 
   });
 }
 
-/** Keeps a step on one line by omitting effects. It never omits a change of the claim, or what a crash forgets. */
+/**
+ * Keeps a step on one line by omitting lesser effects, and then its labels. It never omits a change of the claim, or
+ * else the most important change.
+ */
 function measureStep(story: Story | undefined, row: Fold, width: number, room: Room) {
   const { first, last } = row;
   const text = story ? sentenceOf(story, last) : "";
   const parts = story ? changesOf(story, last) : [];
   const mayCut = room.isTight && !story?.marks?.[last];
   const font = room.isTight ? EFFECTS : SENTENCE;
-  const sentence = mayCut ? abridge(text, font, width) : wrapEvenly([text], font, width);
   const changes = wrap([parts.map((part) => `◆\u00a0${part}`).join(" ")], CHANGES, width);
-  const all = (story ? effectsOf(story, row) : []).filter((effect) => !parts.includes(effect.replace(":=", "=")));
+  const listed = story ? effectsOf(story, row) : [];
+  const others = listed.filter((effect) => !parts.includes(withoutOldValue(effect).replace(":=", "=")));
+  const all = room.isTight ? others.map(withoutOldValue) : others;
   const count = story && first < last ? ` (${last - first + 1}\u00a0steps)` : "";
   const format = (kept: readonly string[], most = Infinity): Text =>
     wrap([kept.join(", ") + (count || (kept.length < all.length ? " …" : ""))], EFFECTS, most);
-  const widthWith = (effects: Text, head = sentence): number =>
+  const widthWith = (effects: Text, head: Text): number =>
     [changes, effects].reduce((sum, each) => sum + (each.width > 0 ? 1.5 * INLINE_GAP + each.width : 0), head.width);
-  const fits = (kept: readonly string[]): boolean => widthWith(format(kept)) <= width;
-  const ranked = all.toSorted((one, other) => Number(isMinor(one)) - Number(isMinor(other)));
+  const rank = (effect: string): number => rankOf(effect, story?.locals ?? []);
+  const ranked = all.toSorted((one, other) => rank(one) - rank(other));
+  const isCrash = Boolean(story?.crashes?.[last]);
+  const needed = ranked.slice(0, 1).filter((effect) => isCrash || (parts.length === 0 && !isMinor(effect)));
+  const mayShorten = all.length > 0 && !room.rows && !isCrash;
+  const heads = mayShorten ? shorterForms(text) : [];
+  const head = heads.find((each) => widthWith(format(needed), wrap([each], font, Infinity)) <= width) ?? text;
+  const sentence = mayCut ? abridge(head, font, width) : wrapEvenly([head], font, width);
+  const fits = (kept: readonly string[]): boolean => widthWith(format(kept), sentence) <= width;
   // The rows of two runs are compared by their effects.
-  let kept = room.rows || fits(all) ? all : ranked.slice(0, story?.crashes?.[last] ? 1 : 0);
+  let kept = room.rows || fits(all) ? all : needed;
   for (const effect of kept === all ? [] : ranked) {
     const more = all.filter((each) => each === effect || kept.includes(each));
     if (fits(more)) kept = more;
+    else if (!isMinor(effect)) break;
   }
   const effects =
     kept.length > 0 || (sentence.lines.length === 1 && fits(kept)) ? format(kept, width) : wrap([], EFFECTS, 0);
@@ -88,25 +102,45 @@ function measureStep(story: Story | undefined, row: Fold, width: number, room: R
     sentence.lines.length === 1 &&
     changes.lines.length <= 1 &&
     effects.lines.length <= 1 &&
-    widthWith(effects) <= width;
+    widthWith(effects, sentence) <= width;
   const unbroken = wrap([text], font, Infinity);
-  const isCut = kept.length < all.length || (mayCut && sentence.width < unbroken.width);
+  const isCut = kept.length < all.length || head !== text || (mayCut && sentence.width < unbroken.width);
   return {
     sentence,
     changes,
     effects,
     isInline,
-    whole: isCut ? [text, ...all].join(", ") : undefined,
+    whole: isCut ? [text, ...others].join(", ") : undefined,
     lack: Math.max(
       0,
       widthWith(format(all.filter((effect) => !isMinor(effect)).slice(0, room.isTight ? 1 : 3)), unbroken) - width,
     ),
-    width: isInline ? widthWith(effects) : Math.max(sentence.width, changes.width, effects.width),
+    width: isInline ? widthWith(effects, sentence) : Math.max(sentence.width, changes.width, effects.width),
   };
 }
 
+function withoutOldValue(effect: string): string {
+  return effect.replace(/ \(was .*\)$/, "");
+}
+
+/** Returns `P(1): ask → wait`, `P(1): → wait` and `P(1):`. The name of an action has no shorter form. */
+function shorterForms(sentence: string): readonly string[] {
+  const [, actor, from, to] = /^(.+?:) (\S+) → (\S+)/.exec(sentence) ?? [];
+  if (actor === undefined) return [];
+  return [sentence, from === to ? `${actor} ${to}` : `${actor} → ${to}`, actor];
+}
+
+/** The lowest rank matters most: changes of shared variables, calls, returns, changes of locals, and then the rest. */
+function rankOf(effect: string, locals: readonly string[]): number {
+  if (isMinor(effect)) return 4;
+  if (CALL.test(effect)) return 1;
+  if (/^\S+ returns\b/.test(effect)) return 2;
+  const [place] = effect.replace(/^changes (?!:=)/, "").split(/[\s:[]/);
+  return locals.some((name) => `${place}.`.startsWith(`${name}.`)) ? 3 : 0;
+}
+
 function isMinor(effect: string): boolean {
-  return /^reads (?!:=)|unchanged\)?$|^and \d+ more$/.test(effect);
+  return isUnchanged(effect) || /^reads (?!:=)|^and \d+ more$/.test(effect);
 }
 
 /** The red box of a fault speaks for a single change in its row. */
@@ -116,14 +150,15 @@ export function changesOf({ changes, crashes, bands = [] }: Story, event: number
   return own.length === 1 && boxed.length > 0 && !crashes?.[event] ? [] : own.filter((text) => !boxed.includes(text));
 }
 
-/** A fold lists its calls, and the last assignment to each variable. */
-function effectsOf({ causality: { events } }: Story, { first, last }: Fold): readonly string[] {
+/** A fold lists its calls, and the last change of each variable. */
+function effectsOf({ causality: { events }, locals = [] }: Story, { first, last }: Fold): readonly string[] {
   if (first === last) return events[last]?.effects ?? [];
   const all = events.slice(first, last + 1).flatMap(({ effects = [] }) => effects);
-  const calls = all.filter((each) => /^calls \S+\(/.test(each));
-  const assignments = all.filter((each) => each.includes(" := "));
+  const calls = all.filter((each) => CALL.test(each));
+  const assignments = all.filter((each) => / := |^\S+: |^changes /.test(each) && !isUnchanged(each));
   const latest = [...new Map(assignments.map((each) => [each.split(" := ")[0], each])).values()];
-  return [...calls.slice(0, MAX_FOLDED_EFFECTS), ...latest.slice(-MAX_FOLDED_EFFECTS)];
+  const main = latest.toSorted((one, other) => rankOf(other, locals) - rankOf(one, locals)).slice(-MAX_FOLDED_EFFECTS);
+  return [...calls.slice(0, MAX_FOLDED_EFFECTS), ...latest.filter((each) => main.includes(each))];
 }
 
 /** The event -1 stands for the first state. */

@@ -1,5 +1,6 @@
 import type { Outline } from "../../engine/outline.js";
 import type { Trace } from "../../engine/result.js";
+import { shownName } from "../../engine/scopes.js";
 import { changesOf, findBands, findStarvedBand, findWaitingBands, isLabel } from "../../explore/causality/bands.js";
 import {
   type CausalArrow,
@@ -63,7 +64,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
   const crashes = findCrashes(steps);
   const effectsOf = ({ state, effects }: CausalEvent): CausalEvent["effects"] => {
     const { step, actor: owner } = steps[state] ?? {};
-    return step && crashes[state] ? listCrashEffects(trace, state, { step, owner }, slots) : effects;
+    return step && crashes[state] ? listCrashEffects(trace, state, { step, owner, isDrawn: true }, slots) : effects;
   };
   return {
     causality: {
@@ -95,6 +96,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     marks: found.events.map(({ state }) => (steps[state] && tagsOf(steps[state].step).join(", ")) || undefined),
     crashes: found.events.map(({ state }) => crashes[state]),
     changes: found.events.map(({ state }) => changes?.[state] ?? []),
+    locals: trace.variables.flatMap((each) => (each.role === "local" ? shownName(each).replace(/^.*?\./, "") : [])),
     details: found.events.map((event) => detailsOf(trace, event, steps[event.state], slots)),
   };
 }

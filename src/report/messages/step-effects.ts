@@ -25,11 +25,16 @@ const MAX_VALUE = 40;
 /* A variable can be named `reads` or `changes`. */
 const READS = /^reads (?!:=)/;
 const CHANGES = /^changes (?!:=)/;
+/** Only with simple keys, which effects and changes write alike. */
+const ASSIGNED_PLACE = /^([\p{L}\d_.]|\[[\p{L}\d_", -]+\])+(?= := )/u;
+const COPY = / := \p{L}.* \(.*\)$/u;
 
 interface Mover {
   readonly step: TraceStep;
   /** The participant, if its index is to be left out: `term := 2` for `term[1]` or `node[1].term`. */
   readonly owner: string | undefined;
+  /** True in a diagram, where an assignment that changes nothing gives way to the others. */
+  readonly isDrawn?: boolean;
 }
 
 /** Returns the calls and returns, and then `listAccesses`. */
@@ -43,13 +48,15 @@ export function listEffects(trace: Trace, state: number, mover: Mover, hidden: r
  * Returns the effects of the step that leads to a state: `reads turn = 1`, `fork[1] := 0`. It omits labels, channels
  * and `hidden` variables, which the name of the step and its messages show.
  */
-export function listAccesses(trace: Trace, state: number, { step, owner }: Mover, hidden: readonly number[]): string[] {
+export function listAccesses(trace: Trace, state: number, mover: Mover, hidden: readonly number[]): string[] {
+  const { step, owner, isDrawn } = mover;
   if (step.says !== undefined) return [];
   const names = hidden.map((slot) => trace.variables[slot]?.name);
   // A call can change a state without any effect.
   const effectsOfStep = step.effects ?? (step.calls && []);
   const recorded = effectsOfStep?.map(sanitize).filter((effect) => !names.includes(variableOf(effect)));
-  const changes = recorded?.some((effect) => CHANGES.test(effect)) === false ? [] : listChanges(trace, state, hidden);
+  const needsChanges = isDrawn || recorded === undefined || recorded.some((effect) => CHANGES.test(effect));
+  const changes = needsChanges ? listChanges(trace, state, hidden) : [];
   const isUnfinished = state === trace.states.length && trace.loop === undefined;
   const isScoped = (place: string): boolean =>
     trace.variables.some((each) => each.scope && isWithin(`${step.name}.${place}`, shownName(each)));
@@ -61,8 +68,41 @@ export function listAccesses(trace: Trace, state: number, { step, owner }: Mover
       ? [isUnfinished || isScoped(place) ? effect : `leaves ${place} unchanged`]
       : own.map(({ text }) => text);
   };
-  const effects = new Set(recorded?.flatMap(expand) ?? changes.map(({ text }) => text));
-  return abridge([...effects].map((effect) => withoutIndex(effect, owner)));
+  const isIdle = (effect: string): boolean => {
+    const place = ASSIGNED_PLACE.exec(effect)?.[0];
+    if (place === undefined || isUnfinished) return false;
+    // A local of PlusCal is written without the index of its process.
+    const part = trace.language === "tla" ? (variableOf(place) ?? place) : place;
+    if (changes.some(({ path }) => isWithin(path, part) || isWithin(part, path))) return false;
+    return isCompared(trace, step, place);
+  };
+  const effects = [...new Set(recorded?.flatMap(expand) ?? changes.map(({ text }) => text))];
+  const shown = isDrawn ? demoteIdle(effects, isIdle) : effects;
+  return abridge(shown.map((effect) => withoutIndex(effect, owner)));
+}
+
+/** False for a local that comes or goes with the step. `listChanges` says nothing about it. */
+function isCompared(trace: Trace, { name, from = "", to = "" }: TraceStep, place: string): boolean {
+  const own = trace.variables.filter((each) => [place, `${name}.${place}`].some((p) => isWithin(p, shownName(each))));
+  return own.some(({ scope, processes }) => {
+    if (scope === undefined) return processes === undefined;
+    return scope.kind === "named" && scope.labels.includes(from) && scope.labels.includes(to);
+  });
+}
+
+/** Omits assignments that change nothing if there is a real change, and otherwise marks them. A copy is also a read. */
+function demoteIdle(effects: readonly string[], isIdle: (effect: string) => boolean): readonly string[] {
+  const idle = effects.filter((each) => !isUnchanged(each) && isIdle(each));
+  const hasChange = effects.some((each) => !READS.test(each) && !isUnchanged(each) && !idle.includes(each));
+  return effects.flatMap((effect) => {
+    if (!idle.includes(effect)) return effect;
+    if (COPY.test(effect)) return hasChange ? effect.replace(/\)$/, ", unchanged)") : effect;
+    return hasChange ? [] : `${effect} (unchanged)`;
+  });
+}
+
+export function isUnchanged(effect: string): boolean {
+  return /(\(|, )unchanged\)$|^leaves .* unchanged$/.test(effect);
 }
 
 /** Like `listEffects`. A place that the crash sets back to its first value comes first, as `forgets term = 2`. */
@@ -102,8 +142,11 @@ function withoutIndex(effect: string, owner: string | undefined): string {
 
 /** Joins consecutive reads, and counts the effects that exceed the limits. */
 function abridge(effects: readonly string[]): string[] {
-  let [reads, assignments] = [0, 0];
-  const kept = effects.filter((each) => (READS.test(each) ? reads++ < MAX_READS : assignments++ < MAX_ASSIGNMENTS));
+  let [reads, unchanged, assignments] = [0, 0, 0];
+  const kept = effects.filter((each) => {
+    if (READS.test(each)) return reads++ < MAX_READS;
+    return (isUnchanged(each) ? unchanged++ : assignments++) < MAX_ASSIGNMENTS;
+  });
   const isRead = kept.map((each) => READS.test(each));
   const texts: string[] = [];
   for (const [at, effect] of kept.entries()) {

@@ -1,0 +1,73 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { check } from "../../../src/check/check.js";
+import type { Outline } from "../../../src/engine/outline.js";
+import { compile } from "../../../src/index.js";
+import { measureRows } from "../../../src/pictures/space-time/row-texts.js";
+import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
+import { plain } from "../../../src/report/style.js";
+import { figureOf } from "../../../src/report/titled-traces.js";
+import { formatTraceLines } from "../../../src/report/trace.js";
+import { compileTla } from "../../../src/tla/index.js";
+
+async function draw({ model }: { readonly model: Outline | undefined }) {
+  const { trace } = present(figureOf(await check(present(model), { engine: "reference" })));
+  return { trace, story: storyOf(trace, present(model), {}) };
+}
+
+const serverWith = (body: string) =>
+  compile(`spec Rows
+type Result = ok | refused
+type Key = {a: 1..1}
+channel requests of 1..1
+var applied: 1..2 -> set of 1..1 = [_: {}]
+var grid: 1..2 -> 1..2 -> bool = [_: [_: false]]
+var byKey: Key -> bool = [_: false]
+var log: seq of 0..1 = [0, 0]
+var node: {term: 0..1, vote: 0..1} = {term: 0, vote: 0}
+var last: Result = ok
+procedure work() { var n: 0..1 = 0  one: n := 0  last := refused  two: skip }
+process Client { ask: send 1 to requests }
+process Server {
+  var result: Result = ok
+  serve: receive _ from requests  ${body}
+}
+invariant Busy: not Server at done`);
+
+describe("the row of a step", () => {
+  it.each([
+    ["result := ok  applied[1] := {1}", "applied[1] := {1}"],
+    ["applied[1] := {}  applied[2] := {1}", "applied[2] := {1}"],
+    ["grid[1][2] := false  grid[2][1] := true", "grid[2][1] := true"],
+    ["node.term := 0  node.vote := 1", "node.vote := 1"],
+    ["result := ok  log[2] := 1  byKey[{a: 1}] := true", "log[2] := 1; byKey[{a: 1}] := true"],
+    ["result := refused  result := ok  node.term := 1", "node.term := 1"],
+    ["result := last  node.term := 1", "result := last (ok, unchanged); node.term := 1"],
+    ["result := last", "result := last (ok)"],
+    ["result := ok", "result := ok (unchanged)"],
+  ])("shows the real change of `%s`", async (body, effects) => {
+    const { trace, story } = await draw(serverWith(body));
+    expect(story.causality.events[1]?.effects?.join("; ")).toBe(effects);
+    expect(formatTraceLines(trace, { style: plain }).join("\n")).toContain(`  ${effects}`);
+  });
+
+  it("does so in a procedure, and in PlusCal", async () => {
+    const { story } = await draw(serverWith("work()"));
+    expect(story.causality.events[2]?.effects).toEqual(["last := refused (was ok)"]);
+    const text = `---- MODULE A ----
+(* --algorithm A { variable x = 0; process (P \\in {1}) variables r = 0, s = 0; { a: r := 0; s := 1; x := 1 } } *)
+Zero == x = 0
+====`;
+    const config = { name: "A.cfg", text: "SPECIFICATION Spec INVARIANT Zero" };
+    const tla = await draw(compileTla(text, { name: "A.tla", config }));
+    expect(tla.story.causality.events[0]?.effects).toEqual(["s := 1", "x := 1"]);
+  });
+
+  it("keeps the change of a shared variable at every width", async () => {
+    const { story } = await draw(serverWith("result := refused  applied[1] := {1}"));
+    for (let width = 120; width < 500; width += 20) {
+      const [row] = measureRows(story, [{ first: 1, last: 1 }], width, { width, isTight: true });
+      expect(row?.effects.lines.join(" ")).toContain("applied[1] := {1}");
+    }
+  });
+});
