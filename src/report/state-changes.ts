@@ -14,13 +14,14 @@ import { currentNotation, formatDatum, formatField, formatKey } from "./values.j
 type Before = Pick<TraceState, "values">;
 type After = Pick<TraceState, "values" | "step">;
 
-/** Returns the changes that neither the step's own line nor its messages show. */
+/** Returns the changes that neither the step's own line nor its messages show. Paths omit the prefix `own`. */
 export function describeChanges(
   trace: Trace,
   before: Before,
   after: After,
   style = plain,
   isHidden?: (slot: number) => boolean,
+  own = "",
 ): string[] {
   return trace.variables.flatMap((variable, slot) => {
     if (isHidden?.(slot)) return [];
@@ -31,14 +32,15 @@ export function describeChanges(
     const found = old.flatMap((part, at): Change[] => {
       const value = present[at]?.value ?? null;
       if (isShown(part, value, after.step) || !isInScope(variable, trace, after.values, at)) return [];
+      const path = variable.role === "local" && part.path.startsWith(own) ? part.path.slice(own.length) : part.path;
       const call = variable.scope && callOf(part, after.step);
       if (call !== undefined || !isInScope(variable, trace, before.values, at)) {
         const isArgument = call?.arguments?.some(({ name }) => part.path.endsWith(`.${name}`));
-        if (!isArgument) entered.push(`${part.path} = ${style.changed(formatDatum(value))}`);
+        if (!isArgument) entered.push(`${path} = ${style.changed(formatDatum(value))}`);
         return [];
       }
-      if (part.kind === "value") return findChanges(part.path, part.value, value);
-      return isSameDatum(part.value, value) ? [] : [{ path: part.path, before: part.value, after: value }];
+      if (part.kind === "value") return findChanges(path, part.value, value);
+      return isSameDatum(part.value, value) ? [] : [{ path, before: part.value, after: value }];
     });
     return [...entered, ...formatChangeLines(found).map(({ paths, text }) => `${paths}: ${style.changed(text)}`)];
   });
@@ -159,6 +161,8 @@ function formatSeqDifference(before: readonly Datum[], after: readonly Datum[]):
   if (hasPrefix(after, before))
     return `… ${currentNotation().concatenation} ${formatDatum({ seq: after.slice(before.length) })}`;
   if (hasPrefix(before, after)) return `cut to the first ${after.length} of ${before.length}`;
+  if (after.length === 0)
+    return before.length === 1 ? "its only element removed" : `all ${before.length} elements removed`;
   const removed = before.length - after.length;
   if (removed > 0 && isSameDatum({ seq: before.slice(removed) }, { seq: after })) {
     return `${formatDatum({ seq: before.slice(0, removed) })} removed from the front`;

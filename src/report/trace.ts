@@ -12,7 +12,15 @@ import { sanitize } from "./printable-text.js";
 import { formatShowLines } from "./show-lines.js";
 import { formatFixedLines, formatStateLines } from "./state.js";
 import { describeChanges } from "./state-changes.js";
-import { formatCalls, formatChoices, formatMessageLines, formatMessages, formatStep, KEEPS_COPY } from "./step.js";
+import {
+  formatActor,
+  formatCalls,
+  formatChoices,
+  formatMessageLines,
+  formatMessages,
+  formatStep,
+  KEEPS_COPY,
+} from "./step.js";
 import { type Style, withoutStyle } from "./style.js";
 import { formatLoopNote } from "./trace-table.js";
 
@@ -293,7 +301,10 @@ function formatChanges(
     if (lanes?.slotsShownAt(index).includes(slot)) return true;
     return step.says ? counters.has(slot) : isComplete && variable?.role !== "channel";
   };
-  const lines = describeChanges(trace, before, after, style, isHidden);
+  // The locals of calls have long names. As in its effects, the step's own process is left out.
+  const hasScopes = trace.variables.some(({ scope }) => scope?.kind === "named");
+  const own = hasScopes && step.kind === "label" ? `${formatActor(step)}.` : "";
+  const lines = describeChanges(trace, before, after, style, isHidden, own);
   if (!hasMessages && isSameDatum(before.values, after.values)) lines.push(style.faint("nothing changes"));
   return [...lines, ...formatShowLines(before, after, style, step.says ? "" : undefined)];
 }

@@ -10,6 +10,7 @@ import { formatItf } from "../../../src/report/formats/itf.js";
 import { toTraceJson } from "../../../src/report/formats/json.js";
 import { formatCsv } from "../../../src/report/formats/table-csv.js";
 import { formatReduction } from "../../../src/report/reduction.js";
+import { describeChanges } from "../../../src/report/state-changes.js";
 import { StateTables } from "../../../src/report/state-tables/state-tables.js";
 import { plain } from "../../../src/report/style.js";
 import { formatTraceLines } from "../../../src/report/trace.js";
@@ -67,13 +68,13 @@ describe("a run with nested calls, a loop and a crash", () => {
              held = [1: false, 2: false]
              P(1) at begin
         1  P(1): begin → take.wait   calls rpc(1), calls take(held[1])
-             reads todo = {1, 2}; s := 1; rpc.target := s (1)
+             reads todo = {1, 2}; s := 1; rpc.target := 1
         2  P(1): take.wait → rpc.ask   take returns
              held[1] := true (was false)
         3  P(1): rpc.ask → rpc.await
              rpc.tries := 1
         4  P(1): rpc.await → take.wait   rpc returns 1, calls rpc(2), calls take(held[2])
-             x := 1 (was 0); s := 2; rpc.target := s (2)
+             x := 1 (was 0); s := 2; rpc.target := 2
         5  P(1): take.wait → rpc.ask   take returns
              held[2] := true (was false)
         6  P(1): rpc.ask → rpc.await
@@ -263,7 +264,7 @@ it.each([
 
 it("shows each value of a loop's name beside sentences", () => {
   const { trace } = walk(`process P { a: for j in 1..2 { b says "works": skip } }`, [0, 0, 0]);
-  expect(formatTraceLines(trace, { style: plain }).join()).toMatch(/j := 1.*P.j: 1 → 2/);
+  expect(formatTraceLines(trace, { style: plain }).join()).toMatch(/j := 1.* j: 1 → 2/);
 });
 
 it("shows a local only after the calls before its first value", () => {
@@ -290,4 +291,24 @@ it.each(["", `says "${"word ".repeat(17)}"`])("wraps many calls and returns %s",
 
 it("names a reset local with its procedure", () => {
   expect(formatReduction({ locals: ["P.c", "P.f.c", "Q.f.c"] })).toContain("old values of `c` and `f.c` count");
+});
+
+it.each([
+  ["a loop of the caller", "procedure f() { for r in 1..2 { put(r) } }", "x := 1;"],
+  ["a local of the caller", "procedure f() { var r: int = 0  r := 1  put(r) }", "x := put.r (1)"],
+  ["its own local", "procedure f() { var r: int = 1  b: x := r }", "x := f.r (1)"],
+  ["a narrated step", 'procedure f() { for r in 1..2 { b says "goes on": skip } }', " f.r: 1 → 2"],
+])("a trace has the names that a procedure sees: %s", (_, declarations, text) => {
+  const { trace } = walk(
+    `procedure put(r: int) { b: x := r }  ${declarations}  process P(i in 1..1) { a: f() }`,
+    [0, 0],
+  );
+  expect(formatTraceLines(trace, { style: plain }).join("\n")).toContain(text);
+});
+
+it("says that a long sequence is emptied", () => {
+  const { trace } = walk(`var s: seq of int = [${Array(12).fill(1000)}]  action Clear { s := [] }`, [0]);
+  expect(describeChanges(trace, present(trace.states[0]), present(trace.states[1]))).toEqual([
+    "s: all 12 elements removed",
+  ]);
 });

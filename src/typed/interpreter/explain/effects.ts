@@ -1,5 +1,6 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
+import { isInside } from "../../../base/source.js";
 import { briefText, datumText, keyText } from "../../../engine/datum-text.js";
 import { isInternal, shownName } from "../../../engine/scopes.js";
 import type { Expr, Model } from "../../ir/ir.js";
@@ -125,7 +126,8 @@ function describeAssignment(
 ) {
   const value = shortText(use.value);
   if (value === undefined) return `changes ${name}`;
-  const offset = use.lastRead && names.isInternal(use.lastRead) ? undefined : offsetOfCopy(use.expr, names.model);
+  const isHidden = use.lastRead && (names.isInternal(use.lastRead) || names.isOfCaller(use.lastRead, use.expr));
+  const offset = isHidden ? undefined : offsetOfCopy(use.expr, names.model);
   const source = offset === undefined || use.lastRead === undefined ? name : present(names.along(use.lastRead).at(-1));
   if (source !== name) {
     if (same(reads.get(source)?.use.value ?? null, use.lastRead?.value ?? null)) reads.delete(source);
@@ -179,6 +181,15 @@ class PlaceNames {
     const [member] = place.path;
     if (running.instance === undefined) return true;
     return member !== undefined && typeof member !== "string" && same(member, running.instance);
+  }
+
+  /** True for a local of a caller, which stands in a procedure's expression in place of a parameter. */
+  isOfCaller(place: Place, { span }: Expr): boolean {
+    if (!this.isOwn(place)) return false;
+    const declared = present(this.model.variables[place.slot]).span;
+    return present(this.running).process.labels.some(({ copyOf }) =>
+      copyOf?.calls.some(({ declaration }) => isInside(span, declaration) && !isInside(declared, declaration)),
+    );
   }
 
   variableOf(place: Place): string {
