@@ -8,6 +8,7 @@ import { examineConstants } from "../typed/interpreter/semantics/program.js";
 import { errorsInRepairedSpec } from "./check-repaired-spec.js";
 import { type Chosen, chooseModel, type ModelChoice } from "./choose-model.js";
 import { noClaims } from "./errors/claims.js";
+import { fixOf, withFix } from "./errors/fixes.js";
 import { asErrorOfProof } from "./errors/proofs.js";
 import { boundErrors, type Lowered, lowerToIr } from "./lower/lower-to-ir.js";
 import type { Model } from "./model.js";
@@ -195,6 +196,6 @@ function toCompilation(
 ): Compilation {
   const errors = diagnostics.filter(isError);
   const reported = errors.length > 0 ? errors : diagnostics;
-  const ordered = inTextOrder(reported).map((each) => locateDiagnostic(each, source));
+  const ordered = inTextOrder(reported).map((each) => withFix(locateDiagnostic(each, source), fixOf(each)));
   return { model: errors.length > 0 ? undefined : model, models, diagnostics: ordered, source };
 }

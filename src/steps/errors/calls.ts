@@ -8,10 +8,10 @@ import {
   declarationNote,
   type ProcedureSymbol,
   type ProcessSymbol,
+  type Routine,
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { lineOf } from "../syntax/print/expressions.js";
-import { typeText } from "../syntax/print/types.js";
 import { statementsIn } from "../syntax/visit.js";
 import { callText, processUse } from "./suggested-uses.js";
 
@@ -74,22 +74,28 @@ export function noResult({ name, procedure }: Pick<Call, "name" | "procedure">):
   });
 }
 
-/** A local or the parameter of a process, in the text of a procedure. */
+export interface CallersName {
+  readonly owner: Routine;
+  readonly symbol: AnySymbol;
+  /** The type that a parameter for it has to declare. */
+  readonly type: string | undefined;
+}
+
+/** A name of a caller, in the text or the narration of a procedure. */
 export function nameOfCaller(
   name: ast.Name,
-  process: ProcessSymbol,
+  { owner, symbol, type }: CallersName,
   procedure: ProcedureSymbol,
   isAssigned: boolean,
 ): Diagnostic {
   const { text } = name;
-  const local = process.locals.find((each) => each.name === text);
-  const parameter = local ? `${isAssigned ? "var " : ""}${text}: ${typeText(local.declaration.type)}` : text;
+  const parameter = type === undefined ? text : `${isAssigned ? "var " : ""}${text}: ${type}`;
   return error(
     "E0215",
     name.span,
-    `\`${text}\` belongs to \`${process.name}\`: a procedure sees no names of its caller`,
+    `\`${text}\` belongs to \`${owner.name}\`: a procedure sees no names of its caller`,
     {
-      notes: declarationNote(local ?? process.parameter),
+      notes: declarationNote(symbol),
       hint: `add the parameter \`${parameter}\` to \`${procedure.name}\`, and pass \`${text}\` in each call`,
     },
   );
@@ -111,7 +117,9 @@ export function storedWithoutType({ name }: ast.Parameter, argument: ast.Expr, t
 export function memberWithoutType(name: ast.Name, binders: readonly ast.Node[]): Diagnostic {
   return error("E0521", name.span, `\`${name.text}\` has no single declared type, so only its own body can read it`, {
     notes: binders.map(({ span }) => ({ message: `\`${name.text}\` is bound here`, span })),
-    hint: "declare the type of the parameter, or copy the value to a local",
+    hint: binders.some((binder) => "isVariable" in binder)
+      ? "declare the type of the parameter, or copy the value to a local"
+      : "copy the value to a local with a declared type, and read that",
   });
 }
 

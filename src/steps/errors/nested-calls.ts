@@ -1,18 +1,27 @@
 import { type Diagnostic, error, joinCode } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
-import { isInside } from "../../base/source.js";
-import { isVarParameter, type ProcedureSymbol, type ResolvedSpec } from "../names/symbols.js";
+import { isInside, type Source } from "../../base/source.js";
+import {
+  type AnySymbol,
+  isAssignable,
+  isVarParameter,
+  type ProcedureSymbol,
+  type ResolvedSpec,
+} from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { sentencesOf } from "../syntax/narration.js";
 import { lineOf } from "../syntax/print/expressions.js";
 import {
   allExpressions,
   blockExpressions,
+  rootOf,
   statementExpressions,
   statementsIn,
   subexpressions,
 } from "../syntax/visit.js";
 import { callWithoutParentheses, noResult } from "./calls.js";
+import { atStartOf, declarations, type Edit, type FixBuilder, gapAt, insertion, withFix } from "./fixes.js";
+import { prologueOf } from "./label-places.js";
 import {
   type Body,
   bodyAround,
@@ -24,7 +33,7 @@ import {
   restOfStep,
   usesAcross,
 } from "./repairs.js";
-import { groupByBinder, keepingChanges } from "./stored-names.js";
+import { groupByBinder, keepingRepair } from "./stored-names.js";
 
 /* E0515: a call within an expression. The hint moves it into a statement of its own. */
 
@@ -53,12 +62,14 @@ export function nestedCallErrors(writer: RepairWriter): readonly Diagnostic[] {
     if (procedure.declaration.result === undefined) return noResult({ name, procedure });
     if (statement === undefined) return report(initialValueHint(present(local), [use, procedure], body, writer));
     const calls = all.filter(([each]) => own.includes(each));
-    return calls[0]?.[0] === use ? report(statementHint(statement, calls, body, writer)) : [];
+    if (calls[0]?.[0] !== use) return [];
+    const { hint, fix } = statementAdvice(statement, calls, body, writer);
+    return withFix(report(hint), fix);
   });
 }
 
 function initialValueHint(local: ast.VarDeclaration, [use, procedure]: NestedCall, body: Body, writer: RepairWriter) {
-  const result = writer.newName("result");
+  const result = writer.resultName(procedure);
   const [start, after] = [writer.newLabel(body), writer.newLabel(body, procedure.name)];
   const whole = local.initial.kind === "value" ? lineOf(local.initial.value) : lineOf(use);
   const value = whole.replace(lineOf(use), result);
@@ -71,16 +82,24 @@ function initialValueHint(local: ast.VarDeclaration, [use, procedure]: NestedCal
   return `a local has its initial value before any step: ${joinChanges(changes)}`;
 }
 
-function statementHint(s: ast.Statement, calls: readonly NestedCall[], body: Body, writer: RepairWriter): string {
-  const [first] = present(calls[0]);
-  const naming = (): string => `let ${writer.newName("result")} = ${lineOf(first)}`;
+function statementAdvice(
+  s: ast.Statement,
+  calls: readonly NestedCall[],
+  body: Body,
+  writer: RepairWriter,
+): { readonly hint: string; readonly fix?: FixBuilder } {
+  const [first, procedure] = present(calls[0]);
+  const naming = (): string => `let ${writer.resultName(procedure)} = ${lineOf(first)}`;
   if (s.kind === "when")
-    return `to repeat the call until the condition holds, write \`while true { ${naming()}  if … { break } }\``;
+    return {
+      hint: `to repeat the call until the condition holds, write \`while true { ${naming()}  if … { break } }\``,
+    };
   if (calls.some(([use]) => !isEvaluatedOnce(use, s)))
-    return (
-      "this part is not always evaluated exactly once. Express that with the statements `if` or `for`, " +
-      `and write \`${naming()}\` in their block`
-    );
+    return {
+      hint:
+        "this part is not always evaluated exactly once. Express that with the statements `if` or `for`, " +
+        `and write \`${naming()}\` in their block`,
+    };
   const needsLabel = !isPrivate(s, body, writer.resolved);
   const needsLocals = needsLabel || calls.length > 1;
   // Inner calls come first, so the text of an outer one has their results.
@@ -90,7 +109,7 @@ function statementHint(s: ast.Statement, calls: readonly NestedCall[], body: Bod
   for (const [use, callee] of calls) {
     const inner = results.filter((_, at) => isInside(present(calls[at])[0].span, use.span));
     const call = inner.reduce((text, each) => replaceCall(text, each.call, each.name), lineOf(use));
-    results.push({ name: writer.newName("result"), call, callee });
+    results.push({ name: writer.resultName(callee), call, callee });
   }
   const moved = results.flatMap(({ name, call, callee }) => [
     needsLocals ? `${name} := ${call}` : `let ${name} = ${call}`,
@@ -110,9 +129,46 @@ function statementHint(s: ast.Statement, calls: readonly NestedCall[], body: Bod
   const keeping = groups.flatMap(({ statement, symbols }) => {
     if (statement === undefined || statement.kind === "for") return [];
     const names = joinCode(symbols.map(({ name }) => name));
-    return `To keep ${names} beyond the call, ${joinChanges(keepingChanges(statement, symbols, body, writer))}`;
+    return `To keep ${names} beyond the call, ${joinChanges(keepingRepair(statement, symbols, body, writer).changes)}`;
   });
-  return [joinChanges(changes), ...keeping].join(". ");
+  const hint = [joinChanges(changes), ...keeping].join(". ");
+  const isLocal = prologueOf(body).some((local) => local === s);
+  if (calls.length > 1 || isLocal || readsBefore([first, procedure], s, writer.resolved)) return { hint };
+  const [call = "", label] = moved;
+  const fix: FixBuilder = (source) => ({
+    title: `Call \`${procedure.name}\` in a statement of its own${label ? `, and start the step \`${label}\`` : ""}`,
+    edits: [
+      ...declarations(needsLocals ? locals : [], body, source),
+      ...movingEdits(s, call, label ? `${label} ` : "", { span: first.span, text: present(results[0]).name }, source),
+    ],
+  });
+  return { hint, fix };
+}
+
+/** `result` replaces the call within the statement. A `while` repeats the call before each test. */
+function movingEdits(s: ast.Statement, call: string, label: string, result: Edit, source: Source): readonly Edit[] {
+  if (s.kind !== "while") return [insertion(s.span.start, call + gapAt(s, source) + label), result];
+  const { span } = s.condition;
+  const condition =
+    source.text.slice(span.start, result.span.start) + result.text + source.text.slice(result.span.end, span.end);
+  const operand = condition === result.text ? condition : `(${condition})`;
+  const test = `${label}if not ${operand} { break }`;
+  return [{ span, text: "true" }, atStartOf(s.body, call, source), atStartOf(s.body, test, source)];
+}
+
+/** True for `count + get()`: if the call moved, `count` would be read after it, and might have changed. */
+function readsBefore([use, procedure]: NestedCall, s: ast.Statement, { symbolOf }: ResolvedSpec): boolean {
+  const assigned = s.kind === "assign" && s.operator === undefined ? rootOf(s.target) : undefined;
+  const mayAssignLocals = procedure.declaration.parameters.some(({ isVariable }) => isVariable);
+  return allExpressions(statementExpressions(s)).some((e) => {
+    const symbol = symbolOf.get(e.kind === "call" ? e.callee : e);
+    if (symbol === undefined || e === assigned || e.span.end > use.span.start) return false;
+    return mayBeShared(symbol) || (mayAssignLocals && isAssignable(symbol));
+  });
+}
+
+function mayBeShared(symbol: AnySymbol | undefined): boolean {
+  return isVarParameter(symbol) || ["variable", "channel", "definition", "process"].includes(symbol?.kind ?? "");
 }
 
 /** Replaces the first `f(x)` that is not the end of `half(x)`. */
@@ -148,6 +204,6 @@ function isPrivate(s: ast.Statement, body: Body, { symbolOf, calls }: ResolvedSp
   if (statementsIn(block).some((each) => doubtful.includes(each.kind) && calls.get(each)?.use !== each)) return false;
   return allExpressions(blockExpressions(block)).every((e) => {
     const symbol = symbolOf.get(e.kind === "call" ? e.callee : e);
-    return !isVarParameter(symbol) && !["variable", "channel", "definition", "process"].includes(symbol?.kind ?? "");
+    return !mayBeShared(symbol);
   });
 }

@@ -8,9 +8,10 @@ import { blocksOf } from "../syntax/visit.js";
 import { TypeDescriber } from "../typing/describe-types.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
 import { Unifier } from "../typing/unify.js";
+import { declarations, type Edit, gapAt, insertion, labelFix, withFix } from "./fixes.js";
 import { findLabelPlace, isRepairedBy, type LabelPlace, prologueOf } from "./label-places.js";
-import { declareText, joinChanges, RepairWriter, replaceText } from "./repairs.js";
-import { textBeforeValue } from "./stored-names.js";
+import { declareText, joinChanges, levelsAround, type Repair, RepairWriter, replaceText } from "./repairs.js";
+import { assignmentEdit, textBeforeValue } from "./stored-names.js";
 
 /* Code that runs in a step of another body. */
 
@@ -55,8 +56,9 @@ export function notPrivate(offences: ReadonlyMap<GuestCode, Offence>, typed: Typ
     if (place.part === "whole" && place.statement !== code.statement)
       notes.push({ message: "the label belongs here", span: characterAt(place.statement.span.start) });
     const message = `this would run in the step \`${nearestStep(code, [...offences.keys()])}\`: ${reasonOf(offence)}`;
-    const hint = `give it a step of its own: ${joinChanges(changesAt(place, code, writer))}`;
-    return error("E0519", span, message, { notes, hint });
+    const { changes, fix } = repairAt(place, code, writer);
+    const hint = `give it a step of its own: ${joinChanges(changes)}`;
+    return withFix(error("E0519", span, message, { notes, hint }), fix);
   });
 }
 
@@ -84,34 +86,49 @@ export function crashHiddenFromClaim(code: GuestCode, offence: Offence): Diagnos
   });
 }
 
-function changesAt(place: LabelPlace, code: GuestCode, writer: RepairWriter): readonly string[] {
+function repairAt(place: LabelPlace, code: GuestCode, writer: RepairWriter): Repair {
   const { statement, part, body } = place;
   if (part === "locals") return movedInitialValues(place, writer);
   const isEntry = code.call.procedure.declaration === body;
   const label = isEntry ? writer.newLabel(body) : writer.newLabel(body, code.call.name.text);
-  if (part === "advance") return [`put the label \`${label}:\` at the end of the loop's block`];
+  const labelAt = (offset: number, where: string, space = ""): Repair => ({
+    changes: [`put the label \`${label}:\` ${where}`],
+    fix: () => labelFix(label, [insertion(offset, `${space}${label}: `)]),
+  });
+  if (part === "advance") return labelAt(statement.span.end - 1, "at the end of the loop's block", " ");
   if (part === "whole") {
     const isPlain = statement === code.statement && blocksOf(statement).length === 0;
-    return [`put the label \`${label}:\` before ${isPlain ? "this statement" : `the \`${statement.kind}\``}`];
+    return labelAt(statement.span.start, `before ${isPlain ? "this statement" : `the \`${statement.kind}\``}`);
   }
   const { procedure, use } = present(writer.resolved.calls.get(statement));
   const call = use.kind === "call" ? lineOf(use) : "";
   const head = textBeforeValue(statement);
   const symbol = statement.kind === "let" ? writer.resolved.symbolOf.get(statement.pattern) : undefined;
   const own = symbol?.kind === "binding" && writer.isUnique(symbol) ? symbol.name : undefined;
-  const name = own ?? writer.newName("result");
+  const name = own ?? writer.resultName(procedure);
   const rest = own === undefined ? ` ${head} ${name}` : "";
-  return [
-    declareText([writer.resultText(name, procedure)], body),
-    replaceText(`${head} ${call}`, `${name} := ${call}  ${label}:${rest}`),
-  ];
+  const locals = [writer.resultText(name, procedure)];
+  const next = levelsAround(statement, body.body)[0]?.[1];
+  return {
+    changes: [declareText(locals, body), replaceText(`${head} ${call}`, `${name} := ${call}  ${label}:${rest}`)],
+    fix: (source) =>
+      labelFix(label, [
+        ...declarations(locals, body, source),
+        assignmentEdit(statement, use, name),
+        rest === "" && next !== undefined
+          ? insertion(next.span.start, `${label}: `)
+          : insertion(statement.span.end, `${gapAt(statement, source)}${label}:${rest}`),
+      ]),
+  };
 }
 
 /** Gives all locals constant values, and assigns the written ones after a label. */
-function movedInitialValues({ body }: LabelPlace, writer: RepairWriter): readonly string[] {
+function movedInitialValues({ body }: LabelPlace, writer: RepairWriter): Repair {
   const { resolved, typed } = writer;
   const changes: string[] = [];
-  const steps = [`${writer.newLabel(body)}:`];
+  const edits: Edit[] = [];
+  const label = writer.newLabel(body);
+  const steps = [`${label}:`];
   const locals = prologueOf(body);
   for (const [at, local] of locals.entries()) {
     const call = resolved.calls.get(local);
@@ -119,11 +136,17 @@ function movedInitialValues({ body }: LabelPlace, writer: RepairWriter): readonl
     const symbol = resolved.symbolOf.get(local.name);
     const type = symbol?.kind === "binding" ? typed.bindingType.get(symbol) : undefined;
     const [name, value] = [local.name.text, lineOf(local.value)];
-    changes.push(replaceText(`${textBeforeValue(local)} ${value}`, writer.localText(name, type, local.type)));
+    const declaration = writer.localText(name, type, local.type);
+    changes.push(replaceText(`${textBeforeValue(local)} ${value}`, declaration));
+    edits.push({ span: local.span, text: declaration });
     steps.push(` ${name} := ${value}`);
     if (call !== undefined && body.body.statements[at + 1]?.kind !== "label")
       steps.push(` ${writer.newLabel(body, call.name.text)}:`);
   }
   const text = steps.join(" ").replaceAll(":  ", ": ");
-  return [...changes, `write \`${text}\` after the declaration of \`${locals.at(-1)?.name.text}\``];
+  const last = present(locals.at(-1));
+  return {
+    changes: [...changes, `write \`${text}\` after the declaration of \`${last.name.text}\``],
+    fix: (source) => labelFix(label, [...edits, insertion(last.span.end, gapAt(last, source) + text)]),
+  };
 }

@@ -4,17 +4,23 @@ import { isInside } from "../../base/source.js";
 import type { BindingSymbol, ProcedureSymbol, ResolvedSpec, Routine } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { branchNamesOf } from "../syntax/narration.js";
-import { MAX_LABEL_WIDTH } from "../syntax/print/statements.js";
 import { typeText } from "../syntax/print/types.js";
 import { blocksOf, declarationStatements, labelsIn, variantsIn } from "../syntax/visit.js";
 import type { TypeDescriber } from "../typing/describe-types.js";
 import type { Type, TypedSpec } from "../typing/typed-spec.js";
+import type { FixBuilder } from "./fixes.js";
 import { boundText } from "./quote-expression.js";
 import { callText } from "./suggested-uses.js";
 
 /* The parts of hints that add labels and locals. A user can follow all hints of one run at once, word for word. */
 
 export type Body = Routine["declaration"];
+
+/** The changes that a hint lists, and the fix that makes them. */
+export interface Repair {
+  readonly changes: readonly string[];
+  readonly fix: FixBuilder;
+}
 
 export class RepairWriter {
   readonly resolved: ResolvedSpec;
@@ -43,12 +49,22 @@ export class RepairWriter {
     return takeName(camelCase(first, second), this.#taken);
   }
 
-  /** Returns a label for the start of a body, or for the step after a call. It fits the column of labels. */
+  /** Returns a name for the result of a call: `getResult`. */
+  resultName({ name }: ProcedureSymbol): string {
+    return this.newName(name.replace(/.*\./, ""), "result");
+  }
+
+  /** Returns a label for the start of a body, or for the step after a call. */
   newLabel(body: Body, callee?: string): string {
+    return this.newLabelAt(body, callee === undefined ? "start" : camelCase("after", callee));
+  }
+
+  /** Returns a label that the body around a node does not have. */
+  newLabelAt(node: ast.Node, stem: string): string {
+    const body = present(bodyAround(node, this.resolved));
     const own = labelsIn(body.body).map(({ name }) => name.text);
     const taken = cached(this.#takenIn, body, () => new Set([...this.#nonLabels, ...own]));
-    const label = takeName(callee === undefined ? "start" : camelCase("after", callee), taken);
-    return label.length <= MAX_LABEL_WIDTH ? label : takeName("resume", taken);
+    return takeName(stem, taken);
   }
 
   /** True if no other name in the body of the binding is spelt like it, so that it can become a local. */

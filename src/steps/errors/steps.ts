@@ -130,11 +130,13 @@ export function loopInStep(span: Span, where: string): Diagnostic {
 }
 
 export function nameAcrossLabel(span: Span, symbol: AnySymbol, label: ast.Name, { calls }: Control): Diagnostic {
-  if ([...calls.values()].some(({ name }) => name === label))
-    return error("E0511", span, `\`${symbol.name}\` goes out of scope at the call of \`${label.text}\``, {
-      notes: [...declarationNote(symbol), { message: "the procedure has steps of its own", span: label.span }],
-    });
-  return error("E0511", span, `\`${symbol.name}\` goes out of scope at the label \`${label.text}\``, {
-    notes: [...declarationNote(symbol), { message: "a new step starts here", span: label.span }],
+  const call = [...calls.values()].find(({ name }) => name === label);
+  const place = `${call ? "the call of" : "the label"} \`${label.text}\``;
+  // Only a loop leads back to an earlier use. The target of `a[k] := f()` is evaluated after the call.
+  const isRepeated = span.start < (call?.statement ?? label).span.start || (call && isInside(span, call.use.span));
+  const but = isRepeated ? ", but the next iteration of the loop needs it" : "";
+  const message = call ? "the procedure has steps of its own" : "a new step starts here";
+  return error("E0511", span, `\`${symbol.name}\` goes out of scope at ${place}${but}`, {
+    notes: [...declarationNote(symbol), { message, span: label.span }],
   });
 }

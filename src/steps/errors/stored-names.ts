@@ -1,11 +1,14 @@
-import { isInside } from "../../base/source.js";
+import { joinCode } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
+import { isInside, type Source } from "../../base/source.js";
 import type { BindingSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { lineOf, patternText } from "../syntax/print/expressions.js";
 import { typeText } from "../syntax/print/types.js";
-import { declarationStatements, leadingVars, namesIn, patternsBoundBy } from "../syntax/visit.js";
+import { blocksOf, declarationStatements, leadingVars, namesIn, patternsBoundBy } from "../syntax/visit.js";
 import type { Type } from "../typing/typed-spec.js";
-import { type Body, declareText, type RepairWriter, renameTexts, replaceText } from "./repairs.js";
+import { atStartOf, declarations, type Edit, gapAt, insertion, replacement } from "./fixes.js";
+import { type Body, declareText, type Repair, type RepairWriter, renameTexts, replaceText } from "./repairs.js";
 
 /* Advice for a name of `receive`, `let`, `var`, `pick` or `match` that is meant as a variable. */
 
@@ -110,19 +113,60 @@ function storedType(s: ast.Statement, symbol: BindingSymbol, writer: RepairWrite
 }
 
 /** Returns the changes that make locals of some names of a statement. */
-export function keepingChanges(
+export function keepingRepair(
   s: ast.Statement,
   symbols: readonly BindingSymbol[],
   body: Body,
   writer: RepairWriter,
-): readonly string[] {
+): Repair {
   const names = storedNames(symbols, writer);
   const written = s.kind === "var" ? s.type : undefined;
   const locals = names.map(({ symbol, variable }) =>
     writer.localText(variable, storedType(s, symbol, writer), written),
   );
   const renames = renameTexts(new Map(names.map(({ symbol, variable }) => [symbol.name, variable])));
-  if (s.kind === "var" && body.kind === "procedure" && leadingVars(body.body).includes(s))
-    return [replaceText(textBeforeValue(s), locals.join("").replace(/ = .*/, " =")), ...renames];
-  return [declareText(locals, body), replaceText(...storingTexts(s, names)), ...renames];
+  const variables = joinCode(names.map(({ variable }) => variable));
+  const title = `Make ${variables} ${names.length === 1 ? "a local" : "locals"} of \`${body.name.text}\``;
+  const uses = (): readonly Edit[] => names.flatMap((name) => renamedUses(s, name, writer));
+  if (s.kind === "var" && body.kind === "procedure" && leadingVars(body.body).includes(s)) {
+    const head = locals.join("").replace(/ = .*/, "");
+    return {
+      changes: [replaceText(textBeforeValue(s), `${head} =`), ...renames],
+      fix: () => ({ title, edits: [replacement(s.span.start, s.name.span.end, head), ...uses()] }),
+    };
+  }
+  return {
+    changes: [declareText(locals, body), replaceText(...storingTexts(s, names)), ...renames],
+    fix: (source) => ({
+      title,
+      edits: [...declarations(locals, body, source), ...storingEdits(s, names, source), ...uses()],
+    }),
+  };
+}
+
+/** Returns the edit that makes `name := e` of a statement with the value `e`. */
+export function assignmentEdit(s: ast.Statement, value: ast.Node, name: string): Edit {
+  return replacement(s.span.start, value.span.start, `${name} := `);
+}
+
+function storingEdits(s: ast.Statement, names: readonly StoredName[], source: Source): readonly Edit[] {
+  const first = present(names[0]);
+  if (s.kind === "var" || (s.kind === "let" && s.pattern.kind === "name"))
+    return [assignmentEdit(s, s.value, first.variable)];
+  const block = blocksOf(s).find(({ span }) => span.start >= first.symbol.node.span.end);
+  const assignments = assignmentsText(names);
+  return [
+    ...names.map(({ symbol, bound }) => ({ span: symbol.node.span, text: bound })),
+    block ? atStartOf(block, assignments, source) : insertion(s.span.end, gapAt(s, source) + assignments),
+  ];
+}
+
+/** A use in the head of the statement comes before the assignment, and so gets the bound name. */
+function renamedUses(s: ast.Statement, name: StoredName, { resolved }: RepairWriter): readonly Edit[] {
+  return [...resolved.symbolOf].flatMap(([{ span }, symbol]) => {
+    if (symbol !== name.symbol || span.start === name.symbol.node.span.start) return [];
+    const isInHead = isInside(span, s.span) && !blocksOf(s).some((block) => isInside(span, block.span));
+    const text = isInHead ? name.bound : name.variable;
+    return text === symbol.name ? [] : [{ span, text }];
+  });
 }

@@ -63,9 +63,11 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
   const levels = order === undefined ? [] : checkLevels(spec, new StateUses(r.symbolOf, recursion));
   findDoubtfulNames(r, parts);
   r.diagnostics.push(...findLabelsBeforeCalls(r));
-  const unused = eachPart.flatMap(({ module, declarations, scope }) =>
-    findUnusedNames(r, declarations, scope).filter((each) => module === loaded.root || isError(each)),
-  );
+  const unused = eachPart.flatMap(({ module, declarations, scope }) => {
+    // This also collects the misspelt variants, which are errors in imported files too.
+    const warnings = findUnusedNames(r, declarations, scope);
+    return module === loaded.root ? warnings : [];
+  });
   const { symbolOf, processes } = r;
   const resolved: ResolvedSpec = {
     spec,
@@ -76,6 +78,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
     loopOf: r.loopOf,
     members: r.members,
     doubtfulNames: r.doubtfulNames,
+    almostVariants: r.almostVariants,
     lostNames: r.lostNames,
     nestedCalls: r.nestedCalls,
     globals: r.globals,

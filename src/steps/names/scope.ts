@@ -72,6 +72,7 @@ export class NameResolver {
   readonly quantified = new Set<ast.Node>();
   readonly patternNames = new Map<BindingSymbol, PatternPlace>();
   readonly doubtfulNames = new Map<BindingSymbol, DoubtfulName>();
+  readonly almostVariants = new Map<BindingSymbol, ReadonlyMap<string, AnySymbol | undefined>>();
   readonly nestedCalls = new Map<ast.Expr, ProcedureSymbol>();
   readonly lostNames = new Map<BindingSymbol, Diagnostic>();
   /** Symbols that share their name with another one. That is reported, and a use may mean either of them. */

@@ -68,6 +68,8 @@ export interface Call {
 
 /** The facts about control flow that depend on the meaning of names. */
 export interface Control {
+  /** True for a loop that counts as having the label that its error asks for. */
+  readonly isRepaired?: (loop: ast.Statement) => boolean;
   readonly calls: ReadonlyMap<ast.Statement, Call>;
   /** The `for` loops that have an iteration, whatever the constants and the state are. */
   readonly nonEmptyLoops: Pick<ReadonlySet<ast.Statement>, "has">;
@@ -138,6 +140,8 @@ export interface ResolvedSpec extends Control {
   readonly spec: ast.Spec;
   readonly symbolOf: ReadonlyMap<ast.Node, AnySymbol>;
   readonly doubtfulNames: ReadonlyMap<BindingSymbol, DoubtfulName>;
+  /** Unused names of patterns that resemble a variant, with the variants in their scope. Their types decide. */
+  readonly almostVariants: ReadonlyMap<BindingSymbol, ReadonlyMap<string, AnySymbol | undefined>>;
   /** Errors for names that are used after their step or block. `inferTypes` reports them: the advice needs types. */
   readonly lostNames: ReadonlyMap<BindingSymbol, Diagnostic>;
   /** Uses of procedures within expressions. `inferTypes` reports them too. */

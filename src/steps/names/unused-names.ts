@@ -1,10 +1,10 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { suggest } from "../../base/suggest.js";
-import { almostVariant } from "../errors/names.js";
 import { nameNeverUsed, neverRead, neverReceived } from "../errors/warnings.js";
 import type * as ast from "../syntax/ast.js";
 import { declarationStatements, expressionsIn, namesIn, patternsOf } from "../syntax/visit.js";
 import type { NameResolver, Scope } from "./scope.js";
+import type { AnySymbol } from "./symbols.js";
 
 /**
  * Reports variables that are never read and pattern names that are never used. The latter are usually misspelt
@@ -18,7 +18,7 @@ export function findUnusedNames(
   // Iteration over a set includes the elements added meanwhile.
   for (const symbol of r.read)
     if (symbol.kind === "binding") for (const variable of r.passed.get(symbol.node) ?? []) r.read.add(variable);
-  const variants = scope.namesOf("variant");
+  const variants = new Map(scope.namesOf("variant").map((name) => [name, scope.find(name)]));
   return [
     ...declarations.flatMap((d) => unreadState(r, d)),
     ...declarations.flatMap((d) => unreadVars(r, d)),
@@ -50,7 +50,11 @@ function unreadVars(r: NameResolver, d: ast.Declaration): readonly Diagnostic[] 
   });
 }
 
-function unusedNames(r: NameResolver, d: ast.Declaration, variants: readonly string[]): readonly Diagnostic[] {
+function unusedNames(
+  r: NameResolver,
+  d: ast.Declaration,
+  variants: ReadonlyMap<string, AnySymbol | undefined>,
+): readonly Diagnostic[] {
   const patterns: ast.Pattern[] = [];
   for (const statement of declarationStatements(d)) {
     if (statement.kind === "let" || statement.kind === "receive") patterns.push(statement.pattern);
@@ -61,7 +65,8 @@ function unusedNames(r: NameResolver, d: ast.Declaration, variants: readonly str
     const symbol = r.symbolOf.get(name);
     if (symbol?.kind !== "binding" || r.read.has(symbol) || r.isAmbiguous(symbol)) return [];
     if (r.doubtfulNames.get(symbol)?.namesakes.length === 0) r.doubtfulNames.delete(symbol);
-    const variant = suggest(name.text, variants);
-    return [variant === undefined ? nameNeverUsed(name.span, name.text) : almostVariant(name.span, name.text, variant)];
+    if (suggest(name.text, variants.keys()) === undefined) return [nameNeverUsed(name.span, name.text)];
+    r.almostVariants.set(symbol, variants);
+    return [];
   });
 }

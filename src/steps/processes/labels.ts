@@ -3,10 +3,13 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { callInSingleStep, missingReturn, pathWithoutLabel, procedureWithoutLabel } from "../errors/calls.js";
 import { crashWithoutGoto } from "../errors/crashes.js";
+import { labelBefore, withFix } from "../errors/fixes.js";
+import { prologueOf } from "../errors/label-places.js";
 import { gotoIntoLoop, iterationWithoutLabel, severalNamesWithLabels } from "../errors/loops.js";
 import {
   afterJump,
   gotoOutside,
+  isLackOfLabel,
   labelNotAllowed,
   labelTwice,
   loopInStep,
@@ -64,15 +67,25 @@ export function checkProcess(process: ast.ProcessDeclaration, control: Control):
 export function checkProcedure(procedure: ast.ProcedureDeclaration, control: Control): readonly Diagnostic[] {
   const { body, result } = procedure;
   const found: Diagnostic[] = [];
-  const withElements = assumingElements(control);
-  if (!statementsIn(body).some((statement) => endsStep(statement, control)))
-    found.push(procedureWithoutLabel(procedure));
-  else if (mayTakeNoStep(procedure, withElements) && !callsStepless(body, control))
-    found.push(pathWithoutLabel(procedure, unlabelledPath(body, withElements)));
+  const ofLoops = checkLoops(body, body, assumingConstants(control));
+  const repaired = assumingRepairs(ofLoops, assumingElements(control));
+  const exits = pathsThrough(body, repaired);
+  const mayPass = exits.end.hasUnlabelled || exits.return.hasUnlabelled;
+  const fix = labelBefore(body.statements[prologueOf(procedure).length], "start");
+  if (!statementsIn(body).some((statement) => endsStep(statement, control))) {
+    if (mayPass || ofLoops.length === 0) found.push(withFix(procedureWithoutLabel(procedure), fix));
+  } else if (mayPass && !callsStepless(body, control))
+    found.push(withFix(pathWithoutLabel(procedure, unlabelledPath(body, repaired)), fix));
   if (result !== undefined && exists(pathsThrough(body, control).end)) found.push(missingReturn(procedure));
   const labels = labelsIn(body).map(({ name }) => name);
   for (const { name, first } of repeatedNames(labels)) found.push(labelTwice(name, first.span));
-  return [...found, ...checkJumps(body), ...checkLoops(body, body, assumingConstants(control))];
+  return [...found, ...checkJumps(body), ...ofLoops];
+}
+
+/** The label that repairs a loop may also repair the loops and the procedure around it. */
+function assumingRepairs(errors: readonly Diagnostic[], control: Control): Control {
+  const starts = errors.filter(isLackOfLabel).map(({ span }) => span?.start);
+  return starts.length === 0 ? control : { ...control, isRepaired: ({ span }) => starts.includes(span.start) };
 }
 
 const assumed = new WeakMap<Control, Control>();
@@ -112,19 +125,23 @@ export function checkLoops(block: ast.Block, body: ast.Block, control: Control):
   return block.statements.flatMap((statement, index) => {
     const inner = blocksOf(statement).flatMap((each) => checkLoops(each, body, control));
     if (isLoop(statement) && callsStepless(statement.body, control)) return inner;
+    const repaired = assumingRepairs(inner, control);
     if (statement.kind === "for" && hasSteps(statement, control))
-      return [...checkFor(statement, body, control), ...inner];
+      return [...checkFor(statement, body, repaired), ...inner];
     if (statement.kind !== "while" || block.statements[index - 1]?.kind === "label") return inner;
     const isWithinStep = !hasSteps(statement, control) && jumpsOf(statement.body.statements).length > 0;
-    if (!isWithinStep && !roundsOf(statement, control).hasUnlabelled) return inner;
-    return [loopWithoutLabel(loopHead(statement), unlabelledPath(statement.body, control), control), ...inner];
+    if (!isWithinStep && !roundsOf(statement, repaired).hasUnlabelled) return inner;
+    const error = loopWithoutLabel(loopHead(statement), unlabelledPath(statement.body, repaired), control);
+    return [withFix(error, labelBefore(statement, "loop")), ...inner];
   });
 }
 
 function checkFor(loop: ast.StatementNode<"for">, body: ast.Block, control: Control): readonly Diagnostic[] {
   if (loop.binders.flatMap(({ patterns }) => patterns).length > 1) return [severalNamesWithLabels(loop)];
-  if (roundsOf(loop, control).hasUnlabelled)
-    return [iterationWithoutLabel(loop, unlabelledPath(loop.body, control), control)];
+  if (roundsOf(loop, control).hasUnlabelled) {
+    const error = iterationWithoutLabel(loop, unlabelledPath(loop.body, control), control);
+    return [withFix(error, labelBefore(loop.body.statements[0], "each"))];
+  }
   const labels = new Set(labelsIn(loop.body).map(({ name }) => name.text));
   const inside = new Set(statementsIn(loop.body));
   return statementsIn(body).flatMap((statement) =>

@@ -89,9 +89,11 @@ export function pathsOf(statement: ast.Statement, control: Control): Exits {
 }
 
 function pathsOfLoop(loop: Loop, control: Control): Exits {
-  const body = pathsThrough(loop.body, control);
+  const entry = control.isRepaired?.(loop) ? { hasUnlabelled: false, label: { text: "", span: loop.span } } : STRAIGHT;
+  const written = pathsThrough(loop.body, control);
+  const body = mapExits((exit) => followedBy(entry, written[exit]));
   const round = anyOf([body.end, body.continue]);
-  const toTest = anyOf([STRAIGHT, round]);
+  const toTest = anyOf([loop.kind === "while" ? entry : STRAIGHT, round]);
   const isEntered = loop.kind === "for" && control.nonEmptyLoops.has(loop) && hasSteps(loop, control);
   const finished = isEndless(loop) ? NO_PATH : isEntered ? round : toTest;
   const end = anyOf([finished, followedBy(toTest, body.break)]);

@@ -19,6 +19,7 @@ import type {
 import { isStackOverflow } from "../../base/limits.js";
 import { stackTooSmall } from "../syntax/errors.js";
 import { format } from "../syntax/print.js";
+import { builtFixesIn } from "./built-fixes.js";
 import { completionAt } from "./completion.js";
 import { definitionAt, linksIn, referencesAt } from "./definition.js";
 import { editorDiagnostics, fixesIn, importedDiagnostics } from "./diagnostics.js";
@@ -248,7 +249,8 @@ class Service implements LanguageService {
 
   codeActions(uri: string, range: TextRange): readonly CodeAction[] {
     const document = this.#document(uri);
-    return withinStack(() => fixesIn(document, spanOf(document.source, range))) ?? [];
+    const span = spanOf(document.source, range);
+    return withinStack(() => [...builtFixesIn(document, span), ...fixesIn(document, span)]) ?? [];
   }
 
   #document(uri: string): SpecDocument {

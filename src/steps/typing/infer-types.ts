@@ -9,7 +9,7 @@ import { orderFields } from "./field-order.js";
 import { lostNameErrors } from "./lost-names.js";
 import { type LateMaps, nextLateMaps } from "./maps.js";
 import { settleOrdered } from "./order.js";
-import { namesLikeVariants } from "./pattern-variants.js";
+import { misspeltVariants, namesLikeVariants } from "./pattern-variants.js";
 import { keyUses } from "./shared-keys.js";
 import { inferTemplate } from "./statements.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
@@ -29,7 +29,8 @@ export function inferTypes(
   readonly diagnostics: readonly Diagnostic[];
 } {
   const t = inferAll(resolved, numbers, true);
-  const [typed, diagnostics] = [toTypedSpec(t), [...lostNameErrors(t), ...t.diagnostics, ...namesLikeVariants(t)]];
+  const typed = toTypedSpec(t);
+  const diagnostics = [...lostNameErrors(t), ...t.diagnostics, ...misspeltVariants(t), ...namesLikeVariants(t)];
   if (diagnostics.some(isError) || !mayDependOnDisplay(t)) return { typed, diagnostics };
   const bare = inferAll(resolved, numbers, false);
   // An error has ended the passes early.

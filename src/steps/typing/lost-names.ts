@@ -1,10 +1,11 @@
 import { cached } from "../../base/cached.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
+import { withFix } from "../errors/fixes.js";
 import { UNKNOWN_NAME } from "../errors/names.js";
 import { nestedCallErrors } from "../errors/nested-calls.js";
 import { bodyAround, declareText, joinChanges, RepairWriter } from "../errors/repairs.js";
-import { groupByBinder, keepingChanges } from "../errors/stored-names.js";
+import { groupByBinder, keepingRepair } from "../errors/stored-names.js";
 import type { Inference } from "./context.js";
 
 const writers = new WeakMap<Inference, RepairWriter>();
@@ -23,14 +24,18 @@ export function lostNameErrors(t: Inference): readonly Diagnostic[] {
     const writer = repairWriterOf(t);
     // The use may mean the name of any branch.
     const shared = error.code === UNKNOWN_NAME ? symbols.find((each) => !writer.isUnique(each)) : undefined;
-    const changes =
-      shared === undefined
-        ? keepingChanges(statement, symbols, body, writer)
-        : [
-            declareText([writer.localText(shared.name, t.bindingType.get(shared))], body),
-            `assign it wherever \`${shared.name}\` is bound`,
-          ];
-    return { ...error, hint: `only a local keeps its value: ${joinChanges(changes)}` };
+    const withHint = (changes: readonly string[]): Diagnostic => ({
+      ...error,
+      hint: `only a local keeps its value: ${joinChanges(changes)}`,
+    });
+    if (shared !== undefined) {
+      const local = writer.localText(shared.name, t.bindingType.get(shared));
+      return withHint([declareText([local], body), `assign it wherever \`${shared.name}\` is bound`]);
+    }
+    const { changes, fix } = keepingRepair(statement, symbols, body, writer);
+    // After its block, a name may never have been bound. Only the user knows its value then.
+    const isAlwaysBound = symbols.every((each) => lostNames.get(each)?.code !== UNKNOWN_NAME);
+    return withFix(withHint(changes), isAlwaysBound ? fix : undefined);
   });
   return nestedCalls.size === 0 ? lost : [...lost, ...nestedCallErrors(repairWriterOf(t))];
 }

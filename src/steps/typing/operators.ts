@@ -94,17 +94,20 @@ function inferAddition(t: Inference, e: ast.ExprNode<"binary">, but: string): Ty
   return INT;
 }
 
+/** The expressions that need no parentheses as an operand. */
+const CLOSED_KINDS: readonly string[] = "name call index field paren set seq filter map".split(" ");
+
 /** Returns `a + b` or `a - b` with the operator for the collection `a`. Undefined if it is too long to quote. */
-export function forCollection(t: Inference, e: ast.ExprOf["binary"]): string | undefined {
+export function forCollection(t: Inference, e: ast.ExprOf["binary"], textOf = shortText): string | undefined {
   const [left, right] = [e.left, e.right].map((side) => t.types.nonOptional(t.typeOf.get(side) ?? ERROR_TYPE));
-  const [a, b] = [shortText(e.left), shortText(e.right)];
+  const [a, b] = [textOf(e.left), textOf(e.right)];
   if ((left?.kind !== "set" && left?.kind !== "seq") || a === undefined || b === undefined) return undefined;
   if (t.types.nonOptional(left.of).kind === left.kind || right?.kind === "unknown") return undefined;
   const isWhole = right?.kind === left.kind;
-  const operand = e.right.kind === "binary" ? `(${b})` : b;
+  const operand = CLOSED_KINDS.includes(e.right.kind) ? b : `(${b})`;
   if (left.kind === "set") return `${a} ${e.operator === "+" ? "union" : "\\"} ${isWhole ? operand : `{${b}}`}`;
   if (e.operator !== "+") return undefined;
-  return isWhole ? `${a} ++ ${b}` : `append(${a}, ${b})`;
+  return isWhole ? `${a} ++ ${e.right.kind === "binary" ? b : operand}` : `append(${a}, ${b})`;
 }
 
 export function collectionHint(t: Inference, operator: ast.BinaryOperator, type: Type): string | undefined {

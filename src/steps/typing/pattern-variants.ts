@@ -1,7 +1,9 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
+import { isInside } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
 import { withoutAlias } from "../../engine/types.js";
 import { hiddenVariant, nameOfHiddenVariant } from "../errors/imports.js";
+import { almostVariant } from "../errors/names.js";
 import { nameNeverUsed } from "../errors/warnings.js";
 import { variantsIn } from "../syntax/visit.js";
 import type { Inference } from "./context.js";
@@ -25,5 +27,22 @@ export function namesLikeVariants(t: Inference): readonly Diagnostic[] {
     const similar = suggest(name, variants.map(withoutAlias));
     const variant = variants.find((each) => withoutAlias(each) === similar);
     return variant === undefined ? [] : [nameNeverUsed(node.span, name, variant)];
+  });
+}
+
+/** Reports an unused name as a misspelt variant if its type may have that variant. */
+export function misspeltVariants(t: Inference): readonly Diagnostic[] {
+  return [...t.resolved.almostVariants].flatMap(([binding, variants]) => {
+    const { name, node } = binding;
+    const type = t.types.nonOptional(t.bindingType.get(binding) ?? ERROR_TYPE);
+    const isGeneric = type.kind === "unknown" && type !== ERROR_TYPE;
+    const declaration = type.kind === "variants" ? type.declaration : undefined;
+    const possible = [...variants].flatMap(([written, symbol]) =>
+      symbol?.kind === "variant" && (isGeneric || symbol.type === declaration) ? written : [],
+    );
+    const variant = suggest(name, possible);
+    if (variant !== undefined) return almostVariant(node.span, name, variant);
+    const isImported = [...t.resolved.imported].some(({ span }) => isInside(node.span, span));
+    return isImported ? [] : nameNeverUsed(node.span, name);
   });
 }

@@ -1,4 +1,5 @@
-import { quote, shortText } from "../errors/quote-expression.js";
+import { type FixBuilder, withFix } from "../errors/fixes.js";
+import { boundText, quote, shortText } from "../errors/quote-expression.js";
 import { channelKey, mismatch } from "../errors/types.js";
 import { varArgumentsOf } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -119,9 +120,16 @@ function checkIncrement(t: Inference, s: ast.StatementNode<"assign">, type: Type
     return;
   }
   infer(t, value);
-  const rewritten = forCollection(t, { operator, left: target, right: value });
+  const operation = { operator, left: target, right: value };
+  const rewritten = forCollection(t, operation);
   const hint = rewritten ? `write \`${shortText(target)} := ${rewritten}\`` : collectionHint(t, operator, type);
-  t.report(mismatch(target, t.describe.value(type), but, hint));
+  const fix: FixBuilder = (source) => {
+    const text = `${source.slice(target.span)} := ${forCollection(t, operation, (e) => source.slice(e.span))}`;
+    const title = rewritten ? `Replace with \`${text}\`` : `Replace \`${operator}=\` with an assignment`;
+    return { title, edits: [{ span: s.span, text }] };
+  };
+  const hasFix = forCollection(t, operation, boundText) !== undefined;
+  t.report(withFix(mismatch(target, t.describe.value(type), but, hint), hasFix ? fix : undefined));
 }
 
 function inferMailbox(t: Inference, e: ast.Expr): Type {

@@ -51,8 +51,8 @@ test.each([
 
 test.each([
   ["start: f()", "procedure f() { g := 1  b: skip }", "`start:`"],
-  ["a: acquire()  g := 1", "procedure acquire() { resume: skip }", "`resume:`"],
-  ["resume: acquire()  g := 1", "procedure acquire() { b: skip }", "`resume2:`"],
+  ["a: acquire()  g := 1", "procedure acquire() { afterAcquire: skip }", "`afterAcquire:`"],
+  ["afterAcquire: acquire()  g := 1", "procedure acquire() { b: skip }", "`afterAcquire2:`"],
   ["a: f()", "procedure f() { var k = 0  if get() == 0 { k += 1 } }", "To keep `k` beyond the call"],
   ["a: let k = max(m[n] for n in Node)  b: g := k", "var m: Node -> (0..3)? = [_: 1]", "`var k: 0..3 = 0`"],
 ])("the hint for %s with %s has %s", (body, declarations, text) => {

@@ -21,7 +21,7 @@ import { bindersDoc, conditionDoc, exprDoc, saysLines, stepReferenceDoc, valueAf
 import { braced, bracketed, commaSeparated, type SequenceItem, sequence } from "./lists.js";
 import { comparisonDoc, narrationDoc } from "./narration.js";
 import { type Doc, group, join, line, nest } from "./pretty-printer.js";
-import { blockGroup, bodyIndent, inside, statementItems } from "./statements.js";
+import { blockGroup, bodyIndent, inside, outdentedCrashDoc, statementItems } from "./statements.js";
 import { lastTypeDoc, mayTakeMax, parenthesise, typeDoc } from "./types.js";
 
 const FAIRNESS = { none: "", weak: "fair ", strong: "strongly fair " };
@@ -146,10 +146,23 @@ function processDoc(process: ProcessDeclaration, ctx: PrintContext): Doc {
   const isFlat = ctx.source !== undefined && ctx.isOnOneLine(body.span) && !ctx.hasComments(body.span.end);
   const declared = locals.map((local) => declarationItem(local, ctx));
   const indent = bodyIndent(body.statements) - 2;
-  const isOutdented = body.statements.map((each) => each.kind === "crash" && labelsIn(each.body).length === 0);
-  const steps = statementItems(body.statements, ctx).map((item, at) => (isOutdented[at] ? item : { ...item, indent }));
+  const steps = statementItems(body.statements, ctx).map((item, at) => {
+    const statement = body.statements[at];
+    if (statement?.kind !== "crash") return { ...item, indent };
+    if (labelsIn(statement.body).length === 0) return item;
+    if (!isInLabelColumn(statement.span.start, process, ctx)) return { ...item, indent };
+    return { ...item, doc: () => outdentedCrashDoc(statement.body, indent, ctx) };
+  });
   const items = [...declared, ...steps];
   return group(!isFlat, head, braced(sequence(items, inside(body.span), ctx, isFlat), isFlat));
+}
+
+/** True if the author has indented the text at this offset no further than the first label of the process. */
+function isInLabelColumn(offset: number, { body }: ProcessDeclaration, { source }: PrintContext): boolean {
+  const [label] = labelsIn(body);
+  if (source === undefined || label === undefined) return false;
+  const columnOf = (at: number): number => at - source.text.lastIndexOf("\n", at);
+  return columnOf(offset) <= columnOf(label.span.start);
 }
 
 function channelDoc(channel: ChannelDeclaration, ctx: PrintContext): Doc {

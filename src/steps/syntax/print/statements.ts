@@ -9,7 +9,7 @@ import { typeDoc } from "./types.js";
 
 /** Column of labels: that of the statements of a process without labels. */
 const LABEL_COLUMN = 2;
-export const MAX_LABEL_WIDTH = 10;
+const MAX_LABEL_WIDTH = 10;
 
 /** Returns the indentation of the statements of a body; labels increase it. */
 export function bodyIndent(statements: readonly Statement[]): number {
@@ -154,6 +154,14 @@ function statementDoc(statement: Statement, ctx: PrintContext): Doc {
       return [name.text, bracketed("(", given, ")", { start: name.span.end, end: span.end }, ctx, exprDoc)];
     }
   }
+}
+
+/** Prints an `on crash` in the column of labels. `indent`: that of the other statements, from this column. */
+export function outdentedCrashDoc(body: NamedBlock, indent: number, ctx: PrintContext): Doc {
+  const head = headOf("on", body, ctx);
+  const items = statementItems(body.statements, ctx).map((item) => ({ ...item, indent }));
+  const isFlat = isOneLiner(body, ctx) && !ctx.hasComments(body.span.end);
+  return [head, " ", group(!isFlat, braced(sequence(items, inside(body.span), ctx, isFlat), isFlat))];
 }
 
 function headOf(word: string, { name, says }: NamedBlock, ctx: PrintContext): string {

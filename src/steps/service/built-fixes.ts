@@ -1,0 +1,44 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
+import { rangeOf } from "../../base/editor/positions.js";
+import type { CodeAction } from "../../base/editor/protocol.js";
+import type { Span } from "../../base/source.js";
+import { fixOf } from "../errors/fixes.js";
+import { RepairWriter } from "../errors/repairs.js";
+import { TypeDescriber } from "../typing/describe-types.js";
+import { Unifier } from "../typing/unify.js";
+import { editorDiagnostics } from "./diagnostics.js";
+import type { Analysis, SpecDocument } from "./document.js";
+
+/** Returns the fixes that the compiler builds for the errors in a part of the text. Each may have several edits. */
+export function builtFixesIn(document: SpecDocument, { start, end }: Span): readonly CodeAction[] {
+  const { analysis, source, uri } = document;
+  return analysis.compilation.diagnostics.flatMap((diagnostic) => {
+    const { span } = diagnostic;
+    const build = diagnostic.source === undefined ? fixOf(diagnostic) : undefined;
+    if (build === undefined || span === undefined || span.start > end || span.end < start) return [];
+    const fix = build(source, new RepairWriter(analysis.typed, new TypeDescriber(new Unifier())));
+    const edits = fix.edits.toSorted((a, b) => a.span.start - b.span.start || a.span.end - b.span.end);
+    const edited = edits.reduceRight(
+      (text, edit) => text.slice(0, edit.span.start) + edit.text + text.slice(edit.span.end),
+      source.text,
+    );
+    if (!isProgress(analysis, document.analyse(edited), diagnostic)) return [];
+    return {
+      title: fix.title,
+      kind: "quickfix",
+      diagnostics: editorDiagnostics([diagnostic], analysis.resolved.source, uri),
+      edit: { changes: { [uri]: edits.map((edit) => ({ range: rangeOf(source, edit.span), newText: edit.text })) } },
+    };
+  });
+}
+
+/** A new label or call may end a name, or show that a label is missing. Those errors of steps have fixes in turn. */
+function isProgress(before: Analysis, after: Analysis, corrected: Diagnostic): boolean {
+  const isOfLowering = before.nameAndTypeErrors.length === 0;
+  const errorsOf = (each: Analysis) => (isOfLowering ? each.compilation.diagnostics : each.nameAndTypeErrors);
+  const countSame = (each: Analysis): number => errorsOf(each).filter(({ code }) => code === corrected.code).length;
+  const countOthers = (each: Analysis): number =>
+    each.nameAndTypeErrors.filter(({ code }) => !code.startsWith("E05")).length;
+  if (after.parsed.diagnostics.length > 0) return false;
+  return countSame(after) < countSame(before) && countOthers(after) <= countOthers(before);
+}
