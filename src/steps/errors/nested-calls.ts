@@ -136,13 +136,18 @@ function statementAdvice(
   if (calls.length > 1 || isLocal || readsBefore([first, procedure], s, writer.resolved)) return { hint };
   const [call = "", label] = moved;
   const fix: FixBuilder = (source) => ({
-    title: `Call \`${procedure.name}\` in a statement of its own${label ? `, and start the step \`${label}\`` : ""}`,
+    title: movingTitle(procedure, label),
     edits: [
       ...declarations(needsLocals ? locals : [], body, source),
       ...movingEdits(s, call, label ? `${label} ` : "", { span: first.span, text: present(results[0]).name }, source),
     ],
   });
   return { hint, fix };
+}
+
+function movingTitle({ name }: ProcedureSymbol, label: string | undefined): string {
+  const title = `Call \`${name}\` in a statement of its own`;
+  return label === undefined ? title : `${title}, and start the step \`${label}\``;
 }
 
 /** `result` replaces the call within the statement. A `while` repeats the call before each test. */
