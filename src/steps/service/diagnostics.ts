@@ -4,6 +4,7 @@ import { rangeOf } from "../../base/editor/positions.js";
 import { proposeFixes } from "../../base/editor/propose-fixes.js";
 import type { CodeAction, EditorDiagnostic, Location } from "../../base/editor/protocol.js";
 import type { Source, Span } from "../../base/source.js";
+import { fixOf } from "../errors/fixes.js";
 import { type Analysis, resolveUri, type SpecDocument } from "./document.js";
 import { importOf } from "./imports.js";
 
@@ -81,6 +82,7 @@ export function fixesIn(document: SpecDocument, { start, end }: Span): readonly 
   return before.flatMap((diagnostic) => {
     const { span } = diagnostic;
     if (span === undefined || span.start > end || span.end < start) return [];
+    if (fixOf(diagnostic) !== undefined) return [];
     const fix = proposeFixes(diagnostic, source).find((each) => {
       const after = ownDiagnostics(document.analyse(applyFix(source, each)));
       return removesError(each, diagnostic, { source, before, after });
