@@ -60,7 +60,7 @@ describe("the diagram of PlusCal", () => {
     expect(columns).toEqual(['Clerk("ann")', 'Clerk("bob")', "Auditor"]);
     expect(rows.slice(-4)).toMatchInlineSnapshot(`
       [
-        "Clerk("bob"): load → store | reads total = 0 | seen := 0 (unchanged)",
+        "Clerk("bob"): load → store | reads total = 0 | seen := 0",
         "Clerk("ann"): store → Done | total := 1 | paid := {"ann"}",
         "Clerk("bob"): store → Done | total := 1 (unchanged) | paid := {"ann", "bob"}",
         "Auditor: start | reads paid = {"ann", "bob"} and total = 1",

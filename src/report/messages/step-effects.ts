@@ -94,6 +94,8 @@ function isCompared(trace: Trace, { name, from = "", to = "" }: TraceStep, place
 function demoteIdle(effects: readonly string[], isIdle: (effect: string) => boolean): readonly string[] {
   const idle = effects.filter((each) => !isUnchanged(each) && isIdle(each));
   const hasChange = effects.some((each) => !READS.test(each) && !isUnchanged(each) && !idle.includes(each));
+  // In a step that only reads, the assignment has the result.
+  if (!hasChange && effects.some((each) => READS.test(each))) return effects;
   return effects.flatMap((effect) => {
     if (!idle.includes(effect)) return effect;
     if (COPY.test(effect)) return hasChange ? effect.replace(/\)$/, ", unchanged)") : effect;
