@@ -9,8 +9,6 @@ export interface Algorithm {
   readonly failing: string;
   /** The link from that counterexample to `spec`: its text, and a model that lacks the fault. */
   readonly correct: { readonly text: string; readonly model?: string };
-  /** True if the steps need the code beside them to be understood. */
-  readonly hasCodeBeside?: boolean;
   /** The fragment of the link that opens its proof. */
   readonly proof: string;
   /** Its page of the manual, from the root of the site. */
@@ -36,7 +34,6 @@ export const ALGORITHMS: readonly Algorithm[] = [
     spec: "specs/dijkstra.steps",
     failing: "specs/broken/dijkstra_no_question.steps",
     correct: { text: "See the correct algorithm", model: "as_promised" },
-    hasCodeBeside: true,
     proof: "specs/proofs/dijkstra_invariant.steps?proof&every=N",
     page: "manual/algorithms/dijkstra.html",
   },

@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { ShownWeakness } from "../induction/check-result.jsx";
 import { weaknessOf } from "../induction/weakness.js";
 import { downloadFile, stemOf } from "../page/files/local-files.js";
-import { isOverview } from "../page/layout.js";
+import { hasDetails, isAtFailure } from "../page/layout.js";
 import type { Session, Shown } from "../page/session/session.js";
 import { played, playing } from "../page/trace/playback.js";
 import type { DiagramRequest } from "../worker/causal-order.js";
@@ -14,7 +14,7 @@ import { useStory } from "./space-time-walk.jsx";
 /** The space-time diagram of the walk that is shown, beside its run. */
 export function SpaceTimeTab({ session }: { readonly session: Session }) {
   const shown = session.shown.value;
-  if (shown === undefined) return <p class="diagram muted">There are no steps to show.</p>;
+  if (shown === undefined) return null;
   if (shown.outcome?.weakness) return <ShownWeakness session={session} />;
   return (
     <div class="diagram causal">
@@ -53,7 +53,7 @@ function CausalPanel({ session, shown }: CausalPanelProps) {
       hidesFuture={hidesFuture}
       fillsHeight
     >
-      {!isOverview.value && arrows.some(({ kind }) => kind !== "variable") && (
+      {(hasDetails.value || !isAtFailure.value) && arrows.some(({ kind }) => kind !== "variable") && (
         <label>
           <input
             type="checkbox"

@@ -83,10 +83,12 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
   // The step back to the loop, or one that fails, appears with the last state.
   const isAtEnd = position === undefined || position >= states - 1;
   const lastDrawn = hidesFuture && !isAtEnd && currentRow >= 0 ? currentRow : rows.length - 1;
+  /** A step of the whole walk. The number of its row changes if a fold opens or closes. */
   const pointed = useSignal<number | undefined>(undefined);
+  const pointedRow = rows.findIndex(({ last }) => first + last >= (pointed.value ?? Infinity));
   /** The event whose details the user has opened. */
   const inspected = useSignal<number | undefined>(undefined);
-  const selected = rows[pointed.value ?? 0]?.last ?? -1;
+  const selected = rows[pointedRow]?.last ?? -1;
   const relations = useMemo(() => relationsOf(causality, selected), [causality, selected]);
   const [id, list] = [useId(), useRef<HTMLDivElement>(null)];
   const reveal = (row: number) => list.current?.children[row]?.scrollIntoView({ block: "nearest" });
@@ -98,23 +100,23 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
     if (frame && (shown < 0 || shown > frame.clientWidth)) frame.scrollLeft += shown - frame.clientWidth / 2;
   }, [currentRow, layout]);
   const point = (row: number | undefined) => () => {
-    pointed.value = row;
+    pointed.value = row === undefined ? undefined : first + (rows[row]?.first ?? -1);
   };
-  const choose = (row: number): void => {
-    inspected.value = rows[row]?.first;
-    const state = events[rows[row]?.first ?? -1]?.state ?? first;
+  const choose = (row: number, event = rows[row]?.first ?? -1): void => {
+    inspected.value = event;
+    const state = events[event]?.state ?? first;
     go?.(row === rows.length - 1 ? (loop ?? Math.min(state, states - 1)) : state);
   };
-  const active = Math.min(lastDrawn, pointed.value ?? Math.max(0, currentRow));
+  const active = Math.min(lastDrawn, Math.max(0, pointedRow < 0 ? currentRow : pointedRow));
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== "Enter" && event.key !== " ") inspected.value = undefined;
     const offset = { ArrowDown: 1, ArrowUp: -1, Enter: 0, " ": 0 }[event.key];
     if (offset === undefined) return;
     event.preventDefault();
-    pointed.value = Math.max(0, Math.min(lastDrawn, active + offset));
-    inspected.value = rows[pointed.value]?.last;
-    if (offset === 0) choose(active);
-    else reveal(pointed.value);
+    const row = Math.max(0, Math.min(lastDrawn, active + offset));
+    const target = (offset < 0 ? rows[row]?.last : rows[row]?.first) ?? -1;
+    pointed.value = first + target;
+    choose(row, target);
   };
   const isCurrentCut = !isAtEnd && !hidesFuture && rows[currentRow]?.whole !== undefined;
   const detailed = rows.find(({ last }) => last === (inspected.value ?? (isCurrentCut ? current : undefined)));

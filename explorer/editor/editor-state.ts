@@ -6,6 +6,7 @@ import { Annotation, EditorState, type Transaction } from "@codemirror/state";
 import { drawSelection, EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { specNameIn } from "../../src/base/pasted-text.js";
 import { pastedSpec, withDeclaredSettings } from "../page/files/pasted-spec.js";
+import { checkAndShow } from "../page/first-view.js";
 import { openPasted } from "../page/session/navigation.js";
 import type { Session } from "../page/session/session.js";
 import { proofChoices } from "../proof/choices.js";
@@ -102,7 +103,7 @@ function followPaste(change: Transaction, session: Session, old: SpecInput): voi
 
 function checkText(view: EditorView, session: Session): true {
   closeCompletion(view);
-  void session.check();
+  void checkAndShow(session);
   return true;
 }
 

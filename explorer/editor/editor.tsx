@@ -3,8 +3,7 @@ import type { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { algorithmOf } from "../algorithms.js";
-import { openTab } from "../page/layout.js";
-import { isProofVisible, isSourceVisible } from "../page/panels.js";
+import { isProofVisible, isSourceVisible, showSource } from "../page/panels.js";
 import type { Session } from "../page/session/session.js";
 import { markedStep } from "../proof/choices.js";
 import { editableFiles, isConfig, textOf } from "../spec-texts.js";
@@ -70,14 +69,14 @@ export function Editor({ session }: { readonly session: Session }) {
   useEffect(() => {
     if (editor === undefined || !isVisible) return;
     markState(editor, shown, file);
-    if (open.isUnseen && algorithmOf(file) !== undefined) scrollToAlgorithm(editor);
+    if (open.isUnseen && !shown?.position && algorithmOf(file) !== undefined) scrollToAlgorithm(editor);
     if (step?.text === text) markSpan(editor, text, step.span);
     open.isUnseen = false;
   }, [editor, shown, step, isVisible, file]);
 
   useEffect(() => {
     if (editor === undefined || request === undefined) return;
-    if (!isVisible) return request.isQuiet ? undefined : openTab("Spec");
+    if (!isVisible) return request.isQuiet ? undefined : showSource();
     session.line.value = undefined;
     if (!request.isQuiet) editor.focus();
     if (request.line === 0) return;
@@ -90,6 +89,11 @@ export function Editor({ session }: { readonly session: Session }) {
     editor.dispatch(request.isQuiet ? { effects } : { selection: { anchor, head }, effects });
   }, [editor, request, isVisible]);
 
+  // The panel of the state takes room from the editor, and must not cover its cursor.
+  useEffect(() => {
+    if (editor?.hasFocus && view !== undefined) uncoverCursor(editor);
+  }, [view === undefined]);
+
   return <div class="editor" ref={host} />;
 }
 
@@ -99,6 +103,15 @@ function changeBetween(old: string, text: string) {
   while (from < Math.min(to, end) && old[from] === text[from]) from += 1;
   while (from < Math.min(to, end) && old[to - 1] === text[end - 1]) [to, end] = [to - 1, end - 1];
   return { from, to, insert: text.slice(from, end) };
+}
+
+/** Leaves the text in place if it has been scrolled away from the cursor, as to an error. */
+function uncoverCursor(editor: EditorView): void {
+  const { head } = editor.state.selection.main;
+  const top = editor.coordsAtPos(head)?.top ?? Infinity;
+  const yMargin = 2 * editor.defaultLineHeight;
+  const isCovered = top > editor.scrollDOM.getBoundingClientRect().bottom - yMargin && top < innerHeight;
+  if (isCovered) editor.dispatch({ effects: EditorView.scrollIntoView(head, { yMargin }) });
 }
 
 /** Scrolls past the declarations, to the first process or action with its comment. */

@@ -10,7 +10,7 @@ export const theme = EditorView.theme({
     height: "100%",
     color: "var(--text)",
     backgroundColor: "var(--panel)",
-    fontSize: "clamp(0.75rem, 1vw, 0.875rem)",
+    fontSize: "clamp(0.75rem, 0.73vw, 0.875rem)",
   },
   "&.cm-focused": { outline: "2px solid var(--accent)", outlineOffset: "-2px" },
   ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.55" },

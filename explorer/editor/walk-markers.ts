@@ -1,7 +1,6 @@
-import { RangeSet, StateEffect, StateField, type Text } from "@codemirror/state";
+import { EditorSelection, RangeSet, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, GutterMarker, gutter } from "@codemirror/view";
 import { Source, type Span } from "../../src/base/source.js";
-import { byProcess } from "../page/next-steps/by-process.js";
 import type { Shown } from "../page/session/session.js";
 import { actorClass } from "../page/trace/actors.js";
 import { isTla, textOf } from "../spec-texts.js";
@@ -65,7 +64,7 @@ export const walkMarkers = [
   gutter({ class: "processes", markers: ({ state }) => state.field(marks).processes }),
 ];
 
-/** Marks a state of the editor's text. Scrolls to the process that moved, unless the user is editing. */
+/** Marks a state of the editor's text. Scrolls to the last step, unless the user is editing. */
 export function markState(editor: EditorView, shown: Shown | undefined, file: string): void {
   if (shown === undefined || (isTla(shown.spec) && (shown.view.takenIn ?? shown.spec.file) !== file)) {
     editor.dispatch({ effects: setMarks.of(noMarks) });
@@ -90,19 +89,23 @@ export function markState(editor: EditorView, shown: Shown | undefined, file: st
     ),
     width: Math.min(MAX_WIDTH, widthOf(processes)),
   });
-  const last = shown.walk.steps[shown.position - 1];
-  const actor = last && byProcess(last).actor;
   // An algorithm of PlusCal often follows a long comment.
   const first = isTla(shown.spec) ? markers[0] : undefined;
-  const target = editor.hasFocus ? undefined : (markers.find(({ process }) => process === actor) ?? taken ?? first);
-  const yMargin = editor.scrollDOM.clientHeight / 4;
-  // An action of TLA+ has many lines.
-  const y = isTla(shown.spec) && processes.length === 0 ? "start" : "nearest";
-  const scroll = target ? [EditorView.scrollIntoView(lineStart(target.start), { y, yMargin })] : [];
+  const target = editor.hasFocus ? undefined : (taken ?? executed[0] ?? first);
+  const end = Math.max(target?.start ?? 0, ...executed.map((span) => span.end));
+  const scroll = target ? [scrollToLines(editor, lineStart(target.start), lineStart(end))] : [];
   // A gutter of another width wraps the lines anew, which can move the cursor out of sight.
   if (editor.hasFocus && effect.value.width !== editor.state.field(marks).width)
     scroll.push(EditorView.scrollIntoView(editor.state.selection.main.head, { y: "center" }));
   editor.dispatch({ effects: [effect, ...scroll] });
+}
+
+/** Scrolls as little as it takes to show some lines. If they do not all fit, it shows the first ones. */
+function scrollToLines(editor: EditorView, from: number, to: number): StateEffect<unknown> {
+  const room = editor.scrollDOM.clientHeight;
+  const spare = room - (editor.lineBlockAt(to).bottom - editor.lineBlockAt(from).top);
+  if (spare < room / 4) return EditorView.scrollIntoView(from, { y: "start", yMargin: editor.defaultLineHeight });
+  return EditorView.scrollIntoView(EditorSelection.range(to, from), { yMargin: spare / 3 });
 }
 
 /** Marks a part of a text without any state. Scrolls there, unless the user is editing. */

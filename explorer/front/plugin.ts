@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { fileURLToPath } from "node:url";
 import { build, type Plugin } from "vite";
 import { ALGORITHMS } from "../algorithms.js";
+import { formatSiteHeader } from "../site-header/content.js";
 
 /** Puts the counterexamples into index.html, and the hash of its inline script into its content security policy. */
 export const frontPage: Plugin = {
@@ -14,6 +15,7 @@ export const frontPage: Plugin = {
     const script = /<script>(.*?)<\/script>/s.exec(html)?.[1]?.replaceAll("\r\n", "\n") ?? "";
     return html
       .replace("SCRIPT_HASH", createHash("sha256").update(script).digest("base64"))
+      .replace("<!-- header -->", formatSiteHeader(""))
       .replace("<!-- player -->", () => player)
       .replace("<!-- cards -->", () => cards.join(""));
   },

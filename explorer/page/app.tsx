@@ -6,26 +6,82 @@ import { ShareDialog } from "./files/share.jsx";
 import { SpecMenu } from "./files/spec-menu.jsx";
 import { Header } from "./header.jsx";
 import { Help } from "./help.jsx";
-import { activeTab, hasDetails, isNarrow, isOverview, isTabVisible } from "./layout.js";
+import { activeTab, hasDetails, isNarrow, showDetails } from "./layout.js";
 import { NextSteps } from "./next-steps/next-steps.jsx";
-import { isProofVisible, isVisible, sizeOf } from "./panels.js";
+import { isProofVisible, isSourceVisible, isStateBelowSource, isVisible, sizeOf } from "./panels.js";
 import { ReplayOffer } from "./result/replay-offer.jsx";
 import { Result } from "./result/result.jsx";
 import type { Session } from "./session/session.js";
-import { StateView } from "./state/state-view.jsx";
+import { isOfOneState, StateView } from "./state/state-view.jsx";
+import { Why } from "./state/why.jsx";
 import { SourcePanel, TabBar, TabPanel } from "./tabs.jsx";
-import { StepControls } from "./trace/step-controls.jsx";
+import { StateNumber, StepControls } from "./trace/step-controls.jsx";
 import { TraceList } from "./trace/trace-list.jsx";
+import { Fold } from "./widgets/fold.jsx";
 import { Prose } from "./widgets/prose.jsx";
 import { Splitter } from "./widgets/splitter.jsx";
 
-/** The whole page: the spec, the result of its check, and a walk through it. */
-export function App({ session }: { readonly session: Session }) {
+interface Props {
+  readonly session: Session;
+}
+
+/** The whole page. All that comes and goes lies below the header and the toolbar, so their buttons never move. */
+export function App({ session }: Props) {
   const isArbitrary = useComputed(() => weaknessOf(session) !== undefined).value;
-  const notice = session.notice.value;
   return (
     <>
       <Header session={session} />
+      <main class={isArbitrary ? "arbitrary" : undefined} data-tab={activeTab.value}>
+        <div class="source-pane" hidden={!isSourceVisible.value} style={sizeOf("source")}>
+          <SourcePanel session={session} />
+          {isStateBelowSource.value && <StatePanel session={session} pane="state" />}
+        </div>
+        {isSourceVisible.value && <Splitter pane="source" />}
+        <div class="stage">
+          <Toolbar session={session} />
+          <Notices session={session} />
+          <div class="panes">
+            <ViewPane session={session} />
+            {!isStateBelowSource.value && <StatePanel session={session} pane="side" />}
+          </div>
+        </div>
+        {isNarrow.value && <StepControls session={session} />}
+      </main>
+      <SpecMenu session={session} />
+      <ShareDialog session={session} />
+      <ComparisonWindow session={session} />
+      <Help />
+    </>
+  );
+}
+
+function Toolbar({ session }: Props) {
+  return (
+    <div class="view-tools">
+      <TabBar />
+      {!isNarrow.value && (
+        <>
+          <button
+            type="button"
+            class="quiet"
+            disabled={isProofVisible.value}
+            aria-pressed={hasDetails.value}
+            onClick={() => showDetails(!hasDetails.value)}
+            title="All claims, counts and your expressions (d)"
+          >
+            Details
+          </button>
+          <StepControls session={session} />
+        </>
+      )}
+    </div>
+  );
+}
+
+function Notices({ session }: Props) {
+  const notice = session.notice.value;
+  return (
+    <>
       {notice && (
         <div class="notice" role="alert">
           <span>
@@ -38,66 +94,65 @@ export function App({ session }: { readonly session: Session }) {
       )}
       <EditNotices session={session} />
       <ReplayOffer session={session} />
-      <main class={isArbitrary ? "arbitrary" : undefined}>
-        <Stage session={session} />
-        <Side session={session} />
-      </main>
-      <SpecMenu session={session} />
-      <ShareDialog session={session} />
-      <ComparisonWindow session={session} />
-      <Help />
     </>
   );
 }
 
-/** The active tab with the source or the steps beside it. The result stands above the last of these columns. */
-function Stage({ session }: { readonly session: Session }) {
-  const hasView = isTabVisible.value && activeTab.value !== "Spec";
-  const [hasSource, hasSteps] = [isVisible("Source"), isVisible("Steps so far")];
-  const mayReveal = isProofVisible.value && session.verdict.value === "hidden";
-  const result = (isVisible("Result") || mayReveal) && <Result session={session} />;
+/** The result, above the active view and the next steps. Without a state, as after errors, the result has all room. */
+function ViewPane({ session }: Props) {
+  const hasState = useComputed(() => session.shown.value !== undefined).value;
+  const tab = activeTab.value;
+  const hasResult = tab === "Proof" ? session.verdict.value === "hidden" : isVisible("Result") || !hasState;
+  const hasRun = hasState && tab !== "Proof" && tab !== "Spec";
   return (
-    <div class="stage">
-      {isNarrow.value && <TabBar />}
-      <div class="panes">
-        <div class="pane source-pane" hidden={!hasSource} style={sizeOf("source")}>
-          {!hasSteps && !hasView && result}
-          <SourcePanel session={session} />
-        </div>
-        {hasSource && hasView && <Splitter pane="source" />}
-        {hasView && (
-          <div class="pane view-pane">
-            {!hasSteps && result}
-            <TabPanel session={session} />
+    <div class="view-pane">
+      {hasResult && <Result session={session} />}
+      {(tab === "Proof" || (hasRun && tab !== "Steps")) && <TabPanel session={session} tab={tab} />}
+      {hasRun && (
+        <>
+          <div class="run" hidden={tab !== "Steps"}>
+            {/* A list that appears scrolls to its current step. */}
+            <TraceList key={tab === "Steps"} session={session} />
           </div>
-        )}
-        {hasSteps && <Splitter pane="run" />}
-        <div class="pane run" hidden={!hasSteps} style={sizeOf("run")}>
-          {hasSteps && result}
-          {/* A list that appears scrolls to its current step. */}
-          <TraceList key={hasSteps} session={session} />
-        </div>
-      </div>
-      {!isVisible("State") && !isVisible("Next steps") && !isProofVisible.value && <StepControls session={session} />}
+          <Reasons session={session} />
+          {isVisible("Next steps") && <Splitter pane="next" />}
+          <NextSteps session={session} />
+        </>
+      )}
     </div>
   );
 }
 
-/** The current state, above the steps that lead out of it. */
-function Side({ session }: { readonly session: Session }) {
-  const [hasState, hasNext] = [isVisible("State"), isVisible("Next steps")];
-  if (!hasState && !hasNext) return null;
+function Reasons({ session }: Props) {
+  const shown = session.shown.value;
+  if (shown === undefined || isOfOneState(shown.outcome) || weaknessOf(session) !== undefined) return null;
+  return (
+    <div class="reasons" tabIndex={shown.outcome && 0}>
+      <Why session={session} shown={shown} />
+    </div>
+  );
+}
+
+/** The current state. A proof has states of its own. */
+function StatePanel({ session, pane }: Props & { readonly pane: "state" | "side" }) {
+  const hasState = useComputed(() => session.shown.value !== undefined).value;
+  if (!hasState || isProofVisible.value) return null;
+  const isOpen = isVisible("State");
   return (
     <>
-      {!isOverview.value && <Splitter pane="side" />}
-      <div class="side" style={sizeOf("side")}>
-        <StepControls session={session} />
+      {isOpen && <Splitter pane={pane} />}
+      <div class={isOpen ? "side" : "side folded"} style={sizeOf(pane)}>
+        {!isNarrow.value && (
+          <h2 id="state-title" aria-live="polite">
+            <Fold panel="State">
+              <StateNumber session={session} />
+            </Fold>
+          </h2>
+        )}
         {/* Without the details, the panel has no control from which the keyboard could scroll it. */}
-        <div class="current" hidden={!hasState} tabIndex={hasDetails.value ? undefined : 0}>
+        <div class="current" hidden={!isOpen} tabIndex={hasDetails.value ? undefined : 0}>
           <StateView session={session} />
         </div>
-        {hasState && hasNext && <Splitter pane="next" />}
-        {hasNext && <NextSteps session={session} />}
       </div>
     </>
   );

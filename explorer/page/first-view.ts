@@ -1,13 +1,20 @@
-import { computed, effect } from "@preact/signals";
-import { algorithmOf } from "../algorithms.js";
+import { computed } from "@preact/signals";
 import { editableFiles } from "../spec-texts.js";
 import type { SpecError } from "../worker/check.js";
-import { isAtFailure, suggestTab } from "./layout.js";
-import { hasCodeBeside } from "./panels.js";
+import { activeTab, isAtFailure, openTab } from "./layout.js";
+import { isProofVisible, isVisible } from "./panels.js";
 import { labOf } from "./session/lab.js";
 import type { Session } from "./session/session.js";
 
-/** Shows each failure as a diagram, and errors beside the spec, until the user chooses a tab or starts to edit. */
+/** Checks the spec, in a tab that has the result. On a phone, a failure leads from the spec to its diagram. */
+export async function checkAndShow(session: Session): Promise<void> {
+  if (isProofVisible.peek() || !isVisible("Result")) openTab("Space-time");
+  await session.check();
+  const isEditing = session.isStale.peek() || labOf(session.spec.peek()) !== undefined;
+  if (activeTab.peek() === "Spec" && isAtFailure.peek() && !isEditing) openTab("Space-time");
+}
+
+/** Notes whether the page is at a failure, and scrolls the editor to an error. */
 export function followResults({ shown, run, spec, edits, line, isStale }: Session): void {
   const scrollTo = (error: SpecError | undefined): void => {
     const file = error?.file ?? spec.peek().file;
@@ -18,21 +25,14 @@ export function followResults({ shown, run, spec, edits, line, isStale }: Sessio
   };
   computed(() => shown.value?.outcome).subscribe((outcome) => {
     isAtFailure.value = outcome?.status === "fails";
-    const hasSteps = shown.peek()?.walk.steps.length !== 0 || outcome?.weakness !== undefined;
-    if (isAtFailure.peek() && hasSteps && labOf(spec.peek()) === undefined) suggestTab("Space-time");
     // The editor has just scrolled to the last step of the trace.
     const latest = run.peek();
     if (latest.kind === "done" && latest.report.errors === undefined && outcome === latest.report.outcomes[0])
       scrollTo(latest.report.fault);
   });
-  effect(() => {
-    const isWeak = shown.value?.outcome?.weakness !== undefined;
-    hasCodeBeside.value = isWeak || algorithmOf(spec.value.file)?.hasCodeBeside === true;
-  });
   run.subscribe((latest) => {
     if (latest.kind !== "done") return;
     const { report } = latest;
-    if (report.errors !== undefined) suggestTab("Spec");
     if (report.errors !== undefined) scrollTo(report.errors[0]);
     else if (report.outcomes[0]?.trace === undefined) scrollTo(report.fault);
   });

@@ -1,6 +1,7 @@
+import { checkAndShow } from "./first-view.js";
 import { hasDetails, openTab, showDetails } from "./layout.js";
 import { stepNumbers } from "./next-steps/step-keys.js";
-import { togglePanel } from "./panels.js";
+import { isVisible, togglePanel } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session, Shown } from "./session/session.js";
 import { takeRandomStep, togglePlay } from "./trace/playback.js";
@@ -40,14 +41,14 @@ export const keys: readonly Key[] = [
     run: (session) =>
       session.setVerdict(session.verdict.value === "hidden" ? "revealed" : "hidden").catch(session.reportError),
   },
-  { keys: ["s"], help: "show the spec", run: () => openTab("Spec") },
+  { keys: ["s"], help: "show the steps as a list", run: () => openTab("Steps") },
   { keys: ["t"], help: "show the space-time diagram", run: () => openTab("Space-time") },
   { keys: ["a"], help: "show the trace as a table", run: () => openTab("Table") },
   { keys: ["g"], help: "show the state graph", run: () => openTab("State graph") },
   { keys: ["c"], help: "compare two runs", run: () => openTab("Two runs") },
   { keys: ["i"], help: "prove the invariants", run: () => openTab("Proof") },
   { keys: ["d"], help: "show or hide the details", run: () => showDetails(!hasDetails.peek()) },
-  { keys: ["b"], help: "show or hide the source beside a diagram", run: () => togglePanel("Source") },
+  { keys: ["b"], help: "show or hide the spec", run: () => togglePanel("Spec") },
   { keys: ["e"], help: "edit the spec", run: (session) => session.focusEditor() },
   { keys: ["m"], help: "choose a model", run: () => document.getElementById("model")?.focus() },
   { keys: ["x"], help: "add an expression", run: () => focusField("expression") },
@@ -62,6 +63,7 @@ function goTo(target: (shown: Shown) => number): Key["run"] {
 
 function focusField(id: string): void {
   showDetails(true);
+  if (!isVisible("State")) togglePanel("State");
   // The field is visible after the next render.
   queueMicrotask(() => document.getElementById(id)?.focus());
 }
@@ -74,7 +76,7 @@ export function listenToKeys(session: Session): void {
     const hasControl = event.ctrlKey || event.metaKey;
     if (event.key === "Enter" && hasControl) {
       field?.blur();
-      void session.check();
+      void checkAndShow(session);
     } else if (event.key === "Escape" && field) field.blur();
     else if (shortcut && !field && !hasControl && !event.altKey) shortcut.run(session, event.key);
     else return;

@@ -1,67 +1,53 @@
-import { computed, signal } from "@preact/signals";
+import { computed, type ReadonlySignal, signal } from "@preact/signals";
 import { isEmbedded } from "./session/embedded.js";
 
-/* A wide screen shows the active tab beside the run. A narrow screen shows one of the two. */
+/* The spec stands beside one view of its run. A narrow screen shows one of the two, so there the spec has a tab too. */
 
-export type Tab = "Spec" | "Space-time" | "Table" | "State graph" | "Two runs" | "Proof";
-export const TABS: readonly Tab[] = isEmbedded
-  ? ["Space-time", "Table", "State graph", "Two runs"]
-  : ["Spec", "Space-time", "Table", "State graph", "Two runs", "Proof"];
+export type View = "Space-time" | "Steps" | "Table" | "State graph" | "Two runs" | "Proof";
+export type Tab = "Spec" | View;
 
-const narrow = matchMedia("(max-width: 50rem)");
-const isRunOpen = signal(true);
+const VIEWS_OF_A_RUN: readonly View[] = ["Space-time", "Steps", "Table", "State graph", "Two runs"];
+/** A host has its own editor, and runs proofs itself. */
+export const TABS: readonly Tab[] = isEmbedded ? VIEWS_OF_A_RUN : ["Spec", ...VIEWS_OF_A_RUN, "Proof"];
 
-export const isNarrow = signal(narrow.matches);
-export const activeTab = signal<Tab>(isEmbedded ? "Space-time" : "Spec");
-export const isRunVisible = computed(() => !isNarrow.value || isRunOpen.value);
-export const isTabVisible = computed(() => !isNarrow.value || !isRunOpen.value);
-/** True once the user or a link has chosen the tab. No result changes it then. */
-export const isTabChosen = signal(false);
+export const isNarrow = matches("(max-width: 50rem)");
+/** True if there is room for three columns. */
+export const isWide = matches("(min-width: 100rem)");
+
+const view = signal<View>("Space-time");
+const isSpecOpen = signal(false);
+
+export const tabs = computed(() => TABS.filter((tab) => tab !== "Spec" || isNarrow.value));
+export const activeTab = computed<Tab>(() => (isNarrow.value && isSpecOpen.value ? "Spec" : view.value));
 /** True while the page shows the trace of a failure. */
 export const isAtFailure = signal(false);
 
 const isUnfolded = signal(false);
-/** True if the page shows counts, all claims, and the tools for a state. A phone has them in the tab of the run. */
-export const hasDetails = computed(() => (isNarrow.value ? isRunOpen.value : isUnfolded.value));
-/** True while the page shows only a failure: its verdict, its diagram and the state. */
-export const isOverview = computed(() => isAtFailure.value && activeTab.value === "Space-time" && !hasDetails.value);
-
-narrow.addEventListener("change", ({ matches }) => {
-  isNarrow.value = matches;
-});
-
-export function openRun(): void {
-  isRunOpen.value = true;
-  if (isNarrow.peek()) keepTab();
-}
+/** True if the page shows counts, all claims, and the tools for a state. A phone has them in the tab of the steps. */
+export const hasDetails = computed(() => (isNarrow.value ? activeTab.value === "Steps" : isUnfolded.value));
 
 export function showDetails(isShown: boolean): void {
   isUnfolded.value = isShown;
-  if (isShown) openRun();
+  if (isShown && isNarrow.peek()) openTab("Steps");
 }
 
 export function openTab(tab: Tab): void {
   if (!TABS.includes(tab)) return;
-  activeTab.value = tab;
-  isRunOpen.value = false;
-  keepTab();
+  isSpecOpen.value = tab === "Spec";
+  if (tab !== "Spec") view.value = tab;
 }
 
-export function keepTab(): void {
-  isTabChosen.value = true;
-}
-
-/** Opens a tab unless one is chosen. In place of the spec, a phone shows the run, which has the result. */
-export function suggestTab(tab: Tab): void {
-  if (isTabChosen.peek() || !TABS.includes(tab)) return;
-  activeTab.value = tab;
-  isRunOpen.value = tab === "Spec";
-}
-
-/** Opens the tab that a link names. Without one, the result of the check decides. */
+/** Opens the tab that a link names, or else the diagram. */
 export function restoreTab(name: string | undefined): void {
-  const tab = TABS.find((each) => each === name);
-  isTabChosen.value = false;
-  suggestTab(tab ?? "Spec");
-  isTabChosen.value = tab !== undefined;
+  view.value = "Space-time";
+  openTab(TABS.find((tab) => tab === name) ?? "Space-time");
+}
+
+function matches(query: string): ReadonlySignal<boolean> {
+  const media = matchMedia(query);
+  const isMatching = signal(media.matches);
+  media.addEventListener("change", () => {
+    isMatching.value = media.matches;
+  });
+  return isMatching;
 }

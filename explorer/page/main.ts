@@ -1,6 +1,7 @@
 import { startWorker } from "../worker/start-worker.js";
 import "../theme.css";
 import "./page.css";
+import "../site-header/site-header.css";
 import "./layout.css";
 import "./small-screens.css";
 import "./widgets/dialog.css";

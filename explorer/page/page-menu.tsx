@@ -1,11 +1,10 @@
 import { CopyLink, SHARE } from "./files/share.jsx";
 import { HELP } from "./keys.js";
 import { isNarrow } from "./layout.js";
-import { isVisible, optionalPanels, resetPanels, togglePanel } from "./panels.js";
+import { isVisible, PANELS, resetPanels, togglePanel } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session } from "./session/session.js";
-import { isInSite, SiteLinks } from "./site-links.jsx";
-import { toggleTheme } from "./theme.js";
+import { AboutLink, isInSite } from "./site-links.jsx";
 import { openDialog } from "./widgets/dialog.jsx";
 
 const ID = "page-menu";
@@ -19,7 +18,7 @@ export function PageMenu({ session }: { readonly session: Session }) {
         Menu <span aria-hidden="true">▾</span>
       </button>
       <div id={ID} popover="auto" onBeforeToggle={placeBelowButton}>
-        {isInSite && <SiteLinks file={session.spec.value.file} />}
+        {isInSite && <AboutLink file={session.spec.value.file} />}
         {!isEmbedded && <CopyLink session={session} />}
         {!isEmbedded && (
           <button type="button" onClick={closeAnd(() => openDialog(SHARE))} title="Download the spec, or save a page">
@@ -34,16 +33,13 @@ export function PageMenu({ session }: { readonly session: Session }) {
         >
           Hide verdict
         </button>
-        <button type="button" onClick={closeAnd(toggleTheme)}>
-          Light or dark
-        </button>
         <button type="button" onClick={closeAnd(() => openDialog(HELP))} title="Keys (?)">
           Keys
         </button>
         {!isNarrow.value && (
           <fieldset>
             <legend>Panels</legend>
-            {optionalPanels.value.map((panel) => (
+            {PANELS.map((panel) => (
               <label key={panel}>
                 <input type="checkbox" checked={isVisible(panel)} onChange={() => togglePanel(panel)} /> {panel}
               </label>

@@ -1,52 +1,41 @@
 import { computed, signal } from "@preact/signals";
-import { activeTab, isNarrow, isOverview, isRunVisible, isTabVisible, showDetails, TABS, type Tab } from "./layout.js";
+import { activeTab, hasDetails, isAtFailure, isNarrow, isWide, openTab } from "./layout.js";
+import { isEmbedded } from "./session/embedded.js";
 import { readSetting, writeSetting } from "./settings.js";
 
-/* The panels around the active tab: which of them are visible, and their sizes. A narrow screen ignores both. */
+/* The panels around the active view: which of them are open, and their sizes. */
 
-export type Panel = "Result" | "Source" | "Steps so far" | "State" | "Next steps";
-/** The panels with a size. `side` is the column of the state and its next steps. */
-export type Pane = "source" | "run" | "side" | "next";
+export type Panel = "Spec" | "Result" | "State" | "Next steps";
+/** The panels with a size. The state has the height `state` below the source, or the width `side` beside the view. */
+export type Pane = "source" | "state" | "side" | "next";
 
-/** The other tabs list the steps themselves. */
-const TABS_WITHOUT_STEPS: readonly Tab[] = ["Spec", "State graph"];
+export const PANELS: readonly Panel[] = [...(isEmbedded ? [] : (["Spec"] as const)), "Result", "State", "Next steps"];
 
 /** The panels that the user has shown or hidden, and sizes in percent. */
 const choices = signal<Readonly<Record<string, unknown>>>(readChoices());
 
-/** True if the open spec has its source beside the space-time diagram, unless the user hides it. */
-export const hasCodeBeside = signal(false);
-
-/** The panels that the user can show or hide beside the active tab. */
-export const optionalPanels = computed<readonly Panel[]>(() =>
-  activeTab.value === "Proof"
-    ? ["Source"]
-    : [
-        "Result",
-        ...(activeTab.value !== "Spec" && TABS.includes("Spec") ? (["Source"] as const) : []),
-        ...(TABS_WITHOUT_STEPS.includes(activeTab.value) ? (["Steps so far"] as const) : []),
-        "State",
-        "Next steps",
-      ],
-);
-
-export const isProofVisible = computed(() => activeTab.value === "Proof" && isTabVisible.value);
-export const isSourceVisible = computed(() => isVisible("Source"));
+export const isProofVisible = computed(() => activeTab.value === "Proof");
+export const isSourceVisible = computed(() => isVisible("Spec"));
+export const isStateBelowSource = computed(() => isSourceVisible.value && !isWide.value && !isNarrow.value);
 
 export function isVisible(panel: Panel): boolean {
-  if (panel === "Source" && activeTab.value === "Spec") return isTabVisible.value;
-  // A proof has a verdict and states of its own.
-  if (isProofVisible.value && panel !== "Source") return false;
-  if (panel === "Next steps" && isOverview.value) return false;
-  if (isNarrow.value && panel === "Result" && ["Spec", "Space-time"].includes(activeTab.value)) return true;
-  if (isNarrow.value) return panel === "Next steps" || (panel !== "Source" && isRunVisible.value);
-  return optionalPanels.value.includes(panel) && isChosen(panel);
+  const tab = activeTab.value;
+  const choice = choices.value[panel];
+  // The picture of a failure needs the room.
+  if (panel === "Next steps")
+    return (choice ?? (!isAtFailure.value || hasDetails.value || tab !== "Space-time")) === true;
+  if (!isNarrow.value) return PANELS.includes(panel) && choice !== false;
+  if (panel === "Result") return ["Spec", "Space-time", "Steps"].includes(tab);
+  return tab === (panel === "Spec" ? "Spec" : "Steps");
 }
 
 export function togglePanel(panel: Panel): void {
-  const isFolded = panel === "Next steps" && isOverview.peek();
-  if (isFolded) showDetails(true);
-  choose({ ...choices.peek(), [panel]: isFolded || !isChosen(panel) });
+  choose({ ...choices.peek(), [panel]: !isVisible(panel) });
+}
+
+export function showSource(): void {
+  openTab("Spec");
+  if (!isSourceVisible.peek()) togglePanel("Spec");
 }
 
 /** Returns the style that gives a pane the size that the user chose. */
@@ -62,17 +51,6 @@ export function resize(pane: Pane, percent: number | undefined): void {
 
 export function resetPanels(): void {
   choose({});
-}
-
-function isChosen(panel: Panel): boolean {
-  return (choices.value[panel] ?? isDefault(panel)) === true;
-}
-
-/** In the overview, code that belongs beside the diagram takes the room of the state. */
-function isDefault(panel: Panel): boolean {
-  if (activeTab.value === "Proof") return true;
-  if (panel === "Source") return hasCodeBeside.value && activeTab.value === "Space-time";
-  return !(panel === "State" && hasCodeBeside.value && isOverview.value && isChosen("Source"));
 }
 
 function choose(next: Readonly<Record<string, unknown>>): void {

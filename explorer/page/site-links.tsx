@@ -6,16 +6,10 @@ import { ownDocument } from "./session/saved-run.js";
 /** True if the front page and the manual lie beside this page, and it has a window of its own. */
 export const isInSite = ownDocument === undefined && !isEmbedded;
 
-/** Links to the other pages of the site. `file` is the path of the open spec. */
-export function SiteLinks({ file }: { readonly file: string }) {
+/** Links to the page of the manual that explains the spec with this path. */
+export function AboutLink({ file }: { readonly file: string }) {
   const page = groups.flatMap(({ items }) => items).find(({ path }) => path === file)?.page;
-  return (
-    <nav aria-label="Site">
-      <a href="index.html">Front page</a>
-      <a href="manual/index.html">Manual</a>
-      {page && <a href={page}>Read about this spec</a>}
-    </nav>
-  );
+  return page === undefined ? null : <a href={page}>Read about this spec</a>;
 }
 
 /** Links from a failure of one of the four algorithms to the model in which it is correct. */

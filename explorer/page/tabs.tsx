@@ -4,27 +4,19 @@ import { useEffect } from "preact/hooks";
 import { textOf } from "../spec-texts.js";
 import { UnsavedEdits } from "./files/edit-notices.jsx";
 import { FileTabs } from "./files/file-tabs.jsx";
-import {
-  activeTab,
-  isNarrow,
-  isOverview,
-  isRunVisible,
-  isTabVisible,
-  keepTab,
-  openRun,
-  openTab,
-  TABS,
-  type Tab,
-} from "./layout.js";
+import { activeTab, openTab, type Tab, tabs } from "./layout.js";
 import { Constants } from "./result/constants.jsx";
 import { LabTask } from "./result/lab-task.jsx";
+import { isEmbedded } from "./session/embedded.js";
 import type { Session } from "./session/session.js";
 
 interface TabProps {
   readonly session: Session;
 }
 
-const loaders: Readonly<Record<Tab, () => Promise<ComponentType<TabProps>>>> = {
+type LazyTab = Exclude<Tab, "Steps">;
+
+const loaders: Readonly<Record<LazyTab, () => Promise<ComponentType<TabProps>>>> = {
   Spec: async () => (await import("../editor/editor.jsx")).Editor,
   "Space-time": async () => (await import("../diagrams/space-time-tab.jsx")).SpaceTimeTab,
   Table: async () => (await import("../table/table-tab.jsx")).TableTab,
@@ -37,22 +29,10 @@ const loaders: Readonly<Record<Tab, () => Promise<ComponentType<TabProps>>>> = {
 const SPOILERS: readonly Tab[] = ["State graph", "Proof"];
 
 export function TabBar() {
-  // A first look at a failure has few controls. A weak invariant has its own way to the proof.
-  const tabs = TABS.filter((tab) => tab !== "Proof" || !isOverview.value);
   return (
     <nav class="tabs" aria-label="Views">
-      {isNarrow.value && (
-        <button type="button" aria-pressed={isRunVisible.value} onClick={openRun}>
-          Run
-        </button>
-      )}
-      {tabs.map((tab) => (
-        <button
-          key={tab}
-          type="button"
-          aria-pressed={isTabVisible.value && activeTab.value === tab}
-          onClick={() => openTab(tab)}
-        >
+      {tabs.value.map((tab) => (
+        <button key={tab} type="button" aria-pressed={activeTab.value === tab} onClick={() => openTab(tab)}>
           {tab}
         </button>
       ))}
@@ -62,14 +42,9 @@ export function TabBar() {
 
 /** The editor stays mounted while it is hidden, to keep its undo history. */
 export function SourcePanel({ session }: TabProps) {
-  if (!TABS.includes("Spec")) return null;
+  if (isEmbedded) return null;
   return (
-    <section
-      class={session.verdict.value === "hidden" ? "source concealed" : "source"}
-      aria-label="Spec"
-      onFocusIn={keepTab}
-      onPointerDown={keepTab}
-    >
+    <section class={session.verdict.value === "hidden" ? "source concealed" : "source"} aria-label="Spec">
       {session.spec.value.lab === undefined ? <Constants session={session} /> : <LabTask session={session} />}
       <FileTabs session={session} />
       <Lazy tab="Spec" session={session}>
@@ -80,9 +55,7 @@ export function SourcePanel({ session }: TabProps) {
   );
 }
 
-/** The active tab, if that is not the spec. */
-export function TabPanel({ session }: TabProps) {
-  const tab = activeTab.value;
+export function TabPanel({ session, tab }: TabProps & { readonly tab: LazyTab }) {
   return (
     <section class="tab-panel" aria-label={tab}>
       {session.verdict.value === "hidden" && SPOILERS.includes(tab) ? (
@@ -95,7 +68,7 @@ export function TabPanel({ session }: TabProps) {
 }
 
 /** Loads the component of a tab after the first verdict. Shows its children until then. */
-function Lazy({ tab, session, children }: TabProps & { readonly tab: Tab; readonly children?: ComponentChildren }) {
+function Lazy({ tab, session, children }: TabProps & { readonly tab: LazyTab; readonly children?: ComponentChildren }) {
   const loaded = useSignal<ComponentType<TabProps> | undefined>(undefined);
   useEffect(() => {
     session.workers.startup.then(loaders[tab]).then((component) => (loaded.value = component), session.reportError);

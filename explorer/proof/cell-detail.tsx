@@ -169,7 +169,7 @@ function Violation(props: DetailProps & { readonly row: TableRow; readonly viola
   const open = (): void => {
     const constants = { ...spec.constants, ...constantsOf(table, violation) };
     session.open({ ...spec, constants, allClaims: true }, { walk: trace }).catch(session.reportError);
-    openTab(states.length > 1 ? "Space-time" : "Spec");
+    openTab(states.length > 1 ? "Space-time" : "Steps");
   };
   const parts = (why?.parts ?? [])
     .filter(({ text }) => text !== why?.text)

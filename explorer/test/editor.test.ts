@@ -31,7 +31,7 @@ describe.skipIf(chromium === undefined)("the editor", () => {
 
   it("folds narration, highlights only the branch that ran, and completes values of the type first", async () => {
     const page = await open(linkTo(text));
-    await showTab(page, "Spec");
+    await showTab(page, "Steps");
     await expectState(page).toBe("State 1 of 1");
     const source = () => page.locator(".cm-content").textContent();
     await poll(source).toMatch(/first…: if .*narration \{…\}$/);

@@ -98,29 +98,27 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     expect(await page.locator(".claims .violated").textContent()).toContain("counter == 2false");
   });
 
-  it("opens a failure on its diagram, with the verdict once, two links and at most 15 controls", async () => {
+  it("opens a failure on its diagram, with the verdict once, and few controls around it", async () => {
     const page = await open("#specs/byzantine.steps", { viewport: { width: 1280, height: 720 } });
     const controls = page
-      .locator("button, input, select, summary, [role=tab], [role=listbox], .splitter")
+      .locator(":is(.view-pane, .side) :is(a, button, input, select, summary, [role=listbox], .splitter)")
       .filter({ visible: true });
     await expectText(page, ".space-time").toContain("Zoe hears from Michael");
-    const text = (await page.locator(".result, .side").allInnerTexts()).join();
-    expect(text.match(/IC\d|\d+ states|Next steps|Your expressions|Nearest state/g)).toEqual(["IC2"]);
-    expect(text).toMatch(/Michael lies.*heard.*Required in every state.*obeys\(g\) == wanted/s);
+    const text = (await page.locator(".side, .result").allInnerTexts()).join();
+    expect(text.match(/IC\d|\d+ states|Your expressions|Nearest state/g)).toEqual(["IC2"]);
+    expect(text).toMatch(/heard.*Required in every state.*obeys\(g\) == wanted.*Michael lies/s);
     const room = await page.locator(".tab-panel").boundingBox();
-    expect(room?.width).toBeGreaterThanOrEqual(880);
-    expect(room?.height).toBeGreaterThanOrEqual(520);
-    expect(await controls.count()).toBeLessThanOrEqual(15);
-    expect(await page.getByRole("link").count()).toBe(2);
+    expect(room?.width).toBeGreaterThanOrEqual(740);
+    expect(room?.height).toBeGreaterThanOrEqual(490);
+    expect(await controls.count()).toBe(6);
 
     await resize(page, 390, 844);
-    await page.getByRole("button", { name: "Run", exact: true }).waitFor();
+    await page.getByRole("button", { name: "Spec", exact: true }).waitFor();
     const bottom = `document.querySelector(".space-time [aria-current]").getBoundingClientRect().bottom || Infinity`;
     await poll(() => page.evaluate(bottom)).toBeLessThan(844);
     expect(await page.locator(".verdict .comment").isVisible()).toBe(true);
-    expect(await controls.count()).toBeLessThanOrEqual(15);
-    expect(await page.getByRole("link").count()).toBe(2);
-    await showTab(page, "Run");
+    expect(await controls.count()).toBe(5);
+    await showTab(page, "Steps");
     await expectText(page, ".trace mark").toBe("lie");
   });
 
@@ -162,6 +160,7 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     ]);
     await page.getByRole("button", { name: "Back", exact: true }).click();
     await expectState(page).toBe("State 1 of 2");
+    await page.getByRole("button", { name: "Next steps" }).click();
     await page.getByRole("button", { name: "1 leaves" }).click();
     await expectState(page).toBe("State 2 of 2");
     expect(await page.locator(".trace li").last().textContent()).toBe("2 1 leaves P(1) leave → done inside: 1 → 0");
@@ -190,7 +189,7 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await expectText(page, ".blocked").toContain("P(0) at wait");
     await page.keyboard.press("Enter");
     await expectState(page).toBe("State 6 of 6");
-    await page.locator("#model").waitFor();
+    await page.locator("#model:enabled").waitFor();
     await page.keyboard.press("m");
     await page.keyboard.press("ArrowDown");
     await expectState(page).toBe("State 8 of 8");
@@ -349,7 +348,7 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await expectState(page).toBe("State 2 of 2");
     await openFiles(2);
     await expectState(page).toBe("State 1 of 1");
-    await showTab(page, "Spec");
+    await showTab(page, "Steps");
     await expectText(page, ".cm-line.taken").toContain("inside := inside + 1");
     await poll(() => page.locator(".process").allTextContents()).toEqual(["P(2)", "P(1)"]);
     await page.keyboard.type("txinside + 5\n");

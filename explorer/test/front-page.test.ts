@@ -15,7 +15,7 @@ describe.skipIf(chromium === undefined)("the front page", () => {
   const opened = openBrowser("/front/path/");
 
   it("leads to the picture of each algorithm, on to its correct code, and back", async () => {
-    const page = await opened.open("", { reducedMotion: "reduce" });
+    const page = await opened.open("", { reducedMotion: "reduce", viewport: { width: 1280, height: 720 } });
     for (const [hasText, steps, sentence, meaning, code] of [
       ["Dijkstra’s mutex", 11, "P(2) takes the turn", "At most one process", "Li6:"],
       ["The bakery", 18, "P(1) chooses number 1", "At most one process", "out:"],
@@ -28,7 +28,9 @@ describe.skipIf(chromium === undefined)("the front page", () => {
       await expectText(page, ".space-time:visible").toContain(sentence);
       await expectState(page).toBe(`State ${steps} of ${steps}`);
       await expectText(page, ".headline").toContain(meaning);
-      expect(await page.locator(".source-pane").isVisible()).toBe(hasText === "Dijkstra’s mutex");
+      expect(await page.locator(".source-pane").isVisible()).toBe(true);
+      const diagram = page.locator(".space-time:visible");
+      await poll(() => diagram.evaluate((element) => element.scrollHeight - element.clientHeight)).toBe(0);
       expect(await page.getByRole("link", { name: "Everystep" }).getAttribute("href")).toBe("index.html");
       await page.locator("a.correct").click();
       await expectVerdict(page).toMatch(/^Holds/);
@@ -81,7 +83,7 @@ describe.skipIf(chromium === undefined)("the front page", () => {
   it("forwards a link with a model, without an entry in the history", async () => {
     const page = await opened.open("#specs/byzantine.steps?model=four");
     await expectVerdict(page).toMatch(/^Holds/);
-    expect(await page.locator("#model").inputValue()).toBe("four");
+    await poll(() => page.locator("#model").inputValue()).toBe("four");
     await page.goBack();
     await page.waitForURL("about:blank");
   });
@@ -97,7 +99,7 @@ describe.skipIf(chromium === undefined)("the front page", () => {
     await page.getByRole("button", { name: "Menu", exact: true }).click();
     const about = page.getByRole("link", { name: "Read about this spec" });
     expect(await about.getAttribute("href")).toMatch(/^manual\/tutorial\/01-[\w-]+\.html$/);
-    await page.getByRole("link", { name: "Front page" }).click();
+    await page.getByRole("link", { name: "Everystep" }).click();
     await page.getByRole("link", { name: "New spec" }).click();
     await expectText(page, ".cm-content:visible").toContain("spec New");
   });

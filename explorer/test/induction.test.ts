@@ -44,7 +44,7 @@ describe.skipIf(chromium === undefined)("an invariant that is not inductive", ()
     await page.getByLabel("Raised", { exact: true }).check();
     await expectText(page, "figcaption").toContain("it is inductive");
 
-    await showTab(page, "Spec");
+    await showTab(page, "Steps");
     await expectState(page).toMatch(/^State 0/);
     const link = await copyLink(page);
     await page.getByRole("button", { name: /cs → lower/ }).click();

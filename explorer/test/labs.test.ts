@@ -108,7 +108,7 @@ describe.skipIf(chromium === undefined)("a lab in the explorer", () => {
     await expectText(page, ".hint-run").toMatch(/^The steps show .* hidden model larger/);
     await expectState(page).toBe("State 3 of 3");
     await expectText(page, ".lab-task").toContain("Places = 5");
-    await page.locator(".trace li button").first().click();
+    await page.locator(".space-time .row").first().click();
     await expectState(page).toBe("State 0 of 3");
     await page.getByLabel("Model").selectOption("tiny");
     await page.getByRole("button", { name: /Show this run/ }).waitFor();

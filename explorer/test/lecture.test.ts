@@ -35,7 +35,7 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", () => {
   async function open(width = 1440, height = 900): Promise<Page> {
     const page = await opened.open(linkTo(race), { viewport: { width, height } });
     await expectState(page).toBe("State 2 of 2");
-    await showTab(page, "Spec");
+    await showTab(page, "Steps");
     return page;
   }
 
@@ -55,7 +55,7 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", () => {
 
   it("gives nothing away until the verdict is revealed", async () => {
     const page = await open();
-    const shownText = async () => (await page.locator(".run, .side").allInnerTexts()).join();
+    const shownText = async () => (await page.locator(".view-pane, .side").allInnerTexts()).join();
     for (const title of ["State 0", "State 2 of 2", "State 0"]) {
       await page.keyboard.press("v");
       await expectState(page).toBe(title);
@@ -104,7 +104,7 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", () => {
     await page.keyboard.type("tbd");
     await page.locator(".tab-panel .diagram").waitFor();
     expect([await page.locator(".source").isVisible(), await page.locator(".trace").isVisible()]).toEqual([
-      true,
+      false,
       false,
     ]);
     const splitter = page.getByRole("separator", { name: "Width of the state" });
@@ -120,7 +120,9 @@ describe.skipIf(chromium === undefined)("a lecture with the explorer", () => {
     await page.reload();
     await showDetails(page);
     await expectState(page).toBe("State 2 of 2");
-    expect([await page.locator(".current").isVisible(), (await widthOfSide()) > 500]).toEqual([false, true]);
+    expect(await page.locator(".current").isVisible()).toBe(false);
+    await page.getByRole("button", { name: "State 2 of 2" }).click();
+    await poll(widthOfSide).toBeGreaterThan(500);
   });
 
   it("has a next step in the window beside a diagram", async () => {

@@ -108,18 +108,13 @@ export async function axeViolations(page: Page): Promise<readonly string[]> {
     violations.map(({ id, nodes }) => id + ": " + nodes.map(({ html }) => html).join()))`);
 }
 
-/** Opens a tab, which stays open when a check fails. "Spec" has the editor, the steps so far and the next steps. */
 export async function showTab(page: Page, name: string): Promise<void> {
   await page.getByRole("navigation", { name: "Views" }).getByRole("button", { name, exact: true }).click();
 }
 
-/**
- * Opens the tab of the spec after the first verdict, and clicks into the editor. A keyword shows that the editor has
- * its text and its language service.
- */
+/** Clicks into the editor after the first verdict. A keyword shows that it has its text and its language service. */
 export async function focusEditor(page: Page): Promise<void> {
   await waitForVerdict(page);
-  await showTab(page, "Spec");
   await page.locator(".cm-content .token-keyword").first().waitFor();
   await page.locator(".cm-content").click();
   // A pointer that rests on the text would open a tooltip.

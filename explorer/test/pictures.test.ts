@@ -135,7 +135,7 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", () =
   );
 
   it("fit 19 steps into a small screen, and open the details of a step by keyboard", async () => {
-    const page = await openDiagram(linkTo(textOf("test/pictures/space-time/reboot.steps")), 1280, 720);
+    const page = await openDiagram(linkTo(textOf("test/pictures/space-time/reboot.steps")), 1280, 800);
     const diagram = page.locator(".space-time");
     await poll(() => diagram.evaluate((element) => element.scrollHeight - element.clientHeight)).toBe(0);
     expect(await diagram.evaluate(smallestText)).toBe(12);

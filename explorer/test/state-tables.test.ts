@@ -10,6 +10,7 @@ import {
   poll,
   resize,
   showDetails,
+  showTab,
 } from "./open-browser.js";
 
 const list = `spec List
@@ -63,6 +64,7 @@ describe.skipIf(chromium === undefined)("the state in the explorer", () => {
     await values.getByText("Choose variables").click();
     expect(await axeViolations(page)).toEqual([]);
     await resize(page, 390, 844);
+    await showTab(page, "Steps");
     await values.getByRole("button", { name: "notes" }).click();
     await values.getByRole("checkbox", { name: "links" }).uncheck();
     await values.getByRole("checkbox", { name: "next as a graph" }).uncheck();

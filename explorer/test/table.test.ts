@@ -56,7 +56,7 @@ invariant Open: not won[2]`);
     const next = page.locator(".next .group li");
     expect(await next.evaluateAll(colours)).toEqual(["actor-2", "actor-2"]);
     expect(await next.last().textContent()).toContain("Count(1 → 2: Vote, term 1)");
-    await page.getByRole("button", { name: "Spec", exact: true }).click();
+    await page.getByRole("button", { name: "Steps", exact: true }).click();
     await page.locator(".trace li").first().waitFor();
     expect(await page.locator(".next .blocked").getAttribute("open")).toBeNull();
   });
@@ -98,7 +98,7 @@ invariant Open: not won[2]`);
   it("is also a list, with sentences first, a colour for each participant, and the first changes", async () => {
     const page = await opened.open(linkTo(orders));
     await expectState(page).toMatch(/ of /);
-    await showTab(page, "Spec");
+    await showTab(page, "Steps");
     const items = page.locator(".trace li");
     await poll(() => items.last().textContent()).toBe("↺ stays here for ever");
     expect(await items.nth(1).textContent()).toBe(

@@ -67,7 +67,7 @@ describe.skipIf(chromium === undefined)("TLA+ in the explorer", () => {
   it("opens a model from the disk, follows its trace, edits its configuration and links to it", async () => {
     const page = await opened.open();
     await expectVerdict(page).toContain("Fails");
-    await showTab(page, "Spec");
+    await showTab(page, "Steps");
     await page.waitForSelector(".token-keyword");
     const scripts = () => page.evaluate<string>("performance.getEntriesByType('resource').map((e) => e.name).join()");
     expect(await scripts()).not.toContain("/tla");
@@ -78,7 +78,7 @@ describe.skipIf(chromium === undefined)("TLA+ in the explorer", () => {
     await expectState(page).toContain("State 3");
     await expectText(page, ".values .scalars").toContain("TRUE");
     await expectText(page, ".tab-panel").toContain("presses := 3");
-    await showTab(page, "Spec");
+    await showTab(page, "Steps");
     await expectText(page, ".cm-line.taken").toContain("Press == presses < Most");
 
     await fileTab(page, "Room.cfg").click();
@@ -118,7 +118,7 @@ describe.skipIf(chromium === undefined)("TLA+ in the explorer", () => {
     const page = await opened.open(new URL(await linkTo({ spec }, opened.address)).hash);
     const texts = (selector: string) => poll(() => page.locator(selector).allTextContents());
     await expectText(page, ".tab-panel").toContain("reads flag[2] = FALSE");
-    await showTab(page, "Spec");
+    await showTab(page, "Steps");
     await texts(".executed").toEqual(["raise", "flag[self] := TRUE"]);
     await texts(".next h4").toEqual(["P(1)", "P(2)"]);
     await page.locator('[data-process="P(2)"]').click();

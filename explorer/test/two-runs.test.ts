@@ -31,7 +31,7 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", () => {
     await page.getByRole("button", { name: "Two runs" }).click();
     await expectText(page, ".conclusion").toBe("All steps replay.");
     await expectState(page).toBe("State 2 of 3");
-    await page.getByRole("button", { name: "Spec", exact: true }).click();
+    await page.getByRole("button", { name: "Steps", exact: true }).click();
     expect(await page.locator(".replay-offer").count()).toBe(0);
 
     await page.selectOption("#model", "swapped");

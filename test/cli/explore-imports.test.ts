@@ -57,7 +57,7 @@ describe.skipIf(chromium === undefined)("the explorer with imported files", () =
     const folder = votingFolder();
     const page = await open(await explore(folder));
     await expectState(page).toBe("State 3 of 3");
-    await showTab(page, "Spec");
+    await showTab(page, "Steps");
     await expectText(page, ".cm-line.taken >> nth=-1").toContain("voted := voted union {n}");
     expect(await page.locator(".executed").allTextContents()).not.toContain("when condition");
     expect(await page.locator(".cm-line.taken").count()).toBe(3);

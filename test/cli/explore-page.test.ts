@@ -96,7 +96,7 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", () =>
     await visit(page, address);
     await waitForVerdict(page);
     await page.locator("#state-title").waitFor();
-    await showTab(page, "Spec");
+    await showTab(page, "Steps");
     return page;
   }
 

@@ -3,6 +3,7 @@ declare module "@11ty/eleventy" {
   interface Config {
     setIncludesDirectory(folder: string): void;
     setTemplateFormats(formats: readonly string[]): void;
+    addNunjucksGlobal(name: string, value: unknown): void;
     addTemplate(path: string, content: string, data: object): void;
   }
 

@@ -1,7 +1,8 @@
 import { cpSync, readdirSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import Eleventy from "@11ty/eleventy";
-import { addressOf, ERRORS, EXPLORER, errorCodeOf, relativeTo } from "./addresses.js";
+import { formatSiteHeader } from "../../explorer/site-header/content.js";
+import { addressOf, ERRORS, errorCodeOf, relativeTo } from "./addresses.js";
 import type { SearchEntry } from "./browser/search-index.js";
 import { placeOf, readContents } from "./contents.js";
 import { type Article, render } from "./markdown.js";
@@ -43,6 +44,7 @@ async function writePages(articles: ReadonlyMap<string, Article>, folder: string
     configPath: false,
     config(config) {
       config.setIncludesDirectory("layouts");
+      config.addNunjucksGlobal("siteHeader", formatSiteHeader);
       config.setTemplateFormats(["html"]);
       for (const [path, { html, sections }] of articles) {
         const permalink = addressOf(path);
@@ -51,7 +53,6 @@ async function writePages(articles: ReadonlyMap<string, Article>, folder: string
           templateEngineOverride: false,
           permalink,
           base: relativeTo(path, ""),
-          explorer: relativeTo(path, EXPLORER),
           title: sections[0]?.title,
           outline: sections.filter(({ level }) => level === 2 || level === 3),
           version,

@@ -8,6 +8,7 @@ import { colourByParticipant } from "../trace/actors.js";
 import { takeRandomStep } from "../trace/playback.js";
 import { describeNext } from "../trace/step-phrases.js";
 import { textWithoutActor } from "../trace/step-text.js";
+import { Fold } from "../widgets/fold.jsx";
 import { Prose } from "../widgets/prose.jsx";
 import { Avoidability } from "./avoidability.jsx";
 import { byProcess } from "./by-process.js";
@@ -15,13 +16,34 @@ import { stepNumbers } from "./step-keys.js";
 
 /** More steps than these are shown on request. */
 const MAX_LISTED = 60;
-/** Except in a deadlock, a longer list of blocked steps starts collapsed, as does any beside a diagram or violation. */
+/** Except in a deadlock, a longer list of blocked steps starts collapsed, as does any at a violation. */
 const MAX_BLOCKED = 4;
 
 /** The steps that are enabled, by process, and the conditions that block the others. */
 export function NextSteps({ session }: { readonly session: Session }) {
   const shown = session.shown.value;
-  return shown === undefined ? null : <Steps session={session} shown={shown} />;
+  if (shown === undefined) return null;
+  const isOpen = isVisible("Next steps");
+  return (
+    <section class={isOpen ? "next" : "next folded"} aria-labelledby="next-title" style={sizeOf("next")}>
+      <div class="title">
+        <h3 id="next-title">
+          <Fold panel="Next steps">Next steps</Fold>
+        </h3>
+        {isOpen && shown.view.steps.length > 1 && (
+          <button
+            type="button"
+            class="link"
+            onClick={() => session.enqueue((at) => takeRandomStep(session, at))}
+            title="Take a random step (r)"
+          >
+            Random step
+          </button>
+        )}
+      </div>
+      {isOpen && <Steps session={session} shown={shown} />}
+    </section>
+  );
 }
 
 function Steps({ session, shown }: { readonly session: Session; readonly shown: Shown }) {
@@ -41,7 +63,7 @@ function Steps({ session, shown }: { readonly session: Session; readonly shown: 
   // A translation of PlusCal lists procedures and single processes first.
   const isAlgorithm = steps.some(({ step }) => step.process !== undefined);
   const sorted = [...groups].sort(([one], [other]) => (isAlgorithm ? rankOf(one) - rankOf(other) : 0));
-  const list = useRef<HTMLElement>(null);
+  const list = useRef<HTMLDivElement>(null);
   // Taking a step can remove its button. The focus then stays in the list.
   const hadFocus = list.current?.contains(document.activeElement);
   useLayoutEffect(() => {
@@ -49,20 +71,7 @@ function Steps({ session, shown }: { readonly session: Session; readonly shown: 
     list.current?.querySelector<HTMLElement>(".step:enabled, summary")?.focus({ preventScroll: true });
   });
   return (
-    <section class="next" aria-labelledby="next-title" ref={list} style={sizeOf("next")}>
-      <div class="title">
-        <h3 id="next-title">Next steps</h3>
-        {steps.length > 1 && (
-          <button
-            type="button"
-            class="link"
-            onClick={() => session.enqueue((at) => takeRandomStep(session, at))}
-            title="Take a random step (r)"
-          >
-            Random step
-          </button>
-        )}
-      </div>
+    <div class="enabled-steps" ref={list}>
       {ending && (
         <p class={ending === "deadlock" ? "ending bad" : "ending"}>
           <Prose text={endingText(ending, steps.length > 0)} />
@@ -92,12 +101,7 @@ function Steps({ session, shown }: { readonly session: Session; readonly shown: 
         </button>
       )}
       {blocked.length > 0 && (
-        <details
-          class="blocked"
-          open={
-            steps.length === 0 || (blocked.length <= MAX_BLOCKED && violated.length === 0 && isVisible("Steps so far"))
-          }
-        >
+        <details class="blocked" open={steps.length === 0 || (blocked.length <= MAX_BLOCKED && violated.length === 0)}>
           <summary>Waiting</summary>
           <ul>
             {blocked.map(({ text, values }) => (
@@ -109,7 +113,7 @@ function Steps({ session, shown }: { readonly session: Session; readonly shown: 
         </details>
       )}
       {session.verdict.value !== "hidden" && <Avoidability session={session} />}
-    </section>
+    </div>
   );
 }
 

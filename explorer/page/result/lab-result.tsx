@@ -2,7 +2,7 @@ import { joinWords } from "../../../src/report/phrases.js";
 import { openProof } from "../../proof/choices.js";
 import type { SpecInput } from "../../types.js";
 import type { LabReport } from "../../worker/lab.js";
-import { openRun } from "../layout.js";
+import { openTab } from "../layout.js";
 import type { Session } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
 import { SpecErrors } from "./spec-errors.jsx";
@@ -64,7 +64,11 @@ export function LabResult({ session, spec, report }: LabProps) {
           <Sentence key={at} text={line} kind={line.startsWith(" ") ? "comment indented" : "comment"} />
         ))}
         {(status === "wrong" || report.run) && (
-          <button type="button" class="link to-run" onClick={every ? () => openProof({ every, without: [] }) : openRun}>
+          <button
+            type="button"
+            class="link to-run"
+            onClick={every ? () => openProof({ every, without: [] }) : () => openTab("Steps")}
+          >
             See why
           </button>
         )}

@@ -1,5 +1,5 @@
 import { useEffect } from "preact/hooks";
-import { activeTab, isTabVisible, openTab } from "../layout.js";
+import { activeTab, openTab } from "../layout.js";
 import { dismissEarlierRun, earlierRun, followRuns, isOffered } from "../session/earlier-run.js";
 import { isEmbedded } from "../session/embedded.js";
 import type { Session } from "../session/session.js";
@@ -11,7 +11,7 @@ export function ReplayOffer({ session }: { readonly session: Session }) {
   // A host decides which trace its page shows.
   useEffect(() => (isEmbedded ? undefined : followRuns(session)), [session]);
   const earlier = earlierRun.value;
-  const isInTab = activeTab.value === "Two runs" && isTabVisible.value;
+  const isInTab = activeTab.value === "Two runs";
   if (earlier === undefined || !isOffered.value || isInTab || session.verdict.value === "hidden") return null;
   const isSameModel = earlier.first.spec.model === earlier.second?.spec.model;
   const isBesideOther = session.shown.value?.outcome?.status === "fails";

@@ -5,7 +5,8 @@ import { isTla, withTextsOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import { bundledText } from "../../worker/spec-files.js";
 import { nameOf, newSpec } from "../files/local-files.js";
-import { activeTab, isTabChosen, openTab, restoreTab, type Tab } from "../layout.js";
+import { activeTab, openTab, restoreTab, type Tab } from "../layout.js";
+import { isSourceVisible } from "../panels.js";
 import { MENU, openDialog } from "../widgets/dialog.jsx";
 import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
 import { mergeFile } from "./edits.js";
@@ -102,7 +103,7 @@ export function takeSnapshot({ spec, linkedWalk, expressions, groupBy, compariso
   return {
     spec: spec.value,
     walk: linkedWalk.value,
-    tab: isTabChosen.value || activeTab.value !== "Spec" ? activeTab.value : undefined,
+    tab: activeTab.value,
     expressions: expressions.value,
     groupBy: groupBy.value,
     comparison: comparison.value,
@@ -192,7 +193,7 @@ function show(
   session: Session,
   { spec, walk, tab, expressions = [], groupBy, comparison, verdict, proof, origin }: Entry,
 ): void {
-  restoreTab(tab);
+  restoreTab(tab ?? (spec.lab === undefined ? undefined : "Spec"));
   if (spec.text === newSpec().text && walk === undefined) openTab("Spec");
   session.expressions.value = expressions;
   session.groupBy.value = groupBy;
@@ -202,7 +203,7 @@ function show(
   maySave = true;
   const opening = session.open(spec, { walk, verdict, result: savedResultOf(spec) });
   opening.then(() => renewAddress(session, spec)).catch(session.reportError);
-  const line = spec.lab === undefined || activeTab.peek() !== "Spec" ? undefined : firstExerciseLine(spec.text);
+  const line = spec.lab === undefined || !isSourceVisible.peek() ? undefined : firstExerciseLine(spec.text);
   session.line.value = line === undefined ? undefined : { line, isAtEnd: true };
 }
 

@@ -1,14 +1,19 @@
 import { useEffect, useRef } from "preact/hooks";
 import { ShownWeakness } from "../../induction/check-result.jsx";
 import { weaknessOf } from "../../induction/weakness.js";
-import { activeTab, hasDetails, isOverview, isTabVisible } from "../layout.js";
-import type { Session } from "../session/session.js";
+import { activeTab, hasDetails, isAtFailure } from "../layout.js";
+import type { Session, Shown } from "../session/session.js";
 import { ClaimValues } from "./claim-values.jsx";
 import { Expressions } from "./expressions.jsx";
 import { FindState } from "./find-state.jsx";
 import { InitialStates } from "./initial-states.jsx";
 import { StateValues } from "./state-values.jsx";
 import { Why } from "./why.jsx";
+
+/** True if one state explains a failure. The reasons for another one, such as a loop, stand below its diagram. */
+export function isOfOneState(outcome: Shown["outcome"]): boolean {
+  return Boolean(outcome?.formula) || outcome?.name === "no deadlock";
+}
 
 /** The state that is shown, and where to go from it. */
 export function StateView({ session }: { readonly session: Session }) {
@@ -18,20 +23,21 @@ export function StateView({ session }: { readonly session: Session }) {
   useEffect(() => {
     if (shown?.outcome !== undefined) section.current?.parentElement?.scrollTo(0, 0);
   }, [shown?.outcome]);
-  if (shown === undefined) return <section class="state empty" aria-label="State" />;
+  if (shown === undefined) return null;
   const { position, view, outcome } = shown;
   const weakness = weaknessOf(session);
-  const hasStep = outcome?.weakness !== undefined && !(isTabVisible.value && activeTab.value === "Space-time");
+  const isDrawn = isAtFailure.value && activeTab.value === "Space-time" && shown.walk.steps.length > 0;
+  const hasStep = outcome?.weakness !== undefined && activeTab.value !== "Space-time";
   const isPlain = !hasStep || hasDetails.value;
   // A claim that holds can be false in an unreachable state.
   const claims = view.claims.filter(({ name }) => !outcome?.weakness || name === weakness?.name);
   return (
     <section class="state" aria-labelledby="state-title" ref={section}>
       {hasStep && <ShownWeakness session={session} />}
-      {isPlain && position === 0 && !isOverview.value && <InitialStates session={session} spec={shown.spec} />}
+      {isPlain && position === 0 && <InitialStates session={session} spec={shown.spec} />}
       {isPlain && <StateValues session={session} shown={shown} />}
-      {!weakness && <Why session={session} shown={shown} />}
-      {isPlain && !isOverview.value && <ClaimValues claims={claims} />}
+      {!weakness && isOfOneState(outcome) && <Why session={session} shown={shown} />}
+      {isPlain && (!isDrawn || hasDetails.value) && <ClaimValues claims={claims} />}
       {(hasDetails.value || session.expressions.value.length > 0) && <Expressions session={session} />}
       {hasDetails.value && <FindState session={session} />}
     </section>

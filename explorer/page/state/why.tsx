@@ -1,5 +1,6 @@
 import { truncate } from "../../../src/report/printable-text.js";
-import { hasDetails, isOverview } from "../layout.js";
+import { hasDetails } from "../layout.js";
+import { isVisible } from "../panels.js";
 import type { Session, Shown } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
 
@@ -17,7 +18,8 @@ export function Why({ session, shown: { outcome, view } }: { readonly session: S
   const isBrief = !hasDetails.value;
   const cut = (text: string): string => (isBrief ? truncate(text, MAX_TEXT) : text);
   // Otherwise the panel of the next steps lists them.
-  const blocked = isOverview.value && outcome.name === "no deadlock" && view.ending === "deadlock" ? view.blocked : [];
+  const blocked =
+    !isVisible("Next steps") && outcome.name === "no deadlock" && view.ending === "deadlock" ? view.blocked : [];
   const loop = outcome.trace?.loop;
   const last = session.path.value.length - 1;
   const ending = loop?.back

@@ -6,7 +6,7 @@ const [MIN, MAX, STEP] = [10, 85, 3];
 
 const names: Readonly<Record<Pane, string>> = {
   source: "Width of the source",
-  run: "Width of the steps so far",
+  state: "Height of the state",
   side: "Width of the state",
   next: "Height of the next steps",
 };
@@ -14,7 +14,7 @@ const names: Readonly<Record<Pane, string>> = {
 /** The line that resizes a pane, by pointer or arrow keys. It follows the source, and precedes any other pane. */
 export function Splitter({ pane }: { readonly pane: Pane }) {
   const line = useRef<HTMLHRElement>(null);
-  const isUpright = pane !== "next";
+  const isUpright = pane === "source" || pane === "side";
   const sign = pane === "source" ? 1 : -1;
   /** Returns the size that the pane has with the line at a coordinate, by default where the line is. */
   const sizeAt = (at?: number): number => {

@@ -2,6 +2,7 @@ import { restoreTheme, toggleTheme } from "../../../explorer/page/theme.js";
 import { showDownloadAddress } from "./downloads.js";
 import { startSearch } from "./search.js";
 import "../../../explorer/theme.css";
+import "../../../explorer/site-header/site-header.css";
 import "./layout.css";
 import "./article.css";
 import "./search.css";
