@@ -1,5 +1,5 @@
 // Takes the manual's screenshots of the built explorer: `npm run build && node scripts/manual/screenshots.mjs`.
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { runnerImport } from "vite";
 
@@ -9,7 +9,7 @@ import { runnerImport } from "vite";
  *   upper right corner. docs/explorer.md explains the numbers in their order.
  */
 
-const VIEWPORT = { width: 1100, height: 680 };
+const VIEWPORT = { width: 1200, height: 700 };
 const PIXEL_RATIO = 1.5;
 const CALLOUT_PX = 26;
 const CALLOUT_STYLE = `position: fixed; z-index: 1000; width: ${CALLOUT_PX}px; border-radius: 50%; color: white;
@@ -69,29 +69,28 @@ async function captureGenerals(page) {
   await page.locator(".space-time svg").first().waitFor();
   await capture(page, "explorer");
   await capture(page, "explorer-failure", [
-    ["#model", "right"],
+    [".editor", "inside"],
+    ["header .quiet", "right"],
     ['.headline :text("As expected")', "right"],
-    ['nav[aria-label="Views"]', "left"],
-    [".space-time", "inside"],
-    [".step-controls button", "left"],
-    [".values table >> nth=1", "right"],
-    [".why h3", "inside"],
+    [".space-time .row", "inside"],
+    [".view-tools .quiet", "left"],
+    [".current", "inside"],
   ]);
 }
 
 /** @param {Page} page */
 async function capturePeterson(page) {
+  await page.getByRole("button", { name: "Steps", exact: true }).click();
   for (const [index, key] of [..."121212"].entries()) {
     await page.locator(".next .step").first().waitFor();
     await page.keyboard.press(key);
     await page.locator("#state-title", { hasText: `State ${index + 1}` }).waitFor();
   }
   await capture(page, "explorer-spec", [
-    ['header button:text-is("Prove")', "right"],
     [".constants label", "right"],
     [".cm-gutters .process", "left"],
     ["#trace-title", "inside"],
-    [".next", "inside"],
+    [".next .blocked", "inside"],
   ]);
   await page.locator("#model").selectOption("swapped");
   await page.locator(".verdict", { hasText: "Fails" }).waitFor();
@@ -118,7 +117,20 @@ async function captureProof(page) {
   await capture(page, "tutorial/inductive", [], ".proof .state-sets svg");
 }
 
+/** @param {Page} page */
+async function captureErrors(page) {
+  const text = readFileSync(fileOf("examples/01-counter.steps"), "utf8");
+  await page.setViewportSize({ ...VIEWPORT, height: 660 });
+  await page.locator(".token-keyword").first().click();
+  await page.keyboard.press("Control+a");
+  await page.keyboard.insertText(text.replace(":= counter", ":= cuonter").replace("counter == 2", "counter = 2"));
+  await page.getByRole("button", { name: "Check", exact: true }).click();
+  await page.locator(".result", { hasText: "cuonter" }).waitFor();
+  await capture(page, "explorer-errors", [], "main");
+}
+
 const scenes = {
+  "examples/01-counter.steps": captureErrors,
   "specs/byzantine.steps": captureGenerals,
   "examples/04-peterson.steps": capturePeterson,
   "examples/08-neighbours.steps": captureProof,
