@@ -7,6 +7,7 @@ import { drawSelection, EditorView, highlightSpecialChars, keymap, lineNumbers }
 import { specNameIn } from "../../src/base/pasted-text.js";
 import { pastedSpec, withDeclaredSettings } from "../page/files/pasted-spec.js";
 import { checkAndShow } from "../page/first-view.js";
+import { forgetEarlierRun } from "../page/session/earlier-run.js";
 import { openPasted } from "../page/session/navigation.js";
 import type { Session } from "../page/session/session.js";
 import { proofChoices } from "../proof/choices.js";
@@ -98,6 +99,7 @@ function followPaste(change: Transaction, session: Session, old: SpecInput): voi
   session.expressions.value = [];
   session.groupBy.value = undefined;
   proofChoices.value = undefined;
+  forgetEarlierRun();
   if (change.isUserEvent("input.paste")) session.configure({}).catch(session.reportError);
 }
 

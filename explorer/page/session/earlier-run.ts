@@ -64,6 +64,13 @@ export function dismissEarlierRun(): void {
   if (origin?.walk === earlierRun.peek()?.first.walk) origin = undefined;
 }
 
+/** Drops the earlier run, because an unrelated spec has replaced its text. */
+export function forgetEarlierRun(): void {
+  replaying.abort();
+  isOffered.value = false;
+  origin = earlierRun.value = undefined;
+}
+
 /** Shows a run in the panels of the page. Its spec may differ from the current one in the model and the constants. */
 export async function openRun(session: Session, { spec, walk }: SpecRun): Promise<void> {
   const isCurrent = (): boolean => isSameDatum(session.shown.peek()?.spec, spec);
