@@ -9,7 +9,7 @@ import { runnerImport } from "vite";
  *   upper right corner. docs/explorer.md explains the numbers in their order.
  */
 
-const VIEWPORT = { width: 1200, height: 700 };
+const VIEWPORT = { width: 1280, height: 720 };
 const PIXEL_RATIO = 1.5;
 const CALLOUT_PX = 26;
 const CALLOUT_STYLE = `position: fixed; z-index: 1000; width: ${CALLOUT_PX}px; border-radius: 50%; color: white;
@@ -120,10 +120,10 @@ async function captureProof(page) {
 /** @param {Page} page */
 async function captureErrors(page) {
   const text = readFileSync(fileOf("examples/01-counter.steps"), "utf8");
-  await page.setViewportSize({ ...VIEWPORT, height: 660 });
+  await page.setViewportSize({ ...VIEWPORT, height: 520 });
   await page.locator(".token-keyword").first().click();
   await page.keyboard.press("Control+a");
-  await page.keyboard.insertText(text.replace(":= counter", ":= cuonter").replace("counter == 2", "counter = 2"));
+  await page.keyboard.insertText(text.replace(":= counter", ":= cuonter").replace("at done", "at dnoe"));
   await page.getByRole("button", { name: "Check", exact: true }).click();
   await page.locator(".result", { hasText: "cuonter" }).waitFor();
   await capture(page, "explorer-errors", [], "main");
