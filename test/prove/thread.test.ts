@@ -40,7 +40,7 @@ it("proves nothing if memory runs out", async () => {
 
 it("has no result if the thread crashes or ends silently", async () => {
   await expect(proveUntil('throw new Error("broken")')).rejects.toThrow("broken");
-  await expect(proveUntil("")).rejects.toThrow("ended with status 0");
+  await expect(proveUntil("process.exit(0)")).rejects.toThrow("ended with status 0");
 });
 
 it("throws a refusal with its place", async () => {
