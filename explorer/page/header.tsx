@@ -1,5 +1,4 @@
 import { openProof } from "../proof/choices.js";
-import { SiteHeader } from "../site-header/site-header.jsx";
 import { isTla } from "../spec-texts.js";
 import { nameOf } from "./files/local-files.js";
 import { checkAndShow } from "./first-view.js";
@@ -7,6 +6,7 @@ import { PageMenu } from "./page-menu.jsx";
 import { isProofVisible } from "./panels.js";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session } from "./session/session.js";
+import { SiteHeader } from "./site-header.jsx";
 import { MENU, openDialog } from "./widgets/dialog.jsx";
 
 export function Header({ session }: { readonly session: Session }) {

@@ -12,7 +12,7 @@ export const LOGO_PATH = "M7 24h6v-6h6v-6h6";
 export const THEME_LABEL = "Light or dark";
 
 /**
- * Returns the header of a static page. site-header.tsx renders the same elements.
+ * Returns the header of a static page. page/site-header.tsx renders the same elements.
  *
  * @param root the path from the page to the root of the site
  * @param current the title of the link to the page's part of the site

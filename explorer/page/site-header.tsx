@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
-import { isInSite } from "../page/site-links.jsx";
-import { toggleTheme } from "../page/theme.js";
-import { LOGO_PATH, SITE_LINKS, THEME_LABEL } from "./content.js";
+import { LOGO_PATH, SITE_LINKS, THEME_LABEL } from "../site-header/content.js";
+import { isInSite } from "./site-links.jsx";
+import { toggleTheme } from "./theme.js";
 
 /** The header of the site around the explorer's tools. A page without a site has no links. */
 export function SiteHeader({ children }: { readonly children: ComponentChildren }) {
