@@ -51,7 +51,11 @@ export function render(path: string): Article {
 function anchorSections(tokens: readonly Token[], errorCode: string | undefined): Section[] {
   const slugger = new Slugger();
   const sections: Section[] = [];
+  // A site replaces some passages by its downloads, so the search must not quote them.
+  let isReplaced = false;
   for (const [at, token] of tokens.entries()) {
+    if (token.content.startsWith("<!-- site:")) isReplaced = true;
+    if (token.content.startsWith("<!-- /site")) isReplaced = false;
     const [previous, next, section] = [tokens[at - 1], tokens[at + 1], sections.at(-1)];
     if (previous?.type === "heading_open" && next !== undefined) {
       const title = plainText(token);
@@ -60,7 +64,7 @@ function anchorSections(tokens: readonly Token[], errorCode: string | undefined)
       sections.push({ level, anchor, title, text: "" });
       replace(previous, `<h${level} id="${anchor}">`);
       replace(next, `<a class="anchor" href="#${anchor}" aria-hidden="true" tabindex="-1"></a></h${level}>\n`);
-    } else if (section !== undefined) {
+    } else if (section !== undefined && !isReplaced) {
       section.text += ` ${token.type === "fence" ? searchedLines(token, errorCode !== undefined) : plainText(token)}`;
     }
   }

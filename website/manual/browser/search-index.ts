@@ -16,10 +16,13 @@ export interface Found extends SearchEntry {
 }
 
 const MAX_RESULTS = 30;
+/** Fewer sections may have all the words by chance, so those with similar or fewer words follow them. */
+const ENOUGH_RESULTS = 5;
+const LOOSE_SEARCH = { fuzzy: 0.2, combineWith: "OR", boost: { title: 2 } } as const;
 const EXCERPT_LENGTH = 165;
 /** A word, an option, or an operator such as `~>`. */
 const TERM = /--[a-z][\w-]*|[\p{L}\d_]+|[~=<>:|!+-]{2,3}/gu;
-const STOP_WORD = /^(a|an|the|of|to|is|are|i|how|do|does|what|can|my)$/;
+const STOP_WORD = /^(a|an|the|of|to|is|are|i|how|do|does|what|can|my|why|so|it)$/;
 
 /** Returns a function that searches the sections. Its results have an excerpt as their text. */
 export function createSearch(entries: readonly SearchEntry[]): (query: string) => Found[] {
@@ -37,8 +40,10 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
   });
   index.addAll(entries);
   return (query) => {
-    let results = index.search(query);
-    if (results.length === 0) results = index.search(query, { fuzzy: 0.2, combineWith: "OR" });
+    const exact = index.search(query);
+    const exactIds = new Set(exact.map(({ id }) => id));
+    const similar = exact.length < ENOUGH_RESULTS ? index.search(query, LOOSE_SEARCH) : [];
+    const results = [...exact, ...similar.filter(({ id }) => !exactIds.has(id))];
     const isNamed = ({ id }: { id: string }) => id.endsWith(`#${query.trim().toUpperCase()}`);
     results.sort((a, b) => Number(isNamed(b)) - Number(isNamed(a)));
     return results.slice(0, MAX_RESULTS).map(({ id, page, title, text, terms }) => {
