@@ -87,14 +87,14 @@ export interface CausalityOptions {
  * @throws RangeError if the trace does not belong to this model
  */
 export function causality(trace: Trace, model: Outline, options: CausalityOptions = {}): Causality {
-  return inLanguage(trace.language, () => orderSteps(trace, model, options).causality);
+  return inLanguage(trace.language, () => orderSteps(trace, model, { ...options, isDrawn: false }).causality);
 }
 
 /** Like `causality`, in the current language, with what a picture needs besides. `idle`: further columns. */
 export function orderSteps(
   trace: Trace,
   model: Outline,
-  options: CausalityOptions,
+  options: CausalityOptions & { readonly isDrawn: boolean },
   idle: readonly string[] = [],
 ): { readonly causality: Causality; readonly findColumn: ColumnFinder } & Pick<SpaceTimeDiagram, "steps" | "slots"> {
   const diagram = drawSpaceTime(trace, options.failing, idle, model.receivers);
@@ -134,7 +134,7 @@ export function orderSteps(
     if (actor !== undefined) lastOf.set(actor, event);
     const inVariables = arrows.slice(step.messages.length).map(({ message }) => message);
     const owner = messages.length > 0 ? actor : undefined;
-    const effects = listEffects(trace, state, { step, owner, isDrawn: true }, slots);
+    const effects = listEffects(trace, state, { step, owner, isDrawn: options.isDrawn }, slots);
     const brief = effects.length > 0 || arrows.length > 0 ? withChoicesOnly(step, model) : step;
     const label = labelStep(brief, inVariables) ?? formatStep(brief) + formatChoices(brief);
     const texts = { text, ...(label !== text && { label }), ...(effects.length > 0 && { effects }) };

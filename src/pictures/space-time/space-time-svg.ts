@@ -55,7 +55,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
   const { why = options.why, causes = [] } = (options.violated && findCauses(trace, model, options.violated)) || {};
   const starvation = why && findStarvation(trace, model, why);
   const idle = options.violated === "deadlock" ? listIdle(trace, model) : [starvation?.participant ?? []].flat();
-  const { causality: found, findColumn, steps, slots } = orderSteps(trace, model, options, idle);
+  const { causality: found, findColumn, steps, slots } = orderSteps(trace, model, { ...options, isDrawn: true }, idle);
   const starved = why && starvation && findStarvedBand(findColumn, starvation, why);
   const lastSteps = (found.waits ?? []).flatMap((lines, column) =>
     lines.length === 0 ? [] : (found.events.findLast((event) => event.column === column && !event.isLoss)?.state ?? []),

@@ -27,6 +27,11 @@ action Clear(p in Proc) { f := [q in Proc: 1] }
 action Peek(p in Proc) { when f[1] < 9 }
 action Scan(p in Proc) { when size(range(f)) > 0 }`);
 
+it("lists the assignments that change nothing, unlike a picture", () => {
+  const reset = walker("spec Reset  var x: 0..1 = 0  var y: 0..1 = 0  action Set { x := 0  y := 1 }");
+  expect(reset("Set").causal.events).toMatchObject([{ effects: ["x := 0", "y := 1"] }]);
+});
+
 it("calls an increment a read", () => {
   expect(walk("Add(1)", "Add(2)").arrows).toEqual(["write-read 0→1 1→2: reads x = 1"]);
 });
