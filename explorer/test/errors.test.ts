@@ -47,6 +47,24 @@ it.each([
   expect((await diagnoseTla({ spec, file })).fixes).toMatchObject([{ title }]);
 });
 
+it.each([
+  ["M.tla", "[][x' > x]", "N = 2"],
+  ["M.tla", "[](A => x' > x)", "N = 2"],
+  ["M.tla", "<>(A /\\ x' > x)", "N = 2"],
+  ["M.tla", "WF_(A)", "N = 2"],
+  ["M.cfg", "TRUE", "N"],
+])("does not put the example of a hint into %s, for %s with %s", async (file, property, constant) => {
+  const text = `---- MODULE M ----
+EXTENDS Naturals CONSTANT N VARIABLE x
+vars == x  A == x' = 0  Action == A  Next == A
+Spec == x = 1 /\\ [][Next]_vars
+P == ${property}
+====`;
+  const files = { "M.cfg": `SPECIFICATION Spec PROPERTY P CONSTANT ${constant}` };
+  const spec = { file: "M.tla", text, files, model: undefined, constants: {} };
+  expect(await diagnoseTla({ spec, file })).toMatchObject({ diagnostics: [{ severity: 1 }], fixes: [] });
+});
+
 describe.skipIf(chromium === undefined)("the errors of the page", () => {
   const opened = openBrowser("/");
 

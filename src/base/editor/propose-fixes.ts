@@ -80,15 +80,26 @@ function replaceCode({ hint = "", message }: Diagnostic, place: Place, source: S
   const code = proposed.replace(/^(\w+) p$/, "$1");
   const { start, end, before, marked, after } = placeOf(spanReplacedBy(code, place), source);
   if (!hint.startsWith("did you mean") && hasPlaceholder(code, marked)) return [];
+  // `s |= t` does not mean `s := t`.
+  if (marked === "|" && after.startsWith("=")) return [];
   const text = gapBetween(before, code) + code + gapBetween(code, after);
   return [{ title: `Replace with \`${code}\``, span: { start, end }, text }];
 }
 
-/** True if a phrase is only a pattern, such as `x in S`: it has a free one-letter name that the old text lacks. */
+/** Names and numbers, but not those of methods, functions and generic types. */
+const OPERANDS = /(?<![.\p{L}\p{N}_])[\p{L}\p{N}_]+(?![(<\p{L}\p{N}_])/gu;
+
+/**
+ * True if a phrase is only a pattern, such as `x in S`: it has a free one-letter name that the old text lacks. If the
+ * old text has those names by chance, the pattern lacks its other operands.
+ */
 function hasPlaceholder(code: string, old: string): boolean {
   const known = new Set([...(old.match(WORDS) ?? []), /^\[(\w) in /.exec(code)?.[1]]);
   const letters = code.match(/(?<![\\\p{L}\p{N}_])\p{L}(?![\p{L}\p{N}_])/gu) ?? [];
-  return code.length > 1 && letters.some((letter) => !known.has(letter));
+  if (code.length === 1 || letters.length === 0) return false;
+  const kept = new Set(code.match(WORDS));
+  const dropsOperand = (old.match(OPERANDS) ?? []).some((operand) => !kept.has(operand));
+  return dropsOperand || letters.some((letter) => !known.has(letter));
 }
 
 /** Widens a place by the text around it that the new code repeats. */
@@ -169,6 +180,8 @@ const REMOVAL = /^(leave it out|remove it|(leave out|remove) this `[^`]+`)($|[:;
 function removeMarked({ hint = "", message }: Diagnostic, place: Place): readonly Fix[] {
   const { start, end, before, marked, after } = place;
   if (!REMOVAL.test(hint) && !REMOVAL.test(message)) return [];
+  // A mark may be the stroke that negates a sign, as in text from a PDF.
+  if (/\p{M}/u.test(marked)) return [];
   const blanks = /(^|[\s(])$/.test(before) ? after.length - after.trimStart().length : 0;
   const title = /^[ -~]+$/.test(marked) ? `Remove \`${marked}\`` : "Remove it";
   return [{ title, span: { start, end: end + blanks }, text: "" }];

@@ -84,6 +84,9 @@ it.each([
   ["Job = {}", "Job"],
   ["== busy", '== "unheard"'],
   ["<= Size", "<= Size << 1"],
+  [":= seen union {j}", "|= seen"],
+  ["<= Size", "\u0338< Size"],
+  ["size(seen) <= Size", "forall S in {seen}, x in Job: S == x + 1"],
 ])("has no fix if %j becomes %j", (right, wrong) => {
   const text = SPEC.replace(right, wrong);
   expect(fixed(text)).toBe(text);
