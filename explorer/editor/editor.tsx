@@ -26,7 +26,7 @@ export function Editor({ session }: { readonly session: Session }) {
     original: session.edits.origin.peek()?.original,
     others: new Map<string, EditorState>(),
   }).current;
-  const shown = ofShown === text && !isProofVisible.value ? session.shown.value : undefined;
+  const shown = isProofVisible.value ? undefined : session.shown.value;
   const step = markedStep.value;
   const request = session.line.value;
   const isVisible = isSourceVisible.value;
@@ -45,11 +45,12 @@ export function Editor({ session }: { readonly session: Session }) {
     const isCurrent = (state: EditorState): boolean => state.doc.eq(state.toText(latest));
     if (editor === undefined || (open.file === file && isCurrent(editor.state))) return;
     // A button has changed the text. As a change of the editor, that can be undone.
-    if (open.file === file && open.original === session.edits.origin.peek()?.original)
-      return editor.dispatch({
-        changes: changeBetween(editor.state.doc.toString(), editor.state.toText(latest).toString()),
-        annotations: [isFromSession.of(true), isolateHistory.of("full")],
-      });
+    if (open.file === file && open.original === session.edits.origin.peek()?.original) {
+      const changes = changeBetween(editor.state.doc.toString(), editor.state.toText(latest).toString());
+      // Undoing returns to the cursor before the change.
+      editor.dispatch({ selection: { anchor: changes.from } });
+      return editor.dispatch({ changes, annotations: [isFromSession.of(true), isolateHistory.of("full")] });
+    }
     open.original = session.edits.origin.peek()?.original;
     open.others.set(open.file, editor.state);
     open.file = file;
@@ -68,7 +69,7 @@ export function Editor({ session }: { readonly session: Session }) {
 
   useEffect(() => {
     if (editor === undefined || !isVisible) return;
-    markState(editor, shown, file);
+    markState(editor, shown, file, ofShown);
     if (open.isUnseen && !shown?.position && algorithmOf(file) !== undefined) scrollToAlgorithm(editor);
     if (step?.text === text) markSpan(editor, text, step.span);
     open.isUnseen = false;

@@ -1,4 +1,4 @@
-import { EditorSelection, RangeSet, StateEffect, StateField, type Text } from "@codemirror/state";
+import { type ChangeDesc, RangeSet, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, GutterMarker, gutter } from "@codemirror/view";
 import { Source, type Span } from "../../src/base/source.js";
 import type { Shown } from "../page/session/session.js";
@@ -44,6 +44,8 @@ interface Marks {
   readonly taken: DecorationSet;
   /** Width of the gutter in characters. It is the same in all states, so that the text stays in place. */
   readonly width: number;
+  /** The text that the trace is about, and all edits since. */
+  readonly checked?: { readonly doc: Text; readonly edits: ChangeDesc };
 }
 
 const noMarks = { processes: RangeSet.empty, taken: Decoration.none };
@@ -51,9 +53,16 @@ const setMarks = StateEffect.define<Partial<Marks>>();
 
 const marks = StateField.define<Marks>({
   create: () => ({ ...noMarks, width: 0 }),
-  update(old, { effects, docChanged }) {
+  update(old, { effects, docChanged, changes }) {
     for (const effect of effects) if (effect.is(setMarks)) return { ...old, ...effect.value };
-    return docChanged ? { ...old, ...noMarks } : old;
+    if (!docChanged) return old;
+    const checked = old.checked && { ...old.checked, edits: old.checked.edits.composeDesc(changes.desc) };
+    return {
+      ...old,
+      processes: old.processes.map(changes),
+      taken: old.taken.map(changes),
+      ...(checked && { checked }),
+    };
   },
 });
 
@@ -64,13 +73,22 @@ export const walkMarkers = [
   gutter({ class: "processes", markers: ({ state }) => state.field(marks).processes }),
 ];
 
-/** Marks a state of the editor's text. Scrolls to the last step, unless the user is editing. */
-export function markState(editor: EditorView, shown: Shown | undefined, file: string): void {
-  if (shown === undefined || (isTla(shown.spec) && (shown.view.takenIn ?? shown.spec.file) !== file)) {
+/** Returns a text with the edits that lead from it to the editor's, if they are known. */
+function editsSince({ state }: EditorView, text: string): Marks["checked"] {
+  const doc = state.toText(text);
+  if (doc.eq(state.doc)) return { doc, edits: state.changes().desc };
+  const { checked } = state.field(marks);
+  return checked?.doc.eq(doc) ? checked : undefined;
+}
+
+/** Marks a state of `text`, which may have been edited since. Scrolls to the last step, unless the user is editing. */
+export function markState(editor: EditorView, shown: Shown | undefined, file: string, text = ""): void {
+  const checked = editsSince(editor, text);
+  if (!shown || !checked || (isTla(shown.spec) && (shown.view.takenIn ?? shown.spec.file) !== file)) {
     editor.dispatch({ effects: setMarks.of(noMarks) });
     return;
   }
-  const { doc } = editor.state;
+  const { doc, edits } = checked;
   const { markers, taken, executed, actors, processes } = shown.view;
   // Offsets differ if the file has CRLF line ends, but lines do not.
   const source = new Source("", textOf(shown.spec, isTla(shown.spec) ? file : shown.spec.file));
@@ -82,30 +100,34 @@ export function markState(editor: EditorView, shown: Shown | undefined, file: st
     byLine.set(lineStart(start), [...(byLine.get(lineStart(start)) ?? []), process]);
   const ranges = [...byLine].map(([from, names]) => new ProcessMarker(names, actors).range(from));
   const effect = setMarks.of({
-    processes: RangeSet.of(ranges, true),
+    processes: RangeSet.of(ranges, true).map(edits),
     taken: highlight(
       doc,
       executed.map(({ start, end }) => ({ start: offsetIn(start), end: offsetIn(end) })),
-    ),
+    ).map(edits),
+    checked,
     width: Math.min(MAX_WIDTH, widthOf(processes)),
   });
   // An algorithm of PlusCal often follows a long comment.
   const first = isTla(shown.spec) ? markers[0] : undefined;
   const target = editor.hasFocus ? undefined : (taken ?? executed[0] ?? first);
   const end = Math.max(target?.start ?? 0, ...executed.map((span) => span.end));
-  const scroll = target ? [scrollToLines(editor, lineStart(target.start), lineStart(end))] : [];
+  const editedLine = (offset: number): number => edits.mapPos(lineStart(offset), 1);
+  const scroll = target ? [scrollToLines(editor, editedLine(target.start), editedLine(end))] : [];
   // A gutter of another width wraps the lines anew, which can move the cursor out of sight.
   if (editor.hasFocus && effect.value.width !== editor.state.field(marks).width)
     scroll.push(EditorView.scrollIntoView(editor.state.selection.main.head, { y: "center" }));
   editor.dispatch({ effects: [effect, ...scroll] });
 }
 
-/** Scrolls as little as it takes to show some lines. If they do not all fit, it shows the first ones. */
+/** Centres some lines, unless they are in sight. If they do not all fit, it shows the first ones. */
 function scrollToLines(editor: EditorView, from: number, to: number): StateEffect<unknown> {
-  const room = editor.scrollDOM.clientHeight;
-  const spare = room - (editor.lineBlockAt(to).bottom - editor.lineBlockAt(from).top);
-  if (spare < room / 4) return EditorView.scrollIntoView(from, { y: "start", yMargin: editor.defaultLineHeight });
-  return EditorView.scrollIntoView(EditorSelection.range(to, from), { yMargin: spare / 3 });
+  const { scrollTop, clientHeight } = editor.scrollDOM;
+  const [top, bottom] = [editor.lineBlockAt(from).top, editor.lineBlockAt(to).bottom];
+  const line = editor.defaultLineHeight;
+  const isInSight = top >= scrollTop && bottom + 2 * line <= scrollTop + clientHeight;
+  const yMargin = Math.max(line, (clientHeight - (bottom - top)) / 2);
+  return EditorView.scrollIntoView(from, isInSight ? {} : { y: "start", yMargin });
 }
 
 /** Marks a part of a text without any state. Scrolls there, unless the user is editing. */

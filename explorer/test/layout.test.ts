@@ -61,6 +61,13 @@ describe.skipIf(chromium === undefined)("the layout", () => {
     await poll(() => markedLines(page)).toContain("tries += 1");
     expect(await placesOf(controls)).toEqual(places);
 
+    await focusEditor(page);
+    await page.keyboard.press("Control+Home");
+    await page.keyboard.insertText("// Two more\n// lines.\n");
+    await page.locator(".stale").waitFor();
+    await page.locator(".space-time .row").nth(1).click();
+    await poll(() => markedLines(page)).toContain("status[o] := running");
+
     await writeAndCheck(page, saga.replace("Tombstones = false", "Tombstones = true"));
     await expectVerdict(page).toMatch(/^Holds/);
     await expectText(page, ".tabs [aria-pressed=true]").toBe("Space-time");
