@@ -111,7 +111,10 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== "Enter" && event.key !== " ") inspected.value = undefined;
     const offset = { ArrowDown: 1, ArrowUp: -1, Enter: 0, " ": 0 }[event.key];
-    if (offset === undefined) return;
+    if (offset === undefined) {
+      pointed.value = undefined;
+      return;
+    }
     event.preventDefault();
     const row = Math.max(0, Math.min(lastDrawn, active + offset));
     const target = (offset < 0 ? rows[row]?.last : rows[row]?.first) ?? -1;
@@ -181,7 +184,7 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
   );
 }
 
-/** All that a step did. It lies over the neighbouring sentences, so that no row moves. */
+/** All that a step did. It lies over its own or the neighbouring sentences, so that no row moves. */
 function Details({ story, row, layout }: { readonly story: Story; readonly row: PlacedRow; readonly layout: Layout }) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -190,11 +193,11 @@ function Details({ story, row, layout }: { readonly story: Story; readonly row: 
   const phrases = story.details?.[row.last] ?? [];
   if (phrases.length === 0 && row.whole === undefined) return null;
   const isAbove = row.top > Math.max(DETAILS_SIZE, layout.height - DETAILS_SIZE);
-  const side = isAbove ? { bottom: `${layout.height - row.top}px` } : { top: `${row.bottom}px` };
+  const side = isAbove ? { bottom: `${layout.height - row.top}px` } : { top: `${row.top}px` };
   const left = `min(${layout.numbersX}px, 100% - ${DETAILS_SIZE}px)`;
   return (
     <div ref={box} class="step-details" style={{ ...side, left }}>
-      <strong>{sentenceOf(story, row.last)}</strong>
+      <span class="muted">{row.number}</span> <strong>{sentenceOf(story, row.last)}</strong>
       {phrases.map((phrase, at) => (
         <div key={at}>{phrase}</div>
       ))}

@@ -1,7 +1,7 @@
 import { useComputed } from "@preact/signals";
 import { ComparisonWindow } from "../diagrams/two-runs-window.jsx";
 import { weaknessOf } from "../induction/weakness.js";
-import { EditNotices } from "./files/edit-notices.jsx";
+import { EditNotices, UnsavedEdits } from "./files/edit-notices.jsx";
 import { ShareDialog } from "./files/share.jsx";
 import { SpecMenu } from "./files/spec-menu.jsx";
 import { Header } from "./header.jsx";
@@ -35,6 +35,7 @@ export function App({ session }: Props) {
         <div class="source-pane" hidden={!isSourceVisible.value} style={sizeOf("source")}>
           <SourcePanel session={session} />
           {isStateBelowSource.value && <StatePanel session={session} pane="state" />}
+          <UnsavedEdits session={session} />
         </div>
         {isSourceVisible.value && <Splitter pane="source" />}
         <div class="stage">
@@ -93,7 +94,6 @@ function Notices({ session }: Props) {
         </div>
       )}
       <EditNotices session={session} />
-      <ReplayOffer session={session} />
     </>
   );
 }
@@ -107,6 +107,7 @@ function ViewPane({ session }: Props) {
   return (
     <div class="view-pane">
       {hasResult && <Result session={session} />}
+      <ReplayOffer session={session} />
       {(tab === "Proof" || (hasRun && tab !== "Steps")) && <TabPanel session={session} tab={tab} />}
       {hasRun && (
         <>
@@ -125,7 +126,7 @@ function ViewPane({ session }: Props) {
 
 function Reasons({ session }: Props) {
   const shown = session.shown.value;
-  if (shown === undefined || isOfOneState(shown.outcome) || weaknessOf(session) !== undefined) return null;
+  if (shown === undefined || isOfOneState(shown) || weaknessOf(session) !== undefined) return null;
   return (
     <div class="reasons" tabIndex={shown.outcome && 0}>
       <Why session={session} shown={shown} />

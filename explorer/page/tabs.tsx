@@ -2,7 +2,6 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
 import { textOf } from "../spec-texts.js";
-import { UnsavedEdits } from "./files/edit-notices.jsx";
 import { FileTabs } from "./files/file-tabs.jsx";
 import { activeTab, openTab, type Tab, tabs } from "./layout.js";
 import { Constants } from "./result/constants.jsx";
@@ -50,7 +49,6 @@ export function SourcePanel({ session }: TabProps) {
       <Lazy tab="Spec" session={session}>
         <pre class="text">{textOf(session.spec.value, session.edits.file.value)}</pre>
       </Lazy>
-      <UnsavedEdits session={session} />
     </section>
   );
 }

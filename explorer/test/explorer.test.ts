@@ -117,7 +117,7 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     const bottom = `document.querySelector(".space-time [aria-current]").getBoundingClientRect().bottom || Infinity`;
     await poll(() => page.evaluate(bottom)).toBeLessThan(844);
     expect(await page.locator(".verdict .comment").isVisible()).toBe(true);
-    expect(await controls.count()).toBe(5);
+    expect(await controls.count()).toBe(4);
     await showTab(page, "Steps");
     await expectText(page, ".trace mark").toBe("lie");
   });

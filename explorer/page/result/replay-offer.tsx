@@ -11,8 +11,8 @@ export function ReplayOffer({ session }: { readonly session: Session }) {
   // A host decides which trace its page shows.
   useEffect(() => (isEmbedded ? undefined : followRuns(session)), [session]);
   const earlier = earlierRun.value;
-  const isInTab = activeTab.value === "Two runs";
-  if (earlier === undefined || !isOffered.value || isInTab || session.verdict.value === "hidden") return null;
+  const isBesideRun = !["Two runs", "Proof", "Spec"].includes(activeTab.value);
+  if (earlier === undefined || !isOffered.value || !isBesideRun || session.verdict.value === "hidden") return null;
   const isSameModel = earlier.first.spec.model === earlier.second?.spec.model;
   const isBesideOther = session.shown.value?.outcome?.status === "fails";
   // After an edit, the replay would seem to describe the new counterexample. The tab "Two runs" still has it.

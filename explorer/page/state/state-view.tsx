@@ -3,6 +3,7 @@ import { ShownWeakness } from "../../induction/check-result.jsx";
 import { weaknessOf } from "../../induction/weakness.js";
 import { activeTab, hasDetails, isAtFailure } from "../layout.js";
 import type { Session, Shown } from "../session/session.js";
+import { endOf } from "../trace/trace-end.js";
 import { ClaimValues } from "./claim-values.jsx";
 import { Expressions } from "./expressions.jsx";
 import { FindState } from "./find-state.jsx";
@@ -11,8 +12,9 @@ import { StateValues } from "./state-values.jsx";
 import { Why } from "./why.jsx";
 
 /** True if one state explains a failure. The reasons for another one, such as a loop, stand below its diagram. */
-export function isOfOneState(outcome: Shown["outcome"]): boolean {
-  return Boolean(outcome?.formula) || outcome?.name === "no deadlock";
+export function isOfOneState(shown: Shown): boolean {
+  const { outcome } = shown;
+  return Boolean(outcome?.formula) || outcome?.name === "no deadlock" || Boolean(endOf(shown).failing);
 }
 
 /** The state that is shown, and where to go from it. */
@@ -36,7 +38,7 @@ export function StateView({ session }: { readonly session: Session }) {
       {hasStep && <ShownWeakness session={session} />}
       {isPlain && position === 0 && <InitialStates session={session} spec={shown.spec} />}
       {isPlain && <StateValues session={session} shown={shown} />}
-      {!weakness && isOfOneState(outcome) && <Why session={session} shown={shown} />}
+      {!weakness && isOfOneState(shown) && <Why session={session} shown={shown} />}
       {isPlain && (!isDrawn || hasDetails.value) && <ClaimValues claims={claims} />}
       {(hasDetails.value || session.expressions.value.length > 0) && <Expressions session={session} />}
       {hasDetails.value && <FindState session={session} />}

@@ -20,7 +20,9 @@ export function Splitter({ pane }: { readonly pane: Pane }) {
   const sizeAt = (at?: number): number => {
     const [own, all] = [line.current?.getBoundingClientRect(), line.current?.parentElement?.getBoundingClientRect()];
     if (own === undefined || all === undefined) return 0;
-    const share = isUpright ? ((at ?? own.x) - all.x) / all.width : ((at ?? own.y) - all.y) / all.height;
+    const bottom = line.current?.nextElementSibling?.getBoundingClientRect().bottom ?? all.bottom;
+    if (!isUpright) return (100 * (bottom - (at ?? own.y))) / all.height || 0;
+    const share = ((at ?? own.x) - all.x) / all.width;
     return 100 * (sign > 0 ? share : 1 - share) || 0;
   };
   const set = (percent: number): void => resize(pane, Math.round(10 * Math.min(MAX, Math.max(MIN, percent))) / 10);
