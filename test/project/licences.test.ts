@@ -47,7 +47,7 @@ describe("the licences of what it bundles are in", () => {
   });
 
   it("the manual", () => {
-    expect(missingFrom(read("dist/site/manual/licences.txt"), ["minisearch"])).toEqual([]);
+    expect(missingFrom(read("dist/site/manual/licences.txt"), ["minisearch", "stemmer"])).toEqual([]);
   });
 
   it("a report in HTML", () => {

@@ -1,4 +1,5 @@
-import MiniSearch from "minisearch";
+import MiniSearch, { type Query } from "minisearch";
+import { stemmer } from "stemmer";
 
 /** A section of a page. */
 export interface SearchEntry {
@@ -16,9 +17,10 @@ export interface Found extends SearchEntry {
 }
 
 const MAX_RESULTS = 30;
-/** Fewer sections may have all the words by chance, so those with similar or fewer words follow them. */
-const ENOUGH_RESULTS = 5;
-const LOOSE_SEARCH = { fuzzy: 0.2, combineWith: "OR", boost: { title: 2 } } as const;
+/** A long section may have all the words by chance, so a much better match of fewer words can precede it. */
+const ALL_WORDS_BOOST = 2;
+const LOOSE_SEARCH = { combineWith: "OR", boost: { title: 2 } } as const;
+const TYPOS_PER_LETTER = 0.2;
 const EXCERPT_LENGTH = 165;
 /** A word, an option, or an operator such as `~>`. */
 const TERM = /--[a-z][\w-]*|[\p{L}\d_]+|[~=<>:|!+-]{2,3}/gu;
@@ -29,25 +31,32 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
   const index = new MiniSearch<SearchEntry>({
     fields: ["title", "page", "text"],
     storeFields: ["title", "page", "text"],
-    tokenize: (text) => termsOf(text).flatMap((term) => [...new Set([term, ...term.split(/[-_]/)])]),
+    tokenize: indexedTerms,
+    processTerm: (term) => [...new Set([term, stemOf(term)])],
     searchOptions: {
-      tokenize: queryTerms,
+      tokenize: (term) => [term],
+      processTerm: (term) => term,
       boost: { title: 4 },
       boostDocument: (id) => (/^(errors|internals|project)\//.test(id) ? 0.3 : id.startsWith("language.") ? 2 : 1),
       prefix: (term) => term.length > 1,
-      combineWith: "AND",
     },
   });
   index.addAll(entries);
   return (query) => {
-    const exact = index.search(query);
+    const queries = queryTerms(query).map(inAnyForm);
+    const exact = index.search({ queries, combineWith: "AND" });
     const exactIds = new Set(exact.map(({ id }) => id));
-    const similar = exact.length < ENOUGH_RESULTS ? index.search(query, LOOSE_SEARCH) : [];
-    const results = [...exact, ...similar.filter(({ id }) => !exactIds.has(id))];
+    const fuzzy = exact.length === 0 ? TYPOS_PER_LETTER : false;
+    const similar = index.search({ queries, ...LOOSE_SEARCH, fuzzy }).filter(({ id }) => !exactIds.has(id));
+    for (const result of exact) result.score *= ALL_WORDS_BOOST;
+    const results = [...exact, ...similar];
     const isNamed = ({ id }: { id: string }) => id.endsWith(`#${query.trim().toUpperCase()}`);
-    results.sort((a, b) => Number(isNamed(b)) - Number(isNamed(a)));
+    results.sort((a, b) => Number(isNamed(b)) - Number(isNamed(a)) || b.score - a.score);
     return results.slice(0, MAX_RESULTS).map(({ id, page, title, text, terms }) => {
-      const words = terms.toSorted((a, b) => b.length - a.length).map((term) => term.replace(/[|+]/g, "\\$&"));
+      const forms = [...new Set(indexedTerms(`${title} ${text}`))].filter((term) => terms.includes(stemOf(term)));
+      const words = [...terms, ...forms]
+        .toSorted((a, b) => b.length - a.length)
+        .map((term) => term.replace(/[|+]/g, "\\$&"));
       const pattern = new RegExp(`(?<![a-z])(${words.join("|")})`, "gi");
       return { id, page, title, text: excerptOf(text, pattern), pattern };
     });
@@ -56,6 +65,20 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
 
 function termsOf(text: string): string[] {
   return text.toLowerCase().match(TERM) ?? [];
+}
+
+function indexedTerms(text: string): string[] {
+  return termsOf(text).flatMap((term) => [...new Set([term, ...term.split(/[-_]/)])]);
+}
+
+/** Returns the stem of a word, with a mark that keeps it apart from the words. Options and operators have none. */
+function stemOf(term: string): string {
+  return /^[a-z]+$/.test(term) ? `#${stemmer(term)}` : term;
+}
+
+/** Matches the words that begin with the term, which may be half typed, and those with its stem. */
+function inAnyForm(term: string): Query {
+  return { combineWith: "OR", queries: [term, { queries: [stemOf(term)], prefix: false }] };
 }
 
 function queryTerms(query: string): string[] {
