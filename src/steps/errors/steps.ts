@@ -15,12 +15,12 @@ import { unknownLabel } from "./names.js";
 
 /* E05xx: labels, goto, while. */
 
-export function noFirstLabel({ kind, span }: ast.Statement, process: ast.Name): Diagnostic {
+export function noFirstLabel({ kind, span }: ast.Statement, process: ast.Name, label: string): Diagnostic {
   return error("E0501", span, `the first statement of \`${process.text}\` needs a label: a process starts at a label`, {
     hint:
       kind === "let"
         ? "for a local variable, write `var x: T = e`; otherwise, put a label before it"
-        : "write a label before it, such as `start:`",
+        : `write a label before it, such as \`${label}:\``,
   });
 }
 

@@ -50,17 +50,25 @@ export function firstStatementOf({ body }: ast.ProcessDeclaration): ast.Statemen
 export function checkProcess(process: ast.ProcessDeclaration, control: Control): readonly Diagnostic[] {
   const found: Diagnostic[] = [];
   const first = firstStatementOf(process);
-  if (first === undefined) found.push(noSteps(process.name));
-  else if (first.kind !== "label") found.push(noFirstLabel(first, process.name));
   const labels = labelsIn(process.body).map(({ name }) => name);
+  const start = first?.kind === "label" ? first.name.text : newStartLabel(labels);
+  if (first === undefined) found.push(noSteps(process.name));
+  else if (first.kind !== "label") found.push(noFirstLabel(first, process.name, start));
   const crash = crashOf(process);
   if (crash !== undefined) {
-    if (exists(pathsThrough(crash.body, control).end)) found.push(crashWithoutGoto(crash, labels[0]?.text ?? "start"));
+    if (exists(pathsThrough(crash.body, control).end)) found.push(crashWithoutGoto(crash, start));
     // `P.crash` names the crash in narration and in a driver.
     if (crash.body.name) labels.unshift(crash.body.name);
   }
   for (const { name, first } of repeatedNames(labels)) found.push(labelTwice(name, first.span));
   return [...found, ...checkJumps(process.body), ...checkLoops(process.body, process.body, assumingConstants(control))];
+}
+
+function newStartLabel(labels: readonly ast.Name[]): string {
+  const taken = new Set(labels.map(({ text }) => text));
+  let name = "start";
+  for (let number = 2; taken.has(name); number++) name = `start${number}`;
+  return name;
 }
 
 /** Checks that every call of a procedure takes a step, and ends with a result if it has to. */
