@@ -22,11 +22,13 @@ interface Place extends Span {
 
 const RULES = [
   replaceCode,
+  insertCommas,
   insertSign,
   makeAssignment,
   closeBracket,
   addBraces,
   removeMarked,
+  removeParentheses,
   changeBrackets,
   removeQuotes,
   rangeOverType,
@@ -125,6 +127,15 @@ function isPhrase(text: string): boolean {
   return /[^()[\]{}]/.test(text);
 }
 
+/** The notes have the further arms of a `match` that lack their comma. */
+function insertCommas({ message, notes }: Diagnostic, { start }: Place, source: Source): readonly Fix[] {
+  const gaps = notes.flatMap(({ span }) => span?.start ?? []);
+  const end = gaps.at(-1);
+  if (end === undefined || !message.startsWith("`,` is missing")) return [];
+  const arms = gaps.map((gap, at) => source.text.slice(gaps[at - 1] ?? start, gap));
+  return [{ title: "Insert each missing `,`", span: { start, end }, text: `,${arms.join(",")},` }];
+}
+
 function insertSign({ message }: Diagnostic, { start, end, marked, after }: Place): readonly Fix[] {
   const [, expected] = /^expected `(:|THEN)`, found `\w/.exec(message) ?? [];
   if (expected !== undefined) return [insertion(`Insert \`${expected}\``, start, `${expected} `)];
@@ -187,15 +198,22 @@ function removeMarked({ hint = "", message }: Diagnostic, place: Place): readonl
   return [{ title, span: { start, end: end + blanks }, text: "" }];
 }
 
+function removeParentheses({ message }: Diagnostic, { end, marked }: Place): readonly Fix[] {
+  const [empty] = /\s*\(\s*\)$/.exec(marked) ?? [];
+  if (empty === undefined || !message.endsWith("write it without parentheses")) return [];
+  return [{ title: "Remove `()`", span: { start: end - empty.length, end }, text: "" }];
+}
+
 function changeBrackets({ message }: Diagnostic, { start, end, marked }: Place): readonly Fix[] {
   if (!message.includes("write square brackets") || !/^\(.*\)$/.test(marked)) return [];
   const text = `[${marked.slice(1, -1)}]`;
   return [{ title: `Replace with \`${text}\``, span: { start, end }, text }];
 }
 
-function removeQuotes({ code }: Diagnostic, { start, end, marked }: Place): readonly Fix[] {
+function removeQuotes({ message }: Diagnostic, { start, end, marked }: Place): readonly Fix[] {
   const [, text] = /^"(\w+)"$/.exec(marked) ?? [];
-  return code === "E0140" && text ? [{ title: `Replace with \`${text}\``, span: { start, end }, text }] : [];
+  const isRefused = /without quotes$|no strings as values$/.test(message);
+  return isRefused && text ? [{ title: `Replace with \`${text}\``, span: { start, end }, text }] : [];
 }
 
 /** `P(i: Node)` becomes `P(i in Node)`. */
