@@ -1,27 +1,15 @@
 import { type Diagnostic, error, joinCode } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import { isInside, type Source } from "../../base/source.js";
-import {
-  type AnySymbol,
-  isAssignable,
-  isVarParameter,
-  type ProcedureSymbol,
-  type ResolvedSpec,
-} from "../names/symbols.js";
+import { isAssignable, type ProcedureSymbol, type ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { sentencesOf } from "../syntax/narration.js";
 import { lineOf } from "../syntax/print/expressions.js";
-import {
-  allExpressions,
-  blockExpressions,
-  rootOf,
-  statementExpressions,
-  statementsIn,
-  subexpressions,
-} from "../syntax/visit.js";
+import { allExpressions, rootOf, statementExpressions, subexpressions } from "../syntax/visit.js";
 import { callWithoutParentheses, noResult } from "./calls.js";
 import { atStartOf, declarations, type Edit, type FixBuilder, gapAt, insertion, withFix } from "./fixes.js";
 import { prologueOf } from "./label-places.js";
+import { isPrivate, mayBeShared } from "./private-text.js";
 import {
   type Body,
   bodyAround,
@@ -30,7 +18,6 @@ import {
   levelsAround,
   type RepairWriter,
   replaceText,
-  restOfStep,
   usesAcross,
 } from "./repairs.js";
 import { groupByBinder, keepingRepair } from "./stored-names.js";
@@ -172,10 +159,6 @@ function readsBefore([use, procedure]: NestedCall, s: ast.Statement, { symbolOf 
   });
 }
 
-function mayBeShared(symbol: AnySymbol | undefined): boolean {
-  return isVarParameter(symbol) || ["variable", "channel", "definition", "process"].includes(symbol?.kind ?? "");
-}
-
 /** Replaces the first `f(x)` that is not the end of `half(x)`. */
 function replaceCall(text: string, call: string, name: string): string {
   const words = [...text.matchAll(/[\p{L}\d_]+/gu)];
@@ -196,19 +179,4 @@ function isEvaluatedOnce(use: ast.Expr, s: ast.Statement): boolean {
       const isLazy = e.kind === "binary" ? ["and", "or", "=>"].includes(e.operator) : ["if", "match"].includes(e.kind);
       return isLazy ? isIn(subexpressions(e)[0]) : STRICT_KINDS.includes(e.kind);
     });
-}
-
-/** True if the text shows that the rest of the step needs no label after a call. See lower/calls/private-code.ts. */
-function isPrivate(s: ast.Statement, body: Body, { symbolOf, calls }: ResolvedSpec): boolean {
-  const rest = restOfStep(s, body).filter(({ kind }) => kind !== "crash");
-  const around = levelsAround(s, body.body).flatMap((level) => level[0] ?? []);
-  const loops = around.filter(({ kind }) => kind === "for" || kind === "while");
-  const block = { span: s.span, statements: [...rest, ...loops] };
-  const mayCrash = body.body.statements.some(({ kind }) => kind === "crash");
-  const doubtful = ["when", "pick", "receive", "send", "macro", ...(mayCrash ? ["assign"] : [])];
-  if (statementsIn(block).some((each) => doubtful.includes(each.kind) && calls.get(each)?.use !== each)) return false;
-  return allExpressions(blockExpressions(block)).every((e) => {
-    const symbol = symbolOf.get(e.kind === "call" ? e.callee : e);
-    return !mayBeShared(symbol);
-  });
 }

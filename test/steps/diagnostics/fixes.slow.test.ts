@@ -109,3 +109,46 @@ test.each([
   const text = `spec S\nprocess P {\n  start: skip\n${crash}\n}\n`;
   expect(format(new Source("", text))).toEqual({ text });
 });
+
+test.each([
+  ["a: f(x)", "t := 1", "", false],
+  ["a: outer(x)", "t := 1", "procedure outer(var u: 0..3) { f(u) }", false],
+  ["a: f(x)", "t := next(0)", "def next(k) = k + 1", false],
+  ["a: f(x)", "t := 1", "invariant I: P.x < 3", false],
+  ["a: f(x)  on crash { goto a }", "put(t)", "", false],
+  ["a: f(x)  b: g := x  on crash { goto b }", "t := 1", "", true],
+  ["a: f(x)  b: f(g)", "t := 1", "", true],
+  ["a: outer(g)", "t := 1", "procedure outer(var u: 0..3) { f(u) }", true],
+  ["a: f(x)", "t := next(0)", "def next(k) = if low then k else 1", true],
+  ["a: f(x)", "t := 1", "def peek = P.x  action Look { g := peek }", true],
+])("a moved call gets a label only if it needs one: %s, %s, %s", (body, rest, others, needsLabel) => {
+  const text = specOf(body, `procedure f(var t: 0..3) { if get() == 0 { ${rest} } }  ${others}`);
+  expect(compile(text).diagnostics.find(isError)?.hint?.includes("afterGet:")).toBe(needsLabel);
+  expect(fixed(text).includes("afterGet:")).toBe(needsLabel);
+  expect(compile(fixed(text)).diagnostics.filter(isError)).toEqual([]);
+});
+
+test.each([
+  ["a: Reset()", "a: Reset"],
+  ["a: Reset( )  x := 1  Reset()", "a: Reset  x := 1  Reset"],
+  ["a: when low()", "a: when low"],
+  ["a: match g { 0: { skip }↵ _: { skip } }", "a: match g { 0: { skip },↵ _: { skip } }"],
+  ["a: match g { 0: { skip } 1: { skip } _: { skip } }", "a: match g { 0: { skip }, 1: { skip }, _: { skip } }"],
+  [
+    "a: match g { 0: { skip }↵1: { skip } // c↵_: { skip } }",
+    "a: match g { 0: { skip },↵1: { skip }, // c↵_: { skip } }",
+  ],
+])("fixes the punctuation of %s", (wrong, right) => {
+  for (const declarations of ["def Reset { g := 0 }", 'import "library.steps"↵def Reset { g := 0 }'])
+    expect(fixed(specOf(wrong, declarations))).toBe(specOf(right, declarations));
+});
+
+test.each([
+  ["for k in 1..2 { del: skip }", "start"],
+  ["x := 1  later: skip", "start"],
+  ["for k in 1..2 { start: skip }", "start2"],
+])("the hints agree on the label at which %s restarts", (body, label) => {
+  const errors = compile(specOf(`${body}  on crash { skip }`)).diagnostics.filter(isError);
+  expect(errors.map(({ hint }) => hint).join()).toMatch(new RegExp(`\`${label}:\`.*\`goto ${label}\``));
+  expect(compile(specOf(`${label}: ${body}  on crash { goto ${label} }`)).model).toBeDefined();
+});
