@@ -1,3 +1,4 @@
+import { cached } from "../base/cached.js";
 import type { Datum } from "../engine/datum.js";
 import type { ShowLine, Trace, TraceState } from "../engine/result.js";
 import { isInScope } from "../engine/scopes.js";
@@ -21,11 +22,14 @@ export function isNarrated({ states, loop }: Trace): boolean {
  */
 export function findLoopCounters(trace: Trace, causes: readonly { readonly text: string }[] = []): ReadonlySet<number> {
   const named = causes.flatMap(({ text }) => text.match(/(?<!\.)\.[\p{L}\p{M}\p{N}_]+/gu) ?? []);
-  const visited = new Set<string>();
+  const visited = new Map<string, Set<string | undefined>>();
   const moves = trace.states.flatMap(({ step, values }, at) => {
     if (step?.kind !== "label") return [];
-    const actor = formatActor(step);
-    const isReturn = visited.add(`${actor} ${step.from}`).has(`${actor} ${step.to}`);
+    const labels = cached(visited, formatActor(step), () => new Set()).add(step.from);
+    // A restart repeats labels without a loop, and a procedure assigns results and `var` parameters.
+    if (step.isCrash) labels.clear();
+    const isInProcedure = step.from?.includes(".");
+    const isReturn = labels.has(step.to) && !isInProcedure;
     return [{ step, isReturn, before: trace.states[at - 1]?.values ?? values, after: values }];
   });
   const slots = trace.variables.flatMap((variable, slot) => {

@@ -49,6 +49,20 @@ invariant Busy: not P at done`);
   });
 
   it.each([
+    ["a restart", 'a says "asks": token := 0  b: n += 1  c: skip  on crash { token := -1  goto a }'],
+    ["a `var` parameter", "a: while true { refresh(token)  b: n += 1 }"],
+    ["a result", "a: while true { token := get()  b: n += 1 }"],
+  ])("does not take %s for the count of a loop", async (_, body) => {
+    const { brief } = await reportsOf(`spec A  var n: 0..2 = 0
+procedure refresh(var t: int) { ask says "asks": t := n }
+procedure get(): int { ask says "asks": return n }
+process P { var token: int = -1  ${body} }
+invariant Once: n < 2`);
+    expect(brief).toContain("P.token = -1");
+    expect(brief).toContain("token: -1 → 0");
+  });
+
+  it.each([
     ["skip", "invariant Covered: P at pay => P.balance >= 0"],
     ["skip", "def left = P.balance  invariant Covered: left >= 0"],
     ["skip", "invariant Shared: 6 div P.balance > 0"],
