@@ -60,10 +60,13 @@ export function formatChoiceLines(
   const digits = String(shown.length).length;
   const widths = shown.map(({ description }) => widthOf(description)).filter((each) => each <= MAX_ALIGNED_WIDTH);
   const column = Math.max(0, ...widths);
+  const violated = stepper.claims(state).flatMap(({ name, value }) => (value === false ? name : []));
   const lines = shown.flatMap((step, at) => {
     const number = `  ${style.strong(String(at + 1).padStart(digits))}  `;
     const effects = effectsOf(step, state).join(", ");
-    const painted = [style.faint(effects), ...violationsOf(step, style)].filter((text) => text !== "").join("  ");
+    const painted = [style.faint(effects), ...violationsOf(step, violated, style)]
+      .filter((text) => text !== "")
+      .join("  ");
     if (painted === "") return [number + step.description];
     const line = padToWidth(step.description, column);
     if (widthOf(line) + widthOf(effects) <= MAX_LINE_WIDTH) return [`${number}${line}   ${painted}`];
@@ -86,9 +89,11 @@ function effectsOf({ changes, state }: StepperStep, before: StepperState): reado
   return isSame ? ["nothing changes"] : changes;
 }
 
-function violationsOf({ breaks, fault, state }: StepperStep, style: Style): readonly string[] {
+/** `violated`: the claims that are false before the step. */
+function violationsOf({ breaks, fault }: StepperStep, violated: readonly string[], style: Style): readonly string[] {
   if (fault !== undefined) return [style.bad(`✗ error: ${sanitize(fault.message)}`)];
-  return state === undefined || breaks.length === 0 ? [] : [style.bad(`✗ breaks ${breaks.map(sanitize).join(", ")}`)];
+  const broken = breaks.filter((name) => !violated.includes(name));
+  return broken.length === 0 ? [] : [style.bad(`✗ breaks ${broken.map(sanitize).join(", ")}`)];
 }
 
 function formatRemarkLines(

@@ -75,9 +75,24 @@ export class Walk {
       if (steps !== undefined) return { text: joinLines(this.#take(steps)), isError: false };
       return { text: joinLines(await this.#findCommand(word).run(argument, signal)), isError: false };
     } catch (error) {
-      if (error instanceof CommandError) return { text: `${formatMessage(error.message)}\n`, isError: true };
-      throw error;
+      if (!(error instanceof CommandError)) throw error;
+      const text = line.trim();
+      const hint = this.#isExpression(text) ? `\nTo see its value, type \`print ${sanitize(text)}\`.` : "";
+      return { text: `${formatMessage(error.message)}${hint}\n`, isError: true };
     }
+  }
+
+  /** False for a mere number or command. */
+  #isExpression(text: string): boolean {
+    if (/^\d+$/.test(text) || Object.hasOwn(this.#commands, text)) return false;
+    const state = this.#emptyState ?? this.#here?.state;
+    return state !== undefined && this.#stepper.evaluate(state, text).kind !== "invalid";
+  }
+
+  /** Defined for a module that has only assumptions. */
+  get #emptyState(): StepperState | undefined {
+    const { model, variables } = this.#stepper;
+    return model.hasOnlyAssumptions && variables.length === 0 ? { values: [], shows: [] } : undefined;
   }
 
   get #here(): Visit | undefined {
@@ -130,7 +145,10 @@ export class Walk {
     const command = name === undefined ? undefined : this.#commands[name];
     if (command !== undefined) return command;
     const likely = suggest(word, names);
-    const hint = likely === undefined ? "`help` lists the commands" : `did you mean \`${likely}\`?`;
+    const hint =
+      likely === undefined
+        ? "`print EXPR` shows a value, and `help` lists the commands"
+        : `did you mean \`${likely}\`?`;
     throw new CommandError(`there is no command \`${word}\`: ${hint}`);
   }
 
@@ -232,10 +250,7 @@ export class Walk {
 
   #print(text: string): string[] {
     if (text === "") throw new CommandError("`print` needs an expression, like `print turn`");
-    const state =
-      this.#stepper.model.hasOnlyAssumptions && this.#stepper.variables.length === 0
-        ? { values: [], shows: [] }
-        : this.#present.state;
+    const state = this.#emptyState ?? this.#present.state;
     const result = this.#stepper.evaluate(state, text);
     if (result.kind === "invalid") throw new CommandError(this.#formatDiagnostics(result.diagnostics));
     if (result.kind === "value") return [`${sanitize(text)} is ${this.#style.changed(result.text)}`];

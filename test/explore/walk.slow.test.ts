@@ -64,7 +64,10 @@ describe("a walk by commands", () => {
     expect(await answerTo(walk, "P(1)", "P(1)", "P(0): ncs", "P(1)")).toMatch(/^State 4, after P\(1\): give → wait/);
     expect(await answerTo(walk, "P(0)", "P(1)")).toMatch(/^it is blocked: P\(1\) at wait, line 10/);
     const { isError, text } = await walkOf(peterson("right")).answer("P(2)");
-    expect([isError, text]).toEqual([true, "there is no command `P(2)`: `help` lists the commands\n"]);
+    expect([isError, text]).toEqual([
+      true,
+      "there is no command `P(2)`: `print EXPR` shows a value, and `help` lists the commands\n",
+    ]);
   });
 
   it("goes to a violation, explains it, and finds where it could be avoided", async () => {
@@ -135,5 +138,24 @@ invariant Low: x < 9`;
     });
     expect(await answerTo(walk, "1 1 1", "back", "save my file.run")).toBe("Saved 3 states in my file.run.");
     expect(saved).toEqual([["my file.run", 3]]);
+  });
+});
+
+describe("a walk with a violated invariant", () => {
+  const text = `spec S  var n: 0..3 = 1  var b: bool = false
+    action Up { n += 1 }  action Flip { b := not b }
+    invariant Zero: n == 0  invariant Small: n < 2  step invariant Same: n' == n`;
+  const walk = walkOf(createStepper(modelOf(text)));
+
+  it("marks only the claims that a step breaks itself", () => {
+    expect(walk.show().match(/✗ breaks.*/g)).toEqual(["✗ breaks Small, Same"]);
+  });
+
+  it.each(["n", "n == 1", "1 + n", "b or n > 0", "Zero"])("points to `print` for %s", async (line) => {
+    expect(await answerTo(walk, line)).toContain(`type \`print ${line}\``);
+  });
+
+  it.each(["9", "back", "hlep"])("does not take %s for an expression", async (line) => {
+    expect(await answerTo(walk, line)).not.toContain("its value");
   });
 });
