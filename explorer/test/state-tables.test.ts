@@ -63,8 +63,8 @@ describe.skipIf(chromium === undefined)("the state in the explorer", () => {
     const values = page.locator(".values");
     await values.getByText("Choose variables").click();
     expect(await axeViolations(page)).toEqual([]);
-    await resize(page, 390, 844);
     await showTab(page, "Steps");
+    await resize(page, 390, 844);
     await values.getByRole("button", { name: "notes" }).click();
     await values.getByRole("checkbox", { name: "links" }).uncheck();
     await values.getByRole("checkbox", { name: "next as a graph" }).uncheck();
