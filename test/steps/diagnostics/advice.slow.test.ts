@@ -205,3 +205,15 @@ test("each hint with code has a row", async () => {
   const untested = missing.filter((hint) => !WITHOUT_ROW.some((words) => hint.includes(words)));
   expect(untested, untested.join("\n")).toEqual([]);
 });
+
+test.each([
+  ["? Ask(n + 3) != Ok", false],
+  ["def asked(k: int) = Ask(k + 3)  > msg := asked(n)", false],
+  ["> msg := Ask(n + 3)", true],
+  ["def Raise { n += 9 }  > Raise", true],
+  ["procedure raise() { up: n += 9 }  process Q { go: raise() }", true],
+])("a range error advises `when` only in a statement: %s", async (row, canWait) => {
+  const said = (await messagesAbout(specOf(row))).failures.join("\n");
+  expect(said).toContain("declare a wider range");
+  expect(said.includes("before this statement")).toBe(canWait);
+});

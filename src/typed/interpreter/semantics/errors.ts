@@ -1,9 +1,11 @@
+import { cached } from "../../../base/cached.js";
 import { limits } from "../../../base/limits.js";
-import type { Span } from "../../../base/source.js";
+import { isInside, type Span } from "../../../base/source.js";
 import { briefText, expressionText } from "../../../engine/datum-text.js";
 import { EvaluationFault, type FaultKind } from "../../../engine/transition-system.js";
-import { type Expr, type StatementNode, type Type, typeName } from "../../ir/ir.js";
+import { type Expr, type Model, type StatementNode, type Type, typeName } from "../../ir/ir.js";
 import { spelledOut } from "../../ir/short-forms.js";
+import { statementsIn } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
 import { findOutsideType, MAX_SET_SIZE, MAX_STORED_INT, MIN_STORED_INT } from "../../values/domain.js";
 import type { Value } from "../../values/value.js";
@@ -32,22 +34,35 @@ export function outsideType(operand: Expr, value: Value, type: Type, frame: Fram
   const outside = findOutsideType(value, type);
   const why = outside === undefined ? "" : `: ${outside.value} is not ${typeText(outside.type)}`;
   const message = `${subject} is not ${typeText(type)}${why}${rangeHint(outside ?? { value, type })}`;
-  return withHint(fault("range", message, operand.span, [operand], frame), boundHint(text, value, type));
+  const hint = boundHint(text, value, type, isInStep(operand, frame.program.model));
+  return withHint(fault("range", message, operand.span, [operand], frame), hint);
+}
+
+const inStep = new WeakMap<Expr, boolean>();
+
+/** False in a claim, a definition or an initial value, where no `when` can stand before the expression. */
+function isInStep(expr: Expr, { actions, processes }: Model): boolean {
+  return cached(inStep, expr, () => {
+    const steps = [...actions, ...processes.flatMap(({ labels }) => labels)];
+    return steps.some(({ body }) => statementsIn(body).some(({ span }) => isInside(expr.span, span)));
+  });
 }
 
 /** Returns how to keep a number in its range, or a sequence within its `max`. */
-function boundHint(text: string, value: Value, type: Type): string | undefined {
-  if (type.kind === "option") return boundHint(text, value, type.of);
+function boundHint(text: string, value: Value, type: Type, canWait: boolean): string | undefined {
+  if (type.kind === "option") return boundHint(text, value, type.of, canWait);
   const guard = (condition: string) =>
     `to let a step wait at the bound, write \`when ${condition}\` before this statement`;
   const outside = findOutsideType(value, type);
-  if (outside === undefined && type.kind === "seq" && type.max !== undefined)
-    return `if the value is right, raise the \`max\`; ${guard(`len(${text}) <= ${type.max}`)}`;
+  if (outside === undefined && type.kind === "seq" && type.max !== undefined) {
+    const raise = "if the value is right, raise the `max`";
+    return canWait ? `${raise}; ${guard(`len(${text}) <= ${type.max}`)}` : raise;
+  }
   const { value: number, type: range } = outside ?? { value, type };
   if (typeof number !== "number" || range.kind !== "range") return undefined;
   const wider = `${Math.min(range.low, number)}..${range.isOpen ? "" : Math.max(range.high, number)}`;
   const widen = `if the value is right, declare a wider range, such as \`${wider}\``;
-  if (typeof value !== "number" || text === String(value)) return widen;
+  if (!canWait || typeof value !== "number" || text === String(value)) return widen;
   const operand = /\b(if|let|fold|the)\b/.test(text) ? `(${text})` : text;
   return `${guard(value < range.low ? `${operand} >= ${range.low}` : `${operand} <= ${range.high}`)}; ${widen}`;
 }
