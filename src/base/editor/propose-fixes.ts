@@ -82,10 +82,25 @@ function replaceCode({ hint = "", message }: Diagnostic, place: Place, source: S
   const code = proposed.replace(/^(\w+) p$/, "$1");
   const { start, end, before, marked, after } = placeOf(spanReplacedBy(code, place), source);
   if (!hint.startsWith("did you mean") && hasPlaceholder(code, marked)) return [];
-  // `s |= t` does not mean `s := t`.
-  if (marked === "|" && after.startsWith("=")) return [];
+  if (dropsArgument(code, marked) || isGuess(code, marked, after)) return [];
   const text = gapBetween(before, code) + code + gapBetween(code, after);
   return [{ title: `Replace with \`${code}\``, span: { start, end }, text }];
+}
+
+/** True if the old text has a meaning that the new code may lack. */
+function isGuess(code: string, old: string, after: string): boolean {
+  const isHalfOfSign = old.length === 1 && /^(\|=|=\+)/.test(old + after);
+  // Languages differ in the end that `pop` takes, and in whether `range` includes its end.
+  const isAmbiguous = /\.\s*pop\s*\(|^range\s*\(.*,/i.test(old);
+  const dropsHole = code === "{{" && old !== "{";
+  return isHalfOfSign || isAmbiguous || dropsHole;
+}
+
+/** True for `P` in place of `P(2)`, or `size(s)` in place of `s.size(1)`. */
+function dropsArgument(code: string, old: string): boolean {
+  const [list = ""] = /[([][^()[\]]*[)\]]+$/.exec(old) ?? [];
+  const kept = new Set(code.match(WORDS));
+  return (list.match(WORDS) ?? []).some((word) => !kept.has(word));
 }
 
 /** Names and numbers, but not those of methods, functions and generic types. */
@@ -193,6 +208,9 @@ function removeMarked({ hint = "", message }: Diagnostic, place: Place): readonl
   if (!REMOVAL.test(hint) && !REMOVAL.test(message)) return [];
   // A mark may be the stroke that negates a sign, as in text from a PDF.
   if (/\p{M}/u.test(marked)) return [];
+  // Without these, a choice becomes a sequence, and a statement ignores the result that it waits for.
+  const isValue = /(=|\breturn)\s*$/.test(before);
+  if (marked === "\\/" || (marked === "await" && !isValue)) return [];
   const blanks = /(^|[\s(])$/.test(before) ? after.length - after.trimStart().length : 0;
   const title = /^[ -~]+$/.test(marked) ? `Remove \`${marked}\`` : "Remove it";
   return [{ title, span: { start, end: end + blanks }, text: "" }];

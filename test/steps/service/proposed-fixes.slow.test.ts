@@ -91,3 +91,20 @@ it.each([
   const text = SPEC.replace(right, wrong);
   expect(fixed(text)).toBe(text);
 });
+
+it.each([
+  "const Limit",
+  "invariant I: ({1: false, 2: true})[1]",
+  "invariant I: ([a |-> 2, b |-> 1]).b == 2",
+  "invariant I: seen.size(1) == 0",
+  "var round: range(1, 3) = 1",
+  "var jobs: seq of Job max 2 = []  action A { jobs.pop() }",
+  "var jobs: seq of Job max 2 = []  var last_job: Job = 1  action A { last_job := jobs.pop() }",
+  "var n: Job = 1  action A { n =+ 1 }",
+  "action A {\n  \\/ seen := {1}\n  \\/ seen := {2}\n}",
+  'action A says "{Size +}" { skip }',
+  "process Solo { go: skip }  invariant I: Solo(2) at go",
+  "procedure ok(): bool { get: return true }  process Solo { go: await ok() }",
+])("does not guess the meaning of %j", (wrong) => {
+  expect(fixed(SPEC + wrong)).toBe(SPEC + wrong);
+});

@@ -21,7 +21,7 @@ export const DECLARATIONS: readonly string[] = [
     "E0128 the variable `$x` needs an initial value # " +
     "write `= e` for one value, `= any` for any value of its type, or `in S`",
   "const «$x» $t… ! # const $x $t = 0  # const N # " +
-    "E0128 the constant `$x` needs a default # write `const $x = 3`; a model may replace it",
+    "E0128 the constant `$x` needs a default # write it like `const $x = 3`; a model may replace it",
   "$w=var/const $x… «,» $y… $z=:/= # $w $x $z # var x, y: T = 1 # " +
     "E0129 each `$w` declares one name # write one declaration for each",
   "$w=var/const $x… «,» $y… # $w $x # var x: T = 1, y: T = 1 # " +

@@ -102,9 +102,9 @@ export const PHRASES: readonly string[] = [
   "$w=var/channel $x… $c=:/of/-> «[ $f : $t… ]» # $w $x $c {$f: $t} # var m: [at: S] = {at: 1} # " +
     "E0147 a record type has braces # write `{$f: $t}`",
   "[ x/1 | ~-> ⋮ ] # x # n := [a |-> 1, b |-> 2] # " +
-    "E0124 there is no `|->` # for a record, write `{a: 1, b: 2}`; for a function, `[a: 1, b: 2]`",
+    "E0124 there is no `|->` # write a record like `{a: 1, b: 2}`, and a function like `[a: 1, b: 2]`",
   '{ 1/""/true/false : ⋮ } # x # n := {1: true, 2: false} # ' +
-    "E0124 a map has square brackets # write `[1: true, 2: false]`",
+    "E0124 a map has square brackets # write it like `[1: true, 2: false]`",
   "for $b… «if» $p… $z=}/]/) # for $b when $p$z # s := {x for x in S if x < 2} # " +
     "E0124 there is no `if` after the set # write the condition with `when`: `{e for x in S when p}`",
   "$w=pick/for/forall/exists $b… «if» $p… $z={/: # $w $b when $p $z # pick x in S if x < 2 { n := x } # " +
