@@ -352,6 +352,8 @@ export interface TraceVariable {
   readonly process: string | undefined;
   /** Undefined in saved runs that lack it. */
   readonly type?: Type | undefined;
+  /** The declared name of the type of its keys, or of the set of its process. */
+  readonly keyName?: string | undefined;
   /** For `pc` of a PlusCal algorithm, whose role is `variable`: the processes whose labels it holds. */
   readonly processes?: readonly AlgorithmProcess[] | undefined;
   /** True for `stack` of a PlusCal algorithm. */

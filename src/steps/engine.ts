@@ -29,6 +29,7 @@ import { toDatum } from "../typed/values/datum.js";
 import { symmetricIn } from "../typed/values/permute.js";
 import { executedSpans } from "./executed-spans.js";
 import { findUntakenArms } from "./findings/untaken-arms.js";
+import { keyNameOf } from "./key-names.js";
 import type { Model } from "./model.js";
 import { routineAt, withTree } from "./model.js";
 import { QueryCompiler } from "./queries.js";
@@ -127,7 +128,8 @@ function symmetryOf(program: Program, claims: readonly number[]): Symmetry<State
 
 function traceVariable({ name, role, type, scope, span }: Variable, model: Model): TraceVariable {
   const process = "process" in role ? present(model.processes[role.process]) : undefined;
-  const variable = { name, role: role.kind, process: process?.name, type };
+  const keyName = keyNameOf(process?.name ?? name, model);
+  const variable = { name, role: role.kind, process: process?.name, type, ...(keyName && { keyName }) };
   if (scope === undefined) return variable;
   // During the call in `var c: T = f()`, neither `c` nor a later local has its first value.
   const earlier = localsUpTo(span, model);

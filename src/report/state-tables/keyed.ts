@@ -19,10 +19,21 @@ export function groupByKeys(parts: readonly Part[]): readonly (readonly Part[])[
   const textsOf = (part: Part): readonly string[] => [...(part.keys?.keys() ?? [])];
   const largest = parts.toSorted((one, other) => (other.keys?.size ?? 0) - (one.keys?.size ?? 0));
   const hostOf = (part: Part): Part => {
-    if (![...(part.keys?.values() ?? [])].every(({ key }) => hasForm(key, "variant"))) return part;
+    if (!hasNamesAsKeys(part)) return part;
     return largest.find(({ keys }) => textsOf(part).every((text) => keys?.has(text))) ?? part;
   };
-  return [...groupBy(parts, (part) => textsOf(hostOf(part)).join("\n")).values()];
+  return [...groupBy(parts, (part) => textsOf(hostOf(part)).join("\n")).values()].flatMap(splitByKeyName);
+}
+
+function hasNamesAsKeys({ keys }: Part): boolean {
+  return [...(keys?.values() ?? [])].every(({ key }) => hasForm(key, "variant"));
+}
+
+/** Replica 1 is not client 1. Beside both, an unnamed range could be either, so it gets a table of its own. */
+function splitByKeyName(parts: readonly Part[]): readonly (readonly Part[])[] {
+  const groups = groupBy(parts, ({ variable }) => variable?.keyName ?? "");
+  const names = [...groups.keys()].filter((name) => name !== "");
+  return names.length < 2 || parts.every(hasNamesAsKeys) ? [parts] : [...groups.values()];
 }
 
 /** Returns the keys of all parts, in the order of the part that has most. */
