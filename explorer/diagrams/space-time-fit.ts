@@ -39,12 +39,13 @@ export function useRoom(frame: RefObject<HTMLElement | null>, hasHeight: boolean
 }
 
 /**
- * Magnifies a short trace, and tightens one that is too high. Text never shrinks. If the sentences have no room
+ * Magnifies a short trace if that costs no line, and tightens one that is too large. If the sentences have no room
  * beside the lanes, it leaves them out.
  */
 export function fitInto(story: Story, { width, height }: Room): Fit {
   const fitAt = (zoom: number, isBare = false, isTight = false): Fit => {
-    const room = { width: width / zoom, height: height && (height - (isBare ? CAPTION : 0)) / zoom, isBare, isTight };
+    const size = { width: width / zoom, height: height && (height - (isBare ? CAPTION : 0)) / zoom };
+    const room = { ...size, isBare, hasNumbersFirst: isBare, isTight };
     return { room, zoom, layout: layOut(story, room) };
   };
   const across = ({ layout }: Fit): number => width / layout.width;
@@ -53,10 +54,22 @@ export function fitInto(story: Story, { width, height }: Room): Fit {
   const isShort =
     (Math.max(story.sentences.length, 1.5 * story.causality.arrows.length) + 2) * ROOMY_ROW * MAX_ZOOM <= (height ?? 0);
   const large = isShort && width >= MIN_MAGNIFIED * MAX_ZOOM ? fitAt(MAX_ZOOM) : undefined;
-  if (large && whole(large) >= MAX_ZOOM) return large;
   const plain = fitAt(1);
-  if (across(plain) < 1) return fitAt(1, true);
+  if (large && whole(large) >= MAX_ZOOM && countLines(large) <= countLines(plain)) return large;
+  if (across(plain) < 1) {
+    const bare = fitAt(1, true);
+    return across(bare) >= 1 ? bare : fitAt(1, true, true);
+  }
   if (whole(plain) >= 1 || width < MIN_MAGNIFIED || plain.layout.rows.length > MAX_FITTED_ROWS) return plain;
   const tight = fitAt(1, false, true);
   return across(tight) >= 1 && whole(tight) > whole(plain) ? tight : plain;
+}
+
+function countLines({ layout: { rows, events, arrows } }: Fit): number {
+  const texts = [
+    ...rows.flatMap((row) => [row.sentence, row.note, row.reason, ...(row.isInline ? [] : [row.changes, row.effects])]),
+    ...events.map(({ text }) => text),
+    ...arrows.map(({ label }) => label.text),
+  ];
+  return texts.reduce((count, { lines }) => count + lines.length, 0);
 }

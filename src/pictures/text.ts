@@ -54,7 +54,7 @@ function widthOfOther(character: string): number {
   return /\p{L}/u.test(character) ? OTHER_LETTER : OTHER_SIGN;
 }
 
-/** Breaks each paragraph into lines of at most this width. Only a single word can be wider. */
+/** Breaks each paragraph into lines of at most this width. Only a single word, with its `=`, can be wider. */
 export function wrap(paragraphs: readonly string[], font: Font, width: number): Text {
   const lines = paragraphs.flatMap((paragraph) => wrapParagraph(sanitize(paragraph), font, width));
   const widest = lines.reduce((most, line) => Math.max(most, measure(line, font)), 0);
@@ -67,9 +67,16 @@ export function wrapEvenly(paragraphs: readonly string[], font: Font, width: num
   while (text.lines.length > paragraphs.length) {
     const narrower = wrap(paragraphs, font, text.width - font.size);
     if (narrower.height > text.height || narrower.width >= text.width) break;
+    if (splitsPhrase(paragraphs, text, narrower)) break;
     text = narrower;
   }
   return text;
+}
+
+/** True if the narrower text breaks a phrase that the wider one keeps whole. */
+function splitsPhrase(paragraphs: readonly string[], wider: Text, narrower: Text): boolean {
+  const words = paragraphs.flatMap((paragraph) => wordsOf(sanitize(paragraph), wider.font, wider.width));
+  return words.some((word) => measure(word, wider.font) > narrower.width);
 }
 
 /** Returns the words that fit one line, with `…` for the others. */
@@ -93,12 +100,17 @@ function wrapParagraph(text: string, font: Font, width: number): readonly string
   return lines;
 }
 
+/** Short brackets, with at most one level of others inside: `[Bob, 1]`, `{(1, 2)}`. */
+const BRACKETS = /[[({](?:[^[\](){}]|[[({][^[\](){}]{0,20}[\])}]){0,20}[\])}]/g;
+/** Stands for a space within brackets. A sanitized text has no such character. */
+const GLUE = "\0";
+
 /** A short quotation, `not granted`, `log := [1, 2]`, `flag[0] = false`, `time: 3`, `term 1,`, or a single word. */
 const PHRASE = new RegExp(
   [
     /“[^”]{1,40}”[^ ]*/,
     /not [^ ]+/,
-    /[^ ]+ :?= (?:[[{][^\]}]{0,40}[\]}][^ ]*|[^ ]+)/,
+    /[^ ]+ [:=]?= (?:[[{][^\]}]{0,40}[\]}][^ ]*|[^ ]+)/,
     /[^ ]+: [^ “]{1,8}(?![^ ])/,
     /\w+ (?:[a-z]?\d+|\[\])(?:,(?= )|$)/,
     /[^ ]+/,
@@ -108,11 +120,18 @@ const PHRASE = new RegExp(
   "g",
 );
 
-/** A phrase counts as one word if it fits a line. */
+/** A phrase counts as one word if it fits a line, and so do brackets. A sign of equality stays with its left side. */
 function wordsOf(text: string, font: Font, width: number): readonly string[] {
   const longest = Math.max(width, LONGEST_WORD * font.size);
-  return (text.match(PHRASE) ?? [])
-    .flatMap((phrase) => (measure(phrase, font) <= width ? [phrase] : phrase.split(/ +/)))
+  const glued = text.replace(BRACKETS, (brackets) => brackets.replaceAll(" ", GLUE));
+  const unglue = (words: string): string => words.replaceAll(GLUE, " ");
+  const split = (words: string): readonly string[] =>
+    measure(unglue(words), font) <= width ? [words] : words.split(/ +(?![:=]?=(?: |$))/);
+  return (glued.match(PHRASE) ?? [])
+    .flatMap(split)
+    .map(unglue)
+    .flatMap(split)
+    .flatMap((words) => (measure(words, font) <= longest ? [words] : words.split(" ")))
     .flatMap((word) => (measure(word, font) <= longest ? [word] : breakWord(word, font, longest)));
 }
 

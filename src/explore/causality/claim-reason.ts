@@ -46,7 +46,7 @@ export function formatErrorReason(trace: Trace, model: Outline, failing: TraceSt
   const values = formatReason({ text: "", value: false, bindings: [], parts: fault.parts }, trace, model);
   const isBareAssertion = fault.kind === "assert" && !fault.message.includes("` is false: ");
   if (isBareAssertion && values.endsWith(" is false")) return values;
-  const text = sanitize(isBareAssertion ? excerptOf(fault.span, model) : fault.message);
+  const text = sanitize(isBareAssertion ? excerptOf(fault.span, model) : fault.message.replace(/`([^`]*)`/g, "$1"));
   return values === "" ? text : `${text}, with ${values}`;
 }
 

@@ -45,13 +45,15 @@ export function fitPlan(
   const closed = folds.filter(({ first, last }) => opened < first || opened > last);
   if (closed.length < folds.length) plan = planOf(story, room, closed, plan.division);
   let best = spendHeight(plan, room);
-  // A narrower label may find a place beside the arrow that it covers.
-  for (const labels of LABEL_WIDTHS.filter((width) => width < plan.division.labels).slice(0, 2)) {
+  // A narrower label may find a place beside the arrow that it covers. Wider lanes come before yet more lines.
+  const narrower = LABEL_WIDTHS.filter((width) => width < plan.division.labels).slice(0, 2);
+  const divisions = narrower.flatMap((labels) => {
+    const sameLanes = plan.division.gap + plan.division.labels - labels;
+    return [sameLanes, ...GAPS.slice(0, 1).filter((gap) => gap > sameLanes)].map((gap) => ({ labels, gap }));
+  });
+  for (const division of divisions) {
     if (plan.parts.links.length > FEW_ARROWS / 2 || best.placement.clutter() < COVER) break;
-    const other = spendHeight(
-      planOf(story, room, closed, { labels, gap: plan.division.gap + plan.division.labels - labels }),
-      room,
-    );
+    const other = spendHeight(planOf(story, room, closed, division), room);
     const isWithin = heightOf(other.plan, other.placement) <= (room.height ?? 0) && other.plan.width <= room.width;
     if (isWithin && other.placement.clutter() + COVER / 2 < best.placement.clutter()) best = other;
   }

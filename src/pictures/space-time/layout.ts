@@ -64,6 +64,8 @@ export interface Room {
   readonly rows?: readonly (Extent | undefined)[] | undefined;
   /** True if the rows have numbers but no texts. */
   readonly isBare?: boolean | undefined;
+  /** True if the numbers of bare rows are left of the lanes, where a diagram that is too wide still shows them. */
+  readonly hasNumbersFirst?: boolean | undefined;
   /** True if all rows have the smallest font, long sentences are cut, and the arrows of a broadcast share one label. */
   readonly isTight?: boolean | undefined;
 }
@@ -106,7 +108,7 @@ export interface Layout {
   readonly height: number;
   readonly headerHeight: number;
   readonly columns: readonly PlacedColumn[];
-  /** The x at which the lanes end and the numbers begin, and that of the sentences. */
+  /** The x at which the lanes end, and that at which the numbers end and the sentences begin. */
   readonly numbersX: number;
   readonly sentencesX: number;
   /** The first is that of the state before the first event. */

@@ -3,7 +3,7 @@ import { type Fold, groupRows } from "./folds.js";
 import type { Room, Story } from "./layout.js";
 import { type Extent, gapsOf, measureParts, type Parts } from "./parts.js";
 import { type Placement, place } from "./placement.js";
-import { EFFECTS, measureRows, numberOf, type RowText, SENTENCE } from "./row-texts.js";
+import { EFFECTS, measureRows, NUMBER_GAP, numberOf, type RowText, SENTENCE } from "./row-texts.js";
 
 /* One candidate for the layout of a space-time diagram: how it divides its width, and how high its rows are. */
 
@@ -41,7 +41,7 @@ export function planOf(story: Story, room: Room, folds: readonly Fold[], divisio
   const parts = measureParts(story, rows, division.labels, room.isTight);
   const least = gapsOf(parts);
   const numbers = rows.map((row) => numberOf(story, row));
-  const numbersWidth = wrap(numbers, EFFECTS, MAX_SENTENCE).width + 14;
+  const numbersWidth = wrap(numbers, EFFECTS, MAX_SENTENCE).width + NUMBER_GAP + 4;
   const left = story.loop === undefined ? 0 : LOOP_WIDTH;
   const free = Math.floor(room.width - (left + sum(least) + numbersWidth + 6));
   const wanted = parts.links.length > 0 ? division.gap * (least.length - 2) : 0;
@@ -50,10 +50,12 @@ export function planOf(story: Story, room: Room, folds: readonly Fold[], divisio
   const texts = measureRows(story, rows, room.isBare ? 0 : wrapAt, room);
   const textWidth = texts.reduce((most, { width }) => Math.max(most, width), 0);
   const gaps = widen(least, free - textWidth, parts);
-  const numbersX = left + sum(gaps);
-  const lanes = parts.headers.map((_, column) => Math.round(left + sum(gaps.slice(0, column + 1))));
-  const sentencesX = numbersX + numbersWidth;
-  return { division, parts, lanes, numbersX, sentencesX, texts, width: Math.ceil(sentencesX + textWidth + 6) };
+  const start = room.hasNumbersFirst ? left + numbersWidth - NUMBER_GAP : left;
+  const numbersX = start + sum(gaps);
+  const lanes = parts.headers.map((_, column) => Math.round(start + sum(gaps.slice(0, column + 1))));
+  const sentencesX = (room.hasNumbersFirst ? left : numbersX) + numbersWidth;
+  const width = Math.ceil(Math.max(numbersX, sentencesX + textWidth + 6));
+  return { division, parts, lanes, numbersX, sentencesX, texts, width };
 }
 
 export function heightOf({ parts }: Plan, { rows }: Placement): number {

@@ -13,6 +13,8 @@ const MAX_FOLDED_EFFECTS = 4;
 const CALL = /^calls \S+\(/;
 /** Between a sentence and effects on the same line. */
 export const INLINE_GAP = 8;
+/** Between a number and its sentence. */
+export const NUMBER_GAP = 10;
 
 export interface RowText extends Fold {
   /** Of the state after its event: `7`, or `4–6` for a fold. */
@@ -62,8 +64,8 @@ export function measureRows(story: Story, rows: readonly Fold[], width: number, 
 }
 
 /**
- * Keeps a step on one line by omitting lesser effects, and then its labels. It never omits a change of the claim, or
- * else the most important change.
+ * Keeps a step on one line by omitting lesser effects, the next label, and then the process, which its lane shows.
+ * It never omits the executed label, nor a change of the claim, or else the most important change.
  */
 function measureStep(story: Story | undefined, row: Fold, width: number, room: Room) {
   const { first, last } = row;
@@ -123,11 +125,10 @@ function withoutOldValue(effect: string): string {
   return effect.replace(/ \(was .*\)$/, "");
 }
 
-/** Returns `P(1): ask → wait`, `P(1): → wait` and `P(1):`. The name of an action has no shorter form. */
+/** Returns `P(1): ask → wait`, `P(1): ask` and `ask`. The name of an action has no shorter form. */
 function shorterForms(sentence: string): readonly string[] {
-  const [, actor, from, to] = /^(.+?:) (\S+) → (\S+)/.exec(sentence) ?? [];
-  if (actor === undefined) return [];
-  return [sentence, from === to ? `${actor} ${to}` : `${actor} → ${to}`, actor];
+  const [, actor, executed] = /^(.+?:) (\S+) → \S/.exec(sentence) ?? [];
+  return executed === undefined ? [] : [sentence, `${actor} ${executed}`, executed];
 }
 
 /** The lowest rank matters most: changes of shared variables, calls, returns, changes of locals, and then the rest. */

@@ -2,7 +2,7 @@ import { type Box, between, distance, type Line, type Point, pointAt } from "../
 import type { Text } from "../text.js";
 import type { Layout, PlacedArrow, PlacedLabel, PlacedNode, PlacedRow, Story } from "./layout.js";
 import { type ArrowStyle, kindsOf, styleOf } from "./parts.js";
-import { changesOf, EFFECTS, INLINE_GAP } from "./row-texts.js";
+import { changesOf, EFFECTS, INLINE_GAP, NUMBER_GAP } from "./row-texts.js";
 
 /*
  * The SVG elements of a layout, as plain data. The explorer renders them, and `formatSpaceTimeSvg` prints them. They
@@ -132,7 +132,7 @@ export function drawRowText(row: PlacedRow, { sentencesX: x, isFailure }: Layout
   const spans = [...spanOf(changes, palette.bad), ...spanOf(effects, ink)];
   const head: Shape = { tag: "tspan", attributes: {}, content: `${sentence.lines[0]} ` };
   return [
-    group("number", drawText(digits, x - 10, top, palette.muted, "end")),
+    group("number", drawText(digits, x - NUMBER_GAP, top, palette.muted, "end")),
     ...(isInline && spans.length > 0
       ? lines.map((line) => ({ ...line, content: [head, ...spans] }))
       : [

@@ -3,6 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { compile } from "../../../src/index.js";
+import { layOut } from "../../../src/pictures/space-time/layout.js";
 import { measureRows } from "../../../src/pictures/space-time/row-texts.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
 import { plain } from "../../../src/report/style.js";
@@ -69,5 +70,25 @@ Zero == x = 0
       const [row] = measureRows(story, [{ first: 1, last: 1 }], width, { width, isTight: true });
       expect(row?.effects.lines.join(" ")).toContain("applied[1] := {1}");
     }
+  });
+
+  it("keeps the executed label at every width", async () => {
+    const { story } = await draw(serverWith("work()"));
+    for (let width = 120; width < 500; width += 20) {
+      const [row] = measureRows(story, [{ first: 2, last: 2 }], width, { width });
+      expect(row?.sentence.lines.join(" ")).toContain("work.one");
+    }
+  });
+
+  it("can have its number in view, however wide the lanes are", async () => {
+    const { story } = await draw(serverWith("work()"));
+    const { sentencesX, columns } = layOut(story, { width: 60, isBare: true, hasNumbersFirst: true });
+    expect(sentencesX).toBeLessThan(Math.min(60, present(columns[0]).x));
+  });
+
+  it("quotes the code of an error without backticks", async () => {
+    const model = present(serverWith("node.term += 2").model);
+    const figure = present(figureOf(await check(model, { engine: "reference" })));
+    expect(storyOf(figure.trace, model, figure).reason).toMatch(/^node.term \+ 2 is 2, /);
   });
 });
