@@ -88,6 +88,8 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
   const pointedRow = rows.findIndex(({ last }) => first + last >= (pointed.value ?? Infinity));
   /** The event whose details the user has opened. */
   const inspected = useSignal<number | undefined>(undefined);
+  /** The position at which the user has closed the details. */
+  const dismissed = useSignal<number | undefined>(undefined);
   const selected = rows[pointedRow]?.last ?? -1;
   const relations = useMemo(() => relationsOf(causality, selected), [causality, selected]);
   const [id, list] = [useId(), useRef<HTMLDivElement>(null)];
@@ -110,6 +112,7 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
   const active = Math.min(lastDrawn, Math.max(0, pointedRow < 0 ? currentRow : pointedRow));
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== "Enter" && event.key !== " ") inspected.value = undefined;
+    dismissed.value = event.key === "Escape" ? position : undefined;
     const offset = { ArrowDown: 1, ArrowUp: -1, Enter: 0, " ": 0 }[event.key];
     if (offset === undefined) {
       pointed.value = undefined;
@@ -122,7 +125,8 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
     choose(row, target);
   };
   const isCurrentCut = !isAtEnd && !hidesFuture && rows[currentRow]?.whole !== undefined;
-  const detailed = rows.find(({ last }) => last === (inspected.value ?? (isCurrentCut ? current : undefined)));
+  const isOffered = isCurrentCut && dismissed.value !== position;
+  const detailed = rows.find(({ last }) => last === (inspected.value ?? (isOffered ? current : undefined)));
   return (
     <>
       <div
