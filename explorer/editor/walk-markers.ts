@@ -1,4 +1,12 @@
-import { type ChangeDesc, RangeSet, StateEffect, StateField, type Text } from "@codemirror/state";
+import {
+  type ChangeDesc,
+  type Range,
+  RangeSet,
+  type RangeValue,
+  StateEffect,
+  StateField,
+  type Text,
+} from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, GutterMarker, gutter } from "@codemirror/view";
 import { Source, type Span } from "../../src/base/source.js";
 import type { Shown } from "../page/session/session.js";
@@ -53,14 +61,14 @@ const setMarks = StateEffect.define<Partial<Marks>>();
 
 const marks = StateField.define<Marks>({
   create: () => ({ ...noMarks, width: 0 }),
-  update(old, { effects, docChanged, changes }) {
+  update(old, { effects, docChanged, changes, startState, newDoc }) {
     for (const effect of effects) if (effect.is(setMarks)) return { ...old, ...effect.value };
     if (!docChanged) return old;
     const checked = old.checked && { ...old.checked, edits: old.checked.edits.composeDesc(changes.desc) };
     return {
       ...old,
-      processes: old.processes.map(changes),
-      taken: old.taken.map(changes),
+      processes: moveMarks(old.processes, startState.doc, changes, newDoc),
+      taken: moveMarks(old.taken, startState.doc, changes, newDoc),
       ...(checked && { checked }),
     };
   },
@@ -72,6 +80,20 @@ export const walkMarkers = [
   EditorView.editorAttributes.from(marks, ({ width }) => ({ style: `--marker-width: ${width}` })),
   gutter({ class: "processes", markers: ({ state }) => state.field(marks).processes }),
 ];
+
+/** Unlike in `RangeSet.map`, the mark of a line follows its text, and disappears with it. */
+function moveMarks<T extends RangeValue>(set: RangeSet<T>, before: Text, edits: ChangeDesc, after: Text): RangeSet<T> {
+  if (edits.empty) return set;
+  const moved: Range<T>[] = [];
+  set.between(0, before.length, (from, to, mark) => {
+    const isOfLine = from === to;
+    const line = before.lineAt(from);
+    const start = edits.mapPos(isOfLine ? line.to - line.text.trimStart().length : from, 1);
+    const end = edits.mapPos(isOfLine ? line.to : to, -1);
+    if (start < end) moved.push(isOfLine ? mark.range(after.lineAt(start).from) : mark.range(start, end));
+  });
+  return RangeSet.of(moved, true);
+}
 
 /** Returns a text with the edits that lead from it to the editor's, if they are known. */
 function editsSince({ state }: EditorView, text: string): Marks["checked"] {
@@ -99,12 +121,10 @@ export function markState(editor: EditorView, shown: Shown | undefined, file: st
   for (const { process, start } of markers)
     byLine.set(lineStart(start), [...(byLine.get(lineStart(start)) ?? []), process]);
   const ranges = [...byLine].map(([from, names]) => new ProcessMarker(names, actors).range(from));
+  const spans = executed.map(({ start, end }) => ({ start: offsetIn(start), end: offsetIn(end) }));
   const effect = setMarks.of({
-    processes: RangeSet.of(ranges, true).map(edits),
-    taken: highlight(
-      doc,
-      executed.map(({ start, end }) => ({ start: offsetIn(start), end: offsetIn(end) })),
-    ).map(edits),
+    processes: moveMarks(RangeSet.of(ranges, true), doc, edits, editor.state.doc),
+    taken: moveMarks(highlight(doc, spans), doc, edits, editor.state.doc),
     checked,
     width: Math.min(MAX_WIDTH, widthOf(processes)),
   });

@@ -67,6 +67,12 @@ describe.skipIf(chromium === undefined)("the layout", () => {
     await page.locator(".stale").waitFor();
     await page.locator(".space-time .row").nth(1).click();
     await poll(() => markedLines(page)).toContain("status[o] := running");
+    const firstMarked = page.locator(".cm-line.taken").first();
+    const firstText = await firstMarked.textContent();
+    await firstMarked.click({ position: { x: 2, y: 5 } });
+    await page.keyboard.insertText("// Never ran.\n");
+    await expectText(page, ".cm-content").toContain("Never ran.");
+    expect(await firstMarked.textContent()).toBe(firstText);
 
     await writeAndCheck(page, saga.replace("Tombstones = false", "Tombstones = true"));
     await expectVerdict(page).toMatch(/^Holds/);
