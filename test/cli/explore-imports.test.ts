@@ -65,7 +65,7 @@ describe.skipIf(chromium === undefined)("the explorer with imported files", () =
     save("def twice(n) = 3 * n");
     await expectState(page).toBe("State 2 of 2");
     save("def twice(n) = 2 * m");
-    await expectText(page, ".errors").toContain("lib/base/counting.steps, line 3: ");
+    await expectText(page, ".errors").toContain("lib/base/counting.steps, line 3 E0203");
     expect(await page.getByRole("button", { name: "Line 3" }).count()).toBe(0);
     save("def twice(n) = 2 div (1 - n)");
     await expectVerdict(page).toMatch(/^Fails/);

@@ -171,7 +171,7 @@ describe("following a hint works", () => {
     ["var f: int -> bool? = [true]", "E0301", "write `[key: value, …]`", "var f: int -> bool? = [1: true]"],
     ["var f: (bool, bool) -> int = 1", "E0301", "write `[_: 1]`", "var f: (bool, bool) -> int = [_: 1]"],
     ["var f: int -> bool? = [_: true]", "E0308", "leave `_` out", "var f: int -> bool? = []"],
-    ["var f: int -> bool? = {1: true}", "E0124", "write `[1: true", "var f: int -> bool? = [1: true]"],
+    ["var f: int -> bool? = {1: true}", "E0124", "write it like `[1: true", "var f: int -> bool? = [1: true]"],
     [
       "var f: int -> bool? = []\nvar g: 1..2 -> bool? = f",
       "E0301",
