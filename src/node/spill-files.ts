@@ -22,33 +22,41 @@ import { errorCode } from "./errors.js";
  * signal or a crash.
  */
 
+/** Any thread can use a file by its handle. The counters are in shared memory. */
+interface Handle {
+  readonly descriptor: number;
+  /** Bytes written to all files. */
+  readonly written: BigInt64Array;
+  readonly length: BigInt64Array;
+}
+
+const counter = (): BigInt64Array => new BigInt64Array(new SharedArrayBuffer(8));
+
 export class SpillFiles implements Disk {
-  written = 0;
+  readonly isShared = true;
+  readonly #written = counter();
   readonly #folder: string;
   readonly #open = new Set<OpenFile>();
-
   readonly #isInMemory: boolean;
-  /** Bytes of these files that use memory: all of them if the file system is in memory. */
-  resident = 0;
 
   constructor(folder: string = spillFolder()) {
     this.#folder = folder;
     this.#isInMemory = isInMemory(folder);
   }
 
+  get written(): number {
+    return Number(this.#written[0]);
+  }
+
+  /** Bytes of these files that use memory: all of them if the file system is in memory. */
+  get resident(): number {
+    return this.#isInMemory ? [...this.#open].reduce((sum, { handle }) => sum + Number(handle.length[0]), 0) : 0;
+  }
+
   /** @throws DiskError */
   create(name: string): DiskFile {
-    const file = new OpenFile(
-      orDiskError(() => openUnnamed(this.#folder, name)),
-      (bytes, growth) => {
-        this.written += bytes;
-        if (this.#isInMemory) this.resident += growth;
-      },
-      (length) => {
-        this.#open.delete(file);
-        if (this.#isInMemory) this.resident -= length;
-      },
-    );
+    const descriptor = orDiskError(() => openUnnamed(this.#folder, name));
+    const file = new OpenFile({ descriptor, written: this.#written, length: counter() }, () => this.#open.delete(file));
     this.#open.add(file);
     return file;
   }
@@ -58,23 +66,28 @@ export class SpillFiles implements Disk {
   }
 }
 
-class OpenFile implements DiskFile {
-  #length = 0;
+/** Returns a file of the `SpillFiles` of another thread. */
+export function openSpillFile(handle: object): DiskFile {
+  return new OpenFile(handle as Handle);
+}
 
-  /** @param onWrite is called with the number of bytes written, and the number by which the file has grown */
+class OpenFile implements DiskFile {
+  private readonly file: number;
+
   constructor(
-    private readonly file: number,
-    private readonly onWrite: (bytes: number, growth: number) => void,
-    private readonly onRemove: (length: number) => void,
-  ) {}
+    readonly handle: Handle,
+    private readonly onRemove?: () => void,
+  ) {
+    this.file = handle.descriptor;
+  }
 
   write(at: number, bytes: Uint8Array): void {
+    const { written, length } = this.handle;
     for (let done = 0; done < bytes.length; ) {
       const count = orDiskError(() => writeSync(this.file, bytes, done, bytes.length - done, at + done));
       done += count;
-      const length = Math.max(this.#length, at + done);
-      this.onWrite(count, length - this.#length);
-      this.#length = length;
+      Atomics.add(written, 0, BigInt(count));
+      if (at + done > Atomics.load(length, 0)) Atomics.store(length, 0, BigInt(at + done));
     }
   }
 
@@ -88,7 +101,7 @@ class OpenFile implements DiskFile {
 
   remove(): void {
     orDiskError(() => closeSync(this.file));
-    this.onRemove(this.#length);
+    this.onRemove?.();
   }
 }
 

@@ -2,7 +2,7 @@ import { type EvaluatorFactory, provideEvaluator } from "../engine/abi/hosted.js
 import { GraphWorker, type GraphWorkerSetup } from "./graph/worker.js";
 import { type InductionThreadSetup, inductionThread } from "./induction/worker.js";
 import { type SearchThreadSetup, searchThread } from "./packed/worker/worker.js";
-import { joinTeam, type RunPhase } from "./runtime/team.js";
+import { joinTeam, type Mail, type RunPhase } from "./runtime/team.js";
 import { type WalkThreadSetup, walkThread } from "./walk/walks-ahead.js";
 
 /** The data with which a thread starts. It can be cloned. */
@@ -19,17 +19,18 @@ export function hostedLanguageOf(setup: ThreadSetup): string | undefined {
  *
  * @param setup a clone of the argument of `Threads.start`
  * @param evaluator the result of `loadEvaluator(setup)`, which only a TLA+ module needs
+ * @param mail is needed if the threads have `post`
  */
-export function serve(setup: ThreadSetup, evaluator?: EvaluatorFactory): void {
+export function serve(setup: ThreadSetup, evaluator?: EvaluatorFactory, mail?: Mail): void {
   const language = hostedLanguageOf(setup);
   if (language !== undefined && evaluator !== undefined) provideEvaluator(language, evaluator);
-  joinTeam(setup, createWorker(setup));
+  joinTeam(setup, createWorker(setup, mail));
 }
 
-function createWorker(setup: ThreadSetup): RunPhase {
+function createWorker(setup: ThreadSetup, mail: Mail | undefined): RunPhase {
   switch (setup.kind) {
     case "search":
-      return searchThread(setup);
+      return searchThread(setup, mail);
     case "graph": {
       const worker = new GraphWorker(setup);
       return (phase, index, workers) => worker.run(phase, index, workers);

@@ -62,11 +62,13 @@ export const rows: Readonly<Record<string, Row>> = {
 
   "search/storage": { folders: [] },
   /** Instances of compiled code, and their threads. */
-  "search/runtime": { folders: compiled },
+  "search/runtime": { folders: ["base", ...compiled, "search/storage"] },
   "search/visited": { folders: ["wasm", "search/runtime", "search/storage"] },
   "search/archive": { folders: ["engine/abi", "search/storage"] },
   "search/caches": { folders: [...compiled, "search/visited"] },
-  "search/packed/worker": { folders: [...compiled, "search/runtime", "search/visited", "search/caches"] },
+  "search/packed/worker": {
+    folders: ["base", ...compiled, "search/runtime", "search/storage", "search/visited", "search/caches"],
+  },
   "search/packed": {
     folders: [
       ...outline,
@@ -335,6 +337,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "steps/compile",
       "tla/core",
       "languages",
+      "search/runtime",
       "search/storage",
       "search/packed",
       "check",

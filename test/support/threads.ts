@@ -26,6 +26,10 @@ export class ReadyThreads implements Threads {
     waitFor(setup);
   }
 
+  post(index: number, message: object): void {
+    this.#workers[index - 1]?.postMessage(message);
+  }
+
   end(): void {
     for (const worker of this.#workers.splice(0)) void worker.terminate();
   }

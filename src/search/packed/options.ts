@@ -54,7 +54,7 @@ export function workersOptions(given: PackedOptions, isHosted = false): WorkersO
   const isFree = saved?.heap === undefined || (saved.store !== undefined && options.workers !== saved.workers);
   const { workers, sizes } = isFree ? options : saved;
   const memory = isFree ? options.memory : undefined;
-  const { threads, dismissal, recordedAtoms, memory: storeBytes } = options;
+  const { threads, dismissal, disk, recordedAtoms, memory: storeBytes } = options;
   const threadLimit = processLimit === undefined ? undefined : { count: maxThreads, bytesEach: threadBytes };
-  return { workers, shards, sizes, memory, storeBytes, threads, threadLimit, dismissal, recordedAtoms };
+  return { workers, shards, sizes, memory, storeBytes, threads, threadLimit, dismissal, disk, recordedAtoms };
 }

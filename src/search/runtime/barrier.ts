@@ -50,6 +50,7 @@ export function startPhase(views: MemoryViews, phase: number | undefined, others
   const { words } = views;
   words[index(barrierCell.phase)] = phase ?? END;
   words[index(barrierCell.workers)] = others + 1;
+  words[index(barrierCell.failed)] = 0;
   Atomics.store(words, index(barrierCell.busy), others);
   Atomics.add(words, index(barrierCell.generation), 1);
   Atomics.notify(words, index(barrierCell.generation));

@@ -8,6 +8,8 @@ export interface Disk {
   create(name: string): DiskFile;
   /** Bytes written so far to all files. */
   readonly written: number;
+  /** True if each file has a `handle`. Otherwise one worker does all work on the disk. */
+  readonly isShared?: boolean;
 }
 
 /** A file whose positions may exceed 4 GiB. */
@@ -21,7 +23,26 @@ export interface DiskFile {
    */
   read(at: number, into: Uint8Array): void;
   remove(): void;
+  /** Data that can be cloned, with which another thread can use this file. */
+  readonly handle?: object;
 }
+
+/** A file as an errand has it: its handle, or else the file itself, which cannot leave its thread. */
+export type SharedFile = object;
+
+/** Returns the file of a handle. Only the thread that has created it may remove it. */
+export type OpenFile = (handle: SharedFile) => DiskFile;
+
+const ownFiles = new WeakMap<SharedFile, DiskFile>();
+
+export function sharedFileOf(file: DiskFile): SharedFile {
+  const shared = file.handle ?? file;
+  ownFiles.set(shared, file);
+  return shared;
+}
+
+/** The inverse of `sharedFileOf`, in the same thread. */
+export const openOwnFile: OpenFile = (shared) => ownFiles.get(shared) as DiskFile;
 
 /** The disk is full, or fails. The search then ends as incomplete. */
 export class DiskError extends Error {

@@ -45,6 +45,8 @@ export const cell = {
   hasWrongMemo: 508,
   /** See `HostEvaluator.newLevel`. */
   newLevel: 504,
+  /** The number of parts of an errand. */
+  parts: 500,
 } as const;
 
 /** Addresses in a worker's area, relative to its start. */

@@ -1,0 +1,20 @@
+import type { OpenFile } from "../../storage/disk.js";
+import type { SearchWorker } from "./worker.js";
+
+/*
+ * An errand is a job between two phases that the workers share: see `Workers.share`. It is data that can be cloned,
+ * with `kind` as its name. A thread gets each object only once. So what changes from one run to the next is in shared
+ * memory, as are the results. Any worker may get any part, and threads come and go, so they keep nothing but caches.
+ */
+
+export type Errand = { readonly kind: never };
+
+/** Does one part of an errand. */
+export type RunPart = (part: number) => void;
+
+export const errandKinds: readonly Errand["kind"][] = [];
+
+/** Prepares a worker for an errand. This is repeated after `SearchWorker.restart`. */
+export function prepareErrand(errand: Errand, _worker: SearchWorker, _open: OpenFile): RunPart {
+  return errand.kind;
+}
