@@ -67,7 +67,15 @@ export const rows: Readonly<Record<string, Row>> = {
   "search/archive": { folders: ["engine/abi", "search/storage"] },
   "search/caches": { folders: [...compiled, "search/visited"] },
   "search/packed/worker": {
-    folders: ["base", ...compiled, "search/runtime", "search/storage", "search/visited", "search/caches"],
+    folders: [
+      "base",
+      ...compiled,
+      "search/runtime",
+      "search/storage",
+      "search/visited",
+      "search/archive",
+      "search/caches",
+    ],
   },
   "search/packed": {
     folders: [

@@ -46,6 +46,31 @@ export class FlatQueue {
     }
   }
 
+  /** Adds states that are flat already. `offsets` has the start of each in `bytes`. */
+  appendForms(bytes: Uint8Array, offsets: Int32Array): void {
+    const positions = this.#positions;
+    const start = this.forms.length;
+    for (let done = 0; done < offsets.length; ) {
+      let size = 0;
+      while (done < offsets.length && size < PIECE) positions[size++] = start + (offsets[done++] as number);
+      this.starts.append(new Uint8Array(positions.buffer, 0, 8 * size));
+    }
+    this.forms.append(bytes);
+  }
+
+  /** Returns where a state starts in `forms`, or would start. */
+  positionOf(number: number): number {
+    return this.#positionsOf(number, 0)[0] as number;
+  }
+
+  /** Halves a count until that many states from `first` on have at most these bytes, or are one. */
+  countWithin(first: number, count: number, bytes: number): number {
+    const end = this.positionOf(first) + bytes;
+    let fitting = count;
+    while (fitting > 1 && this.positionOf(first + fitting) > end) fitting >>= 1;
+    return fitting;
+  }
+
   /**
    * Packs `count` states from the number `first` on at an address. This interns their values.
    *
@@ -71,7 +96,7 @@ export class FlatQueue {
   /** @throws DiskError */
   dropBefore(number: number): void {
     if (number <= this.starts.first) return;
-    this.forms.dropBefore(this.#positionsOf(number, 0)[0] as number);
+    this.forms.dropBefore(this.positionOf(number));
     this.starts.dropBefore(number);
   }
 

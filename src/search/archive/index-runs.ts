@@ -1,4 +1,4 @@
-import type { Disk, DiskFile } from "../storage/disk.js";
+import { bufferFor, type Disk, type DiskFile, type OpenFile, type SharedFile, sharedFileOf } from "../storage/disk.js";
 
 /*
  * The part of an index that is on disk: runs of entries that are sorted by their first word, a signed hash. A run is
@@ -17,22 +17,20 @@ const PIECE = 32 * BLOCK;
 /** Receives an entry as an index into words. Returns true if it is the wanted one. */
 export type EntryTest = (words: Int32Array, at: number) => boolean;
 
-export class IndexRuns {
-  readonly #disk: Disk;
-  readonly #runs: Run[] = [];
+/** A run as any thread can read it. */
+export interface SharedRun {
+  readonly file: SharedFile;
+  readonly size: number;
+  readonly firsts: Int32Array;
+}
+
+export class RunReader {
+  readonly #runs: readonly Run[];
   readonly #block = new Int32Array(ENTRY * BLOCK);
   readonly #blockBytes = new Uint8Array(this.#block.buffer);
 
-  constructor(disk: Disk) {
-    this.#disk = disk;
-  }
-
-  /** Adds sorted entries. */
-  add(entries: Int32Array): void {
-    let run = new Run(this.#disk, entries.length / ENTRY);
-    run.append(entries);
-    while ((this.#runs.at(-1)?.size ?? Infinity) < 2 * run.size) run = this.#merge(this.#runs.pop() as Run, run);
-    this.#runs.push(run);
+  constructor(runs: readonly SharedRun[], open: OpenFile) {
+    this.#runs = runs.map(({ file, size, firsts }) => new Run(open(file), size, firsts));
   }
 
   /** Tests the entries with a hash, the newest first. */
@@ -50,9 +48,35 @@ export class IndexRuns {
     }
     return false;
   }
+}
+
+export class IndexRuns {
+  readonly #disk: Disk;
+  readonly #runs: Run[] = [];
+
+  constructor(disk: Disk) {
+    this.#disk = disk;
+  }
+
+  /** Adds sorted entries. */
+  add(entries: Int32Array): void {
+    let run = this.#createRun(entries.length / ENTRY);
+    run.append(entries);
+    while ((this.#runs.at(-1)?.size ?? Infinity) < 2 * run.size) run = this.#merge(this.#runs.pop() as Run, run);
+    this.#runs.push(run);
+  }
+
+  get shared(): readonly SharedRun[] {
+    return this.#runs.map(({ file, size, firsts }) => ({ file: sharedFileOf(file), size, firsts }));
+  }
+
+  #createRun(size: number): Run {
+    const firsts = new Int32Array(bufferFor(this.#disk, 4 * Math.ceil(size / BLOCK)));
+    return new Run(this.#disk.create("index"), size, firsts);
+  }
 
   #merge(older: Run, newer: Run): Run {
-    const merged = new Run(this.#disk, older.size + newer.size);
+    const merged = this.#createRun(older.size + newer.size);
     const [one, other] = [new Cursor(older), new Cursor(newer)];
     const piece = new Int32Array(ENTRY * PIECE);
     for (let left = merged.size; left > 0; left -= PIECE) {
@@ -67,17 +91,13 @@ export class IndexRuns {
 }
 
 class Run {
-  readonly file: DiskFile;
-  readonly firsts: Int32Array;
   #written = 0;
 
   constructor(
-    disk: Disk,
+    readonly file: DiskFile,
     readonly size: number,
-  ) {
-    this.file = disk.create("index");
-    this.firsts = new Int32Array(Math.ceil(size / BLOCK));
-  }
+    readonly firsts: Int32Array,
+  ) {}
 
   /** Only the last entries may end inside a block. */
   append(entries: Int32Array): void {

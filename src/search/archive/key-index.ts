@@ -1,5 +1,5 @@
-import type { Disk } from "../storage/disk.js";
-import { ENTRY, type EntryTest, IndexRuns } from "./index-runs.js";
+import { bufferFor, type Disk, type OpenFile, openOwnFile } from "../storage/disk.js";
+import { ENTRY, type EntryTest, IndexRuns, RunReader, type SharedRun } from "./index-runs.js";
 
 /*
  * Finds the positions in a file at which a key may be, by two hashes. An entry is
@@ -22,24 +22,30 @@ const FILTER_BITS = 3;
 /** Entries after the last slot that a hash selects. */
 const OVERFLOW = 64;
 
-export class KeyIndex {
+/** An index as any thread can read it, until its table moves to disk. */
+export interface SharedIndex {
+  readonly slots: number;
+  readonly table: Int32Array;
+  readonly filter: Int32Array;
+  readonly runs: readonly SharedRun[];
+}
+
+/** Returns true if the key that is looked up is at a position. */
+type PositionTest = (position: number) => boolean;
+
+export class IndexReader {
   readonly #slots: number;
   readonly #table: Int32Array;
   readonly #filter: Int32Array;
-  readonly #runs: IndexRuns;
+  readonly #runs: RunReader;
   readonly #isWanted: EntryTest;
-  #count = 0;
   #tag = 0;
 
-  /**
-   * @param bytes of memory. They are resident from the start.
-   * @param isAt returns true if the key that is being added is at a position
-   */
-  constructor(disk: Disk, bytes: number, isAt: (position: number) => boolean) {
-    this.#slots = Math.ceil((TABLE_SHARE * bytes) / (4 * ENTRY));
-    this.#table = new Int32Array(ENTRY * (this.#slots + OVERFLOW)).fill(0);
-    this.#filter = new Int32Array(LINE_WORDS * Math.ceil(((1 - TABLE_SHARE) * bytes) / (4 * LINE_WORDS))).fill(0);
-    this.#runs = new IndexRuns(disk);
+  constructor({ slots, table, filter, runs }: SharedIndex, open: OpenFile, isAt: PositionTest) {
+    this.#slots = slots;
+    this.#table = table;
+    this.#filter = filter;
+    this.#runs = new RunReader(runs, open);
     this.#isWanted = (words, at) => {
       const middle = words[at + 1] as number;
       if ((middle & ~HIGH_BITS) !== this.#tag) return false;
@@ -51,15 +57,59 @@ export class KeyIndex {
   has(first: number, second: number): boolean {
     const table = this.#table;
     this.#tag = tagOf(second);
-    for (let at = this.#placeOf(first); table[at] === first && table[at + 1] !== 0; at += ENTRY)
+    for (let at = placeOf(table, this.#slots, first); table[at] === first && table[at + 1] !== 0; at += ENTRY)
       if (this.#isWanted(table, at)) return true;
     return this.#isInFilter(first, this.#tag) && this.#runs.some(first, this.#isWanted);
+  }
+
+  #isInFilter(hash: number, tag: number): boolean {
+    const filter = this.#filter;
+    const line = LINE_WORDS * scale(hash, filter.length / LINE_WORDS);
+    for (let left = FILTER_BITS, bits = bitsOf(hash, tag); left > 0; left--, bits >>= 9)
+      if (((filter[line + ((bits >> 5) & (LINE_WORDS - 1))] as number) & (1 << bits)) === 0) return false;
+    return true;
+  }
+}
+
+export class KeyIndex {
+  readonly #slots: number;
+  readonly #table: Int32Array;
+  readonly #filter: Int32Array;
+  readonly #runs: IndexRuns;
+  readonly #isAt: PositionTest;
+  #shared: SharedIndex;
+  #reader: IndexReader | undefined;
+  #count = 0;
+
+  /**
+   * @param bytes of memory. They are resident from the start.
+   * @param isAt is needed for `has`
+   */
+  constructor(disk: Disk, bytes: number, isAt: PositionTest = () => false) {
+    const lines = Math.ceil(((1 - TABLE_SHARE) * bytes) / (4 * LINE_WORDS));
+    this.#slots = Math.ceil((TABLE_SHARE * bytes) / (4 * ENTRY));
+    this.#table = new Int32Array(bufferFor(disk, 4 * ENTRY * (this.#slots + OVERFLOW))).fill(0);
+    this.#filter = new Int32Array(bufferFor(disk, 4 * LINE_WORDS * lines)).fill(0);
+    this.#runs = new IndexRuns(disk);
+    this.#isAt = isAt;
+    this.#shared = { slots: this.#slots, table: this.#table, filter: this.#filter, runs: [] };
+  }
+
+  /** `add` may replace it. */
+  get shared(): SharedIndex {
+    return this.#shared;
+  }
+
+  /** @throws DiskError */
+  has(first: number, second: number): boolean {
+    this.#reader ??= new IndexReader(this.#shared, openOwnFile, this.#isAt);
+    return this.#reader.has(first, second);
   }
 
   /** @throws DiskError */
   add(first: number, second: number, position: number): void {
     const table = this.#table;
-    const at = this.#placeOf(first);
+    const at = placeOf(table, this.#slots, first);
     let free = at;
     while (table[free + 1] !== 0) free += ENTRY;
     for (let word = free - 1; word >= at; word--) table[word + ENTRY] = table[word] as number;
@@ -68,14 +118,6 @@ export class KeyIndex {
     table[at + 2] = position;
     // The last entry stays empty, and so ends each loop.
     if (++this.#count >= MAX_LOAD * this.#slots || free + 2 * ENTRY === table.length) this.#moveToDisk();
-  }
-
-  /** Returns the index of the first entry with this hash, or of the place for it. */
-  #placeOf(hash: number): number {
-    const table = this.#table;
-    let at = ENTRY * scale(hash, this.#slots);
-    while (table[at + 1] !== 0 && (table[at] as number) < hash) at += ENTRY;
-    return at;
   }
 
   #moveToDisk(): void {
@@ -89,6 +131,8 @@ export class KeyIndex {
     this.#runs.add(table.subarray(0, end));
     table.fill(0);
     this.#count = 0;
+    this.#shared = { ...this.#shared, runs: this.#runs.shared };
+    this.#reader = undefined;
   }
 
   #addToFilter(hash: number, tag: number): void {
@@ -99,14 +143,13 @@ export class KeyIndex {
       filter[at] = (filter[at] as number) | (1 << bits);
     }
   }
+}
 
-  #isInFilter(hash: number, tag: number): boolean {
-    const filter = this.#filter;
-    const line = LINE_WORDS * scale(hash, filter.length / LINE_WORDS);
-    for (let left = FILTER_BITS, bits = bitsOf(hash, tag); left > 0; left--, bits >>= 9)
-      if (((filter[line + ((bits >> 5) & (LINE_WORDS - 1))] as number) & (1 << bits)) === 0) return false;
-    return true;
-  }
+/** Returns the index of the first entry with this hash, or of the place for it. */
+function placeOf(table: Int32Array, slots: number, hash: number): number {
+  let at = ENTRY * scale(hash, slots);
+  while (table[at + 1] !== 0 && (table[at] as number) < hash) at += ENTRY;
+  return at;
 }
 
 function tagOf(hash: number): number {

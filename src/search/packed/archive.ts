@@ -4,6 +4,7 @@ import { FlatQueue } from "../archive/flat-queue.js";
 import { KeySet } from "../archive/key-set.js";
 import type { MemoryBudget } from "../storage/memory-budget.js";
 import type { Rows } from "../storage/row-file.js";
+import { ArchiveTeam } from "./archive-team.js";
 import type { DelayedDuplicates } from "./delayed-duplicates.js";
 import type { FoundStates } from "./found-states.js";
 import type { ValueHeap } from "./value-heap.js";
@@ -14,58 +15,54 @@ import type { Workers } from "./workers.js";
  * states and the queue are in a flat form, so the search can drop its values between any two batches. The shards are
  * only a cache of recent states then: a state that is new to its shard is looked up here.
  *
- * All methods run in the first worker, and can throw `DiskError`.
+ * The first worker calls all methods, outside any phase. They can throw `DiskError`.
  */
 export class Archive {
   readonly keys: KeySet;
   readonly queue: FlatQueue;
   readonly #workers: Workers;
   readonly #values: ValueHeap;
+  readonly #team: ArchiveTeam;
+  readonly #batchBytes: number;
 
-  /** @param bytes of memory for the index of keys */
-  constructor(workers: Workers, values: ValueHeap, budget: MemoryBudget, bytes: number) {
+  /**
+   * @param bytes of memory for the index of keys
+   * @param batchBytes the most bytes of the flat states of a batch
+   */
+  constructor(workers: Workers, values: ValueHeap, budget: MemoryBudget, bytes: number, batchBytes: number) {
+    const { plan } = workers;
     this.#workers = workers;
     this.#values = values;
+    this.#batchBytes = batchBytes;
     values.indexBytes = bytes;
-    this.keys = new KeySet(present(budget.disk), bytes);
-    this.queue = new FlatQueue(workers.plan.state, values, budget.chunks);
+    this.keys = new KeySet(present(budget.disk), bytes, undefined, Math.max(plan.records, plan.batch));
+    this.queue = new FlatQueue(plan.state, values, budget.chunks);
+    this.#team = new ArchiveTeam(workers, this.keys, this.queue, values.layout, batchBytes);
   }
 
   /** Adds the packed state at an address to those visited. Returns true if it is new. */
   add(address: number): boolean {
-    const { form, writer } = this.#values;
-    writer.length = 0;
-    form.writeKey(address, writer);
-    return this.keys.add(writer);
+    return this.keys.add(this.#values.flattener.keyAt(address));
   }
 
-  /** Adds the records of a batch that are new to their shards. Keeps those that are new, and gives them positions. */
+  /** See `ArchiveTeam.addKeys`. */
   addBatch(): void {
-    const { plan, worker } = this.#workers;
-    const { views } = worker;
-    const { words } = views;
-    for (let shard = 0; shard < plan.shards; shard++) {
-      const count = views.get(plan.newCounts + 4 * shard);
-      if (count <= 0) continue;
-      const first = worker.newRecordsOf(shard);
-      let kept = first;
-      for (let record = first; record < first + count * plan.record; record += plan.record) {
-        if (!this.add(record)) continue;
-        for (let at = 0; kept < record && at < plan.record; at += 4)
-          words[(kept + at) >>> 2] = words[(record + at) >>> 2] as number;
-        kept += plan.record;
-      }
-      views.put(plan.newCounts + 4 * shard, (kept - first) / plan.record);
-      worker.call.put(first, kept, shard);
-    }
+    this.#team.addKeys();
+  }
+
+  /** Adds the consecutive packed states at an address to the queue. */
+  append(address: number, count: number): void {
+    this.#team.append(address, count);
+  }
+
+  /** Returns how many of these states of the queue a batch has memory for. */
+  batchOf(first: number, count: number): number {
+    return this.queue.countWithin(first, count, this.#batchBytes);
   }
 
   /** Packs `count` states of the queue at an address. */
   read(first: number, count: number, address: number): void {
-    const { plan, worker } = this.#workers;
-    // A form leaves out the padding.
-    worker.views.words.fill(0, address >>> 2, (address + count * plan.state) >>> 2);
-    this.queue.read(first, count, address);
+    this.#team.read(first, count, address);
   }
 
   /** Packs one state of the queue, between two batches. */
@@ -77,17 +74,8 @@ export class Archive {
 
   /** Takes the visited set and the queue from a search that has no candidates. */
   takeOver(delayed: DelayedDuplicates, foundStates: FoundStates, relieveMemory: (more: readonly Rows[]) => void): void {
-    const { plan, worker, shards } = this.#workers;
-    const room = plan.batch * plan.state;
-    for (const shard of shards.keys()) {
-      for (const states of delayed.save(shard)) {
-        for (let from = 0; from < states.length; from += room) {
-          const some = states.subarray(from, from + room);
-          worker.views.bytes.set(some, plan.states);
-          for (let at = 0; at < some.length; at += plan.state) this.add(plan.states + at);
-        }
-      }
-    }
+    const { plan, worker } = this.#workers;
+    this.#takeKeys(delayed);
     delayed.becomeCache();
     const { states } = foundStates;
     this.queue.starts.load(states.first, states.first, () => {});
@@ -95,11 +83,29 @@ export class Archive {
     while (states.first < states.length) {
       const count = Math.min(plan.batch, states.length - states.first);
       states.read(states.first, worker.views.bytes.subarray(plan.states, plan.states + count * plan.state));
-      this.queue.append(plan.states, count);
+      this.append(plan.states, count);
       states.dropBefore(states.first + count);
       relieveMemory([states]);
     }
     states.clear();
+  }
+
+  #takeKeys(delayed: DelayedDuplicates): void {
+    const { plan, worker, shards } = this.#workers;
+    const room = plan.batch * plan.state;
+    let filled = 0;
+    for (const shard of shards.keys()) {
+      for (const states of delayed.save(shard)) {
+        for (let from = 0; from < states.length; ) {
+          const some = states.subarray(from, from + room - filled);
+          worker.views.bytes.set(some, plan.states + filled);
+          from += some.length;
+          filled = (filled + some.length) % room;
+          if (filled === 0) this.#team.takeKeys(plan.states, plan.batch);
+        }
+      }
+    }
+    this.#team.takeKeys(plan.states, filled / plan.state);
   }
 
   /** Drops the values and the recent states. The packed states in `kept` are changed in place, and stay valid. */

@@ -1,9 +1,10 @@
 import { present } from "../../base/present.js";
 import { COST_ROW_BYTES, type CompiledModel } from "../../engine/abi/abi.js";
-import { type ArchiveForm, FlatWriter } from "../../engine/abi/flat-form.js";
+import type { ArchiveForm, FlatWriter } from "../../engine/abi/flat-form.js";
 import { heap, initializeHeap, MAX_ADDRESS } from "../../engine/abi/heap-layout.js";
-import { capacityOf, dropUnsealed, sealedEnd, tableOf } from "../../engine/abi/node-store.js";
-import { FlatState } from "../runtime/flat-state.js";
+import { capacityOf, dropUnsealed, tableOf } from "../../engine/abi/node-store.js";
+import type { StoredLayout } from "../../engine/abi/stored-layout.js";
+import type { Flattener } from "../runtime/flattener.js";
 import type { WorkerCode } from "./worker/worker-code.js";
 import type { Workers } from "./workers.js";
 
@@ -18,8 +19,7 @@ export class ValueHeap {
   readonly #workers: Workers;
   readonly #model: CompiledModel;
   readonly #start: number;
-  #form: ArchiveForm | undefined;
-  #writer: FlatWriter | undefined;
+  #layout: StoredLayout | undefined;
   #peak = 0;
 
   constructor(workers: Workers, model: CompiledModel) {
@@ -56,22 +56,22 @@ export class ValueHeap {
     return nodes < HIGH_LOAD * buckets || buckets === store?.buckets.length ? 0 : (store ? 12 : 16) * buckets;
   }
 
-  /** For the memory of the first worker. After its first use, no more nodes may be sealed. */
+  get layout(): StoredLayout {
+    this.#layout ??= present(this.#model.storage?.()).layout;
+    return this.#layout;
+  }
+
+  /** For the memory of the first worker. */
+  get flattener(): Flattener {
+    return this.#workers.worker.flattenerFor(this.layout);
+  }
+
   get form(): ArchiveForm {
-    this.#form ??= this.#createForm();
-    return this.#form;
+    return this.flattener.form;
   }
 
   get writer(): FlatWriter {
-    this.#writer ??= new FlatWriter();
-    return this.#writer;
-  }
-
-  #createForm(): ArchiveForm {
-    const { store, worker } = this.#workers;
-    if (store !== undefined) return present(worker.instance.evaluator).archiveForm(sealedEnd(store));
-    const flat = new FlatState(worker.instance, present(this.#model.storage?.()).layout);
-    return { write: flat.write.bind(flat), writeKey: flat.write.bind(flat), read: flat.read.bind(flat) };
+    return this.flattener.writer;
   }
 
   /**
@@ -85,8 +85,6 @@ export class ValueHeap {
       .flatMap((code) => this.#countersOf(code))
       .map(([address, bytes]) => ({ address, saved: views.bytes.slice(address, address + bytes) }));
     this.#peak = this.peak;
-    this.#form = undefined;
-    this.#writer?.reset();
     for (const { area, end } of workers.codes) clearRange(views.words, area.base, end);
     clearRange(views.words, this.#start, heapEnd);
     // The table cannot grow during the next batch.

@@ -192,9 +192,8 @@ export class FlatState implements FlatForm {
     const instance = this.#instance;
     if (this.#mayRehash) instance.rehash();
     if (count > this.#scratch.words) {
-      this.#scratch = { address: instance.heapEnd, words: 2 * count + 64 };
-      if (!instance.extendHeap(instance.heapEnd + 4 * this.#scratch.words))
-        throw new RangeError("no memory for a node");
+      const size = 2 * count + 64;
+      this.#scratch = { address: instance.allocate(4 * size), words: size };
     }
     const { words } = instance.views;
     const { array } = this.#stack;

@@ -92,6 +92,29 @@ export class Instance {
 
   /** Allocates the heap up to the address `end`. Returns false if there is no room. No other thread may use it. */
   extendHeap(end: number): boolean {
+    if (!this.#growTo(end)) return false;
+    this.views.put(heap.end, Math.min(this.#memory.buffer.byteLength, MAX_ADDRESS));
+    this.views.put(heap.next, end);
+    return true;
+  }
+
+  /**
+   * Returns the address of new bytes of the heap, which other threads may use meanwhile.
+   *
+   * @throws RangeError
+   */
+  allocate(bytes: number): number {
+    const address = Atomics.add(this.views.words, heap.next >>> 2, bytes) >>> 0;
+    if (!this.#growTo(address + bytes)) throw new RangeError("no memory for a node");
+    return address;
+  }
+
+  /** Makes `views` cover the whole heap. A thread does not learn at once that another has enlarged the memory. */
+  seeGrowth(): void {
+    if (this.heapEnd > this.#memory.buffer.byteLength) this.#memory.grow(0);
+  }
+
+  #growTo(end: number): boolean {
     if (end > MAX_ADDRESS) return false;
     const missing = Math.ceil((end - this.#memory.buffer.byteLength) / PAGE);
     try {
@@ -100,8 +123,6 @@ export class Instance {
       if (error instanceof RangeError) return false;
       throw error;
     }
-    this.views.put(heap.end, Math.min(this.#memory.buffer.byteLength, MAX_ADDRESS));
-    this.views.put(heap.next, end);
     return true;
   }
 }

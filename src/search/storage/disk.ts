@@ -44,6 +44,11 @@ export function sharedFileOf(file: DiskFile): SharedFile {
 /** The inverse of `sharedFileOf`, in the same thread. */
 export const openOwnFile: OpenFile = (shared) => ownFiles.get(shared) as DiskFile;
 
+/** Returns memory that the threads which use a disk can share. */
+export function bufferFor(disk: Disk, bytes: number): ArrayBufferLike {
+  return disk.isShared ? new SharedArrayBuffer(bytes) : new ArrayBuffer(bytes);
+}
+
 /** The disk is full, or fails. The search then ends as incomplete. */
 export class DiskError extends Error {
   /** @param reason the system's error code, like `ENOSPC` */

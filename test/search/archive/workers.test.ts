@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
+import { SpillFiles } from "../../../src/node/spill-files.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
+import { archiveKinds } from "../../../src/search/packed/worker/archive-errands.js";
 import { compile } from "../../../src/steps/compile.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { ReadyThreads } from "../../support/threads.js";
@@ -16,6 +18,38 @@ test.each([
   const packed = { workers: 2, threads, sizes: { wave: 64, records: 4096, wide: 8 } };
   const result = await checkArchived(model(), [5, 6], packed, { continue: true }).finally(() => threads.end());
   expect(threads.started).toBe(1);
+  expect(comparable(result)).toEqual(comparable(await check(model(), { continue: true })));
+});
+
+class CountingThreads extends ReadyThreads {
+  readonly kinds = new Set<string>();
+
+  override post(index: number, message: { readonly kind: string }): void {
+    this.kinds.add(message.kind);
+    super.post(index, message);
+  }
+}
+
+/** From the third level on, states are larger than a worker's part of the exchange. */
+const SWELLING = `VARIABLES x, f
+  Init == x = <<>> /\\ f = <<>>
+  Next == \\/ Len(x) < 4 /\\ \\E k \\in 1..5 :
+               x' = Append(x, k) /\\ f' = IF Len(x) > 1 /\\ k = 1 THEN [i \\in 1..400 |-> <<x, x, x, x, x, x>>] ELSE <<>>
+          \\/ x # <<>> /\\ x' = Tail(x) /\\ f' = <<>>
+  Rare == x # <<5, 5, 1, 2>>`;
+
+test.each([
+  ["TLA+", () => modelOf(POST, `${POST_CONFIG} VIEW Seen`), 3],
+  ["states that swell", () => modelOf(SWELLING, "INVARIANT Rare"), 2],
+  [".steps", () => present(compile(WORDS, { name: "words.steps" }).model), 3],
+])("three workers share the work on an archive: %s", async (_, model, first) => {
+  const [threads, disk] = [new CountingThreads(), new SpillFiles()];
+  const packed = { workers: 3, threads, disk, memory: 2 ** 24, sizes: { wave: 64, records: 4096, wide: 2 } };
+  const result = await checkArchived(model(), [first, 5], packed, { continue: true }).finally(() => {
+    threads.end();
+    disk.close();
+  });
+  expect([...threads.kinds]).toEqual(expect.arrayContaining([...archiveKinds]));
   expect(comparable(result)).toEqual(comparable(await check(model(), { continue: true })));
 });
 

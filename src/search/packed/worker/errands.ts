@@ -1,4 +1,5 @@
 import type { OpenFile } from "../../storage/disk.js";
+import { type ArchiveErrand, archiveKinds, prepareArchiveErrand } from "./archive-errands.js";
 import type { SearchWorker } from "./worker.js";
 
 /*
@@ -7,14 +8,14 @@ import type { SearchWorker } from "./worker.js";
  * memory, as are the results. Any worker may get any part, and threads come and go, so they keep nothing but caches.
  */
 
-export type Errand = { readonly kind: never };
+export type Errand = ArchiveErrand;
 
 /** Does one part of an errand. */
 export type RunPart = (part: number) => void;
 
-export const errandKinds: readonly Errand["kind"][] = [];
+export const errandKinds: readonly Errand["kind"][] = [...archiveKinds];
 
 /** Prepares a worker for an errand. This is repeated after `SearchWorker.restart`. */
-export function prepareErrand(errand: Errand, _worker: SearchWorker, _open: OpenFile): RunPart {
-  return errand.kind;
+export function prepareErrand(errand: Errand, worker: SearchWorker, open: OpenFile): RunPart {
+  return prepareArchiveErrand(errand, worker, open);
 }
