@@ -1,5 +1,6 @@
 import type { Grammar } from "ohm-js";
 import { cached } from "../../base/cached.js";
+import { keepLessIfLong, LONG_TEXT, type MatchState } from "./long-texts.js";
 
 /*
  * Fast paths for the most frequent steps of Ohm's matcher. They change neither a tree, nor the position of a failure,
@@ -43,9 +44,10 @@ interface State {
 export function addFastPaths(grammar: Grammar): void {
   for (const [rule, { body }] of Object.entries(grammar.rules)) speedUp(body as object as Expression, rule, grammar);
   Object.assign(grammar, {
-    _matchStateInitializer(state: State) {
+    _matchStateInitializer(state: State & MatchState) {
       state.skipSpaces = skipperOf(state.inputStream);
       state.inSyntacticContext = inSyntacticContext;
+      keepLessIfLong(state);
     },
   });
 }
@@ -137,6 +139,7 @@ const SPACE = /[\0- \uFEFF]+|\/\/[^\n]*/y;
 function skipperOf(input: Input): () => number {
   const ends = new Map<number, number>();
   const findEnd = (start: number): number => {
+    if (ends.size > LONG_TEXT) ends.clear();
     let end = start;
     for (SPACE.lastIndex = start; SPACE.test(input.source); ) end = SPACE.lastIndex;
     return end;

@@ -3,10 +3,10 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import { isStackOverflow } from "../../base/limits.js";
 import { characterAt, Source, type Span } from "../../base/source.js";
 import type { Comment, Declaration, Expr, Spec } from "./ast.js";
-import { buildExpr, buildSpec } from "./build/tree.js";
+import { buildExpr, buildSpec, matchForTree } from "./build/tree.js";
 import { structureErrors } from "./check-structure.js";
 import { nestedTooDeeply, stackTooSmall } from "./errors.js";
-import grammar, { importedMacros, macrosIn, TooDeep, withMacros } from "./grammar.js";
+import { importedMacros, macrosIn, TooDeep, withMacros } from "./grammar.js";
 import { withIntendedProcedures } from "./recovery/procedure-heads.js";
 import { type Recovery, recover } from "./recovery/recover.js";
 import { refusedCharacter } from "./recovery/repair-characters.js";
@@ -105,12 +105,14 @@ function parseRule<Tree extends Spec | Expr>(
   try {
     const control = refusedCharacter(source.text);
     if (control !== undefined) return refuse(control);
-    const match = withMacros(known, () => grammar.match(withoutCommentLines(source.text), rule));
-    if (match.failed()) {
+    const tree = withMacros(known, () => {
+      const match = matchForTree(withoutCommentLines(source.text), rule);
+      return match.failed() ? undefined : build(match);
+    });
+    if (tree === undefined) {
       const intended = withIntendedProcedures(known, source.text, scan(source.text).tokens);
       return { tree: undefined, ...withMacros(intended, () => repair(source)) };
     }
-    const tree = build(match);
     const { diagnostics, tooDeep } = structureErrors(tree);
     return tooDeep === undefined ? { tree, diagnostics, repaired: undefined } : refuse(tooDeep);
   } catch (problem) {

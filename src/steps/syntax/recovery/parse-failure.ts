@@ -15,6 +15,8 @@ const END: Token = { kind: "end", text: "", span: { start: 0, end: 0 } };
 
 /** The point at which parsing failed, and the tokens around it. A distance counts tokens from the failing one. */
 export class ParseFailure {
+  #depths: readonly number[] | undefined;
+
   constructor(
     readonly text: string,
     readonly tokens: readonly Token[],
@@ -124,17 +126,24 @@ export class ParseFailure {
 
   /** Returns the number of open brackets before the token at a distance. */
   depthAt(distance: number): number {
-    return depthOf(this.tokens.slice(0, this.index + distance));
+    this.#depths ??= depthsOf(this.tokens);
+    const count = Math.min(this.index + distance, this.tokens.length);
+    return count === 0 ? 0 : (this.#depths.at(count - 1) ?? 0);
   }
 
   /** The number of open brackets at the end of the draft; negative if it closes more than it opens. */
   get balance(): number {
-    return depthOf(this.tokens);
+    return this.depthAt(this.tokens.length);
   }
 }
 
-function depthOf(tokens: readonly Token[]): number {
-  return tokens.reduce((depth, token) => depth + nestingOf(token), 0);
+/** Returns the number of open brackets after each token. */
+function depthsOf(tokens: readonly Token[]): readonly number[] {
+  let depth = 0;
+  return tokens.map((token) => {
+    depth += nestingOf(token);
+    return depth;
+  });
 }
 
 export function replace(span: Span, text: string): Edit {

@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import { isOverlapping, type Span } from "../../../base/source.js";
 import grammar from "../grammar.js";
+import { dropChildren, withShrinking } from "../long-texts.js";
 import { scan, type Token } from "../tokens.js";
 
 /** A replacement in a draft; an empty span is an insertion. */
@@ -126,7 +127,7 @@ export class Draft {
   }
 
   #match(): number | undefined {
-    const match = this.#matcher.match(this.rule);
+    const match = withShrinking({ onNode: dropChildren, isEdited: true }, () => this.#matcher.match(this.rule));
     return match.failed() ? match.getRightmostFailurePosition() : undefined;
   }
 
