@@ -13,6 +13,9 @@ const OUR_MODULES = fileURLToPath(new URL("models/industrial", import.meta.url))
  * @property {string} [config] the configuration, from that folder; by default ours, with the name of the module
  * @property {Record<string, number | string>} [constants] replace those of the configuration, or are added
  * @property {string} [constraint] is added to the configuration
+ * @property {string} [property] is checked under `LivenessSpec`, without view and symmetry
+ * @property {() => string} [steps] returns a `.steps` spec, in place of a module
+ * @property {number} [states] those of a complete search
  * @property {readonly string[]} [options] of `everystep check`
  */
 
@@ -26,7 +29,50 @@ export const sources = {
   qspinlock: { folder: "kernel-tla", module: "qspinlock", config: "qspinlock.cfg", options: ["--pluscal", "file"] },
   KRaft: { folder: "kafka-tlaplus/kraft/kip_996", module: "kraft_kip_996", config: "kraft_kip_996.cfg" },
   WideView: { module: "WideView" },
+  PaxosCommit: {
+    folder: "Examples/specifications/transaction_commit",
+    module: "PaxosCommit",
+    config: "PaxosCommit.cfg",
+    states: 1_321_761,
+  },
+  transactions: {
+    folder: "kafka-tlaplus/transactions/diary/02_AddPartitionsToTxn/tlaplus",
+    module: "kafka_transactions",
+    config: "kafka_transactions.cfg",
+    states: 10_897,
+  },
+  dij: {
+    module: "dij",
+    steps: () => readFileSync(new URL("../specs/conformance/dij.steps", import.meta.url), "utf8"),
+    options: ["--const", "N=4", "--no-symmetry", "--claim", "Mutex"],
+    states: 33_288_512,
+  },
 };
+
+/** Returns a spec of two states with a table of constants, as a generator would write it. */
+function tableSpec(bytes) {
+  let rows = "  (0, 1)";
+  for (let row = 1; rows.length < bytes; row++) rows += `,\n  (${row}, ${(7 * row + 1) % 1000})`;
+  return `spec Table
+const Edges = {
+${rows}
+}
+var n: 0..1 = 0
+action Flip { n := 1 - n }
+invariant Fine: n < size(Edges)
+`;
+}
+
+/** Each of these needs memory for something other than its visited set. */
+const tightSearches = [
+  { name: "Sorted", states: 3003 },
+  { name: "Scratch", states: 150 ** 2 },
+  { name: "Burst", states: 63_061 },
+  { name: "Replicas", states: 60 ** 3 },
+  { name: "StopAfter", states: 4 ** 8 },
+  { name: "Table", steps: () => tableSpec(100_000), states: 2 },
+  { ...sources.Raft, name: "Raft liveness", property: "ValuesNotStuck", maxStates: 3e6, states: 3e6, long: true },
+].map((model) => ({ module: model.name, ...model, name: `${model.name} tight`, command: "check", mebibytes: 200 }));
 
 /** Complete searches, with the states that TLC finds. */
 export const searches = [
@@ -57,6 +103,7 @@ export const searches = [
 
 /** Searches within `mebibytes` of memory. Those without `states` are also run without a limit. */
 export const limits = [
+  ...tightSearches,
   { name: "WideView", command: "check", mebibytes: 200, states: 120 ** 3 },
   { name: "qspinlock", command: "tlc", mebibytes: 200 },
   { name: "Raft", command: "check", mebibytes: 1024, long: true },
@@ -83,8 +130,12 @@ export function missingSource(clones, models) {
  * @param {Source} source
  */
 export function inFolderOf(source, clones, use) {
-  const { folder, module, config } = source;
+  const { folder, module, config, steps } = source;
   return inCopyOf(OUR_MODULES, (copy) => {
+    if (steps !== undefined) {
+      writeFileSync(join(copy, `${module}.steps`), steps());
+      return use(copy);
+    }
     const files = folder === undefined ? [] : readdirSync(join(clones, folder));
     for (const file of files) if (file.endsWith(".tla")) copyFileSync(join(clones, folder, file), join(copy, file));
     const target = join(copy, `${module}.cfg`);
@@ -94,11 +145,15 @@ export function inFolderOf(source, clones, use) {
   });
 }
 
-function patched(original, { constants = {}, constraint }) {
+function patched(original, { constants = {}, constraint, property }) {
   let text = `${original}\n`;
   for (const [name, value] of Object.entries(constants)) {
     const line = new RegExp(String.raw`^(\s*(?:CONSTANTS?\s+)?${name}\s*=).*`, "m");
     text = line.test(text) ? text.replace(line, `$1 ${value}`) : `${text}CONSTANT ${name} = ${value}\n`;
+  }
+  if (property !== undefined) {
+    const kept = text.replace(/^(INIT|NEXT|VIEW|SYMMETRY) .*/gm, "");
+    text = `${kept}SPECIFICATION LivenessSpec\nPROPERTY ${property}\n`;
   }
   if (constraint !== undefined) text += `CONSTRAINT ${constraint}\n`;
   return /^\s*CHECK_DEADLOCK/m.test(text) ? text : `${text}CHECK_DEADLOCK FALSE\n`;

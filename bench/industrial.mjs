@@ -1,10 +1,11 @@
 // Measures the industrial models: complete searches beside TLC or another build, and searches under a memory limit.
+import { cores } from "./cores.mjs";
 import { meanLine, speedup } from "./examples.mjs";
 import { inFolderOf, limits, searches } from "./industrial-models.mjs";
 import { checkModule } from "./ours.mjs";
 import { inTurns, ratio } from "./rounds.mjs";
 import { simulations } from "./simulations.mjs";
-import { grouped, markdown } from "./table.mjs";
+import { cellsOfRun, markdown, RUN_HEAD } from "./table.mjs";
 import { runOurTlc, runTlc } from "./tlc.mjs";
 
 const MAX_SECONDS = 4 * 3600;
@@ -16,14 +17,15 @@ const groups = {
   search: { models: searches, contenders: searchRuns, tables: searchTables },
   memory: { models: limits, contenders: limitRuns, tables: limitTables },
   simulation: simulations,
+  cores,
 };
 
 export const industrial = Object.values(groups).flatMap(({ models }) => models);
 
 /** @param {{ root: string, clone: string, jar?: string, community?: string, against?: string }} paths all absolute */
 export function runIndustrial(model, paths, rounds, report) {
-  const { module, options, group } = model;
-  const job = { module, config: module, options, workers: 1, seconds: MAX_SECONDS };
+  const { module, steps, options, maxStates, group } = model;
+  const job = { module, config: steps ? undefined : module, options, maxStates, workers: 1, seconds: MAX_SECONDS };
   return inFolderOf(model, paths.clone, (cwd) =>
     inTurns(model, groups[group].contenders(paths, cwd, job, model), rounds, report),
   );
@@ -63,9 +65,9 @@ function searchTables(results) {
     return pairs[0].includes(undefined) ? [] : { title, ratios: pairs.map(compare) };
   });
   const rows = results.map(({ model }, at) => [model.name, ...columns.map(({ ratios }) => ratios[at]?.toFixed(1))]);
-  const runs = results.flatMap(({ model, outcomes }) => outcomes.map((outcome) => cellsOf(model, outcome)));
+  const runs = results.flatMap(({ model, outcomes }) => outcomes.map((outcome) => cellsOfRun(model, outcome)));
   return [
-    markdown(HEAD, runs, 2),
+    markdown(RUN_HEAD, runs, 2),
     markdown(["times as fast", ...columns.map(({ title }) => title)], rows, 1),
     ...columns.flatMap(({ title, ratios }) => meanLine(ratios, `${searches.length} models, ${title}`)),
   ];
@@ -80,22 +82,8 @@ function limitRuns({ root }, cwd, job, { command, mebibytes, states, killedAfter
 function limitTables(results) {
   const rows = results.flatMap(({ model, outcomes: [limited, free] }) => {
     const share = limited.memory && limited.memory / (model.mebibytes * 2 ** 20);
-    const first = [...cellsOf(model, limited), share?.toFixed(2), free && speedup([free, limited])?.toFixed(2)];
-    return free === undefined ? [first] : [first, [...cellsOf(model, free), "", ""]];
+    const first = [...cellsOfRun(model, limited), share?.toFixed(2), free && speedup([free, limited])?.toFixed(2)];
+    return free === undefined ? [first] : [first, [...cellsOfRun(model, free), "", ""]];
   });
-  return [markdown([...HEAD, "peak / limit", "× the time without a limit"], rows, 2)];
-}
-
-const HEAD = ["model", "checked by", "states", "seconds", "processor s", "peak MB"];
-
-function cellsOf(model, { name, skipped, states = model.states, seconds, processor, memory }) {
-  if (skipped !== undefined) return [model.name, name, skipped.split("\n")[0], "", "", ""];
-  return [
-    model.name,
-    name,
-    grouped(states),
-    seconds.toFixed(2),
-    processor?.toFixed(2),
-    grouped(memory && memory / 1e6),
-  ];
+  return [markdown([...RUN_HEAD, "peak / limit", "× the time without a limit"], rows, 2)];
 }

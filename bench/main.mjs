@@ -32,7 +32,7 @@ npm run bench -- --against CLONE --examples FOLDER --long
                                            these and five long ones, beside another built clone of Everystep
 npm run bench -- --industrial FOLDER --tlc CLASSPATH
                                            instead: industrial models, from the clones in FOLDER (bench/README.md);
-                                           also without TLC, with --against, and with --only search or --only memory
+                                           also without TLC, with --against, and with --only search, memory or cores
 npm run bench -- --json bench.json         the figures for programs as well
 npm run bench -- --write bench/README.md   puts the tables between the two marks in this file`;
 

@@ -3,6 +3,9 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { measured } from "./processes.mjs";
 
+/** The exit status of a check that has reached a limit. */
+const INCOMPLETE = 3;
+
 /**
  * Returns the runs of a model: with its invariant alone, and with each further claim.
  *
@@ -35,30 +38,41 @@ export function ours(root, model) {
 
 /**
  * @typedef {object} Job
- * @property {string} module the name of the file, without `.tla`
- * @property {string} config the name of the file, without `.cfg`
+ * @property {string} module the name of the file, without its ending
+ * @property {string} [config] the name of the file, without `.cfg`. A `.steps` spec has none.
  * @property {number} workers
  * @property {number} seconds the time limit
  * @property {number} [mebibytes] the memory limit of Everystep
+ * @property {number} [maxStates] a search counts as finished if it gets this far
+ * @property {string} [forced] the value of `EVERYSTEP_FORCE`
  * @property {number} [killedAfter] seconds until the first checkpoint. The check is then killed, and resumed.
  * @property {readonly string[]} [options] further ones for `everystep check`
  */
 
 /**
- * Checks a TLA+ module in the folder `cwd`. Of the counts only the states are kept, as for TLC.
+ * Checks a spec in the folder `cwd`. Of the counts only the states are kept, as for TLC.
  *
  * @param {Job} job
  * @returns {Promise<import("./rounds.mjs").Run>}
  */
 export async function checkModule(root, cwd, job) {
-  const { module, config, workers, seconds, mebibytes, killedAfter, options: further = [] } = job;
-  const options = ["--config", `${config}.cfg`, "--workers", String(workers), "--format", "json", ...further];
+  const { module, config, workers, seconds, mebibytes, maxStates, forced, killedAfter, options: further = [] } = job;
+  const options = ["--workers", String(workers), "--format", "json", ...further];
   if (mebibytes !== undefined) options.push("--memory", `${mebibytes}m`);
-  const args = [builtCommand(root), "check", `${module}.tla`, ...options];
-  const result = await (killedAfter ? killedOnce(args, cwd, job) : measured(process.execPath, args, { cwd, seconds }));
+  if (maxStates !== undefined) options.push("--max-states", String(maxStates));
+  const files = config === undefined ? [`${module}.steps`] : [`${module}.tla`, "--config", `${config}.cfg`];
+  const args = [builtCommand(root), "check", ...files, ...options];
+  const env = forced && { ...process.env, EVERYSTEP_FORCE: forced };
+  const result = await (killedAfter
+    ? killedOnce(args, cwd, job)
+    : measured(process.execPath, args, { cwd, env, seconds }));
   if (result.seconds >= seconds) return { refused: `not finished after ${seconds} s` };
-  const run = readRun(result, {});
-  return run.refused === undefined ? { ...run, counts: { states: run.counts.states } } : run;
+  const { cut, counts } = result.status === INCOMPLETE ? JSON.parse(result.stdout || "{}") : {};
+  if (cut && cut.kind !== "max-states") return { refused: `incomplete at ${counts.states} states: ${cut.kind}` };
+  const run = readRun(cut ? { ...result, status: 0 } : result, {});
+  if (run.refused !== undefined) return run;
+  const ledger = /^LEDGER (.*)/m.exec(result.stderr)?.[1];
+  return { ...run, counts: { states: run.counts.states }, ledger: ledger && JSON.parse(ledger) };
 }
 
 /** Measures both runs together. */

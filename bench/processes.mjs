@@ -8,16 +8,17 @@ const interval = 10;
 /**
  * @param {string} program
  * @param {readonly string[]} args
- * @param {{ cwd?: string, seconds?: number, isKilled?: () => boolean }} [options] `seconds`: the time limit
+ * @param {{ cwd?: string, env?: object, seconds?: number, isKilled?: () => boolean }} [options]
+ *   `seconds`: the time limit
  * @returns {Promise<{
  *   status: number | null, stdout: string, stderr: string, seconds: number,
  *   processor: number | undefined, memory: number | undefined
  * }>} `processor`: seconds, `memory`: bytes; undefined if the system has no /proc
  */
-export function measured(program, args, { cwd, seconds = 1800, isKilled } = {}) {
+export function measured(program, args, { cwd, env, seconds = 1800, isKilled } = {}) {
   return new Promise((resolve, reject) => {
     const start = performance.now();
-    const child = spawn(program, args, { cwd, stdio: ["ignore", "pipe", "pipe"], timeout: seconds * 1000 });
+    const child = spawn(program, args, { cwd, env, stdio: ["ignore", "pipe", "pipe"], timeout: seconds * 1000 });
     const texts = { stdout: "", stderr: "" };
     for (const name of ["stdout", "stderr"]) {
       child[name].setEncoding("utf8").on("data", (text) => {

@@ -95,3 +95,17 @@ export function moduleLine({ name, lines, bytes, model, ready }) {
 export function grouped(number) {
   return number === undefined ? "" : Math.round(number).toLocaleString("en");
 }
+
+export const RUN_HEAD = ["model", "checked by", "states", "seconds", "processor s", "peak MB"];
+
+export function cellsOfRun(model, { name, skipped, states = model.states, seconds, processor, memory }) {
+  if (skipped !== undefined) return [model.name, name, skipped.split("\n")[0], "", "", ""];
+  return [
+    model.name,
+    name,
+    grouped(states),
+    seconds.toFixed(2),
+    processor?.toFixed(2),
+    grouped(memory && memory / 1e6),
+  ];
+}
