@@ -24,7 +24,7 @@ const built = [
   "test/compat/**/*.test.ts",
   "test/project/!(imports|hygiene).test.ts",
   "test/steps/diagnostics/golden.test.ts",
-  "test/{search,tla}/**/workers.test.ts",
+  "test/{search,tla}/**/*workers.test.ts",
 ];
 
 /** The search on several machines, with real servers for its queue and its store. */

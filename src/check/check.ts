@@ -9,6 +9,7 @@ import { engineFactoryOf } from "../languages.js";
 import type { BreadthOptions } from "../search/breadth-first.js";
 import type { Checkpoint, CheckpointWriter, Snapshot, SymmetryNote } from "../search/packed/checkpoint.js";
 import type { Threads } from "../search/runtime/team.js";
+import type { TeamGrowth } from "../search/runtime/team-growth.js";
 import type { Bounds } from "../search/storage/memory-budget.js";
 import { chooseEngine, startReference } from "./choose-engine.js";
 import { conclude, decide } from "./conclude.js";
@@ -120,6 +121,7 @@ export interface StartedSearch<S> {
 }
 
 export interface Lowerable<S> {
+  readonly growth: TeamGrowth;
   lowering(limits: LoweringLimits): Lowering<S>;
   /** Starts the same search with lowered code. */
   start(lowered: LoweredModel, changes: Pick<SearchOptions, "from" | "stop">): StartedSearch<S>;

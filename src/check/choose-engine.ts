@@ -10,6 +10,7 @@ import { predicateTableCode } from "../search/graph/step-predicates.js";
 import type { SearchHead } from "../search/packed/checkpoint.js";
 import { Dismissal } from "../search/packed/dismissal.js";
 import { hasOldStepChecks } from "../search/packed/snapshot.js";
+import { TeamGrowth } from "../search/runtime/team-growth.js";
 import type { CheckOptions, InternalOptions, SearchOptions, StartedSearch, StartSearch } from "./check.js";
 import { CompiledSearch, type CompiledSearchOptions } from "./compiled-search.js";
 import { reportDismissal } from "./find-slowdowns.js";
@@ -49,12 +50,14 @@ export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
       const doubt = limits.from && doubtAbout(limits.from.head, compiled, arePlain);
       if (doubt !== undefined) options.onRestart?.(doubt);
       const dismissal = threads && new Dismissal(threads, () => reportDismissal(options, model));
+      const growth = new TeamGrowth();
       const searchOf = (code: CompiledModel, changes: Partial<CompiledSearchOptions>): CompiledSearch<S> => {
         const atoms = onGraph.length > 0 ? requireGraphCode(engine, code, onGraph).atomNumbers : undefined;
         return new CompiledSearch(engine, code, {
           ...limits,
           ...resources,
           dismissal,
+          growth,
           retainStates: onGraph.length > 0,
           recordedAtoms: atoms && !isProfiled ? [...new Set(atoms)] : undefined,
           refinements: refined.map(({ claim }) => claim),
@@ -66,6 +69,7 @@ export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
         search: searchOf(compiled, { from: doubt === undefined ? limits.from : undefined }),
         engine: { name: "generated", refused: undefined, ...(isUnmemoised && { isUnmemoised }) },
         lowerable: lowering && {
+          growth,
           lowering: (budget) => lowering(model, claims, { isProfiled, isReduced, ...budget }) as Lowering<S>,
           start: ({ compiled: code, shapes }, changes) => ({
             search: searchOf(code, { ...changes, shapes, threads: threads?.fork?.() }),

@@ -123,6 +123,7 @@ function movingSearch<S>(
     onRestart,
     collectGarbage,
     onSlowdown: check.slowdowns.announce,
+    growth: lowerable.growth,
     lowering: lowerable.lowering,
     start: (lowered, from) => runOf(check, lowerable.start(lowered, { from, stop })),
     freeMemory: () => memory - (resident?.() ?? 0),

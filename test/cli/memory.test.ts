@@ -63,7 +63,8 @@ describe("--memory", () => {
   it("leaves the states their room among 64 workers", () => {
     const args = ["check", "specs/conformance/dij.steps", "--const", "N=4", "--no-symmetry", "--claim", "Mutex"];
     const limits = ["--memory", "400m", "--workers", "64", "--max-states", "3000000"];
-    const { stdout, stderr } = everystep([...args, ...limits], { env: { NODE_OPTIONS: printPeak } });
+    const env = { NODE_OPTIONS: printPeak, EVERYSTEP_FORCE: "threads" };
+    const { stdout, stderr } = everystep([...args, ...limits], { env });
     expect(stdout).toContain("\n3,000,000 states");
     expect(Number(stderr.split("\n")[1]) / 1024).toBeLessThan(1.1 * 400);
   });

@@ -3,8 +3,12 @@ import { Worker } from "node:worker_threads";
 import { NodeThreads, type ThreadData } from "../../src/node/search-threads.js";
 import { barrierCell } from "../../src/search/runtime/barrier.js";
 import type { Threads } from "../../src/search/runtime/team.js";
+import { threadPrices } from "../../src/search/runtime/team-growth.js";
 import type { ThreadSetup } from "../../src/search/serve-thread.js";
 import { builtCommand } from "./command.js";
+
+// The specs of tests are too small to earn their threads.
+threadPrices.free = Number.POSITIVE_INFINITY;
 
 /** Threads that run the built code; each is ready before the next step is taken. */
 export class ReadyThreads implements Threads {

@@ -1,14 +1,8 @@
 import { present } from "../../base/present.js";
+import { processorTime } from "../../base/processor-time.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
 
-interface Host {
-  readonly process?: { cpuUsage?(): { readonly user: number; readonly system: number } };
-}
-
-function processorTime(): number {
-  const usage = (globalThis as Host).process?.cpuUsage?.();
-  return usage === undefined ? performance.now() : (usage.user + usage.system) / 1000;
-}
+const usedTime = (): number => processorTime() ?? performance.now();
 
 /**
  * Measures the milliseconds since this call, but no more than the processor time: a busy machine adds little.
@@ -16,11 +10,11 @@ function processorTime(): number {
  * @param resolution a result may be this many milliseconds old
  */
 export function startStopwatch(resolution = 0): () => number {
-  const [start, used] = [performance.now(), processorTime()];
+  const [start, used] = [performance.now(), usedTime()];
   let [readAt, elapsed] = [start, 0];
   return () => {
     const now = performance.now();
-    if (now - readAt >= resolution) [readAt, elapsed] = [now, Math.min(now - start, processorTime() - used)];
+    if (now - readAt >= resolution) [readAt, elapsed] = [now, Math.min(now - start, usedTime() - used)];
     return elapsed;
   };
 }

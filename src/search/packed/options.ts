@@ -1,4 +1,5 @@
 import type { Threads } from "../runtime/team.js";
+import type { TeamGrowth } from "../runtime/team-growth.js";
 import type { Bounds, Collector, Purpose } from "../storage/memory-budget.js";
 import type { SavedBytes, SavedSearch } from "./checkpoint.js";
 import { affordableThreads, type Dismissal, THREAD_BYTES } from "./dismissal.js";
@@ -16,6 +17,7 @@ export interface PackedOptions extends Bounds, Collector, Purpose {
   readonly threads?: Threads | undefined;
   /** Ends `threads` if memory is short. */
   readonly dismissal?: Dismissal | undefined;
+  readonly growth?: TeamGrowth | undefined;
   readonly shards?: number | undefined;
   readonly sizes?: Sizes | undefined;
   /** Called for each shard and batch. Returns true to move the shard to disk although it is not full. */
@@ -54,7 +56,20 @@ export function workersOptions(given: PackedOptions, isHosted = false): WorkersO
   const isFree = saved?.heap === undefined || (saved.store !== undefined && options.workers !== saved.workers);
   const { workers, sizes } = isFree ? options : saved;
   const memory = isFree ? options.memory : undefined;
-  const { threads, dismissal, disk, recordedAtoms, memory: storeBytes } = options;
+  const { threads, dismissal, growth, disk, recordedAtoms, memory: storeBytes } = options;
   const threadLimit = processLimit === undefined ? undefined : { count: maxThreads, bytesEach: threadBytes };
-  return { workers, shards, sizes, memory, storeBytes, threads, threadLimit, dismissal, disk, recordedAtoms };
+  return {
+    workers,
+    shards,
+    sizes,
+    memory,
+    storeBytes,
+    threads,
+    threadLimit,
+    dismissal,
+    growth,
+    isResumed: saved !== undefined,
+    disk,
+    recordedAtoms,
+  };
 }

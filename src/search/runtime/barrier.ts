@@ -3,6 +3,9 @@ import type { MemoryViews } from "../../wasm/memory.js";
 /*
  * The barrier between the phases of the workers. The first worker starts a phase, and the phase ends when no worker is
  * busy. A waiting worker spins for a while, since most phases are short. Then it sleeps until it is notified.
+ *
+ * Threads may start at any time. They report in the order of their indices, so those that take part are the first ones.
+ * A new thread ignores all phases until one admits it.
  */
 
 /** Addresses of the barrier's 32-bit numbers in the memory that the workers share. */
@@ -19,7 +22,9 @@ export const barrierCell = {
   failed: 556,
   /** Bytes of the text at `errorText`. */
   errorLength: 560,
-  errorText: 576,
+  /** The number of threads that take part. It is set after a phase has started. */
+  admitted: 576,
+  errorText: 580,
 } as const;
 
 /** The first address after the cells of the heap and of the barrier. */
@@ -35,17 +40,33 @@ const index = (address: number): number => address >>> 2;
 
 /** The phase that ends a thread. */
 const END = -1;
+const ALL_THREADS = 2 ** 31 - 1;
 
 export function countReady({ words }: MemoryViews): number {
   return Atomics.load(words, index(barrierCell.ready));
 }
 
-export function reportReady({ words }: MemoryViews): void {
-  Atomics.add(words, index(barrierCell.ready), 1);
-  Atomics.notify(words, index(barrierCell.ready));
+/** Reports that the thread with this index is ready, and waits until its first phase has started. */
+export function waitForAdmission({ words }: MemoryViews, thread: number): void {
+  waitForCount(words, barrierCell.ready, thread - 1);
+  raiseCount(words, barrierCell.ready, thread);
+  waitForCount(words, barrierCell.admitted, thread);
 }
 
-/** Starts a phase, numbered from 0, for this worker and `others` more. If `phase` is undefined, the threads end. */
+function waitForCount(words: Int32Array, address: number, least: number): void {
+  const at = index(address);
+  for (let count = Atomics.load(words, at); count < least; count = Atomics.load(words, at))
+    Atomics.wait(words, at, count);
+}
+
+function raiseCount(words: Int32Array, address: number, count: number): void {
+  if (Atomics.exchange(words, index(address), count) < count) Atomics.notify(words, index(address));
+}
+
+/**
+ * Starts a phase, numbered from 0, for this worker and `others` more, at least as many as in the last one. If `phase`
+ * is undefined, the threads end.
+ */
 export function startPhase(views: MemoryViews, phase: number | undefined, others: number): void {
   const { words } = views;
   words[index(barrierCell.phase)] = phase ?? END;
@@ -54,6 +75,7 @@ export function startPhase(views: MemoryViews, phase: number | undefined, others
   Atomics.store(words, index(barrierCell.busy), others);
   Atomics.add(words, index(barrierCell.generation), 1);
   Atomics.notify(words, index(barrierCell.generation));
+  raiseCount(words, barrierCell.admitted, phase === undefined ? ALL_THREADS : others);
 }
 
 /** Waits until the other workers have finished. Returns false if one never will: `hasFailed` returns true. */

@@ -41,6 +41,7 @@ test.each([
   [".steps", () => steps(4200), 20],
   ["TLA+", () => tla(300), 70],
 ])("the threads of 1 to 64 workers take at most a third of the limit for %s", async (_, make, mebibytes) => {
+  vi.stubEnv("EVERYSTEP_FORCE", "threads");
   const model = make();
   for (let workers = 1; workers <= 64; workers++) {
     const memory = present([250, 400, 1024][workers % 3]) * MIB;

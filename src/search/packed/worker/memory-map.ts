@@ -218,6 +218,11 @@ function roomOf(shards: number, records: number): number {
   return shards === 1 ? records : Math.min(records, Math.ceil((2 * records) / shards));
 }
 
+/** Returns the most blocks in a batch of this many workers. */
+export function blocksFor(workers: number): number {
+  return workers === 1 ? 1 : Math.max(64, 16 * workers);
+}
+
 let defaultSizes: Sizes | undefined;
 
 /** Replaces the sizes for searches that choose none. Tests of small specs are faster with small batches. */
@@ -234,7 +239,7 @@ export function planOf(needs: PlanOptions): Plan {
   const { memory = Number.POSITIVE_INFINITY } = needs;
   const affordable = Math.max(MIN_BATCH, Math.floor((memory * BATCH_SHARE) / (BYTES_PER_STATE_BYTE * state)));
   const batch = Math.min(sizes.wave, Math.max(16, Math.floor(BATCH_BYTES / state)), affordable);
-  const blocks = workers === 1 ? 1 : Math.max(64, 16 * workers);
+  const blocks = blocksFor(workers);
   const records = Math.min(sizes.records, Math.max(1 << 10, Math.floor(RECORD_BYTES / record)));
   const room = roomOf(shards, records);
   const positions = 64 * Math.ceil((BRANCHES_PER_RECORD * records) / 64);
