@@ -51,7 +51,7 @@ class PackedStates implements VisitedStates {
     this.#shard = new Shard(plan, Shard.memory(plan));
     this.#record = width + 2;
     if (!this.#shard.reserve(MAX_RECORDS)) throw new RangeError("no memory for a partition");
-    this.#runs = disk && new Runs(this.#shard, plan.words64, disk, "partition");
+    this.#runs = disk && new Runs(this.#shard, disk, "partition");
   }
 
   get bytes(): number {

@@ -1,46 +1,52 @@
+import { present } from "../../base/present.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
 import type { MemoryBudget } from "../storage/memory-budget.js";
 import { Rows } from "../storage/row-file.js";
 import { Runs } from "../visited/disk-runs.js";
-import type { Shard } from "../visited/shard.js";
+import { createWords } from "../visited/run-file.js";
 import { cell } from "./worker/memory-map.js";
+import { type RunsErrand, task } from "./worker/runs-errand.js";
 import type { Workers } from "./workers.js";
 
 /** A batch whose candidates are not resolved, and the counters before it. */
 export interface CandidateBatch {
   readonly first: number;
   readonly count: number;
+  readonly blockSize: number;
+  /** The number of candidates of each shard. */
+  readonly candidates: readonly number[];
   readonly steps: number;
   readonly expanded: number;
 }
 
-/** With fewer candidates per block on disk, it pays to mark the hashes of candidates and to skip the other blocks. */
-const CANDIDATES_PER_BLOCK = 2;
-
-/** States in a block on disk if a state takes 64 bits. */
-const BLOCK_STATES = 2048;
+/**
+ * A shard that cannot grow by this share moves to disk together with a full one. Shards fill at the same rate, and
+ * each move reads all runs.
+ */
+const NEARLY_FULL = 1 / 8;
 
 /**
  * Delayed duplicate detection (docs/internals/visited-set.md). Once part of the visited set is on disk, a state that is
  * new to its shard becomes a candidate. All candidates are resolved at the end of a level, and before a shard moves to
  * disk (resolve-duplicates.ts).
  *
- * A candidate is a record whose key holds the number of the predecessor in its high half, not its index in the batch.
- * So keys ascend in the order of the search across the whole level.
+ * A delayed batch keeps what its acceptance needs: its new records, and the number of branches of each state.
  */
 export class DelayedDuplicates {
   readonly #workers: Workers;
   readonly #counters: SearchCounters;
   readonly #budget: MemoryBudget;
   readonly #spillNow: () => boolean;
-  readonly candidates: readonly Rows[];
+  /** Records, batch after batch and shard after shard. */
+  readonly candidates: Rows;
+  readonly #branches: Rows;
   #runs: readonly Runs[] | undefined;
   #batches: CandidateBatch[] = [];
   #hasSpilledShard = false;
   #isCache = false;
   /** The shards that had no room for the successors of the last batch. */
   #fullShards: readonly number[] = [];
-  #staging = new Int32Array(0);
+  #errand: RunsErrand | undefined;
 
   /** @param spillNow returns true to move a shard to disk although it is not full */
   constructor(workers: Workers, counters: SearchCounters, budget: MemoryBudget, spillNow: () => boolean) {
@@ -48,9 +54,13 @@ export class DelayedDuplicates {
     this.#workers = workers;
     this.#counters = counters;
     this.#budget = budget;
-    const { record, shards } = workers.plan;
     const { chunks } = budget;
-    this.candidates = Array.from({ length: shards }, () => new Rows(record, { chunks, name: "candidates" }));
+    this.candidates = new Rows(workers.plan.record, { chunks, name: "candidates" });
+    this.#branches = new Rows(4, { chunks, name: "branch-counts" });
+  }
+
+  get lists(): readonly Rows[] {
+    return [this.candidates, this.#branches];
   }
 
   /** True if states are on disk. Then a state that is new to its shard may be a duplicate. */
@@ -92,10 +102,38 @@ export class DelayedDuplicates {
   }
 
   /** Stores the new states of a batch, which was looked up, as candidates. */
-  addBatch(batch: CandidateBatch): void {
-    const { plan } = this.#workers;
-    for (let shard = 0; shard < plan.shards; shard++) this.#addCandidates(shard, batch.first);
+  addBatch(first: number, count: number): void {
+    const { plan, worker, shards } = this.#workers;
+    const { steps, expanded } = this.#counters;
+    const candidates = shards.map((_, shard) => worker.views.get(plan.newCounts + 4 * shard));
+    const batch = { first, count, blockSize: worker.views.get(cell.block), candidates, steps, expanded };
+    for (const [list, bytes] of this.#piecesOf(batch)) list.append(bytes);
     this.#batches.push(batch);
+  }
+
+  /**
+   * Moves the candidates of the next of `batches` back to the memory of the workers.
+   *
+   * @throws DiskError
+   */
+  restore(batch: CandidateBatch): void {
+    const { plan, worker } = this.#workers;
+    worker.views.words.set(batch.candidates, plan.newCounts >>> 2);
+    for (const [list, bytes] of this.#piecesOf(batch)) {
+      list.read(list.first, bytes);
+      list.dropBefore(list.first + bytes.length / list.width);
+    }
+  }
+
+  /** Yields the parts of the workers' memory that a delayed batch keeps, each with its list. */
+  *#piecesOf({ count, candidates }: CandidateBatch): Generator<readonly [Rows, Uint8Array]> {
+    const { plan, worker } = this.#workers;
+    const { bytes } = worker.views;
+    yield [this.#branches, bytes.subarray(plan.branches, plan.branches + 4 * count)];
+    for (const [shard, records] of candidates.entries()) {
+      const address = worker.newRecordsOf(shard);
+      yield [this.candidates, bytes.subarray(address, address + records * plan.record)];
+    }
   }
 
   /**
@@ -104,18 +142,11 @@ export class DelayedDuplicates {
    * @throws DiskError, RangeError
    */
   markDuplicates(): void {
-    const { shards } = this.#workers;
-    for (const [index, shard] of shards.entries()) {
-      const rows = this.candidates[index];
-      const runs = this.#runs?.[index];
-      if (rows === undefined || runs === undefined) throw new Error("internal error: nothing is on disk");
-      this.#markHashes(shard, rows, runs);
-      runs.mark();
-    }
+    this.#share(task.mark, [...this.#workers.shards.keys()]);
   }
 
   clear(): void {
-    for (const rows of this.candidates) rows.clear();
+    for (const rows of this.lists) rows.clear();
     this.#batches = [];
   }
 
@@ -127,12 +158,11 @@ export class DelayedDuplicates {
    */
   spill(resolve: () => void): boolean {
     if (this.#runs === undefined) return false;
-    const full = this.#fullShards;
-    if (this.#batches.length > 0) {
-      resolve();
-      if (this.#counters.end !== undefined) return false;
-    }
-    return full.map((index) => this.#spillShard(index)).includes(true);
+    const moving = this.#workers.shards.flatMap((shard, index) => {
+      const isNearlyFull = !this.#isCache && !shard.fits(Math.ceil(NEARLY_FULL * shard.size));
+      return isNearlyFull || this.#fullShards.includes(index) ? [index] : [];
+    });
+    return this.#spillShards(moving, this.#batches.length > 0 ? resolve : undefined);
   }
 
   /**
@@ -142,7 +172,7 @@ export class DelayedDuplicates {
    */
   makeRoom(index: number, count = 1): void {
     this.#createRuns();
-    if (this.#isFull(index, count) && !this.#spillShard(index)) this.#budget.dismissThreads();
+    if (this.#isFull(index, count) && !this.#spillShards([index])) this.#budget.dismissThreads();
   }
 
   /**
@@ -194,9 +224,9 @@ export class DelayedDuplicates {
   #createRuns(): void {
     const { disk } = this.#budget;
     if (disk === undefined || this.#runs !== undefined) return;
-    const { shards, plan } = this.#workers;
+    const { shards } = this.#workers;
     try {
-      this.#runs = shards.map((shard, index) => new Runs(shard, plan.words64, disk, `run-${index}`));
+      this.#runs = shards.map((shard, index) => new Runs(shard, disk, `runs-${index}`));
     } catch (error) {
       // Without memory for a block, the search does without the disk.
       if (!(error instanceof RangeError)) throw error;
@@ -208,47 +238,31 @@ export class DelayedDuplicates {
     return shard === undefined || !shard.reserve(count) || !shard.fits(count) || this.#spillNow();
   }
 
-  #spillShard(index: number): boolean {
-    const shard = this.#workers.shards[index];
-    const runs = this.#runs?.[index];
-    if (shard === undefined || shard.size <= 1) return false;
-    if (this.#isCache) shard.clearTable();
-    if (runs === undefined) return this.#isCache;
-    shard.notes.fill(255);
-    runs.mark();
-    runs.spill();
+  /** @param resolve resolves the candidates, if there are any. Its marks also serve to write the runs. */
+  #spillShards(indices: readonly number[], resolve?: () => void): boolean {
+    const { shards } = this.#workers;
+    const moving = indices.filter((index) => (shards[index]?.size ?? 0) > 1);
+    if (this.#runs === undefined || moving.length === 0) return false;
+    if (this.#isCache) {
+      for (const index of moving) shards[index]?.clearTable();
+      return true;
+    }
+    for (const index of moving) shards[index]?.notes.fill(255);
+    resolve?.();
+    if (this.#counters.end !== undefined) return false;
+    for (const index of moving) this.#runs[index]?.reserve();
+    this.#share(resolve === undefined ? task.mark | task.spill : task.spill, moving);
     this.#hasSpilledShard = true;
     return true;
   }
 
-  #addCandidates(shard: number, first: number): void {
-    const { plan, worker } = this.#workers;
-    const { words } = worker.views;
-    const count = worker.views.get(plan.newCounts + 4 * shard);
-    if (count <= 0) return;
-    const width = plan.record >>> 2;
-    const from = worker.newRecordsOf(shard) >>> 2;
-    const rows = this.#reserveStaging(count * width);
-    rows.set(words.subarray(from, from + count * width));
-    for (let high = (plan.state >>> 2) + 1; high < count * width; high += width) rows[high] = (rows[high] ?? 0) + first;
-    this.candidates[shard]?.append(new Uint8Array(rows.buffer, 0, count * plan.record));
-  }
-
-  /** Returns a buffer of at least this many words. It is reused to spare the garbage collector. */
-  #reserveStaging(words: number): Int32Array {
-    if (this.#staging.length < words) this.#staging = new Int32Array(2 * words);
-    return this.#staging;
-  }
-
-  #markHashes(shard: Shard, rows: Rows, runs: Runs): void {
-    if (rows.length * BLOCK_STATES > CANDIDATES_PER_BLOCK * runs.size) {
-      shard.notes.fill(255);
-      return;
-    }
-    for (let row = 0; row < rows.length; row += shard.room) {
-      const count = Math.min(shard.room, rows.length - row);
-      rows.read(row, shard.batch(0).subarray(0, count * rows.width));
-      shard.note(count);
-    }
+  /** Lets the workers do tasks with some shards. */
+  #share(tasks: number, indices: readonly number[]): void {
+    const runs = present(this.#runs).map(({ shared }) => shared);
+    if (!this.#errand?.runs.every((shared, index) => shared === runs[index]))
+      this.#errand = { kind: "runs", runs, tasks: createWords(runs.length, this.#workers.plan.workers > 1) };
+    this.#errand.tasks.fill(0);
+    for (const index of indices) this.#errand.tasks[index] = tasks;
+    this.#workers.share(this.#errand, runs.length, indices.length > 1);
   }
 }

@@ -1,6 +1,6 @@
 import { copyRange } from "../../wasm/memory.js";
 import type { SearchContext, SlowPath } from "./slow-path.js";
-import { block, cell, own } from "./worker/memory-map.js";
+import { cell, own } from "./worker/memory-map.js";
 
 /** The most states in a narrow level, and the most steps from it. */
 export const MAX_NARROW = 128;
@@ -43,7 +43,6 @@ export class NarrowLevels {
     foundStates.flush();
     workers.isParallel = false;
     batch.load(frontier.next, frontier.levelEnd - frontier.next);
-    workers.worker.beginBlock(0);
     try {
       while (this.#expand(frontier.levelEnd - frontier.next, Math.min(MAX_STEPS, room - this.#accepted))) {
         const first = frontier.next;
@@ -63,10 +62,10 @@ export class NarrowLevels {
 
   #expand(count: number, maxSteps: number): boolean {
     const { workers, batch, log } = this.#context;
-    const { plan, worker, area } = workers;
+    const { worker, area } = workers;
     batch.resetOutput();
     log?.beginBatch();
-    worker.expandBlock(0, 0, count, plan.entries);
+    worker.expandBlock(0, 0, count);
     worker.call.route();
     const isExpanded = !worker.isStopped && worker.views.get(area.start + own.steps) <= maxSteps;
     if (isExpanded) log?.addBatch(count, 1);
@@ -95,8 +94,7 @@ export class NarrowLevels {
     const { workers, batch, counters } = this.#context;
     const { plan, worker, area } = workers;
     const excluded = workers.readExcluded();
-    worker.views.put(plan.entries + 4 * block.found, this.#accepted);
-    worker.call.acceptBlock(plan.entries);
+    worker.call.acceptBlock(0, this.#accepted);
     if (worker.isStopped) {
       workers.restoreExcluded(excluded);
       this.#append();
@@ -122,6 +120,7 @@ export class NarrowLevels {
     }
     words[cell.first >>> 2] = first;
     words[cell.count >>> 2] = count;
+    words[cell.block >>> 2] = count;
   }
 
   #append(): void {

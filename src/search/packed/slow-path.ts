@@ -251,7 +251,6 @@ export class SlowPath implements SlowPathAccess {
    */
   accept(first: number, firstBranch = 0): void {
     const { batch, counters } = this.#context;
-    batch.clearPositions();
     const before = { steps: counters.steps, expanded: counters.expanded };
     for (const { address, isNew, at, branch } of this.#newRecords()) {
       const predecessor = first === NOWHERE ? NOWHERE : first + at;
@@ -264,14 +263,11 @@ export class SlowPath implements SlowPathAccess {
     counters.addBatch(batch);
   }
 
-  /**
-   * Accepts candidates that turned out to be new. Their keys hold the numbers of predecessors. Returns the branch at
-   * which the search ended, if it did.
-   */
-  acceptCandidates(): { readonly predecessor: number; readonly branch: number } | undefined {
+  /** Accepts the candidates of a batch that are new. Returns the branch at which the search ended, if it did. */
+  acceptCandidates(first: number): { readonly at: number; readonly branch: number } | undefined {
     for (const { address, at, branch } of this.#newRecords()) {
-      this.#accept(address, at >>> 0, branch);
-      if (this.#context.counters.end !== undefined) return { predecessor: at >>> 0, branch };
+      this.#accept(address, first + at, branch);
+      if (this.#context.counters.end !== undefined) return { at, branch };
     }
     return undefined;
   }
@@ -294,7 +290,7 @@ export class SlowPath implements SlowPathAccess {
   #newRecords(): readonly NewRecord[] {
     const { shards } = this.#context.workers;
     const all = shards.flatMap((_, shard) => this.#newRecordsOf(shard));
-    return all.sort((one, other) => (one.at >>> 0) - (other.at >>> 0) || one.branch - other.branch);
+    return all.sort((one, other) => one.at - other.at || one.branch - other.branch);
   }
 
   #newRecordsOf(shard: number): NewRecord[] {

@@ -1,5 +1,6 @@
-import type { Disk, DiskFile } from "../storage/disk.js";
-import type { Range, Shard, TakenStates } from "./shard.js";
+import { type Disk, openOwnFile, sharedFileOf } from "../storage/disk.js";
+import { createWords, READ, RunFile, type SharedRuns } from "./run-file.js";
+import type { Shard } from "./shard.js";
 
 /*
  * The part of a shard that does not fit in memory (see docs/internals/visited-set.md), with delayed duplicate detection
@@ -13,93 +14,75 @@ import type { Range, Shard, TakenStates } from "./shard.js";
  * hash in the block's range.
  */
 
-/** Approximate bytes of a block. */
-const BLOCK = 1 << 14;
+const NO_RUNS: SharedRuns = { file: undefined, index: new Uint32Array(0) };
 
-/** Approximate number of packed states per read. */
-const READ = 1 << 13;
-
-interface Run {
-  readonly file: DiskFile;
-  readonly states: number;
-  /** The range of hashes of each block. */
-  readonly ranges: readonly Range[];
-}
-
+/** The runs of a shard, as the first worker owns them. Only it creates and removes their file. */
 export class Runs {
   readonly #shard: Shard;
   readonly #disk: Disk;
   readonly #name: string;
-  /** Bytes per state, and states per block. */
-  readonly #state: number;
-  readonly #block: number;
-  #runs: Run[] = [];
+  #shared = NO_RUNS;
 
   /** @throws RangeError if there is no memory for blocks */
-  constructor(shard: Shard, words64: number, disk: Disk, name: string) {
+  constructor(shard: Shard, disk: Disk, name: string) {
     this.#shard = shard;
     this.#disk = disk;
     this.#name = name;
-    this.#state = 8 * words64;
-    this.#block = Math.max(1, Math.floor(BLOCK / this.#state));
-    if (!shard.reserve(Math.max(READ, this.#block))) throw new RangeError("no memory for blocks");
+    if (!shard.reserve(READ)) throw new RangeError("no memory for blocks");
+  }
+
+  /** Valid until `reserve` is called. */
+  get shared(): SharedRuns {
+    return this.#shared;
+  }
+
+  get #file(): RunFile {
+    return new RunFile(this.#shard, this.#shared, openOwnFile);
   }
 
   get length(): number {
-    return this.#runs.length;
+    return this.#file.runs;
   }
 
   /** States on disk. */
   get size(): number {
-    return this.#runs.reduce((sum, { states }) => sum + states, 0);
+    return this.#file.states;
   }
 
   /**
-   * Marks the states of the shard that are also on disk. It may skip states whose hashes were not noted.
+   * Prepares the file and its index for one more run.
    *
-   * @throws RangeError if there is no memory for marks; DiskError
+   * @throws DiskError
    */
+  reserve(states = this.#shard.size): void {
+    const length = this.#file.indexLengthFor(states);
+    if (length <= this.#shared.index.length) return;
+    const index = createWords(2 * length, this.#shard.isShared);
+    index.set(this.#shared.index);
+    this.#shared = { file: this.#shared.file ?? sharedFileOf(this.#disk.create(this.#name)), index };
+  }
+
+  /** See `RunFile.mark`. */
   mark(): void {
-    this.#beginMarks();
-    const { notes } = this.#shard;
-    for (const run of this.#runs) {
-      const wanted = run.ranges.map((range) => isNoted(notes, range));
-      this.#readAll(
-        run,
-        (block) => wanted[block] === true,
-        (count) => this.#shard.mark(count),
-      );
-    }
-    notes.fill(0);
+    this.#file.mark();
   }
 
-  /**
-   * Writes the unmarked states to disk, and empties the shard. Requires a call of `mark`, and no new state since.
-   *
-   * @throws DiskError; the shard then still has all states
-   */
+  /** See `RunFile.spill`. */
   spill(): void {
-    this.#shard.beginTaking();
-    this.#write(() => this.#shard.take(this.#block));
-    this.#shard.clearTable();
+    this.reserve();
+    this.#file.spill();
   }
 
   /** @throws DiskError */
   remove(): void {
-    for (const { file } of this.#runs.splice(0)) file.remove();
+    const { file } = this.#shared;
+    this.#shared = NO_RUNS;
+    if (file !== undefined) openOwnFile(file).remove();
   }
 
   /** @throws DiskError */
   has(state: Uint8Array): boolean {
-    const wanted = state.slice();
-    this.#shard.packed(0, 1).set(wanted);
-    const { least: hash } = this.#shard.range(1);
-    return this.#runs.some((run) =>
-      run.ranges.some(({ least, greatest }, block) => {
-        if (hash < least || hash > greatest) return false;
-        return isAmong(wanted, this.#shard.packed(0, this.#read(run, block, block + 1)), 2 * this.#shard.keyWords64);
-      }),
-    );
+    return this.#file.has(state);
   }
 
   /**
@@ -110,11 +93,8 @@ export class Runs {
    */
   *save(): Generator<Uint8Array, void, undefined> {
     yield* this.#shard.save();
-    for (const run of this.#runs) {
-      for (let block = 0; block < run.ranges.length; block++) {
-        yield this.#shard.packed(0, this.#read(run, block, block + 1));
-      }
-    }
+    const file = this.#file;
+    for (let block = 0; block < file.blocks; block++) yield file.read(block, block + 1);
   }
 
   /**
@@ -128,84 +108,13 @@ export class Runs {
   load(count: number, take: (into: Uint8Array) => void): boolean {
     if (this.#shard.fits(count)) return this.#shard.load(count, take);
     if (!this.#shard.load(1, take)) return false;
-    this.#write((at) => {
-      const states = this.#shard.packed(0, Math.min(this.#block, count - 1 - at));
+    this.reserve(count);
+    const file = this.#file;
+    file.write((at) => {
+      const states = this.#shard.packed(0, Math.min(file.blockStates, count - 1 - at));
       if (states.length > 0) take(states);
-      return { states, ...this.#shard.range(states.length / this.#state) };
+      return { states, ...this.#shard.range(states.length / this.#shard.stateBytes) };
     });
     return true;
   }
-
-  get #maxStates(): number {
-    return Math.max(this.#block, Math.min(READ, this.#shard.room));
-  }
-
-  #beginMarks(): void {
-    if (!this.#shard.beginMarks()) throw new RangeError("no memory for marks");
-  }
-
-  /**
-   * @param next returns the block after `at` states. Only the last block may be shorter. An empty one ends the run.
-   * @throws DiskError and any error of `next`; the run then does not exist
-   */
-  #write(next: (at: number) => TakenStates): void {
-    const file = this.#disk.create(this.#name);
-    const ranges: Range[] = [];
-    let bytes = 0;
-    try {
-      for (;;) {
-        const { states, least, greatest } = next(bytes / this.#state);
-        if (states.length === 0) break;
-        file.write(bytes, states);
-        bytes += states.length;
-        ranges.push({ least, greatest });
-      }
-    } catch (error) {
-      file.remove();
-      throw error;
-    }
-    this.#runs.push({ file, states: bytes / this.#state, ranges });
-  }
-
-  /** Reads the wanted blocks, as many at once as fit. Calls `then` with the number of states in the batch area. */
-  #readAll(run: Run, wanted: (block: number) => boolean, then: (count: number) => void): void {
-    const maxBlocks = Math.floor(this.#maxStates / this.#block);
-    let first = 0;
-    for (let block = 0; block <= run.ranges.length; block++) {
-      const isEnd = block === run.ranges.length || !wanted(block);
-      if (block > first && (isEnd || block - first === maxBlocks)) {
-        then(this.#read(run, first, block));
-        first = block;
-      }
-      if (isEnd) first = block + 1;
-    }
-  }
-
-  /** Reads the blocks from `first` up to `end` into the batch area. Returns the number of states. */
-  #read({ file, states }: Run, first: number, end: number): number {
-    const from = first * this.#block;
-    const count = Math.min(end * this.#block, states) - from;
-    file.read(from * this.#state, this.#shard.packed(0, count));
-    return count;
-  }
-}
-
-function isNoted(notes: Uint8Array, { least, greatest }: Range): boolean {
-  for (let bit = least >>> 16; bit <= greatest >>> 16; bit++) {
-    const byte = notes[bit >> 3] ?? 0;
-    if (byte === 0) bit |= 7;
-    else if ((byte & (1 << (bit & 7))) !== 0) return true;
-  }
-  return false;
-}
-
-function isAmong(state: Uint8Array, states: Uint8Array, keyWords: number): boolean {
-  const wanted = new Uint32Array(state.buffer, state.byteOffset, state.length / 4);
-  const words = new Uint32Array(states.buffer, states.byteOffset, states.length / 4);
-  for (let at = 0; at < words.length; at += wanted.length) {
-    let same = 0;
-    while (same < keyWords && words[at + same] === wanted[same]) same += 1;
-    if (same === keyWords) return true;
-  }
-  return false;
 }

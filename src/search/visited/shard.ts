@@ -57,6 +57,7 @@ export class Shard extends ShardMemory {
   }
 
   readonly keyWords64: number;
+  readonly isShared: boolean;
   readonly #words64: number;
   readonly #call: Calls;
 
@@ -64,6 +65,7 @@ export class Shard extends ShardMemory {
     super(memory, maxBytes);
     this.#words64 = words64;
     this.keyWords64 = keyWords64;
+    this.isShared = isShared;
     this.#call = instantiateKernel(words64, isShared, memory, keyWords64);
     if (this.get(cell.buckets) === 0) this.#begin();
   }
@@ -71,6 +73,10 @@ export class Shard extends ShardMemory {
   /** Number of records that fit in the batch area. */
   get room(): number {
     return this.get(cell.room);
+  }
+
+  get stateBytes(): number {
+    return 8 * this.#words64;
   }
 
   get size(): number {
@@ -222,12 +228,14 @@ export class Shard extends ShardMemory {
 
   /** Moves the records of unmarked states to the start, and returns their number. All states must be in the set. */
   unmarked(count: number): number {
+    this.#requireMarks();
     this.#call.unmarked(count);
     return this.get(cell.count);
   }
 
   /** Makes `take` begin at the start of the table. */
   beginTaking(): void {
+    this.#requireMarks();
     this.put(cell.walk, this.get(cell.table));
   }
 
@@ -316,6 +324,10 @@ export class Shard extends ShardMemory {
     while (this.#call.move(SLOTS_PER_MOVE) !== 0);
     this.#call.putAside();
     return true;
+  }
+
+  #requireMarks(): void {
+    if (this.get(cell.marks) === 0) throw new Error("internal error: the shard has no marks");
   }
 
   #dropMarks(): void {

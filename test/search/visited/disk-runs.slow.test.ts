@@ -13,11 +13,10 @@ class Delayed {
 
   constructor(
     readonly shard: Shard,
-    words64: number,
     /** True if the hashes of candidates are noted, false if all blocks are read. */
     readonly noted: boolean,
   ) {
-    this.runs = new Runs(shard, words64, this.disk, "run");
+    this.runs = new Runs(shard, this.disk, "run");
   }
 
   /** Looks up states. Returns the new states among earlier candidates if memory ran out. */
@@ -72,7 +71,7 @@ describe("a shard that has no memory for all states", () => {
     for (const noted of [true, false]) {
       it(`finds the new ones of ${words64} words, in order, ${noted ? "by notes" : "reading all"}`, () => {
         const random = seeded(SEED + 2 * words64 + Number(noted));
-        const visited = new Delayed(shardOf({ words64, maxBytes: MEMORY }), words64, noted);
+        const visited = new Delayed(shardOf({ words64, maxBytes: MEMORY }), noted);
         const plain = new Plain();
         for (let level = 0; level < 12; level++) {
           const found: State[] = [];
@@ -100,7 +99,7 @@ describe("a shard that has no memory for all states", () => {
 
   it("has no state in two runs", () => {
     const random = seeded(3);
-    const visited = new Delayed(shardOf({ maxBytes: MEMORY }), 1, false);
+    const visited = new Delayed(shardOf({ maxBytes: MEMORY }), false);
     const plain = new Plain();
     for (let round = 0; round < 120; round++) {
       const states = someStates(random, 1, 1500, 100_000);
@@ -117,7 +116,7 @@ describe("a shard that has no memory for all states", () => {
 
   it("tells states on disk apart whose hashes begin in the same way", () => {
     for (const high of [0n, 0xffffffffn]) {
-      const visited = new Delayed(shardOf(), 1, true);
+      const visited = new Delayed(shardOf(), true);
       const even = Array.from({ length: 3000 }, (_, at) => [stateOf((high << 32n) | BigInt(2 * at))]);
       const all = Array.from({ length: 6000 }, (_, at) => [stateOf((high << 32n) | BigInt(at))]);
       visited.probe(even);
@@ -131,7 +130,7 @@ describe("a shard that has no memory for all states", () => {
   it("saves what another one loads", () => {
     for (const words64 of [1, 3]) {
       const random = seeded(9);
-      const visited = new Delayed(shardOf({ words64, maxBytes: MEMORY }), words64, false);
+      const visited = new Delayed(shardOf({ words64, maxBytes: MEMORY }), false);
       const plain = new Plain();
       for (let round = 0; round < 80; round++) {
         const states = someStates(random, words64, 1000, 80_000);
@@ -142,7 +141,7 @@ describe("a shard that has no memory for all states", () => {
       const count = visited.runs.size + visited.shard.size;
       const bytes = Buffer.concat(Array.from(visited.runs.save(), (piece) => piece.slice()));
       expect(bytes.length).toBe(count * 8 * words64);
-      const other = new Delayed(shardOf({ words64, maxBytes: MEMORY }), words64, false);
+      const other = new Delayed(shardOf({ words64, maxBytes: MEMORY }), false);
       let at = 0;
       other.runs.load(count, (into) => {
         into.set(bytes.subarray(at, at + into.length));

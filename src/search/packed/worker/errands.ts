@@ -1,5 +1,6 @@
 import type { OpenFile } from "../../storage/disk.js";
 import { type ArchiveErrand, archiveKinds, prepareArchiveErrand } from "./archive-errands.js";
+import { prepareRuns, type RunsErrand } from "./runs-errand.js";
 import type { SearchWorker } from "./worker.js";
 
 /*
@@ -8,14 +9,19 @@ import type { SearchWorker } from "./worker.js";
  * memory, as are the results. Any worker may get any part, and threads come and go, so they keep nothing but caches.
  */
 
-export type Errand = ArchiveErrand;
+export type Errand = RunsErrand | ArchiveErrand;
 
 /** Does one part of an errand. */
 export type RunPart = (part: number) => void;
 
-export const errandKinds: readonly Errand["kind"][] = [...archiveKinds];
+export const errandKinds: readonly Errand["kind"][] = ["runs", ...archiveKinds];
 
 /** Prepares a worker for an errand. This is repeated after `SearchWorker.restart`. */
 export function prepareErrand(errand: Errand, worker: SearchWorker, open: OpenFile): RunPart {
-  return prepareArchiveErrand(errand, worker, open);
+  switch (errand.kind) {
+    case "runs":
+      return prepareRuns(errand, (index) => worker.shardAt(index), open);
+    default:
+      return prepareArchiveErrand(errand, worker, open);
+  }
 }

@@ -8,9 +8,9 @@ import { barrierCell, CELLS_END } from "../../runtime/barrier.js";
  *   cells        numbers that workers and compiled code exchange (`cell`)
  *   the batch    states, a byte for each (1: outside a constraint, not expanded), sleep sets; after the expansion, the
  *                number of branches of each state, and the position of its first branch
- *   blocks       for each block of the batch, see `block`
- *   new records  for each shard of the visited set, the records that were new, and a bit for the position of each;
- *                then, for each position, the address of its record (search-order.ts)
+ *   blocks       for each block of the batch and each shard, see `RANGE_WORDS`
+ *   new records  for each shard of the visited set, the records that were new, and their bounds; then, for each position, a
+ *                bit and the address of its record (search-order.ts)
  *   new states   words, rows of predecessors, excluded bytes, sleep sets, branch indices that do not fit a row
  *   areas        for each worker: cells (`own`), flags, stage, front cache, out-buffers, memory of its compiled code
  *
@@ -34,11 +34,8 @@ export const cell = {
   stop: barrierCell.stop,
   /** Positions for the branches of a block. */
   blockPositions: 564,
-  /**
-   * Not zero if new records get no positions when they are looked up. They become candidates, or are merged
-   * (search/packed/resolve-duplicates.ts).
-   */
-  isDelayed: 568,
+  /** A member of `lookUpMode`. */
+  lookUpMode: 568,
   /** The number of states that each shard should have room for. */
   expectedStates: 572,
   /** Not zero if a memoised result has differed from a plain evaluation. */
@@ -79,16 +76,16 @@ export const own = {
   outBuffers: 88,
 } as const;
 
-/** Indices of the words about a block. */
-export const block = {
-  /** The number of new states in the batch before this block. */
-  found: 0,
-  /** The position of its first branch, and the one after its last branch. */
-  start: 1,
-  end: 2,
-  /** From here on, `RANGE_WORDS` words for each shard: the address of the block's records for it, and their number. */
-  records: 3,
+/** What the shards do with their records (delayed-duplicates.ts). */
+export const lookUpMode = {
+  add: 0,
+  /** They also note the hashes of the new ones, which become candidates. */
+  delay: 1,
+  /** They have `Plan.newCounts` candidates in place of new records, and keep those without a mark. */
+  resolve: 2,
 } as const;
+
+/** Words about the records of a block for a shard: their address and their number. */
 export const RANGE_WORDS = 2;
 
 /** Bits of a key that hold the sleep set, below the branch index. */
@@ -164,7 +161,9 @@ export interface Plan extends PlanOptions {
   /** New records of the first shard. Each shard has room for `shardRecords`. */
   readonly newRecords: number;
   readonly shardRecords: number;
-  /** Bits of the first shard. Each shard has one for each of the `positions`. */
+  /** For each shard, a word for each block and one more: see search-order.ts. */
+  readonly bounds: number;
+  /** A bit for each position. */
   readonly bits: number;
   /** A word for each position. */
   readonly recordAt: number;
@@ -243,7 +242,7 @@ export function planOf(needs: PlanOptions): Plan {
   const records = Math.min(sizes.records, Math.max(1 << 10, Math.floor(RECORD_BYTES / record)));
   const room = roomOf(shards, records);
   const positions = 64 * Math.ceil((BRANCHES_PER_RECORD * records) / 64);
-  const entry = 4 * (block.records + RANGE_WORDS * shards);
+  const entry = 4 * RANGE_WORDS * shards;
   const address = addresses(CELLS_END);
   return {
     ...needs,
@@ -260,7 +259,8 @@ export function planOf(needs: PlanOptions): Plan {
     newCounts: address(4 * shards),
     memoryLimits: address(4 * shards),
     newRecords: address(room * record * shards),
-    bits: address((positions / 8) * shards),
+    bounds: address(4 * (blocks + 1) * shards),
+    bits: address(positions / 8),
     recordAt: address(4 * positions),
     newStates: address(records * state),
     predecessors: address(5 * records),

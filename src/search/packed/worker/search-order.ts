@@ -1,104 +1,65 @@
 import type { Code, Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import { branchIndexOf } from "./emit.js";
-import { block, type Plan } from "./memory-map.js";
+import { cell, type Plan } from "./memory-map.js";
 
 /*
- * Brings new states back into the order of the search, after they were looked up shard by shard. Each branch of a batch
- * has a position in that order: the position of its state's first branch, plus its branch index. For each new record,
- * the shard stores the address at that position and sets a bit. Reading the bits in order finds the records in order.
- * Each shard has its own bits, so that two workers never write to the same word.
+ * Brings new states back into the order of the search, after they were looked up shard by shard. The new records of one
+ * shard are in that order already, so those of a block are consecutive. The shard stores how many come before each
+ * block: its *bounds*. Their sum over all shards is the number of new states before the block.
+ *
+ * Each branch of a block has a position: that of its state's first branch, plus its branch index. The worker that
+ * accepts the block stores the address of each new record at its position, and sets a bit. Reading the bits in order
+ * finds the records in order. So no two workers write to the same word, and no work is left for one of them alone.
  */
 
-/** Writes `put(record, end, shard)`. It gives positions to a shard's new records, from `record` up to `end`. */
+/** Writes `put(record, end, shard)`. It stores the bounds of all new records of a shard, from `record` up to `end`. */
 export function writePutRecords({ code }: DefinedFunction<["i32", "i32", "i32"]>, plan: Plan): void {
-  const [record, end, shard] = code.parameters;
-  const position = code.local("i32");
-  const bits = code.local("i32");
-  code
-    .get(shard)
-    .elementAddress(plan.positions / 8, plan.bits)
-    .set(bits);
-  code.forStep(record, record, end, plan.record, () => {
-    code
-      .get(record)
-      .memory("i32.load", plan.state + 4)
-      .i32(2)
-      .op("i32.shl")
-      .memory("i32.load", plan.starts);
-    branchIndexOf(code, record, plan).op("i32.add").set(position);
-    putAt(code, { position, record, bits }, plan);
-  });
-}
-
-interface PositionedRecord {
-  readonly position: Local;
-  readonly record: Local;
-  /** The address of the shard's bits. */
-  readonly bits: Local;
-}
-
-function putAt(code: Code, { position, record, bits }: PositionedRecord, plan: Plan): void {
-  const byte = code.local("i32");
-  code.get(position).i32(2).op("i32.shl").get(record).memory("i32.store", plan.recordAt);
-  code.get(position).i32(3).op("i32.shr_u").get(bits).op("i32.add").tee(byte).get(byte).memory("i32.load8_u");
-  code.i32(1).get(position).i32(7).op("i32.and", "i32.shl", "i32.or").memory("i32.store8");
-  code.release(byte);
-}
-
-/**
- * Writes `merge(lists)`. It gives the records of all shards positions from 0 on, in the order of their keys, and
- * returns their number. At `lists` are two words for each shard: the start and the end of its records, in order.
- */
-export function writeMerge({ code }: DefinedFunction<["i32"]>, plan: Plan): void {
-  const [lists] = code.parameters;
-  const [list, end, best] = code.locals("i32", "i32", "i32");
-  const [position, record, bits] = code.locals("i32", "i32", "i32");
-  const [key, least] = code.locals("i64", "i64");
-  code
-    .get(lists)
-    .i32(8 * plan.shards)
-    .op("i32.add")
-    .set(end);
-  code.i32(0).set(position).i32(plan.bits).set(bits);
-  code.repeat((exit) => {
-    code.i64(NO_KEY).set(least);
-    code.forStep(list, lists, end, 8, () => {
-      code.get(list).memory("i32.load").get(list).memory("i32.load", 4).op("i32.lt_u");
-      code.if("none", () => {
-        code.get(list).memory("i32.load").memory("i64.load", plan.state).tee(key).get(least).op("i64.lt_u");
-        code.if("none", () => code.get(key).set(least).get(list).set(best));
-      });
+  const [first, end, shard] = code.parameters;
+  const [record, bound, state] = code.locals("i32", "i32", "i32");
+  const storeBound = (at: Local): void => {
+    code.get(bound).get(at).get(first).op("i32.sub").i32(plan.record).op("i32.div_u").memory("i32.store");
+    code.add(bound, 4);
+  };
+  code.get(shard).elementAddress(boundsBytes(plan), plan.bounds).set(bound);
+  code.get(first).set(record).i32(0).set(state);
+  code.loop("none", (nextBlock) => {
+    code.forStep(record, record, end, plan.record, (exit) => {
+      predecessorOf(code, record, plan).get(state).op("i32.ge_u").brIf(exit);
     });
-    code.get(least).i64(NO_KEY).op("i64.eq").brIf(exit);
-    code.get(best).get(best).memory("i32.load").tee(record).i32(plan.record).op("i32.add").memory("i32.store");
-    putAt(code, { position, record, bits }, plan);
-    code.add(position, 1);
+    storeBound(record);
+    load(code, cell.block).get(state).op("i32.add").tee(state);
+    load(code, cell.count).op("i32.lt_u").brIf(nextBlock);
   });
-  code.get(position);
+  storeBound(end);
 }
 
-/** Greater than the key of any state. */
-const NO_KEY = (1n << 64n) - 1n;
-
-/** Writes `count(entry)`. It returns the number of new states in a block. */
-export function writeCount({ code }: DefinedFunction<["i32"]>, plan: Plan): void {
-  const [entry] = code.parameters;
-  const sum = code.local("i64");
-  code.i64(0).set(sum);
-  eachWord(code, entry, (at) => bitsAt(code, at, plan).op("i64.popcnt").get(sum).op("i64.add").set(sum));
-  code.get(sum).op("i32.wrap_i64");
+export interface BlockLoop {
+  /** The index of the block. */
+  readonly block: Local;
+  readonly record: Local;
+  /** Before the loop, the number of new states in earlier blocks is added to it. */
+  readonly at: Local;
 }
 
-/** Writes a loop over the new records of a block, in order. It clears their bits. */
-export function eachNewRecord(code: Code, entry: Local, record: Local, plan: Plan, body: () => void): void {
-  const bits = code.local("i64");
-  eachWord(code, entry, (at) => {
-    bitsAt(code, at, plan).set(bits);
-    for (let shard = 0; shard < plan.shards; shard++) code.get(at).i64(0).memory("i64.store", bitsOf(shard, plan));
+/** Writes a loop over the new records of a block, in order. */
+export function eachNewRecord(code: Code, loop: BlockLoop, plan: Plan, body: () => void): void {
+  if (plan.shards === 1) {
+    eachByShard(code, loop, plan, body);
+    return;
+  }
+  const { block, record } = loop;
+  const [start, end, position, bits] = code.locals("i32", "i32", "i32", "i64");
+  const wordOfBits = (): Code => code.get(position).i32(3).op("i32.shr_u");
+  load(code, cell.blockPositions).get(block).op("i32.mul").tee(start).set(end);
+  storeStarts(code, block, end, plan);
+  code.forStep(position, start, end, 64, () => wordOfBits().i64(0).memory("i64.store", plan.bits));
+  eachByShard(code, loop, plan, () => putAtPosition(code, record, plan));
+  code.forStep(position, start, end, 64, () => {
+    wordOfBits().memory("i64.load", plan.bits).set(bits);
     code.repeat((done) => {
       code.get(bits).op("i64.eqz").brIf(done);
-      code.get(at).i32(3).op("i32.shl").get(bits).op("i64.ctz", "i32.wrap_i64", "i32.add").i32(2).op("i32.shl");
+      code.get(position).get(bits).op("i64.ctz", "i32.wrap_i64", "i32.add").i32(2).op("i32.shl");
       code.memory("i32.load", plan.recordAt).set(record);
       code.get(bits).get(bits).i64(1).op("i64.sub", "i64.and").set(bits);
       body();
@@ -106,36 +67,53 @@ export function eachNewRecord(code: Code, entry: Local, record: Local, plan: Pla
   });
 }
 
-/** Writes a loop over a block's positions, 64 at a time. `at` is a position divided by 8, and a multiple of 8. */
-function eachWord(code: Code, entry: Local, body: (at: Local) => unknown): void {
-  const at = code.local("i32");
-  const end = code.local("i32");
-  code
-    .get(entry)
-    .memory("i32.load", 4 * block.start)
-    .i32(3)
-    .op("i32.shr_u")
-    .set(at);
-  code
-    .get(entry)
-    .memory("i32.load", 4 * block.end)
-    .i32(7)
-    .op("i32.add")
-    .i32(3)
-    .op("i32.shr_u")
-    .set(end);
-  code.forStep(at, at, end, 8, () => body(at));
+/** Writes a loop over the new records of a block, shard after shard. */
+function eachByShard(code: Code, { block, record, at }: BlockLoop, plan: Plan, body: () => void): void {
+  const [shard, bound, records, end] = code.locals("i32", "i32", "i32", "i32");
+  const shardBytes = plan.shardRecords * plan.record;
+  code.get(block).elementAddress(4, plan.bounds).set(bound);
+  code.for(shard, 0, plan.shards, () => {
+    code.get(shard).elementAddress(shardBytes, plan.newRecords).set(records);
+    code.get(bound).memory("i32.load").get(at).op("i32.add").set(at);
+    code.get(bound).memory("i32.load").elementAddress(plan.record, records).set(record);
+    code.get(bound).memory("i32.load", 4).elementAddress(plan.record, records).set(end);
+    code.forStep(record, record, end, plan.record, body);
+    code.add(bound, boundsBytes(plan));
+  });
 }
 
-/** Pushes the bits of 64 positions, combined over all shards. */
-function bitsAt(code: Code, at: Local, plan: Plan): Code {
-  for (let shard = 0; shard < plan.shards; shard++) {
-    code.get(at).memory("i64.load", bitsOf(shard, plan));
-    if (shard > 0) code.op("i64.or");
-  }
-  return code;
+/** Stores the position of the first branch of each state of a block. `position` advances over all their branches. */
+function storeStarts(code: Code, block: Local, position: Local, plan: Plan): void {
+  const [state, end, count] = code.locals("i32", "i32", "i32");
+  const word = (): Code => code.get(state).i32(2).op("i32.shl");
+  load(code, cell.count).set(count);
+  load(code, cell.block).get(block).op("i32.mul").set(state);
+  load(code, cell.block).get(state).op("i32.add").set(end);
+  code.get(end).get(count).get(end).get(count).op("i32.lt_u", "select").set(end);
+  code.for(state, state, end, () => {
+    word().get(position).memory("i32.store", plan.starts);
+    word().memory("i32.load", plan.branches).get(position).op("i32.add").set(position);
+  });
 }
 
-function bitsOf(shard: number, plan: Plan): number {
-  return plan.bits + shard * (plan.positions / 8);
+function putAtPosition(code: Code, record: Local, plan: Plan): void {
+  const [position, byte] = code.locals("i32", "i32");
+  predecessorOf(code, record, plan).i32(2).op("i32.shl").memory("i32.load", plan.starts);
+  branchIndexOf(code, record, plan).op("i32.add").set(position);
+  code.get(position).i32(2).op("i32.shl").get(record).memory("i32.store", plan.recordAt);
+  code.get(position).i32(3).op("i32.shr_u").tee(byte).get(byte).memory("i32.load8_u", plan.bits);
+  code.i32(1).get(position).i32(7).op("i32.and", "i32.shl", "i32.or").memory("i32.store8", plan.bits);
+}
+
+/** Pushes the index in the batch of a record's predecessor. */
+function predecessorOf(code: Code, record: Local, plan: Plan): Code {
+  return code.get(record).memory("i32.load", plan.state + 4);
+}
+
+function load(code: Code, address: number): Code {
+  return code.i32(0).memory("i32.load", address);
+}
+
+function boundsBytes(plan: Plan): number {
+  return 4 * (plan.blocks + 1);
 }

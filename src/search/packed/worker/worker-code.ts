@@ -7,8 +7,8 @@ import { CACHE_BYTES, type Expansion, TransitionCache } from "../../caches/trans
 import { MAX_PAGES } from "../../runtime/instance.js";
 import { copyWords, inMemory, mixOf, partOf } from "../../visited/hash.js";
 import { branchIndexOf, HOST_SIGNATURE, sleepSetCells, writeHostFunctions } from "./emit.js";
-import { type Area, areaOf, block, cell, own, type Plan, STAGE_BYTES } from "./memory-map.js";
-import { eachNewRecord, writeCount, writeMerge, writePutRecords } from "./search-order.js";
+import { type Area, areaOf, cell, own, type Plan, STAGE_BYTES } from "./memory-map.js";
+import { eachNewRecord, writePutRecords } from "./search-order.js";
 
 /** The module of one worker: compiled code, and the functions that run it on a batch. It can be sent to a thread. */
 export interface WorkerCode extends Addresses {
@@ -34,8 +34,8 @@ function writeShardOf({ code }: DefinedFunction<["i32"]>, { keyWords64, shards }
  * Writes the module of the worker whose area begins at the address `start`.
  *
  * It imports `env.memory`, `env.verdict`, and `env.now` if the model is profiled. It exports `initial`, `expand`,
- * `checkState` and `mayTerminate` (engine/abi/abi.ts), `expandBlock`, `acceptBlock`, `shardOf(state)`, and `put`,
- * `merge` and `count` (search-order.ts).
+ * `checkState` and `mayTerminate` (engine/abi/abi.ts), `expandBlock`, `acceptBlock`, `shardOf(state)`, and `put`
+ * (search-order.ts).
  */
 export function workerCode(model: CompiledModel, plan: Plan, start: number): WorkerCode {
   const isShared = plan.workers > 1;
@@ -58,13 +58,11 @@ export function workerCode(model: CompiledModel, plan: Plan, start: number): Wor
   const isCached = !model.isProfiled && (plan.memory ?? Infinity) * MAX_CACHE_SHARE >= plan.workers * CACHE_BYTES;
   const written = { ...emitted, route, checked, transitions: isCached ? transitions : undefined };
   const three = { parameters: ["i32", "i32", "i32"], results: [] } as const;
-  const block = { parameters: ["i32"], results: [] } as const;
+  const two = { parameters: ["i32", "i32"], results: [] } as const;
   const counted = { parameters: ["i32"], results: ["i32"] } as const;
-  writeExpandBlock(module.function(three, "expandBlock"), plan, area, written);
+  writeExpandBlock(module.function(two, "expandBlock"), plan, area, written);
   writePutRecords(module.function(three, "put"), plan);
-  writeMerge(module.function(counted, "merge"), plan);
-  writeCount(module.function(counted, "count"), plan);
-  writeAcceptBlock(module.function(block, "acceptBlock"), plan, area, written);
+  writeAcceptBlock(module.function(two, "acceptBlock"), plan, area, written);
   writeShardOf(module.function(counted, "shardOf"), plan);
   for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate }))
     module.export(name, callee);
@@ -101,25 +99,20 @@ function expansionOf(plan: Plan, area: Area): Expansion {
 }
 
 /**
- * Writes `expandBlock(first, end, entry)`. It expands the states of the batch from index `first` up to `end`, and
- * stores the number of branches and the first position of each. `entry` is the address of the block's entry.
+ * Writes `expandBlock(first, end)`. It expands the states of the batch from index `first` up to `end`, and
+ * stores the number of branches of each.
  *
  * It returns early if the fast path cannot continue: at an error, at a deadlock, if an out-buffer is full, or if there
  * are more branches than positions.
  */
 function writeExpandBlock(
-  { code }: DefinedFunction<["i32", "i32", "i32"]>,
+  { code }: DefinedFunction<["i32", "i32"]>,
   plan: Plan,
   area: Area,
   { expand, mayTerminate, hasCrashes, transitions, route }: WorkerFunctions,
 ): void {
-  const [first, end, entry] = code.parameters;
-  const [at, position, last] = code.locals("i32", "i32", "i32");
-  code
-    .get(entry)
-    .memory("i32.load", 4 * block.start)
-    .tee(position);
-  code.i32(0).memory("i32.load", cell.blockPositions).op("i32.add").set(last);
+  const [first, end] = code.parameters;
+  const [at, steps] = code.locals("i32", "i64");
   const branches = code.local("i32");
   const state = (): Code => code.get(at).elementAddress(plan.state, plan.states);
   const stopIf = (): Code => code.if("none", () => code.op("return"));
@@ -149,19 +142,15 @@ function writeExpandBlock(
   code.get(first).set(at);
   if (transitions === undefined) code.for(at, at, end, expandState);
   else transitions.forEachState(code, at, end, expandState, emptyStage);
+  code.i64(0).set(steps);
   code.for(at, first, end, () => {
-    code.get(at).i32(2).op("i32.shl").memory("i32.load", plan.branches).set(branches);
-    code.get(at).i32(2).op("i32.shl").get(position).memory("i32.store", plan.starts);
-    code.get(position).get(branches).op("i32.add").tee(position).get(last).op("i32.gt_u");
-    code.if("none", () => code.i32(area.start).i32(1).memory("i32.store", own.isFull).op("return"));
+    code.get(at).i32(2).op("i32.shl").memory("i32.load", plan.branches);
+    code.op("i64.extend_i32_u").get(steps).op("i64.add").set(steps);
   });
-  code.i32(area.start).i32(area.start).memory("i64.load", own.steps).get(position);
-  code.get(entry).memory("i32.load", 4 * block.start);
-  code.op("i32.sub", "i64.extend_i32_u", "i64.add").memory("i64.store", own.steps);
-  code
-    .get(entry)
-    .get(position)
-    .memory("i32.store", 4 * block.end);
+  code.get(steps).i32(0).memory("i32.load", cell.blockPositions).op("i64.extend_i32_u", "i64.gt_u");
+  code.if("none", () => code.i32(area.start).i32(1).memory("i32.store", own.isFull).op("return"));
+  code.i32(area.start).i32(area.start).memory("i64.load", own.steps).get(steps);
+  code.op("i64.add").memory("i64.store", own.steps);
 }
 
 function skipExcluded(code: Code, at: Local, { constraints, excluded }: Plan, done: Label): void {
@@ -172,18 +161,19 @@ function skipExcluded(code: Code, at: Local, { constraints, excluded }: Plan, do
 const WIDE = 255;
 
 /**
- * Writes `acceptBlock(entry)`. It numbers the new states of a block in the order of their positions, and evaluates
- * their predicates. `entry` is the address of the block's entry.
+ * Writes `acceptBlock(block, before)`. It numbers the new states of a block in the order of the search, and evaluates
+ * their predicates. `before` accepted states precede those of the first block.
  */
-function writeAcceptBlock({ code }: DefinedFunction<["i32"]>, plan: Plan, area: Area, written: WorkerFunctions): void {
-  const [entry] = code.parameters;
-  const [at, record, numbers] = code.locals("i32", "i32", "i32");
-  code
-    .get(entry)
-    .memory("i32.load", 4 * block.found)
-    .set(at);
+function writeAcceptBlock(
+  { code }: DefinedFunction<["i32", "i32"]>,
+  plan: Plan,
+  area: Area,
+  written: WorkerFunctions,
+): void {
+  const [block, at] = code.parameters;
+  const [record, numbers] = code.locals("i32", "i32");
   code.i32(0).memory("i32.load", cell.found).set(numbers);
-  eachNewRecord(code, entry, record, plan, () => {
+  eachNewRecord(code, { block, record, at }, plan, () => {
     acceptRecord(code, { record, at, numbers }, plan, area, written);
     code.add(at, 1);
   });
