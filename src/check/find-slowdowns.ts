@@ -2,13 +2,10 @@ import type { Span } from "../base/source.js";
 import type { Refused } from "../engine/engine.js";
 import { NO_PLACE, type Slowdown } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
-import { languageOf } from "../languages.js";
 import type { InternalOptions, StartedSearch } from "./check.js";
-import { claimOf } from "./outcome/claim-outcome.js";
 import type { PreparedCheck } from "./prepare.js";
-import type { SearchedCheck, SearchPlan } from "./run-search.js";
+import type { SearchPlan } from "./run-search.js";
 import { DISABLED } from "./symmetry-reduction.js";
-import { graphClaims } from "./temporal/graph-claims.js";
 
 const MAX_QUOTED = 60;
 
@@ -35,21 +32,6 @@ export function reportLosses<S>(check: PreparedCheck<S>, plan: SearchPlan<S>, st
 export function reportDismissal({ wantedWorkers = 1, onSlowdown }: InternalOptions, model: Outline): void {
   const message = "the states need the memory of the threads, so one worker goes on alone";
   if (wantedWorkers > 1) onSlowdown?.({ kind: "search slowed", name: "workers", message, span: NO_PLACE }, model);
-}
-
-/** Reports the claim that keeps values from the disk, once half of the memory is used. */
-export function reportHeldValues<S>(
-  { model, selected, options, slowdowns }: PreparedCheck<S>,
-  { search, engineUsed }: Pick<SearchedCheck<S>, "search" | "engineUsed">,
-): void {
-  const { memory = Number.POSITIVE_INFINITY, resident, disk } = options;
-  const [claim] = graphClaims(model, selected);
-  const isHosted = languageOf(model).lowering !== undefined && engineUsed.name === "generated" && !engineUsed.isLowered;
-  if (claim === undefined || disk === undefined || !isHosted) return;
-  const { name, span } = claimOf(claim, model);
-  const message = `the temporal claim ${name} keeps all values in memory. A check without it can move them to disk`;
-  if (search.counters.end === "memory") slowdowns.add({ name: "disk", message, span });
-  else if (2 * (resident?.() ?? 0) > memory) slowdowns.announce({ name: "disk", message, span });
 }
 
 export function interpreterFor({ construct, span }: Refused, model: Outline): Slowdown {

@@ -4,7 +4,7 @@ import { inTimeSlices } from "../engine/time-slices.js";
 import type { BreadthOptions } from "../search/breadth-first.js";
 import type { Checkpoint } from "../search/packed/checkpoint.js";
 import type { Search, StartedSearch, StartSearch } from "./check.js";
-import { reportHeldValues, reportLosses } from "./find-slowdowns.js";
+import { reportLosses } from "./find-slowdowns.js";
 import { loweringBudget } from "./lowered/budget.js";
 import { CANNOT_RESUME, MovingSearch, type Run } from "./lowered/move.js";
 import type { SearchResult } from "./outcome/search-result.js";
@@ -60,7 +60,6 @@ export async function runSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>)
     const { counters } = leader().search;
     progress.report(counters, counters.unexplored, workers);
     check.slowdowns.onProgress(counters);
-    reportHeldValues(check, leader());
   };
   const begun = clock.elapsed();
   if (!options.continue) initialStates.endIfWrong(first.search, stop);
@@ -76,7 +75,6 @@ export async function runSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>)
   }
   const { search, engineUsed, early } = leader();
   check.slowdowns.onProgress(search.counters);
-  reportHeldValues(check, leader());
   const prepared = begun + (moving?.overhead ?? 0);
   return { ...check, plan, search, engineUsed, early, prepared, notLowered: obstacle ?? moving?.notLowered };
 }

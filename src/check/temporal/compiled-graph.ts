@@ -327,8 +327,11 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     const actorsOf = (state: number, count: number): number[] => {
       if (!this.#hasActors) return new Array(count).fill(0);
       const actors: number[] = [];
-      const from = code.isLowered ? this.#source.decode(state) : this.state(state);
+      // After each drop, actors are asked for again. Replays of their paths would fill the memory.
+      const isDecoded = code.isLowered || this.#source.retained.values?.archived !== undefined;
+      const from = isDecoded ? this.#source.decode(state) : this.state(state);
       this.#semantics.steps(from, (_, __, actor) => actors.push(actor) < count);
+      if (this.#semantics.fairnessFault?.state === from) this.#stateCache.set(state, from);
       return actors;
     };
     return new GraphBuilder(this.#source.retained, code, actorsOf, labels);

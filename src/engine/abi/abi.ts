@@ -259,6 +259,8 @@ export interface CompiledMappedSteps {
 }
 
 export interface EmittedMappedSteps extends Pick<EmittedFunctions, "end" | "heap"> {
+  /** Of a packed mapped state. */
+  readonly layout: StoredLayout;
   /** `map(state, isPermuted) → number`: the same for equal mapped states, or 0 if the mapping fails. */
   readonly map: Callee;
   /** By symmetric type, the address of the permutation that `map` may apply first: the image of each member. */

@@ -122,7 +122,7 @@ export function recordWords(bytes: number): number {
   return 1 + ((bytes + 3) >>> 2);
 }
 
-function mix(hash: number): number {
+export function mix(hash: number): number {
   const once = Math.imul(hash ^ (hash >>> 16), 0x85eb_ca6b);
   const twice = Math.imul(once ^ (once >>> 13), 0xc2b2_ae35);
   return twice ^ (twice >>> 16);

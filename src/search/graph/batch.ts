@@ -11,8 +11,10 @@ import {
   truthAddress,
 } from "./batch-code.js";
 import { SparseActors } from "./sparse-actors.js";
+import { writtenOnce } from "./until-drop.js";
 
-export type ActorOf = (state: number, branch: number) => number | undefined;
+/** Returns the actor of a branch in the graph. `compiled` is its actor in compiled code. */
+export type ActorOf = (state: number, branch: number, compiled: number) => number | undefined;
 
 /** Compiles code for a block at an address. `maxPages`: the most pages of its memory if threads share it. */
 type WriteCode<C> = (size: BlockSize, base: number, maxPages: number | undefined) => C;
@@ -32,9 +34,8 @@ export function loadBlock<C extends PlannedCode>(
   retained: RetainedStates,
   write: WriteCode<C>,
   branches: number,
-  isShared = false,
 ): LoadedCode<C> {
-  return retained.load((base, maxPages) => write({ words: retained.words, branches }, base, maxPages), isShared);
+  return retained.load((base, maxPages) => write({ words: retained.words, branches }, base, maxPages));
 }
 
 /** Retained states in the memory of compiled code, which enumerates their branches again. */
@@ -58,8 +59,8 @@ export class Block<C extends PlannedCode> extends Instance {
   load(first: number, count: number): void {
     const { states, excluded, state } = this.plan;
     const { bytes } = this.views;
-    this.#source.states.read(first, bytes.subarray(states, states + count * state));
     this.#source.excluded?.read(first, bytes.subarray(excluded, excluded + count));
+    this.#source.states.read(first, bytes.subarray(states, states + count * state));
   }
 
   /** Enumerates the branches of the first `count` states. Returns the number of states that were completed. */
@@ -85,13 +86,17 @@ export class Block<C extends PlannedCode> extends Instance {
 export class GraphBlock extends Block<GraphCode> {
   readonly #sparseActors = new SparseActors();
 
-  static compile(
+  /** Returns a function that loads the code of a block. */
+  static loader(
     retained: RetainedStates,
     model: CompiledStatePredicates,
     branches: number,
     isShared = false,
-  ): LoadedCode<GraphCode> {
-    return loadBlock(retained, (size, base, maxPages) => graphCode(model, size, base, maxPages), branches, isShared);
+  ): () => LoadedCode<GraphCode> {
+    const write = writtenOnce((base, maxPages) =>
+      graphCode(model, { words: retained.words, branches }, base, maxPages),
+    );
+    return () => retained.load(write, isShared);
   }
 
   /** Returns the targets of the branches, in whole 64-bit words. Valid until the next call. */
@@ -112,7 +117,7 @@ export class GraphBlock extends Block<GraphCode> {
     for (let branch = this.call("steps", count, first); branch > 0; branch = this.call("steps", count, first)) {
       const compiledActor = views.get(plan.out + BRANCH * (branch - 1) + 4);
       const source = this.branchAt(branch - 1, count);
-      const actor = actorOf(first + source.state, source.branch);
+      const actor = actorOf(first + source.state, source.branch, compiledActor);
       if (actor === undefined) return false;
       views.put(this.code.known + 4 * compiledActor, actor + 1);
     }
@@ -129,7 +134,7 @@ export class GraphBlock extends Block<GraphCode> {
       let actor = this.#sparseActors.get(compiled);
       if (actor === undefined) {
         const source = this.branchAt(branch, count);
-        actor = actorOf(first + source.state, source.branch);
+        actor = actorOf(first + source.state, source.branch, compiled);
         if (actor === undefined) return false;
         this.#sparseActors.add(compiled, actor, this.known);
       }

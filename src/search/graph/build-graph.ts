@@ -1,15 +1,17 @@
 import { type CompiledStatePredicates, FAULT } from "../../engine/abi/abi.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
-import type { LoadedCode, RetainedStates } from "../packed/retained-states.js";
+import type { ArchivedStates } from "../packed/archived-states.js";
+import type { RetainedStates } from "../packed/retained-states.js";
 import { entry } from "../packed/step-log.js";
 import { Arena, Bytes, Numbers, type PagedList } from "../storage/paged-list.js";
 import { GraphBlock } from "./batch.js";
-import { BLOCK, BRANCHES, type GraphCode } from "./batch-code.js";
+import { BLOCK, BRANCHES } from "./batch-code.js";
 import { bytesOf } from "./index-code.js";
 import { type LabelDecoder, LabelledBlock } from "./labelled-block.js";
 import { type RecordedSteps, recordedSteps, replaySteps } from "./replay-steps.js";
 import { StateIndex, type StateNumbering } from "./state-index.js";
 import { StateJoin } from "./state-join.js";
+import { UntilDrop } from "./until-drop.js";
 import type { StepSource } from "./worker.js";
 import { BYTES_PER_WORKER, GraphWorkers } from "./workers.js";
 
@@ -39,10 +41,12 @@ export class GraphBuilder {
   /** Defined for a graph of orbits. Only this thread builds it. */
   readonly #labels: LabelDecoder | undefined;
   readonly #recorded: RecordedSteps | undefined;
-  #block: GraphBlock;
+  #blocks: UntilDrop<GraphBlock>;
+  /** The actors of the graph, by those of compiled code that are no numbers of nodes. */
+  readonly #lastingActors = new Map<number, number>();
   /** A byte per state if the spec has constraints: nonzero outside. */
   readonly #outside: Bytes;
-  /** The index is used as long as it fits in memory. */
+  /** The index is used as long as it fits in memory. Undefined once the states are archived. */
   #numbers: StateIndex | StateJoin | undefined;
   #work: TimeSliced<void>;
   #workers: GraphWorkers | undefined;
@@ -73,7 +77,8 @@ export class GraphBuilder {
     this.model = model;
     this.#actorsOf = actorsOf;
     this.#recorded = recordedSteps(retained.log, model.atomNumbers);
-    this.#block = this.#createBlock(BRANCHES);
+    this.#blocks = this.#createBlocks(BRANCHES);
+    retained.values?.heap.onNextClear(() => this.releaseNumbers());
     const arena = new Arena(retained.memory.pool);
     this.arena = arena;
     this.offsets = new Numbers(arena);
@@ -122,12 +127,13 @@ export class GraphBuilder {
 
   /** True if this thread or another worker had no room for more interned values. */
   get isFull(): boolean {
-    return this.#block.isFull || this.#hasBeenFull || this.#workers?.isFull === true;
+    return this.#blocks.existing?.isFull || this.#hasBeenFull || this.#workers?.isFull === true;
   }
 
   copyStates(numbers: Uint32Array, into: Int32Array): void {
-    if (this.#numbers === undefined) throw new Error("internal error: states that were released");
-    this.#numbers.copyStates(numbers, into);
+    const numbering = this.#archived ?? this.#numbers;
+    if (numbering === undefined) throw new Error("internal error: states that were released");
+    numbering.copyStates(numbers, into);
   }
 
   /** Returns the truth of a predicate in each state, as in engine/abi/abi.ts, with 2 for any error. */
@@ -137,12 +143,32 @@ export class GraphBuilder {
     const { length } = this.#retained.states;
     if (this.model.unusedIfOpen?.has(predicate)) truths.append(new Uint8Array(length - truths.length).fill(FAULT));
     while (truths.length < length) {
-      const count = Math.min(BLOCK, length - truths.length);
+      const count = Math.min(this.#blockSize, length - truths.length);
       this.#block.load(truths.length, count);
       truths.append(this.#block.truths(predicate, count));
-      this.#block.rehash();
+      this.#afterBlock(count);
     }
     return truths;
+  }
+
+  get #block(): GraphBlock {
+    return this.#blocks.current;
+  }
+
+  get #archived(): ArchivedStates | undefined {
+    return this.#retained.values?.archived;
+  }
+
+  /** Both passes of a join need the same blocks. */
+  get #blockSize(): number {
+    return this.#numbers instanceof StateJoin ? BLOCK : Math.min(BLOCK, this.#retained.values?.blockSize ?? BLOCK);
+  }
+
+  /** Makes room for the values of the next block. This may archive the states. */
+  #afterBlock(count: number): void {
+    this.#block.rehash();
+    // A thread that is starting writes to the heap.
+    if (this.#workers?.isReady !== false) this.#retained.values?.relieve(count, () => this.endWorkers());
   }
 
   *#build(): TimeSliced<void> {
@@ -150,16 +176,27 @@ export class GraphBuilder {
     if (steps > MAX_STEPS) throw new RangeError("more memory than an index reaches");
     this.offsets.length = this.#expanded + 1;
     this.#copyOutside();
-    const index = this.#growIndex();
-    const numbers = yield* index === undefined ? this.#joinTargets() : this.#fillIndex(index);
+    let numbers = yield* this.#numberStates();
     while (this.#expanded < finished) {
+      if (numbers !== (this.#archived ?? numbers)) numbers = yield* this.#numberStates();
+      const first = this.#expanded;
       if (this.#workers?.isReady) this.#expandTogether(this.#workers, numbers);
       else if (!this.#replay(numbers) && !this.#expand(this.#nextRecorded, numbers)) this.#enlargeBlock();
-      this.#block.rehash();
+      this.#afterBlock(this.#expanded - first);
       yield;
     }
     this.endWorkers();
     while (this.offsets.length <= states.length) this.offsets.push(this.targets.length);
+  }
+
+  *#numberStates(): TimeSliced<StateNumbering> {
+    const archived = this.#archived;
+    if (archived !== undefined) {
+      yield* archived.prepare(this.#expanded);
+      return archived;
+    }
+    const index = this.#growIndex();
+    return yield* index === undefined ? this.#joinTargets() : this.#fillIndex(index);
   }
 
   #copyOutside(): void {
@@ -225,7 +262,8 @@ export class GraphBuilder {
         return yield* this.#joinTargets();
       }
       join.request(this.#block.targets.states);
-      this.#block.rehash();
+      this.#afterBlock(done);
+      if (this.#archived !== undefined) return yield* this.#numberStates();
       first += done;
       yield;
     }
@@ -233,10 +271,12 @@ export class GraphBuilder {
     return join;
   }
 
-  #createBlock(branches: number): GraphBlock {
+  #createBlocks(branches: number): UntilDrop<GraphBlock> {
     const retained = this.#retained;
-    const code = GraphBlock.compile(retained, this.model, branches, retained.helpers !== undefined);
-    return this.#labels ? new LabelledBlock(retained, code, this.#labels) : new GraphBlock(retained, code);
+    const load = GraphBlock.loader(retained, this.model, branches, retained.helpers !== undefined);
+    const labels = this.#labels;
+    const create = () => (labels ? new LabelledBlock(retained, load(), labels) : new GraphBlock(retained, load()));
+    return new UntilDrop(retained.values, create);
   }
 
   /** Starts the other workers. If there is no memory for them, this thread works alone. */
@@ -248,7 +288,7 @@ export class GraphBuilder {
     const bytes = helpers.count * BYTES_PER_WORKER + this.#outside.length;
     if (bytes > memory.room) return undefined;
     memory.reserve(bytes);
-    const compile = (): LoadedCode<GraphCode> => GraphBlock.compile(this.#retained, this.model, BRANCHES, true);
+    const compile = GraphBlock.loader(this.#retained, this.model, BRANCHES, true);
     // Other workers start with code that has no actors yet.
     this.#hasNewActors = true;
     try {
@@ -265,7 +305,7 @@ export class GraphBuilder {
 
   /** Makes room for a state with more branches than fit. No other thread may use the heap meanwhile. */
   #enlargeBlock(): void {
-    this.#block = this.#createBlock(8 * this.#block.plan.branches);
+    this.#blocks = this.#createBlocks(8 * this.#block.plan.branches);
   }
 
   /** Expands states with all workers. Results of others count only if they follow the known steps without a gap. */
@@ -289,7 +329,7 @@ export class GraphBuilder {
 
   /** Enumerates the branches of a block of states below `end`. Returns for how many states there was room. */
   #enumerate(first: number, end: number): number {
-    const count = Math.min(BLOCK, end - first);
+    const count = Math.min(this.#blockSize, end - first);
     this.#block.load(first, count);
     return this.#block.expand(count);
   }
@@ -323,7 +363,7 @@ export class GraphBuilder {
   #addBlock(done: number, numbers: StateNumbering): void {
     const { states, count } = this.#block.targets;
     const found = numbers.find(states, count);
-    this.#block.makeSteps(this.#expanded, done, found, (state, branch) => this.#actorOf(state, branch));
+    this.#block.makeSteps(this.#expanded, done, found, (...branch) => this.#actorOf(...branch));
     this.#appendSteps(this.#block, done);
   }
 
@@ -344,9 +384,10 @@ export class GraphBuilder {
     this.#expanded += count;
   }
 
-  #actorOf(state: number, branch: number): number {
-    const actor = this.#actorsOf(state, branch + 1)[branch];
+  #actorOf(state: number, branch: number, compiled: number): number {
+    const actor = this.#lastingActors.get(compiled) ?? this.#actorsOf(state, branch + 1)[branch];
     if (actor === undefined) throw new Error("internal error: a branch that only compiled code takes");
+    if (compiled >= 0 && !this.model.isHosted && !this.model.isLowered) this.#lastingActors.set(compiled, actor);
     this.#hasNewActors = true;
     const { actors } = this;
     if (actor > 255 && actors instanceof Bytes) {

@@ -46,7 +46,7 @@ export class LabelledBlock extends GraphBlock {
   #decode(node: number, state: number, branch: number, actorOf: ActorOf): number {
     const words = this.views.words.subarray(node + NODE_HEADER / 4);
     const compiled = words[labelWords.actor] ?? 0;
-    const actor = this.#actors.get(compiled) ?? actorOf(state, branch);
+    const actor = this.#actors.get(compiled) ?? actorOf(state, branch, compiled);
     if (actor === undefined) throw new Error("internal error: a step without an actor");
     this.#actors.set(compiled, actor);
     const label = this.#decoder.decode(actor, words);

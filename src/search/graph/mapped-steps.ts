@@ -1,16 +1,20 @@
+import { present } from "../../base/present.js";
 import { type CompiledMappedSteps, type EmittedMappedSteps, FAULT, TRUE } from "../../engine/abi/abi.js";
-import { NODE_HEADER } from "../../engine/abi/heap-layout.js";
+import { MAX_ADDRESS, NODE_HEADER } from "../../engine/abi/heap-layout.js";
 import type { Permutation } from "../../engine/permutations.js";
 import type { Code } from "../../wasm/function-builder.js";
-import type { RetainedStates } from "../packed/retained-states.js";
-import type { GraphMemory } from "../storage/graph-memory.js";
+import type { LoadedCode, RetainedStates } from "../packed/retained-states.js";
+import { FlatState } from "../runtime/flat-state.js";
+import { clearMemory } from "../runtime/instance.js";
 import { type Arena, Numbers } from "../storage/paged-list.js";
 import { Block } from "./batch.js";
 import { BLOCK, blockModule, eachState, type PlannedCode, planOf } from "./batch-code.js";
+import { type MappedHeap, MappedStates, SPILLED_BYTES } from "./mapped-states.js";
+import { writtenOnce } from "./until-drop.js";
 
 /*
  * The mapped states of the states that a search retained, and the steps of the abstract spec between them. Both are
- * computed on demand. The module exports, besides `rehash`:
+ * computed on demand. The module exports, besides `rehash` and `intern`, functions whose numbers are those of nodes:
  *
  *   map(count)              writes the numbers of the mapped states of the first `count` states of the block
  *   mapOne(state, isPermuted) → number
@@ -24,10 +28,12 @@ import { BLOCK, blockModule, eachState, type PlannedCode, planOf } from "./batch
 const STEPS = 1 << 12;
 const STEP = 8;
 
-interface MappedStepsCode extends PlannedCode, Pick<EmittedMappedSteps, "permutation"> {
+interface MappedStepsCode extends PlannedCode, Pick<EmittedMappedSteps, "permutation" | "layout"> {
   /** Addresses of the numbers that `map` writes, and of the steps that `expand` writes. */
   readonly numbers: number;
   readonly steps: number;
+  /** The address of room for a packed mapped state. */
+  readonly mapped: number;
 }
 
 export function mappedStepsCode(
@@ -54,18 +60,22 @@ export function mappedStepsCode(
   code.i32(skipped).get(before).memory("i32.store");
   code.get(number).call(written.expand);
   code.i32(next).memory("i32.load").i32(steps).op("i32.sub").i32(STEP).op("i32.div_u");
-  if (written.heap !== undefined) module.export("rehash", written.heap.rehash);
+  module.export("rehash", present(written.heap).rehash);
+  module.export("intern", present(written.heap).intern);
   module.export("mapOne", written.map);
   for (const [at, truth] of written.conditions.entries()) module.export(`condition${at}`, truth);
-  const { permutation } = written;
+  const { permutation, layout } = written;
+  const mapped = skipped + 4;
   return {
     plan,
     code: module.encode(),
     permutation,
     numbers,
     steps,
-    end: skipped + 4,
-    hasHeap: written.heap !== undefined,
+    layout,
+    mapped,
+    end: mapped + 4 * layout.packed,
+    hasHeap: true,
   };
 }
 
@@ -97,87 +107,166 @@ function writeEmit(
 /** Bytes of mapped states between two checks of memory. */
 const BYTES_PER_CHECK = 1 << 20;
 
+/** The heap grows at least by these bytes between two drops. */
+const MIN_GROWTH = 2 * BYTES_PER_CHECK;
+
+/** States that are mapped together. */
+const GROUP = 1 << 7;
+
+class MappedBlock extends Block<MappedStepsCode> implements MappedHeap {
+  readonly form: FlatState = new FlatState(this, this.code.layout);
+
+  intern(pack: (address: number) => void): number {
+    const { mapped, layout } = this.code;
+    pack(mapped);
+    return this.call("intern", mapped, layout.packed);
+  }
+}
+
 export class MappedSteps {
-  readonly #block: Block<MappedStepsCode>;
-  /** The number of the mapped state of each state, once its block is computed. */
+  readonly #retained: RetainedStates;
+  readonly #write: (base: number, maxPages: number | undefined) => MappedStepsCode;
+  /** Defined if the code has a heap of its own. Otherwise it uses that of the search. */
+  #separate: LoadedCode<MappedStepsCode> | undefined;
+  /** Undefined after a drop of the heap. */
+  #loaded: MappedBlock | undefined;
+  #drops = 0;
+  readonly #mappedStates: MappedStates;
+  /** The number of the mapped state of each state, once its group is computed. */
   readonly #numbers: Numbers;
   #isKnown = new Uint8Array(0);
-  readonly #memory: GraphMemory;
   /** The end that the heap would have without mapped states, and its end when memory was last checked. */
   #heapStart = 0;
   #checkedEnd = 0;
+  /** The bytes by which the heap may grow. Undefined until memory is first short. */
+  #maxGrowth: number | undefined;
 
   /** @throws Unsupported; RangeError if there is no memory */
   constructor(retained: RetainedStates, model: CompiledMappedSteps, arena: Arena) {
-    const { words } = retained;
-    this.#block = new Block(
-      retained,
-      retained.load((base, maxPages) => mappedStepsCode(model, words, base, maxPages)),
-    );
+    this.#retained = retained;
+    this.#write = writtenOnce((base, maxPages) => mappedStepsCode(model, retained.words, base, maxPages));
+    this.#mappedStates = new MappedStates(arena);
     this.#numbers = new Numbers(arena);
-    this.#memory = retained.memory;
+    arena.add(this);
+    this.#load();
     this.grow(retained);
+  }
+
+  release(): void {
+    this.#loaded = undefined;
   }
 
   /** Continues with all states that the same search has found since. */
   grow({ states }: RetainedStates): void {
-    const ofWholeBlocks = this.#isKnown.subarray(0, Math.floor(this.#numbers.length / BLOCK));
-    this.#isKnown = new Uint8Array(Math.ceil(states.length / BLOCK));
-    this.#isKnown.set(ofWholeBlocks);
+    const ofWholeGroups = this.#isKnown.subarray(0, Math.floor(this.#numbers.length / GROUP));
+    this.#isKnown = new Uint8Array(Math.ceil(states.length / GROUP));
+    this.#isKnown.set(ofWholeGroups);
     this.#numbers.length = states.length;
-    this.#heapStart += this.#block.heapEnd - this.#checkedEnd;
-    this.#checkedEnd = this.#block.heapEnd;
+    if (this.#loaded === undefined) return;
+    this.#heapStart += this.#loaded.heapEnd - this.#checkedEnd;
+    this.#checkedEnd = this.#loaded.heapEnd;
   }
 
   /** Returns the number of the mapped state of a state, the same for equal mapped states. */
   numberOf(state: number): number {
-    const block = Math.floor(state / BLOCK);
-    if (this.#isKnown[block] === 0) this.#map(block);
+    const group = Math.floor(state / GROUP);
+    if (this.#isKnown[group] === 0) this.#map(group);
     return this.#numbers.at(state);
   }
 
   numberOfPermuted(state: number, by: Permutation): number {
-    const { code, views } = this.#block;
+    const block = this.#block;
+    const { code, views } = block;
     for (const [name, address] of code.permutation) views.words.set(by.get(name) ?? [], address >>> 2);
-    this.#block.load(state, 1);
-    const number = this.#block.call("mapOne", code.plan.states, 1) >>> 0;
-    this.#rehash();
+    block.load(state, 1);
+    const number = this.#mappedStates.numberOf(block.call("mapOne", code.plan.states, 1), block);
+    this.#makeRoom();
     return number;
   }
 
   conditionIn(number: number, condition: number, successor: number): boolean | undefined {
-    const truth = this.#block.call(`condition${condition}`, 4 * number + NODE_HEADER, 4 * successor + NODE_HEADER);
+    const block = this.#block;
+    const addressOf = (mapped: number): number => 4 * this.#mappedStates.nodeOf(mapped, block) + NODE_HEADER;
+    const truth = block.call(`condition${condition}`, addressOf(number), addressOf(successor));
     return truth < FAULT ? truth === TRUE : undefined;
   }
 
-  /** Returns the steps of the mapped state with a number: two words each, the successor's number and the actor. */
+  /** Returns the steps of the mapped state with a number: two numbers each, the successor's and the actor. */
   stepsOf(number: number): readonly number[] {
+    const block = this.#block;
+    const { views, code } = block;
+    const node = this.#mappedStates.nodeOf(number, block);
     const all: number[] = [];
     for (let count = STEPS; count === STEPS; ) {
-      count = this.#block.call("expand", number, all.length / 2);
-      for (let at = 0; at < 2 * count; at++) all.push(this.#block.views.get(this.#block.code.steps + 4 * at));
+      count = block.call("expand", node, all.length / 2);
+      for (let step = code.steps; step < code.steps + count * STEP; step += STEP)
+        all.push(this.#mappedStates.numberOf(views.get(step), block), this.#uniqueActor(views.get(step + 4)));
     }
-    this.#rehash();
+    this.#makeRoom();
     return all;
   }
 
-  #map(block: number): void {
-    const first = block * BLOCK;
-    const count = Math.min(BLOCK, this.#numbers.length - first);
-    this.#block.load(first, count);
-    this.#block.call("map", count);
-    const from = this.#block.code.numbers >>> 2;
-    this.#numbers.write(first, this.#block.views.words.subarray(from, from + count));
-    this.#isKnown[block] = 1;
-    this.#rehash();
+  /** A negative actor stands for a node, whose number has another meaning after each drop. */
+  #uniqueActor(actor: number): number {
+    return actor < 0 ? actor - 2 ** 32 * this.#drops : actor;
   }
 
-  /** @throws RangeError if there is no memory for more mapped states and a larger hash table of them */
-  #rehash(): void {
-    if (this.#block.heapEnd - this.#checkedEnd > BYTES_PER_CHECK) {
-      this.#checkedEnd = this.#block.heapEnd;
-      this.#memory.require(BYTES_PER_CHECK + (this.#checkedEnd - this.#heapStart) / 2);
+  get #block(): MappedBlock {
+    return this.#loaded ?? this.#load();
+  }
+
+  #load(): MappedBlock {
+    const retained = this.#retained;
+    const code = this.#separate ?? retained.load(this.#write);
+    if (code.isSeparate) this.#separate = code;
+    retained.values?.heap.onNextClear(() => this.#leaveHeap());
+    this.#loaded = new MappedBlock(retained, code);
+    this.#heapStart = this.#loaded.heapEnd;
+    this.#checkedEnd = this.#heapStart;
+    return this.#loaded;
+  }
+
+  #leaveHeap(): void {
+    if (this.#loaded !== undefined) this.#mappedStates.leave(this.#loaded, present(this.#retained.memory.disk));
+    this.#loaded = undefined;
+    this.#drops += 1;
+  }
+
+  #map(group: number): void {
+    const block = this.#block;
+    const first = group * GROUP;
+    const count = Math.min(GROUP, this.#numbers.length - first);
+    block.load(first, count);
+    block.call("map", count);
+    for (let at = 0; at < count; at++)
+      this.#numbers.set(first + at, this.#mappedStates.numberOf(block.views.get(block.code.numbers + 4 * at), block));
+    this.#isKnown[group] = 1;
+    this.#makeRoom();
+  }
+
+  /** @throws DiskError; RangeError if there is neither memory nor a disk for more mapped states */
+  #makeRoom(): void {
+    const { values } = this.#retained;
+    if (!this.#isShort() && !values?.isDropForced()) this.#block.rehash();
+    else if (this.#separate === undefined) present(values).drop();
+    else {
+      this.#leaveHeap();
+      clearMemory(this.#separate.memory, this.#separate.code);
     }
-    this.#block.rehash();
+  }
+
+  #isShort(): boolean {
+    const { memory } = this.#retained;
+    const { heapEnd } = this.#block;
+    if (heapEnd - this.#checkedEnd <= BYTES_PER_CHECK) return false;
+    this.#checkedEnd = heapEnd;
+    const growth = heapEnd - this.#heapStart;
+    if (this.#maxGrowth !== undefined) return growth > (memory.mayGrowBy(0) ? this.#maxGrowth : MIN_GROWTH);
+    // The hash table of nodes may grow, too.
+    const needed = BYTES_PER_CHECK + growth / 2;
+    if (memory.disk === undefined) memory.require(needed);
+    else if (heapEnd + needed > MAX_ADDRESS || !memory.mayGrowBy(needed + SPILLED_BYTES))
+      this.#maxGrowth = Math.max(MIN_GROWTH, growth / 2);
+    return this.#maxGrowth !== undefined;
   }
 }

@@ -1,7 +1,7 @@
 import type { TimeSliced } from "../../engine/time-slices.js";
+import type { StateRows } from "../packed/retained-states.js";
 import { PAGE_BYTES } from "../storage/page-pool.js";
 import { Arena, Numbers } from "../storage/paged-list.js";
-import type { Rows } from "../storage/row-file.js";
 import type { StateNumbering } from "./state-index.js";
 
 /*
@@ -32,7 +32,7 @@ interface Partition {
 
 export class StateJoin implements StateNumbering {
   readonly arena: Arena;
-  readonly #states: Rows;
+  readonly #states: StateRows;
   /** 32-bit words per state. */
   readonly #size: number;
   /** The first words, which identify a state. */
@@ -42,7 +42,7 @@ export class StateJoin implements StateNumbering {
   /** The words of all states, for `copyStates`. */
   readonly #words: Numbers;
 
-  constructor(states: Rows, within: Arena, keyWords64 = states.width / 8) {
+  constructor(states: StateRows, within: Arena, keyWords64 = states.width / 8) {
     this.arena = new Arena(within);
     this.#states = states;
     this.#size = states.width / 4;

@@ -5,6 +5,7 @@ import { Instance } from "../runtime/instance.js";
 import { Bytes } from "../storage/paged-list.js";
 import { BLOCK, BRANCHES, blockModule, type PlannedCode } from "./batch-code.js";
 import type { GraphBuilder } from "./build-graph.js";
+import { UntilDrop, writtenOnce } from "./until-drop.js";
 
 /** Evaluates predicates on all steps of a graph. Truths are those of engine/abi/abi.ts, with 2 for any error. */
 export class StepPredicateTable {
@@ -13,8 +14,7 @@ export class StepPredicateTable {
   readonly stepTruths: readonly Bytes[];
   #retained: RetainedStates;
   readonly #graph: GraphBuilder;
-  readonly #code: PredicateTableCode;
-  readonly #instance: Instance;
+  readonly #loaded: UntilDrop<{ readonly code: PredicateTableCode; readonly instance: Instance }>;
   readonly #targets = new Uint32Array(BRANCHES);
   #state = 0;
   #step = 0;
@@ -25,9 +25,11 @@ export class StepPredicateTable {
    */
   constructor(retained: RetainedStates, model: CompiledStepPredicates, predicates: number, graph: GraphBuilder) {
     const size = { words: retained.words, steps: BRANCHES, predicates };
-    const { code, memory } = retained.load((base, maxPages) => predicateTableCode(model, size, base, maxPages));
-    this.#code = code;
-    this.#instance = new Instance(code.code, memory, { hosted: code.hosted });
+    const write = writtenOnce((base, maxPages) => predicateTableCode(model, size, base, maxPages));
+    this.#loaded = new UntilDrop(retained.values, () => {
+      const { code, memory } = retained.load(write);
+      return { code, instance: new Instance(code.code, memory, { hosted: code.hosted }) };
+    });
     this.#retained = retained;
     this.#graph = graph;
     this.stateTruths = Array.from({ length: predicates }, () => new Bytes(graph.arena));
@@ -46,7 +48,15 @@ export class StepPredicateTable {
 
   /** True if there was no room for more interned values. */
   get isFull(): boolean {
-    return this.#instance.isFull;
+    return this.#loaded.existing?.instance.isFull === true;
+  }
+
+  get #code(): PredicateTableCode {
+    return this.#loaded.current.code;
+  }
+
+  get #instance(): Instance {
+    return this.#loaded.current.instance;
   }
 
   /** Processes up to `blocks` blocks of states. Returns false at the end. */
@@ -60,7 +70,7 @@ export class StepPredicateTable {
     const { offsets } = this.#graph;
     const { plan } = this.#code;
     const [state, step] = [this.#state, this.#step];
-    const maxStates = Math.min(BLOCK, this.left);
+    const maxStates = Math.min(BLOCK, this.#retained.values?.blockSize ?? BLOCK, this.left);
     const { words } = this.#instance.views;
     let [count, end] = [0, step];
     while (count < maxStates && offsets.at(state + count) - step < plan.steps) {
@@ -73,15 +83,16 @@ export class StepPredicateTable {
     this.#instance.rehash();
     this.#step = end;
     this.#state += end === offsets.at(state + count) ? count : count - 1;
+    this.#retained.values?.relieve(count);
   }
 
   #load(count: number, end: number): void {
     const { plan } = this.#code;
-    const { bytes, words } = this.#instance.views;
-    this.#retained.states.read(this.#state, bytes.subarray(plan.states, plan.states + count * plan.state));
+    const { views } = this.#instance;
+    this.#retained.states.read(this.#state, views.bytes.subarray(plan.states, plan.states + count * plan.state));
     const targets = this.#targets.subarray(0, end - this.#step);
     this.#graph.targets.read(this.#step, targets);
-    this.#graph.copyStates(targets, words.subarray(plan.targets >>> 2));
+    this.#graph.copyStates(targets, views.words.subarray(plan.targets >>> 2));
   }
 
   #copyTruths(count: number, end: number): void {

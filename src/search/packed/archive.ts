@@ -77,6 +77,12 @@ export class Archive {
     const { plan, worker } = this.#workers;
     this.#takeKeys(delayed);
     delayed.becomeCache();
+    this.takeQueue(foundStates, relieveMemory);
+  }
+
+  /** Takes only the queue. That is enough if the search has ended for good. */
+  takeQueue(foundStates: FoundStates, relieveMemory: (more: readonly Rows[]) => void): void {
+    const { plan, worker } = this.#workers;
     const { states } = foundStates;
     this.queue.starts.load(states.first, states.first, () => {});
     foundStates.archive = this;
@@ -109,8 +115,8 @@ export class Archive {
   }
 
   /** Drops the values and the recent states. The packed states in `kept` are changed in place, and stay valid. */
-  dropValues(kept: readonly Uint8Array[]): void {
-    const { area, worker, shards } = this.#workers;
+  dropValues(kept: readonly Uint8Array[], shards = this.#workers.shards): void {
+    const { area, worker } = this.#workers;
     const values = this.#values;
     const reader = new FlatReader();
     values.writer.length = 0;

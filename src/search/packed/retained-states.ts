@@ -4,7 +4,10 @@ import type { MoreThreads } from "../runtime/team.js";
 import type { GraphMemory } from "../storage/graph-memory.js";
 import type { Rows } from "../storage/row-file.js";
 import type { SearchParts } from "./checkpoint.js";
+import type { GraphValues } from "./graph-values.js";
 import type { StepLog } from "./step-log.js";
+
+export type StateRows = Pick<Rows, "length" | "width" | "read">;
 
 /** The states that a search has found, for passes over their graph. The search must not go on meanwhile. */
 export interface RetainedStates {
@@ -12,8 +15,10 @@ export interface RetainedStates {
   readonly words: number;
   /** See `CompiledModel`. */
   readonly keyWords64?: number | undefined;
-  /** Packed states by number, in whole 64-bit words. */
-  readonly states: Rows;
+  /** Packed states by number, in whole 64-bit words. Once they are archived, `read` is that of `ArchivedStates`. */
+  readonly states: StateRows;
+  /** Undefined if the interned values are never dropped. */
+  readonly values?: GraphValues | undefined;
   /** For each state, a byte that is not zero if the state violates a constraint. */
   readonly excluded: Rows | undefined;
   /** The number of initial states. They come first. */
@@ -47,22 +52,25 @@ const GRAPH_BYTES = 32;
 
 /** See `PackedSearch.retained`. */
 export function retainedStatesOf(
-  { model, workers, counters, foundStates }: SearchParts,
+  { model, workers, counters, foundStates, valueBudget }: SearchParts,
   log: StepLog | undefined,
   memory: GraphMemory,
+  values: GraphValues | undefined,
 ): RetainedStates | undefined {
-  const { states, excluded, initial, length, archive } = foundStates;
+  const { states, excluded, initial, length, rows } = foundStates;
   const { end, steps } = counters;
-  if (end === "violation" || end === "memory" || end === "disk" || states.first > 0 || archive) return undefined;
+  if (end === "violation" || end === "memory" || end === "disk" || rows.first > 0) return undefined;
   const finished = end === "exhausted" ? length : foundStates.positionAfter(counters.expanded);
-  memory.lists = foundStates.lists;
+  memory.lists = foundStates.movable;
+  if (end !== undefined) valueBudget?.onSearchEnd();
   // After the search, the graph reuses the memory of the visited set, unless a checkpoint may need that.
   if (end !== undefined) memory.onSearchEnd(end === "stopped" ? [] : workers.shards.map(({ table }) => table));
   const unmovable = memory.disk === undefined ? GRAPH_BYTES * (steps + length) : 0;
   return {
     words: workers.plan.words,
     keyWords64: model.keyWords64,
-    states,
+    states: { length, width: states.width, read: (first, into) => (values?.archived ?? states).read(first, into) },
+    values,
     excluded,
     initial,
     finished,

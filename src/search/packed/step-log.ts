@@ -48,7 +48,8 @@ export class StepLog {
 
   /** Drops what the workers have recorded and not added. They record the next batch if there is memory for it. */
   beginBatch(): void {
-    const hasRoom = this.#rows.bytes + CHUNK <= LOG_SHARE * this.#budget.graph.room;
+    const { room, hasArchive } = this.#budget.graph;
+    const hasRoom = !hasArchive && this.#rows.bytes + CHUNK <= LOG_SHARE * room;
     for (const { words, start } of this.#recorders) words[start] = hasRoom ? start + 1 : 0;
   }
 

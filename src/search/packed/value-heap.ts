@@ -21,6 +21,7 @@ export class ValueHeap {
   readonly #start: number;
   #layout: StoredLayout | undefined;
   #peak = 0;
+  readonly #listeners: (() => void)[] = [];
 
   constructor(workers: Workers, model: CompiledModel) {
     this.#workers = workers;
@@ -74,11 +75,17 @@ export class ValueHeap {
     return this.flattener.writer;
   }
 
+  /** The listener is called once, while the values are still there. */
+  onNextClear(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
+
   /**
    * Drops all values that are not sealed. Any cache of the workers' code may refer to them, so that code starts anew,
    * and keeps only its counters.
    */
   clear(): void {
+    for (const listener of this.#listeners.splice(0)) listener();
     const workers = this.#workers;
     const { views, heapEnd } = workers.worker.instance;
     const counters = workers.codes

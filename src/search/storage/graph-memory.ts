@@ -18,6 +18,8 @@ export class GraphMemory implements PageSource {
   /** Bytes that the graph holds, or has held, outside the pool. */
   reserved = 0;
   hasSearchEnded = false;
+  /** True once the search has opened its archive. The memory that is promised from then on is the graph's. */
+  hasArchive = false;
   /** True while other threads work on the graph. */
   hasHelpers = false;
   /** The lists of the search. */
@@ -36,20 +38,31 @@ export class GraphMemory implements PageSource {
 
   /** Bytes of new memory that the graph may still take. */
   get room(): number {
-    const { room, total } = this.#budget;
+    const { promised, total } = this.#budget;
+    const room = this.#budget.roomBeside(this.hasArchive ? 0 : promised);
     return this.hasSearchEnded ? room : Math.min(room, GRAPH_SHARE * total - this.#taken);
+  }
+
+  /** True if the process may grow by this many bytes. */
+  mayGrowBy(bytes: number): boolean {
+    if (this.#budget.unused < bytes) this.#awaitThreads();
+    return this.#budget.unused >= bytes;
   }
 
   /** @throws RangeError unless the process may grow by this many bytes */
   require(bytes: number): void {
-    if (this.#budget.unused < bytes) this.#awaitThreads();
-    if (this.#budget.unused < bytes) throw new RangeError("no memory left");
+    if (!this.mayGrowBy(bytes)) throw new RangeError("no memory left");
   }
 
   /** Counts memory outside the pool. */
   reserve(bytes: number): void {
     this.reserved += bytes;
+    this.#count(bytes);
+  }
+
+  #count(bytes: number): void {
     this.#taken += bytes;
+    if (this.hasArchive) this.#budget.promised = Math.max(0, this.#budget.promised - bytes);
   }
 
   /** Makes chunks of memory that the budget counts already, and that has no further use. */
@@ -73,7 +86,7 @@ export class GraphMemory implements PageSource {
       if (held >= MIN_POOL_BYTES) return undefined;
       this.require(CHUNK);
     }
-    this.#taken += CHUNK;
+    this.#count(CHUNK);
     return chunks.take();
   }
 

@@ -85,7 +85,7 @@ const QUEUE_SHARE = 0.25;
 const RUNTIME_BYTES = 48 * 2 ** 20;
 const RUNTIME_SHARE = 0.4;
 
-/** The share that is left for mapped states, which cannot move to disk. */
+/** The share that is left for mapped states, which are much slower on disk. */
 const MAPPED_SHARE = 1 / 3;
 
 /** The share of the queues that moves at once, so that this is rarely needed. */
@@ -173,8 +173,12 @@ export class MemoryBudget {
 
   /** Bytes that the visited set may still take. */
   get room(): number {
+    return this.roomBeside(this.promised);
+  }
+
+  roomBeside(promised: number): number {
     if (this.#limit === Number.POSITIVE_INFINITY) return this.#limit;
-    return Math.max(0, this.free - Math.max(RESERVE * this.#limit, this.promised));
+    return Math.max(0, this.free - Math.max(RESERVE * this.#limit, promised));
   }
 
   /** Bytes written to disk so far. */

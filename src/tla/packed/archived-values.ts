@@ -16,6 +16,7 @@ import type { Layout } from "./layout.js";
  */
 
 export class ArchivedValues implements ArchiveForm {
+  readonly skipKey: ArchiveForm["skipKey"];
   readonly #heap: Heap;
   readonly #views: MemoryViews;
   readonly #layout: Layout;
@@ -30,6 +31,7 @@ export class ArchivedValues implements ArchiveForm {
     this.#views = views;
     this.#layout = layout;
     this.#bound = 2 * sealed;
+    this.skipKey = layout.isKeyed ? skipperOf(layout.values) : undefined;
   }
 
   write(address: number, to: FlatWriter): void {
@@ -91,6 +93,19 @@ export class ArchivedValues implements ArchiveForm {
     for (let at = 0; at < length; at++) words[start + 1 + at] = stack[top + at] as number;
     return this.#heap.finish(length + 1);
   }
+}
+
+/** Returns a function that moves a reader past this many values. */
+function skipperOf(count: number): (from: FlatReader) => void {
+  return (from) => {
+    for (let left = count; left > 0; left--) {
+      const first = from.number();
+      if ((first & 3) !== 2) continue;
+      const length = first >>> 2;
+      if (hasParts(from.number())) left += length;
+      else for (let at = 0; at < length; at++) from.number();
+    }
+  };
 }
 
 /** Returns the greatest number of a node in a set or function, or 0. Lazy nodes are in no state. */

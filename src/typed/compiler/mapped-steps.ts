@@ -8,6 +8,7 @@ import type { StateSymmetry } from "../symmetry/orbits.js";
 import { writeAbstractSpec } from "./abstract-spec.js";
 import { FunctionContext } from "./context/function-context.js";
 import { ModuleContext } from "./context/module-context.js";
+import { storageOf } from "./layout/decode-states.js";
 import { layoutOf } from "./layout/state-layout.js";
 import { writeStateTruth, writeStepTruth } from "./predicates.js";
 import { evaluateEnabled } from "./steps/enabled.js";
@@ -67,7 +68,16 @@ function emitMappedSteps(
 
   const successors = context.function(["i32"], []);
   successors.code.get(successors.code.parameters[0]).i32(2).op("i32.shl").i32(NODE_HEADER).op("i32.add").call(expand);
-  return { map: numberOf, expand: successors, conditions, permutation, end: context.end, heap: context.heap.functions };
+  const { layout } = storageOf(refined.program, layoutOf(refined.program));
+  return {
+    layout,
+    map: numberOf,
+    expand: successors,
+    conditions,
+    permutation,
+    end: context.end,
+    heap: context.heap.functions,
+  };
 }
 
 /** Permutes the state in a frame if the condition is not 0. Returns the addresses of the permutation. */

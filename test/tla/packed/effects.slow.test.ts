@@ -166,7 +166,7 @@ test.each([
   }
 });
 
-test("a long search says at once that it lacks symmetry, workers and the disk", async () => {
+test("a long search says at once that it lacks symmetry and workers, but not the disk", async () => {
   const body = `CONSTANT P VARIABLE c
     Init == c = [p \\in P |-> 0]
     Next == \\E p \\in P : c' = [c EXCEPT ![p] = (@ + 1) % 30]
@@ -184,5 +184,5 @@ test("a long search says at once that it lacks symmetry, workers and the disk", 
   };
   const model = modelOf(body, "CONSTANT P = {a, b, d} SYMMETRY Perms PROPERTY Stays");
   await checkSwitched("OFF", model, options).finally(() => disk.close());
-  expect(seen).toEqual(["symmetry", "workers", "disk", "end"]);
+  expect(seen).toEqual(["symmetry", "workers", "end"]);
 });
