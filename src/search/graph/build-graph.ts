@@ -346,7 +346,7 @@ export class GraphBuilder {
   /** Takes the next block of states from the log of the search. Returns false if the first state is not in it. */
   #replay(numbers: StateNumbering): boolean {
     if (this.#recorded?.log.entryFrom(this.#expanded) === undefined) return false;
-    const count = Math.min(BLOCK, this.left);
+    const count = Math.min(this.#blockSize, this.left);
     this.#block.load(this.#expanded, count);
     const done = replaySteps(this.#block, this.#recorded, this.#expanded, count, this.model.unusedIfOpen);
     if (done > 0) this.#addBlock(done, numbers);

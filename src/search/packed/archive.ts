@@ -74,7 +74,6 @@ export class Archive {
 
   /** Takes the visited set and the queue from a search that has no candidates. */
   takeOver(delayed: DelayedDuplicates, foundStates: FoundStates, relieveMemory: (more: readonly Rows[]) => void): void {
-    const { plan, worker } = this.#workers;
     this.#takeKeys(delayed);
     delayed.becomeCache();
     this.takeQueue(foundStates, relieveMemory);

@@ -1,0 +1,176 @@
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { type CheckOptions, check } from "../../../src/check/check.js";
+import type { Outline } from "../../../src/engine/outline.js";
+import { FlatIndex } from "../../../src/search/archive/flat-index.js";
+import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
+import { ValueBudget } from "../../../src/search/packed/value-budget.js";
+import { DiskError } from "../../../src/search/storage/disk.js";
+import { Chunks, Rows } from "../../../src/search/storage/row-file.js";
+import { compile } from "../../../src/steps/compile.js";
+import { compileTla } from "../../../src/tla/compile.js";
+import { restored, type Saved } from "../../support/checkpoints.js";
+import { isQuickRun } from "../../support/quick-run.js";
+import { Shelf } from "../../support/shelf.js";
+import { comparable, modelOf } from "../../tla/packed/modules.js";
+import { randomTemporalModel } from "../../tla/temporal/random-temporal.js";
+import { POST } from "../archive/archived.js";
+
+function reset(): void {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+}
+
+afterEach(reset);
+
+/** When the archive opens. */
+const OPENINGS = {
+  "in the search": () => vi.stubEnv("EVERYSTEP_FORCE", "archive"),
+  "in the graph": () => {
+    let blocks = 0;
+    vi.spyOn(ValueBudget.prototype, "isForcedInGraph").mockImplementation(() => ++blocks < 8 || blocks % 7 === 0);
+  },
+};
+
+function checkOnDisk(model: Outline, options: CheckOptions = {}) {
+  return check(model, { engine: "generated", continue: true, disk: new Shelf(), ...options });
+}
+
+/** Returns the statuses of the claims after that of deadlock. */
+async function checkAllWays(model: () => Outline, options: CheckOptions = {}): Promise<string> {
+  const expected = await checkOnDisk(model(), { ...options, disk: undefined });
+  for (const open of Object.values(OPENINGS)) {
+    open();
+    const drop = vi.spyOn(ValueBudget.prototype, "dropInGraph");
+    expect(comparable(await checkOnDisk(model(), options))).toEqual(comparable(expected));
+    if (options.continue !== false) expect(drop).toHaveBeenCalled();
+    reset();
+  }
+  return expected.claims.flatMap(({ name, status }) => (name === "deadlock" ? [] : [status])).join(" ");
+}
+
+const POOL = `spec Pool
+var held: set of seq of int = {}
+action Put(n in 1..4) { held := held union {[n, 1000 * n]} }
+fair action Take(m in held) { held := held \\ {m} }`;
+
+function steps(text: string): () => Outline {
+  return () => {
+    const { model, diagnostics } = compile(text, { read: () => POOL });
+    if (model === undefined) throw new Error(diagnostics.map(({ message }) => message).join("\n"));
+    return model;
+  };
+}
+
+/** The actors of `Handle` are interned. */
+const network = (fairness: string, claims: string) =>
+  steps(`spec Network
+var msgs: set of seq of int = {}
+var last: seq of int = []
+action Send(n in 1..4) { msgs := msgs union {[n, 1000 * n]} }
+${fairness} action Handle(m in msgs) { msgs := msgs \\ {m}  last := m }
+${claims}`);
+
+const HANDLED = "property Handled: [4, 4000] in msgs ~> not ([4, 4000] in msgs)";
+const REFINES = 'refines Pool from "pool.steps" with { held = msgs }';
+const ANY = "fairness weak: Handle(_)\n";
+
+const QUEUE = steps(`spec Queue
+type Node = symmetric 3
+var queue: seq of Node = []
+var served: seq of int = []
+fair action Join(n in Node) { when len(queue) < 4  queue := queue ++ [n] }
+fair action Serve { when queue != []  served := [len(queue)]  queue := tail(queue) }
+property Served: forall n in Node: n in range(queue) ~> (queue != [] and head(queue) == n)
+property Joins: forall n in Node: always eventually n in range(queue)`);
+
+const LIVE_POST = `${POST}
+  vars == <<bag, got, last>>
+  Arrives == WF_vars(Send) /\\ WF_vars(Take) => <>(\\E p \\in P : got[p] # <<>>)
+  Reaches == WF_vars(Send) /\\ WF_vars(Take) => \\A p \\in P : <>(got[p] # <<>>)
+  Fewer == Cardinality(DOMAIN bag) < 3`;
+
+const post = (config: string) => () =>
+  modelOf(LIVE_POST, `CONSTANT P = {a, b, c} CONSTRAINT Fewer PROPERTY Arrives Reaches ${config}`, {
+    staysInConstraints: true,
+  });
+
+test.each([
+  ["interned actors", network("fair", `${HANDLED}\n${REFINES}`), "holds holds"],
+  ["one group", network("", `${ANY}${HANDLED}\n${REFINES}`), "fails fails"],
+  ["a view", post("VIEW Seen"), "holds within holds within"],
+])("the result with an archive is that in memory: %s", async (_, model, statuses) => {
+  expect(await checkAllWays(model)).toBe(statuses);
+});
+
+test("states with equal hashes keep their numbers", () => {
+  const chunks = new Chunks();
+  const [starts, forms] = [new Rows(8, { chunks, name: "starts" }), new Rows(1, { chunks, name: "forms" })];
+  const index = new FlatIndex({ starts, forms }, { disk: new Shelf(), bytes: 1024, hashMask: 0 });
+  const keys = Array.from({ length: 60 }, (_, at) => Buffer.from(`${"x".repeat((at % 3) * 2100)}${at}.`));
+  for (const key of keys) {
+    expect(index.find(key, 0, key.length)).toBeUndefined();
+    starts.append(new Uint8Array(Float64Array.of(forms.length).buffer));
+    forms.append(key);
+  }
+  expect(keys.map((key) => index.find(key, 0, key.length))).toEqual([...keys.keys()]);
+});
+
+function randomModule(seed: number): Outline {
+  const files = randomTemporalModel(seed);
+  const file = (name: string) => ({ name, text: present(files[name]) });
+  const findModule = (name: string) => (name === "Abs" ? file("Abs.tla") : undefined);
+  const options = { name: "M.tla", config: file("M.cfg"), findModule, staysInConstraints: true };
+  return present(compileTla(file("M.tla").text, options).model);
+}
+
+if (!isQuickRun) {
+  test.each([
+    ["predicates of steps", network("fair", "property Rests: eventually always last' == last"), "fails"],
+    ["conditions", network("", `fairness strong: Handle([4, 4000]) when size(msgs) > 0\n${HANDLED}`), "holds"],
+    ["always possible", network("", "always possible A: msgs == {}\nalways possible B: last == []"), "holds fails"],
+    ["a constraint", network("fair", `${HANDLED}\nconstraint Few: size(msgs) < 3`), "undecided"],
+    ["symmetry", QUEUE, "holds fails"],
+    ["an action constraint", post("ACTION_CONSTRAINT Calm"), "holds within holds within"],
+  ])("the result with an archive is that in memory: %s", async (_, model, statuses) => {
+    expect(await checkAllWays(model)).toBe(statuses);
+    await checkAllWays(model, { maxStates: 20 });
+  });
+
+  test("random modules have the same result with an archive", async () => {
+    for (let seed = 0; seed < Number(process.env.SPECS ?? 12); seed++)
+      await checkAllWays(() => randomModule(seed), { continue: false });
+  }, 600_000);
+
+  describe.each([
+    ["TLA+", post("VIEW Seen")],
+    [".steps", network("", `${ANY}${HANDLED}\n${REFINES}`)],
+  ])("in %s", (_, model) => {
+    test.each(Object.entries(OPENINGS))("a checkpoint resumes if the archive opens %s", async (_, open) => {
+      const expected = comparable(await checkOnDisk(model()));
+      open();
+      const stopping = new AbortController();
+      let batches = 0;
+      vi.spyOn(ValueBudget.prototype, "batchAfter").mockImplementation(() => {
+        if (++batches === 4) stopping.abort();
+        return 4;
+      });
+      let saved: Saved | undefined;
+      const keep = ({ head, pieces }: Snapshot): void => {
+        saved = { head: structuredClone(head), bytes: Buffer.concat([...pieces()]) };
+      };
+      await checkOnDisk(model(), { signal: stopping.signal, keeper: { due: () => false, keep } });
+      reset();
+      expect(comparable(await checkOnDisk(model(), { from: restored(present(saved)) }))).toEqual(expected);
+    });
+
+    test.each(Object.entries(OPENINGS))("a disk error leaves claims open if the archive opens %s", async (_, open) => {
+      open();
+      vi.spyOn(FlatIndex.prototype, "formOf").mockImplementation(() => {
+        throw new DiskError("EIO");
+      });
+      const { cut, claims } = await checkOnDisk(model());
+      expect([cut, claims.at(-1)?.status]).toEqual([{ kind: "disk", reason: "EIO" }, "undecided"]);
+    });
+  });
+}
