@@ -3,17 +3,23 @@ import { isForced } from "../../base/shortcuts.js";
 
 /*
  * A thread takes time to start and to warm up, which a short search never regains. So a search earns its threads, each
- * with about as much work as it costs. All workers earn, so the team grows exponentially.
+ * with about as much work as it costs.
+ *
+ * Work is counted in steps. If steps are costly, time counts instead. Its price has to be well above a thread's cost,
+ * or the warming up of each thread would earn the next one.
  */
 
 /** Tests change these. */
 export const threadPrices = {
   /** The number of threads that need not be earned. */
   free: 1,
-  /** Milliseconds of work for each further one: for compiled code, and for an evaluator. */
-  compiled: 150,
-  hosted: 500,
+  /** For each further one, steps or milliseconds: of compiled code, and of an evaluator. */
+  compiled: { steps: 1 << 22, time: 1000 },
+  hosted: { steps: 1 << 16, time: 2000 },
 };
+
+/** All workers wait while the first one starts a thread. So from this size of the team on, the price grows with it. */
+const LARGE_TEAM = 8;
 
 /** Counts the threads that may run. A search and its lowered versions share one, so that they compete as equals. */
 export class TeamGrowth {
@@ -26,11 +32,13 @@ export class TeamGrowth {
     return Math.floor(this.#earned);
   }
 
-  /** Adds the milliseconds of all workers in a batch, but no more than the process has run since the last one. */
-  add(time: number, isHosted: boolean): void {
+  /** Adds a batch. `time` is that of all its workers, and counts only as far as the process has run. */
+  add(steps: number, time: number, isHosted: boolean): void {
     const now = processorTime() ?? this.#processorTime + time;
-    const work = Math.min(time, now - this.#processorTime);
+    const used = Math.min(time, now - this.#processorTime);
     this.#processorTime = now;
-    if (!this.isPaused) this.#earned += work / threadPrices[isHosted ? "hosted" : "compiled"];
+    if (this.isPaused) return;
+    const price = threadPrices[isHosted ? "hosted" : "compiled"];
+    this.#earned += Math.max(steps / price.steps, used / price.time) / Math.max(1, this.#earned / LARGE_TEAM);
   }
 }

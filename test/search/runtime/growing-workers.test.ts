@@ -12,7 +12,8 @@ import { comparable, modelOf } from "../../tla/packed/modules.js";
 import { checkArchived, POST, POST_CONFIG, WORDS } from "../archive/archived.js";
 
 const MIB = 2 ** 20;
-const [CHEAP, NEVER] = [1e-9, Number.POSITIVE_INFINITY];
+const NEVER = Number.POSITIVE_INFINITY;
+const CHEAP = { steps: 1, time: NEVER };
 
 beforeEach(() => {
   const [prices, budget] = [{ ...threadPrices }, { ...loweringBudget }];
@@ -67,9 +68,11 @@ action Up { y := (y + 1) mod ${levels} }`).model,
   );
 
 test.each([
-  [NEVER, 1],
+  [{ steps: NEVER, time: NEVER }, 1],
+  [{ steps: 25_000, time: NEVER }, 4],
+  [{ steps: NEVER, time: 1e-9 }, 7],
   [CHEAP, 7],
-])("if a thread costs %d ms of work, eight workers start %d", async (price, started) => {
+])("if a thread costs %o, eight workers start %d for 84,000 steps", async (price, started) => {
   threadPrices.compiled = price;
   const threads = new CountedThreads();
   await check(rows(4200, 20), { workers: 8, threads });
