@@ -93,6 +93,7 @@ export const rows: Readonly<Record<string, Row>> = {
       ...outline,
       ...compiled,
       "search/storage",
+      "search/archive",
       "search/visited",
       "search/caches",
       "search/runtime",
