@@ -34,7 +34,7 @@ export interface NodeStore {
 }
 
 export const UNIT_WORDS = 4;
-const UNIT_BYTES = 4 * UNIT_WORDS;
+export const UNIT_BYTES = 4 * UNIT_WORDS;
 
 /** Word offsets in a node. The first word is the link. */
 export const NODE_LENGTH = 1;
@@ -298,8 +298,16 @@ export interface StoreUse {
   noRoom(): Error;
 }
 
+/** More units than any writer can add. */
+export const UNLIMITED = 2 ** 30 - 1;
+
+/** No length, header or id. */
+const POISON = -2;
+
 /** Adds nodes to a store. A node is written where it stays if it is new. */
 export class NodeWriter {
+  /** Falls by the units of each new node. */
+  credit = UNLIMITED;
   readonly #store: NodeStore;
   readonly #use: StoreUse;
   /** Units: the first of the chunk, its first free one, and its end. */
@@ -340,10 +348,41 @@ export class NodeWriter {
       if (!isShared) buckets[bucket] = fresh;
       else if (Atomics.compareExchange(buckets, bucket, head, fresh) !== head) continue;
       this.#free = fresh + unitsOf(length);
+      this.credit -= unitsOf(length);
       words[this.#chunk * UNIT_WORDS + USED] = this.#free - this.#chunk;
       if (++this.#uncounted === NODES_PER_COUNT) this.#count();
       return fresh;
     }
+  }
+
+  /** Makes an empty store one chunk, so that later nodes have greater numbers. No other writer may use it. */
+  takeAll(): void {
+    this.#take(this.#store.limit - FIRST_CHUNK);
+  }
+
+  /** The number of the next new node. */
+  get top(): number {
+    return this.#free;
+  }
+
+  /** Returns the first unit after a node. */
+  after(node: number): number {
+    return node + unitsOf(this.#store.words[node * UNIT_WORDS + NODE_LENGTH] as number);
+  }
+
+  /** After `takeAll`, removes the nodes from `first` on. Each bucket lists its newest nodes first. */
+  truncate(first: number, onRemoved: (node: number) => void, poisons: boolean): void {
+    const { words, buckets } = this.#store;
+    for (let node = first; node < this.#free; node = this.after(node)) {
+      const at = node * UNIT_WORDS;
+      const bucket = hashOf(words, at + NODE_WORDS, words[at + NODE_LENGTH] as number) & (words[cell.mask] as number);
+      if ((words[at] as number) < first) buckets[bucket] = words[at] as number;
+      this.#uncounted -= 1;
+      onRemoved(node);
+    }
+    if (poisons) words.fill(POISON, first * UNIT_WORDS, this.#free * UNIT_WORDS);
+    this.#free = first;
+    words[this.#chunk * UNIT_WORDS + USED] = first - this.#chunk;
   }
 
   #count(): void {
@@ -353,7 +392,10 @@ export class NodeWriter {
   }
 
   #takeChunk(needed: number): void {
-    const units = Math.max(CHUNK_UNITS, 1 + needed, Math.min(1 + NODES_PER_CHUNK * needed, MAX_CHUNK_UNITS));
+    this.#take(Math.max(CHUNK_UNITS, 1 + needed, Math.min(1 + NODES_PER_CHUNK * needed, MAX_CHUNK_UNITS)));
+  }
+
+  #take(units: number): void {
     const first = takeChunk(this.#store, units);
     if (first === 0) throw this.#use.noRoom();
     this.#chunk = first;

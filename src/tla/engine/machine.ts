@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import { ALL_ACTIONS } from "../../engine/draws.js";
 import { EvaluationFault, type Fault, resultOrFault, type Transition } from "../../engine/transition-system.js";
 import type { Named, Spec } from "../core.js";
-import { type AsymmetryWatch, Evaluator, Level, type Term, type WholeAction } from "../evaluate/index.js";
+import { type AsymmetryWatch, Evaluator, Level, type Term } from "../evaluate/index.js";
 import { type Heap, show } from "../values/index.js";
 import { type ActionInstance, armsAround, splitNext } from "./actions.js";
 import { type Behaviour, behaviourOf } from "./behaviour.js";
@@ -84,7 +84,7 @@ export class Machine {
   #initialVisitor: BranchVisitor | undefined;
   #transition = -1;
   #initial: (() => boolean) | undefined;
-  #actions: readonly WholeAction[] | undefined;
+  #actions: readonly (() => boolean)[] | undefined;
   #drawn: DrawnActions | undefined;
   /** By instance. The objects in `instances` have many shapes, which makes reading them slow. */
   readonly #transitionOf: readonly number[];
@@ -165,11 +165,11 @@ export class Machine {
   }
 
   #run(instance: number, visitor: BranchVisitor): boolean {
-    const action = this.#actions?.[instance] as WholeAction;
+    const action = this.#actions?.[instance] as () => boolean;
     this.instance = instance;
     this.#transition = this.#transitionOf[instance] as number;
     try {
-      return action.run(this.evaluator.isPlain);
+      return action();
     } catch (error) {
       return this.#fail(error, this.#transition, visitor);
     }

@@ -279,6 +279,8 @@ function change(term: Term, context: Context, goal: Goal, rest: Step): Step {
 function forall(term: TermOf<"forall">, outer: Context, goal: Goal, rest: Step): Step {
   const frame = new Frame(outer.frame);
   const context = { ...outer, frame };
+  const { heap } = context.run;
+  let since = heap.now;
   let cases: Value[][] = [];
   let position = 0;
   let body = rest;
@@ -295,10 +297,14 @@ function forall(term: TermOf<"forall">, outer: Context, goal: Goal, rest: Step):
   };
   const collect = loops(term.expr.binders, term, context, (scope) => {
     body = action({ expr: term.expr.body, scope }, context, goal, proceed);
-    return () => cases.push(frame.save()) > 0;
+    return () => {
+      heap.regions?.holdAll(since);
+      return cases.push(frame.save()) > 0;
+    };
   });
   return () => {
     const [before, at, saved] = [cases, position, frame.save()];
+    since = heap.now;
     cases = [];
     position = 0;
     const goesOn = collect() && proceed();

@@ -99,6 +99,7 @@ export function fieldOf(heap: Heap, record: Value, name: Value): Value {
  * @param partOf returns all that is used of a candidate, or `UNSET`. Candidates with the same part count as one.
  */
 export function watchedChoice(
+  heap: Heap,
   watch: AsymmetryWatch,
   search: (visit: (found: Value) => boolean) => () => boolean,
   partOf: (found: Value) => Value,
@@ -106,11 +107,12 @@ export function watchedChoice(
   let count = 0;
   let last = UNSET;
   let isAnyMoved = false;
+  let since = heap.now;
   const isUnambiguous = search((found) => {
     isAnyMoved ||= watch.isMoved(found);
     const part = partOf(found);
     if (part === UNSET || part !== last) count += 1;
-    last = part;
+    last = heap.held(part, since);
     return count < 2 || !isAnyMoved;
   });
   const onFault = (): boolean => false;
@@ -119,12 +121,15 @@ export function watchedChoice(
     const outerCount = count;
     const wasAnyMoved = isAnyMoved;
     const outerLast = last;
+    const outerSince = since;
+    since = heap.now;
     count = 0;
     last = UNSET;
     isAnyMoved = false;
     const isAmbiguous = !catchFault(isUnambiguous, onFault);
     count = outerCount;
     last = outerLast;
+    since = outerSince;
     isAnyMoved = wasAnyMoved;
     return isAmbiguous;
   };

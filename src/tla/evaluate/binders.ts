@@ -1,29 +1,30 @@
+import { isStackOverflow } from "../../base/limits.js";
 import type { Binder, Parameter } from "../core.js";
+import { OutOfCredit } from "../values/heap.js";
 import {
   brief,
-  cardinality,
   elementAt,
   explicit,
-  forEach,
+  forEachBriefly,
   isEnumerable,
   isExplicit,
+  isLarge,
   sizeOf,
   tupleLength,
   type Value,
   valueAt,
 } from "../values/index.js";
+import { FILTERED, TAG } from "../values/nodes.js";
 import { fieldOf, mayHaveModelValues, watchedChoice } from "./asymmetry.js";
 import { folded, keptTruth, lazy } from "./compile.js";
 import { type Cell, type Code, type Context, failing, fault, guarded, located, type Step } from "./context.js";
 import { type Binding, part, type Scope, type Term, type TermOf } from "./scope.js";
+import { NotInScratch } from "./scratch/border.js";
 import { selected } from "./selections.js";
 import { ambiguousChoice } from "./symmetry/recursive-folds.js";
 import { enumerators } from "./walks/enumerators.js";
 
 /* Loops over the values of binders. As in TLC, the first binder varies fastest. */
-
-/** A constant set with up to this many elements is built once. A larger one is enumerated each time. */
-const MAX_BUILT = 1 << 16;
 
 export interface Pattern {
   readonly scope: Scope;
@@ -82,23 +83,30 @@ export function unbounded({ names }: Binder, { expr }: Term): () => never {
   return failing("limit", expr.span, `\`${name}\` ranges over no set; write \`${name} \\in S\`${instead}`);
 }
 
-/** Compiles a set that is to be enumerated. */
+/** Compiles a set that is to be enumerated. A small constant is built once. */
 export function enumerated(set: Term, context: Context): Code {
+  return context.run.analysis.isFixed(set) ? folded(set, context, builtIfSmall) : lazy(set, context);
+}
+
+function builtIfSmall(set: Term, context: Context): Code {
   const code = lazy(set, context);
   const { run } = context;
   const { heap } = run;
-  if (!run.analysis.isFixed(set)) return code;
-  const built = (): Value => {
+  return guarded(run, set.expr.span, () => {
     const found = code();
-    return isExplicit(heap, found) || !isSmall(found, context) ? found : explicit(heap, found);
-  };
-  return folded(set, context, () => guarded(run, set.expr.span, built));
+    if (isExplicit(heap, found)) return found;
+    if (isSmall(found, context)) return explicit(heap, found);
+    // Counting has built it. Only that form can leave a scratch heap.
+    return (heap.header(found) & TAG) === FILTERED ? (heap.forced.get(found) ?? found) : found;
+  });
 }
 
 export function isSmall(set: Value, { run: { heap } }: Context): boolean {
   try {
-    return isEnumerable(heap, set) && cardinality(heap, set) <= MAX_BUILT;
-  } catch {
+    return isEnumerable(heap, set) && !isLarge(heap, set);
+  } catch (error) {
+    const isScratchSpoiled = error instanceof NotInScratch || (heap.regions !== undefined && isStackOverflow(error));
+    if (error instanceof OutOfCredit || isScratchSpoiled) throw error;
     return false;
   }
 }
@@ -119,12 +127,14 @@ export function loop(set: Code, { cell, split }: Omit<Pattern, "scope">, body: S
   };
   const enumerator = enumerators.get(heap);
   if (enumerator !== undefined) return guarded(run, at.expr.span, () => enumerator.each(set(), at.expr, visit));
+  const isSimple = split === undefined && heap.regions === undefined;
   return () => {
     const elements = set();
     try {
-      if (split !== undefined || !isEnumerable(heap, elements) || !isExplicit(heap, elements))
-        return forEach(heap, elements, visit);
+      if (!isSimple || !isEnumerable(heap, elements) || !isExplicit(heap, elements))
+        return forEachBriefly(heap, elements, visit);
       for (let index = 0, size = sizeOf(heap, elements); index < size; index++) {
+        heap.checkCredit();
         cell.value = elementAt(heap, elements, index);
         if (!body()) return false;
       }
@@ -186,7 +196,7 @@ export function choose(term: TermOf<"choose">, context: Context, field?: Value):
       context,
     );
   const partOf = (found: Value): Value => (field === undefined ? found : fieldOf(run.heap, found, field));
-  const isAmbiguous = run.watch && watchedChoice(run.watch, eachCandidate, partOf);
+  const isAmbiguous = run.watch && watchedChoice(run.heap, run.watch, eachCandidate, partOf);
   const preferred = run.watch && ambiguousChoice(term, context, run.watch, eachCandidate);
   return () => {
     set.value = range();

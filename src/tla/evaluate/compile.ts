@@ -20,6 +20,7 @@ import { native } from "./natives.js";
 import { logged } from "./reads.js";
 import { isBeingDefined } from "./recursion.js";
 import { is, type Term } from "./scope.js";
+import { movableValue } from "./scratch/movables.js";
 import { forced, isLazy, setValue } from "./sets.js";
 import { isSite, needsSite, site } from "./sites.js";
 import { placeOf, projected } from "./unfold.js";
@@ -30,7 +31,7 @@ export type Compile<T> = (term: Term, context: Context) => () => T;
 
 /** The value is canonical, unless it is infinite, or a function inside its own definition. */
 export function value(term: Term, context: Context): Code {
-  const literal = literalOf(term, context);
+  const literal = context.run.heap.lasting(literalOf(term, context));
   if (literal !== UNSET) return () => literal;
   if (isFolded(term, context)) return folded(term, context, computed);
   return isSite(term, context) ? site(term, context, computed) : computed(term, context);
@@ -102,7 +103,13 @@ function isFolded(term: Term, context: Context): boolean {
 /** Evaluates a term on its first use only. An error is thus reported only if the term is reached. */
 export function folded(term: Term, context: Context, compile: Compile<Value>): Code {
   const { run } = context;
-  const evaluate = (): Value => compile(term, { ...context, frame: new Frame(), depth: 0 })();
+  const evaluate = (): Value => {
+    const usual = (): Value => compile(term, { ...context, frame: new Frame(), depth: 0 })();
+    // Inside a recursion, it can use the results of the call in progress.
+    const scratch = context.procedures.length === 0 ? run.scratch : undefined;
+    if (scratch !== undefined) return movableValue(scratch, term, usual, compile).run();
+    return run.heap.lasting(run.heap.regions?.call(usual) ?? usual());
+  };
   if (run.watch !== undefined) return watchedConstant(term, evaluate, run, run.watch);
   let known = UNSET;
   return () => {

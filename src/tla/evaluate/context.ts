@@ -6,11 +6,13 @@ import type { Declaration, Definition, Expr, ExprNode, Spec } from "../core.js";
 import { missingVariable, type NativeContext } from "../library/index.js";
 import type { Branches, Memo, Patches, Probe } from "../memo/index.js";
 import { brief, type Heap, isExplicit, isStorable, toDatum, UNSET, type Value, ValueError } from "../values/index.js";
+import { BEGINNING, type Moment } from "../values/regions.js";
 import type { AsymmetryWatch } from "./asymmetry.js";
 import { isEnvironment } from "./data.js";
 import type { Analysis } from "./facts.js";
 import type { Procedure } from "./recursion.js";
 import type { ModuleScope } from "./scope.js";
+import type { Scratch } from "./scratch/scratch.js";
 
 /* Compiled code is closures without arguments. They read bound names from cells, and variables from arrays. */
 
@@ -30,7 +32,7 @@ export class Frame {
   /** The number of runs of its code in progress. */
   active = 0;
   /** For a recursive function: its values so far. */
-  results: Map<Value, Value> | undefined;
+  results: { readonly values: Map<Value, Value>; since: Moment } | undefined;
 
   constructor(readonly outer?: Frame) {}
 
@@ -56,6 +58,8 @@ export class Frame {
   capture<T>(evaluate: (argument: Value) => T): (argument: Value) => T {
     const inner = this.outer?.capture(evaluate) ?? evaluate;
     const [captured, capturedResults] = [this.save(), this.results];
+    // They can now outlast their call.
+    if (capturedResults !== undefined) capturedResults.since = BEGINNING;
     return (argument) => {
       const saved = this.save();
       const { results } = this;
@@ -107,6 +111,8 @@ export interface Runtime {
   readonly warn: (span: Span, message: string) => void;
   readonly onConstant: ((definition: Definition) => void) | undefined;
   gate: Gate | undefined;
+  /** Undefined on a scratch heap. */
+  scratch: Scratch | undefined;
   /** Recursive calls in progress, and the errors in their arguments. */
   depth: number;
   readonly failedArguments: EvaluationFault[];

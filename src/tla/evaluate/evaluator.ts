@@ -9,7 +9,7 @@ import { type Heap, UNSET, type Value } from "../values/index.js";
 import { action, type Goal, MISS_COST } from "./actions.js";
 import { Arms } from "./arms.js";
 import type { AsymmetryWatch } from "./asymmetry.js";
-import { loops } from "./binders.js";
+import { enumerated, loops } from "./binders.js";
 import { traverse } from "./children.js";
 import { type Compile, keptTruth, truth, value } from "./compile.js";
 import { stateTruth } from "./conjuncts.js";
@@ -27,6 +27,8 @@ import { accessOf, isWriting, storeOf } from "./data.js";
 import { Analysis } from "./facts.js";
 import { truthOnLog } from "./long-logs.js";
 import { is, ModuleScope, part, type Term } from "./scope.js";
+import { movable, movableSolver, movableValue, type Solver, truthIn } from "./scratch/movables.js";
+import { Movable, Scratch } from "./scratch/scratch.js";
 import { type Mixture, mixtureIn, solvedBy } from "./solved-variables.js";
 import { StepTests, stepTruth } from "./step-tests.js";
 import { Level, Trait } from "./summary.js";
@@ -81,6 +83,7 @@ export class Evaluator {
   readonly #plain: Start;
   readonly #kept: Start | undefined;
   readonly #solved: StateCells | undefined;
+  readonly #scratch: Scratch;
   #arms: Arms | undefined;
 
   constructor(
@@ -114,12 +117,16 @@ export class Evaluator {
       warn: onWarning,
       onConstant,
       gate: undefined,
+      scratch: undefined,
       depth: 0,
       failedArguments: [],
       cachedByKey: new Map(),
       states: 4,
     };
-    this.#plain = { run: this.#run, now: this.#now, next: this.#next };
+    const plain = { run: this.#run, now: this.#now, next: this.#next };
+    this.#plain = plain;
+    this.#scratch = new Scratch(plain, memoises === true);
+    this.#run.scratch = this.#scratch;
     if (!memoises) return;
     const memo = new Memo(heap, watch);
     const patcher = new Patches(this.#run.natives);
@@ -251,35 +258,51 @@ export class Evaluator {
     if (!is(term, "forall") && !is(term, "exists")) return [];
     const { binders, body } = term.expr;
     const names = binders.flatMap((binder) => binder.names);
-    const cases: Case[] = [];
-    const eachCase = (scope: Term["scope"], context: Context): Step => {
-      const codes = names.map((target) =>
-        value({ expr: { kind: "call", target, args: [], span: target.span }, scope }, context),
-      );
-      const test = deferred(() => truth({ expr: body, scope }, context));
-      return () => {
-        if (wanted !== undefined && test() !== wanted) return true;
-        const bound = names.map((name, at) => [name, { kind: "value", value: codes[at]?.() as Value }] as const);
-        const bindings = bound.map(([{ name }, binding]) => ({ name, value: binding.value }));
-        return cases.push({ term: { expr: body, scope: term.scope.with(bound) }, bindings }) < most;
+    const compile: Compile<Value[][]> = (whole, context) => () => {
+      const { heap } = context.run;
+      const since = heap.now;
+      const rows: Value[][] = [];
+      const eachCase = (scope: Term["scope"]): Step => {
+        const codes = names.map((target) =>
+          value({ expr: { kind: "call", target, args: [], span: target.span }, scope }, context),
+        );
+        const test = deferred(() => truth({ expr: body, scope }, context));
+        return () => {
+          if (wanted !== undefined && test() !== wanted) return true;
+          return rows.push(codes.map((code) => heap.held(code(), since))) < most;
+        };
       };
+      loops(binders, whole, context, eachCase, this.wideSets.loopOverTaken)();
+      return rows;
     };
-    const { loopOverTaken } = this.wideSets;
-    this.#compiled(term, (context) =>
-      loops(binders, term, context, (scope) => eachCase(scope, context), loopOverTaken),
-    )();
-    return cases;
+    const usual = this.#compiled(term, (context) => compile(term, context));
+    const evaluation = movable(this.#scratch, term, usual, compile, (rows, copy) => rows.map((row) => row.map(copy)));
+    return (this.wideSets.draws === undefined ? evaluation.run() : usual()).map((row) => {
+      const bound = names.map((name, at) => [name, { kind: "value", value: row[at] as Value }] as const);
+      const bindings = bound.map(([{ name }, binding]) => ({ name, value: binding.value }));
+      return { term: { expr: body, scope: term.scope.with(bound) }, bindings };
+    });
   }
 
   value(term: Term): () => Value {
-    return this.#memoised(term, value);
+    const evaluation = movableValue(this.#scratch, term, this.#memoised(term, value), value);
+    return () => evaluation.run();
+  }
+
+  /** Like `value`, for a set that is only enumerated. It may be lazy. */
+  range(term: Term): () => Value {
+    const usual = this.#compiled(term, (context) => enumerated(term, context));
+    const evaluation = movableValue(this.#scratch, term, usual, enumerated);
+    return () => evaluation.run();
   }
 
   /** Evaluates a predicate in `now`, or on the step from there to `next`. */
   truth(term: Term): () => boolean {
     const isOnLog = this.spec.input.data?.files.length && this.#kept === undefined && this.#run.watch === undefined;
     if (isOnLog && !this.hasEffect(term)) return this.#compiled(term, (context) => truthOnLog(term, context));
-    return this.#memoised(term, keptTruth, this.level(term) === Level.action ? stepTruth : stateTruth);
+    const usual = this.#memoised(term, keptTruth, this.level(term) === Level.action ? stepTruth : stateTruth);
+    const evaluation = new Movable(this.#scratch, usual, (twin) => truthIn(twin, term));
+    return () => evaluation.run();
   }
 
   /** Returns new tests that share their work. Undefined if no results are kept, or the symmetry is watched. */
@@ -289,11 +312,34 @@ export class Evaluator {
 
   /** Calls `emit` with each solution of a conjunction in `now`, until it returns false. Returns false if it did. */
   initial(terms: readonly Term[], emit: Step): Step {
-    return this.#solver(terms, this.#now, Level.state, emit);
+    return this.#movable(terms, "now", (each) => this.#solver(terms, this.#now, Level.state, each), emit);
   }
 
   /** @param around the arms of `Next` that contain the term */
-  action(term: Term, emit: Step, around: readonly number[], index: number): WholeAction {
+  action(term: Term, emit: Step, around: readonly number[], index: number): Step {
+    const usual = (each: Step): Step => {
+      const whole = this.#wholeAction(term, each, around, index);
+      return () => whole.run(this.isPlain);
+    };
+    return this.#movable([term], "next", usual, emit, around);
+  }
+
+  #movable(
+    terms: readonly Term[],
+    solvesFor: Solver["solvesFor"],
+    usual: Solver["usual"],
+    emit: Step,
+    around: readonly number[] = [],
+  ): Step {
+    const plain: Solver["plain"] = (copies, context, state, each) => {
+      if (solvesFor === "now") return this.#conjunction(copies, context, { state, level: Level.state }, each);
+      const { arms } = this;
+      return arms.marking(around, this.#conjunction(copies, context, { state, level: Level.action, arms }, each));
+    };
+    return movableSolver(this.#scratch, { terms, solvesFor, usual, plain, wideSets: this.wideSets }, emit);
+  }
+
+  #wholeAction(term: Term, emit: Step, around: readonly number[], index: number): WholeAction {
     const { arms } = this;
     const [kept, state] = [this.#kept, this.#solved];
     const plain = (each: Step): Step =>
@@ -356,20 +402,29 @@ export class Evaluator {
     { trail, arms }: Pick<Goal, "trail" | "arms"> = {},
   ): Step {
     const { values } = state;
-    const last = terms.at(-1) ?? this.term({ kind: "boolean", value: true, span: { start: 0, end: 0 } });
-    const complete = (): boolean => {
-      for (let at = 0; at < values.length; at++) if (values[at] === UNSET) throw this.#unassigned(last, state);
-      if (arms !== undefined) arms.successors += 1;
-      return emit();
-    };
-    const goal = { state, level, countsWitnesses: this.#run.countsWitnesses, trail, arms, choice: this.wideSets.loop };
-    const code = this.#compiled(last, (context) =>
-      terms.reduceRight((rest, term) => action(term, context, goal, rest), complete),
-    );
+    const goal = { state, level, trail, arms, choice: this.wideSets.loop };
+    const code = this.#compiled(this.#lastOf(terms), (context) => this.#conjunction(terms, context, goal, emit));
     return () => {
       for (let at = 0; at < values.length; at++) values[at] = UNSET;
       return code();
     };
+  }
+
+  #conjunction(terms: readonly Term[], context: Context, given: Omit<Goal, "countsWitnesses">, emit: Step): Step {
+    const { state, arms } = given;
+    const { values } = state;
+    const complete = (): boolean => {
+      for (let at = 0; at < values.length; at++)
+        if (values[at] === UNSET) throw this.#unassigned(this.#lastOf(terms), state);
+      if (arms !== undefined) arms.successors += 1;
+      return emit();
+    };
+    const goal = { ...given, countsWitnesses: this.#run.countsWitnesses };
+    return terms.reduceRight((rest, term) => action(term, context, goal, rest), complete);
+  }
+
+  #lastOf(terms: readonly Term[]): Term {
+    return terms.at(-1) ?? this.term({ kind: "boolean", value: true, span: { start: 0, end: 0 } });
   }
 
   #unassigned({ expr }: Term, state: StateCells): Error {
@@ -377,7 +432,7 @@ export class Evaluator {
     const [first] = names;
     const kept = names.length === 1 ? first : `<<${names.join(", ")}>>`;
     const message =
-      state === this.#now
+      state.id === this.#now.id
         ? `the initial predicate gives ${joinCode(names)} no value; add \`${first} = …\` or \`${first} \\in …\``
         : `this step gives ${joinCode(names.map((name) => `${name}'`))} no value; add \`UNCHANGED ${kept}\``;
     return fault("unassigned", expr.span, message);

@@ -27,6 +27,7 @@ import {
   type Value,
   valueAt,
 } from "../values/index.js";
+import { briefly } from "../values/regions.js";
 import { choose, keyPattern, type Pattern, unbounded } from "./binders.js";
 import { closure } from "./closures.js";
 import { type Compile, keptValue, lazy, value } from "./compile.js";
@@ -61,7 +62,7 @@ export function tuple(term: TermOf<"tuple">, context: Context): Code {
 /** Returns the set of the field names, and the expressions in its order. */
 export function fieldsOf(fields: readonly Field[], heap: Heap): { names: Value; values: Expr[] } {
   const byName = new Map(fields.map(({ name, value: expr }) => [fromString(heap, name), expr]));
-  const names = setOf(heap, [...byName.keys()]);
+  const names = heap.lasting(setOf(heap, [...byName.keys()]));
   return { names, values: elementsOf(heap, names).map((name) => byName.get(name) as Expr) };
 }
 
@@ -93,13 +94,14 @@ export function functionValue(term: TermOf<"function">, context: Context): Code 
     return body();
   };
   const closed = closure(term, context, at);
+  const valueFor = briefly(heap, at);
   return guarded(run, term.expr.span, () => {
     const described = keys();
     if (!isEnumerable(heap, described)) return lazyFunction(heap, described, closed());
     const domain = explicit(heap, described);
     const values: Value[] = [];
     for (let index = 0, size = sizeOf(heap, domain); index < size; index++) {
-      values.push(at(elementAt(heap, domain, index)));
+      values.push(valueFor(elementAt(heap, domain, index)));
     }
     return functionOf(heap, domain, values);
   });
@@ -204,7 +206,7 @@ export function curried(term: TermOf<"apply">, context: Context): { head: Term; 
 export function application(term: TermOf<"apply">, context: Context): Code {
   const [chosen, field] = [part(term, term.expr.function), term.expr.key];
   if (context.run.watch?.comparesFields && is(chosen, "choose") && field.kind === "string") {
-    const name = fromString(context.run.heap, field.value);
+    const name = context.run.heap.lasting(fromString(context.run.heap, field.value));
     return lookUp(choose(chosen, context, name), () => name, term, context);
   }
   const { head, keys } = curried(term, context);

@@ -8,4 +8,3 @@ export { describeMixture, type Mixture } from "./solved-variables.js";
 export { Outcome, type StepTest, type StepTests } from "./step-tests.js";
 export { Level } from "./summary.js";
 export { type Nesting, nestingIn, parameterNames, type TrailEntry } from "./trail.js";
-export type { WholeAction } from "./whole-action.js";

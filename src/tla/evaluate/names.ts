@@ -1,5 +1,6 @@
 import type { Definition, Expr } from "../core.js";
-import { UNSET } from "../values/index.js";
+import { type Heap, UNSET } from "../values/index.js";
+import { BEGINNING } from "../values/regions.js";
 import { type Compile, computed, computedLazily, folded, keptValue, lazy, truth, value } from "./compile.js";
 import { Cell, type Code, type Context, deferred, Frame, failing, fault } from "./context.js";
 import { accessOf } from "./data.js";
@@ -41,9 +42,11 @@ export function expand<T>(
   if (is(term, "call") && cachedBelow === Level.temporal && hasOwnCode(term, context)) return undefined;
   const unfolded = unfold(term, context.run);
   if (unfolded === undefined) return undefined;
-  const cells = unfolded.bound.flatMap((binding) => addCache(binding, context, cachedBelow) ?? []);
+  const { heap } = context.run;
+  const since = heap.regions && unfolded.bound.length > 0 ? context.frame.add() : undefined;
+  const cells = unfolded.bound.flatMap((binding) => addCache(binding, context, cachedBelow, since) ?? []);
   const inner = { ...context, depth: context.depth + 1 };
-  const body = () => compile(unfolded.term, inner);
+  const body = () => dated(since, heap, compile(unfolded.term, inner));
   if (isRecursiveCall(term, context.run)) return limited(clearing(cells, deferred(body)), term, context);
   return clearing(cells, inner.depth % EAGER_DEPTH === 0 ? deferred(body) : body());
 }
@@ -53,7 +56,7 @@ export function hasOwnCode(term: TermOf<"call">, context: Context): boolean {
   return isRecursiveCall(term, context.run) && isCalledByValue(term, context);
 }
 
-function addCache(binding: TermBinding, context: Context, below: Level): Cell | undefined {
+function addCache(binding: TermBinding, context: Context, below: Level, since: Cell | undefined): Cell | undefined {
   const { term } = binding;
   const { expr } = term;
   const { analysis } = context.run;
@@ -66,8 +69,16 @@ function addCache(binding: TermBinding, context: Context, below: Level): Cell | 
   }
   // The sites of an action cover the conjuncts after them, so these would use the value without reading anything.
   const cell = context.memo !== undefined && below < Level.temporal ? undefined : context.frame.add();
-  binding.cache = { cell, context, isSite: isCostly(term, context) };
+  binding.cache = { cell, since, context, isSite: isCostly(term, context) };
   return cell;
+}
+
+function dated<T>(since: Cell | undefined, heap: Heap, body: () => T): () => T {
+  if (since === undefined) return body;
+  return () => {
+    since.value = heap.now;
+    return body();
+  };
 }
 
 function clearing<T>(cells: readonly Cell[], body: () => T): () => T {
@@ -158,10 +169,10 @@ function cached(term: Term, cache: Cache, context: Context): Code {
   cache.code ??= deferred(() => keptValue(term, own, lazy));
   const { code } = cache;
   if (cell === undefined) return code;
-  const { watch, analysis } = cache.context.run;
+  const { watch, analysis, heap } = cache.context.run;
   if (watch !== undefined && analysis.isFixed(term)) return code;
   return () => {
-    if (cell.value === UNSET) cell.value = code();
+    if (cell.value === UNSET) cell.value = heap.held(code(), cache.since?.value ?? BEGINNING);
     return cell.value;
   };
 }
@@ -183,7 +194,7 @@ function shared(call: TermOf<"call">, definition: Definition, context: Context, 
   const own = { ...context, frame: new Frame(), site: context.memo && new Frame(), procedures: [], depth: 0 };
   if (!isConstant) code = deferred(() => keptValue(term, own, isLazyUse ? lazy : value));
   else if (isPlain(traits)) code = folded(term, own, isLazyUse ? computedLazily : computed);
-  else code = folded(term, own, () => ofConstant(definition, value(term, own), run));
+  else code = folded(term, own, (body, inner) => ofConstant(definition, value(body, inner), inner.run));
   codes.set(key, code);
   return code;
 }

@@ -1,10 +1,13 @@
 import type { Expr } from "../core.js";
 import { type ArgumentKind, type Deferred, type Native, nativeOf, type Operator } from "../library/index.js";
-import { force, fromInteger, fromString, TRUE, toInteger, type Value } from "../values/index.js";
+import { UNLIMITED } from "../values/heap.js";
+import { force, fromInteger, fromString, TRUE, toInteger, UNSET, type Value } from "../values/index.js";
+import { briefly } from "../values/regions.js";
 import { watchedNative } from "./asymmetry.js";
 import { lazy, value } from "./compile.js";
-import { type Cell, type Code, type Context, failing, located, type Test } from "./context.js";
+import { type Cell, type Code, type Context, deferred, failing, located, type Test } from "./context.js";
 import { type Binding, is, part, type Term, type TermOf } from "./scope.js";
+import { countedFilter } from "./sets.js";
 import { watchedFold } from "./symmetry/folds.js";
 
 /* Calls of the operators that the library implements. Arithmetic on small integers, the odd ids, is inline. */
@@ -29,9 +32,10 @@ function operator(term: Term, context: Context): Operator {
   const bound = (at: number): Binding => ({ kind: "cell", cell: cells[at] as Cell });
   const code = value({ expr: body, scope: term.scope.with(parameters.map((name, at) => [name, bound(at)])) }, context);
   const { heap } = context.run;
+  const pass = briefly(heap, code);
   return (...values) => {
     for (let at = 0; at < cells.length; at++) (cells[at] as Cell).value = force(heap, values[at] as Value);
-    return code();
+    return pass(UNSET);
   };
 }
 
@@ -98,12 +102,23 @@ function gated(found: Native, { expr }: TermOf<"native">, context: Context): Nat
   if (found.hasEffect === undefined && found.access === undefined) return found;
   const run: Native["run"] = (...operands) => {
     context.run.gate?.before(expr);
+    // The evaluation must not start again.
+    if (found.access !== "environment") context.run.heap.writer.credit = UNLIMITED;
     return found.run(...operands);
   };
   return { ...found, run };
 }
 
 export function native(term: TermOf<"native">, context: Context, isForced = false): Code {
+  const { module, name, args } = term.expr;
+  const isCount = module === "FiniteSets" && name === "Cardinality";
+  const counted = isCount ? countedFilter(part(term, args[0] as Expr), context) : undefined;
+  if (counted === undefined) return nativeCall(term, context, isForced);
+  const call = deferred(() => nativeCall(term, context, isForced));
+  return () => counted() || call();
+}
+
+function nativeCall(term: TermOf<"native">, context: Context, isForced: boolean): Code {
   const { module, name, args, span } = term.expr;
   const own = watched(term, context);
   const found = own && gated(context.isPrimed && name === "TLCGet" ? inNextState(own) : own, term, context);

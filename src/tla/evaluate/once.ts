@@ -3,6 +3,7 @@ import { show, UNSET, type Value } from "../values/index.js";
 import { value } from "./compile.js";
 import type { Code, Context, Runtime } from "./context.js";
 import { part, type TermOf } from "./scope.js";
+import { NotInScratch } from "./scratch/border.js";
 
 /* Effects that take place once in a check: those of constant definitions, and of `TLCCache`. */
 
@@ -46,6 +47,8 @@ export function cachedByKey(term: TermOf<"call">, context: Context): Code {
     [...show(run.heap, key)].reduce((hash, sign) => Math.imul(hash, 31) + sign.charCodeAt(0), expression.span.start);
   const code = withOwnRandomness(salt, value(part(term, expression), context), run);
   return () => {
+    // A twin would have other values.
+    if (run.heap.regions !== undefined) throw new NotInScratch();
     const own = keyCode();
     key = own;
     const found = values.get(own) ?? code();

@@ -1,6 +1,7 @@
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Definition, Expr } from "../core.js";
 import { tupleOf, UNSET, type Value, valueAt } from "../values/index.js";
+import { BEGINNING } from "../values/regions.js";
 import { value } from "./compile.js";
 import { type Cell, type Code, type Context, deferred, Frame, fault, type Runtime } from "./context.js";
 import { bodyFor, formulaOf, valuesOf } from "./functions.js";
@@ -22,6 +23,8 @@ const MAX_RECURSION = 10_000;
 
 /** The most results of a recursive function that are kept. */
 const MAX_RESULTS = 1 << 20;
+/** With this many results on a scratch heap, a constant function keeps further ones like any other function. */
+const MAX_LASTING_RESULTS = 1 << 12;
 
 export interface Procedure {
   /** Calls that agree in all of these share the procedure. */
@@ -124,6 +127,8 @@ function invoke(procedure: Procedure, values: readonly Value[], term: Term, run:
   frame.active += 1;
   run.depth += 1;
   try {
+    if (run.heap.regions !== undefined) return run.heap.regions.call(procedure.body);
+    run.heap.checkCredit();
     return procedure.body();
   } finally {
     run.depth -= 1;
@@ -203,27 +208,34 @@ export function keptApplication(
   const isKept = context.procedures.includes(procedure) || (level === Level.constant && !hasCells);
   const { frame } = procedure;
   const lookUp = (argument: Value): Value => {
-    frame.results ??= new Map();
+    frame.results ??= { values: new Map(), since: BEGINNING };
     const { results } = frame;
-    let result = results.get(argument) ?? UNSET;
+    let result = results.values.get(argument) ?? UNSET;
     const { watch } = run;
     if (watch !== undefined && procedure.hasEvents) watch.events += 1;
     if (result !== UNSET) return result;
     const events = watch?.events;
     result = invoke(procedure, [argument], call, run);
     if (watch?.events !== events) procedure.hasEvents = true;
-    if (!hasEffect && results.size < MAX_RESULTS) results.set(argument, result);
+    if (!hasEffect && results.values.size < MAX_RESULTS)
+      results.values.set(heap.held(argument, results.since), heap.held(result, results.since));
     return result;
   };
-  if (isKept) return () => lookUp(key());
-  const outermost = watchedCall(formula, procedure, context, (argument: Value) => {
+  const afresh = (argument: Value): Value => {
     const { results } = frame;
-    frame.results = undefined;
+    frame.results = { values: new Map(), since: heap.now };
     try {
       return lookUp(argument);
     } finally {
       frame.results = results;
     }
-  });
+  };
+  const sparingly = (argument: Value): Value => {
+    const known = frame.results?.values;
+    const isFull = known !== undefined && known.size >= MAX_LASTING_RESULTS;
+    return isFull && !known.has(argument) ? afresh(argument) : lookUp(argument);
+  };
+  if (isKept && (heap.regions === undefined || context.procedures.includes(procedure))) return () => lookUp(key());
+  const outermost = isKept ? sparingly : watchedCall(formula, procedure, context, afresh);
   return () => outermost(key());
 }

@@ -20,6 +20,8 @@ export type TermOf<K extends Expr["kind"]> = Term<ExprNode<K>>;
 export interface Cache {
   /** Undefined if a kept value would hide its reads from a site. */
   readonly cell: Cell | undefined;
+  /** On a scratch heap: holds the `Moment` at which the name was bound. Undefined for a constant. */
+  readonly since?: Cell | undefined;
   readonly context: Context;
   /** True if any site may call `code`. */
   readonly isSite: boolean;

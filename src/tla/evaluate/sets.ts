@@ -6,6 +6,8 @@ import {
   elementAt,
   filtered,
   force,
+  forEachBriefly,
+  fromInteger,
   functionSet,
   type Heap,
   intersection,
@@ -19,6 +21,7 @@ import {
   sizeOf,
   sortedSetOf,
   subsets,
+  UNSET,
   union,
   unionAll,
   type Value,
@@ -29,9 +32,10 @@ import { closure } from "./closures.js";
 import { keptTruth, keptValue, lazy, value } from "./compile.js";
 import { type Code, type Context, fault, guarded, located, notStorable, type Step } from "./context.js";
 import { fieldsOf, formulaOf, keysOf, valuesOf } from "./functions.js";
+import { isShared } from "./names.js";
 import { logged } from "./reads.js";
 import { is, part, type Term, type TermOf } from "./scope.js";
-import { resolve } from "./unfold.js";
+import { resolve, unfold } from "./unfold.js";
 
 /* Compiles the operators that make sets. A result may be lazy. */
 
@@ -146,18 +150,34 @@ export function setValue(term: Term, context: Context): Code {
   }
 }
 
+const MANY_ITEMS = 1 << 17;
+
+/** Removes the repetitions among the last `MANY_ITEMS`, if that halves them. */
+function dropRepeated(items: Value[]): void {
+  const distinct = new Set(items.slice(-MANY_ITEMS));
+  if (distinct.size > MANY_ITEMS / 2) return;
+  items.length -= MANY_ITEMS;
+  for (const item of distinct) items.push(item);
+}
+
 /** Compiles a loop that collects values, and what is made of them. The loop may be entered again while it runs. */
 function collected(term: Term, { run }: Context, compile: (add: (item: Code) => Step) => Step) {
+  const { heap } = run;
   let items: Value[] = [];
+  let since = heap.now;
   const fill = compile((item) => () => {
     const found = item();
-    if (items.push(found) <= MAX_SET_SIZE) return true;
+    const count = items.push(heap.held(heap.regions?.freeAllBut(found) ?? found, since));
+    if (count % MANY_ITEMS === 0 && term.expr.kind !== "filter") dropRepeated(items);
+    if (items.length <= MAX_SET_SIZE) return true;
     throw fault("limit", term.expr.span, `this set has more than ${MAX_SET_SIZE} elements, too many to build`);
   });
   return (finish: (heap: Heap, items: Value[]) => Value): Code =>
     () => {
       const outer = items;
+      const outerSince = since;
       items = [];
+      since = heap.now;
       try {
         fill();
         return finish(run.heap, items);
@@ -165,6 +185,7 @@ function collected(term: Term, { run }: Context, compile: (add: (item: Code) => 
         throw located(error, run, term.expr.span);
       } finally {
         items = outer;
+        since = outerSince;
       }
     };
 }
@@ -198,6 +219,33 @@ function filter(term: TermOf<"filter">, context: Context): Code {
     set.value = base();
     const isBuilt = isExplicit(heap, set.value) || (!isFixed && isEnumerable(heap, set.value));
     return isBuilt ? build() : filtered(heap, set.value, admits());
+  });
+}
+
+/**
+ * On a scratch heap, compiles the size of a filter that is not built. The code returns `UNSET` if the set is infinite
+ * or too large. Undefined for other terms.
+ */
+export function countedFilter(given: Term, context: Context): Code | undefined {
+  const { heap, analysis } = context.run;
+  if (heap.regions === undefined) return undefined;
+  // Any other name keeps its value, or those of its arguments.
+  const isOpened =
+    analysis.isFixed(given) || (isShared(given, context) && is(unfold(given, context.run)?.term ?? given, "filter"));
+  const term = isOpened ? resolve(given, context) : given;
+  if (!is(term, "filter") || term.expr.binder.set === undefined) return undefined;
+  const { cell, split, scope } = patternOf(term.expr.binder, term, context);
+  const test = keptTruth({ expr: term.expr.body, scope }, context);
+  const base = rangeOf(term.expr.binder, term, context);
+  return guarded(context.run, term.expr.span, () => {
+    let count = 0;
+    const visit = (element: Value): boolean => {
+      cell.value = element;
+      split?.();
+      return !test() || (isStorable(heap, element) && ++count <= MAX_SET_SIZE);
+    };
+    const set = base();
+    return isEnumerable(heap, set) && forEachBriefly(heap, set, visit) ? fromInteger(heap, count) : UNSET;
   });
 }
 

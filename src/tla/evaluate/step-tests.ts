@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { Expr } from "../core.js";
 import { equal, isStorable, UNSET, type Value } from "../values/index.js";
 import { abstractVariables, keptByInputs } from "./abstract-steps.js";
@@ -7,6 +8,8 @@ import { type Cell, type Code, type Context, deferred, located, type Test } from
 import { componentsOf } from "./logic.js";
 import { expand } from "./names.js";
 import { is, part, type Scope, type Term, type TermOf } from "./scope.js";
+import { truthIn } from "./scratch/movables.js";
+import { Movable } from "./scratch/scratch.js";
 import { Level } from "./summary.js";
 import { isRecursiveCall, placeOf, primed, resolve } from "./unfold.js";
 
@@ -110,7 +113,21 @@ export class StepTests {
   /** Compiles a term without effects. After an exception, no test may run before `begin`. */
   add(term: Term): StepTest {
     this.forget();
-    return this.#test(term, this.#root);
+    const varies = this.#levelOf(term) <= Level.state ? 0 : VARIES;
+    const test = this.#test(term, this.#root);
+    const usual: StepTest = () => {
+      try {
+        return test();
+      } finally {
+        // It may have been interrupted in a case of a quantifier.
+        this.#row = 0;
+      }
+    };
+    const evaluation = new Movable(present(this.#context.run.scratch), usual, (twin) => {
+      const moved = truthIn(twin, term);
+      return () => (moved() ? YES : NO) | varies;
+    });
+    return () => evaluation.run();
   }
 
   /** Compiles `UNCHANGED term`. Terms with the same components get the same code. */

@@ -1,4 +1,4 @@
-import { apply, functionOf } from "./functions.js";
+import { apply, functionOf, tupleLength } from "./functions.js";
 import type { Heap } from "./heap.js";
 import { operand } from "./lazy-sets.js";
 import {
@@ -33,6 +33,9 @@ import { ValueError } from "./value-error.js";
 type Visitor = (element: Value) => boolean;
 
 const MAX_FORCED = 1 << 20;
+
+/** A described set with up to this many elements is worth building for its loops. */
+const MAX_BUILT = 1 << 16;
 
 /** Returns the header of a set. */
 export function requireSet(h: Heap, value: Value): number {
@@ -73,7 +76,7 @@ export function isInfinite(h: Heap, set: Value): boolean {
 }
 
 function isInhabited(h: Heap, set: Value): boolean {
-  return isEnumerable(h, set) ? !forEach(h, set, () => false) : isInfinite(h, set);
+  return isEnumerable(h, set) ? !forEachBriefly(h, set, () => false) : isInfinite(h, set);
 }
 
 /** Returns the range of each key in a set of functions with a finite domain. */
@@ -106,11 +109,16 @@ function build(h: Heap, lazy: Value, tag: number): Value {
   } else {
     const items: Value[] = [];
     const isTooLarge = tag <= PRODUCT && count(h, lazy) > MAX_SET_SIZE;
-    if (isTooLarge || !forEach(h, lazy, (element) => items.push(element) <= MAX_SET_SIZE)) throw tooLarge(h, lazy);
+    const since = h.now;
+    const add = (element: Value): boolean => items.push(h.held(element, since)) <= MAX_SET_SIZE;
+    if (isTooLarge || !forEachBriefly(h, lazy, add)) throw tooLarge(h, lazy);
     result = sortedSetOf(h, items);
   }
   if (h.forced.size === MAX_FORCED) h.forced.clear();
-  if (h.unrepeatable === unrepeatable) h.forced.set(lazy, result);
+  if (h.unrepeatable !== unrepeatable) return result;
+  h.regions?.holdWith(result, lazy);
+  h.regions?.whenFreed(Math.max(lazy, result), () => h.forced.delete(lazy));
+  h.forced.set(lazy, result);
   return result;
 }
 
@@ -166,6 +174,30 @@ export function forEach(h: Heap, set: Value, visit: Visitor): boolean {
   return forEachLazily(h, set, visit);
 }
 
+/** Like `forEach`. A scratch heap frees each element with all that its visit has built, unless that was the last. */
+export function forEachBriefly(h: Heap, set: Value, visit: Visitor): boolean {
+  if ((h.header(set) & TAG) >= UNION && isEnumerable(h, set) && !h.forced.has(set))
+    return forEachOfOperands(h, set, visit, forEachBriefly);
+  const { regions } = h;
+  if (regions === undefined) {
+    return forEach(h, set, (element) => {
+      h.checkCredit();
+      return visit(element);
+    });
+  }
+  const since = regions.now;
+  let isFirst = true;
+  const visitAndFree = (element: Value): boolean => {
+    // By now, the enumeration has built all that it needs for the other elements.
+    if (isFirst) regions.holdAll(since);
+    isFirst = false;
+    if (!visit(element)) return false;
+    regions.free();
+    return true;
+  };
+  return regions.within(() => forEach(h, set, visitAndFree));
+}
+
 function forEachLazily(h: Heap, set: Value, visit: Visitor): boolean {
   if (!isEnumerable(h, set)) throw notEnumerable(h, set);
   const forced = h.forced.get(set);
@@ -178,18 +210,45 @@ function forEachLazily(h: Heap, set: Value, visit: Visitor): boolean {
     case FUNCTIONS:
     case PRODUCT:
       return forEachFunction(h, first, factorsOf(h, set), visit);
+    default:
+      return forEachOfOperands(h, set, visit, forEach);
+  }
+}
+
+/** Enumerates a set whose elements are among those of its operands. */
+function forEachOfOperands(h: Heap, set: Value, visit: Visitor, each: typeof forEach): boolean {
+  const tag = h.header(set) & TAG;
+  const first = operand(h, set, 0);
+  switch (tag) {
     case INTERSECTION:
     case DIFFERENCE: {
       const second = operand(h, set, 1);
-      return forEach(h, first, (element) => contains(h, second, element) !== (tag === INTERSECTION) || visit(element));
+      return each(h, first, (element) => contains(h, second, element) !== (tag === INTERSECTION) || visit(element));
     }
     case FILTERED: {
       const test = h.tests[operand(h, set, 1)] as Visitor;
-      return forEach(h, first, (element) => !test(element) || visit(element));
+      return each(h, first, (element) => !test(element) || visit(element));
     }
     default:
-      return forEach(h, force(h, set), visit);
+      return (layersOf(h, set) ?? [force(h, set)]).every((layer) => each(h, layer, visit));
   }
+}
+
+/**
+ * Returns the parts of a large union such as `UNION {[1..n -> S] : n \in 0..9}`, in the order of their elements.
+ * Undefined unless each part has functions of its own size.
+ */
+function layersOf(h: Heap, union: Value): Value[] | undefined {
+  const keysIn = (part: Value): number => {
+    const tag = h.header(part) & TAG;
+    if (tag === FUNCTIONS || tag === PRODUCT) return sizeOf(h, operand(h, part, 0));
+    return tag === SET && sizeOf(h, part) === 1 ? tupleLength(h, elementAt(h, part, 0)) : -1;
+  };
+  const parts = partsOfUnion(h, union);
+  const sizes = new Set(parts.map(keysIn));
+  if (sizes.has(-1) || sizes.size < parts.length || parts.every((part) => count(h, part) <= MAX_BUILT))
+    return undefined;
+  return parts.sort((one, other) => keysIn(one) - keysIn(other));
 }
 
 function forEachSubset(h: Heap, elements: readonly Value[], visit: Visitor): boolean {
@@ -259,6 +318,13 @@ export function cardinality(h: Heap, set: Value): number {
   return count(h, set, true);
 }
 
+/** True if a finite set has more than `MAX_BUILT` elements. It does not build one like `(SUBSET S) \ {{}}`. */
+export function isLarge(h: Heap, set: Value): boolean {
+  const lacksListed = (h.header(set) & TAG) === DIFFERENCE && (h.header(operand(h, set, 1)) & TAG) === SET;
+  if (lacksListed && count(h, operand(h, set, 0)) - sizeOf(h, operand(h, set, 1)) > MAX_BUILT) return true;
+  return cardinality(h, set) > MAX_BUILT;
+}
+
 /** @param isExact false if an upper bound will do for a set that contains infinite sets */
 function count(h: Heap, set: Value, isExact = false): number {
   const header = h.header(set);
@@ -274,6 +340,8 @@ function count(h: Heap, set: Value, isExact = false): number {
       return count(h, operand(h, set, 1), isExact) ** count(h, operand(h, set, 0), isExact);
     case PRODUCT:
       return factorsOf(h, set).reduce((size, factor) => size * count(h, factor, isExact) || 0, 1);
+    case UNION:
+      return (layersOf(h, set) ?? [force(h, set)]).reduce((size, layer) => size + count(h, layer, isExact), 0);
     default:
       return count(h, force(h, set), isExact);
   }

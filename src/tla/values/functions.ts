@@ -1,6 +1,6 @@
-import { force, isEnumerable } from "./enumerate.js";
+import { force } from "./enumerate.js";
 import type { Heap } from "./heap.js";
-import { lazyNode, operand } from "./lazy-sets.js";
+import { nodeWithCode, operand } from "./lazy-sets.js";
 import {
   BODY,
   FUNCTION,
@@ -62,13 +62,13 @@ export function tupleDomain(h: Heap, length: number): Value {
   h.words[at] = SET;
   for (let i = 1; i <= length; i++) h.words[at + i] = 2 * i + 1;
   const domain = h.finish(length + 1);
-  if (isCached) h.tupleDomains[length] = domain;
+  if (isCached) h.tupleDomains[length] = h.lasting(domain);
   return domain;
 }
 
 /** Returns a function whose values are computed on demand. It has a meaning in this thread only. */
 export function lazyFunction(h: Heap, domain: Value, at: (key: Value) => Value): Value {
-  return lazyNode(h, LAZY_FUNCTION, isEnumerable(h, domain), domain, h.mappings.push(at) - 1);
+  return nodeWithCode(h, LAZY_FUNCTION, domain, h.mappings, at);
 }
 
 export function domainOf(h: Heap, f: Value): Value {

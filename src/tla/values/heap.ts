@@ -1,6 +1,12 @@
 import { bytesIn, createStore, type NodeStore, NodeWriter, type StoreUse } from "../../engine/abi/node-store.js";
 import { headerIn, SET, UNSET, type Value } from "./nodes.js";
+import { BEGINNING, type Moment, Regions } from "./regions.js";
 import { ValueError } from "./value-error.js";
+
+export { UNIT_BYTES, UNIT_WORDS, UNLIMITED } from "../../engine/abi/node-store.js";
+
+/** Interrupts an evaluation that has built too much: see evaluate/scratch/scratch.ts. */
+export class OutOfCredit extends Error {}
 
 /** One thread's view of a heap of interned values, with the caches of that thread. */
 export class Heap {
@@ -23,19 +29,28 @@ export class Heap {
   /** The cache of permute.ts, and the misses since it last grew. */
   images = new Int32Array(0);
   imageMisses = 0;
+  /** Defined in a scratch heap. No other heap frees a value. */
+  regions: Regions | undefined = undefined;
+  readonly writer: NodeWriter;
   readonly #store: NodeStore;
-  readonly #writer: NodeWriter;
   #emptySet: Value = UNSET;
 
   private constructor(store: NodeStore, use: StoreUse, order: readonly string[]) {
     this.#store = store;
-    this.#writer = new NodeWriter(store, use);
+    this.writer = new NodeWriter(store, use);
     for (const token of order) if (!this.ranks.has(token)) this.ranks.set(token, this.ranks.size);
   }
 
   /** Creates a heap for this thread alone. */
   static create(order: readonly string[]): Heap {
     return new Heap(createStore(), { isAlone: () => true, noRoom }, order);
+  }
+
+  static createScratch(order: readonly string[], maxBytes: number, noRoom: () => Error): Heap {
+    const heap = new Heap(createStore(maxBytes), { isAlone: () => true, noRoom }, order);
+    heap.writer.takeAll();
+    heap.regions = new Regions(heap, heap.writer);
+    return heap;
   }
 
   /**
@@ -65,9 +80,29 @@ export class Heap {
     if (this.#emptySet === UNSET) {
       const at = this.begin(1);
       this.words[at] = SET;
-      this.#emptySet = this.finish(1);
+      this.#emptySet = this.lasting(this.finish(1));
     }
     return this.#emptySet;
+  }
+
+  get now(): Moment {
+    return this.regions?.now ?? BEGINNING;
+  }
+
+  /** Returns the value after `Regions.hold`. */
+  held(value: Value, since: Moment): Value {
+    this.regions?.hold(value, since);
+    return value;
+  }
+
+  /** Returns the value, which is never freed from now on. */
+  lasting(value: Value): Value {
+    return this.held(value, BEGINNING);
+  }
+
+  /** Loops and recursions outside a scratch heap call this. */
+  checkCredit(): void {
+    if (this.writer.credit < 0) throw new OutOfCredit();
   }
 
   word(index: number): number {
@@ -80,12 +115,12 @@ export class Heap {
 
   /** Starts a node of at most `count` words. Returns the index in `words` to write them at. Nodes do not nest. */
   begin(count: number): number {
-    return this.#writer.begin(count);
+    return this.writer.begin(count);
   }
 
   /** Returns the value with the first `count` words written since `begin`. */
   finish(count: number): Value {
-    return this.#writer.finish(count) << 1;
+    return this.writer.finish(count) << 1;
   }
 }
 

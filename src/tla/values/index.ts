@@ -5,9 +5,11 @@ export {
   explicit,
   force,
   forEach,
+  forEachBriefly,
   forEachCombination,
   isEnumerable,
   isInfinite,
+  isLarge,
   randomElement,
 } from "./enumerate.js";
 export {

@@ -107,5 +107,14 @@ export function anything(h: Heap): Value {
 
 /** `{x \in base : test(x)}`. The result has a meaning in this thread only, and the heap keeps `test`. */
 export function filtered(h: Heap, base: Value, test: (element: Value) => boolean): Value {
-  return lazyNode(h, FILTERED, isEnumerable(h, base), base, h.tests.push(test) - 1);
+  return nodeWithCode(h, FILTERED, base, h.tests, test);
+}
+
+/** The node is new. So all values that the code has captured are older, and are not freed before it. */
+export function nodeWithCode<T>(h: Heap, tag: number, set: Value, codes: T[], code: T): Value {
+  const index = codes.length;
+  const node = lazyNode(h, tag, isEnumerable(h, set), set, index);
+  codes.push(code);
+  h.regions?.whenFreed(node, () => codes.splice(index));
+  return node;
 }

@@ -1,4 +1,4 @@
-import { force, forEach, isEnumerable, isInfinite } from "./enumerate.js";
+import { force, forEachBriefly, isEnumerable, isInfinite } from "./enumerate.js";
 import type { Heap } from "./heap.js";
 import {
   BODY,
@@ -151,7 +151,7 @@ function equalLazily(h: Heap, a: Value, b: Value): boolean {
   if (kindTag(tag) === SET) {
     if (isEnumerable(h, a) ? isInfinite(h, b) : isEnumerable(h, b) && isInfinite(h, a)) return false;
     const other = a === h.emptySet ? b : b === h.emptySet ? a : UNSET;
-    if (other !== UNSET && isEnumerable(h, other)) return forEach(h, other, () => false);
+    if (other !== UNSET && isEnumerable(h, other)) return forEachBriefly(h, other, () => false);
   }
   const left = force(h, a);
   const right = force(h, b);

@@ -87,7 +87,7 @@ export function toInteger(h: Heap, value: Value): number {
 }
 
 export function fromString(h: Heap, text: string): Value {
-  if (text.length > MAX_CACHED_LENGTH) return internText(h, STRING, text);
+  if (text.length > MAX_CACHED_LENGTH || h.regions !== undefined) return internText(h, STRING, text);
   let value = h.strings.get(text);
   if (value === undefined) {
     value = internText(h, STRING, text);
@@ -133,6 +133,7 @@ export function textOf(h: Heap, value: Value): string {
       h.texts.clear();
       h.cachedCharacters = text.length;
     }
+    h.regions?.whenFreed(value, h.texts.delete.bind(h.texts, value));
     h.texts.set(value, text);
   }
   return text;

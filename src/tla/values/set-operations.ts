@@ -1,4 +1,4 @@
-import { explicit, force, forEach, isEnumerable, partsOfUnion, requireSet } from "./enumerate.js";
+import { explicit, force, forEachBriefly, isEnumerable, partsOfUnion, requireSet } from "./enumerate.js";
 import { domainOf, valueAt } from "./functions.js";
 import type { Heap } from "./heap.js";
 import { interval, lazyNode, operand } from "./lazy-sets.js";
@@ -108,7 +108,7 @@ function isKnownMember(h: Heap, set: Value, item: Value): boolean {
 
 function learnMember(h: Heap, set: Value, item: Value, isMember: boolean): boolean {
   // The test of a filter can read the state.
-  if (!isMember || h.tests.length > 0 || !isStorable(h, item)) return isMember;
+  if (!isMember || h.tests.length > 0 || h.regions !== undefined || !isStorable(h, item)) return isMember;
   const at = pairAt(h, set, item);
   h.members[at] = set;
   h.members[at + 1] = item;
@@ -173,7 +173,7 @@ function isLazySubset(h: Heap, a: Value, b: Value, tag: number): boolean {
   }
   if (tag === SUBSETS && tagOfB === SUBSETS) return isSubset(h, operand(h, a, 0), operand(h, b, 0));
   if (tag === NATURALS && tagOfB === INTEGERS) return true;
-  return forEach(h, a, (element) => contains(h, b, element));
+  return forEachBriefly(h, a, (element) => contains(h, b, element));
 }
 
 /** Checks that an operand is a set, and builds it if it is a short interval. */

@@ -64,6 +64,7 @@ export class Node {
   readonly #parts = new Map<Expr | string, Node>();
   #truth: (() => boolean) | undefined;
   #value: (() => Value) | undefined;
+  #range: (() => Value) | undefined;
 
   constructor(
     readonly evaluator: Evaluator,
@@ -98,6 +99,11 @@ export class Node {
   value(): Value {
     this.#value ??= this.evaluator.value(this.term);
     return this.#value();
+  }
+
+  range(): Value {
+    this.#range ??= this.evaluator.range(this.term);
+    return this.#range();
   }
 
   #kept(key: Expr | string, term: Term): Node {
@@ -254,13 +260,15 @@ export class Walk {
     const cases = node.cases(this.#evaluated ? 1 : this.#left + 1);
     if (cases.length === 0) {
       const isEmpty = (set: Expr | undefined) =>
-        set && forEach(this.#evaluator.heap, node.part(set).value(), () => false);
+        set && forEach(this.#evaluator.heap, node.part(set).range(), () => false);
       const set = binders.find((binder) => isEmpty(binder.set))?.set;
       return this.#visitor.blocked?.(trail, node.term, set && partOf(node.term, set)) ?? true;
     }
     const walk = ({ node: body, bindings }: (typeof cases)[number]): boolean => {
       const action = { ...trail.action, bindings: [...trail.action.bindings, ...bindings] };
-      return this.#walk(body, { ...trail, action }, rest, depth + 1);
+      // Each of many cases gets code that is dropped after its walk.
+      const walked = cases.length > MAX_KEPT_CASES ? new Node(body.evaluator, body.term) : body;
+      return this.#walk(walked, { ...trail, action }, rest, depth + 1);
     };
     const [before, ends] = [this.#evaluated?.length, this.#ends];
     const goesOn = cases.every(walk);
@@ -287,7 +295,7 @@ export class Walk {
       this.#assigned[index] = UNSET;
       return goesOn;
     };
-    const value = node.part(right).value();
+    const value = operator === "in" ? node.part(right).range() : node.part(right).value();
     if (operator === "equal") return visit(value);
     const set = operator === "in" ? value : subsets(heap, value);
     const taken = this.#evaluator.wideSets.takenFrom(set, right);

@@ -1,6 +1,6 @@
 import { catchFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
-import { contains, forEach, isSubset, UNSET, type Value } from "../../values/index.js";
+import { contains, forEachBriefly, isSubset, UNSET, type Value } from "../../values/index.js";
 import { patternOf } from "../binders.js";
 import { lazy, truth, value } from "../compile.js";
 import { type Cell, type Code, type Context, located, type Test } from "../context.js";
@@ -89,7 +89,7 @@ function testOfAll(list: Term, test: Member, context: Context): Operand {
   };
   const code = (): Value => {
     const set = elements();
-    forEach(context.run.heap, set, visit);
+    forEachBriefly(context.run.heap, set, visit);
     return set;
   };
   return { code, cell: context.frame.add() };
@@ -129,7 +129,7 @@ function afterOperands(operands: readonly Operand[], test: Member): Member {
  * a recursion repeats in other orders.
  */
 function kept(test: Member, set: Term, context: Context): Member {
-  if (!context.run.analysis.isFixed(set)) return test;
+  if (!context.run.analysis.isFixed(set) || context.run.heap.regions !== undefined) return test;
   const { watch, heap } = context.run;
   let known: Int32Array | undefined;
   return (element) => {
@@ -172,7 +172,7 @@ export function inclusion(left: Term, right: Term, whole: Term, context: Context
   const parts = byParts(right, context, true, operands);
   const set = lazy(right, context);
   const test: Member = parts
-    ? afterOperands(operands, (items) => forEach(heap, items, parts))
+    ? afterOperands(operands, (items) => forEachBriefly(heap, items, parts))
     : (items) => isSubset(heap, items, set());
   return tested(left, lazy(left, context), kept(test, right, context), whole, context);
 }

@@ -1,4 +1,5 @@
 import { indexIn, isStorable, UNSET, type Value } from "../../values/index.js";
+import type { Moment } from "../../values/regions.js";
 import { type AsymmetryWatch, countEvent } from "../asymmetry.js";
 import type { Context, Step } from "../context.js";
 import type { Procedure } from "../recursion.js";
@@ -14,6 +15,7 @@ import { inOtherOrders, succeeds } from "./repeats.js";
 
 /** The choices of one outermost call. */
 export interface Choices {
+  readonly since: Moment;
   /** The set of the first `CHOOSE` with several candidates, or `UNSET`. */
   set: Value;
   /** The elements of that set, while the call runs again. */
@@ -33,7 +35,7 @@ export function watchedCall<T>(term: Term, procedure: Procedure, context: Contex
   const mayRepeat = !context.procedures.includes(procedure) && !analysis.hasEffect(term);
   return (given: T): Value => {
     const outer = procedure.choices;
-    const choices: Choices = { set: UNSET, order: undefined };
+    const choices: Choices = { since: heap.now, set: UNSET, order: undefined };
     const { events } = watch;
     let isHarmless = false;
     procedure.choices = mayRepeat ? choices : undefined;
@@ -70,8 +72,10 @@ export function ambiguousChoice(
   return (set, first) => {
     const choices = procedure?.choices;
     const candidates: Value[] = [];
-    if (choices !== undefined && isStorable(heap, set) && succeeds(search((found) => candidates.push(found) > 0))) {
-      choices.set ||= set;
+    const since = heap.now;
+    const add = (found: Value): boolean => candidates.push(heap.held(found, since)) > 0;
+    if (choices !== undefined && isStorable(heap, set) && succeeds(search(add))) {
+      choices.set ||= heap.held(set, choices.since);
       heap.unrepeatable += 1;
       if (candidates.every((each) => indexIn(heap, choices.set, each) >= 0))
         return choices.order?.find((each) => candidates.includes(each)) ?? first;

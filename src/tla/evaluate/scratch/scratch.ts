@@ -1,0 +1,188 @@
+import { cached } from "../../../base/cached.js";
+import { isStackOverflow } from "../../../base/limits.js";
+import { isForced, isSwitchedOff } from "../../../base/shortcuts.js";
+import { type Heap, OutOfCredit, UNIT_BYTES, UNIT_WORDS, UNLIMITED } from "../../values/heap.js";
+import { enumerators } from "../walks/enumerators.js";
+import { NotInScratch } from "./border.js";
+import { type Original, Twin } from "./twin.js";
+
+/*
+ * Decides which evaluations run on a scratch heap: see docs/internals/tla-evaluation.md. No result depends on that.
+ * Amounts are in the units of node-store.ts.
+ */
+
+const MIB = 2 ** 20;
+
+/** An evaluator that memoises has more to lose by a move. Its sizes are multiples of `Heap.cacheBytes`. */
+const PLAIN = { debt: MIB, heap: 32 * MIB };
+const MEMOISED = { debt: 1, heap: 16 };
+const MAX_BYTES = 1024 * MIB;
+
+/** However much the others owe, an evaluation may owe this share of the most debt. */
+const OWN_SHARE = 1 / 16;
+
+/** What an evaluation may build without debt, in each run and for each state that it finds. */
+const ALLOWANCE = 256 / UNIT_BYTES;
+const MAX_ALLOWANCE = 1 << 16;
+
+/** An evaluation returns to the main heap unless it builds this many times what it copies. */
+const MIN_WASTE = 4;
+
+/**
+ * It also tries the main heap again, ever more rarely, since it may build the same values in each state. The first
+ * trial comes after this many times its own debt.
+ */
+const WASTE_PER_TRIAL = 32;
+
+/** The most debt with `EVERYSTEP_FORCE=scratch-moves`, which interrupts small evaluations. */
+const FORCED_DEBT = 16;
+
+/** What the evaluations of one evaluator share. */
+export class Scratch {
+  readonly isForced = isForced("scratch");
+  readonly isOff = isSwitchedOff("scratch");
+  readonly maxDebt: number;
+  readonly ownDebt: number;
+  readonly allowance: number;
+  /** The sum of all debts. */
+  debt = 0;
+  trials = 1;
+  readonly #heapBytes: number;
+  #twin: Twin | undefined;
+
+  constructor(
+    readonly original: Original,
+    memoises: boolean,
+  ) {
+    const { cacheBytes } = original.run.heap;
+    const bytesOf = (use: "debt" | "heap") => (memoises ? Math.min(MEMOISED[use] * cacheBytes, MAX_BYTES) : PLAIN[use]);
+    const movesEarly = isForced("scratch-moves");
+    this.maxDebt = movesEarly ? FORCED_DEBT : bytesOf("debt") / UNIT_BYTES;
+    this.ownDebt = Math.floor(OWN_SHARE * this.maxDebt);
+    this.allowance = movesEarly ? 0 : ALLOWANCE;
+    this.#heapBytes = this.isForced || movesEarly ? 2 * MIB : bytesOf("heap");
+  }
+
+  get twin(): Twin {
+    this.#twin ??= new Twin(this.original, this.#heapBytes);
+    return this.#twin;
+  }
+
+  dropTwin(): void {
+    this.#twin = undefined;
+  }
+}
+
+/** An evaluation that starts again on the scratch heap once it has built too much in the main heap. */
+export class Movable<T> {
+  readonly #scratch: Scratch;
+  readonly #heap: Heap;
+  readonly #usual: () => T;
+  readonly #compile: (twin: Twin) => () => T;
+  #place: "main" | "scratch" | "fixed";
+  #debt = 0;
+  #allowance: number;
+  #moved: WeakMap<Twin, () => T> | undefined;
+  /** On the scratch heap: what it has built beyond its allowance and `MIN_WASTE`. */
+  #waste = 0;
+
+  /** `usual` may be interrupted wherever a spec can have an error, but not after an effect. */
+  constructor(scratch: Scratch, usual: () => T, compile: (twin: Twin) => () => T) {
+    this.#scratch = scratch;
+    this.#heap = scratch.original.run.heap;
+    this.#usual = usual;
+    this.#compile = compile;
+    this.#place = scratch.isOff ? "fixed" : scratch.isForced ? "scratch" : "main";
+    this.#allowance = scratch.allowance;
+  }
+
+  run(): T {
+    if (this.#place !== "main") return this.#place === "fixed" ? this.#usual() : this.#runMoved();
+    const { writer } = this.#heap;
+    const { maxDebt, ownDebt, debt } = this.#scratch;
+    const outer = writer.credit;
+    const granted = Math.max(maxDebt - debt, ownDebt - this.#debt, 0);
+    writer.credit = granted + this.#allowance;
+    try {
+      return this.#usual();
+    } catch (error) {
+      if (!(error instanceof OutOfCredit)) throw error;
+    } finally {
+      const left = writer.credit;
+      const hadEffect = left > UNLIMITED >> 1;
+      writer.credit = hadEffect ? UNLIMITED : outer;
+      if (!hadEffect && (left < granted || this.#debt > 0)) this.#owe(granted - left);
+      if (left < 0) this.#place = "scratch";
+    }
+    return this.#runMoved();
+  }
+
+  /** Hands over a state. The receiver is not interrupted, and what it builds is no debt of this evaluation. */
+  deliver(emit: () => boolean): boolean {
+    const { writer } = this.#heap;
+    const { credit } = writer;
+    writer.credit = UNLIMITED;
+    try {
+      return emit();
+    } finally {
+      writer.credit = credit < this.#scratch.maxDebt ? credit + this.#allowance : credit;
+    }
+  }
+
+  #owe(amount: number): void {
+    const change = Math.max(amount, -this.#debt);
+    this.#debt += change;
+    this.#scratch.debt += change;
+  }
+
+  #runMoved(): T {
+    const { writer } = this.#heap;
+    const outer = writer.credit;
+    writer.credit = UNLIMITED;
+    try {
+      if (!enumerators.has(this.#heap)) return this.#runIn(this.#scratch.twin);
+    } catch (error) {
+      if (!(error instanceof NotInScratch || isStackOverflow(error))) throw error;
+      this.#scratch.dropTwin();
+    } finally {
+      writer.credit = outer;
+    }
+    this.#place = "fixed";
+    return this.#usual();
+  }
+
+  #runIn(twin: Twin): T {
+    this.#moved ??= new WeakMap();
+    const code = cached(this.#moved, twin, this.#compile);
+    const { writer } = twin.run.heap;
+    const { copiedWords } = twin.border;
+    const outer = writer.credit;
+    writer.credit = 0;
+    try {
+      return code();
+    } catch (error) {
+      twin.isSpoiled ||= isStackOverflow(error);
+      throw error;
+    } finally {
+      this.#review(-writer.credit, (twin.border.copiedWords - copiedWords) / UNIT_WORDS);
+      writer.credit = outer;
+    }
+  }
+
+  /** Decides after a run on the scratch heap whether to return to the main heap. */
+  #review(built: number, copied: number): void {
+    const scratch = this.#scratch;
+    this.#waste += built - MIN_WASTE * copied - this.#allowance;
+    const isFrugal = this.#waste < -scratch.ownDebt;
+    const isDue = this.#waste > scratch.trials * WASTE_PER_TRIAL * scratch.ownDebt;
+    if (scratch.isForced || !(isFrugal || isDue)) return;
+    if (isDue) scratch.trials += 1;
+    else {
+      this.#allowance = Math.min(4 * this.#allowance, MAX_ALLOWANCE);
+      scratch.debt -= this.#debt;
+    }
+    this.#place = "main";
+    this.#debt = 0;
+    this.#waste = 0;
+  }
+}
