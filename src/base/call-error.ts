@@ -12,9 +12,10 @@ export function callError(code: string, message: string, hint?: string): CallErr
   return new CallError({ code, severity: "error", message, notes: [], ...(hint === undefined ? {} : { hint }) });
 }
 
-/** The code of the only `CallError` that ends the command with status 3, as other limits do. */
+/** The codes of the only errors that end the command with status 3, as other limits do. */
 export const DATA_EXCEEDS_MEMORY = "E1444";
+export const SPEC_EXCEEDS_MEMORY = "E0709";
 
 export function exceedsMemory(error: unknown): boolean {
-  return error instanceof CallError && error.diagnostic.code === DATA_EXCEEDS_MEMORY;
+  return error instanceof CallError && [DATA_EXCEEDS_MEMORY, SPEC_EXCEEDS_MEMORY].includes(error.diagnostic.code);
 }

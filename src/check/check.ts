@@ -5,7 +5,7 @@ import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, EngineUsed } from "../engine/result.js";
 import type { Signal } from "../engine/time-slices.js";
-import { engineFactoryOf } from "../languages.js";
+import { engineFactoryOf, languageOf } from "../languages.js";
 import type { BreadthOptions } from "../search/breadth-first.js";
 import type { Checkpoint, CheckpointWriter, Snapshot, SymmetryNote } from "../search/packed/checkpoint.js";
 import type { Threads } from "../search/runtime/team.js";
@@ -23,7 +23,7 @@ import { reducedCheck } from "./reduce/reduce.js";
 import { explore } from "./restarts.js";
 import type { PausableSearch } from "./temporal/early-refutation.js";
 
-/** Options of a check. The memory limits apply to the compiled engine. */
+/** Options of a check. The memory limits do not apply if `engine` is `reference`. */
 export interface CheckOptions extends Bounds {
   /** Names of the claims to check. Default: those that the chosen model names, else all. Deadlock is always checked. */
   readonly claims?: readonly string[] | undefined;
@@ -91,7 +91,8 @@ export async function check(model: Outline, options: CheckOptions = {}): Promise
 }
 
 /** Like `check`, but without the searches for `CheckResult.crashCaveats`. */
-export async function checkClaims(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
+export async function checkClaims(given: Outline, options: CheckOptions = {}): Promise<CheckResult> {
+  const model = options.engine === "reference" ? given : (languageOf(given).withTimeBound?.(given) ?? given);
   const make = engineFactoryOf(model, options.engine);
   const checkOnce = (each: InternalOptions) => checkWith(make, model, each, chooseEngine(each));
   const reduced = partialOrdersOf(model, options);
@@ -157,6 +158,10 @@ export interface InternalOptions extends CheckOptions {
   readonly wantedWorkers?: number | undefined;
   /** Stops the search like an interrupt, soon after it has taken more steps. */
   readonly maxSteps?: number | undefined;
+  /** Replaces `memory` if the check falls back to the reference interpreter. */
+  readonly interpreterMemory?: number | undefined;
+  /** Called when a search is compiled, and when the claims are decided. `limit`: that of a running interpreter. */
+  readonly onMemoryLimit?: ((limit: number | undefined) => void) | undefined;
   /** See `ReduceOptions`. */
   readonly reduced?: Outline | undefined;
   /** Looks for no violation of a temporal claim during the search. */

@@ -7,6 +7,7 @@ import { buildResult } from "./build-result.js";
 import type { CheckOptions } from "./check.js";
 import { growingVariables } from "./growth.js";
 import { checkInductiveSteps } from "./induction.js";
+import { MemoryWatch } from "./memory-watch.js";
 import { violatedInSearch } from "./outcome/claim-outcome.js";
 import { grantAcceptance } from "./outcome/grant-holds.js";
 import { profileOf } from "./outcome/profile.js";
@@ -28,18 +29,26 @@ export async function decide<S>(check: ExploredCheck<S>): Promise<DecidedCheck<S
   const outcomes = await checkInductiveSteps(temporalOutcomes, engine, searchResult, selected, inductiveOptions, () =>
     progress.report(search.counters, 0),
   );
-  const cut = cutOf(outcomes.cut ?? search.counters.end, options, {
-    states: search.counters.states,
-    failure: outcomes.failure ?? search.counters.failure,
-  });
+  const end = outcomes.cut ?? search.counters.end;
+  const failure = outcomes.failure ?? search.counters.failure;
+  const isInterpreterFull = check.memory.wasFull && (end === "stopped" || end === "memory");
+  const cut: Cut | undefined = isInterpreterFull
+    ? { kind: "memory", limit: check.memory.limit }
+    : cutOf(end, options, { states: search.counters.states, failure });
+  options.onMemoryLimit?.(undefined);
   if (cut === undefined) options.onDecided?.(violatedInSearch(engine, searchResult));
   return { ...check, outcomes, cut };
 }
 
+/** A share of the limit, since the search may still hold all of it. */
+const MEMORY_FOR_CHOICES = 1.1;
+
 /** Builds the result with its traces, and reports the profile. */
 export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> {
   const { make, model, options, claims, engine, clock, stop, search, engineUsed, searchResult } = check;
-  const choices = options.why ? await findPointsOfNoReturn(make(model, claims), searchResult, stop) : NO_CHOICES;
+  const memory = new MemoryWatch(options, options.memory && MEMORY_FOR_CHOICES * options.memory);
+  const stopChoices = (): boolean => stop() || memory.isFull();
+  const choices = options.why ? await findPointsOfNoReturn(make(model, claims), searchResult, stopChoices) : NO_CHOICES;
   const claimsDecided = clock.elapsed();
   const result = buildResult(engine, searchResult, {
     selected: check.selected,

@@ -2,6 +2,7 @@ import type { Engine, EngineFactory } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import { languageOf } from "../languages.js";
 import type { InternalOptions } from "./check.js";
+import { MemoryWatch } from "./memory-watch.js";
 import { type Clock, ProgressReporter, startClock } from "./progress.js";
 import { searchedClaims, selectClaims } from "./select-claims.js";
 import { Slowdowns } from "./slowdowns.js";
@@ -25,7 +26,8 @@ export interface PreparedCheck<S> {
   readonly slowdowns: Slowdowns;
   readonly clock: Clock;
   readonly progress: ProgressReporter;
-  /** True if the check is aborted or its time is up. */
+  readonly memory: MemoryWatch;
+  /** True if the check is aborted, its time is up, or `memory` is full. */
   readonly stop: () => boolean;
 }
 
@@ -39,7 +41,10 @@ export function prepare<S>(make: EngineFactory<S>, model: Outline, options: Inte
   const engine = make(model, claims);
   const slowdowns = new Slowdowns((note) => options.onSlowdown?.(note, model));
   engine.reportSlowdowns?.(slowdowns.add);
+  const memory = new MemoryWatch(options);
+  const { signal, seconds = Number.POSITIVE_INFINITY } = options;
   return {
+    memory,
     slowdowns,
     make,
     model,
@@ -51,6 +56,6 @@ export function prepare<S>(make: EngineFactory<S>, model: Outline, options: Inte
     toRefute: refutable(model, selected),
     clock,
     progress: new ProgressReporter(options, clock),
-    stop: () => options.signal?.aborted === true || clock.elapsed() >= (options.seconds ?? Number.POSITIVE_INFINITY),
+    stop: () => signal?.aborted === true || clock.elapsed() >= seconds || memory.isFull(),
   };
 }

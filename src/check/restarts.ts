@@ -1,4 +1,5 @@
 import { Unsupported } from "../engine/abi/unsupported.js";
+import { runBoundedSearch } from "./bounded-search.js";
 import type { StartSearch } from "./check.js";
 import { isCompiledEngineRequired, startReferenceFor } from "./choose-engine.js";
 import { isBaseCaseCut } from "./induction.js";
@@ -7,7 +8,6 @@ import type { PreparedCheck } from "./prepare.js";
 import {
   decideTemporalClaims,
   type ExploredCheck,
-  runSearch,
   type SearchedCheck,
   type SearchPlan,
   saveSnapshot,
@@ -75,7 +75,7 @@ async function exploreOnce<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Pro
 }
 
 async function searchAndDecide<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<Attempt<S>> {
-  const searched = await runSearch(check, plan);
+  const searched = await runBoundedSearch(check, plan);
   const next = restartAfterSearch(searched);
   if (next !== undefined) return { next };
   if (searched.search.counters.end === "stopped") saveSnapshot(check, searched.search);

@@ -28,7 +28,7 @@ import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import { ProgressLine, showPhase } from "./progress.js";
 import { describeProofs } from "./prove/proof-groups.js";
-import { readSpec } from "./read-spec.js";
+import { onLargeSpec, readSpec } from "./read-spec.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { checkSupervised } from "./supervisor/supervised-check.js";
 import { send, termination } from "./supervisor/supervisor-messages.js";
@@ -46,6 +46,7 @@ export interface CheckCommand extends FileCheckSettings, TraceDisplay, ColumnOpt
 
 const host: Host = {
   readSpec,
+  onLargeSpec,
   check: checkSupervised,
   onNotice: (text) => {
     // A terminated thread has printed it.

@@ -2,6 +2,7 @@ import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { skipWrites } from "../node/data-files.js";
 import { readSpec as readFile, refuseEmpty } from "../node/files.js";
+import type { LargeSpec } from "../node/text-memory.js";
 import { send, termination } from "./supervisor/supervisor-messages.js";
 
 let openTexts: ReadonlyMap<string, string> = new Map();
@@ -9,6 +10,11 @@ let openTexts: ReadonlyMap<string, string> = new Map();
 /** Takes the texts of open documents, by path, instead of their files. */
 export function useOpenTexts(texts: Readonly<Record<string, string>>): void {
   openTexts = new Map(Object.entries(texts).map(([path, text]) => [realPath(path), text]));
+}
+
+/** Lets the main thread end the command if compiling takes too much memory. */
+export function onLargeSpec(spec: LargeSpec): void {
+  if (termination() === undefined) send({ kind: "compiling", spec });
 }
 
 /** Follows links in the folder of a file that need not exist. */

@@ -4,6 +4,7 @@ import type { Outline } from "../engine/outline.js";
 import { createFileCompiler, type FileCompilation } from "../node/compile-file.js";
 import { CallError, noModels, orCallError } from "../node/errors.js";
 import { moduleOf } from "../node/tested-configs.js";
+import { readWithin } from "../node/text-memory.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import { isDoubt } from "../report/strict.js";
 import { plain } from "../report/style.js";
@@ -34,6 +35,7 @@ export class TestFile {
     private readonly text: string | CallError,
     private readonly models: readonly (string | undefined)[],
     private readonly isInShard: (at: number) => boolean,
+    private readonly read: typeof readSpec,
   ) {}
 
   /** Reads the files, and leaves out libraries. Their models, in order, are distributed among the shards in turn. */
@@ -41,17 +43,19 @@ export class TestFile {
     paths: readonly string[],
     configs: readonly string[],
     { part, parts }: Shard = { part: 1, parts: 1 },
+    memory?: number,
   ): readonly TestSuite[] {
     let before = 0;
     const found = paths.map((path) => {
-      const text = orCallError(() => readSpec(path));
-      return { path, text, declared: typeof text === "string" ? declaredModels(text) : [] };
+      const read = readWithin(memory, readSpec);
+      const text = orCallError(() => read(path));
+      return { path, text, read, declared: typeof text === "string" ? declaredModels(text) : [] };
     });
-    const specs = withoutLibraries(found).map(({ path, text, declared }) => {
+    const specs = withoutLibraries(found).map(({ path, text, read, declared }) => {
       const models = declared.length === 0 ? [undefined] : declared;
       const first = before;
       before += models.length;
-      return new TestFile(path, text, models, (at) => (first + at) % parts === part - 1);
+      return new TestFile(path, text, models, (at) => (first + at) % parts === part - 1, read);
     });
     return [...specs, ...configs.filter((_, at) => (before + at) % parts === part - 1).map(configSuite)];
   }
@@ -72,7 +76,7 @@ export class TestFile {
   #all(root: string | undefined): readonly TestCase[] {
     const { file } = this;
     if (typeof this.text !== "string") throw this.text;
-    const compile = createFileCompiler(file, this.text, root, readSpec);
+    const compile = createFileCompiler(file, this.text, root, this.read);
     const first = compile({});
     const errors = errorsIn(first);
     const hasSameErrors = (model: string): boolean => errorsIn(compile({ model })) === errors;

@@ -12,6 +12,7 @@ import { CallError } from "../node/errors.js";
 import { isStandardOutput, pathInCheckout, refuseEmptyPath, refuseUnwritable, writeOutput } from "../node/files.js";
 import { checkResources, explainDefaultLimit, memoryForRetry, type Resources } from "../node/resource-limits.js";
 import { type CompiledTest, compileTest, findTests, type SkippedFile } from "../node/tested-configs.js";
+import { readWithin } from "../node/text-memory.js";
 import { describeCrashCaveat, isSerious } from "../report/advice/crashes.js";
 import { formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
@@ -48,7 +49,7 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
   if (command.junit !== undefined) refuseUnwritable(command.junit);
   checkResources(command.engine, command);
   const { specs, configs, skipped } = findTests(paths);
-  const files = TestFile.all(specs, configs, command.shard);
+  const files = TestFile.all(specs, configs, command.shard, command.memory);
   const interrupt = new Interrupt();
   try {
     return await testFiles(files, skipped, command, interrupt.signal);
@@ -203,7 +204,7 @@ async function runConfig(
     };
   }
   send({ kind: "begun", seconds: command.time, isResumed: false });
-  const test = await compileTest(file, command, readSpec);
+  const test = await compileTest(file, command, readWithin(command.memory, readSpec));
   const { compilation, chosen, line } = test;
   const [{ model, input }, place] = [compilation, { file, model: name, line }];
   if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");

@@ -47,6 +47,8 @@ export interface Language<M extends Outline = Outline, S = unknown> {
    * @param hasOldResets true for the model that release 0.4.0 searched, which may have more states
    */
   reduce?(model: M, selected: readonly number[], hasOldResets?: boolean): M | undefined;
+  /** Returns a model that has `Outline.timeBound` in place of the constraints on the time, if it has any. */
+  withTimeBound?(model: M): M | undefined;
   /**
    * Returns models with `Outline.reduction` that leave out orders of steps, the smallest first. Each has the same
    * verdicts for the `selected` claims, but maybe longer traces. If its last claim is a proviso, that must hold.

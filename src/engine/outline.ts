@@ -42,6 +42,18 @@ export interface Outline {
   readonly reduction?: ReductionUsed & { readonly original: Outline };
   /** True if that result differs from the one with `hasOldResets`. The states of the two must not be mixed. */
   readonly hasNewResets?: boolean;
+  /** Only in a result of `Language.withTimeBound`. */
+  readonly timeBound?: TimeBound | undefined;
+}
+
+/** The time at which a spec ends its own search. */
+export interface TimeBound {
+  /** Since the search began or was resumed. */
+  readonly seconds: number;
+  /** The index of the constraint that is false from then on. Undefined if the spec requests an exit. */
+  readonly constraint: number | undefined;
+  /** Prints what the spec does then. */
+  onReached(): void;
 }
 
 export interface ClaimOutline {

@@ -10,6 +10,7 @@ import { reclaimMemory } from "./heap-watch.js";
 import { checkResources, type checkWithin, explainDefaultLimit, type Resources } from "./resource-limits.js";
 import type { CheckFlags } from "./result-options.js";
 import type { CheckpointListener, CheckpointOptions, ResumableCheck } from "./resumable-check.js";
+import { type LargeSpec, readWithin } from "./text-memory.js";
 
 export interface FileCheckSettings extends CheckFlags, CheckpointOptions, Resources {
   readonly why?: boolean | undefined;
@@ -18,6 +19,7 @@ export interface FileCheckSettings extends CheckFlags, CheckpointOptions, Resour
 /** What the command and the library do differently. */
 export interface Host extends CheckpointListener {
   readSpec(path: string): string;
+  onLargeSpec?(spec: LargeSpec): void;
   readonly check: typeof checkWithin;
   /** Called with the verdict of a translation, before its algorithm is checked. */
   onSecondSearch?(ofFile: CheckResult["status"]): void;
@@ -56,7 +58,8 @@ export class FileCheck {
   async compile(): Promise<FileCompilation<Outline>> {
     checkResources(this.settings.engine, this.settings);
     const options = { ...this.settings, isStored: this.saved?.from !== undefined };
-    const compilation = await compileAnyFile(this.file, options, this.#host.readSpec);
+    const read = readWithin(options.memory, this.#host.readSpec, this.#host.onLargeSpec);
+    const compilation = await compileAnyFile(this.file, options, read);
     // A model that was refused its data has not changed.
     const isRefused =
       compilation.model?.dataError !== undefined || compilation.diagnostics.some(({ code }) => code.startsWith("E144"));

@@ -105,7 +105,7 @@ export interface CompiledTest {
  */
 export async function compileTest(
   path: string,
-  { library, allowRead, env }: SpecOptions,
+  { library, allowRead, env, memory }: SpecOptions,
   readText: (path: string) => string,
 ): Promise<CompiledTest> {
   const source = new Source(path, readConfig(path, readText));
@@ -117,7 +117,7 @@ export async function compileTest(
   const varying = expectsOnlyProofs(chosen)
     ? chosen.proofs?.[0]?.every.filter((name) => chosen.proofs?.every(({ every }) => every.includes(name)))
     : [];
-  const compilation = await compileTlaFile(path, { library, allowRead, env, claims, varying }, readText);
+  const compilation = await compileTlaFile(path, { library, allowRead, env, memory, claims, varying }, readText);
   refuseMarksInModules(compilation);
   const constraints = compilation.model?.constraints.map(({ name }) => name);
   for (const each of named) {

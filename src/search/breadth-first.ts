@@ -38,7 +38,7 @@ export interface BreadthOptions {
   readonly stop?: (() => boolean) | undefined;
 }
 
-const SUCCESSORS_BETWEEN_STOP_CHECKS = 1024;
+const SUCCESSORS_BETWEEN_STOP_CHECKS = 32;
 
 export class BreadthFirst<S> {
   readonly store: VisitedSet<S>;

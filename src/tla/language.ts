@@ -17,14 +17,16 @@ import { TlaLowering } from "./lower/lowering.js";
 import { statePredicates } from "./packed/graph.js";
 import { compileSearch } from "./packed/search.js";
 import { resetDeadLocals } from "./reduce/reduce.js";
+import { withTimeBound } from "./reduce/time-bounds.js";
 import { RecordedSystem } from "./temporal/recorded-system.js";
 import { temporalSemantics } from "./temporal/semantics.js";
 
 export const tla: Language<TlaModel, State> = {
   name: "tla",
   reduce: resetDeadLocals,
+  withTimeBound,
   unbounded: ({ spec }) => unboundedVariables(spec),
-  omissions: ({ spec }) => [...uncheckedPredicates(spec), ...guessedElements(spec)],
+  omissions: ({ spec, timedSpec = spec }) => [...uncheckedPredicates(timedSpec), ...guessedElements(spec)],
   dataFiles: ({ spec }) =>
     (spec.input.data?.files ?? []).flatMap(({ path, text }) => (text === undefined ? [] : { path, size: text.length })),
   engine: (model, claims) => {

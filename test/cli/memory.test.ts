@@ -35,6 +35,39 @@ describe("--memory", () => {
     "--import=data:text/javascript,import{isMainThread}from'node:worker_threads';" +
     "isMainThread&&process.on('exit',()=>console.error(process.resourceUsage().maxRSS))";
 
+  const table = (rows: number): string => {
+    const pairs = Array.from({ length: rows }, (_, at) => `  (${at}, ${at % 1000})`);
+    return `spec Table\nconst Edges = {\n${pairs.join(",\n")}\n}\nvar n: 0..1 = 0\naction Flip { n := 1 - n }\n`;
+  };
+  const interpreted = (action: string) => ({
+    "M.tla": `---- MODULE M ----
+      EXTENDS Integers, TLC
+      VARIABLE f
+      Init == f = [i \\in 1..9000 |-> 0]
+      Next == ${action}
+      Bound == TLCGet("distinct") >= 0
+      ====`,
+    "M.cfg": "INIT Init NEXT Next CONSTRAINT Bound",
+  });
+  const growing = interpreted("\\E i \\in 1..8 : f' = [f EXCEPT ![i] = @ + 1]");
+  const huge = interpreted("f' = {[f EXCEPT ![1] = k] : k \\in 1..20000}");
+  const importing = { "a.steps": 'spec A\nimport "b.steps"\n', "b.steps": table(200_000) };
+
+  it.each([
+    ["a long spec", "check a.steps --memory 200m", 0, "Holds", { "a.steps": table(7000) }],
+    ["an import that cannot fit", "check a.steps --memory 200m", 3, "E0709", importing],
+    ["the interpreter", "check M.tla --memory 200m --no-spill", 3, "use more --memory.\n", growing],
+    ["the interpreter of tlc", "tlc -Xmx200m M", 255, "ran out of memory", growing],
+    ["one evaluation", "check M.tla --memory 200m", 3, "at the memory limit of 200 MiB", huge],
+  ])("bounds %s", (_, command, expected, text, files) => {
+    const options = { cwd: folderWith(files), env: { NODE_OPTIONS: printPeak } };
+    const { stdout, stderr, status } = everystep(command.split(" "), options);
+    expect(stdout + stderr).toContain(text);
+    expect(status).toBe(expected);
+    // The main thread measures at intervals.
+    expect(Number(stderr.trim().split("\n").at(-1)) / 1024).toBeLessThan(files === huge ? 400 : 220);
+  });
+
   it.each([
     ["150m", 150],
     ["250m", 250],

@@ -289,7 +289,7 @@ describe("limits", () => {
     const many = [...Array(5000).keys()].map((node) => node + 1);
     const { counts, expanded } = search({ initial: [0], branches: { 0: many } }, { stop: () => true });
     expect(expanded).toEqual([0]);
-    expect(counts).toMatchObject({ states: 1024, end: "stopped", unexplored: 1024 });
+    expect(counts).toMatchObject({ states: 32, end: "stopped", unexplored: 32 });
   });
 
   test("a violation on the way is kept when a limit ends the search", () => {

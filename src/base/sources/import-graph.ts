@@ -1,3 +1,4 @@
+import { exceedsMemory } from "../call-error.js";
 import type { Span } from "../source.js";
 import { resolvePath } from "./paths.js";
 
@@ -79,6 +80,7 @@ function readFile(path: string, files: Files | undefined, count: number): Pick<G
     if (count >= MAX_FILES) throw new Error(`a spec can have at most ${MAX_FILES} files`);
     return { text: files.read(path), problem: undefined };
   } catch (problem) {
+    if (exceedsMemory(problem)) throw problem;
     return { text: undefined, problem: problem instanceof Error ? problem.message : String(problem) };
   }
 }

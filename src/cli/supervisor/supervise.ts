@@ -1,9 +1,12 @@
 import { closeSync, fstatSync } from "node:fs";
 import { Worker } from "node:worker_threads";
+import { CallError } from "../../base/call-error.js";
 import type { CheckResult, Progress } from "../../index.js";
 import { attempt } from "../../node/attempt.js";
+import type { LargeSpec } from "../../node/text-memory.js";
 import { formatDuration } from "../../report/phrases.js";
 import { status } from "../exit-status.js";
+import { MemoryGuard } from "./memory-guard.js";
 import type { CommandData, CommandMessage, ShownLine, SupervisorRequest, Termination } from "./supervisor-messages.js";
 
 /*
@@ -60,6 +63,8 @@ function closeStreams(): void {
 class Supervisor {
   readonly #script: URL;
   readonly #line = new StatusLine();
+  readonly #memory = new MemoryGuard();
+  #compiling: LargeSpec | undefined;
   #worker: Worker | undefined;
   /** Data from the command for the report, in case it has to be terminated. */
   #startTime: number | undefined;
@@ -122,6 +127,7 @@ class Supervisor {
         return;
       case "progress":
         this.#progress = message.progress;
+        if (this.#compiling !== undefined) this.#releaseMemory();
         return;
       case "line":
         this.#line.set(message.line, message.isImmediate);
@@ -134,6 +140,7 @@ class Supervisor {
         this.#progress = undefined;
         this.#result = undefined;
         this.#isRestoring = message.isResumed;
+        if (message.isResumed) this.#releaseMemory();
         // The thread that reported for a terminated check continues with the next one.
         this.#isTerminated = false;
         this.#clearTimeLimit();
@@ -142,10 +149,21 @@ class Supervisor {
       case "assuming":
         this.#setTimeLimit(message.seconds);
         return;
+      case "compiling":
+        this.#compiling = message.spec;
+        void this.#memory.setTight(true);
+        this.#memory.watch(message.spec.limit, () => this.#fail(new CallError(message.spec.atLimit)));
+        return;
+      case "limit":
+        this.#releaseMemory();
+        if (message.limit !== undefined)
+          this.#memory.watch(message.limit, () => this.#terminate("memory", message.limit));
+        return;
       case "restored":
         this.#isRestoring = false;
         return;
       case "decided":
+        this.#releaseMemory();
         this.#clearTimeLimit();
         return;
       case "provisional":
@@ -168,6 +186,11 @@ class Supervisor {
         this.#result = undefined;
         this.#tested.push(message.outcome);
     }
+  }
+
+  #releaseMemory(): void {
+    this.#compiling = undefined;
+    this.#memory.release();
   }
 
   #stop(signal: NodeJS.Signals): void {
@@ -226,9 +249,10 @@ class Supervisor {
   }
 
   /** Terminates the command, and reports its progress instead. */
-  #terminate(cut: Termination["cut"]): void {
+  #terminate(cut: Termination["cut"], limit?: number): void {
+    this.#releaseMemory();
     this.#isTerminated = true;
-    void this.#worker?.terminate();
+    const ended = this.#worker?.terminate();
     this.#worker = undefined;
     this.#line.set(undefined, false);
     if (this.#startTime === undefined) {
@@ -238,17 +262,25 @@ class Supervisor {
     }
     const seconds = (performance.now() - this.#startTime) / 1000;
     const known = { progress: this.#progress, isSaved: this.#hasSaved, texts: this.#texts, tested: this.#tested };
-    this.run({ cut, seconds, result: this.#result, ...known });
+    const report = (): void => this.run({ cut, limit, seconds, result: this.#result, ...known });
+    // At the limit, the next thread needs the memory of this one.
+    if (limit === undefined) report();
+    else void Promise.race([ended, new Promise((resolve) => setTimeout(resolve, ANSWER_MS))]).then(report);
   }
 
   async #onError(error: Error & { readonly code?: string }): Promise<void> {
-    if (error.code === "ERR_WORKER_OUT_OF_MEMORY" && this.#startTime !== undefined && !this.#isTerminated) {
-      this.#terminate("memory");
-    } else {
-      this.#line.clear();
-      const { reportFailure } = await import("../report-failure.js");
-      process.exit(reportFailure(error));
-    }
+    const isHeapFull = error.code === "ERR_WORKER_OUT_OF_MEMORY";
+    if (isHeapFull && this.#compiling !== undefined) await this.#fail(new CallError(this.#compiling.atFullHeap));
+    else if (isHeapFull && this.#startTime !== undefined && !this.#isTerminated) this.#terminate("memory");
+    else await this.#fail(error);
+  }
+
+  async #fail(error: Error): Promise<void> {
+    void this.#worker?.terminate();
+    this.#worker = undefined;
+    this.#line.clear();
+    const { reportFailure } = await import("../report-failure.js");
+    process.exit(reportFailure(error));
   }
 }
 

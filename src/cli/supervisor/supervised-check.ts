@@ -22,7 +22,10 @@ export async function checkSupervised(
     return { ...ended.result, seconds: (options.from?.seconds ?? 0) + ended.seconds };
   }
   if (ended !== undefined) {
-    const cut = ended.cut === "time" ? { kind: ended.cut, seconds: options.seconds ?? 0 } : { kind: ended.cut };
+    const cut =
+      ended.cut === "time"
+        ? { kind: ended.cut, seconds: options.seconds ?? 0 }
+        : { kind: ended.cut, limit: ended.limit };
     return undecidedResult(model, options.claims, cut, ended.seconds, ended.progress);
   }
   send({ kind: "begun", seconds: options.seconds, isResumed: options.from !== undefined });
@@ -40,9 +43,11 @@ export async function checkSupervised(
     const seconds = options.seconds && Math.max(0, options.seconds - clock.elapsed());
     send({ kind: "provisional", result, seconds });
   };
-  const supervised: InternalOptions = { ...options, onProgress, onDecided, onProvisional, onSlowdown };
+  const onMemoryLimit = (limit: number | undefined): void => send({ kind: "limit", limit });
+  const supervised: InternalOptions = { ...options, onProgress, onDecided, onProvisional, onSlowdown, onMemoryLimit };
   const run = (): Promise<CheckResult> => check(model, supervised, resources);
-  return isStepsModel(model) ? run() : withLessOptimising(run);
+  const result = isStepsModel(model) ? run() : withLessOptimising(run);
+  return result.finally(() => onMemoryLimit(undefined));
 }
 
 /** Returns the progress of a saved search, to be shown while its checkpoint is read. */

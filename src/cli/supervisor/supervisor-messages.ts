@@ -1,5 +1,6 @@
 import { isMainThread, parentPort, workerData } from "node:worker_threads";
 import type { CheckResult, Progress } from "../../index.js";
+import type { LargeSpec } from "../../node/text-memory.js";
 
 /*
  * A command with long computations runs in a thread of its own, so that the main thread can always handle signals and
@@ -17,6 +18,10 @@ export type CommandMessage =
   | { readonly kind: "begun"; readonly seconds: number | undefined; readonly isResumed: boolean }
   /** The assumptions of a TLA+ model are evaluated, which has the same time limit as the check. */
   | { readonly kind: "assuming"; readonly seconds: number }
+  /** A large spec is being compiled, until the next `limit`. */
+  | { readonly kind: "compiling"; readonly spec: LargeSpec }
+  /** See `InternalOptions.onMemoryLimit`. */
+  | { readonly kind: "limit"; readonly limit: number | undefined }
   | { readonly kind: "restored" }
   /** The verdicts are known, so the time limit has been met. */
   | { readonly kind: "decided" }
@@ -53,6 +58,8 @@ export interface CommandData {
  */
 export interface Termination {
   readonly cut: "interrupted" | "time" | "memory";
+  /** The limit of memory, if that was exceeded. */
+  readonly limit?: number | undefined;
   readonly progress: Progress | undefined;
   /** Present if the verdicts were known. */
   readonly result: CheckResult | undefined;

@@ -9,12 +9,14 @@ import { tlcHost } from "../../node/data-files.js";
 import { cannotWrite, orCallError } from "../../node/errors.js";
 import { hasEnding, withActualEnding } from "../../node/file-names.js";
 import { isSameFile, refuseUnwritable } from "../../node/files.js";
+import { readWithin } from "../../node/text-memory.js";
 import { javaClassFinder, readConfig } from "../../node/tla-files.js";
 import { formatDiagnostic } from "../../report/diagnostics.js";
 import { sanitize } from "../../report/printable-text.js";
 import { plain } from "../../report/style.js";
-import { readSpec } from "../read-spec.js";
+import { onLargeSpec, readSpec } from "../read-spec.js";
 import type { TlcFlags } from "./flags.js";
+import { withRoomBesideHeap } from "./heap-size.js";
 import { codes, formatLocation, formatNow, type Messages } from "./messages.js";
 
 /** What the parts of the command share. */
@@ -39,9 +41,10 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
   const folders = [
     ...new Set([...near, ...flags.library, ...flags.classPath.filter((each) => !/\.jar$|\*$/.test(each))]),
   ];
+  const readFitting = readWithin(flags.memory && withRoomBesideHeap(flags.memory), readSpec, onLargeSpec);
   const read = (path: string): string => {
     refuseOverwriting(path, flags);
-    return readSpec(path);
+    return readFitting(path);
   };
   const files = new Set([name]);
   const findModule = (module: string) => {

@@ -90,7 +90,9 @@ async function search(job: Job): Promise<{ readonly result: CheckResult; readonl
       onProgress,
       isTemporalAtEnd,
     };
-    const result = await withinHeapSize(job, (memory) => checkSupervised(job.model, options, { workers, memory }));
+    const result = await withinHeapSize(job, (memory, interpreterMemory) =>
+      checkSupervised(job.model, { ...options, interpreterMemory }, { workers, memory }),
+    );
     return { result, isInterrupted: interrupt.signal.aborted };
   } finally {
     interrupt.release();

@@ -1,3 +1,4 @@
+import { exceedsMemory } from "../../base/call-error.js";
 import { isError } from "../../base/diagnostic.js";
 import { Source } from "../../base/source.js";
 import type { Files } from "../../base/sources/import-graph.js";
@@ -49,6 +50,7 @@ function readText(r: NameResolver, d: ast.RefinesDeclaration, files: Files): str
   try {
     return files.read(file);
   } catch (problem) {
+    if (exceedsMemory(problem)) throw problem;
     r.report(unreadableAbstract(span, file, problem instanceof Error ? problem.message : String(problem)));
     return undefined;
   }

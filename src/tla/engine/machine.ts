@@ -28,6 +28,8 @@ export interface MachineOptions {
   readonly resets?: readonly string[] | undefined;
   /** See `Outline.hasNewResets`. */
   readonly hasNewResets?: boolean | undefined;
+  /** True if the spec is a result of `splitTimeBounds`. Another thread does the same to its own copy. */
+  readonly isUntimed?: boolean | undefined;
   /** Seed of `RandomElement` and its relatives. Default 0. */
   readonly seed?: number | undefined;
   /** The value of `TLCGet("config").mode`. Default `bfs`. */

@@ -8,6 +8,8 @@ import type { Machine } from "./machine.js";
 /** A TLA+ module with its configuration. Its assumptions are true. */
 export interface TlaModel extends Outline {
   readonly spec: Spec;
+  /** The spec as it is written, if `spec` lacks its bounds on the time. */
+  readonly timedSpec?: Spec;
   /** That of the reference engine, on a heap of its own. Another thread needs `spec.input` and `machine.options`. */
   readonly machine: Machine;
   /** Those that have a finite value other than the model value of their own name. */

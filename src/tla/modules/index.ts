@@ -87,7 +87,12 @@ export function specOf(input: SpecInput): Spec {
 /** Adds what a spec has read to its input, and the strings in it to its order. */
 export function withData(spec: Spec, data: SpecData | undefined): Spec {
   if (data === undefined) return spec;
-  const result = { ...spec, input: { ...spec.input, data }, order: [...spec.order, ...data.strings] };
+  return withChanges(spec, { input: { ...spec.input, data }, order: [...spec.order, ...data.strings] });
+}
+
+/** Returns a copy in which queries can still be resolved. */
+export function withChanges(spec: Spec, changes: Partial<Spec>): Spec {
+  const result = { ...spec, ...changes };
   const session = sessions.get(spec);
   if (session !== undefined) sessions.set(result, session);
   return result;

@@ -13,10 +13,14 @@ import { specOf } from "../modules/index.js";
 import { type BranchTree, type Conjunct, type Fork, variablesSetBy } from "./branch-tree.js";
 import { controlFlowOf, type LabelledAction, newEntryOf } from "./control-flow.js";
 import { type DeadLocal, type Edge, findDeadLocals } from "./dead-locals.js";
+import { splitTimeBounds } from "./time-bounds.js";
 
 /** Resolves a spec, and resets the named locals. The tree is new, so it is changed in place. */
-export function specWithResets(input: SpecInput, { resets: names = [], hasNewResets }: MachineOptions): Spec {
-  const spec = specOf(input);
+export function specWithResets(
+  input: SpecInput,
+  { resets: names = [], hasNewResets, isUntimed }: MachineOptions,
+): Spec {
+  const spec = isUntimed ? splitTimeBounds(specOf(input)).spec : specOf(input);
   if (names.length === 0) return spec;
   const flow = present(controlFlowOf(spec));
   const { edges, locals: dead } = findDeadLocals(flow, spec, !hasNewResets);

@@ -1,0 +1,44 @@
+import { EXIT_REQUESTED } from "../engine/search-counters.js";
+import type { Search, StartSearch } from "./check.js";
+import type { PreparedCheck } from "./prepare.js";
+import { runSearch, type SearchedCheck, type SearchPlan } from "./run-search.js";
+import { graphClaims } from "./temporal/graph-claims.js";
+
+/** Runs a search within the bounds that no engine observes: `Outline.timeBound`, and the memory of the interpreter. */
+export async function runBoundedSearch<S>(check: PreparedCheck<S>, plan: SearchPlan<S>): Promise<SearchedCheck<S>> {
+  const { model, options, selected, clock, memory, stop } = check;
+  const { timeBound } = model;
+  const startSearch: StartSearch<S> = (...given) => {
+    const started = plan.startSearch(...given);
+    if (started.engine.refused !== undefined) memory.limit = options.interpreterMemory ?? options.memory;
+    options.onMemoryLimit?.(memory.limit);
+    return started;
+  };
+  const deadline = timeBound && clock.elapsed() + timeBound.seconds;
+  const isLate = (): boolean => deadline !== undefined && clock.elapsed() >= deadline;
+  const searched = await runSearch({ ...check, stop: () => stop() || isLate() }, { ...plan, startSearch });
+  const { counters } = searched.search;
+  if (counters.end === "stopped" && memory.wasFull) counters.end = "memory";
+  if (counters.end === "stopped" && counters.failure === undefined && timeBound && isLate() && !stop()) {
+    timeBound.onReached();
+    // A saved search keeps its queue, and a temporal claim is undecided either way.
+    const mayExclude = options.keeper === undefined && graphClaims(model, selected).length === 0;
+    if (timeBound.constraint !== undefined && mayExclude && counters.expanded > 0 && counters.unexplored > 0)
+      excludeQueue(searched.search, timeBound.constraint);
+    else counters.failure = EXIT_REQUESTED;
+  }
+  return { ...searched, plan, stop };
+}
+
+/** The states that are left were checked but not expanded, like all states outside a constraint. */
+function excludeQueue<S>({ counters, verdicts }: Search<S>, constraint: number): void {
+  const { unexplored } = counters;
+  const last = counters.states + counters.outside - 1;
+  const { outside = 0, example = last } = verdicts.constraints[constraint] ?? {};
+  verdicts.constraints[constraint] = { outside: outside + unexplored, example };
+  counters.states -= unexplored;
+  counters.outside += unexplored;
+  counters.initial = Math.min(counters.initial, counters.states);
+  counters.depth = Math.min(counters.depth, counters.level);
+  counters.end = "exhausted";
+}
