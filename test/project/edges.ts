@@ -63,7 +63,7 @@ export const rows: Readonly<Record<string, Row>> = {
   "search/storage": { folders: [] },
   /** Instances of compiled code, and their threads. */
   "search/runtime": { folders: ["base", ...compiled, "search/storage"] },
-  "search/visited": { folders: ["wasm", "search/runtime", "search/storage"] },
+  "search/visited": { folders: ["base", "wasm", "search/runtime", "search/storage"] },
   "search/archive": { folders: ["engine/abi", "search/storage"] },
   "search/caches": { folders: [...compiled, "search/visited"] },
   "search/packed/worker": {

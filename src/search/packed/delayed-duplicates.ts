@@ -1,9 +1,9 @@
 import { present } from "../../base/present.js";
 import type { SearchCounters } from "../../engine/search-counters.js";
+import { bufferFor } from "../storage/disk.js";
 import type { MemoryBudget } from "../storage/memory-budget.js";
 import { Rows } from "../storage/row-file.js";
 import { Runs } from "../visited/disk-runs.js";
-import { createWords } from "../visited/run-file.js";
 import { cell } from "./worker/memory-map.js";
 import { type RunsErrand, task } from "./worker/runs-errand.js";
 import type { Workers } from "./workers.js";
@@ -107,7 +107,9 @@ export class DelayedDuplicates {
     const { steps, expanded } = this.#counters;
     const candidates = shards.map((_, shard) => worker.views.get(plan.newCounts + 4 * shard));
     const batch = { first, count, blockSize: worker.views.get(cell.block), candidates, steps, expanded };
-    for (const [list, bytes] of this.#piecesOf(batch)) list.append(bytes);
+    this.#workers.copier.run((copy) => {
+      for (const [list, bytes] of this.#piecesOf(batch)) list.append(bytes, copy);
+    });
     this.#batches.push(batch);
   }
 
@@ -119,10 +121,15 @@ export class DelayedDuplicates {
   restore(batch: CandidateBatch): void {
     const { plan, worker } = this.#workers;
     worker.views.words.set(batch.candidates, plan.newCounts >>> 2);
-    for (const [list, bytes] of this.#piecesOf(batch)) {
-      list.read(list.first, bytes);
-      list.dropBefore(list.first + bytes.length / list.width);
-    }
+    const next = new Map<Rows, number>();
+    this.#workers.copier.run((copy) => {
+      for (const [list, bytes] of this.#piecesOf(batch)) {
+        const row = next.get(list) ?? list.first;
+        list.read(row, bytes, copy);
+        next.set(list, row + bytes.length / list.width);
+      }
+    });
+    for (const [list, row] of next) list.dropBefore(row);
   }
 
   /** Yields the parts of the workers' memory that a delayed batch keeps, each with its list. */
@@ -260,7 +267,7 @@ export class DelayedDuplicates {
   #share(tasks: number, indices: readonly number[]): void {
     const runs = present(this.#runs).map(({ shared }) => shared);
     if (!this.#errand?.runs.every((shared, index) => shared === runs[index]))
-      this.#errand = { kind: "runs", runs, tasks: createWords(runs.length, this.#workers.plan.workers > 1) };
+      this.#errand = { kind: "runs", runs, tasks: new Uint8Array(bufferFor(present(this.#budget.disk), runs.length)) };
     this.#errand.tasks.fill(0);
     for (const index of indices) this.#errand.tasks[index] = tasks;
     this.#workers.share(this.#errand, runs.length, indices.length > 1);

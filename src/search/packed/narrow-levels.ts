@@ -35,12 +35,11 @@ export class NarrowLevels {
    * @param deadline nor is any level after this time
    */
   search(frontier: Frontier, end: number, maxDepth: number, deadline: number): void {
-    const { workers, batch, counters, foundStates, maxStates } = this.#context;
+    const { workers, batch, counters, maxStates } = this.#context;
     const { plan, shards } = workers;
     const spare = shards.map((shard) => (shard.reserve(MAX_STEPS) ? shard.spare : 0));
     const room = Math.min(...spare, plan.records, maxStates - counters.states);
     if (frontier.levelEnd > end || room <= 0) return;
-    foundStates.flush();
     workers.isParallel = false;
     batch.load(frontier.next, frontier.levelEnd - frontier.next);
     try {

@@ -16,11 +16,12 @@ export class DuplicateResolver {
 
   /** @throws DiskError */
   resolve(): void {
-    const { delayed, counters, relieveMemory } = this.#context;
+    const { workers, delayed, counters, relieveMemory } = this.#context;
     try {
       delayed.markDuplicates();
       for (const delayedBatch of delayed.batches) {
         if (counters.end !== undefined) break;
+        workers.isParallel = delayedBatch.blockSize < delayedBatch.count;
         delayed.restore(delayedBatch);
         this.#accept(delayedBatch);
         relieveMemory();
@@ -31,11 +32,10 @@ export class DuplicateResolver {
   }
 
   #accept({ first, count, blockSize, steps, expanded }: CandidateBatch): void {
-    const { batch, counters, foundStates, maxStates } = this.#context;
+    const { batch, counters, maxStates } = this.#context;
     const found = batch.dropDuplicates(first, count, blockSize);
     if (counters.states + found <= maxStates && batch.accept()) {
       counters.addFound(found, batch.append(found));
-      foundStates.flush();
       return;
     }
     const end = this.#slowPath.acceptCandidates(first);

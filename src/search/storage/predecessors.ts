@@ -1,4 +1,4 @@
-import { type Chunks, Rows } from "./row-file.js";
+import { type Chunks, type Copy, Rows } from "./row-file.js";
 
 /*
  * How each state was first reached, by state number: the predecessor, and the branch index there. A row has five bytes:
@@ -36,8 +36,8 @@ export class Predecessors {
   }
 
   /** Adds rows for the next states. Each of them that ends in WIDE needs `wide` or `appendWide`, in order. */
-  append(rows: Uint8Array): void {
-    this.rows.append(rows);
+  append(rows: Uint8Array, copy?: Copy): void {
+    this.rows.append(rows, copy);
   }
 
   /** Adds the branch index of a state whose row ends in WIDE. */

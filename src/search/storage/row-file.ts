@@ -10,6 +10,11 @@ import type { Disk, DiskFile } from "./disk.js";
 /** Chunks in a file: 256 MiB. */
 const FILE = 256;
 
+/** Copies bytes to an equally long view, at the latest before the list is used in another way. */
+export type Copy = (from: Uint8Array, to: Uint8Array) => void;
+
+export const copyNow: Copy = (from, to) => to.set(from);
+
 export interface RowsOptions {
   /** Provides memory, usually for several lists. */
   readonly chunks: Chunks;
@@ -51,13 +56,13 @@ export class Rows {
   }
 
   /** Appends whole rows. */
-  append(bytes: Uint8Array): void {
+  append(bytes: Uint8Array, copy = copyNow): void {
     let from = 0;
     while (from < bytes.length) {
       const chunk = Math.floor(this.#end / CHUNK);
       const at = this.#end - chunk * CHUNK;
       const count = Math.min(CHUNK - at, bytes.length - from);
-      this.#writable(chunk).set(bytes.subarray(from, from + count), at);
+      copy(bytes.subarray(from, from + count), this.#writable(chunk).subarray(at, at + count));
       this.#end += count;
       from += count;
     }
@@ -68,7 +73,7 @@ export class Rows {
    *
    * @throws DiskError
    */
-  read(row: number, into: Uint8Array): void {
+  read(row: number, into: Uint8Array, copy = copyNow): void {
     const begin = row * this.width;
     if (begin < this.#start || begin + into.length > this.#end) throw new Error("internal error: no such rows");
     let done = 0;
@@ -76,7 +81,7 @@ export class Rows {
       const chunk = Math.floor((begin + done) / CHUNK);
       const at = begin + done - chunk * CHUNK;
       const count = Math.min(CHUNK - at, into.length - done);
-      this.#copy(chunk, at, into.subarray(done, done + count));
+      this.#copy(chunk, at, into.subarray(done, done + count), copy);
       done += count;
     }
   }
@@ -167,10 +172,10 @@ export class Rows {
     return taken;
   }
 
-  #copy(chunk: number, at: number, into: Uint8Array): void {
+  #copy(chunk: number, at: number, into: Uint8Array, copy = copyNow): void {
     const held = this.#held.get(chunk);
     const file = this.#files.get(Math.floor(chunk / FILE));
-    if (held !== undefined) into.set(held.subarray(at, at + into.length));
+    if (held !== undefined) copy(held.subarray(at, at + into.length), into);
     else if (file !== undefined) file.read((chunk % FILE) * CHUNK + at, into);
     else throw new Error("internal error: rows neither in memory nor on disk");
   }
@@ -208,11 +213,13 @@ const MAX_SLAB = 256;
  * process never holds more than the queues needed at once.
  */
 export class Chunks {
+  /** True if other threads can reach the chunks. Must be set before the first one is taken. */
+  isShared = false;
   readonly #free: Uint8Array[] = [];
   #allocated = 0;
   #adopted = 0;
   /** Memory for the next new chunks. It is not resident until it is written to. */
-  #slab = new Uint8Array();
+  #slab: Uint8Array = new Uint8Array();
 
   /** Bytes allocated, in use or not. */
   get bytes(): number {
@@ -239,7 +246,10 @@ export class Chunks {
   take(): Uint8Array {
     const free = this.#free.pop();
     if (free !== undefined) return free;
-    if (this.#slab.length === 0) this.#slab = new Uint8Array(Math.min(this.#allocated + 1, MAX_SLAB) * CHUNK);
+    if (this.#slab.length === 0) {
+      const bytes = Math.min(this.#allocated + 1, MAX_SLAB) * CHUNK;
+      this.#slab = new Uint8Array(this.isShared ? new SharedArrayBuffer(bytes) : new ArrayBuffer(bytes));
+    }
     const chunk = this.#slab.subarray(0, CHUNK);
     this.#slab = this.#slab.subarray(CHUNK);
     this.#allocated += 1;

@@ -1,5 +1,5 @@
-import { type Disk, openOwnFile, sharedFileOf } from "../storage/disk.js";
-import { createWords, READ, RunFile, type SharedRuns } from "./run-file.js";
+import { bufferFor, type Disk, openOwnFile, sharedFileOf } from "../storage/disk.js";
+import { READ, RunFile, type SharedRuns } from "./run-file.js";
 import type { Shard } from "./shard.js";
 
 /*
@@ -57,7 +57,7 @@ export class Runs {
   reserve(states = this.#shard.size): void {
     const length = this.#file.indexLengthFor(states);
     if (length <= this.#shared.index.length) return;
-    const index = createWords(2 * length, this.#shard.isShared);
+    const index = new Uint32Array(bufferFor(this.#disk, 2 * length * Uint32Array.BYTES_PER_ELEMENT));
     index.set(this.#shared.index);
     this.#shared = { file: this.#shared.file ?? sharedFileOf(this.#disk.create(this.#name)), index };
   }

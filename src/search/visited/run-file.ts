@@ -21,10 +21,6 @@ const BLOCK = 1 << 14;
 /** Approximate number of packed states per read. It is at least a block. */
 export const READ = 1 << 13;
 
-export function createWords(length: number, isShared: boolean): Uint32Array {
-  return isShared ? new Uint32Array(new SharedArrayBuffer(4 * length)) : new Uint32Array(length);
-}
-
 /** Reads and writes the runs of a shard (disk-runs.ts). It keeps nothing but what `SharedRuns` has. */
 export class RunFile {
   /** The most states in a block. */

@@ -57,7 +57,6 @@ export class Shard extends ShardMemory {
   }
 
   readonly keyWords64: number;
-  readonly isShared: boolean;
   readonly #words64: number;
   readonly #call: Calls;
 
@@ -65,7 +64,6 @@ export class Shard extends ShardMemory {
     super(memory, maxBytes);
     this.#words64 = words64;
     this.keyWords64 = keyWords64;
-    this.isShared = isShared;
     this.#call = instantiateKernel(words64, isShared, memory, keyWords64);
     if (this.get(cell.buckets) === 0) this.#begin();
   }

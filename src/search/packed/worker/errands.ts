@@ -1,5 +1,6 @@
 import type { OpenFile } from "../../storage/disk.js";
 import { type ArchiveErrand, archiveKinds, prepareArchiveErrand } from "./archive-errands.js";
+import { type CopyErrand, copyPiece } from "./copy-errand.js";
 import { prepareRuns, type RunsErrand } from "./runs-errand.js";
 import type { SearchWorker } from "./worker.js";
 
@@ -9,16 +10,18 @@ import type { SearchWorker } from "./worker.js";
  * memory, as are the results. Any worker may get any part, and threads come and go, so they keep nothing but caches.
  */
 
-export type Errand = RunsErrand | ArchiveErrand;
+export type Errand = CopyErrand | RunsErrand | ArchiveErrand;
 
 /** Does one part of an errand. */
 export type RunPart = (part: number) => void;
 
-export const errandKinds: readonly Errand["kind"][] = ["runs", ...archiveKinds];
+export const errandKinds: readonly Errand["kind"][] = ["copy", "runs", ...archiveKinds];
 
 /** Prepares a worker for an errand. This is repeated after `SearchWorker.restart`. */
 export function prepareErrand(errand: Errand, worker: SearchWorker, open: OpenFile): RunPart {
   switch (errand.kind) {
+    case "copy":
+      return (piece) => copyPiece(errand, piece);
     case "runs":
       return prepareRuns(errand, (index) => worker.shardAt(index), open);
     default:

@@ -10,7 +10,7 @@ export interface RunsErrand {
   readonly kind: "runs";
   readonly runs: readonly SharedRuns[];
   /** The `task` bits of each shard. */
-  readonly tasks: Uint32Array;
+  readonly tasks: Uint8Array;
 }
 
 export function prepareRuns({ runs, tasks }: RunsErrand, shardAt: (index: number) => Shard, open: OpenFile) {
