@@ -15,6 +15,8 @@ export interface FlatForm {
 export interface ArchiveForm extends Pick<FlatForm, "write" | "read"> {
   /** Writes only the part that identifies the state. */
   writeKey(address: number, to: FlatWriter): void;
+  /** Writes one value of hosted code. */
+  writeValue?(id: number, to: FlatWriter): void;
   /** Moves a reader past the key with which a form begins. Undefined if the key is the whole form. */
   readonly skipKey?: ((from: FlatReader) => void) | undefined;
 }

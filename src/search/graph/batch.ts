@@ -57,10 +57,19 @@ export class Block<C extends PlannedCode> extends Instance {
   }
 
   load(first: number, count: number): void {
-    const { states, excluded, state } = this.plan;
-    const { bytes } = this.views;
-    this.#source.excluded?.read(first, bytes.subarray(excluded, excluded + count));
-    this.#source.states.read(first, bytes.subarray(states, states + count * state));
+    this.loadExcluded(first, count);
+    this.loadStates(first, count, 0);
+  }
+
+  loadExcluded(first: number, count: number): void {
+    const { excluded } = this.plan;
+    this.#source.excluded?.read(first, this.views.bytes.subarray(excluded, excluded + count));
+  }
+
+  /** @param at the index that the first state gets in the block */
+  loadStates(first: number, count: number, at: number): void {
+    const { states, state } = this.plan;
+    this.#source.states.read(first, this.views.bytes.subarray(states + at * state, states + (at + count) * state));
   }
 
   /** Enumerates the branches of the first `count` states. Returns the number of states that were completed. */
@@ -104,6 +113,11 @@ export class GraphBlock extends Block<GraphCode> {
     const { targets, found, state } = this.plan;
     const count = this.views.get(found);
     return { states: this.views.bytes.subarray(targets, targets + count * state), count };
+  }
+
+  /** The numbers of the targets, if a log has written them. */
+  get numbers(): Uint32Array {
+    return new Uint32Array(this.views.bytes.buffer, this.plan.numbers, this.targets.count);
   }
 
   /**

@@ -42,7 +42,7 @@ export class GraphBuilder {
   readonly #labels: LabelDecoder | undefined;
   readonly #recorded: RecordedSteps | undefined;
   #blocks: UntilDrop<GraphBlock>;
-  /** The actors of the graph, by those of compiled code that are no numbers of nodes. */
+  /** The actors of the graph, by those of compiled code or of the log that are no numbers of nodes. */
   readonly #lastingActors = new Map<number, number>();
   /** A byte per state if the spec has constraints: nonzero outside. */
   readonly #outside: Bytes;
@@ -339,7 +339,7 @@ export class GraphBuilder {
     const done = this.#enumerate(this.#expanded, end);
     if (done === 0) return false;
     for (const predicate of this.#eagerTruths.keys()) this.#block.truths(predicate, done);
-    this.#addBlock(done, numbers);
+    this.#addBlock(done, this.#findTargets(numbers));
     return true;
   }
 
@@ -347,9 +347,9 @@ export class GraphBuilder {
   #replay(numbers: StateNumbering): boolean {
     if (this.#recorded?.log.entryFrom(this.#expanded) === undefined) return false;
     const count = Math.min(this.#blockSize, this.left);
-    this.#block.load(this.#expanded, count);
     const done = replaySteps(this.#block, this.#recorded, this.#expanded, count, this.model.unusedIfOpen);
-    if (done > 0) this.#addBlock(done, numbers);
+    if (done > 0)
+      this.#addBlock(done, this.#recorded.log.isNumbered ? this.#block.numbers : this.#findTargets(numbers));
     return done > 0;
   }
 
@@ -359,10 +359,13 @@ export class GraphBuilder {
     return Math.min(this.#retained.finished, found === undefined ? Number.POSITIVE_INFINITY : found >>> 0);
   }
 
-  /** Makes steps of the branches of the block's first `done` states, and appends them. */
-  #addBlock(done: number, numbers: StateNumbering): void {
+  #findTargets(numbers: StateNumbering): Uint32Array {
     const { states, count } = this.#block.targets;
-    const found = numbers.find(states, count);
+    return numbers.find(states, count);
+  }
+
+  /** Makes steps of the branches of the block's first `done` states, and appends them. */
+  #addBlock(done: number, found: Uint32Array): void {
     this.#block.makeSteps(this.#expanded, done, found, (...branch) => this.#actorOf(...branch));
     this.#appendSteps(this.#block, done);
   }
@@ -387,7 +390,8 @@ export class GraphBuilder {
   #actorOf(state: number, branch: number, compiled: number): number {
     const actor = this.#lastingActors.get(compiled) ?? this.#actorsOf(state, branch + 1)[branch];
     if (actor === undefined) throw new Error("internal error: a branch that only compiled code takes");
-    if (compiled >= 0 && !this.model.isHosted && !this.model.isLowered) this.#lastingActors.set(compiled, actor);
+    const isLasting = this.model.isHosted ? compiled < 0 : compiled >= 0 && !this.model.isLowered;
+    if (isLasting) this.#lastingActors.set(compiled, actor);
     this.#hasNewActors = true;
     const { actors } = this;
     if (actor > 255 && actors instanceof Bytes) {

@@ -15,8 +15,9 @@ export function recordedSteps(log?: StepLog, atoms?: readonly number[]): Recorde
 }
 
 /**
- * Writes what `expand` and `truths` of a block would, from a log. The block has loaded `count` states from the number
- * `first` on. Returns how many are done: it stops at a state that has no entry or whose branches have no room.
+ * Writes what `load`, `expand` and `truths` of a block would for `count` states from the number `first` on, from a log.
+ * A numbered log gives the numbers of the targets in place of their words. Returns how many states are done: it stops
+ * at one that has no entry or whose branches have no room.
  */
 export function replaySteps(
   block: GraphBlock,
@@ -26,7 +27,9 @@ export function replaySteps(
   unusedIfOpen?: ReadonlySet<number>,
 ) {
   const { plan, views } = block;
-  const firstStep = entry.truths + Math.ceil(log.atoms.length / TRUTHS_PER_WORD);
+  const { firstStep, isNumbered } = log;
+  if (isNumbered) block.loadExcluded(first, count);
+  else block.load(first, count);
   const areas = predicates.map((_, predicate) => truthAddress(predicate, plan));
   const { words, bytes } = views;
   let [done, branches] = [0, 0];
@@ -36,8 +39,11 @@ export function replaySteps(
       if (found === undefined || (found[entry.state] as number) >>> 0 !== first + done) break;
       const end = branches + (found[entry.branches] as number);
       if (end > plan.branches) break;
-      for (let next = firstStep; branches < end; branches++)
-        next = readBranch(found, next, words, plan, done, branches);
+      for (let next = firstStep; branches < end; branches++) {
+        writeBranch(found[next++] as number, words, plan, done, branches);
+        if (isNumbered) words[(plan.numbers >>> 2) + branches] = found[next++] as number;
+        else next = readTarget(found, next, words, plan, done, branches);
+      }
       for (let predicate = 0; predicate < areas.length; predicate++) {
         const index = predicates[predicate] as number;
         const word = found[entry.truths + Math.floor(index / TRUTHS_PER_WORD)] as number;
@@ -47,18 +53,26 @@ export function replaySteps(
     words[(plan.ends >>> 2) + done] = branches;
   }
   words[plan.found >>> 2] = branches;
-  for (let at = 0; at < done; at++) if (views.bytes[plan.excluded + at] !== 0) block.evaluateIn(at, unusedIfOpen);
+  for (let at = 0; at < done; at++) {
+    if (views.bytes[plan.excluded + at] === 0) continue;
+    if (isNumbered) block.loadStates(first + at, 1, at);
+    block.evaluateIn(at, unusedIfOpen);
+  }
   return done;
 }
 
-/** Reads the branch at the index `from` of an entry, whose state has the index `at`. Returns the index after it. */
-function readBranch(found: Int32Array, from: number, words: Int32Array, plan: BlockPlan, at: number, branch: number) {
-  const [state, target] = [(plan.states + at * plan.state) >>> 2, (plan.targets + branch * plan.state) >>> 2];
+/** Writes a branch of the state with the index `at`. It has a target of its own. */
+function writeBranch(actor: number, words: Int32Array, plan: BlockPlan, at: number, branch: number): void {
   const out = (plan.out + BRANCH * branch) >>> 2;
-  let next = from;
   words[out] = branch + 1;
-  words[out + 1] = found[next++] as number;
+  words[out + 1] = actor;
   words[(plan.records + branch * (plan.state + 8) + plan.state + 4) >>> 2] = at;
+}
+
+/** Reads the target at the index `from` of an entry, whose state has the index `at`. Returns the index after it. */
+function readTarget(found: Int32Array, from: number, words: Int32Array, plan: BlockPlan, at: number, branch: number) {
+  const [state, target] = [(plan.states + at * plan.state) >>> 2, (plan.targets + branch * plan.state) >>> 2];
+  let next = from;
   words[target + 2 * plan.words64 - 1] = 0;
   for (let word = 0, mask = 0; word < plan.words; word++) {
     if ((word & 31) === 0) mask = found[next++] as number;

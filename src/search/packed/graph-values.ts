@@ -9,8 +9,8 @@ import type { ValueHeap } from "./value-heap.js";
 /** The most states of the first block, and of any block of archived states. Their values may be large. */
 const SMALL_BLOCK = 16;
 
-/** The index takes this share of the graph's free memory or the minimum, but no more for each state than this. */
-const INDEX = { share: 1 / 3, minBytes: 4 * 2 ** 20, bytesPerState: 1024 };
+/** The index takes this share of the graph's free memory or the minimum. A small search gets a small index. */
+const INDEX = { share: 1 / 3, minBytes: 4 * 2 ** 20, bytesPerState: 256 };
 
 /**
  * The interned values of a search that can drop them, as the passes over its graph use them. A drop makes all packed
@@ -38,7 +38,7 @@ export class GraphValues {
     if (this.#archived !== undefined || foundStates.archive === undefined) return this.#archived;
     const memory = this.#memory;
     const affordable = Math.max(INDEX.minBytes, INDEX.share * memory.room);
-    const bytes = Math.ceil(Math.min(affordable, INDEX.bytesPerState * (foundStates.length + 1)));
+    const bytes = Math.ceil(Math.min(affordable, this.heap.held + INDEX.bytesPerState * foundStates.length));
     const { skipKey } = this.heap.form;
     const index = new FlatIndex(foundStates.archive.queue, { disk: present(memory.disk), bytes, skipKey });
     memory.reserve(bytes);

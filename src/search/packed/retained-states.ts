@@ -61,7 +61,7 @@ export function retainedStatesOf(
   const { end, steps } = counters;
   if (end === "violation" || end === "memory" || end === "disk" || rows.first > 0) return undefined;
   const finished = end === "exhausted" ? length : foundStates.positionAfter(counters.expanded);
-  memory.lists = foundStates.movable;
+  memory.lists = [...foundStates.movable, ...(log?.movable ?? [])];
   if (end !== undefined) valueBudget?.onSearchEnd();
   // After the search, the graph reuses the memory of the visited set, unless a checkpoint may need that.
   if (end !== undefined) memory.onSearchEnd(end === "stopped" ? [] : workers.shards.map(({ table }) => table));

@@ -1,7 +1,9 @@
 import type { MemoryBudget } from "../storage/memory-budget.js";
 import { CHUNK, Rows } from "../storage/row-file.js";
+import type { GraphValues } from "./graph-values.js";
+import { EntryNumbering } from "./numbered-entries.js";
 import type { Plan } from "./worker/memory-map.js";
-import { entry, type RecorderSetup } from "./worker/step-recorder.js";
+import { entry, type RecorderSetup, TRUTHS_PER_WORD } from "./worker/step-recorder.js";
 
 export { entry, TRUTHS_PER_WORD } from "./worker/step-recorder.js";
 
@@ -12,30 +14,38 @@ export const stepLogSizes = { worker: 1 << 23 };
 const BATCH_SHARE = 1 / 64;
 const LOG_SHARE = 1 / 4;
 
+/** Words of a log that are read at once. */
+const WINDOW = 1 << 12;
+
 /** Returns the recorder of each worker. Their memory is not resident until it is written to. */
 export function recorderSetups(plan: Plan, atoms: readonly number[]): readonly RecorderSetup[] {
   const { workers, blocks, memory = Number.POSITIVE_INFINITY } = plan;
   const room = 1 + Math.floor(Math.min(stepLogSizes.worker, (BATCH_SHARE * memory) / workers) / 4);
-  const bytes = 4 * (2 * blocks + workers * room);
+  const hasArchive = 2 * blocks + workers * room;
+  const bytes = 4 * (hasArchive + 1);
   const words = new Int32Array(workers > 1 ? new SharedArrayBuffer(bytes) : new ArrayBuffer(bytes));
   return Array.from({ length: workers }, (_, index) => {
     const start = 2 * blocks + index * room;
-    return { atoms, words, start, end: start + room };
+    return { atoms, words, hasArchive, start, end: start + room };
   });
 }
 
 /**
  * The entries (worker/step-recorder.ts) of the states that a hosted search has expanded, ascending, until the graph
  * takes them. Any entry may be missing: the graph then takes the steps of that state again.
+ *
+ * With an archive, the entries have the numbers of their targets (numbered-entries.ts), and can move to disk.
  */
 export class StepLog {
   readonly atoms: readonly number[];
   readonly #recorders: readonly RecorderSetup[];
   readonly #budget: MemoryBudget;
   readonly #rows: Rows;
-  /** The first entry, if `#isRead`. */
-  #words = new Int32Array(entry.truths);
-  #isRead = false;
+  #values: GraphValues | undefined;
+  #numbering: EntryNumbering | undefined;
+  /** A copy of some rows, and the index of the first one. */
+  #window = new Int32Array();
+  #windowStart = 0;
   /** The states of the batches whose entries were added since `takeCovered`. */
   #covered = 0;
 
@@ -46,18 +56,48 @@ export class StepLog {
     this.#rows = new Rows(4, { chunks: budget.chunks, name: "steps" });
   }
 
-  /** Drops what the workers have recorded and not added. They record the next batch if there is memory for it. */
-  beginBatch(): void {
-    const { room, hasArchive } = this.#budget.graph;
-    const hasRoom = !hasArchive && this.#rows.bytes + CHUNK <= LOG_SHARE * room;
-    for (const { words, start } of this.#recorders) words[start] = hasRoom ? start + 1 : 0;
+  /** Prepares the log for an archive. Entries from before it are lost when the values are dropped. */
+  follow(values: GraphValues): void {
+    this.#values = values;
+    values.heap.onNextClear(() => {
+      if (!this.isNumbered) this.clear();
+    });
   }
 
-  /** Adds the entries of a batch. No branch of its states may end in an error. */
+  get isNumbered(): boolean {
+    return this.#numbering !== undefined;
+  }
+
+  /** The index of the first branch in an entry. */
+  get firstStep(): number {
+    return entry.truths + Math.ceil(this.atoms.length / TRUTHS_PER_WORD);
+  }
+
+  /** The lists that can move to disk. */
+  get movable(): readonly Rows[] {
+    return this.isNumbered ? [this.#rows] : [];
+  }
+
+  /** Drops what the workers have recorded and not added. They record the next batch if there is room for it. */
+  beginBatch(): void {
+    if (this.#values?.archived !== undefined) this.#numbering ??= new EntryNumbering(this.#values, this.firstStep);
+    const hasRoom = this.isNumbered || this.#rows.bytes + CHUNK <= LOG_SHARE * this.#budget.graph.room;
+    for (const { words, hasArchive, start } of this.#recorders) {
+      words[hasArchive] = Number(this.isNumbered);
+      words[start] = hasRoom ? start + 1 : 0;
+    }
+  }
+
+  /**
+   * Adds the entries of a batch. No branch of its states may end in an error. An archive must have all successors.
+   *
+   * @throws DiskError
+   */
   addBatch(states: number, blocks: number): void {
     const { words = new Int32Array() } = this.#recorders[0] ?? {};
     for (let block = 0; block < blocks; block++) {
-      const [first = 0, end = 0] = [words[2 * block], words[2 * block + 1]];
+      const [first = 0, recordedEnd = 0] = [words[2 * block], words[2 * block + 1]];
+      const end = this.#numbering?.convert(words, first, recordedEnd) ?? recordedEnd;
       this.#rows.append(new Uint8Array(words.buffer, 4 * first, 4 * (end - first)));
     }
     if (this.#recorders.every(({ start }) => words[start] !== 0)) this.#covered += states;
@@ -73,31 +113,40 @@ export class StepLog {
   /** Drops the entries before a state, and returns the next one. It is valid until the next call. */
   entryFrom(state: number): Int32Array | undefined {
     const rows = this.#rows;
-    for (; rows.first < rows.length; this.#isRead = false) {
-      if (!this.#isRead) this.#read();
-      if ((this.#words[entry.state] ?? 0) >>> 0 >= state) return this.#words;
-      rows.dropBefore(rows.first + (this.#words[entry.size] ?? 0));
+    while (rows.first < rows.length) {
+      const header = this.#load(entry.truths);
+      const size = this.#window[header + entry.size] as number;
+      if ((this.#window[header + entry.state] as number) >>> 0 >= state) {
+        const start = this.#load(size);
+        return this.#window.subarray(start, start + size);
+      }
+      rows.dropBefore(rows.first + size);
     }
     return undefined;
   }
 
-  #read(): void {
-    const rows = this.#rows;
-    rows.read(rows.first, new Uint8Array(this.#words.buffer, 0, 4 * entry.truths));
-    const size = this.#words[entry.size] ?? 0;
-    if (size > this.#words.length) this.#words = new Int32Array(2 * size);
-    rows.read(rows.first, new Uint8Array(this.#words.buffer, 0, 4 * size));
-    this.#isRead = true;
+  /** Makes sure that the window has the first `count` rows, and returns their index in it. */
+  #load(count: number): number {
+    const { first, length } = this.#rows;
+    if (first + count > this.#windowStart + this.#window.length) {
+      const size = Math.min(Math.max(count, WINDOW), length - first);
+      const window = size === this.#window.length ? this.#window : new Int32Array(size);
+      this.#rows.read(first, new Uint8Array(window.buffer));
+      this.#window = window;
+      this.#windowStart = first;
+    }
+    return first - this.#windowStart;
   }
 
   /** Drops all entries if their memory may be needed for something else. */
   relieveMemory(): void {
-    if (this.#rows.bytes > this.#budget.room) this.clear();
+    if (!this.isNumbered && this.#rows.bytes > this.#budget.room) this.clear();
   }
 
   clear(): void {
     this.#rows.clear();
-    this.#isRead = false;
+    this.#window = new Int32Array();
+    this.#windowStart = 0;
     this.#covered = 0;
   }
 }

@@ -43,6 +43,10 @@ export class ArchivedValues implements ArchiveForm {
     this.#writeWords(address, isKeyed ? values : words, to);
   }
 
+  writeValue(id: Value, to: FlatWriter): void {
+    this.#write(this.#heap.words, id, to);
+  }
+
   read(from: FlatReader, address: number): void {
     const { words: count, dropped } = this.#layout;
     const { words } = this.#views;

@@ -1,6 +1,9 @@
+import { present } from "../../../base/present.js";
 import { FAULT } from "../../../engine/abi/abi.js";
+import { type ArchiveForm, FlatWriter } from "../../../engine/abi/flat-form.js";
 import type { HostEvaluator, StepRecorder } from "../../../engine/abi/hosted.js";
-import type { MemoryViews } from "../../../wasm/memory.js";
+import { type NodeStore, sealedEnd } from "../../../engine/abi/node-store.js";
+import { copyRange, type MemoryViews } from "../../../wasm/memory.js";
 import { cell, type Plan } from "./memory-map.js";
 
 /*
@@ -9,7 +12,7 @@ import { cell, type Plan } from "./memory-map.js";
  *   header   see `entry`
  *   truths   two bits for each atom: its truth, with `FAULT` for any error
  *   steps    for each branch its actor. Then for each 32 words of the target, a mask of those that differ from the
- *            source, and these words
+ *            source, and these words. With an archive, the length and the bytes of the target's flat key replace them
  *
  * The workers share one buffer. It begins with the range of each block's entries, and the room for the entries of each
  * worker follows. If that room is full, the worker writes no further entry in this batch.
@@ -24,6 +27,8 @@ export const TRUTHS_PER_WORD = 16;
 export interface RecorderSetup {
   readonly atoms: readonly number[];
   readonly words: Int32Array;
+  /** The index of a word that is not 0 if the search has an archive. */
+  readonly hasArchive: number;
   /** The worker's room in `words`. The first word holds the index of the next entry, or 0 if nothing is recorded. */
   readonly start: number;
   readonly end: number;
@@ -34,13 +39,18 @@ export class BatchRecorder implements StepRecorder {
   readonly #setup: RecorderSetup;
   readonly #plan: Plan;
   readonly #views: MemoryViews;
+  readonly #store: NodeStore | undefined;
+  /** Defined during a block whose targets are written as flat keys. */
+  #form: ArchiveForm | undefined;
+  #writer: FlatWriter | undefined;
   /** The index of the source state in the memory of the code. */
   #source = 0;
   /** The indices of the current entry and of its end. The end is 0 if the entry is abandoned. */
   #entry = 0;
   #next = 0;
 
-  constructor(setup: RecorderSetup, plan: Plan, views: MemoryViews) {
+  constructor(setup: RecorderSetup, plan: Plan, views: MemoryViews, store: NodeStore | undefined) {
+    this.#store = store;
     this.atoms = setup.atoms;
     this.#setup = setup;
     this.#plan = plan;
@@ -49,7 +59,8 @@ export class BatchRecorder implements StepRecorder {
 
   /** Records the states that the evaluator expands during `expand`, as the block with this index. */
   recordBlock(index: number, evaluator: HostEvaluator, expand: () => void): void {
-    const { words, start } = this.#setup;
+    const { words, start, hasArchive } = this.#setup;
+    if (words[hasArchive] !== 0) this.#form = evaluator.archiveForm(sealedEnd(present(this.#store)));
     const first = words[start] ?? 0;
     this.#entry = first;
     evaluator.recorder = this;
@@ -57,6 +68,7 @@ export class BatchRecorder implements StepRecorder {
       expand();
     } finally {
       evaluator.recorder = undefined;
+      this.#form = undefined;
     }
     words[2 * index] = first;
     words[2 * index + 1] = this.#entry;
@@ -75,6 +87,28 @@ export class BatchRecorder implements StepRecorder {
   }
 
   addStep(target: number, actor: number): void {
+    if (this.#form === undefined) this.#addChanges(target, actor);
+    else this.#addKey(target, actor, this.#form);
+    if (this.#next === 0) return;
+    const { words } = this.#setup;
+    words[this.#entry + entry.branches] = (words[this.#entry + entry.branches] as number) + 1;
+  }
+
+  #addKey(target: number, actor: number, form: ArchiveForm): void {
+    this.#writer ??= new FlatWriter();
+    const key = this.#writer;
+    key.length = 0;
+    form.writeKey(target, key);
+    const size = (key.length + 3) >>> 2;
+    if (!this.#hasRoom(2 + size)) return;
+    const { words } = this.#setup;
+    words[this.#next++] = actor;
+    words[this.#next++] = key.length;
+    copyRange(key.words, 0, words, this.#next, size);
+    this.#next += size;
+  }
+
+  #addChanges(target: number, actor: number): void {
     const count = this.#plan.words;
     if (!this.#hasRoom(1 + 2 * count)) return;
     const { words } = this.#setup;
@@ -92,7 +126,6 @@ export class BatchRecorder implements StepRecorder {
       words[next++] = word;
     }
     this.#next = next;
-    words[this.#entry + entry.branches] = (words[this.#entry + entry.branches] as number) + 1;
   }
 
   end(truthOf: (index: number) => number): void {
