@@ -43,6 +43,8 @@ export class StepLog {
   readonly #rows: Rows;
   #values: GraphValues | undefined;
   #numbering: EntryNumbering | undefined;
+  /** True if values were dropped after the workers recorded their ids. */
+  #isBatchStale = false;
   /** A copy of some rows, and the index of the first one. */
   #window = new Int32Array();
   #windowStart = 0;
@@ -61,6 +63,8 @@ export class StepLog {
     this.#values = values;
     values.heap.onNextClear(() => {
       if (!this.isNumbered) this.clear();
+      this.#isBatchStale = true;
+      this.follow(values);
     });
   }
 
@@ -80,6 +84,7 @@ export class StepLog {
 
   /** Drops what the workers have recorded and not added. They record the next batch if there is room for it. */
   beginBatch(): void {
+    this.#isBatchStale = false;
     if (this.#values?.archived !== undefined) this.#numbering ??= new EntryNumbering(this.#values, this.firstStep);
     const hasRoom = this.isNumbered || this.#rows.bytes + CHUNK <= LOG_SHARE * this.#budget.graph.room;
     for (const { words, hasArchive, start } of this.#recorders) {
@@ -94,6 +99,7 @@ export class StepLog {
    * @throws DiskError
    */
   addBatch(states: number, blocks: number): void {
+    if (this.#isBatchStale) return;
     const { words = new Int32Array() } = this.#recorders[0] ?? {};
     for (let block = 0; block < blocks; block++) {
       const [first = 0, recordedEnd = 0] = [words[2 * block], words[2 * block + 1]];
