@@ -30,7 +30,8 @@ const NEARLY_FULL = 1 / 8;
  * new to its shard becomes a candidate. All candidates are resolved at the end of a level, and before a shard moves to
  * disk (resolve-duplicates.ts).
  *
- * A delayed batch keeps what its acceptance needs: its new records, and the number of branches of each state.
+ * A delayed batch keeps what its acceptance needs: its new records, the number of branches of each state, and which
+ * states are excluded.
  */
 export class DelayedDuplicates {
   readonly #workers: Workers;
@@ -40,6 +41,7 @@ export class DelayedDuplicates {
   /** Records, batch after batch and shard after shard. */
   readonly candidates: Rows;
   readonly #branches: Rows;
+  readonly #excluded: Rows;
   #runs: readonly Runs[] | undefined;
   #batches: CandidateBatch[] = [];
   #hasSpilledShard = false;
@@ -57,10 +59,11 @@ export class DelayedDuplicates {
     const { chunks } = budget;
     this.candidates = new Rows(workers.plan.record, { chunks, name: "candidates" });
     this.#branches = new Rows(4, { chunks, name: "branch-counts" });
+    this.#excluded = new Rows(1, { chunks, name: "excluded" });
   }
 
   get lists(): readonly Rows[] {
-    return [this.candidates, this.#branches];
+    return [this.candidates, this.#branches, this.#excluded];
   }
 
   /** True if states are on disk. Then a state that is new to its shard may be a duplicate. */
@@ -137,6 +140,7 @@ export class DelayedDuplicates {
     const { plan, worker } = this.#workers;
     const { bytes } = worker.views;
     yield [this.#branches, bytes.subarray(plan.branches, plan.branches + 4 * count)];
+    if (plan.constraints > 0) yield [this.#excluded, bytes.subarray(plan.excluded, plan.excluded + count)];
     for (const [shard, records] of candidates.entries()) {
       const address = worker.newRecordsOf(shard);
       yield [this.candidates, bytes.subarray(address, address + records * plan.record)];

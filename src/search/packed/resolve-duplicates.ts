@@ -41,7 +41,6 @@ export class DuplicateResolver {
     const end = this.#slowPath.acceptCandidates(first);
     if (end === undefined) return;
     // The counters include later states, which a sequential search would not have expanded.
-    batch.load(first, count);
     counters.steps = steps + batch.countBranches(end.at) + end.branch + 1;
     counters.expanded = expanded + batch.countInside(end.at);
   }
