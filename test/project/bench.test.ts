@@ -138,6 +138,10 @@ describe("the benchmark", () => {
     expect(await tables({ ...raft, group: "memory", command: "tlc", mebibytes: 1024, states: undefined })).toMatch(
       /`tlc`, 1024 MiB \| 15 \|.* \| 0\.\d\d \| \d+\.\d\d \|\n.*`tlc` \| 15 \|/,
     );
+    const pair = { ...raft, group: "cores", workers: [1, 2], forced: "ledger", shown: ["path", "warm"] };
+    expect(await tables({ ...pair, maxStates: 12, states: 12 })).toMatch(
+      /2 workers against 1 worker \| times as fast once warm, estimated \| \S+ \|/,
+    );
     const walks = { ...raft, group: "simulation", walks: 2 };
     const outcomes = await runIndustrial(walks, { root, clone }, 1, () => {});
     expect(outcomes).toMatchObject([{ walked: 6 }, { walked: 12 }]);

@@ -14,8 +14,8 @@ export const threadPrices = {
   /** The number of threads that need not be earned. */
   free: 1,
   /** For each further one, steps or milliseconds: of compiled code, and of an evaluator. */
-  compiled: { steps: 1 << 22, time: 1000 },
-  hosted: { steps: 1 << 16, time: 2000 },
+  compiled: { steps: 3_000_000, time: 1000 },
+  hosted: { steps: 40_000, time: 2000 },
 };
 
 /** All workers wait while the first one starts a thread. So from this size of the team on, the price grows with it. */
@@ -28,8 +28,9 @@ export class TeamGrowth {
   #earned = isForced("threads") ? Number.POSITIVE_INFINITY : threadPrices.free;
   #processorTime = 0;
 
-  get threads(): number {
-    return Math.floor(this.#earned);
+  /** Returns how many of `most` threads may run. The team doubles, because all wait for a new thread's first block. */
+  allowed(most: number): number {
+    return this.#earned >= most ? most : 2 ** Math.floor(Math.log2(1 + this.#earned)) - 1;
   }
 
   /** Adds a batch. `time` is that of all its workers, and counts only as far as the process has run. */

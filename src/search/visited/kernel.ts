@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Memory } from "../../wasm/memory.js";
 import { Module } from "../../wasm/module-builder.js";
 import { Instance, MAX_PAGES } from "../runtime/instance.js";
@@ -22,10 +23,7 @@ export interface Calls {
 const kernels = new Map<string, Uint8Array<ArrayBuffer>>();
 
 export function instantiateKernel(words64: number, isShared: boolean, memory: Memory, keyWords64 = words64): Calls {
-  const key = `${words64} ${keyWords64} ${isShared}`;
-  const code = kernels.get(key) ?? writeKernel(words64, isShared, keyWords64);
-  kernels.set(key, code);
-  const instance = new Instance(code, memory);
+  const instance = new Instance(prepareKernel(words64, isShared, keyWords64), memory);
   return {
     probe: instance.function("probe"),
     add: instance.function("add"),
@@ -37,6 +35,11 @@ export function instantiateKernel(words64: number, isShared: boolean, memory: Me
     range: instance.function("range"),
     note: instance.function("note"),
   };
+}
+
+/** Returns the code of a kernel, which each thread writes once. */
+export function prepareKernel(words64: number, isShared: boolean, keyWords64 = words64): Uint8Array<ArrayBuffer> {
+  return cached(kernels, `${words64} ${keyWords64} ${isShared}`, () => writeKernel(words64, isShared, keyWords64));
 }
 
 export function writeKernel(words64: number, isShared: boolean, keyWords64 = words64): Uint8Array<ArrayBuffer> {

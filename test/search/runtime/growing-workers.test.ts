@@ -69,7 +69,7 @@ action Up { y := (y + 1) mod ${levels} }`).model,
 
 test.each([
   [{ steps: NEVER, time: NEVER }, 1],
-  [{ steps: 25_000, time: NEVER }, 4],
+  [{ steps: 25_000, time: NEVER }, 3],
   [{ steps: NEVER, time: 1e-9 }, 7],
   [CHEAP, 7],
 ])("if a thread costs %o, eight workers start %d for 84,000 steps", async (price, started) => {
