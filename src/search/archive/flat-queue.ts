@@ -1,5 +1,6 @@
 import { type FlatForm, FlatReader, type FlatWriter } from "../../engine/abi/flat-form.js";
-import { type Chunks, Rows } from "../storage/row-file.js";
+import type { MemoryBudget } from "../storage/memory-budget.js";
+import { Rows } from "../storage/row-file.js";
 
 /** The most states that are converted at once, and roughly their most bytes. */
 const PIECE = 1 << 10;
@@ -16,6 +17,7 @@ export class FlatQueue {
   /** For each state, its position in `forms` as a 64-bit float. */
   readonly starts: Rows;
   readonly forms: Rows;
+  readonly #budget: MemoryBudget;
   readonly #width: number;
   readonly #flattening: Flattening;
   readonly #positions = new Float64Array(PIECE + 1);
@@ -23,7 +25,9 @@ export class FlatQueue {
   #room = new Uint8Array(0);
 
   /** @param width bytes of a packed state */
-  constructor(width: number, flattening: Flattening, chunks: Chunks) {
+  constructor(width: number, flattening: Flattening, budget: MemoryBudget) {
+    const { chunks } = budget;
+    this.#budget = budget;
     this.starts = new Rows(8, { chunks, name: "starts" });
     this.forms = new Rows(1, { chunks, name: "forms" });
     this.#width = width;
@@ -41,7 +45,7 @@ export class FlatQueue {
         positions[size++] = start + writer.length;
         form.write(address + done * this.#width, writer);
       }
-      this.forms.append(writer.bytes.subarray(0, writer.length));
+      this.#addForms(writer.bytes.subarray(0, writer.length));
       this.starts.append(new Uint8Array(positions.buffer, 0, 8 * size));
     }
   }
@@ -55,7 +59,15 @@ export class FlatQueue {
       while (done < offsets.length && size < PIECE) positions[size++] = start + (offsets[done++] as number);
       this.starts.append(new Uint8Array(positions.buffer, 0, 8 * size));
     }
+    this.#addForms(bytes);
+  }
+
+  /** States that share their values can be far larger when they are flat. So this cannot wait for the batch to end. */
+  #addForms(bytes: Uint8Array): void {
+    const { disk, queueShare, total } = this.#budget;
     this.forms.append(bytes);
+    const excess = this.forms.bytes - queueShare * total;
+    if (disk !== undefined && excess > 0) this.forms.spill(disk, excess);
   }
 
   /** Returns where a state starts in `forms`, or would start. */

@@ -4,11 +4,15 @@ import { FlatQueue } from "../archive/flat-queue.js";
 import { KeySet } from "../archive/key-set.js";
 import type { MemoryBudget } from "../storage/memory-budget.js";
 import type { Rows } from "../storage/row-file.js";
+import type { RowSample } from "../storage/state-sample.js";
 import { ArchiveTeam } from "./archive-team.js";
 import type { DelayedDuplicates } from "./delayed-duplicates.js";
 import type { FoundStates } from "./found-states.js";
 import type { ValueHeap } from "./value-heap.js";
 import type { Workers } from "./workers.js";
+
+/** The flat states of the sample may take as much as those of a batch, or this much. */
+const MIN_SAMPLE_BYTES = 2 ** 21;
 
 /**
  * The states of a search whose interned values exceed memory (docs/internals/visited-set.md). The keys of all visited
@@ -24,6 +28,7 @@ export class Archive {
   readonly #values: ValueHeap;
   readonly #team: ArchiveTeam;
   readonly #batchBytes: number;
+  readonly #budget: MemoryBudget;
 
   /**
    * @param bytes of memory for the index of keys
@@ -36,7 +41,8 @@ export class Archive {
     this.#batchBytes = batchBytes;
     values.indexBytes = bytes;
     this.keys = new KeySet(present(budget.disk), bytes, undefined, Math.max(plan.records, plan.batch));
-    this.queue = new FlatQueue(plan.state, values, budget.chunks);
+    this.#budget = budget;
+    this.queue = this.createQueue();
     this.#team = new ArchiveTeam(workers, this.keys, this.queue, values.layout, batchBytes);
   }
 
@@ -113,16 +119,22 @@ export class Archive {
     this.#team.takeKeys(plan.states, filled / plan.state);
   }
 
-  /** Drops the values and the recent states. The packed states in `kept` are changed in place, and stay valid. */
-  dropValues(kept: readonly Uint8Array[], shards = this.#workers.shards): void {
+  createQueue(): FlatQueue {
+    return new FlatQueue(this.#workers.plan.state, this.#values, this.#budget);
+  }
+
+  /** Drops the values and the recent states. The states of the sample stay valid, but it may lose huge ones. */
+  dropValues(sample: RowSample, shards = this.#workers.shards): void {
     const { area, worker } = this.#workers;
     const values = this.#values;
     const reader = new FlatReader();
     values.writer.length = 0;
-    for (const row of kept) {
+    const kept = sample.keepIf((row) => {
+      if (values.writer.length > Math.max(MIN_SAMPLE_BYTES, this.#batchBytes)) return false;
       worker.views.bytes.set(row, area.stage);
       values.form.write(area.stage, values.writer);
-    }
+      return true;
+    });
     reader.bytes = values.writer.bytes.slice(0, values.writer.length);
     for (const shard of shards) shard.clearTable();
     values.clear();

@@ -24,6 +24,8 @@ export interface PackedOptions extends Bounds, Collector, Purpose {
   readonly spillNow?: (() => boolean) | undefined;
   /** Called after each batch. Returns true to drop the interned values although memory is not short. */
   readonly archiveNow?: (() => boolean) | undefined;
+  /** The bytes of values that a phase may add. By default, they follow from the memory. */
+  readonly allowance?: number | undefined;
   /** A saved search of the same spec, to resume. */
   readonly from?: (SavedBytes & { readonly head: { readonly search: SavedSearch } }) | undefined;
   /** True if step invariants are to be checked on the steps that `from` has taken. This needs `retainStates`. */

@@ -7,8 +7,10 @@ import type { Shard } from "../visited/shard.js";
 import type { Batch } from "./batch.js";
 import type { DelayedDuplicates } from "./delayed-duplicates.js";
 import type { FoundStates } from "./found-states.js";
+import { ParkedRecords } from "./parked-records.js";
 import type { SearchListener } from "./search-listener.js";
 import type { StepLog } from "./step-log.js";
+import type { ValueBudget } from "./value-budget.js";
 import { cell, own, SLEEP_SET_BITS } from "./worker/memory-map.js";
 import type { Workers } from "./workers.js";
 
@@ -20,6 +22,8 @@ export interface SearchContext {
   readonly foundStates: FoundStates;
   readonly delayed: DelayedDuplicates;
   readonly log: StepLog | undefined;
+  /** Undefined if the values are never dropped. It is set once, before the search. */
+  valueBudget?: ValueBudget | undefined;
   readonly listener: SearchListener;
   readonly maxStates: number;
   /** Returns true to end the search. */
@@ -32,6 +36,8 @@ export interface SearchContext {
 
 /** Branches of hosted code between two checks of the limits. */
 export const HOSTED_PIECE = 1 << 12;
+/** The memory is checked more often, since the values of one branch can be large. */
+const MEASURED_PIECE = 1 << 7;
 
 /**
  * Searches a batch in this thread alone, one state and one branch after another, and reports every event. A batch takes
@@ -92,20 +98,26 @@ export class SlowPath implements SlowPathAccess {
     }
   }
 
-  /** Searches the batch that is loaded. `first` is the number of its first state. */
-  expand(first: number): void {
-    const { workers, counters, listener } = this.#context;
+  /**
+   * Searches the batch that is loaded, or as much of it as there is room for. Returns how many states that are.
+   *
+   * @param first the number of its first state
+   */
+  expand(first: number): number {
+    const { workers, counters, listener, valueBudget } = this.#context;
     const { plan, worker } = workers;
     const count = worker.views.get(cell.count);
     for (let at = 0; at < count && counters.end === undefined; at++) {
       if (plan.constraints > 0 && worker.views.bytes[plan.excluded + at] !== 0) continue;
+      if (at > 0 && valueBudget?.isCrowded) return at;
       const state = plan.states + at * plan.state;
       const branches = this.#search(first + at, at, state, () => worker.call.expand(state));
-      if (counters.end !== undefined) return;
+      if (counters.end !== undefined) break;
       counters.expanded += 1;
       const truth = branches === 0 || worker.hasCrashes ? worker.call.mayTerminate(state) : 1;
       if (truth !== 1 && listener.onDeadlock(first + at, truth)) counters.end = "violation";
     }
+    return count;
   }
 
   /** Checks the step invariants on the steps of the batch that is loaded. Its states were expanded before. */
@@ -170,13 +182,12 @@ export class SlowPath implements SlowPathAccess {
 
   /** Returns a function that counts the branches of hosted code, and has them searched before the buffer is full. */
   #inPieces(searchRecords: () => boolean): () => boolean {
-    const { workers, relieveMemory } = this.#context;
+    const { workers, counters, relieveMemory } = this.#context;
     const size = Math.min(HOSTED_PIECE, workers.area.shardRecords);
     let branches = 0;
     return () => {
-      if (++branches % size > 0) return true;
-      relieveMemory();
-      return searchRecords();
+      if (++branches % MEASURED_PIECE === 0) relieveMemory();
+      return branches % size > 0 ? counters.end === undefined : searchRecords();
     };
   }
 
@@ -252,15 +263,21 @@ export class SlowPath implements SlowPathAccess {
   accept(first: number, firstBranch = 0): void {
     const { batch, counters } = this.#context;
     const before = { steps: counters.steps, expanded: counters.expanded };
-    for (const { address, isNew, at, branch } of this.#newRecords()) {
+    const records = this.#newRecords();
+    // The enumeration of the initial states holds values.
+    const parked = first === NOWHERE ? undefined : new ParkedRecords(this.#context, records);
+    for (const [index, { address, isNew, at, branch }] of records.entries()) {
+      parked?.prepare(index, address);
       const predecessor = first === NOWHERE ? NOWHERE : first + at;
-      if (isNew || this.#addIfNew(address)) this.#accept(address, predecessor, firstBranch + branch);
+      if (counters.end === undefined && (isNew || this.#addIfNew(address)))
+        this.#accept(address, predecessor, firstBranch + branch);
       if (counters.end === undefined) continue;
       counters.steps = before.steps + (first === NOWHERE ? 0 : batch.countBranches(at) + branch + 1);
       counters.expanded = before.expanded + (first === NOWHERE ? 0 : batch.countInside(at));
-      return;
+      break;
     }
-    counters.addBatch(batch);
+    parked?.release();
+    if (counters.end === undefined) counters.addBatch(batch);
   }
 
   /** Accepts the candidates of a batch that are new. Returns the branch at which the search ended, if it did. */

@@ -2,9 +2,10 @@ import { present } from "../../base/present.js";
 import { COST_ROW_BYTES, type CompiledModel } from "../../engine/abi/abi.js";
 import type { ArchiveForm, FlatWriter } from "../../engine/abi/flat-form.js";
 import { heap, initializeHeap, MAX_ADDRESS } from "../../engine/abi/heap-layout.js";
-import { capacityOf, dropUnsealed, tableOf } from "../../engine/abi/node-store.js";
+import { capacityOf, dropUnsealed, endOf, tableOf, UNIT_WORDS } from "../../engine/abi/node-store.js";
 import type { StoredLayout } from "../../engine/abi/stored-layout.js";
 import type { Flattener } from "../runtime/flattener.js";
+import { cell } from "./worker/memory-map.js";
 import type { WorkerCode } from "./worker/worker-code.js";
 import type { Workers } from "./workers.js";
 
@@ -55,6 +56,18 @@ export class ValueHeap {
       ? tableOf(store)
       : { nodes: worker.views.get(heap.count), buckets: worker.views.get(heap.mask) + 1 };
     return nodes < HIGH_LOAD * buckets || buckets === store?.buckets.length ? 0 : (store ? 12 : 16) * buckets;
+  }
+
+  /** Runs phases in which the workers stop, as if their buffers were full, once they have added this many bytes. */
+  growingAtMost<T>(bytes: number, run: () => T): T {
+    const { store, worker } = this.#workers;
+    const ceiling = store === undefined ? worker.instance.heapEnd + bytes : endOf(store) + bytes / (4 * UNIT_WORDS);
+    worker.views.put(cell.ceiling, Math.min(MAX_ADDRESS, Math.ceil(ceiling)));
+    try {
+      return run();
+    } finally {
+      worker.views.put(cell.ceiling, 0);
+    }
   }
 
   get layout(): StoredLayout {

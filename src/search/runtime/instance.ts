@@ -1,6 +1,6 @@
 import { HEAP_BYTES, heap, initializeHeap, MAX_ADDRESS } from "../../engine/abi/heap-layout.js";
 import { createEvaluator, type HostEvaluator, type HostedCode } from "../../engine/abi/hosted.js";
-import { bytesIn, createStore, type NodeStore, rehash, reopen } from "../../engine/abi/node-store.js";
+import { bytesIn, createStore, endOf, type NodeStore, rehash, reopen } from "../../engine/abi/node-store.js";
 import { type Memory, MemoryViews } from "../../wasm/memory.js";
 
 export const PAGE = 65536;
@@ -52,7 +52,8 @@ export class Instance {
     const [memory, store] = [this.#memory, this.#store];
     const evaluator =
       hosted && store && createEvaluator(hosted, { memory, store, function: (name) => this.function(name) });
-    const env = { ...host, memory, now: () => performance.now(), ...(evaluator && { evaluate: evaluator.evaluate }) };
+    const ofHosted = evaluator && store && { evaluate: evaluator.evaluate, storeEnd: () => endOf(store) };
+    const env = { ...host, memory, now: () => performance.now(), ...ofHosted };
     this.evaluator = evaluator;
     this.#exports = new WebAssembly.Instance(this.#module, { env }).exports;
     this.#rehash = "rehash" in this.#exports ? this.function("rehash") : undefined;

@@ -37,6 +37,12 @@ export class RowSample {
     this.#rows.set(number, row);
   }
 
+  /** Removes the rows that fail a test. Returns the others, in the order in which they were tested. */
+  keepIf(test: (row: Uint8Array) => boolean): readonly Uint8Array[] {
+    for (const [number, row] of this.#rows) if (!test(row)) this.#rows.delete(number);
+    return [...this.#rows.values()];
+  }
+
   numberedRows(end: number): readonly Uint8Array[] {
     return sampledNumbers(end).flatMap((number) => this.#rows.get(number) ?? []);
   }

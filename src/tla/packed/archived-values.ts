@@ -77,8 +77,27 @@ export class ArchivedValues implements ArchiveForm {
     if (header & HAS_LAZY) throw new Error("internal error: a state has a lazy value");
     to.number((length << 2) | 2);
     to.number(header);
-    if (hasParts(header)) for (let at = 0; at < length; at++) this.#write(nodes, nodes[node + BODY + at] as Value, to);
+    if (hasParts(header)) this.#writeParts(nodes, node + BODY, length, to);
     else for (let at = 0; at < length; at++) to.number(nodes[node + BODY + at] as number);
+  }
+
+  /** Like `#write` for each part, with the writer's fields in locals. */
+  #writeParts(nodes: Int32Array, start: number, count: number, to: FlatWriter): void {
+    const bound = this.#bound;
+    for (let at = 0; at < count; at++) {
+      to.reserve(5 * (count - at));
+      const { bytes } = to;
+      let { length } = to;
+      for (; at < count; at++) {
+        const value = nodes[start + at] as Value;
+        if ((value & 1) === 0 && value >= bound) break;
+        let rest = value & 1 ? value : value << 1;
+        for (; rest >>> 7 !== 0; rest >>>= 7) bytes[length++] = rest | 128;
+        bytes[length++] = rest;
+      }
+      to.length = length;
+      if (at < count) this.#writeNode(nodes, nodeAt(nodes[start + at] as Value), to);
+    }
   }
 
   #read(from: FlatReader, top: number): Value {

@@ -44,6 +44,7 @@ test.each(kinds)("%i random %s keep their results", { timeout: 120_000 * TIMES }
     const packed = {
       disk,
       spillNow,
+      allowance: [undefined, 1, 200][Math.floor(seed / 2) % 3],
       shards: 1 + (seed % 2),
       sizes: { wave: 1 + ((5 * seed) % 23), records: 512 >> (seed % 8) },
     };

@@ -32,17 +32,23 @@ const ERROR = 1n << 63n;
 export const HOST_SIGNATURE = { parameters: ["i32", "i32"], results: ["i32"] } as const;
 type HostFunction = DefinedFunction<typeof HOST_SIGNATURE.parameters>;
 
+interface HostParts {
+  readonly emit: HostFunction;
+  readonly fault: HostFunction;
+  /** See ceiling.ts. */
+  readonly observeCeiling: (code: Code) => void;
+}
+
 /** Writes the rest of `emit` and `fault`. Returns `route`. */
 export function writeHostFunctions(
   module: Module,
-  emit: HostFunction,
-  fault: HostFunction,
+  { emit, fault, observeCeiling }: HostParts,
   plan: Plan,
   area: Area,
 ): Callee {
   const inOrder = { emit: module.function(HOST_SIGNATURE), fault: module.function(HOST_SIGNATURE) };
   const route = module.function({ parameters: [], results: ["i32"] }, "route");
-  writeRoute(route.code, plan, area);
+  writeRoute(route.code, plan, area, observeCeiling);
   writeEmit(emit, { inOrder: inOrder.emit, route }, plan, area);
   writeFault(fault, inOrder.fault, area);
   writeEmitInOrder(inOrder.emit, plan, area);
@@ -81,10 +87,11 @@ function writeEmit({ code }: HostFunction, callees: Record<"inOrder" | "route", 
 }
 
 /** Writes `route() → isFull`, which moves the staged records to the out-buffers. */
-function writeRoute(code: Code, plan: Plan, area: Area): void {
+function writeRoute(code: Code, plan: Plan, area: Area, observeCeiling: HostParts["observeCeiling"]): void {
   const [record, end, mix, room, write] = code.locals("i32", "i32", "i64", "i32", "i32");
   code.i32(area.start).memory("i32.load", own.staged).set(end);
   code.i32(area.start).i32(area.stage).memory("i32.store", own.staged);
+  observeCeiling(code);
   code.forStep(record, area.stage, end, plan.record, () => {
     const load = inLocals(code, plan.words64, inMemory(code, record));
     mixOf(code, load, plan.keyWords64);

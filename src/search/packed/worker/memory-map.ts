@@ -44,6 +44,8 @@ export const cell = {
   newLevel: 504,
   /** The number of parts of an errand. */
   parts: 500,
+  /** If not 0, the end of the heap or of the store at which the workers stop: see ceiling.ts. */
+  ceiling: 492,
 } as const;
 
 /** Addresses in a worker's area, relative to its start. */
@@ -114,6 +116,8 @@ export interface PlanOptions {
   readonly isProfiled?: boolean | undefined;
   /** True if an evaluator expands the states, which takes a hundred times as long as compiled code. */
   readonly isHosted?: boolean | undefined;
+  /** True if the workers observe `cell.ceiling`. */
+  readonly hasCeiling?: boolean | undefined;
   readonly workers: number;
   readonly shards: number;
   readonly sizes?: Sizes | undefined;

@@ -6,6 +6,7 @@ import { MaskedCache } from "../../caches/masked-cache.js";
 import { CACHE_BYTES, type Expansion, TransitionCache } from "../../caches/transition-cache.js";
 import { MAX_PAGES } from "../../runtime/instance.js";
 import { copyWords, inMemory, mixOf, partOf } from "../../visited/hash.js";
+import { stopAtCeiling } from "./ceiling.js";
 import { branchIndexOf, HOST_SIGNATURE, sleepSetCells, writeHostFunctions } from "./emit.js";
 import { type Area, areaOf, cell, own, type Plan, STAGE_BYTES } from "./memory-map.js";
 import { eachNewRecord, writePutRecords } from "./search-order.js";
@@ -45,6 +46,8 @@ export function workerCode(model: CompiledModel, plan: Plan, start: number): Wor
   const verdict = module.import("env", "verdict", { parameters: ["i32", "i32", "i32", "i32"], results: [] });
   const now = model.isProfiled ? module.import("env", "now", { parameters: [], results: ["f64"] }) : undefined;
   const evaluate = importEvaluate(module, model);
+  const needsStoreEnd = plan.hasCeiling && model.isHosted;
+  const storeEnd = needsStoreEnd ? module.import("env", "storeEnd", { parameters: [], results: ["i32"] }) : undefined;
   const [emit, fault] = [module.function(HOST_SIGNATURE), module.function(HOST_SIGNATURE)];
   const host = { emit, fault, verdict, now, evaluate, sleepSets: plan.hasSleepSets ? sleepSetCells(area) : undefined };
   const emitted = model.write({ module, host, base: area.base });
@@ -53,10 +56,15 @@ export function workerCode(model: CompiledModel, plan: Plan, start: number): Wor
   transitions?.intercept(emit.code, fault.code);
   const shape = { words64: plan.words64, bits: checkedBits === undefined ? 0 : CHECKED_BITS, bytes: plan.state };
   const checked = new MaskedCache(module, (transitions ?? emitted).end, shape);
-  const route = writeHostFunctions(module, emit, fault, plan, area);
   // A profile counts and times each step. A cache that is not used takes only addresses.
   const isCached = !model.isProfiled && (plan.memory ?? Infinity) * MAX_CACHE_SHARE >= plan.workers * CACHE_BYTES;
-  const written = { ...emitted, route, checked, transitions: isCached ? transitions : undefined };
+  // Hosted code has its values elsewhere. Its heap holds only the code that is loaded later (heap-gaps.ts).
+  const hasHeap = heap !== undefined || emitted.hosted !== undefined;
+  const observeCeiling = (code: Code): void => {
+    if (plan.hasCeiling && hasHeap) stopAtCeiling(code, area, storeEnd);
+  };
+  const route = writeHostFunctions(module, { emit, fault, observeCeiling }, plan, area);
+  const written = { ...emitted, route, checked, observeCeiling, transitions: isCached ? transitions : undefined };
   const three = { parameters: ["i32", "i32", "i32"], results: [] } as const;
   const two = { parameters: ["i32", "i32"], results: [] } as const;
   const counted = { parameters: ["i32"], results: ["i32"] } as const;
@@ -70,8 +78,6 @@ export function workerCode(model: CompiledModel, plan: Plan, start: number): Wor
     module.export("rehash", heap.rehash);
     module.export("intern", heap.intern);
   }
-  // Hosted code has its values elsewhere. Its heap holds only the code that is loaded later (heap-gaps.ts).
-  const hasHeap = heap !== undefined || emitted.hosted !== undefined;
   return { ...addresses, end: checked.end, code: module.encode(), area, hasHeap };
 }
 
@@ -83,6 +89,7 @@ const MAX_CACHE_SHARE = 1 / 128;
 
 interface WorkerFunctions extends EmittedFunctions {
   readonly route: Callee;
+  readonly observeCeiling: (code: Code) => void;
   readonly transitions: TransitionCache | undefined;
   /** The `checkedBits` of recent states that have no verdict and satisfy all constraints. */
   readonly checked: MaskedCache;
@@ -102,14 +109,14 @@ function expansionOf(plan: Plan, area: Area): Expansion {
  * Writes `expandBlock(first, end)`. It expands the states of the batch from index `first` up to `end`, and
  * stores the number of branches of each.
  *
- * It returns early if the fast path cannot continue: at an error, at a deadlock, if an out-buffer is full, or if there
- * are more branches than positions.
+ * It returns early if the fast path cannot continue: at an error, at a deadlock, if an out-buffer is full, if there
+ * are more branches than positions, or at the ceiling of the values.
  */
 function writeExpandBlock(
   { code }: DefinedFunction<["i32", "i32"]>,
   plan: Plan,
   area: Area,
-  { expand, mayTerminate, hasCrashes, transitions, route }: WorkerFunctions,
+  { expand, mayTerminate, hasCrashes, transitions, route, observeCeiling }: WorkerFunctions,
 ): void {
   const [first, end] = code.parameters;
   const [at, steps] = code.locals("i32", "i64");
@@ -120,6 +127,7 @@ function writeExpandBlock(
     code.i32(0).set(branches);
     code.block("none", (done) => {
       skipExcluded(code, at, plan, done);
+      observeCeiling(code);
       code.i32(area.start).get(at).op("i64.extend_i32_u").i64(32).op("i64.shl").memory("i64.store", own.key);
       code.i32(area.start);
       state().memory("i32.store", own.state);
@@ -240,6 +248,7 @@ function writeCheckState(
   written: WorkerFunctions,
 ): void {
   const inside = code.local("i32");
+  written.observeCeiling(code);
   const { checkState, checkedBits, checked } = written;
   const check = (): Code => code.get(row).get(at).get(numbers).op("i32.add").call(checkState).set(inside);
   if (checkedBits === undefined) check();
