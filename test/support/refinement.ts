@@ -1,5 +1,6 @@
 import { expect } from "vitest";
 import { type CheckOptions, type CheckResult, type ClaimResult, check, compile } from "../../src/index.js";
+import { diskIfForced } from "./forced-archive.js";
 
 /** The `refines` or `step refines` claim of a spec, by both engines unless one is named: their results are equal. */
 export async function refined(spec: string, abstract: string, options: CheckOptions = {}): Promise<ClaimResult> {
@@ -8,7 +9,7 @@ export async function refined(spec: string, abstract: string, options: CheckOpti
   if (model === undefined) throw new Error(diagnostics.map(({ code, message }) => `${code} ${message}`).join("\n"));
   const claims = model.claims.flatMap(({ kind, name }) => (kind.endsWith("refines") ? [name] : []));
   const by = (engine: "reference" | "generated"): Promise<CheckResult> =>
-    check(model, { continue: true, engine, ...options, claims });
+    check(model, { continue: true, engine, ...diskIfForced(), ...options, claims });
   const { claims: found, faults, findings } = await by("reference");
   if (options.engine === undefined) {
     const { engine, ...compiled } = await by("generated");

@@ -2,11 +2,12 @@ import { expect } from "vitest";
 import { type CheckOptions, type CheckResult, check } from "../../src/index.js";
 import type { Model } from "../../src/steps/model.js";
 import { difference } from "../steps/random/compare.js";
+import { diskIfForced } from "./forced-archive.js";
 
 /** Expects the same result from both engines, and returns it. The compiled engine has three shards. */
 export async function sameResults(model: Model, options: CheckOptions = {}): Promise<CheckResult> {
   const reference = await check(model, { ...options, engine: "reference" });
-  const result = await check(model, { ...options, engine: "generated", memory: 2 ** 34 });
+  const result = await check(model, { ...diskIfForced(), ...options, engine: "generated", memory: 2 ** 34 });
   expect(result.engine.name).toBe("generated");
   expect(difference({ result: reference }, { result })).toBeUndefined();
   return result;

@@ -1,6 +1,6 @@
 import { type CompiledStatePredicates, FAULT } from "../../engine/abi/abi.js";
 import type { LoadedCode, RetainedStates } from "../packed/retained-states.js";
-import { Instance } from "../runtime/instance.js";
+import { clearMemory, Instance } from "../runtime/instance.js";
 import {
   type BlockPlan,
   type BlockSize,
@@ -11,7 +11,7 @@ import {
   truthAddress,
 } from "./batch-code.js";
 import { SparseActors } from "./sparse-actors.js";
-import { writtenOnce } from "./until-drop.js";
+import { hasCrowdedHeap, writtenOnce } from "./until-drop.js";
 
 /** Returns the actor of a branch in the graph. `compiled` is its actor in compiled code. */
 export type ActorOf = (state: number, branch: number, compiled: number) => number | undefined;
@@ -43,12 +43,14 @@ export class Block<C extends PlannedCode> extends Instance {
   readonly code: C;
   /** True if no other block uses the heap of this one. */
   readonly hasOwnHeap: boolean;
+  protected readonly loaded: LoadedCode<C>;
   readonly #source: StateSource;
 
-  constructor(source: StateSource, { code, memory, isSeparate }: LoadedCode<C>) {
-    super(code.code, memory, { hosted: code.hosted });
-    this.hasOwnHeap = isSeparate;
-    this.code = code;
+  constructor(source: StateSource, loaded: LoadedCode<C>) {
+    super(loaded.code.code, loaded.memory, { hosted: loaded.code.hosted });
+    this.hasOwnHeap = loaded.isSeparate;
+    this.code = loaded.code;
+    this.loaded = loaded;
     this.#source = source;
   }
 
@@ -93,7 +95,7 @@ export class Block<C extends PlannedCode> extends Instance {
 
 /** A block that gives the edges of the graph, and the truths of state predicates. */
 export class GraphBlock extends Block<GraphCode> {
-  readonly #sparseActors = new SparseActors();
+  #sparseActors = new SparseActors();
 
   /** Returns a function that loads the code of a block. */
   static loader(
@@ -155,6 +157,20 @@ export class GraphBlock extends Block<GraphCode> {
       words[word] = actor;
     }
     return true;
+  }
+
+  /** Prepares the heap for the next block. The results of the last one may be lost. */
+  makeRoom(): void {
+    if (hasCrowdedHeap(this, this.loaded)) this.clearHeap();
+    else this.rehash();
+  }
+
+  protected clearHeap(): void {
+    const known = this.code.hasSparseActors ? [] : this.known.slice();
+    clearMemory(this.loaded.memory, this.code);
+    this.restart();
+    this.known.set(known);
+    this.#sparseActors = new SparseActors();
   }
 
   /** Takes over the actors that the first worker has copied to `known`. */

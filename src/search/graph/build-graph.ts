@@ -166,7 +166,7 @@ export class GraphBuilder {
 
   /** Makes room for the values of the next block. This may archive the states. */
   #afterBlock(count: number): void {
-    this.#block.rehash();
+    this.#block.makeRoom();
     // A thread that is starting writes to the heap.
     if (this.#workers?.isReady !== false) this.#retained.values?.relieve(count, () => this.endWorkers());
   }

@@ -43,6 +43,12 @@ export class LabelledBlock extends GraphBlock {
     return true;
   }
 
+  protected override clearHeap(): void {
+    super.clearHeap();
+    this.#labels.clear();
+    this.#actors.clear();
+  }
+
   #decode(node: number, state: number, branch: number, actorOf: ActorOf): number {
     const words = this.views.words.subarray(node + NODE_HEADER / 4);
     const compiled = words[labelWords.actor] ?? 0;

@@ -1,11 +1,11 @@
 import type { CompiledStepPredicates, EmittedPredicates } from "../../engine/abi/abi.js";
 import type { Callee, Code, Local } from "../../wasm/function-builder.js";
-import type { RetainedStates } from "../packed/retained-states.js";
-import { Instance } from "../runtime/instance.js";
+import type { LoadedCode, RetainedStates } from "../packed/retained-states.js";
+import { clearMemory, Instance } from "../runtime/instance.js";
 import { Bytes } from "../storage/paged-list.js";
 import { BLOCK, BRANCHES, blockModule, type PlannedCode } from "./batch-code.js";
 import type { GraphBuilder } from "./build-graph.js";
-import { UntilDrop, writtenOnce } from "./until-drop.js";
+import { hasCrowdedHeap, UntilDrop, writtenOnce } from "./until-drop.js";
 
 /** Evaluates predicates on all steps of a graph. Truths are those of engine/abi/abi.ts, with 2 for any error. */
 export class StepPredicateTable {
@@ -14,7 +14,7 @@ export class StepPredicateTable {
   readonly stepTruths: readonly Bytes[];
   #retained: RetainedStates;
   readonly #graph: GraphBuilder;
-  readonly #loaded: UntilDrop<{ readonly code: PredicateTableCode; readonly instance: Instance }>;
+  readonly #loaded: UntilDrop<LoadedCode<PredicateTableCode> & { readonly instance: Instance }>;
   readonly #targets = new Uint32Array(BRANCHES);
   #state = 0;
   #step = 0;
@@ -27,8 +27,9 @@ export class StepPredicateTable {
     const size = { words: retained.words, steps: BRANCHES, predicates };
     const write = writtenOnce((base, maxPages) => predicateTableCode(model, size, base, maxPages));
     this.#loaded = new UntilDrop(retained.values, () => {
-      const { code, memory } = retained.load(write);
-      return { code, instance: new Instance(code.code, memory, { hosted: code.hosted }) };
+      const loaded = retained.load(write);
+      const { code, memory } = loaded;
+      return { ...loaded, instance: new Instance(code.code, memory, { hosted: code.hosted }) };
     });
     this.#retained = retained;
     this.#graph = graph;
@@ -80,9 +81,18 @@ export class StepPredicateTable {
     this.#load(count, end);
     this.#instance.call("evaluate", count);
     this.#copyTruths(count, end);
-    this.#instance.rehash();
     this.#step = end;
     this.#state += end === offsets.at(state + count) ? count : count - 1;
+    this.#makeRoom(count);
+  }
+
+  #makeRoom(count: number): void {
+    const loaded = this.#loaded.current;
+    if (hasCrowdedHeap(loaded.instance, loaded)) {
+      clearMemory(loaded.memory, loaded.code);
+      loaded.instance.restart();
+    }
+    loaded.instance.rehash();
     this.#retained.values?.relieve(count);
   }
 

@@ -1,4 +1,6 @@
 import type { GraphValues } from "../packed/graph-values.js";
+import type { LoadedCode } from "../packed/retained-states.js";
+import type { Instance, Loadable } from "../runtime/instance.js";
 
 /** Holds something that a drop of the values makes invalid, and creates it again when it is next needed. */
 export class UntilDrop<T> {
@@ -37,4 +39,12 @@ export function writtenOnce<C>(write: (base: number, maxPages: number | undefine
     if (last?.base !== base) last = { base, code: write(base, maxPages) };
     return last.code;
   };
+}
+
+/** The most bytes of values that code keeps in a heap of its own. */
+export const ownHeap = { maxBytes: 1 << 22 };
+
+/** True if code has a heap of its own that should be emptied. No state refers to such a heap. */
+export function hasCrowdedHeap({ heapEnd }: Instance, { code, isSeparate }: LoadedCode<Loadable>): boolean {
+  return isSeparate && heapEnd - code.end > ownHeap.maxBytes;
 }

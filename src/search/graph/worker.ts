@@ -84,7 +84,7 @@ export class GraphWorker {
       const count = Math.min(BLOCK, end - from);
       if (!this.#expand(from, count)) return;
       this.#edges.add(this.#block, count, this.#predicates);
-      if (this.#block.hasOwnHeap) this.#block.rehash();
+      if (this.#block.hasOwnHeap) this.#block.makeRoom();
     }
   }
 

@@ -9,6 +9,7 @@ import { interpret } from "../../../src/steps/engine.js";
 import type { Model } from "../../../src/steps/model.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import { diskIfForced } from "../../support/forced-archive.js";
 import { textOf } from "../../support/models.js";
 import { stopwatch } from "../../support/processor.js";
 import { modelOf } from "../../support/spec.js";
@@ -38,7 +39,7 @@ test("a search of 10^9 states ends soon if a behaviour violates a property", asy
 async function decide(model: Model, firstPause: number) {
   const engine = interpret(model, []);
   const claims = refutable(model, [...model.claims.keys()]);
-  const options = { retainStates: true, continueAfterViolation: true };
+  const options = { retainStates: true, continueAfterViolation: true, ...diskIfForced() };
   const search = new CompiledSearch(engine, compileModel(programOf(model), []), options);
   const early = new EarlyRefutation(engine, search, claims, () => false, firstPause);
   await inTimeSlices(early, () => {});

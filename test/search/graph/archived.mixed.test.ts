@@ -1,11 +1,14 @@
-import { afterEach, describe, expect, test, vi } from "vitest";
+import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { FlatIndex } from "../../../src/search/archive/flat-index.js";
+import { MappedStates } from "../../../src/search/graph/mapped-states.js";
+import { ownHeap } from "../../../src/search/graph/until-drop.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { ValueBudget } from "../../../src/search/packed/value-budget.js";
 import { DiskError } from "../../../src/search/storage/disk.js";
+import { GraphMemory } from "../../../src/search/storage/graph-memory.js";
 import { Chunks, Rows } from "../../../src/search/storage/row-file.js";
 import { compile } from "../../../src/steps/compile.js";
 import { compileTla } from "../../../src/tla/compile.js";
@@ -141,6 +144,48 @@ if (!isQuickRun) {
     for (let seed = 0; seed < Number(process.env.SPECS ?? 12); seed++)
       await checkAllWays(() => randomModule(seed), { continue: false });
   }, 600_000);
+
+  test("lowered code has the same result with an archive", async () => {
+    const body = `VARIABLES s, wide Init == s = <<>> /\\ wide = [k \\in 1..150 |-> 0]
+      Add == Len(s) < 3 /\\ \\E n \\in 1..3 : s' = Append(s, n) /\\ wide' = [k \\in 1..150 |-> 1000 * n + k]
+      Next == Add \\/ (s # <<>> /\\ s' = Tail(s) /\\ UNCHANGED wide)
+      Grows == WF_s(Add) => []<>(s # <<>>)  Fills == WF_s(Add) => <>(Len(s) = 3)`;
+    const model = () => modelOf(body, "PROPERTY Grows Fills");
+    const expected = comparable(await checkOnDisk(model()));
+    vi.stubEnv("EVERYSTEP_FORCE", "archive,lowering");
+    const drop = vi.spyOn(ValueBudget.prototype, "dropInGraph");
+    const result = await checkOnDisk(model());
+    expect([comparable(result), result.engine.isLowered, drop.mock.calls.length > 0]).toEqual([expected, true, true]);
+  });
+
+  test.each(["1..2", "symmetric 2"])("a heap that no state refers to can be emptied: %s", async (type) => {
+    const model = steps(`spec Dials
+type Dial = ${type}
+var at: Dial -> 0..79 = [d in Dial: 0]
+fair action Turn(d in Dial) { when at[d] < 79  at[d] := at[d] + 1 }
+property Round: forall d in Dial: always eventually {at[d], 1000} == {79, 1000}
+property Rests: forall d in Dial: eventually always {at'[d], 1000} == {at[d], 1000}`);
+    const expected = comparable(await checkOnDisk(model()));
+    const before = { ...ownHeap };
+    onTestFinished(() => void Object.assign(ownHeap, before));
+    ownHeap.maxBytes = 0;
+    expect(comparable(await checkOnDisk(model()))).toEqual(expected);
+  });
+
+  test("mapped states move to disk although no state has interned values", async () => {
+    const grid = (name: string, strength: string) => `spec ${name}
+var x: 0..349 = 0
+var y: 0..349 = 0
+done when true
+fair action X { when x < 349  x := x + 1 }
+${strength} action Y { when y < 349  y := y + 1 }`;
+    const text = `${grid("Fine", "")}\nrefines Grid from "grid.steps" with { x = x, y = y }`;
+    vi.spyOn(GraphMemory.prototype, "mayGrowBy").mockReturnValue(false);
+    const leave = vi.spyOn(MappedStates.prototype, "leave");
+    const { claims } = await checkOnDisk(present(compile(text, { read: () => grid("Grid", "fair") }).model));
+    expect(claims.at(-1)?.status).toBe("fails");
+    expect(leave).toHaveBeenCalled();
+  });
 
   describe.each([
     ["TLA+", post("VIEW Seen")],

@@ -1,8 +1,9 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { CompiledModel } from "../../../src/engine/abi/abi.js";
 import { heap, MAX_ADDRESS } from "../../../src/engine/abi/heap-layout.js";
+import { ownHeap } from "../../../src/search/graph/until-drop.js";
 import type { GraphWorkerSetup } from "../../../src/search/graph/worker.js";
 import { barrierCell } from "../../../src/search/runtime/barrier.js";
 import type { Threads } from "../../../src/search/runtime/team.js";
@@ -11,6 +12,7 @@ import { interpret } from "../../../src/steps/engine.js";
 import type { Model } from "../../../src/steps/model.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import { Shelf } from "../../support/shelf.js";
 import { modelOf } from "../../support/spec.js";
 import { DyingThreads, ReadyThreads } from "../../support/threads.js";
 
@@ -50,6 +52,7 @@ const batch = { wave: 64, records: 1 << 12, wide: 1 };
 interface Varied {
   readonly stop?: () => boolean;
   readonly memory?: number;
+  readonly archiveNow?: () => boolean;
   readonly generated?: (plain: CompiledModel) => CompiledModel;
 }
 
@@ -57,13 +60,17 @@ function searched(
   model: Model,
   workers: number,
   threads: Threads,
-  { stop, memory = 2 ** 28, generated = (plain) => plain }: Varied = {},
+  { stop, archiveNow, memory = 2 ** 28, generated = (plain) => plain }: Varied = {},
 ) {
   const claims = model.claims.flatMap(({ kind }, index) => (kind === "property" ? [index] : []));
   const engine = interpret(model, []);
   const behaviours = engine.temporal();
   const limits = { retainStates: true, continueAfterViolation: true, sizes: batch, workers, threads, memory };
-  const search = new CompiledSearch(engine, generated(compileModel(programOf(model), [])), limits);
+  const search = new CompiledSearch(engine, generated(compileModel(programOf(model), [])), {
+    ...limits,
+    archiveNow,
+    disk: archiveNow && new Shelf(),
+  });
   while (search.advance(1000));
   const delivered = search.buildGraph(claims, behaviours, stop);
   if (delivered === undefined) throw new Error("there is no graph");
@@ -190,6 +197,24 @@ test("where another worker has no room for interned values, memory is what ends 
   const { graph } = searched(modelOf(pairs(100)), 2, threads).delivered;
   while (graph.advance(1));
   expect([threads.helpers, graph.cut]).toEqual([1, "memory"]);
+});
+
+test("workers that empty their own heaps build the same graph", () => {
+  const model = modelOf(pairs(120));
+  const { graph } = summary(model, 1);
+  const before = { ...ownHeap };
+  onTestFinished(() => void Object.assign(ownHeap, before));
+  ownHeap.maxBytes = 0;
+  expect(summary(model, 2)).toEqual({ helpers: 1, graph });
+});
+
+test("one worker continues the graph if the archive opens while others help", () => {
+  const model = modelOf(words.replaceAll("0..4", "0..1").replace("0, 1, 2, 3, 4", "0, 1"));
+  const threads = new GraphThreads();
+  let blocks = 0;
+  const archiveNow = (): boolean => threads.helpers > 0 && ++blocks % 500 === 3;
+  expect(summary(model, 2, { threads, archiveNow })).toEqual({ helpers: 1, graph: summary(model, 1).graph });
+  expect(blocks).toBeGreaterThan(3);
 });
 
 /** More predicates than are evaluated together with the steps. */

@@ -3,6 +3,7 @@ import { type CheckOptions, check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/tla/index.js";
+import { diskIfForced } from "../../support/forced-archive.js";
 
 export function compiled(body: string, config: string, options: Partial<CompileTlaOptions> = {}) {
   return compileTla(`---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\n${body}\n====\n`, {
@@ -27,7 +28,7 @@ export function comparable(result: CheckResult): unknown {
 
 /** Checks a model with both searches, and returns their common result. */
 export async function checkBoth(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
-  const packed = await check(model, { ...options, engine: "generated" });
+  const packed = await check(model, { ...diskIfForced(), ...options, engine: "generated" });
   expect({ ...packed.engine, isLowered: undefined }).toEqual({ name: "generated", refused: undefined });
   expect(comparable(packed)).toEqual(comparable(await check(model, { ...options, engine: "reference" })));
   return packed;

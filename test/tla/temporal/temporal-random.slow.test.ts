@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import { compileTla } from "../../../src/tla/compile.js";
+import { diskIfForced } from "../../support/forced-archive.js";
 import { randomTemporalModel } from "./random-temporal.js";
 
 /**
@@ -24,7 +25,7 @@ function checkSeed(seed: number, engine: "reference" | "generated") {
   const file = (name: string) => ({ name, text: present(files[name]) });
   const findModule = (name: string) => (name === "Abs" ? file("Abs.tla") : undefined);
   const options = { name: "M.tla", config: file("M.cfg"), findModule, staysInConstraints: true };
-  return check(present(compileTla(file("M.tla").text, options).model), { engine });
+  return check(present(compileTla(file("M.tla").text, options).model), { engine, ...diskIfForced() });
 }
 
 test("random modules with fairness have TLC's verdicts and states", async () => {

@@ -6,6 +6,7 @@ import type { CheckResult } from "../../../src/engine/result.js";
 import { compile } from "../../../src/steps/compile.js";
 import type { Model } from "../../../src/steps/model.js";
 import { difference } from "../../steps/random/compare.js";
+import { diskIfForced } from "../../support/forced-archive.js";
 import { seeded } from "../../support/mutations.js";
 import { MANY_PERMUTATIONS } from "../../support/symmetric.js";
 import { symmetricTemporalSpec } from "../../support/symmetric-temporal.js";
@@ -32,7 +33,8 @@ function verdictOf({ status, claims, counts, faults, findings }: CheckResult) {
 
 /** Checks with symmetry in both engines, and compares with a check of all states. */
 async function compare(model: Model, message = ""): Promise<CheckResult> {
-  const run = (options: CheckOptions) => check(model, { continue: true, memory: 2 ** 28, ...options });
+  const run = (options: CheckOptions) =>
+    check(model, { continue: true, memory: 2 ** 28, ...diskIfForced(), ...options });
   const result = await run({});
   expect(result.engine.name, message).toBe("generated");
   expect(verdictOf(result), message).toEqual(verdictOf(await run({ symmetry: false })));
