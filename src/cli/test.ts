@@ -289,7 +289,8 @@ async function runSearch(
     : { failures: chosen ? listUnmet(result, chosen, unreduced) : [] };
   const failures = end === undefined ? compared.failures : [end];
   const origin = explainDefaultLimit(result, command);
-  if (failures.length > 0 && origin !== undefined) failures.push(`memory was full. ${origin}`);
+  const isAtLimit = result.cut?.kind === "memory" && result.cut.limit !== undefined;
+  if (failures.length > 0 && isAtLimit) failures.push(`memory was full. ${origin ?? "Use more --memory."}`);
   const isUndecided = end !== undefined && last.cut?.kind !== "time";
   const caveats = result.crashCaveats?.filter(isSerious).map(describeCrashCaveat);
   const searched = { ...compared, failures, caveats, counts: result.counts, seconds: result.seconds, isUndecided };

@@ -1,3 +1,4 @@
+import { withMemoryObserver } from "../base/memory-observer.js";
 import type { PlusCalChoice, Renewed } from "../base/pluscal.js";
 import type { Source } from "../base/source.js";
 import { type StoredFile, storedReader } from "../base/sources/read-log.js";
@@ -19,6 +20,7 @@ import {
 } from "./errors.js";
 import { createFileReader, readSpec, refuseMissingFolder } from "./files.js";
 import type { Run } from "./saved-run.js";
+import type { ReadText } from "./text-memory.js";
 
 export interface SpecOptions extends DataOptions {
   readonly model?: string | undefined;
@@ -108,7 +110,7 @@ export function createFileCompiler(
   path: string,
   text: string,
   root: string | undefined,
-  readText = readSpec,
+  readText: ReadText = readSpec,
   stored?: readonly StoredFile[],
 ): (options: Omit<SpecOptions, "root">) => FileCompilation {
   const texts = [text];
@@ -122,8 +124,12 @@ export function createFileCompiler(
     return found;
   };
   const compile = createCompiler(text, { name: path, read: Object.assign(read, { identify: reader.identify }) });
+  let { observer } = readText;
   return ({ model, constants, warn }) => {
-    const compilation = compile({ model, constants, atomicity: warn?.includes("atomicity") ?? false });
+    const atomicity = warn?.includes("atomicity") ?? false;
+    const compilation = withMemoryObserver(observer, () => compile({ model, constants, atomicity }));
+    // Further models reuse the tree, and the memory may then be that of a search.
+    observer = undefined;
     return { ...compilation, texts, paths };
   };
 }

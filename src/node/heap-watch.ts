@@ -60,6 +60,13 @@ const YOUNG_SPACES = 3;
 
 const MAJOR = constants.NODE_PERFORMANCE_GC_MAJOR;
 
+/** True if even a collection leaves the heap so full that V8 may end the process. */
+export function isHeapExhausted(): boolean {
+  if (!isLow(measureSemiSpace())) return false;
+  collectGarbage();
+  return isLow(measureSemiSpace());
+}
+
 function isLow(semiSpace: number): boolean {
   const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
   return used > MAX_USED * Math.min(readOldSpaceFlag(), limit - YOUNG_SPACES * semiSpace);

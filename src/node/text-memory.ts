@@ -1,9 +1,11 @@
 import { getHeapStatistics } from "node:v8";
 import { CallError, callError, SPEC_EXCEEDS_MEMORY } from "../base/call-error.js";
 import type { Diagnostic } from "../base/diagnostic.js";
+import { MemoryWatch } from "../check/memory-watch.js";
 import { languageOfFile } from "../engine/language.js";
 import { formatSize } from "../report/phrases.js";
 import { defaultMemory } from "./free-memory.js";
+import { collectGarbage, isHeapExhausted } from "./heap-watch.js";
 
 /* The memory that compiling a spec takes, estimated from the number of its tokens. */
 
@@ -26,12 +28,34 @@ export interface LargeSpec {
   readonly atFullHeap: Diagnostic;
 }
 
-type ReadText = (path: string) => string;
+export interface ReadText {
+  (path: string): string;
+  /** For `withMemoryObserver`, while the texts are compiled. */
+  readonly observer?: () => void;
+}
 
-/** Returns a reader for the files of one spec. It throws E0709 if they cannot fit, and calls `onLarge` if in doubt. */
+const CALLS_BETWEEN_LOOKS = 2048;
+/** A `MemoryWatch` keeps a reserve, which a refusal does not need. */
+const WITHOUT_RESERVE = 1.06;
+
+function observerOf({ limit, atLimit, atFullHeap }: LargeSpec): () => void {
+  const watch = new MemoryWatch({ resident: process.memoryUsage.rss, collectGarbage }, WITHOUT_RESERVE * limit);
+  let calls = 0;
+  return () => {
+    if (++calls % CALLS_BETWEEN_LOOKS !== 0) return;
+    if (watch.isFull()) throw new CallError(atLimit);
+    if (isHeapExhausted()) throw new CallError(atFullHeap);
+  };
+}
+
+/**
+ * Returns a reader for the files of one spec. It throws E0709 if they cannot fit. If they might, it leaves the watch to
+ * `onLarge`, or else to its observer.
+ */
 export function readWithin(memory: number | undefined, read: ReadText, onLarge?: (spec: LargeSpec) => void): ReadText {
   const files = new Map<string, { readonly path: string; readonly text: string; tokens?: number }>();
-  return (path) => {
+  let observe: (() => void) | undefined;
+  const readFitting = (path: string): string => {
     const text = read(path);
     if (!files.has(path)) files.set(path, { path, text });
     const all = [...files.values()].sort((one, other) => other.text.length - one.text.length);
@@ -48,9 +72,12 @@ export function readWithin(memory: number | undefined, read: ReadText, onLarge?:
     if (BYTES.process.least + least * tokens > spec.limit) throw new CallError(spec.atLimit);
     const heap = getHeapStatistics().heap_size_limit;
     if (least * tokens > heap) throw new CallError(spec.atFullHeap);
-    if (BYTES.process.ample + ample * tokens > Math.min(spec.limit, heap)) onLarge?.(spec);
+    if (BYTES.process.ample + ample * tokens <= Math.min(spec.limit, heap)) return text;
+    if (onLarge === undefined) observe = observerOf(spec);
+    else onLarge(spec);
     return text;
   };
+  return Object.assign(readFitting, { observer: () => observe?.() });
 }
 
 function describe(path: string, size: number, limit: number, ample: number): LargeSpec {

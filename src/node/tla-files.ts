@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join } from "node:path";
 import { namedModuleIn, wrongExpectation } from "../base/config-expectations.js";
 import { didYouMean, INCOMPLETE_CONFIG } from "../base/diagnostic.js";
+import { withMemoryObserver } from "../base/memory-observer.js";
 import { Source } from "../base/source.js";
 import { suggest } from "../base/suggest.js";
 import type { Outline } from "../engine/outline.js";
@@ -14,6 +15,7 @@ import { type CallError, callError, optionOfOtherLanguage, orCallError } from ".
 import { filesBeside, withActualEnding } from "./file-names.js";
 import { refuseMissingFolder } from "./files.js";
 import { hasSameStem, listNearConfigs } from "./near-configs.js";
+import type { ReadText } from "./text-memory.js";
 
 /* Finds the files of a TLA+ model: the root module, its configuration, and the modules that it names. */
 
@@ -25,7 +27,7 @@ import { hasSameStem, listNearConfigs } from "./near-configs.js";
 export async function compileTlaFile(
   path: string,
   options: SpecOptions,
-  readText: (path: string) => string,
+  readText: ReadText,
 ): Promise<FileCompilation<Outline>> {
   refuseOptionsOfSteps(options);
   const name = isConfig(path) ? moduleBeside(path, options, readText) : path;
@@ -53,14 +55,25 @@ export async function compileTlaFile(
     const found = isConfig(path) ? path : configOf(name, options, propose);
     return { name: found, text: readConfig(found, readText) };
   };
-  const given = { name, findModule, pluscal: options.pluscal, constants: options.constants, config: findConfig() };
+  const given = {
+    name,
+    findModule,
+    pluscal: options.pluscal,
+    constants: options.constants,
+    config: withMemoryObserver(readText.observer, findConfig),
+  };
   const config = withSamples(text, given, options.varying ?? []);
   const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
   const { constants = {}, pluscal = "auto", onPrint, isStored, simulationSeed: seed } = options;
   const mode = seed === undefined ? "bfs" : "simulate";
   const host = confinedHost(name, options);
   const others = { host, folders, findJavaClass: javaClassFinder(folders), onPrint, isStored, seed, mode } as const;
-  const compilation = await compileModules({ name, text, config, constants, claims, pluscal }, findModule, others);
+  const compilation = await compileModules(
+    { name, text, config, constants, claims, pluscal },
+    findModule,
+    others,
+    readText.observer,
+  );
   const diagnostics = compilation.diagnostics.map((each) => {
     const hint = each.code === INCOMPLETE_CONFIG && config.text.trim() === "" ? propose() : undefined;
     return hint === undefined ? each : { ...each, hint };
@@ -89,6 +102,7 @@ async function compileModules(
     CompileTlaOptions,
     "host" | "data" | "folders" | "findJavaClass" | "onPrint" | "isStored" | "seed" | "mode"
   > = {},
+  observer?: () => void,
 ): Promise<FileCompilation<Outline>> {
   const { compileTla } = await loadTla();
   const { name, text, config, constants, claims, pluscal = "file" } = root;
@@ -107,7 +121,8 @@ async function compileModules(
     const other = renewed && { ...renewed, compilation: withTexts(renewed.compilation, { renewed: renewed.files }) };
     return { model, models: [], diagnostics, source, texts, paths, input, ...(other && { renewed: other }) };
   };
-  return withTexts(compileTla(text, { ...given, findModule, ...others }), {});
+  const compiled = withMemoryObserver(observer, () => compileTla(text, { ...given, findModule, ...others }));
+  return withTexts(compiled, {});
 }
 
 /** Returns data as further inputs of a checkpoint. No text file has a NUL, so that stands for a missing one. */

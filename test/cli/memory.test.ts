@@ -51,11 +51,13 @@ describe("--memory", () => {
   });
   const growing = interpreted("\\E i \\in 1..8 : f' = [f EXCEPT ![i] = @ + 1]");
   const huge = interpreted("f' = {[f EXCEPT ![1] = k] : k \\in 1..20000}");
+  const longModule = interpreted(`f' \\in {${"<<1,2>>,".repeat(200_000)} <<>>}`);
   const importing = { "a.steps": 'spec A\nimport "b.steps"\n', "b.steps": table(200_000) };
 
   it.each([
     ["a long spec", "check a.steps --memory 200m", 0, "Holds", { "a.steps": table(7000) }],
     ["an import that cannot fit", "check a.steps --memory 200m", 3, "E0709", importing],
+    ["a test that turns out not to fit", "test M.cfg --memory 150m", 2, "E0709", longModule],
     ["the interpreter", "check M.tla --memory 200m --no-spill", 3, "use more --memory.\n", growing],
     ["the interpreter of tlc", "tlc -Xmx200m M", 255, "ran out of memory", growing],
     ["one evaluation", "check M.tla --memory 200m", 3, "at the memory limit of 200 MiB", huge],

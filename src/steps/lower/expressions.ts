@@ -1,3 +1,4 @@
+import { observeMemory } from "../../base/memory-observer.js";
 import type { Span } from "../../base/source.js";
 import { isRecursive } from "../../typed/ir/analysis/call-graph.js";
 import { ownLevelOf } from "../../typed/ir/analysis/levels.js";
@@ -17,6 +18,7 @@ import { elementTypeOf, lowerAt, lowerDefinition, lowerName, lowerStepReference 
 
 /** Lowers an expression and makes its implicit parts explicit. */
 export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
+  observeMemory();
   if (expr.kind === "paren") return { ...lowerExpr(expr.inner, context), span: expr.inner.span };
   const { span } = expr;
   const type = context.typeOf(expr);

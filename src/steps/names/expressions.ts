@@ -1,3 +1,4 @@
+import { observeMemory } from "../../base/memory-observer.js";
 import { suggest } from "../../base/suggest.js";
 import { procedureAsProcess } from "../errors/calls.js";
 import {
@@ -27,6 +28,7 @@ import { resolveType } from "./types.js";
 import { reportUnknownFunction, reportUnknownValue } from "./unknown-names.js";
 
 export function resolveExpression(r: NameResolver, context: NameContext, e: ast.Expr): void {
+  observeMemory();
   switch (e.kind) {
     case "name":
       resolveName(r, context, e);

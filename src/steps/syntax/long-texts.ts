@@ -1,4 +1,5 @@
 import type { Interval } from "ohm-js";
+import { observeMemory } from "../../base/memory-observer.js";
 
 /*
  * Ohm keeps the result of every rule at every position, and a node for every rule and character: about 2 KB for each
@@ -90,6 +91,7 @@ export function keepLessIfLong(state: MatchState): void {
     if (start + record.examinedLength - phraseStart >= LONG_PHRASE && rule.isSyntactic()) record.isKept = true;
     if (node) onNode?.(node, inputStream, start);
     exitApplication.call(state, position, node);
+    observeMemory();
     if (recent.add(start).size < RECENT_POSITIONS) return;
     for (const offset of older) if (!recent.has(offset)) memoTable[offset] = keptOf(memoTable[offset] as Position);
     older = recent;

@@ -1,3 +1,4 @@
+import { observeMemory } from "../../base/memory-observer.js";
 import type { Source, Span } from "../../base/source.js";
 import type { Comment } from "./ast.js";
 
@@ -70,6 +71,7 @@ export function scan(text: string): Scan {
   const pattern = lexemesOf(text);
   pattern.lastIndex = 0;
   for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
+    observeMemory();
     const groups = match.groups ?? {};
     if (groups.blank !== undefined) continue;
     const start = match.index;

@@ -1,3 +1,4 @@
+import { observeMemory } from "../../base/memory-observer.js";
 import { differentParts, neverNone } from "../errors/types.js";
 import { varArgumentsOf } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -33,6 +34,7 @@ import { BOOL, ERROR_TYPE, INT, optional, setOf, stateTypeOf } from "./unify.js"
  * `check` decides if the whole expression fits.
  */
 export function infer(t: Inference, e: ast.Expr, hint?: Type): Type {
+  observeMemory();
   const type = inferKind(t, e, hint);
   t.typeOf.set(e, type);
   t.types.latest = e;

@@ -1,4 +1,5 @@
 import { joinCode } from "../../base/diagnostic.js";
+import { observeMemory } from "../../base/memory-observer.js";
 import type { Span } from "../../base/source.js";
 import type { Binder, Expr, Field, Name, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
@@ -18,6 +19,7 @@ export function integerOf(value: number, span: Span): Expr {
 }
 
 export function resolve(context: Context, node: ast.Expression): Expr {
+  observeMemory();
   const { span } = node;
   switch (node.kind) {
     case "number":

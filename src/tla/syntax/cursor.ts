@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
+import { observeMemory } from "../../base/memory-observer.js";
 import type { Span } from "../../base/source.js";
 import type { Name } from "./ast.js";
 import { tooDeep } from "./errors.js";
@@ -43,6 +44,7 @@ export class Cursor {
   }
 
   next(): Token {
+    observeMemory();
     const { token } = this;
     this.index++;
     this.token = this.peek(0);

@@ -1,3 +1,4 @@
+import { observeMemory } from "../../base/memory-observer.js";
 import type { Span } from "../../base/source.js";
 import { formatCodePoint } from "../../base/suggest.js";
 import { type Refusal, syntaxError } from "./errors.js";
@@ -82,6 +83,7 @@ class Lexer {
     while (this.#skipSpace()) {
       const token = this.#token();
       tokens.push(token);
+      observeMemory();
       if (token.kind === "header") modules++;
       else if (token.kind === "====" && --modules === 0) break;
     }

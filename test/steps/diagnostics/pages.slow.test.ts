@@ -18,6 +18,7 @@ const pages = readdirSync(folder).filter((name) => name !== "README.md");
 /** Pages that show no example: no text, or none that fits on a page, has these errors everywhere. */
 const withoutExample = [
   "E0708",
+  "E0709",
   "E0710",
   "E0721",
   "E0722",

@@ -1,4 +1,5 @@
 import type { Interval, MatchResult, Node, Semantics } from "ohm-js";
+import { observeMemory } from "../../../base/memory-observer.js";
 import type { Expr, Spec } from "../ast.js";
 import grammar from "../grammar.js";
 import { dropChildren, type Input, type MatchNode, withShrinking } from "../long-texts.js";
@@ -23,6 +24,7 @@ const EARLY_RULES = new Map<string, (node: Node) => object>([
 /** Such a node becomes a leaf that has its tree. */
 const leaves = {
   _terminal(this: Node) {
+    observeMemory();
     return this._node.tree;
   },
 };
