@@ -43,7 +43,7 @@ export class GraphValues {
     const index = new FlatIndex(foundStates.archive.queue, { disk: present(memory.disk), bytes, skipKey });
     memory.reserve(bytes);
     this.blockSize = Math.min(this.blockSize, SMALL_BLOCK);
-    this.#archived = new ArchivedStates(index, this.heap, workers.worker.views, workers.plan.state);
+    this.#archived = new ArchivedStates(index, this.heap, workers.worker.instance.views, workers.plan.state);
     return this.#archived;
   }
 
