@@ -1,4 +1,11 @@
-import { bytesIn, createStore, type NodeStore, NodeWriter, type StoreUse } from "../../engine/abi/node-store.js";
+import {
+  bytesIn,
+  capacityOf,
+  createStore,
+  type NodeStore,
+  NodeWriter,
+  type StoreUse,
+} from "../../engine/abi/node-store.js";
 import { headerIn, SET, UNSET, type Value } from "./nodes.js";
 import { BEGINNING, type Moment, Regions } from "./regions.js";
 import { ValueError } from "./value-error.js";
@@ -32,11 +39,13 @@ export class Heap {
   /** Defined in a scratch heap. No other heap frees a value. */
   regions: Regions | undefined = undefined;
   readonly writer: NodeWriter;
+  readonly noRoom: () => Error;
   readonly #store: NodeStore;
   #emptySet: Value = UNSET;
 
   private constructor(store: NodeStore, use: StoreUse, order: readonly string[]) {
     this.#store = store;
+    this.noRoom = () => use.noRoom();
     this.writer = new NodeWriter(store, use);
     for (const token of order) if (!this.ranks.has(token)) this.ranks.set(token, this.ranks.size);
   }
@@ -69,6 +78,10 @@ export class Heap {
 
   get bytes(): number {
     return bytesIn(this.#store);
+  }
+
+  get capacity(): number {
+    return capacityOf(this.#store);
   }
 
   /** The most bytes for any one cache: a power of two, or infinite. */

@@ -17,7 +17,7 @@ const FORMS = {
     (IF $B THEN $Q ELSE $Q)
     [a# |-> $Q, b |-> $S].a#
     (CHOOSE # \in {[c# |-> $Q, m |-> %] : % \in M} : TRUE).c#
-    (CHOOSE # \in {[c# |-> <<%>>, m |-> %] : % \in M} \X {$Q} : $B)[2]
+    (CHOOSE # \in {[c# |-> <<%>>, m |-> %] : % \in M} \X {$Q} : $B \/ TRUE)[2]
     (CHOOSE # \in $S \cup {<<0>>} : # = <<0>> \/ $B#)
     [[# \in $S \cup {x} |-> $Q#] EXCEPT ![x] = @ \o $Q][x]
     (LET # == $Q IN $Q#)
@@ -55,6 +55,17 @@ const LEAVES = {
   B: ["(Head(@) = 1)", "(@ \\in Rising)", "TRUE"],
 };
 
+/** Holders that random expressions rarely depend on. Each seed has one. */
+const RARE = String.raw`
+  {p[1] + p[2] + Len(<<p, x>>) : p \in [1..2 -> 5..(6 + Len(x))]}
+  {Len(ToString(k) \o "s") : k \in {Len(x), 10, 100}}
+  {IF k = 1 THEN 0 ELSE Len(<<k, x, k>>) + Len([q \in {k} |-> "late"][k]) : k \in 1..4}
+  {[q \in {k} |-> (CHOOSE r \in {("fi" \o "eld") :> <<k, x>>} : TRUE).field][k] : k \in 1..3}
+  (CHOOSE p \in (1..2) \X M : p[1] = Len(x))[1]
+  Chosen(1..2, x)`
+  .trim()
+  .split(/\n */);
+
 export function randomHolders(seed: number): string {
   let state = seed;
   let count = 0;
@@ -81,14 +92,18 @@ Pairs == [1..2 -> 1..2]
 Rising == {p \in Pairs : p[1] <= p[2]}
 Doubled == [q \in Seq(Int) |-> q \o q]
 Last(S) == CHOOSE q \in S : q[Len(q)] = 2
-RECURSIVE Grown(_, _), Folded(_, _)
+RECURSIVE Grown(_, _), Folded(_, _), Chosen(_, _)
 Grown(q, n) == IF n = 0 THEN q ELSE LET r == Grown(Append(q, n), n - 1) IN Last({Append(r, k) : k \in 1..2})
 Folded(S, q) ==
   IF S = {} THEN q
   ELSE Last({LET m == CHOOSE p \in S \X {q} : TRUE IN Append(Folded(S \ {m[1]}, q), k) : k \in 1..2})
+Chosen(S, q) ==
+  IF S = {} THEN 0 ELSE {(CHOOSE p \in {<<m, q>> : m \in M} : k > 0)[2] \o <<Chosen({}, <<k, q>>)>> : k \in S}
 Symmetry == Permutations(M)
 Init == x \in Rising /\ y \in ${some("{$Q, $Q}")}
 Next ==
+  \/ x' = x /\ y' = ${RARE[Math.floor(seed / 3) % RARE.length]}
+  \/ \E c \in {<<8, 9>>} : x' = x /\ y' = {c \o x}
   \/ ${some(String.raw`\E # \in $S : $B# /\ x' = # /\ y' = $S#`)}
   \/ ${some(String.raw`LET # == $Q IN x' \in $S /\ y' = <<#, $Q#>>`)}
   \/ ${some(String.raw`x' = x /\ \A # \in {$Q} \X (1..2) : \E % \in 1..2 : y' = <<#[1], % + #[2]>>`)}

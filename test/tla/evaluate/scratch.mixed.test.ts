@@ -7,6 +7,7 @@ import { compileTla } from "../../../src/tla/compile.js";
 import { machineOf } from "../../../src/tla/engine/checked-machine.js";
 import type { Machine, MachineOptions } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
+import { unfolded } from "../../../src/tla/engine/terms.js";
 import { Heap, show } from "../../../src/tla/values/index.js";
 import { isQuickRun } from "../../support/quick-run.js";
 import { randomTwins } from "../random/modules.js";
@@ -66,7 +67,8 @@ test.each(SEEDS)("freeing at every chance changes no value of the module of seed
   const config = `${CONFIG} CONSTANT M = {m1, m2} ${seed % 3 === 0 ? "SYMMETRY Symmetry" : ""}`;
   const [expected, ...others] = (["off", "scratch", "scratch-moves"] as const).map((mode) => {
     use(mode);
-    return branchesOf(machineFor(text, config, { memoises: seed % 2 === 0, symmetry: "verified" }));
+    const machine = machineFor(text, config, { memoises: seed % 2 === 0, symmetry: "verified" });
+    return { branches: branchesOf(machine), hasEvents: Boolean(machine.watch?.events) };
   });
   for (const found of others) expect(found, text).toEqual(expected);
 });
@@ -96,6 +98,17 @@ test.each(["scratch", "scratch-moves"] as const)("with %s, each effect takes pla
   expect(printed).toEqual(["3", "4"]);
 });
 
+test("the cases of a quantifier outlast their passes", () => {
+  use("scratch");
+  const { evaluator, heap, claims } = machineFor(
+    moduleWith({ inv: String.raw`\A f \in [{1} -> 1..70000] : f # x` }),
+    CONFIG,
+    {},
+  );
+  const cases = evaluator.cases(unfolded(evaluator, present(claims[0]?.conjuncts[0]).term), 3);
+  expect(cases.map(({ bindings }) => show(heap, present(bindings[0]).value))).toEqual(["<<1>>", "<<2>>", "<<3>>"]);
+});
+
 if (!isQuickRun) {
   test.each([
     [{ init: String.raw`x \in Big /\ IsSorted(x)` }, 3 * 330],
@@ -116,6 +129,14 @@ if (!isQuickRun) {
     expect(found).toHaveLength(lines);
     expect(found[0]).toBe(true);
     expect(machine.heap.bytes).toBeLessThan(2.5 * MIB);
+  });
+
+  test("a set that is too large for any heap leaves a part of the memory free", () => {
+    const machine = machineFor(moduleWith({ inv: String.raw`{[i \in 1..400 |-> f] : f \in Big} # {x}` }), CONFIG, {
+      memoises: true,
+    });
+    expect(() => branchesOf(machine)).toThrow("full");
+    expect(machine.heap.bytes).toBeLessThan(24 * MIB);
   });
 
   test.each(SEEDS.slice(0, SEEDS.length / 4))(

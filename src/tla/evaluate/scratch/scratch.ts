@@ -4,7 +4,7 @@ import { isForced, isSwitchedOff } from "../../../base/shortcuts.js";
 import { type Heap, OutOfCredit, UNIT_BYTES, UNIT_WORDS, UNLIMITED } from "../../values/heap.js";
 import { enumerators } from "../walks/enumerators.js";
 import { NotInScratch } from "./border.js";
-import { type Original, Twin } from "./twin.js";
+import { type Original, ScratchFull, Twin } from "./twin.js";
 
 /*
  * Decides which evaluations run on a scratch heap: see docs/internals/tla-evaluation.md. No result depends on that.
@@ -15,7 +15,7 @@ const MIB = 2 ** 20;
 
 /** An evaluator that memoises has more to lose by a move. Its sizes are multiples of `Heap.cacheBytes`. */
 const PLAIN = { debt: MIB, heap: 32 * MIB };
-const MEMOISED = { debt: 1, heap: 16 };
+const MEMOISED = { debt: 1, heap: 8 };
 const MAX_BYTES = 1024 * MIB;
 
 /** However much the others owe, an evaluation may owe this share of the most debt. */
@@ -33,6 +33,12 @@ const MIN_WASTE = 4;
  * trial comes after this many times its own debt.
  */
 const WASTE_PER_TRIAL = 32;
+
+/**
+ * An evaluation that was too large for the scratch heap may fill the main heap, except for this. That has the capacity
+ * of all memory, of which the runtime, the scratch heap and lists of elements need a part.
+ */
+const RESERVED = { bytes: 96 * MIB, share: 1 / 3 };
 
 /** The most debt with `EVERYSTEP_FORCE=scratch-moves`, which interrupts small evaluations. */
 const FORCED_DEBT = 16;
@@ -79,7 +85,7 @@ export class Movable<T> {
   readonly #heap: Heap;
   readonly #usual: () => T;
   readonly #compile: (twin: Twin) => () => T;
-  #place: "main" | "scratch" | "fixed";
+  #place: "main" | "scratch" | "fixed" | "oversized";
   #debt = 0;
   #allowance: number;
   #moved: WeakMap<Twin, () => T> | undefined;
@@ -97,7 +103,7 @@ export class Movable<T> {
   }
 
   run(): T {
-    if (this.#place !== "main") return this.#place === "fixed" ? this.#usual() : this.#runMoved();
+    if (this.#place !== "main") return this.#place === "scratch" ? this.#runMoved() : this.#runFixed();
     const { writer } = this.#heap;
     const { maxDebt, ownDebt, debt } = this.#scratch;
     const outer = writer.credit;
@@ -109,7 +115,7 @@ export class Movable<T> {
       if (!(error instanceof OutOfCredit)) throw error;
     } finally {
       const left = writer.credit;
-      const hadEffect = left > UNLIMITED >> 1;
+      const hadEffect = isAfterEffect(left);
       writer.credit = hadEffect ? UNLIMITED : outer;
       if (!hadEffect && (left < granted || this.#debt > 0)) this.#owe(granted - left);
       if (left < 0) this.#place = "scratch";
@@ -141,14 +147,31 @@ export class Movable<T> {
     writer.credit = UNLIMITED;
     try {
       if (!enumerators.has(this.#heap)) return this.#runIn(this.#scratch.twin);
+      this.#place = "fixed";
     } catch (error) {
       if (!(error instanceof NotInScratch || isStackOverflow(error))) throw error;
       this.#scratch.dropTwin();
+      this.#place = error instanceof ScratchFull ? "oversized" : "fixed";
     } finally {
       writer.credit = outer;
     }
-    this.#place = "fixed";
-    return this.#usual();
+    return this.#runFixed();
+  }
+
+  #runFixed(): T {
+    if (this.#place === "fixed") return this.#usual();
+    const { writer, capacity } = this.#heap;
+    const outer = writer.credit;
+    writer.credit = Math.floor(
+      Math.max(capacity / 4, capacity - RESERVED.bytes - RESERVED.share * capacity) / UNIT_BYTES,
+    );
+    try {
+      return this.#usual();
+    } catch (error) {
+      throw error instanceof OutOfCredit ? this.#heap.noRoom() : error;
+    } finally {
+      writer.credit = isAfterEffect(writer.credit) ? UNLIMITED : outer;
+    }
   }
 
   #runIn(twin: Twin): T {
@@ -185,4 +208,9 @@ export class Movable<T> {
     this.#debt = 0;
     this.#waste = 0;
   }
+}
+
+/** An effect sets the credit to `UNLIMITED`. */
+function isAfterEffect(credit: number): boolean {
+  return credit > UNLIMITED >> 1;
 }

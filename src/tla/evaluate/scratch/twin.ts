@@ -8,6 +8,8 @@ import type { Term } from "../scope.js";
 import { Level } from "../summary.js";
 import { Border, NotInScratch } from "./border.js";
 
+export class ScratchFull extends NotInScratch {}
+
 /** Where the plain code of an evaluator starts. */
 export interface Original {
   readonly run: Runtime;
@@ -27,7 +29,7 @@ export class Twin {
 
   constructor(original: Original, maxBytes: number) {
     const { run, now, next } = original;
-    const heap = Heap.createScratch(run.spec.order, maxBytes, () => new NotInScratch());
+    const heap = Heap.createScratch(run.spec.order, maxBytes, () => new ScratchFull());
     this.original = original;
     this.border = new Border(run.heap, heap);
     this.now = { id: now.id, values: new Int32Array(now.values.length) };
