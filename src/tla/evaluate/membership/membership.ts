@@ -129,8 +129,10 @@ function afterOperands(operands: readonly Operand[], test: Member): Member {
  * a recursion repeats in other orders.
  */
 function kept(test: Member, set: Term, context: Context): Member {
-  if (!context.run.analysis.isFixed(set) || context.run.heap.regions !== undefined) return test;
+  if (!context.run.analysis.isFixed(set)) return test;
   const { watch, heap } = context.run;
+  // A scratch heap uses ids again.
+  if (heap.regions !== undefined) return test;
   let known: Int32Array | undefined;
   return (element) => {
     if ((element & 1) === 1) return test(element);
