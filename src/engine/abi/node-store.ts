@@ -221,32 +221,47 @@ function hashOf(words: Int32Array, start: number, length: number): number {
   return hash ^ (hash >>> 15);
 }
 
-/** Adds buckets if there are more nodes than buckets. No other thread may use the store. */
-export function rehash(store: NodeStore): void {
+/**
+ * Adds buckets if there are more nodes than buckets. No other thread may use the store.
+ *
+ * @param linkParts lets several threads call `linkPart`
+ */
+export function rehash(store: NodeStore, linkParts?: () => void): void {
   const { words, buckets } = store;
   const before = (words[cell.mask] as number) + 1;
   let size = before;
   while (size < (words[cell.count] as number) && size < buckets.length) size = Math.min(4 * size, buckets.length);
-  if (size > before) link(store, size);
+  if (size > before) link(store, size, linkParts);
 }
 
 /** Links all nodes into this many buckets. It reads them in the order of memory, which is faster than by bucket. */
-function link(store: NodeStore, size: number): void {
+function link(store: NodeStore, size: number, linkParts?: () => void): void {
   const { words, buckets } = store;
   buckets.fill(0, 0, (words[cell.mask] as number) + 1);
   words[cell.mask] = size - 1;
-  for (const [start, end] of chunksOf(store)) linkChunk(store, start, end, size - 1);
+  if (linkParts === undefined) linkPart(store, 0, 1);
+  else linkParts();
+}
+
+/** Links the nodes of every `parts`th chunk. Other threads may link the other parts meanwhile. */
+export function linkPart(store: NodeStore, part: number, parts: number): void {
+  let index = 0;
+  for (const [start, end] of chunksOf(store)) if (index++ % parts === part) linkChunk(store, start, end, parts > 1);
 }
 
 /** The second loop is short, so that a processor waits for many buckets at once. */
-function linkChunk({ words, buckets }: NodeStore, start: number, end: number, mask: number): void {
+function linkChunk({ words, buckets }: NodeStore, start: number, end: number, isContended: boolean): void {
+  const mask = words[cell.mask] as number;
   const after = (at: number): number => at + UNIT_WORDS * unitsOf(words[at + NODE_LENGTH] as number);
   for (let at = start + UNIT_WORDS; at < end; at = after(at))
     words[at] = hashOf(words, at + NODE_WORDS, words[at + NODE_LENGTH] as number) & mask;
   for (let at = start + UNIT_WORDS; at < end; at = after(at)) {
     const bucket = words[at] as number;
-    words[at] = buckets[bucket] as number;
-    buckets[bucket] = at / UNIT_WORDS;
+    if (isContended) words[at] = Atomics.exchange(buckets, bucket, at / UNIT_WORDS);
+    else {
+      words[at] = buckets[bucket] as number;
+      buckets[bucket] = at / UNIT_WORDS;
+    }
   }
 }
 

@@ -36,9 +36,9 @@ export class KeySet {
     this.#adder = new KeyAdder(this.#shared, openOwnFile);
   }
 
-  /** Of all records. */
+  /** Of all records that adders have flushed. */
   get words(): number {
-    return Number(this.#shared.totals[total.committed]);
+    return Number(this.#shared.totals[total.reserved]);
   }
 
   /** A commit may replace it. */
@@ -52,8 +52,9 @@ export class KeySet {
    * @throws DiskError; the set is unusable then
    */
   add(key: Key): boolean {
+    this.commit();
     const isNew = this.#adder.add(key);
-    if (isNew) this.commit();
+    this.#adder.flush();
     return isNew;
   }
 

@@ -41,11 +41,14 @@ export class ArchiveTeam {
     };
   }
 
-  /** Adds the records of a batch that are new to their shards. Keeps those that are new, and gives them positions. */
+  /**
+   * Adds the records of a batch that are new to their shards, and keeps those that are new. Their commit can wait
+   * until the other workers expand the next batch.
+   */
   addKeys(): void {
     const { plan, isParallel } = this.#workers;
-    this.#workers.share(this.#errand("addKeys"), plan.shards, isParallel);
     this.#keys.commit();
+    this.#workers.share(this.#errand("addKeys"), plan.shards, isParallel);
   }
 
   /** Adds the keys of the packed states at an address, which are all new. */

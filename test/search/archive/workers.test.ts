@@ -34,7 +34,7 @@ class CountingThreads extends ReadyThreads {
 const SWELLING = `VARIABLES x, f
   Init == x = <<>> /\\ f = <<>>
   Next == \\/ Len(x) < 4 /\\ \\E k \\in 1..5 :
-               x' = Append(x, k) /\\ f' = IF Len(x) > 1 /\\ k = 1 THEN [i \\in 1..400 |-> <<x, x, x, x, x, x>>] ELSE <<>>
+               x' = Append(x, k) /\\ f' = IF Len(x) > 1 /\\ k = 1 THEN [i \\in 1..300 |-> <<x, x, x, x, x, x>>] ELSE <<>>
           \\/ x # <<>> /\\ x' = Tail(x) /\\ f' = <<>>
   Rare == x # <<5, 5, 1, 2>>`;
 
@@ -51,6 +51,15 @@ test.each([
   });
   expect([...threads.kinds]).toEqual(expect.arrayContaining([...archiveKinds]));
   expect(comparable(result)).toEqual(comparable(await check(model(), { continue: true })));
+});
+
+test("three workers that enlarge the table of values find each value again", async () => {
+  const threads = new CountingThreads();
+  const body = "VARIABLE f\nInit == f = <<0, 0, 0>>\nNext == \\E k \\in 1..3 : f' = [f EXCEPT ![k] = (@ + 1) % 24]";
+  const packed = { workers: 3, threads, disk: undefined, sizes: { wave: 512, records: 4096, wide: 1 } };
+  const result = await checkArchived(modelOf(body, ""), [1, 1], packed, {}).finally(() => threads.end());
+  expect([...threads.kinds]).toContain("link");
+  expect(result.counts.states).toBe(24 ** 3);
 });
 
 test("TLA+ resumes with the workers that it is given, not with those of its checkpoint", async () => {

@@ -1,6 +1,9 @@
+import { present } from "../../../base/present.js";
+import { linkPart } from "../../../engine/abi/node-store.js";
 import type { OpenFile } from "../../storage/disk.js";
 import { type ArchiveErrand, archiveKinds, prepareArchiveErrand } from "./archive-errands.js";
 import { type CopyErrand, copyPiece } from "./copy-errand.js";
+import { cell } from "./memory-map.js";
 import { prepareRuns, type RunsErrand } from "./runs-errand.js";
 import type { SearchWorker } from "./worker.js";
 
@@ -10,12 +13,15 @@ import type { SearchWorker } from "./worker.js";
  * memory, as are the results. Any worker may get any part, and threads come and go, so they keep nothing but caches.
  */
 
-export type Errand = CopyErrand | RunsErrand | ArchiveErrand;
+export type Errand = CopyErrand | RunsErrand | ArchiveErrand | typeof LINK;
+
+/** Links the values of hosted code into a larger hash table. */
+export const LINK = { kind: "link" } as const;
 
 /** Does one part of an errand. */
 export type RunPart = (part: number) => void;
 
-export const errandKinds: readonly Errand["kind"][] = ["copy", "runs", ...archiveKinds];
+export const errandKinds: readonly Errand["kind"][] = ["copy", "runs", "link", ...archiveKinds];
 
 /** Prepares a worker for an errand. This is repeated after `SearchWorker.restart`. */
 export function prepareErrand(errand: Errand, worker: SearchWorker, open: OpenFile): RunPart {
@@ -24,6 +30,8 @@ export function prepareErrand(errand: Errand, worker: SearchWorker, open: OpenFi
       return (piece) => copyPiece(errand, piece);
     case "runs":
       return prepareRuns(errand, (index) => worker.shardAt(index), open);
+    case "link":
+      return (part) => linkPart(present(worker.store), part, worker.views.get(cell.parts));
     default:
       return prepareArchiveErrand(errand, worker, open);
   }
