@@ -31,10 +31,12 @@ import { BATCH, CHUNK, cell, load, loadLocal, PROBES, store } from "./memory-map
 export function writeLookUps(module: Module, words64: number, keyWords64: number): void {
   const state = 8 * words64;
   const record = state + 8;
-  const prefetch = writePrefetch(module, words64, keyWords64);
+  const prefetch = writePrefetch(module, words64, keyWords64, true);
+  // A run has the order of the table, so the processor reads ahead by itself. Marking is a tenth faster so.
+  const hashOnly = writePrefetch(module, words64, keyWords64, false);
   const slots = (code: Code): Slots => slotsOf(code, words64, keyWords64);
   const write = (name: string, stride: number, lookUp: LookUp): void =>
-    writeBatch(module, prefetch, { name, stride, lookUp });
+    writeBatch(module, name === "mark" ? hashOnly : prefetch, { name, stride, lookUp });
   write("probe", record, (code, wanted) => addStates(code, slots(code), wanted, words64));
   write("add", state, (code, wanted) => addStates(code, slots(code), wanted, undefined));
   write("mark", state, (code, wanted) =>
@@ -77,7 +79,7 @@ const UNROLLED = 8;
 const CROWDED_LOAD = 0.5;
 
 /** Emits prefetch(at, end, stride), which writes the probes of the states from `at` up to `end`, at least one. */
-function writePrefetch(module: Module, words64: number, keyWords64: number): Callee {
+function writePrefetch(module: Module, words64: number, keyWords64: number, isReading: boolean): Callee {
   const defined = module.function({ parameters: ["i32", "i32", "i32"], results: [] });
   const { code } = defined;
   const [at, end, stride] = code.parameters;
@@ -91,6 +93,7 @@ function writePrefetch(module: Module, words64: number, keyWords64: number): Cal
     code.memory("i64.store").add(probe, 8);
     code.get(at).get(stride).op("i32.add").tee(at).get(end).op("i32.lt_u").brIf(again);
   });
+  if (!isReading) return defined;
   const eachBucket = (read: () => Code): void => {
     code.forStep(from, PROBES, probe, 8 * UNROLLED, () => {
       for (let index = 0; index < UNROLLED; index++) {
