@@ -186,19 +186,33 @@ export class DelayedDuplicates {
     if (this.#isFull(index, count) && !this.#spillShards([index])) this.#budget.dismissThreads();
   }
 
+  /** Grows an empty shard for this many states of an earlier search. Returns false if they do not fit. */
+  growFor(index: number, count: number): boolean {
+    const shard = this.#workers.shards[index];
+    this.#createRuns();
+    if (this.#runs === undefined && !shard?.fits(count)) this.#budget.dismissThreads();
+    return shard?.makeRoom(count) ?? false;
+  }
+
   /**
    * Adds states of an earlier search. Returns false if there is no memory for them. There must be no candidates.
    *
+   * @param isToDisk true if they do not fit the shard: see `Runs.add`
    * @throws DiskError, RangeError
    */
-  addFound(index: number, states: Uint8Array): boolean {
+  addFound(index: number, states: Uint8Array, isToDisk: boolean): boolean {
     const count = states.length / this.#workers.plan.state;
-    this.makeRoom(index, count);
     let at = 0;
     const take = (into: Uint8Array): void => {
       into.set(states.subarray(at, at + into.length));
       at += into.length;
     };
+    const runs = this.#runs?.[index];
+    if (isToDisk) {
+      runs?.add(count, take);
+      return runs !== undefined;
+    }
+    this.makeRoom(index, count);
     return this.#workers.shards[index]?.load(count, take) ?? false;
   }
 
@@ -225,8 +239,7 @@ export class DelayedDuplicates {
    * @throws DiskError
    */
   load(index: number, count: number, take: (into: Uint8Array) => void): boolean {
-    this.#createRuns();
-    if (this.#runs === undefined && !this.#workers.shards[index]?.fits(count)) this.#budget.dismissThreads();
+    this.growFor(index, count);
     const target = this.#runs?.[index] ?? this.#workers.shards[index];
     return target?.load(count, take) ?? false;
   }

@@ -79,14 +79,22 @@ function rebuildFrom(parts: SearchParts, saved: SavedSearch, from: SavedBytes, r
   }
   waiting.clear();
 
-  saved.shards.forEach((size, shard) => {
-    workers.shards[shard]?.makeRoom(size);
-  });
-  const all = saved.shards.reduce((sum, size) => sum + size, 0);
-  for (const states of blocks(all, block, saved.state, take)) {
-    for (const [shard, some] of byShard(workers, pack(states))) if (!delayed.addFound(shard, some)) return false;
-    workers.rehash();
-    relieveMemory();
+  const fits = saved.shards.map((size, shard) => delayed.growFor(shard, size));
+  const addStates = (count: number, isToDisk: boolean): boolean => {
+    for (const states of blocks(count, block, saved.state, take)) {
+      for (const [shard, some] of byShard(workers, pack(states)))
+        if (!delayed.addFound(shard, some, isToDisk)) return false;
+      workers.rehash();
+      relieveMemory();
+    }
+    return true;
+  };
+  for (const [shard, size] of saved.shards.entries()) {
+    if (size === 0) continue;
+    // Unchanged states come in the order of their hashes, so they would crowd into one part of a smaller table.
+    const isToDisk = isSame && !fits[shard];
+    // The first one may be the all-zero state.
+    if (!addStates(1, false) || !addStates(size - 1, isToDisk)) return false;
   }
   return !workers.heapIsFull;
 }

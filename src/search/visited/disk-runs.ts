@@ -108,13 +108,22 @@ export class Runs {
   load(count: number, take: (into: Uint8Array) => void): boolean {
     if (this.#shard.fits(count)) return this.#shard.load(count, take);
     if (!this.#shard.load(1, take)) return false;
+    this.add(count - 1, take);
+    return true;
+  }
+
+  /**
+   * Writes `count` saved states as a run. The all-zero state of one or two words must not be among them.
+   *
+   * @throws DiskError
+   */
+  add(count: number, take: (into: Uint8Array) => void): void {
     this.reserve(count);
     const file = this.#file;
     file.write((at) => {
-      const states = this.#shard.packed(0, Math.min(file.blockStates, count - 1 - at));
+      const states = this.#shard.packed(0, Math.min(file.blockStates, count - at));
       if (states.length > 0) take(states);
       return { states, ...this.#shard.range(states.length / this.#shard.stateBytes) };
     });
-    return true;
   }
 }

@@ -3,7 +3,10 @@ import type { CompiledModel } from "../../../src/engine/abi/abi.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
 import { PackedSearch } from "../../../src/search/packed/search.js";
 import { type Disk, DiskError, type DiskFile } from "../../../src/search/storage/disk.js";
+import { compileModel } from "../../../src/typed/compiler/compile.js";
+import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
 import { counters, indifferent, SHORT, searched } from "../../support/packed.js";
+import { modelOf } from "../../support/spec.js";
 
 /** Files in memory. `room`: the most bytes that can be written. */
 class Shelf implements Disk {
@@ -70,7 +73,7 @@ describe("a search with little memory", () => {
   });
 });
 
-function handedOver(search: PackedSearch, model: CompiledModel, options: PackedOptions): PackedSearch {
+function handedOver(search: PackedSearch, model: CompiledModel, options: PackedOptions, code?: string): PackedSearch {
   const saved = search.save();
   if (saved === undefined) throw new Error("it has come to its end");
   const bytes = Buffer.concat(Array.from(saved.pieces(), (piece) => piece.slice()));
@@ -83,7 +86,7 @@ function handedOver(search: PackedSearch, model: CompiledModel, options: PackedO
   const damaged = (what: string): Error => new Error(what);
   const other = new PackedSearch(model, indifferent, {
     ...options,
-    from: { head: { search: saved.search }, take, damaged },
+    from: { head: { search: { ...saved.search, code: code ?? saved.search.code } }, take, damaged },
   });
   expect(at).toBe(bytes.length);
   return other;
@@ -116,6 +119,23 @@ describe("a search that is handed over", () => {
     ]);
     for (const number of [0, 1, 777, 50_000, 99_999]) expect(search.path(number)).toEqual(whole.path(number));
     expect([search.taken[0], search.changed[0]]).toEqual([1, 1]);
+  });
+
+  it("to other code with less memory has its states on disk", { timeout: 60_000 }, () => {
+    const spec = modelOf(
+      `spec T
+       var c: 1..6 -> 0..9 = [i in 1..6: 0]
+       action Add(i in 1..6) { c[i] := (c[i] + 1) mod 10 }
+       action Reset { c := [i in 1..6: 0] }`,
+    );
+    const compiled = compileModel(programOf(spec), []);
+    const search = new PackedSearch(compiled, indifferent, { shards: 2 });
+    while (search.found < 950_000) search.advance(1);
+    const other = handedOver(search, compiled, { memory: 9 * MiB, disk: new Shelf() }, "other");
+    expect(other.isRebuilt).toBe(true);
+    expect(other.spilled).toBeGreaterThan(8 * 950_000);
+    while (other.advance(1000));
+    expect(other.counters).toMatchObject({ end: "exhausted", states: 1_000_000, steps: 7_000_000 });
   });
 
   it.each([31, 32, 33, 34, 35])("goes on after it was stopped past memory in batch %i", (last) => {

@@ -1,6 +1,6 @@
 import { present } from "../../../base/present.js";
 
-/** Words of a piece: its bytes, then the index of a buffer and an offset for its source, and the same for its target. */
+/** Words of a piece: its bytes, then the index of a buffer and an offset, for its source and for its target. */
 export const PIECE_WORDS = 5;
 
 /** Copies between shared buffers. Each piece is a part. */

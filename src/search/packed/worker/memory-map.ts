@@ -9,8 +9,8 @@ import { barrierCell, CELLS_END } from "../../runtime/barrier.js";
  *   the batch    states, a byte for each (1: outside a constraint, not expanded), sleep sets; after the expansion, the
  *                number of branches of each state, and the position of its first branch
  *   blocks       for each block of the batch and each shard, see `RANGE_WORDS`
- *   new records  for each shard of the visited set, the records that were new, and their bounds; then, for each position, a
- *                bit and the address of its record (search-order.ts)
+ *   new records  for each shard of the visited set, the records that were new, and their bounds; then, for each
+ *                position, a bit and the address of its record (search-order.ts)
  *   new states   words, rows of predecessors, excluded bytes, sleep sets, branch indices that do not fit a row
  *   areas        for each worker: cells (`own`), flags, stage, front cache, out-buffers, memory of its compiled code
  *
