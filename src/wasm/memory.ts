@@ -36,6 +36,12 @@ export class MemoryViews {
     return this.#doubles;
   }
 
+  /** Like `words`. Even a prefix then covers the addresses below `end`. */
+  wordsUpTo(end: number): Int32Array {
+    if (end > this.#bytes.length) this.#renew();
+    return this.#words;
+  }
+
   get(address: number): number {
     return this.#words[address >>> 2] ?? this.words[address >>> 2] ?? 0;
   }
@@ -45,7 +51,10 @@ export class MemoryViews {
   }
 
   #refresh(): void {
-    if (!this.#mayGrowUnnoticed && this.#bytes.length > 0) return;
+    if (this.#mayGrowUnnoticed || this.#bytes.length === 0) this.#renew();
+  }
+
+  #renew(): void {
     const { buffer } = this.#memory;
     if (this.#bytes.buffer === buffer) return;
     this.#bytes = new Uint8Array(buffer);

@@ -49,7 +49,7 @@ export class ArchivedValues implements ArchiveForm {
 
   read(from: FlatReader, address: number): void {
     const { words: count, dropped } = this.#layout;
-    const { words } = this.#views;
+    const words = this.#views.wordsUpTo(address + 4 * count);
     for (let at = 0; at < count; at++)
       words[(address >>> 2) + at] = at === dropped ? from.number() : this.#read(from, 0);
   }
@@ -57,7 +57,7 @@ export class ArchivedValues implements ArchiveForm {
   /** The flag of a key and the padding are 0 or 1, which pass as ids. */
   #writeWords(address: number, count: number, to: FlatWriter): void {
     const { dropped } = this.#layout;
-    const { words } = this.#views;
+    const words = this.#views.wordsUpTo(address + 4 * count);
     const nodes = this.#heap.words;
     for (let at = 0; at < count; at++) {
       const word = words[(address >>> 2) + at] as number;

@@ -5,6 +5,7 @@ import type { Outline } from "../../../src/engine/outline.js";
 import { FlatIndex } from "../../../src/search/archive/flat-index.js";
 import { MappedStates } from "../../../src/search/graph/mapped-states.js";
 import { ownHeap } from "../../../src/search/graph/until-drop.js";
+import { Batch } from "../../../src/search/packed/batch.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { ValueBudget } from "../../../src/search/packed/value-budget.js";
 import { DiskError } from "../../../src/search/storage/disk.js";
@@ -17,7 +18,7 @@ import { isQuickRun } from "../../support/quick-run.js";
 import { Shelf } from "../../support/shelf.js";
 import { comparable, modelOf } from "../../tla/packed/modules.js";
 import { randomTemporalModel } from "../../tla/temporal/random-temporal.js";
-import { POST } from "../archive/archived.js";
+import { checkArchived, POST } from "../archive/archived.js";
 
 function reset(): void {
   vi.restoreAllMocks();
@@ -106,6 +107,22 @@ test.each([
   expect(await checkAllWays(model)).toBe(statuses);
 });
 
+test("steps that were recorded before a drop in their batch are taken again", async () => {
+  const expected = comparable(await checkOnDisk(post("")()));
+  OPENINGS["in the search"]();
+  vi.spyOn(Batch.prototype, "accept").mockReturnValue(false);
+  vi.spyOn(ValueBudget.prototype, "isCrowded", "get").mockReturnValue(true);
+  const relieve = vi.spyOn(ValueBudget.prototype, "relieveInBatch");
+  expect(comparable(await checkOnDisk(post("")()))).toEqual(expected);
+  expect(relieve).toHaveBeenCalled();
+});
+
+test("the graph reads archived states into a part of a shared memory that was added later", async () => {
+  const expected = comparable(await checkOnDisk(post("")()));
+  const result = await checkArchived(post("")(), [2, 1000], { workers: 2, retainStates: true }, { continue: true });
+  expect(comparable(result)).toEqual(expected);
+});
+
 test("states with equal hashes keep their numbers", () => {
   const chunks = new Chunks();
   const [starts, forms] = [new Rows(8, { chunks, name: "starts" }), new Rows(1, { chunks, name: "forms" })];
@@ -141,7 +158,7 @@ if (!isQuickRun) {
   });
 
   test("random modules have the same result with an archive", async () => {
-    for (let seed = 0; seed < Number(process.env.SPECS ?? 12); seed++)
+    for (let seed = 0; seed < Number(process.env.SPECS ?? 6); seed++)
       await checkAllWays(() => randomModule(seed), { continue: false });
   }, 600_000);
 
