@@ -1,6 +1,6 @@
 import { isStackOverflow } from "../../base/limits.js";
 import type { Binder, Parameter } from "../core.js";
-import { OutOfCredit } from "../values/heap.js";
+import { NotInScratch, OutOfCredit } from "../values/heap.js";
 import {
   brief,
   elementAt,
@@ -19,7 +19,6 @@ import { fieldOf, mayHaveModelValues, watchedChoice } from "./asymmetry.js";
 import { folded, keptTruth, lazy } from "./compile.js";
 import { type Cell, type Code, type Context, failing, fault, guarded, located, type Step } from "./context.js";
 import { type Binding, part, type Scope, type Term, type TermOf } from "./scope.js";
-import { NotInScratch } from "./scratch/border.js";
 import { selected } from "./selections.js";
 import { ambiguousChoice } from "./symmetry/recursive-folds.js";
 import { enumerators } from "./walks/enumerators.js";

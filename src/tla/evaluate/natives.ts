@@ -1,6 +1,5 @@
 import type { Expr } from "../core.js";
 import { type ArgumentKind, type Deferred, type Native, nativeOf, type Operator } from "../library/index.js";
-import { UNLIMITED } from "../values/heap.js";
 import { force, fromInteger, fromString, TRUE, toInteger, UNSET, type Value } from "../values/index.js";
 import { briefly } from "../values/regions.js";
 import { watchedNative } from "./asymmetry.js";
@@ -102,8 +101,7 @@ function gated(found: Native, { expr }: TermOf<"native">, context: Context): Nat
   if (found.hasEffect === undefined && found.access === undefined) return found;
   const run: Native["run"] = (...operands) => {
     context.run.gate?.before(expr);
-    // The evaluation must not start again.
-    if (found.access !== "environment") context.run.heap.writer.credit = UNLIMITED;
+    if (found.access !== "environment") context.run.heap.forbidRestart();
     return found.run(...operands);
   };
   return { ...found, run };

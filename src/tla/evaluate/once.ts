@@ -1,9 +1,9 @@
 import type { Definition, Expr } from "../core.js";
+import { NotInScratch } from "../values/heap.js";
 import { show, UNSET, type Value } from "../values/index.js";
 import { value } from "./compile.js";
 import type { Code, Context, Runtime } from "./context.js";
 import { part, type TermOf } from "./scope.js";
-import { NotInScratch } from "./scratch/border.js";
 
 /* Effects that take place once in a check: those of constant definitions, and of `TLCCache`. */
 

@@ -5,6 +5,7 @@ import {
   type NodeStore,
   NodeWriter,
   type StoreUse,
+  UNLIMITED,
 } from "../../engine/abi/node-store.js";
 import { headerIn, SET, UNSET, type Value } from "./nodes.js";
 import { BEGINNING, type Moment, Regions } from "./regions.js";
@@ -14,6 +15,9 @@ export { UNIT_BYTES, UNIT_WORDS, UNLIMITED } from "../../engine/abi/node-store.j
 
 /** Interrupts an evaluation that has built too much: see evaluate/scratch/scratch.ts. */
 export class OutOfCredit extends Error {}
+
+/** Sends an evaluation back to the main heap. */
+export class NotInScratch extends Error {}
 
 /** One thread's view of a heap of interned values, with the caches of that thread. */
 export class Heap {
@@ -116,6 +120,12 @@ export class Heap {
   /** Loops and recursions outside a scratch heap call this. */
   checkCredit(): void {
     if (this.writer.credit < 0) throw new OutOfCredit();
+  }
+
+  /** Precedes what a second run might not repeat. The evaluation then ends on the main heap, without a restart. */
+  forbidRestart(): void {
+    if (this.regions !== undefined) throw new NotInScratch();
+    this.writer.credit = UNLIMITED;
   }
 
   word(index: number): number {

@@ -85,6 +85,8 @@ function order(h: Heap, words: Int32Array, a: Value, b: Value): number {
   if (tag === INTEGER) {
     return (a & 1 ? a >> 1 : (words[atA + BODY] as number)) < (b & 1 ? b >> 1 : (words[atB + BODY] as number)) ? -1 : 1;
   }
+  // Infinite values have only the order of their ids, which another run or heap does not share.
+  if (tag > SET) h.forbidRestart();
   return a - b;
 }
 

@@ -2,6 +2,7 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Declaration, Definition, Parameter } from "../../core.js";
 import { internWords, isNode, wordsOf } from "../../values/copy.js";
+import { NotInScratch } from "../../values/heap.js";
 import type { Heap, Value } from "../../values/index.js";
 import { FILTERED, HAS_LAZY, LAZY_FUNCTION, SET, TAG } from "../../values/nodes.js";
 import { type AsymmetryWatch, mayHaveModelValues } from "../asymmetry.js";
@@ -9,9 +10,6 @@ import { Cell } from "../context.js";
 import { type Binding, ModuleScope, Scope, type Term, type TermBinding } from "../scope.js";
 
 /* Copies all that passes between an evaluator and its twin on a scratch heap. They share no id and no compiled code. */
-
-/** Sends an evaluation back to the main heap. */
-export class NotInScratch extends Error {}
 
 /** The copy of a value with more words is remembered. */
 const MANY_WORDS = 64;

@@ -1,11 +1,11 @@
 import { EvaluationFault } from "../../../engine/transition-system.js";
+import { NotInScratch } from "../../values/heap.js";
 import { UNSET, type Value } from "../../values/index.js";
 import { type Compile, truth } from "../compile.js";
 import type { Code, Context, StateCells, Step, Test } from "../context.js";
 import type { Term } from "../scope.js";
 import { Level } from "../summary.js";
 import type { WideSets } from "../walks/wide-sets.js";
-import { NotInScratch } from "./border.js";
 import { Movable, type Scratch } from "./scratch.js";
 import type { Twin } from "./twin.js";
 

@@ -1,9 +1,8 @@
 import { cached } from "../../../base/cached.js";
 import { isStackOverflow } from "../../../base/limits.js";
 import { isForced, isSwitchedOff } from "../../../base/shortcuts.js";
-import { type Heap, OutOfCredit, UNIT_BYTES, UNIT_WORDS, UNLIMITED } from "../../values/heap.js";
+import { type Heap, NotInScratch, OutOfCredit, UNIT_BYTES, UNIT_WORDS, UNLIMITED } from "../../values/heap.js";
 import { enumerators } from "../walks/enumerators.js";
-import { NotInScratch } from "./border.js";
 import { type Original, ScratchFull, Twin } from "./twin.js";
 
 /*

@@ -1,12 +1,13 @@
 import { present } from "../../../base/present.js";
 import type { Declaration } from "../../core.js";
+import { NotInScratch } from "../../values/heap.js";
 import { Heap, UNSET, type Value } from "../../values/index.js";
 import { type Context, Frame, type Runtime, type StateCells } from "../context.js";
 import { accessOf, isWriting } from "../data.js";
 import { Analysis } from "../facts.js";
 import type { Term } from "../scope.js";
 import { Level } from "../summary.js";
-import { Border, NotInScratch } from "./border.js";
+import { Border } from "./border.js";
 
 export class ScratchFull extends NotInScratch {}
 
