@@ -1,8 +1,9 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { type CheckOptions, checkWith } from "../../src/check/check.js";
 import { chooseEngine } from "../../src/check/choose-engine.js";
 import type { SearchHead, Snapshot } from "../../src/search/packed/checkpoint.js";
+import { SavedNodes } from "../../src/search/packed/interned-nodes.js";
 import { type CompileOptions, compile } from "../../src/steps/compile.js";
 import { interpret } from "../../src/steps/engine.js";
 import type { Model } from "../../src/steps/model.js";
@@ -61,6 +62,25 @@ test("the order of constants from outside does not make another spec", async () 
   const text = `${plain}\nconst Other = 1`;
   const from = ofOtherCode(await save(modelOf(text, { constants: { Bad: "50", Other: "2" } })));
   expect((await run(modelOf(text, { constants: { Other: "2", Bad: "50" } }), { from })).status).toBe("holds");
+});
+
+const words = modelOf(`spec Words
+var s: seq of int = []
+action Add(n in 1..2) { when len(s) < 6  s := s ++ [n] }
+action Drop { when s != []  s := tail(s) }`);
+
+test.each([
+  ["less memory below the heap", 0.9, false],
+  ["more memory below the heap", 1.05, false],
+  ["too much memory below the heap", 2, true],
+])("other code with %s resumes a checkpoint", async (_, factor, isInternedAgain) => {
+  const saved = await save(words);
+  const { search } = saved.head;
+  const sizes = { ...search.sizes, records: Math.ceil(factor * search.sizes.records) };
+  const read = vi.spyOn(SavedNodes.prototype, "words");
+  onTestFinished(() => read.mockRestore());
+  const { counts } = await run(words, { from: ofOtherCode(saved, { search: { ...search, code: "other", sizes } }) });
+  expect([counts.states, read.mock.calls.length > 0]).toEqual([127, isInternedAgain]);
 });
 
 test("a checkpoint with reset locals is refused without `reduce`", async () => {

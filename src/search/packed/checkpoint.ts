@@ -178,7 +178,8 @@ export function restore(
 
 const heapCells = [heap.next, heap.buckets, heap.mask, heap.count] as const;
 
-function loadHeap(workers: Workers, saved: SavedSearch, from: SavedBytes): boolean {
+/** Loads the saved heap at its addresses. Returns false if there is not enough memory. */
+export function loadHeap(workers: Workers, saved: SavedSearch, from: SavedBytes): boolean {
   const [start = 0, ...cells] = saved.heap ?? [];
   const [next = 0] = cells;
   if (!workers.worker.instance.extendHeap(next)) return false;

@@ -1,4 +1,4 @@
-import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
+import { heap, NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
 import { NODE_LENGTH, NODE_WORDS, type NodeStore, NodeWriter, UNIT_WORDS } from "../../engine/abi/node-store.js";
 import type { Nodes, StoredLayout } from "../../engine/abi/stored-layout.js";
 import type { Workers } from "./workers.js";
@@ -6,6 +6,19 @@ import type { Workers } from "./workers.js";
 /** Returns the interned values of a search. They must be used between batches. */
 export function nodesOf(workers: Workers): Nodes {
   return workers.store === undefined ? new HeapNodes(workers) : storedNodes(workers.store);
+}
+
+const SAMPLED_BUCKETS = 1 << 12;
+
+/** True if compiled code finds a sample of the nodes in a loaded heap, so that it hashes them as their writer did. */
+export function findsOwnNodes(workers: Workers): boolean {
+  const { instance } = workers.worker;
+  const { views } = instance;
+  const table = views.get(heap.buckets) >>> 2;
+  const heads = views.words.slice(table, table + Math.min(SAMPLED_BUCKETS, views.get(heap.mask) + 1));
+  const isFound = (address: number): boolean =>
+    instance.call("intern", address + NODE_HEADER, views.get(address + WORD_COUNT)) === address >>> 2;
+  return heads.every((address) => address === 0 || isFound(address));
 }
 
 function storedNodes(store: NodeStore): Nodes {

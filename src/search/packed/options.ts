@@ -71,6 +71,7 @@ export function workersOptions(given: PackedOptions, isHosted = false): WorkersO
     dismissal,
     growth,
     isResumed: saved !== undefined,
+    heapStart: saved?.store === undefined ? saved?.heap?.[0] : undefined,
     disk,
     recordedAtoms,
   };

@@ -1,5 +1,6 @@
 import { type Nodes, noNodes, type Recode, Unreadable } from "../../engine/abi/stored-layout.js";
 import {
+  loadHeap,
   loadValues,
   type RelieveMemory,
   restoreCounters,
@@ -8,7 +9,7 @@ import {
   type SearchParts,
 } from "./checkpoint.js";
 import { withoutGaps } from "./heap-gaps.js";
-import { nodesOf, SavedNodes } from "./interned-nodes.js";
+import { findsOwnNodes, nodesOf, SavedNodes } from "./interned-nodes.js";
 import type { Workers } from "./workers.js";
 
 /** States that are packed at once. */
@@ -48,9 +49,12 @@ function rebuildFrom(parts: SearchParts, saved: SavedSearch, from: SavedBytes, r
   const { state: width, batch } = workers.plan;
   if (saved.state !== 8 * Math.ceil(layout.packed / 2)) throw new Unreadable("its states have another length");
   const now = workers.heapStart === undefined ? noNodes : nodesOf(workers);
+  const isLayoutSame = JSON.stringify(layout) === JSON.stringify(storage.layout);
+  // Interning all values again would take twice their memory.
+  const keepsHeap = isLayoutSame && isHeapLoadable(saved, workers);
   // A store is loaded as it is, so its nodes keep their numbers.
-  const keepsNumbers = saved.store !== undefined || (now === noNodes && heap === undefined);
-  const isSame = keepsNumbers && JSON.stringify(layout) === JSON.stringify(storage.layout);
+  const keepsNumbers = keepsHeap || saved.store !== undefined || (now === noNodes && heap === undefined);
+  const isSame = keepsNumbers && isLayoutSame;
   if (saved.store !== undefined && !isSame) throw new Unreadable("its states have another layout");
   const packer = (then: Nodes): ((states: Uint8Array) => Uint8Array) =>
     isSame ? (states) => states : packWith(storage.recoder(layout, then, now), saved.state, width);
@@ -62,8 +66,11 @@ function rebuildFrom(parts: SearchParts, saved: SavedSearch, from: SavedBytes, r
   waiting.load(first, length, take, () => relieveMemory([waiting]));
   loadLists(parts, saved, take, relieveMemory);
   restoreCounters(workers, saved.counted);
-  const then = heap === undefined ? noNodes : savedNodes(saved, layout.node, take);
+  if (keepsHeap && !loadHeap(workers, saved, from)) return false;
+  if (keepsHeap && !findsOwnNodes(workers)) throw new Unreadable("its values have other hashes");
+  const then = heap === undefined || keepsHeap ? noNodes : savedNodes(saved, layout.node, take);
   if (!loadValues(workers, saved, from)) return false;
+  relieveMemory([waiting]);
   const pack = packer(then);
   let row = first;
   const next = (states: Uint8Array): void => {
@@ -97,6 +104,11 @@ function rebuildFrom(parts: SearchParts, saved: SavedSearch, from: SavedBytes, r
     if (!addStates(1, false) || !addStates(size - 1, isToDisk)) return false;
   }
   return !workers.heapIsFull;
+}
+
+/** The form of a heap is fixed since release 0.5.0, the first that saves `arms`. */
+function isHeapLoadable({ heap, store, arms }: SavedSearch, { heapStart }: Workers): boolean {
+  return arms !== undefined && store === undefined && heap !== undefined && heap[0] === heapStart;
 }
 
 /** Loads the lists that follow the states. */
