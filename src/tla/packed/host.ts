@@ -150,8 +150,6 @@ const resolved = new WeakMap<SpecInput, Spec>();
 /** Builds the host and its operations at their first use, when the heap is the one that the search works with. */
 export function evaluatorOf<P>(program: Program<P>, data: ProgramData, instance: HostedInstance): HostEvaluator {
   const spec = written.get(data)?.spec ?? cached(resolved, data.input, (input) => specWithResets(input, data.options));
-  // An archive also converts the states of code that is loaded later, after the memory has grown.
-  const wholeMemory = new MemoryViews(instance.memory);
   let host: Host | undefined;
   let operations: readonly Operation[] | undefined;
   const hostOf = (): Host => {
@@ -164,8 +162,8 @@ export function evaluatorOf<P>(program: Program<P>, data: ProgramData, instance:
       return (operations[operation] as Operation)(first, second);
     },
     archiveForm: (sealed) => {
-      const { machine, layout } = hostOf();
-      return new ArchivedValues(machine.heap, wholeMemory, layout, sealed);
+      const { machine, views, layout } = hostOf();
+      return new ArchivedValues(machine.heap, views, layout, sealed);
     },
     lastPartOf: (node) => lastPartOf(instance.store.words, node),
     flatForm: () => {
