@@ -223,7 +223,7 @@ describe("limits", () => {
   };
 
   test("on time", async () => {
-    useCountingClock(2);
+    useCountingClock(1);
     const result = await check(endless, { seconds: 0.15 });
     expect(result).toMatchObject({ status: "incomplete", cut: { kind: "time", seconds: 0.15 } });
     expect(result.seconds).toBeGreaterThan(0.1);

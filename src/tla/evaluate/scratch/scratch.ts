@@ -35,9 +35,9 @@ const WASTE_PER_TRIAL = 32;
 
 /**
  * An evaluation that was too large for the scratch heap may fill the main heap, except for this. That has the capacity
- * of all memory, of which the runtime, the scratch heap and lists of elements need a part.
+ * of all memory, of which the runtime needs at least this much.
  */
-const RESERVED = { bytes: 96 * MIB, share: 1 / 3 };
+const RESERVED_BYTES = 80 * MIB;
 
 /** The most debt with `EVERYSTEP_FORCE=scratch-moves`, which interrupts small evaluations. */
 const FORCED_DEBT = 16;
@@ -161,9 +161,7 @@ export class Movable<T> {
     if (this.#place === "fixed") return this.#usual();
     const { writer, capacity } = this.#heap;
     const outer = writer.credit;
-    writer.credit = Math.floor(
-      Math.max(capacity / 4, capacity - RESERVED.bytes - RESERVED.share * capacity) / UNIT_BYTES,
-    );
+    writer.credit = Math.floor(Math.max(capacity / 4, capacity - RESERVED_BYTES) / UNIT_BYTES);
     try {
       return this.#usual();
     } catch (error) {
