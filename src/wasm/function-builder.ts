@@ -50,6 +50,7 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
   readonly #free = new Map<ValueType, Local[]>();
   readonly parameters: Locals<Parameters>;
   #depth = 0;
+  #calls = 0;
   /** For each open block, outermost first: the keys marked directly in it, not in a block inside it. */
   readonly #marks: Set<unknown>[] = [new Set()];
 
@@ -59,6 +60,11 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
 
   get size(): number {
     return this.#bytes.length;
+  }
+
+  /** The number of calls that are written. */
+  get calls(): number {
+    return this.#calls;
   }
 
   /** The number of parameters and locals. */
@@ -182,6 +188,7 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
   }
 
   call(callee: Callee): this {
+    this.#calls++;
     return this.#writeIndexed(0x10, callee.index);
   }
 

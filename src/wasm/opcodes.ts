@@ -126,6 +126,7 @@ export type Vector = keyof typeof vector;
 
 /** Atomic instructions on 32-bit cells, after the prefix 0xfe. Addresses are multiples of 4. */
 export const atomic = {
+  "memory.atomic.wait32": 0x01,
   "i32.atomic.load": 0x10,
   "i32.atomic.store": 0x17,
   "i32.atomic.rmw.add": 0x1e,

@@ -14,8 +14,14 @@ export const heap = {
   mask: 268,
   count: 272,
   full: 276,
-  /** Not zero while several threads use the heap. At other times, hosted code may rehash its store itself. */
+  /** Not zero while several threads use the heap. At other times, code may rehash and free nodes itself. */
   isContended: 280,
+  /** If not 0, the number of threads that neither have finished their part of a phase, nor wait to be alone. */
+  running: 284,
+  /** If not 0, the heap is full at this address. */
+  limit: 288,
+  /** If not 0, loops free their passes beyond this address, however little they have built. */
+  crowded: 292,
 } as const;
 
 /** Byte offsets in a node: of its words, and of their count. */
@@ -28,6 +34,15 @@ export const MAX_ADDRESS = 0xf000_0000;
 const INITIAL_BUCKETS = 1 << 12;
 
 export const HEAP_BYTES = INITIAL_BUCKETS * 4;
+
+/** Runs this thread's part of a phase whose threads are counted in `heap.running`. It must not wait for the others. */
+export function whileRunning(views: { readonly words: Int32Array }, runPart: () => void): void {
+  try {
+    runPart();
+  } finally {
+    Atomics.sub(views.words, heap.running / 4, 1);
+  }
+}
 
 /**
  * Writes an empty heap into zeroed memory.

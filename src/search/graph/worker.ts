@@ -1,3 +1,4 @@
+import { whileRunning } from "../../engine/abi/heap-layout.js";
 import { type Memory, MemoryViews } from "../../wasm/memory.js";
 import type { LoadedCode } from "../packed/retained-states.js";
 import type { TaggedSetup } from "../runtime/team.js";
@@ -47,6 +48,7 @@ export class GraphWorker {
   readonly views: MemoryViews;
   readonly #numbers: StateIndex;
   readonly #block: GraphBlock;
+  readonly #heapViews: MemoryViews;
   readonly #predicates: number;
   readonly #edges: EdgeBuffer;
 
@@ -61,6 +63,7 @@ export class GraphWorker {
     };
     const marks = { read: (row: number, into: Uint8Array): void => into.set(outside.subarray(row, row + into.length)) };
     this.views = new MemoryViews(memory);
+    this.#heapViews = new MemoryViews(block.memory, { isPrefix: true });
     this.#numbers = numbers;
     this.#block = new GraphBlock({ states, excluded: outside.length > 0 ? marks : undefined }, block);
     this.#predicates = predicates;
@@ -71,7 +74,7 @@ export class GraphWorker {
     const { views } = this;
     const [first, end] = [views.get(phaseCell.first) >>> 0, views.get(phaseCell.end) >>> 0];
     if (phase === graphPhases.insert) this.#numbers.insert(...partOf(first, end, index, workers), true);
-    else this.#expandAll(first, end, index);
+    else whileRunning(this.#heapViews, () => this.#expandAll(first, end, index));
   }
 
   /** Expands the worker's blocks. Stops at a block that only the first worker can expand. */

@@ -1,4 +1,4 @@
-import { heap } from "../../engine/abi/heap-layout.js";
+import { heap, whileRunning } from "../../engine/abi/heap-layout.js";
 import { MemoryViews } from "../../wasm/memory.js";
 import { CACHE_BYTES } from "../caches/transition-cache.js";
 import type { LoadedCode } from "../packed/retained-states.js";
@@ -27,6 +27,8 @@ export class GraphWorkers {
   readonly #views: MemoryViews;
   /** The blocks of the other workers, and the steps they have found. */
   readonly #others: readonly { readonly code: GraphCode; readonly views: MemoryViews; readonly edges: EdgeBuffer }[];
+  /** Undefined if each worker has a heap of its own. */
+  readonly #sharedHeap: MemoryViews | undefined;
   readonly #maxBlocks: number;
   /** Blocks per worker in the next phase. */
   #blocks = 1;
@@ -63,6 +65,7 @@ export class GraphWorkers {
       const buffer = new EdgeBuffer(edges, blocks, shared.predicates);
       return { code: block.code, views: new MemoryViews(block.memory), edges: buffer };
     });
+    this.#sharedHeap = loaded[0]?.isSeparate ? undefined : this.#others[0]?.views;
     this.#team = new Team(helpers.threads, memory, setups);
   }
 
@@ -95,7 +98,9 @@ export class GraphWorkers {
   expand(first: number, end: number, own: () => void): readonly EdgeBuffer[] {
     this.#views.put(phaseCell.blocks, this.#blocks);
     const began = performance.now();
-    this.#run(graphPhases.expand, first, end, own);
+    const shared = this.#sharedHeap;
+    for (const { views } of this.#others) views.put(heap.running, shared ? 1 + this.#others.length : 1);
+    this.#run(graphPhases.expand, first, end, shared ? () => whileRunning(shared, own) : own);
     const took = performance.now() - began;
     if (took < MIN_DURATION) this.#blocks = Math.min(this.#maxBlocks, 2 * this.#blocks);
     else if (took > MAX_DURATION) this.#blocks = Math.max(1, this.#blocks >>> 1);

@@ -30,6 +30,8 @@ export interface SearchContext {
   readonly stop: () => boolean;
   /** Called when a batch enters a further level, with the range of its states. */
   readonly onLevel: (first: number, end: number) => void;
+  /** Returns the bytes of new values with which the search could not go on. */
+  readonly heapRoom: () => number;
   /** Called repeatedly in long work. Moves data to disk if memory is short, or ends the search. */
   readonly relieveMemory: (more?: readonly Rows[]) => void;
 }

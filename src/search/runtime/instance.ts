@@ -95,8 +95,26 @@ export class Instance {
   extendHeap(end: number): boolean {
     if (!this.#growTo(end)) return false;
     this.views.put(heap.end, Math.min(this.#memory.buffer.byteLength, MAX_ADDRESS));
+    // Little of such a part becomes resident.
+    const limit = this.views.get(heap.limit) >>> 0;
+    if (limit !== 0) this.views.put(heap.limit, Math.min(MAX_ADDRESS, limit + end - this.heapEnd));
     this.views.put(heap.next, end);
     return true;
+  }
+
+  /** Runs the body with a heap that is full once compiled code has added this many bytes. */
+  withHeapRoom(bytes: number, body: () => void): void {
+    const { views, heapEnd } = this;
+    const [limit, crowded] = [views.get(heap.limit), views.get(heap.crowded)];
+    const room = Math.floor(Math.min(bytes, MAX_ADDRESS - heapEnd));
+    views.put(heap.limit, heapEnd + room);
+    views.put(heap.crowded, heapEnd + Math.floor(room / 2));
+    try {
+      body();
+    } finally {
+      views.put(heap.limit, limit);
+      views.put(heap.crowded, crowded);
+    }
   }
 
   /**

@@ -66,6 +66,9 @@ const SLACK = 0.02;
 const RESERVE = 0.04;
 const EXCESS = 0.1;
 
+/** A batch may always add this many bytes, so that a search with a tiny limit ends between batches. */
+const MIN_UTMOST_BYTES = 16 * 2 ** 20;
+
 /** The excess at which threads are dismissed. Garbage has been collected by then. */
 const EXCESS_WITH_THREADS = 2 * SLACK;
 
@@ -169,6 +172,12 @@ export class MemoryBudget {
     this.#measure(all);
     const { resident, held } = this.#sample;
     return Math.min((1 - SLACK) * this.#limit, this.#latest.maxBytes) - (resident + (all - held));
+  }
+
+  /** Bytes beyond which the search would have to end, even without its threads. */
+  get utmost(): number {
+    const excess = Math.max(EXCESS * this.#limit, MIN_UTMOST_BYTES);
+    return Math.max(0, this.unused) + (this.#threads?.bytes() ?? 0) + excess;
   }
 
   /** Bytes that the visited set may still take. */

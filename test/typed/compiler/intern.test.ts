@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { HEAP_BYTES, initializeHeap } from "../../../src/engine/abi/heap-layout.js";
+import { HEAP_BYTES, heap, initializeHeap } from "../../../src/engine/abi/heap-layout.js";
 import type { Nodes } from "../../../src/engine/abi/stored-layout.js";
 import { interpret } from "../../../src/steps/engine.js";
 import type { Model } from "../../../src/steps/model.js";
@@ -64,6 +64,16 @@ test("equal words are one node, whatever comes in between; others are not", () =
   }
   expect(first.map((number) => nodes.words(number).join())).toEqual(texts);
   expect(new Set(first).size).toBe(new Set(texts).size);
+});
+
+test.each([
+  [0, 1 << 14],
+  [1, 1 << 12],
+])("beside %i other threads, interning alone leads to %i buckets", (others, buckets) => {
+  const { nodes, words } = heapOf(empty, () => ({}));
+  words()[heap.isContended / 4] = others;
+  for (let at = 0; at < 10_000; at++) nodes.intern(Uint32Array.of(at));
+  expect(words()[heap.mask / 4]).toBe(buckets - 1);
 });
 
 /** Returns the values of the variable in the initial states. */

@@ -54,6 +54,8 @@ export class FunctionContext {
   usesScratch = false;
   /** Holds the wide values in the function of a recursive definition. Undefined elsewhere. */
   stackFrame: StackFrame | undefined;
+  /** Holds the end of the heap from which the open loops free their passes: see compiler/values/passes.ts. */
+  freeingDue: Local | undefined;
   /** The functions that hold the code of one step. */
   functions: Code[];
   /** The target of errors. Their location is in `faultLocation`. */

@@ -1,5 +1,6 @@
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
+import { isForced } from "../../../base/shortcuts.js";
 import type { Span } from "../../../base/source.js";
 import type { EmitTarget, HostFunctions } from "../../../engine/abi/abi.js";
 import type { Global, Locals } from "../../../wasm/function-builder.js";
@@ -248,9 +249,18 @@ class Heap {
   readonly #context: ModuleContext;
   readonly #regions = new Map<string, number>();
   functions: { readonly intern: DefinedFunction; readonly rehash: DefinedFunction } | undefined;
+  /** True if loops free each pass, however little they have built. */
+  readonly freesAlways = isForced("passes");
+  #temporary: Global | undefined;
 
   constructor(context: ModuleContext) {
     this.#context = context;
+  }
+
+  /** Holds the address from which nodes may be freed, or 0 if none may: see compiler/values/passes.ts. */
+  get temporary(): Global {
+    this.#temporary ??= this.#context.module.global("i32");
+    return this.#temporary;
   }
 
   /** Address of the cell with the number of buffer bytes in use. */

@@ -29,6 +29,7 @@ import {
   finishSet,
   finishSortedSet,
   forEachElementOf,
+  forEachPass,
   pushSetSize,
 } from "../values/set-builder.js";
 import { forEachEntry } from "../values/sparse-maps.js";
@@ -97,7 +98,7 @@ function countElements(filter: ExprNode<"filter">, f: FunctionContext): Type {
   const { code } = f;
   const count = f.local("i32");
   code.i32(0).set(count);
-  elementsOfFilter(filter, f).each(() => code.add(count, 1));
+  forEachPass(elementsOfFilter(filter, f), f, () => code.add(count, 1));
   code.get(count).i32(MAX_SET_SIZE).op("i32.gt_u");
   f.failIf(filter.span);
   code.get(count).op("i64.extend_i32_u");

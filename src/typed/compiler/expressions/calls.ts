@@ -5,6 +5,7 @@ import { sharedKey, summaryOf } from "../../values/evaluation-rules.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
 import type { DefinitionFunction, OnceFunction } from "../context/module-context.js";
 import { isWide } from "../layout/value-encoding.js";
+import { keepNodes } from "../values/passes.js";
 import { popToCopy, read } from "../values/places.js";
 import { bindArguments, evaluate, evaluateAs, evaluateInline, evaluateToLocal } from "./expressions.js";
 
@@ -103,6 +104,7 @@ function writeOnceFunction(
   code.if("none", () => code.op("return"));
   code.block("none", (fault) => {
     inner.catching(fault, () => evaluateInline(expr, inner));
+    keepNodes(inner);
     code.setGlobal(value).i32(EVALUATED).setGlobal(state).op("return");
   });
   code.get(inner.faultLocation).i32(ERROR).op("i32.add").setGlobal(state);

@@ -5,14 +5,23 @@ import { BOOL, boundsOf, elementsOf, range, withBounds } from "../../values/boun
 import { isEnumerable, isSparse, MAX_SET_SIZE, sizeOf } from "../../values/domain.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
-import { isWide } from "../layout/value-encoding.js";
+import { hasInterned, isWide } from "../layout/value-encoding.js";
 import { convert } from "../values/convert.js";
+import { asOneLoop } from "../values/passes.js";
 import { element, fill, itemIn, newPlace, pushBuilt, write } from "../values/places.js";
 import { fromRank, isDense } from "../values/rank.js";
-import { add, emptySet, finishSet, limitSize, requireSizeLimit, type SetIteration } from "../values/set-builder.js";
+import {
+  add,
+  emptySet,
+  finishSet,
+  forEachPass,
+  limitSize,
+  requireSizeLimit,
+  type SetIteration,
+} from "../values/set-builder.js";
 import { popKeyIndex } from "./access.js";
 import { branchIf, evaluate, evaluateAs } from "./expressions.js";
-import { type Choice, elementsIn, forEachChoice } from "./iterate-sets.js";
+import { type Choice, type ChoiceOptions, elementsIn, forEachChoice } from "./iterate-sets.js";
 import { evaluateSparseFunction } from "./maps.js";
 import { bindPattern } from "./patterns.js";
 
@@ -24,15 +33,17 @@ export function evaluateQuantifier(expr: ExprNode<"quantifier">, f: FunctionCont
   const hasChoice = expr.site === undefined || f.counters === undefined ? undefined : f.local("i32");
   if (hasChoice) code.i32(0).set(hasChoice);
   code.i32(decisive).set(result);
-  const options = isUnrolled(expr, f) ? { elements: (set: Expr) => present(unroll(set, f)) } : {};
-  code.block("none", (decided) => {
-    const visit = (): void => {
-      if (hasChoice) code.i32(1).set(hasChoice);
-      branchIf(decisive === 1, expr.body, decided, f);
-    };
-    forEachChoice(expr.binders, f, visit, options);
-    code.i32(1 - decisive).set(result);
-  });
+  const writeLoops = (options: ChoiceOptions) =>
+    code.block("none", (decided) => {
+      const visit = (): void => {
+        if (hasChoice) code.i32(1).set(hasChoice);
+        branchIf(decisive === 1, expr.body, decided, f);
+      };
+      forEachChoice(expr.binders, f, visit, options);
+      code.i32(1 - decisive).set(result);
+    });
+  if (isUnrolled(expr, f)) writeLoops({ elements: (set) => present(unroll(set, f)) });
+  else asOneLoop(f, () => writeLoops({ mayFree: true }));
   if (hasChoice) {
     f.countSite("evaluated", expr.site);
     code.get(hasChoice).if("none", () => f.countSite("witnessed", expr.site));
@@ -48,15 +59,17 @@ export function evaluateThe(expr: ExprNode<"the">, f: FunctionContext): Type {
   const found = f.local("i32");
   const result = newPlace(type, f);
   code.i32(0).set(found);
-  forEachChoice([expr.binder], f, ([only]) => {
+  const elements = elementsIn(expr.binder.set, f);
+  forEachPass(elements, f, (value, passes) => {
+    bindPattern(present(expr.binder.patterns[0]), elements.type, value, f);
     evaluate(expr.body, f);
     code.if("none", () => {
       code.get(found);
       f.failIf(expr.span);
       code.i32(1).set(found);
-      const { local, type: from } = present(only);
-      code.get(local);
-      convert(from, type, f);
+      passes.keep();
+      code.get(value);
+      convert(elements.type, type, f);
       fill(result, f);
     });
   });
@@ -70,10 +83,12 @@ export function evaluateThe(expr: ExprNode<"the">, f: FunctionContext): Type {
 export function evaluateMap(expr: ExprNode<"map">, f: FunctionContext): Type {
   const type = kindOf(f.typing.of(expr), "set");
   const builder = emptySet(type, f);
-  forEachChoice(expr.binders, f, () => {
+  const visit = (): void => {
     add(builder, evaluate(expr.element, f), f);
     limitSize(builder, expr.span, f);
-  });
+  };
+  // A wide element has a node of its own.
+  forEachChoice(expr.binders, f, visit, { mayFree: !hasInterned(type.of) && !isWide(type.of) });
   finishSet(builder, f);
   requireSizeLimit(type, expr.span, f);
   return type;
@@ -95,7 +110,8 @@ export function evaluateFold(expr: ExprNode<"fold">, f: FunctionContext): Type {
   evaluateAs(expr.initial, type, f);
   accumulate();
   const elements = elementsIn(expr.binder.set, f);
-  elements.each((value) => {
+  forEachPass(elements, f, (value, passes) => {
+    if (hasInterned(type)) passes.keep();
     bindPattern(present(expr.binder.patterns[0]), elements.type, value, f);
     f.bind(expr.accumulator, type, accumulator);
     convert(evaluate(expr.body, f), type, f);

@@ -10,9 +10,10 @@ import type { FunctionContext } from "../context/function-context.js";
 import { hasInterned, isInterned, isWide } from "../layout/value-encoding.js";
 import { pushInterned } from "../values/constants.js";
 import { convertLocal } from "../values/convert.js";
+import { withPasses } from "../values/passes.js";
 import { fromImage, newPlace, readToLocal } from "../values/places.js";
 import { fromRank, isDense } from "../values/rank.js";
-import { collectSet, forEachElementOf, type SetIteration } from "../values/set-builder.js";
+import { collectSet, forEachElementOf, forEachPass, type PassBody, type SetIteration } from "../values/set-builder.js";
 import { advance, pushNextSubset } from "./enumerate-type.js";
 import { bindArguments, evaluate } from "./expressions.js";
 import { testEqual } from "./operators.js";
@@ -63,23 +64,32 @@ function elementsOfCall(call: ExprNode<"call">, f: FunctionContext): SetIteratio
     local: f.localOf(binding),
   }));
   const all = elementsIn(body, f);
-  const each: SetIteration["each"] = (visit) => {
+  return withLoop(all, (visit) => {
     for (const { binding, type, local } of bound) f.bind(binding, type, local);
-    all.each(visit);
-  };
-  return { ...all, each };
+    forEachPass(all, f, visit);
+  });
+}
+
+/** Returns an iteration with this loop. Its `each` keeps every pass that reaches the body. */
+function withLoop(elements: Pick<SetIteration, "type" | "isBoxed">, eachPass: (body: PassBody) => void): SetIteration {
+  const each: SetIteration["each"] = (body) =>
+    eachPass((value, passes) => {
+      passes.keep();
+      body(value);
+    });
+  return { ...elements, each, eachPass };
 }
 
 /** Iterates over a filter lazily. */
 export function elementsOfFilter({ binder, predicate }: ExprNode<"filter">, f: FunctionContext): SetIteration {
   const all = elementsIn(binder.set, f);
-  const each: SetIteration["each"] = (body) =>
-    all.each((value) => {
+  return withLoop(all, (body) =>
+    forEachPass(all, f, (value, passes) => {
       bindPattern(present(binder.patterns[0]), all.type, value, f);
       evaluate(predicate, f);
-      f.code.if("none", () => body(value));
-    });
-  return { ...all, each };
+      f.code.if("none", () => body(value, passes));
+    }),
+  );
 }
 
 /** Like `elementsIn`, for a body that changes the state: a filter is evaluated first, not lazily. */
@@ -110,7 +120,7 @@ export function allValues(type: Type, f: FunctionContext): SetIteration {
   }
   if (size <= MAX_SET_SIZE && isDense(type)) return elementsByIndex(type, size, f, (at) => fromRank(type, at, f));
   if (size <= MAX_TABLE && !isWide(type) && !hasInterned(type)) return elementsOfTable(type, valuesOf(type), f);
-  return { type, each: (body) => enumerate(type, f, body) };
+  return withLoop({ type }, (body) => enumerate(type, f, body));
 }
 
 function elementsByIndex(type: Type, count: number, f: FunctionContext, push: (at: Local) => void): SetIteration {
@@ -131,15 +141,23 @@ function elementsOfTable(type: Type, values: readonly Value[], f: FunctionContex
 }
 
 /** Computes each value from the one before it. */
-function enumerate(type: Type, f: FunctionContext, body: (value: Local) => void): void {
+function enumerate(type: Type, f: FunctionContext, body: PassBody): void {
   const { code } = f;
   if (sizeOf(type) === 0) return;
   const place = newPlace(type, f);
-  code.loop("none", (again) => {
-    body(readToLocal(place, f));
-    advance(place, f);
-    code.op("i32.eqz").brIf(again);
-  });
+  withPasses(f, (passes) =>
+    code.loop("none", (again) => {
+      body(readToLocal(place, f), passes);
+      passes.end();
+      advance(place, f);
+      if (hasInterned(type)) {
+        // The next value is built in a pass of its own, which stays.
+        passes.keep();
+        passes.end();
+      }
+      code.op("i32.eqz").brIf(again);
+    }),
+  );
 }
 
 /** Pushes the set of all values of its element type. An interned one is computed on first use. */
@@ -157,21 +175,22 @@ export function subsetsOf(
   const { code } = f;
   const type = kindOf(evaluate(set, f), "set");
   const whole = f.popToLocal(type);
-  return {
-    type,
-    whole,
-    each: (body) => {
+  const eachPass = (body: PassBody): void =>
+    withPasses(f, (passes) => {
       const [current, value] = f.locals("i64", "i64");
       code.i64(0).set(current);
       code.loop("none", (again) => {
         code.get(current).set(value);
-        body(value);
+        body(value, passes);
         code.get(current).get(whole);
         pushNextSubset(type, f);
-        code.tee(current).op("i64.eqz", "i32.eqz").brIf(again);
+        code.set(current);
+        if (isInterned(type)) passes.endWith(current, type.of);
+        else passes.end();
+        code.get(current).op("i64.eqz", "i32.eqz").brIf(again);
       });
-    },
-  };
+    });
+  return { ...withLoop({ type }, eachPass), type, whole };
 }
 
 /** True if the elements are ints too far apart for a mask. */
@@ -222,8 +241,7 @@ export interface Choice {
 }
 
 /** An iteration that also receives the pattern of its values. */
-export interface ChoiceIteration {
-  readonly type: Type;
+export interface ChoiceIteration extends SetIteration {
   readonly each: (body: (value: Local) => void, pattern?: Pattern) => void;
 }
 
@@ -232,6 +250,8 @@ export interface ChoiceOptions {
   readonly alternative?: (body: () => void) => void;
   /** Restricts choices to these values, by position. */
   readonly wanted?: readonly (Choice | undefined)[];
+  /** True if no node that is built for a choice is used after it: see `forEachPass`. */
+  readonly mayFree?: boolean;
   /** Replaces `elementsIn`. */
   readonly elements?: (set: Expr, f: FunctionContext) => ChoiceIteration;
 }
@@ -241,7 +261,7 @@ export function forEachChoice(
   binders: readonly Binder[],
   f: FunctionContext,
   visit: (chosen: readonly Choice[]) => void,
-  { alternative = (body) => body(), wanted = [], elements = elementsIn }: ChoiceOptions = {},
+  { alternative = (body) => body(), wanted = [], mayFree = false, elements = elementsIn }: ChoiceOptions = {},
 ): void {
   const fromBinder = (at: number, before: readonly Choice[]): void => {
     const binder = binders[at];
@@ -249,7 +269,8 @@ export function forEachChoice(
       visit(before);
       return;
     }
-    const { type, each } = elements(binder.set, f);
+    const all = elements(binder.set, f);
+    const { type, each } = all;
     const fromPattern = (chosen: readonly Choice[]): void => {
       const pattern = binder.patterns[chosen.length - before.length];
       if (pattern === undefined) {
@@ -263,7 +284,8 @@ export function forEachChoice(
             fromPattern([...chosen, { type, local }]);
           }),
         );
-      each(body, pattern);
+      if (mayFree) forEachPass({ ...all, each: (pass) => each(pass, pattern) }, f, body);
+      else each(body, pattern);
     };
     fromPattern(before);
   };

@@ -4,6 +4,7 @@ import type { NamedBranch, Process, StepPart } from "../../ir/ir.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { discardAll } from "../values/heap-nodes.js";
+import { keepNodes } from "../values/passes.js";
 import { commitArms, copyArms } from "./arms.js";
 import { pushPacked } from "./pack-states.js";
 
@@ -81,6 +82,7 @@ export function writeAlternative(
     }
     if (context.heap.functions !== undefined) discardAll(f);
     code.i32(branch.transition).get(f.faultLocation).call(context.host.fault);
+    keepNodes(f);
     stopIf(f);
   });
 }
@@ -118,6 +120,7 @@ export function endBranch(f: FunctionContext, { transition, next, checkStep, tar
   if (checkStep !== undefined) f.code.i32(f.frame).call(checkStep);
   pushPacked(f, transition < 0);
   f.code.i32(transition).call(f.context.host.emit);
+  keepNodes(f);
   stopIf(f);
   f.code.br(next);
 }

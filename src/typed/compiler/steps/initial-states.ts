@@ -9,6 +9,7 @@ import { evaluateAs } from "../expressions/expressions.js";
 import { pushConstant } from "../values/constants.js";
 import { convert } from "../values/convert.js";
 import { type Place, write } from "../values/places.js";
+import { forEachPass } from "../values/set-builder.js";
 import { type Branch, endBranch, onCopy, writeAlternative } from "./branches.js";
 import { drawnFrom } from "./drawn-choices.js";
 import { writeStatements } from "./statements.js";
@@ -97,7 +98,7 @@ function writeInitialChoices(
   }
   const all: Expr = { kind: "domain", of: declared, type: { kind: "set", of: declared }, span };
   const elements = drawnFrom(initial.kind === "in" ? initial.set : all, f);
-  elements.each((value) =>
+  forEachPass(elements, f, (value) =>
     writeAlternative(f, branch, (inner) =>
       onCopy(f, () => {
         f.code.get(value);

@@ -206,7 +206,7 @@ export function chooseBranches(
   const elements = (set: Expr) => drawnFrom(set, f, (pattern) => guardsBefore(pattern, binders, block));
   // `enabled` and `taken` need all values.
   const options = { alternative, wanted, ...((branch.transition !== undefined || branch.mayDraw) && { elements }) };
-  forEachChoice(binders, f, (chosen) => visit(current, chosen), options);
+  forEachChoice(binders, f, (chosen) => visit(current, chosen), { ...options, mayFree: true });
 }
 
 /** Assigns to the part of a place that the path leads to, from `depth` on. */

@@ -13,6 +13,7 @@ import {
 } from "../layout/value-encoding.js";
 import { appendElement, beginNode, finishNode } from "./heap-nodes.js";
 import { defineIntern } from "./intern.js";
+import { keepNodes } from "./passes.js";
 import { fill, fromImage, newPlace, type Place, part, pushBuilt } from "./places.js";
 
 export function pushConstant(value: Value, type: Type, f: FunctionContext): void {
@@ -40,6 +41,9 @@ export function pushInterned(pushNumber: () => void, f: FunctionContext): void {
   code.if("none", () => {
     pushNumber();
     code.set(interned).i32(cell).get(interned).memory("i64.store");
+    // An empty value has no node, and is computed on each use.
+    code.get(interned).op("i32.wrap_i64");
+    code.if("none", () => keepNodes(f));
   });
   code.get(interned);
 }

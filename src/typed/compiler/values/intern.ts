@@ -13,9 +13,9 @@ import type { ModuleContext } from "../context/module-context.js";
  *   words     the number of words that follow
  *   ...       the elements: compiler/layout/value-encoding.ts
  *
- * The number of a node is its address divided by 4. Nodes are never changed or removed. Several threads may add nodes
- * at the same time. A thread allocates by adding to `heap.next`. It links a node with a compare-and-swap of the
- * bucket's head, and searches the bucket again if the head has changed.
+ * The number of a node is its address divided by 4. Nodes never change, and only passes.ts removes any. Several threads
+ * may add nodes at the same time. A thread allocates by adding to `heap.next`. It links a node with a compare-and-swap
+ * of the bucket's head, and searches the bucket again if the head has changed.
  */
 
 /**
@@ -28,13 +28,14 @@ export const HASH_FACTOR = 0x9e37_79b9_7f4a_7c15n;
 /** `intern(address, words)` returns the number of the node with these words. */
 export function defineIntern(context: ModuleContext): DefinedFunction {
   const defined = context.define("intern", ["i32", "i32"], ["i32"], ({ code }, address, words) =>
-    internWords(code, address, words, defineAllocate(context)),
+    internWords(code, address, words, context),
   );
   context.heap.functions ??= { intern: defined, rehash: defineRehash(context) };
   return defined;
 }
 
-function internWords(code: Code, address: Local, words: Local, allocator: DefinedFunction): void {
+function internWords(code: Code, address: Local, words: Local, context: ModuleContext): void {
+  const allocator = defineAllocate(context);
   const [bucket, head, node, fresh] = code.locals("i32", "i32", "i32", "i32");
   code.get(words).op("i32.eqz");
   code.if("none", () => code.i32(0).op("return"));
@@ -63,7 +64,13 @@ function internWords(code: Code, address: Local, words: Local, allocator: Define
     code.get(fresh).get(head).atomic("i32.atomic.store");
     code.get(bucket).get(head).get(fresh).atomic("i32.atomic.rmw.cmpxchg").get(head).op("i32.ne").brIf(again);
   });
-  code.i32(heap.count).i32(1).atomic("i32.atomic.rmw.add").op("drop");
+  // The search enlarges the table between batches. At two nodes for each bucket, that cannot wait.
+  code.i32(heap.count).i32(1).atomic("i32.atomic.rmw.add").i32(1).op("i32.shr_u");
+  code.i32(heap.mask).memory("i32.load").op("i32.gt_u");
+  code.if("none", () => {
+    code.i32(heap.isContended).atomic("i32.atomic.load").op("i32.eqz");
+    code.if("none", () => code.call(defineRehash(context)));
+  });
   code.get(fresh).i32(2).op("i32.shr_u");
 }
 
@@ -101,7 +108,7 @@ export function pushWordAddress(code: Code, base: Local, at: Local): void {
  * Pushes the address of the bucket for these words. The hash mixes in two words at a time: a multiplication carries
  * differences into higher bits, and a rotation moves them below the next words.
  */
-function pushBucketOfWords(code: Code, address: Local, words: Local): void {
+export function pushBucketOfWords(code: Code, address: Local, words: Local): void {
   const [hash, at, end] = code.locals("i64", "i32", "i32");
   code.get(words).op("i64.extend_i32_u").set(hash);
   forEachPair(code, address, words, { at, end }, (load) => mix(code, hash, () => loadSeparately(code, at, load)));
@@ -165,6 +172,9 @@ function allocate(code: Code, bytes: Local): void {
       .i32(MAX_ADDRESS >>> 16);
     code.op("i32.lt_u", "select").i32(16).op("i32.shl").atomic("i32.atomic.store");
   });
+  // A limit of 0 becomes the greatest number.
+  code.get(end).i32(heap.limit).memory("i32.load").i32(1).op("i32.sub", "i32.gt_u");
+  code.if("none", () => reportFull(code));
   code.get(at);
 }
 

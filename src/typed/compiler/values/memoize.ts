@@ -74,6 +74,8 @@ export function pushMemoized(
       .memory("i32.store");
     compute();
     code.set(result);
+    // The key or the result may be a node that will be freed.
+    code.i32(discarded).get(entry).getGlobal(context.heap.temporary).op("select").set(entry);
     code.get(entry).get(argument).memory("i64.store");
     code.get(entry).get(key).memory("i32.store", NODE_AT);
     code.get(entry).get(result).memory("i32.store", RESULT_AT);

@@ -21,6 +21,7 @@ import {
   pushLength,
   sortElements,
 } from "./heap-nodes.js";
+import { type Passes, withPasses } from "./passes.js";
 import { readToLocal } from "./places.js";
 import { fromRank, toRank } from "./rank.js";
 
@@ -102,6 +103,24 @@ export interface SetIteration {
   readonly isBoxed?: boolean;
   /** Writes a loop. The element is in a local. The body may branch to a label outside the loop. */
   each(body: (value: Local) => void): void;
+  /** Replaces the loop of `forEachPass`. It is required if the loop carries a new node from one pass to the next. */
+  readonly eachPass?: (body: PassBody) => void;
+}
+
+export type PassBody = (value: Local, passes: Passes) => void;
+
+/** Like `each`, for a body whose nodes, and whose element, are not used after it unless it keeps them. */
+export function forEachPass(elements: SetIteration, f: FunctionContext, body: PassBody): void {
+  if (elements.eachPass !== undefined) {
+    elements.eachPass(body);
+    return;
+  }
+  withPasses(f, (passes) =>
+    elements.each((value) => {
+      body(value, passes);
+      passes.end();
+    }),
+  );
 }
 
 /** Pushes the set of the elements. If a span is given, too many elements are an error there. */
