@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { checkWith } from "../../../src/check/check.js";
-import { CompiledSearch } from "../../../src/search/compiled-search.js";
+import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { interpret } from "../../../src/steps/engine.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
@@ -18,7 +18,8 @@ function checked(text: string, workers = 1) {
   const sizes = { wave: 40, records: 4000, wide: 12 };
   return checkWith(interpret, model, {}, (engine, limits, claims) => {
     const options = { ...limits, workers, threads: new ReadyThreads(), sizes, memory: 24 * MIB };
-    return new CompiledSearch(engine, compileModel(programOf(model), claims), options);
+    const search = new CompiledSearch(engine, compileModel(programOf(model), claims), options);
+    return { search, engine: { name: "generated", refused: undefined } };
   });
 }
 
