@@ -35,6 +35,8 @@ export interface Label {
 
 export interface Callee {
   readonly index: number;
+  /** Undefined if it is imported. */
+  readonly code?: Pick<Code, "calls">;
 }
 
 /** The type of the value that a block leaves on the stack. */
@@ -50,7 +52,8 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
   readonly #free = new Map<ValueType, Local[]>();
   readonly parameters: Locals<Parameters>;
   #depth = 0;
-  #calls = 0;
+  /** The callee of each call that is written. */
+  readonly calls: Callee[] = [];
   /** For each open block, outermost first: the keys marked directly in it, not in a block inside it. */
   readonly #marks: Set<unknown>[] = [new Set()];
 
@@ -62,9 +65,9 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     return this.#bytes.length;
   }
 
-  /** The number of calls that are written. */
-  get calls(): number {
-    return this.#calls;
+  /** Replaces the instructions between two earlier values of `size` by `nop`. */
+  erase(from: number, to: number): void {
+    this.#bytes.view().fill(NOP, from, to);
   }
 
   /** The number of parameters and locals. */
@@ -188,7 +191,7 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
   }
 
   call(callee: Callee): this {
-    this.#calls++;
+    this.calls.push(callee);
     return this.#writeIndexed(0x10, callee.index);
   }
 
@@ -321,4 +324,5 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
   }
 }
 
+const NOP = 0x01;
 const END = 0x0b;

@@ -174,10 +174,10 @@ export class MemoryBudget {
     return Math.min((1 - SLACK) * this.#limit, this.#latest.maxBytes) - (resident + (all - held));
   }
 
-  /** Bytes beyond which the search would have to end, even without its threads. */
+  /** Bytes beyond which the search would have to end, unless it dismisses threads. */
   get utmost(): number {
     const excess = Math.max(EXCESS * this.#limit, MIN_UTMOST_BYTES);
-    return Math.max(0, this.unused) + (this.#threads?.bytes() ?? 0) + excess;
+    return Math.max(0, this.unused) + excess;
   }
 
   /** Bytes that the visited set may still take. */

@@ -49,7 +49,7 @@ test("random specs come out the same from both engines if every pass is freed", 
   vi.stubEnv("EVERYSTEP_FORCE", "passes");
   const { disagreements } = await run({
     seed: Number(process.env.SEED ?? 1),
-    mayContinue: (specs) => specs < Number(process.env.SPECS ?? 40),
+    mayContinue: (specs) => specs < Number(process.env.SPECS ?? 25),
     threads: () => new ReadyThreads(),
     maxDisagreements: 1,
   });

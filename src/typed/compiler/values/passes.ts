@@ -40,6 +40,7 @@ export function asOneLoop(f: FunctionContext, write: (due: Local) => void): void
   }
   const { code, context } = f;
   const [due, temporary] = code.locals("i32", "i32");
+  const before = code.size;
   code
     .i32(heap.next)
     .memory("i32.load")
@@ -50,7 +51,8 @@ export function asOneLoop(f: FunctionContext, write: (due: Local) => void): void
   code.i32(heap.crowded).memory("i32.load").i32(1).op("i32.sub");
   replaceIf("i32.lt_u", due, code);
   code.getGlobal(context.heap.temporary).set(temporary);
-  const { calls } = code;
+  const after = code.size;
+  const calls = code.calls.length;
   f.freeingDue = due;
   write(due);
   f.freeingDue = undefined;
@@ -58,13 +60,21 @@ export function asOneLoop(f: FunctionContext, write: (due: Local) => void): void
     // If no caller frees, the caches may work again.
     code.get(temporary).op("i32.eqz");
     code.if("none", () => keepNodes(f));
-  }
+  } else code.erase(before, after);
   code.release(due, temporary);
 }
 
-/** False if the code since there were this many calls builds no node. */
+/** True if the code since there were this many calls can reach `intern`, as far as its callees are written. */
 function mayHaveBuilt(calls: number, { code, context }: FunctionContext): boolean {
-  return code.calls > calls && context.heap.functions !== undefined;
+  const intern = context.heap.functions?.intern;
+  if (intern === undefined) return false;
+  const reached = new Set(code.calls.slice(calls));
+  // Iteration over a set includes the elements added meanwhile.
+  for (const callee of reached) {
+    if (reached.has(intern)) return true;
+    for (const next of callee.code?.calls ?? []) reached.add(next);
+  }
+  return context.heap.freesAlways;
 }
 
 /** Writes a loop whose passes are freed. */
@@ -88,7 +98,7 @@ export class Passes {
     this.#f = f;
     this.#due = due;
     this.#mark = mark;
-    this.#calls = f.code.calls;
+    this.#calls = f.code.calls.length;
     if (f.context.heap.freesAlways && f.context.heap.functions !== undefined) this.#free();
   }
 
