@@ -92,7 +92,7 @@ class PackedStates implements VisitedStates {
   spill(): boolean {
     if (this.#runs === undefined || this.#shard.size <= 1) return false;
     // All hashes count as noted, so that no state is written twice.
-    this.#shard.notes.fill(255);
+    this.#shard.noteAll();
     this.#runs.mark();
     this.#runs.spill();
     return true;

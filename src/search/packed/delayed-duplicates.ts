@@ -271,7 +271,7 @@ export class DelayedDuplicates {
       for (const index of moving) shards[index]?.clearTable();
       return true;
     }
-    for (const index of moving) shards[index]?.notes.fill(255);
+    for (const index of moving) shards[index]?.noteAll();
     resolve?.();
     if (this.#counters.end !== undefined) return false;
     for (const index of moving) this.#runs[index]?.reserve();

@@ -18,6 +18,7 @@ export interface Calls {
   take(count: number, all: 0 | 1): number;
   range(count: number): void;
   note(count: number): void;
+  keepNoted(count: number): number;
 }
 
 const kernels = new Map<string, Uint8Array<ArrayBuffer>>();
@@ -34,6 +35,7 @@ export function instantiateKernel(words64: number, isShared: boolean, memory: Me
     take: instance.function("take"),
     range: instance.function("range"),
     note: instance.function("note"),
+    keepNoted: instance.function("keepNoted"),
   };
 }
 

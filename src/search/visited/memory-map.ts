@@ -8,6 +8,7 @@ import type { Code, Local } from "../../wasm/function-builder.js";
  *              of its hash in the high half
  *   notes      a bit for each value of the highest 16 bits of a hash: set if a candidate has it (disk-runs.ts)
  *   batch      incoming records, of which the new ones move to the start; or packed states on their way to or from disk
+ *   filter     once the shard has spilled: like the notes, with about one bit for each slot
  *   table      buckets of slots (hash-table.ts)
  *   store      the wide states, in the order in which they were found
  *   marks      while candidates are resolved (disk-runs.ts): a bit for each slot
@@ -43,6 +44,8 @@ export const cell = {
   /** The least and the greatest high half of a hash in the batch area. */
   least: 84,
   greatest: 136,
+  /** Bytes of the filter, which ends at the table. */
+  filterBytes: 140,
   /** 64 bits that are written and never read. */
   unread: 128,
 } as const;

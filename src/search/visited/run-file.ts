@@ -71,7 +71,7 @@ export class RunFile {
       }
       if (isEnd) first = block + 1;
     }
-    notes.fill(0);
+    this.#shard.noteAll(false);
   }
 
   /**
@@ -83,6 +83,7 @@ export class RunFile {
     this.#shard.beginTaking();
     this.write(() => this.#shard.take(this.blockStates));
     this.#shard.clearTable();
+    this.#shard.addFilter();
   }
 
   /** @throws DiskError */

@@ -39,6 +39,9 @@ export interface TakenStates extends Range {
 /** Initial number of records in the batch area. */
 const INITIAL_RECORDS = 64;
 
+/** The table stays aligned. */
+const FILTER_UNIT = 4096;
+
 /** Slots per call of `move`. Between two calls, the runtime can replace baseline code by optimised code. */
 const SLOTS_PER_MOVE = 1 << 16;
 
@@ -100,15 +103,37 @@ export class Shard extends ShardMemory {
   }
 
   #reserve(records: number): boolean {
-    const table = this.get(cell.table);
-    const by = tableAfter(this.#words64, records) - table;
-    const end = this.#end();
-    if (!this.growWithinLimit(end + by)) return false;
-    this.#dropMarks();
-    this.byteView.copyWithin(table + by, table, end);
-    for (const each of [cell.table, cell.tableEnd, cell.store]) this.put(each, this.get(each) + by);
+    const by = tableAfter(this.#words64, records) - this.#filterStart;
+    if (!this.growWithinLimit(this.#end() + by)) return false;
+    this.#moveUp(by);
     this.put(cell.room, records);
     return true;
+  }
+
+  get #filterStart(): number {
+    return this.get(cell.table) - this.get(cell.filterBytes);
+  }
+
+  /** Moves all areas behind the batch. */
+  #moveUp(by: number): void {
+    this.#dropMarks();
+    this.byteView.copyWithin(this.#filterStart + by, this.#filterStart, this.#end());
+    for (const each of [cell.table, cell.tableEnd, cell.store]) this.put(each, this.get(each) + by);
+  }
+
+  /** Gives an empty shard a filter, with which `mark` skips most states that are no candidates. */
+  addFilter(): void {
+    const bytes = FILTER_UNIT * Math.ceil(marksBytes(this.#slots()) / FILTER_UNIT);
+    if (this.get(cell.filterBytes) > 0 || !this.growMemory(this.#end() + bytes)) return;
+    this.#moveUp(bytes);
+    this.put(cell.filterBytes, bytes);
+    this.noteAll(false);
+  }
+
+  /** Notes all hashes, or none. */
+  noteAll(isNoted = true): void {
+    this.notes.fill(isNoted ? 255 : 0);
+    this.wordView.fill(isNoted ? -1 : 0, this.#filterStart / 4, this.get(cell.table) / 4);
   }
 
   /** Returns the batch area from record `from` on. Valid until a method other than `batch` is called. */
@@ -219,9 +244,9 @@ export class Shard extends ShardMemory {
     return true;
   }
 
-  /** Marks those of the first `count` packed states in the batch area that are in the set. */
+  /** Marks those of the first `count` packed states in the batch area that are in the set, at least the noted ones. */
   mark(count: number): void {
-    this.#call.mark(count);
+    this.#call.mark(this.get(cell.filterBytes) === 0 ? count : this.#call.keepNoted(count));
   }
 
   /** Moves the records of unmarked states to the start, and returns their number. All states must be in the set. */
@@ -261,12 +286,12 @@ export class Shard extends ShardMemory {
     this.put(cell.longest, 0);
   }
 
-  /** Notes the highest 16 bits of the hashes of the first `count` records. */
+  /** Notes the hashes of the first `count` records. */
   note(count: number): void {
     this.#call.note(count);
   }
 
-  /** Returns the notes: bit n is set if n was noted. The caller may clear them. */
+  /** Returns the notes: bit n is set if a noted hash begins with the 16 bits n. */
   get notes(): Uint8Array {
     this.updateViews();
     return this.byteView.subarray(NOTES, NOTES + NOTES_BYTES);

@@ -38,7 +38,7 @@ class Delayed {
     if (this.noted) {
       putBatch(this.shard, candidates);
       this.shard.note(candidates.length);
-    } else this.shard.notes.fill(255);
+    } else this.shard.noteAll();
     this.runs.mark();
     const fresh: State[] = [];
     for (let from = 0; from < candidates.length; from += 1000) {
