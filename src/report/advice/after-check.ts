@@ -59,8 +59,8 @@ export function adviseOnModel({ claims }: CheckResult, { chosen, source }: Outli
 }
 
 /** Names the variables and channels that may grow for ever and that no constraint reads, if the search hit a limit. */
-export function describeGrowth({ cut, language, notes }: CheckResult, model: Outline): string | undefined {
-  if (cut === undefined || cut.kind === "max-depth") return undefined;
+export function describeGrowth({ cut, exact, language, notes }: CheckResult, model: Outline): string | undefined {
+  if (cut === undefined || exact || cut.kind === "max-depth") return undefined;
   if (language === "tla" || notes?.some(({ kind }) => kind === "variable grows")) return undefined;
   const names = (languageOf(model).unbounded?.(model) ?? []).map(({ name }) => sanitize(name));
   if (names.length === 0) return undefined;
