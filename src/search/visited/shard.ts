@@ -123,8 +123,10 @@ export class Shard extends ShardMemory {
 
   /** Gives an empty shard a filter, with which `mark` skips most states that are no candidates. */
   addFilter(): void {
-    const bytes = FILTER_UNIT * Math.ceil(marksBytes(this.#slots()) / FILTER_UNIT);
-    if (this.get(cell.filterBytes) > 0 || !this.growMemory(this.#end() + bytes)) return;
+    const marks = marksBytes(this.#slots());
+    const bytes = FILTER_UNIT * Math.ceil(marks / FILTER_UNIT);
+    // At the end of its addresses, a shard can do without a filter, but not without marks.
+    if (this.get(cell.filterBytes) > 0 || !this.growMemory(this.#end() + bytes + marks)) return;
     this.#moveUp(bytes);
     this.put(cell.filterBytes, bytes);
     this.noteAll(false);

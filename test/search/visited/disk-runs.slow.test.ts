@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { createTableMemory } from "../../../src/search/runtime/instance.js";
 import { Runs } from "../../../src/search/visited/disk-runs.js";
-import type { Shard } from "../../../src/search/visited/shard.js";
+import { Shard } from "../../../src/search/visited/shard.js";
 import { type Random, seeded } from "../../support/mutations.js";
 import { moved, Plain, probed, putBatch, type State, saved, shardOf, stateOf } from "../../support/shard.js";
 import { Shelf } from "../../support/shelf.js";
@@ -96,6 +97,21 @@ describe("a shard that has no memory for all states", () => {
       });
     }
   }
+
+  it.each([1, 2, 3])("goes on after a spill if states of %i words fill all its addresses", (words64) => {
+    for (let pages = 48; pages < 64; pages++) {
+      const plan = { words64, maxBytes: pages * 65536, isShared: false };
+      const visited = new Delayed(new Shard(plan, createTableMemory(1, pages, false)), true);
+      let room = 1000;
+      while (visited.shard.makeRoom(room)) room += 1000;
+      const states = Array.from({ length: 200 }, (_, at) => Array.from({ length: words64 }, () => BigInt(at)));
+      visited.probe(states.slice(0, 100));
+      visited.settle();
+      visited.runs.spill();
+      visited.probe(states);
+      expect(visited.settle()).toEqual(states.slice(100));
+    }
+  });
 
   it("has no state in two runs", () => {
     const random = seeded(3);
