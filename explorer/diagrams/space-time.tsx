@@ -111,8 +111,9 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
   };
   const active = Math.min(lastDrawn, Math.max(0, pointedRow < 0 ? currentRow : pointedRow));
   const onKeyDown = (event: KeyboardEvent): void => {
+    // The page may not have reached the state of the inspected event yet.
+    dismissed.value = event.key === "Escape" ? (inspected.value ?? current) : undefined;
     if (event.key !== "Enter" && event.key !== " ") inspected.value = undefined;
-    dismissed.value = event.key === "Escape" ? position : undefined;
     const offset = { ArrowDown: 1, ArrowUp: -1, Enter: 0, " ": 0 }[event.key];
     if (offset === undefined) {
       pointed.value = undefined;
@@ -125,7 +126,7 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
     choose(row, target);
   };
   const isCurrentCut = !isAtEnd && !hidesFuture && rows[currentRow]?.whole !== undefined;
-  const isOffered = isCurrentCut && dismissed.value !== position;
+  const isOffered = isCurrentCut && dismissed.value !== current;
   const detailed = rows.find(({ last }) => last === (inspected.value ?? (isOffered ? current : undefined)));
   return (
     <>

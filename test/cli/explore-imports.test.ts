@@ -69,7 +69,7 @@ describe.skipIf(chromium === undefined)("the explorer with imported files", () =
     expect(await page.getByRole("button", { name: "Line 3" }).count()).toBe(0);
     save("def twice(n) = 2 div (1 - n)");
     await expectVerdict(page).toMatch(/^Fails/);
-    await page.getByText("lib/base/counting.steps, line 3: 1 - n is 0").waitFor();
+    await expectText(page, ".errors.fault").toContain("lib/base/counting.steps, line 3 1 - n is 0");
   });
 
   it("takes a file and a symbolic link to it for one file, as the command does", async () => {
