@@ -88,7 +88,7 @@ function Diagram({ story, position, go, hidesFuture, fit }: SpaceTimeProps & { r
   const pointedRow = rows.findIndex(({ last }) => first + last >= (pointed.value ?? Infinity));
   /** The event whose details the user has opened. */
   const inspected = useSignal<number | undefined>(undefined);
-  /** The position at which the user has closed the details. */
+  /** The event whose details the user has closed. */
   const dismissed = useSignal<number | undefined>(undefined);
   const selected = rows[pointedRow]?.last ?? -1;
   const relations = useMemo(() => relationsOf(causality, selected), [causality, selected]);
