@@ -20,6 +20,7 @@ const COMPILE: Known<CompileOptions> = {
   constants: "both",
   read: "both",
   atomicity: "both",
+  checksDeadlock: "both",
 };
 const GRAPH: Known<GraphOptions> = { ...ENGINE, by: "both", maxNodes: "both" };
 const SIMULATE: Known<SimulateOptions> = {

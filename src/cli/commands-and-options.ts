@@ -128,6 +128,7 @@ function check(): Command {
     .argument("[file]", "a .steps spec, or a TLA+ module or configuration; optional with --resume");
   return addClusterOptions(addTableOptions(addResourceOptions(addTlaOptions(addSpecOptions(command)))))
     .option("--claim <name>", "check only this claim; can be repeated", collectNames)
+    .option("--no-deadlock", "do not check for deadlock")
     .option("--continue", "go on after the first violation, and decide every claim")
     .option("--max-states <n>", "stop after n states", parseCount)
     .option("--max-depth <n>", "stop at depth n; an initial state has depth 1", parseCount)

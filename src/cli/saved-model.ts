@@ -3,6 +3,7 @@ import type { Outline } from "../engine/outline.js";
 import { createFileCompiler, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
 import { runWithoutModules } from "../node/errors.js";
 import type { Run } from "../node/saved-run.js";
+import { isAllowedDeadlock } from "../report/claims.js";
 import { splitConstants } from "./explorer-spec.js";
 
 /** Like `compileSaved`, for a run of any language. */
@@ -20,7 +21,7 @@ export async function compileAnySaved(
 /** Compiles a saved `.steps` spec with its model and its constants, as if it stood in the file at `path`. */
 export function compileSaved(path: string, { result, source, files }: Run, root?: string) {
   const { text, constants } = savedSpec(source);
-  const options = { model: result.model, constants };
+  const options = { model: result.model, constants, deadlock: !result.claims.some(isAllowedDeadlock) };
   const stored =
     files ?? source.others.flatMap((each) => (each.path ? [{ path: each.path, text: each.source.text }] : []));
   return { compilation: createFileCompiler(path, text, root, undefined, stored)(options), options };

@@ -26,6 +26,8 @@ export interface CompileFileOptions {
   readonly constants?: Readonly<Record<string, string>> | undefined;
   /** The folder from which the spec may read files. Default: its own. */
   readonly root?: string | undefined;
+  /** False to leave out the check for deadlock. */
+  readonly deadlock?: boolean | undefined;
   /** Also warns about steps that touch several shared variables at once. */
   readonly atomicity?: boolean | undefined;
 }
@@ -86,6 +88,7 @@ const COMPILE_RULES: Readonly<Record<keyof CompileFileOptions, Rule>> = {
       typeof value === "object" && value !== null && !(Symbol.iterator in value) && Object.values(value).every(isText),
   ],
   root: STRING,
+  deadlock: BOOLEAN,
   atomicity: BOOLEAN,
 };
 
@@ -149,7 +152,7 @@ function withWarnings<T extends CompileFileOptions>(options: T): T & { readonly 
 /** Refuses the values for which the command has no flag, if a resumed checkpoint has the opposite. */
 function refuseOverridden(options: CheckFileOptions, { settings }: FileCheck): void {
   if (options.resume === undefined) return;
-  for (const name of ["continue", "symmetry", "reduce"] as const) {
+  for (const name of ["continue", "symmetry", "reduce", "deadlock"] as const) {
     if (options[name] === undefined || options[name] === (settings[name] ?? false)) continue;
     throw differentOptions(options.resume, `\`${name}: ${settings[name]}\``, `\`${name}: ${options[name]}\``);
   }

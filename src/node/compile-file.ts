@@ -27,6 +27,8 @@ export interface SpecOptions extends DataOptions {
   /** The parsed values of `--const`. */
   readonly constants?: Readonly<Record<string, string>> | undefined;
   readonly root?: string | undefined;
+  /** False to leave out the check for deadlock. */
+  readonly deadlock?: boolean | undefined;
   /** Optional warnings to enable. */
   readonly warn?: readonly string[] | undefined;
   /** The configuration of a TLA+ module, and the folders with further modules. */
@@ -125,9 +127,9 @@ export function createFileCompiler(
   };
   const compile = createCompiler(text, { name: path, read: Object.assign(read, { identify: reader.identify }) });
   let { observer } = readText;
-  return ({ model, constants, warn }) => {
+  return ({ model, constants, warn, deadlock: checksDeadlock }) => {
     const atomicity = warn?.includes("atomicity") ?? false;
-    const compilation = withMemoryObserver(observer, () => compile({ model, constants, atomicity }));
+    const compilation = withMemoryObserver(observer, () => compile({ model, constants, atomicity, checksDeadlock }));
     // Further models reuse the tree, and the memory may then be that of a search.
     observer = undefined;
     return { ...compilation, texts, paths };

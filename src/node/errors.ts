@@ -270,8 +270,8 @@ export function optionOfOtherLanguage(option: string, language: LanguageName, hi
 }
 
 export function deadlockNotChecked(): CallError {
-  const hint = "remove that line to check for deadlock";
-  return callError("E0732", "`deadlock` is no claim: the configuration has `CHECK_DEADLOCK FALSE`", hint);
+  const hint = "remove `--no-deadlock`, or `CHECK_DEADLOCK FALSE` from the configuration";
+  return callError("E0732", "`deadlock` is no claim: the check for deadlock is turned off", hint);
 }
 
 export function orCallError<T>(act: () => T): T | CallError {

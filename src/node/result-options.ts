@@ -32,6 +32,7 @@ export function settingsOf(file: string, digest: string, flags: CheckFlags): Che
     maxDepth: flags.maxDepth,
     symmetry: flags.symmetry ?? true,
     ...(flags.reduce !== undefined && { reduce: flags.reduce }),
+    ...(flags.deadlock === false && { deadlock: false }),
   };
 }
 
@@ -73,6 +74,7 @@ export function restoreFlags({ path, fileHead: { asked: settings } }: OpenCheckp
     maxDepth,
     symmetry,
     reduce: settings.reduce,
+    deadlock: settings.deadlock ?? true,
   };
 }
 
@@ -110,6 +112,7 @@ function optionsOf(settings: CheckSettings): ReadonlyMap<string, string | undefi
     option("--max-states", settings.maxStates),
     option("--max-depth", settings.maxDepth),
     ["--no-symmetry", settings.symmetry ? undefined : "`--no-symmetry`"],
+    ["--no-deadlock", settings.deadlock === false ? "`--no-deadlock`" : undefined],
     ["--reduce", settings.reduce ? "`--reduce`" : undefined],
   ]);
 }

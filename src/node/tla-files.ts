@@ -69,7 +69,7 @@ export async function compileTlaFile(
   const host = confinedHost(name, options);
   const others = { host, folders, findJavaClass: javaClassFinder(folders), onPrint, isStored, seed, mode } as const;
   const compilation = await compileModules(
-    { name, text, config, constants, claims, pluscal },
+    { name, text, config, constants, claims, pluscal, checksDeadlock: options.deadlock },
     findModule,
     others,
     readText.observer,
@@ -106,7 +106,15 @@ async function compileModules(
 ): Promise<FileCompilation<Outline>> {
   const { compileTla } = await loadTla();
   const { name, text, config, constants, claims, pluscal = "file" } = root;
-  const given = { name, config, constants, claims, pluscal, ...(root.renewed && { renewed: root.renewed }) };
+  const given = {
+    name,
+    config,
+    constants,
+    claims,
+    pluscal,
+    ...(root.renewed && { renewed: root.renewed }),
+    ...(root.checksDeadlock === false && { checksDeadlock: false }),
+  };
   const found = new Map<string, SpecInput["modules"][number]>();
   const findModule = (module: string) => {
     const file = find(module);

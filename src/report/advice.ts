@@ -5,6 +5,8 @@ import { currentLanguage } from "./values.js";
 interface Advice {
   /** Follows "state 4 has no enabled step". */
   readonly deadlock: string;
+  /** What turns the check for deadlock off. */
+  readonly deadlockSwitch: string;
   readonly noFairness: string;
   /** The text that lists the claims. */
   readonly claimsOwner: string;
@@ -13,11 +15,13 @@ interface Advice {
 const ADVICE: Readonly<Record<LanguageName, Advice>> = {
   steps: {
     deadlock: ", and no `done when` condition allows stopping there",
+    deadlockSwitch: "`--no-deadlock`",
     noFairness: "no action or process is declared `fair`",
     claimsOwner: "spec",
   },
   tla: {
     deadlock: "",
+    deadlockSwitch: "`CHECK_DEADLOCK FALSE` or `--no-deadlock`",
     noFairness: "the specification has no `WF_` or `SF_` condition",
     claimsOwner: "configuration",
   },

@@ -1,4 +1,5 @@
 import type { CheckResult, ClaimResult } from "../engine/result.js";
+import { advice } from "./advice.js";
 import { fillLines, REPORT_WIDTH } from "./fill-lines.js";
 import { formatWhen } from "./loop-fairness.js";
 import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
@@ -108,7 +109,7 @@ export function formatOutcome(claim: ClaimResult, model: string | undefined, sel
     case "not checked yet":
       return claim.reason === undefined ? claim.status : `${claim.status}: ${sanitize(claim.reason)}`;
     case "not selected":
-      if (isAllowedDeadlock(claim)) return "not checked: the configuration has `CHECK_DEADLOCK FALSE`";
+      if (isAllowedDeadlock(claim)) return `not checked: turned off by ${advice().deadlockSwitch}`;
       if (selection.isSelectedByName || model === undefined) return "not checked: not selected";
       return `not checked: model ${sanitize(model)} does not name it`;
   }

@@ -11,7 +11,7 @@ import { noClaims } from "./errors/claims.js";
 import { fixOf, withFix } from "./errors/fixes.js";
 import { asErrorOfProof } from "./errors/proofs.js";
 import { boundErrors, type Lowered, lowerToIr } from "./lower/lower-to-ir.js";
-import type { Model } from "./model.js";
+import { type Model, withDeadlockAllowed } from "./model.js";
 import { resolveNames } from "./names/resolve-names.js";
 import { findNonAtomicSteps } from "./processes/atomicity.js";
 import type { Spec } from "./syntax/ast.js";
@@ -31,6 +31,8 @@ export interface CompileOptions extends ModelChoice {
   readonly read?: Read;
   /** Also warns about steps that touch several shared variables at once. */
   readonly atomicity?: boolean;
+  /** False to leave out the check for deadlock. */
+  readonly checksDeadlock?: boolean | undefined;
 }
 
 /** The library does not export these options. */
@@ -99,7 +101,7 @@ function createSourceCompiler(file: Source, read: CompileOptions["read"], origin
 }
 
 export type Compiler = (
-  options: Pick<ProofCompileOptions, "model" | "constants" | "atomicity" | "every">,
+  options: Pick<ProofCompileOptions, "model" | "constants" | "atomicity" | "checksDeadlock" | "every">,
 ) => Compilation;
 
 export function compileTree(spec: Spec, file: Source, options: CompileOptions = {}): Compilation {
@@ -138,7 +140,7 @@ function compileChosen(
   chosen: Chosen,
   { resolved, typed }: Examined,
   models: readonly string[],
-  options: Pick<ProofCompileOptions, "atomicity" | "every">,
+  options: Pick<ProofCompileOptions, "atomicity" | "checksDeadlock" | "every">,
 ): Compilation {
   // Without imports, names may have been resolved without the text.
   const source = resolved.resolved.source.others.length > 0 ? resolved.resolved.source : chosen.source;
@@ -155,7 +157,8 @@ function compileChosen(
   const refinements = lowered.model === undefined || constants.length > 0 ? [] : examineRefinements(lowered.model);
   // Too many uses of macros are refused above, and would take too long here.
   const steps = options.atomicity && lowered.model !== undefined ? findNonAtomicSteps(resolved.resolved) : [];
-  return toCompilation(lowered.model, models, source, [
+  const model = lowered.model && options.checksDeadlock === false ? withDeadlockAllowed(lowered.model) : lowered.model;
+  return toCompilation(model, models, source, [
     ...found,
     ...steps,
     ...missingClaims(typed.typed),

@@ -14,6 +14,8 @@ export interface Model extends ir.Model {
   };
   /** True if displayed expressions would change a type or an order of fields, as they did up to release 0.4.0. */
   readonly isCorrected?: boolean;
+  /** See `Outline.isDeadlockAllowed`. */
+  readonly isDeadlockAllowed?: boolean;
   /** The syntax tree, so that further expressions can be compiled in its terms (compile-queries.ts). */
   readonly tree: Pick<ResolvedSpec, "spec" | "imported" | "files"> & {
     readonly chosen: ast.ModelDeclaration | undefined;
@@ -24,6 +26,14 @@ export interface Model extends ir.Model {
 export function withTree(model: ir.Model): Model {
   if (!("tree" in model)) throw new Error("internal error: a model without a syntax tree");
   return model as Model;
+}
+
+/** Lets a model stop in every state. Its `done when` stays, so that findings and reductions see the same text. */
+export function withDeadlockAllowed(model: Model): Model {
+  const node = { type: { kind: "bool" }, span: model.tree.spec.name.span } as const;
+  const always: ir.Expr = { kind: "literal", ...node, value: true };
+  const done: ir.Expr = model.done ? { kind: "or", ...node, left: always, right: model.done } : always;
+  return { ...model, done, isDeadlockAllowed: true };
 }
 
 /** Returns the process or the procedure whose text contains a span. */

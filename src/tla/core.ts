@@ -174,6 +174,8 @@ export interface SpecInput {
   readonly constants: Readonly<Record<string, string>>;
   /** Definitions that are checked in addition to the claims of the configuration. */
   readonly claims: readonly string[];
+  /** False replaces `CHECK_DEADLOCK` of the configuration. A machine has it among its options. */
+  readonly checksDeadlock?: boolean | undefined;
   /** Absent in the runs of 0.3.0, which checked the file. */
   readonly pluscal?: PlusCalChoice | undefined;
   /** The names of the files for which that is `algorithm`. */

@@ -33,6 +33,15 @@ const inFolder =
   (line: string, env: Record<string, string> = {}) =>
     everystep(line.split(" "), { cwd, env });
 
+it.each(["Count.tla --const N=2", "up.steps"])("--no-deadlock passes, and is saved in the run of %s", (spec) => {
+  const up = "spec Up\nvar x: 0..3 = 0\naction Up { when x < 3; x := x + 1 }\ndone when x == 1\n";
+  const command = inFolder(folderWith({ ...files, "up.steps": up }));
+  const unchecked = /no deadlock +not checked: .*--no-deadlock/;
+  expect(command(`check ${spec}`).stdout).toContain("Fails: deadlock");
+  expect(command(`check ${spec} --no-deadlock --strict --out run`).status).toBe(0);
+  expect(command("trace run").stdout).toMatch(unchecked);
+});
+
 describe("a TLA+ module", () => {
   const all = { ...files, "light.steps": light };
   const command = (line: string) => inFolder(folderWith(all))(line);

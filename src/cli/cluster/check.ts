@@ -103,10 +103,11 @@ function wantedRun(compilation: FileCompilation<Outline>, flags: Flags): Run {
   const { input, files = [] } = filesOf(compilation);
   const [name = "", text = ""] = [compilation.paths[0], compilation.texts[0]];
   const { model, constants, claims, maxDepth, machines = 1, workers = countCores() } = flags;
+  const steps = { name, text, files, model, constants, ...(flags.deadlock === false && { checksDeadlock: false }) };
   return {
     id: randomBytes(8).toString("hex"),
     version: readVersion(),
-    spec: input === undefined ? { steps: { name, text, files, model, constants } } : { tla: input },
+    spec: input === undefined ? { steps } : { tla: input },
     claims,
     symmetry: flags.symmetry ?? true,
     reduce: flags.reduce,
@@ -123,7 +124,8 @@ export function differenceOf(stored: Run, wanted: Run, { pluscal }: Pick<Outline
     ("tla" in spec ? [spec.tla, spec.tla.config, ...spec.tla.modules] : [spec.steps, ...spec.steps.files]).map(
       ({ text }) => text,
     );
-  const constants = ({ spec }: Run) => Object.entries(("tla" in spec ? spec.tla : spec.steps).constants ?? {}).sort();
+  const inputOf = ({ spec }: Run) => ("tla" in spec ? spec.tla : spec.steps);
+  const constants = (run: Run) => Object.entries(inputOf(run).constants ?? {}).sort();
   if (differs(texts)) return "of another spec";
   if (differs((run) => [constants(run), "steps" in run.spec && run.spec.steps.model])) return "of another model";
   if (differs(({ spec }) => "tla" in spec && spec.tla.data)) return "with other data files or variables";
@@ -133,6 +135,7 @@ export function differenceOf(stored: Run, wanted: Run, { pluscal }: Pick<Outline
   if (hasChoice && differs(({ spec }) => "tla" in spec && spec.tla.pluscal)) return "with another `--pluscal`";
   if (differs(({ claims }) => claims && [...new Set(claims)].sort())) return "for other claims";
   if (differs(({ reduce }) => reduce)) return "that differs in `--reduce`";
+  if (differs((run) => inputOf(run).checksDeadlock)) return "that differs in `--no-deadlock`";
   const hasOtherOptions = differs((run) => [run.symmetry, run.continue, run.maxDepth]);
   return hasOtherOptions ? "with another `--continue`, `--max-depth` or `--no-symmetry`" : undefined;
 }

@@ -20,6 +20,7 @@ export interface StepsInput {
   readonly files: readonly StoredFile[];
   readonly model?: string | undefined;
   readonly constants?: Readonly<Record<string, string>> | undefined;
+  readonly checksDeadlock?: boolean | undefined;
 }
 
 export interface Run extends SearchPlan {
@@ -78,6 +79,6 @@ export function hasOldResets(run: Run | undefined): boolean {
 /** Compiles the texts of a run. It reads no file. Undefined if they have errors. */
 export async function modelOf({ spec }: Run): Promise<Outline | undefined> {
   if ("tla" in spec) return (await (await import("../../node/tla-files.js")).compileTlaInput(spec.tla)).model;
-  const { name, text, files, model, constants } = spec.steps;
-  return createCompiler(text, { name, read: storedReader(files) })({ model, constants }).model;
+  const { name, text, files, model, constants, checksDeadlock } = spec.steps;
+  return createCompiler(text, { name, read: storedReader(files) })({ model, constants, checksDeadlock }).model;
 }

@@ -113,7 +113,7 @@ export function adviseOnTlaDeadlock(trace: Trace, waits: readonly Wait[], source
     (wait) => wait.process && !(heads.includes(wait.process.from) && isWaitingForWork(wait, trace)),
   );
   const entry = "CHECK_DEADLOCK FALSE";
-  const add = `add \`${entry}\` to the configuration.`;
+  const add = `add \`${entry}\` to the configuration, or use \`check --no-deadlock\`.`;
   if (stuck.length > 0)
     return [{ text: describeWaits(stuck) }, { text: `${UNBLOCK} Only if waiting for ever is acceptable, ${add}` }];
   const state =
