@@ -4,7 +4,7 @@ import { withNotes } from "../engine/note.js";
 import { dataFilesMember, languageMember } from "../engine/outline.js";
 import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/result.js";
 import type { PathState } from "../search/path.js";
-import { findingsOf, findUntakenBranches } from "./findings.js";
+import { findFrozenClaims, findingsOf, findUntakenBranches } from "./findings.js";
 import { claimResults } from "./outcome/claim-outcome.js";
 import { coverageOf, statusOf } from "./outcome/grant-holds.js";
 import type { SearchResult } from "./outcome/search-result.js";
@@ -65,7 +65,9 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     spilled: search.spilled ?? 0,
     symmetry: context.symmetry,
   };
-  return withNotes(result, findUntakenBranches(engine, search));
+  const { arms = [] } = search.evaluations ?? engine.counters;
+  const judged = engine.withEmptyClaims?.(result, arms) ?? result;
+  return withNotes(judged, [...findFrozenClaims(engine.model, judged), ...findUntakenBranches(engine, search)]);
 }
 
 function isCutAmongInitial<S>({ counters: { end, states, hasAllInitialStates } }: SearchResult<S>): boolean {

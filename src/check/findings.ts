@@ -1,9 +1,10 @@
 import { isRefinement } from "../base/claims.js";
+import { joinCode } from "../base/diagnostic.js";
 import { notesOnArms } from "../engine/arms.js";
 import type { Engine } from "../engine/engine.js";
-import type { CheckNote } from "../engine/note.js";
+import { type CheckNote, noteOnClaim } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
-import type { Finding } from "../engine/result.js";
+import type { CheckResult, Finding } from "../engine/result.js";
 import { writtenTransitions } from "../engine/transition-system.js";
 import { languageOf } from "../languages.js";
 import type { SearchResult } from "./outcome/search-result.js";
@@ -44,6 +45,21 @@ export function findUntakenBranches<S>(engine: Engine<S>, search: SearchResult<S
   if (arms === undefined || search.counters.end !== "exhausted" || search.verdicts.faults.length > 0) return [];
   const untaken = engine.untakenArms?.({ transitions: search.taken, arms }) ?? [];
   return notesOnArms(untaken, search.counters.outside > 0);
+}
+
+/** Notes the claims that hold, have no finding, and read only variables that keep their initial values. */
+export function findFrozenClaims(model: Outline, { claims: [, ...claims], findings }: CheckResult): CheckNote[] {
+  const isPassed = (index: number): boolean => ["holds", "holds within"].includes(claims[index]?.status ?? "");
+  if (![...claims.keys()].some(isPassed)) return [];
+  const reads = languageOf(model).frozenReads?.(model.reduction?.original ?? model) ?? [];
+  const reported = new Set(findings.flatMap((finding) => ("claim" in finding ? finding.claim : [])));
+  return model.claims.flatMap(({ kind, name, span }, index) => {
+    const variables = reads[index] ?? [];
+    if (variables.length === 0 || kind === "reachable" || !isPassed(index) || reported.has(name)) return [];
+    reported.add(name);
+    const message = `${name} reads only ${joinCode(variables)}, to which no step assigns another value`;
+    return noteOnClaim("unchanged variables", name, message, span);
+  });
 }
 
 /** Returns the claims that no model checks. If the chosen model checks none, only this is reported. */

@@ -65,6 +65,8 @@ export interface Engine<S> {
    * those that can only fail.
    */
   untakenArms?(taken: Taken): readonly UntakenArm[];
+  /** Adds the findings and notes about empty claims, if the language has no `Outline.sites`. */
+  withEmptyClaims?(result: CheckResult, arms: ArmSet): CheckResult;
   /** Returns what identifies the spec in a checkpoint. Default: all texts of the source, and the constants. */
   identity?(): readonly unknown[];
   /** Receives the counters of a search of `system` before it starts, if the spec can read them or end the search. */

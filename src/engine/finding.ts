@@ -22,9 +22,16 @@ export type UnplacedFinding =
       readonly kind: "left side never true" | "leads from nowhere" | "needs no step" | "always over an empty set";
       readonly claim: string;
       readonly text: string;
+      /** The finding in the terms of TLA+. It names a string that occurs in no state. */
+      readonly message?: string | undefined;
     }
   /** The claim would be true of any spec. */
-  | { readonly kind: "true of every behaviour"; readonly claim: string; readonly text: string }
+  | {
+      readonly kind: "true of every behaviour";
+      readonly claim: string;
+      readonly text: string;
+      readonly message?: string | undefined;
+    }
   | {
       readonly kind: "no claim depends on";
       readonly what: "variable" | "channel" | "constant";

@@ -66,6 +66,11 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   findings?(model: M): readonly Finding[];
   /** Returns the variables and constants on which no claim depends. */
   unrelated?(model: M): readonly Finding[];
+  /**
+   * Returns, by claim, the variables that it reads if no step assigns any of them another value, whatever its guards
+   * allow. Returns none if that is true of all variables: such a spec is about its initial states.
+   */
+  frozenReads?(model: M): readonly (readonly string[])[];
   /** Returns the variables that have no declared bound and that no constraint reads. */
   unbounded?(model: M): readonly { readonly name: string; readonly span: Span }[];
   /** Describes the deadlock at the end of a trace. Throws a `RangeError` for a trace of another model. */

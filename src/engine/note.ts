@@ -19,6 +19,12 @@ export interface UnplacedNote {
   readonly message: string;
   /** For a predicate that is not checked, the line of a configuration that checks it. */
   readonly entry?: string | undefined;
+  /** Present if `name` is a claim that tests less than it seems to. `kind` is then `branch never taken`. */
+  readonly weakness?: "idle part" | "unchanged variables" | undefined;
+}
+
+export function noteOnClaim(weakness: UnplacedNote["weakness"], name: string, message: string, span: Span): CheckNote {
+  return { kind: "branch never taken", weakness, name, message, span };
 }
 
 /** Something that costs a search its speed, its workers or its disk. `span` is the expression that causes it. */

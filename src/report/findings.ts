@@ -24,7 +24,7 @@ export function formatNoteLines(
   style: Style,
   isFull = false,
 ): string[] {
-  const branches = notes.filter(({ kind }) => kind === "branch never taken");
+  const branches = notes.filter(({ kind, weakness }) => kind === "branch never taken" && weakness === undefined);
   const hidden = new Set(isFull || branches.length <= MAX_BRANCHES + 1 ? [] : branches.slice(MAX_BRANCHES));
   const lines = notes
     .filter((note) => !hidden.has(note))

@@ -17,6 +17,7 @@ import { crashVariant } from "./crashes/variants.js";
 import { engineOf, interpret } from "./engine.js";
 import { findUnrelated } from "./findings/cone-of-influence.js";
 import { endingOf } from "./findings/ending.js";
+import { frozenReads } from "./findings/frozen-variables.js";
 import { findStutteringBranches } from "./findings/stuttering-branches.js";
 import { findMergedSums } from "./findings/sums-over-sets.js";
 import { findUncalledProcedures } from "./findings/uncalled-procedures.js";
@@ -53,6 +54,7 @@ export const steps: Language<Model> = {
     ...findStutteringBranches(model).map((each): Finding => ({ kind: "fair branch only stutters", ...each })),
   ],
   unrelated: findUnrelated,
+  frozenReads,
   unbounded,
   ending: (model, trace, waits) => endingOf(model, interpret(model, []), trace, waits),
 };

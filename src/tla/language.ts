@@ -11,6 +11,7 @@ import { unboundedVariables } from "./engine/notes/unbounded.js";
 import { uncheckedPredicates } from "./engine/notes/unchecked.js";
 import { planEffects } from "./engine/run-time-effects.js";
 import type { State } from "./engine/state.js";
+import { frozenReads } from "./engine/vacuity/frozen.js";
 import { mayListViews } from "./engine/view.js";
 import { createTlaEvaluator } from "./hosted.js";
 import { TlaLowering } from "./lower/lowering.js";
@@ -25,6 +26,7 @@ export const tla: Language<TlaModel, State> = {
   name: "tla",
   reduce: resetDeadLocals,
   withTimeBound,
+  frozenReads: ({ machine }) => frozenReads(machine),
   unbounded: ({ spec }) => unboundedVariables(spec),
   omissions: ({ spec, timedSpec = spec }) => [...uncheckedPredicates(timedSpec), ...guessedElements(spec)],
   dataFiles: ({ spec }) =>

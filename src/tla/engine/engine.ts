@@ -25,6 +25,7 @@ import { refusalAt } from "./run-time-effects.js";
 import { load, type State } from "./state.js";
 import { reductionFindings, symmetryOf } from "./symmetry.js";
 import { TlaSystem } from "./system.js";
+import { withEmptyClaims } from "./vacuity/empty-claims.js";
 
 /** Makes the reference engine. */
 export function engineOf(
@@ -79,6 +80,7 @@ export function engineOf(
       })),
     counters: countersOf(machine),
     untakenArms: (taken) => findUntakenArms(model, taken),
+    withEmptyClaims: (result, arms) => withEmptyClaims(result, machine, arms),
     watch: (counters) => machine.effects.watch(counters),
     effects: effectsOf(machine),
     reportSlowdowns: (listener) => {

@@ -11,6 +11,7 @@ import { DrawnActions } from "./drawn-actions.js";
 import { Effects } from "./effects.js";
 import { initialClaimCode } from "./initial-claims.js";
 import { compileLevelBound, levelBoundOf } from "./level-bounds.js";
+import { Requirements } from "./vacuity/requirements.js";
 
 /** Plain data. Machines with equal specs and options have the same branches, in the same order. */
 export interface MachineOptions {
@@ -76,6 +77,9 @@ export class Machine {
   readonly instances: readonly ActionInstance[];
   /** In the order of `Outline.claims`. */
   readonly claims: readonly TlaClaim[];
+  readonly requirements: Requirements;
+  /** See vacuity/probes.ts. */
+  readonly firstPremiseArm: number;
   readonly checksDeadlock: boolean;
   /** Index into `instances` of the one whose branch is being visited. */
   instance = 0;
@@ -120,6 +124,9 @@ export class Machine {
     this.instances = instances;
     this.#transitionOf = instances.map(({ transition }) => transition);
     this.claims = this.behaviour === undefined ? [] : claimsOf(this.evaluator);
+    // `everystep tlc` reports no empty claims.
+    this.requirements = new Requirements(this.evaluator, options.staysInConstraints ? [] : this.claims);
+    this.firstPremiseArm = this.evaluator.arms.reserve(this.requirements.premises.length);
     this.checksDeadlock = options.checksDeadlock ?? spec.checksDeadlock;
   }
 

@@ -18,7 +18,7 @@ export function armsOf(expr: Expr): readonly Expr[] {
 export class Arms {
   /** All forks that `Next` can reach, also those that are no actions. */
   readonly forks: readonly Expr[];
-  readonly taken: Uint32Array;
+  taken: Uint32Array;
   /** Grows whenever `taken` may have changed. */
   changes = 0;
   /** The number of successors that were computed. A memoised one has passed its arms before. */
@@ -36,6 +36,18 @@ export class Arms {
       count += armsOf(expr).length;
     }
     this.taken = new Uint32Array(wordsFor(count));
+  }
+
+  /** Adds bits that stand for no fork, in words of their own, and returns the first. No code may have run yet. */
+  reserve(count: number): number {
+    const { length } = this.taken;
+    this.taken = new Uint32Array(length + wordsFor(count));
+    return 32 * length;
+  }
+
+  take(arms: readonly number[]): void {
+    addArms(this.taken, arms);
+    this.changes += 1;
   }
 
   /** Returns the number of an arm, if it has one. */
@@ -77,8 +89,7 @@ export class Arms {
         // Also after an exception: a site inside may have kept the successor.
         if (this.successors !== before) {
           isTaken = true;
-          addArms(this.taken, arms);
-          this.changes += 1;
+          this.take(arms);
         }
       }
     };

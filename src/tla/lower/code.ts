@@ -5,10 +5,13 @@ import type { Action, Claim, Expr, Model } from "../../typed/ir/ir.js";
 import type { Program } from "../../typed/program/program.js";
 import { armsAround } from "../engine/actions.js";
 import type { Machine } from "../engine/machine.js";
+import { armOf } from "../engine/vacuity/probes.js";
+import type { Premise } from "../engine/vacuity/requirements.js";
 import type { Term } from "../evaluate/index.js";
 import type { Table } from "./actions/loops.js";
 import { blockOf } from "./actions/statements.js";
 import type { UnrolledSpec } from "./actions/unrolled.js";
+import type { LoweredProbe } from "./probes.js";
 import type { Cell, Place } from "./shapes/places.js";
 import { ALWAYS, ifElse, literal, NEVER, type Node, typeOf, Writer } from "./terms/index.js";
 import type { Attempt } from "./values/run.js";
@@ -25,6 +28,7 @@ export interface LoweredCode {
   readonly layout: Layout;
   /** The number of expressions in each action. */
   readonly sizes: readonly number[];
+  readonly probes: readonly LoweredProbe[];
   /** Lowers a conjunction about a state or a step. Its failure is an error. */
   predicate(terms: readonly Term[]): Expr;
 }
@@ -59,6 +63,17 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
     ...machine.spec.constraints.map(({ expr }) => predicate([machine.evaluator.term(expr)])),
     ...machine.spec.actionConstraints.map((_, at) => writer.expression(spec.isKeptBy(at))),
   ];
+  const premises = machine.requirements.premises.filter(({ claim }) => claims.includes(claim));
+  const probesUnder = (outer: Premise | undefined): readonly LoweredProbe[] =>
+    premises
+      .filter((premise) => premise.outer === outer)
+      .map((premise) => ({
+        arm: armOf(premise, machine),
+        isOfStep: machine.claims[premise.claim]?.part === "step",
+        isUnmet: predicate(premise.probe),
+        inner: probesUnder(premise),
+      }));
+  const probes = probesUnder(undefined);
   const model: Model = {
     ...EMPTY_MODEL,
     source: machine.spec.source,
@@ -81,7 +96,7 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
     },
   };
   const program = { model, constants: tables.map(({ value }) => value), members: [], labels: [] };
-  return { machine, cells, places, dropped, program, layout: layoutOf(program), sizes, predicate };
+  return { machine, cells, places, dropped, program, layout: layoutOf(program), sizes, probes, predicate };
 }
 
 /** Unrolls all actions, and throws as soon as their code is too large. */

@@ -17,6 +17,7 @@ import { toDatum } from "../values/index.js";
 import type { LoweredCode } from "./code.js";
 import { contextOf, writeExpand } from "./expand.js";
 import { encodeStates, writeInitial } from "./initial.js";
+import { predicatesOf, withStateProbes, withStepProbes } from "./probes.js";
 import { decode } from "./shapes/places.js";
 import { statePredicatesOf } from "./temporal/graph.js";
 
@@ -74,7 +75,11 @@ function writeSearch(
   const { model } = context;
   const claims = claimIndicesOf(lowered);
   const evaluation = allocateEvaluation(context, claims);
-  const checkStep = writeCheckStep(claims, evaluation)?.checkStep;
+  const words = lowered.machine.evaluator.arms.taken.length;
+  const arms = { address: context.allocate(4 * words), words };
+  const stepProbes = lowered.probes.filter(({ isOfStep }) => isOfStep);
+  const stateProbes = lowered.probes.filter(({ isOfStep }) => !isOfStep);
+  const checkStep = withStepProbes(writeCheckStep(claims, evaluation)?.checkStep, stepProbes, evaluation, arms.address);
   const representative = options.representative?.(context);
   const endings = new Map<number, Callee>();
   const beforeEmit = (transition: number): Callee | undefined =>
@@ -83,14 +88,12 @@ function writeSearch(
       : checkStep;
   const ofStates = [...model.claims.filter(({ kind }) => kind === "invariant"), ...model.constraints];
   const predicates = ofStates.map(({ predicate }) => present(predicate));
-  const words = lowered.machine.evaluator.arms.taken.length;
-  const arms = { address: context.allocate(4 * words), words };
   return {
     initial: writeInitial(table, context, representative),
     expand: writeExpand(lowered, context, { beforeEmit, arms: arms.address }),
     arms,
-    checkState: writeCheckState(claims, evaluation),
-    checkedBits: predicateMask(predicates, context),
+    checkState: withStateProbes(writeCheckState(claims, evaluation), stateProbes, evaluation, arms.address),
+    checkedBits: predicateMask([...predicates, ...predicatesOf(stateProbes)], context),
     mayTerminate: writeMayTerminate(evaluation),
     tried: context.storeWords(Uint32Array.from(lowered.machine.transitions, () => 1)),
     ...evaluation.counting,

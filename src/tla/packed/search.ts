@@ -12,6 +12,7 @@ import { armsIn, joinArms } from "../../engine/abi/arm-sets.js";
 import { checksumOf } from "../../search/storage/checksum.js";
 import { fingerprintOf } from "../engine/fingerprint.js";
 import type { Predicate } from "../engine/machine.js";
+import { probedClaim } from "../engine/vacuity/probes.js";
 import { recording } from "./graph.js";
 import type { Host, Operation } from "./host.js";
 import { layoutOf, storageOf } from "./layout.js";
@@ -118,7 +119,7 @@ function expansion(host: Host, parameters: SearchedParts & Addresses): Operation
   const { now, next } = machine;
   const undecided = parameters.undecided + invariants.length;
   const claims = stepInvariants
-    .map((claim) => machine.claim(claim))
+    .map((claim) => probedClaim(machine, claim))
     .map((code, index) => host.gate?.ofStep(code, () => views.bytes[undecided + index] !== 0) ?? code);
   const onStep = (transition: number): void => {
     for (let index = 0; index < claims.length; index++) {
@@ -131,8 +132,7 @@ function expansion(host: Host, parameters: SearchedParts & Addresses): Operation
   };
   const visitor = host.visitor(claims.length > 0 || moved !== undefined ? onStep : undefined);
   const run = profile === undefined ? () => machine.successors(visitor) : profiled(host, visitor, profile);
-  const { arms } = machine.evaluator;
-  let copiedChanges = 0;
+  const shareArms = armSharing(host, parameters);
   let isFirst = true;
   let record: (() => void) | undefined;
   let agrees: ((number: number) => boolean) | undefined;
@@ -150,18 +150,29 @@ function expansion(host: Host, parameters: SearchedParts & Addresses): Operation
       record ??= recording(host, recorder, onStep);
       record();
     } else run();
-    if (copiedChanges !== arms.changes) {
-      const shared = armsIn(views.words, parameters);
-      shared.set(joinArms(shared.length, [shared, arms.taken]));
-      copiedChanges = arms.changes;
-    }
+    shareArms();
     return 0;
   };
 }
 
-function stateCheck(host: Host, { invariants, undecided, excluded }: SearchedParts & Addresses): Operation {
+/** Returns a function that joins the arms of the evaluator with those in memory, where a checkpoint has put its own. */
+function armSharing({ machine, views }: Host, addresses: Addresses): () => void {
+  const { arms } = machine.evaluator;
+  let copiedChanges = 0;
+  return () => {
+    if (copiedChanges === arms.changes) return;
+    const shared = armsIn(views.words, addresses);
+    arms.taken.set(joinArms(shared.length, [shared, arms.taken]));
+    shared.set(arms.taken);
+    copiedChanges = arms.changes;
+  };
+}
+
+function stateCheck(host: Host, parameters: SearchedParts & Addresses): Operation {
+  const { invariants, undecided, excluded } = parameters;
+  const shareArms = armSharing(host, parameters);
   const { machine, views, layout } = host;
-  const claims = invariants.map((claim) => machine.claim(claim));
+  const claims = invariants.map((claim) => probedClaim(machine, claim));
   const constraints = machine.constraints();
   const exclude = (index: number, number: number): void => {
     const count = excluded + 8 * index;
@@ -175,6 +186,7 @@ function stateCheck(host: Host, { invariants, undecided, excluded }: SearchedPar
       const truth = host.truth(claims[index] as Predicate);
       if (truth !== TRUE) host.verdict(INVARIANT, index, truth, number);
     }
+    shareArms();
     let isInside = true;
     for (let index = 0; index < constraints.length; index++) {
       const truth = host.truth(constraints[index] as Predicate);

@@ -24,7 +24,7 @@ export function meaningOf(expr: Expr, frame: Frame): Meaning {
   return List([shape, ...free.map((binding) => frame.lookUp(binding))]);
 }
 
-function shapeOf(expr: Expr): string {
+export function shapeOf(expr: Expr): string {
   const names = new Map<number, number>();
   return JSON.stringify(expr, (key, part) => {
     if (key === "span" || key === "site") return undefined;

@@ -1,3 +1,5 @@
+import { Map as ImmutableMap } from "immutable";
+import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { type Formula, Formulas } from "../../../engine/ltl.js";
 import {
@@ -66,6 +68,7 @@ class PropertyTranslator {
   /** True inside an operand that is evaluated on the stuttering step after a stop: see after-stop.ts. */
   #usesTaken = false;
   #parts = 0;
+  readonly #equalities = ImmutableMap<Meaning, Map<unknown, Formula>>().asMutable();
 
   constructor(program: Program, isFine: boolean) {
     this.#program = program;
@@ -252,7 +255,8 @@ class PropertyTranslator {
         const { left, right, negated } = expr;
         if (meaning(left).equals(meaning(right))) return formulas.constant(!negated);
         const isSwapped = this.#frame.text(right.span) < this.#frame.text(left.span);
-        return negatedIf(negated, isSwapped ? relation("==", right, left) : relation("==", left, right));
+        const isEqual = isSwapped ? relation("==", right, left) : relation("==", left, right);
+        return negatedIf(negated, this.#excludingOthers(right, left, this.#excludingOthers(left, right, isEqual)));
       }
       case "compare": {
         const isSwapped = expr.operator === ">" || expr.operator === "<=";
@@ -265,6 +269,18 @@ class PropertyTranslator {
       default:
         return this.#atom({ expr });
     }
+  }
+
+  /** Adds to the atom of `s == B` that `s == A` is false, for each other literal that `s` was compared with. */
+  #excludingOthers(subject: Expr, literal: Expr, isEqual: Formula): Formula {
+    const isLiteral = literal.kind === "literal" || (literal.kind === "variant" && literal.arguments.length === 0);
+    if (!isLiteral || this.#frame.summaryOf(subject).isStep) return isEqual;
+    const formulas = this.#formulas;
+    const value = literal.kind === "literal" ? literal.value : literal.variant;
+    const byValue = cached(this.#equalities, meaningOf(subject, this.#frame), () => new Map<unknown, Formula>());
+    return cached(byValue, value, () =>
+      [...byValue.values()].reduce((formula, other) => formulas.and(formula, formulas.not(other)), isEqual),
+    );
   }
 
   #translateAntecedent({ kind, left }: ExprNode<"implies" | "leadsTo">): Formula {

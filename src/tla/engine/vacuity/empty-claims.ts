@@ -1,0 +1,194 @@
+import { present } from "../../../base/present.js";
+import { type ArmSet, hasArm, quoteStart } from "../../../engine/arms.js";
+import { type CheckNote, noteOnClaim, withNotes } from "../../../engine/note.js";
+import type { CheckResult, Finding } from "../../../engine/result.js";
+import type { Expr, ExprNode, Named } from "../../core.js";
+import { Level, part, reachedFrom, setsOf, type Term } from "../../evaluate/index.js";
+import { oneLine } from "../explain/text.js";
+import type { Machine } from "../machine.js";
+import { Meanings } from "./meanings.js";
+import { armOf } from "./probes.js";
+import type { Premise, Requirement } from "./requirements.js";
+import { StateStrings } from "./strings.js";
+import { Tautologies } from "./tautologies.js";
+
+/*
+ * A requirement is empty if one of its premises is never met, or if it is true by its form. A claim with only such
+ * requirements is a finding. In any other claim, they are notes.
+ */
+
+type Reason = Extract<Finding, { readonly claim: string }> & { readonly message: string };
+
+interface Judge {
+  readonly machine: Machine;
+  readonly arms: ArmSet;
+  readonly meanings: Meanings;
+  readonly strings: StateStrings;
+  /** Follows "never" and "always". */
+  readonly scope: string;
+}
+
+/** Adds the findings and notes about the claims that hold after a complete search. */
+export function withEmptyClaims(result: CheckResult, machine: Machine, arms: ArmSet): CheckResult {
+  if (!result.exact || result.faults.length > 0 || result.counts.states === 0) return result;
+  const { spec, evaluator } = machine;
+  const scope = result.counts.outside > 0 ? " within the constraints" : "";
+  const judge = { machine, arms, scope, meanings: new Meanings(evaluator), strings: new StateStrings(spec) };
+  const notes: CheckNote[] = [];
+  let { findings } = result;
+  for (const named of new Map([...spec.invariants, ...spec.properties].map((each) => [each.name, each])).values()) {
+    const parts = result.claims.filter(({ kind, name }) => kind !== "deadlock" && name === named.name);
+    if (!parts.every(({ status }) => status === "holds" || status === "holds within")) continue;
+    const claim = new JudgedClaim(named, judge);
+    findings = [...findings.map((finding) => claim.withHint(finding)), ...claim.findings()];
+    notes.push(...claim.notes());
+  }
+  // Claims often share definitions.
+  return withNotes({ ...result, findings }, distinct(notes));
+}
+
+class JudgedClaim {
+  readonly #absent: ReadonlyMap<string, ExprNode<"string">>;
+  readonly #requirements: readonly Requirement[];
+  readonly #reasons: readonly (Reason | undefined)[];
+  readonly #isEmpty: boolean;
+  readonly #hinted = new Set<string>();
+
+  constructor(
+    private readonly named: Named,
+    private readonly judge: Judge,
+  ) {
+    const { claims, requirements } = judge.machine;
+    const parts = [...claims.keys()].filter((index) => claims[index]?.name === named.name);
+    this.#absent = judge.strings.absentIn(named.expr);
+    this.#requirements = requirements.all.filter(({ claim }) => parts.includes(claim));
+    this.#reasons = this.#requirements.map((requirement) => this.#whyEmpty(requirement));
+    const isCovered = parts.every((index) => this.#requirements.some(({ claim }) => claim === index));
+    this.#isEmpty = isCovered && !this.#reasons.includes(undefined);
+  }
+
+  findings(): readonly Finding[] {
+    if (!this.#isEmpty) return [];
+    const reasons = this.#reasons.map((reason) => present(reason));
+    const unmet = reasons.filter(({ kind }) => kind !== "true of every behaviour");
+    if (unmet.length > 0) return distinct(unmet);
+    const { name, expr } = this.named;
+    const { evaluator } = this.judge.machine;
+    const body = evaluator.unfold(evaluator.term(expr))?.expr ?? expr;
+    const hint = this.#requirements.every((each) => this.#isTautology(each)) ? "" : this.#hintOn(body);
+    const message = `${name} is always true${hint || ", whatever the steps do"}`;
+    return [this.#reason("true of every behaviour", body, message)];
+  }
+
+  notes(): readonly CheckNote[] {
+    if (this.#isEmpty) return [];
+    // A definition may be idle for only some of its arguments.
+    const tested = new Set(this.#requirements.flatMap(({ term }, at) => (this.#reasons[at] ? [] : term.expr)));
+    const isNoted = (each: Requirement): boolean => !tested.has(each.term.expr) && !this.#isDeliberate(each);
+    const reasons = this.#requirements.flatMap((each, at) => (isNoted(each) ? (this.#reasons[at] ?? []) : []));
+    const remarks = [...reasons, ...this.#misspellings()];
+    return remarks.map(({ message, span }) => noteOnClaim("idle part", this.named.name, message, span));
+  }
+
+  /** Finds the other strings that differ from one of the states only in case or punctuation. */
+  #misspellings(): readonly Pick<Reason, "message" | "span">[] {
+    const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/[\s_-]/g, "");
+    return [...this.#absent].flatMap(([text, { span }]) => {
+      const similar = this.#hinted.has(text) ? undefined : this.judge.strings.similarTo(text);
+      if (similar === undefined || lettersOf(similar) !== lettersOf(text)) return [];
+      return { message: `in ${this.named.name}, ${this.#describeAbsent(text)}`, span };
+    });
+  }
+
+  /** Completes a finding about a temporal formula. */
+  withHint(finding: Finding): Finding {
+    const isOfLeftSide = finding.kind === "leads from nowhere" || finding.kind === "left side never true";
+    if (!isOfLeftSide || finding.claim !== this.named.name) return finding;
+    const { start, end } = finding.span;
+    const left = [...reachedFrom([this.named.expr])].find(({ span }) => span.start === start && span.end === end);
+    if (left === undefined || this.#hintOn(left) === "") return finding;
+    const operator = finding.kind === "leads from nowhere" ? "~>" : "=>";
+    return this.#about(finding.kind, left, `is never true, so its \`${operator}\` holds trivially`);
+  }
+
+  #whyEmpty(requirement: Requirement): Reason | undefined {
+    const premise = this.#unmetPremiseOf(requirement);
+    if (premise !== undefined) return this.#whyUnmet(premise);
+    if (!this.#isTautology(requirement, this.#absent)) return undefined;
+    return this.#about("true of every behaviour", requirement.term.expr, "cannot make the claim fail");
+  }
+
+  #isTautology({ slice }: Requirement, absent?: ReadonlyMap<string, unknown>): boolean {
+    const { machine, meanings } = this.judge;
+    const tautologies = new Tautologies(meanings, absent);
+    return slice.every((term) => machine.evaluator.level(term) === Level.constant || tautologies.has(term));
+  }
+
+  #whyUnmet({ kind, subject: { expr }, fork }: Premise): Reason {
+    const { scope } = this.judge;
+    if (kind === "element")
+      return this.#about("always over an empty set", expr, `ranges over a set that is always empty${scope}`);
+    const result = fork.kind === "if" ? "its `THEN` never applies" : "its `=>` holds trivially";
+    const predicate = {
+      true: `is never true${scope}, so ${result}`,
+      false: `is never false${scope}, so its \`ELSE\` never applies`,
+      case: `is a case that never applies${scope}`,
+      change: `never changes${scope}, so no step is tested`,
+    };
+    return this.#about("left side never true", expr, predicate[kind]);
+  }
+
+  /** True for a remark on constants, or a part that they switch off. */
+  #isDeliberate(requirement: Requirement): boolean {
+    const premise = this.#unmetPremiseOf(requirement);
+    const causes = premise === undefined ? [requirement.term] : causesOf(premise);
+    return causes.every((term) => this.judge.machine.evaluator.level(term) === Level.constant);
+  }
+
+  #unmetPremiseOf(requirement: Requirement): Premise | undefined {
+    const { machine, arms } = this.judge;
+    return premisesOf(requirement).find((each) => !hasArm(arms, armOf(each, machine)));
+  }
+
+  #about(kind: Reason["kind"], expr: Expr, predicate: string): Reason {
+    const subject = quoteStart(oneLine(this.judge.machine.evaluator, expr));
+    const searched = "binders" in expr && kind === "always over an empty set" ? setsOf(expr.binders) : [expr];
+    return this.#reason(kind, expr, `in ${this.named.name}, ${subject} ${predicate}${this.#hintOn(...searched)}`);
+  }
+
+  #reason(kind: Reason["kind"], { span }: Expr, message: string): Reason {
+    return { kind, claim: this.named.name, text: this.judge.machine.spec.source.slice(span), message, span };
+  }
+
+  /** Names a string of the expressions that occurs in no state, preferably one with a similar string that does. */
+  #hintOn(...exprs: readonly Expr[]): string {
+    const { strings } = this.judge;
+    const texts = [...reachedFrom(exprs)].flatMap((expr) => (expr.kind === "string" ? expr.value : []));
+    const absent = texts.filter((text) => this.#absent.has(text));
+    const text = absent.find((each) => strings.similarTo(each) !== undefined) ?? absent[0];
+    if (text === undefined) return "";
+    this.#hinted.add(text);
+    return `: ${this.#describeAbsent(text)}`;
+  }
+
+  #describeAbsent(text: string): string {
+    const similar = this.judge.strings.similarTo(text);
+    const advice = similar === undefined ? "" : `; did you mean ${JSON.stringify(similar)}?`;
+    return `${JSON.stringify(text)} occurs in no state${advice}`;
+  }
+}
+
+function causesOf({ kind, subject }: Premise): readonly Term[] {
+  const { expr } = subject;
+  return kind === "element" && "binders" in expr ? setsOf(expr.binders).map((set) => part(subject, set)) : [subject];
+}
+
+/** The outermost first. */
+function premisesOf({ premise }: Pick<Requirement, "premise">): readonly Premise[] {
+  return premise === undefined ? [] : [...premisesOf({ premise: premise.outer }), premise];
+}
+
+function distinct<T extends Pick<Finding, "span">>(remarks: readonly T[]): T[] {
+  const keys = remarks.map(({ span }) => `${span.start} ${span.end}`);
+  return remarks.filter((_, at) => keys.indexOf(present(keys[at])) === at);
+}
