@@ -6,7 +6,7 @@ import { isInvariant } from "./check/obligations.js";
 import type { Deadline } from "./deadline.js";
 import type { ProofOptions } from "./options.js";
 import { type Problem, printSize, type Size } from "./problem.js";
-import type { FoundInvariant, ProofResult } from "./result.js";
+import type { FoundInvariant, ProofResult, SmallSearch } from "./result.js";
 import type { Schedule } from "./schedule.js";
 import { withSize } from "./scope.js";
 import type { Solver } from "./solver/session.js";
@@ -45,6 +45,7 @@ export interface ProofState {
   proposal?: Basis;
   /** The latest attempt with all claims of the spec as written. */
   written?: Attempt;
+  smallSearch?: SmallSearch | undefined;
   /** Why `proved` was withheld although the solver had discharged all obligations. */
   doubt?: string | undefined;
 }

@@ -9,6 +9,7 @@ import { sizeFrom, type Size as Tuple } from "./problem.js";
 import { announce, isSmall, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
 import { DeepSearch, type Refutations, searchBriefly } from "./refute/refute.js";
 import { withSize } from "./scope.js";
+import { smallSearchOf } from "./small-search.js";
 
 /** Undefined if no constant is symbolic. */
 type Size = Tuple | undefined;
@@ -190,10 +191,14 @@ export class ViolationStage {
     return { model, claims: open.filter((subject) => subject !== "errors") };
   }
 
-  #record({ claims, errors, isExhaustive }: Refutations, size: Size): void {
+  #record({ claims, errors, isExhaustive, searched }: Refutations, size: Size): void {
     const { verdicts } = this.state;
     const { source } = problemAt(this.state, size).model;
     if (isExhaustive) this.#exhausted.add(size);
+    if (searched !== undefined && size === this.state.sizes?.confirming[0]) {
+      const constants = Object.entries(size ?? {}).map(([name, value]) => ({ name, value }));
+      this.state.smallSearch ??= smallSearchOf(searched, constants);
+    }
     for (const [claim, verdict] of claims) verdicts.set(claim, withSize(verdict, size, this.state), source);
     if (errors === undefined) return;
     verdicts.set("errors", withSize(errors, size, this.state), source);

@@ -9,7 +9,11 @@ import { formatStateLines } from "./state.js";
 import type { Style } from "./style.js";
 
 /** Formats the findings of a run. A finding about a constraint includes one state outside it. */
-export function formatFindingLines(result: CheckResult, source: Source | undefined, style: Style): string[] {
+export function formatFindingLines(
+  result: Pick<CheckResult, "findings" | "constraints">,
+  source: Source | undefined,
+  style: Style,
+): string[] {
   return result.findings.flatMap((finding) => {
     const line = `  ${style.caution("!")} ${formatFinding(finding)}${formatPlace(finding.span, source, style)}`;
     return finding.kind === "cut off by a constraint" ? [line, ...formatExampleLines(result, finding.name)] : [line];
@@ -104,7 +108,7 @@ function formatCutOff(states: number): string {
   return `${pluralize(states, "state")}: claims were checked in ${them}, but no steps were taken from ${them}`;
 }
 
-function formatExampleLines(result: CheckResult, name: string): string[] {
+function formatExampleLines(result: Pick<CheckResult, "constraints">, name: string): string[] {
   const example = result.constraints.find((constraint) => constraint.name === name)?.example;
   const last = example?.states.at(-1);
   if (example === undefined || last === undefined) return [];

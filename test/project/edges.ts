@@ -415,6 +415,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "prove",
       "prove/tla",
       "prove/tla/lemmas",
+      "check",
       "index",
       "explorer",
     ],

@@ -27,7 +27,8 @@ export async function searchBreadthFirst(goals: Goals, mostStates: number, deadl
   // The first search ends at a violation. If claims remain, a second one continues past all violations.
   for (const mayContinue of [false, true]) {
     const options = { claims: goals.open.map(nameOf), continue: mayContinue, ...limits };
-    const { claims, faults, exact, status, counts } = await checkUntil(deadline, model, options);
+    goals.searched = await checkUntil(deadline, model, options);
+    const { claims, faults, exact, status, counts } = goals.searched;
     deadline.throwIfOutOfTime();
     spend("compilation");
     spend("compiledStep", counts.steps);

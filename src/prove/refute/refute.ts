@@ -1,3 +1,4 @@
+import type { CheckResult } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import type { Deadline } from "../deadline.js";
 import { encode } from "../encode/encode.js";
@@ -22,6 +23,7 @@ export interface Refutations {
   /** True if all states were visited, so that there is no further counterexample. */
   readonly isExhaustive: boolean;
   readonly states: number;
+  readonly searched: CheckResult | undefined;
 }
 
 const FEW_STATES = 50_000;

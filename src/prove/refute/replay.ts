@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import { faultIn, faultResult, traceOf } from "../../check/outcome/trace.js";
 import { RefinementCheck } from "../../check/temporal/refinement.js";
-import type { FaultResult, Trace } from "../../engine/result.js";
+import type { CheckResult, FaultResult, Trace } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import type { PathState } from "../../search/path.js";
 import { interpret } from "../../steps/engine.js";
@@ -32,6 +32,8 @@ export class Goals {
   isExhaustive = false;
   /** The number of states of the latest breadth-first search. */
   states = 0;
+  /** The result of that search. */
+  searched: CheckResult | undefined;
   /** The claims without a counterexample. */
   open: readonly number[];
 

@@ -1,4 +1,4 @@
-import type { Source } from "../../base/source.js";
+import type { Source, Span } from "../../base/source.js";
 import { toDiagnosticJson, toSpanJson } from "../../report/diagnostics.js";
 import { toCrashCaveatJson, toFaultJson, toTraceJson } from "../../report/formats/json.js";
 import type { CounterexampleToInduction, ProofResult, ProofVerdict } from "../result.js";
@@ -6,6 +6,7 @@ import { hasErrorVerdict } from "./verdicts.js";
 
 /** Returns what `everystep prove --format json` writes. Traces, faults and places have the forms of `check`. */
 export function formatProofJson({ smt: _, ...result }: ProofResult, source: Source): string {
+  const placed = ({ span, ...remark }: { readonly span: Span }) => ({ ...remark, at: toSpanJson(span, source) });
   const document = {
     format: "everystep-prove",
     version: 1,
@@ -15,6 +16,11 @@ export function formatProofJson({ smt: _, ...result }: ProofResult, source: Sour
       at: toSpanJson(span, source),
     })),
     crashCaveats: result.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
+    smallSearch: result.smallSearch && {
+      ...result.smallSearch,
+      findings: result.smallSearch.findings.map(placed),
+      notes: result.smallSearch.notes.map(placed),
+    },
     errors: hasErrorVerdict(result) ? toVerdictJson(result.errors, source) : undefined,
   };
   return `${JSON.stringify(document, undefined, 2)}\n`;

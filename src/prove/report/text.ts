@@ -1,10 +1,11 @@
 import { describeCrashCaveat } from "../../report/advice/crashes.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
+import { formatFindingLines, formatNoteLines } from "../../report/findings.js";
 import { joinBlocks, joinWords, pluralize } from "../../report/phrases.js";
 import { padToWidth, sanitize, widthOf } from "../../report/printable-text.js";
 import type { Style } from "../../report/style.js";
 import { fillAdvice, formatCrashBlocks, formatHeadingLines } from "../../report/text.js";
-import { inLanguage } from "../../report/values.js";
+import { formatValue, inLanguage } from "../../report/values.js";
 import { listUncheckedAlgorithms } from "../../report/verdict.js";
 import type { FoundInvariant, ProofBasis, ProofResult, ProofStatus } from "../result.js";
 import { formatEvidence, type ProofDisplay } from "./counterexamples.js";
@@ -31,6 +32,7 @@ function formatBlocks(result: ProofResult, display: ProofDisplay): string {
     ...crashCaveats.flatMap((caveat) => formatCrashBlocks(caveat, { ...display, isRepaired: true })),
     formatLemmaLines(result),
     formatConjectureLines(result),
+    ...formatSmallSearch(result, display),
     claims.length === 0 ? [] : [style.strong("Claims"), ...claims],
     [...formatConclusion(result, style), ...caveats, ...remarks.flatMap(wrap)],
     (noInitialState ? explainNoInitialState(noInitialState) : []).flatMap(fillAdvice),
@@ -40,6 +42,18 @@ function formatBlocks(result: ProofResult, display: ProofDisplay): string {
 }
 
 const wrap = (text: string): string[] => wrapWords(text, REPORT_WIDTH);
+
+function formatSmallSearch({ smallSearch }: ProofResult, { source, style }: ProofDisplay): string[][] {
+  if (smallSearch === undefined) return [];
+  const values = smallSearch.constants.map(({ name, value }) => `${sanitize(name)} = ${formatValue(value)}`);
+  const size = values.length === 0 ? "" : ` at ${values.join(", ")}`;
+  const block = (title: string, lines: readonly string[]) =>
+    lines.length === 0 ? [] : [style.strong(title + size), ...lines];
+  return [
+    block("Notes", formatNoteLines(smallSearch, source, style)),
+    block("Findings", formatFindingLines({ ...smallSearch, constraints: [] }, source, style)),
+  ];
+}
 
 function formatLemmaLines({ lemmas, status, claims, errors, language }: ProofResult): string[] {
   const areUseful = [...claims, errors].some((each) => each.usesLemmas || each.status === "undecided");

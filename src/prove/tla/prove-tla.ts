@@ -2,12 +2,13 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { SpecInput } from "../../tla/core.js";
 import type { TlaModel } from "../../tla/engine/model.js";
-import type { ProofOptions } from "../options.js";
+import { DEFAULT_PROOF_SECONDS, type ProofOptions } from "../options.js";
 import { ProofRefused } from "../problem.js";
 import { prove } from "../prove.js";
-import type { ClaimProof, FoundInvariant, ProofProgress, ProofResult, ProofVerdict } from "../result.js";
+import type { ClaimProof, FoundInvariant, ProofProgress, ProofResult, ProofVerdict, SmallSearch } from "../result.js";
 import type { Solver } from "../solver/session.js";
 import { SECOND, workDone } from "../work.js";
+import { searchModule } from "./empty-claims.js";
 import { cannotTake, noClaim, temporalClaim } from "./errors.js";
 import { tlaLemmas, withLemmas } from "./lemmas/lemmas.js";
 import { compileInput, refusalOf, refusedVerdict, TranslatedProof } from "./translated-proof.js";
@@ -35,13 +36,23 @@ export async function proveTla(
       given.onProgress?.({ activity: proof.text(activity), result: resultOf(result, task) });
     const translated = { ...given, claims: ids, every: proof.every, onProgress };
     const work = Math.min(maxSeconds, (lastWork - workDone()) / SECOND);
-    const found = await prove(proof.input, solver, translated, spentSeconds + elapsed(), work).catch((error) => {
+    return prove(proof.input, solver, translated, spentSeconds + elapsed(), work).catch((error) => {
       throw proof.error(error);
     });
-    return resultOf(found, task);
   };
   const task = taskOf(input, options);
-  const result = await run(task, options, workSeconds);
+  const withSmallSearch = async (restated: ProofResult, searched: SmallSearch | undefined): Promise<ProofResult> => {
+    if (searched === undefined) return restated;
+    options.onProgress?.({ activity: "searching for empty claims", result: restated });
+    const smallSearch = await searchModule(task.proof, searched, {
+      claims: restated.claims.flatMap(({ name, status, refusal }) => (status === "fails" || refusal ? [] : name)),
+      every: [options.every ?? []].flat(),
+      seconds: (options.seconds ?? DEFAULT_PROOF_SECONDS) - spentSeconds - elapsed(),
+    });
+    return { ...restated, ...(smallSearch && { smallSearch }) };
+  };
+  const found = await run(task, options, workSeconds);
+  const result = await withSmallSearch(resultOf(found, task), found.smallSearch);
   const lemmas = result.conjectures;
   if (lemmas === undefined || result.errors.status !== "proved" || result.cut !== undefined)
     return { ...result, seconds: elapsed() };
@@ -51,7 +62,8 @@ export async function proveTla(
   const again = { claims: [...proved, lemmas.name], every: options.every, seconds: options.seconds };
   let verdict: ProofVerdict | undefined;
   try {
-    const pasted = await run(taskOf(withLemmas(task.proof.model.spec.input, lemmas), again), again, LEMMA_SECONDS);
+    const extended = taskOf(withLemmas(task.proof.model.spec.input, lemmas), again);
+    const pasted = resultOf(await run(extended, again, LEMMA_SECONDS), extended);
     verdict = pasted.claims.find(({ name }) => name === lemmas.name);
   } catch (error) {
     if (!(error instanceof ProofRefused)) throw error;

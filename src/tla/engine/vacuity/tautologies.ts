@@ -31,6 +31,7 @@ const MAX_CASES = 2000;
 
 export class Tautologies {
   readonly #subjects = new Map<string, Subject>();
+  readonly #quantifiers = new Map<number, Formula>();
   #parts = 0;
   #cases = 0;
 
@@ -43,6 +44,7 @@ export class Tautologies {
   /** False if the term is no tautology, or too large to tell. */
   has(term: Term): boolean {
     this.#subjects.clear();
+    this.#quantifiers.clear();
     this.#parts = 0;
     this.#cases = 0;
     return this.#isValid(this.#formula(term));
@@ -64,9 +66,7 @@ export class Tautologies {
     const term = this.meanings.resolve(given);
     const { expr } = term;
     const of = (inner: Expr): Formula => this.#formula(part(term, inner));
-    // The bound names stand for an element that decides the quantifier, if there is one.
-    if (is(term, "forall")) return any([this.#formula(openBodyOf(term)), this.#atom(term)]);
-    if (is(term, "exists")) return all([this.#formula(openBodyOf(term)), this.#atom(term)]);
+    if (is(term, "forall") || is(term, "exists")) return this.#quantifier(term);
     if (is(term, "binary")) return this.#binary(term);
     switch (expr.kind) {
       case "and":
@@ -92,6 +92,14 @@ export class Tautologies {
       default:
         return this.#atom(term);
     }
+  }
+
+  /** The bound names stand for an element that decides the quantifier, if there is one. */
+  #quantifier(term: TermOf<"forall"> | TermOf<"exists">): Formula {
+    const join = is(term, "forall") ? any : all;
+    return cached(this.#quantifiers, this.meanings.of(term), () =>
+      join([this.#formula(openBodyOf(term)), this.#atom(term)]),
+    );
   }
 
   #binary(term: TermOf<"binary">): Formula {

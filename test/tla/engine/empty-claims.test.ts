@@ -1,0 +1,137 @@
+import { describe, expect, test } from "vitest";
+import { type CheckOptions, check } from "../../../src/check/check.js";
+import type { CheckResult } from "../../../src/engine/result.js";
+import { formatFinding } from "../../../src/report/findings.js";
+import { checkSwitched } from "../../check/lowered/both.js";
+import { moduleOf } from "../../support/branch-notes.js";
+
+const ORDERS = String.raw`
+VARIABLES order, n, bad, log, late
+vars == <<order, n, bad, log, late>>
+Init == order = [i \in 1..2 |-> "open"] /\ n = 0 /\ bad = [i \in 1..2 |-> FALSE] /\ log = {} /\ late = FALSE
+Ship(i) == /\ order[i] = "open" /\ order' = [order EXCEPT ![i] = "shipped"] /\ n' = n + 1
+           /\ bad' = [bad EXCEPT ![i] = FALSE] /\ late' = (n > 5) /\ UNCHANGED log
+Next == \E i \in 1..2 : Ship(i)
+Spec == Init /\ [][Next]_vars /\ WF_vars(Next)
+Off == FALSE
+From(k) == n >= k => n < 3
+`;
+
+/** Findings start with `!`, and notes with `-`. */
+function remarksIn({ findings, notes = [] }: CheckResult): string[] {
+  return [
+    ...findings.flatMap((each) => ("claim" in each ? `! ${formatFinding(each)}` : [])),
+    ...notes.flatMap(({ weakness, message }) => (weakness === undefined ? [] : `- ${message}`)),
+  ];
+}
+
+async function remarksOf(body: string, config: string, options: CheckOptions = {}): Promise<string[]> {
+  const reference = await check(moduleOf(body, config), { ...options, engine: "reference" });
+  expect(reference).toMatchObject({ exact: true, faults: [] });
+  for (const how of ["OFF", "FORCE"] as const)
+    expect(remarksIn(await checkSwitched(how, moduleOf(body, config), options)), how).toEqual(remarksIn(reference));
+  return remarksIn(reference);
+}
+
+const TYPO = '"Shipped" occurs in no state; did you mean "shipped"?';
+const ALWAYS = "! C is always true, whatever the steps do";
+const never = (text: string) => `in C, \`${text}\` is never true, so its \`=>\` holds trivially`;
+
+const CLAIMS: readonly (readonly [claim: string, ...remarks: string[]])[] = [
+  ['order[1] = "Shipped" => n > 0', `! ${never('order[1] = "Shipped"')}: ${TYPO}`],
+  ['~(order[1] = "Shipped" /\\ n = 0)', `! C is always true: ${TYPO}`],
+  ['Cardinality({i \\in 1..2 : order[i] = "Shipped"}) <= 1', `! C is always true: ${TYPO}`],
+  ['order[1] \\in {"open", "Shipped"} => n < 2', `- in C, ${TYPO}`],
+  ['\\A i \\in 1..2 : ~(order[i] = "open" /\\ order[i] = "shipped")', ALWAYS],
+  ["TRUE", ALWAYS],
+  ["n = n /\\ n <= n", ALWAYS],
+  ["n < 2 \\/ n > 1", ALWAYS],
+  ["n = 1 => TRUE", ALWAYS],
+  ["(\\E i \\in 1..2 : n = i) => (\\E i \\in 1..2 : n = i)", ALWAYS],
+  ["Cardinality(1..n) >= 0", ALWAYS],
+  ["\\A e \\in log : e > n", "! in C, `\\A e \\in log : e > n` ranges over a set that is always empty"],
+  ["~\\E e \\in log : e > n", "! in C, `\\E e \\in log : e > n` ranges over a set that is always empty"],
+  ["IF n = 7 THEN late ELSE TRUE", "! in C, `n = 7` is never true, so its `THEN` never applies"],
+  ["CASE n = 7 -> late [] OTHER -> n < 3", "- in C, `n = 7` is a case that never applies"],
+  ["LET P(k) == n = k => late IN \\A k \\in 5..6 : P(k)", `! ${never("n = k")}`],
+  ["n = 7 => (n = 8 => late)", `! ${never("n = 7")}`],
+  ["n < 3 /\\ (n = 7 => late)", `- ${never("n = 7")}`],
+  ["n < 3 /\\ n = n", "- in C, `n = n` cannot make the claim fail"],
+  ["Off => n < 3", `! ${never("Off")}`],
+  ["~bad[1]", "- C reads only `bad`, to which no step assigns another value"],
+  ["[][n' < n => late']_vars", `! ${never("n' < n")}`],
+  ["[][n' > n \\/ n' <= n]_vars", ALWAYS],
+  ["[][n' < n]_late", "! in C, `late` never changes, so no step is tested"],
+  ["[](n = 7 => late) /\\ <>(n = 2)", `- ${never("n = 7")}`],
+  ['[](order[1] = "Shipped" => <>(n = 2))', `! ${never('order[1] = "Shipped"')}: ${TYPO}`],
+  // These can fail.
+  ["~late"],
+  ["late => FALSE"],
+  ["n = 2 => ~late"],
+  ["n < 3 \\/ n > 3"],
+  ["n < 3 /\\ (Off => late)"],
+  ["From(1) /\\ From(7)"],
+  ["n > 0 => (2 \\div n = 1 => ~late)"],
+  ['\\A i \\in 1..2 : order[i] \\in {"open", "shipped", "lost"}'],
+  ['(IF late THEN "yes" ELSE "no") # "yes"'],
+  ['\\A i, j \\in 1..2 : ~(n = 0 /\\ order[i] = "open" /\\ order[j] = "shipped")'],
+  ["[][n' = 2 => n = 1]_vars"],
+  ["\\A k \\in {7, 2} : [](n = k => ~late)"],
+];
+
+test("claims that cannot fail are told from those that can", async () => {
+  const definitions = CLAIMS.map(([claim], at) => `C${at} == ${claim}`);
+  const entries = CLAIMS.map(([claim], at) => `${/\[\][[(]/.test(claim) ? "PROPERTY" : "INVARIANT"} C${at}`);
+  const remarks = await remarksOf(ORDERS + definitions.join("\n"), `SPECIFICATION Spec ${entries.join(" ")}`);
+  const found = CLAIMS.map(([claim], at) => {
+    const name = new RegExp(`\\bC${at}\\b`);
+    return [claim, ...remarks.filter((each) => name.test(each)).map((each) => each.replace(name, "C"))];
+  });
+  expect(found).toEqual(CLAIMS);
+});
+
+describe("no finding", () => {
+  test("for a claim that fails, or after a search that is cut off", async () => {
+    const body = `${ORDERS}C == n < 1 /\\ (n = 2 => late)\nD == n = 2 => ~late`;
+    expect(await remarksOf(body, "INVARIANT C", { continue: true })).toEqual([]);
+    expect(remarksIn(await check(moduleOf(body, "INVARIANT D"), { maxStates: 2 }))).toEqual([]);
+  });
+
+  test("if only a permuted state meets the premise", async () => {
+    const body = String.raw`CONSTANTS a, b, none VARIABLES x, n
+      Init == x = none /\ n = 0
+      Next == x' \in {a, b} /\ n' = 1
+      A == x = a => n = 1
+      B == x = b => n = 1
+      Both == Permutations({a, b})`;
+    expect(await remarksOf(body, "CONSTANTS a = a b = b none = none SYMMETRY Both INVARIANT A B")).toEqual([]);
+  });
+
+  test("for a string that a step can build", async () => {
+    const body = `VARIABLE s Init == s = "0" Next == s' = ToString(1) C == s # "2"`;
+    expect(await remarksOf(body, "INVARIANT C")).toEqual([]);
+  });
+
+  test("for a variable that is assigned through a parameter", async () => {
+    const body = "VARIABLES x, y Set(v) == v = 1 Init == x = 0 /\\ y = 0 Next == Set(x') /\\ y' = 1 C == x < 2";
+    expect(await remarksOf(body, "INVARIANT C")).toEqual([]);
+  });
+});
+
+test("a finding says so if it is true only within the constraints", async () => {
+  const body = `${ORDERS}C == n = 2 => ~late\nSmall == n < 1`;
+  expect(await remarksOf(body, "INVARIANT C CONSTRAINT Small")).toEqual([
+    "! in C, `n = 2` is never true within the constraints, so its `=>` holds trivially",
+  ]);
+});
+
+test("a misspelt label of PlusCal is named", async () => {
+  const body = String.raw`
+(* --algorithm M { variable x = 0; process (P \in 1..2) { enter: x := 1; cs: x := 0 } } *)
+\* BEGIN TRANSLATION
+\* END TRANSLATION
+C == \A i, j \in 1..2 : i # j => ~(pc[i] = "CS" /\ pc[j] = "CS")`;
+  expect(await remarksOf(body, "INVARIANT C")).toEqual([
+    '! C is always true: "CS" occurs in no state; did you mean "cs"?',
+  ]);
+});
