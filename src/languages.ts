@@ -10,6 +10,7 @@ export type {
   PlusCalOptions,
   Rewritten,
   TlaCompilation,
+  TlaOriginal,
   TlaService,
   TlaWorkspace,
   TlcAction,

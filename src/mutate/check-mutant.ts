@@ -1,30 +1,32 @@
-import { type CheckOptions, checkClaims } from "../check/check.js";
+import type { CheckOptions } from "../check/check.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
+import type { Outline } from "../engine/outline.js";
 import type { CheckResult, ClaimResult, Cut } from "../engine/result.js";
 import { groupDigits } from "../report/phrases.js";
-import type { Model } from "../steps/model.js";
+import { type Budget, checkWithin } from "./budget.js";
 import type { Effect, Notice, Outcome, Size } from "./outcome.js";
 
 /** The result of the unchanged spec with one model. */
 export interface Baseline extends Size {
+  readonly depth: number;
   /** The selected claims, and deadlock. */
   readonly claims: readonly Pick<ClaimResult, "kind" | "name" | "status">[];
 }
 
-export function baselineOf({ model, counts: { states, steps }, claims }: CheckResult): Baseline {
+export function baselineOf({ model, counts: { states, steps, depth }, claims }: CheckResult): Baseline {
   const selected = claims.filter(({ status }) => status !== "not selected");
-  return { model, states, steps, claims: selected.map(({ kind, name, status }) => ({ kind, name, status })) };
+  return { model, states, steps, depth, claims: selected.map(({ kind, name, status }) => ({ kind, name, status })) };
 }
 
 /** Checks a mutant, and compares its verdicts with those of the original. */
 export async function checkMutant(
-  model: Model,
+  model: Outline,
   baseline: Baseline,
-  options: CheckOptions,
+  options: CheckOptions & Budget,
 ): Promise<{ readonly outcome: Outcome; readonly result: CheckResult }> {
   // If nothing fails in the original, the first violation decides, even among infinitely many states.
   const hasFailure = baseline.claims.some(({ status }) => status === "fails");
-  const result = await checkClaims(model, { ...options, continue: hasFailure });
+  const result = await checkWithin(model, { ...options, continue: hasFailure });
   const isComplete = result.cut === undefined && result.exact;
   const notice = refutationIn(result, baseline) ?? (isComplete ? weakerVerdictIn(result, baseline, model) : undefined);
   if (notice !== undefined) return { result, outcome: { status: "noticed", by: { ...notice, model: result.model } } };
@@ -35,6 +37,8 @@ export async function checkMutant(
 
 export function describeCut(cut: Cut | undefined): string {
   if (cut?.kind === "max-states") return `more than ${groupDigits(cut.limit)} states`;
+  if (cut?.kind === "max-depth") return `a depth of more than ${groupDigits(cut.limit)}`;
+  if (cut?.kind === "interrupted" && cut.isBySpec) return "the spec ended the search";
   return cut?.kind === "memory" ? "memory ran out" : "time ran out";
 }
 
@@ -58,7 +62,7 @@ function refutationIn(result: CheckResult, baseline: Baseline): Found | undefine
 }
 
 /** Returns a verdict that a complete search no longer gives, usually because of a constraint. */
-function weakerVerdictIn(result: CheckResult, baseline: Baseline, { chosen }: Model): Found | undefined {
+function weakerVerdictIn(result: CheckResult, baseline: Baseline, { chosen }: Outline): Found | undefined {
   if (result.counts.states === 0 && baseline.states > 0) return { kind: "error", message: "there is no initial state" };
   for (const [{ kind, name, status, within }, before] of withOriginals(result, baseline)) {
     if (kind === "deadlock" || status === before.status) continue;
@@ -73,8 +77,9 @@ function weakerVerdictIn(result: CheckResult, baseline: Baseline, { chosen }: Mo
 
 function withOriginals({ claims }: CheckResult, baseline: Baseline) {
   return baseline.claims.flatMap((before) => {
-    const now = claims.find(({ kind, name }) => kind === before.kind && name === before.name);
-    return now === undefined ? [] : [[now, before] as const];
+    // A property of TLA+ can have several parts of one kind.
+    const parts = claims.filter(({ kind, name }) => kind === before.kind && name === before.name);
+    return parts.map((now) => [now, before] as const);
   });
 }
 

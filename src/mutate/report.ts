@@ -3,7 +3,10 @@ import { groupDigits, joinBlocks, joinWords, pluralize } from "../report/phrases
 import { formatTable, sanitize, truncate } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
 import type { Baseline } from "./check-mutant.js";
+import { formatDiff, formatPatch } from "./diff.js";
+import type { Mutant } from "./mutant.js";
 import type { Effect, Notice, Outcome, Tried, Unnoticed } from "./outcome.js";
+import type { UnbrokenClaim } from "./unbroken.js";
 
 export interface MutationReport {
   readonly source: Source;
@@ -11,6 +14,10 @@ export interface MutationReport {
   readonly baselines: readonly Baseline[];
   /** In source order. */
   readonly tried: readonly Tried[];
+  /** Undefined for a lab. */
+  readonly unbroken: readonly UnbrokenClaim[] | undefined;
+  /** For TLA+: the modules by their file names, and the definitions that also say what is checked. */
+  readonly tla?: { readonly files: ReadonlyMap<string, Source>; readonly shared: readonly string[] };
 }
 
 const STATUSES: readonly Outcome["status"][] = ["noticed", "unnoticed", "undecided", "skipped", "not checked"];
@@ -33,6 +40,15 @@ const ADVICE: Readonly<Record<Effect | "other runs", string>> = {
   "same runs": "Exactly the runs of the original, with these constants. Only `--format json` lists these changes.",
 };
 
+const TLA_ADVICE: typeof ADVICE = {
+  ...ADVICE,
+  "other runs": "The change replaces some steps with others. Add a property for what they must achieve.",
+  "more steps": "The change allows new steps. If they are wrong, add a property `[][A]_vars`.",
+  "fewer states": "The change rules something out. If that must happen, add a liveness property.",
+  "fewer steps": "The change rules steps out. If they must happen, add a liveness property.",
+  "same runs": "Exactly the runs of the original. With these constants, the change has no effect.",
+};
+
 const NOTICED_BY: Readonly<Record<Notice["kind"], string>> = {
   claim: "by a claim",
   exact: "by an `@exact` model",
@@ -49,13 +65,17 @@ export function totalsOf(tried: readonly Tried[]): Readonly<Record<Outcome["stat
 }
 
 export function formatMutationReport(report: MutationReport, style: Style): string {
-  const { source, isLab, baselines, tried } = report;
-  /** Groups the changes by line. The worst change comes first, with the others of its line. */
+  const { source, isLab, baselines, tried, unbroken = [], tla } = report;
+  /** The worst change comes first. Each of TLA+ has a diff, and those of `.steps` are grouped by line. */
   const section = (title: string, noteOf: (outcome: Outcome) => string | false): (readonly string[])[] => {
-    const lines = new Map<number, string[]>();
+    const lines = new Map<number | Mutant, string[]>();
     for (const { mutant, outcome } of tried.toSorted((a, b) => weightOf(b, baselines) - weightOf(a, baselines))) {
       const note = noteOf(outcome);
       if (note === false) continue;
+      if (tla !== undefined) {
+        lines.set(mutant, diffBlock(sourceOf(mutant, report), mutant, note, style));
+        continue;
+      }
       const { line, column } = source.position(mutant.focus.start);
       const code = truncate(sanitize(source.line(line).trim()), MAX_CODE);
       const block = lines.get(line) ?? [`${style.place(`${sanitize(source.name)}:${line}`)}: ${code}`];
@@ -66,7 +86,7 @@ export function formatMutationReport(report: MutationReport, style: Style): stri
     }
     return lines.size === 0 ? [] : [[style.strong(title)], ...lines.values()];
   };
-  const effects = Object.entries(ADVICE).flatMap(([effect, advice]) => {
+  const effects = Object.entries(tla ? TLA_ADVICE : ADVICE).flatMap(([effect, advice]) => {
     const count = tried.filter(
       ({ outcome }) => outcome.status === "unnoticed" && shownEffect(outcome) === effect,
     ).length;
@@ -78,11 +98,42 @@ export function formatMutationReport(report: MutationReport, style: Style): stri
       isLab ? "No model notices these changes of the solution:" : "No claim notices these changes:",
       (outcome) => outcome.status === "unnoticed" && !isFolded(outcome) && describeEffect(outcome, report),
     ),
+    ...section(
+      "These changes have no effect:",
+      (outcome) => tla !== undefined && outcome.status === "unnoticed" && isFolded(outcome) && "same runs",
+    ),
     ...section("These changes are undecided:", (outcome) => outcome.status === "undecided" && outcome.reason),
     titled("Unnoticed:", formatTable(effects, [1, 2])),
     titled("Noticed:", formatTable(noticeRows(tried), [1])),
+    titled("Not changed, because a claim or the configuration uses them:", (tla?.shared ?? []).map(indented)),
+    ...unbrokenBlocks(unbroken, style),
     [style.strong(describeTotals(tried))],
   ]);
+}
+
+function sourceOf({ file = "" }: Mutant, { source, tla }: MutationReport): Source {
+  return tla?.files.get(file) ?? source;
+}
+
+function diffBlock(source: Source, mutant: Mutant, note: string, style: Style): string[] {
+  const place = style.place(`${sanitize(source.name)}:${source.lineOf(mutant.focus.start)}`);
+  const change = `${style.strong(sanitize(mutant.description))} in ${sanitize(`${mutant.within} (${note})`)}`;
+  return [`${place}: ${change}`, ...formatDiff(source, mutant, style)];
+}
+
+function unbrokenBlocks(unbroken: readonly UnbrokenClaim[], style: Style): readonly (readonly string[])[] {
+  const certain = unbroken.flatMap(({ name, undecided }) => (undecided === 0 ? indented(name) : []));
+  const open = unbroken.flatMap(({ name, undecided }) =>
+    undecided === 0 ? [] : indented(`${name}: undecided for ${pluralize(undecided, "change")}`),
+  );
+  return [
+    titled(style.strong("No change breaks these claims:"), certain),
+    titled(style.strong("No change was found to break these claims, but limits or errors left them open:"), open),
+  ];
+}
+
+function indented(text: string): string {
+  return `  ${sanitize(text)}`;
 }
 
 /** The comparison of the runs says more than the counts. */
@@ -117,7 +168,7 @@ function describeBaseline({ model, states, steps, claims }: Baseline, source: So
   });
   const where = model === undefined ? source.name : `${source.name}, model ${model}`;
   const size = `${pluralize(states, "state")}, ${pluralize(steps, "step")}`;
-  return `${where}: ${size}${verdicts.length === 0 ? "" : `, with ${joinWords(verdicts)}`}`;
+  return `${where}: ${size}${verdicts.length === 0 ? "" : `, with ${joinWords([...new Set(verdicts)])}`}`;
 }
 
 function describeEffect(outcome: Unnoticed, { baselines, isLab }: MutationReport): string {
@@ -153,15 +204,24 @@ export function describeTotals(tried: readonly Tried[], all?: number): string {
   return `${done}${pluralize(all ?? tried.length, "change")}: ${parts.join(", ")}`;
 }
 
-export function formatMutationJson({ source, isLab, baselines, tried }: MutationReport): string {
-  const mutants = tried.map(({ mutant: { focus, span, replacement, description }, outcome }) => ({
-    ...source.position(focus.start),
-    description,
-    edit: { ...span, replacement },
-    ...outcome,
-  }));
+export function formatMutationJson(report: MutationReport): string {
+  const { source, isLab, baselines, tried, unbroken, tla } = report;
+  const mutants = tried.map(({ mutant, outcome }) => {
+    const { file, within, focus, span, replacement, description } = mutant;
+    const changed = sourceOf(mutant, report);
+    const place = { file, ...changed.position(focus.start), within };
+    const diff = tla && formatPatch(changed, mutant);
+    return { ...place, description, edit: { ...span, replacement }, diff, ...outcome };
+  });
   const { "not checked": notChecked, ...others } = totalsOf(tried);
   const head = { format: "everystep-mutate", version: 1, file: source.name, isLab };
-  const whole = { ...head, models: baselines, mutants, totals: { ...others, notChecked } };
+  const whole = {
+    ...head,
+    models: baselines,
+    mutants,
+    unbroken,
+    shared: tla?.shared,
+    totals: { ...others, notChecked },
+  };
   return `${JSON.stringify(whole, undefined, 2)}\n`;
 }

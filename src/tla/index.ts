@@ -7,12 +7,18 @@
  */
 
 export { type CompileTlaOptions, compileTla, type TlaCompilation } from "./compile.js";
+/** Internal to `everystep mutate`. It can change in any release. */
+export { compileMutant } from "./compile-mutant.js";
 export type { DataHost, SpecData, WriteMode } from "./core.js";
 /** Internal to the command. It can change in any release. */
 export { defaultConfig } from "./default-config.js";
 /** Internal to the command and the explorer. It can change in any release. */
 export { readVariables } from "./engine/read-variables.js";
 export { createTlaEvaluator } from "./hosted.js";
+/** Internal to `everystep mutate`. It can change in any release. */
+export { mutantsOfTla, type TlaOriginal } from "./mutate/mutants.js";
+/** Internal to `everystep mutate`. It can change in any release. */
+export { transitionsOfTla } from "./mutate/transitions.js";
 export type { PlusCalOptions } from "./pluscal/options.js";
 export { type Rewritten, rewriteModule } from "./pluscal/rewrite.js";
 /** Internal to the command and the explorer. It can change in any release. */

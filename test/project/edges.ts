@@ -209,6 +209,8 @@ export const rows: Readonly<Record<string, Row>> = {
   "tla/packed": { folders: [...tla, ...compiled, "search/storage", "tla/engine", "tla/reduce", "tla/temporal"] },
   /** The language service. It evaluates nothing. */
   "tla/service": { folders: ["base", "tla/syntax", "tla/library", "tla/modules"] },
+  /** Small changes of modules and algorithms. */
+  "tla/mutate": { folders: [...tla, "tla/syntax", "tla/evaluate", "tla/engine"] },
   /** What `everystep tlc` needs to know of a model. */
   "tla/tlc": { folders: [...tla, "search", "tla/evaluate", "tla/engine", "tla/temporal"] },
   /** Translates TLA+ to the typed IR, and compiles that. */
@@ -234,6 +236,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "engine/abi",
       "tla/syntax",
       "tla/engine",
+      "tla/mutate",
       "tla/packed",
       "tla/reduce",
       "tla/service",
@@ -304,7 +307,7 @@ export const rows: Readonly<Record<string, Row>> = {
     ],
   },
   /** Small changes of a spec, and whether its claims notice them. */
-  mutate: { folders: [...frontEnd, ...check, "report", "lab"] },
+  mutate: { folders: [...frontEnd, ...check, "languages", "report", "lab"] },
 
   ...proveRows,
   /** What a proof is asked, and what it answers. */

@@ -1,13 +1,23 @@
 import { type StoredFile, storedReader } from "../../base/sources/read-log.js";
 import { readLab } from "../../lab/read-lab.js";
+import type { TlaOriginal } from "../../languages.js";
+import type { Budget } from "../../mutate/budget.js";
 import type { Baseline } from "../../mutate/check-mutant.js";
 import { labSubject } from "../../mutate/lab-subject.js";
 import type { Mutant } from "../../mutate/mutant.js";
 import type { Outcome } from "../../mutate/outcome.js";
-import { type Original, specSubject } from "../../mutate/subject.js";
+import { type Original, type Subject, specSubject } from "../../mutate/subject.js";
+import { tlaSubject } from "../../mutate/tla-subject.js";
+import { NO_VERDICTS, type Verdicts, verdictsOf } from "../../mutate/unbroken.js";
+import { confinedHost, type DataOptions, skipWrites } from "../../node/data-files.js";
 import type { JobRunner } from "./pool-jobs.js";
 
-export interface MutateSetup {
+interface Selection {
+  readonly claims: readonly string[] | undefined;
+  readonly checksDeadlock: boolean;
+}
+
+export interface StepsSetup extends Selection {
   readonly name: string;
   readonly text: string;
   /** The files that it imports or refines. */
@@ -15,13 +25,23 @@ export interface MutateSetup {
   readonly isLab: boolean;
   readonly model: string | undefined;
   readonly constants: Readonly<Record<string, string>> | undefined;
-  readonly claims: readonly string[] | undefined;
 }
 
+interface TlaSetup extends Selection {
+  readonly original: TlaOriginal;
+  readonly access: DataOptions;
+}
+
+export type MutateSetup = StepsSetup | TlaSetup;
+
+export type MutateResult = Original | Outcome | Verdicts;
+
 export interface MutateJob {
-  /** Undefined checks the original. */
-  readonly change?: { readonly mutant: Mutant; readonly baselines: readonly Baseline[] };
-  readonly maxStates: number | undefined;
+  /** Undefined checks the original. With `claims`, the result has a verdict for each of them. */
+  readonly change?:
+    | { readonly mutant: Mutant; readonly baselines: readonly Baseline[] }
+    | { readonly mutant: Mutant; readonly claims: readonly string[] };
+  readonly budget: Budget;
   /** The processor time after which a search stops by itself, and keeps what it has found. */
   readonly seconds: number;
 }
@@ -32,21 +52,31 @@ const SEARCH_SHARE = 0.6;
 /** Milliseconds between two measurements of the processor time. */
 const TICK_MS = 50;
 
-export function prepareMutate(setup: MutateSetup): JobRunner<MutateJob, Original | Outcome> {
+async function subjectOf(setup: MutateSetup): Promise<Subject> {
+  if ("original" in setup) {
+    skipWrites();
+    return tlaSubject(setup.original, { ...setup, host: confinedHost(setup.original.input.name, setup.access) });
+  }
   const options = { ...setup, read: storedReader(setup.files) };
   const lab = setup.isLab ? readLab(setup.text, options).lab : undefined;
-  const subject = lab === undefined ? specSubject(setup.text, options) : labSubject(lab);
-  return async ({ change, maxStates, seconds }, { memory }) => {
+  return lab === undefined ? specSubject(setup.text, options) : labSubject(lab);
+}
+
+export async function prepareMutate(setup: MutateSetup): Promise<JobRunner<MutateJob, MutateResult>> {
+  const subject = await subjectOf(setup);
+  return async ({ change, budget, seconds }, { memory }) => {
     const start = process.cpuUsage();
     const controller = new AbortController();
     const timer = setInterval(() => {
       const { user, system } = process.cpuUsage(start);
       if ((user + system) / 1e6 > seconds) controller.abort();
     }, TICK_MS);
-    const limits = { maxStates, signal: controller.signal, memory: Math.floor(memory * SEARCH_SHARE) };
+    const limits = { ...budget, signal: controller.signal, memory: Math.floor(memory * SEARCH_SHARE) };
     try {
       if (change === undefined) return await subject.checkOriginal(limits);
-      return await subject.checkMutant(change.mutant, change.baselines, limits);
+      if ("baselines" in change) return await subject.checkMutant(change.mutant, change.baselines, limits);
+      const model = subject.modelOf?.(change.mutant);
+      return model === undefined ? NO_VERDICTS : await verdictsOf(model, change.claims, limits);
     } finally {
       clearInterval(timer);
     }

@@ -82,6 +82,13 @@ export function showsFairnessFlag(text: string): boolean {
   return isOnlyByFlags === true && guessed?.fairness !== undefined;
 }
 
+/** Returns the flags that a file records or shows. Undefined if it has no algorithm that can be translated. */
+export function flagsOfTranslation(text: string): Pick<Compared, "flags" | "guessed"> | undefined {
+  const markers = findMarkers(text);
+  const compared = markers?.body && compare({ text, start: 0, copyStart: 0, ...markers }, markers.body);
+  return compared?.translation && compared;
+}
+
 function chooseIn(file: File, choice: PlusCalChoice): Chosen {
   const { text, start, body } = file;
   if (body === undefined) {

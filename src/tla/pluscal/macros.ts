@@ -35,6 +35,10 @@ export class Macros {
 
   constructor(readonly corrections: Note[]) {}
 
+  get all(): readonly Macro[] {
+    return [...this.#macros.values()];
+  }
+
   define(macro: Macro): void {
     const other = this.#macros.get(macro.name);
     if (other !== undefined) refuse(declaredTwice(macro, other.span));

@@ -76,7 +76,7 @@ export class Reader {
       if (this.#hasBraces) this.#expect("}");
     }
     this.#close();
-    const parts = { variables, definitions, procedures, threads };
+    const parts = { variables, definitions, macros: this.#macros.all, procedures, threads };
     return { name, span, hasDefaultValue: this.#hasDefaultValue, ...parts, corrections: this.#corrections };
   }
 

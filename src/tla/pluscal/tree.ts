@@ -111,6 +111,8 @@ export interface Program {
   readonly hasDefaultValue: boolean;
   readonly variables: readonly Variable[];
   readonly definitions: Formula;
+  /** Their calls are already expanded, also those in other macros. */
+  readonly macros: readonly (Named & { readonly body: readonly Statement[] })[];
   readonly procedures: readonly Routine[];
   /** The processes, or the one `main`. */
   readonly threads: readonly Routine[];

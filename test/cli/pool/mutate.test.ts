@@ -9,8 +9,8 @@ function mutate(text: string, ...options: readonly string[]) {
   const file = join(temporaryFolder(), "m.steps");
   writeFileSync(file, text);
   const { status, stdout } = everystep(["mutate", file, "--format", "json", "--workers", "1", ...options]);
-  const mutants: { description: string }[] = JSON.parse(stdout).mutants;
-  return { status, changes: Object.fromEntries(mutants.map((each) => [each.description, each])) };
+  const { mutants, unbroken }: { mutants: { description: string }[]; unbroken: unknown } = JSON.parse(stdout);
+  return { status, unbroken, changes: Object.fromEntries(mutants.map((each) => [each.description, each])) };
 }
 
 const lot = (mark: string, model: string): string => `spec Lot
@@ -47,6 +47,16 @@ describe("everystep mutate", () => {
     expect(status).toBe(0);
   });
 
+  it("names the claims that no change breaks, but none that another failure hides", () => {
+    const text = `spec M
+      var n: 0..5 in {0}
+      action Add { when n < 2  n := n + 1 }
+      invariant First: n <= 2
+      invariant Hidden: n != 5
+      invariant Empty: n < 9`;
+    expect(mutate(text, "--no-deadlock").unbroken).toEqual([{ name: "Empty", undecided: 0 }]);
+  });
+
   it("leaves a change undecided at a limit", () => {
     const text = "spec M\nvar n: int = 0\naction Add { n := min(n + 1, 2) }\ninvariant Any: n == n";
     const endless = mutate(text, "--max-states", "50").changes;
@@ -60,5 +70,51 @@ describe("everystep mutate", () => {
     const tight = mutate(lot("// @answer", "// @hidden\n// @exact\nmodel m { holds Fits }\nmodel n { holds Fits }"));
     expect(tight.changes["`2` to `1`"]).toMatchObject({ by: { kind: "exact", model: "m" } });
     expect([loose.status, tight.status]).toEqual([1, 0]);
+  });
+});
+
+describe("everystep mutate with TLA+", () => {
+  const lines = [
+    "---- MODULE Lot ----",
+    "EXTENDS Naturals",
+    "VARIABLE n",
+    "Init == n = 0",
+    "Next == /\\ n < 2",
+    "        /\\ n' = n + 1",
+    "TypeOK == n \\in 0..2",
+    "Hidden == n # 7",
+    "Far == n # 150",
+    "Parts == n = 0 /\\ [](n < 3)",
+    "====",
+  ];
+  const run = (config: string, ...options: readonly string[]) => {
+    const folder = temporaryFolder();
+    writeFileSync(join(folder, "Lot.tla"), lines.join("\n"));
+    writeFileSync(join(folder, "Lot.cfg"), `INIT Init NEXT Next ${config}`);
+    return everystep(["mutate", join(folder, "Lot.tla"), "--workers", "1", ...options]);
+  };
+
+  it("shows diffs, searches beyond the first failure, and admits a limit", () => {
+    const { status, stdout } = run("INVARIANTS TypeOK Hidden Far", "--no-deadlock");
+    expect(stdout).toContain(
+      "Lot.tla:5: `2` to `1` in Next (fewer states: 2, not 3)\n- Next == /\\ n < 2\n+ Next == /\\ n < 1\n",
+    );
+    expect(stdout).toContain("left them open:\n  Far: undecided for 1 change\n\n4 changes: 2 noticed, 2 unnoticed");
+    expect(stdout).not.toContain("No change breaks");
+    expect(status).toBe(1);
+  });
+
+  it("writes patches, and knows each part of a property", () => {
+    const { stdout } = run("PROPERTY Parts INVARIANT Far CONSTRAINT Hidden", "--no-deadlock", "--format", "json");
+    const { mutants, unbroken } = JSON.parse(stdout);
+    expect(mutants[0]).toMatchObject({ line: 5, within: "Next", by: { name: "Parts" } });
+    expect(mutants[0].diff).toContain(`@@ -4,3 +4,3 @@\n ${lines[3]}\n-${lines[4]}\n+Next == /\\ TRUE\n ${lines[5]}\n`);
+    expect(unbroken).toEqual([{ name: "Far", undecided: 0 }]);
+  });
+
+  it("refuses an original that fails", () => {
+    const { status, stderr } = run("INVARIANT TypeOK");
+    expect(stderr).toMatch(/E0831.*it has a deadlock.*--no-deadlock/s);
+    expect(status).toBe(2);
   });
 });

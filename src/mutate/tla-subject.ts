@@ -1,0 +1,52 @@
+import { CallError } from "../base/call-error.js";
+import { isError } from "../base/diagnostic.js";
+import { present } from "../base/present.js";
+import { checkClaims } from "../check/check.js";
+import { MAX_TRANSITIONS } from "../lab/transitions.js";
+import { type CompileTlaOptions, loadTla, type TlaOriginal } from "../languages.js";
+import { baselineOf, checkMutant } from "./check-mutant.js";
+import type { Mutant } from "./mutant.js";
+import { comparerOf, type Original, obstacleIn, type Subject, skipped } from "./subject.js";
+
+/** Returns the subject for a TLA+ model without errors. As for TLC, any failure of the original is a mistake. */
+export async function tlaSubject(
+  original: TlaOriginal,
+  { claims, host, checksDeadlock }: Pick<CompileTlaOptions, "claims" | "host" | "checksDeadlock">,
+): Promise<Subject> {
+  const { compileMutant, transitionsOfTla } = await loadTla();
+  const compile = (mutant?: Mutant) => compileMutant(original, mutant, { host, checksDeadlock });
+  const compare = comparerOf(
+    () => present(compile().model),
+    (model, numbers) => transitionsOfTla(model, numbers, MAX_TRANSITIONS),
+  );
+  return {
+    modelOf: (mutant) => compile(mutant).model,
+    async checkOriginal(limits): Promise<Original> {
+      const { model, diagnostics } = compile();
+      if (model === undefined) return { status: "wrong", reason: present(diagnostics.find(isError)).message };
+      try {
+        const result = await checkClaims(model, { ...limits, claims });
+        const failed = result.claims.find(({ status }) => status === "fails");
+        if (failed === undefined) return obstacleIn(result) ?? { status: "checked", baselines: [baselineOf(result)] };
+        return failed.kind === "deadlock"
+          ? { status: "wrong", reason: "it has a deadlock", remedy: "use `--no-deadlock`" }
+          : { status: "wrong", reason: `${failed.name} fails`, remedy: "choose other claims with `--claim`" };
+      } catch (error) {
+        if (error instanceof CallError) return { status: "wrong", reason: error.diagnostic.message };
+        throw error;
+      }
+    },
+    async checkMutant(mutant, baselines, limits) {
+      const baseline = present(baselines[0]);
+      const { model, diagnostics } = compile(mutant);
+      if (model === undefined) return skipped({ diagnostics });
+      const { outcome, result } = await checkMutant(model, baseline, { ...limits, claims });
+      // A configuration expects no verdicts, so a claim notices only what violates it.
+      if (outcome.status === "noticed" && outcome.by.kind === "claim" && result.status !== "fails")
+        return { status: "undecided", reason: outcome.by.message };
+      if (outcome.status !== "unnoticed" || outcome.states !== baseline.states) return outcome;
+      const isSmall = Math.max(baseline.steps, outcome.steps) <= MAX_TRANSITIONS;
+      return isSmall ? { ...outcome, difference: compare(model) } : outcome;
+    },
+  };
+}

@@ -1,0 +1,30 @@
+import type { Diagnostic } from "../base/diagnostic.js";
+import { applyMutant, type Mutant } from "../base/mutant.js";
+import { compileTla, type TlaCompilation } from "./compile.js";
+import type { DataHost } from "./core.js";
+import type { TextFile } from "./modules/index.js";
+import type { TlaOriginal } from "./mutate/mutants.js";
+import { findMarkers, withTranslation } from "./pluscal/markers.js";
+import { translate } from "./pluscal/translate.js";
+
+/** Compiles a mutant, or else the original. Each algorithm gets a new translation. */
+export function compileMutant(
+  { input, algorithms }: TlaOriginal,
+  mutant: Mutant | undefined,
+  options: { readonly host?: DataHost | undefined; readonly checksDeadlock?: boolean | undefined },
+): Pick<TlaCompilation, "model" | "diagnostics"> {
+  const failures: Diagnostic[] = [];
+  const textOf = ({ name, text: written }: TextFile): string => {
+    const text = mutant?.file === name ? applyMutant(written, mutant) : written;
+    const markers = algorithms.has(name) ? findMarkers(text) : undefined;
+    if (markers?.body === undefined) return text;
+    const { translation, diagnostics } = translate(text, 0, algorithms.get(name));
+    if (translation !== undefined) return withTranslation(text, markers.begin, markers.body, translation, undefined);
+    failures.push(...diagnostics);
+    return text;
+  };
+  const text = textOf(input);
+  const modules = new Map(input.modules.map((file) => [file.module, { name: file.name, text: textOf(file) }]));
+  if (failures.length > 0) return { model: undefined, diagnostics: failures };
+  return compileTla(text, { ...input, ...options, pluscal: "file", findModule: (module) => modules.get(module) });
+}

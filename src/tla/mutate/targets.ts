@@ -1,0 +1,163 @@
+import { cached } from "../../base/cached.js";
+import type { Definition, Expr, Spec } from "../core.js";
+import { bodyOf, childrenOf, reachedFrom } from "../evaluate/index.js";
+
+/** A definition that the initial predicate or the next-state action uses. */
+export interface Target {
+  /** True if no step uses it. */
+  readonly isOfStart: boolean;
+  /** True if a change of it could weaken a claim or an assertion, or alter a constraint, the view or the symmetry. */
+  readonly isShared: boolean;
+  /** The actions that it calls, by their names there. Each has the variables that it assigns, if these are evident. */
+  readonly actions: ReadonlyMap<string, readonly string[]>;
+}
+
+/** By the name of the module, and then of the definition. */
+export type Targets = ReadonlyMap<string, ReadonlyMap<string, Target>>;
+
+/** @param claims the names of the selected claims. Default: all */
+export function targetsOf(spec: Spec, claims: readonly string[] | undefined): Targets {
+  const system = systemOf(spec);
+  const boxed = [...system].flatMap((expr) => (expr.kind === "box" ? expr.action : []));
+  const substituted = [...system].flatMap((expr) => (expr.kind === "instance" ? childrenOf(expr).slice(0, -1) : []));
+  const steps = reachedFrom([...(spec.next ? [spec.next.expr] : boxed), ...substituted]);
+  const shared = sharedIn(spec, claims, [...system].filter(isAssertion));
+  const targets = new Map<string, Map<string, Target>>();
+  for (const expr of system) {
+    if (expr.kind !== "call" || expr.target.kind !== "definition" || !isAsWritten(expr.target, spec)) continue;
+    const { module, span, body } = expr.target;
+    const ofModule = cached(targets, module, () => new Map<string, Target>());
+    cached(ofModule, spec.source.slice(span), () => {
+      const parts = [...writtenIn(body)];
+      return {
+        isOfStart: !steps.has(body),
+        isShared: parts.some((part) => shared.has(part)),
+        actions: actionsIn(parts),
+      };
+    });
+  }
+  return targets;
+}
+
+export function hasAssertions(spec: Spec): boolean {
+  return [...systemOf(spec)].some(isAssertion);
+}
+
+/** Returns the expressions of the initial predicate and the steps, without the values of constants. */
+function systemOf({ specification, init, next }: Spec): ReadonlySet<Expr> {
+  const reached = new Set([specification, init, next].flatMap((each) => each?.expr ?? []));
+  for (const expr of reached) {
+    const isValue = expr.kind === "call" && expr.target.kind === "constant" && expr.args.length === 0;
+    if (isValue || isLiveness(expr) || isAssertion(expr)) continue;
+    for (const part of partsOf(expr)) reached.add(part);
+  }
+  return reached;
+}
+
+function partsOf(expr: Expr): readonly Expr[] {
+  const body = bodyOf(expr);
+  return body === undefined ? childrenOf(expr) : [...childrenOf(expr), body];
+}
+
+function isLiveness(expr: Expr): boolean {
+  return expr.kind === "fairness" || ("operator" in expr && ["eventually", "leadsTo"].includes(expr.operator));
+}
+
+function isAssertion(expr: Expr): boolean {
+  const body = bodyOf(expr);
+  return body?.kind === "native" && body.name === "Assert";
+}
+
+/** False for the copy that an instance makes, and if the configuration has replaced the body. */
+function isAsWritten({ isInLet, body, span }: Definition, { source }: Spec): boolean {
+  return (
+    !isInLet && body.kind !== "instance" && source.fileAt(body.span.start).start === source.fileAt(span.start).start
+  );
+}
+
+/** Returns the expressions in the text of one. */
+function writtenIn(root: Expr): ReadonlySet<Expr> {
+  const written = new Set([root]);
+  for (const expr of written) {
+    for (const child of childrenOf(expr)) written.add(child);
+    if (expr.kind === "let") for (const { body } of expr.definitions) written.add(body);
+  }
+  return written;
+}
+
+/**
+ * Returns the expressions that say what is checked. An action in a premise, under `ENABLED` or in `<<A>>_v` only names
+ * steps of the system: `[][Ship => paid]_vars` is meant to fail if `Ship` loses a guard. Any other is a requirement.
+ */
+function sharedIn(spec: Spec, claims: readonly string[] | undefined, assertions: readonly Expr[]): ReadonlySet<Expr> {
+  const selected = [...spec.invariants, ...spec.properties].filter(({ name }) => claims?.includes(name) ?? true);
+  const { constraints, actionConstraints, postconditions, view, symmetry } = spec;
+  const named = [...selected, ...constraints, ...actionConstraints, ...postconditions, view, symmetry];
+  const conditions = assertions.flatMap((call) => childrenOf(call).slice(0, 1));
+  const roots = [...named.flatMap((each) => each?.expr ?? []), ...conditions.flatMap(calledBy)];
+  const seen = { required: new Set<Expr>(), premise: new Set<Expr>() };
+  const pending = roots.map((expr) => ({ expr, isPremise: false }));
+  for (const { expr, isPremise } of pending) {
+    const known = isPremise ? seen.premise : seen.required;
+    if (known.has(expr)) continue;
+    known.add(expr);
+    const parts = isPremise && isActionCall(expr) ? childrenOf(expr) : partsOf(expr);
+    for (const part of parts) pending.push({ expr: part, isPremise: isPremiseIn(expr, part, isPremise) });
+  }
+  return new Set([...seen.required, ...seen.premise]);
+}
+
+/** Returns the bodies of the definitions outside `LET` that an expression calls. */
+function calledBy(root: Expr): readonly Expr[] {
+  const reached = [...reachedFrom([root])];
+  return reached.flatMap((expr) =>
+    expr.kind === "call" && expr.target.kind === "definition" && !expr.target.isInLet ? expr.target.body : [],
+  );
+}
+
+function isPremiseIn(whole: Expr, part: Expr, isWholePremise: boolean): boolean {
+  if (whole.kind === "angle" || whole.kind === "fairness") return true;
+  if (whole.kind === "if" && part === whole.condition) return true;
+  if (whole.kind === "unary" && whole.operator === "enabled") return true;
+  const isNegated = whole.kind === "unary" && whole.operator === "not";
+  const isAssumed = whole.kind === "binary" && whole.operator === "implies" && part === whole.left;
+  return isNegated || isAssumed ? !isWholePremise : isWholePremise;
+}
+
+const actionBodies = new WeakMap<Expr, boolean>();
+
+function isActionCall(call: Expr): boolean {
+  const body = bodyOf(call);
+  if (body === undefined) return false;
+  const isAction = actionBodies.get(body) ?? [...outsideEnabled(body)].some(isAboutNextState);
+  actionBodies.set(body, isAction);
+  return isAction;
+}
+
+function outsideEnabled(root: Expr): ReadonlySet<Expr> {
+  const reached = new Set([root]);
+  for (const expr of reached)
+    if (expr.kind !== "unary" || expr.operator !== "enabled") for (const part of partsOf(expr)) reached.add(part);
+  return reached;
+}
+
+function isAboutNextState(expr: Expr): boolean {
+  return expr.kind === "unary" && (expr.operator === "prime" || expr.operator === "unchanged");
+}
+
+function actionsIn(parts: readonly Expr[]): Target["actions"] {
+  const calls = parts.flatMap((part) => (part.kind === "call" && isActionCall(part) ? part : []));
+  return new Map(calls.map((call) => [call.target.name, assignedBy(call)]));
+}
+
+/** Returns no variable unless each prime of an action is on the left side of an assignment. */
+function assignedBy(action: Expr): readonly string[] {
+  const parts = [...outsideEnabled(action)];
+  const assigned = parts.flatMap((part) => {
+    const left = part.kind === "binary" && ["equal", "in"].includes(part.operator) ? part.left : undefined;
+    const primed = left?.kind === "unary" && left.operator === "prime" ? left.operand : undefined;
+    return primed?.kind === "call" && primed.target.kind === "variable" ? primed.target.name : [];
+  });
+  const hasInstance = parts.some(({ kind }) => kind === "instance");
+  return hasInstance || assigned.length < parts.filter(isAboutNextState).length ? [] : [...new Set(assigned)];
+}
