@@ -9,7 +9,7 @@ import { checkOnLocalCluster } from "../support/local-cluster.js";
 import { modelOf } from "../support/spec.js";
 import { ReadyThreads } from "../support/threads.js";
 
-/* Each branch is taken in one state: the first early, the others on wide levels, and the last never. */
+/* Each branch or premise is taken in one state: the first early, the others on wide levels, and the last never. */
 
 const SETS = [
   "{}",
@@ -24,10 +24,18 @@ const steps = () =>
   modelOf(`spec S  var s: set of 0..16 = {}  action Add(n in 1..16) { s := s union {n} }
     action A { ${SETS.map((set) => `if s == ${set} { s := {1} }`).join("\n")} }`);
 const tla = () =>
-  moduleOf(String.raw`VARIABLE s  Init == s = {}
+  moduleOf(
+    String.raw`VARIABLE s  Init == s = {}
     A == CASE ${SETS.map((set) => `s = ${set} -> s' = {1}`).join("\n[] ")} [] OTHER -> s' = s
-    Next == A \/ \E n \in 1..16 : s' = s \cup {n}`);
-const LAST = [expect.stringMatching(/^7: A never takes .*\{0\}/)];
+    Next == A \/ \E n \in 1..16 : s' = s \cup {n}
+    ${SETS.map((set, at) => `P${at} == s = ${set} => 17 \\notin s`).join(" ")}
+    C == ${SETS.map((_, at) => `P${at}`).join(" /\\ ")}
+    D == [][(s = {} => s' # {17}) /\ (s = ${SETS[4]} => s' # {}) /\ (s' = {0} => s # {})]_s`,
+    "INVARIANT C PROPERTY D",
+  );
+const BRANCH = expect.stringMatching(/^7: A never takes .*\{0\}/);
+const PREMISES = ["in C, `s = {0}` is never", "in D, `s' = {0}` is never"].map((text) => expect.stringContaining(text));
+const lastOf = (make: typeof tla) => (make === tla ? [...PREMISES, BRANCH] : [BRANCH]);
 
 describe.each([
   [".steps", steps, "OFF"],
@@ -43,7 +51,7 @@ describe.each([
     });
     expect((how === "FORCE" ? forked : threads).started).toBeGreaterThan(0);
     expect(result.engine.isLowered === true).toBe(how === "FORCE");
-    expect(notesIn(result, make())).toEqual(LAST);
+    expect(notesIn(result, make())).toEqual(lastOf(make));
   });
 
   test("are in a checkpoint, and get no note if it lacks them", async () => {
@@ -54,14 +62,14 @@ describe.each([
     await checkSwitched(how, make(), { keeper: { due: () => true, keep } });
     const saved = all.find(({ head }) => head.search.counts.expanded > 1) as Saved;
     const resume = async (from: Saved) => notesIn(await checkSwitched(how, make(), { from: restored(from) }), make());
-    expect(await resume(saved)).toEqual(LAST);
+    expect(await resume(saved)).toEqual(lastOf(make));
     const head = { ...saved.head, sum: undefined, search: { ...saved.head.search, arms: undefined } };
     expect(await resume({ head, bytes: saved.bytes.subarray(0, -8) })).toEqual([]);
   });
 });
 
 test.each([steps, tla])("a cluster names a branch unless some job did not count them", async (make) => {
-  expect(notesIn(await checkOnLocalCluster(make, {}, { partitions: 3 }), make())).toEqual(LAST);
+  expect(notesIn(await checkOnLocalCluster(make, {}, { partitions: 3 }), make())).toEqual(lastOf(make));
   const flagsOf = Object.getOwnPropertyDescriptor(Expander.prototype, "flags")?.get;
   const spy = vi.spyOn(Expander.prototype, "flags", "get").mockImplementationOnce(function (this: Expander) {
     return { ...flagsOf?.call(this), arms: undefined };

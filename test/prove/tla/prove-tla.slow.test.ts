@@ -298,3 +298,25 @@ Next == x' = x Inv == x < 5`;
   const { result } = await proveModule(body, "CONSTANT Nat <- [Naturals] Few INVARIANT Inv");
   expect(result.basis?.replaced).toEqual(["I!Nat <- Few"]);
 });
+
+const RING = String.raw`CONSTANT N ASSUME N > 1 VARIABLE x
+Init == x = 0
+Next == x' = IF x < N THEN x + 1 ELSE 0
+Inside == x \in 0..N
+Empty == x > N => x = 0`;
+
+it.each([
+  ["N = 3", undefined, "Findings"],
+  ["N = 3", "N", "Findings at N = 3"],
+  ["N = 100000", "N", "Findings at N = 2"],
+])("passes on the findings of a complete search, for %s and every %s", async (constants, every, title) => {
+  const { result, report } = await proveModule(RING, `CONSTANT ${constants} INVARIANT Inside Empty`, { every });
+  expect(result.status).toBe("proved");
+  expect(report).toContain(`${title}\n  ! in Empty, \`x > N\` is never true`);
+});
+
+it("has no findings if no search is complete", async () => {
+  const { result } = await proveModule(`${COUNTER}\nLate == x > 1000000 => x > 0`, "INVARIANT Late");
+  expect(result).toMatchObject({ status: "proved" });
+  expect(result.smallSearch).toBeUndefined();
+});
