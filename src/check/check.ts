@@ -15,6 +15,7 @@ import { chooseEngine, startReference } from "./choose-engine.js";
 import { conclude, decide } from "./conclude.js";
 import { withCrashCaveats } from "./crash-caveats.js";
 import type { InductOptions } from "./induction.js";
+import type { ViolationListener } from "./listing-search.js";
 import type { Profile } from "./outcome/profile.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import { prepare } from "./prepare.js";
@@ -164,6 +165,8 @@ export interface InternalOptions extends CheckOptions {
   readonly onMemoryLimit?: ((limit: number | undefined) => void) | undefined;
   /** See `ReduceOptions`. */
   readonly reduced?: Outline | undefined;
+  /** Receives every violation of a safety claim. The reference interpreter then searches. */
+  readonly listing?: ViolationListener | undefined;
   /** Looks for no violation of a temporal claim during the search. */
   readonly isTemporalAtEnd?: boolean | undefined;
   /** Frees the memory of discarded searches. */

@@ -14,6 +14,7 @@ import { TeamGrowth } from "../search/runtime/team-growth.js";
 import type { CheckOptions, InternalOptions, SearchOptions, StartedSearch, StartSearch } from "./check.js";
 import { CompiledSearch, type CompiledSearchOptions } from "./compiled-search.js";
 import { reportDismissal } from "./find-slowdowns.js";
+import { ListingSearch, type ViolationListener } from "./listing-search.js";
 import { ReferenceSearch } from "./reference-search.js";
 import { requestedPredicates } from "./temporal/compiled-graph.js";
 import { graphClaims } from "./temporal/graph-claims.js";
@@ -26,6 +27,7 @@ import { refinementChecks } from "./temporal/refinement.js";
 
 export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
   if (options.engine === "reference") return startReference;
+  if (options.listing !== undefined) return startListing(options.listing);
   const { memory, resident, available, disk, threads, collectGarbage } = options;
   const workers = threads ? options.workers : 1;
   const resources = { memory, resident, available, disk, threads, workers, collectGarbage };
@@ -114,6 +116,13 @@ export function startReferenceFor<S>({ construct: refused, span }: Unsupported):
 export function startReference<S>(engine: Engine<S>, limits: SearchOptions): StartedSearch<S> {
   const search = new ReferenceSearch(engine, limits.selected, limits);
   return { search, engine: { name: "reference", refused: undefined } };
+}
+
+function startListing<S>(listener: ViolationListener): StartSearch<S> {
+  return (engine, limits) => ({
+    search: new ListingSearch(engine, limits.selected, limits, listener),
+    engine: { name: "reference", refused: "listing every violation" },
+  });
 }
 
 /** From this address on, each address takes five bytes of code. Code that fits here also fits at its real place. */

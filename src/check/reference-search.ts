@@ -11,6 +11,12 @@ import { InterpretedPredicates } from "./temporal/interpreted-predicates.js";
 import { type RefinementCheck, refinementChecks } from "./temporal/refinement.js";
 import { StepLabels } from "./temporal/step-labels.js";
 
+interface ReferenceOptions extends BreadthOptions {
+  /** See `Engine.orderedSystem`. Default: true for a depth-first search. */
+  readonly isOrdered?: boolean;
+  readonly isUnmemoised?: boolean | undefined;
+}
+
 /** The search of the reference interpreter, with refinements and the state graph. */
 export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<S> {
   readonly isInterpreted = true;
@@ -21,15 +27,26 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
   readonly #refinements: readonly RefinementCheck<S>[];
 
   /** @param selected indices into `Outline.claims` */
-  constructor(engine: Engine<S>, selected: readonly number[], options: BreadthOptions) {
+  constructor(engine: Engine<S>, selected: readonly number[], options: ReferenceOptions) {
     const hasGraph = graphClaims(engine.model, selected).length > 0;
-    super((hasGraph && engine.recordingSystem?.()) || engine.system, options);
-    this.isRecorded = this.system !== engine.system;
+    const { isOrdered = engine.system.isNewestFirst, isUnmemoised = false } = options;
+    const system = (hasGraph && engine.recordingSystem?.()) || engine.system;
+    const isRecorded = system !== engine.system;
+    super((isOrdered && !isRecorded && engine.orderedSystem?.(isUnmemoised)) || system, options);
+    this.isRecorded = isRecorded;
     engine.watch?.(this.counters);
     this.#engine = engine;
     this.#options = options;
     this.#refinements = refinementChecks(engine, selected);
     this.refinedSteps = new Map(this.#refinements.map(({ claim }) => [claim, undefined]));
+  }
+
+  override advance(count: number): boolean {
+    const goesOn = super.advance(count);
+    if (!this.system.hasWrongMemo) return goesOn;
+    this.counters.hasWrongMemo = true;
+    this.counters.end ??= "stopped";
+    return false;
   }
 
   get symmetry() {

@@ -48,6 +48,8 @@ interface InternalOptions extends SimulateOptions {
   readonly liveness?: LivenessListener;
   /** See `WalkSettings`. */
   readonly picksActionFirst?: boolean;
+  /** Receives the states of each walk without a violation. The interpreter then takes all walks. */
+  readonly onWalk?: ((path: readonly unknown[]) => void) | undefined;
   /** Default `all`. */
   readonly described?: DescribedWalks;
   /** Called after each time slice, and after the last walk. */
@@ -103,7 +105,8 @@ export async function simulateWith<S>(
   makeWalker: (claims: readonly number[], onRefused: OnRefused) => CompiledWalker | undefined = () => undefined,
 ): Promise<SimulationResult> {
   const { seed = 1, steps = 100, seconds, runs = seconds === undefined ? 100 : Infinity } = options;
-  const { threads, workers = 1 } = options;
+  const { threads, workers = 1, onWalk } = options;
+  const keptStates = onWalk === undefined ? 1 : steps + 1;
   const selected = selectClaims(model, options.claims);
   const checked = selected.filter((claim) => SIMULATED.has(claimOf(claim, model).kind));
   const engine = make(model, checked);
@@ -123,13 +126,14 @@ export async function simulateWith<S>(
   const properties = selected.filter((claim) => claimOf(claim, model).kind === "property");
   const liveness =
     options.liveness && properties.length > 0
-      ? new WalkLiveness(engine, properties, steps, options.liveness)
+      ? new WalkLiveness(engine, properties, steps, options.liveness, keptStates)
       : undefined;
   for (const { name } of liveness ? properties.map((claim) => claimOf(claim, model)) : [])
     onInterpreted({ construct: `the liveness of ${name}`, span: undefined });
-  const simulation = liveness
-    ? new Simulation(liveness.walker, undefined, settings)
-    : new Simulation(new InterpretedWalker(engine.system), makeWalker(checked, onInterpreted), settings);
+  const interpreted = liveness?.walker ?? new InterpretedWalker(engine.system, keptStates);
+  const compiled = liveness || onWalk ? undefined : makeWalker(checked, onInterpreted);
+  const onPassed = onWalk && (() => onWalk(interpreted.path.map(({ state }) => state)));
+  const simulation = new Simulation(interpreted, compiled, { ...settings, onPassed });
   const stopped = await runWithinLimits(simulation, liveness, options);
   options.onProgress?.(simulation.progress);
   if (liveness && simulation.failing.length === 0 && stopped !== "interrupted") await finish(liveness.conclude());

@@ -47,7 +47,7 @@ class RecordingWalker<S> extends InterpretedWalker<S> {
 
   override move(branch: number): void {
     super.move(branch);
-    if (this.#isInside[branch]) present(this.walks.at(-1)).push(present(this.path.at(-1)));
+    if (this.#isInside[branch]) present(this.walks.at(-1)).push(this.last);
   }
 }
 
@@ -66,8 +66,14 @@ export class WalkLiveness<S> {
   #checking: TimeSliced<void> | undefined;
 
   /** @param length the most steps in a walk */
-  constructor(engine: Engine<S>, properties: readonly number[], length: number, listener: LivenessListener) {
-    this.walker = new RecordingWalker(engine.system);
+  constructor(
+    engine: Engine<S>,
+    properties: readonly number[],
+    length: number,
+    listener: LivenessListener,
+    keptStates = 1,
+  ) {
+    this.walker = new RecordingWalker(engine.system, keptStates);
     this.#engine = engine;
     this.#semantics = engine.temporal();
     this.#ofWalks = present(this.#semantics.ofWalks);

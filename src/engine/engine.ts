@@ -82,6 +82,11 @@ export interface Engine<S> {
    * search, it and `temporal` repeat what the search has found.
    */
   recordingSystem?(): TransitionSystem<S>;
+  /**
+   * Replaces `system` in a search that compiled code could run but for its order. It memoises, and packs its states.
+   * The `counters` of findings miss what it evaluates.
+   */
+  orderedSystem?(isUnmemoised: boolean): TransitionSystem<S>;
   /** Completes the result of a check with what only the language evaluates. */
   conclude?(result: CheckResult, search?: EndedSearch<S>): CheckResult;
 }

@@ -137,10 +137,23 @@ export interface TransitionSystem<S> {
   isExitRequested?(): boolean;
   /** True if the reference search must expand the state that it has found last. */
   readonly isNewestFirst?: boolean;
+  /** See `SearchCounters`. */
+  readonly hasWrongMemo?: boolean;
+  /** Returns an empty list that keeps states in less memory than an array. */
+  createList?(): StateList<S>;
   /** True if evaluating a state again can have another result. */
   readonly hasEffects?: boolean;
   /** While it is set, the system may leave branches out, and so do the descriptions of its engine. */
   draws?: Draws | undefined;
   /** Returns a function that undoes the later effects of the spec, so that a walk can be taken again. */
   save?(): () => void;
+}
+
+export interface StateList<S> {
+  readonly length: number;
+  push(state: S): void;
+  /** May return a new object each time. */
+  at(index: number): S | undefined;
+  /** Compares like `TransitionSystem.equals`, but makes no object. */
+  isAt?(index: number, state: S): boolean;
 }

@@ -98,6 +98,12 @@ export class BreadthFirst<S> {
     return this.counters.end === undefined ? id : undefined;
   }
 
+  /** Checks a step, and adds the state `next` that represents its successor. Returns what `addState` does. */
+  addStep(before: S, after: S, next: S, from: number, branch: number): number | undefined {
+    this.checkStep(before, after, from, branch);
+    return this.addState(next, from, branch);
+  }
+
   /** Checks the claims about steps on a step. */
   checkStep(before: S, after: S, from: number, branch: number): void {
     this.verdicts.step(before, after, { from, branch });
@@ -111,6 +117,10 @@ export class BreadthFirst<S> {
     this.#endIfFailed();
     this.#checkStop();
     return this.counters.end === undefined;
+  }
+
+  protected checkInvariants(state: S, id: number): void {
+    this.verdicts.invariants(state, id);
   }
 
   #begin(): void {
@@ -158,7 +168,7 @@ export class BreadthFirst<S> {
       this.counters.end ??= "max-states";
       return;
     }
-    this.verdicts.invariants(state, id);
+    this.checkInvariants(state, id);
     this.verdicts.reachables(state, id);
     const isInside = this.verdicts.isInside(state, id);
     this.counters.addFound(1, isInside ? 1 : 0);
@@ -210,8 +220,7 @@ class Expansion<S> implements StepVisitor<S> {
     const search = this.#search;
     search.counters.steps += 1;
     search.taken[transition] = (search.taken[transition] ?? 0) + 1;
-    if (this.#state !== undefined) search.checkStep(this.#state, successor ?? next, this.#from, this.branches);
-    const to = search.addState(next, this.#from, this.branches++);
+    const to = search.addStep(this.#state as S, successor ?? next, next, this.#from, this.branches++);
     const isChange =
       successor === undefined ? to !== this.#from : !search.system.equals(successor, search.store.state(this.#from));
     if (isChange) search.changed[transition] = (search.changed[transition] ?? 0) + 1;

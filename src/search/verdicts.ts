@@ -130,7 +130,7 @@ export class Verdicts<S, W> {
 
   /** Must be called once all states of a level are found. */
   endLevel(): void {
-    this.#fresh.clear();
+    if (this.#fresh.size > 0) this.#fresh.clear();
   }
 
   excluded(index: number, where: W): void {

@@ -1,3 +1,5 @@
+import type { StateList } from "../engine/transition-system.js";
+
 /*
  * The visited set of the reference search. States are numbered 0, 1, 2, … in the order in which they are found. Arrays
  * hold the data of each state at its number, so a state costs its own object and 20 to 30 bytes more.
@@ -12,6 +14,7 @@
 export interface Identity<S> {
   hash(state: S): number;
   equals(left: S, right: S): boolean;
+  createList?(): StateList<S>;
 }
 
 /** The predecessor of an initial state. */
@@ -21,7 +24,7 @@ const INITIAL_SIZE = 1 << 10;
 
 export class VisitedSet<S> {
   readonly #identity: Identity<S>;
-  readonly #states: S[] = [];
+  readonly #states: StateList<S>;
   #hashes = new Int32Array(INITIAL_SIZE);
   #predecessors = new Int32Array(INITIAL_SIZE);
   #branches = new Uint32Array(INITIAL_SIZE);
@@ -32,6 +35,7 @@ export class VisitedSet<S> {
 
   constructor(identity: Identity<S>) {
     this.#identity = identity;
+    this.#states = identity.createList?.() ?? [];
   }
 
   get size(): number {
@@ -46,7 +50,7 @@ export class VisitedSet<S> {
     for (;;) {
       const id = (this.#slots[slot] ?? 0) - 1;
       if (id < 0) break;
-      if (this.#hashes[id] === hash && this.#identity.equals(this.state(id), state)) return id;
+      if (this.#hashes[id] === hash && this.#isAt(id, state)) return id;
       slot = (slot + 1) & mask;
     }
     const id = this.#states.length;
@@ -61,7 +65,7 @@ export class VisitedSet<S> {
   }
 
   state(id: number): S {
-    const state = this.#states[id];
+    const state = id < 0 ? undefined : this.#states.at(id);
     if (state === undefined) throw new RangeError(`no state ${id}`);
     return state;
   }
@@ -81,6 +85,10 @@ export class VisitedSet<S> {
 
   isOutside(id: number): boolean {
     return this.#outside[id] === 1;
+  }
+
+  #isAt(id: number, state: S): boolean {
+    return this.#states.isAt?.(id, state) ?? this.#identity.equals(this.state(id), state);
   }
 
   #widen(): void {

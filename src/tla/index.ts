@@ -29,6 +29,8 @@ export type { TlaWorkspace } from "./service/files.js";
 export { TlaService } from "./service/service.js";
 /** Internal to `everystep test`. It can change in any release. */
 export { parseConfig } from "./syntax/config.js";
+/** Internal to `everystep tlc`. It can change in any release. */
+export { analyseModule } from "./tlc/analyse.js";
 
 /* These serve `everystep tlc`. Release 0.3.0 exported them, so they stay. */
 

@@ -5,6 +5,7 @@ import type { Language } from "../engine/language.js";
 import { lateAccess } from "./engine/data.js";
 import { engineOf } from "./engine/engine.js";
 import { levelCall, unrepeatableCall } from "./engine/findings.js";
+import { hasKeys } from "./engine/identity.js";
 import type { TlaModel } from "./engine/model.js";
 import { guessedElements } from "./engine/notes/guesses.js";
 import { unboundedVariables } from "./engine/notes/unbounded.js";
@@ -21,6 +22,7 @@ import { resetDeadLocals } from "./reduce/reduce.js";
 import { withTimeBound } from "./reduce/time-bounds.js";
 import { RecordedSystem } from "./temporal/recorded-system.js";
 import { temporalSemantics } from "./temporal/semantics.js";
+import { OrderedSystem } from "./tlc/ordered-system.js";
 
 export const tla: Language<TlaModel, State> = {
   name: "tla",
@@ -36,11 +38,17 @@ export const tla: Language<TlaModel, State> = {
     const engine: Engine<State> = engineOf(model, claims, () => temporalSemantics(machine, system));
     let { system } = engine;
     const recordingSystem = () => {
-      const isNeeded = unrepeatableCall(machine) !== undefined;
+      // The order of a search decides which state stands for a key.
+      const hasOtherStates = system.isNewestFirst && hasKeys(machine.spec, machine.options);
+      const isNeeded = hasOtherStates || unrepeatableCall(machine) !== undefined;
       system = isNeeded ? new RecordedSystem(machine, engine.invariants, engine.stepInvariants) : engine.system;
       return system;
     };
-    return { ...engine, recordingSystem };
+    const orderedSystem = (isUnmemoised: boolean) => {
+      if (unrepeatableCall(machine) === undefined) system = new OrderedSystem(machine, engine, isUnmemoised);
+      return system;
+    };
+    return { ...engine, recordingSystem, orderedSystem };
   },
   compile: (model, claims, { isProfiled = false, isReduced, isUnmemoised, effects: mode } = {}) => {
     const effectPlan = planEffects(model.machine, mode);

@@ -212,7 +212,7 @@ export const rows: Readonly<Record<string, Row>> = {
   /** Small changes of modules and algorithms. */
   "tla/mutate": { folders: [...tla, "tla/syntax", "tla/evaluate", "tla/engine"] },
   /** What `everystep tlc` needs to know of a model. */
-  "tla/tlc": { folders: [...tla, "search", "tla/evaluate", "tla/engine", "tla/temporal"] },
+  "tla/tlc": { folders: [...tla, "search", "tla/evaluate", "tla/engine", "tla/temporal", "tla/packed"] },
   /** Translates TLA+ to the typed IR, and compiles that. */
   "tla/lower": {
     folders: [

@@ -44,7 +44,7 @@ export async function checkSupervised(
     send({ kind: "provisional", result, seconds });
   };
   const onMemoryLimit = (limit: number | undefined): void => send({ kind: "limit", limit });
-  const supervised: InternalOptions = { ...options, onProgress, onDecided, onProvisional, onSlowdown, onMemoryLimit };
+  const supervised: InternalOptions = { onSlowdown, ...options, onProgress, onDecided, onProvisional, onMemoryLimit };
   const run = (): Promise<CheckResult> => check(model, supervised, resources);
   const result = isStepsModel(model) ? run() : withLessOptimising(run);
   return result.finally(() => onMemoryLimit(undefined));

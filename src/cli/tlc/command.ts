@@ -6,7 +6,7 @@ Flags of TLC, before or after the module:
   -config FILE            use this configuration (default: the module's .cfg)
   -workers N|auto         search with N threads (default: 1)
   -deadlock               do not check for deadlock
-  -continue               go on after a violated invariant or action property
+  -continue               show every violation of an invariant or action property
   -difftrace              show only the variables that change
   -view                   show the VIEW of each state
   -lncheck final          check temporal properties only after the search
@@ -18,10 +18,14 @@ Flags of TLC, before or after the module:
   -dump [dot[,…]] FILE    write all states, or the state graph
   -dumpTrace FORMAT FILE  write the counterexample as json, tla, tlcplain or dot
   -simulate [num=N]       take random steps, with -depth N and -seed N
+  -simulate num=N,file=F  also write the runs to F_0_0, F_0_1, …
   -Xmx4g                  limit the memory
   -DTLA-Library=FOLDERS   look for modules here, too
+  -Dtlc2.tool.queue.IStateQueue=StateDeque  search depth first
   --allow-write FOLDER    let the module write files here (not a flag of TLC)
 Flags that change no result are ignored, such as -metadir, -cleanup, -fp and -cp. All others are refused.
+
+\`everystep tlc tla2sany.SANY [-s] [-l] [-error-codes] FILES\` only reports the errors of modules.
 `;
 
 const STATUSES = `

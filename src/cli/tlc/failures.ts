@@ -1,5 +1,6 @@
 import { error } from "../../base/diagnostic.js";
 import { locationOf } from "../../base/module-location.js";
+import { present } from "../../base/present.js";
 import { notationOf } from "../../engine/notation.js";
 import type { CheckResult, ClaimResult, FaultResult, Trace } from "../../engine/result.js";
 import type { TlcTrace } from "../../languages.js";
@@ -50,21 +51,26 @@ export function isOfPostcondition({ during }: FaultResult): boolean {
   return during.startsWith(POSTCONDITION);
 }
 
-function safetyFailure({ model, view }: Job, { kind, name, trace }: ClaimResult): Failure {
+function safetyFailure(job: Job, { kind, name, trace }: ClaimResult): Failure {
   if (kind === "deadlock")
     return { status: 11, code: codes.deadlock, text: "Deadlock reached.", trace, rank: RANKS.deadlock };
-  const index = model.claims.findIndex((claim) => claim.name === name && claim.kind === kind);
-  const about = { trace, rank: RANKS.invariant + index, isPassable: true, unqueued: 2 };
+  const index = job.model.claims.findIndex((claim) => claim.name === name && claim.kind === kind);
+  return { ...violationOf(job, index, trace?.states.length === 1), trace };
+}
+
+/** Describes the violation of an invariant or an action property, without its trace. */
+export function violationOf({ model, view }: Job, index: number, isInitial: boolean): Failure {
+  const { kind, name } = present(model.claims[index]);
+  const about = { trace: undefined, rank: RANKS.invariant + index, isPassable: true, unqueued: 2 };
   if (kind === "step invariant") {
     const text = `Action property ${name} is violated.`;
     return { ...about, status: 13, code: codes.actionProperty, text, rank: RANKS.step + index };
   }
-  if (trace?.states.length !== 1)
-    return { ...about, status: 12, code: codes.invariant, text: `Invariant ${name} is violated.` };
+  if (!isInitial) return { ...about, status: 12, code: codes.invariant, text: `Invariant ${name} is violated.` };
   const text = `${name} is violated by the initial state:`;
   return view.claims[index]?.part === "initial"
-    ? { ...about, status: 13, code: codes.initialProperty, text: `Property ${text}`, isInitial: true }
-    : { ...about, status: 12, code: codes.initialInvariant, text: `Invariant ${text}`, isInitial: true };
+    ? { ...about, status: 13, code: codes.initialProperty, text: `Property ${text}`, isInitial, isPassable: false }
+    : { ...about, status: 12, code: codes.initialInvariant, text: `Invariant ${text}`, isInitial };
 }
 
 /** Many scripts look for the wording of earlier versions of TLC, which names no property. So both are printed. */
@@ -115,9 +121,12 @@ function describeFault({ model: { source }, out }: Job, { fault: { message, span
   return `${excerpt}\n${formatLocation(source, span)}${out.isFramed ? link : ""}`;
 }
 
-export function printFailure(job: Job, { code, text, trace, isInitial }: Failure): TlcTrace | undefined {
-  const { out, view } = job;
-  const shown = trace === undefined || trace.states.length === 0 ? undefined : view.trace(trace);
+export function printFailure(
+  job: Job,
+  { code, text, trace, isInitial }: Failure,
+  shown = trace?.states.length ? job.view.trace(trace) : undefined,
+): TlcTrace | undefined {
+  const { out } = job;
   if (shown?.aliasProblem !== undefined)
     out.caution(`The trace shows the variables where the ALIAS fails: ${shown.aliasProblem}`);
   const initial = isInitial ? shown?.states[0] : undefined;
@@ -130,12 +139,12 @@ export function printFailure(job: Job, { code, text, trace, isInitial }: Failure
   return shown;
 }
 
-/** Prints the failures up to the one at which TLC stops, and returns that one. */
-export function printFailures(job: Job, failures: readonly Failure[]): Failure | undefined {
+/** Prints the failures up to the one at which TLC stops, and returns that one. `listed`: the last trace so far. */
+export function printFailures(job: Job, failures: readonly Failure[], listed?: TlcTrace): Failure | undefined {
   const goesOn = job.flags.switches.has("-continue");
   const last = failures.find(({ isPassable }) => !(goesOn && isPassable));
   const printed = last === undefined ? failures : failures.slice(0, failures.indexOf(last) + 1);
-  const trace = printed.map((failure) => printFailure(job, failure)).at(-1);
+  const trace = printed.map((failure) => printFailure(job, failure)).at(-1) ?? listed;
   if (trace !== undefined) writeTraceFiles(job, trace);
   return last;
 }

@@ -24,12 +24,14 @@ export interface TlcFlags {
   /** `dot`: its options, if the graph is written. */
   dump?: { readonly file: string; readonly dot: readonly string[] | undefined };
   readonly traceFiles: { readonly format: TraceFormat; readonly file: string }[];
-  /** `runs`: for each worker. */
-  simulation?: { readonly runs: number | undefined };
-  /** The most states of a simulated run. */
+  /** `runs`: for each worker. `file`: the start of the file name of each run. */
+  simulation?: { readonly runs: number | undefined; readonly file: string | undefined };
+  /** The most steps of a simulated run. */
   depth: number;
   seed?: number;
   isNewestFirst?: boolean;
+  /** True if `-continue` prints only the first violation of each claim, which needs less memory. */
+  isFirstOnly?: boolean;
   readonly warnings: string[];
 }
 
@@ -57,14 +59,15 @@ const REFUSED: ReadonlyMap<string, string> = new Map([
   ["-invlevel", "`everystep check --max-depth N` limits the depth"],
   ["-postcondition", "list it under `POSTCONDITION` in the configuration"],
   ["-messagesaserrors", "`everystep check --strict` fails on findings"],
-  ["pcal.trans", "translate the algorithm with the TLA+ tools"],
-  ["tla2sany.sany", "`everystep check` reports the errors of a module"],
+  ["pcal.trans", "`everystep pcal` translates an algorithm"],
 ]);
+
+const QUEUE = "tlc2.tool.queue.IStateQueue";
 
 const DOT_OPTIONS = ["dot", "actionlabels", "colorize", "constrained", "strict", "snapshot"];
 
-/** @throws FlagError */
-export function parseFlags(args: readonly string[]): TlcFlags {
+/** Like `parseFlags`, for a part of a command line. */
+export function parseWords(args: readonly string[]): TlcFlags {
   const flags: TlcFlags = {
     module: "",
     workers: 1,
@@ -79,13 +82,26 @@ export function parseFlags(args: readonly string[]): TlcFlags {
   };
   const rest = [...args];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) readWord(word, rest, flags);
+  return flags;
+}
+
+/** Returns the choice of a queue from a variable that Java adds to its arguments. */
+function queueFlagsIn(variable: string): readonly string[] {
+  const words = (process.env[variable] ?? "").replace(/["']/g, "").split(/\s+/);
+  return words.filter((word) => word.startsWith(`-D${QUEUE}=`));
+}
+
+/** @throws FlagError */
+export function parseFlags(args: readonly string[]): TlcFlags {
+  const flags = parseWords([...["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"].flatMap(queueFlagsIn), ...args]);
+  for (const word of queueFlagsIn("_JAVA_OPTIONS")) readProperty(word, flags);
   if (flags.module === "") throw new FlagError("the module is missing");
   if (flags.simulation !== undefined && flags.dump !== undefined) throw unsupported("-dump with -simulate");
   if (flags.simulation !== undefined && flags.switches.has("-continue")) throw unsupported("-continue with -simulate");
   return flags;
 }
 
-function unsupported(flag: string, hint?: string): FlagError {
+export function unsupported(flag: string, hint?: string): FlagError {
   return new FlagError(`\`${flag}\` is not supported${hint === undefined ? "" : `: ${hint}`}`);
 }
 
@@ -135,9 +151,13 @@ function readWord(word: string, rest: string[], flags: TlcFlags): void {
 
 function simulationOf(options: string): NonNullable<TlcFlags["simulation"]> {
   const given = options.split(",").filter((option) => option !== "");
-  const other = given.find((option) => !/^num=[1-9]\d*$/.test(option));
-  if (other !== undefined) throw unsupported(`-simulate ${other}`, "the only option is `num=N`");
-  return { runs: given.length === 0 ? undefined : Number(given.at(-1)?.slice("num=".length)) };
+  const other = given.find((option) => !/^(num=[1-9]\d*|file=.+)$/.test(option));
+  if (other !== undefined) throw unsupported(`-simulate ${other}`, "the options are `num=N` and `file=NAME`");
+  const valueAfter = (key: string) => given.findLast((option) => option.startsWith(key))?.slice(key.length);
+  const [runs, file] = [valueAfter("num="), valueAfter("file=")];
+  if (file !== undefined && runs === undefined)
+    throw new FlagError(`\`file=\` needs a number of runs: \`file=${file},num=10\``);
+  return { runs: runs === undefined ? undefined : Number(runs), file };
 }
 
 function dumpOf(options: string | undefined, file: string): NonNullable<TlcFlags["dump"]> {
@@ -166,7 +186,7 @@ function heapSizeOf(word: string): number {
 function readProperty(word: string, flags: TlcFlags): void {
   const [, name = "", value = ""] = /^-D([^=]*)=?(.*)$/s.exec(word) ?? [];
   if (name === "TLA-Library") flags.library.push(...value.split(delimiter).filter((folder) => folder !== ""));
-  else if (name === "tlc2.tool.queue.IStateQueue") flags.isNewestFirst = value === "StateDeque";
+  else if (name === QUEUE) flags.isNewestFirst = value === "StateDeque";
   else if (name === "tlc2.TLC.stopAfter" && Number(value) > 0) flags.seconds = Number(value);
   else if (name === "tlc2.tool.impl.Tool.probabilistic" && value === "true") throw unsupported(word);
   else if (name === "tlc2.overrides.TLCOverrides" && value !== name) throw unsupported(word, "no Java code is run");

@@ -18,11 +18,13 @@ import { onLargeSpec, readSpec } from "../read-spec.js";
 import type { TlcFlags } from "./flags.js";
 import { withRoomBesideHeap } from "./heap-size.js";
 import { codes, formatLocation, formatNow, type Messages } from "./messages.js";
+import type { UserOutput } from "./user-output.js";
 
 /** What the parts of the command share. */
 export interface Job {
   readonly flags: TlcFlags;
   readonly out: Messages;
+  readonly prints: UserOutput;
   readonly model: Outline;
   readonly view: TlcView;
 }
@@ -34,24 +36,14 @@ type Refused = Pick<TlaCompilation, "diagnostics"> & Partial<TlaCompilation>;
  *
  * @throws CallError if a file cannot be read or written
  */
-export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: string) => void): Promise<Job | number> {
+export async function loadJob(flags: TlcFlags, out: Messages, prints: UserOutput): Promise<Job | number> {
   const { compileTla, statusOfRefusal, TlcView } = await loadTla();
-  const name = hasEnding(flags.module, ".tla") ? flags.module : `${flags.module}.tla`;
-  const near = isAbsolute(name) ? [dirname(name)] : [".", dirname(name)];
-  const folders = [
-    ...new Set([...near, ...flags.library, ...flags.classPath.filter((each) => !/\.jar$|\*$/.test(each))]),
-  ];
   const readFitting = readWithin(flags.memory && withRoomBesideHeap(flags.memory), readSpec, onLargeSpec);
   const read = (path: string): string => {
     refuseOverwriting(path, flags);
     return readFitting(path);
   };
-  const files = new Set([name]);
-  const findModule = (module: string) => {
-    const found = folders.map((folder) => join(folder, `${module}.tla`)).find((each) => existsSync(each));
-    if (found !== undefined) files.add(found);
-    return found === undefined ? undefined : { name: found, text: read(found) };
-  };
+  const { name, folders, files, findModule } = moduleFinder(flags, read);
   for (const file of outputsOf(flags)) refuseUnwritable(file);
   const configName = configOf(name, flags.config);
   const config = readConfig(configName, read);
@@ -75,12 +67,12 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
       // An assumption prints only after all modules have been read.
       onPrint: (line) => {
         start();
-        onPrint(line);
+        prints.print(line);
       },
       seed: flags.seed,
       mode: flags.simulation === undefined ? "bfs" : "simulate",
       checksDeadlock: flags.switches.has("-deadlock") ? false : undefined,
-      isNewestFirst: flags.isNewestFirst,
+      isNewestFirst: flags.simulation === undefined ? flags.isNewestFirst : undefined,
       countsWitnesses: true,
       staysInConstraints: true,
       symmetry: "trusted",
@@ -106,7 +98,23 @@ export async function loadJob(flags: TlcFlags, out: Messages, onPrint: (text: st
   if (model === undefined) return refuse(compilation, statusOfRefusal(diagnostics), out);
   if (model.dataError !== undefined) throw model.dataError;
   for (const each of diagnostics) out.warning(describe([each], source).replace(/^warning /, ""));
-  return { flags, out, model, view: new TlcView(model) };
+  return { flags, out, prints, model, view: new TlcView(model) };
+}
+
+/** `name` is the file of the root module. `files` grows by those that `findModule` finds. */
+export function moduleFinder(flags: TlcFlags, read: (path: string) => string) {
+  const name = hasEnding(flags.module, ".tla") ? flags.module : `${flags.module}.tla`;
+  const near = isAbsolute(name) ? [dirname(name)] : [".", dirname(name)];
+  const folders = [
+    ...new Set([...near, ...flags.library, ...flags.classPath.filter((each) => !/\.jar$|\*$/.test(each))]),
+  ];
+  const files = new Set([name]);
+  const findModule = (module: string) => {
+    const found = folders.map((folder) => join(folder, `${module}.tla`)).find((each) => existsSync(each));
+    if (found !== undefined) files.add(found);
+    return found === undefined ? undefined : { name: found, text: read(found) };
+  };
+  return { name, folders, files, findModule };
 }
 
 /** Prints the lines of SANY from which an editor takes the file of each module, and the places of errors. */

@@ -58,7 +58,7 @@ export class Messages {
   readonly isFramed: boolean;
 
   constructor(
-    readonly write: (text: string) => void,
+    private write: (text: string) => void,
     readonly flags: Pick<TlcFlags, "switches" | "suppressed">,
   ) {
     this.isFramed = flags.switches.has("-tool");
@@ -69,6 +69,19 @@ export class Messages {
     const lines = printable(text);
     if (!this.isFramed) this.write(`${PREFIXES[kind]}${lines}\n`);
     else this.write(`@!@!@STARTMSG ${code}:${CLASSES[kind]} @!@!@\n${lines}\n@!@!@ENDMSG ${code} @!@!@\n`);
+  }
+
+  /** Writes the messages of `print` at once, because each write is a message to the main thread. */
+  together(print: () => void): void {
+    const { write } = this;
+    const parts: string[] = [];
+    this.write = (text) => parts.push(text);
+    try {
+      print();
+    } finally {
+      this.write = write;
+      write(parts.join(""));
+    }
   }
 
   note(code: number, text: string): void {

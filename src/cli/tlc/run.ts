@@ -1,5 +1,8 @@
+import { present } from "../../base/present.js";
 import { CallError } from "../../node/errors.js";
 import { writeOutput } from "../../node/files.js";
+import { defaultMemory } from "../../node/free-memory.js";
+import { reclaimMemory } from "../../node/heap-watch.js";
 import { readVersion } from "../../node/version.js";
 import { useLanguage } from "../../report/values.js";
 import { reportFailure } from "../report-failure.js";
@@ -8,8 +11,10 @@ import { writeOut } from "../terminal.js";
 import { FlagError, parseFlags, type TlcFlags } from "./flags.js";
 import { describe, loadJob } from "./load.js";
 import { codes, formatElapsed, formatNow, Messages } from "./messages.js";
+import { runSany, SANY } from "./sany.js";
 import { runSearch } from "./search.js";
 import { printSimulationCounts, runSimulation } from "./simulation.js";
+import { UserOutput } from "./user-output.js";
 
 /** Runs `everystep tlc`, and returns TLC's exit status. */
 export async function runTlc(args: readonly string[], write: (text: string) => void = writeOut): Promise<number> {
@@ -18,6 +23,7 @@ export async function runTlc(args: readonly string[], write: (text: string) => v
   let out = new Messages(write, { switches: new Set(args.includes("-tool") ? ["-tool"] : []), suppressed: new Set() });
   let status = 255;
   try {
+    if (args.includes(SANY)) return await runSany(args, out);
     const flags = parseFlags(args);
     out = new Messages(write, flags);
     if (ended === undefined) status = await run(flags, out);
@@ -43,7 +49,7 @@ export async function runTlc(args: readonly string[], write: (text: string) => v
 }
 
 async function run(flags: TlcFlags, out: Messages): Promise<number> {
-  const { simulation, workers, userFile } = flags;
+  const { simulation, workers } = flags;
   const threads = `${workers} worker${workers === 1 ? "" : "s"}`;
   useLanguage("tla");
   out.note(codes.version, `Everystep ${readVersion()}, in place of TLC2`);
@@ -54,12 +60,26 @@ async function run(flags: TlcFlags, out: Messages): Promise<number> {
     out.note(codes.simulationMode, `Running Random Simulation with seed ${flags.seed} with ${threads}.`);
   }
   for (const warning of flags.warnings) out.warning(warning);
-  const printed: string[] = [];
-  const job = await loadJob(flags, out, (text) =>
-    userFile === undefined ? out.line(text) : printed.push(`${text}\n`),
+  const start = performance.now();
+  const status = await attempt(flags, out);
+  if (status !== undefined) return status;
+  const order = flags.isNewestFirst ? "breadth first" : "in compiled code";
+  const traces = flags.switches.has("-continue") ? ", and prints only the first violation of each claim" : "";
+  out.caution(`The search ran out of memory. It starts again ${order}${traces}.`);
+  await reclaimMemory(flags.memory ?? defaultMemory().bytes);
+  const seconds = flags.seconds && Math.max(1, flags.seconds - (performance.now() - start) / 1000);
+  return present(
+    await attempt({ ...flags, isNewestFirst: false, isFirstOnly: true, ...(seconds && { seconds }) }, out),
   );
+}
+
+/** Returns what `runSearch` does. */
+async function attempt(flags: TlcFlags, out: Messages): Promise<number | undefined> {
+  const { simulation, userFile } = flags;
+  const prints = new UserOutput(out, userFile !== undefined);
+  const job = await loadJob(flags, out, prints);
   const status = typeof job === "number" ? job : await (simulation === undefined ? runSearch : runSimulation)(job);
-  if (userFile !== undefined && (typeof job !== "number" || printed.length > 0))
-    writeOutput(userFile, printed.join(""));
+  if (userFile !== undefined && (typeof job !== "number" || prints.kept.length > 0))
+    writeOutput(userFile, prints.kept.join(""));
   return status;
 }

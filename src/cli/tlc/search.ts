@@ -1,5 +1,7 @@
 import type { Progress } from "../../check/check.js";
 import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
+import { defaultMemory } from "../../node/free-memory.js";
+import { reclaimMemory } from "../../node/heap-watch.js";
 import { formatFinding, formatSlowdown } from "../../report/findings.js";
 import { plain } from "../../report/style.js";
 import { listCaveats, UNMEMOISED } from "../../report/verdict.js";
@@ -8,6 +10,7 @@ import { checkSupervised } from "../supervisor/supervised-check.js";
 import { printCoverage, writeDump } from "./dumps.js";
 import { type Failure, failuresOf, isOfPostcondition, printFailures, printPostconditions } from "./failures.js";
 import { withinHeapSize } from "./heap-size.js";
+import { Listing } from "./listing.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation, formatNow } from "./messages.js";
 
@@ -15,8 +18,11 @@ const SUCCESS = "Model checking completed. No error has been found.";
 export const FIRST_PROGRESS_SECONDS = 3;
 export const PROGRESS_SECONDS = 60;
 
-/** Checks the model, prints the result, and returns the exit status. */
-export async function runSearch(job: Job): Promise<number> {
+/**
+ * Checks the model, prints the result, and returns the exit status. It is undefined if a flag made the interpreter
+ * search, and its memory is full. Compiled code can use the disk.
+ */
+export async function runSearch(job: Job): Promise<number | undefined> {
   const { out, view, model } = job;
   if (view.isTautology()) {
     out.error(codes.tautology, "Temporal formula is a tautology (its negation is unsatisfiable).");
@@ -26,15 +32,20 @@ export async function runSearch(job: Job): Promise<number> {
   if (hasLiveness && view.spec.symmetry !== undefined)
     out.caution("With SYMMETRY, the verdict on liveness can be wrong. `everystep check` visits every state for it.");
   out.note(codes.computingInitial, "Computing initial states...");
-  const { result, isInterrupted } = await search(job);
+  const { result, isInterrupted, listing } = await search(job);
   const { counts, cut } = result;
+  const mayStartAgain = job.flags.isNewestFirst ? !view.observesOrder() : listing !== undefined;
+  if (cut?.kind === "memory" && mayStartAgain && !view.isWriting()) return undefined;
   const failures = failuresOf(job, result);
-  const hasEndedAtStart = counts.steps === 0 && !result.exact && failures.every(({ isInitial }) => isInitial);
+  const unlisted = listing === undefined ? failures : failures.filter(({ isPassable }) => !isPassable);
+  const hasEndedAtStart = counts.steps === 0 && !result.exact && unlisted.every(({ isInitial }) => isInitial);
   const initial = hasEndedAtStart || cut !== undefined ? counts.initial : view.countInitial();
-  const queue = Math.max(0, result.unexplored - (failures[0]?.unqueued ?? 0));
+  const queue = Math.max(0, result.unexplored - (unlisted[0]?.unqueued ?? 0));
   const now = { ...counts, steps: initial + counts.steps, queue, seconds: result.seconds };
-  if (!hasEndedAtStart) printInitial(job, initial, counts.initial);
-  if (!hasEndedAtStart) printEngine(job, result);
+  if (!hasEndedAtStart && !listing?.hasPrintedInitial) {
+    printInitial(job, initial, counts.initial);
+    printEngine(job, result);
+  }
   if (hasLiveness && result.exact) {
     printProgress(job, now);
     const text = `for the complete state space with ${counts.states} total distinct states at (${formatNow()})`;
@@ -46,7 +57,7 @@ export async function runSearch(job: Job): Promise<number> {
     if (finding.kind === "class not used") out.caution(text);
   }
   if (result.engine.isUnmemoised) out.caution(UNMEMOISED);
-  const last = printFailures(job, failures);
+  const last = printFailures(job, unlisted, listing?.lastTrace);
   if (hasLiveness && result.exact)
     out.note(codes.checkedTemporal, `Finished checking temporal properties at ${formatNow()}`);
   const isStopRequested = !isInterrupted && (cut?.kind === "time" || cut?.kind === "interrupted");
@@ -59,7 +70,7 @@ export async function runSearch(job: Job): Promise<number> {
     writeDump(job, result);
     if (!hasEndedAtStart) printCoverage(job, result);
   } else if (job.flags.dump !== undefined) out.caution(`${job.flags.dump.file} is not written.`);
-  if (hasEndedAtStart && last?.isPassable) return status;
+  if (hasEndedAtStart && (last?.isPassable || last?.code === codes.initialProperty)) return status;
   if (out.isFramed) printProgress(job, now);
   out.note(codes.counts, formatCounts(now, String));
   out.note(codes.depth, `The depth of the complete state graph search is ${counts.depth}.`);
@@ -73,8 +84,34 @@ export function conclude({ view, out }: Job, counts: Counts, failures: readonly 
   return [];
 }
 
-async function search(job: Job): Promise<{ readonly result: CheckResult; readonly isInterrupted: boolean }> {
-  const { workers, seconds, switches, isTemporalAtEnd } = job.flags;
+interface Searched {
+  readonly result: CheckResult;
+  readonly isInterrupted: boolean;
+  /** Defined if the violations that `-continue` passes are already printed. */
+  readonly listing: Listing | undefined;
+}
+
+/** Only the interpreter lists all violations. So under `-continue`, compiled code first looks whether there is one. */
+async function search(job: Job): Promise<Searched> {
+  const { switches, seconds, isNewestFirst, isFirstOnly } = job.flags;
+  if (!switches.has("-continue") || isFirstOnly) return searchOnce(job, seconds);
+  const listing = new Listing(job, (generated, distinct) => printInitial(job, generated, distinct));
+  if (isNewestFirst || job.view.isWriting()) return searchOnce(job, seconds, listing);
+  const rewindPrints = job.prints.mark();
+  const first = await searchOnce(job, seconds);
+  if (first.isInterrupted || !failuresOf(job, first.result).some(({ isPassable }) => isPassable)) return first;
+  rewindPrints();
+  await reclaimMemory(job.flags.memory ?? defaultMemory().bytes);
+  const second = await searchOnce(job, seconds && Math.max(1, seconds - first.result.seconds), listing);
+  const { cut, status } = second.result;
+  // A stop before the first violation must not hide it.
+  if (cut !== undefined && cut.kind !== "memory" && status !== "fails")
+    printFailures(job, failuresOf(job, first.result));
+  return second;
+}
+
+async function searchOnce(job: Job, seconds: number | undefined, listing?: Listing): Promise<Searched> {
+  const { workers, switches, isTemporalAtEnd, isFirstOnly, isNewestFirst } = job.flags;
   const interrupt = new Interrupt();
   let due = FIRST_PROGRESS_SECONDS;
   const onProgress = (now: Progress): void => {
@@ -84,16 +121,19 @@ async function search(job: Job): Promise<{ readonly result: CheckResult; readonl
   };
   try {
     const options = {
-      continue: switches.has("-continue"),
+      continue: switches.has("-continue") && isFirstOnly,
+      listing,
+      // The flags have chosen the interpreter.
+      ...((listing || isNewestFirst) && { onSlowdown: () => {} }),
       seconds,
       signal: interrupt.signal,
       onProgress,
-      isTemporalAtEnd,
+      isTemporalAtEnd: isTemporalAtEnd || switches.has("-continue"),
     };
     const result = await withinHeapSize(job, (memory, interpreterMemory) =>
       checkSupervised(job.model, { ...options, interpreterMemory }, { workers, memory }),
     );
-    return { result, isInterrupted: interrupt.signal.aborted };
+    return { result, isInterrupted: interrupt.signal.aborted, listing };
   } finally {
     interrupt.release();
   }
@@ -133,9 +173,13 @@ function printVerdict({ out, view }: Job, result: CheckResult, hasFailed: boolea
 }
 
 /** Scripts read the last lines and the traces, so this comes before both. `-tool` has no code for it. */
-function printEngine({ out, model }: Job, { engine, notes = [] }: CheckResult): void {
+function printEngine({ out, model, flags }: Job, { engine, notes = [] }: CheckResult): void {
   const name = engine.name === "reference" ? "the reference interpreter" : "the compiled engine";
   if (out.isFramed) return;
+  if (flags.isNewestFirst) {
+    out.line(`Searched depth first by ${name}, with one worker.`);
+    return;
+  }
   for (const note of notes) if (note.kind === "search slowed") out.line(formatSlowdown(note, model.source, plain));
   out.line(`Searched by ${name}${engine.isLowered ? ", with the model lowered" : ""}.`);
 }

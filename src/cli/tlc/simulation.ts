@@ -8,6 +8,7 @@ import { failuresOf, printFailures, printPostconditions } from "./failures.js";
 import type { Job } from "./load.js";
 import { codes, formatNow, type Messages } from "./messages.js";
 import { conclude, FIRST_PROGRESS_SECONDS, PROGRESS_SECONDS } from "./search.js";
+import { walkWriter } from "./walk-files.js";
 
 /** Simulates the model, prints the result, and returns the exit status. */
 export async function runSimulation(job: Job): Promise<number> {
@@ -19,10 +20,11 @@ export async function runSimulation(job: Job): Promise<number> {
   const options: Parameters<typeof simulate>[1] = {
     seed,
     runs: simulation?.runs && simulation.runs * flags.workers,
-    steps: depth < 0 ? 2 ** 31 - 1 : depth - 1,
+    steps: depth < 0 ? 2 ** 31 - 1 : depth,
     seconds,
     isEndedByViolation: true,
     picksActionFirst: true,
+    onWalk: simulation?.file === undefined ? undefined : walkWriter(job, simulation.file),
     described: "failures",
     onProgress: (now) => progress.update(now),
     liveness: { onSkipped: (name, reason) => out.caution(`The liveness of ${name} is not checked: ${reason}.`) },

@@ -1,9 +1,12 @@
+import { cached } from "../../base/cached.js";
 import type { Datum } from "../../engine/datum.js";
 import { notationOf } from "../../engine/notation.js";
 import type { NamedValue } from "../../engine/result.js";
 import type { TlcAction, TlcState, TlcTrace } from "../../languages.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation } from "./messages.js";
+
+const labels = new WeakMap<TlcAction, string>();
 
 export function formatValue(value: Datum): string {
   return notationOf("tla").text(value);
@@ -29,17 +32,20 @@ export function formatState(
     .join("\n");
 }
 
+export function formatLabel({ model }: Job, action: TlcAction | undefined): string {
+  if (action === undefined) return "<Initial predicate>";
+  return cached(labels, action, () => `<${formatAction(action)} ${formatLocation(model.source, action.span)}>`);
+}
+
 export function printTrace(job: Job, { states, loop }: TlcTrace): void {
-  const { out, model, flags } = job;
-  const label = (action: TlcAction | undefined): string =>
-    action ? `<${formatAction(action)} ${formatLocation(model.source, action.span)}>` : "<Initial predicate>";
+  const { out, flags } = job;
   const number = (index: number): string => `${out.isFramed ? "" : "State "}${index + 1}:`;
   for (const [at, state] of states.entries()) {
     const lines = formatState(job, state, flags.switches.has("-difftrace") ? states[at - 1]?.values : undefined);
-    out.print("state", codes.state, `${number(at)} ${label(state.action)}\n${lines}${lines && "\n"}`);
+    out.print("state", codes.state, `${number(at)} ${formatLabel(job, state.action)}\n${lines}${lines && "\n"}`);
   }
   if (loop === undefined) return;
   const back = out.isFramed ? `${loop.start + 1}: Back to state:` : `Back to state ${loop.start + 1}:`;
   if (loop.action === undefined) out.print("state", codes.stuttering, `${number(states.length)} Stuttering`);
-  else out.print("state", codes.backToState, `${back} ${label(loop.action)}\n`);
+  else out.print("state", codes.backToState, `${back} ${formatLabel(job, loop.action)}\n`);
 }

@@ -31,8 +31,12 @@ export class InterpretedWalker<S> implements Walker {
     return this.#path.slice(-this.#keptStates);
   }
 
+  get last(): WalkState<S> {
+    return present(this.#path.at(-1));
+  }
+
   get state(): S {
-    return present(this.#path.at(-1)).state;
+    return this.last.state;
   }
 
   get violations(): readonly string[] {

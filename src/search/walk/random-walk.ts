@@ -89,6 +89,8 @@ export class Walk {
   #step(): Ending | undefined {
     const { walker } = this;
     const isByAction = this.#picksActionFirst && this.draws > 0;
+    // TLC does not expand the last state.
+    if (isByAction && this.draws > this.#length) return "length";
     walker.draws.seed = this.#seed;
     walker.draws.position = this.start + this.draws;
     walker.draws.action = isByAction ? ANY_ACTION : ALL_ACTIONS;

@@ -21,6 +21,8 @@ export interface SimulationSettings extends WalkSettings {
   readonly isEndedByViolation?: boolean;
   /** Called if so many walks have effects that the interpreter takes all further ones. */
   readonly onInterpreted?: (cause: Unsupported) => void;
+  /** Called when a walk of this worker has ended without a violation. */
+  readonly onPassed?: (() => void) | undefined;
   readonly helpers?: MoreThreads | undefined;
 }
 
@@ -155,6 +157,7 @@ export class Simulation {
     const known = this.#known.size;
     for (const violation of walk.walker.violations) this.#known.add(violation);
     if (this.#known.size > known) this.failing.push(walk);
+    if (walk.draws > 0 && walk.walker.violations.length === 0) this.#settings.onPassed?.();
     this.#hasExited = walk.walker.isExitRequested?.() === true;
     this.#count(walk);
     return left;

@@ -23,7 +23,7 @@ export interface MachineOptions {
   readonly checksDeadlock?: boolean | undefined;
   /** Decides liveness on the behaviours that never leave a constraint, as TLC does. */
   readonly staysInConstraints?: boolean | undefined;
-  /** Searches depth first, like the `StateDeque` of TLC, if the spec can observe that. */
+  /** Searches depth first, like the `StateDeque` of TLC. */
   readonly isNewestFirst?: boolean | undefined;
   /** The locals whose resets the spec already has. Another thread adds them to its own copy. */
   readonly resets?: readonly string[] | undefined;

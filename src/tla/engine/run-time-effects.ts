@@ -26,12 +26,13 @@ export interface EffectPlan {
  */
 export function planEffects(machine: Machine, mode: EffectMode | undefined): EffectPlan | Refused | undefined {
   const { spec, options } = machine;
+  if (options.isNewestFirst) return { construct: "a depth-first search", span: undefined };
   const [possible] = spec.possible;
   if (possible !== undefined) return { construct: "`_POSSIBLE`", span: possible.expr.span };
   const hasLateAccess = lateAccess(spec) !== undefined;
   if (effectsInSearch(machine).length === 0 && !hasLateAccess) return undefined;
   const unrepeatable = unrepeatableCall(machine);
-  const decisive = volatileCall(machine) ?? (options.isNewestFirst ? unrepeatable : undefined);
+  const decisive = volatileCall(machine);
   // The values of a `TLCCache` depend on the order of evaluation.
   const hasCache = callsOf(machine).some(({ target }) => /(^|!)TLCCache$/.test(target.name));
   if (mode === undefined || decisive !== undefined || hasCache) return refusalAt(machine, decisive?.span.start);

@@ -72,7 +72,7 @@ export class TlaSystem implements TransitionSystem<State> {
     this.#machine = machine;
     this.#invariants = invariants.map((claim) => probedClaim(machine, claim));
     this.#hasEffects = unrepeatableCall(machine) !== undefined;
-    this.isNewestFirst = this.#hasEffects && machine.options.isNewestFirst === true;
+    this.isNewestFirst = machine.options.isNewestFirst === true;
     this.#stepInvariants = stepInvariants.map((claim) => probedClaim(machine, claim));
     this.#stepTerms = stepInvariants.map((claim) => present(machine.claims[claim]).conjuncts.map(({ term }) => term));
     this.#constraints = machine.constraints();

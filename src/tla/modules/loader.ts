@@ -74,7 +74,10 @@ export class Loader {
 
   constructor(
     root: TextFile,
-    private readonly finder: ModuleFinder & { readonly byHand?: readonly string[] },
+    private readonly finder: ModuleFinder & {
+      readonly byHand?: readonly string[];
+      readonly isPlusCalIgnored?: boolean;
+    },
   ) {
     this.files = new FileTable(root);
   }
@@ -206,7 +209,7 @@ export class Loader {
   }
 
   #parse(file: TextFile, fileStart: number, expected: string | undefined, isBuiltIn: boolean): Parsed | undefined {
-    const algorithm = this.#chooseTranslation(file, fileStart);
+    const algorithm = this.finder.isPlusCalIgnored ? undefined : this.#chooseTranslation(file, fileStart);
     if (algorithm?.diagnostics.some(isError)) return undefined;
     const text = algorithm?.copy ?? file.text;
     const start = algorithm?.copy === undefined ? fileStart : this.files.add({ name: file.name, text }, false);

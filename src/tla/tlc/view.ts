@@ -10,6 +10,7 @@ import type { Named, Spec } from "../core.js";
 import type { TlaClaim } from "../engine/claims.js";
 import { checkPostconditions } from "../engine/conditions.js";
 import { walkedInstances } from "../engine/explain/steps.js";
+import { unrepeatableCall } from "../engine/findings.js";
 import type { Machine } from "../engine/machine.js";
 import type { TlaModel } from "../engine/model.js";
 import { datumCode } from "../engine/query.js";
@@ -17,7 +18,7 @@ import { haveSameValues, load, type State } from "../engine/state.js";
 import { endingsOf, TlaSystem } from "../engine/system.js";
 import { unfolded } from "../engine/terms.js";
 import { actionOf, initialActionOf, type TlcAction } from "../engine/tlc-actions.js";
-import { reachedFrom } from "../evaluate/index.js";
+import { isWriting, reachedFrom } from "../evaluate/index.js";
 import { isTautologyForTlc, tlcStatusOfViolation } from "../temporal/tlc-status.js";
 import { fromDatum, toDatum } from "../values/index.js";
 
@@ -102,7 +103,7 @@ export class TlcView {
   }
 
   trace({ states: described, loop, omitted = 0 }: Trace): TlcTrace {
-    const { heap, spec } = this.#machine;
+    const { heap } = this.#machine;
     const states: State[] = [];
     for (const { values, step } of described) {
       const ids = Int32Array.from(values, (datum) => fromDatum(heap, datum));
@@ -114,17 +115,49 @@ export class TlcView {
     const start = loop && states[loop.start];
     const back = loop?.back && this.#instanceBetween(present(last), present(start).values, loop.back);
     const end = start && { ...start, instance: back ?? start.instance };
+    return {
+      ...this.#show(states, end),
+      loop: loop && { start: loop.start, action: back === undefined ? undefined : this.#action(back) },
+    };
+  }
+
+  /** Describes states of the engine, also in the middle of a search. */
+  traceOfPath(path: readonly unknown[]): TlcTrace {
+    return { ...this.#machine.effects.aside(() => this.#show(path as readonly State[], undefined)), loop: undefined };
+  }
+
+  /** Describes states of the engine by their variables, and leaves out stuttering steps. */
+  statesOfWalk(path: readonly unknown[]): readonly TlcState[] {
+    const states = path as readonly State[];
+    return states
+      .filter(({ values }, at) => at === 0 || !haveSameValues(values, present(states[at - 1]).values))
+      .map((state) => ({ ...this.#describe(state), action: this.#actionTo(state) }));
+  }
+
+  /** True if a second search would write to files again. */
+  isWriting(): boolean {
+    return isWriting(this.#machine.spec);
+  }
+
+  /** True if the order of the search can change what the spec evaluates. */
+  observesOrder(): boolean {
+    return unrepeatableCall(this.#machine) !== undefined;
+  }
+
+  #actionTo({ instance }: State): TlcAction | undefined {
+    return instance === undefined ? undefined : this.#action(instance);
+  }
+
+  /** @param end the state after the last one, if they form a loop */
+  #show(states: readonly State[], end: State | undefined): Omit<TlcTrace, "loop"> {
+    const { spec } = this.#machine;
     const problems: string[] = [];
     const shown = states.map((state, at) => ({
-      action: state.instance === undefined ? undefined : this.#action(state.instance),
+      action: this.#actionTo(state),
       values: this.#alias(state, states[at + 1] ?? end ?? state, problems) ?? this.#variables(state),
       view: this.#evaluate(spec.view, state),
     }));
-    return {
-      states: shown,
-      aliasProblem: problems[0],
-      loop: loop && { start: loop.start, action: back === undefined ? undefined : this.#action(back) },
-    };
+    return { states: shown, aliasProblem: problems[0] };
   }
 
   /** Visits the graph of a finished check again. If the check ended early, `most` is the number of its states. */

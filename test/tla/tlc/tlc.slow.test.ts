@@ -101,7 +101,7 @@ describe("flags", () => {
 
   test.each([
     ["-dfid 3", "`-dfid` is not supported"],
-    ["-simulate file=a", "`-simulate file=a` is not supported"],
+    ["-simulate file=a", "needs a number of runs"],
     ["-dump dot,stuttering a", "`-dump stuttering` is not supported"],
     ["-dumpTrace tlcaction a", "`-dumpTrace tlcaction` is not supported"],
     ["-simulate -continue", "`-continue with -simulate` is not supported"],
@@ -156,11 +156,11 @@ describe("flags", () => {
     expect(text).toContain("of module Diff>\n/\\ x = 1\n\n");
   });
 
-  test("-simulate stops at the first violation, and -depth counts states", async () => {
+  test("-simulate stops at the first violation, and -depth counts steps", async () => {
     const name = write("Walk", `${counter}I == x < 2`, "INIT Init NEXT Next INVARIANT I");
-    expect((await tlc(name, "-simulate", "-depth", "3", "-seed", "-7")).status).toBe(12);
+    expect((await tlc(name, "-simulate", "-depth", "2", "-seed", "-7")).status).toBe(12);
     expect((await tlc(name, "-simulate", "num=1000000000000")).status).toBe(12);
-    const { status, text } = await tlc(name, "-simulate", "num=5", "-depth", "2");
+    const { status, text } = await tlc(name, "-simulate", "num=5", "-depth", "1");
     expect(status).toBe(0);
     expect(text).toContain("The number of states generated: 10\n");
   });
@@ -192,8 +192,8 @@ test("-simulate names the actions of a trace through a wide range, and prints it
   expect((await tlc(name, "-simulate", "-seed", "1")).text).toMatch(
     /State 2: <Add .*\nProgress: \d+ states checked, 1 traces/s,
   );
-  const { text } = await tlc(name, "-simulate", "num=4", "-depth", "1", "-tool");
-  expect(text).toMatch(/ 2209:0 .*\nProgress\(4\) at .*: 4 states generated, -1 distinct/);
+  const { text } = await tlc(write(name, body, "INIT Init NEXT Next"), "-simulate", "num=4", "-depth", "1", "-tool");
+  expect(text).toMatch(/ 2209:0 .*\nProgress\(4\) at .*: 8 states generated, -1 distinct/);
 });
 
 describe("-simulate with liveness", () => {
