@@ -109,19 +109,16 @@ export interface LoweringLimits {
   /** `LoweredModel.shapes` of a search that is resumed. */
   readonly shapes?: string | undefined;
   readonly maxNodes: number;
-  /** The steps and expansions of the search so far. Sampling takes no more than that. */
-  readonly searched?: number | undefined;
   /** True to give up at once. */
   readonly isOver: () => boolean;
 }
 
 /** See docs/internals/lowering.md. Each method may throw `Unsupported`. */
 export interface Lowering<S> {
-  /** Lets the shapes cover these reachable states. */
-  learn(states: readonly S[]): void;
-  /** Estimates from these states how many steps and expansions of a search justify an attempt. 0 if it is cheap. */
-  price(): number;
-  lower(): LoweredModel;
+  /** Lets the shapes cover states of a search with this many steps and expansions. Its attempts give up early. */
+  learn(states: readonly S[], searched: number): void;
+  /** @param scale multiplies `LoweringLimits.maxNodes`. A call that has exceeded them can be repeated. */
+  lower(scale?: number): LoweredModel;
   /** Widens the shapes after lowered code has failed in a state. Returns false if the engine fails or warns there. */
   widen(state: S): boolean;
 }

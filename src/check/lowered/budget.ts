@@ -4,13 +4,15 @@ import { workOf } from "./pace.js";
 /** When a search is lowered, and what the attempt may cost. Times are in milliseconds. Tests change these. */
 export const loweringBudget = {
   /** A search is long after this much work, or after this time if its states are costly. */
-  work: 1 << 17,
+  work: 1 << 18,
   wait: 600,
   /** For one translation. Counted limits end it long before, unless a constant or a sampled state is very costly. */
   time: 10_000,
   /** A search that was saved after this time has had its attempt. */
   resumed: 1500,
+  /** Of the first attempt. An attempt that exceeds them is repeated with twice as many, and needs twice the memory. */
   nodes: 20_000,
+  attempts: 3,
   restarts: 8,
   /** Restarts of lowered code that was never far ahead of the first search. */
   earlyRestarts: 3,
@@ -21,30 +23,38 @@ export const loweringBudget = {
 };
 
 /** For a forced or a resumed search, which has no other to compete with. */
-export const WIDE_BUDGET = { time: Number.POSITIVE_INFINITY, nodes: 200_000, restarts: 32, earlyRestarts: 32 };
+export const WIDE_BUDGET = {
+  time: Number.POSITIVE_INFINITY,
+  nodes: 200_000,
+  attempts: 1,
+  restarts: 32,
+  earlyRestarts: 32,
+};
 
-/** A search whose queue is shorter than this share of its states may end soon, so it waits this many times longer. */
-const SHORT_QUEUE = 1 / 8;
-const PATIENCE = 4;
-/** So does a search that has only warmed up. Its states say little about the later ones. */
-const MIN_WORK = 1 << 13;
-/** A search of costly states is credited with this much work for each millisecond. */
-const MIN_PACE = 150;
+/** A search with this share of its states in the queue is expected to run as long again. */
+const USUAL_QUEUE = 1 / 8;
+/** The queue says little while there are fewer states than this. */
+const FIRST_STATES = 1000;
+const MIN_OUTLOOK = 1 / 4;
+const MAX_OUTLOOK = 2;
+/** The rest of a search has to be this many times as long as its failed attempts. */
+const PATIENCE = 20;
 
-/** True if a search has done the work of `Lowering.price`, and is not about to end. */
-export function hasEarned(price: number, counters: SearchCounters, time: number): boolean {
-  const factor = PATIENCE * counters.unexplored < SHORT_QUEUE * counters.states ? PATIENCE : 1;
-  return Math.max(workOf(counters), MIN_PACE * time) >= factor * price;
+/** Estimates the rest of a search, as a multiple of the part that is done. */
+function outlookOf({ states, initial, expanded, unexplored }: SearchCounters): number {
+  const hasFewNewStates = 2 * (states - initial) < expanded;
+  const queue = hasFewNewStates ? 0 : unexplored / (states + FIRST_STATES);
+  return Math.max(MIN_OUTLOOK, Math.min(MAX_OUTLOOK, queue / USUAL_QUEUE));
 }
 
-/** True if a search is likely to go on for longer than lowering takes. */
-export function isLong(counters: SearchCounters, time: number, maxStates = Number.POSITIVE_INFINITY): boolean {
-  const { states, initial, expanded, unexplored } = counters;
-  // If nearly all states are initial, the queue is all that is left.
-  if (2 * (states - initial) < expanded && time * unexplored < PATIENCE * loweringBudget.wait * expanded) return false;
-  const factor = unexplored < SHORT_QUEUE * states ? PATIENCE : 1;
-  const work = workOf(counters);
-  const wait = (work < MIN_WORK ? PATIENCE : factor) * loweringBudget.wait;
-  const hasWorked = work >= factor * loweringBudget.work || time >= wait;
-  return hasWorked && PATIENCE * states <= maxStates;
+/**
+ * True if the rest of a search is likely to pay for an attempt to lower it.
+ *
+ * @param time that of the search
+ * @param spent the time of earlier attempts
+ */
+export function isAttemptDue(counters: SearchCounters, time: number, spent: number): boolean {
+  const { work, wait } = loweringBudget;
+  const done = Math.max(workOf(counters) / work, time / wait);
+  return done * outlookOf(counters) >= 1 + (PATIENCE * spent) / wait;
 }

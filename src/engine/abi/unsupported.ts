@@ -22,3 +22,6 @@ export function withSpan<T>(span: Span, body: () => T): T {
     throw error;
   }
 }
+
+/** The construct of a lowering that has exceeded its counted limits. */
+export const TOO_LARGE = "a spec that is so large when it is unrolled";

@@ -29,6 +29,8 @@ export interface LoweredCode {
   /** The number of expressions in each action. */
   readonly sizes: readonly number[];
   readonly probes: readonly LoweredProbe[];
+  /** True if a step that changes no cell can neither violate a claim nor meet a probe. */
+  readonly maySkipStuttering: boolean;
   /** Lowers a conjunction about a state or a step. Its failure is an error. */
   predicate(terms: readonly Term[]): Expr;
 }
@@ -74,6 +76,11 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
         inner: probesUnder(premise),
       }));
   const probes = probesUnder(undefined);
+  const isOfStep = (claim: number): boolean => machine.claims[claim]?.part === "step";
+  const maySkipStuttering = spec.holdsOnStuttering([
+    ...claims.filter(isOfStep).flatMap((claim) => present(machine.claims[claim]).conjuncts.map(({ term }) => term)),
+    ...premises.filter(({ claim }) => isOfStep(claim)).flatMap(({ probe }) => probe),
+  ]);
   const model: Model = {
     ...EMPTY_MODEL,
     source: machine.spec.source,
@@ -96,7 +103,7 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
     },
   };
   const program = { model, constants: tables.map(({ value }) => value), members: [], labels: [] };
-  return { machine, cells, places, dropped, program, layout: layoutOf(program), sizes, probes, predicate };
+  return { machine, cells, places, dropped, program, layout: layoutOf(program), sizes, probes, maySkipStuttering, predicate };
 }
 
 /** Unrolls all actions, and throws as soon as their code is too large. */
@@ -105,14 +112,18 @@ export function draftActions(spec: UnrolledSpec, maxNodes: number): void {
   for (const { term } of spec.machine.instances) blockOf(spec.action(term), writer, []);
 }
 
-/** Returns the nodes of all actions, or infinity once the first ones take much more than their share. */
-export function measureDraft(spec: UnrolledSpec, maxNodes: number): number {
-  const writer = new Writer(span, maxNodes);
-  const fits = spec.machine.instances.every(({ term }, at, { length }) => {
-    blockOf(spec.action(term), writer, []);
-    return writer.size <= maxNodes * (1 / 3 + (at + 1) / length);
-  });
-  return fits ? writer.size : Number.POSITIVE_INFINITY;
+/** Estimates the nodes of all actions from one instance of each. Throws above `maxNodes`. */
+export function estimateActions(spec: UnrolledSpec, maxNodes: number): number {
+  const { transitions, instances } = spec.machine;
+  let nodes = 0;
+  for (let at = 0; at < transitions.length; at++) {
+    const alike = instances.filter(({ transition }) => transition === at);
+    const example = alike[alike.length >> 1];
+    const writer = new Writer(span, (maxNodes - nodes) / alike.length);
+    if (example !== undefined) blockOf(spec.action(example.term), writer, []);
+    nodes += alike.length * writer.size;
+  }
+  return nodes;
 }
 
 /** The evaluator computes the constants of lowered code, which cannot repeat their warnings. */

@@ -79,7 +79,8 @@ function writeSearch(
   const arms = { address: context.allocate(4 * words), words };
   const stepProbes = lowered.probes.filter(({ isOfStep }) => isOfStep);
   const stateProbes = lowered.probes.filter(({ isOfStep }) => !isOfStep);
-  const checkStep = withStepProbes(writeCheckStep(claims, evaluation)?.checkStep, stepProbes, evaluation, arms.address);
+  const checkAny = withStepProbes(writeCheckStep(claims, evaluation)?.checkStep, stepProbes, evaluation, arms.address);
+  const checkStep = checkAny && lowered.maySkipStuttering ? unlessStuttering(checkAny, context) : checkAny;
   const representative = options.representative?.(context);
   const endings = new Map<number, Callee>();
   const beforeEmit = (transition: number): Callee | undefined =>
@@ -104,6 +105,16 @@ function writeSearch(
     moved: context.moved,
     end: context.end,
   };
+}
+
+/** Specs that model refused requests mostly stutter. This saves a third of the time of `ep_consequence_attempt`. */
+function unlessStuttering(checkStep: Callee, context: ModuleContext): Callee {
+  const defined = context.function(["i32"], []);
+  const { code } = defined;
+  const [frame] = code.parameters;
+  code.get(frame).call(defineDiffers(context));
+  code.if("none", () => code.get(frame).call(checkStep));
+  return defined;
 }
 
 /** Checks the step to the successor in a frame, and notes whether it changes the state, before it is permuted. */

@@ -1,43 +1,35 @@
 import { present } from "../../base/present.js";
-import { Unsupported } from "../../engine/abi/unsupported.js";
+import { TOO_LARGE, Unsupported } from "../../engine/abi/unsupported.js";
 import type { CompileModelOptions, LoweredModel, Lowering, LoweringLimits } from "../../engine/language.js";
 import { EvaluationFault, resultOrFault } from "../../engine/transition-system.js";
 import type { ExprNode } from "../core.js";
 import { Machine, type Predicate } from "../engine/machine.js";
 import { Orbits, watchOf } from "../engine/orbits.js";
 import type { State } from "../engine/state.js";
-import { type AsymmetryWatch, expressionsOf } from "../evaluate/index.js";
+import type { AsymmetryWatch } from "../evaluate/index.js";
 import { nativeOf } from "../library/index.js";
 import { fromDatum, toDatum } from "../values/index.js";
 import { UnrolledSpec } from "./actions/unrolled.js";
-import { draftActions, lowerCode, measureDraft, refuseWarnings } from "./code.js";
+import { draftActions, estimateActions, lowerCode, refuseWarnings } from "./code.js";
 import { compileLowered } from "./compile.js";
 import { type Cell, encode, placeOf } from "./shapes/places.js";
 import { Sample } from "./shapes/sample.js";
 import { mapShape, type SavedShapes, type Shape } from "./shapes/shape.js";
 import { pooled, withMargins } from "./shapes/widen.js";
 import { representativeOf } from "./symmetry/representative.js";
-import { TOO_LARGE } from "./terms/nodes.js";
 
 const FIRST_DEPTH = 4;
 const MAX_DEPTH = 32;
 /** Walks start from about this many initial states. */
 const STARTS = 256;
-/**
- * The limits of a cheap attempt: the expressions of the spec times the parts of its states, and the nodes and the work
- * of a draft. The models of the benchmark that gain within seconds reach 82,000, 9,100 and 32,000.
- */
-const CHEAP = { weight: 120_000, nodes: 12_000, work: 45_000 };
-/** If walks multiply the cells by more than this, restarts are likely. Then this lower limit on nodes applies. */
-const UNSETTLED = { factor: 1.4, nodes: 3500 };
+/** Walks do at most this many times the work of the search, and more after each failure. */
+const WORK_OF_WALKS = 2;
 /** The nodes of a draft grow about with this power of its cells. */
 const GROWTH = 1.5;
-/** Any other attempt takes about a second or more. A search does this much work in five to ten. */
-const MIN_PRICE = 1 << 22;
-const PRICE_OF_WEIGHT = 16;
 /** Of the nodes that the code may have. Claims and the margins of shapes need the rest. */
 const SHARE_OF_DRAFT = 0.7;
 /** The most work (see `Graph.tick`) for each of these nodes. The code also has claims and the atoms of properties. */
+const WORK_OF_ESTIMATE = 2;
 const WORK_OF_DRAFT = 5;
 const WORK_OF_CODE = 20;
 
@@ -51,12 +43,14 @@ export class TlaLowering implements Lowering<State> {
   readonly #watch: AsymmetryWatch | undefined;
   readonly #sample: Sample;
   readonly #initial: Int32Array;
-  /** The states from which the next walks start. */
-  #starts: Int32Array[] = [];
+  /** The states from which walks start. */
+  readonly #starts: Int32Array[] = [];
   /** Undefined until they are inferred, and after they were too narrow. */
   #shapes: readonly Shape[] | undefined;
   #depth = FIRST_DEPTH;
   #failures = 0;
+  /** The work of the search that waits for the result. Undefined if there is none. */
+  #searched: number | undefined;
 
   /** @param claims indices into `Machine.claims` */
   constructor(given: Machine, claims: readonly number[], options: CompileModelOptions & LoweringLimits) {
@@ -78,40 +72,19 @@ export class TlaLowering implements Lowering<State> {
     if (options.shapes !== undefined) this.#restore(JSON.parse(options.shapes));
   }
 
-  learn(states: readonly State[]): void {
+  learn(states: readonly State[], searched: number): void {
+    this.#searched = searched;
     for (const { values } of states) {
       this.#sample.observe(values);
       this.#starts.push(values);
     }
   }
 
-  price(): number {
-    const weight = expressionsOf(this.#machine.spec).length * this.#sample.parts;
-    return weight <= CHEAP.weight && this.#hasSmallDraft() ? 0 : Math.max(MIN_PRICE, PRICE_OF_WEIGHT * weight);
-  }
-
-  #hasSmallDraft(): boolean {
-    try {
-      const draft = new UnrolledSpec(this.#machine, this.#observedShapes(), this.#depth, this.#poll, CHEAP.work);
-      const nodes = measureDraft(draft, CHEAP.nodes);
-      const staysSmall = (): boolean => {
-        const cells: Cell[] = [];
-        for (const shape of this.#observedShapes()) placeOf(shape, cells);
-        const factor = (cells.length + 1) / (draft.cells.length + 1);
-        return nodes * factor ** GROWTH <= (factor > UNSETTLED.factor ? UNSETTLED : CHEAP).nodes;
-      };
-      if (nodes <= CHEAP.nodes) this.#sample.walk(this.#starts.splice(0), this.#options.searched, staysSmall);
-      return staysSmall();
-    } catch (error) {
-      if (error instanceof Unsupported && error.construct === TOO_LARGE) return false;
-      throw error;
-    }
-  }
-
-  lower(): LoweredModel {
+  lower(scale = 1): LoweredModel {
     const machine = this.#machine;
-    const { maxNodes, isProfiled = false } = this.#options;
-    this.#shapes ??= this.#infer();
+    const { isProfiled = false } = this.#options;
+    const maxNodes = scale * this.#options.maxNodes;
+    this.#shapes ??= this.#infer(maxNodes);
     const spec = new UnrolledSpec(machine, this.#shapes, this.#depth, this.#poll, WORK_OF_CODE * maxNodes);
     const lowered = lowerCode(spec, this.#claims, maxNodes);
     const representative = this.#watch && representativeOf(lowered);
@@ -155,15 +128,29 @@ export class TlaLowering implements Lowering<State> {
     return sample.faults > faults || machine.effects.warnings.size > 0 ? undefined : successors;
   }
 
-  #infer(): readonly Shape[] {
+  #infer(maxNodes: number): readonly Shape[] {
     const machine = this.#machine;
-    this.#sample.walk(this.#starts, this.#options.searched);
-    this.#starts = [];
-    const { maxNodes } = this.#options;
+    const mayBeHopeless = this.#searched !== undefined && this.#failures === 0;
+    const maxWork = WORK_OF_WALKS * (this.#searched ?? Number.POSITIVE_INFINITY);
+    this.#sample.walk(this.#starts, maxWork, this.#failures, mayBeHopeless ? this.#watchSize(maxNodes) : undefined);
     const draft = new UnrolledSpec(machine, this.#observedShapes(), this.#depth, this.#poll, WORK_OF_DRAFT * maxNodes);
     draftActions(draft, SHARE_OF_DRAFT * maxNodes);
     for (const [at, stored] of draft.variables.entries()) stored.addMissing(this.#sample.variables[at], this.#failures);
     return this.#observedShapes().map((shape) => withMargins(machine.heap, shape, this.#failures));
+  }
+
+  /** Returns a function that throws once the shapes have grown so far that a draft is unlikely to fit. */
+  #watchSize(maxNodes: number): () => void {
+    const maxWork = WORK_OF_ESTIMATE * maxNodes;
+    const spec = new UnrolledSpec(this.#machine, this.#observedShapes(), this.#depth, this.#poll, maxWork);
+    const limit = SHARE_OF_DRAFT * maxNodes;
+    const nodes = estimateActions(spec, limit);
+    return () => {
+      const cells: Cell[] = [];
+      for (const shape of this.#observedShapes()) placeOf(shape, cells);
+      const factor = (cells.length + 1) / (spec.cells.length + 1);
+      if (nodes * factor ** GROWTH > limit) throw new Unsupported(TOO_LARGE, undefined);
+    };
   }
 
   /** Under symmetry reduction, the shapes have all images of their values. */

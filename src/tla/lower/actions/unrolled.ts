@@ -6,7 +6,7 @@ import type { Term } from "../../evaluate/index.js";
 import { Expressions, type Frame } from "../expressions/frame.js";
 import { addCell, type Cell, type Place, placeOf } from "../shapes/places.js";
 import type { Shape } from "../shapes/shape.js";
-import { ALWAYS, equals, Graph, ifElse, literal, type Node, not } from "../terms/index.js";
+import { ALWAYS, equals, Graph, ifElse, literal, NEVER, type Node, not } from "../terms/index.js";
 import { type Attempt, Run } from "../values/run.js";
 import type { Symbolic } from "../values/symbolic.js";
 import { enabled, Solver, type SolverOptions } from "./solver.js";
@@ -70,6 +70,14 @@ export class UnrolledSpec {
   predicate(terms: readonly Term[]): Attempt<Node> {
     const truthOf = (term: Term): Node => withSpan(term.expr.span, () => this.#frame.truth(term));
     return this.#run.attempt(() => this.#run.inTurn(terms, truthOf));
+  }
+
+  /** True if a conjunction is known to hold on each step that changes no variable. */
+  holdsOnStuttering(terms: readonly Term[]): boolean {
+    const { now } = this.#frame;
+    const frame = this.#options.expressions.frame(now, now);
+    const { value, failure } = this.#run.attempt(() => this.#run.inTurn(terms, (term) => frame.truth(term)));
+    return value === ALWAYS && failure === NEVER;
   }
 
   /** True unless the step to this state has violated an action constraint, and none before it. */

@@ -13,6 +13,7 @@ const MAX_INITIAL_VALUES = 1 << 23;
 const QUIET_WORK = 4000;
 const MAX_WORK = 30_000;
 const MIN_WORK = 1000;
+const EFFORT_AFTER_FAILURE = 3;
 const WORK_OF_STATE = 10;
 const MAX_BRANCHES = 4096;
 const WALK_STEPS = 200;
@@ -104,16 +105,19 @@ export class Sample {
   /**
    * Walks from some reachable states until the shapes stop growing.
    *
-   * @param mayGoOn is called each time that the work has doubled
+   * @param failures how often the shapes were too narrow. The walks are longer then.
+   * @param onProgress is called each time that the work has doubled, and may throw
    */
-  walk(starts: readonly Int32Array[], maxWork = MAX_WORK, mayGoOn = () => true): void {
-    const limit = Math.max(MIN_WORK, Math.min(MAX_WORK, maxWork));
+  walk(starts: readonly Int32Array[], maxWork: number, failures: number, onProgress = () => {}): void {
+    const effort = failures > 0 ? EFFORT_AFTER_FAILURE : 1;
+    const limit = Math.max(MIN_WORK, Math.min(MAX_WORK, effort * maxWork));
+    const quiet = effort * QUIET_WORK;
     const passed = [...starts];
     let [state, steps, lastGrowth, due] = [starts[0], 0, 0, MIN_WORK];
-    for (this.#work = 0; state !== undefined && this.#work < Math.min(limit, 2 * lastGrowth + QUIET_WORK); ) {
+    for (this.#work = 0; state !== undefined && this.#work < Math.min(limit, 2 * lastGrowth + quiet); ) {
       this.#poll();
       if (this.#work >= due) {
-        if (!mayGoOn()) return;
+        onProgress();
         due *= 2;
       }
       const { changes } = this.#tally;

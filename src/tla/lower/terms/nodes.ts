@@ -1,4 +1,4 @@
-import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { TOO_LARGE, Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Arithmetic } from "../../../typed/ir/expressions.js";
 
 /* Total expressions over the integer cells of a state. Equal nodes are one object. */
@@ -79,8 +79,6 @@ export function isLiteral(node: Node): boolean {
 }
 
 const POLL_INTERVAL = 1024;
-
-export const TOO_LARGE = "a spec that is so large when it is unrolled";
 
 /** Owns the nodes of one lowering. */
 export class Graph {

@@ -1,10 +1,10 @@
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
-import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { TOO_LARGE, Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Type } from "../../../engine/types.js";
 import type { Binding, Expr } from "../../../typed/ir/expressions.js";
 import { balanced } from "./conditions.js";
-import { ALWAYS, literal, type Node, TOO_LARGE } from "./nodes.js";
+import { ALWAYS, literal, type Node } from "./nodes.js";
 
 /* Writes nodes as IR. A shared node gets a `let` at the innermost node that contains all its uses. */
 
