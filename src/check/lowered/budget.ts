@@ -11,7 +11,7 @@ export const loweringBudget = {
   /** A search that was saved after this time has had its attempt. */
   resumed: 1500,
   /** Of the first attempt. An attempt that exceeds them is repeated with twice as many, and needs twice the memory. */
-  nodes: 20_000,
+  nodes: 40_000,
   attempts: 3,
   restarts: 8,
   /** Restarts of lowered code that was never far ahead of the first search. */
@@ -34,10 +34,10 @@ export const WIDE_BUDGET = {
 /** A search with this share of its states in the queue is expected to run as long again. */
 const USUAL_QUEUE = 1 / 8;
 /** The queue says little while there are fewer states than this. */
-const FIRST_STATES = 1000;
+const FIRST_STATES = 2000;
 const MIN_OUTLOOK = 1 / 4;
 const MAX_OUTLOOK = 2;
-/** The rest of a search has to be this many times as long as its failed attempts. */
+/** The rest of a search has to be this many times as long as its failed attempts, each counted as `wait` at least. */
 const PATIENCE = 20;
 
 /** Estimates the rest of a search, as a multiple of the part that is done. */
@@ -51,10 +51,11 @@ function outlookOf({ states, initial, expanded, unexplored }: SearchCounters): n
  * True if the rest of a search is likely to pay for an attempt to lower it.
  *
  * @param time that of the search
- * @param spent the time of earlier attempts
+ * @param failed the number of earlier attempts, and their time
  */
-export function isAttemptDue(counters: SearchCounters, time: number, spent: number): boolean {
+export function isAttemptDue(counters: SearchCounters, time: number, failed: { readonly count: number; readonly time: number }): boolean {
   const { work, wait } = loweringBudget;
   const done = Math.max(workOf(counters) / work, time / wait);
-  return done * outlookOf(counters) >= 1 + (PATIENCE * spent) / wait;
+  const lost = Math.max(failed.count, failed.time / wait);
+  return done * outlookOf(counters) >= 1 + PATIENCE * lost;
 }

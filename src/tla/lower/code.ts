@@ -43,8 +43,8 @@ const UNNAMED = { name: "", doc: undefined, span };
 export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNodes: number): LoweredCode {
   const { machine, cells, places, dropped } = spec;
   const writer = new Writer(span, maxNodes);
-  const predicate = (terms: readonly Term[]): Expr => {
-    const unrolled = spec.predicate(terms);
+  const predicate = (terms: readonly Term[], isChanging = false): Expr => {
+    const unrolled = spec.predicate(terms, isChanging);
     refuseWarnings(machine);
     return checked(unrolled, writer);
   };
@@ -56,31 +56,31 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
     sizes.push(writer.size - before);
     return { ...UNNAMED, says: undefined, fairness: "none", parameters: [], body };
   });
+  const premises = machine.requirements.premises.filter(({ claim }) => claims.includes(claim));
+  const isOfStep = (claim: number): boolean => machine.claims[claim]?.part === "step";
+  const maySkipStuttering = spec.holdsOnStuttering([
+    ...claims.filter(isOfStep).flatMap((claim) => present(machine.claims[claim]).conjuncts.map(({ term }) => term)),
+    ...premises.filter(({ claim }) => isOfStep(claim)).flatMap(({ probe }) => probe),
+  ]);
   const claimOf = (index: number): Claim[] => {
     const { kind, part, conjuncts } = present(machine.claims[index]);
     const terms = part === "initial" ? [] : conjuncts.map(({ term }) => term);
-    return kind === "property" ? [] : [{ ...UNNAMED, kind, predicate: predicate(terms) }];
+    return kind === "property" ? [] : [{ ...UNNAMED, kind, predicate: predicate(terms, maySkipStuttering) }];
   };
   const constraints = [
     ...machine.spec.constraints.map(({ expr }) => predicate([machine.evaluator.term(expr)])),
     ...machine.spec.actionConstraints.map((_, at) => writer.expression(spec.isKeptBy(at))),
   ];
-  const premises = machine.requirements.premises.filter(({ claim }) => claims.includes(claim));
   const probesUnder = (outer: Premise | undefined): readonly LoweredProbe[] =>
     premises
       .filter((premise) => premise.outer === outer)
       .map((premise) => ({
         arm: armOf(premise, machine),
         isOfStep: machine.claims[premise.claim]?.part === "step",
-        isUnmet: predicate(premise.probe),
+        isUnmet: predicate(premise.probe, maySkipStuttering),
         inner: probesUnder(premise),
       }));
   const probes = probesUnder(undefined);
-  const isOfStep = (claim: number): boolean => machine.claims[claim]?.part === "step";
-  const maySkipStuttering = spec.holdsOnStuttering([
-    ...claims.filter(isOfStep).flatMap((claim) => present(machine.claims[claim]).conjuncts.map(({ term }) => term)),
-    ...premises.filter(({ claim }) => isOfStep(claim)).flatMap(({ probe }) => probe),
-  ]);
   const model: Model = {
     ...EMPTY_MODEL,
     source: machine.spec.source,
@@ -103,27 +103,18 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
     },
   };
   const program = { model, constants: tables.map(({ value }) => value), members: [], labels: [] };
-  return { machine, cells, places, dropped, program, layout: layoutOf(program), sizes, probes, maySkipStuttering, predicate };
-}
-
-/** Unrolls all actions, and throws as soon as their code is too large. */
-export function draftActions(spec: UnrolledSpec, maxNodes: number): void {
-  const writer = new Writer(span, maxNodes);
-  for (const { term } of spec.machine.instances) blockOf(spec.action(term), writer, []);
-}
-
-/** Estimates the nodes of all actions from one instance of each. Throws above `maxNodes`. */
-export function estimateActions(spec: UnrolledSpec, maxNodes: number): number {
-  const { transitions, instances } = spec.machine;
-  let nodes = 0;
-  for (let at = 0; at < transitions.length; at++) {
-    const alike = instances.filter(({ transition }) => transition === at);
-    const example = alike[alike.length >> 1];
-    const writer = new Writer(span, (maxNodes - nodes) / alike.length);
-    if (example !== undefined) blockOf(spec.action(example.term), writer, []);
-    nodes += alike.length * writer.size;
-  }
-  return nodes;
+  return {
+    machine,
+    cells,
+    places,
+    dropped,
+    program,
+    layout: layoutOf(program),
+    sizes,
+    probes,
+    maySkipStuttering,
+    predicate,
+  };
 }
 
 /** The evaluator computes the constants of lowered code, which cannot repeat their warnings. */

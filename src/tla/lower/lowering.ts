@@ -1,5 +1,5 @@
 import { present } from "../../base/present.js";
-import { TOO_LARGE, Unsupported } from "../../engine/abi/unsupported.js";
+import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { CompileModelOptions, LoweredModel, Lowering, LoweringLimits } from "../../engine/language.js";
 import { EvaluationFault, resultOrFault } from "../../engine/transition-system.js";
 import type { ExprNode } from "../core.js";
@@ -10,8 +10,9 @@ import type { AsymmetryWatch } from "../evaluate/index.js";
 import { nativeOf } from "../library/index.js";
 import { fromDatum, toDatum } from "../values/index.js";
 import { UnrolledSpec } from "./actions/unrolled.js";
-import { draftActions, estimateActions, lowerCode, refuseWarnings } from "./code.js";
+import { lowerCode, refuseWarnings } from "./code.js";
 import { compileLowered } from "./compile.js";
+import { type DraftCost, draftActions, estimateDraft, requireRoom } from "./draft.js";
 import { type Cell, encode, placeOf } from "./shapes/places.js";
 import { Sample } from "./shapes/sample.js";
 import { mapShape, type SavedShapes, type Shape } from "./shapes/shape.js";
@@ -24,14 +25,20 @@ const MAX_DEPTH = 32;
 const STARTS = 256;
 /** Walks do at most this many times the work of the search, and more after each failure. */
 const WORK_OF_WALKS = 2;
-/** The nodes of a draft grow about with this power of its cells. */
-const GROWTH = 1.5;
-/** Of the nodes that the code may have. Claims and the margins of shapes need the rest. */
-const SHARE_OF_DRAFT = 0.7;
-/** The most work (see `Graph.tick`) for each of these nodes. The code also has claims and the atoms of properties. */
-const WORK_OF_ESTIMATE = 2;
-const WORK_OF_DRAFT = 5;
-const WORK_OF_CODE = 20;
+/**
+ * The limits of each stage, for each node that the code may have. They are lower while little is lost by giving up.
+ * The code also has claims, the atoms of properties, and the margins of shapes.
+ */
+const LIMITS = {
+  estimate: { nodes: 0.25, work: 0.6 },
+  firstDraft: { nodes: 0.3, work: 2 },
+  draft: { nodes: 0.7, work: 5 },
+  code: { nodes: 1, work: 10 },
+};
+
+function limitOf(stage: keyof typeof LIMITS, maxNodes: number): DraftCost {
+  return { nodes: LIMITS[stage].nodes * maxNodes, work: LIMITS[stage].work * maxNodes };
+}
 
 /** Finds shapes for the states of a spec, and lowers it for them. See docs/internals/lowering.md. */
 export class TlaLowering implements Lowering<State> {
@@ -85,7 +92,7 @@ export class TlaLowering implements Lowering<State> {
     const { isProfiled = false } = this.#options;
     const maxNodes = scale * this.#options.maxNodes;
     this.#shapes ??= this.#infer(maxNodes);
-    const spec = new UnrolledSpec(machine, this.#shapes, this.#depth, this.#poll, WORK_OF_CODE * maxNodes);
+    const spec = this.#unroll(this.#shapes, limitOf("code", maxNodes));
     const lowered = lowerCode(spec, this.#claims, maxNodes);
     const representative = this.#watch && representativeOf(lowered);
     const compiled = compileLowered(lowered, { representative, initial: this.#initial, isProfiled });
@@ -128,28 +135,32 @@ export class TlaLowering implements Lowering<State> {
     return sample.faults > faults || machine.effects.warnings.size > 0 ? undefined : successors;
   }
 
+  #unroll(shapes: readonly Shape[], { work }: DraftCost): UnrolledSpec {
+    return new UnrolledSpec(this.#machine, shapes, this.#depth, this.#poll, work);
+  }
+
   #infer(maxNodes: number): readonly Shape[] {
     const machine = this.#machine;
     const mayBeHopeless = this.#searched !== undefined && this.#failures === 0;
     const maxWork = WORK_OF_WALKS * (this.#searched ?? Number.POSITIVE_INFINITY);
     this.#sample.walk(this.#starts, maxWork, this.#failures, mayBeHopeless ? this.#watchSize(maxNodes) : undefined);
-    const draft = new UnrolledSpec(machine, this.#observedShapes(), this.#depth, this.#poll, WORK_OF_DRAFT * maxNodes);
-    draftActions(draft, SHARE_OF_DRAFT * maxNodes);
+    const limit = limitOf(mayBeHopeless ? "firstDraft" : "draft", maxNodes);
+    const draft = this.#unroll(this.#observedShapes(), limit);
+    draftActions(draft, limit.nodes);
     for (const [at, stored] of draft.variables.entries()) stored.addMissing(this.#sample.variables[at], this.#failures);
     return this.#observedShapes().map((shape) => withMargins(machine.heap, shape, this.#failures));
   }
 
   /** Returns a function that throws once the shapes have grown so far that a draft is unlikely to fit. */
   #watchSize(maxNodes: number): () => void {
-    const maxWork = WORK_OF_ESTIMATE * maxNodes;
-    const spec = new UnrolledSpec(this.#machine, this.#observedShapes(), this.#depth, this.#poll, maxWork);
-    const limit = SHARE_OF_DRAFT * maxNodes;
-    const nodes = estimateActions(spec, limit);
+    const limit = limitOf("estimate", maxNodes);
+    const spec = this.#unroll(this.#observedShapes(), limit);
+    const cost = estimateDraft(spec, limit.nodes);
     return () => {
       const cells: Cell[] = [];
       for (const shape of this.#observedShapes()) placeOf(shape, cells);
       const factor = (cells.length + 1) / (spec.cells.length + 1);
-      if (nodes * factor ** GROWTH > limit) throw new Unsupported(TOO_LARGE, undefined);
+      requireRoom(cost, factor, limitOf("firstDraft", maxNodes));
     };
   }
 

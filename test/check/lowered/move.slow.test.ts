@@ -55,7 +55,7 @@ describe("a search", () => {
 
   test("goes on if the attempt exceeds its budget", async () => {
     expect(await move(OPEN, { time: -1 })).toContain("took too long");
-    expect(await move(OPEN, { nodes: 3 })).toContain("does not support");
+    expect(await move(OPEN, { nodes: 3, attempts: 1 })).toContain("does not support");
     expect(await move(OPEN, {}, { memory: 2 ** 26 })).toContain("no memory");
   });
 
@@ -69,23 +69,38 @@ describe("a search", () => {
     expect(isOver.mock.calls.length).toBeLessThan(2000);
   });
 
-  test("puts off a costly attempt until it has done the work that this is worth", async () => {
-    for (const price of [1000, 2 ** 40]) {
-      const spy = vi.spyOn(tla, "lowering").mockClear();
-      spy.mockImplementation((...given) => Object.assign(lowering(...given), { price: () => price }));
-      expect(await move()).toEqual(price === 1000 ? undefined : expect.stringContaining("too short"));
-      expect(spy).toHaveBeenCalledTimes(price === 1000 ? 2 : 1);
-    }
+  test("repeats an attempt that was too large, once it has run much longer", async () => {
+    const scales: number[] = [];
+    vi.spyOn(tla, "lowering").mockImplementation((...given) => {
+      const real = lowering(...given);
+      const lower = real.lower.bind(real);
+      return Object.assign(real, { lower: (scale: number) => lower(scales.push(scale) > 1 ? scale : 0) });
+    });
+    expect(await move()).toContain("too large when it is unrolled");
+    expect(scales.splice(0)).toEqual([1]);
+    expect(await move(OPEN, { work: 10 })).toBeUndefined();
+    expect(scales.splice(0)).toEqual([1, 2]);
+    expect(await move(OPEN, { work: 10 }, { memory: 1.5 * defaults.memory })).toContain("so large");
+    expect(scales).toEqual([1]);
   });
 
-  test("knows a costly attempt by a small draft", () => {
-    const priceOf = (size: number) => {
+  test("gives up a costly attempt after little work", () => {
+    const isOver = vi.fn(() => false);
+    const attempt = (size: number) => () => {
       const body = `VARIABLE s
         Init == s \\in {{}, 1..${size}}
         Next == s' = {a \\in s : \\E b, c \\in s : a = b + c}`;
-      return lowering(modelOf(body, OPEN) as TlaModel, [], { maxNodes: 20_000, isOver: () => false }).price();
+      const begun = lowering(modelOf(body, OPEN) as TlaModel, [], { maxNodes: defaults.nodes, isOver });
+      begun.learn([], 1000);
+      begun.lower();
     };
-    expect([priceOf(4), priceOf(60)]).toEqual([0, 2 ** 22]);
+    expect(attempt(60)).toThrow("so large");
+    expect(isOver.mock.calls.length).toBeLessThan(30);
+    expect(attempt(4)).not.toThrow();
+  });
+
+  test("makes no attempt near its limit on states", async () => {
+    expect(await move(OPEN, {}, { maxStates: 400 })).toContain("near its limit");
   });
 
   test("has no budget once it has moved", async () => {

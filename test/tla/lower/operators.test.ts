@@ -29,6 +29,8 @@ const VALUES = {
   sets: "{}, {1}, {3}, {1, 2}, {0, 2, 3}",
   sequences: "<<>>, <<1>>, <<2, 1>>, <<1, 1>>, <<3, 1, 2>>",
   records: `m, [k |-> 1, v |-> "a"], [k |-> 2, v |-> 1], [k |-> 2, v |-> 2], [k |-> 1]`,
+  logs: `<<>>, <<Entry(1, "a", 90)>>, <<Entry(2, "b", 0), Entry(1, "b", 7)>>, <<Entry(2, "a", 7), Entry(2, "a", 7)>>,
+    <<Entry(1, "b", 7), Entry(1, "a", 90), Entry(1, "b", 0)>>, <<Entry(1, m, 7), Entry(1, "b", 7), Entry(2, "b", 0)>>`,
   anything: `0, 1, TRUE, FALSE, "a", m, P_1, Q_1, {}, {1}, {m, "a"}, {{1}}, {<<1, 1>>}, <<>>, <<1>>, <<"a">>, <<1, 0>>,
     [k |-> 1], 2 :> 1`,
 };
@@ -39,6 +41,7 @@ RECURSIVE Sum(_), Total(_), Down(_)
 Sum(S) == IF S = {} THEN 0 ELSE LET e == CHOOSE e \in S : TRUE IN e + Sum(S \ {e})
 Total(s) == IF s = <<>> THEN 0 ELSE Head(s) + Total(Tail(s))
 Down(n) == IF n <= 0 THEN <<>> ELSE Append(Down(n - 1), n)
+Entry(k, t, v) == [k |-> k, t |-> t, v |-> v]
 Unless(c, e) == IF c THEN 0 ELSE e`;
 
 const CASES: readonly (readonly [List, List, string])[] = [
@@ -75,6 +78,14 @@ const CASES: readonly (readonly [List, List, string])[] = [
     "sequences",
     String.raw`x \o y; Tail(x) = y; IsPrefix(x, y); x (+) y; x (-) y; x @@ y; IsABag(x);
     BagCardinality(x)`,
+  ],
+  [
+    "logs",
+    "logs",
+    String.raw`Range(x) = Range(y); Range(x) \subseteq Range(y); Cardinality(Range(x) \cup Range(y));
+    Range(x) \ Range(y); CHOOSE e \in Range(x) \cup Range(y) : TRUE; CHOOSE e \in Range(x) : e \notin Range(y);
+    {e.k : e \in Range(x) \cap Range(y)}; {e \in Range(x) : 7 \div e.v = 1} = {Entry(1, "b", 7)};
+    \A d \in Range(x), e \in Range(y) : d.k = e.k => d = e; Entry(2, "a", 7) \in Range(x)`,
   ],
   ["sequences", "sets", String.raw`x \in Seq(y); x \in [y -> Nat]; x \in y \X y; x \in Seq({1}); x \in [1..2 -> y]`],
   ["numbers", "sets", String.raw`x \in y; x \in y \cup {1}; x \in y \ {1}; y \subseteq 0..x`],

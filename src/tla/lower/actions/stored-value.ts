@@ -17,7 +17,8 @@ import {
   or,
   select,
 } from "../terms/index.js";
-import { boundsOf, functionOf, itemsOf, membersOf, NO_MEMBERS, numberOf, storable } from "../values/access.js";
+import { boundsOf, functionOf, itemsOf, NO_MEMBERS, numberOf, storable } from "../values/access.js";
+import { membersAmong } from "../values/items.js";
 import type { Run } from "../values/run.js";
 import {
   boolean,
@@ -161,7 +162,7 @@ export class StoredValue {
       run,
       place: { bits },
     } = this;
-    const members = isUsed === NEVER ? NO_MEMBERS : run.under(isUsed, () => membersOf(run, value));
+    const members = isUsed === NEVER ? NO_MEMBERS : run.under(isUsed, () => membersAmong(run, value, bits));
     members.forEach((guard, element) => {
       if (bits.has(element)) return;
       this.#missing.elements.add(element);

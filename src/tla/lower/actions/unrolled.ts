@@ -24,6 +24,8 @@ export class UnrolledSpec {
   readonly #options: SolverOptions;
   /** Reads the cells before and after a step. */
   readonly #frame: Frame;
+  /** The same, for a step that changes a cell. */
+  readonly #changingFrame: Frame;
   /** By variable. Many branches store the same value. */
   readonly #stores: readonly Map<Symbolic, Attempt<Writes>>[];
 
@@ -51,7 +53,15 @@ export class UnrolledSpec {
       this.variables.map(({ value }) => value),
       next,
     );
+    this.#changingFrame = expressions.frame(this.#frame.now, next);
+    // Otherwise that cell may be `dropped`.
+    this.#changingFrame.isChanging = spec.actionConstraints.length === 0;
     this.#options = { expressions, depth, countsWitnesses: options.countsWitnesses === true };
+  }
+
+  /** See `Graph.tick`. */
+  get work(): number {
+    return this.#run.graph.work;
   }
 
   /** Unrolls one of `Machine.instances`, which is inside the arms `around`. */
@@ -66,9 +76,10 @@ export class UnrolledSpec {
     return withSpan(term.expr.span, () => solver.solve(term, this.#frame.now, end));
   }
 
-  /** Unrolls a conjunction about a state or a step. */
-  predicate(terms: readonly Term[]): Attempt<Node> {
-    const truthOf = (term: Term): Node => withSpan(term.expr.span, () => this.#frame.truth(term));
+  /** Unrolls a conjunction about a state or a step. With `isChanging`, that step changes a cell. */
+  predicate(terms: readonly Term[], isChanging = false): Attempt<Node> {
+    const frame = isChanging ? this.#changingFrame : this.#frame;
+    const truthOf = (term: Term): Node => withSpan(term.expr.span, () => frame.truth(term));
     return this.#run.attempt(() => this.#run.inTurn(terms, truthOf));
   }
 

@@ -2,9 +2,10 @@ import type { Binder } from "../../core.js";
 import { part, type Scope, type Term, type TermOf } from "../../evaluate/index.js";
 import type { Value } from "../../values/index.js";
 import { ambiguityOf } from "../symmetry/events.js";
-import { all, equals, type Guarded, implies, literal, NEVER, type Node, not } from "../terms/index.js";
-import { elementsIn, itemsOf } from "../values/access.js";
+import { all, equals, type Guarded, literal, type Node, not } from "../terms/index.js";
+import { contentsOf, elementsIn, itemsOf, listOf } from "../values/access.js";
 import { combinations, earliest } from "../values/cases.js";
+import { chooseItem, inAnyOrder, passAll } from "../values/items.js";
 import type { Run } from "../values/run.js";
 import { type Constant, NOTHING, type Symbolic } from "../values/symbolic.js";
 import type { Frame } from "./frame.js";
@@ -29,14 +30,28 @@ export function rangeOf({ set }: Binder, term: Term, frame: Frame): Symbolic {
   return set === undefined ? frame.run.failed() : frame.unforced(part(term, set));
 }
 
-export function scopesOf(binders: readonly Binder[], term: Term, frame: Frame): Guarded<() => Scope>[] {
+/** Returns the values that a bound name takes. */
+type Lister = typeof contentsOf;
+
+export function scopesOf(
+  binders: readonly Binder[],
+  term: Term,
+  frame: Frame,
+  list: Lister = elementsIn,
+): Guarded<() => Scope>[] {
   const sets = binders.map((binder) => rangeOf(binder, term, frame));
-  return scopesIn(sets, binders, term, frame.run);
+  return scopesIn(sets, binders, term, frame.run, list);
 }
 
-function scopesIn(sets: readonly Symbolic[], binders: readonly Binder[], term: Term, run: Run): Guarded<() => Scope>[] {
+function scopesIn(
+  sets: readonly Symbolic[],
+  binders: readonly Binder[],
+  term: Term,
+  run: Run,
+  list: Lister,
+): Guarded<() => Scope>[] {
   const ranges = binders.map((binder, at) => {
-    const elements = elementsIn(run, sets[at] as Symbolic);
+    const elements = list(run, sets[at] as Symbolic);
     // An outer loop splits its tuples even if an inner one has no elements.
     if (at > 0 && binder.isTuple) run.map(elements, (element) => split(run, element, binder.names.length));
     return elements;
@@ -47,35 +62,32 @@ function scopesIn(sets: readonly Symbolic[], binders: readonly Binder[], term: T
   });
 }
 
-/** @param field the name of the only field of the result that is used */
-/**
- * Evaluates `\A`, or the negation of `\E`. A set that was made of few values is tested by these. Their order is not
- * that of the evaluator, so this is done only if the body cannot fail.
- */
+/** Evaluates `\A`, or the negation of `\E`. */
 export function forAll(binders: readonly Binder[], term: Term, frame: Frame, body: (scope: Scope) => Node): Node {
   const { run } = frame;
   const sets = binders.map((binder) => rangeOf(binder, term, frame));
-  const [set] = sets;
-  if (sets.length === 1 && set?.form === "set" && set.items !== undefined) {
-    const { items } = set;
-    const holds = (item: Symbolic): Node => body(bindAll(run, term.scope, binders, [item]));
-    const { value: truths, failure } = run.attempt(() => run.map(items, holds));
-    if (failure === NEVER) return all(truths.map(({ guard, value }) => implies(guard, value)));
-  }
-  return run.every(scopesIn(sets, binders, term, run), (scope) => body(scope()));
+  const holds = (scope: () => Scope): Node => body(scope());
+  const testItems = (): Node => passAll(run, scopesIn(sets, binders, term, run, contentsOf), holds);
+  const byItems = sets.some(listOf) ? inAnyOrder(run, sets, testItems) : undefined;
+  return byItems ?? run.every(scopesIn(sets, binders, term, run, elementsIn), holds);
 }
 
+/** @param field the name of the only field of the result that is used */
 export function choose(term: TermOf<"choose">, frame: Frame, field?: Value): Symbolic {
   const { run } = frame;
   const { binder, body } = term.expr;
+  const { watch } = frame.context.run;
+  const whole = rangeOf(binder, term, frame);
+  const test = (value: Symbolic): Node => frame.truth({ expr: body, scope: bind(run, term.scope, binder, value) });
+  const item = watch === undefined ? chooseItem(run, whole, test) : undefined;
+  if (item !== undefined) return item;
   const candidates: Guarded<Constant>[] = [];
-  const elements = elementsIn(run, rangeOf(binder, term, frame));
+  const elements = elementsIn(run, whole);
   const isRejected = ({ guard, value }: Guarded<Constant>): Node => {
-    const fits = run.andThen(guard, () => frame.truth({ expr: body, scope: bind(run, term.scope, binder, value) }));
+    const fits = run.andThen(guard, () => test(value));
     candidates.push({ guard: fits, value });
     return not(fits);
   };
-  const { watch } = frame.context.run;
   if (watch !== undefined && elements.some(({ value }) => watch.isMoved(value.value))) {
     // An image of the state has the elements in another order, so all are tested.
     run.fail(all(elements.map(isRejected)));

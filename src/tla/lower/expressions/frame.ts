@@ -9,7 +9,7 @@ import { isLazy as staysLazy } from "../../evaluate/sets.js";
 import { LOOPS } from "../../evaluate/summary.js";
 import { placeOf, primed } from "../../evaluate/unfold.js";
 import { UNSET } from "../../values/index.js";
-import { ALWAYS, type Guarded, type Node } from "../terms/index.js";
+import { ALWAYS, type Guarded, NEVER, type Node } from "../terms/index.js";
 import { forced, isLazy, membersOf, truthOf } from "../values/access.js";
 import { equal } from "../values/equality.js";
 import type { Attempt, Run } from "../values/run.js";
@@ -69,6 +69,8 @@ export class Expressions {
 /** Evaluates in one state or step. Failures go to `run`. */
 export class Frame {
   readonly run: Run;
+  /** True if some variable is known to change. It must be set before the first evaluation. */
+  isChanging = false;
 
   /** @param results by the level of the term */
   constructor(
@@ -111,8 +113,14 @@ export class Frame {
   unchanged(term: Term): Node {
     const { run } = this;
     const after = this.primed();
-    const isSame = (each: Term) => equal(run, after?.value(each) ?? run.failed(), this.value(each));
-    return run.inTurn(componentsOf(term, this.context), isSame);
+    const compared = new Map<Symbolic | undefined, Symbolic>();
+    const isSame = run.inTurn(componentsOf(term, this.context), (each) => {
+      const [next, now] = [after?.value(each) ?? run.failed(), this.value(each)];
+      compared.set(now, next);
+      return equal(run, next, now);
+    });
+    const isOfAll = (): boolean => this.now.every((now, at) => compared.get(now) === this.next?.[at]);
+    return this.isChanging && isOfAll() ? NEVER : isSame;
   }
 
   /** For a caller that passes the value on as its own. */

@@ -7,11 +7,12 @@ import { withParts } from "../../evaluate/membership/membership.js";
 import { BINARY, unionOf } from "../../evaluate/sets.js";
 import { recordSet, subsets as subsetsOfValue, unionAll, type Value } from "../../values/index.js";
 import { ALWAYS, type Guarded, type Node, not } from "../terms/index.js";
-import { elementsIn, isListable, membersOf, only } from "../values/access.js";
+import { contentsOf, elementsIn, isListable, listOf, membersOf, only } from "../values/access.js";
 import { contains, functions, isSubset, subsets } from "../values/described.js";
-import { difference, filter, intersection, union } from "../values/sets.js";
+import { areAll } from "../values/items.js";
+import { difference, filter, filterItems, intersection, union } from "../values/sets.js";
 import type { Members, Symbolic } from "../values/symbolic.js";
-import { bind, rangeOf } from "./binders.js";
+import { bind, rangeOf, scopesOf } from "./binders.js";
 import type { Frame } from "./frame.js";
 import { entriesOf } from "./functions.js";
 
@@ -68,7 +69,9 @@ function conditionOf({ expr: { binder, body }, scope }: TermOf<"filter">, frame:
 }
 
 export function filtered(term: TermOf<"filter">, frame: Frame): Symbolic {
-  return filter(frame.run, finiteMembers(rangeOf(term.expr.binder, term, frame), frame), conditionOf(term, frame));
+  const whole = rangeOf(term.expr.binder, term, frame);
+  const [items, test] = [listOf(whole), conditionOf(term, frame)];
+  return items ? filterItems(frame.run, items, test) : filter(frame.run, finiteMembers(whole, frame), test);
 }
 
 /** Evaluates the items of `{a, b}` or `{e : x \in S}`. */
@@ -79,7 +82,8 @@ export function listed(
 ): Guarded<Symbolic>[] {
   const { expr } = term;
   if (expr.kind === "set") return certain(expr.items.map((item) => evaluate(part(term, item))));
-  return frame.run.map(frame.cases(expr.binders, term), (scope) => evaluate({ expr: expr.body, scope: scope() }));
+  const scopes = scopesOf(expr.binders, term, frame, contentsOf);
+  return frame.run.map(scopes, (scope) => evaluate({ expr: expr.body, scope: scope() }));
 }
 
 /** `UNION operand` */
@@ -135,5 +139,5 @@ export function inclusion(left: Term, right: Term, frame: Frame): Node {
   const { run } = frame;
   const subset = frame.lazy(left);
   const parts = byParts(right, frame, true);
-  return parts ? run.every(elementsIn(run, subset), parts) : isSubset(run, subset, frame.lazy(right));
+  return parts ? areAll(run, subset, parts) : isSubset(run, subset, frame.lazy(right));
 }

@@ -30,6 +30,7 @@ function isSuspect(heap: Heap, value: Symbolic): boolean {
     case "described":
       return value.isInterval === undefined;
     case "set":
+      if (value.items !== undefined) return value.items.some((item) => isSuspect(heap, item.value));
       return [...value.members.keys()].some((element) => mayHaveModelValues(heap, element));
     case "function":
       return [...value.entries].some(([key, entry]) => mayHaveModelValues(heap, key) || isSuspect(heap, entry.value));

@@ -94,6 +94,10 @@ export class Graph {
     private readonly maxWork = 20_000_000,
   ) {}
 
+  get work(): number {
+    return this.#work;
+  }
+
   /** Counts one small piece of work. */
   tick(): void {
     if (++this.#work % POLL_INTERVAL !== 0) return;

@@ -22,6 +22,7 @@ import type { Run } from "./run.js";
 import {
   type Constant,
   guardedOf,
+  type List,
   type Members,
   optionsOf,
   type Single,
@@ -119,6 +120,15 @@ function constantMembers(run: Run, constant: Constant): Members {
 
 export function elementsIn(run: Run, value: Symbolic): Guarded<Constant>[] {
   return guardedOf(membersOf(run, value)).map((each) => ({ guard: each.guard, value: run.constant(each.value) }));
+}
+
+export function listOf(value: Symbolic): List | undefined {
+  return value.form === "set" ? value.items : undefined;
+}
+
+/** Returns the items of a set, or else its possible elements. */
+export function contentsOf(run: Run, value: Symbolic): List {
+  return listOf(value) ?? elementsIn(run, value);
 }
 
 export function functionOf(run: Run, given: Symbolic): Table {

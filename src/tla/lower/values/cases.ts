@@ -40,6 +40,30 @@ export function casesOf(run: Run, value: Symbolic): Cases {
   return cases;
 }
 
+/** Estimates the length of `casesOf`, without listing them. */
+export function countCases(value: Symbolic): number {
+  const listed = known.get(value);
+  if (listed !== undefined) return listed.length;
+  switch (value.form) {
+    case "mixed":
+      return value.options.reduce((sum, option) => sum + countCases(option.value), 0);
+    case "boolean":
+      return 2;
+    case "integer":
+      return value.high - value.low + 1;
+    case "function":
+      return countCombinations([...value.entries.values()]);
+    case "set":
+      return value.items === undefined ? 2 ** value.members.size : countCombinations(value.items);
+    default:
+      return 1;
+  }
+}
+
+function countCombinations(parts: readonly Guarded<Symbolic>[]): number {
+  return parts.reduce((product, { guard, value }) => product * (countCases(value) + (guard === ALWAYS ? 0 : 1)), 1);
+}
+
 function casesUnder(run: Run, { guard, value }: Guarded<Symbolic>): Cases {
   return casesOf(run, value).map((each) => ({ guard: and(guard, each.guard), value: each.value }));
 }

@@ -12,13 +12,13 @@ import * as Tag from "../../values/nodes.js";
 import type { Guarded } from "../terms/index.js";
 import { ALWAYS, and, atMost, literal, NEVER, type Node, not, some } from "../terms/index.js";
 import {
-  elementsIn,
   functionOf,
   guardedItems,
   isLazy,
   isListable,
   itemsOf,
   keysOf,
+  listOf,
   membersOf,
   numberOf,
   only,
@@ -28,6 +28,7 @@ import {
 import { byOptions, functionsFrom, numbers, subsetCases, tabulated } from "./cases.js";
 import { clash, clashOfSets, equal, sameDomain } from "./equality.js";
 import { isAmong } from "./functions.js";
+import { areAll, wideListOf } from "./items.js";
 import type { Run } from "./run.js";
 import { type Described, guardedOf, type Members, type Single, type Symbolic, sorted, type Table } from "./symbolic.js";
 
@@ -45,8 +46,9 @@ export function contains(run: Run, given: Symbolic, element: Symbolic): Node {
       );
     storable(run, option);
     if (set.form === "described") return set.has(option);
-    if (set.form === "set" && set.items !== undefined && option.form !== "constant")
-      return some(set.items.map(({ guard, value }) => run.andThen(guard, () => equal(run, option, value))));
+    const items = option.form === "constant" ? wideListOf(set) : listOf(set);
+    if (items !== undefined)
+      return some(items.map(({ guard, value }) => run.andThen(guard, () => equal(run, option, value))));
     if (set.form === "constant" && isLazy(run, set)) return lazyHas(run, set.value, option);
     return has(run, membersOf(run, set), option);
   });
@@ -67,7 +69,7 @@ export function isSubset(run: Run, a: Symbolic, b: Symbolic): Node {
       run.computed(() => fromBoolean(isSubsetValue(run.heap, a.value, b.value))),
     );
   only(run, b, "set");
-  return run.every(elementsIn(run, a), (element) => contains(run, b, element));
+  return areAll(run, a, (element) => contains(run, b, element));
 }
 
 /** Tests an element that is no constant. */

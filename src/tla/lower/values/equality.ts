@@ -9,10 +9,10 @@ import {
   type Value,
 } from "../../values/index.js";
 import { ALWAYS, all, and, count, equals, iff, implies, NEVER, type Node, not, or, some } from "../terms/index.js";
-import { functionOf, keysOf, membersOf, numberOf, storable, truthOf } from "./access.js";
+import { contentsOf, functionOf, keysOf, listOf, membersOf, numberOf, storable, truthOf } from "./access.js";
 import { Tags } from "./merge.js";
 import type { Run } from "./run.js";
-import type { Members, Mixed, Single, Symbolic, Table } from "./symbolic.js";
+import type { List, Members, Mixed, Single, Symbolic, Table } from "./symbolic.js";
 
 /** `a = b`, for forced values. */
 export function equal(run: Run, a: Symbolic, b: Symbolic): Node {
@@ -36,7 +36,7 @@ export function same(run: Run, a: Symbolic, b: Symbolic): Node {
   if (a.kind !== b.kind) return NEVER;
   if (a.kind === "boolean") return iff(truthOf(run, a), truthOf(run, b));
   if (a.kind === "integer") return equals(numberOf(run, a), numberOf(run, b));
-  if (a.kind === "set") return sameMembers(membersOf(run, a), membersOf(run, b));
+  if (a.kind === "set") return sameSets(run, a, b);
   return sameTables(run, functionOf(run, a), functionOf(run, b));
 }
 
@@ -54,6 +54,26 @@ function sameMixed(run: Run, a: Mixed, b: Mixed): Node {
     return other === undefined ? [] : [implies(guard, same(run, value, other.value))];
   });
   return all([equals(tags.of(a), tags.of(b)), ...contents]);
+}
+
+export function isListed(run: Run, element: Symbolic, items: List): Node {
+  return some(items.map(({ guard, value }) => and(guard, same(run, element, value))));
+}
+
+function sameSets(run: Run, a: Single, b: Single): Node {
+  if (!listOf(a) && !listOf(b)) return sameMembers(membersOf(run, a), membersOf(run, b));
+  const [left, right] = [contentsOf(run, a), contentsOf(run, b)];
+  const isWithin = (part: List, whole: List): Node =>
+    all(part.map(({ guard, value }) => implies(guard, isListed(run, value, whole))));
+  return and(isWithin(left, right), isWithin(right, left));
+}
+
+/** False if no item of one list clashes with one of the other, in any state. */
+export function mayClash(run: Run, a: List, b: List): boolean {
+  return a.some((one) => {
+    run.graph.tick();
+    return b.some((other) => clash(run, one.value, other.value) !== NEVER);
+  });
 }
 
 function sameMembers(a: Members, b: Members): Node {
@@ -88,6 +108,7 @@ export function clash(run: Run, a: Symbolic, b: Symbolic): Node {
   if (a.form === "mixed") return someOption(a, (option) => clash(run, b, option));
   if (b.form === "mixed") return clash(run, b, a);
   if (a.kind === b.kind && (a.form !== "constant" || b.form !== "constant")) {
+    if ((listOf(a) || listOf(b)) && !mayClash(run, contentsOf(run, a), contentsOf(run, b))) return NEVER;
     if (a.kind === "set") return clashOfSets(run, membersOf(run, a), membersOf(run, b));
     return a.kind === "function" ? clashOfTables(run, functionOf(run, a), functionOf(run, b)) : NEVER;
   }

@@ -5,7 +5,6 @@ import {
   and,
   arithmetic,
   atMost,
-  count,
   equals,
   implies,
   less,
@@ -20,6 +19,7 @@ import { earliest } from "./cases.js";
 import { interval, sequences } from "./described.js";
 import { clash, equal, same } from "./equality.js";
 import { combine, singleton } from "./functions.js";
+import { sizeOf } from "./items.js";
 import type { Run } from "./run.js";
 import { compacted, concatenation, subSequence, tail } from "./sequences.js";
 import { setOf } from "./sets.js";
@@ -97,7 +97,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
   "Naturals!>=": comparison((a, b) => atMost(b, a)),
   "Naturals!..": (run, a, b) => interval(run, numberOf(run, a), numberOf(run, b)),
   "Integers!-.": (run, a) => integer(run, arithmetic("-", literal(0), numberOf(run, a))),
-  "FiniteSets!Cardinality": (run, set) => integer(run, count([...membersOf(run, set).values()])),
+  "FiniteSets!Cardinality": (run, set) => integer(run, sizeOf(run, set)),
   "FiniteSets!IsFiniteSet": (run, set) => {
     membersOf(run, set);
     return boolean(run, ALWAYS);

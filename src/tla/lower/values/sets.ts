@@ -2,13 +2,14 @@ import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Value } from "../../values/index.js";
 import { INTERVAL, TAG } from "../../values/nodes.js";
 import { MAX_EAGER_INTERVAL } from "../../values/set-operations.js";
-import { and, type Guarded, grouped, type Node, not, some } from "../terms/index.js";
-import { forced, isLazy, isListable, keysOfAll, membersOf, NO_MEMBERS, only, storable } from "./access.js";
-import { casesOf } from "./cases.js";
+import { and, type Guarded, type Node, not, some } from "../terms/index.js";
+import { contentsOf, forced, isLazy, isListable, keysOfAll, membersOf, NO_MEMBERS, only, storable } from "./access.js";
 import { contains, described } from "./described.js";
+import { mayClash } from "./equality.js";
+import { areFew, membersFrom, setFrom, wideListOf } from "./items.js";
 import { mergeTruth } from "./merge.js";
 import type { Run } from "./run.js";
-import { type Members, type Single, type Symbolic, set, sorted } from "./symbolic.js";
+import { type List, type Members, type Single, type Symbolic, set } from "./symbolic.js";
 
 /*
  * Operators that make sets. Whether the evaluator builds a result, and in which order it tests the operands, can depend
@@ -22,18 +23,27 @@ function checked(run: Run, members: Map<Value, Node>): Single {
 }
 
 /** Returns the set of the forced values whose guards hold. */
-export function setOf(run: Run, items: readonly Guarded<Symbolic>[]): Single {
-  const cases = grouped(items).flatMap(({ guard, value }) =>
-    casesOf(run, storable(run, value)).map((each) => ({ guard: and(guard, each.guard), value: each.value })),
-  );
-  const result = checked(
-    run,
-    sorted(
+export function setOf(run: Run, items: List): Single {
+  for (const { value } of items) storable(run, value);
+  const isBetterListed =
+    areFew(items) &&
+    !haveClash(
       run,
-      grouped(cases).map(({ guard, value }) => [value, guard]),
-    ),
+      items.map((item) => [item]),
+    );
+  return isBetterListed ? setFrom(run, items) : checked(run, membersFrom(run, items));
+}
+
+/** True if items of different lists may clash. */
+function haveClash(run: Run, lists: readonly List[]): boolean {
+  return lists.some((list, at) => mayClash(run, list, lists.slice(0, at).flat()));
+}
+
+export function filterItems(run: Run, items: List, test: (item: Symbolic) => Node): Single {
+  return setFrom(
+    run,
+    items.map(({ guard, value }) => ({ guard: run.andThen(guard, () => test(value)), value })),
   );
-  return result.form === "set" && 2 * items.length <= result.members.size ? { ...result, items } : result;
 }
 
 export function filter(run: Run, members: Members, test: (element: Single) => Node): Single {
@@ -83,8 +93,20 @@ function unite(run: Run, parts: readonly Guarded<Members>[]): Single {
   return checked(run, new Map(Array.from(guards, ([element, each]) => [element, some(each)])));
 }
 
+/** Undefined unless a part is wide, and the items of all parts are still few. */
+function uniteItems(run: Run, parts: readonly Guarded<Symbolic>[]): Single | undefined {
+  const areBuilt = parts.every(({ value }) => value.kind === "set" && !isLazy(run, value));
+  if (!areBuilt || !parts.some(({ value }) => wideListOf(value))) return undefined;
+  const lists = parts.map((part) =>
+    contentsOf(run, part.value).map(({ guard, value }) => ({ guard: and(part.guard, guard), value })),
+  );
+  return areFew(lists.flat()) && !haveClash(run, lists) ? setFrom(run, lists.flat()) : undefined;
+}
+
 /** Returns the union of the sets whose guards hold. */
 export function union(run: Run, parts: readonly Guarded<Symbolic>[]): Single {
+  const listed = uniteItems(run, parts);
+  if (listed !== undefined) return listed;
   const built = unite(
     run,
     run.map(parts, (part) => builtPart(run, part)),
@@ -126,7 +148,9 @@ export function alternatives(run: Run, cases: readonly Guarded<Symbolic>[]): Sin
 }
 
 /** Returns the elements of a set that pass a test. */
-function restricted(run: Run, whole: Symbolic, test: (element: Single) => Node): Single {
+function restricted(run: Run, whole: Symbolic, test: (element: Symbolic) => Node): Single {
+  const items = wideListOf(whole);
+  if (items !== undefined) return filterItems(run, items, test);
   const built = filter(run, builtPart(run, whole), test);
   if (isBuilt(run, whole)) return built;
   requireListable(run, whole);

@@ -44,12 +44,15 @@ export interface Described {
   readonly isInterval?: true;
 }
 
+/** The values that a set is made of. They are in any order, and may be equal. */
+export type List = readonly Guarded<Symbolic>[];
+
 interface BuiltSet {
   readonly form: "set";
   readonly kind: "set";
   readonly members: Members;
-  /** The values that it was made of, if they are far fewer. They are in any order, and may be equal. */
-  readonly items?: readonly Guarded<Symbolic>[];
+  /** If these are defined, `members` is computed when it is read. See items.ts. */
+  readonly items?: List;
 }
 
 /** A value of one kind. */
