@@ -53,7 +53,11 @@ function outlookOf({ states, initial, expanded, unexplored }: SearchCounters): n
  * @param time that of the search
  * @param failed the number of earlier attempts, and their time
  */
-export function isAttemptDue(counters: SearchCounters, time: number, failed: { readonly count: number; readonly time: number }): boolean {
+export function isAttemptDue(
+  counters: SearchCounters,
+  time: number,
+  failed: { readonly count: number; readonly time: number },
+): boolean {
   const { work, wait } = loweringBudget;
   const done = Math.max(workOf(counters) / work, time / wait);
   const lost = Math.max(failed.count, failed.time / wait);

@@ -160,7 +160,7 @@ export class TlaLowering implements Lowering<State> {
       const cells: Cell[] = [];
       for (const shape of this.#observedShapes()) placeOf(shape, cells);
       const factor = (cells.length + 1) / (spec.cells.length + 1);
-      requireRoom(cost, factor, limitOf("firstDraft", maxNodes));
+      requireRoom(cost, factor, limitOf("draft", maxNodes));
     };
   }
 

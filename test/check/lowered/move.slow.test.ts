@@ -167,6 +167,20 @@ describe("a lowered search", () => {
     expect(JSON.parse(formatJson(result, undefined))).toMatchObject({ status, lowered: true });
   });
 
+  test.each([
+    ["[][FALSE]_<<x, y, z>>", "UNCHANGED <<x, y, z>>", "", "holds"],
+    ["[][x' > x]_<<x, y, z>>", "X \\/ UNCHANGED <<x, y, z>>", "ACTION_CONSTRAINT Moves", "holds"],
+    ["[][x' > x]_<<x, y, x>>", "X \\/ Z", "", "holds"],
+    ["[][x' > x]_<<x, y, z>>", "X \\/ Z", "", "fails"],
+    ["[][TRUE]_<<x, y, z, 1 \\div x>>", "UNCHANGED <<x, y, z>>", "", "fails"],
+  ])("skips only harmless stuttering steps: %s of %s", async (claim, next, config, status) => {
+    const body = `${GRID.replace(/Next ==.*/, `Next == ${next}`)}
+      Moves == x' # x
+      Claim == ${claim}`;
+    const result = await checkForced(() => grid(`${OPEN} PROPERTY Claim ${config}`, 3, body));
+    expect(JSON.parse(formatJson(result, undefined))).toMatchObject({ status, lowered: true });
+  });
+
   test("leaves it to the evaluator to continue after an error", async () => {
     expect(await move("INVARIANT Wrong", {}, { continue: true })).toContain("has an error");
   });

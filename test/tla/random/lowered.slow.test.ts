@@ -13,7 +13,11 @@ import { randomOperatorModule } from "./operator-modules.js";
 const FIRST_SEED = 66;
 const SEEDS = Array.from({ length: Number(process.env.MODULES ?? 30) }, (_, at) => FIRST_SEED + at);
 
+/** Modules with a log have negative seeds. */
+const LOG_SEEDS = SEEDS.filter((seed) => seed % 4 === 0).map((seed) => -seed);
+
 function flavourOf(seed: number) {
+  if (seed < 0) return "log";
   if (seed % 10 >= 8) return seed % 2 === 0 ? "instances" : "trap";
   return seed % 2 === 0 ? "typed" : "ill-typed";
 }
@@ -26,8 +30,8 @@ function filesOf(seed: number): RandomModel {
 const results = new Map<number, Compared | Unsupported>();
 const resultOf = (seed: number) => cached(results, seed, () => compareLowered(modelOf(filesOf(seed), seed % 3 === 0)));
 
-describe.each(["typed", "ill-typed", "trap", "instances"])("random modules: %s", (flavour) => {
-  const seeds = SEEDS.filter((seed) => flavourOf(seed) === flavour);
+describe.each(["typed", "ill-typed", "trap", "instances", "log"])("random modules: %s", (flavour) => {
+  const seeds = [...SEEDS, ...LOG_SEEDS].filter((seed) => flavourOf(seed) === flavour);
 
   test.each(seeds)("lowered code of seed %i agrees with the evaluator in each state", (seed) => {
     expect(() => resultOf(seed), Object.values(filesOf(seed)).join("\n")).not.toThrow();

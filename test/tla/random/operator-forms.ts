@@ -33,6 +33,12 @@ export const LITERALS: Forms = {
   class: forms`{$E, $E}`,
 };
 
+/** A record with such a number has hundreds of cases. No other form reads that field. */
+export const WIDE_LITERALS: Forms = {
+  ...LITERALS,
+  rec: forms`[k |-> $str, u |-> 0, v |-> $E]; [k |-> $str, u |-> 150, v |-> $E]`,
+};
+
 /** Forms of every type of values. */
 export const GENERIC = forms`
   IF $bool THEN $T ELSE $T; CASE $bool -> $T [] $bool -> $T; CASE $bool -> $T [] $bool -> $T [] OTHER -> $T

@@ -12,6 +12,7 @@ import {
   OPERATORS,
   SCALARS,
   WARNING,
+  WIDE_LITERALS,
 } from "./operator-forms.js";
 
 /*
@@ -19,9 +20,10 @@ import {
  * random action. So the graph is small, whatever the action computes.
  *
  * A module with a trap can also count up to `TRAP_DEPTH`, and start again. Only there do its ill-typed parts apply.
+ * A module with a log uses a sequence of records as a set, and can stutter.
  */
 
-export type Flavour = "typed" | "ill-typed" | "trap";
+export type Flavour = "typed" | "ill-typed" | "trap" | "log";
 
 /** More steps than a sample takes in a row. */
 const TRAP_DEPTH = 3000;
@@ -69,15 +71,19 @@ class Generator {
     const scalar = this.#of(...SCALARS);
     const inner = `${this.#of(...CONTAINERS)}.${scalar}`;
     const outer = `${this.#of(...CONTAINERS)}.${this.#of(inner, inner, scalar)}`;
-    this.#variables = [scalar, inner, outer].map((type, at) => ({ text: "xyz".charAt(at), type }));
+    const types = flavour === "log" ? [`seq.rec.${scalar}`, `set.rec.${scalar}`] : [inner, outer];
+    this.#variables = [scalar, ...types].map((type, at) => ({ text: "xyz".charAt(at), type }));
   }
 
   texts(): RandomModel {
-    const scope = { names: this.#variables, depth: 1, isIllTyped: this.#flavour === "ill-typed" };
+    const logs = this.#flavour === "log" ? ["ToSet(y)", "Range(y)", "{y[i] : i \\in DOMAIN y \\ {1}}"] : [];
+    const names = [...this.#variables, ...logs.map((text) => ({ text, type: present(this.#variables[2]).type }))];
+    const scope = { names, depth: 1, isIllTyped: this.#flavour === "ill-typed" };
     const pools = this.#variables.map(({ type }) => this.#pool(type, scope));
     this.#lines.push(`Init == n = 0 /\\ ${this.#start(pools, "")}`);
     const actions = this.#parts("n = 0", scope);
     if (this.#flavour === "trap") actions.push(...this.#trap(pools, scope));
+    if (this.#flavour === "log") actions.push("UNCHANGED <<n, x, y, z>>");
     const lines = [
       "EXTENDS Integers, Sequences, FiniteSets, TLC, SequencesExt, FiniteSetsExt, Functions, Folds, Bags, BagsExt",
       "CONSTANTS p1, p2, Nil",
@@ -121,6 +127,10 @@ class Generator {
     const test = (depth: number) => this.#expression("bool", { ...scope, depth });
     for (const depth of [0, 1, 1]) claim("INVARIANT", `${scope.mayWarn ? condition : "n <= 0"} => ${test(depth)}`);
     if (this.#random(4) === 0) claim("PROPERTY", `[][${step()}]_${this.#of("<<n, x, y, z>>", "y")}`);
+    if (this.#flavour === "log") {
+      const subscript = this.#of("<<n, x, y, z>>", "<<x, y, z>>", "<<n, x, y, z, Head(y)>>");
+      claim("PROPERTY", `[][${this.#expression("bool", within(scope, primed))}]_${subscript}`);
+    }
     if (this.#random(8) === 0) claim("CONSTRAINT", `n < 0 => ${test(0)}`);
     if (this.#random(8) === 0) claim("ACTION_CONSTRAINT", step());
     return this.#variables.map((variable) =>
@@ -168,7 +178,8 @@ class Generator {
     const less = { ...scope, depth: scope.depth - 1 };
     const names = scope.names.filter((name) => name.type === type);
     if (names.length > 0 && this.#random(5) < (scope.depth < 0 ? 4 : 1 - scope.depth)) return this.#of(...names).text;
-    const [literals, operators] = [formsOf(LITERALS, type), formsOf(OPERATORS, type)];
+    const literals = formsOf(this.#flavour === "log" ? WIDE_LITERALS : LITERALS, type);
+    const operators = formsOf(OPERATORS, type);
     if (type.startsWith("class") && scope.depth > -3) return `(${this.#fill(this.#of(...operators), type, less)})`;
     if (scope.depth < 0) {
       const literal = () => this.#fill(this.#of(...literals), type, less);
