@@ -1,4 +1,5 @@
 // Measures the industrial models: complete searches beside TLC or another build, and searches under a memory limit.
+import { applications } from "./applications.mjs";
 import { cores } from "./cores.mjs";
 import { meanLine, speedup } from "./examples.mjs";
 import { inFolderOf, limits, searches } from "./industrial-models.mjs";
@@ -15,6 +16,7 @@ const commands = { tlc: runOurTlc, check: checkModule };
 /** `contenders` returns the runs of a model in its folder, and `tables` the texts for the results of the group. */
 const groups = {
   search: { models: searches, contenders: searchRuns, tables: searchTables },
+  application: applications,
   memory: { models: limits, contenders: limitRuns, tables: limitTables },
   simulation: simulations,
   cores,

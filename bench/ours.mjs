@@ -47,6 +47,7 @@ export function ours(root, model) {
  * @property {string} [forced] the value of `EVERYSTEP_FORCE`
  * @property {number} [killedAfter] seconds until the first checkpoint. The check is then killed, and resumed.
  * @property {readonly string[]} [options] further ones for `everystep check`
+ * @property {readonly string[]} [tlcOptions] further ones for TLC
  */
 
 /**

@@ -63,10 +63,10 @@ export async function inCopyOf(folder, use) {
  * @param {string} cwd
  * @param {import("./ours.mjs").Job} job
  */
-export async function runTlc(paths, cwd, { module, config, workers, seconds }) {
+export async function runTlc(paths, cwd, { module, config, workers, seconds, maxStates, tlcOptions = [] }) {
   const options = ["-workers", String(workers), "-checkpoint", "0", "-config", `${config}.cfg`];
-  const args = [...tlcArguments(paths, cwd), ...options, module];
-  return readRun(await measured("java", args, { cwd, seconds }), seconds);
+  const args = [...tlcArguments(paths, cwd), ...options, ...tlcOptions, module];
+  return readRun(await measured("java", args, { cwd, seconds }), seconds, maxStates);
 }
 
 /** Returns the arguments of `java` that start TLC. */
@@ -100,9 +100,10 @@ function configuration({ constants, invariant, constraint }, property) {
 }
 
 /** @returns {import("./rounds.mjs").Run} */
-function readRun({ stdout, stderr, status, ...used }, seconds) {
-  const states = /^[\d,]+ states generated, ([\d,]+) distinct states found, 0 states left/m.exec(stdout)?.[1];
-  if (status === 0 && states !== undefined) return { counts: { states: Number(states.replaceAll(",", "")) }, ...used };
+function readRun({ stdout, stderr, status, ...used }, seconds, maxStates) {
+  const counts = /^[\d,]+ states generated, ([\d,]+) distinct states found, ([\d,]+) states left/m.exec(stdout) ?? [];
+  const [states, queued] = counts.slice(1).map((text) => Number(text.replaceAll(",", "")));
+  if (status === 0 && (queued === 0 || states >= maxStates)) return { counts: { states }, ...used };
   if (used.seconds >= seconds) return { refused: `not finished after ${seconds} s` };
   return { refused: /^Error: .*/m.exec(`${stdout}\n${stderr}`)?.[0] ?? `no result, exit status ${status ?? "none"}` };
 }

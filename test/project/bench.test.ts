@@ -142,6 +142,7 @@ describe("the benchmark", () => {
     expect(await tables({ ...pair, maxStates: 12, states: 12 })).toMatch(
       /2 workers against 1 worker \| times as fast once warm, estimated \| \S+ \|/,
     );
+    expect(await tables({ ...raft, group: "application" })).toMatch(/\| 15 \| \d+\.\d\d \| needs --tlc \|/);
     const walks = { ...raft, group: "simulation", walks: 2 };
     const outcomes = await runIndustrial(walks, { root, clone }, 1, () => {});
     expect(outcomes).toMatchObject([{ walked: 6 }, { walked: 12 }]);
