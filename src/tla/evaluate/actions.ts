@@ -70,18 +70,28 @@ export function action(term: Term, context: Context, goal: Goal, rest: Step): St
   if (!isGuard || (goal.countsWitnesses && !isRecursiveCall(term, run)))
     return byForm(term, context, goal, rest, isGuard);
   const isChoice = !goal.isTest && hasAssertingChoice(term, run);
-  return guard(isChoice ? hasWitness(term, context, goal) : truth(term, context), rest);
+  const asWitnesses = { state: goal.state, level: goal.level, countsWitnesses: false };
+  return guard(isChoice ? hasWitness((count) => byForm(term, context, asWitnesses, count, true)) : truth(term, context), rest);
 }
 
 /** The truth of a guard, after all its branches have run: see choices.ts. */
-function hasWitness(term: Term, context: Context, { state, level }: Goal): Test {
+function hasWitness(compile: (count: Step) => Step): Test {
   let count = 0;
-  const branches = byForm(term, context, { state, level, countsWitnesses: false }, () => ++count > 0, true);
+  const branches = compile(() => ++count > 0);
   return () => {
-    count = 0;
+    // A guard that tests an infinite set can come here again.
+    const before = count;
     branches();
-    return count > 0;
+    const isTrue = count > before;
+    count = before;
+    return isTrue;
   };
+}
+
+/** Compiles a guard for its truth. It branches as it does at the start of an action, so it meets the same errors. */
+export function asFirstGuard({ level, countsWitnesses, isTest = false }: Goal): Compile<boolean> {
+  const start = { state: { id: -1, values: Int32Array.of(UNSET) }, level, countsWitnesses, isTest };
+  return (term, context) => hasWitness((count) => action(term, context, start, count));
 }
 
 function byForm(term: Term, context: Context, outer: Goal, rest: Step, isGuard: boolean): Step {
@@ -221,6 +231,7 @@ function exists(term: TermOf<"exists">, context: Context, goal: Goal, rest: Step
     context,
     eachCase,
     filter ? (_, ...others) => loop(filter, ...others) : keptLoop(goal.choice ?? loop),
+    asFirstGuard(goal),
   );
   return loopGuard?.whole(all) ?? all;
 }

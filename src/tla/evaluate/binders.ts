@@ -16,7 +16,7 @@ import {
 } from "../values/index.js";
 import { FILTERED, TAG } from "../values/nodes.js";
 import { fieldOf, mayHaveModelValues, watchedChoice } from "./asymmetry.js";
-import { folded, keptTruth, lazy } from "./compile.js";
+import { folded, keptTruth, lazy, truth } from "./compile.js";
 import { type Cell, type Code, type Context, failing, fault, guarded, located, type Step } from "./context.js";
 import { type Binding, part, type Scope, type Term, type TermOf } from "./scope.js";
 import { selected } from "./selections.js";
@@ -110,9 +110,9 @@ export function isSmall(set: Value, { run: { heap } }: Context): boolean {
   }
 }
 
-export function rangeOf(binder: Binder, term: Term, context: Context): Code {
+export function rangeOf(binder: Binder, term: Term, context: Context, compileGuard = truth): Code {
   if (binder.set === undefined) return unbounded(binder, term);
-  return selected(binder, term, context) ?? enumerated(part(term, binder.set), context);
+  return selected(binder, term, context, compileGuard) ?? enumerated(part(term, binder.set), context);
 }
 
 /** Returns code that runs `body` for each element of a set, until it returns false. */
@@ -151,9 +151,10 @@ export function loops(
   context: Context,
   body: (scope: Scope) => Step,
   eachLoop = loop,
+  compileGuard = truth,
 ): Step {
   const patterns = patternsOf(binders, term, context);
-  const sets = binders.map((binder) => rangeOf(binder, term, context));
+  const sets = binders.map((binder) => rangeOf(binder, term, context, compileGuard));
   const cells = binders.length === 1 ? [] : binders.map(() => context.frame.add());
   const all = patterns.reduce(
     (inner, pattern, at) => {

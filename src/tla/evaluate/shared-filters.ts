@@ -1,10 +1,11 @@
 import { cached } from "../../base/cached.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Expr } from "../core.js";
-import { sortedSetOf, UNSET, type Value } from "../values/index.js";
-import { action, type Goal } from "./actions.js";
+import { sortedSetOf, type Value } from "../values/index.js";
+import { asFirstGuard, type Goal } from "./actions.js";
 import { loop, patternOf, rangeOf } from "./binders.js";
 import { type Code, type Context, Frame } from "./context.js";
+import { all } from "./logic.js";
 import { is, type ModuleScope, part, type TermOf } from "./scope.js";
 import { site } from "./sites.js";
 import { isPlain, Level } from "./summary.js";
@@ -56,21 +57,13 @@ export function sharedFilter(term: TermOf<"exists">, context: Context, goal: Goa
   const compile = (own: Context): Code => {
     const pattern = patternOf(binder, filter, own);
     const passed: Value[] = [];
-    const add = (): boolean => passed.at(-1) === pattern.cell.value || passed.push(pattern.cell.value) > 0;
-    // The guards branch as they do at the start of the action, so they meet the same errors.
-    const start = {
-      state: { id: -1, values: Int32Array.of(UNSET) },
-      level: goal.level,
-      countsWitnesses: goal.countsWitnesses,
-    };
-    const body = guards.reduceRight(
-      (rest, guard) => action({ expr: guard, scope: pattern.scope }, own, start, rest),
-      add,
-    );
-    const all = loop(rangeOf(binder, filter, own), pattern, body, set, own);
+    const compileGuard = asFirstGuard(goal);
+    const passes = all(guards.map((guard) => compileGuard({ expr: guard, scope: pattern.scope }, own)));
+    const body = (): boolean => !passes() || passed.push(pattern.cell.value) > 0;
+    const collect = loop(rangeOf(binder, filter, own, compileGuard), pattern, body, set, own);
     return () => {
       passed.length = 0;
-      all();
+      collect();
       return sortedSetOf(own.run.heap, passed);
     };
   };

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import { type Heap, isStorable, TRUE, UNSET, type Value } from "../values/index.js";
 import { type Instance, Instances } from "./instances.js";
@@ -46,6 +47,7 @@ export class Memo {
   readonly #instances: Instances;
   readonly #maxProbes: number;
   readonly #probes: Probe[] = [];
+  readonly #entries = new Map<Probe, Elements>();
   readonly #event: Probe;
   /** Marks a log that lacks a read. */
   readonly #spoiled: Probe;
@@ -86,6 +88,10 @@ export class Memo {
   elementsOf(variable: Probe): Elements {
     variable.elements ??= new Elements(this.heap);
     return variable.elements;
+  }
+
+  entriesOf(variable: Probe): Elements {
+    return cached(this.#entries, variable, () => new Elements(this.heap, true));
   }
 
   /** Returns the probe for a part of the answer of `parent`. Undefined if there is no room. */
@@ -241,7 +247,7 @@ export class Memo {
 
   /** Returns the value of a site for the values in its inputs. */
   #evaluate(site: ValueSite): Value {
-    if (site.isDirect) return site.code();
+    if (site.isDirect) return this.#unlogged(site.code);
     if (site.resting > 0) {
       site.resting -= 1;
       return this.#unlogged(site.code);

@@ -1,4 +1,5 @@
 import {
+  domainOf,
   elementAt,
   elementsOf,
   explicit,
@@ -9,6 +10,7 @@ import {
   sortedSetOf,
   UNSET,
   type Value,
+  valueAt,
 } from "../values/index.js";
 import { Edges, TARGET } from "./edges.js";
 import type { Input } from "./site.js";
@@ -17,6 +19,8 @@ import type { Input } from "./site.js";
  * Selects the elements of a set that satisfy a condition on the element alone, as in `{m \in msgs : m.type = "1a"}`. A
  * variable can have millions of values that are made of a few hundred elements. Each element gets a number, so its set
  * is a mask of bits, and so is the condition. The bits that they share identify the result.
+ *
+ * The same selects keys of a function. A key then has a number for each value that it has occurred with.
  */
 
 const MAX_WORDS = 32;
@@ -30,6 +34,9 @@ export class Elements {
   /** The bits of the set that was loaded last, and the number of words in use. */
   readonly mask = new Int32Array(MAX_WORDS);
   words = 0;
+  /** The numbers of its elements, in their order. */
+  readonly order = new Uint16Array(MAX_ELEMENTS);
+  size = 0;
   /** The greatest element of that set; `UNSET` if it is empty. */
   last: Value = UNSET;
   /** Leads from the words of a mask to its set. The root is 1. */
@@ -40,7 +47,8 @@ export class Elements {
   #loaded: Value = UNSET;
   #isFull = false;
 
-  constructor(heap: Heap) {
+  /** @param isKeyed true for the keys of functions */
+  constructor(heap: Heap, readonly isKeyed = false) {
     this.#heap = heap;
     this.subsets = new Edges(heap.cacheBytes);
   }
@@ -52,30 +60,35 @@ export class Elements {
     return number >= 0 && ((this.mask[number >> 5] as number) & (1 << (number & 31))) !== 0;
   }
 
-  /** Returns false if the value is no set, or there are too many elements. */
-  load(set: Value): boolean {
-    if (set === this.#loaded) return set !== UNSET;
-    const { mask, list } = this;
+  /** Returns false if the value is of another kind, or there are too many elements. */
+  load(whole: Value): boolean {
+    if (whole === this.#loaded) return whole !== UNSET;
+    const { mask, list, order, isKeyed } = this;
     const heap = this.#heap;
     const numbers = this.#numbers;
-    if (this.#isFull || set === UNSET || kindOf(heap, set) !== "set") return false;
+    if (this.#isFull || whole === UNSET || kindOf(heap, whole) !== (isKeyed ? "function" : "set")) return false;
+    const set = isKeyed ? domainOf(heap, whole) : whole;
+    const size = sizeOf(heap, set);
+    this.size = size;
     this.#loaded = UNSET;
     this.last = UNSET;
     for (let at = 0; at < this.words; at++) mask[at] = 0;
-    for (let index = 0, size = sizeOf(heap, set); index < size; index++) {
+    for (let index = 0; index < size; index++) {
       const element = elementAt(heap, set, index);
       this.last = element;
-      const at = numbers.find(1, element);
+      const node = isKeyed ? valueAt(heap, whole, index) : 1;
+      const at = numbers.find(node, element);
       const number = at < 0 ? list.length : (numbers.table[at + TARGET] as number);
       if (at < 0) {
         this.#isFull = number === MAX_ELEMENTS;
         if (this.#isFull) return false;
-        numbers.add(1, element, number);
+        numbers.add(node, element, number);
         this.words = (list.push(element) + 31) >> 5;
       }
+      order[index] = number;
       mask[number >> 5] = (mask[number >> 5] as number) | (1 << (number & 31));
     }
-    this.#loaded = set;
+    this.#loaded = whole;
     return true;
   }
 }
@@ -100,9 +113,10 @@ export class Selection {
     readonly watch: { events: number } | undefined,
   ) {}
 
-  of(set: Value): Value {
-    const condition = this.elements.nodes < MAX_NODES && this.elements.load(set) ? this.#condition() : undefined;
-    if (condition === undefined) return this.#build(set);
+  /** Of a function with too many entries, it returns all keys. */
+  of(whole: Value): Value {
+    const condition = this.elements.nodes < MAX_NODES && this.elements.load(whole) ? this.#condition() : undefined;
+    if (condition === undefined) return this.elements.isKeyed ? domainOf(this.heap, whole) : this.#filter(whole);
     const { mask, words } = this.elements;
     const { bits } = condition;
     const results = this.elements.subsets;
@@ -119,7 +133,7 @@ export class Selection {
     if (node === 1) return this.heap.emptySet;
     const at = results.find(node, -1);
     if (at >= 0) return results.table[at + TARGET] as Value;
-    const result = this.#build(set);
+    const result = this.#build(condition);
     results.add(node, -1, result);
     return result;
   }
@@ -158,7 +172,17 @@ export class Selection {
     }
   }
 
-  #build(set: Value): Value {
+  #build({ bits }: Condition): Value {
+    const { list, order, size } = this.elements;
+    const passed: Value[] = [];
+    for (let at = 0; at < size; at++) {
+      const number = order[at] as number;
+      if (((bits[2 * (number >> 5) + 1] as number) & (1 << number)) !== 0) passed.push(list[number] as Value);
+    }
+    return sortedSetOf(this.heap, passed);
+  }
+
+  #filter(set: Value): Value {
     return sortedSetOf(this.heap, elementsOf(this.heap, explicit(this.heap, set)).filter(this.test));
   }
 }

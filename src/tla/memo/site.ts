@@ -66,7 +66,7 @@ export class ValueSite extends Site {
     /** The variables that it reaches. */
     readonly variables: readonly Probe[],
     readonly code: () => Value,
-    /** True if its code is quick and logs nothing. Then it keeps no results, and only stands for one read. */
+    /** True if its code is quick. Then it keeps no results, and only stands for one read. */
     readonly isDirect = false,
   ) {
     super(inputs, VALUE_MISS_COST);
