@@ -71,7 +71,10 @@ export function action(term: Term, context: Context, goal: Goal, rest: Step): St
     return byForm(term, context, goal, rest, isGuard);
   const isChoice = !goal.isTest && hasAssertingChoice(term, run);
   const asWitnesses = { state: goal.state, level: goal.level, countsWitnesses: false };
-  return guard(isChoice ? hasWitness((count) => byForm(term, context, asWitnesses, count, true)) : truth(term, context), rest);
+  return guard(
+    isChoice ? hasWitness((count) => byForm(term, context, asWitnesses, count, true)) : truth(term, context),
+    rest,
+  );
 }
 
 /** The truth of a guard, after all its branches have run: see choices.ts. */

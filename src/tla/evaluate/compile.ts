@@ -44,8 +44,12 @@ export function keptValue(term: Term, context: Context, compile = value): Code {
 
 export function keptTruth(term: Term, context: Context): Test {
   if (!needsSite(term, context) || isShared(term, context)) return truth(term, context);
-  const code = site(term, context, (inner, own) => booleanOf(truth(inner, own)));
+  const code = site(term, context, truthValue);
   return () => code() === TRUE;
+}
+
+function truthValue(term: Term, context: Context): Code {
+  return booleanOf(truth(term, context));
 }
 
 /** The value may be a finite lazy set. */

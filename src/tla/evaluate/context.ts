@@ -13,6 +13,7 @@ import type { Analysis } from "./facts.js";
 import type { Procedure } from "./recursion.js";
 import type { ModuleScope } from "./scope.js";
 import type { Scratch } from "./scratch/scratch.js";
+import type { SharedSites } from "./shared-sites.js";
 
 /* Compiled code is closures without arguments. They read bound names from cells, and variables from arrays. */
 
@@ -126,6 +127,7 @@ export interface Memoising {
   readonly memo: Memo;
   readonly patcher: Patches;
   readonly branches: Branches;
+  readonly shared: SharedSites;
 }
 
 export interface Context {

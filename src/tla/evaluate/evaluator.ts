@@ -29,6 +29,7 @@ import { truthOnLog } from "./long-logs.js";
 import { is, ModuleScope, part, type Term } from "./scope.js";
 import { movable, movableSolver, movableValue, type Solver, truthIn } from "./scratch/movables.js";
 import { Movable, Scratch } from "./scratch/scratch.js";
+import { SharedSites } from "./shared-sites.js";
 import { type Mixture, mixtureIn, solvedBy } from "./solved-variables.js";
 import { StepTests, stepTruth } from "./step-tests.js";
 import { Level, Trait } from "./summary.js";
@@ -133,7 +134,8 @@ export class Evaluator {
     const branches = new Branches(memo, patcher, this.now, this.next);
     const now = { id: 2, values: this.now, probes: memo.variablesOf(this.now) };
     const given = { id: 3, values: this.next, probes: memo.variablesOf(this.next) };
-    this.#kept = { run: this.#run, memo: { memo, patcher, branches }, now, next: given };
+    const shared = new SharedSites(this.#run.analysis);
+    this.#kept = { run: this.#run, memo: { memo, patcher, branches, shared }, now, next: given };
     this.#solved = { id: 4, values: this.next, base: now, patches: branches.patches };
   }
 

@@ -2,7 +2,7 @@ import type { Binder, Declaration } from "../core.js";
 import { type Probe, ValueSite } from "../memo/index.js";
 import type { Value } from "../values/index.js";
 import type { Compile } from "./compile.js";
-import { type Cell, type Code, type Context, deferred, Frame } from "./context.js";
+import { type Cell, type Code, type Context, deferred, Frame, type Memoising } from "./context.js";
 import { is, part, type Term } from "./scope.js";
 import { COSTLY, Level, LOOPS, Trait } from "./summary.js";
 import { isRecursiveCall, placeOf, resolve } from "./unfold.js";
@@ -59,12 +59,21 @@ export function needsSite(term: Term, context: Context): boolean {
 }
 
 export function site(term: Term, context: Context, compile: Compile<Value>): Code {
-  const { memo } = context.memo as NonNullable<Context["memo"]>;
-  const own = valueSite(term, context, compile);
-  return () => memo.valueOf(own);
+  const { memo, shared } = context.memo as Memoising;
+  const alone = (): Code => {
+    const own = valueSite(term, context, compile);
+    return () => memo.valueOf(own);
+  };
+  const found = shared.find(term, context, compile, (inputs) => valueSite(term, context, compile, inputs));
+  if (found === undefined) return alone();
+  const { site: common, cells } = found;
+  if (cells.every((cell, at) => cell === common.inputs[at])) return () => memo.valueOf(common);
+  const fallback = deferred(alone);
+  return () => memo.valueWith(common, cells) || fallback();
 }
 
-export function valueSite(term: Term, context: Context, compile: Compile<Value>): ValueSite {
+/** @param inputs the cells of the term, if their order matters */
+export function valueSite(term: Term, context: Context, compile: Compile<Value>, inputs?: readonly Cell[]): ValueSite {
   const { run, now, next } = context;
   const { memo } = context.memo as NonNullable<Context["memo"]>;
   const variables = new Set<Declaration>();
@@ -78,5 +87,5 @@ export function valueSite(term: Term, context: Context, compile: Compile<Value>)
   // An infinite set or function in an input can enter the site again. It saves only the frames around its own text.
   const frame = cells.size === 0 ? new Frame(context.frame) : context.frame;
   const code = deferred(() => compile(term, { ...context, frame, site: new Frame(), procedures: [], depth: 0 }));
-  return memo.register(new ValueSite(memo.sites.length + 1, [...cells], probes, code));
+  return memo.register(new ValueSite(memo.sites.length + 1, inputs ?? [...cells], probes, code));
 }

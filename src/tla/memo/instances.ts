@@ -7,13 +7,13 @@ import type { Input, ValueSite } from "./site.js";
 export class Instance {
   /** The root of its own tree. */
   root = 0;
-  readonly inputs: readonly Value[];
+  readonly inputs: Input[] = [];
   /** If the site reaches several variables: their values when the last answer was found. */
   readonly seen: Value[] = [];
 
   constructor(readonly site: ValueSite) {
-    this.inputs = site.inputs.map(({ value }) => value);
     // The arrays of `map` have several shapes in V8.
+    for (const { value } of site.inputs) this.inputs.push({ value });
     if (site.variables.length > 1) while (this.seen.length < site.variables.length) this.seen.push(NEVER);
   }
 }

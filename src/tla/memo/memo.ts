@@ -228,9 +228,40 @@ export class Memo {
     return probe === undefined ? this.#evaluate(site) : this.#valueAt(probe);
   }
 
+  /** Like `valueOf`, with the values of other inputs. Returns `UNSET` if one of them is infinite. */
+  valueWith(site: ValueSite, others: readonly Input[]): Value {
+    if (!this.#arePlain(others)) return UNSET;
+    const start = this.#lend(site.inputs, others);
+    try {
+      return this.valueOf(site);
+    } finally {
+      this.#restore(site.inputs, start);
+    }
+  }
+
+  /** Gives inputs the values of others, which may be among them. Returns the argument of `#restore`. */
+  #lend(inputs: readonly Input[], others: readonly Input[]): number {
+    const saved = this.#saved;
+    const start = this.#savedCount;
+    this.#savedCount += inputs.length;
+    for (let at = 0; at < inputs.length; at++) saved[start + at] = (others[at] as Input).value;
+    for (let at = 0; at < inputs.length; at++) {
+      const input = inputs[at] as Input;
+      const { value } = input;
+      input.value = saved[start + at] as Value;
+      saved[start + at] = value;
+    }
+    return start;
+  }
+
+  #restore(inputs: readonly Input[], start: number): void {
+    for (let at = 0; at < inputs.length; at++) (inputs[at] as Input).value = this.#saved[start + at] as Value;
+    this.#savedCount = start;
+  }
+
   #loggedValue(site: ValueSite): Value {
     // An infinite set or function reads the state when it is used.
-    if (!this.#hasPlainInputs(site)) {
+    if (!this.#arePlain(site.inputs)) {
       if (site.isDirect) for (const variable of site.variables) this.note(variable);
       return site.code();
     }
@@ -253,7 +284,7 @@ export class Memo {
       return this.#unlogged(site.code);
     }
     if (!this.find(site, false)) {
-      return this.record(site, site.code, this.#hasPlainInputs(site) ? this.#ifStorable : () => undefined, false);
+      return this.record(site, site.code, this.#arePlain(site.inputs) ? this.#ifStorable : () => undefined, false);
     }
     site.hit();
     return this.leaf;
@@ -271,7 +302,7 @@ export class Memo {
     }
   }
 
-  #hasPlainInputs({ inputs }: Site): boolean {
+  #arePlain(inputs: readonly Input[]): boolean {
     for (let at = 0; at < inputs.length; at++) if (!isStorable(this.heap, (inputs[at] as Input).value)) return false;
     return true;
   }
@@ -281,7 +312,7 @@ export class Memo {
     const instances = this.#instances;
     const probe = instances.find(site);
     if (probe !== undefined || !this.#hasRoom(site.instances) || instances.isFull) return probe;
-    return this.#hasPlainInputs(site) ? instances.add(site, this.#add(ProbeKind.site, undefined, UNSET)) : undefined;
+    return this.#arePlain(site.inputs) ? instances.add(site, this.#add(ProbeKind.site, undefined, UNSET)) : undefined;
   }
 
   #valueAt(probe: Probe): Value {
@@ -309,22 +340,17 @@ export class Memo {
   #evaluateFor(instance: Instance): Value {
     const { site, inputs: values } = instance;
     const { inputs } = site;
-    const start = this.#saved.length;
-    for (let at = 0; at < inputs.length; at++) {
-      const input = inputs[at] as Input;
-      this.#saved.push(input.value);
-      input.value = values[at] as Value;
-    }
+    const start = this.#lend(inputs, values);
     try {
       if (site.isDirect || site.resting > 0) return this.#evaluate(site);
       return this.record(site, site.code, this.#ifStorable, false, instance);
     } finally {
-      for (let at = this.#saved.length - start - 1; at >= 0; at--)
-        (inputs[at] as Input).value = this.#saved.pop() as Value;
+      this.#restore(inputs, start);
     }
   }
 
   readonly #saved: Value[] = [];
+  #savedCount = 0;
 
   #hasRoom(siblings: number): boolean {
     return siblings < MAX_CHILDREN && this.#probes.length < this.#maxProbes;

@@ -48,7 +48,10 @@ export class Elements {
   #isFull = false;
 
   /** @param isKeyed true for the keys of functions */
-  constructor(heap: Heap, readonly isKeyed = false) {
+  constructor(
+    heap: Heap,
+    readonly isKeyed = false,
+  ) {
     this.#heap = heap;
     this.subsets = new Edges(heap.cacheBytes);
   }
