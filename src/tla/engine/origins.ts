@@ -2,6 +2,8 @@ import { cached } from "../../base/cached.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import type { Expr } from "../core.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
+import { componentsOf } from "../evaluate/logic.js";
+import { placeOf, resolve } from "../evaluate/unfold.js";
 import { splitNext } from "./actions.js";
 import { valueIn } from "./explain/parts.js";
 import type { Machine } from "./machine.js";
@@ -40,6 +42,8 @@ class Origins {
   readonly #numbers = new Map<Expr, number>();
   /** Indices into `Machine.instances`, by their meaning. */
   readonly #instances = new Map<string, number[]>();
+  /** By instance. */
+  #framed: readonly (readonly string[] | undefined)[] | undefined;
   readonly #truths = new Map<Term, OriginTest | null>();
 
   constructor(machine: Machine) {
@@ -68,14 +72,42 @@ class Origins {
 
   /** Returns those of `Machine.instances` whose disjunction is an action; undefined if there are no such ones. */
   instancesOf(action: Term): readonly number[] | undefined {
-    const { instances } = splitNext(this.#evaluator, { term: action, name: "", span: action.expr.span });
+    const disjuncts = this.#disjunctsOf(action);
     const found: number[] = [];
-    for (const { term } of instances) {
+    const missing: string[] = [];
+    for (const term of disjuncts) {
       const own = this.#numbers.has(term.expr) ? this.#instances.get(this.#meaningOf(term)) : undefined;
-      if (own === undefined) return undefined;
-      found.push(...own);
+      const framed = own === undefined ? this.#framedMeanings(term) : [];
+      if (framed === undefined) return undefined;
+      found.push(...(own ?? []));
+      missing.push(...framed);
     }
-    return found;
+    const others = missing.length === 0 ? [] : this.#framedInstances(new Set(missing));
+    return others && [...found, ...others];
+  }
+
+  #disjunctsOf(action: Term): readonly Term[] {
+    const { instances } = splitNext(this.#evaluator, { term: action, name: "", span: action.expr.span });
+    return instances.map(({ term }) => term);
+  }
+
+  /** Returns the instances that together have exactly these of `#framedMeanings`, if there are such ones. */
+  #framedInstances(wanted: ReadonlySet<string>): readonly number[] | undefined {
+    this.#framed ??= this.#machine.instances.map(({ term }) => this.#framedMeanings(term));
+    const inside = [...this.#framed.entries()].filter(([, meanings]) => meanings?.every((each) => wanted.has(each)));
+    const covered = new Set(inside.flatMap(([, meanings]) => meanings));
+    return covered.size === wanted.size ? inside.map(([index]) => index) : undefined;
+  }
+
+  /** For `A /\ UNCHANGED v`, returns the meaning of each disjunct of `A`, with the variables of `v`. */
+  #framedMeanings(term: Term): readonly string[] | undefined {
+    const [action, frame, other] = term.expr.kind === "and" ? term.expr.items : [];
+    if (!action || other || frame?.kind !== "unary" || frame.operator !== "unchanged") return undefined;
+    const context = this.#evaluator.plainContext();
+    const components = componentsOf(partOf(term, frame.operand), context);
+    const variables = components.map((each) => placeOf(resolve(each, context), context)?.index);
+    if (variables.includes(undefined)) return undefined;
+    return this.#disjunctsOf(partOf(term, action)).map((each) => `${this.#meaningOf(each)} ${variables}`);
   }
 
   #ofDisjunct(given: Term, depth: number): OriginTest | undefined {

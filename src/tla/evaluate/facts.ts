@@ -21,7 +21,19 @@ const VARIABLE: Facts = { ...FIXED, level: Level.state };
 export class Analysis extends Summaries {
   readonly #constants = new Map<Definition, TermBinding>();
 
-  facts({ expr, scope }: Term): Facts {
+  /** Compiling a term asks for its facts several times in a row. */
+  #lastTerm: Term | undefined;
+  #lastFacts = FIXED;
+
+  facts(term: Term): Facts {
+    if (term !== this.#lastTerm) {
+      this.#lastFacts = this.#compute(term);
+      this.#lastTerm = term;
+    }
+    return this.#lastFacts;
+  }
+
+  #compute({ expr, scope }: Term): Facts {
     const summary = this.of(expr);
     let { level, traits, size } = summary;
     let hasCells = false;

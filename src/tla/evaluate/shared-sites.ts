@@ -1,20 +1,23 @@
 import { cached } from "../../base/cached.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
+import type { Definition } from "../core.js";
 import type { ValueSite } from "../memo/index.js";
 import type { Value } from "../values/index.js";
+import { childrenOf } from "./children.js";
 import type { Compile } from "./compile.js";
 import type { Cell, Context } from "./context.js";
 import type { Analysis } from "./facts.js";
-import { is, type Scope, type Term } from "./scope.js";
+import { part, type Scope, type Term } from "./scope.js";
 import { type FreeName, isPlain, Level } from "./summary.js";
+import { bindingOf } from "./unfold.js";
 
 /*
  * Each call of an operator has its own copy of the body. Copies that differ only in the cells of their bound names are
  * one function of these cells, so they share a site: its code is compiled once, and each result is found once.
  */
 
-/** Bounds the names in a key. */
-const MAX_NAMES = 256;
+/** Bounds the arguments in a key. */
+const MAX_SIZE = 256;
 
 export interface SharedSite {
   readonly site: ValueSite;
@@ -28,7 +31,7 @@ export class SharedSites {
   readonly #isOff = isSwitchedOff("shared-sites");
   /** Those of the key that is being written. */
   #cells: Cell[] = [];
-  #names = 0;
+  #size = 0;
 
   constructor(readonly analysis: Analysis) {}
 
@@ -43,32 +46,56 @@ export class SharedSites {
     if (this.#isOff || !isPlain(traits) || context.procedures.length > 0) return undefined;
     const cells: Cell[] = [];
     this.#cells = cells;
-    this.#names = 0;
+    this.#size = 0;
     const state = level === Level.constant ? "" : context.now.id;
     const key = `${this.#numberOf(compile)} ${state} ${this.#keyOf(term)}`;
-    return this.#names > MAX_NAMES ? undefined : { site: cached(this.#sites, key, () => create(cells)), cells };
+    // The key has a cell that the term lacks if an operator ignores its argument.
+    const used = new Set<Cell>();
+    this.analysis.addFree(term, new Set(), used);
+    const isExact = this.#size <= MAX_SIZE && used.size === cells.length && cells.every((cell) => used.has(cell));
+    return isExact ? { site: cached(this.#sites, key, () => create(cells)), cells } : undefined;
   }
 
   #numberOf(thing: object): number {
     return cached(this.#numbers, thing, () => this.#numbers.size);
   }
 
-  /** Returns the expression, with the meaning of each of its free names. */
+  /** Returns the expression, with the meaning of each of its free names. Equal calls in two places have one key. */
   #keyOf(term: Term): string {
     const { expr, scope } = term;
-    if (is(term, "call") && term.expr.target.kind !== "definition" && term.expr.args.length === 0)
-      return this.#meaningOf(term.expr.target, scope);
-    let key = `${this.#numberOf(expr)}(`;
-    for (const name of this.analysis.of(expr).free.keys()) key += `${this.#meaningOf(name, scope)},`;
-    return `${key})`;
+    const definition = expr.kind === "call" && expr.target.kind === "definition" ? expr.target : undefined;
+    const isOperator = definition !== undefined && this.#isClosed(definition);
+    const parts = isOperator ? childrenOf(expr).map((each) => this.#ofArgument(part(term, each))) : [];
+    const names = this.analysis.of(isOperator ? definition.body : expr).free.keys();
+    for (const name of names) if (!isOperator || name.kind !== "parameter") parts.push(this.#meaningOf(name, scope));
+    return `${this.#numberOf(isOperator ? definition : expr)}(${parts.join()})`;
+  }
+
+  /** True for an operator of a module that uses no parameter but its own. */
+  #isClosed({ isInLet, body, parameters }: Definition): boolean {
+    if (isInLet || body.kind === "native") return false;
+    return [...this.analysis.of(body).free.keys()].every(
+      (name) => name.kind !== "parameter" || parameters.includes(name),
+    );
+  }
+
+  /** Like `#keyOf`, but a name has the key of its meaning. */
+  #ofArgument(term: Term): string {
+    if (++this.#size > MAX_SIZE) return "";
+    const { expr, scope } = term;
+    if (expr.kind === "string" || expr.kind === "integer") return JSON.stringify(expr.value);
+    if (expr.kind === "apply") return `[${childrenOf(expr).map((each) => this.#ofArgument(part(term, each)))}]`;
+    if (expr.kind !== "call" || expr.args.length > 0) return this.#keyOf(term);
+    if (expr.target.kind !== "definition") return this.#meaningOf(expr.target, scope);
+    const binding = bindingOf({ expr, scope });
+    return binding?.kind === "term" ? this.#ofArgument(binding.term) : this.#keyOf(term);
   }
 
   #meaningOf(name: FreeName, scope: Scope): string {
-    if (++this.#names > MAX_NAMES) return "";
     const binding = this.analysis.bindingOf(name, scope);
     if (binding === undefined) return `name${this.#numberOf(name)}`;
     if (binding.kind === "value") return `value${binding.value}`;
-    if (binding.kind === "term") return this.#keyOf(binding.term);
+    if (binding.kind === "term") return this.#ofArgument(binding.term);
     if (!this.#cells.includes(binding.cell)) this.#cells.push(binding.cell);
     return `cell${this.#cells.indexOf(binding.cell)}`;
   }

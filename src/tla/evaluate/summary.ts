@@ -72,8 +72,9 @@ export class Summaries {
   of(expr: Expr): Summary {
     const known = this.#known.get(expr);
     if (known !== undefined) return known;
-    const parts = this.#compute(expr);
-    const summary = { ...parts, size: Math.min(MAX_SIZE, parts.size + (LOOPS.has(expr.kind) ? LOOP_SIZE : 1)) };
+    const { level, traits, size: inner, free } = this.#compute(expr);
+    const size = Math.min(MAX_SIZE, inner + (LOOPS.has(expr.kind) ? LOOP_SIZE : 1));
+    const summary = { level, traits, size, free };
     if (this.#lowest === Number.POSITIVE_INFINITY) this.#known.set(expr, summary);
     return summary;
   }

@@ -7,6 +7,11 @@ import type { Input, ValueSite } from "./site.js";
 export class Instance {
   /** The root of its own tree. */
   root = 0;
+  /**
+   * Its value if that needs no read, or else `UNSET`. It is decided at the first use inside another site, so that all
+   * logs of that site agree. Until then it is `NEVER`.
+   */
+  constant: Value = NEVER;
   readonly inputs: Input[] = [];
   /** If the site reaches several variables: their values when the last answer was found. */
   readonly seen: Value[] = [];
@@ -33,8 +38,7 @@ export class Instances {
     return this.#edges.isFull;
   }
 
-  find(site: ValueSite): Probe | undefined {
-    const { inputs } = site;
+  find(site: ValueSite, inputs = site.inputs): Probe | undefined {
     if (inputs.length === 0) return site.only;
     const edges = this.#edges;
     let node = site.number;

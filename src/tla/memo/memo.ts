@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import { type Heap, isStorable, TRUE, UNSET, type Value } from "../values/index.js";
 import { type Instance, Instances } from "./instances.js";
-import { derive, Probe, ProbeKind, wholeOf } from "./probes.js";
+import { derive, NEVER, Probe, ProbeKind, wholeOf } from "./probes.js";
 import { Recent } from "./recent.js";
 import { Elements } from "./selection.js";
 import type { Input, Site, ValueSite } from "./site.js";
@@ -30,6 +30,16 @@ const MAX_PATH = 256;
 const MAX_NUMBER = 2 ** 30;
 
 const NO_INPUTS: readonly Input[] = [];
+
+/** True if the answer of a probe follows from the probes that are on the path of a recording. */
+function isDecided(probe: Probe, recording: number): boolean {
+  for (let known: Probe | undefined = probe; known !== undefined; known = known.parent)
+    if (known.storedIn === recording) return true;
+  if (probe.instance === undefined) return false;
+  const { variables } = probe.instance.site;
+  for (let at = 0; at < variables.length; at++) if ((variables[at] as Probe).storedIn !== recording) return false;
+  return true;
+}
 
 export class Memo {
   /** True if the innermost site is recording. */
@@ -155,8 +165,7 @@ export class Memo {
   /**
    * Follows the tree of a site. Returns true if it reaches a leaf. `isLogged`: the site that is recording reads along.
    */
-  find(site: Site, isLogged: boolean): boolean {
-    const { inputs } = site;
+  find(site: Site, isLogged: boolean, inputs = site.inputs): boolean {
     let node = site.root;
     for (let at = 0; at < inputs.length && node !== 0; at++)
       node = targetOf(this.trees.words, node, (inputs[at] as Input).value);
@@ -230,6 +239,13 @@ export class Memo {
 
   /** Like `valueOf`, with the values of other inputs. Returns `UNSET` if one of them is infinite. */
   valueWith(site: ValueSite, others: readonly Input[]): Value {
+    if (site.variables.length > 0) {
+      const probe = this.#instances.find(site, others);
+      if (probe !== undefined) return this.isOn ? this.#loggedAt(probe) : this.#valueAt(probe);
+    } else if (this.find(site, false, others)) {
+      site.hit();
+      return this.leaf;
+    }
     if (!this.#arePlain(others)) return UNSET;
     const start = this.#lend(site.inputs, others);
     try {
@@ -267,12 +283,21 @@ export class Memo {
     }
     if (site.variables.length === 0) return this.#evaluate(site);
     const probe = this.#instanceOf(site);
+    if (probe !== undefined) return this.#loggedAt(probe);
+    this.#push(this.#spoiled, UNSET);
+    return this.#evaluate(site);
+  }
+
+  #loggedAt(probe: Probe): Value {
+    const instance = probe.instance as Instance;
+    if (instance.constant !== UNSET && instance.constant !== NEVER) return instance.constant;
     let value = UNSET;
     try {
-      value = probe === undefined ? this.#evaluate(site) : this.#valueAt(probe);
+      value = this.#valueAt(probe);
       return value;
     } finally {
-      if (probe?.loggedIn !== this.#recording) this.#push(probe ?? this.#spoiled, value);
+      if (instance.constant === NEVER) instance.constant = instance.root < 0 ? ~instance.root : UNSET;
+      if (instance.constant === UNSET && probe.loggedIn !== this.#recording) this.#push(probe, value);
     }
   }
 
@@ -380,9 +405,7 @@ export class Memo {
     for (let at = start; at < this.#length; at++) {
       const probe = this.#log[at] as Probe;
       if (probe === this.#spoiled || length > 2 * MAX_PATH) return false;
-      let known: Probe | undefined = probe;
-      while (known !== undefined && known.storedIn !== recording) known = known.parent;
-      if (known !== undefined) continue;
+      if (isDecided(probe, recording)) continue;
       probe.storedIn = recording;
       path[length++] = probe.id;
       path[length++] = this.#answers[at] as Value;

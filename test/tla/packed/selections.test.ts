@@ -14,13 +14,13 @@ test.each([
   ["another function at the key", "m = 1 /\\ turn[m] = 2"],
   ["a part of the state that is missing at first", "m = turn[1] /\\ bag[m] = 1"],
 ])("a loop over the keys of a bag tests %s", async (_, guard) => {
-  const model = modelOf(bagWith(`\\E m \\in DOMAIN bag : ${guard} /\\ taken' = {m}`));
+  const model = modelOf(bagWith(`\\E m \\in DOMAIN bag : ${guard} /\\ taken' = {m}`), "");
   expect((await checkBoth(model)).status).toBe("holds");
 });
 
 test("a filter compares each count with that of an outer key", async () => {
   const take = "\\E k \\in DOMAIN bag : taken' = {m \\in DOMAIN bag : bag[m] > bag[k]}";
-  expect((await checkBoth(modelOf(bagWith(take)))).status).toBe("holds");
+  expect((await checkBoth(modelOf(bagWith(take), ""))).status).toBe("holds");
 });
 
 test.each([

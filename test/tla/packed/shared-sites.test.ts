@@ -5,6 +5,8 @@ test.each([
   ["swapped names", "Between(a, b, x), Between(b, a, x)"],
   ["one name twice", "Between(a, a, x), Between(a, b, x)"],
   ["other variables", "Between(a, b, x), Between(a, b, y)"],
+  ["literals and keys", "Between(1, <<a, b>>[1], x), Between(2, <<a, b>>[1], x), Pair(<<a, b>>)"],
+  ["the definitions of a LET", "LET S == x IN Between(a, b, S), LET S == y IN Between(a, b, S)"],
   ["a prime", "Between(a, b, x), Between(a, b, x)'"],
   ["other operators", "Map(LAMBDA k : k + a), Map(LAMBDA k : k * a)"],
   ["a call as the argument", "Between(a, b, Between(b, a, x)), Between(b, a, Between(a, b, x))"],
@@ -13,10 +15,22 @@ test.each([
 ])("two calls of an operator differ in %s", async (_, calls) => {
   const body = `VARIABLES x, y, seen
     Between(low, high, S) == {k \\in S : low <= k /\\ k <= high}
+    Pair(p) == <<Between(p[1], p[2], x), Between(p[2], p[1], x)>>
     Map(F(_)) == {F(k) : k \\in x}
     Above(n) == LET least == n + 1 IN {k \\in x : k >= least}
     Within(S) == {k \\in x : k \\in S}
     Init == x \\in SUBSET (1..2) /\\ y \\in SUBSET (1..2) /\\ seen = <<>>
     Next == x' = y /\\ y' = x /\\ \\E a \\in x, b \\in 1..2 : seen' = <<${calls}>>`;
   expect((await checkBoth(modelOf(body, "CHECK_DEADLOCK FALSE"))).status).toBe("holds");
+});
+
+test.each([
+  ["only for some elements", "k = 1 \\/ Above(k, y) = {}"],
+  ["besides the variable of the loop", "Above(k, x \\cup y) = {}"],
+])("the body of a loop reads a variable %s", async (_, condition) => {
+  const body = `VARIABLES x, y, seen
+    Above(n, S) == {k \\in S : k > n}
+    Init == x \\in SUBSET (1..3) /\\ y \\in SUBSET (1..3) /\\ seen = {}
+    Next == seen' = {k \\in x : ${condition}} /\\ UNCHANGED <<x, y>>`;
+  expect((await checkBoth(modelOf(body, ""))).status).toBe("holds");
 });

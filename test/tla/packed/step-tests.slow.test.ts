@@ -151,10 +151,12 @@ Prop == <>(x = 2) /\\ [](x = 3 => [](x = 3))`;
   await checkBoth(modelOf(body, "", { config }));
 });
 
+const FRAMED = "(Put(0) /\\ UNCHANGED y) \\/ (Put(2) /\\ UNCHANGED y)";
 const PROCESSES = `VARIABLES x, y
 vars == <<x, y>>
 Init == x = 0 /\\ y = 0
 Set(k) == x' = k /\\ y' = y
+Put(k) == x' = k
 Turn(k) == y = k /\\ y' = 1 - k /\\ x' = x
 Rise == x < 2 /\\ x' = x + 1 /\\ y' = y
 P(k) == Set(k) \\/ Turn(k)
@@ -173,6 +175,10 @@ test.each<[string, string, string, string, boolean]>([
   ["a variable that changes its kind", `y = 1 /\\ x' = 0 /\\ y' = "a"`, "P(0)", "vars", true],
   ["very many branches", "x + y = 0 /\\ \\E k \\in 0..1100 : Set(k % 3)", "Rise", "vars", true],
   ["an action of an instance", "I(0)!Up", "I(0)!Up", "vars", true],
+  ["an `UNCHANGED` after a disjunction", FRAMED, "(Put(0) \\/ Put(2)) /\\ UNCHANGED <<y>>", "vars", true],
+  ["such a disjunct that `Next` lacks", FRAMED, "(Put(0) \\/ Put(1)) /\\ UNCHANGED y", "vars", false],
+  ["an `UNCHANGED` of more variables", FRAMED, "Put(0) /\\ UNCHANGED vars", "vars", false],
+  ["a part of such a disjunction", "(Put(0) \\/ Put(2)) /\\ UNCHANGED y", "Put(0) /\\ UNCHANGED y", "vars", false],
   ["an argument that `Next` lacks", "FALSE", "P(2)", "vars", false],
   ["another variable as the argument", "Copy(x)", "Copy(y)", "vars", false],
   ["another infinite set as the argument", "In(Nat)", "In(Int)", "vars", false],
