@@ -17,7 +17,7 @@ import type { Machine, Predicate } from "./machine.js";
 import { mayDisagreeWithNext, originsOf } from "./origins.js";
 import { type CountPossible, compilePossible } from "./possible.js";
 import { hashValues, haveSameValues, load, type State, successorOf } from "./state.js";
-import { probedClaim } from "./vacuity/probes.js";
+import { probedClaim, stateProbesOf } from "./vacuity/probes.js";
 
 /** A branch out of a state. `instance` is an index into `Machine.instances`. */
 export type Ending = { readonly transition: number; readonly instance: number } & (
@@ -60,6 +60,7 @@ export class TlaSystem implements TransitionSystem<State> {
   readonly #machine: Machine;
   readonly #invariants: readonly Predicate[];
   readonly #stepInvariants: readonly Predicate[];
+  readonly #stateProbes: Predicate | undefined;
   readonly #stepTerms: readonly (readonly Term[])[];
   readonly #constraints: readonly Predicate[];
   readonly #countPossible: CountPossible | undefined;
@@ -74,6 +75,7 @@ export class TlaSystem implements TransitionSystem<State> {
     this.#hasEffects = unrepeatableCall(machine) !== undefined;
     this.isNewestFirst = machine.options.isNewestFirst === true;
     this.#stepInvariants = stepInvariants.map((claim) => probedClaim(machine, claim));
+    this.#stateProbes = stateProbesOf(machine, stepInvariants);
     this.#stepTerms = stepInvariants.map((claim) => present(machine.claims[claim]).conjuncts.map(({ term }) => term));
     this.#constraints = machine.constraints();
     this.#countPossible = compilePossible(machine);
@@ -101,6 +103,7 @@ export class TlaSystem implements TransitionSystem<State> {
   }
 
   successors(state: State, visitor: StepVisitor<State>): void {
+    if (this.constraints === 0) this.#probe(state);
     const machine = this.#machine;
     const { now, next, effects } = machine;
     const visit = ({ next: target, fault, transition }: Ending): boolean => {
@@ -170,6 +173,7 @@ export class TlaSystem implements TransitionSystem<State> {
   }
 
   constraint(index: number, state: State): Truth {
+    if (index === 0) this.#probe(state);
     const { length } = this.#constraints;
     if (index >= length) return state.identity?.dropped !== index - length + 1;
     const excluded = state.identity?.excluded;
@@ -198,6 +202,11 @@ export class TlaSystem implements TransitionSystem<State> {
 
   mayTerminate(): Truth {
     return !this.#machine.checksDeadlock;
+  }
+
+  /** Each state gets here: a search tests its constraints, or expands it if there are none. */
+  #probe(state: State): void {
+    if (this.#stateProbes !== undefined) this.#evaluate(this.#stateProbes, state);
   }
 
   #evaluate(predicate: Predicate | undefined, state: State, after?: State): Truth {

@@ -60,7 +60,7 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
   const isOfStep = (claim: number): boolean => machine.claims[claim]?.part === "step";
   const maySkipStuttering = spec.holdsOnStuttering([
     ...claims.filter(isOfStep).flatMap((claim) => present(machine.claims[claim]).conjuncts.map(({ term }) => term)),
-    ...premises.filter(({ claim }) => isOfStep(claim)).flatMap(({ probe }) => probe),
+    ...premises.filter((premise) => premise.isOfStep).flatMap(({ probe }) => probe),
   ]);
   const claimOf = (index: number): Claim[] => {
     const { kind, part, conjuncts } = present(machine.claims[index]);
@@ -73,10 +73,10 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
   ];
   const probesUnder = (outer: Premise | undefined): readonly LoweredProbe[] =>
     premises
-      .filter((premise) => premise.outer === outer)
+      .filter((premise) => premise.awaited === outer)
       .map((premise) => ({
         arm: armOf(premise, machine),
-        isOfStep: machine.claims[premise.claim]?.part === "step",
+        isOfStep: premise.isOfStep,
         isUnmet: predicate(premise.probe, maySkipStuttering),
         inner: probesUnder(premise),
       }));

@@ -12,7 +12,7 @@ import { armsIn, joinArms } from "../../engine/abi/arm-sets.js";
 import { checksumOf } from "../../search/storage/checksum.js";
 import { fingerprintOf } from "../engine/fingerprint.js";
 import type { Predicate } from "../engine/machine.js";
-import { probedClaim } from "../engine/vacuity/probes.js";
+import { probedClaim, stateProbesOf } from "../engine/vacuity/probes.js";
 import { recording } from "./graph.js";
 import type { Host, Operation } from "./host.js";
 import { layoutOf, storageOf } from "./layout.js";
@@ -173,6 +173,7 @@ function stateCheck(host: Host, parameters: SearchedParts & Addresses): Operatio
   const shareArms = armSharing(host, parameters);
   const { machine, views, layout } = host;
   const claims = invariants.map((claim) => probedClaim(machine, claim));
+  const probes = stateProbesOf(machine, parameters.stepInvariants);
   const constraints = machine.constraints();
   const exclude = (index: number, number: number): void => {
     const count = excluded + 8 * index;
@@ -186,6 +187,7 @@ function stateCheck(host: Host, parameters: SearchedParts & Addresses): Operatio
       const truth = host.truth(claims[index] as Predicate);
       if (truth !== TRUE) host.verdict(INVARIANT, index, truth, number);
     }
+    if (probes !== undefined) host.truth(probes);
     shareArms();
     let isInside = true;
     for (let index = 0; index < constraints.length; index++) {

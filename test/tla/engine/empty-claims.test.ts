@@ -14,6 +14,9 @@ Ship(i) == /\ order[i] = "open" /\ order' = [order EXCEPT ![i] = "shipped"] /\ n
 Next == \E i \in 1..2 : Ship(i)
 Spec == Init /\ [][Next]_vars /\ WF_vars(Next)
 Off == FALSE
+Is(i, s) == order[i] = s
+After(s) == order[1] = s => n > 0
+Either(s) == IF late THEN s ELSE "open"
 From(k) == n >= k => n < 3
 `;
 
@@ -59,12 +62,28 @@ const CLAIMS: readonly (readonly [claim: string, ...remarks: string[]])[] = [
   ["n < 3 /\\ n = n", "- in C, `n = n` cannot make the claim fail"],
   ["Off => n < 3", `! ${never("Off")}`],
   ["~bad[1]", "- C reads only `bad`, to which no step assigns another value"],
-  ["[][n' < n => late']_vars", `! ${never("n' < n")}`],
+  ["[][n' < n => late']_vars", "! in C, `n' < n` is never true when `vars` changes, so its `=>` holds trivially"],
   ["[][n' > n \\/ n' <= n]_vars", ALWAYS],
   ["[][n' < n]_late", "! in C, `late` never changes, so no step is tested"],
   ["[](n = 7 => late) /\\ <>(n = 2)", `- ${never("n = 7")}`],
   ['[](order[1] = "Shipped" => <>(n = 2))', `! ${never('order[1] = "Shipped"')}: ${TYPO}`],
+  ['~(Is(1, "Shipped") /\\ n = 0)', `! C is always true: ${TYPO}`],
+  ['After("Shipped")', `! ${never("order[1] = s")}: ${TYPO}`],
+  ['[type |-> "Shipped", id |-> n] \\notin log', `! C is always true: ${TYPO}`],
+  ['{i \\in 1..2 : Is(i, "Shipped")} \\subseteq 1..n', `! C is always true: ${TYPO}`],
+  ['{i \\in 1..2 : Is(i, "Shipped")} = {}', `! C is always true: ${TYPO}`],
+  ['order[1] # "ship"', '! C is always true: "ship" occurs in no state; did you mean "shipped"?'],
+  ["{i \\in 1..n : late} \\subseteq 1..n", ALWAYS],
+  ["[][n = 7 => n' = n]_n", `! ${never("n = 7")}`],
+  ["[][log \\subseteq log']_vars", "- C reads only `log`, to which no step assigns another value"],
   // These can fail.
+  ["[][n = 2 => UNCHANGED order]_vars"],
+  ["[][n = 2 => n' > n]_n"],
+  ["[][late' = late]_<<late>>"],
+  ["[][Ship(1) => UNCHANGED order[2]]_<<order[2]>>"],
+  ['Either("lost") # "lost"'],
+  ['<<n, "lost">> # <<7, "lost">>'],
+  ['"lost" \\in STRING => n < 3'],
   ["~late"],
   ["late => FALSE"],
   ["n = 2 => ~late"],

@@ -8,8 +8,8 @@ import { oneLine } from "../explain/text.js";
 import type { Machine } from "../machine.js";
 import { Meanings } from "./meanings.js";
 import { armOf } from "./probes.js";
-import type { Premise, Requirement } from "./requirements.js";
-import { StateStrings } from "./strings.js";
+import { type Premise, premisesOf, type Requirement } from "./requirements.js";
+import { StateStrings, stringsReachedFrom } from "./strings.js";
 import { Tautologies } from "./tautologies.js";
 
 /*
@@ -124,8 +124,10 @@ class JudgedClaim {
     return slice.every((term) => machine.evaluator.level(term) === Level.constant || tautologies.has(term));
   }
 
-  #whyUnmet({ kind, subject: { expr }, fork }: Premise): Reason {
-    const { scope } = this.judge;
+  #whyUnmet({ kind, subject: { expr }, fork, outer, isOfStep }: Premise): Reason {
+    const subscript = isOfStep ? subscriptAround({ premise: outer }) : undefined;
+    const steps = subscript === undefined ? "" : ` when ${this.#quote(subscript.expr)} changes`;
+    const scope = steps + this.judge.scope;
     if (kind === "element")
       return this.#about("always over an empty set", expr, `ranges over a set that is always empty${scope}`);
     const result = fork.kind === "if" ? "its `THEN` never applies" : "its `=>` holds trivially";
@@ -146,14 +148,22 @@ class JudgedClaim {
   }
 
   #unmetPremiseOf(requirement: Requirement): Premise | undefined {
-    const { machine, arms } = this.judge;
-    return premisesOf(requirement).find((each) => !hasArm(arms, armOf(each, machine)));
+    const { machine, arms, meanings } = this.judge;
+    const unmet = premisesOf(requirement).filter((each) => !hasArm(arms, armOf(each, machine)));
+    const subscript = unmet.length > 0 ? subscriptAround(requirement) : undefined;
+    // `[A => UNCHANGED v]_v` claims that `A` is true on no step that changes `v`.
+    const isIntended = subscript !== undefined && new Tautologies(meanings).forbidsChange(requirement, subscript);
+    return unmet.find(({ isOfStep }) => !(isOfStep && isIntended));
   }
 
   #about(kind: Reason["kind"], expr: Expr, predicate: string): Reason {
-    const subject = quoteStart(oneLine(this.judge.machine.evaluator, expr));
+    const subject = this.#quote(expr);
     const searched = "binders" in expr && kind === "always over an empty set" ? setsOf(expr.binders) : [expr];
     return this.#reason(kind, expr, `in ${this.named.name}, ${subject} ${predicate}${this.#hintOn(...searched)}`);
+  }
+
+  #quote(expr: Expr): string {
+    return quoteStart(oneLine(this.judge.machine.evaluator, expr));
   }
 
   #reason(kind: Reason["kind"], { span }: Expr, message: string): Reason {
@@ -163,7 +173,7 @@ class JudgedClaim {
   /** Names a string of the expressions that occurs in no state, preferably one with a similar string that does. */
   #hintOn(...exprs: readonly Expr[]): string {
     const { strings } = this.judge;
-    const texts = [...reachedFrom(exprs)].flatMap((expr) => (expr.kind === "string" ? expr.value : []));
+    const texts = stringsReachedFrom(exprs, this.named.expr);
     const absent = texts.filter((text) => this.#absent.has(text));
     const text = absent.find((each) => strings.similarTo(each) !== undefined) ?? absent[0];
     if (text === undefined) return "";
@@ -183,9 +193,8 @@ function causesOf({ kind, subject }: Premise): readonly Term[] {
   return kind === "element" && "binders" in expr ? setsOf(expr.binders).map((set) => part(subject, set)) : [subject];
 }
 
-/** The outermost first. */
-function premisesOf({ premise }: Pick<Requirement, "premise">): readonly Premise[] {
-  return premise === undefined ? [] : [...premisesOf({ premise: premise.outer }), premise];
+function subscriptAround(place: Pick<Requirement, "premise">): Term | undefined {
+  return premisesOf(place).findLast(({ kind }) => kind === "change")?.subject;
 }
 
 function distinct<T extends Pick<Finding, "span">>(remarks: readonly T[]): T[] {

@@ -16,7 +16,8 @@ export function frozenReads(machine: Machine): readonly (readonly string[])[] {
     const parts = claims.filter((each) => each.name === name);
     const terms = parts.flatMap(({ conjuncts }) => conjuncts.map(({ term }) => term));
     if (parts.every((each) => each.part === "initial") || terms.some((term) => evaluator.hasEffect(term))) return [];
-    const read = [...new Set(terms.flatMap((term) => [...evaluator.uses(term)]))];
+    const formulas = terms.map((term) => (is(term, "box") ? part(term, term.expr.action) : term));
+    const read = [...new Set(formulas.flatMap((term) => [...evaluator.uses(term)]))];
     return read.every((variable) => frozen.has(variable)) ? read.map((variable) => variable.name) : [];
   });
 }

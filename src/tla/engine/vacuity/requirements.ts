@@ -2,7 +2,7 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Definition, Expr, ExprNode } from "../../core.js";
 import { armsOf } from "../../evaluate/arms.js";
-import { type Evaluator, is, part, type Term, type TermOf } from "../../evaluate/index.js";
+import { type Evaluator, is, Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { definitionOf, isRecursiveCall } from "../../evaluate/unfold.js";
 import { openBodyOf } from "../arms/constant-flow.js";
 import type { TlaClaim } from "../claims.js";
@@ -11,6 +11,9 @@ import type { TlaClaim } from "../claims.js";
  * Divides a claim into requirements, and the premises under which they apply. `\A m \in sent : ok => (P /\ Q)` has the
  * requirements P and Q, and two premises: `sent` has an element, and `ok` is true. Only parts that decide the claim are
  * entered, so no disjunct is. A claim that is true has thus evaluated all that its probes evaluate.
+ *
+ * In `[A]_v`, a premise without primes is probed in states, not on steps: `[done => UNCHANGED x]_v` can fail once
+ * `done` is true, although no step may leave such a state.
  */
 
 export interface Premise {
@@ -22,6 +25,9 @@ export interface Premise {
   /** The `=>`, quantifier, `[A]_v`, `IF` or `CASE`. */
   readonly fork: Expr;
   readonly outer: Premise | undefined;
+  readonly isOfStep: boolean;
+  /** The next outer one with the same `isOfStep`. The probe waits until it is met. */
+  readonly awaited: Premise | undefined;
   /** A conjunction that is false exactly where the premise is met, together with the outer ones. */
   readonly probe: readonly Term[];
 }
@@ -29,6 +35,8 @@ export interface Premise {
 export interface Requirement {
   readonly claim: number;
   readonly term: Term;
+  /** The truth that the claim needs of `term`. */
+  readonly wanted: boolean;
   /** The innermost one. */
   readonly premise: Premise | undefined;
   /** The claim without its other requirements, as a conjunction. */
@@ -44,7 +52,12 @@ interface Position {
   readonly depth: number;
   /** Returns the claim with another formula at this place, and without the conjuncts beside the path to it. */
   with(formula: Expr): readonly Term[];
+  /** The same, with `A` for `[A]_v`. */
+  withoutBox(formula: Expr): readonly Term[];
 }
+
+/** Returns a part of a claim, changed so that the claim is false where one of the premises is met. */
+type Forbidding = (premises: ReadonlySet<Premise>) => Expr;
 
 /** Beyond these limits for one claim, a part stays whole. */
 const MAX_PARTS = 1000;
@@ -54,13 +67,22 @@ export class Requirements {
   readonly all: Requirement[] = [];
   /** Each after its outer ones. Checkpoints store a bit for each, so another numbering needs another place there. */
   readonly premises: Premise[] = [];
+  /** By claim, and by the expression of a conjunct. */
+  readonly #forbidding = new Map<number, Map<Expr, Forbidding>>();
   #parts = 0;
 
   constructor(
     private readonly evaluator: Evaluator,
-    claims: readonly TlaClaim[],
+    private readonly claims: readonly TlaClaim[],
   ) {
     for (const [index, claim] of claims.entries()) this.#addClaim(index, claim);
+  }
+
+  /** Returns a conjunction that is true if the claim is true and none of the premises is met. It costs no more. */
+  forbidding(claim: number, premises: ReadonlySet<Premise>): readonly Term[] {
+    const byExpr = [...present(this.#forbidding.get(claim))];
+    const changed = new Map(byExpr.map(([expr, forbid]) => [expr, forbid(premises)]));
+    return present(this.claims[claim]).conjuncts.map(({ term }) => part(term, present(changed.get(term.expr))));
   }
 
   #addClaim(claim: number, { part: kind, conjuncts }: TlaClaim): void {
@@ -70,91 +92,122 @@ export class Requirements {
     // `\A i \in S : []P(i)` has a conjunct for each `i`.
     const byExpr = new Map<Expr, Term[]>();
     for (const { term } of conjuncts) cached(byExpr, term.expr, () => []).push(term);
-    for (const terms of byExpr.values()) {
+    for (const [expr, terms] of byExpr) {
       const whole = (formula: Expr) => terms.map((term) => part(term, formula));
-      this.#add(present(terms[0]), { claim, wanted: true, premise: undefined, depth: 0, with: whole });
+      const position = { claim, wanted: true, premise: undefined, depth: 0, with: whole, withoutBox: whole };
+      cached(this.#forbidding, claim, () => new Map()).set(expr, this.#add(present(terms[0]), position));
     }
   }
 
-  #add(term: Term, position: Position): void {
+  #add(term: Term, position: Position): Forbidding {
     const mayDivide = ++this.#parts <= MAX_PARTS && position.depth < MAX_DEPTH && !this.evaluator.isClosed(term);
-    if (mayDivide && this.#divide(term, position)) return;
-    this.all.push({ claim: position.claim, term, premise: position.premise, slice: position.with(term.expr) });
+    const first = this.premises.length;
+    const forbid = mayDivide ? this.#divide(term, position) : undefined;
+    if (forbid !== undefined) {
+      const inside = this.premises.slice(first);
+      // Claims share the memoised results of a part that stays the same.
+      return (premises) => (inside.some((each) => premises.has(each)) ? forbid(premises) : term.expr);
+    }
+    const { claim, wanted, premise } = position;
+    this.all.push({ claim, term, wanted, premise, slice: position.with(term.expr) });
+    return () => term.expr;
   }
 
-  /** Returns false if the term is one requirement. */
-  #divide(term: Term, position: Position): boolean {
+  /** Returns undefined if the term is one requirement. */
+  #divide(term: Term, position: Position): Forbidding | undefined {
     const { expr } = term;
     const { wanted } = position;
-    const enter = (kind: Premise["kind"], subject: Expr, body: Term, around: (formula: Expr) => Expr): void =>
-      this.#addUnder({ kind, subject: part(term, subject), fork: expr }, body, within(position, around));
+    const enterArm = (kind: Premise["kind"], subject: Expr, body: Term, around: Around): Forbidding => {
+      const inner = within(position, around);
+      const { withoutBox } = kind === "change" ? position : inner;
+      return this.#addUnder({ kind, subject: part(term, subject), fork: expr }, body, { ...inner, withoutBox });
+    };
+    const enter: typeof enterArm = (kind, subject, body, around) => {
+      const forbid = enterArm(kind, subject, body, around);
+      return (premises) => around(forbid(premises));
+    };
     if (expr.kind === (wanted ? "and" : "or")) {
-      for (const item of expr.items) this.#add(part(term, item), position);
-    } else if (expr.kind === "unary" && expr.operator === "not") {
-      const inner = within(position, (operand) => ({ ...expr, operand }));
-      this.#add(part(term, expr.operand), { ...inner, wanted: !wanted });
-    } else if (expr.kind === "binary" && expr.operator === "implies" && wanted) {
-      enter("true", expr.left, part(term, expr.right), (right) => ({ ...expr, right }));
-    } else if (expr.kind === "box" && wanted) {
-      enter("change", expr.subscript, part(term, expr.action), (action) => ({ ...expr, action }));
-    } else if ((is(term, "forall") && wanted) || (is(term, "exists") && !wanted)) {
-      enter("element", expr, openBodyOf(term), (body) => ({ ...term.expr, body }));
-    } else if (expr.kind === "if") {
-      const idle = truth(wanted, expr);
-      enter("true", expr.condition, part(term, expr.then), (then) => ({ ...expr, then, else: idle }));
-      enter("false", expr.condition, part(term, expr.else), (other) => ({ ...expr, then: idle, else: other }));
-    } else if (expr.kind === "case") {
-      for (const [at, arm] of armsOf(expr).entries())
-        enter("case", expr.arms[at]?.guard ?? arm, part(term, arm), (value) => withOneArm(expr, at, value, wanted));
-    } else return this.#unfold(term, position);
-    return true;
-  }
-
-  #addUnder(about: Pick<Premise, "kind" | "subject" | "fork">, body: Term, position: Position): void {
-    // `A => FALSE` claims that `A` is never true.
-    if (this.evaluator.isClosed(body)) {
-      this.#add(body, position);
-      return;
+      const items = expr.items.map((item) => this.#add(part(term, item), position));
+      return (premises) => ({ ...expr, items: items.map((forbid) => forbid(premises)) });
     }
-    const probe = position.with(truth(!position.wanted, body.expr));
-    const premise = { ...about, index: this.premises.length, claim: position.claim, outer: position.premise, probe };
-    this.premises.push(premise);
-    this.#add(body, { ...position, premise });
+    if (expr.kind === "unary" && expr.operator === "not") {
+      const negated = { ...position, wanted: !wanted };
+      return this.#addWithin(part(term, expr.operand), negated, (operand) => ({ ...expr, operand }));
+    }
+    if (expr.kind === "binary" && expr.operator === "implies" && wanted)
+      return enter("true", expr.left, part(term, expr.right), (right) => ({ ...expr, right }));
+    if (expr.kind === "box" && wanted)
+      return enter("change", expr.subscript, part(term, expr.action), (action) => ({ ...expr, action }));
+    if ((is(term, "forall") && wanted) || (is(term, "exists") && !wanted))
+      return enter("element", expr, openBodyOf(term), (body) => ({ ...term.expr, body }));
+    if (expr.kind !== "if" && expr.kind !== "case") return this.#unfold(term, position);
+    const arms = armsOf(expr).map((arm, index) => {
+      const alone: Around = (formula) => withArms(expr, (at) => (at === index ? formula : truth(wanted, expr)));
+      if (expr.kind === "if") return enterArm(index === 0 ? "true" : "false", expr.condition, part(term, arm), alone);
+      return enterArm("case", expr.arms[index]?.guard ?? arm, part(term, arm), alone);
+    });
+    return (premises) => withArms(expr, (at) => present(arms[at])(premises));
   }
 
-  #unfold(term: Term, position: Position): boolean {
+  #addUnder(about: Pick<Premise, "kind" | "subject" | "fork">, body: Term, position: Position): Forbidding {
+    // `A => FALSE` claims that `A` is never true.
+    if (this.evaluator.isClosed(body)) return this.#add(body, position);
+    const { claim, premise: outer } = position;
+    const failure = truth(!position.wanted, body.expr);
+    const plain = position.withoutBox(failure);
+    const isOfStep = about.kind === "change" || plain.some((term) => this.evaluator.level(term) > Level.state);
+    const probe = isOfStep ? position.with(failure) : plain;
+    const awaited = premisesOf(position).findLast((each) => each.isOfStep === isOfStep);
+    const premise = { ...about, index: this.premises.length, claim, outer, isOfStep, awaited, probe };
+    this.premises.push(premise);
+    const forbid = this.#add(body, { ...position, premise });
+    return (premises) => (premises.has(premise) ? failure : forbid(premises));
+  }
+
+  #addWithin(term: Term, outer: Position, around: Around): Forbidding {
+    const forbid = this.#add(term, within(outer, around));
+    return (premises) => around(forbid(premises));
+  }
+
+  #unfold(term: Term, position: Position): Forbidding | undefined {
     const { expr } = term;
     const inner = this.evaluator.unfold(term);
-    if (inner === undefined) return false;
-    if (expr.kind === "let" || expr.kind === "instance") {
-      this.#add(
-        inner,
-        within(position, (body) => ({ ...expr, body })),
-      );
-      return true;
-    }
+    if (inner === undefined) return undefined;
+    if (expr.kind === "let" || expr.kind === "instance")
+      return this.#addWithin(inner, position, (body) => ({ ...expr, body }));
     const call = term as TermOf<"call">;
     const definition = definitionOf(call);
     const isPlain = definition?.body === inner.expr && definition === call.expr.target;
-    if (!isPlain || isRecursiveCall(term, this.evaluator.plainContext().run)) return false;
-    this.#add(
-      inner,
-      within(position, (body) => callOf({ ...definition, body }, call.expr)),
-    );
-    return true;
+    if (!isPlain || isRecursiveCall(term, this.evaluator.plainContext().run)) return undefined;
+    return this.#addWithin(inner, position, (body) => callOf({ ...definition, body }, call.expr));
   }
 }
 
-function within(outer: Position, around: (formula: Expr) => Expr): Position {
-  return { ...outer, depth: outer.depth + 1, with: (formula) => outer.with(around(formula)) };
+/** The outermost first. */
+export function premisesOf({ premise }: Pick<Requirement, "premise">): readonly Premise[] {
+  return premise === undefined ? [] : [...premisesOf({ premise: premise.outer }), premise];
+}
+
+type Around = (formula: Expr) => Expr;
+
+function within(outer: Position, around: Around): Position {
+  return {
+    ...outer,
+    depth: outer.depth + 1,
+    with: (formula) => outer.with(around(formula)),
+    withoutBox: (formula) => outer.withoutBox(around(formula)),
+  };
 }
 
 function truth(value: boolean, { span }: Expr): Expr {
   return { kind: "boolean", value, span };
 }
 
-function withOneArm(fork: ExprNode<"case">, index: number, formula: Expr, otherwise: boolean): Expr {
-  const valueAt = (at: number): Expr => (at === index ? formula : truth(otherwise, fork));
+function withArms(fork: ExprNode<"if" | "case">, valueAt: (index: number) => Expr): Expr {
+  if (fork.kind === "if") {
+    const then = valueAt(0);
+    return { ...fork, then, else: valueAt(1) };
+  }
   const arms = fork.arms.map(({ guard }, at) => ({ guard, value: valueAt(at) }));
   return { ...fork, arms, other: fork.other && valueAt(arms.length) };
 }

@@ -1,11 +1,13 @@
+import { cached } from "../../../base/cached.js";
 import { suggest } from "../../../base/suggest.js";
-import type { Expr, ExprNode, Spec } from "../../core.js";
+import type { Expr, ExprNode, Parameter, Spec } from "../../core.js";
 import { bodyOf, childrenOf, reachedFrom } from "../../evaluate/index.js";
 
 type Literal = ExprNode<"string">;
 
 /** The native operators whose result can be any string. */
 const FORMATTING = /ToString$|^ToJson|^TLCGet|^Trace$/;
+const MIN_ABBREVIATION = 3;
 
 /** Knows which strings can occur in a state: those that `Init` and `Next` name, or can build. */
 export class StateStrings {
@@ -40,27 +42,73 @@ export class StateStrings {
   }
 
   similarTo(text: string): string | undefined {
-    return suggest(text, this.#values);
+    const isShortFor = (short: string, long: string): boolean =>
+      short.length >= MIN_ABBREVIATION && long.toLowerCase().startsWith(short.toLowerCase());
+    const isRelated = (each: string): boolean => isShortFor(each, text) || isShortFor(text, each);
+    return suggest(text, this.#values) ?? [...this.#values].find(isRelated);
   }
 }
 
-/** Separates the operands `"a"` of `x = "a"`, `"a" \in S` and `x \in {"a"}` from all other expressions. */
+/** Lists the strings in parts of a claim, with those that the claim passes to their parameters. */
+export function stringsReachedFrom(parts: readonly Expr[], claim: Expr): readonly string[] {
+  const passed = argumentsIn(claim);
+  const exprs = new Set(reachedFrom(parts));
+  const own = new Set([...exprs].flatMap(parametersOf));
+  for (const expr of exprs) {
+    const isOuter = expr.kind === "call" && expr.target.kind === "parameter" && !own.has(expr.target);
+    if (isOuter) for (const inner of reachedFrom(passed.get(expr.target) ?? [])) exprs.add(inner);
+  }
+  return [...exprs].flatMap((expr) => (expr.kind === "string" ? expr.value : []));
+}
+
+/** Returns the items of a tuple, or the values of a record. */
+export function componentsOf(expr: Expr): readonly Expr[] {
+  return expr.kind === "tuple" || expr.kind === "record" ? childrenOf(expr) : [];
+}
+
+/**
+ * Separates the operands `"a"` of `x = "a"`, `"a" \in S` and `x \in {"a"}` from all other expressions. An operand may
+ * be in a tuple or record, and may come through parameters.
+ */
 function stringsIn(root: Expr): { readonly compared: readonly Literal[]; readonly others: ReadonlySet<Expr> } {
-  const compared: Literal[] = [];
+  const passed = argumentsIn(root);
+  const passedTo = (expr: Expr) => (expr.kind === "call" ? passed.get(expr.target) : undefined);
+  const operands = new Set<Expr>();
   const others = new Set([root]);
-  const addOperand = (operand: Expr): void => {
-    const literal = withoutNames(operand);
-    if (literal.kind === "string") compared.push(literal);
-    else others.add(operand);
+  const addOperand = (given: Expr): void => {
+    const operand = withoutNames(given);
+    if (operands.has(operand)) return;
+    operands.add(operand);
+    const isName = operand.kind === "call" && operand.args.length === 0;
+    const inner = isName ? (passedTo(operand) ?? []) : componentsOf(operand);
+    if (inner.length === 0 && operand.kind !== "string") others.add(operand);
+    for (const each of inner) addOperand(each);
   };
   for (const expr of others) {
     if (expr.kind === "binary" && ["equal", "unequal", "in", "notIn"].includes(expr.operator)) {
       const set = withoutNames(expr.right);
       const isListed = set.kind === "set" && (expr.operator === "in" || expr.operator === "notIn");
       for (const operand of [expr.left, ...(isListed ? set.items : [expr.right])]) addOperand(operand);
-    } else for (const inner of [...childrenOf(expr), bodyOf(expr) ?? expr]) others.add(inner);
+    } else {
+      const children = parametersOf(expr).length > 0 ? [] : childrenOf(expr);
+      for (const inner of [...children, ...(passedTo(expr) ?? []), bodyOf(expr) ?? expr]) others.add(inner);
+    }
   }
-  return { compared, others };
+  return { compared: [...operands].filter((each) => each.kind === "string"), others };
+}
+
+/** Returns the parameters of the definition that an expression calls. */
+function parametersOf(expr: Expr): readonly Parameter[] {
+  return expr.kind === "call" && expr.target.kind === "definition" ? expr.target.parameters : [];
+}
+
+/** Returns all arguments that each parameter of a definition gets. */
+function argumentsIn(root: Expr): ReadonlyMap<unknown, readonly Expr[]> {
+  const passed = new Map<Parameter, Expr[]>();
+  for (const expr of reachedFrom([root]))
+    for (const [at, parameter] of parametersOf(expr).entries())
+      cached(passed, parameter, () => []).push(...childrenOf(expr).slice(at, at + 1));
+  return passed;
 }
 
 const MAX_NAMES = 8;

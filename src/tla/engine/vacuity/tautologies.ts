@@ -7,6 +7,8 @@ import { isComparison } from "../../evaluate/natives.js";
 import { kindOf, TRUE, toInteger, UNSET } from "../../values/index.js";
 import { openBodyOf } from "../arms/constant-flow.js";
 import type { Meanings } from "./meanings.js";
+import type { Requirement } from "./requirements.js";
+import { componentsOf } from "./strings.js";
 
 /*
  * Decides whether a formula is true by its form alone. Each expression that it does not look into is a subject, and
@@ -48,6 +50,12 @@ export class Tautologies {
     this.#parts = 0;
     this.#cases = 0;
     return this.#isValid(this.#formula(term));
+  }
+
+  /** True if only a step that keeps the subscript can satisfy the requirement. */
+  forbidsChange({ term, wanted }: Requirement, subscript: Term): boolean {
+    const formula = this.#formula(term);
+    return this.#isValid(any([wanted ? not(formula) : formula, this.#unchanged(subscript)]));
   }
 
   #isValid(formula: Formula): boolean {
@@ -120,6 +128,7 @@ export class Tautologies {
       case "notIn":
         return not(this.#member(left, right));
       case "subsetEq":
+        if (this.#isEmpty(left) || this.#isFilterOf(left, right)) return () => true;
         return any([this.#compare(left, "=", right), this.#atom(term)]);
       default:
         return this.#atom(term);
@@ -128,14 +137,17 @@ export class Tautologies {
 
   #unchanged(term: Term): Formula {
     const after = part(term, { kind: "unary", operator: "prime", operand: term.expr, span: term.expr.span });
-    return this.#compare(after, "=", term);
+    const whole = this.#compare(after, "=", term);
+    const tuple = this.meanings.resolve(term);
+    if (!is(tuple, "tuple")) return whole;
+    return any([whole, all(tuple.expr.items.map((item) => this.#unchanged(part(tuple, item))))]);
   }
 
   #member(element: Term, given: Term): Formula {
     const set = this.meanings.resolve(given);
     if (is(set, "set") && set.expr.items.length < MAX_PARTS)
       return any(set.expr.items.map((item) => this.#compare(element, "=", part(set, item))));
-    if (this.#isAbsent(element)) return () => false;
+    if (!is(set, "set") && !is(set, "builtinSet") && this.#isAbsent(element)) return () => false;
     return this.#test(`${this.meanings.of(element)} in ${this.meanings.of(set)}`, [0], 0);
   }
 
@@ -150,7 +162,8 @@ export class Tautologies {
     const swapped = signs.map((sign) => -sign);
     const [first, second] = [this.#literal(left), this.#literal(right)];
     if (first !== undefined && second !== undefined) return () => signs.includes(Math.sign(first - second));
-    if (this.#isAbsent(left) || this.#isAbsent(right)) return () => false;
+    if (this.#isAbsent(left) !== this.#isAbsent(right)) return () => false;
+    if (this.#isEmpty(right) && this.#isEmpty(left)) return () => true;
     const [one, other] = [this.meanings.of(left), this.meanings.of(right)];
     if (second !== undefined) return this.#test(`${one}`, signs, second, this.#sizedBy(left) !== undefined);
     if (first !== undefined) return this.#test(`${other}`, swapped, first, this.#sizedBy(right) !== undefined);
@@ -184,15 +197,24 @@ export class Tautologies {
     return isSize ? this.meanings.resolve(part(term, present(term.expr.args[0]))) : undefined;
   }
 
-  #isEmpty(set: Term): boolean {
+  #isFilterOf(given: Term, whole: Term): boolean {
+    const subset = this.meanings.resolve(given);
+    const set = is(subset, "filter") ? subset.expr.binder.set : undefined;
+    return set !== undefined && this.meanings.of(part(subset, set)) === this.meanings.of(whole);
+  }
+
+  #isEmpty(given: Term): boolean {
+    const set = this.meanings.resolve(given);
+    if (is(set, "set")) return set.expr.items.length === 0;
     if (!is(set, "filter")) return false;
     const { binder, body, span } = set.expr;
     return this.#isValid(not(this.#formula(part(set, { kind: "exists", binders: [binder], body, span }))));
   }
 
-  #isAbsent(term: Term): boolean {
-    const { expr } = this.meanings.resolve(term);
-    return expr.kind === "string" && this.absent.has(expr.value);
+  #isAbsent(given: Term): boolean {
+    const term = this.meanings.resolve(given);
+    if (is(term, "string")) return this.absent.has(term.expr.value);
+    return componentsOf(term.expr).some((component) => this.#isAbsent(part(term, component)));
   }
 }
 
