@@ -1,4 +1,3 @@
-import { present } from "../base/present.js";
 import type { Engine } from "../engine/engine.js";
 import type { TemporalSemantics } from "../engine/temporal.js";
 import { Exploration } from "../liveness/explore.js";
@@ -56,7 +55,7 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
   sample(isByNumber?: boolean): readonly (() => S)[] {
     const end = this.counters.states + this.counters.outside;
     const numbers = isByNumber || end === 0 ? sampledNumbers(end) : [...sampledNumbers(end - 1), end - 1];
-    return numbers.map((number) => () => present(this.path(number).at(-1)).state);
+    return numbers.map((number) => () => this.store.state(number));
   }
 
   insideStates(): readonly S[] {

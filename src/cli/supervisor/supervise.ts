@@ -71,6 +71,7 @@ class Supervisor {
   #progress: Progress | undefined;
   #result: CheckResult | undefined;
   #hasSaved = false;
+  #hasFallback = false;
   readonly #texts = new Map<string, string>();
   readonly #tested: unknown[] = [];
   /** Time of the request to stop. */
@@ -181,6 +182,9 @@ class Supervisor {
         this.#hasSaved ||= message.isSaved === true;
         if (!this.#isSaving && this.#stopRequestTime !== undefined) this.#terminateAfter(REPORT_MS, "interrupted");
         return;
+      case "fallback":
+        this.#hasFallback = message.hasFallback;
+        return;
       case "tested":
         this.#clearTimeLimit();
         this.#result = undefined;
@@ -262,7 +266,8 @@ class Supervisor {
     }
     const seconds = (performance.now() - this.#startTime) / 1000;
     const known = { progress: this.#progress, isSaved: this.#hasSaved, texts: this.#texts, tested: this.#tested };
-    const report = (): void => this.run({ cut, limit, seconds, result: this.#result, ...known });
+    const report = (): void =>
+      this.run({ cut, limit, seconds, result: this.#result, hasFallback: this.#hasFallback, ...known });
     // At the limit, the next thread needs the memory of this one.
     if (limit === undefined) report();
     else void Promise.race([ended, new Promise((resolve) => setTimeout(resolve, ANSWER_MS))]).then(report);

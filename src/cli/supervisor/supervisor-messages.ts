@@ -34,6 +34,8 @@ export type CommandMessage =
   | { readonly kind: "answer" }
   /** A checkpoint is being written, or was written: `isSaved` is true if it is complete. */
   | { readonly kind: "saving"; readonly isSaved: boolean | undefined }
+  /** See `Termination.hasFallback`. */
+  | { readonly kind: "fallback"; readonly hasFallback: boolean }
   /** `test` has checked one of several models. */
   | { readonly kind: "tested"; readonly outcome: unknown };
 
@@ -66,6 +68,8 @@ export interface Termination {
   /** Duration of the check. */
   readonly seconds: number;
   readonly isSaved: boolean;
+  /** True if the command can search in another way, which needs less memory. */
+  readonly hasFallback?: boolean;
   /** The texts of the specs by path, because a pipe can be read only once, and a file may have changed. */
   readonly texts: ReadonlyMap<string, string>;
   readonly tested: readonly unknown[];

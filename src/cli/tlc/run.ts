@@ -6,7 +6,7 @@ import { reclaimMemory } from "../../node/heap-watch.js";
 import { readVersion } from "../../node/version.js";
 import { useLanguage } from "../../report/values.js";
 import { reportFailure } from "../report-failure.js";
-import { termination } from "../supervisor/supervisor-messages.js";
+import { continueAfterReport, termination } from "../supervisor/supervisor-messages.js";
 import { writeOut } from "../terminal.js";
 import { FlagError, parseFlags, type TlcFlags } from "./flags.js";
 import { describe, loadJob } from "./load.js";
@@ -26,8 +26,12 @@ export async function runTlc(args: readonly string[], write: (text: string) => v
     if (args.includes(SANY)) return await runSany(args, out);
     const flags = parseFlags(args);
     out = new Messages(write, flags);
+    useLanguage("tla");
     if (ended === undefined) status = await run(flags, out);
-    else {
+    else if (ended.cut === "memory" && ended.hasFallback) {
+      continueAfterReport();
+      status = await startAgain(flags, out, start);
+    } else {
       const reason = ended.cut === "memory" ? "ran out of memory" : "was stopped in the middle of an evaluation";
       out.error(codes.general, `The search ${reason}, so there is no verdict.`);
       if (flags.simulation !== undefined) printSimulationCounts(out, ended.progress?.states ?? 0, flags.seed);
@@ -51,7 +55,6 @@ export async function runTlc(args: readonly string[], write: (text: string) => v
 async function run(flags: TlcFlags, out: Messages): Promise<number> {
   const { simulation, workers } = flags;
   const threads = `${workers} worker${workers === 1 ? "" : "s"}`;
-  useLanguage("tla");
   out.note(codes.version, `Everystep ${readVersion()}, in place of TLC2`);
   if (simulation === undefined)
     out.note(codes.searchMode, `Running breadth-first search Model-Checking with ${threads}.`);
@@ -61,8 +64,11 @@ async function run(flags: TlcFlags, out: Messages): Promise<number> {
   }
   for (const warning of flags.warnings) out.warning(warning);
   const start = performance.now();
-  const status = await attempt(flags, out);
-  if (status !== undefined) return status;
+  return (await attempt(flags, out)) ?? startAgain(flags, out, start);
+}
+
+/** Searches without the flags that need the interpreter. `start` is the time of the first attempt. */
+async function startAgain(flags: TlcFlags, out: Messages, start: number): Promise<number> {
   const order = flags.isNewestFirst ? "breadth first" : "in compiled code";
   const traces = flags.switches.has("-continue") ? ", and prints only the first violation of each claim" : "";
   out.caution(`The search ran out of memory. It starts again ${order}${traces}.`);

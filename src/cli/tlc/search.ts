@@ -7,6 +7,7 @@ import { plain } from "../../report/style.js";
 import { listCaveats, UNMEMOISED } from "../../report/verdict.js";
 import { Interrupt } from "../supervisor/interrupt.js";
 import { checkSupervised } from "../supervisor/supervised-check.js";
+import { send } from "../supervisor/supervisor-messages.js";
 import { printCoverage, writeDump } from "./dumps.js";
 import { type Failure, failuresOf, isOfPostcondition, printFailures, printPostconditions } from "./failures.js";
 import { withinHeapSize } from "./heap-size.js";
@@ -34,8 +35,7 @@ export async function runSearch(job: Job): Promise<number | undefined> {
   out.note(codes.computingInitial, "Computing initial states...");
   const { result, isInterrupted, listing } = await search(job);
   const { counts, cut } = result;
-  const mayStartAgain = job.flags.isNewestFirst ? !view.observesOrder() : listing !== undefined;
-  if (cut?.kind === "memory" && mayStartAgain && !view.isWriting()) return undefined;
+  if (cut?.kind === "memory" && hasFallback(job, listing)) return undefined;
   const failures = failuresOf(job, result);
   const unlisted = listing === undefined ? failures : failures.filter(({ isPassable }) => !isPassable);
   const hasEndedAtStart = counts.steps === 0 && !result.exact && unlisted.every(({ isInitial }) => isInitial);
@@ -84,6 +84,10 @@ export function conclude({ view, out }: Job, counts: Counts, failures: readonly 
   return [];
 }
 
+function hasFallback({ flags, view }: Job, listing: Listing | undefined): boolean {
+  return (flags.isNewestFirst ? !view.observesOrder() : listing !== undefined) && !view.isWriting();
+}
+
 interface Searched {
   readonly result: CheckResult;
   readonly isInterrupted: boolean;
@@ -112,6 +116,7 @@ async function search(job: Job): Promise<Searched> {
 
 async function searchOnce(job: Job, seconds: number | undefined, listing?: Listing): Promise<Searched> {
   const { workers, switches, isTemporalAtEnd, isFirstOnly, isNewestFirst } = job.flags;
+  send({ kind: "fallback", hasFallback: hasFallback(job, listing) });
   const interrupt = new Interrupt();
   let due = FIRST_PROGRESS_SECONDS;
   const onProgress = (now: Progress): void => {

@@ -47,3 +47,13 @@ test("the script for tlaplus/Examples compares the recorded results", () => {
   expect(status).toBe(1);
   expect(node("scripts/tla-examples.mjs", folder).status).toBe(2);
 });
+
+test("a depth-first search that fills the memory starts again breadth first", () => {
+  const body = "EXTENDS Naturals\nVARIABLE x\nInit == x = 0\nNext == x = 0 /\\ x' \\in 1..500000";
+  writeFileSync(join(clone, "Wide.tla"), `---- MODULE Wide ----\n${body}\n====\n`);
+  writeFileSync(join(clone, "Wide.cfg"), "INIT Init NEXT Next");
+  const flags = ["-Dtlc2.tool.queue.IStateQueue=StateDeque", "-Xmx200m", "-deadlock"];
+  const { status, stdout } = node("dist/cli/main.js", "tlc", ...flags, join(clone, "Wide"));
+  expect(stdout).toMatch(/starts again breadth first.* 500001 distinct states found, 0 states left/s);
+  expect(status).toBe(0);
+});
