@@ -418,7 +418,6 @@ export const rows: Readonly<Record<string, Row>> = {
       "prove",
       "prove/tla",
       "prove/tla/lemmas",
-      "check",
       "index",
       "explorer",
     ],

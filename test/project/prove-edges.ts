@@ -69,6 +69,6 @@ export const proveRows: Readonly<Record<string, Row>> = {
   },
   "prove/tla/lemmas": { folders: [...translated, "prove/find"] },
   "prove/tla": {
-    folders: [...translated, "prove/solver", "prove", "prove/table", "prove/tla/guard", "prove/tla/lemmas"],
+    folders: [...translated, "check", "prove/solver", "prove", "prove/table", "prove/tla/guard", "prove/tla/lemmas"],
   },
 };
