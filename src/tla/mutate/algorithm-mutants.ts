@@ -1,6 +1,13 @@
 import type { Mutant } from "../../base/mutant.js";
 import type { Span } from "../../base/source.js";
-import { type Assignment, allStatements, type Formula, type Program, type Statement } from "../pluscal/tree.js";
+import {
+  type Assignment,
+  allStatements,
+  type Formula,
+  hasInnerLabel,
+  type Program,
+  type Statement,
+} from "../pluscal/tree.js";
 import type { Expression, Unit } from "../syntax/ast.js";
 import { parseExpression, parseModules } from "../syntax/parse.js";
 import type { Edits } from "./edits.js";
@@ -85,10 +92,8 @@ function statementMutants(statement: Statement, neighbours: readonly Placed[], c
   }
   const expressions = formulas.flatMap((formula) => parse(spanOf(formula), context.edits));
   const inner = expressions.flatMap((e) => expressionMutants(e, "value", context));
+  if (hasNoEffect([statement])) return [];
   switch (kind) {
-    case "assert":
-    case "print":
-      return [];
     case "assignment":
       return assignmentMutants(assignments, context);
     case "when":
@@ -109,9 +114,15 @@ function statementMutants(statement: Statement, neighbours: readonly Placed[], c
 
 /** A call of a macro with an assertion stays as it is, since its arguments may say what is asserted. */
 function callMutants(call: Span, expansion: readonly Statement[], context: Context): readonly Mutant[] {
-  const kinds = allStatements(expansion).map(({ kind }) => kind);
   const mutants = [context.edits.drop(call, "skip"), ...valueMutants(call, context)];
-  return kinds.includes("assert") || kinds.every((kind) => WITHOUT_EFFECT.includes(kind)) ? [] : mutants;
+  return expansion.some(({ kind }) => kind === "assert") || hasNoEffect(expansion) ? [] : mutants;
+}
+
+/** True for `if (x > 3) assert FALSE` and the like. A label inside is an effect, since a claim can read `pc`. */
+function hasNoEffect(statements: readonly Statement[]): boolean {
+  return (
+    !statements.some(hasInnerLabel) && allStatements(statements).every(({ kind }) => WITHOUT_EFFECT.includes(kind))
+  );
 }
 
 function assignmentMutants(assignments: readonly Assignment[], context: Context): readonly Mutant[] {

@@ -31,7 +31,7 @@ export class Edits {
   }
 
   quote(span: Span): string {
-    return quote(this.source.slice(span));
+    return quote(this.source.slice(span).trim());
   }
 
   /** Returns the text from the start of its line to an offset. */

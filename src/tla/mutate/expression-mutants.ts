@@ -6,7 +6,7 @@ import type { Edits } from "./edits.js";
 import { operatorOf, subexpressions } from "./subexpressions.js";
 import type { Target } from "./targets.js";
 
-export interface Context extends Pick<Target, "actions"> {
+export interface Context extends Pick<Target, "actions" | "assertions"> {
   readonly edits: Edits;
   /** The constants whose values are integers. */
   readonly integers: ReadonlySet<string>;
@@ -24,13 +24,13 @@ const ORDERINGS: ReadonlyMap<string, readonly [string, number]> = new Map([
 ]);
 const ARITHMETIC = ["+", "-", "*", "\\div", "%", "Len", "Cardinality"];
 /** Operators that restrict no step, or that the user's model needs as they are. */
-const KEPT = ["TRUE", "UNCHANGED", "Assert", "Print", "PrintT", "TLCSet"];
+const KEPT = ["TRUE", "UNCHANGED", "Print", "PrintT", "TLCSet"];
 /** Operators that only test a primed variable. */
 const TESTS = [...ORDERINGS.keys(), "#", "\\notin", "~"];
 
 /** Returns the mutants of an expression and of all its parts. */
 export function expressionMutants(e: Expression, role: Role, context: Context, parent?: Expression): Mutant[] {
-  if (KEPT.includes(operatorOf(e)) || e.kind === "fairness") return [];
+  if (isKept(e, context) || e.kind === "fairness") return [];
   const isConjunct = operatorOf(parent) === "/\\" && role !== "start";
   return [
     ...(isConjunct ? droppedConjunct(e, role, context) : []),
@@ -64,18 +64,25 @@ function roleOf(part: Expression, whole: Expression, role: Role): Role {
 }
 
 /** Writes `TRUE` for a condition. A conjunction has a mutant for each conjunct instead. */
-export function droppedGuard(e: Expression, { edits }: Context): Mutant[] {
-  return operatorOf(e) === "/\\" || hasKeptPart(e) ? [] : [edits.drop(e.span, "TRUE")];
+export function droppedGuard(e: Expression, context: Context): Mutant[] {
+  return operatorOf(e) === "/\\" || isKept(e, context) ? [] : [context.edits.drop(e.span, "TRUE")];
 }
 
 export function fixedConditions(e: Expression, { edits }: Context, ...values: readonly string[]): Mutant[] {
   return ["TRUE", "FALSE"].includes(operatorOf(e)) ? [] : values.map((value) => edits.replace(e.span, value));
 }
 
-function hasKeptPart(e: Expression): boolean {
-  const hasAssertion = (part: Expression): boolean =>
-    operatorOf(part) === "Assert" || subexpressions(part).some(hasAssertion);
-  return KEPT.includes(operatorOf(e)) || hasAssertion(e);
+/** True also for an assertion with the conditions around it, like `x > 3 => Assert(FALSE, "")`. */
+function isKept(e: Expression, context: Context): boolean {
+  const operator = operatorOf(e);
+  if (KEPT.includes(operator) || context.assertions.has(operator)) return true;
+  const parts = subexpressions(e);
+  if (e.kind === "if") {
+    const branches = parts.slice(1);
+    return !isAction(e, context) && branches.every((branch) => isKept(branch, context));
+  }
+  const last = e.kind === "quantifier" || operator === "=>" || operator === "\\/" ? parts.at(-1) : undefined;
+  return last !== undefined && operatorOf(last) !== "TRUE" && isKept(last, context) && !isAction(e, context);
 }
 
 function droppedConjunct(e: Expression, role: Role, context: Context): Mutant[] {
@@ -128,8 +135,10 @@ function ownMutants(e: Expression, role: Role, context: Context, parent: Express
 
 function droppedClauses({ updates }: ExpressionOf<"except">, { edits }: Context): Mutant[] {
   return updates.flatMap(({ path: [key], value }) => {
-    const clause = { start: edits.source.text.lastIndexOf("!", key?.span.start), end: value.span.end };
-    return value.kind === "at" ? [] : edits.drop(clause, "@", value.span);
+    const { text } = edits.source;
+    const path = { start: text.lastIndexOf("!", key?.span.start), end: text.lastIndexOf("=", value.span.start) };
+    const description = `drop the update of ${edits.quote(path)}`;
+    return value.kind === "at" ? [] : { ...edits.drop(path, "@", value.span), description };
   });
 }
 

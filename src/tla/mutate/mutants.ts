@@ -48,7 +48,7 @@ export function mutantsOfTla(model: Outline, claims?: readonly string[]): TlaMut
     const flags = algorithmFlags(file, spec);
     if (flags !== undefined) algorithms.set(file.name, flags);
     const edits = new Edits(new Source(file.name, file.text));
-    const groups = groupsIn(flags, targets, { edits, integers, actions: new Map() });
+    const groups = groupsIn(flags, targets, { edits, integers, actions: new Map(), assertions: new Set(["Assert"]) });
     for (const group of groups) if (group.isShared && group.mutants.length > 0) shared.add(group.name);
     return distinctMutants(groups, edits);
   });

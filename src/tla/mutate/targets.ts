@@ -10,6 +10,8 @@ export interface Target {
   readonly isShared: boolean;
   /** The actions that it calls, by their names there. Each has the variables that it assigns, if these are evident. */
   readonly actions: ReadonlyMap<string, readonly string[]>;
+  /** The names of the other operators that it calls and that assert something, like `Assert` itself. */
+  readonly assertions: ReadonlySet<string>;
 }
 
 /** By the name of the module, and then of the definition. */
@@ -33,6 +35,7 @@ export function targetsOf(spec: Spec, claims: readonly string[] | undefined): Ta
         isOfStart: !steps.has(body),
         isShared: parts.some((part) => shared.has(part)),
         actions: actionsIn(parts),
+        assertions: assertionsIn(parts),
       };
     });
   }
@@ -148,6 +151,12 @@ function isAboutNextState(expr: Expr): boolean {
 function actionsIn(parts: readonly Expr[]): Target["actions"] {
   const calls = parts.flatMap((part) => (part.kind === "call" && isActionCall(part) ? part : []));
   return new Map(calls.map((call) => [call.target.name, assignedBy(call)]));
+}
+
+function assertionsIn(parts: readonly Expr[]): Target["assertions"] {
+  const calls = parts.flatMap((part) => (part.kind === "call" && !isActionCall(part) ? part : []));
+  const asserting = calls.filter((call) => [...reachedFrom([{ ...call, args: [] }])].some(isAssertion));
+  return new Set(asserting.map(({ target }) => target.name));
 }
 
 /** Returns no variable unless each prime of an action is on the left side of an assignment. */

@@ -39,6 +39,8 @@ describe("the mutants of TLA+", () => {
     ["LET A == x' = 1 IN A /\\ x' # y", ["x' = 1 → UNCHANGED x", "A → UNCHANGED x", "x' # y → TRUE"]],
     ["IF x' = y THEN TRUE ELSE FALSE", ["x' = y → TRUE", "x' = y → FALSE"]],
     ['Assert(x < 3, "") /\\ PrintT(x < 3)', []],
+    ['LET Check(c) == Assert(c, "") IN Check(x < 3) /\\ (x > 3 => Check(FALSE))', []],
+    ['IF x < 3 THEN TRUE ELSE Assert(FALSE, "")', []],
   ])("of %s", (next, edits) => {
     expect(mutate(withSteps(`Next == ${next}`)).edits).toEqual(edits);
   });
@@ -93,7 +95,7 @@ describe("the mutants of PlusCal", () => {
   const braces = `{ variables x = 0, y = 0; define { Low == x < 2 }
     macro Set(v) { v := 1 } macro Unused() { y := 2 }
     procedure P() { p: await Low; return }
-    { a: while (x # y) { Set(x) }; b: with (i \\in {1} \\ {y}) { x := i || y := i }; assert x < 5; call P() } }`;
+    { a: while (x # y) { Set(x) }; b: with (i \\in {1} \\ {y}) { x := i || y := i }; if (y > 1) assert x < 5; call P() } }`;
   const words = `variables x = 0, y = 0; define Low == x < 2 end define;
     macro Set(v) begin v := 1 end macro;
     procedure P() begin p: when Low; return end procedure;
