@@ -200,7 +200,7 @@ export const rows: Readonly<Record<string, Row>> = {
   "tla/values": { folders: [...outline, "engine/abi"] },
   "tla/library": { folders: ["base", "tla/core", "engine", "tla/values"] },
   "tla/modules": { folders: ["base", "tla/core", "tla/syntax", "tla/library"] },
-  "tla/memo": { folders: ["engine", "tla/values", "tla/library"] },
+  "tla/memo": { folders: ["base", "engine", "tla/values", "tla/library"] },
   "tla/evaluate": { folders: ["base", "engine", "tla/core", "tla/values", "tla/library", "tla/memo"] },
   "tla/engine": { folders: [...tla, "tla/syntax", "tla/library", "tla/memo", "tla/evaluate"] },
   "tla/temporal": { folders: [...outline, "tla/core", "tla/values", "tla/evaluate", "tla/engine", "tla/memo"] },
