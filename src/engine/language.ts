@@ -115,8 +115,13 @@ export interface LoweringLimits {
 
 /** See docs/internals/lowering.md. Each method may throw `Unsupported`. */
 export interface Lowering<S> {
-  /** Lets the shapes cover states of a search with this many steps and expansions. Its attempts give up early. */
-  learn(states: readonly S[], searched: number): void;
+  /**
+   * Lets the shapes cover some states of a search. As that search can go on, `lower` then gives up early.
+   *
+   * @param searched its steps and expansions
+   * @param arms its `Counters.arms`
+   */
+  learn(states: readonly S[], searched: number, arms?: ArrayLike<number>): void;
   /** @param scale multiplies `LoweringLimits.maxNodes`. A call that has exceeded them can be repeated. */
   lower(scale?: number): LoweredModel;
   /** Widens the shapes after lowered code has failed in a state. Returns false if the engine fails or warns there. */

@@ -39,8 +39,16 @@ export interface LoweredCode {
 const span = { start: 0, end: 0 };
 const UNNAMED = { name: "", doc: undefined, span };
 
-/** @param claims indices into `Machine.claims`. Those about initial states must hold. */
-export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNodes: number): LoweredCode {
+/**
+ * @param claims indices into `Machine.claims`. Those about initial states must hold.
+ * @param met see `SavedShapes.met`
+ */
+export function lowerCode(
+  spec: UnrolledSpec,
+  claims: readonly number[],
+  maxNodes: number,
+  met: readonly number[] = [],
+): LoweredCode {
   const { machine, cells, places, dropped } = spec;
   const writer = new Writer(span, maxNodes);
   const predicate = (terms: readonly Term[], isChanging = false): Expr => {
@@ -77,7 +85,7 @@ export function lowerCode(spec: UnrolledSpec, claims: readonly number[], maxNode
       .map((premise) => ({
         arm: armOf(premise, machine),
         isOfStep: premise.isOfStep,
-        isUnmet: predicate(premise.probe, maySkipStuttering),
+        isUnmet: met.includes(premise.index) ? writer.expression(NEVER) : predicate(premise.probe, maySkipStuttering),
         inner: probesUnder(premise),
       }));
   const probes = probesUnder(undefined);

@@ -1,11 +1,13 @@
 import { present } from "../../base/present.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
+import { type ArmSet, hasArm } from "../../engine/arms.js";
 import type { CompileModelOptions, LoweredModel, Lowering, LoweringLimits } from "../../engine/language.js";
 import { EvaluationFault, resultOrFault } from "../../engine/transition-system.js";
 import type { ExprNode } from "../core.js";
 import { Machine, type Predicate } from "../engine/machine.js";
 import { Orbits, watchOf } from "../engine/orbits.js";
 import type { State } from "../engine/state.js";
+import { armOf } from "../engine/vacuity/probes.js";
 import type { AsymmetryWatch } from "../evaluate/index.js";
 import { nativeOf } from "../library/index.js";
 import { fromDatum, toDatum } from "../values/index.js";
@@ -30,9 +32,8 @@ const WORK_OF_WALKS = 2;
  * The code also has claims, the atoms of properties, and the margins of shapes.
  */
 const LIMITS = {
-  estimate: { nodes: 0.25, work: 0.6 },
-  firstDraft: { nodes: 0.3, work: 2 },
-  draft: { nodes: 0.7, work: 5 },
+  estimate: { nodes: 0.3, work: 1.2 },
+  draft: { nodes: 0.7, work: 6 },
   code: { nodes: 1, work: 10 },
 };
 
@@ -55,6 +56,7 @@ export class TlaLowering implements Lowering<State> {
   /** Undefined until they are inferred, and after they were too narrow. */
   #shapes: readonly Shape[] | undefined;
   #depth = FIRST_DEPTH;
+  #met: readonly number[] = [];
   #failures = 0;
   /** The work of the search that waits for the result. Undefined if there is none. */
   #searched: number | undefined;
@@ -79,10 +81,13 @@ export class TlaLowering implements Lowering<State> {
     if (options.shapes !== undefined) this.#restore(JSON.parse(options.shapes));
   }
 
-  learn(states: readonly State[], searched: number): void {
+  learn(states: readonly State[], searched: number, arms?: ArmSet): void {
+    const { premises } = this.#machine.requirements;
+    const met = premises.filter((premise) => arms !== undefined && hasArm(arms, armOf(premise, this.#machine)));
+    this.#met = met.map(({ index }) => index);
     this.#searched = searched;
     for (const { values } of states) {
-      this.#sample.observe(values);
+      this.#sample.learn(values);
       this.#starts.push(values);
     }
   }
@@ -93,12 +98,15 @@ export class TlaLowering implements Lowering<State> {
     const maxNodes = scale * this.#options.maxNodes;
     this.#shapes ??= this.#infer(maxNodes);
     const spec = this.#unroll(this.#shapes, limitOf("code", maxNodes));
-    const lowered = lowerCode(spec, this.#claims, maxNodes);
+    const lowered = lowerCode(spec, this.#claims, maxNodes, this.#met);
     const representative = this.#watch && representativeOf(lowered);
     const compiled = compileLowered(lowered, { representative, initial: this.#initial, isProfiled });
     this.#poll();
     const variables = this.#shapes.map((shape) => mapShape(shape, (value) => toDatum(machine.heap, value)));
-    return { compiled, shapes: JSON.stringify({ variables, depth: this.#depth } satisfies SavedShapes) };
+    return {
+      compiled,
+      shapes: JSON.stringify({ variables, depth: this.#depth, met: this.#met } satisfies SavedShapes),
+    };
   }
 
   widen({ values }: State): boolean {
@@ -144,7 +152,7 @@ export class TlaLowering implements Lowering<State> {
     const mayBeHopeless = this.#searched !== undefined && this.#failures === 0;
     const maxWork = WORK_OF_WALKS * (this.#searched ?? Number.POSITIVE_INFINITY);
     this.#sample.walk(this.#starts, maxWork, this.#failures, mayBeHopeless ? this.#watchSize(maxNodes) : undefined);
-    const limit = limitOf(mayBeHopeless ? "firstDraft" : "draft", maxNodes);
+    const limit = limitOf("draft", maxNodes);
     const draft = this.#unroll(this.#observedShapes(), limit);
     draftActions(draft, limit.nodes);
     for (const [at, stored] of draft.variables.entries()) stored.addMissing(this.#sample.variables[at], this.#failures);
@@ -177,7 +185,8 @@ export class TlaLowering implements Lowering<State> {
     });
   }
 
-  #restore({ variables, depth }: SavedShapes): void {
+  #restore({ variables, depth, met = [] }: SavedShapes): void {
+    this.#met = met;
     this.#depth = depth;
     this.#shapes = variables.map((shape) => mapShape(shape, (datum) => fromDatum(this.#machine.heap, datum)));
     for (const [at, shape] of this.#shapes.entries()) this.#sample.variables[at]?.include(shape);

@@ -24,6 +24,9 @@ const GRID = `CONSTANT N VARIABLES x, y, z
   Shallow == Depth # 21
   Early == [][Depth # 23]_<<x, y, z>>
   Wrong == Depth = 25 => <<1>>[x] = 1
+  MetEarly == Depth = 1 => x < 2
+  MetLate == Depth = 26 => x > 7
+  Unmet == x > N => y = 0
   Near == Depth < 27
   Calm == z' = z \\/ x < 7`;
 const OPEN = "CHECK_DEADLOCK FALSE";
@@ -51,6 +54,13 @@ describe("a search", () => {
   test("moves by itself if it is long", async () => {
     expect(await move()).toBeUndefined();
     expect(await move(OPEN, { work: 10_000 })).toContain("too short");
+  });
+
+  test("has the same findings about claims, whichever search meets their premises", async () => {
+    const config = `${OPEN} INVARIANTS MetEarly MetLate Unmet`;
+    expect(await move(config)).toBeUndefined();
+    const findings = JSON.stringify((await check(grid(config))).findings);
+    expect(["MetEarly", "MetLate", "Unmet"].filter((name) => findings.includes(name))).toEqual(["Unmet"]);
   });
 
   test("goes on if the attempt exceeds its budget", async () => {

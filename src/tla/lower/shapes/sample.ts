@@ -82,6 +82,11 @@ export class Sample {
     return this.#tally.changes > changes;
   }
 
+  /** Observes a state that a search has found. */
+  learn(state: Int32Array): void {
+    if (this.observe(state)) this.#novel.push(state);
+  }
+
   /** Observes the successors of a state, if a search would expand it. Returns those within the action constraints. */
   expand(state: Int32Array, visit: (next: Int32Array) => boolean): Int32Array[] {
     const machine = this.#machine;
@@ -126,6 +131,17 @@ export class Sample {
       if (next !== undefined) passed.push(next);
       steps = next === undefined ? 0 : (steps + 1) % WALK_STEPS;
       state = steps > 0 ? next : (this.#pick(present(this.#pick([starts, passed, this.#novel]))) ?? starts[0]);
+    }
+    onProgress();
+    this.#expandNovel();
+  }
+
+  /** Expands each state that made a shape grow. Random walks miss rare elements of sets, and each costs a restart. */
+  #expandNovel(): void {
+    for (const state of this.#novel) {
+      if (this.#work >= MAX_WORK) return;
+      this.#poll();
+      if (!this.#visited.has(hashValues(state))) this.#step(state);
     }
   }
 

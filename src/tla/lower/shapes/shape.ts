@@ -28,6 +28,8 @@ export interface SavedShapes {
   readonly variables: readonly Shape<Datum>[];
   /** How deep a recursion that depends on the state is unrolled. */
   readonly depth: number;
+  /** The premises of claims that an earlier search has met, by their indices. They need no code. */
+  readonly met?: readonly number[];
 }
 
 export function mapShape<A, B>(shape: Shape<A>, convert: (value: A) => B): Shape<B> {
