@@ -34,7 +34,7 @@ export const WIDE_BUDGET = {
 /** A search with this share of its states in the queue is expected to run as long again. */
 const USUAL_QUEUE = 1 / 8;
 /** The queue says little while there are fewer states than this. */
-const FIRST_STATES = 2000;
+const FIRST_STATES = 5000;
 const MIN_OUTLOOK = 1 / 4;
 const MAX_OUTLOOK = 2;
 /** The rest of a search has to be this many times as long as its failed attempts, each counted as `wait` at least. */
@@ -44,7 +44,8 @@ const PATIENCE = 20;
 function outlookOf({ states, initial, expanded, unexplored }: SearchCounters): number {
   const hasFewNewStates = 2 * (states - initial) < expanded;
   const queue = hasFewNewStates ? 0 : unexplored / (states + FIRST_STATES);
-  return Math.max(MIN_OUTLOOK, Math.min(MAX_OUTLOOK, queue / USUAL_QUEUE));
+  // After a longer queue come both wider levels and more of them.
+  return Math.max(MIN_OUTLOOK, Math.min(MAX_OUTLOOK, (queue / USUAL_QUEUE) ** 2));
 }
 
 /**

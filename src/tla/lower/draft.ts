@@ -11,8 +11,6 @@ const SPAN = { start: 0, end: 0 };
 const EXAMPLES = 32;
 /** Its multiples avoid the short periods with which instances repeat. */
 const GOLDEN_RATIO = 0.6180339887;
-/** The cost of a draft grows about with this power of its cells. */
-const GROWTH = 1.5;
 
 export interface DraftCost {
   readonly nodes: number;
@@ -40,5 +38,5 @@ export function estimateDraft(spec: UnrolledSpec, maxNodes: number): DraftCost {
 /** Throws if a draft with this multiple of the cells is likely to exceed the limit. */
 export function requireRoom(cost: DraftCost, cellFactor: number, limit: DraftCost): void {
   const share = Math.max(cost.nodes / limit.nodes, cost.work / limit.work);
-  if (share * cellFactor ** GROWTH > 1) throw new Unsupported(TOO_LARGE, undefined);
+  if (share * cellFactor > 1) throw new Unsupported(TOO_LARGE, undefined);
 }

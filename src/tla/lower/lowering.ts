@@ -25,8 +25,6 @@ const FIRST_DEPTH = 4;
 const MAX_DEPTH = 32;
 /** Walks start from about this many initial states. */
 const STARTS = 256;
-/** Walks do at most this many times the work of the search, and more after each failure. */
-const WORK_OF_WALKS = 2;
 /**
  * The limits of each stage, for each node that the code may have. They are lower while little is lost by giving up.
  * The code also has claims, the atoms of properties, and the margins of shapes.
@@ -51,6 +49,8 @@ export class TlaLowering implements Lowering<State> {
   readonly #watch: AsymmetryWatch | undefined;
   readonly #sample: Sample;
   readonly #initial: Int32Array;
+  /** Some of the initial states. */
+  readonly #roots: readonly Int32Array[];
   /** The states from which walks start. */
   readonly #starts: Int32Array[] = [];
   /** Undefined until they are inferred, and after they were too narrow. */
@@ -78,6 +78,7 @@ export class TlaLowering implements Lowering<State> {
     if (this.#initial.length === 0) throw new Unsupported("a spec without variables or initial states", undefined);
     const stride = length * (Math.floor(this.#initial.length / length / STARTS) | 1);
     for (let at = 0; at < this.#initial.length; at += stride) this.#starts.push(this.#initial.slice(at, at + length));
+    this.#roots = [...this.#starts];
     if (options.shapes !== undefined) this.#restore(JSON.parse(options.shapes));
   }
 
@@ -87,7 +88,7 @@ export class TlaLowering implements Lowering<State> {
     this.#met = met.map(({ index }) => index);
     this.#searched = searched;
     for (const { values } of states) {
-      this.#sample.learn(values);
+      this.#sample.observe(values);
       this.#starts.push(values);
     }
   }
@@ -150,8 +151,11 @@ export class TlaLowering implements Lowering<State> {
   #infer(maxNodes: number): readonly Shape[] {
     const machine = this.#machine;
     const mayBeHopeless = this.#searched !== undefined && this.#failures === 0;
-    const maxWork = WORK_OF_WALKS * (this.#searched ?? Number.POSITIVE_INFINITY);
-    this.#sample.walk(this.#starts, maxWork, this.#failures, mayBeHopeless ? this.#watchSize(maxNodes) : undefined);
+    const maxWork = this.#searched ?? Number.POSITIVE_INFINITY;
+    const checkSize = mayBeHopeless ? this.#watchSize(maxNodes) : undefined;
+    if (mayBeHopeless) this.#sample.searchNovel(this.#roots);
+    checkSize?.();
+    this.#sample.walk(this.#starts, maxWork, this.#failures, checkSize);
     const limit = limitOf("draft", maxNodes);
     const draft = this.#unroll(this.#observedShapes(), limit);
     draftActions(draft, limit.nodes);

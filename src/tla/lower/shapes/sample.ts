@@ -12,6 +12,7 @@ const MAX_INITIAL_VALUES = 1 << 23;
 /** Walks end after this much work without a new shape, or in all. A branch counts as 1. */
 const QUIET_WORK = 4000;
 const MAX_WORK = 30_000;
+const MAX_NOVEL_WORK = 8000;
 const MIN_WORK = 1000;
 const EFFORT_AFTER_FAILURE = 3;
 const WORK_OF_STATE = 10;
@@ -82,11 +83,6 @@ export class Sample {
     return this.#tally.changes > changes;
   }
 
-  /** Observes a state that a search has found. */
-  learn(state: Int32Array): void {
-    if (this.observe(state)) this.#novel.push(state);
-  }
-
   /** Observes the successors of a state, if a search would expand it. Returns those within the action constraints. */
   expand(state: Int32Array, visit: (next: Int32Array) => boolean): Int32Array[] {
     const machine = this.#machine;
@@ -132,16 +128,19 @@ export class Sample {
       steps = next === undefined ? 0 : (steps + 1) % WALK_STEPS;
       state = steps > 0 ? next : (this.#pick(present(this.#pick([starts, passed, this.#novel]))) ?? starts[0]);
     }
-    onProgress();
-    this.#expandNovel();
   }
 
-  /** Expands each state that made a shape grow. Random walks miss rare elements of sets, and each costs a restart. */
-  #expandNovel(): void {
-    for (const state of this.#novel) {
-      if (this.#work >= MAX_WORK) return;
+  /**
+   * Searches breadth first, and expands only the states that have a part for the first time: IW(1) of Lipovetzky and
+   * Geffner, "Width and Serialization of Classical Planning Problems". Walks miss rare elements of sets.
+   */
+  searchNovel(initial: readonly Int32Array[]): void {
+    const fresh = new Sample(this.#machine, this.#poll);
+    fresh.#novel.push(...initial.filter((state) => fresh.observe(state)));
+    for (const state of fresh.#novel) {
       this.#poll();
-      if (!this.#visited.has(hashValues(state))) this.#step(state);
+      if (this.observe(state)) this.#novel.push(state);
+      if (fresh.#work < MAX_NOVEL_WORK) fresh.#step(state);
     }
   }
 
