@@ -18,7 +18,7 @@ export const loweringBudget = {
   earlyRestarts: 3,
   /** How long a search runs before its pace is compared. */
   trial: 300,
-  /** Bytes that must be free for a second search. */
+  /** Bytes that must be free for a second search. With less than twice as many, it gets half of the nodes. */
   memory: 128 * 2 ** 20,
 };
 

@@ -9,7 +9,7 @@ import {
   writeCheckStep,
   writeMayTerminate,
 } from "../../typed/compiler/invariants.js";
-import { storageOf } from "../../typed/compiler/layout/decode-states.js";
+import { storageOf, unpack } from "../../typed/compiler/layout/decode-states.js";
 import { defineDiffers } from "../../typed/compiler/steps/branches.js";
 import { predicateMask } from "../../typed/compiler/steps/footprint-masks.js";
 import type { Callee } from "../../wasm/function-builder.js";
@@ -54,13 +54,19 @@ function claimIndicesOf({ program }: LoweredCode): ClaimIndices {
   return { invariants: ofKind("invariant"), reachables: [], stepInvariants: ofKind("step invariant"), refinements: [] };
 }
 
-function storageOfValues({ machine: { heap }, places, program, layout }: LoweredCode): StateStorage {
+/** It mirrors `encodeStates`. The general decoder would take 6 % of the time of Viaduck, for the guard. */
+function storageOfValues({ machine: { heap }, cells, places, program, layout }: LoweredCode): StateStorage {
   const storage = storageOf(program, layout);
   return {
     ...storage,
     values: (state, nodes) => {
-      const cells = storage.values(state, nodes).map(Number);
-      return places.map((place) => toDatum(heap, decode(heap, place, cells)));
+      const words = unpack(state, storage.layout, nodes);
+      const numbers = cells.map(({ slot, low, high }) => {
+        const { bit } = present(layout.slots[slot]);
+        const mask = -1 >>> Math.clz32(high - low);
+        return low + ((present(words[bit >> 5]) >>> (bit & 31)) & mask);
+      });
+      return places.map((place) => toDatum(heap, decode(heap, place, numbers)));
     },
   };
 }

@@ -91,7 +91,7 @@ describe("a search", () => {
     expect(await move(OPEN, { work: 10 })).toBeUndefined();
     expect(scales.splice(0)).toEqual([1, 2]);
     expect(await move(OPEN, { work: 10 }, { memory: 1.5 * defaults.memory })).toContain("so large");
-    expect(scales).toEqual([1]);
+    expect(scales).toEqual([1 / 2]);
   });
 
   test("gives up a costly attempt after little work", () => {
@@ -105,7 +105,7 @@ describe("a search", () => {
       begun.lower();
     };
     expect(attempt(60)).toThrow("so large");
-    expect(isOver.mock.calls.length).toBeLessThan(30);
+    expect(isOver.mock.calls.length).toBeLessThan(60);
     expect(attempt(4)).not.toThrow();
   });
 

@@ -12,9 +12,11 @@ const MAX_INITIAL_VALUES = 1 << 23;
 /** Walks end after this much work without a new shape, or in all. A branch counts as 1. */
 const QUIET_WORK = 4000;
 const MAX_WORK = 30_000;
-const MAX_NOVEL_WORK = 8000;
+const MAX_NOVEL_WORK = 15_000;
 const MIN_WORK = 1000;
 const EFFORT_AFTER_FAILURE = 3;
+/** Large shapes get longer walks, because their code is costly to write again. */
+const WORK_OF_PART = 20;
 const WORK_OF_STATE = 10;
 const MAX_BRANCHES = 4096;
 const WALK_STEPS = 200;
@@ -111,7 +113,7 @@ export class Sample {
    */
   walk(starts: readonly Int32Array[], maxWork: number, failures: number, onProgress = () => {}): void {
     const effort = failures > 0 ? EFFORT_AFTER_FAILURE : 1;
-    const limit = Math.max(MIN_WORK, Math.min(MAX_WORK, effort * maxWork));
+    const limit = Math.min(MAX_WORK, Math.max(MIN_WORK, WORK_OF_PART * this.parts, effort * maxWork));
     const quiet = effort * QUIET_WORK;
     const passed = [...starts];
     let [state, steps, lastGrowth, due] = [starts[0], 0, 0, MIN_WORK];
