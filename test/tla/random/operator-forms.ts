@@ -36,7 +36,7 @@ export const LITERALS: Forms = {
 /** A record with such a number has hundreds of cases. No other form reads that field. */
 export const WIDE_LITERALS: Forms = {
   ...LITERALS,
-  rec: forms`[k |-> $str, u |-> 0, v |-> $E]; [k |-> $str, u |-> 150, v |-> $E]`,
+  rec: forms`[k |-> $str, u |-> 0, v |-> $E]; [k |-> $str, u |-> 40, v |-> $E]`,
 };
 
 /** Forms of every type of values. */

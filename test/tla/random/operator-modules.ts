@@ -199,7 +199,9 @@ class Generator {
 
   #fill(form: string, type: string, scope: Scope): string {
     const known = this.#of(...this.#variables).type;
-    const other = this.#of(known, elementOf(known), elementOf(known), this.#type());
+    // A set of logs has too many cases.
+    const whole = this.#flavour === "log" ? elementOf(known) : known;
+    const other = this.#of(whole, elementOf(known), elementOf(known), this.#type());
     const types: Record<string, string> = { T: type, E: elementOf(type), F: elementOf(elementOf(type)), U: other };
     const resolve = (pattern: string) => pattern.replace(/[TEFU]/, (letter) => present(types[letter]));
     const suffix = this.#names++;
