@@ -1,6 +1,6 @@
 import { isStackOverflow } from "../base/limits.js";
 import { present } from "../base/present.js";
-import type { Datum } from "../engine/datum.js";
+import { type Datum, partsOf } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
 import type { CheckNote } from "../engine/note.js";
 import type { CheckResult } from "../engine/result.js";
@@ -104,11 +104,4 @@ function sizeOf(value: Datum): Size {
     else for (const part of partsOf(datum)) pending.push(part);
   }
   return size;
-}
-
-function partsOf(datum: Exclude<Extract<Datum, object>, { string: string }>): readonly Datum[] {
-  if ("variant" in datum) return datum.arguments ?? [];
-  if ("record" in datum) return datum.record.map(([, value]) => value);
-  if ("function" in datum) return datum.function.map(([, value]) => value);
-  return "set" in datum ? datum.set : "seq" in datum ? datum.seq : datum.tuple;
 }

@@ -30,3 +30,11 @@ export type Integer = number;
  * @minimum 0
  */
 export type Count = number;
+
+/** Returns the values directly inside one, without the keys of a function. */
+export function partsOf(datum: Exclude<Extract<Datum, object>, { string: string }>): readonly Datum[] {
+  if ("variant" in datum) return datum.arguments ?? [];
+  if ("record" in datum) return datum.record.map(([, value]) => value);
+  if ("function" in datum) return datum.function.map(([, value]) => value);
+  return "set" in datum ? datum.set : "seq" in datum ? datum.seq : datum.tuple;
+}

@@ -1,6 +1,6 @@
 /* Recognises TLA+ configurations that are not found under their names, like `Count.cfg.txt`. */
 import { existsSync, readFileSync, statSync } from "node:fs";
-import { dirname, join, parse } from "node:path";
+import { dirname, join, parse, resolve } from "node:path";
 import { limits } from "../base/limits.js";
 import { attempt } from "./attempt.js";
 import { filesBeside, hasEnding, withActualEnding } from "./file-names.js";
@@ -48,5 +48,22 @@ export function listNearConfigs(module: string): string[] {
     if (hasEnding(name, ".cfg")) return !isOtherModule(parse(name).name);
     if (hasSameStem(name, module)) return /\.cfg/i.test(name) || isMisnamedConfig(beside(name));
     return suggestsConfig(name) && !isOtherModule(stemOf(name)) && isMisnamedConfig(beside(name));
+  });
+}
+
+const MAX_SIBLING_BYTES = 4 << 20;
+
+/** Returns the other configurations, and the modules, in the folders of a module and of its configuration. */
+export function readSiblings(module: string, config: string): { name: string; text: string }[] {
+  const pathsWith = (ending: string): string[] =>
+    [module, config].flatMap((file) => filesBeside(file, ending).map((name) => resolve(dirname(file), name)));
+  const configs = pathsWith(".cfg").filter((path) => path !== resolve(config));
+  if (configs.length === 0) return [];
+  let room = MAX_SIBLING_BYTES;
+  return [...new Set([...configs, ...pathsWith(".tla")])].map((name) => {
+    const stat = attempt(() => statSync(name));
+    if (!stat?.isFile() || stat.size > room) return { name, text: "" };
+    room -= stat.size;
+    return { name, text: peek(name) };
   });
 }

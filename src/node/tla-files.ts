@@ -14,7 +14,7 @@ import { confinedHost } from "./data-files.js";
 import { type CallError, callError, optionOfOtherLanguage, orCallError } from "./errors.js";
 import { filesBeside, withActualEnding } from "./file-names.js";
 import { refuseMissingFolder } from "./files.js";
-import { hasSameStem, listNearConfigs } from "./near-configs.js";
+import { hasSameStem, listNearConfigs, readSiblings } from "./near-configs.js";
 import type { ReadText } from "./text-memory.js";
 
 /* Finds the files of a TLA+ model: the root module, its configuration, and the modules that it names. */
@@ -71,7 +71,7 @@ export async function compileTlaFile(
   const compilation = await compileModules(
     { name, text, config, constants, claims, pluscal, checksDeadlock: options.deadlock },
     findModule,
-    others,
+    { ...others, listSiblings: () => readSiblings(name, config.name) },
     readText.observer,
   );
   const diagnostics = compilation.diagnostics.map((each) => {
@@ -100,7 +100,7 @@ async function compileModules(
   find: (module: string) => SpecInput["config"] | undefined,
   others: Pick<
     CompileTlaOptions,
-    "host" | "data" | "folders" | "findJavaClass" | "onPrint" | "isStored" | "seed" | "mode"
+    "host" | "data" | "folders" | "findJavaClass" | "listSiblings" | "onPrint" | "isStored" | "seed" | "mode"
   > = {},
   observer?: () => void,
 ): Promise<FileCompilation<Outline>> {

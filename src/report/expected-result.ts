@@ -50,8 +50,11 @@ export function failsAsExpected(result: CheckResult, chosen: ChosenModel | undef
   return surprises !== undefined && Object.values(surprises).flat().length === 0;
 }
 
-/** Returns the constraints that cut states off, and that the model names after `within`. */
-export function listExpectedBounds({ findings }: CheckResult, chosen: ChosenModel | undefined): string[] {
+/** Returns the constraints that cut states off, and that the model names after `within` or `CONSTRAINT`. */
+export function listExpectedBounds(result: CheckResult, chosen: ChosenModel | undefined): string[] {
+  const { findings, language, status, constraints } = result;
+  // The verdict names them.
+  if (language === "tla" && status === "holds") return constraints.map(({ name }) => name);
   const named = chosen?.expectations.flatMap((each) => (each.kind === "holds" ? each.within : [])) ?? [];
   return findings.flatMap((each) =>
     each.kind === "cut off by a constraint" && named.includes(each.name) ? [each.name] : [],

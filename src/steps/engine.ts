@@ -28,6 +28,7 @@ import {
 import { toDatum } from "../typed/values/datum.js";
 import { symmetricIn } from "../typed/values/permute.js";
 import { executedSpans } from "./executed-spans.js";
+import { withoutSwitchedOff } from "./findings/switched-off.js";
 import { findUntakenArms } from "./findings/untaken-arms.js";
 import { keyNameOf } from "./key-names.js";
 import type { Model } from "./model.js";
@@ -78,6 +79,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     symmetry: (selected = claims) => symmetryOf(program, selected),
     counters: { tried: system.tried, arms: system.arms, ...system.siteCounters },
     untakenArms: (taken) => findUntakenArms(program, taken),
+    conclude: (result) => withoutSwitchedOff(result, program),
     identity: () => identityOf(program),
   };
 }

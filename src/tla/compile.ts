@@ -13,6 +13,7 @@ import { dataWarnings, readData, refuseMissingData, settleConstants } from "./en
 import { incompleteSubscript, mixedVariables, unknownClaim } from "./engine/errors.js";
 import { Machine, type MachineOptions } from "./engine/machine.js";
 import { modelOf } from "./engine/model.js";
+import { withoutHarmlessRenamings } from "./engine/notes/renamings.js";
 import { refuseSharedIdentifiers } from "./engine/process-identifiers.js";
 import { checkSymmetry } from "./engine/symmetry.js";
 import { Refusal } from "./engine/terms.js";
@@ -32,6 +33,8 @@ export interface CompileTlaOptions
   readonly findModule?: LoadOptions["findModule"] | undefined;
   /** Returns the file of a Java class that would replace operators of a module in TLC. A check reports it as unused. */
   readonly findJavaClass?: ((module: string) => string | undefined) | undefined;
+  /** Returns the other configurations and modules of the project. A claim that they check gets no note. */
+  readonly listSiblings?: (() => readonly LoadOptions["config"][]) | undefined;
   /** Serves the modules Json, CSV and IOUtils. Default: files and the environment are refused. */
   readonly host?: DataHost | undefined;
   /** That of an earlier compilation. It replaces the host, and nothing is written. */
@@ -124,9 +127,13 @@ function compileLoaded(
     const wrong = checkSymmetry(machine);
     if (wrong !== undefined) return refuse([wrong]);
     livenessOf(machine);
-    const model = { ...modelOf(machine, classes), language: tla };
+    const model = { ...modelOf(machine, classes), language: tla, listSiblings: options.listSiblings };
     return {
-      ...refuse([...diagnostics, ...subscriptWarnings(machine), ...dataWarnings(spec, options.host)]),
+      ...refuse([
+        ...withoutHarmlessRenamings(diagnostics, spec),
+        ...subscriptWarnings(machine),
+        ...dataWarnings(spec, options.host),
+      ]),
       model,
       ...data,
     };

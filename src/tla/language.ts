@@ -30,7 +30,10 @@ export const tla: Language<TlaModel, State> = {
   withTimeBound,
   frozenReads: ({ machine }) => frozenReads(machine),
   unbounded: ({ spec }) => unboundedVariables(spec),
-  omissions: ({ spec, timedSpec = spec }) => [...uncheckedPredicates(timedSpec), ...guessedElements(spec)],
+  omissions: ({ spec, timedSpec = spec, listSiblings }) => [
+    ...uncheckedPredicates(timedSpec, listSiblings),
+    ...guessedElements(spec),
+  ],
   dataFiles: ({ spec }) =>
     (spec.input.data?.files ?? []).flatMap(({ path, text }) => (text === undefined ? [] : { path, size: text.length })),
   engine: (model, claims) => {

@@ -14,6 +14,7 @@ import type { Program } from "../../typed/program/program.js";
 import { bindingsOf, childrenOf, isLoop } from "../../typed/values/evaluation-rules.js";
 import type { Value } from "../../typed/values/value.js";
 import { routineAt, withTree } from "../model.js";
+import { SwitchedOff } from "./switched-off.js";
 
 const PHRASES: Readonly<Record<WrittenArm["kind"], (text: string) => string>> = {
   if: (text) => `the branch ${quoteStart(`if ${text}`)}`,
@@ -36,6 +37,11 @@ export function findUntakenArms(program: Program, taken: Taken): readonly Untake
   /** A process without crashes has no arm for a label, which it may share with one that has them. */
   const takenLabels = new Set<number>();
   const routineName = (span: Span) => routineAt(span, withTree(model))?.name.text;
+  let switchedOff: SwitchedOff | undefined;
+  const isOff = (block: Block): boolean => {
+    switchedOff ??= new SwitchedOff(program);
+    return switchedOff.causeOf(block) !== undefined;
+  };
   /** Code after a call or a return runs in the steps of other bodies, so it has the name of its own body. */
   const visit = (block: Block, outer: string, crash: string): void => {
     let owner = outer;
@@ -48,7 +54,7 @@ export function findUntakenArms(program: Program, taken: Taken): readonly Untake
         const arm = "marks" in statement ? statement.marks?.[at]?.[0] : undefined;
         const isCrash = statement.kind === "either" && statement.hasCrash && at > 0;
         if (arm === undefined || hasArm(taken.arms, arm)) visit(inner, isCrash ? crash : owner, crash);
-        else if (!found.has(arm) && !constants.isBlocked(inner)) {
+        else if (!found.has(arm) && !constants.isBlocked(inner) && !isOff(inner)) {
           const { kind, span } = present(arms[arm]);
           const name = kind === "label" || kind === "crash" ? (routineName(span) ?? owner) : owner;
           found.set(arm, { name, phrase: PHRASES[kind](frame.text(span)), span });

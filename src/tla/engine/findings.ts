@@ -4,6 +4,7 @@ import type { ExprNode, Named } from "../core.js";
 import type { Term } from "../evaluate/index.js";
 import { bodyOf, reachedFrom, searchedIn } from "../evaluate/index.js";
 import { nativeOf } from "../library/index.js";
+import { withoutDeliberate } from "./arms/idle-actions.js";
 import { CONSTANT_KEYS, STABLE_KEYS } from "./effects.js";
 import { levelBoundOf } from "./level-bounds.js";
 import type { Machine } from "./machine.js";
@@ -11,8 +12,7 @@ import type { Machine } from "./machine.js";
 /** Adapts the findings of a check to TLA+, and adds the warnings of the evaluator. */
 export function findingsOf(machine: Machine, found: readonly Finding[]): readonly Finding[] {
   const { instances, transitions } = machine;
-  const adapted = found.flatMap((finding): Finding[] => {
-    if (finding.kind === "step changes nothing" && isMeantToStutter(machine, finding.name)) return [];
+  const adapted = withoutDeliberate(machine, found).flatMap((finding): Finding[] => {
     // A reset may have hidden its only change.
     if (finding.kind === "step changes nothing" && machine.options.resets !== undefined) return [];
     if (finding.kind !== "step never taken" && finding.kind !== "step changes nothing") return [finding];
@@ -26,14 +26,6 @@ export function findingsOf(machine: Machine, found: readonly Finding[]): readonl
     ...adapted,
     ...warnings.map(({ span, message }): Finding => ({ kind: "update outside domain", name: "EXCEPT", message, span })),
   ];
-}
-
-/** True for an action without a prime, like that by which a terminated algorithm avoids a deadlock. */
-function isMeantToStutter({ instances, transitions }: Machine, action: string): boolean {
-  const roots = instances
-    .filter(({ transition }) => transitions[transition]?.name === action)
-    .map(({ term }) => term.expr);
-  return ![...reachedFrom(roots)].some((expr) => expr.kind === "unary" && expr.operator === "prime");
 }
 
 /**

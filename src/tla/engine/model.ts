@@ -1,7 +1,7 @@
 import { defaultEntriesOf } from "../../base/default-config.js";
 import type { ClaimOutline, Outline } from "../../engine/outline.js";
 import type { Finding, NamedValue } from "../../engine/result.js";
-import type { Spec } from "../core.js";
+import type { Spec, SpecInput } from "../core.js";
 import { datumOf } from "./explain/parts.js";
 import type { Machine } from "./machine.js";
 
@@ -16,6 +16,8 @@ export interface TlaModel extends Outline {
   readonly constants: readonly NamedValue[];
   /** The findings about its files, which every check reports. */
   readonly fileFindings: readonly Finding[];
+  /** See `CompileTlaOptions`. */
+  readonly listSiblings?: (() => readonly SpecInput["config"][]) | undefined;
 }
 
 export function modelOf(machine: Machine, fileFindings: readonly Finding[] = []): TlaModel {

@@ -2,6 +2,7 @@
  * A Pratt parser (Pratt, "Top down operator precedence", 1973) in which each operator has a range of precedence.
  * Two operators whose ranges overlap need parentheses, unless they are the same and associative.
  */
+import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Arm, Bound, Expression, Name, Selector } from "./ast.js";
 import { parseBraces, parseBrackets, parseKey, parseTuple } from "./brackets.js";
 import { type Cursor, nameOf } from "./cursor.js";
@@ -20,7 +21,12 @@ interface Pending {
 export function parseExpression(cursor: Cursor, pending?: Pending): Expression {
   const outer = cursor.enter();
   const first = cursor.token;
+  const isItem = cursor.peek(-1) === cursor.bullet;
+  /** The first bullet outside its column. */
+  let slip: { readonly warning: Diagnostic; readonly kind: string } | undefined;
+  let lastOperator = 0;
   let left = parseOperand(cursor, pending);
+  const isList = left.kind === "list";
   let factors: Expression[] | undefined;
   for (;;) {
     const { kind, token } = cursor;
@@ -32,7 +38,9 @@ export function parseExpression(cursor: Cursor, pending?: Pending): Expression {
       const infix = INFIX.get(kind);
       const operator = infix ?? POSTFIX.get(kind);
       if (operator === undefined || (pending !== undefined && takesOperand(pending, operator, token))) break;
-      if (token.isFirstInLine) checkAlignment(cursor, left.kind === "list");
+      const warning = token.isFirstInLine ? checkAlignment(cursor, left.kind === "list") : undefined;
+      slip ??= warning && { warning, kind };
+      lastOperator = cursor.index;
       cursor.next();
       const operands: Expression[] = kind === "\\X" && factors !== undefined ? factors : [left];
       if (infix !== undefined) operands.push(parseExpression(cursor, { operator, token }));
@@ -41,8 +49,22 @@ export function parseExpression(cursor: Cursor, pending?: Pending): Expression {
     }
     cursor.grow();
   }
+  if (
+    slip !== undefined &&
+    !((isList ? first.kind === slip.kind : isItem) && endsChain(cursor, lastOperator, slip.kind))
+  )
+    cursor.warnings.push(slip.warning);
   cursor.leave(outer);
   return left;
+}
+
+/** True if the last operator is like the bullets, and its operand has taken in none of them. Aligning changes nothing. */
+function endsChain({ tokens, index }: Cursor, lastOperator: number, bullet: string): boolean {
+  const [last, ...operand] = tokens.slice(lastOperator, index);
+  if (last?.kind !== bullet) return false;
+  return !operand.some(
+    ({ kind, column, isFirstInLine }) => isFirstInLine && kind === bullet && column <= last.column + 2,
+  );
 }
 
 /** True if the operand between two operators belongs to the left one. */

@@ -1,4 +1,5 @@
 /* Messages for a token that the grammar does not allow, with a hint for each typical mistake. */
+import type { Diagnostic } from "../../base/diagnostic.js";
 import { didYouMean, type Note, warning } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
@@ -191,13 +192,13 @@ function conflictHint(left: Token, right: Token): string {
   return "add parentheses around the part that comes first";
 }
 
-/** Warns if the next token, an infix operator at the start of a line, misses the column of a bullet by little. */
-export function checkAlignment(cursor: Cursor, isAfterList: boolean): void {
+/** Returns a warning if the next token, an infix operator that starts a line, misses the column of a bullet by little. */
+export function checkAlignment(cursor: Cursor, isAfterList: boolean): Diagnostic | undefined {
   const { token } = cursor;
   const bullet = isAfterList ? cursor.lastBullet : cursor.bullet;
-  if (cursor.isInProof || bullet?.kind !== token.kind || Math.abs(token.column - bullet.column) > 2) return;
+  if (cursor.isInProof || bullet?.kind !== token.kind || Math.abs(token.column - bullet.column) > 2) return undefined;
   const meaning = isAfterList ? "ends the list and joins it as an infix operator" : "continues the item above";
   const message = `this \`${token.text}\` is not in the column of its list, so it ${meaning}`;
   const notes = [note(bullet, "the bullet of the list")];
-  cursor.warnings.push(warning("W0202", { start: token.start, end: token.end }, message, { hint: ALIGN, notes }));
+  return warning("W0202", { start: token.start, end: token.end }, message, { hint: ALIGN, notes });
 }

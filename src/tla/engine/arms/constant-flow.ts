@@ -2,10 +2,10 @@ import { catchFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
 import { armsOf } from "../../evaluate/arms.js";
 import { traverse } from "../../evaluate/children.js";
-import { Cell, type Runtime } from "../../evaluate/context.js";
+import { Cell, type Context, type Runtime } from "../../evaluate/context.js";
 import { type Evaluator, is, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { LOOPS } from "../../evaluate/summary.js";
-import { isRecursiveCall } from "../../evaluate/unfold.js";
+import { isRecursiveCall, resolve } from "../../evaluate/unfold.js";
 import { constantCases, MAX_DEPTH } from "../terms.js";
 
 /** The names of a quantifier with more cases count as unknown. */
@@ -17,10 +17,12 @@ const MAX_TERMS = 50_000;
 /** Follows formulas as far as constants decide them. */
 export class ConstantFlow {
   readonly #run: Runtime;
+  readonly #context: Context;
   #terms = 0;
 
   constructor(readonly evaluator: Evaluator) {
-    this.#run = evaluator.plainContext().run;
+    this.#context = evaluator.plainContext();
+    this.#run = this.#context.run;
   }
 
   /** Counts one more term. Returns false if the budget is spent. */
@@ -32,6 +34,11 @@ export class ConstantFlow {
     return isRecursiveCall(term, this.#run);
   }
 
+  /** Unfolds a term up to a variable, a recursive call, or a node that is no name. */
+  resolve(term: Term): Term {
+    return resolve(term, this.#context);
+  }
+
   /** False if constants rule out that the formula has this truth, or if finding that out could take long. */
   mayBe(wanted: boolean, term: Term, depth = 0): boolean {
     if (!this.spend(depth)) return false;
@@ -41,8 +48,8 @@ export class ConstantFlow {
     const combine = (isAll: boolean, terms: readonly Term[]): boolean =>
       terms[isAll === wanted ? "every" : "some"]((each) => this.mayBe(wanted, each, depth + 1));
     if (this.#run.analysis.isFixed(term))
-      return this.#isCheap(term) && catchFault(evaluator.truth(term), () => undefined) === wanted;
-    if (is(term, "exists") || is(term, "forall")) return combine(expr.kind === "forall", this.#bodiesOf(term));
+      return this.isCheap(term) && catchFault(evaluator.truth(term), () => undefined) === wanted;
+    if (is(term, "exists") || is(term, "forall")) return combine(expr.kind === "forall", this.bodiesOf(term));
     switch (expr.kind) {
       case "and":
       case "or":
@@ -72,29 +79,28 @@ export class ConstantFlow {
 
   /** False if the conditions of a fork never select this arm. */
   mayEnter(fork: Term, index: number, depth = 0): boolean {
-    const { expr } = fork;
-    const guards =
-      expr.kind === "if" ? [expr.condition] : expr.kind === "case" ? expr.arms.map(({ guard }) => guard) : [];
+    const guards = guardsOf(fork.expr);
     return guards.slice(0, index + 1).every((guard, at) => this.mayBe(at === index, part(fork, guard), depth));
   }
 
   /** Returns the cases of a quantifier over a few constants. Otherwise, returns its body with unknown names. */
-  #bodiesOf(term: TermOf<"exists"> | TermOf<"forall">): readonly Term[] {
-    const isKnown = term.expr.binders.every(({ set }) => set !== undefined && this.#isCheap(part(term, set)));
+  bodiesOf(term: TermOf<"exists"> | TermOf<"forall">): readonly Term[] {
+    const isKnown = term.expr.binders.every(({ set }) => set !== undefined && this.isCheap(part(term, set)));
     const cases = isKnown ? constantCases(this.evaluator, term, MAX_CASES + 1) : undefined;
     return cases !== undefined && cases.length <= MAX_CASES ? cases.map((each) => each.term) : [openBodyOf(term)];
   }
 
   #isEmpty(set: Term): boolean {
-    const { span } = set.expr;
-    const right: Expr = { kind: "set", items: [], span };
-    const test = part(set, { kind: "binary", operator: "subsetEq", left: set.expr, right, span });
-    return this.#isCheap(set) && catchFault(this.evaluator.truth(test), () => false);
+    return this.isCheap(set) && catchFault(this.evaluator.truth(emptinessOf(set)), () => false);
   }
 
   /** True for a constant without loops. The search may never have evaluated it. */
-  #isCheap(root: Term): boolean {
-    let isCheap = this.#run.analysis.isFixed(root) && !this.evaluator.usesData(root);
+  isCheap(root: Term): boolean {
+    return this.#run.analysis.isFixed(root) && this.hasNoLoop(root);
+  }
+
+  hasNoLoop(root: Term): boolean {
+    let isCheap = !this.evaluator.usesData(root);
     traverse(root, this.#run, (term) => {
       const { expr } = term;
       const isLarge = "operator" in expr && (expr.operator === "subsets" || expr.operator === "functionSet");
@@ -108,4 +114,15 @@ export class ConstantFlow {
 export function openBodyOf({ expr: { binders, body }, scope }: TermOf<"exists"> | TermOf<"forall">): Term {
   const names = binders.flatMap((binder) => binder.names);
   return { expr: body, scope: scope.with(names.map((name) => [name, { kind: "cell", cell: new Cell() }])) };
+}
+
+export function guardsOf(fork: Expr): readonly Expr[] {
+  return fork.kind === "if" ? [fork.condition] : fork.kind === "case" ? fork.arms.map(({ guard }) => guard) : [];
+}
+
+/** Returns a formula that is true if the set is empty. */
+export function emptinessOf(set: Term): Term {
+  const { span } = set.expr;
+  const right: Expr = { kind: "set", items: [], span };
+  return part(set, { kind: "binary", operator: "subsetEq", left: set.expr, right, span });
 }

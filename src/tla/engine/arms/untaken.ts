@@ -11,24 +11,29 @@ import type { TlaModel } from "../model.js";
 import { calledDefinition } from "../terms.js";
 import { ConstantFlow, openBodyOf } from "./constant-flow.js";
 import { describeArm } from "./describe.js";
+import { SwitchedOff, withoutWarnings } from "./switched-off.js";
 
 /** See `Engine.untakenArms`. */
 export function findUntakenArms(model: TlaModel, taken: Taken): readonly UntakenArm[] {
   const { machine } = (model.reduction?.original ?? model) as TlaModel;
   const { arms } = model.machine.evaluator;
-  const walk = new ArmWalk(machine, (fork, index) => arms.at(fork, index).every((arm) => hasArm(taken.arms, arm)));
   const idle = new Set(
     model.machine.transitions.flatMap(({ name }, at) => (taken.transitions[at] === 0 ? [name] : [])),
   );
-  const { warnings } = machine.effects;
-  const earlier = new Set(warnings.keys());
-  for (const instance of machine.instances)
-    if (!idle.has(machine.transitions[instance.transition]?.name ?? "")) walk.visitInstance(instance);
-  // What only the walk has evaluated must not cause a finding.
-  for (const key of warnings.keys()) if (!earlier.has(key)) warnings.delete(key);
+  const isTaken = (fork: Expr, index: number) => arms.at(fork, index).every((arm) => hasArm(taken.arms, arm));
+  const walk = new ArmWalk(machine, isTaken, idle);
+  const small = withoutWarnings(machine, () => {
+    for (const instance of machine.instances)
+      if (!idle.has(machine.transitions[instance.transition]?.name ?? "")) walk.visitInstance(instance);
+    return machine.transitions.filter(({ name }) => idle.has(name) && walk.switchedOff.excuseOf(name) === "size");
+  });
   const { found, guards } = walk;
   for (const guard of guards) for (const inner of formulasIn(guard)) guards.add(inner);
-  return [...found.values()].flatMap(({ fork, ...arm }) => (guards.has(fork) ? [] : [arm]));
+  const next = machine.instances[0]?.path[0] ?? "Next";
+  return [
+    ...small.map(({ name, span }) => ({ name: next, phrase: `${name} with these constants`, span })),
+    ...[...found.values()].flatMap(({ fork, ...arm }) => (guards.has(fork) ? [] : [arm])),
+  ];
 }
 
 const MAX_INSTANCES = 32;
@@ -51,19 +56,27 @@ class ArmWalk {
   readonly #remaining = new Map<Expr, number>();
   readonly #recursions = new Set<Expr | undefined>();
   #turnedOff = 0;
+  #analysis: SwitchedOff | undefined;
 
   constructor(
     readonly machine: Machine,
     readonly isTaken: (fork: Expr, index: number) => boolean,
+    readonly idle: ReadonlySet<string>,
   ) {
     this.#constants = new ConstantFlow(machine.evaluator);
+  }
+
+  get switchedOff(): SwitchedOff {
+    this.#analysis ??= new SwitchedOff(this.machine, this.idle);
+    return this.#analysis;
   }
 
   visitInstance({ term, name, disjuncts = [] }: ActionInstance): void {
     const remaining = this.#remaining.get(term.expr) ?? MAX_INSTANCES;
     const untaken = disjuncts.find(({ fork, index }) => !this.#isAnyCopyTaken(fork, index));
     if (untaken !== undefined) {
-      this.#report(untaken.fork, untaken.index, untaken.name, () => this.#constants.mayBe(true, term));
+      const isOpen = (): boolean => this.#constants.mayBe(true, term) && !this.switchedOff.isOff(term);
+      this.#report(untaken.fork, untaken.index, untaken.name, isOpen);
     } else if (remaining > 0) {
       const before = this.#turnedOff;
       this.#visit(term, name, undefined, 0);
@@ -80,7 +93,7 @@ class ArmWalk {
     for (const [index, arm] of arms.entries()) {
       const entered = { term, index, outer };
       if (this.#isAnyCopyTaken(expr, index)) this.#visit(part(term, arm), name, entered, depth + 1);
-      else this.#report(expr, index, name, () => this.#isOpen(entered));
+      else this.#report(expr, index, name, () => this.#isOpen(entered) && !this.switchedOff.causeOf(arm));
     }
     if (arms.length > 0) return;
     const definition = calledDefinition(term);

@@ -4,12 +4,15 @@ import { bodyOf, childrenOf, Level, reachedFrom, searchedIn } from "../../evalua
 import { formulasOf } from "../../modules/index.js";
 import { isBoolean } from "./booleans.js";
 import { restrictionOf, type WrittenConjunct, writtenBody, writtenConjuncts } from "./conjuncts.js";
+import { isLeftOutOnPurpose } from "./left-out.js";
+import { type TextFile, usedByOtherModels } from "./other-models.js";
 
 /*
  * TLA+ does not declare claims, so this guesses which definitions are meant as such. A candidate is a state predicate
  * that is no initial predicate, or a temporal formula that is no specification. It is left out if
  *
- * - each of its conjuncts is checked, or
+ * - each of its conjuncts is checked, here or by another configuration,
+ * - its name or a comment shows that it is left out on purpose, or
  * - it is a helper: the model or an action uses it, or another candidate does, other than as a conjunct.
  *
  * What a theorem asserts, or is named like an invariant, is never a helper. `Init` may use `TypeOK`, for example.
@@ -28,7 +31,7 @@ interface Formula {
 }
 
 /** Returns a note for each definition that looks like a claim, and that the configuration does not check. */
-export function uncheckedPredicates(spec: Spec): readonly CheckNote[] {
+export function uncheckedPredicates(spec: Spec, listSiblings?: () => readonly TextFile[]): readonly CheckNote[] {
   const { definitions, theorems } = formulasOf(spec);
   const used = reachedFrom([...searchedIn(spec), ...spec.postconditions, ...spec.possible].map(({ expr }) => expr));
   const invariants = new Set(theorems.flatMap((each) => conclusionsOf(each, true)));
@@ -56,7 +59,13 @@ export function uncheckedPredicates(spec: Spec): readonly CheckNote[] {
   const guards = behaviour.flatMap(({ level, conjuncts }) => (level === Level.action ? conjuncts : []));
   const isHelper = ({ definition, level, conjuncts }: Formula): boolean =>
     helpers.has(writtenBody(definition)) || isAmong(conjuncts, level === Level.state ? guards : assumed);
-  const claims = candidates.filter((each) => each.isAsserted || !isHelper(each));
+  const unchecked = candidates
+    .filter((each) => each.isAsserted || !isHelper(each))
+    .filter(({ definition, level }) => !isLeftOutOnPurpose(definition, level === Level.temporal, spec));
+  if (unchecked.length === 0) return [];
+  const elsewhere = new Set(usedByOtherModels(spec, [...definitions.keys()], listSiblings?.() ?? []));
+  const covered = [...checked, ...[...elsewhere].flatMap(({ body }) => writtenConjuncts(body))];
+  const claims = unchecked.filter(({ conjuncts }) => !isAmong(conjuncts, covered));
   return claims.flatMap((claim, at) => {
     const isPartOf = (part: Formula, whole: Formula): boolean => isAmong(part.conjuncts, whole.conjuncts);
     // Of two with the same conjuncts, like `P` and `[]P`, the first one stays.

@@ -1,0 +1,40 @@
+import type { Finding } from "../../../engine/result.js";
+import { isFairTo } from "../../../engine/switches.js";
+import { reachedFrom } from "../../evaluate/index.js";
+import { Processes } from "../explain/processes.js";
+import type { Machine } from "../machine.js";
+import { SwitchedOff, withoutWarnings } from "./switched-off.js";
+
+/** Removes the findings about actions that stutter on purpose, or that constants switch off. */
+export function withoutDeliberate(machine: Machine, findings: readonly Finding[]): readonly Finding[] {
+  const idle = findings.flatMap((each) => (each.kind === "step never taken" ? [each] : []));
+  let analysis: SwitchedOff | undefined;
+  const actions = (): SwitchedOff => {
+    analysis ??= new SwitchedOff(machine, new Set(idle.map(({ name }) => name)));
+    return analysis;
+  };
+  const isDeliberate = (finding: Finding): boolean => {
+    if (finding.kind === "step changes nothing")
+      return !hasPrime(machine, finding.name) || actions().isMeantToStutter(finding.name);
+    if (finding.kind !== "step never taken") return idle.some(({ name }) => isFairTo(finding, name));
+    if (finding.name === "Terminating" && hasEndlessProcess(machine)) return true;
+    return actions().excuseOf(finding.name) !== undefined;
+  };
+  return withoutWarnings(machine, () => findings.filter((finding) => !isDeliberate(finding)));
+}
+
+function hasPrime({ instances, transitions }: Machine, action: string): boolean {
+  const own = instances.filter(({ transition }) => transitions[transition]?.name === action);
+  const reached = reachedFrom(own.map(({ term }) => term.expr));
+  return [...reached].some((expr) => expr.kind === "unary" && expr.operator === "prime");
+}
+
+/** True if a process of PlusCal has no jump to its end, as after `while (TRUE)`. */
+function hasEndlessProcess(machine: Machine): boolean {
+  const routines = new Processes(machine).places.map((place) => place?.label.routine);
+  return [...new Set(routines)].some((routine) => {
+    if (routine === undefined || routine.kind === "procedure") return false;
+    const steps = machine.instances.filter((_, at) => routines[at] === routine).map(({ term }) => term.expr);
+    return ![...reachedFrom(steps)].some((expr) => expr.kind === "string" && expr.value === "Done");
+  });
+}

@@ -1,0 +1,50 @@
+import type { Definition, Expr, Spec } from "../../core.js";
+import { reachedFrom } from "../../evaluate/index.js";
+import { commentsOn, paragraphsIn } from "./comments.js";
+
+/* Recognises the definitions that have the form of a claim, but that a configuration leaves out on purpose. */
+
+const WITNESS_NAME = /^(Witness|Fals[ey]|Bait|Canary|Probe|Reach|Cover|Debug)(?![a-z])|(Witness|Canary|Bait)\d*$|Vacu/;
+const CONDITION_NAME = /^([Ii]s|[Cc]an|[Hh]as)[A-Z]|^(All)?(Done|Finished|Terminated|Terminal|Quiescent|Idle)$/;
+const CLAIM_NAME = /Safe|Correct|Consisten|Valid/;
+const CONSTRAINT_NAME = /constr(aints?)?$|^(State|MC|TLC|Model|Depth|Search)_?(Space)?(Bound|Limit)s?$/i;
+const REMARKS: readonly RegExp[] = [
+  /\b(not (model.)?checked|(left|stays?|remains?) (unchecked|disabled))\b/i,
+  /\b(not an? (invariant|property)|non-?(propert|invariant)|invalid (propert|invariant))/i,
+  /\b(expect\w*|meant|supposed|intended) (\w+ )?to (fail|be (violated|false))|\b(must|should|will) be violated/i,
+  /\b(deliberately|intentionally) (false|violated|omitted|wrong)|\bnot (supposed|expected) to hold/i,
+  /\b(does not|doesn't) hold ?([.!,:;]|$|in |for |since|because)|\b(property|invariant) (may|should|must) fail/i,
+  /\b(vacuity|reachability) (witness|probe|check)|\b(TLC (finds|disproves)|state constraint)\b/i,
+];
+
+export function isLeftOutOnPurpose({ name, span, body }: Definition, isTemporal: boolean, spec: Spec): boolean {
+  if (WITNESS_NAME.test(name)) return true;
+  if (!isTemporal && CONDITION_NAME.test(name) && !CLAIM_NAME.test(name)) return true;
+  if (!isTemporal && CONSTRAINT_NAME.test(name) && has(body, isComparison)) return true;
+  if (!isTemporal && has(body, (expr) => expr.kind === "call" && expr.target.name === "TLCGet")) return true;
+  const inConfig = paragraphsIn(spec.input.config.text).filter(({ text }) => text.split(/\W/).includes(name));
+  // Properties are commented out because they are slow. An invariant needs a reason.
+  if (isTemporal && (inConfig.length > 0 || lacksFairness(body, spec))) return true;
+  const sentences = inConfig.flatMap(({ text }) => text.split(". ")).filter((text) => text.includes(name));
+  const isInOneFile = spec.source.fileAt(span.start).start === spec.source.fileAt(body.span.start).start;
+  const own = commentsOn(spec.source, { start: span.start, end: isInOneFile ? body.span.end : span.end });
+  return [own, ...sentences].some((text) => REMARKS.some((remark) => remark.test(text)));
+}
+
+/** True for liveness in a model of safety. Stuttering would violate it. */
+function lacksFairness(property: Expr, { specification, invariants }: Spec): boolean {
+  if (invariants.length === 0 || (specification && has(specification.expr, isLiveness))) return false;
+  return has(property, isLiveness) && !has(property, ({ kind }) => kind === "fairness");
+}
+
+function isLiveness(expr: Expr): boolean {
+  return ["fairness", "eventually", "leadsTo"].includes("operator" in expr ? expr.operator : expr.kind);
+}
+
+function isComparison(expr: Expr): boolean {
+  return expr.kind === "native" && /^([<>]=?|\.\.)$/.test(expr.name);
+}
+
+function has(root: Expr, isSought: (expr: Expr) => boolean): boolean {
+  return [...reachedFrom([root])].some(isSought);
+}
