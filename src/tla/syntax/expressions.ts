@@ -58,7 +58,7 @@ export function parseExpression(cursor: Cursor, pending?: Pending): Expression {
   return left;
 }
 
-/** True if the last operator is like the bullets, and its operand has taken in none of them. Aligning changes nothing. */
+/** True if aligning changes nothing: the last operator is a bullet, and its operand has taken in no other. */
 function endsChain({ tokens, index }: Cursor, lastOperator: number, bullet: string): boolean {
   const [last, ...operand] = tokens.slice(lastOperator, index);
   if (last?.kind !== bullet) return false;

@@ -192,7 +192,7 @@ function conflictHint(left: Token, right: Token): string {
   return "add parentheses around the part that comes first";
 }
 
-/** Returns a warning if the next token, an infix operator that starts a line, misses the column of a bullet by little. */
+/** Returns a warning if the next token, an infix operator that starts a line, just misses the column of a bullet. */
 export function checkAlignment(cursor: Cursor, isAfterList: boolean): Diagnostic | undefined {
   const { token } = cursor;
   const bullet = isAfterList ? cursor.lastBullet : cursor.bullet;

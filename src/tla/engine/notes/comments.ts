@@ -34,7 +34,9 @@ export function commentsOn(source: Source, { start, end }: Span): string {
   if (above !== undefined) {
     const between = text.slice(above.end, from);
     const isHeading = /properties|invariants|witnesses|predicates/i.test(above.text) && !/==.*----/s.test(between);
-    if (isHeading || !between.includes("==")) own.push(above);
+    const words = text.slice(from, to).split(/\W+/);
+    const hasOnlyHelpers = [...between.matchAll(/(\w+)(\(.*\))?\s*==/g)].every(([, name = ""]) => words.includes(name));
+    if (isHeading || hasOnlyHelpers) own.push(above);
   }
   return own.map((each) => each.text).join(".");
 }

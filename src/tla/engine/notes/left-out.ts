@@ -6,6 +6,7 @@ import { commentsOn, paragraphsIn } from "./comments.js";
 
 const WITNESS_NAME = /^(Witness|Fals[ey]|Bait|Canary|Probe|Reach|Cover|Debug)(?![a-z])|(Witness|Canary|Bait)\d*$|Vacu/;
 const CONDITION_NAME = /^([Ii]s|[Cc]an|[Hh]as)[A-Z]|^(All)?(Done|Finished|Terminated|Terminal|Quiescent|Idle)$/;
+const INDUCTIVE_NAME = /^(I|Ind|Inductive)_?Inv/;
 const CLAIM_NAME = /Safe|Correct|Consisten|Valid/;
 const CONSTRAINT_NAME = /constr(aints?)?$|^(State|MC|TLC|Model|Depth|Search)_?(Space)?(Bound|Limit)s?$/i;
 const REMARKS: readonly RegExp[] = [
@@ -15,13 +16,12 @@ const REMARKS: readonly RegExp[] = [
   /\b(deliberately|intentionally) (false|violated|omitted|wrong)|\bnot (supposed|expected) to hold/i,
   /\b(does not|doesn't) hold ?([.!,:;]|$|in |for |since|because)|\b(property|invariant) (may|should|must) fail/i,
   /\b(vacuity|reachability) (witness|probe|check)|\b(TLC (finds|disproves)|state constraint)\b/i,
+  /\b(produces|to (get|produce|generate|obtain)) an? (\w+ )?(execution|trace|counter-?example)/i,
 ];
 
 export function isLeftOutOnPurpose({ name, span, body }: Definition, isTemporal: boolean, spec: Spec): boolean {
   if (WITNESS_NAME.test(name)) return true;
-  if (!isTemporal && CONDITION_NAME.test(name) && !CLAIM_NAME.test(name)) return true;
-  if (!isTemporal && CONSTRAINT_NAME.test(name) && has(body, isComparison)) return true;
-  if (!isTemporal && has(body, (expr) => expr.kind === "call" && expr.target.name === "TLCGet")) return true;
+  if (!isTemporal && hasOtherPurpose(name, body, spec)) return true;
   const inConfig = paragraphsIn(spec.input.config.text).filter(({ text }) => text.split(/\W/).includes(name));
   // Properties are commented out because they are slow. An invariant needs a reason.
   if (isTemporal && (inConfig.length > 0 || lacksFairness(body, spec))) return true;
@@ -29,6 +29,15 @@ export function isLeftOutOnPurpose({ name, span, body }: Definition, isTemporal:
   const isInOneFile = spec.source.fileAt(span.start).start === spec.source.fileAt(body.span.start).start;
   const own = commentsOn(spec.source, { start: span.start, end: isInOneFile ? body.span.end : span.end });
   return [own, ...sentences].some((text) => REMARKS.some((remark) => remark.test(text)));
+}
+
+/** True for a condition, a constraint, a lemma of a proof, and any invariant in a model that is only for liveness. */
+function hasOtherPurpose(name: string, body: Expr, { invariants, properties, input }: Spec): boolean {
+  if (CONDITION_NAME.test(name) && !CLAIM_NAME.test(name)) return true;
+  if (CONSTRAINT_NAME.test(name) && has(body, isComparison)) return true;
+  if (has(body, (expr) => expr.kind === "call" && expr.target.name === "TLCGet")) return true;
+  if (invariants.length > 0) return INDUCTIVE_NAME.test(name);
+  return properties.length > 0 && /(Live|[\W_]live|^live)[^\\/]*$/.test(input.config.name);
 }
 
 /** True for liveness in a model of safety. Stuttering would violate it. */

@@ -1,6 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { namedModuleIn } from "../../../base/config-expectations.js";
 import type { Definition, Spec, SpecInput } from "../../core.js";
+import { Level } from "../../evaluate/index.js";
 import { parseConfig } from "../../syntax/config.js";
 import { withoutComments } from "./comments.js";
 
@@ -21,7 +22,7 @@ interface ScannedModule {
 /** Returns those of the definitions that another configuration names, directly or through a module of its own. */
 export function usedByOtherModels(
   spec: Spec,
-  definitions: readonly Definition[],
+  levels: ReadonlyMap<Definition, number>,
   files: readonly TextFile[],
 ): readonly Definition[] {
   const own = [spec.input, ...spec.input.modules];
@@ -42,7 +43,11 @@ export function usedByOtherModels(
     for (const name of used)
       for (const word of foreign.flatMap((each) => each.definitions.get(name) ?? [])) used.add(word);
     const isDefinedThere = ({ span }: Definition) => closure.includes(stemOf(spec.source.fileAt(span.start).source));
-    return definitions.filter((each) => used.has(each.name) && isDefinedThere(each));
+    const mentioned = new Set(wordsIn(file.text));
+    // A property also counts if it is commented out: see left-out.ts.
+    const isUsed = (each: Definition): boolean =>
+      used.has(each.name) || (levels.get(each) === Level.temporal && mentioned.has(each.name));
+    return [...levels.keys()].filter((each) => isUsed(each) && isDefinedThere(each));
   });
 }
 
@@ -54,7 +59,7 @@ class Modules {
     this.#texts = new Map(files.map((file) => [stemOf(file), file.text]));
   }
 
-  /** Returns the modules that a configuration may load. If none has its name, they must have the words that it needs. */
+  /** Returns the modules that a configuration may load. If none has its name, they must have the needed words. */
   closureFor(config: TextFile, needed: readonly string[]): readonly string[] {
     const stem = stemOf({ name: namedModuleIn(config.text)?.text ?? config.name });
     if (this.#texts.has(stem)) return this.#closureOf(stem);

@@ -3,9 +3,11 @@ import type { Spec } from "../../core.js";
 import { reachedFrom } from "../../evaluate/index.js";
 
 const RENAMING = /^W0221$/;
+/** The comment that a translation has for each renaming. */
+const RENAMED = /\b(\w+)(?: of \w+ \w+)? at line \d+ col \d+ changed to /g;
 const TRANSLATION = /BEGIN TRANSLATION.*?END TRANSLATION/s;
 
-/** Removes the warning that PlusCal renames `x` to `x_`, if there are claims, and neither they nor a string name `x`. */
+/** Removes the warning that PlusCal renames `x` to `x_`, if there are claims, and no claim or string names `x`. */
 export function withoutHarmlessRenamings(warnings: readonly Diagnostic[], spec: Spec): readonly Diagnostic[] {
   const others = warnings.filter(({ code }) => !RENAMING.test(code));
   const claims = [...spec.invariants, ...spec.properties];
@@ -18,7 +20,7 @@ export function withoutHarmlessRenamings(warnings: readonly Diagnostic[], spec: 
     ({ text }) => text.replace(TRANSLATION, "").match(/(?<=")\w+(?=")/g) ?? [],
   );
   const used = new Set([...called, ...strings]);
-  // The suffix is the start of the name of a process or procedure.
-  const mayBeRenamed = (name: string) => [...name.matchAll(/_/g)].some(({ index }) => used.has(name.slice(0, index)));
-  return spec.order.some(mayBeRenamed) ? warnings : others;
+  const translations = [spec.input.text, ...spec.source.others.map(({ source }) => source.text)];
+  const renamed = translations.flatMap((text) => [...text.matchAll(RENAMED)].map(([, name = ""]) => name));
+  return renamed.length === 0 || renamed.some((name) => used.has(name)) ? warnings : others;
 }

@@ -63,7 +63,7 @@ export function uncheckedPredicates(spec: Spec, listSiblings?: () => readonly Te
     .filter((each) => each.isAsserted || !isHelper(each))
     .filter(({ definition, level }) => !isLeftOutOnPurpose(definition, level === Level.temporal, spec));
   if (unchecked.length === 0) return [];
-  const elsewhere = new Set(usedByOtherModels(spec, [...definitions.keys()], listSiblings?.() ?? []));
+  const elsewhere = new Set(usedByOtherModels(spec, definitions, listSiblings?.() ?? []));
   const covered = [...checked, ...[...elsewhere].flatMap(({ body }) => writtenConjuncts(body))];
   const claims = unchecked.filter(({ conjuncts }) => !isAmong(conjuncts, covered));
   return claims.flatMap((claim, at) => {
