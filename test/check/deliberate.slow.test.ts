@@ -84,6 +84,7 @@ describe("an action of TLA+", () => {
     ['"a"', [`x' = IF Bug THEN "c" ELSE "b"`, `x = "c" & x' = "d"`, `x in {"d"} & x' = "c"`], ""],
     ["{}", [`x' = {[t |-> "a"]}`, `Bug & x' = {[t |-> "b"]}`, `\\E m in x : m.t = "b" & x' = {}`], ""],
     ["0", ["Bug & x' = 9", "IF x = 9 THEN x' = 0 ELSE x' = 1"], ""],
+    ['"a"', [`IF y > 5 THEN x' = "panic" ELSE x' = "b"`], ""],
     ["Zero", ["x > 0 & x' = x - 1"], ""],
     ["0", ["x > 0 & x' = x - 1"], "A0"],
     ["FALSE", ["Bug & x' = TRUE", "~x & y > 5 & x' = TRUE"], "A1"],
@@ -92,6 +93,17 @@ describe("an action of TLA+", () => {
     ['"a"', [`Bug & x' = "c"`, `y > 5 & x' = "c"`, `x = "c" & x' = "a"`], "A1 A2"],
   ])("follows from %s by %j", async (start, actions, names) => {
     expect(await reported(withActions(start, actions))).toBe(names);
+  });
+
+  it.each([
+    ["x = 9 => x > 8", ""],
+    ["x = 8 => x > 7", "(I)"],
+    ["x > 0 => x > 0 & x < 5", ""],
+    ["x > 0 => x > 0", "(I)"],
+  ])("leaves the part %s of a claim idle", async (part, names) => {
+    const steps = "Up == x < 2 & x' = x + 1  Jump == Bug & x' = 9  Next == Up \\/ Jump";
+    const text = `${DECLARED} VARIABLE x Init == x = 0 ${steps} I == x < 3 & (${part})`;
+    expect(await reported(moduleOf(tla(text), `${CONSTANTS} INVARIANT I`))).toBe(names);
   });
 
   it("is reported if constants switch off all", async () => {
@@ -129,7 +141,7 @@ describe("a definition that is not checked", () => {
   const STEPS = "INIT Init NEXT Next";
 
   it.each([
-    ["StateConstraint == x < 9  WitnessOne == x # 1  IsOn == x = 1", "", ""],
+    ["StateConstraint == x < 9  WitnessOne == x # 1  IsOn == x = 1  IndInv == x < 5", "", ""],
     ["UniqueConstraint == x # 9  IsSafe == x < 3", "", "(UniqueConstraint) (IsSafe)"],
     ["\\* Expected to fail.\nA == x = 0\nB == x < 3", "", "(B)"],
     ["\\* These invariants must be violated.\nA == x = 0\nB == x = 1", "", ""],

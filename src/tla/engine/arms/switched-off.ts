@@ -44,7 +44,7 @@ export class SwitchedOff {
   /** For each action, what enables each assignment that may change a value. */
   readonly #changes = new Map<string, Condition[]>();
 
-  /** @param idle the names of the actions that were never taken */
+  /** @param idle the names of the actions that are not known to be taken */
   constructor(
     readonly machine: Machine,
     readonly idle: ReadonlySet<string>,

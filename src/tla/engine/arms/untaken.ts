@@ -4,7 +4,7 @@ import { hasArm, type Taken, type UntakenArm } from "../../../engine/arms.js";
 import type { Expr } from "../../core.js";
 import { armsOf } from "../../evaluate/arms.js";
 import { formulasIn } from "../../evaluate/choices.js";
-import { bodyOf, is, Level, part, type Term } from "../../evaluate/index.js";
+import { bodyOf, is, Level, part, reachedFrom, type Term } from "../../evaluate/index.js";
 import type { ActionInstance } from "../actions.js";
 import type { Machine } from "../machine.js";
 import type { TlaModel } from "../model.js";
@@ -34,6 +34,13 @@ export function findUntakenArms(model: TlaModel, taken: Taken): readonly Untaken
     ...small.map(({ name, span }) => ({ name: next, phrase: `${name} with these constants`, span })),
     ...[...found.values()].flatMap(({ fork, ...arm }) => (guards.has(fork) ? [] : [arm])),
   ];
+}
+
+/** True for an arm that leads to a value or label like `"panic"`, without further choices. It should stay untaken. */
+function isDefensive(arm: Expr): boolean {
+  const reached = [...reachedFrom([arm])];
+  const isAlarm = (expr: Expr) => expr.kind === "string" && /panic|exception|unreachable|impossible/i.test(expr.value);
+  return reached.some(isAlarm) && reached.every((expr) => armsOf(expr).length === 0);
 }
 
 const MAX_INSTANCES = 32;
@@ -136,7 +143,7 @@ class ArmWalk {
   #report(fork: Expr, index: number, name: string, isOpen: () => boolean): void {
     const key = `${this.#placeOf(fork)} ${index}`;
     const arm = this.found.has(key) ? undefined : describeArm(this.machine.evaluator, fork, index);
-    if (arm === undefined) return;
+    if (arm === undefined || isDefensive(present(armsOf(fork)[index]))) return;
     if (isOpen()) this.found.set(key, { ...arm, name, fork });
     else this.#turnedOff += 1;
   }

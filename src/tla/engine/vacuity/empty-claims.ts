@@ -4,6 +4,7 @@ import { type CheckNote, noteOnClaim, withNotes } from "../../../engine/note.js"
 import type { CheckResult, Finding } from "../../../engine/result.js";
 import type { Expr, ExprNode, Named } from "../../core.js";
 import { Level, part, reachedFrom, setsOf, type Term } from "../../evaluate/index.js";
+import { SwitchedOff, withoutWarnings } from "../arms/switched-off.js";
 import { oneLine } from "../explain/text.js";
 import type { Machine } from "../machine.js";
 import { Meanings } from "./meanings.js";
@@ -26,6 +27,7 @@ interface Judge {
   readonly strings: StateStrings;
   /** Follows "never" and "always". */
   readonly scope: string;
+  isSwitchedOff(condition: Term): boolean;
 }
 
 /** Adds the findings and notes about the claims that hold after a complete search. */
@@ -33,7 +35,20 @@ export function withEmptyClaims(result: CheckResult, machine: Machine, arms: Arm
   if (!result.exact || result.faults.length > 0 || result.counts.states === 0) return result;
   const { spec, evaluator } = machine;
   const scope = result.counts.outside > 0 ? " within the constraints" : "";
-  const judge = { machine, arms, scope, meanings: new Meanings(evaluator), strings: new StateStrings(spec) };
+  let analysis: SwitchedOff | undefined;
+  const isSwitchedOff = (condition: Term): boolean =>
+    withoutWarnings(machine, () => {
+      analysis ??= new SwitchedOff(machine, new Set(machine.transitions.map(({ name }) => name)));
+      return analysis.isOff(condition);
+    });
+  const judge = {
+    isSwitchedOff,
+    machine,
+    arms,
+    scope,
+    meanings: new Meanings(evaluator),
+    strings: new StateStrings(spec),
+  };
   const notes: CheckNote[] = [];
   let { findings } = result;
   for (const named of new Map([...spec.invariants, ...spec.properties].map((each) => [each.name, each])).values()) {
@@ -84,7 +99,8 @@ class JudgedClaim {
     if (this.#isEmpty) return [];
     // A definition may be idle for only some of its arguments.
     const tested = new Set(this.#requirements.flatMap(({ term }, at) => (this.#reasons[at] ? [] : term.expr)));
-    const isNoted = (each: Requirement): boolean => !tested.has(each.term.expr) && !this.#isDeliberate(each);
+    const isNoted = (each: Requirement): boolean =>
+      !tested.has(each.term.expr) && !this.#isDeliberate(each) && !this.#repeatsPremise(each);
     const reasons = this.#requirements.flatMap((each, at) => (isNoted(each) ? (this.#reasons[at] ?? []) : []));
     const remarks = [...reasons, ...this.#misspellings()];
     return remarks.map(({ message, span }) => noteOnClaim("idle part", this.named.name, message, span));
@@ -143,8 +159,19 @@ class JudgedClaim {
   /** True for a remark on constants, or a part that they switch off. */
   #isDeliberate(requirement: Requirement): boolean {
     const premise = this.#unmetPremiseOf(requirement);
+    if (premise?.kind === "true" && this.judge.isSwitchedOff(premise.subject)) return true;
     const causes = premise === undefined ? [requirement.term] : causesOf(premise);
     return causes.every((term) => this.judge.machine.evaluator.level(term) === Level.constant);
+  }
+
+  /** True for the second `A` in `A => A /\ B`, which a helper can cause. If all parts are idle, the first stays. */
+  #repeatsPremise(requirement: Requirement): boolean {
+    const condition = premisesOf(requirement).find(({ kind }) => kind === "true");
+    if (condition === undefined || this.#unmetPremiseOf(requirement) || !this.#isTautology(requirement)) return false;
+    const position = this.#requirements.indexOf(requirement);
+    return this.#requirements.some(
+      (other, at) => premisesOf(other).includes(condition) && (at < position || this.#reasons[at] === undefined),
+    );
   }
 
   #unmetPremiseOf(requirement: Requirement): Premise | undefined {
