@@ -23,7 +23,7 @@ export function targetsOf(spec: Spec, claims: readonly string[] | undefined): Ta
   const boxed = [...system].flatMap((expr) => (expr.kind === "box" ? expr.action : []));
   const substituted = [...system].flatMap((expr) => (expr.kind === "instance" ? childrenOf(expr).slice(0, -1) : []));
   const steps = reachedFrom([...(spec.next ? [spec.next.expr] : boxed), ...substituted]);
-  const shared = sharedIn(spec, claims, [...system].filter(isAssertion));
+  const shared = sharedIn(spec, claims, system);
   const targets = new Map<string, Map<string, Target>>();
   for (const expr of system) {
     if (expr.kind !== "call" || expr.target.kind !== "definition" || !isAsWritten(expr.target, spec)) continue;
@@ -91,21 +91,22 @@ function writtenIn(root: Expr): ReadonlySet<Expr> {
 /**
  * Returns the expressions that say what is checked. An action in a premise, under `ENABLED` or in `<<A>>_v` only names
  * steps of the system: `[][Ship => paid]_vars` is meant to fail if `Ship` loses a guard. Any other is a requirement.
+ * So is an action that the system does not use, like `Bad` in `[][~Bad]_vars`.
  */
-function sharedIn(spec: Spec, claims: readonly string[] | undefined, assertions: readonly Expr[]): ReadonlySet<Expr> {
+function sharedIn(spec: Spec, claims: readonly string[] | undefined, system: ReadonlySet<Expr>): ReadonlySet<Expr> {
   const selected = [...spec.invariants, ...spec.properties].filter(({ name }) => claims?.includes(name) ?? true);
   const { constraints, actionConstraints, postconditions, view, symmetry } = spec;
   const named = [...selected, ...constraints, ...actionConstraints, ...postconditions, view, symmetry];
-  const conditions = assertions.flatMap((call) => childrenOf(call).slice(0, 1));
+  const conditions = [...system].filter(isAssertion).flatMap((call) => childrenOf(call).slice(0, 1));
   const roots = [...named.flatMap((each) => each?.expr ?? []), ...conditions.flatMap(calledBy)];
   const seen = { required: new Set<Expr>(), premise: new Set<Expr>() };
   const pending = roots.map((expr) => ({ expr, isPremise: false }));
   for (const { expr, isPremise } of pending) {
     const known = isPremise ? seen.premise : seen.required;
-    if (known.has(expr)) continue;
+    const isStepOfSystem = isPremise && system.has(expr) && isAction(expr);
+    if (known.has(expr) || isStepOfSystem) continue;
     known.add(expr);
-    const parts = isPremise && isActionCall(expr) ? childrenOf(expr) : partsOf(expr);
-    for (const part of parts) pending.push({ expr: part, isPremise: isPremiseIn(expr, part, isPremise) });
+    for (const part of partsOf(expr)) pending.push({ expr: part, isPremise: isPremiseIn(expr, part, isPremise) });
   }
   return new Set([...seen.required, ...seen.premise]);
 }
@@ -131,10 +132,13 @@ const actionBodies = new WeakMap<Expr, boolean>();
 
 function isActionCall(call: Expr): boolean {
   const body = bodyOf(call);
-  if (body === undefined) return false;
-  const isAction = actionBodies.get(body) ?? [...outsideEnabled(body)].some(isAboutNextState);
-  actionBodies.set(body, isAction);
-  return isAction;
+  return body !== undefined && isAction(body);
+}
+
+function isAction(body: Expr): boolean {
+  const hasPrime = actionBodies.get(body) ?? [...outsideEnabled(body)].some(isAboutNextState);
+  actionBodies.set(body, hasPrime);
+  return hasPrime;
 }
 
 function outsideEnabled(root: Expr): ReadonlySet<Expr> {

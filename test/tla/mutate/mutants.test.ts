@@ -78,10 +78,20 @@ describe("the mutants of TLA+", () => {
     ["PROPERTY", "[][~Next => y' = y]_x", ["Small", "Next"]],
     ["PROPERTY", "[][Next => y = 0]_x", []],
     ["INVARIANT", "ENABLED Next", []],
+    ["PROPERTY", "LET Bad == Small /\\ y' > y IN [][~Bad]_x", ["Small"]],
+    ["INVARIANT", "LET Bad == Small /\\ y' = 1 IN ~ENABLED Bad", ["Small"]],
+    ["PROPERTY", "LET Other == ~Next IN [][Other => y' = y]_x", ["Small", "Next"]],
+    ["PROPERTY", "LET Step == Next /\\ y' = y IN [][Step => y = 0]_x", []],
   ])("do not weaken %s %s", (section, formula, shared) => {
     const text = withSteps(`Small == x < 3\nNext == Small /\\ UNCHANGED <<x, y>>\nC == ${formula}`);
     const found = mutate(text, `${PLAIN} ${section} C`);
     expect([found.shared, found.places.length]).toEqual([shared, 2 - shared.length]);
+  });
+
+  it("change an action of an instance that a premise names", () => {
+    const other = withSteps("A == x' = 1\nSpec == Init /\\ [][A]_<<x, y>>", "Other");
+    const text = moduleOf("M", "VARIABLES a, y\nI == INSTANCE Other WITH x <- a\nS == I!Spec\nC == [][I!A => y = 0]_a");
+    expect(mutate(text, "SPECIFICATION S PROPERTY C", other).places).toEqual(["Other.tla A"]);
   });
 
   it("do not weaken an assertion", () => {
