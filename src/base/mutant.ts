@@ -17,6 +17,8 @@ export interface Mutant {
   readonly isOfFairness?: boolean;
   /** True if the initial value of a variable changes. */
   readonly isOfStart?: boolean;
+  /** In `.steps`, the claims that use the changed definition, and so mean something else in the mutant. */
+  readonly changedClaims?: readonly string[];
 }
 
 export function applyMutant(text: string, { span, replacement }: Mutant): string {

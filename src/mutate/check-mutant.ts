@@ -42,6 +42,11 @@ export function describeCut(cut: Cut | undefined): string {
   return cut?.kind === "memory" ? "memory ran out" : "time ran out";
 }
 
+/** True if a mutant was noticed because this claim fails, and not because its verdict is only weaker. */
+export function isFailureOf(claim: string, outcome: Outcome): boolean {
+  return outcome.status === "noticed" && outcome.by.message === `${claim} fails`;
+}
+
 type Found = Omit<Notice, "model">;
 
 /** Returns a difference that a longer search could not undo. A claim comes first, and an error last. */

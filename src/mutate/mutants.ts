@@ -18,7 +18,7 @@ import { inferTypes } from "../steps/typing/infer-types.js";
 import { expressionMutants, fixedConditions, nameMutants, operatorSpan } from "./expression-mutants.js";
 import { applyMutant, type Mutant, quoted, replaced } from "./mutant.js";
 import { adjacentLabels, type Context, otherNames, withBound } from "./other-names.js";
-import { systemOf } from "./targets.js";
+import { claimsByDefinition, systemOf } from "./targets.js";
 
 export { applyMutant, type Mutant };
 
@@ -41,9 +41,14 @@ export function mutantsOf(
 ): readonly Mutant[] {
   const { resolved } = resolveNames(spec, read, source);
   const context: Context = { source: resolved.source, typed: inferTypes(resolved).typed, scope: [] };
+  const claims = claimsByDefinition(resolved);
   return (declarations ?? systemOf(resolved))
     .filter((declaration) => !resolved.imported.has(declaration))
-    .flatMap((declaration) => distinct(declarationMutants(declaration, context), declaration.span, source))
+    .flatMap((declaration) => {
+      const mutants = distinct(declarationMutants(declaration, context), declaration.span, source);
+      const changedClaims = claims.get(declaration) ?? [];
+      return mutants.map((mutant) => ({ ...mutant, changedClaims }));
+    })
     .sort((a, b) => a.focus.start - b.focus.start);
 }
 

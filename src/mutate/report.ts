@@ -1,3 +1,4 @@
+import { cached } from "../base/cached.js";
 import type { Source } from "../base/source.js";
 import { groupDigits, joinBlocks, joinWords, pluralize } from "../report/phrases.js";
 import { formatTable, sanitize, truncate } from "../report/printable-text.js";
@@ -25,6 +26,9 @@ const STATUSES: readonly Outcome["status"][] = ["noticed", "unnoticed", "undecid
 /** Characters of a line of the spec. */
 const MAX_CODE = 100;
 
+/** More diffs without an effect would push the others off the screen. */
+const MAX_EQUIVALENT_DIFFS = 5;
+
 /** What a reader can conclude from each effect. */
 const ADVICE: Readonly<Record<Effect | "other runs", string>> = {
   "other runs": "The change replaces some steps with others. Add a `reachable` for what they must achieve.",
@@ -42,10 +46,11 @@ const ADVICE: Readonly<Record<Effect | "other runs", string>> = {
 
 const TLA_ADVICE: typeof ADVICE = {
   ...ADVICE,
-  "other runs": "The change replaces some steps with others. Add a property for what they must achieve.",
+  "other runs": "The change removes or replaces some steps. Add a property for what they must achieve.",
   "more steps": "The change allows new steps. If they are wrong, add a property `[][A]_vars`.",
   "fewer states": "The change rules something out. If that must happen, add a liveness property.",
   "fewer steps": "The change rules steps out. If they must happen, add a liveness property.",
+  "same counts": "As many states and steps as the original. The runs could not be compared, and may differ.",
   "same runs": "Exactly the runs of the original. With these constants, the change has no effect.",
 };
 
@@ -66,10 +71,13 @@ export function totalsOf(tried: readonly Tried[]): Readonly<Record<Outcome["stat
 
 export function formatMutationReport(report: MutationReport, style: Style): string {
   const { source, isLab, baselines, tried, unbroken = [], tla } = report;
+  const sorted = tried.toSorted((a, b) => weightOf(b, baselines) - weightOf(a, baselines));
+  // Most TLA+ models have only safety claims, which cannot notice a change that only removes runs.
+  if (tla !== undefined) sorted.sort((a, b) => Number(isPermissive(b)) - Number(isPermissive(a)));
   /** The worst change comes first. Each of TLA+ has a diff, and those of `.steps` are grouped by line. */
   const section = (title: string, noteOf: (outcome: Outcome) => string | false): (readonly string[])[] => {
     const lines = new Map<number | Mutant, string[]>();
-    for (const { mutant, outcome } of tried.toSorted((a, b) => weightOf(b, baselines) - weightOf(a, baselines))) {
+    for (const { mutant, outcome } of sorted) {
       const note = noteOf(outcome);
       if (note === false) continue;
       if (tla !== undefined) {
@@ -98,10 +106,7 @@ export function formatMutationReport(report: MutationReport, style: Style): stri
       isLab ? "No model notices these changes of the solution:" : "No claim notices these changes:",
       (outcome) => outcome.status === "unnoticed" && !isFolded(outcome) && describeEffect(outcome, report),
     ),
-    ...section(
-      "These changes have no effect:",
-      (outcome) => tla !== undefined && outcome.status === "unnoticed" && isFolded(outcome) && "same runs",
-    ),
+    ...(tla === undefined ? [] : equivalentBlocks(report, style)),
     ...section("These changes are undecided:", (outcome) => outcome.status === "undecided" && outcome.reason),
     titled("Unnoticed:", formatTable(effects, [1, 2])),
     titled("Noticed:", formatTable(noticeRows(tried), [1])),
@@ -121,15 +126,42 @@ function diffBlock(source: Source, mutant: Mutant, note: string, style: Style): 
   return [`${place}: ${change}`, ...formatDiff(source, mutant, style)];
 }
 
-function unbrokenBlocks(unbroken: readonly UnbrokenClaim[], style: Style): readonly (readonly string[])[] {
-  const certain = unbroken.flatMap(({ name, undecided }) => (undecided === 0 ? indented(name) : []));
-  const open = unbroken.flatMap(({ name, undecided }) =>
-    undecided === 0 ? [] : indented(`${name}: undecided for ${pluralize(undecided, "change")}`),
+/** Lists the changes of TLA+ that have no effect. If there are many, each definition gets one line. */
+function equivalentBlocks(report: MutationReport, style: Style): readonly (readonly string[])[] {
+  const mutants = report.tried.flatMap(({ mutant, outcome }) =>
+    outcome.status === "unnoticed" && isFolded(outcome) ? mutant : [],
   );
+  if (mutants.length === 0) return [];
+  if (mutants.length <= MAX_EQUIVALENT_DIFFS) {
+    const diffs = mutants.map((mutant) => diffBlock(sourceOf(mutant, report), mutant, "same runs", style));
+    return [[style.strong("These changes have no effect:")], ...diffs];
+  }
+  const places = new Map<string, number[]>();
+  for (const mutant of mutants) {
+    const source = sourceOf(mutant, report);
+    cached(places, `${mutant.within}, at ${source.name}`, () => []).push(source.lineOf(mutant.focus.start));
+  }
+  const rows = [...places].map(([place, lines]) => [
+    groupDigits(lines.length),
+    `in ${sanitize(place)}:${[...new Set(lines)].join(", ")}`,
+  ]);
+  const title = "These changes have no effect, and `--format json` has their diffs:";
+  return [titled(style.strong(title), formatTable(rows, [1]))];
+}
+
+function unbrokenBlocks(unbroken: readonly UnbrokenClaim[], style: Style): readonly (readonly string[])[] {
+  const certain = unbroken.filter(({ undecided }) => undecided === 0).map(unbrokenLine);
+  const open = unbroken.filter(({ undecided }) => undecided > 0).map(unbrokenLine);
   return [
     titled(style.strong("No change breaks these claims:"), certain),
     titled(style.strong("No change was found to break these claims, but limits or errors left them open:"), open),
   ];
+}
+
+function unbrokenLine({ name, undecided, ignored }: UnbrokenClaim): string {
+  const open = undecided === 0 ? "" : `: undecided for ${pluralize(undecided, "change")}`;
+  const own = ignored === undefined ? "" : `, not counting ${pluralize(ignored, "change")} of definitions that it uses`;
+  return indented(name + open + own);
 }
 
 function indented(text: string): string {
@@ -145,6 +177,10 @@ function shownEffect({ effect, difference }: Unnoticed): keyof typeof ADVICE {
 
 function isFolded(outcome: Unnoticed): boolean {
   return shownEffect(outcome) === "same runs" && !outcome.isRejectedByCount;
+}
+
+function isPermissive({ mutant, outcome }: Tried): boolean {
+  return outcome.status === "unnoticed" && !mutant.isOfStart && outcome.effect.startsWith("more");
 }
 
 /** Returns the number of steps that a change loses or adds, or at least the difference of the counts. */

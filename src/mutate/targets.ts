@@ -1,3 +1,4 @@
+import { cached } from "../base/cached.js";
 import type { ResolvedSpec } from "../steps/names/symbols.js";
 import type * as ast from "../steps/syntax/ast.js";
 import {
@@ -14,6 +15,16 @@ const SYSTEM: readonly ast.Declaration["kind"][] = ["var", "init", "action", "pr
 export function systemOf(resolved: ResolvedSpec): readonly ast.Declaration[] {
   const roots = resolved.spec.declarations.filter(({ kind }) => SYSTEM.includes(kind));
   return withUsed(roots, resolved, ({ kind }) => kind === "def" || kind === "macro" || kind === "procedure");
+}
+
+/** Returns the names of the claims that use each definition, directly or not. */
+export function claimsByDefinition(resolved: ResolvedSpec): ReadonlyMap<ast.Declaration, readonly string[]> {
+  const claims = new Map<ast.Declaration, string[]>();
+  for (const claim of resolved.spec.declarations) {
+    if (claim.kind !== "claim" && claim.kind !== "refines") continue;
+    for (const used of withUsed([claim], resolved, () => true)) cached(claims, used, () => []).push(claim.name.text);
+  }
+  return claims;
 }
 
 /** Adds the accepted declarations that the roots use, directly or through accepted ones. */

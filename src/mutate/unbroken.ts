@@ -5,7 +5,7 @@
 import { isGranted } from "../check/outcome/grant-holds.js";
 import type { Outline } from "../engine/outline.js";
 import { type Budget, checkWithin } from "./budget.js";
-import type { Baseline } from "./check-mutant.js";
+import { type Baseline, isFailureOf } from "./check-mutant.js";
 import type { Mutant } from "./mutant.js";
 import type { Tried } from "./outcome.js";
 import type { Limits } from "./subject.js";
@@ -14,6 +14,8 @@ export interface UnbrokenClaim {
   readonly name: string;
   /** The number of mutants for which the claim is undecided. If there are any, one of them may break it. */
   readonly undecided: number;
+  /** The number of mutants that do not count, because they change the claim itself. Absent if there are none. */
+  readonly ignored?: number;
 }
 
 /** The verdicts of one mutant. A claim in neither list is undecided. */
@@ -47,7 +49,8 @@ export async function findUnbroken(
   rounds: readonly Budget[],
   search: (mutant: Mutant, claims: readonly string[], budget: Budget) => Promise<Verdicts>,
 ): Promise<readonly UnbrokenClaim[]> {
-  const open = openMutants(baseline, tried);
+  const valid = tried.filter(({ outcome }) => outcome.status !== "skipped");
+  const open = openMutants(baseline, valid);
   let waiting = tried.filter(({ outcome }) => outcome.status === "noticed" || outcome.status === "undecided");
   for (const budget of rounds) {
     const larger = new Set<Tried>();
@@ -62,19 +65,26 @@ export async function findUnbroken(
     for (let at = 0; at < waiting.length; at += BATCH) await Promise.all(waiting.slice(at, at + BATCH).map(searchOne));
     waiting = waiting.filter((each) => larger.has(each));
   }
-  return [...open].map(([name, mutants]) => ({ name, undecided: mutants.size }));
+  return [...open].map(([name, mutants]) => {
+    const ignored = valid.filter((each) => isChangeOf(name, each)).length;
+    return { name, undecided: mutants.size, ...(ignored > 0 && { ignored }) };
+  });
+}
+
+function isChangeOf(claim: string, { mutant }: Tried): boolean {
+  return mutant.changedClaims?.includes(claim) ?? false;
 }
 
 /** Returns each claim that has not failed yet, with the mutants for which it has no verdict. */
-function openMutants({ claims }: Baseline, tried: readonly Tried[]): Map<string, Set<Tried>> {
-  const noticing = new Set(tried.map(({ outcome }) => (outcome.status === "noticed" ? outcome.by.name : undefined)));
-  const valid = tried.filter(({ outcome }) => outcome.status !== "skipped");
-  const unfinished = valid.filter(({ outcome }) => outcome.status !== "unnoticed");
+function openMutants({ claims }: Baseline, valid: readonly Tried[]): Map<string, Set<Tried>> {
   const open = new Map<string, Set<Tried>>();
   for (const { kind, name } of claims) {
     const parts = claims.filter((each) => each.name === name);
-    if (kind === "deadlock" || noticing.has(name) || parts.some(({ status }) => status === "fails")) continue;
-    open.set(name, new Set(parts.every(isGranted) ? unfinished : valid));
+    if (kind === "deadlock" || parts.some(({ status }) => status === "fails")) continue;
+    const counted = valid.filter((each) => !isChangeOf(name, each));
+    if (counted.some(({ outcome }) => isFailureOf(name, outcome))) continue;
+    const unfinished = counted.filter(({ outcome }) => outcome.status !== "unnoticed");
+    open.set(name, new Set(parts.every(isGranted) ? unfinished : counted));
   }
   return open;
 }

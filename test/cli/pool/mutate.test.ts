@@ -57,6 +57,32 @@ describe("everystep mutate", () => {
     expect(mutate(text, "--no-deadlock").unbroken).toEqual([{ name: "Empty", undecided: 0 }]);
   });
 
+  it("does not take a change of a claim's own definitions for a violation", () => {
+    const text = `spec M
+      var on: bool in {false}
+      def never = false
+      def indirect = never
+      action Set { on := never }
+      invariant Empty: not never
+      invariant Behind: not indirect
+      invariant Off: not on`;
+    const { unbroken, changes } = mutate(text);
+    expect(unbroken).toEqual(["Empty", "Behind"].map((name) => ({ name, undecided: 0, ignored: 1 })));
+    expect(changes["`false` to `true`"]).toMatchObject({ status: "noticed" });
+  });
+
+  it("does not take a verdict within a constraint for a violation", () => {
+    const text = `spec M
+      var n: int in {0}
+      action Set { n := 1 }
+      constraint Small: n < 2
+      invariant Empty: n < 9
+      model m { holds Empty }`;
+    const { unbroken, changes } = mutate(text);
+    expect(changes["`1` to `2`"]).toMatchObject({ by: { message: "Empty holds only within Small" } });
+    expect(unbroken).toEqual([{ name: "Empty", undecided: 0 }]);
+  });
+
   it("leaves a change undecided at a limit", () => {
     const text = "spec M\nvar n: int = 0\naction Add { n := min(n + 1, 2) }\ninvariant Any: n == n";
     const endless = mutate(text, "--max-states", "50").changes;
@@ -110,6 +136,15 @@ describe("everystep mutate with TLA+", () => {
     expect(mutants[0]).toMatchObject({ line: 5, within: "Next", by: { name: "Parts" } });
     expect(mutants[0].diff).toContain(`@@ -4,3 +4,3 @@\n ${lines[3]}\n-${lines[4]}\n+Next == /\\ TRUE\n ${lines[5]}\n`);
     expect(unbroken).toEqual([{ name: "Far", undecided: 0 }]);
+  });
+
+  it("shows first what a change allows, and folds many changes without an effect", () => {
+    const file = join(temporaryFolder(), "Lot.tla");
+    const steps = ["Next == /\\ n < 8 /\\ n < 9", "        /\\ n # 3 /\\ n' = (n + 1) % 4", "Any == n < 9", "===="];
+    writeFileSync(file, [...lines.slice(0, 4), ...steps].join("\n"));
+    writeFileSync(file.replace(/tla$/, "cfg"), "INIT Init NEXT Next INVARIANT Any");
+    const { stdout } = everystep(["mutate", file, "--workers", "1", "--no-deadlock"]);
+    expect(stdout).toMatch(/\(more steps.*\(fewer states.*their diffs:\n {2}6 {2}in Next, at .*Lot.tla:5\n/s);
   });
 
   it("refuses an original that fails", () => {
