@@ -59,6 +59,8 @@ export class Loader {
   readonly originals = new Map<Entry, Definition>();
   /** If true, no more files are read. */
   isSealed = false;
+  /** If true, a wrong name in the formula of a theorem is an error. */
+  checksTheorems = false;
   readonly #homes = new Map<Definition, Module>();
   readonly #closed = new Set<Module>();
   readonly #parsed = new Map<Module, Parsed>();

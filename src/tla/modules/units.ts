@@ -35,6 +35,7 @@ export function resolveUnits(context: Context): void {
         assume(definitions, unit);
         break;
       case "theorem":
+        if (loader.checksTheorems && unit.body !== undefined) resolve({ ...context, labels: new Set() }, unit.body);
         if (unit.name !== undefined) nameTheorem(definitions, unit.name, unit.body);
         break;
       default:

@@ -18,6 +18,7 @@ export interface Analysis {
 /** Finds the errors of a module without a configuration, as SANY does. PlusCal is only a comment. */
 export function analyseModule(root: TextFile, finder: ModuleFinder, checksLevels: boolean): Analysis {
   const loader = new Loader(root, { ...finder, isPlusCalIgnored: true });
+  loader.checksTheorems = true;
   const { problems } = loader;
   guarded(problems, 0, () => {
     if (loader.loadRoot() !== undefined && checksLevels) new Levels(loader, problems).checkAll();
