@@ -18,6 +18,8 @@ export interface SpecInput {
   readonly constants: Readonly<Record<string, string>>;
   /** True if a check decides every claim: it includes those that the model omits, and continues after a violation. */
   readonly allClaims?: boolean | undefined;
+  /** False for a run with `--no-deadlock`. */
+  readonly checksDeadlock?: false | undefined;
   /** Texts of imported and refined files, by path. If undefined, they are the specs that are bundled with the page. */
   readonly files?: Readonly<Record<string, string>> | undefined;
   /** Maps each further path of a file, as a symbolic link gives it, to its path in `files`. */

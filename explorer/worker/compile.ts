@@ -30,6 +30,7 @@ async function entryOf(spec: SpecInput): Promise<{ readonly compilation: Compila
     spec.files,
     spec.sameFiles,
     spec.pluscal,
+    spec.checksDeadlock,
     spec.data,
     spec.isRenewed === true,
   ]);
@@ -42,8 +43,8 @@ async function entryOf(spec: SpecInput): Promise<{ readonly compilation: Compila
 
 async function compileAnew(spec: SpecInput): Promise<Compilation> {
   if (isTla(spec)) return (await import("./tla.js")).compileModule(spec);
-  const { file: name, model, constants } = spec;
-  return compile(spec.text, { name, model, constants, read: await readerFor(spec) });
+  const { file: name, model, constants, checksDeadlock } = spec;
+  return compile(spec.text, { name, model, constants, checksDeadlock, read: await readerFor(spec) });
 }
 
 export async function compileSpec(spec: SpecInput): Promise<Compilation> {

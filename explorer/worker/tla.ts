@@ -18,7 +18,7 @@ const OPEN_TOGETHER = "open both files together, or paste its text below the `==
 
 export async function compileModule(spec: SpecInput): Promise<Compilation> {
   const { compileTla } = await loadTla();
-  const compiled = compileTla(spec.text, { ...inputOf(spec), data: spec.data });
+  const compiled = compileTla(spec.text, { ...inputOf(spec), data: spec.data, checksDeadlock: spec.checksDeadlock });
   const { model, source, renewed } = (spec.isRenewed && compiled.renewed?.compilation) || compiled;
   // A proposal follows once the module has no error, so errors of the configuration would only distract.
   const ofModule = compiled.diagnostics.filter(({ code }) => code !== "E0910" && code !== "E0911");

@@ -27,6 +27,7 @@ export interface ExplorerSpec extends NamedFiles {
   readonly model: string | undefined;
   readonly pluscal?: "algorithm" | "file";
   readonly isRenewed?: boolean;
+  readonly checksDeadlock?: false;
   readonly data?: SpecData;
   readonly constants: Readonly<Record<string, string>>;
 }
@@ -58,6 +59,7 @@ function moduleSpec({
   modules,
   pluscal = "file",
   renewed,
+  checksDeadlock,
   data,
 }: NonNullable<FileCompilation["input"]>): ExplorerSpec {
   const others = modules.map((each) => [`${each.module}.tla`, each.text]);
@@ -70,6 +72,7 @@ function moduleSpec({
     constants,
     ...((pluscal === "algorithm" || pluscal === "file") && { pluscal }),
     ...(renewed && { isRenewed: true }),
+    ...(checksDeadlock === false && { checksDeadlock }),
     ...(data && { data }),
   };
 }
@@ -78,10 +81,16 @@ function withFiles(
   path: string,
   text: string,
   others: readonly StoredFile[],
-  { root, model, constants = {} }: SpecOptions,
+  { root, model, constants = {}, deadlock }: SpecOptions,
 ): ExplorerSpec {
   const name = root === undefined ? basename(path) : relative(root, path).replaceAll(sep, "/");
-  return { ...withShortNames(name, others), text, model, constants };
+  return {
+    ...withShortNames(name, others),
+    text,
+    model,
+    constants,
+    ...(deadlock === false && { checksDeadlock: false }),
+  };
 }
 
 /** Splits the text of a saved run: after the spec, it has the constants of `--const`, each as `N=3` on its own line. */

@@ -166,6 +166,13 @@ function Done({ session, spec, report }: DoneProps) {
             {spec.allClaims ? "Return to the default check" : "Check all claims"}
           </button>
         )}
+        {spec.checksDeadlock === false && (
+          <p>
+            <button type="button" class="link" onClick={() => session.configure({ checksDeadlock: undefined })}>
+              Check without --no-deadlock
+            </button>
+          </p>
+        )}
         {isTimedOut && (
           <p>
             <b>Check</b> searches without a time limit.

@@ -23,6 +23,14 @@ export const ownDocument = element === null ? undefined : `<!doctype html>\n${do
 
 /** Returns the result in the page, if it is that of this spec with these settings. */
 export function savedResultOf(spec: SpecInput): CheckResult | undefined {
-  const inputs = (of: SpecInput) => [of.text, of.model, of.constants, of.allClaims === true, of.files, of.data];
+  const inputs = (of: SpecInput) => [
+    of.text,
+    of.model,
+    of.constants,
+    of.allClaims === true,
+    of.checksDeadlock,
+    of.files,
+    of.data,
+  ];
   return savedRun !== undefined && isSameDatum(inputs(spec), inputs(savedRun.spec)) ? savedRun.result : undefined;
 }

@@ -161,7 +161,9 @@ export class Session {
     this.spec.value = withText(this.spec.peek(), file, text);
   }
 
-  async configure(change: Partial<Pick<SpecInput, "model" | "constants" | "allClaims">>): Promise<void> {
+  async configure(
+    change: Partial<Pick<SpecInput, "model" | "constants" | "allClaims" | "checksDeadlock">>,
+  ): Promise<void> {
     this.spec.value = { ...this.spec.peek(), ...change };
     await this.check(AUTOMATIC_CHECK_SECONDS, undefined, false);
   }
