@@ -224,6 +224,7 @@ function simulate(): Command {
   const command = anySpecCommand("simulate", "Take random steps. This finds some bugs quickly, but is not a proof.");
   return addTableOptions(command)
     .option("--claim <name>", "check only this claim; can be repeated", collectNames)
+    .option("--no-deadlock", "do not check for deadlock")
     .option("--seed <n>", "repeat the run with this seed (default: a random one)", parseSeed)
     .option("--runs <n>", "make n random runs (default: 100; with --time, no limit)", parseCount)
     .option("--steps <n>", "take at most n steps in each run", parseCount, 100)

@@ -40,6 +40,7 @@ it.each(["Count.tla --const N=2", "up.steps"])("--no-deadlock passes, and is sav
   expect(command(`check ${spec}`).stdout).toContain("Fails: deadlock");
   expect(command(`check ${spec} --no-deadlock --strict --out run`).status).toBe(0);
   expect(command("trace run").stdout).toMatch(unchecked);
+  expect(command(`simulate ${spec} --no-deadlock`).stdout).toContain("No violation found");
 });
 
 describe("a TLA+ module", () => {
@@ -166,6 +167,15 @@ it("checks a module with checkFile, which gives saveRun all that a run needs", a
   expect(printed).toEqual(['<<"N is", 3>>']);
   saveRun(join(cwd, "count.run"), checked);
   expect(loadRun(join(cwd, "count.run")).input).toMatchObject({ claims: ["Still"], modules: [{ module: "Limit" }] });
+});
+
+it.each(["Count.tla", "stuck.steps"])("checkFile takes `deadlock: false` for %s", async (file) => {
+  const { checkFile }: typeof ForNode = await import(new URL("../node/index.js", pathToFileURL(builtCommand())).href);
+  const stuck = "spec Stuck\nvar x: 0..1 = 0\naction Up { when x == 0; x := 1 }\n";
+  const path = join(folderWith({ ...files, "Count.cfg": config(2), "stuck.steps": stuck }), file);
+  const options = { workers: 1, onPrint: () => {} };
+  expect((await checkFile(path, options)).result.status).toBe("fails");
+  expect((await checkFile(path, { ...options, deadlock: false })).result.status).toBe("holds");
 });
 
 it("checks a .steps spec without the code of TLA+", () => {
