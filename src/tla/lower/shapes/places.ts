@@ -63,7 +63,8 @@ export function addCell(cells: Cell[], low: number, high: number): Cell {
 /** Appends the cells of a shape to `cells`. */
 export function placeOf(shape: Shape, cells: Cell[]): Place {
   const { low, high, atoms, entries, isSequence, elements } = shape;
-  let last = high;
+  // V8 may hold `high` as a float. The id in a pair with it would become one too, which deoptimises the evaluator.
+  let last = high | 0;
   const atomTags = new Map(atoms.map((atom) => [atom, ++last]));
   const functionTag = entries && ++last;
   const setTag = elements && ++last;
