@@ -1,6 +1,6 @@
 import type { Binder, Declaration, Expr, Parameter } from "../core.js";
 import { type Probe, Selection, ValueSite } from "../memo/index.js";
-import type { Value } from "../values/index.js";
+import { explicitDomain, fromBoolean, TRUE, type Value } from "../values/index.js";
 import { patternOf } from "./binders.js";
 import { childrenOf } from "./children.js";
 import { type Compile, truth, value } from "./compile.js";
@@ -100,7 +100,7 @@ class Guards {
     return true;
   }
 
-  /** True for `x[k].f`. It is read even if the set is empty, which could only add an error. */
+  /** True for `x[k].f`. */
   #isPartOfState(given: Term): boolean {
     const term = resolve(given, this.context);
     if (!is(term, "apply")) return variableOf(term, this.context) !== undefined;
@@ -153,12 +153,21 @@ export function selected(binder: Binder, loop: Term, outer: Context, compileGuar
   const { memo } = outer.memo;
   const elements = isDomain ? memo.entriesOf(variable) : memo.elementsOf(variable);
   const selection = new Selection(run.heap, elements, inputs, test, run.watch);
-  const code = guarded(run, expr.span, () => selection.of(variable.source[variable.index] as Value));
-  const site = memo.register(new ValueSite(memo.sites.length + 1, inputs, [variable], code, true));
+  const directSite = (cells: readonly Cell[], of: (whole: Value) => Value): ValueSite => {
+    const code = guarded(run, expr.span, () => of(variable.source[variable.index] as Value));
+    return memo.register(new ValueSite(memo.sites.length + 1, cells, [variable], code, true));
+  };
+  const site = directSite(inputs, (whole) => selection.of(whole));
   const { operand } = guards;
   if (operand === undefined) return () => memo.valueOf(site);
+  const { heap } = run;
   const read = value(operand.term, outer);
+  const isEmpty = directSite([], (whole) =>
+    fromBoolean((isDomain ? explicitDomain(heap, whole) : whole) === heap.emptySet),
+  );
   return () => {
+    // Without an element, the operand need not have a value.
+    if (memo.valueOf(isEmpty) === TRUE) return heap.emptySet;
     operand.cell.value = read();
     return memo.valueOf(site);
   };
