@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import { type Heap, isStorable, TRUE, UNSET, type Value } from "../values/index.js";
 import { type Instance, Instances } from "./instances.js";
@@ -57,7 +56,6 @@ export class Memo {
   readonly #instances: Instances;
   readonly #maxProbes: number;
   readonly #probes: Probe[] = [];
-  readonly #entries = new Map<Probe, Elements>();
   readonly #event: Probe;
   /** Marks a log that lacks a read. */
   readonly #spoiled: Probe;
@@ -101,7 +99,8 @@ export class Memo {
   }
 
   entriesOf(variable: Probe): Elements {
-    return cached(this.#entries, variable, () => new Elements(this.heap, true));
+    variable.entries ??= new Elements(this.heap, true);
+    return variable.entries;
   }
 
   /** Returns the probe for a part of the answer of `parent`. Undefined if there is no room. */

@@ -54,6 +54,8 @@ export class Probe {
   keys: Map<Value, Probe> | undefined = undefined;
   members: Map<Value, Probe> | undefined = undefined;
   domain: Probe | undefined = undefined;
+  /** For a variable whose keys are selected. */
+  entries: Elements | undefined = undefined;
   /** For a variable whose elements are tested. */
   elements: Elements | undefined = undefined;
   /** For such a test: the greatest element of a set that lacked the key. The two can be compared. */
