@@ -6,7 +6,7 @@ import { commentsOn, paragraphsIn } from "./comments.js";
 
 const WITNESS_NAME = /^(Witness|Fals[ey]|Bait|Canary|Probe|Reach|Cover|Debug)(?![a-z])|(Witness|Canary|Bait)\d*$|Vacu/;
 const CONDITION_NAME = /^([Ii]s|[Cc]an|[Hh]as)[A-Z]|^(All)?(Done|Finished|Terminated|Terminal|Quiescent|Idle)$/;
-const INDUCTIVE_NAME = /^(I|Ind|Inductive)_?Inv/;
+const INDUCTIVE_NAME = /^(I|Ind|Inductive)_?(Inv|TypeOK)/;
 const CLAIM_NAME = /Safe|Correct|Consisten|Valid/;
 const CONSTRAINT_NAME = /constr(aints?)?$|^(State|MC|TLC|Model|Depth|Search)_?(Space)?(Bound|Limit)s?$/i;
 const REMARKS: readonly RegExp[] = [
@@ -34,7 +34,7 @@ export function isLeftOutOnPurpose({ name, span, body }: Definition, isTemporal:
 /** True for a condition, a constraint, a lemma of a proof, and any invariant in a model that is only for liveness. */
 function hasOtherPurpose(name: string, body: Expr, { invariants, properties, input }: Spec): boolean {
   if (CONDITION_NAME.test(name) && !CLAIM_NAME.test(name)) return true;
-  if (CONSTRAINT_NAME.test(name) && has(body, isComparison)) return true;
+  if (CONSTRAINT_NAME.test(name) && !CLAIM_NAME.test(name) && has(body, isComparison)) return true;
   if (has(body, (expr) => expr.kind === "call" && expr.target.name === "TLCGet")) return true;
   if (invariants.length > 0) return INDUCTIVE_NAME.test(name);
   return properties.length > 0 && /(Live|[\W_]live|^live)[^\\/]*$/.test(input.config.name);
