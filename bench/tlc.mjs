@@ -100,10 +100,12 @@ function configuration({ constants, invariant, constraint }, property) {
 }
 
 /** @returns {import("./rounds.mjs").Run} */
-function readRun({ stdout, stderr, status, ...used }, seconds, maxStates) {
+function readRun({ stdout, stderr, status, ...used }, seconds, maxStates = Number.POSITIVE_INFINITY) {
   const counts = /^[\d,]+ states generated, ([\d,]+) distinct states found, ([\d,]+) states left/m.exec(stdout) ?? [];
   const [states, queued] = counts.slice(1).map((text) => Number(text.replaceAll(",", "")));
-  if (status === 0 && (queued === 0 || states >= maxStates)) return { counts: { states }, ...used };
+  const isFinished = status === 0 && (queued === 0 || states >= maxStates);
+  // TLC ends only after all successors of a state.
+  if (isFinished) return { counts: { states: Math.min(states, maxStates) }, ...used };
   if (used.seconds >= seconds) return { refused: `not finished after ${seconds} s` };
   return { refused: /^Error: .*/m.exec(`${stdout}\n${stderr}`)?.[0] ?? `no result, exit status ${status ?? "none"}` };
 }

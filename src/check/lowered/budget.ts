@@ -42,10 +42,11 @@ const PATIENCE = 20;
 
 /** Estimates the rest of a search, as a multiple of the part that is done. */
 function outlookOf({ states, initial, expanded, unexplored }: SearchCounters): number {
-  const hasFewNewStates = 2 * (states - initial) < expanded;
-  const queue = hasFewNewStates ? 0 : unexplored / (states + FIRST_STATES);
+  // If nearly all states are initial, the queue is all that is left, and lowering has to list them again.
+  if (2 * (states - initial) < expanded) return (MIN_OUTLOOK * unexplored) / expanded;
+  const queue = unexplored / (states + FIRST_STATES);
   // After a longer queue come both wider levels and more of them.
-  return Math.max(MIN_OUTLOOK, Math.min(MAX_OUTLOOK, (queue / USUAL_QUEUE) ** 2));
+  return Math.max(MIN_OUTLOOK, (queue / USUAL_QUEUE) ** 2);
 }
 
 /**
@@ -62,5 +63,5 @@ export function isAttemptDue(
   const { work, wait } = loweringBudget;
   const done = Math.max(workOf(counters) / work, time / wait);
   const lost = Math.max(failed.count, failed.time / wait);
-  return done * outlookOf(counters) >= 1 + PATIENCE * lost;
+  return done * Math.min(MAX_OUTLOOK, outlookOf(counters)) >= 1 + PATIENCE * lost;
 }

@@ -35,6 +35,12 @@ const LIMITS = {
   code: { nodes: 1, work: 10 },
 };
 
+/**
+ * If a draft is this many times its estimate, its shapes are likely to grow further, with a restart each time. Then it
+ * may have only this share of the nodes. EWD998PCal would take 1.6 times as long.
+ */
+const UNSETTLED = { factor: 7, share: 0.25 };
+
 function limitOf(stage: keyof typeof LIMITS, maxNodes: number): DraftCost {
   return { nodes: LIMITS[stage].nodes * maxNodes, work: LIMITS[stage].work * maxNodes };
 }
@@ -152,28 +158,29 @@ export class TlaLowering implements Lowering<State> {
     const machine = this.#machine;
     const mayBeHopeless = this.#searched !== undefined && this.#failures === 0;
     const maxWork = this.#searched ?? Number.POSITIVE_INFINITY;
-    const checkSize = mayBeHopeless ? this.#watchSize(maxNodes) : undefined;
+    const { checkSize, plausibleNodes = maxNodes } = mayBeHopeless ? this.#estimate(maxNodes) : {};
     if (mayBeHopeless) this.#sample.searchNovel(this.#roots);
     checkSize?.();
     this.#sample.walk(this.#starts, maxWork, this.#failures, checkSize);
     const limit = limitOf("draft", maxNodes);
     const draft = this.#unroll(this.#observedShapes(), limit);
-    draftActions(draft, limit.nodes);
+    draftActions(draft, Math.min(limit.nodes, plausibleNodes));
     for (const [at, stored] of draft.variables.entries()) stored.addMissing(this.#sample.variables[at], this.#failures);
     return this.#observedShapes().map((shape) => withMargins(machine.heap, shape, this.#failures));
   }
 
-  /** Returns a function that throws once the shapes have grown so far that a draft is unlikely to fit. */
-  #watchSize(maxNodes: number): () => void {
+  /** `checkSize` throws once the shapes have grown so far that a draft is unlikely to fit. */
+  #estimate(maxNodes: number): { readonly checkSize: () => void; readonly plausibleNodes: number } {
     const limit = limitOf("estimate", maxNodes);
     const spec = this.#unroll(this.#observedShapes(), limit);
     const cost = estimateDraft(spec, limit.nodes);
-    return () => {
+    const checkSize = (): void => {
       const cells: Cell[] = [];
       for (const shape of this.#observedShapes()) placeOf(shape, cells);
       const factor = (cells.length + 1) / (spec.cells.length + 1);
       requireRoom(cost, factor, limitOf("draft", maxNodes));
     };
+    return { checkSize, plausibleNodes: Math.max(UNSETTLED.share * maxNodes, UNSETTLED.factor * cost.nodes) };
   }
 
   /** Under symmetry reduction, the shapes have all images of their values. */
