@@ -39,6 +39,6 @@ function excludeQueue<S>({ counters, verdicts }: Search<S>, constraint: number):
   counters.states -= unexplored;
   counters.outside += unexplored;
   counters.initial = Math.min(counters.initial, counters.states);
-  counters.depth = Math.min(counters.depth, counters.level);
+  counters.depth = Math.min(counters.depth, counters.isAtStartOfLevel ? counters.level - 1 : counters.level);
   counters.end = "exhausted";
 }

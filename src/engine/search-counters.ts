@@ -17,6 +17,8 @@ export class SearchCounters {
   expanded = 0;
   /** The level that is being expanded: 1 for the initial states, 0 while they are being found. */
   level = 0;
+  /** True if the search has entered that level, and expanded none of its states yet. */
+  isAtStartOfLevel = false;
   /** Undefined only while the search runs. */
   end: End | undefined;
   /** The system's error code if the disk fails, why a cluster has, or `NUMBERS_EXHAUSTED` (search/packed/search.ts). */
