@@ -47,9 +47,10 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const hasComment = isExpected || (chosen?.expectations.length === 0 && chosen.proofs === undefined);
     const commented = hasComment ? shown.find(({ status }) => status === "fails") : undefined;
     const bounds = full || strict ? [] : listExpectedBounds(result, chosen);
-    const findings = result.findings.filter(
-      (each) => each.kind !== "cut off by a constraint" || !bounds.includes(each.name),
-    );
+    const isViewInVerdict = result.status === "holds" && result.cut === undefined && !full && !strict;
+    const findings = result.findings
+      .filter(({ kind }) => kind !== "view assumed" || !isViewInVerdict)
+      .filter((each) => each.kind !== "cut off by a constraint" || !bounds.includes(each.name));
     const claims =
       isExpected && !full ? result.claims.filter(({ status }) => status !== "not selected") : result.claims;
     const blocks = [

@@ -185,8 +185,10 @@ function formatCutHint(cut: Cut | undefined): string | undefined {
   }
 }
 
-function formatHolding({ claims, symmetry, reduction }: CheckResult, style: Style): string {
-  const note = symmetry === undefined || symmetry.unreduced !== undefined ? "" : ", up to symmetry";
+function formatHolding({ claims, symmetry, reduction, findings }: CheckResult, style: Style): string {
+  const views = findings.flatMap((each) => (each.kind === "view assumed" ? `the view ${sanitize(each.name)}` : []));
+  const merged = symmetry === undefined || symmetry.unreduced !== undefined ? views : ["symmetry", ...views];
+  const note = merged.length === 0 ? "" : `, up to ${joinWords(merged)}`;
   const names = [...new Set(claims.flatMap(({ within }) => within))].map(sanitize);
   const visited = reduction?.channels ? "was visited or safely skipped." : `was visited${note}.`;
   return names.length === 0

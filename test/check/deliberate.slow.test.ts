@@ -6,6 +6,8 @@ import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { compileAnyFile } from "../../src/node/compile-file.js";
+import { plain } from "../../src/report/style.js";
+import { formatCheck } from "../../src/report/text.js";
 import { compileTla } from "../../src/tla/compile.js";
 import { moduleOf } from "../support/branch-notes.js";
 import { modelOf } from "../support/spec.js";
@@ -68,6 +70,9 @@ describe("an action of TLA+", () => {
     ["x < Zero", "(Next)"],
     ["\\E p in 3..N : p > y", "(Next)"],
     ["y > N", "A0"],
+    ['Mode = "Safe"', "A0"],
+    ['Mode in {"SAFE", "wild"}', "A0"],
+    ["N % 2 = 1", "(Next)"],
     ["~Bug & y > 5", "A0"],
     ["Bug \\/ y > 5", "A0"],
     ["\\E p, q in {1} : p # q", "A0"],
@@ -104,6 +109,14 @@ describe("an action of TLA+", () => {
     const steps = "Up == x < 2 & x' = x + 1  Jump == Bug & x' = 9  Next == Up \\/ Jump";
     const text = `${DECLARED} VARIABLE x Init == x = 0 ${steps} I == x < 3 & (${part})`;
     expect(await reported(moduleOf(tla(text), `${CONSTANTS} INVARIANT I`))).toBe(names);
+  });
+
+  it.each([
+    ["y in 1..2", ""],
+    ["y = 1 & y in 1..2", "(I)"],
+  ])("keeps a variable that starts with %s", async (start, names) => {
+    const text = `VARIABLES x, y Init == x = 0 & ${start} Next == x' = 1 & y' = y I == y < 3`;
+    expect(await reported(moduleOf(tla(text), "INVARIANT I"))).toBe(names);
   });
 
   it("is reported if constants switch off all", async () => {
@@ -149,9 +162,20 @@ describe("a definition that is not checked", () => {
     ["\\* A reader does not hold the lock. This must never be violated.\nA == x < 3", "", "(A)"],
     ["A == x < 3  B == [][x' # x]_x", "\\* INVARIANT A\n\\* PROPERTY B", "(A)"],
     ["A == x < 3  B == x < 4", "\\* A is not checked. B is the goal.", "(B)"],
+    ["VacuumKeepsRows == x < 3  HasSingleOwner == x < 4", "", "(VacuumKeepsRows) (HasSingleOwner)"],
+    ["BalanceConstraint == x >= 0  IsSorted == \\A i \\in 2..3 : x < i", "", "(BalanceConstraint) (IsSorted)"],
+    ["\\* If this does not hold, money is lost.\nA == x < 3", "", "(A)"],
+    ["\\* Calls that are expected to fail leave no trace.\nA == x < 3", "", "(A)"],
+    ["A == x = 0  All == A /\\ Low  B == x = 1 => TRUE", "\\* A is violated by a crash.", ""],
+    ["M_Init == x = 1  M_Next == x' = x  M_Inv == x = 1  N_Inv == x < 3", "", "(N_Inv)"],
     ["A == <>(x = 1)  B == WF_x(Next) => <>(x = 1)", "", "(B)"],
   ])("%j with %j", async (text, config, names) => {
     expect(await reported(moduleOf(`${BASE}\n${text}`, `INVARIANT Low\n${config}`))).toBe(names);
+  });
+
+  it("is no witness if the protocol has witnesses", async () => {
+    const text = "VARIABLE witness Init == witness = 0 Next == witness' = 1 WitnessLags == witness < 2";
+    expect(await reported(moduleOf(text))).toBe("(WitnessLags)");
   });
 
   it.each<[Record<string, string>, string]>([
@@ -169,6 +193,16 @@ describe("a definition that is not checked", () => {
   });
 });
 
+it("the verdict names a view, which stays a finding", async () => {
+  const result = await check(moduleOf("VARIABLE x Init == x = 0 Next == x' = x + 1 V == x % 2", "VIEW V"));
+  const selection = { hasWitnesses: false, expectedToFail: new Set<string>(), isSelectedByName: false };
+  const options = { ...selection, style: plain, source: undefined };
+  expect(result.findings).toMatchObject([{ kind: "view assumed" }]);
+  expect(formatCheck(result, options)).toContain("was visited, up to the view V.");
+  expect(formatCheck(result, options)).not.toContain("Findings");
+  expect(formatCheck(result, { ...options, strict: true })).toContain("Findings");
+});
+
 describe("a warning needs a change of meaning", () => {
   function warningsOf(body: string, text: string): string {
     const options = { name: "M.tla", config: { name: "M.cfg", text } };
@@ -183,6 +217,7 @@ describe("a warning needs a change of meaning", () => {
     ["  & a\n   & b => a", "W0202"],
     ["  & \\E i in {} : a\n   & b", "W0202"],
     ["  & a\n & b => a", "W0202"],
+    ["  & a =>\n     & b\n   & a", "W0202"],
     ["  & a\n & \\A i in {} : b\n & a", "W0202"],
   ])("of the bullets %j", (list, codes) => {
     expect(warningsOf(`F(a, b) ==\n${list}`, "")).toBe(codes);

@@ -23,7 +23,7 @@ export function parseExpression(cursor: Cursor, pending?: Pending): Expression {
   const first = cursor.token;
   const isItem = cursor.peek(-1) === cursor.bullet;
   /** The first bullet outside its column. */
-  let slip: { readonly warning: Diagnostic; readonly kind: string } | undefined;
+  let slip: { readonly warning: Diagnostic; readonly kind: string; readonly isInChain: boolean } | undefined;
   let lastOperator = 0;
   let left = parseOperand(cursor, pending);
   const isList = left.kind === "list";
@@ -39,7 +39,11 @@ export function parseExpression(cursor: Cursor, pending?: Pending): Expression {
       const operator = infix ?? POSTFIX.get(kind);
       if (operator === undefined || (pending !== undefined && takesOperand(pending, operator, token))) break;
       const warning = token.isFirstInLine ? checkAlignment(cursor, left.kind === "list") : undefined;
-      slip ??= warning && { warning, kind };
+      if (warning !== undefined) {
+        // Between the columns of two lists, it may be meant for the outer one.
+        const isOfOneList = isItem || checkAlignment(cursor, false) === undefined;
+        slip ??= { warning, kind, isInChain: isList ? first.kind === kind && isOfOneList : isItem };
+      }
       lastOperator = cursor.index;
       cursor.next();
       const operands: Expression[] = kind === "\\X" && factors !== undefined ? factors : [left];
@@ -49,10 +53,7 @@ export function parseExpression(cursor: Cursor, pending?: Pending): Expression {
     }
     cursor.grow();
   }
-  if (
-    slip !== undefined &&
-    !((isList ? first.kind === slip.kind : isItem) && endsChain(cursor, lastOperator, slip.kind))
-  )
+  if (slip !== undefined && !(slip.isInChain && endsChain(cursor, lastOperator, slip.kind)))
     cursor.warnings.push(slip.warning);
   cursor.leave(outer);
   return left;

@@ -14,6 +14,7 @@ Ship(i) == /\ order[i] = "open" /\ order' = [order EXCEPT ![i] = "shipped"] /\ n
 Next == \E i \in 1..2 : Ship(i)
 Spec == Init /\ [][Next]_vars /\ WF_vars(Next)
 Off == FALSE
+Ids == 1..2
 Is(i, s) == order[i] = s
 After(s) == order[1] = s => n > 0
 Either(s) == IF late THEN s ELSE "open"
@@ -47,6 +48,10 @@ const CLAIMS: readonly (readonly [claim: string, ...remarks: string[]])[] = [
   ['order[1] \\in {"open", "Shipped"} => n < 2', `- in C, ${TYPO}`],
   ['\\A i \\in 1..2 : ~(order[i] = "open" /\\ order[i] = "shipped")', ALWAYS],
   ["TRUE", ALWAYS],
+  ["1 = 1", ALWAYS],
+  ["\\A i \\in Ids : TRUE", ALWAYS],
+  ["\\A i \\in 1..2 : i < 3", ALWAYS],
+  ["Cardinality(Ids) > 1", "- C reads no variable, so it tests only the constants, like an `ASSUME`"],
   ["n = n /\\ n <= n", ALWAYS],
   ["n < 2 \\/ n > 1", ALWAYS],
   ["n = 1 => TRUE", ALWAYS],

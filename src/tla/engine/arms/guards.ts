@@ -102,12 +102,21 @@ export class Guards {
     const isOrder = expr.kind === "native" && ORDER.test(expr.name);
     if (this.#run.analysis.isFixed(term)) {
       if (this.constantOf(term) !== !wanted) return ALWAYS;
-      return expr.kind === "boolean" || this.#namesConstant(term) ? opened(isOrder ? "size" : "flag") : NEVER;
+      if (expr.kind !== "boolean" && (!this.#namesConstant(term) || this.#isMisspelt(term))) return NEVER;
+      const isComputed = childrenOf(expr).some((side) => is(this.flow.resolve(part(term, side)), "native"));
+      return opened(isOrder || isComputed ? "size" : "flag");
     }
     const isZero = (side: Term): boolean => this.constantOf(side) === 0 && this.#namesConstant(side);
     const hasNoRoom = isOrder && expr.args.some((side) => isZero(part(term, side)));
     const reached = anyOf([hasNoRoom ? opened("size") : NEVER, this.#differsFromStart(term, wanted)]);
     return allOf([inSet, this.#valuesFor(term, wanted), reached]);
+  }
+
+  /** True for `Mode = "Safe"` if the mode is "safe". */
+  #isMisspelt(test: Term): boolean {
+    const atoms = childrenOf(test.expr).flatMap((side) => atomsOf(this.constantOf(part(test, side))));
+    const texts = [...new Set(atoms)].filter((atom) => typeof atom === "string");
+    return new Set(texts.map((text) => text.toLowerCase().replaceAll(/["\s_-]/g, ""))).size < texts.length;
   }
 
   /** Returns the atoms that a test like `phase[p] = "up"` needs. */

@@ -29,12 +29,14 @@ function hasPrime({ instances, transitions }: Machine, action: string): boolean 
   return [...reached].some((expr) => expr.kind === "unary" && expr.operator === "prime");
 }
 
-/** True if a process of PlusCal has no jump to its end, as after `while (TRUE)`. */
+/** True if a process or procedure of PlusCal has no jump to its end, as after `while (TRUE)`. */
 function hasEndlessProcess(machine: Machine): boolean {
   const routines = new Processes(machine).places.map((place) => place?.label.routine);
   return [...new Set(routines)].some((routine) => {
-    if (routine === undefined || routine.kind === "procedure") return false;
+    if (routine === undefined) return false;
+    // A `return` reads the field `pc` of the stack.
+    const exits = routine.kind === "procedure" ? ["pc", "Error", "Done"] : ["Done"];
     const steps = machine.instances.filter((_, at) => routines[at] === routine).map(({ term }) => term.expr);
-    return ![...reachedFrom(steps)].some((expr) => expr.kind === "string" && expr.value === "Done");
+    return ![...reachedFrom(steps)].some((expr) => expr.kind === "string" && exits.includes(expr.value));
   });
 }

@@ -1,6 +1,8 @@
+import { cached } from "../../../base/cached.js";
 import type { Source, Span } from "../../../base/source.js";
 
 const COMMENT = /\\\*.*|\(\*[\s\S]*?(?:\*\)|$)/g;
+const PARAGRAPHS = new WeakMap<object, readonly Paragraph[]>();
 
 export interface Paragraph extends Span {
   /** In one line, without the marks of comments. */
@@ -28,17 +30,18 @@ export function commentsOn(source: Source, { start, end }: Span): string {
   const file = source.fileAt(start);
   const { text } = file.source;
   const [from, to] = [start - file.start, text.indexOf("\n", end - file.start)];
-  const paragraphs = paragraphsIn(text);
+  const paragraphs = cached(PARAGRAPHS, file.source, () => paragraphsIn(text));
   const own = paragraphs.filter((each) => from < each.start && each.start < to);
   const above = paragraphs.findLast((each) => each.end <= from && startsLine(text, each.start));
   if (above !== undefined) {
     const between = text.slice(above.end, from);
     const isHeading = /properties|invariants|witnesses|predicates/i.test(above.text) && !/==.*----/s.test(between);
     const words = text.slice(from, to).split(/\W+/);
-    const hasOnlyHelpers = [...between.matchAll(/(\w+)(\(.*\))?\s*==/g)].every(([, name = ""]) => words.includes(name));
+    const isHelper = (name: string): boolean => words.includes(name) || /^Spec[A-Z_]/.test(name);
+    const hasOnlyHelpers = [...between.matchAll(/(\w+)(\(.*\))?\s*==/g)].every(([, name = ""]) => isHelper(name));
     if (isHeading || hasOnlyHelpers) own.push(above);
   }
-  return own.map((each) => each.text).join(".");
+  return own.map((each) => each.text).join(". ");
 }
 
 function startsLine(text: string, offset: number): boolean {

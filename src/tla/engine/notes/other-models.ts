@@ -41,18 +41,19 @@ export function usedByOtherModels(
     const used = new Set(entries.map(({ text }) => text));
     const foreign = closure.filter((name) => !ownNames.includes(name)).map((name) => modules.scan(name));
     for (const name of used)
-      for (const word of foreign.flatMap((each) => each.definitions.get(name) ?? [])) used.add(word);
+      for (const { definitions } of foreign) for (const word of definitions.get(name) ?? []) used.add(word);
     const isDefinedThere = ({ span }: Definition) => closure.includes(stemOf(spec.source.fileAt(span.start).source));
     const mentioned = new Set(wordsIn(file.text));
     // A property also counts if it is commented out: see left-out.ts.
     const isUsed = (each: Definition): boolean =>
-      used.has(each.name) || (levels.get(each) === Level.temporal && mentioned.has(each.name));
+      used.has(each.name) || (mentioned.has(each.name) && levels.get(each) === Level.temporal);
     return [...levels.keys()].filter((each) => isUsed(each) && isDefinedThere(each));
   });
 }
 
 class Modules {
   readonly #texts: ReadonlyMap<string, string>;
+  readonly #closures = new Map<string, readonly string[]>();
   readonly #scanned = new Map<string, ScannedModule>();
 
   constructor(files: readonly TextFile[]) {
@@ -71,7 +72,7 @@ class Modules {
       .flat()
       .filter((name) => stem.includes(name))
       .sort((one, other) => other.length - one.length);
-    return fitting.filter((closure) => likely === undefined || closure.includes(likely)).flat();
+    return [...new Set(fitting.filter((closure) => likely === undefined || closure.includes(likely)).flat())];
   }
 
   scan(module: string): ScannedModule {
@@ -89,9 +90,11 @@ class Modules {
   }
 
   #closureOf(root: string): readonly string[] {
-    const closure = new Set([root]);
-    for (const name of closure) for (const imported of this.scan(name).imports) closure.add(imported);
-    return [...closure];
+    return cached(this.#closures, root, () => {
+      const closure = new Set([root]);
+      for (const name of closure) for (const imported of this.scan(name).imports) closure.add(imported);
+      return [...closure];
+    });
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import type { Spec } from "../../core.js";
-import { reachedFrom } from "../../evaluate/index.js";
+import { reachedFrom, searchedIn } from "../../evaluate/index.js";
 
 const RENAMING = /^W0221$/;
 /** The comment that a translation has for each renaming. */
@@ -11,7 +11,7 @@ const TRANSLATION = /BEGIN TRANSLATION.*?END TRANSLATION/s;
 export function withoutHarmlessRenamings(warnings: readonly Diagnostic[], spec: Spec): readonly Diagnostic[] {
   const others = warnings.filter(({ code }) => !RENAMING.test(code));
   const claims = [...spec.invariants, ...spec.properties];
-  if (others.length === warnings.length || claims.length === 0) return warnings;
+  if (others.length === warnings.length || (claims.length === 0 && !hasAssertion(spec))) return warnings;
   const reached = reachedFrom([...claims, ...spec.constraints, ...spec.actionConstraints].map(({ expr }) => expr));
   const called = [...reached].flatMap((expr) =>
     expr.kind === "call" && expr.target.kind !== "parameter" ? expr.target.name : [],
@@ -23,4 +23,9 @@ export function withoutHarmlessRenamings(warnings: readonly Diagnostic[], spec: 
   const translations = [spec.input.text, ...spec.source.others.map(({ source }) => source.text)];
   const renamed = translations.flatMap((text) => [...text.matchAll(RENAMED)].map(([, name = ""]) => name));
   return renamed.length === 0 || renamed.some((name) => used.has(name)) ? warnings : others;
+}
+
+function hasAssertion(spec: Spec): boolean {
+  const reached = reachedFrom(searchedIn(spec).map(({ expr }) => expr));
+  return [...reached].some((expr) => expr.kind === "native" && expr.name === "Assert");
 }

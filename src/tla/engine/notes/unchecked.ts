@@ -4,6 +4,7 @@ import { bodyOf, childrenOf, Level, reachedFrom, searchedIn } from "../../evalua
 import { formulasOf } from "../../modules/index.js";
 import { isBoolean } from "./booleans.js";
 import { restrictionOf, type WrittenConjunct, writtenBody, writtenConjuncts } from "./conjuncts.js";
+import { namesIn } from "./constant-values.js";
 import { isLeftOutOnPurpose } from "./left-out.js";
 import { type TextFile, usedByOtherModels } from "./other-models.js";
 
@@ -59,13 +60,21 @@ export function uncheckedPredicates(spec: Spec, listSiblings?: () => readonly Te
   const guards = behaviour.flatMap(({ level, conjuncts }) => (level === Level.action ? conjuncts : []));
   const isHelper = ({ definition, level, conjuncts }: Formula): boolean =>
     helpers.has(writtenBody(definition)) || isAmong(conjuncts, level === Level.state ? guards : assumed);
-  const unchecked = candidates
+  const vocabulary = vocabularyOf(spec);
+  const copies = prefixesOfCopies([...definitions.keys()], spec);
+  const possible = candidates
     .filter((each) => each.isAsserted || !isHelper(each))
-    .filter(({ definition, level }) => !isLeftOutOnPurpose(definition, level === Level.temporal, spec));
+    .filter(({ definition }) => !copies.some((prefix) => definition.name.startsWith(prefix)));
+  const unchecked = possible.filter(
+    ({ definition, level }) => !isLeftOutOnPurpose(definition, level === Level.temporal, spec, vocabulary),
+  );
   if (unchecked.length === 0) return [];
   const elsewhere = new Set(usedByOtherModels(spec, definitions, listSiblings?.() ?? []));
   const covered = [...checked, ...[...elsewhere].flatMap(({ body }) => writtenConjuncts(body))];
-  const claims = unchecked.filter(({ conjuncts }) => !isAmong(conjuncts, covered));
+  // A longer one, like an inductive invariant, may have parts that are claims.
+  const excused = possible.filter((each) => each.conjuncts.length === 1 && !unchecked.includes(each));
+  const settled = [...covered, ...excused.flatMap(({ conjuncts }) => conjuncts)];
+  const claims = unchecked.filter(({ conjuncts }) => !isAmong(conjuncts, conjuncts.length > 1 ? settled : covered));
   return claims.flatMap((claim, at) => {
     const isPartOf = (part: Formula, whole: Formula): boolean => isAmong(part.conjuncts, whole.conjuncts);
     // Of two with the same conjuncts, like `P` and `[]P`, the first one stays.
@@ -73,6 +82,23 @@ export function uncheckedPredicates(spec: Spec, listSiblings?: () => readonly Te
     const parts = claims.filter((other) => other !== claim && isPartOf(other, claim));
     return noteOf(claim, parts);
   });
+}
+
+function namesInBehaviour({ specification, init, next }: Spec): readonly string[] {
+  const roots = [specification, init, next].flatMap((each) => each ?? []);
+  return roots.flatMap((root) => [root, ...namesIn(root.expr)]).map(({ name }) => name);
+}
+
+function vocabularyOf(spec: Spec): string {
+  return namesInBehaviour(spec).join(" ").toLowerCase();
+}
+
+/** Returns `M_` if `M_Next` is not the model's. Such definitions are an `INSTANCE` that was written out. */
+function prefixesOfCopies(definitions: readonly Definition[], spec: Spec): readonly string[] {
+  const names = definitions.map(({ name }) => name);
+  const own = namesInBehaviour(spec);
+  const isCopy = (name: string): boolean => !own.includes(name) && names.includes(name.replace(/Next$/, "Init"));
+  return names.filter((name) => /_I?Next$/.test(name) && isCopy(name)).map((name) => name.replace(/I?Next$/, ""));
 }
 
 function noteOf({ definition: { name, span }, level }: Formula, parts: readonly Formula[]): CheckNote {

@@ -3,7 +3,7 @@ import { type ArmSet, hasArm, quoteStart } from "../../../engine/arms.js";
 import { type CheckNote, noteOnClaim, withNotes } from "../../../engine/note.js";
 import type { CheckResult, Finding } from "../../../engine/result.js";
 import type { Expr, ExprNode, Named } from "../../core.js";
-import { Level, part, reachedFrom, setsOf, type Term } from "../../evaluate/index.js";
+import { bodyOf, Level, part, reachedFrom, setsOf, type Term } from "../../evaluate/index.js";
 import { SwitchedOff, withoutWarnings } from "../arms/switched-off.js";
 import { oneLine } from "../explain/text.js";
 import type { Machine } from "../machine.js";
@@ -55,6 +55,8 @@ export function withEmptyClaims(result: CheckResult, machine: Machine, arms: Arm
     const parts = result.claims.filter(({ kind, name }) => kind !== "deadlock" && name === named.name);
     if (!parts.every(({ status }) => status === "holds" || status === "holds within")) continue;
     const claim = new JudgedClaim(named, judge);
+    // Constants break such a model on purpose. In one that holds, they may be set by mistake.
+    if (result.status === "fails" && claim.isSwitchedOff()) continue;
     findings = [...findings.map((finding) => claim.withHint(finding)), ...claim.findings()];
     notes.push(...claim.notes());
   }
@@ -82,8 +84,12 @@ class JudgedClaim {
     this.#isEmpty = isCovered && !this.#reasons.includes(undefined);
   }
 
+  isSwitchedOff(): boolean {
+    return this.#isEmpty && this.#requirements.every((each) => this.#unmetPremiseOf(each) && this.#isDeliberate(each));
+  }
+
   findings(): readonly Finding[] {
-    if (!this.#isEmpty) return [];
+    if (!this.#isEmpty || this.#testsConstants()) return [];
     const reasons = this.#reasons.map((reason) => present(reason));
     const unmet = reasons.filter(({ kind }) => kind !== "true of every behaviour");
     if (unmet.length > 0) return distinct(unmet);
@@ -96,6 +102,11 @@ class JudgedClaim {
   }
 
   notes(): readonly CheckNote[] {
+    if (this.#testsConstants()) {
+      const { name, expr } = this.named;
+      const message = `${name} reads no variable, so it tests only the constants, like an \`ASSUME\``;
+      return [noteOnClaim("unchanged variables", name, message, (bodyOf(expr) ?? expr).span)];
+    }
     if (this.#isEmpty) return [];
     // A definition may be idle for only some of its arguments.
     const tested = new Set(this.#requirements.flatMap(({ term }, at) => (this.#reasons[at] ? [] : term.expr)));
@@ -104,6 +115,20 @@ class JudgedClaim {
     const reasons = this.#requirements.flatMap((each, at) => (isNoted(each) ? (this.#reasons[at] ?? []) : []));
     const remarks = [...reasons, ...this.#misspellings()];
     return remarks.map(({ message, span }) => noteOnClaim("idle part", this.named.name, message, span));
+  }
+
+  /** True for `2 * Quorum > N`, which other constants can violate, unlike `TRUE` or `1 = 1`. */
+  #testsConstants(): boolean {
+    const { machine, meanings } = this.judge;
+    const claim = machine.evaluator.term(this.named.expr);
+    if (!this.#isEmpty || machine.evaluator.level(claim) !== Level.constant) return false;
+    const isConstant = (expr: Expr): boolean =>
+      expr.kind === "call" &&
+      expr.args.length === 0 &&
+      expr.target.kind !== "parameter" &&
+      bodyOf(expr)?.kind !== "native";
+    const body = meanings.resolve(claim);
+    return [...reachedFrom([body.expr])].some(isConstant) && !new Tautologies(meanings).has(body);
   }
 
   /** Finds the other strings that differ from one of the states only in case or punctuation. */

@@ -5,6 +5,7 @@ import { is, Level, part, type Term } from "../../evaluate/index.js";
 import { isRecursiveCall } from "../../evaluate/unfold.js";
 import { openBodyOf } from "../arms/constant-flow.js";
 import type { Machine } from "../machine.js";
+import { restrictionOf, writtenConjuncts } from "../notes/conjuncts.js";
 import { Meanings } from "./meanings.js";
 
 /** See `Language.frozenReads`. */
@@ -12,12 +13,20 @@ export function frozenReads(machine: Machine): readonly (readonly string[])[] {
   const { claims, evaluator, spec } = machine;
   const frozen = frozenVariables(machine);
   if (frozen.size === 0 || frozen.size === spec.variables.length) return [];
+  // A variable that `Init` chooses is a parameter of the model.
+  const initial = (machine.behaviour?.initial ?? []).flatMap(({ expr }) => writtenConjuncts(expr));
+  const choices = initial.flatMap(({ expr }) => restrictionOf(expr) ?? []);
+  const isChosen = (variable: Declaration): boolean => {
+    const own = choices.filter((each) => each.variable === variable);
+    return own.length > 0 && own.every(({ operator }) => operator !== "equal");
+  };
   return claims.map(({ name }) => {
     const parts = claims.filter((each) => each.name === name);
     const terms = parts.flatMap(({ conjuncts }) => conjuncts.map(({ term }) => term));
     if (parts.every((each) => each.part === "initial") || terms.some((term) => evaluator.hasEffect(term))) return [];
     const formulas = terms.map((term) => (is(term, "box") ? part(term, term.expr.action) : term));
     const read = [...new Set(formulas.flatMap((term) => [...evaluator.uses(term)]))];
+    if (read.some(isChosen)) return [];
     return read.every((variable) => frozen.has(variable)) ? read.map((variable) => variable.name) : [];
   });
 }
