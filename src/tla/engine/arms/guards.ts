@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import type { Datum } from "../../../engine/datum.js";
 import {
   ALWAYS,
@@ -26,6 +27,7 @@ const NEVER = anyOf([]);
 /** Reduces formulas to the conditions of engine/switches.ts. A formula that it cannot follow counts as true. */
 export class Guards {
   readonly flow: ConstantFlow;
+  readonly #booleans = new Map<Expr, boolean>();
   readonly #run: Runtime;
 
   constructor(
@@ -68,6 +70,8 @@ export class Guards {
 
   constantOf(term: Term): Datum | undefined {
     const { expr } = this.flow.resolve(term);
+    if (expr.kind === "string") return { string: expr.value };
+    if (expr.kind === "integer" || expr.kind === "boolean") return expr.value;
     // A range may be huge.
     const isListed = expr.kind !== "native" || expr.name !== "..";
     const isSmall = isListed && expr.kind !== "recordSet" && expr.kind !== "product";
@@ -88,7 +92,7 @@ export class Guards {
       const constant = childrenOf(expr).length === 0 ? this.constantOf(term) : undefined;
       if (constant !== undefined) for (const atom of atomsOf(constant)) atoms.push(atom);
       else if (expr.kind === "call" && ![variable, "@"].includes(expr.target.name)) atoms.push(COPIED);
-      else if (isBoolean(expr, [])) atoms.push("true", "false");
+      else if (cached(this.#booleans, expr, () => isBoolean(expr, []))) atoms.push("true", "false");
       return true;
     });
     return atoms;

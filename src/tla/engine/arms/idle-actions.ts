@@ -3,14 +3,14 @@ import { isFairTo } from "../../../engine/switches.js";
 import { reachedFrom } from "../../evaluate/index.js";
 import { Processes } from "../explain/processes.js";
 import type { Machine } from "../machine.js";
-import { SwitchedOff, withoutWarnings } from "./switched-off.js";
+import { analysisOf, forgetAnalyses, type SwitchedOff, withoutWarnings } from "./switched-off.js";
 
 /** Removes the findings about actions that stutter on purpose, or that constants switch off. */
 export function withoutDeliberate(machine: Machine, findings: readonly Finding[]): readonly Finding[] {
   const idle = findings.flatMap((each) => (each.kind === "step never taken" ? [each] : []));
   let analysis: SwitchedOff | undefined;
   const actions = (): SwitchedOff => {
-    analysis ??= new SwitchedOff(machine, new Set(idle.map(({ name }) => name)));
+    analysis ??= analysisOf(machine, new Set(idle.map(({ name }) => name)));
     return analysis;
   };
   const isDeliberate = (finding: Finding): boolean => {
@@ -20,7 +20,9 @@ export function withoutDeliberate(machine: Machine, findings: readonly Finding[]
     if (finding.name === "Terminating" && hasEndlessProcess(machine)) return true;
     return actions().excuseOf(finding.name) !== undefined;
   };
-  return withoutWarnings(machine, () => findings.filter((finding) => !isDeliberate(finding)));
+  const kept = withoutWarnings(machine, () => findings.filter((finding) => !isDeliberate(finding)));
+  forgetAnalyses(machine);
+  return kept;
 }
 
 function hasPrime({ instances, transitions }: Machine, action: string): boolean {

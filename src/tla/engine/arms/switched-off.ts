@@ -55,7 +55,7 @@ export class SwitchedOff {
     const roots = instances.map(({ term, transition, choices = [] }) => {
       const action = transitions[transition]?.name ?? "";
       const mayBeOff = idle.has(action) || choices.length > 0;
-      const condition = mayBeOff ? this.#guards.conditionOf(term) : ALWAYS;
+      const condition = mayBeOff ? lazily(() => this.#guards.conditionOf(term)) : ALWAYS;
       cached(this.#entries, action, () => []).push(condition);
       return { term, action, condition };
     });
@@ -132,7 +132,8 @@ export class SwitchedOff {
       this.#addAssignment(term, term, path);
     } else if (expr.kind === "or" || expr.kind === "if" || expr.kind === "case") {
       for (const [index, arm] of (expr.kind === "or" ? expr.items : armsOf(expr)).entries()) {
-        const condition = allOf([path.condition, guards.entryOf(term, index), guards.conditionOf(part(term, arm))]);
+        const own = lazily(() => allOf([guards.entryOf(term, index), guards.conditionOf(part(term, arm))]));
+        const condition = allOf([path.condition, own]);
         cached(this.#entries, arm, () => []).push(condition);
         this.#visit(part(term, arm), { ...path, condition });
       }
@@ -164,7 +165,7 @@ export class SwitchedOff {
     const value = guards.flow.resolve(written);
     if ((is(value, "if") || is(value, "case")) && guards.flow.spend(path.depth)) {
       for (const [index, arm] of armsOf(value.expr).entries()) {
-        const condition = allOf([path.condition, guards.entryOf(value, index)]);
+        const condition = allOf([path.condition, lazily(() => guards.entryOf(value, index))]);
         this.#addAssignment(target, part(value, arm), { ...path, condition });
       }
     } else if (target === written || !isKept(target, value, path.equations, guards.flow)) {
@@ -173,6 +174,28 @@ export class SwitchedOff {
         this.#switches.addAssignment(name, guards.atomsIn(value, name), path.condition);
     }
   }
+}
+
+/** Most conditions are never tested, since another assignment supplies the same facts. */
+function lazily(build: () => Condition): Condition {
+  let condition: Condition | undefined;
+  return (world) => {
+    condition ??= build();
+    return condition(world);
+  };
+}
+
+const ANALYSES = new WeakMap<Machine, Map<string, SwitchedOff>>();
+
+/** Returns the analysis that the notes and the findings of one result share. */
+export function analysisOf(machine: Machine, idle: ReadonlySet<string>): SwitchedOff {
+  const known = cached(ANALYSES, machine, () => new Map<string, SwitchedOff>());
+  return cached(known, JSON.stringify([...idle].sort()), () => new SwitchedOff(machine, idle));
+}
+
+/** An analysis has a budget and values of the heap, so the next search needs its own. */
+export function forgetAnalyses(machine: Machine): void {
+  ANALYSES.delete(machine);
 }
 
 /** Runs an analysis after the search. What only it evaluates must not cause a finding. */

@@ -11,7 +11,7 @@ import type { TlaModel } from "../model.js";
 import { calledDefinition } from "../terms.js";
 import { ConstantFlow, openBodyOf } from "./constant-flow.js";
 import { describeArm } from "./describe.js";
-import { SwitchedOff, withoutWarnings } from "./switched-off.js";
+import { analysisOf, type SwitchedOff, withoutWarnings } from "./switched-off.js";
 
 /** See `Engine.untakenArms`. */
 export function findUntakenArms(model: TlaModel, taken: Taken): readonly UntakenArm[] {
@@ -74,7 +74,7 @@ class ArmWalk {
   }
 
   get switchedOff(): SwitchedOff {
-    this.#analysis ??= new SwitchedOff(this.machine, this.idle);
+    this.#analysis ??= analysisOf(this.machine, this.idle);
     return this.#analysis;
   }
 
