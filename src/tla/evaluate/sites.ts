@@ -67,8 +67,11 @@ export function site(term: Term, context: Context, compile: Compile<Value>): Cod
   const found = shared.find(term, context, compile, (inputs) => valueSite(term, context, compile, inputs));
   if (found === undefined) return alone();
   const { site: common, cells } = found;
-  if (cells.every((cell, at) => cell === common.inputs[at])) return () => memo.valueOf(common);
+  if (cells.length === 0) return () => memo.valueOf(common);
+  // An infinite input can call another copy, which would overwrite the bound names of the common code.
   const fallback = deferred(alone);
+  if (cells.every((cell, at) => cell === common.inputs[at]))
+    return () => (memo.arePlain(cells) ? memo.valueOf(common) : fallback());
   return () => memo.valueWith(common, cells) || fallback();
 }
 

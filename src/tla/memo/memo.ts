@@ -245,7 +245,7 @@ export class Memo {
       site.hit();
       return this.leaf;
     }
-    if (!this.#arePlain(others)) return UNSET;
+    if (!this.arePlain(others)) return UNSET;
     const start = this.#lend(site.inputs, others);
     try {
       return this.valueOf(site);
@@ -276,7 +276,7 @@ export class Memo {
 
   #loggedValue(site: ValueSite): Value {
     // An infinite set or function reads the state when it is used.
-    if (!this.#arePlain(site.inputs)) {
+    if (!this.arePlain(site.inputs)) {
       if (site.isDirect) for (const variable of site.variables) this.note(variable);
       return site.code();
     }
@@ -308,7 +308,7 @@ export class Memo {
       return this.#unlogged(site.code);
     }
     if (!this.find(site, false)) {
-      return this.record(site, site.code, this.#arePlain(site.inputs) ? this.#ifStorable : () => undefined, false);
+      return this.record(site, site.code, this.arePlain(site.inputs) ? this.#ifStorable : () => undefined, false);
     }
     site.hit();
     return this.leaf;
@@ -326,7 +326,8 @@ export class Memo {
     }
   }
 
-  #arePlain(inputs: readonly Input[]): boolean {
+  /** True if no value is infinite. */
+  arePlain(inputs: readonly Input[]): boolean {
     for (let at = 0; at < inputs.length; at++) if (!isStorable(this.heap, (inputs[at] as Input).value)) return false;
     return true;
   }
@@ -336,7 +337,7 @@ export class Memo {
     const instances = this.#instances;
     const probe = instances.find(site);
     if (probe !== undefined || !this.#hasRoom(site.instances) || instances.isFull) return probe;
-    return this.#arePlain(site.inputs) ? instances.add(site, this.#add(ProbeKind.site, undefined, UNSET)) : undefined;
+    return this.arePlain(site.inputs) ? instances.add(site, this.#add(ProbeKind.site, undefined, UNSET)) : undefined;
   }
 
   #valueAt(probe: Probe): Value {

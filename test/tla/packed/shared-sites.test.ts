@@ -34,3 +34,16 @@ test.each([
     Next == seen' = {k \\in x : ${condition}} /\\ UNCHANGED <<x, y>>`;
   expect((await checkBoth(modelOf(body, ""))).status).toBe("holds");
 });
+
+test.each([
+  ["a set", "i \\in S", "{n \\in Nat : \\A U \\in {{n, x}} : Pick(U) # {7}}"],
+  ["a function", "S[i]", "[n \\in Nat |-> \\A U \\in {[k \\in 1..3 |-> k # n + x]} : Pick(U) # {7}]"],
+])("the infinite argument of an operator calls it again: %s", async (_, has, infinite) => {
+  const body = `VARIABLE x
+    Pick(S) == {i \\in 1..3 : ${has} /\\ i < 3}
+    Infinite == ${infinite}
+    Init == x = 0
+    Next == x' = (x + 1) % 24
+    Inv == \\A T \\in {Infinite} : x = 21 => Pick(T) # {1, 2}`;
+  expect((await checkBoth(modelOf(body, "INVARIANT Inv"))).status).toBe("fails");
+});
