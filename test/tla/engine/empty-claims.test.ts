@@ -159,3 +159,8 @@ C == \A i, j \in 1..2 : i # j => ~(pc[i] = "CS" /\ pc[j] = "CS")`;
     '! C is always true: "CS" occurs in no state; did you mean "cs"?',
   ]);
 });
+
+test("a premise of a claim about steps is met in a model without invariants", async () => {
+  const body = `${ORDERS}\nC == [][n = 1 => n' = 2]_vars`;
+  expect(await remarksOf(body, "PROPERTY C")).toEqual([]);
+});
