@@ -3,6 +3,7 @@ import type { Span } from "../../base/source.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Slowdown } from "../../engine/note.js";
 import { SearchCounters } from "../../engine/search-counters.js";
+import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Definition } from "../core.js";
 import type { Hooks } from "../library/index.js";
 import {
@@ -52,10 +53,13 @@ export class Effects {
     set: (key, value) => this.#set(key, value),
   };
   readonly onWarning = (span: Span, message: string): void => {
+    if (this.isWarningAnError) throw new EvaluationFault({ kind: "limit", span, message, parts: [] });
     if (this.warnings.has(span.start)) return;
     this.warnings.set(span.start, { span, message });
     this.onFirstWarning?.(span, message);
   };
+  /** True while something is evaluated that the check itself may never need. No such result is memoised. */
+  isWarningAnError = false;
   onFirstWarning: ((span: Span, message: string) => void) | undefined;
   /** The first warning at each offset. */
   readonly warnings = new Map<number, { readonly span: Span; readonly message: string }>();

@@ -131,6 +131,15 @@ describe("no finding", () => {
     expect(await remarksOf(body, "CONSTANTS a = a b = b none = none SYMMETRY Both INVARIANT A B")).toEqual([]);
   });
 
+  test.each(["[<<1, 2>> EXCEPT ![x] = 0][1] = 7 => x' = 1", "\\A s \\in SUBSET (1..x) : 0 \\in s => x' = 1"])(
+    "from a last state, in which `%s` is not evaluated",
+    async (action) => {
+      const body = `VARIABLE x Init == x = 1 Next == x = 1 /\\ x' = 28 C == [][${action}]_x`;
+      for (const engine of ["reference", "generated"] as const)
+        expect(await check(moduleOf(body, "PROPERTY C"), { engine })).toMatchObject({ status: "holds", findings: [] });
+    },
+  );
+
   test("for a string that a step can build", async () => {
     const body = `VARIABLE s Init == s = "0" Next == s' = ToString(1) C == s # "2"`;
     expect(await remarksOf(body, "INVARIANT C")).toEqual([]);

@@ -49,7 +49,12 @@ export function stateProbesOf(machine: Machine, claims: readonly number[]): Pred
   if (all.length === 0) return undefined;
   const { wideSets } = machine.evaluator;
   return () => {
-    for (const probes of all) if (probes.open.size > 0 && wideSets.draws === undefined) probes.run();
+    machine.effects.isWarningAnError = true;
+    try {
+      for (const probes of all) if (probes.open.size > 0 && wideSets.draws === undefined) probes.run();
+    } finally {
+      machine.effects.isWarningAnError = false;
+    }
     return true;
   };
 }

@@ -2,6 +2,7 @@ import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Definition, Expr, ExprNode } from "../../core.js";
 import { armsOf } from "../../evaluate/arms.js";
+import { traverse } from "../../evaluate/children.js";
 import { type Evaluator, is, Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { definitionOf, isRecursiveCall } from "../../evaluate/unfold.js";
 import { openBodyOf } from "../arms/constant-flow.js";
@@ -108,6 +109,10 @@ export class Requirements {
       // Claims share the memoised results of a part that stays the same.
       return (premises) => (inside.some((each) => premises.has(each)) ? forbid(premises) : term.expr);
     }
+    return this.#addWhole(term, position);
+  }
+
+  #addWhole(term: Term, position: Position): Forbidding {
     const { claim, wanted, premise } = position;
     this.all.push({ claim, term, wanted, premise, slice: position.with(term.expr) });
     return () => term.expr;
@@ -156,12 +161,28 @@ export class Requirements {
     const failure = truth(!position.wanted, body.expr);
     const plain = position.withoutBox(failure);
     const isOfStep = about.kind === "change" || plain.some((term) => this.evaluator.level(term) > Level.state);
+    const isBeyondClaim = !isOfStep && this.claims[claim]?.part === "step";
+    if (isBeyondClaim && this.#mayBeEndless(present(plain[0]))) return this.#addWhole(body, position);
     const probe = isOfStep ? position.with(failure) : plain;
     const awaited = premisesOf(position).findLast((each) => each.isOfStep === isOfStep);
     const premise = { ...about, index: this.premises.length, claim, outer, isOfStep, awaited, probe };
     this.premises.push(premise);
     const forbid = this.#add(body, { ...position, premise });
     return (premises) => (premises.has(premise) ? failure : forbid(premises));
+  }
+
+  /** True if the cost of a probe can explode in a last state, where the claim itself is not evaluated. */
+  #mayBeEndless(probe: Term): boolean {
+    const { run } = this.evaluator.plainContext();
+    let isFound = false;
+    traverse(probe, run, (term) => {
+      const { expr } = term;
+      if (isFound || this.evaluator.isClosed(term)) return false;
+      const isPower = "operator" in expr && (expr.operator === "subsets" || expr.operator === "functionSet");
+      isFound = isPower || isRecursiveCall(term, run);
+      return true;
+    });
+    return isFound;
   }
 
   #addWithin(term: Term, outer: Position, around: Around): Forbidding {
