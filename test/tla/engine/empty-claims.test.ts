@@ -173,3 +173,19 @@ test("a premise of a claim about steps is met in a model without invariants", as
   const body = `${ORDERS}\nC == [][n = 1 => n' = 2]_vars`;
   expect(await remarksOf(body, "PROPERTY C")).toEqual([]);
 });
+
+test.each([
+  ["~lost", []],
+  ["n < 3 /\\ lost = FALSE", []],
+  ["lost \\in BOOLEAN", ["Lose", "Count"]],
+  ["lost => FALSE \\/ n = 7", ["Lose", "Count"]],
+])("with the invariant `%s`, the untaken steps that set its flag give %j", async (claim, names) => {
+  const body = String.raw`VARIABLES n, lost
+    Init == n = 0 /\ lost = FALSE
+    Count == n' = 1 - n /\ IF n = 5 THEN lost' = TRUE ELSE UNCHANGED lost
+    Lose == n = 7 /\ lost' = TRUE /\ UNCHANGED n
+    Next == Count \/ Lose
+    C == ${claim}`;
+  const { findings, notes = [] } = await check(moduleOf(body, "INVARIANT C"), { engine: "reference" });
+  expect([...findings, ...notes].flatMap((each) => ("name" in each ? each.name : []))).toEqual(names);
+});

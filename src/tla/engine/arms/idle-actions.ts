@@ -3,9 +3,10 @@ import { isFairTo } from "../../../engine/switches.js";
 import { reachedFrom } from "../../evaluate/index.js";
 import { Processes } from "../explain/processes.js";
 import type { Machine } from "../machine.js";
+import { raisesAlarm } from "./alarms.js";
 import { analysisOf, forgetAnalyses, type SwitchedOff, withoutWarnings } from "./switched-off.js";
 
-/** Removes the findings about actions that stutter on purpose, or that constants switch off. */
+/** Removes the findings about actions that stutter on purpose, that constants switch off, or that a claim forbids. */
 export function withoutDeliberate(machine: Machine, findings: readonly Finding[]): readonly Finding[] {
   const idle = findings.flatMap((each) => (each.kind === "step never taken" ? [each] : []));
   let analysis: SwitchedOff | undefined;
@@ -18,6 +19,8 @@ export function withoutDeliberate(machine: Machine, findings: readonly Finding[]
       return !hasPrime(machine, finding.name) || actions().isMeantToStutter(finding.name);
     if (finding.kind !== "step never taken") return idle.some(({ name }) => isFairTo(finding, name));
     if (finding.name === "Terminating" && hasEndlessProcess(machine)) return true;
+    const own = machine.instances.filter(({ transition }) => machine.transitions[transition]?.name === finding.name);
+    if (own.length > 0 && own.every(({ term }) => raisesAlarm(term, machine))) return true;
     return actions().excuseOf(finding.name) !== undefined;
   };
   const kept = withoutWarnings(machine, () => findings.filter((finding) => !isDeliberate(finding)));

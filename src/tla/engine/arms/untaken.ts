@@ -9,6 +9,7 @@ import type { ActionInstance } from "../actions.js";
 import type { Machine } from "../machine.js";
 import type { TlaModel } from "../model.js";
 import { calledDefinition } from "../terms.js";
+import { raisesAlarm } from "./alarms.js";
 import { ConstantFlow, openBodyOf } from "./constant-flow.js";
 import { describeArm } from "./describe.js";
 import { analysisOf, type SwitchedOff, withoutWarnings } from "./switched-off.js";
@@ -100,7 +101,8 @@ class ArmWalk {
     for (const [index, arm] of arms.entries()) {
       const entered = { term, index, outer };
       if (this.#isAnyCopyTaken(expr, index)) this.#visit(part(term, arm), name, entered, depth + 1);
-      else this.#report(expr, index, name, () => this.#isOpen(entered) && !this.switchedOff.causeOf(arm));
+      else if (!raisesAlarm(part(term, arm), this.machine))
+        this.#report(expr, index, name, () => this.#isOpen(entered) && !this.switchedOff.causeOf(arm));
     }
     if (arms.length > 0) return;
     const definition = calledDefinition(term);
