@@ -32,6 +32,7 @@ export class SharedSites {
   /** Those of the key that is being written. */
   #cells: Cell[] = [];
   #size = 0;
+  #isInCycle = false;
 
   constructor(readonly analysis: Analysis) {}
 
@@ -47,8 +48,11 @@ export class SharedSites {
     const cells: Cell[] = [];
     this.#cells = cells;
     this.#size = 0;
+    this.#isInCycle = false;
     const state = level === Level.constant ? "" : context.now.id;
     const key = `${this.#numberOf(compile)} ${state} ${this.#keyOf(term)}`;
+    // This copy could run inside another one, and would overwrite the names of the common code.
+    if (this.#isInCycle) return undefined;
     // The key has a cell that the term lacks if an operator ignores its argument.
     const used = new Set<Cell>();
     this.analysis.addFree(term, new Set(), used);
@@ -63,6 +67,7 @@ export class SharedSites {
   /** Returns the expression, with the meaning of each of its free names. Equal calls in two places have one key. */
   #keyOf(term: Term): string {
     const { expr, scope } = term;
+    this.#isInCycle ||= this.analysis.mayReachItself(expr);
     const definition = expr.kind === "call" && expr.target.kind === "definition" ? expr.target : undefined;
     const isOperator = definition !== undefined && this.#isClosed(definition);
     const parts = isOperator ? childrenOf(expr).map((each) => this.#ofArgument(part(term, each))) : [];

@@ -54,6 +54,7 @@ export class Summaries {
   readonly #tentative = new Map<Definition, { readonly summary: Summary; readonly depth: number }>();
   readonly #recursive = new Set<Definition>();
   readonly #inCycle = new Set<Definition>();
+  readonly #partsOfCycles = new WeakSet<Expr>();
 
   /** @param isWriting true if the spec writes files, so that reading one again can yield something else */
   constructor(private readonly isWriting = false) {}
@@ -69,6 +70,12 @@ export class Summaries {
     return this.#inCycle.has(definition);
   }
 
+  /** False if no chain of calls leads from an expression back to it. */
+  mayReachItself(expr: Expr): boolean {
+    this.of(expr);
+    return this.#partsOfCycles.has(expr);
+  }
+
   of(expr: Expr): Summary {
     const known = this.#known.get(expr);
     if (known !== undefined) return known;
@@ -76,6 +83,7 @@ export class Summaries {
     const size = Math.min(MAX_SIZE, inner + (LOOPS.has(expr.kind) ? LOOP_SIZE : 1));
     const summary = { level, traits, size, free };
     if (this.#lowest === Number.POSITIVE_INFINITY) this.#known.set(expr, summary);
+    else this.#partsOfCycles.add(expr);
     return summary;
   }
 

@@ -47,3 +47,18 @@ test.each([
     Inv == \\A T \\in {Infinite} : x = 21 => Pick(T) # {1, 2}`;
   expect((await checkBoth(modelOf(body, "INVARIANT Inv"))).status).toBe("fails");
 });
+
+test.each([
+  ["an operator", "RECURSIVE F(_)", "F(i)", "F(n) == n < 100 \\/ \\A U \\in {{x}} : Pick(U) # {99}"],
+  ["a LET", "RECURSIVE F(_)", "F(i)", "F(n) == LET all == {Pick(U) : U \\in {{x}}} IN n < 100 \\/ all # {}"],
+  ["a function", "RECURSIVE F", "F[i]", "F == [n \\in Nat |-> n < 100 \\/ \\A U \\in {{x}} : Pick(U) # {99}]"],
+])("an operator calls itself through %s", async (_, declaration, call, definition) => {
+  const body = `VARIABLE x
+    ${declaration}
+    Pick(S) == {i \\in S : LET next == i + 1 IN next > 0 /\\ ${call} /\\ next > 100}
+    ${definition}
+    Init == x = 0 /\\ \\A i \\in {0} : ${call}
+    Next == x' = (x + 1) % 24
+    Inv == (\\A i \\in {0} : ${call}) /\\ \\A T \\in {{101 + x}} : x = 21 => Pick(T) = {}`;
+  expect((await checkBoth(modelOf(body, "INVARIANT Inv"))).status).toBe("fails");
+});
