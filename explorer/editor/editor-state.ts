@@ -95,7 +95,7 @@ function followPaste(change: Transaction, session: Session, old: SpecInput): voi
     session.spec.value = withDeclaredSettings(spec);
     return;
   }
-  session.spec.value = { ...spec, model: undefined, constants: {} };
+  session.spec.value = { ...spec, model: undefined, constants: {}, checksDeadlock: undefined };
   session.expressions.value = [];
   session.groupBy.value = undefined;
   proofChoices.value = undefined;

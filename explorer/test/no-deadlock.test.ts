@@ -27,4 +27,16 @@ describe.skipIf(chromium === undefined)("the report of a check with --no-deadloc
     await page.getByRole("button", { name: "Check without --no-deadlock" }).click();
     await expectVerdict(page).toMatch(/^Fails.*deadlock/);
   });
+
+  it("drops the option when another spec replaces the text", async () => {
+    const spec = { file: "m.steps", text: FILES["m.steps"], checksDeadlock: false };
+    const packed = deflateRawSync(JSON.stringify({ spec })).toString("base64url");
+    const page = await opened.browser.newPage();
+    await visit(page, `${opened.address}explorer.html#1.${packed}`);
+    await expectText(page, ".omitted").toContain("no deadlock");
+    await page.locator(".cm-content").press("Control+a");
+    await page.keyboard.insertText(spec.text.replace("spec M", "spec Other"));
+    await page.keyboard.press("Control+Enter");
+    await expectVerdict(page).toMatch(/^Fails.*deadlock/);
+  });
 });
