@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { type CheckOptions, check } from "../../../src/check/check.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { formatFinding } from "../../../src/report/findings.js";
+import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { checkSwitched } from "../../check/lowered/both.js";
 import { moduleOf } from "../../support/branch-notes.js";
 
@@ -188,4 +189,15 @@ test.each([
     C == ${claim}`;
   const { findings, notes = [] } = await check(moduleOf(body, "INVARIANT C"), { engine: "reference" });
   expect([...findings, ...notes].flatMap((each) => ("name" in each ? each.name : []))).toEqual(names);
+});
+
+test("the analysis of an untaken step does not build the large set in its guard", async () => {
+  const body = String.raw`VARIABLE m
+    Init == m = [from |-> 0]
+    Next == UNCHANGED m \/ (m.from > 0 /\ m \in [from : 1..300, to : 1..300] \cup {[from |-> 1]} /\ m' = [from |-> 2])`;
+  const model = moduleOf(body, "") as TlaModel;
+  const before = model.machine.heap.bytes;
+  expect((await check(model, { engine: "reference" })).status).toBe("holds");
+  // The set would take 15 MB.
+  expect(model.machine.heap.bytes - before).toBeLessThan(4_000_000);
 });

@@ -22,6 +22,7 @@ import { isBoolean } from "../notes/booleans.js";
 import { ConstantFlow, emptinessOf, guardsOf } from "./constant-flow.js";
 
 const ORDER = /^[<>]=?$/;
+const COMPOSITE = new Set(["union", "unionAll", "intersection", "difference", "set", "tuple", "record", "if", "case"]);
 const NEVER = anyOf([]);
 
 /** Reduces formulas to the conditions of engine/switches.ts. A formula that it cannot follow counts as true. */
@@ -72,10 +73,17 @@ export class Guards {
     const { expr } = this.flow.resolve(term);
     if (expr.kind === "string") return { string: expr.value };
     if (expr.kind === "integer" || expr.kind === "boolean") return expr.value;
-    // A range may be huge.
-    const isListed = expr.kind !== "native" || expr.name !== "..";
-    const isSmall = isListed && expr.kind !== "recordSet" && expr.kind !== "product";
-    return isSmall && this.flow.isCheap(term) ? datumOf(this.evaluator, term) : undefined;
+    return this.flow.isCheap(term) && !this.#mayBeHuge(term) ? datumOf(this.evaluator, term) : undefined;
+  }
+
+  /** True for a set whose elements are not written out, and for a value that is made of one. */
+  #mayBeHuge(written: Term): boolean {
+    const term = this.flow.resolve(written);
+    const { expr } = term;
+    if (expr.kind === "native") return expr.name === ".." || expr.name === "Permutations";
+    if (expr.kind === "recordSet" || expr.kind === "product") return true;
+    if (!COMPOSITE.has("operator" in expr ? expr.operator : expr.kind)) return false;
+    return !this.flow.spend(0) || childrenOf(expr).some((each) => this.#mayBeHuge(part(term, each)));
   }
 
   /** Returns the atoms that a value can bring into a variable. */
@@ -164,7 +172,8 @@ export class Guards {
       return this.conditionOf(part(term, { kind: "exists", binders: [binder], body, span }));
     }
     if (!this.#run.analysis.isFixed(set)) return this.#differsFromStart(emptinessOf(set), false);
-    if (this.constantOf(emptinessOf(set)) !== true) return ALWAYS;
+    const isHugeUnion = is(term, "binary") && term.expr.operator === "union" && this.#mayBeHuge(term);
+    if (isHugeUnion || this.constantOf(emptinessOf(set)) !== true) return ALWAYS;
     if (!this.#namesConstant(set)) return NEVER;
     return opened(is(term, "set") || is(term, "if") ? "flag" : "size");
   }
