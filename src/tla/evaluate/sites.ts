@@ -2,7 +2,7 @@ import type { Binder, Declaration } from "../core.js";
 import { type Probe, ValueSite } from "../memo/index.js";
 import type { Value } from "../values/index.js";
 import type { Compile } from "./compile.js";
-import { type Cell, type Code, type Context, deferred, Frame, type Memoising } from "./context.js";
+import { type Cell, type Code, type Context, deferred, Frame, fault, type Memoising } from "./context.js";
 import { is, part, type Term } from "./scope.js";
 import { COSTLY, Level, LOOPS, Trait } from "./summary.js";
 import { isRecursiveCall, placeOf, resolve } from "./unfold.js";
@@ -64,7 +64,7 @@ export function site(term: Term, context: Context, compile: Compile<Value>): Cod
     const own = valueSite(term, context, compile);
     return () => memo.valueOf(own);
   };
-  const found = shared.find(term, context, compile, (inputs) => valueSite(term, context, compile, inputs));
+  const found = shared.find(term, context, compile, (inputs) => valueSite(term, context, exclusive(compile), inputs));
   if (found === undefined) return alone();
   const { site: common, cells } = found;
   if (cells.length === 0) return () => memo.valueOf(common);
@@ -73,6 +73,23 @@ export function site(term: Term, context: Context, compile: Compile<Value>): Cod
   if (cells.every((cell, at) => cell === common.inputs[at]))
     return () => (memo.arePlain(cells) ? memo.valueOf(common) : fallback());
   return () => memo.valueWith(common, cells) || fallback();
+}
+
+/** Shared code has one set of names. If it is entered again, its error leaves the result to the plain code. */
+function exclusive(compile: Compile<Value>): Compile<Value> {
+  return (term, context) => {
+    const code = compile(term, context);
+    let isRunning = false;
+    return () => {
+      if (isRunning) throw fault("recursion", term.expr.span, "this expression needs its own value");
+      isRunning = true;
+      try {
+        return code();
+      } finally {
+        isRunning = false;
+      }
+    };
+  };
 }
 
 /** @param inputs the cells of the term, if their order matters */
