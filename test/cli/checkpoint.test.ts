@@ -226,7 +226,7 @@ describe("a check that goes on", () => {
 
   it("asks what was asked before", () => {
     const before = { root: undefined, model: "two", constants: { N: "4" }, claims: ["Safe"], continue: true };
-    const limits = { maxStates: undefined, maxDepth: 9, symmetry: true };
+    const limits = { maxStates: undefined, maxDepth: 9, symmetry: true, deadlock: true };
     expect(goesOn({})).toEqual({ ...before, ...limits });
     expect(goesOn({ model: "two", constants: { N: "4" }, claims: ["Safe"], maxDepth: 9 })).toEqual({
       ...before,
