@@ -16,7 +16,18 @@ export type SwitchKind = "flag" | "size";
 
 interface World {
   readonly open: readonly SwitchKind[];
-  has(fact: string): boolean;
+  readonly has: (fact: string) => boolean;
+  /** Nested blocks share their conditions, so each is evaluated only once. */
+  readonly truths: Map<Condition, boolean>;
+}
+
+interface Worlds {
+  readonly closed: World;
+  readonly open: World;
+  /** Has the facts of `closed`. */
+  readonly withOpenSizes: World;
+  readonly closedWithAllFacts: World;
+  readonly openWithAllFacts: World;
 }
 
 export type Condition = (world: World) => boolean;
@@ -28,12 +39,22 @@ export const MAX_STARTS = 256;
 export const COPIED: Atom = "*";
 export const ALWAYS: Condition = () => true;
 
+function worldOf(open: World["open"], has: World["has"]): World {
+  return { open, has, truths: new Map() };
+}
+
+function holdsIn(world: World, condition: Condition): boolean {
+  const truth = world.truths.get(condition) ?? condition(world);
+  world.truths.set(condition, truth);
+  return truth;
+}
+
 export function allOf(parts: readonly Condition[]): Condition {
-  return (world) => parts.every((part) => part(world));
+  return (world) => parts.every((part) => holdsIn(world, part));
 }
 
 export function anyOf(parts: readonly Condition[]): Condition {
-  return (world) => parts.some((part) => part(world));
+  return (world) => parts.some((part) => holdsIn(world, part));
 }
 
 export function opened(kind: SwitchKind): Condition {
@@ -66,7 +87,7 @@ export class Switches {
   /** False if some assignments or initial states are missing. */
   isComplete = true;
   readonly #suppliers = new Map<string, Set<Condition>>();
-  #worlds: readonly [closed: World, open: World] | undefined;
+  #worlds: Worlds | undefined;
 
   /** Records values that a variable can contain. The name "" stands for any bound name. */
   addValues(variable: string, atoms: readonly Atom[], condition: Condition): void {
@@ -90,13 +111,23 @@ export class Switches {
 
   /** Returns what makes a condition false, if constants do. Call it after all assignments are recorded. */
   causeOf(condition: Condition): SwitchKind | undefined {
-    this.#worlds ??= [this.#solve([]), this.#solve(["flag", "size"])];
-    const [closed, open] = this.#worlds;
+    this.#worlds ??= this.#solveAll();
+    const { closed, open, withOpenSizes, closedWithAllFacts, openWithAllFacts } = this.#worlds;
     if (condition(closed)) return undefined;
-    if (condition({ ...closed, open: ["size"] })) return "size";
-    const has = (): boolean => true;
-    const isDirect = !condition({ ...closed, has }) && condition({ ...open, has });
+    if (condition(withOpenSizes)) return "size";
+    const isDirect = !condition(closedWithAllFacts) && condition(openWithAllFacts);
     return isDirect || condition(open) ? "flag" : undefined;
+  }
+
+  #solveAll(): Worlds {
+    const closed = this.#solve([]);
+    return {
+      closed,
+      open: this.#solve(["flag", "size"]),
+      withOpenSizes: worldOf(["size"], closed.has),
+      closedWithAllFacts: worldOf([], () => true),
+      openWithAllFacts: worldOf(["flag", "size"], () => true),
+    };
   }
 
   #add(fact: string, condition: Condition): void {
@@ -106,10 +137,14 @@ export class Switches {
   #solve(open: readonly SwitchKind[]): World {
     const missing = new Map(this.isComplete ? this.#suppliers : []);
     const has = (fact: string): boolean => !this.isComplete || (this.#suppliers.has(fact) && !missing.has(fact));
-    const world = { open, has };
+    const world = worldOf(open, has);
     for (let before = -1; before !== missing.size; ) {
       before = missing.size;
-      for (const [fact, conditions] of missing) if (anyOf([...conditions])(world)) missing.delete(fact);
+      for (const [fact, conditions] of missing) {
+        if (!anyOf([...conditions])(world)) continue;
+        missing.delete(fact);
+        world.truths.clear();
+      }
     }
     return world;
   }

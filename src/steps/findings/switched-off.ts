@@ -54,6 +54,8 @@ export function withoutSwitchedOff(result: CheckResult, program: Program): Check
 
 /** The most expressions that are followed. Further guards count as true. */
 const MAX_EXPRESSIONS = 50_000;
+/** Deeper blocks are not followed, because they could fill the stack. */
+const MAX_DEPTH = 400;
 const UNEVALUATED: readonly Expr["kind"][] = ["binding", "recursiveCall", "enabled", "domain", "interval"];
 
 /** Reduces the steps to the conditions of engine/switches.ts. A variable is named by its slot. */
@@ -104,8 +106,12 @@ export class SwitchedOff {
   }
 
   /** Records the assignments of a block, and returns what enables it. */
-  #visit(block: Block, outer: Condition, process: number): Condition {
-    const condition = allOf([outer, this.#passageOf(block)]);
+  #visit(block: Block, outer: Condition, process: number, depth = 0): Condition {
+    if (depth > MAX_DEPTH) {
+      this.#switches.isComplete = false;
+      return outer;
+    }
+    const condition = allOf([outer, this.#passageOf(block, depth)]);
     cached(this.#entries, block, () => []).push(condition);
     const assign = (slot: number, value: Expr): void =>
       this.#switches.addAssignment(`${slot}`, this.#atomsIn(value, slot), condition);
@@ -115,7 +121,7 @@ export class SwitchedOff {
         assign(present(this.program.model.channels[statement.channel]).slot, statement.message);
       if (statement.kind === "goto") this.#switches.addAssignment(`${process} at ${statement.label}`, [], condition);
       for (const [at, inner] of blocksOf(statement).entries())
-        this.#visit(inner, allOf([condition, this.#entryOf(statement, at)]), process);
+        this.#visit(inner, allOf([condition, this.#entryOf(statement, at)]), process, depth + 1);
     }
     return condition;
   }
@@ -133,7 +139,8 @@ export class SwitchedOff {
   }
 
   /** Returns what is needed to get through a block. */
-  #passageOf(block: Block): Condition {
+  #passageOf(block: Block, depth: number): Condition {
+    if (depth > MAX_DEPTH) return ALWAYS;
     const passageOf = (statement: Statement): Condition => {
       if (statement.kind === "when") return this.#conditionOf(statement.condition, true);
       if (statement.kind === "receive") {
@@ -141,7 +148,7 @@ export class SwitchedOff {
         return this.#matches(`${slot}`, statement.pattern, message);
       }
       const blocks = statement.kind === "for" ? [] : blocksOf(statement);
-      const ways = blocks.map((inner, at) => allOf([this.#entryOf(statement, at), this.#passageOf(inner)]));
+      const ways = blocks.map((inner, at) => allOf([this.#entryOf(statement, at), this.#passageOf(inner, depth + 1)]));
       return ways.length === 0 ? ALWAYS : anyOf(ways);
     };
     return cached(this.#passages, block, () => allOf(block.map(passageOf)));

@@ -19,6 +19,9 @@ const lines = (count: number, line: (at: number) => string): string =>
 const counter = (statements = ""): string =>
   `spec Counter\nvar x: 0..3 = 0\naction Up { when x < 3\n${statements}\nx := x + 1 }\ndone when x == 3\ninvariant Low: x < 4\n`;
 
+const elseIfs = (size: number): string =>
+  counter(`if x == 9 { skip } ${lines(size, (at) => `else if x == ${at + 4} { x := 3 }`)}`);
+
 const lists: Readonly<Record<string, (size: number) => string>> = {
   variables: (size) =>
     counter() + lines(size, (at) => `var v${at}: 0..3 = ${at % 4}\ninvariant I${at}: v${at} + x < 9`),
@@ -30,7 +33,7 @@ const lists: Readonly<Record<string, (size: number) => string>> = {
   processes: (size) => counter() + lines(size, (at) => `process P${at} { L: when x == ${at}  x := 3 }`),
   labels: (size) => `${counter()}process P {\n${lines(size, (at) => `L${at}: skip`)}\n}`,
   statements: (size) => counter(lines(size, () => "x := x + 0")),
-  "`else if`s": (size) => counter(`if x == 9 { skip } ${lines(size, (at) => `else if x == ${at + 4} { x := 3 }`)}`),
+  "`else if`s": elseIfs,
   "branches of one `either`": (size) => counter(`either { skip } ${lines(size, (at) => `or { x := ${at % 3} }`)}`),
   "cases of one `match`": (size) => `${counter()}type T = ${lines(size, (at) => `V${at} |`)} None
 var t: T = None
@@ -53,4 +56,8 @@ test.each(Object.entries(lists))("%s", { timeout: 120_000, retry: 2 }, async (_,
   for (let run = 0; run < 3; run++) small.push(await milliseconds(spec(SMALL)));
   const large = await milliseconds(spec(10 * SMALL));
   expect(large / Math.min(...small)).toBeLessThan(15);
+});
+
+test("the longest chain of `else if`s fits the stack", async () => {
+  await milliseconds(elseIfs(1990));
 });
