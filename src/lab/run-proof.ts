@@ -98,7 +98,8 @@ async function withSearch(proof: LabProof, input: ProofInput, checked: HintInput
 
 function mostTelling(verdicts: readonly Named[]): Named {
   const failing = verdicts.find(({ status }) => status === "fails");
-  return failing ?? verdicts.find((each) => each.refusal ?? each.counterexample) ?? present(verdicts[0]);
+  const shown = verdicts.filter((each) => each.refusal ?? each.counterexample);
+  return failing ?? shown.find(({ waitsFor }) => !waitsFor) ?? shown[0] ?? present(verdicts[0]);
 }
 
 /** A proof leaves out the sizes at which a type is empty, and an answer can declare types. */

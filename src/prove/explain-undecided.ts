@@ -1,24 +1,74 @@
 import { type Diagnostic, joinCode } from "../base/diagnostic.js";
 import type { Source } from "../base/source.js";
-import { findCounterexample } from "./check/counterexample.js";
-import type { Failure } from "./check/induction.js";
 import type { Deadline } from "./deadline.js";
-import { Unencodable } from "./encode/system.js";
-import { candidatesOf, isSmall, type ProofState, problemAt, provableSubjects } from "./proof-state.js";
+import { unlessRefused } from "./encode/system.js";
+import { type Gap, Obstacles } from "./obstacles.js";
+import { type ProofState, provableSubjects } from "./proof-state.js";
 import { NO_BOUND, type ProofVerdict } from "./result.js";
-import { withSize } from "./scope.js";
 import type { Subject } from "./verdicts.js";
 
 const MAX_SUBJECT_SECONDS = 15;
+/** Less would blame a subject for the work that those before it have taken. */
+const MIN_SUBJECT_SECONDS = 4;
 
-/** Gives each open subject its reason, and a counterexample to induction that all proved invariants allow. */
+/**
+ * Gives each open subject its reason. A root fails although all invariants are assumed, and gets the step and the
+ * conjunct. Each other subject names the roots that it waits for.
+ */
 export function explainUndecided(state: ProofState, deadline: Deadline): void {
+  const { verdicts, proof, written, doubt } = state;
   const subjects = provableSubjects(state);
-  for (const [index, subject] of subjects.entries()) {
-    const found = counterexampleOf(subject, state, deadline.share(1 / (subjects.length - index), MAX_SUBJECT_SECONDS));
-    const reason = reasonFor(subject, state, found !== undefined);
-    state.verdicts.set(subject, { status: "undecided", reason, counterexample: found?.counterexample }, found?.source);
+  const room = (proof ?? written)?.induction.obligations.system.room;
+  if (room === undefined || subjects.length === 0) return;
+  const obstacles = unlessRefused(() => new Obstacles(state, room));
+  if (obstacles === undefined) return;
+  const lacksBound = proof === undefined && written?.failures.get("room")?.kind === "broken";
+  const common = doubt ?? (lacksBound && !obstacles.isKept("room") ? NO_BOUND : undefined);
+
+  const dropped = [...(written?.failures.keys() ?? [])].filter((goal) => goal !== "room");
+  const roots = new Set<Subject>();
+  const supports = new Map<Subject, readonly Subject[]>();
+  const reached = new Set([...dropped.filter((goal) => subjects.includes(goal)), ...subjects]);
+  for (const subject of reached) {
+    const seconds = Math.max(MIN_SUBJECT_SECONDS, Math.min(deadline.secondsLeft / 2, MAX_SUBJECT_SECONDS));
+    const gap = obstacles.gapOf(subject, deadline.renewed(seconds));
+    // A subject that broke only after a root was dropped is blamed only with a counterexample.
+    const isBroken = written?.failures.get(subject)?.kind === "broken";
+    const before = isBroken ? dropped.slice(0, dropped.indexOf(subject)).filter((goal) => roots.has(goal)) : [];
+    if (gap !== undefined && (gap.counterexample !== undefined || before.length === 0)) {
+      const { obstacle, counterexample, source } = gap;
+      const reason = common ?? describeGap(gap, subject);
+      verdicts.set(subject, { status: "undecided", reason, obstacle, counterexample }, source);
+      roots.add(subject);
+    } else {
+      const support = gap === undefined ? obstacles.supportOf(subject) : before;
+      supports.set(subject, support);
+      for (const claim of support) reached.add(claim);
+    }
   }
+
+  const others = subjects.filter((subject) => !roots.has(subject));
+  for (const subject of others) {
+    // Each proof includes the absence of errors.
+    const needed = new Set<Subject>([subject, "errors"]);
+    for (const each of needed) for (const claim of supports.get(each) ?? []) needed.add(claim);
+    const waitsFor = [...roots].flatMap((root) => (root !== "errors" && needed.has(root) ? verdicts.nameOf(root) : []));
+    const reason = common ?? describeWait(waitsFor, roots.has("errors"));
+    verdicts.set(subject, { status: "undecided", reason, ...(waitsFor.length > 0 && { waitsFor }) });
+  }
+  for (const [index, subject] of others.entries()) {
+    if (verdicts.of(subject).waitsFor === undefined) continue;
+    const gap = obstacles.gapWithoutSupport(subject, deadline.share(1 / (others.length - index), MIN_SUBJECT_SECONDS));
+    verdicts.set(subject, { ...verdicts.of(subject), counterexample: gap?.counterexample }, gap?.source);
+  }
+}
+
+/** True if an open subject waits for an invariant that has got its verdict since. */
+export function isExplanationStale({ verdicts, problem }: ProofState): boolean {
+  const awaited = verdicts.open.flatMap((subject) => verdicts.of(subject).waitsFor ?? []);
+  return problem.model.claims.some(
+    ({ name }, claim) => awaited.includes(name) && verdicts.of(claim).status !== "undecided",
+  );
 }
 
 /** Returns the verdict on a claim that cannot be encoded. `table` is the file table of the result. */
@@ -32,57 +82,16 @@ export function refusedVerdict({ source, span, ...rest }: Diagnostic, table: Sou
   return { status: "undecided", reason: message, refusal: { ...rest, message, notes, ...moved } };
 }
 
-function counterexampleOf(goal: Subject, state: ProofState, deadline: Deadline) {
-  const { proof, proposal, written, sizes } = state;
-  const room = (proof ?? written)?.induction.obligations.system.room;
-  if (room === undefined) return undefined;
-  // The report prints the conjectures, so its counterexamples satisfy them.
-  const assumed = proof?.claims ?? (proposal ? [state.problem.model.claims.length] : []);
-  // One that the unproved invariants allow too shows best what is missing.
-  const strong = [...new Set([...assumed, ...candidatesOf(state)])];
-  // If only a bound is missing, a state that the invariants exclude would mislead.
-  const lacksOnlyRoom = proof === undefined && written?.failures.size === 1 && written.failures.has("room");
-  const weak = lacksOnlyRoom ? strong : goal === "errors" ? assumed : [...assumed, goal];
-  const suspects = [...state.suspectSizes].filter(isSmall);
-  for (const size of sizes ? new Set([...sizes.confirming, ...suspects]) : [undefined]) {
-    if (deadline.isOver || problemAt(state, size).compilation.model === undefined) continue;
-    try {
-      const induction = (proof ?? proposal ?? state).checker.induction(room, size);
-      const found =
-        (strong.length > weak.length &&
-          findCounterexample({ induction, goal, deadline: deadline.share(0.6) }, strong)) ||
-        findCounterexample({ induction, goal, deadline }, weak);
-      if (found)
-        return { counterexample: withSize(found, size, state), source: induction.obligations.system.model.source };
-    } catch (error) {
-      if (!(error instanceof Unencodable)) throw error;
-    }
-  }
-  return undefined;
+function describeGap({ obstacle: { step }, counterexample, isUnanswered }: Gap, subject: Subject): string {
+  const place = step === undefined ? "the initial states" : `the step \`${step}\``;
+  if (counterexample === undefined)
+    return isUnanswered ? `the solver gave no answer for ${place}` : `it could not be shown for ${place}`;
+  return subject === "errors"
+    ? `the invariants do not exclude an error in ${place}`
+    : `it is not inductive for ${place}`;
 }
 
-function reasonFor(subject: Subject, { written, proof, doubt, verdicts }: ProofState, isBroken: boolean): string {
-  if (doubt !== undefined) return doubt;
-  if (written === undefined) return "the proof is not finished";
-  const { failures } = written;
-  if (proof === undefined && failures.get("room")?.kind === "broken") return NO_BOUND;
-  const failure = failures.get(subject);
-  const broken = subject === "errors" ? "the proved invariants do not exclude an error" : "it is not inductive";
-  if (failure === undefined && !isBroken)
-    return proof || subject === "errors" ? "the proof is not finished" : "the absence of errors is not proved";
-  const goals = [...failures.keys()];
-  const dropped = goals.slice(0, failure && goals.indexOf(subject)).filter((goal) => typeof goal === "number");
-  const unused = dropped.filter((claim) => !verdicts.selected.includes(claim) && !proof?.claims.includes(claim));
-  const names = joinCode(unused.map((claim) => verdicts.nameOf(claim)));
-  const suffix = unused.length > 0 ? `, and ${names} could not be proved to support it` : "";
-  return ((failure && describe(failure, isBroken)) ?? broken) + suffix;
-}
-
-/** Returns undefined for a plain counterexample to induction. */
-function describe(failure: Failure, isConfirmed: boolean): string | undefined {
-  if (failure.kind === "refused") return failure.diagnostic.message;
-  const { step } = failure.obligation;
-  const place = step === undefined ? "the initial states" : `the step \`${step.name}\``;
-  if (isConfirmed && step !== undefined) return undefined;
-  return failure.kind === "unknown" ? `the solver gave no answer for ${place}` : `it could not be shown for ${place}`;
+function describeWait(roots: readonly string[], mayHaveErrors: boolean): string {
+  if (roots.length > 0) return `it waits for ${joinCode(roots)}`;
+  return mayHaveErrors ? "the absence of errors is not proved" : "the proof is not finished";
 }

@@ -1,5 +1,5 @@
 import type { Effort } from "./check/induction.js";
-import { explainUndecided, refusedVerdict } from "./explain-undecided.js";
+import { explainUndecided, isExplanationStale, refusedVerdict } from "./explain-undecided.js";
 import { scansSets } from "./find/find-lemmas.js";
 import { LemmaStage } from "./lemma-stage.js";
 import {
@@ -94,7 +94,8 @@ function withLemmas(
     while (isOpen(state) && lemmas.search(goals() ?? selectedOf(state), effortOf(state, seconds)))
       await violations.atNewSizes(SUSPECT_SECONDS);
     [isCut, open] = [lemmas.isCut, state.verdicts.open.length];
-    if (isOpen(state) && (state.proof !== proof || state.proposal !== proposal)) explain(state, "checking the lemmas");
+    const hasChanged = state.proof !== proof || state.proposal !== proposal || isExplanationStale(state);
+    if (isOpen(state) && hasChanged) explain(state, "checking the lemmas");
   };
   return { isDue: () => goals() !== undefined && (isCut || state.verdicts.open.length < open), run };
 }

@@ -5,7 +5,7 @@ import type { Model } from "../steps/model.js";
 import type { Sizes } from "./check/every.js";
 import { isProvable } from "./check/obligations.js";
 import { unprovableClaim } from "./errors.js";
-import type { ProofResult, ProofVerdict } from "./result.js";
+import type { ClaimProof, ProofResult, ProofVerdict } from "./result.js";
 import { scopeOf } from "./scope.js";
 
 /** What gets a verdict: a claim by its index, or the absence of errors. */
@@ -56,11 +56,16 @@ export class Verdicts {
 
   result(parts: Pick<ProofResult, "lemmas" | "conjectures" | "cut" | "smt" | "stages">, sizes?: Sizes): ProofResult {
     const { model } = this;
-    const claims = this.selected.map((claim) => {
+    const proofOf = (claim: number): ClaimProof => {
       const { kind, name, doc, span } = present(model.claims[claim]);
       return { kind, name, doc, span, ...this.of(claim) };
-    });
+    };
+    const claims = this.selected.map(proofOf);
     const errors = this.of("errors");
+    const awaited = [...claims, errors].flatMap(({ waitsFor = [] }) => waitsFor);
+    const openLemmas = [...model.claims.keys()]
+      .filter((claim) => !this.selected.includes(claim) && awaited.includes(this.nameOf(claim)))
+      .map(proofOf);
     const first = (status: string) => [...claims, errors].find((each) => each.status === status);
     const used = [...claims, errors].flatMap(({ uses = [] }) => uses);
     const open = model.claims.filter(({ name }, claim) => !this.selected.includes(claim) && !used.includes(name));
@@ -76,6 +81,7 @@ export class Verdicts {
       status: (first("fails") ?? first("undecided") ?? errors).status,
       claims,
       errors,
+      ...(openLemmas.length > 0 && { openLemmas }),
       notProved: [{ kind: "deadlock", name: "deadlock" }, ...others.map(({ kind, name }) => ({ kind, name }))],
       ...(notSelected.length > 0 && { notSelected }),
       ignoredConstraints: model.constraints.map(({ name }) => name),
@@ -91,6 +97,19 @@ export function checkedClaims(model: Model): readonly number[] {
   return selectClaims(model, names.length > 0 ? names : undefined);
 }
 
+/** Returns a test that excludes what the chosen model does not check, and another expects to fail. */
+export function mayBeLemma(model: Model): (claim: number) => boolean {
+  const checked = checkedClaims(model);
+  const failing = model.tree.spec.declarations
+    .flatMap((each) => (each.kind === "model" ? each.expectations : []))
+    .flatMap((each) => (each.kind === "fails" ? each.claims.map(({ text }) => text) : []));
+  return (claim) => {
+    const { kind, name } = present(model.claims[claim]);
+    if (checked.includes(claim) || kind === "inductive invariant") return true;
+    return kind !== "step refines" && !failing.includes(name);
+  };
+}
+
 /** Added lemmas and other constants shift the offsets of imported files. */
 export function withSpansIn(target: Source, verdict: ProofVerdict, source: Source): ProofVerdict {
   const move = <T extends { readonly span?: Span }>(owner: T): T => {
@@ -100,11 +119,12 @@ export function withSpansIn(target: Source, verdict: ProofVerdict, source: Sourc
     const shift = (to?.start ?? 0) - from.start;
     return { ...owner, span: { start: owner.span.start + shift, end: owner.span.end + shift } };
   };
-  const { fault, counterexample } = verdict;
+  const { fault, counterexample, obstacle } = verdict;
   const error = counterexample?.error;
   return {
     ...verdict,
     ...(fault && { fault: { ...fault, fault: move(fault.fault) } }),
+    ...(obstacle?.conjunct && { obstacle: { ...obstacle, conjunct: move(obstacle.conjunct) } }),
     ...(error && { counterexample: { ...counterexample, error: { ...error, fault: move(error.fault) } } }),
   };
 }

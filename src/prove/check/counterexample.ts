@@ -24,6 +24,8 @@ interface Search {
   readonly transition?: number;
   /** The first state. Default: any. */
   readonly from?: State;
+  /** An earlier answer, given the same invariants. It is used if the solver does not find one again. */
+  readonly known?: { readonly obligation: Obligation; readonly solution: Solution } | undefined;
   readonly deadline: Deadline;
 }
 
@@ -32,6 +34,14 @@ interface Search {
  * the interpreter confirms none in time.
  */
 export function findCounterexample(search: Search, assumed: readonly number[]): Counterexample | undefined {
+  return findBreakingStep(search, assumed)?.counterexample;
+}
+
+/** Like `findCounterexample`, with the obligation that it refutes. */
+export function findBreakingStep(
+  search: Search,
+  assumed: readonly number[],
+): { readonly counterexample: Counterexample; readonly obligation: Obligation } | undefined {
   const { induction, goal, deadline } = search;
   const { obligations, solver } = induction;
   const hypotheses = assumed.filter((claim) => isInvariant(claim, obligations.system.model));
@@ -47,8 +57,8 @@ export function findCounterexample(search: Search, assumed: readonly number[]): 
     for (const obligation of obligations.of(goal)) {
       if (obligation.step === undefined || induction.isSettled(obligation, assumed) || deadline.isOver) continue;
       if (search.transition !== undefined && search.transition !== obligation.step.transition) continue;
-      const found = session.scoped(() => counterexampleTo(obligation, given, session, search));
-      if (found !== undefined) return found;
+      const counterexample = session.scoped(() => counterexampleTo(obligation, given, session, search));
+      if (counterexample !== undefined) return { counterexample, obligation };
     }
     return undefined;
   });
@@ -60,9 +70,11 @@ function counterexampleTo(obligation: Obligation, given: Term, session: Session,
   const formula = and(given, obligation.violation, search.goal === "errors" || guard);
   session.assert(formula);
   const answer = session.check([], search.deadline.share(0.5).limits);
-  if (answer.kind !== "sat") return undefined;
+  const known = answer.kind === "unknown" && search.known?.obligation === obligation ? search.known : undefined;
+  const first = answer.kind === "sat" ? answer.solution : known?.solution;
+  if (first === undefined) return undefined;
   const engine = interpret(withTree(system.model), typeof search.goal === "number" ? [search.goal] : []);
-  for (const solution of [smallSolution(session, formula, search.deadline.share(0.5)), answer.solution]) {
+  for (const solution of [smallSolution(session, formula, search.deadline.share(0.5)), first]) {
     if (solution === undefined) continue;
     const decode = (state: SymbolicState) => new State(system.decodeState(state, valuationOf(solution, formula)));
     try {

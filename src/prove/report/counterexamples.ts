@@ -2,11 +2,13 @@ import { isInternal } from "../../engine/scopes.js";
 import { formatDiagnostic } from "../../report/diagnostics.js";
 import { formatWhyLines } from "../../report/explain-violation.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
+import { joinWords } from "../../report/phrases.js";
 import { sanitize } from "../../report/printable-text.js";
 import { formatCauseLines, formatFaultLines } from "../../report/runtime-errors.js";
+import { formatLocatedLines, marginOf } from "../../report/source-excerpt.js";
 import { formatClaimBlock } from "../../report/text.js";
 import { formatTraceLines, type SourceDisplay } from "../../report/trace.js";
-import type { ClaimProof, CounterexampleToInduction, ProofResult, ProofVerdict } from "../result.js";
+import type { ClaimProof, CounterexampleToInduction, ProofObstacle, ProofResult, ProofVerdict } from "../result.js";
 import { formatSize } from "./verdicts.js";
 
 export interface ProofDisplay extends SourceDisplay {
@@ -19,10 +21,15 @@ const MAX_STEPS = 40;
 
 /** Returns a block for each trace, refusal and counterexample to induction. Verdicts may share one. */
 export function formatEvidence(result: ProofResult, display: ProofDisplay): string[][] {
-  const blocks = [
-    formatBlock(result.errors, undefined, result, display),
-    ...result.claims.map((claim) => formatBlock(claim, claim, result, display)),
+  const claims = [...result.claims, ...(result.openLemmas ?? [])];
+  const subjects = [
+    { verdict: result.errors, claim: undefined },
+    ...claims.map((claim) => ({ verdict: claim, claim })),
   ];
+  const blocks = [
+    ...subjects.filter(({ verdict }) => !verdict.waitsFor),
+    ...subjects.filter(({ verdict }) => verdict.waitsFor),
+  ].map(({ verdict, claim }) => formatBlock(verdict, claim, result, display));
   return [...new Map(blocks.map((lines) => [lines.join("\n"), lines])).values()];
 }
 
@@ -32,16 +39,39 @@ function formatBlock(
   result: ProofResult,
   display: ProofDisplay,
 ): string[] {
-  const { status, refusal, counterexample } = verdict;
+  const { status, refusal, obstacle, counterexample } = verdict;
   const withSize = ([title, ...rest]: string[], at: ProofVerdict | CounterexampleToInduction): string[] =>
     title === undefined ? [] : [title.replace(/:$/, () => `${formatSize(result, at)}:`), ...rest];
   if (status === "fails") return withSize(formatFailure(verdict, claim, display), verdict);
   if (refusal !== undefined) return [formatDiagnostic(refusal, display.source, display.style).trimEnd()];
   // A real failure may be the reason for the other counterexamples, and would scroll away behind them.
-  const isWanted = display.why || (status === "undecided" && result.status !== "fails");
-  if (counterexample === undefined || !isWanted) return [];
+  const isWanted = display.why || (status === "undecided" && result.status !== "fails" && !verdict.waitsFor);
+  if (!isWanted) return [];
+  if (counterexample === undefined) return obstacle ? formatOpenStep(obstacle, claim, display) : [];
   const subject = counterexample.error === undefined ? claim : undefined;
-  return withSize(formatInductionBlock(counterexample, subject, status === "proved", display), counterexample);
+  return withSize(formatInductionBlock(counterexample, subject, verdict, display), counterexample);
+}
+
+const nameOf = (claim: ClaimProof | undefined): string => (claim ? sanitize(claim.name) : "the absence of errors");
+
+function formatOpenStep(obstacle: ProofObstacle, claim: ClaimProof | undefined, display: ProofDisplay): string[] {
+  const place =
+    obstacle.step === undefined ? "the initial states" : `the step ${sanitize(obstacle.step)}, given all invariants`;
+  return [
+    `${display.style.caution(`A gap in the proof of ${nameOf(claim)}`)}:`,
+    "",
+    ...wrapWords(`The solver found neither a proof nor a counterexample for ${place}.`, REPORT_WIDTH),
+    ...formatConjunctLines("It cannot show this part:", obstacle, display),
+  ];
+}
+
+function formatConjunctLines(lead: string, obstacle: ProofObstacle | undefined, display: ProofDisplay): string[] {
+  const { source, style } = display;
+  if (obstacle?.conjunct === undefined) return [];
+  const { text, span } = obstacle.conjunct;
+  if (source === undefined) return ["", lead, `  ${sanitize(text)}`];
+  const margin = Math.max(4, marginOf(source, span));
+  return ["", lead, ...formatLocatedLines(source, span, { style, margin, mark: "^", paint: style.caution })];
 }
 
 function formatFailure(verdict: ProofVerdict, claim: ClaimProof | undefined, display: ProofDisplay): string[] {
@@ -54,11 +84,11 @@ function formatFailure(verdict: ProofVerdict, claim: ClaimProof | undefined, dis
 function formatInductionBlock(
   { trace, relevant, why, error }: CounterexampleToInduction,
   claim: ClaimProof | undefined,
-  isProved: boolean,
+  { status, obstacle, waitsFor }: ProofVerdict,
   display: ProofDisplay,
 ): string[] {
   const { style, full } = display;
-  const name = claim === undefined ? "the absence of errors" : sanitize(claim.name);
+  const name = nameOf(claim);
   const named = trace.variables.filter((each) => !isInternal(each));
   const slots = full || relevant.length === named.length ? undefined : relevant;
   const marked = error === undefined ? `this step breaks ${name}` : undefined;
@@ -67,14 +97,23 @@ function formatInductionBlock(
     claim?.kind === "step invariant" ? "of the step from state 0 to state 1" : `in state ${trace.states.length - 1}`;
   const cause = error ? formatCauseLines(error.fault, display) : why && formatWhyLines(name, why, where, style);
   const hope = claim === undefined ? "the error may never happen" : `${name} may still be true`;
-  const meaning = isProved ? "The proof excludes state 0." : `State 0 need not be reachable, so ${hope}.`;
   const omission = slots === undefined ? "" : " It lists only the variables that matter.";
+  const [without, meaning] =
+    status === "proved"
+      ? [" without the lemmas", "The proof excludes state 0."]
+      : waitsFor
+        ? [
+            " without the unproved invariants",
+            `They may exclude state 0, so prove ${joinWords(waitsFor.map(sanitize))} first.`,
+          ]
+        : ["", `State 0 need not be reachable, so ${hope}.${omission}`];
   return [
-    `${style.caution(`A counterexample to induction for ${name}`)}${isProved ? " without the lemmas" : ""}:`,
+    `${style.caution(`A counterexample to induction for ${name}`)}${without}:`,
     "",
     ...formatTraceLines(trace, options, error?.step),
     ...(cause === undefined ? [] : ["", ...cause]),
+    ...formatConjunctLines(`The step breaks this part of ${name}:`, obstacle, display),
     "",
-    ...wrapWords(isProved ? meaning : meaning + omission, REPORT_WIDTH),
+    ...wrapWords(meaning, REPORT_WIDTH),
   ];
 }

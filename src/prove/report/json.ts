@@ -1,20 +1,22 @@
 import type { Source, Span } from "../../base/source.js";
 import { toDiagnosticJson, toSpanJson } from "../../report/diagnostics.js";
 import { toCrashCaveatJson, toFaultJson, toTraceJson } from "../../report/formats/json.js";
-import type { CounterexampleToInduction, ProofResult, ProofVerdict } from "../result.js";
+import type { ClaimProof, CounterexampleToInduction, ProofResult, ProofVerdict } from "../result.js";
 import { hasErrorVerdict } from "./verdicts.js";
 
 /** Returns what `everystep prove --format json` writes. Traces, faults and places have the forms of `check`. */
 export function formatProofJson({ smt: _, ...result }: ProofResult, source: Source): string {
   const placed = ({ span, ...remark }: { readonly span: Span }) => ({ ...remark, at: toSpanJson(span, source) });
+  const toClaimJson = ({ span, ...claim }: ClaimProof) => ({
+    ...toVerdictJson(claim, source),
+    at: toSpanJson(span, source),
+  });
   const document = {
     format: "everystep-prove",
     version: 1,
     ...result,
-    claims: result.claims.map(({ span, ...claim }) => ({
-      ...toVerdictJson(claim, source),
-      at: toSpanJson(span, source),
-    })),
+    claims: result.claims.map(toClaimJson),
+    openLemmas: result.openLemmas?.map(toClaimJson),
     crashCaveats: result.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
     smallSearch: result.smallSearch && {
       ...result.smallSearch,
@@ -26,12 +28,14 @@ export function formatProofJson({ smt: _, ...result }: ProofResult, source: Sour
   return `${JSON.stringify(document, undefined, 2)}\n`;
 }
 
-function toVerdictJson({ trace, fault, refusal, counterexample, ...verdict }: ProofVerdict, source: Source) {
+function toVerdictJson({ trace, fault, refusal, obstacle, counterexample, ...verdict }: ProofVerdict, source: Source) {
+  const part = obstacle?.conjunct;
   return {
     ...verdict,
     trace: trace && toTraceJson(trace),
     fault: fault && toFaultJson(fault, source),
     refusal: refusal && toDiagnosticJson(refusal, source),
+    obstacle: obstacle && { ...obstacle, conjunct: part && { text: part.text, at: toSpanJson(part.span, source) } },
     counterexample: counterexample && toCounterexampleJson(counterexample, source),
   };
 }

@@ -35,7 +35,7 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
   const open = { status: "undecided", reason: describeCut(cut) } as const;
   const settle = <Verdict extends ProofVerdict>(verdict: Verdict): Verdict => {
     const lacksBound = verdict.reason === NO_BOUND || verdict.reason === NO_TLA_BOUND;
-    const isFinal = verdict.refusal || verdict.noInitialState || lacksBound;
+    const isFinal = verdict.refusal || verdict.noInitialState || lacksBound || (isTrusted && verdict.waitsFor);
     if (verdict.status === "undecided") return isFinal ? verdict : { ...verdict, ...open };
     if (verdict.status === "fails" || isTrusted) return verdict;
     return { ...verdict, ...open, uses: undefined, usesLemmas: undefined, counterexample: undefined };

@@ -83,7 +83,8 @@ function formatInvariantLines({ text }: FoundInvariant): string[] {
 
 function formatClaimLines(result: ProofResult, style: Style): string[] {
   const signs = { proved: style.good("✓"), fails: style.bad("✗"), undecided: style.caution("?") };
-  const rows = [...result.claims, ...(hasErrorVerdict(result) ? [{ ...result.errors, name: NO_ERRORS }] : [])];
+  const errors = hasErrorVerdict(result) ? [{ ...result.errors, name: NO_ERRORS }] : [];
+  const rows = [...result.claims, ...(result.openLemmas ?? []), ...errors];
   const width = Math.max(...rows.map(({ name }) => widthOf(sanitize(name))));
   return rows.flatMap((row) => {
     const [first, ...rest] = wrapWords(describeVerdict(row, result), Math.max(40, REPORT_WIDTH - width - 7));
@@ -177,14 +178,18 @@ function listLimitsOfTla(result: ProofResult, basis: ProofBasis): string[] {
   ].map(sanitize);
 }
 
-function listAdvice({ status, claims, errors, cut }: ProofResult): string[] {
+function listAdvice({ status, claims, openLemmas = [], errors, cut }: ProofResult): string[] {
   if (status !== "undecided") return [];
   const longer = cut?.kind === "time" ? ["To search for longer, use --time."] : [];
   const open = claims.filter((each) => each.status === "undecided");
   if (errors.status === "proved" && open.every(({ kind }) => kind === "inductive invariant"))
     return ["An `inductive invariant` cannot use lemmas. Strengthen it, or remove the word `inductive`.", ...longer];
-  if (![...claims, errors].some((each) => each.status === "undecided" && each.counterexample)) return longer;
+  const verdicts = [...claims, ...openLemmas, errors].filter((each) => each.status === "undecided");
+  const awaited = [...new Set(verdicts.flatMap(({ waitsFor = [] }) => waitsFor))].map(sanitize);
+  const start = awaited.length === 0 ? [] : [`Start with ${joinWords(awaited)}.`];
+  if (!verdicts.some((each) => each.counterexample && !each.waitsFor)) return [...start, ...longer];
   return [
+    ...start,
     "If no run reaches state 0, add an invariant that says why, and prove again.",
     "If a run may reach it, look for that run with `everystep check` or `everystep simulate`.",
     ...longer,

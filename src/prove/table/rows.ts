@@ -4,7 +4,7 @@ import { quoteOnOneLine } from "../../steps/quote.js";
 import { isProvable } from "../check/obligations.js";
 import { conjunctsOf } from "../find/format-invariant.js";
 import type { ProofInput } from "../problem.js";
-import { checkedClaims, Verdicts } from "../verdicts.js";
+import { mayBeLemma, Verdicts } from "../verdicts.js";
 import { splitByLabels } from "./by-labels.js";
 import type { TableOptions, TableRow } from "./result.js";
 
@@ -21,15 +21,7 @@ export const ERRORS_ROW: RowHead = {
 
 /** Returns the claims that get a row, as indices into `Model.claims`. */
 export function writtenClaims(model: Model, { claims, without = [] }: Pick<TableOptions, "claims" | "without">) {
-  const checked = checkedClaims(model);
-  const failing = model.tree.spec.declarations
-    .flatMap((each) => (each.kind === "model" ? each.expectations : []))
-    .flatMap((each) => (each.kind === "fails" ? each.claims.map(({ text }) => text) : []));
-  const isDefault = (claim: number): boolean => {
-    const { kind, name } = present(model.claims[claim]);
-    if (checked.includes(claim) || kind === "inductive invariant") return true;
-    return kind !== "step refines" && !failing.includes(name);
-  };
+  const isDefault = mayBeLemma(model);
   const named = claims && (claims.length === 0 ? [] : new Verdicts(model, claims).selected);
   const chosen = named ?? [...model.claims.keys()].filter((claim) => isProvable(claim, model) && isDefault(claim));
   return chosen.filter((claim) => !without.includes(present(model.claims[claim]).name));
