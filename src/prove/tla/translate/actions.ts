@@ -1,9 +1,11 @@
 import type { Span } from "../../../base/source.js";
 import type { Declaration, Expr, ExprNode } from "../../../tla/core.js";
 import { isTestBeforeAssertion } from "../../../tla/evaluate/choices.js";
+import { ERROR, FALSE, named, or, site } from "./code.js";
 import { translateBoolean, translateCondition } from "./conditions.js";
-import { draft } from "./draft.js";
 import { bindings, exclude, OVERLAP, setsOf, translateValue } from "./expressions.js";
+import type { Block } from "./lines.js";
+import type { Code } from "./node.js";
 import { waysOf } from "./relations.js";
 import {
   asserts,
@@ -20,12 +22,11 @@ import {
   variableOf,
 } from "./scope.js";
 import { subsets } from "./sets.js";
-import { type Block, branch, conditionOf, either, isAlwaysEnabled, isDisabled, pick, when } from "./statements.js";
+import { branch, conditionOf, either, isAlwaysEnabled, isDisabled, pick, when } from "./statements.js";
 import { skippedByLoop } from "./strict.js";
-import { ERROR, or } from "./text.js";
 import { refuse, Untranslatable } from "./translation.js";
 import type { Head, Value, Way } from "./value.js";
-import { areSafe, evaluationOf, textOf } from "./values.js";
+import { areSafe, codeOf, evaluationOf } from "./values.js";
 import { type Variables, variableId } from "./variables.js";
 
 export interface Action {
@@ -102,8 +103,7 @@ export class Solver {
   #finish(found: State): Block {
     if (this.variables === undefined) return this.rest?.(found) ?? [];
     const missing = this.variables.all.find((variable) => !found.has(variable));
-    if (missing)
-      return when(draft.site(ERROR, this.span, `a formula that gives \`${missing.name}\` no value`), this.span);
+    if (missing) return when(site(ERROR, this.span, `a formula that gives \`${missing.name}\` no value`), this.span);
     return this.now === undefined ? [] : this.variables.assign(found, this.span);
   }
 
@@ -175,9 +175,9 @@ export class Solver {
     const { span } = expr;
     const isInEnabled = this.variables === undefined && this.rest === undefined;
     const maySkipError = isInEnabled && !guard.isSafe && reaches(term, isChoice) && !asserts(term);
-    if (!maySkipError) return when(textOf(guard), span, rest, guard.isSafe);
+    if (!maySkipError) return when(codeOf(guard), span, rest, guard.isSafe);
     const first = when(translateCondition(expr, scope), span, rest);
-    const later = when(evaluationOf([guard]), span, () => when("false", span));
+    const later = when(evaluationOf([guard]), span, () => when(FALSE, span));
     return either([first, later], span);
   }
 
@@ -198,19 +198,19 @@ export class Solver {
     if (variables === undefined)
       return when(evaluationOf([value]), span, () => this.solve(todo, new Map(found).set(variable, value)));
     variables.admit(variable, value);
-    const text = value.as(variables.typeOf(variable));
+    const code = value.as(variables.typeOf(variable));
     if (this.now !== undefined) {
       const later = this.solve(todo, new Map(found).set(variable, value));
       // The assignment comes last, so a guard before it would hide an error of the value.
       return isAlwaysEnabled(later) ? later : when(evaluationOf([value]), span, () => later);
     }
     const rest = this.solve(todo, new Map(found).set(variable, variables.read(variable)));
-    return [{ kind: "assign", target: variableId(variable), text, span }, ...rest];
+    return [{ kind: "assign", target: named(variableId(variable)), value: code, span }, ...rest];
   }
 }
 
 /** In an instance, `ENABLED` is about the variables of that module, and does not commute with substitution. */
-export function enabled({ expr, scope }: Term): string {
+export function enabled({ expr, scope }: Term): Code {
   if (scope.instances.length > 0) refuse("`ENABLED` in an instance");
   return conditionOf(new Solver(undefined, scope.now, expr.span).solve([{ expr, scope }]));
 }
@@ -235,7 +235,7 @@ function solveCase(
       branch(
         isOpen,
         span,
-        () => when(draft.site(ERROR, span, OVERLAP), span),
+        () => when(site(ERROR, span, OVERLAP), span),
         () => go([arm.value]),
       );
     return branch(arm.guard, span, own, () => from(later));
@@ -251,20 +251,24 @@ export function actionsOf(
   choices: readonly Choice<Scope>[] = [],
 ): readonly Action[] {
   const { expr, scope, definition } = open(term.expr, { ...term.scope, now: variables.state() });
-  const named = definition ?? outer;
+  const origin = definition ?? outer;
   if (expr.kind === "or" || (expr.kind === "and" && expr.items.length === 1))
-    return expr.items.flatMap((item) => actionsOf({ expr: item, scope }, variables, named, choices));
+    return expr.items.flatMap((item) => actionsOf({ expr: item, scope }, variables, origin, choices));
   if (expr.kind === "exists") {
     const { sets, ways } = at(expr.span, scope, () => choiceOf(expr, scope));
     const follow = (way: Way<Scope>) =>
-      actionsOf({ expr: expr.body, scope: way.value }, variables, named, [...choices, { sets, ways: [way] }]);
+      actionsOf({ expr: expr.body, scope: way.value }, variables, origin, [...choices, { sets, ways: [way] }]);
     if (ways.length > 0) return ways.flatMap(follow);
   }
-  const { name, span } = named;
+  const { name, span } = origin;
   const solved = new Solver(variables, scope.now, span).solve([{ expr, scope }]);
   let body = choices.reduceRight((inner, choice) => pickFrom(choice, span, () => inner), solved);
   const parameters: Head[] = [];
-  for (let [first] = body; first?.kind === "pick" && first.head.binds && /^\w+$/.test(first.head.set); [first] = body) {
+  for (
+    let [first] = body;
+    first?.kind === "pick" && first.head.binds && first.head.set.kind === "name";
+    [first] = body
+  ) {
     parameters.push(first.head);
     body = first.body;
   }

@@ -1,5 +1,6 @@
 import { fixed, type Interval, isAtMost, leastOf, numberIn, scaled, shifted, sum } from "./bounds.js";
-import { ifElse } from "./text.js";
+import { bare, brackets, collection, ifElse, indexed, infix, natural, truth } from "./code.js";
+import type { Code, Comparison, Infix } from "./node.js";
 import { refuse } from "./translation.js";
 import { partOf, soleOf } from "./types.js";
 import type { Value } from "./value.js";
@@ -9,7 +10,7 @@ export const intervalOf = (value: Value): Interval => partOf(value.type, "intege
 const isNatural = (value: Value): boolean => leastOf(intervalOf(value).lo) >= 0;
 export const isNumber = (value: Value): boolean => value.isSafe === true && soleOf(value.type)?.kind === "integer";
 const isDivisor = (value: Value): boolean => isNumber(value) && leastOf(intervalOf(value).lo) > 0;
-const print = (a: Value, operator: string, b: Value): string => `(${numberOf(a)} ${operator} ${numberOf(b)})`;
+const between = (a: Value, operator: Infix, b: Value): Code => infix(operator, numberOf(a), numberOf(b));
 
 type Operation = (a: Value, b: Value) => Value;
 
@@ -20,7 +21,7 @@ function operation(compute: (x: number, y: number) => number | boolean | undefin
     const [x, y] = [numberIn(a.bound), numberIn(b.bound)];
     if (x === undefined || y === undefined) return write(a, b);
     const result = compute(x, y);
-    if (typeof result !== "number") return result === undefined ? failure() : boolean(`${result}`);
+    if (typeof result !== "number") return result === undefined ? failure() : boolean(truth(result));
     return Number.isSafeInteger(result) ? numeral(result) : refuse("a number this large");
   };
 }
@@ -31,36 +32,37 @@ function add(a: Value, b: Value, sign: 1 | -1): Value {
   const [x, y] = [intervalOf(a), intervalOf(b)];
   const interval = { lo: sum(x.lo, sign > 0 ? y.lo : y.hi, sign), hi: sum(x.hi, sign > 0 ? y.hi : y.lo, sign) };
   const isSafe = isNumber(a) && isNumber(b);
-  return integer(print(a, sign > 0 ? "+" : "-", b), interval, { isSafe, operands: sign > 0 ? [a, b] : undefined });
+  return integer(between(a, sign > 0 ? "+" : "-", b), interval, { isSafe, operands: sign > 0 ? [a, b] : undefined });
 }
 
 function multiply(a: Value, b: Value): Value {
   const [other, factor] = a.literal ? [b, numberIn(a.bound)] : [a, numberIn(b.bound)];
-  const text = print(a, "*", b);
+  const code = between(a, "*", b);
   const details = { isSafe: isNumber(a) && isNumber(b) };
   if (factor === undefined || factor < 0)
-    return integer(text, isNatural(a) && isNatural(b) ? { lo: fixed(0) } : {}, details);
+    return integer(code, isNatural(a) && isNatural(b) ? { lo: fixed(0) } : {}, details);
   const { lo, hi } = intervalOf(other);
   const bound = scaled(other.bound, factor);
-  return bound ? constant(bound) : integer(text, { lo: scaled(lo, factor), hi: scaled(hi, factor) }, details);
+  return bound ? constant(bound) : integer(code, { lo: scaled(lo, factor), hi: scaled(hi, factor) }, details);
 }
 
 function divide(a: Value, b: Value): Value {
   const interval = isNatural(a) ? { lo: fixed(0), hi: intervalOf(a).hi } : {};
-  return integer(print(a, "div", b), interval, { isSafe: isNumber(a) && isDivisor(b) });
+  return integer(between(a, "div", b), interval, { isSafe: isNumber(a) && isDivisor(b) });
 }
 
 /** A symbolic divisor is not linear, so one turn of a ring in each direction has a case of its own. */
 function remainder(a: Value, b: Value): Value {
   const interval = { lo: fixed(0), hi: shifted(intervalOf(b).hi, -1) };
-  const general = print(a, "mod", b);
+  const general = between(a, "mod", b);
   const details = { isSafe: isNumber(a) && isDivisor(b) };
   if (b.bound === undefined || b.literal) return integer(general, interval, details);
   const [n, d, { lo, hi }] = [numberOf(a), numberOf(b), intervalOf(a)];
-  const forward = ifElse(`${n} < ${d}`, n, `${n} - ${d}`);
-  const ring = isNatural(a) ? forward : ifElse(`${n} < 0`, `${n} + ${d}`, forward);
+  const forward = ifElse(bare("<", n, d), n, bare("-", n, d));
+  const ring = isNatural(a) ? forward : ifElse(bare("<", n, natural(0)), bare("+", n, d), forward);
   const isNear = isAtMost(scaled(b.bound, -1), lo) && isAtMost(shifted(hi, 1), scaled(b.bound, 2));
-  return integer(isNear ? ring : ifElse(`0 - ${d} <= ${n} and ${n} < 2 * ${d}`, ring, general), interval, details);
+  const isInRing = bare("and", bare("<=", bare("-", natural(0), d), n), bare("<", n, bare("*", natural(2), d)));
+  return integer(isNear ? ring : ifElse(isInRing, ring, general), interval, details);
 }
 
 /** Looks it up among the powers of 32 bits. Any other is an error, as in a check. */
@@ -68,11 +70,12 @@ function power(a: Value, b: Value): Value {
   const base = numberIn(a.bound) ?? 0;
   if (base < 2) refuse("a power whose base is not a constant from 2 on");
   const powers = Array.from({ length: 31 }, (_, n) => base ** n).filter((each) => each < 2 ** 31);
-  return integer(`([${powers.join(", ")}][${numberOf(b)} + 1])`, { lo: fixed(1) });
+  const position = bare("+", numberOf(b), natural(1));
+  return integer(brackets(indexed(collection("sequence", powers.map(natural)), position)), { lo: fixed(1) });
 }
 
-function comparison(operator: string, compute: (x: number, y: number) => boolean): Operation {
-  return operation(compute, (a, b) => boolean(print(a, operator, b), isNumber(a) && isNumber(b)));
+function comparison(operator: Comparison, compute: (x: number, y: number) => boolean): Operation {
+  return operation(compute, (a, b) => boolean(between(a, operator, b), isNumber(a) && isNumber(b)));
 }
 
 export const arithmetic = {

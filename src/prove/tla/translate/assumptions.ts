@@ -3,14 +3,17 @@ import type { Expr } from "../../../tla/core.js";
 import { childrenOf, reachedFrom } from "../../../tla/evaluate/index.js";
 import { intervalOf } from "./arithmetic.js";
 import { leastOf } from "./bounds.js";
+import { isFalse } from "./code.js";
 import { translateCondition } from "./conditions.js";
 import type { Constants } from "./constants.js";
 import { translateValue } from "./expressions.js";
+import type { Code } from "./node.js";
 import { elementTypeOf, member } from "./relations.js";
 import { attempt, flattened, open, reaches, type Term } from "./scope.js";
-import { CUT, ERROR, mentions } from "./text.js";
+import { Untranslatable } from "./translation.js";
 import { soleOf } from "./types.js";
 import { numeral } from "./values.js";
+import { freeNames, nodesOf } from "./walk.js";
 
 /** `span` is the text that a verdict quotes. It implies the conjunct. */
 export type Assumption = Term & { readonly span: Span };
@@ -70,7 +73,7 @@ function raiseLeast(constants: Constants, { expr, scope }: Term): void {
       const set = translateValue(expr.right, scope);
       const part = soleOf(elementTypeOf(set));
       const least = leastOf(part?.kind === "integer" ? part.lo : undefined);
-      return least > -Infinity && member(numeral(least), set) === "false" ? least + 1 : least;
+      return least > -Infinity && isFalse(member(numeral(least), set)) ? least + 1 : least;
     });
   } else if (expr.kind === "native" && /^([<>]=?|\\[lg]eq)$/.test(expr.name)) {
     const [small, large] = (/<|leq/.test(expr.name) ? expr.args : expr.args.toReversed()) as [Expr, Expr];
@@ -79,10 +82,41 @@ function raiseLeast(constants: Constants, { expr, scope }: Term): void {
 }
 
 /** Returns undefined to drop it, which only makes a proof harder. It must not depend on the cut, or be an error. */
-export function translateAssumption({ expr, scope }: Term, { subsets }: Constants): string | undefined {
-  const text = attempt(() => translateCondition(expr, scope, { claimed: true }));
-  if (typeof text !== "string" || text.includes(CUT) || text.includes(ERROR)) return undefined;
+export function translateAssumption({ expr, scope }: Term, { subsets }: Constants): Code | undefined {
+  const code = attempt(() => translateCondition(expr, scope, { claimed: true }));
+  if (code instanceof Untranslatable || code.dependsOnCut || code.hasError) return undefined;
   // The prover makes an error in an assumption about a set an obligation.
-  if ([...subsets.values()].some(({ id }) => mentions(text, id))) return text;
-  return /\[|\w\(|\b(the|forall|exists)\b|\b(div|mod) (?![1-9])/.test(text) ? undefined : text;
+  if ([...subsets.values()].some(({ id }) => freeNames(code).has(id))) return code;
+  return [...nodesOf(code)].every(isPlain) ? code : undefined;
+}
+
+const PLAIN: readonly Code["kind"][] = [
+  "boolean",
+  "natural",
+  "name",
+  "atom",
+  "none",
+  "wildcard",
+  "linear",
+  "not",
+  "if",
+  "set",
+  "tuple",
+  "record",
+  "field",
+  "withField",
+  "match",
+  "arm",
+  "site",
+  "filter",
+  "image",
+  "let",
+];
+
+/** True if the node is no quantifier, and has a value for all operands of the right types. */
+function isPlain(node: Code): boolean {
+  if (node.kind === "call") return node.parts.length === 0;
+  if (node.kind !== "infix") return PLAIN.includes(node.kind);
+  const divisor = node.operator === "div" || node.operator === "mod" ? node.parts[1] : undefined;
+  return divisor === undefined || (divisor.kind === "natural" && divisor.value > 0);
 }

@@ -1,3 +1,6 @@
+import { make, named, natural } from "./code.js";
+import type { Code } from "./node.js";
+
 /* Linear terms over the symbolic integers. What is said of them here is true for all values that a proof covers. */
 
 export interface Unknown {
@@ -70,11 +73,21 @@ export function avoidEmpty({ lo, hi }: Interval): void {
   if (leastOf(width) === -1 && other === undefined && unknown?.least === 0 && unknown.mayStartAtOne) unknown.least = 1;
 }
 
-export function printBound({ offset, factors }: Bound): string {
-  const terms = [...factors]
-    .sort(([a], [b]) => (a.id < b.id ? -1 : 1))
-    .map(([{ id }, factor]) => (factor === 1 ? id : `${factor} * ${id}`));
-  if (offset !== 0 || terms.length === 0) terms.push(`${offset}`);
-  const text = terms.join(" + ").replaceAll("+ -", "- ");
-  return /^\w+$/.test(text) ? text : `(${text})`;
+const termsOf = ({ factors }: Bound) => [...factors].sort(([a], [b]) => (a.id < b.id ? -1 : 1));
+
+/** Equal exactly for equal bounds. */
+export function keyOfBound(bound: Bound): string {
+  return termsOf(bound).reduce((key, [{ id }, factor]) => `${key}+${factor}*${id}`, `${bound.offset}`);
+}
+
+export function writeBound(bound: Bound): Code {
+  const { offset } = bound;
+  if (bound.factors.size === 0 && offset >= 0) return natural(offset);
+  const terms = termsOf(bound);
+  const parts = terms.map(([{ id }]) => named(id));
+  const factors = terms.map(([, factor]) => factor);
+  const [first, second] = parts;
+  return first && !second && factors[0] === 1 && offset === 0
+    ? first
+    : make({ kind: "linear", factors, offset, parts });
 }

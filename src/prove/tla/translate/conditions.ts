@@ -1,15 +1,16 @@
 import type { Expr, ExprNode } from "../../../tla/core.js";
 import { isTestBeforeAssertion } from "../../../tla/evaluate/choices.js";
+import { and, implies, isFalse, isTrue, not, or, site, TRUE } from "./code.js";
 import { draft } from "./draft.js";
 import { bindings, setsOf, translateValue } from "./expressions.js";
+import type { Code, Quantifier } from "./node.js";
 import { evaluationOfPrinted } from "./printed.js";
-import { type Quantifier, quantify } from "./relations.js";
+import { quantify } from "./relations.js";
 import { asserts, at, attempt, isComputedOnce, open, reaches, type Scope } from "./scope.js";
 import { isInOrder, quantifyStrictly, skippedByLoop } from "./strict.js";
-import { and, implies, not, or } from "./text.js";
 import { Untranslatable } from "./translation.js";
 import type { Value } from "./value.js";
-import { areSafe, asSet, boolean, evaluationOf, only, textOf } from "./values.js";
+import { areSafe, asSet, boolean, codeOf, evaluationOf, only } from "./values.js";
 
 /* The connectives and quantifiers. */
 
@@ -26,8 +27,8 @@ export interface Position {
   readonly isBranching?: boolean | undefined;
 }
 
-export function translateCondition(expr: Expr, scope: Scope, position?: Position): string {
-  return textOf(translateBoolean(expr, scope, position));
+export function translateCondition(expr: Expr, scope: Scope, position?: Position): Code {
+  return codeOf(translateBoolean(expr, scope, position));
 }
 
 export function translateBoolean(given: Expr, outer: Scope, position: Position = {}): Value {
@@ -40,17 +41,17 @@ export function translateBoolean(given: Expr, outer: Scope, position: Position =
       return negation(translateBoolean(expr.operand, scope, opposite(position)));
     if (expr.kind !== "binary" || expr.operator !== "implies") {
       const value = only(translateValue(given, outer, position.isBranching), "boolean");
-      return boolean(textOf(value), value.isSafe);
+      return boolean(codeOf(value), value.isSafe);
     }
     const premise = translateBoolean(expr.left, scope, opposite(insideOf(position, false)));
-    const text = textOf(premise);
-    if (text === "false") return boolean("true");
+    const code = codeOf(premise);
+    if (isFalse(code)) return boolean(TRUE);
     const conclusion = translateBoolean(expr.right, scope, position);
-    return boolean(implies(text, textOf(conclusion)), areSafe([premise, conclusion]));
+    return boolean(implies(code, codeOf(conclusion)), areSafe([premise, conclusion]));
   });
 }
 
-export const negation = (value: Value): Value => boolean(not(textOf(value)), value.isSafe);
+export const negation = (value: Value): Value => boolean(not(codeOf(value)), value.isSafe);
 
 function opposite({ merging, claimed }: Position): Position {
   return {
@@ -67,26 +68,26 @@ function insideOf(position: Position, isConjunction: boolean): Position {
 function junction(expr: ExprNode<"and" | "or">, scope: Scope, position: Position): Value {
   const { kind, items, span } = expr;
   const parts: Value[] = [];
-  function* texts(): Iterable<string> {
+  function* codes(): Iterable<Code> {
     for (const item of items) {
       const part = translateBoolean(item, scope, insideOf(position, kind === "and"));
       parts.push(part);
-      yield textOf(part);
+      yield codeOf(part);
     }
   }
-  const text = draft.spend((kind === "and" ? and : or)(texts()));
+  const code = draft.spend((kind === "and" ? and : or)(codes()));
   const hasBranches = kind === "or" && position.isBranching && !isTestBeforeAssertion(expr) && !isComputedOnce(scope);
-  if (!hasBranches) return boolean(text, areSafe(parts));
+  if (!hasBranches) return boolean(code, areSafe(parts));
   const later = and(items.slice(1).map((item, i) => evaluationOfBranch(item, scope, position, parts[i + 1])));
-  if (later === "true") return boolean(text, areSafe(parts));
-  return boolean(draft.spend(and([draft.site(later, span, LATER_BRANCH), text])));
+  if (isTrue(later)) return boolean(code, areSafe(parts));
+  return boolean(draft.spend(and([site(later, span, LATER_BRANCH), code])));
 }
 
 /**
  * The value of the branch may not matter, so a `CHOOSE` in it may have several candidates, as in a message. That skips
  * some parts, so a branch with an `Assert` is evaluated as a whole.
  */
-function evaluationOfBranch(expr: Expr, scope: Scope, position: Position, known: Value | undefined): string {
+function evaluationOfBranch(expr: Expr, scope: Scope, position: Position, known: Value | undefined): Code {
   if (asserts({ expr, scope })) return evaluationOf([known ?? translateBoolean(expr, scope, position)]);
   const value = known ?? attempt(() => translateBoolean(expr, scope, position));
   if (value instanceof Untranslatable) return evaluationOfPrinted(expr, scope);
@@ -110,8 +111,8 @@ function quantified({ kind, binders, body, span }: ExprNode<Quantifier>, scope: 
   const stopsLikeTlc = hasTlcOrder && (isAll || !position.isBranching || isComputedOnce(scope));
   const mayMissError = hasLoop && mayFail && !stopsLikeTlc && position.claimed !== isAll;
   const loop = mayMissError
-    ? draft.site(quantifyStrictly(kind, ways, isMerged), span, OPEN_ORDER)
-    : quantify(kind, ways, textOf, isMerged);
-  const text = and([evaluationOf(skippedByLoop(sets)), loop]);
-  return boolean(text, areSafe([...sets.map(asSet), ...bodies]));
+    ? site(quantifyStrictly(kind, ways, isMerged), span, OPEN_ORDER)
+    : quantify(kind, ways, codeOf, isMerged);
+  const code = and([evaluationOf(skippedByLoop(sets)), loop]);
+  return boolean(code, areSafe([...sets.map(asSet), ...bodies]));
 }

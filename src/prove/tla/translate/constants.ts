@@ -2,15 +2,17 @@ import type { Declaration, Expr, Name, Spec } from "../../../tla/core.js";
 import { bodyOf } from "../../../tla/evaluate/index.js";
 import { enabled } from "./actions.js";
 import { type Assumption, assumptionsOf } from "./assumptions.js";
-import { boundOf, fixed, numberIn, printBound, type Unknown } from "./bounds.js";
-import { atomOf, printType, representationOf } from "./declarations.js";
+import { boundOf, fixed, numberIn, type Unknown } from "./bounds.js";
+import { bare, make, named, natural } from "./code.js";
+import { atomOf, representationOf, writeType } from "./declarations.js";
 import { draft } from "./draft.js";
 import { translateValue } from "./expressions.js";
 import { Folder } from "./folding.js";
+import type { Line } from "./lines.js";
+import type { Code } from "./node.js";
 import { at, attempt, type Globals, open, type Scope, type Term } from "./scope.js";
 import { setType, wholeSet } from "./sets.js";
 import { elementsWithin, type Inclusion, inclusionsOf } from "./subsets.js";
-import { mentions } from "./text.js";
 import { refuse, type Sort, type SymbolicConstant, type TranslateOptions, Untranslatable } from "./translation.js";
 import type { Type } from "./types.js";
 import type { Value } from "./value.js";
@@ -28,6 +30,8 @@ export interface SymbolicInteger extends Unknown {
 /** Without an inclusion, the configuration shows the sort, and the verdict states that as a condition. */
 type Subset = { readonly id: string } & (Inclusion | { readonly sort: Sort; readonly isFamily: boolean });
 
+const signed = (value: number): Code =>
+  value < 0 ? make({ kind: "minus", parts: [natural(-value)] }) : natural(value);
 const positive = (id: string): Unknown => ({ id, least: 1, mayStartAtOne: false });
 
 function atomIn(expr: Expr | undefined): string | undefined {
@@ -38,7 +42,8 @@ function atomIn(expr: Expr | undefined): string | undefined {
 export class Constants implements Globals {
   readonly isAsChecked: boolean;
   readonly overrides: Globals["overrides"] = new Map();
-  readonly cut = boundOf(positive(draft.global("cut", "Nat")));
+  readonly #cutId = draft.global("cut", "Nat");
+  readonly cut = boundOf(positive(this.#cutId));
   readonly root: Scope = { globals: this, names: new Map(), instances: [], now: new Map(), next: new Map(), depth: 0 };
   readonly enabled = enabled;
   readonly sorts: Sort[] = [];
@@ -83,7 +88,7 @@ export class Constants implements Globals {
   constant(declaration: Declaration): Value {
     const { definition, name } = declaration;
     const subset = this.subsets.get(declaration);
-    if (subset !== undefined) return opaque(subset.id, setType(this.#elementsOf(subset)), SAFE);
+    if (subset !== undefined) return opaque(named(subset.id), setType(this.#elementsOf(subset)), SAFE);
     return (
       this.#values.get(declaration) ??
       translateValue(definition?.body ?? refuse(`\`${name}\` without a value`), this.root)
@@ -105,9 +110,12 @@ export class Constants implements Globals {
     return this.#folder.fold(term);
   }
 
-  /** Returns the symbolic constants, and the declarations of them and of the sorts. `text` is the rest of the spec. */
-  declare(text: string): { readonly constants: readonly SymbolicConstant[]; readonly lines: readonly string[] } {
-    const cut = printBound(this.cut);
+  /** Returns the symbolic constants, and the declarations of them and of the sorts. `needed` has the ids in use. */
+  declare(needed: ReadonlySet<string>): {
+    readonly constants: readonly SymbolicConstant[];
+    readonly lines: readonly Line[];
+  } {
+    const cut = this.#cutId;
     const constants = [
       ...[...this.integers.values()].map(
         ({ name, id, sample, least, assumed }) =>
@@ -116,23 +124,26 @@ export class Constants implements Globals {
       ...this.sorts.flatMap(({ name, size: id, elements }) =>
         id ? [{ kind: "size", name, id, sample: elements.length } as const] : [],
       ),
-      ...(mentions(text, cut) ? [{ kind: "cut", name: "Nat", id: cut, sample: SAMPLE_CUT } as const] : []),
+      ...(needed.has(cut) ? [{ kind: "cut", name: "Nat", id: cut, sample: SAMPLE_CUT } as const] : []),
     ];
-    const lines = constants.flatMap((each) => [
-      `const ${each.id} = ${each.sample}`,
-      `assume ${each.id} >= ${"least" in each ? each.least : 1}`,
+    const lines = constants.flatMap((each): Line[] => [
+      { kind: "const", id: each.id, value: signed(each.sample) },
+      { kind: "assume", value: bare(">=", named(each.id), signed("least" in each ? each.least : 1)) },
     ]);
-    const types = this.sorts.map(({ id, size, elements }) => `type ${id} = 1..${size ?? elements.length}`);
+    const types = this.sorts.map(({ id, size, elements }): Line => {
+      const last = size === undefined ? natural(elements.length) : named(size);
+      return { kind: "type", id, type: bare("..", natural(1), last) };
+    });
     return { constants, lines: [...lines, ...types] };
   }
 
   /** Returns the subsets, and their declarations. The prover does not read their values. */
-  declareSubsets(): { readonly constants: readonly SymbolicConstant[]; readonly lines: readonly string[] } {
+  declareSubsets(): { readonly constants: readonly SymbolicConstant[]; readonly lines: readonly Line[] } {
     const constants = [...this.subsets].map(([{ name }, each]): SymbolicConstant => {
       const within = "sort" in each ? `${each.isFamily ? "SUBSET " : ""}${each.sort.name}` : undefined;
       return { kind: "subset", name, id: each.id, of: representationOf(this.#elementsOf(each)), within };
     });
-    const lineOf = (each: Subset): string => `const ${each.id}: set of ${printType(this.#elementsOf(each))} = {}`;
+    const lineOf = (each: Subset): Line => ({ kind: "subset", id: each.id, type: writeType(this.#elementsOf(each)) });
     return { constants, lines: [...this.subsets.values()].map(lineOf) };
   }
 

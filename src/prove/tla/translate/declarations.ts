@@ -1,12 +1,32 @@
-import { inhabited, printBound } from "./bounds.js";
+import { inhabited, writeBound } from "./bounds.js";
+import {
+  bare,
+  brackets,
+  call,
+  collection,
+  ERROR,
+  FALSE,
+  fieldOf,
+  ifElse,
+  make,
+  NONE,
+  named,
+  natural,
+  table,
+  WILDCARD,
+} from "./code.js";
 import { draft } from "./draft.js";
+import type { Code } from "./node.js";
 import type { Atom, Representation } from "./representation.js";
-import { call, ERROR, ifElse } from "./text.js";
 import { keyOf, onlyAtomOf, optionOf, type Part, type PartOf, type Type } from "./types.js";
 
-/* How a type is declared in the text. */
+/* How a type is declared in `.steps`. */
+
+const BOX = "v";
+const PARAMETER = named("x_0");
 
 export const atomId = (atom: string): string => draft.global(atom.startsWith('"') ? "s" : "m", atom);
+export const writeAtom = (atom: string): Code => make({ kind: "atom", id: atomId(atom), parts: [] });
 export const fieldId = (name: string): string => draft.global("f", name);
 export const atomOf = (atom: string): Atom => (atom.startsWith('"') ? { string: atom.slice(1) } : { variant: atom });
 export const isBoxed = (part: PartOf<"function">): boolean => !part.isTotal && part.of.length > 1;
@@ -22,86 +42,112 @@ export function argumentsOf(part: Part): readonly { readonly name: string; reado
   return all.filter(({ type }) => onlyAtomOf(type) === undefined);
 }
 
-function declare(type: Type, body: () => string): string {
+export const boxed = (inside: Code): Code => make({ kind: "record", fields: [BOX], parts: [inside] });
+export const unboxed = (box: Code): Code => fieldOf(box, BOX);
+const optional = (of: Code): Code => make({ kind: "optionType", parts: [of] });
+
+function writeVariant(id: string, args: ReturnType<typeof argumentsOf> = []): Code {
+  return make({
+    kind: "variant",
+    id,
+    fields: args.map(({ name }) => fieldId(name)),
+    parts: args.map(({ type }) => writeType(type)),
+  });
+}
+
+function declare(type: Type, body: () => Code): Code {
   const id = draft.global("T", type.length > 1 ? "mixed" : (type[0]?.kind ?? ""), keyOf(type));
-  if (!draft.declarations.has(id)) draft.declarations.set(id, { text: `type ${id} = ${body()}`, type });
-  return id;
+  if (!draft.declarations.has(id)) draft.declarations.set(id, { line: { kind: "type", id, type: body() }, type });
+  return named(id);
 }
 
-export function printType(type: Type): string {
+export function writeType(type: Type): Code {
   const option = optionOf(type);
-  if (option !== undefined) return `(${printPart(option.some)})?`;
-  if (type.length < 2) return type[0] === undefined ? "bool" : printPart(type[0]);
-  const fields = (part: Part) => argumentsOf(part).map((each) => `${fieldId(each.name)}: ${printType(each.type)}`);
-  return declare(type, () => type.map((part) => call(variantId(type, part), fields(part))).join(" | "));
+  if (option !== undefined) return optional(brackets(writePart(option.some)));
+  if (type.length < 2) return type[0] === undefined ? named("bool") : writePart(type[0]);
+  const variants = () => type.map((part) => writeVariant(variantId(type, part), argumentsOf(part)));
+  return declare(type, () => make({ kind: "unionType", parts: variants() }));
 }
 
-function printPart(part: Part): string {
+function writePart(part: Part): Code {
   switch (part.kind) {
     case "boolean":
-      return "bool";
+      return named("bool");
     case "integer": {
       const { lo, hi } = inhabited(part);
-      if (lo === undefined) return "int";
-      if (hi === undefined) return `(${printBound(lo)}..)`;
-      return declare([{ ...part, lo, hi }], () => `${printBound(lo)}..${printBound(hi)}`);
+      if (lo === undefined) return named("int");
+      if (hi === undefined) return make({ kind: "integersFrom", parts: [writeBound(lo)] });
+      return declare([{ ...part, lo, hi }], () => bare("..", writeBound(lo), writeBound(hi)));
     }
     case "atom": {
       const atoms = draft.enumOf(part.atoms[0] ?? "");
       // An enum needs two members.
       const spare = atoms.length > 1 ? [] : [draft.global("unused", `${atoms}`)];
-      return declare([{ ...part, atoms }], () => [...atoms.map(atomId), ...spare].join(" | "));
+      const variants = () => [...atoms.map(atomId), ...spare].map((id) => writeVariant(id));
+      return declare([{ ...part, atoms }], () => make({ kind: "unionType", parts: variants() }));
     }
     case "element":
-      return part.sort.id;
+      return named(part.sort.id);
     case "set":
-      return `(set of ${printType(part.of)})`;
+      return make({ kind: "setType", parts: [writeType(part.of)] });
     case "sequence":
-      return `(seq of ${printType(part.of)})`;
+      return make({ kind: "sequenceType", parts: [writeType(part.of)] });
     case "tuple":
-      return `(${part.items.map(printType).join(", ")})`;
+      return collection("tuple", part.items.map(writeType));
     case "record":
-      return printRecord(part, part.items.map(printType));
+      return writeRecord(part, part.items.map(writeType));
     case "function": {
-      const of = printType(part.of);
-      return `(${printType(part.key)} -> ${part.isTotal ? of : isBoxed(part) ? `{v: ${of}}?` : `(${of})?`})`;
+      const of = writeType(part.of);
+      const entry = part.isTotal ? of : optional(isBoxed(part) ? boxed(of) : brackets(of));
+      return make({ kind: "functionType", parts: [writeType(part.key), entry] });
     }
   }
 }
 
-export function printRecord({ names }: PartOf<"record">, items: readonly string[]): string {
-  return `{${names.map((name, i) => `${fieldId(name)}: ${items[i]}`).join(", ")}}`;
+export function writeRecord({ names }: PartOf<"record">, items: readonly Code[]): Code {
+  return make({ kind: "record", fields: names.map(fieldId), parts: items });
 }
 
 /** Returns the set of all values of the declared type, which must be finite. */
-export function allOf(type: Type): string {
-  const text = printType(type);
-  return /^\w+$/.test(text) ? text : declare(type, () => text);
+export function allOf(type: Type): Code {
+  const code = writeType(type);
+  return code.kind === "name" ? code : declare(type, () => code);
 }
 
-/** States the type of a text, where the compiler would infer a narrower one. */
-export function typed(text: string, type: Type): string {
+/** Calls a definition with one parameter and a result of this type. */
+function callDefined(
+  id: string,
+  argument: Code,
+  type: Type,
+  define: (result: Code) => { from: Code; value: Code },
+): Code {
+  if (!draft.declarations.has(id)) {
+    const result = writeType(type);
+    draft.declarations.set(id, { line: { kind: "def", id, parameter: PARAMETER, type: result, ...define(result) } });
+  }
+  return call(id, [argument]);
+}
+
+/** States the type of an expression, where the compiler would infer a narrower one. */
+export function typed(code: Code, type: Type): Code {
   const id = draft.global("as", "type", keyOf(type));
-  const written = printType(type);
-  draft.declarations.set(id, { text: `def ${id}(x_0: ${written}): ${written} = x_0` });
-  return `${id}(${text})`;
+  return callDefined(id, code, type, (result) => ({ from: result, value: PARAMETER }));
 }
 
 /** Returns the value of an option; an error if that is `none`. */
-export function present(text: string, type: Type): string {
+export function present(code: Code, type: Type): Code {
   const id = draft.global("as", "present", `? ${keyOf(type)}`);
-  const written = printType(type);
-  draft.declarations.set(id, {
-    text: `def ${id}(x_0: (${written})?): ${written} = ${ifElse("x_0 == none", ERROR, "x_0")}`,
-  });
-  return `${id}(${text})`;
+  return callDefined(id, code, type, (result) => ({
+    from: optional(brackets(result)),
+    value: ifElse(bare("==", PARAMETER, NONE), ERROR, PARAMETER),
+  }));
 }
 
 /** Returns some value of the declared type. */
-export function blankOf(type: Type): string {
+export function blankOf(type: Type): Code {
   const [part] = type;
-  if (optionOf(type) !== undefined) return "none";
-  if (part === undefined) return "false";
+  if (optionOf(type) !== undefined) return NONE;
+  if (part === undefined) return FALSE;
   if (type.length > 1)
     return call(
       variantId(type, part),
@@ -110,18 +156,22 @@ export function blankOf(type: Type): string {
   switch (part.kind) {
     case "integer": {
       const { lo } = inhabited(part);
-      return lo === undefined ? "0" : printBound(lo);
+      return lo === undefined ? natural(0) : writeBound(lo);
     }
     case "atom":
-      return atomId(part.atoms[0] ?? "");
+      return writeAtom(part.atoms[0] ?? "");
     case "tuple":
-      return `(${part.items.map(blankOf).join(", ")})`;
+      return collection("tuple", part.items.map(blankOf));
     case "record":
-      return printRecord(part, part.items.map(blankOf));
+      return writeRecord(part, part.items.map(blankOf));
     case "function":
-      return part.isTotal ? `[_: ${blankOf(part.of)}]` : "[]";
+      return table(part.isTotal ? [[WILDCARD, blankOf(part.of)]] : []);
+    case "boolean":
+      return FALSE;
+    case "element":
+      return natural(1);
     default:
-      return { boolean: "false", element: "1", set: "{}", sequence: "[]" }[part.kind];
+      return collection(part.kind, []);
   }
 }
 

@@ -1,14 +1,16 @@
 import type { Binder, Expr, ExprNode } from "../../../tla/core.js";
 import { isAtMost, shifted } from "./bounds.js";
+import { and, call, ERROR, infix, isFalse, isTrue, not, or, over, site, TRUE, truth } from "./code.js";
 import { negation, translateBoolean, translateCondition } from "./conditions.js";
 import { draft } from "./draft.js";
 import { extremeOf } from "./extremes.js";
 import { functionSet, product } from "./function-sets.js";
 import { apply, domainOf, except, functionOf, functionsOn, sequenceOf } from "./functions.js";
 import { callNative } from "./library.js";
+import type { Code } from "./node.js";
 import { evaluationOfPrinted } from "./printed.js";
 import { applyAsFold, asFold, isRecursive } from "./recursion.js";
-import { crossWays, elementTypeOf, equal, mapWays, printSet } from "./relations.js";
+import { crossWays, elementTypeOf, equal, mapWays, writeSet } from "./relations.js";
 import { asserts, at, attempt, bind, flattened, nameOf, open, primed, type Scope, Unassigned } from "./scope.js";
 import {
   difference,
@@ -25,7 +27,6 @@ import {
   wholeSet,
 } from "./sets.js";
 import { inclusion, membership, relation } from "./strict.js";
-import { and, ERROR, not, or } from "./text.js";
 import { refuse, Untranslatable } from "./translation.js";
 import { clashOf, isWithin, keyOf, soleOf } from "./types.js";
 import type { Value, Way } from "./value.js";
@@ -45,6 +46,7 @@ import {
   tuple,
   valueAfter,
 } from "./values.js";
+import { isSameCode, nodesOf } from "./walk.js";
 
 export const OPEN_CHOICE = "a `CHOOSE` without exactly one candidate";
 export const OVERLAP = "a `CASE` in which several arms apply";
@@ -124,7 +126,7 @@ export function bindings(binders: readonly Binder[], scope: Scope, sets: readonl
   return ways.map(({ guard, value, ...way }) => {
     // An undefined value need not be a tuple.
     const tuples = value.filter((_, i) => binders[i]?.isTuple);
-    return { ...way, guard: and([guard, after(tuples, "true")]), value: bindAll(binders, value, scope) };
+    return { ...way, guard: and([guard, after(tuples, TRUE)]), value: bindAll(binders, value, scope) };
   });
 }
 
@@ -133,7 +135,7 @@ function valueOfNode(expr: Expr, scope: Scope, isBranching: boolean): Value {
   const value = (inner: Expr): Value => translateValue(inner, scope);
   switch (expr.kind) {
     case "boolean":
-      return boolean(`${expr.value}`);
+      return boolean(truth(expr.value));
     case "integer":
       return numeral(expr.value);
     case "string":
@@ -164,15 +166,16 @@ function valueOfNode(expr: Expr, scope: Scope, isBranching: boolean): Value {
       const set = setIn(expr.binder, scope);
       const test = (each: Value): Value => translateBoolean(expr.body, bindAll([expr.binder], [each], scope));
       if (expr.kind === "filter") return filtered(set, test);
-      if (set.chosen && expr.body.kind === "boolean" && truthOf(test(set.chosen)) === "true") return set.chosen;
+      if (set.chosen && expr.body.kind === "boolean" && isTrue(truthOf(test(set.chosen)))) return set.chosen;
       const [x, candidate] = local(elementTypeOf(set), expr.binder.names[0]?.name);
       const extreme = soleOf(candidate.type)?.kind === "integer" && extremeOf(expr, scope);
-      if (extreme) return opaque(`${extreme}(${printSet(set)})`, candidate.type);
+      if (extreme) return opaque(call(extreme, [writeSet(set)]), candidate.type);
       const condition = truthOf(test(candidate));
-      const whole = set.isExact && condition === "true" ? soleOf(candidate.type) : undefined;
+      const whole = set.isExact && isTrue(condition) ? soleOf(candidate.type) : undefined;
       // Nothing else tells these elements apart, so they can be numbered from the chosen one.
       if (whole?.kind === "element" && whole.sort.size && !whole.sort.first) return element(whole.sort, 1);
-      return opaque(draft.site(`(the ${x} in ${printSet(set)}: ${condition})`, expr.span, OPEN_CHOICE), candidate.type);
+      const sole = over("the", [{ pattern: x, set: writeSet(set) }], condition);
+      return opaque(site(sole, expr.span, OPEN_CHOICE), candidate.type);
     }
     case "image": {
       const selected = rangeSubjectOf(expr, scope)?.selection;
@@ -208,8 +211,8 @@ function valueOfNode(expr: Expr, scope: Scope, isBranching: boolean): Value {
       );
     case "box": {
       const action = translateBoolean(expr.action, scope, { isBranching });
-      const text = or([unchanged(expr.subscript, scope), truthOf(action)]);
-      return boolean(and([evaluationOf(isBranching ? [action] : []), text]));
+      const code = or([unchanged(expr.subscript, scope), truthOf(action)]);
+      return boolean(and([evaluationOf(isBranching ? [action] : []), code]));
     }
     case "angle": {
       const action = translateCondition(expr.action, scope, { isBranching });
@@ -222,12 +225,12 @@ function valueOfNode(expr: Expr, scope: Scope, isBranching: boolean): Value {
 
 function valueOfIf(expr: ExprNode<"if">, scope: Scope, isBranching: boolean): Value {
   const condition = translateBoolean(expr.condition, scope);
-  const text = truthOf(condition);
+  const code = truthOf(condition);
   const arm = (inner: Expr): Value => translateValue(inner, scope, isBranching);
-  if (text === "true" || text === "false") return arm(text === "true" ? expr.then : expr.else);
+  if (code.kind === "boolean") return arm(isTrue(code) ? expr.then : expr.else);
   const [ifTrue, ifFalse] = [arm(expr.then), arm(expr.else)];
   const value = choice(
-    text,
+    code,
     () => ifTrue,
     () => ifFalse,
   );
@@ -262,7 +265,7 @@ function valueOfNative({ name, args }: ExprNode<"native">, scope: Scope): Value 
   });
 }
 
-function unchanged(given: Expr, outer: Scope): string {
+function unchanged(given: Expr, outer: Scope): Code {
   const same = flattened("tuple", given, outer).map(({ expr, scope }) =>
     equal(translateValue(expr, primed(scope)), translateValue(expr, scope)),
   );
@@ -302,7 +305,7 @@ function valueOfUnary(expr: ExprNode<"unary">, scope: Scope): Value {
 }
 
 const BINARY = {
-  equivalent: (a, b) => relation([a, b], `(${truthOf(a)} <=> ${truthOf(b)})`),
+  equivalent: (a, b) => relation([a, b], infix("<=>", truthOf(a), truthOf(b))),
   equal: (a, b) => relation([a, b], equal(a, b)),
   unequal: (a, b) => relation([a, b], not(equal(a, b))),
   in: membership,
@@ -321,28 +324,39 @@ function valueOfBinary(expr: ExprNode<"binary">, scope: Scope, isBranching: bool
   return BINARY[operator](translateValue(left, scope), translateValue(right, scope));
 }
 
-/** True if two conditions compare one name with different literals. */
-export function exclude(a: string, b: string): boolean {
-  const [first, second] = [a, b].map((text) => /^\(([\w.[\]]+) == (\d+|[sm]_[A-Za-z]\w*)\)$/.exec(text));
-  return !!first && !!second && first[1] === second[1] && first[2] !== second[2];
+const PATH: readonly Code["kind"][] = ["name", "field", "index", "natural", "atom", "boolean", "none"];
+
+/** Returns the sides of `path == literal`. */
+function testOfPath(code: Code) {
+  const [path, literal] = code.kind === "infix" && code.operator === "==" ? code.parts : [];
+  if (path === undefined || (literal?.kind !== "natural" && literal?.kind !== "atom")) return undefined;
+  return { path, literal };
+}
+
+/** True if two conditions compare one name, or one part of it, with different literals. */
+export function exclude(a: Code, b: Code): boolean {
+  const [first, second] = [testOfPath(a), testOfPath(b)];
+  if (!first || !second || !isSameCode(first.path, second.path) || isSameCode(first.literal, second.literal))
+    return false;
+  return [...nodesOf(first.path)].every(({ kind }) => PATH.includes(kind));
 }
 
 /** TLA+ does not say which arm is taken, so all that apply must agree. */
 function valueOfCase(expr: ExprNode<"case">, scope: Scope, isBranching: boolean): Value {
   const arms = expr.arms.flatMap((arm) => {
     const guard = translateCondition(arm.guard, scope);
-    return guard === "false" ? [] : [{ guard, value: translateValue(arm.value, scope, isBranching) }];
+    return isFalse(guard) ? [] : [{ guard, value: translateValue(arm.value, scope, isBranching) }];
   });
   const from = ([arm, ...later]: typeof arms): Value => {
     if (arm === undefined) return expr.other ? translateValue(expr.other, scope, isBranching) : failure();
-    const differs = (value: Value) => (clashOf(value.type, arm.value.type) ? "true" : not(equal(value, arm.value)));
+    const differs = (value: Value) => (clashOf(value.type, arm.value.type) ? TRUE : not(equal(value, arm.value)));
     const isOpen = or(
       later.filter(({ guard }) => !exclude(guard, arm.guard)).map(({ guard, value }) => and([guard, differs(value)])),
     );
     const own = () =>
       choice(
         isOpen,
-        () => failure(draft.site(ERROR, expr.span, OVERLAP)),
+        () => failure(site(ERROR, expr.span, OVERLAP)),
         () => arm.value,
       );
     return choice(arm.guard, own, () => from(later));

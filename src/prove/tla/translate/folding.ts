@@ -5,6 +5,7 @@ import type { Expr, Name } from "../../../tla/core.js";
 import { Machine } from "../../../tla/engine/machine.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
 import { Heap, toDatum, ValueError } from "../../../tla/values/index.js";
+import { truth } from "./code.js";
 import { tableOf } from "./functions.js";
 import { isDetermined } from "./library.js";
 import { type Globals, ignoresOverride, type Term } from "./scope.js";
@@ -66,7 +67,7 @@ export class Folder {
   #valueOf(datum: Datum): Value {
     const convert = (each: Datum): Value => this.#valueOf(each);
     if (typeof datum === "number") return numeral(datum);
-    if (typeof datum === "boolean" || datum === null) return boolean(`${datum}`);
+    if (typeof datum === "boolean" || datum === null) return boolean(truth(datum === true));
     if ("string" in datum) return this.globals.atom(`"${datum.string}`);
     if ("variant" in datum) {
       const isInfinite = /\W|^(Nat|Int|STRING)$/.test(datum.variant);

@@ -1,10 +1,26 @@
 import { avoidEmpty, fixed, numberIn } from "./bounds.js";
-import { allOf, fieldId, printType, typed } from "./declarations.js";
+import {
+  and,
+  call,
+  comprehension,
+  fieldOf,
+  ifElse,
+  indexed,
+  infix,
+  isFalse,
+  isTrue,
+  make,
+  natural,
+  over,
+  TRUE,
+  table,
+} from "./code.js";
+import { allOf, fieldId, typed, writeType } from "./declarations.js";
 import { draft } from "./draft.js";
-import { elementTypeOf, equal, isType, member, printSet } from "./relations.js";
+import type { Code } from "./node.js";
+import { elementTypeOf, equal, isType, member, writeSet } from "./relations.js";
 import { listed, setType, union, wholeSet } from "./sets.js";
 import { membership } from "./strict.js";
-import { and, ifElse } from "./text.js";
 import {
   asFunction,
   compared,
@@ -30,6 +46,7 @@ import {
   areSafe,
   boolean,
   choice,
+  codeOf,
   entryOf,
   failure,
   itemsOf,
@@ -38,18 +55,18 @@ import {
   numberOf,
   opaque,
   operand,
-  printDomain,
-  printEntry,
-  printFunction,
   SAFE,
   single,
   split,
-  textOf,
   truthOf,
   tuple,
   valueAfter,
   withItems,
+  writeDomain,
+  writeEntry,
+  writeFunction,
 } from "./values.js";
+import { isSameCode } from "./walk.js";
 
 /* Functions in all their forms: tuples, records, sequences, total functions and maps. */
 
@@ -65,14 +82,14 @@ export function functionsOn(domain: Value, of: Type): PartOf<"function"> {
 export function functionOf(domain: Value, at: (key: Value) => Value, name?: string): Value {
   const { key, isTotal } = functionsOn(domain, []);
   if (key.length === 0)
-    return valueAfter([opaque(printSet(domain), setType([]), { isSafe: domain.isExact })], tuple([]));
+    return valueAfter([opaque(writeSet(domain), setType([]), { isSafe: domain.isExact })], tuple([]));
   const pair = isTotal ? soleOf(key) : undefined;
   const locals = (pair?.kind === "tuple" ? pair.items : [key]).map((type) => local(type, name));
   const keys = locals.map(([, value]) => value);
   const body = at(keys.length > 1 ? tuple(keys) : (keys[0] as Value));
-  const heads = () => locals.map(([x, { type }]) => `${x} in ${isTotal ? allOf(type) : printSet(domain)}`).join(", ");
+  const heads = () => locals.map(([x, { type }]) => ({ pattern: x, set: isTotal ? allOf(type) : writeSet(domain) }));
   const part = { kind: "function", key, of: body.type, isTotal } as const;
-  return single(part, (wider) => printFunction(`${heads()}: ${printEntry(body, wider)}`, wider), {
+  return single(part, (wider) => writeFunction(over("function", heads(), writeEntry(body, wider)), wider), {
     isSafe: isTotal && body.isSafe,
   });
 }
@@ -81,7 +98,9 @@ export function functionOf(domain: Value, at: (key: Value) => Value, name?: stri
 export function sequenceOf(indices: Value, at: (index: Value) => Value): Value {
   const [i, index] = local(elementTypeOf(indices), "i");
   const body = at(index);
-  return single({ kind: "sequence", of: body.type }, ({ of }) => `[${body.as(of)} for ${i} in ${printSet(indices)}]`);
+  return single({ kind: "sequence", of: body.type }, ({ of }) =>
+    comprehension("list", body.as(of), [{ pattern: i, set: writeSet(indices) }]),
+  );
 }
 
 /** Makes a function from entries whose keys differ. */
@@ -90,8 +109,8 @@ export function tableOf(entries: readonly (readonly [key: Value, value: Value])[
     listed(entries.map(([key]) => key)),
     elementTypeOf(listed(entries.map(([, value]) => value))),
   );
-  const write = (wider: typeof part): string =>
-    printFunction(entries.map(([key, value]) => `${key.as(wider.key)}: ${printEntry(value, wider)}`).join(", "), wider);
+  const write = (wider: typeof part): Code =>
+    writeFunction(table(entries.map(([key, value]) => [key.as(wider.key), writeEntry(value, wider)])), wider);
   return single(part, write, { isSafe: areSafe(entries.flat()) });
 }
 
@@ -102,7 +121,7 @@ export function domainOf(f: Value): Value {
     if (part.kind === "function" && part.isTotal) return valueAfter([each], wholeSet(part.key));
     const key = domainTypeOf(part);
     if (key.length === 0) return valueAfter([each], listed([]));
-    return opaque(printDomain(textOf(each), part), setType(key), {
+    return opaque(writeDomain(codeOf(each), part), setType(key), {
       isSafe: each.isSafe,
       isFromOne: part.kind === "sequence",
     });
@@ -117,19 +136,20 @@ export function asSequence(value: Value): Value {
     const type: Type = [{ kind: "sequence", of: rangeOf(part) }];
     if (isSequence(part)) return opaque(each.as(type), type, { isSafe: each.isSafe });
     // If the domain has n elements and includes 1..n, it has no others.
-    const indices = opaque(`(1..size(${printSet(domainOf(each))}))`, setType(integers(fixed(1))));
+    const size = call("size", [writeSet(domainOf(each))]);
+    const indices = opaque(infix("..", natural(1), size), setType(integers(fixed(1))));
     return sequenceOf(indices, (index) => apply(each, index));
   });
 }
 
-function printKey(f: Value, part: PartOf<"function" | "sequence">, given: Value): string {
+function writeKey(f: Value, part: PartOf<"function" | "sequence">, given: Value): Code {
   if (part.kind === "sequence") return numberOf(given);
   const own = soleOf(part.key);
   const key = own && !isMapping(own) ? operand(given, tagOf(own)) : given;
   const type = join(part.key, key.type);
   if (fits(part.key, type)) return key.as(type);
   const [x, candidate] = local(part.key);
-  return `(the ${x} in ${printDomain(textOf(f), part)}: ${equal(candidate, key)})`;
+  return over("the", [{ pattern: x, set: writeDomain(codeOf(f), part) }], equal(candidate, key));
 }
 
 const isAlwaysKey = (part: Part, key: Value): boolean =>
@@ -151,12 +171,12 @@ export function apply(f: Value, key: Value): Value {
       return item ? valueAfter(each.items?.filter((other) => other !== item) ?? [], item) : failure();
     }
     if ("items" in part) return apply(generalised(each, part), key);
-    const [text, index] = [textOf(each), printKey(each, part, key)];
+    const [code, index] = [codeOf(each), writeKey(each, part, key)];
     const isSafe = areSafe([each, key]) && isAlwaysKey(part, key);
-    const entry = entryOf(text, part, index, { isSafe, place: each.place && `${text}[${index}]` });
+    const entry = entryOf(code, part, index, { isSafe, place: each.place && indexed(code, index) });
     if (each.place || part.kind === "sequence" || !part.isTotal || isAlwaysKey(part, key)) return entry;
     // The compiler may take a function without a declared type for a map, which has `none` for any other key.
-    return choice(`(${index} in ${allOf(part.key)})`, () => entry, failure);
+    return choice(infix("in", index, allOf(part.key)), () => entry, failure);
   });
 }
 
@@ -186,10 +206,10 @@ export function except(f: Value, path: readonly Value[], replace: (old: Value) =
     const at = indexOf(part, key);
     const [before, now] = [old[at], items[at]];
     if (part.kind !== "record" || each.items || !before || !now || !isWithin(now.type, before.type)) return whole;
-    const text = () => now.as(before.type);
-    const step = fieldId(part.names[at] ?? "");
-    const change = changeOf(each, "true", `.${step}`, before, now, text);
-    return opaque(`(${declared(each, each.type)} with {${step}: ${text()}})`, each.type, {
+    const code = () => now.as(before.type);
+    const field = fieldId(part.names[at] ?? "");
+    const change = changeOf(each, TRUE, (base) => fieldOf(base, field), before, now, code);
+    return opaque(make({ kind: "withField", field, parts: [declared(each, each.type), code()] }), each.type, {
       change,
       isSafe: areSafe([each, now]),
     });
@@ -202,31 +222,39 @@ function exceptEntry(
   key: Value,
   replace: (old: Value) => Value,
 ): Value {
-  const isKey = isAlwaysKey(part, key) ? boolean("true") : membership(key, domainOf({ ...f, ...SAFE }));
+  const isKey = isAlwaysKey(part, key) ? boolean(TRUE) : membership(key, domainOf({ ...f, ...SAFE }));
   const guard = truthOf(isKey);
-  if (guard === "false") return f;
+  if (isFalse(guard)) return f;
   const before = apply(f, key);
   const now = replace(before);
   const wider = { ...part, of: join(part.of, now.type) };
-  const step = `[${printKey(f, part, key)}]`;
-  const text = () => (wider.kind === "function" ? printEntry(now, wider) : now.as(wider.of));
+  const index = writeKey(f, part, key);
+  const step = (subject: Code): Code => indexed(subject, index);
+  const code = () => (wider.kind === "function" ? writeEntry(now, wider) : now.as(wider.of));
   const base = declared(f, [wider]);
-  const changed = `(${base} with {${step}: ${text()}})`;
-  const change = isSame([wider], f.type) ? changeOf(f, guard, step, before, now, text) : undefined;
+  const changed = make({ kind: "withEntry", parts: [base, index, code()] });
+  const change = isSame([wider], f.type) ? changeOf(f, guard, step, before, now, code) : undefined;
   const isSafe = areSafe([f, key, isKey, now]);
-  return opaque(draft.spend(guard === "true" ? changed : ifElse(guard, changed, base)), [wider], { change, isSafe });
+  return opaque(draft.spend(isTrue(guard) ? changed : ifElse(guard, changed, base)), [wider], { change, isSafe });
 }
 
 /** `with` checks a new value against the type that the compiler has for the old one. */
-function declared(f: Value, type: Type): string {
+function declared(f: Value, type: Type): Code {
   const isStored = f.place !== undefined || f.change !== undefined;
-  return isStored && printType(f.type) === printType(type) ? f.as(type) : typed(f.as(type), type);
+  return isStored && isSameCode(writeType(f.type), writeType(type)) ? f.as(type) : typed(f.as(type), type);
 }
 
-function changeOf({ place: base }: Value, guard: string, step: string, before: Value, now: Value, text: () => string) {
+function changeOf(
+  { place: base }: Value,
+  guard: Code,
+  step: (base: Code) => Code,
+  before: Value,
+  now: Value,
+  code: () => Code,
+) {
   if (base === undefined) return undefined;
   const { change } = now;
-  if (change === undefined || change.base !== before.place) return { base, guard, place: base + step, text };
+  if (change === undefined || !isSameCode(before.place, change.base)) return { base, guard, place: step(base), code };
   return { ...change, base, guard: and([guard, change.guard]) };
 }
 

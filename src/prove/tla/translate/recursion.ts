@@ -3,14 +3,14 @@ import type { Definition, Expr, ExprNode, Name } from "../../../tla/core.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
 import { arithmetic, intervalOf } from "./arithmetic.js";
 import { fixed, isAtMost } from "./bounds.js";
+import { and, TRUE } from "./code.js";
 import { translateValue } from "./expressions.js";
 import { apply, asSequence } from "./functions.js";
 import { foldInOrder, foldSet, length, type Operator, slice } from "./library.js";
-import { elementTypeOf, printSet } from "./relations.js";
+import { elementTypeOf, writeSet } from "./relations.js";
 import { attempt, bind, nameOf, open, type Scope, type Term } from "./scope.js";
 import { listed, range, setOf } from "./sets.js";
 import { inclusion, membership } from "./strict.js";
-import { and } from "./text.js";
 import { refuse, Untranslatable } from "./translation.js";
 import { soleOf } from "./types.js";
 import type { Value } from "./value.js";
@@ -110,7 +110,7 @@ function overSet({ subject, domain, base, step }: Recursion): Value {
     });
   };
   return choice(
-    domain ? truthOf(membership(subject, domain)) : "true",
+    domain ? truthOf(membership(subject, domain)) : TRUE,
     () => foldSet(add, base(listed([])), subject),
     failure,
   );
@@ -139,7 +139,7 @@ function overNumbers({ subject, domain, base, step }: Recursion, least: Value): 
       return taken?.kind === "integer" && taken.value === 1 && is(current, from, scope);
     });
   const fold = () => overRange(add, base(least), range(arithmetic["+"](least, numeral(1)), subject));
-  const isInDomain = domain ? truthOf(inclusion(range(least, subject), domain)) : "true";
+  const isInDomain = domain ? truthOf(inclusion(range(least, subject), domain)) : TRUE;
   return choice(and([truthOf(arithmetic["<="](least, subject)), isInDomain]), fold, failure);
 }
 
@@ -147,5 +147,5 @@ function overNumbers({ subject, domain, base, step }: Recursion, least: Value): 
 function overRange(add: Operator, base: Value, indices: Value, nth = (count: Value) => count): Value {
   const unordered = attempt(() => foldSet(add, base, indices));
   if (!(unordered instanceof Untranslatable)) return unordered;
-  return foldInOrder((rest, count) => add(nth(count), rest), base, printSet(indices), elementTypeOf(indices));
+  return foldInOrder((rest, count) => add(nth(count), rest), base, writeSet(indices), elementTypeOf(indices));
 }

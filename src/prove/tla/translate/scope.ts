@@ -4,6 +4,7 @@ import type { Declaration, Definition, Expr, ExprNode, Instance, Name, Spec } fr
 import { reachedFrom } from "../../../tla/evaluate/index.js";
 import type { Bound } from "./bounds.js";
 import { draft } from "./draft.js";
+import type { Code } from "./node.js";
 import { RECURSION_HELP, refuse, type Translation, Untranslatable } from "./translation.js";
 import type { Value } from "./value.js";
 
@@ -21,7 +22,7 @@ export interface Globals {
   /** Returns the value of a term that is the same for all states and symbolic constants, if it can be computed. */
   folded(term: Term): Value | undefined;
   /** Returns the condition `ENABLED action`. */
-  enabled(action: Term): string;
+  enabled(action: Term): Code;
 }
 
 export type State = ReadonlyMap<Declaration, Value>;
@@ -77,7 +78,7 @@ export function open(
   scope: Scope,
   definition?: Definition,
 ): Term & { readonly definition: Definition | undefined } {
-  draft.spend();
+  draft.count();
   if (expr.kind === "let") return open(expr.body, scope, definition);
   if (expr.kind === "instance") {
     const { substitutions } = expr.instance;

@@ -1,6 +1,22 @@
 import { arithmetic, isNumber } from "./arithmetic.js";
 import { type Bound, fixed, isAtMost, numberIn, scaled, shifted, sum } from "./bounds.js";
+import {
+  and,
+  call,
+  chain,
+  collection,
+  comprehension,
+  ifElse,
+  infix,
+  isFalse,
+  isTrue,
+  not,
+  or,
+  over,
+  TRUE,
+} from "./code.js";
 import { allOf, typed } from "./declarations.js";
+import type { Code } from "./node.js";
 import {
   amongst,
   chainWays,
@@ -11,16 +27,14 @@ import {
   listingOf,
   mapWays,
   member,
-  printHeads,
-  printSet,
   quantify,
   subset,
   wayOver,
   waysOf,
+  writeSet,
 } from "./relations.js";
 import { attempt } from "./scope.js";
 import { relation, skippedByLoop } from "./strict.js";
-import { and, ifElse, not, or } from "./text.js";
 import { refuse, Untranslatable } from "./translation.js";
 import {
   clashOf,
@@ -44,6 +58,7 @@ import {
   asSet,
   atom,
   boolean,
+  codeOf,
   constant,
   element,
   evaluationOf,
@@ -53,9 +68,9 @@ import {
   opaque,
   SAFE,
   single,
-  textOf,
   truthOf,
 } from "./values.js";
+import { isSameCode } from "./walk.js";
 
 export const setType = (of: Type): Type => [{ kind: "set", of }];
 export const refuseInfinite = (): never => refuse("an infinite set, other than after `\\in` or `\\subseteq`");
@@ -66,13 +81,13 @@ export function unbuilt(sets: readonly Value[]): Details {
   return { isLazy: true, isUnbuilt: true, isSafe: areSafe(operands), evaluate: () => evaluationOf(operands) };
 }
 
-export function setOf(of: Type, write: (wider: Type) => string, details?: Details): Value {
+export function setOf(of: Type, write: (wider: Type) => Code, details?: Details): Value {
   return single({ kind: "set", of }, (wider) => write(wider.of), details);
 }
 
-/** Makes a set whose text, in its own type, is written on demand. */
-function deferred(of: Type, write: () => string, details?: Details): Value {
-  return setOf(of, (wider) => printSet(opaque(write(), setType(of)), wider), details);
+/** Makes a set whose code, in its own type, is written on demand. */
+function deferred(of: Type, write: () => Code, details?: Details): Value {
+  return setOf(of, (wider) => writeSet(opaque(write(), setType(of)), wider), details);
 }
 
 /** The type must be whole. */
@@ -92,7 +107,11 @@ export function listed(members: readonly Value[]): Value {
   const size = literals.has(undefined) || clashOf(of, of) ? undefined : fixed(literals.size);
   const isOneNumber = members.length === 1 && members[0]?.bound !== undefined;
   const isExact = isOneNumber || size?.offset === of.reduce((total, part) => total + countOf(part), 0);
-  const write = (wider: Type): string => `{${members.map((each) => each.as(wider)).join(", ")}}`;
+  const write = (wider: Type): Code =>
+    collection(
+      "set",
+      members.map((each) => each.as(wider)),
+    );
   return setOf(of, write, { members, size, isExact, isSafe: areSafe(members) });
 }
 
@@ -113,7 +132,7 @@ export function range(from: Value, to: Value): Value {
   const isExact = from.bound !== undefined && to.bound !== undefined;
   const count = shifted(sum(to.bound, from.bound, -1), 1);
   if (isAtMost(count, fixed(0))) return listed([]);
-  const write = (): string => (isExact && isWhole(of) ? allOf(of) : `(${numberOf(from)}..${numberOf(to)})`);
+  const write = (): Code => (isExact && isWhole(of) ? allOf(of) : infix("..", numberOf(from), numberOf(to)));
   return deferred(of, write, {
     isExact,
     isSafe: isNumber(from) && isNumber(to),
@@ -128,7 +147,7 @@ export function numbers(cut: Bound, hasNegatives: boolean): Value {
   return setOf(of, refuseInfinite, {
     ...unbuilt([]),
     has: amongst("a number", (value) =>
-      hasNegatives ? after([value], "true") : textOf(arithmetic[">="](value, numeral(0))),
+      hasNegatives ? after([value], TRUE) : codeOf(arithmetic[">="](value, numeral(0))),
     ),
     ways: (name) => [{ ...wayOver(allOf(of), of, name), isCut: true }],
   });
@@ -143,27 +162,30 @@ export function strings(): Value {
   return setOf([{ kind: "atom", atoms: ['"'] }], refuseInfinite, { ...unbuilt([]), has, ways: refuseInfinite });
 }
 
-/** Makes a set from its ways. Its text evaluates the `operands` first, since the ways may skip them. */
+/** Makes a set from its ways. Its code evaluates the `operands` first, since the ways may skip them. */
 export function described(
   ways: (name: string) => readonly Way[],
   operands: readonly Value[],
   details: Details,
   type?: Type,
 ): Value {
-  const write = (wider: Type): string => {
+  const write = (wider: Type): Code => {
     const parts = ways("x").map(({ heads, guard, value, isCut }) => {
       if (isCut) refuseInfinite();
       const [head, second] = heads;
-      const text = value.as(wider);
-      if (head === undefined) return guard === "true" ? `{${text}}` : ifElse(guard, `{${text}}`, "{}");
-      if (head.binds && head.pattern === text && !second)
-        return guard === "true" ? head.set : `{${printHeads(heads)}: ${guard}}`;
-      return `{${text} for ${printHeads(heads)}${guard === "true" ? "" : ` when ${guard}`}}`;
+      const code = value.as(wider);
+      if (head === undefined) {
+        const sole = collection("set", [code]);
+        return isTrue(guard) ? sole : ifElse(guard, sole, collection("set", []));
+      }
+      if (head.binds && isSameCode(head.pattern, code) && !second)
+        return isTrue(guard) ? head.set : over("filter", heads, guard);
+      return comprehension("image", code, heads, isTrue(guard) ? undefined : guard);
     });
-    return after(operands, parts.length < 2 ? (parts[0] ?? "{}") : `(${parts.join(" union ")})`);
+    return after(operands, parts.length < 2 ? (parts[0] ?? collection("set", [])) : chain("union", parts));
   };
-  const has = (value: Value): string => quantify("exists", ways("x"), (each) => equal(value, each));
-  const evaluate = (): string => and([evaluationOf(operands), evaluationOfAll(ways("x"))]);
+  const has = (value: Value): Code => quantify("exists", ways("x"), (each) => equal(value, each));
+  const evaluate = (): Code => and([evaluationOf(operands), evaluationOfAll(ways("x"))]);
   return setOf(type ?? typeOfWays(ways("x")), write, { ways, has, evaluate, ...details });
 }
 
@@ -178,16 +200,16 @@ export function imageOf(sets: readonly Value[], ways: (name: string) => readonly
 
 /** @param others the operands that only `condition` reads */
 export function filtered(set: Value, condition: (value: Value) => Value, others: readonly Value[] = []): Value {
-  const test = (value: Value): string => truthOf(condition(value));
+  const test = (value: Value): Code => truthOf(condition(value));
   const ways = (name: string): readonly Way[] => {
     const all = waysOf(set, name).map((way) => ({ ...way, guard: and([way.guard, test(way.value)]) }));
-    const live = all.filter(({ guard }) => guard !== "false");
-    const isEvaluated = ({ set, isSafe }: Head) => isSafe || live.some(({ heads }) => heads[0]?.set === set);
+    const live = all.filter(({ guard }) => !isFalse(guard));
+    const isEvaluated = ({ set, isSafe }: Head) => isSafe || live.some(({ heads }) => isSameCode(heads[0]?.set, set));
     return all.filter((way) => live.includes(way) || !way.heads.every(isEvaluated));
   };
-  const has = (value: Value): string => {
+  const has = (value: Value): Code => {
     const isMember = member(value, set);
-    return isMember === "false" ? isMember : and([isMember, test(value)]);
+    return isFalse(isMember) ? isMember : and([isMember, test(value)]);
   };
   const of = elementTypeOf(set);
   const { isLazy, isUnbuilt } = set;
@@ -220,10 +242,10 @@ export function union(left: Value, right: Value): Value {
   if (a.members && b.members) return listed([...a.members, ...b.members]);
   const [first, second] = [elementTypeOf(a), elementTypeOf(b)];
   const isLazy = a.isLazy || b.isLazy;
-  const write = (wider: Type): string => {
-    const text = `(${printSet(a, wider)} union ${printSet(b, wider)})`;
+  const write = (wider: Type): Code => {
+    const code = infix("union", writeSet(a, wider), writeSet(b, wider));
     // The compiler takes the type of a union from its left side.
-    return optionOf(wider) && !optionOf(first) ? typed(text, setType(wider)) : text;
+    return optionOf(wider) && !optionOf(first) ? typed(code, setType(wider)) : code;
   };
   return setOf(join(first, second), write, {
     operands: [left, right],
@@ -252,22 +274,22 @@ export function difference(a: Value, b: Value): Value {
   return restricted(a, "\\", b, (value) => not(member(value, b)));
 }
 
-function restricted(a: Value, operator: string, b: Value, test: (value: Value) => string): Value {
+function restricted(a: Value, operator: "intersect" | "\\", b: Value, test: (value: Value) => Code): Value {
   const isSafe = areSafe([a, b].map(asSet));
   const kept = isSafe ? a.members?.map(test) : undefined;
-  if (a.members && kept?.every((each) => each === "true" || each === "false"))
-    return listed(a.members.filter((_, i) => kept[i] === "true"));
+  if (a.members && kept?.every((each) => each.kind === "boolean"))
+    return listed(a.members.filter((_, i) => isTrue(kept[i] as Code)));
   const [of, other] = [elementTypeOf(a), elementTypeOf(b)];
   if (a.isLazy || b.isLazy || of.length === 0 || clashOf(of, other) || !fits(of, join(of, other)))
     return filtered(a, (value) => relation([value, b], test(value)), [asSet(b)]);
   const type = join(of, other);
-  return deferred(of, () => `(${printSet(a, type)} ${operator} ${printSet(b, type)})`, { isSafe });
+  return deferred(of, () => infix(operator, writeSet(a, type), writeSet(b, type)), { isSafe });
 }
 
 export function subsets(base: Value): Value {
   const { isExact } = base;
   const has = amongst("a set", (value) => subset(value, base));
-  return deferred(setType(elementTypeOf(base)), () => `powerset(${printSet(base)})`, {
+  return deferred(setType(elementTypeOf(base)), () => call("powerset", [writeSet(base)]), {
     base,
     has,
     isExact,
@@ -276,9 +298,9 @@ export function subsets(base: Value): Value {
 }
 
 /** TLC lists the elements of a set of sets to compare them. Returns a condition with the errors that this adds. */
-function comparisonOf(set: Value): string {
+function comparisonOf(set: Value): Code {
   const ways = set.isUnbuilt && !set.isSafe ? attempt(() => waysOf(set)) : [];
-  return ways instanceof Untranslatable ? "true" : evaluationOfAll(ways);
+  return ways instanceof Untranslatable ? TRUE : evaluationOfAll(ways);
 }
 
 export function unionOfAll(sets: Value): Value {
@@ -288,10 +310,10 @@ export function unionOfAll(sets: Value): Value {
     if (members.length < 2 || !all.isUnbuilt) return all;
     return { ...all, evaluate: () => and([evaluationOf([all]), ...members.map(comparisonOf)]) };
   }
-  const has = (value: Value): string => quantify("exists", waysOf(sets), (set) => member(value, set));
+  const has = (value: Value): Code => quantify("exists", waysOf(sets), (set) => member(value, set));
   // A set that is not safe has a way even if it has no elements, so the outer heads are still evaluated.
   const kept = (set: Value): Value =>
-    elementTypeOf(set).length === 0 && !sets.isSafe ? opaque(textOf(set), set.type) : set;
+    elementTypeOf(set).length === 0 && !sets.isSafe ? opaque(codeOf(set), set.type) : set;
   const ways = (name: string) => chainWays(waysOf(sets).map(guardInHead), (set) => waysOf(kept(set), name));
   const parts = mapWays(waysOf(sets), asSet);
   const areSets = soleOf(elementTypeOf(sets))?.kind === "set";
@@ -303,7 +325,7 @@ export function unionOfAll(sets: Value): Value {
     evaluate: () => {
       const compared = mapWays(parts, (part) => boolean(comparisonOf(part)));
       const tests = evaluationOfAll(compared.filter(({ value }) => !value.isSafe));
-      return and([listingOf(asSet(sets)), areSets ? "true" : evaluationOfAll(parts), tests]);
+      return and([listingOf(asSet(sets)), areSets ? TRUE : evaluationOfAll(parts), tests]);
     },
   };
   return described(ways, skippedByLoop([sets]), details, partOf(elementTypeOf(sets), "set")?.of ?? []);
@@ -312,7 +334,7 @@ export function unionOfAll(sets: Value): Value {
 /** Lets the guard of a way act before any later head is evaluated. */
 function guardInHead(way: Way): Way {
   const last = way.heads.at(-1);
-  if (way.guard === "true" || last === undefined) return way;
-  const set = `{${last.pattern} for ${printHeads([last])} when ${way.guard}}`;
-  return { ...way, heads: [...way.heads.slice(0, -1), { ...last, set, isSafe: false }], guard: "true" };
+  if (isTrue(way.guard) || last === undefined) return way;
+  const set = comprehension("image", last.pattern, [last], way.guard);
+  return { ...way, heads: [...way.heads.slice(0, -1), { ...last, set, isSafe: false }], guard: TRUE };
 }

@@ -1,19 +1,9 @@
-import {
-  evaluationOfAll,
-  isPlainTest,
-  listingOf,
-  mapWays,
-  member,
-  printHeads,
-  type Quantifier,
-  quantify,
-  subset,
-  waysOf,
-} from "./relations.js";
-import { and, ERROR, ifElse, not } from "./text.js";
+import { and, chain, collection, comprehension, ifElse, infix, not, TRUE } from "./code.js";
+import type { Code, Quantifier } from "./node.js";
+import { evaluationOfAll, isPlainTest, listingOf, mapWays, member, quantify, subset, waysOf } from "./relations.js";
 import { soleOf } from "./types.js";
 import type { Head, Value, Way } from "./value.js";
-import { areSafe, asSet, boolean, evaluationOf, textOf } from "./values.js";
+import { areSafe, asSet, boolean, codeOf, evaluationOf } from "./values.js";
 
 /*
  * A shortcut may choose how a result is computed, but not whether an operand is evaluated. A skipped error would hide
@@ -23,15 +13,15 @@ import { areSafe, asSet, boolean, evaluationOf, textOf } from "./values.js";
 /** A quantifier up to this length is written twice, so that the search for lemmas can quote it. */
 const MAX_REPEATED = 600;
 
-/** Makes the value of a comparison. If the kinds of its operands do not fit, its text has an `ERROR`. */
-export function relation(operands: readonly Value[], text: string): Value {
-  return boolean(text, areSafe(operands) && !text.includes(ERROR));
+/** Makes the value of a comparison. If the kinds of its operands do not fit, its code has an `ERROR`. */
+export function relation(operands: readonly Value[], code: Code): Value {
+  return boolean(code, areSafe(operands) && !code.hasError);
 }
 
 /** `value \in set` */
 export function membership(value: Value, set: Value): Value {
   const operands = [value, asSet(set)];
-  const evaluation = isPlainTest(value.type, set) ? "true" : evaluationOf(operands);
+  const evaluation = isPlainTest(value.type, set) ? TRUE : evaluationOf(operands);
   return relation(operands, and([evaluation, member(value, set)]));
 }
 
@@ -53,15 +43,16 @@ export function skippedByLoop(sets: readonly Value[]): readonly Value[] {
 }
 
 /** Like `quantify`, but evaluates the body for all elements. */
-export function quantifyStrictly(quantifier: Quantifier, ways: readonly Way[], isMerged = false): string {
-  const text = quantify(quantifier, ways, textOf, isMerged);
-  if (text.length <= MAX_REPEATED || ways.some(({ isCut }) => isCut)) return and([evaluationOfAll(ways), text]);
+export function quantifyStrictly(quantifier: Quantifier, ways: readonly Way[], isMerged = false): Code {
+  const code = quantify(quantifier, ways, codeOf, isMerged);
+  if (code.length <= MAX_REPEATED || ways.some(({ isCut }) => isCut)) return and([evaluationOfAll(ways), code]);
   const isAll = quantifier === "forall";
   const witnesses = ways.map(({ heads, guard, value }) => {
-    const decides = and([guard, isAll ? not(textOf(value)) : textOf(value)]);
-    return heads.length === 0 ? ifElse(decides, "{true}", "{}") : `{true for ${printHeads(heads)} when ${decides}}`;
+    const decides = and([guard, isAll ? not(codeOf(value)) : codeOf(value)]);
+    if (heads.length > 0) return comprehension("image", TRUE, heads, decides);
+    return ifElse(decides, collection("set", [TRUE]), collection("set", []));
   });
-  const hasWitness = `(true in (${witnesses.join(" union ")}))`;
+  const hasWitness = infix("in", TRUE, chain("union", witnesses));
   return isAll ? not(hasWitness) : hasWitness;
 }
 

@@ -1,10 +1,9 @@
 import type { Declaration, Expr, Name } from "../../../tla/core.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
 import { translateValue } from "./expressions.js";
-import { elementTypeOf, printSet } from "./relations.js";
+import { elementTypeOf, writeSet } from "./relations.js";
 import { open, type Term } from "./scope.js";
 import { setType } from "./sets.js";
-import { CUT, ERROR } from "./text.js";
 import { refuse } from "./translation.js";
 import { isBounded, type Type } from "./types.js";
 
@@ -44,9 +43,9 @@ export function inclusionsOf(constant: Declaration, assumption: Term): readonly 
 /** Returns a type that has all elements of the constant. */
 export function elementsWithin({ set: { expr, scope }, isFamily }: Inclusion): Type {
   const set = translateValue(expr, scope);
-  // An infinite set has no text. Its type would cover only a cut.
-  const [text, type] = [printSet(set), elementTypeOf(set)];
-  if (text.includes(CUT) || text.includes(ERROR) || type.length === 0 || !isBounded(type))
+  // An infinite set has no code. Its type would cover only a cut.
+  const [code, type] = [writeSet(set), elementTypeOf(set)];
+  if (code.dependsOnCut || code.hasError || type.length === 0 || !isBounded(type))
     refuse("every subset of this set", expr.span);
   return isFamily ? setType(type) : type;
 }

@@ -1,24 +1,27 @@
 import type { Spec } from "../../../tla/core.js";
 import { actionsOf, Solver } from "./actions.js";
 import { settleLeastValues, translateAssumption } from "./assumptions.js";
+import { and, isTrue, site, TRUE } from "./code.js";
 import { translateCondition } from "./conditions.js";
 import { Constants } from "./constants.js";
 import { atomId, atomOf, representationOf } from "./declarations.js";
 import { draft, withNewDraft } from "./draft.js";
 import { behaviourOf, safetyOf } from "./formulas.js";
-import { printHeads } from "./relations.js";
+import { codesInLine, type Line } from "./lines.js";
+import type { Code } from "./node.js";
+import { printLines } from "./print.js";
 import { attempt, type Scope, type Term } from "./scope.js";
-import { printBlock } from "./statements.js";
-import { and, wordsOf } from "./text.js";
+import { counted } from "./statements.js";
 import { refuse, type TranslateOptions, type Translation, Untranslatable } from "./translation.js";
 import { keyOf } from "./types.js";
 import { Variables, variableId } from "./variables.js";
+import { boundBy, freeNames } from "./walk.js";
 
 const EXACT_ROUNDS = 3;
 const MAX_ROUNDS = 24;
 
 /**
- * Writes the text again and again, until a round learns nothing new about types. Only that last text counts.
+ * Builds the tree again and again, until a round learns nothing new about types. Only that last tree is printed.
  *
  * @throws Untranslatable
  */
@@ -42,19 +45,15 @@ export function translate(spec: Spec, options: TranslateOptions = {}): Translati
       if (changed < 0) {
         if (result instanceof Untranslatable)
           throw Object.assign(result, { span: result.span ?? spec.variables[0]?.span });
-        return result;
+        return finish(result, constants, variables);
       }
       if (round === MAX_ROUNDS) refuse("values that nest without a bound", spec.variables[changed]?.span);
     }
   });
 }
 
-function write(
-  constants: Constants,
-  variables: Variables,
-  assumptions: readonly Term[],
-  options: TranslateOptions,
-): Translation {
+/** One round. */
+function write(constants: Constants, variables: Variables, assumptions: readonly Term[], options: TranslateOptions) {
   const { spec, root } = constants;
   const { name: specification, initial, next, dropped = [] } = behaviourOf(root);
   const { span } = next.expr;
@@ -63,31 +62,37 @@ function write(
     ...action,
     id: draft.global("A", action.name, `${i} ${action.name}`),
   }));
-  const scope = { ...root, now: variables.state(), next: variables.state("'") };
+  const scope = { ...root, now: variables.state(), next: variables.state(true) };
   const assumed = assumptions.map((each) => translateAssumption(each, constants));
   const subsets = constants.declareSubsets();
-  const lines = [
+  const lines: Line[] = [
     ...subsets.lines,
-    ...assumed.flatMap((text) => (text === undefined || text === "true" ? [] : [`assume ${text}`])),
+    ...assumed.flatMap((value): Line[] => (value === undefined || isTrue(value) ? [] : [{ kind: "assume", value }])),
     ...variables.declare(start),
-    ...actions.map(
-      ({ id, parameters, body }) =>
-        `action ${id}${parameters.length ? `(${printHeads(parameters)})` : ""} ${printBlock(body)}`,
-    ),
-    "done when true",
+    ...actions.map(({ id, parameters, body }): Line => ({ kind: "action", id, parameters, body: counted(body) })),
+    { kind: "done when", value: TRUE },
     ...(options.isAsChecked ? spec.constraints : []).map(
-      ({ name, expr }) => `constraint ${draft.global("C", name)}: ${translateCondition(expr, scope)}`,
+      ({ name, expr }): Line => ({
+        kind: "constraint",
+        id: draft.global("C", name),
+        value: translateCondition(expr, scope),
+      }),
     ),
   ];
-  const { claims, refusedClaims } = writeClaims(scope, options, lines);
-  const declarations = declarationsFor(lines.join("\n"));
-  const main = [...declarations.map(({ text }) => text), ...lines].join("\n");
-  const head = constants.declare(main);
+  return { lines, specification, dropped, actions, assumed, subsets, ...writeClaims(scope, options, lines) };
+}
+
+/** Adds the declarations to the last round, and prints it. */
+function finish(round: ReturnType<typeof write>, constants: Constants, variables: Variables): Translation {
+  const { lines, specification, dropped, actions, assumed, subsets, claims, refusedClaims } = round;
+  const { spec } = constants;
+  const { declarations, needed } = declarationsFor(lines);
+  const head = constants.declare(needed);
   const types = declarations.flatMap(({ id, type }) =>
     type ? [{ id, of: representationOf(type), name: draft.setNames.get(keyOf(type)) }] : [],
   );
   return {
-    ...draft.finish(["spec Translated", ...head.lines, main, ""].join("\n")),
+    ...printLines([...head.lines, ...declarations.map(({ line }) => line), ...lines]),
     every: [...head.constants, ...subsets.constants].map(({ id }) => id),
     specification,
     dropped: dropped.map(({ expr }) => expr.span),
@@ -108,8 +113,8 @@ function write(
     refusedClaims,
     actions: actions.map(({ body: _, parameters, ...action }) => ({
       ...action,
-      parameters: parameters.flatMap(({ pattern: id, binds }) =>
-        binds ? [{ id, name: binds.name, of: representationOf(binds.type) }] : [],
+      parameters: parameters.flatMap(({ pattern, binds }) =>
+        binds ? boundBy(pattern).map((id) => ({ id, name: binds.name, of: representationOf(binds.type) })) : [],
       ),
     })),
     assumptions: constants.assumptions.map((each, i) => ({
@@ -121,7 +126,7 @@ function write(
 }
 
 /** Adds a line for each claim that has a translation. */
-function writeClaims(scope: Scope, options: TranslateOptions, lines: string[]) {
+function writeClaims(scope: Scope, options: TranslateOptions, lines: Line[]) {
   const { invariants, properties } = scope.globals.spec;
   const claims: Translation["claims"][number][] = [];
   const refusedClaims: Translation["refusedClaims"][number][] = [];
@@ -135,8 +140,8 @@ function writeClaims(scope: Scope, options: TranslateOptions, lines: string[]) {
         : safetyOf(claim, scope);
       if (form === undefined) return refusedClaims.push({ name, span, what: "a temporal property", isTemporal: true });
       const id = draft.global("I", name);
-      const text = and(form.terms.map((term) => translateCondition(term.expr, term.scope, { claimed: true })));
-      lines.push(`${form.kind} ${id}: ${draft.site(text, span)}`);
+      const code = and(form.terms.map((term) => translateCondition(term.expr, term.scope, { claimed: true })));
+      lines.push({ kind: form.kind, id, value: site(code, span) });
       return claims.push({ name, id, span, kind: form.kind });
     });
     if (refusal instanceof Untranslatable)
@@ -152,19 +157,19 @@ function writeClaims(scope: Scope, options: TranslateOptions, lines: string[]) {
   return { claims, refusedClaims };
 }
 
-/** Returns the declarations that a text needs. Each comes after those that it uses. */
-function declarationsFor(text: string) {
-  const needed = new Set(wordsOf(text));
-  const isNeeded = ({ id, text: own }: { id: string; text: string }): boolean => {
-    const words = wordsOf(own);
-    const variants = words.filter((word) => /^[smV]_/.test(word));
-    if (![id, ...variants].some((word) => needed.has(word))) return false;
-    for (const word of words) needed.add(word);
-    return true;
+/** Returns the names and the declarations that the lines need. Each declaration comes after those that it uses. */
+function declarationsFor(lines: readonly Line[]) {
+  const needed = new Set<string>();
+  const add = (line: Line): void => {
+    for (const code of codesInLine(line)) for (const id of freeNames(code)) needed.add(id);
   };
-  return [...draft.declarations]
-    .map(([id, each]) => ({ id, ...each }))
-    .reverse()
-    .filter(isNeeded)
-    .reverse();
+  lines.forEach(add);
+  const declarations = [];
+  for (const [id, { line, type }] of [...draft.declarations].reverse()) {
+    const parts: readonly Code[] = line.kind === "type" ? line.type.parts : [];
+    if (!needed.has(id) && !parts.some((part) => part.kind === "variant" && needed.has(part.id))) continue;
+    add(line);
+    declarations.push({ id, line, type });
+  }
+  return { declarations: declarations.reverse(), needed };
 }

@@ -1,5 +1,5 @@
 import { cached } from "../../../base/cached.js";
-import { type Bound, fixed, hull, type Interval, isAtMost, numberIn, printBound } from "./bounds.js";
+import { type Bound, fixed, hull, type Interval, isAtMost, keyOfBound, numberIn } from "./bounds.js";
 import { draft } from "./draft.js";
 import { refuse, type Sort } from "./translation.js";
 
@@ -51,7 +51,7 @@ export function keyOf(type: Type): string {
 }
 
 function keyOfPart(part: Part): string {
-  if (part.kind === "integer") return [part.lo, part.hi].map((bound) => bound && printBound(bound)).join("..");
+  if (part.kind === "integer") return [part.lo, part.hi].map((bound) => bound && keyOfBound(bound)).join("..");
   if (part.kind === "atom") return JSON.stringify(part.atoms);
   const key = `${tagOf(part)}${part.kind === "function" && part.isTotal ? "!" : ""}(${innerTypes(part).map(keyOf)})`;
   return key.length < 50_000 ? key : refuse("values that nest without a bound");
@@ -169,7 +169,7 @@ export function isBounded(type: Type): boolean {
   );
 }
 
-/** True if the text of a value of the type `from` means the same value in the wider type `to`. */
+/** True if the code of a value of the type `from` means the same value in the wider type `to`. */
 export function fits(from: Type, to: Type): boolean {
   if (from.length === 0 || isSame(from, to)) return true;
   if (from.length !== to.length || isUnion(to)) return false;

@@ -1,21 +1,22 @@
 import type { Expr } from "../../../tla/core.js";
 import type { Bound } from "./bounds.js";
+import type { Binding, Code } from "./node.js";
 import type { Scope } from "./scope.js";
 import type { Type } from "./types.js";
 
-/** A translated expression. The optional members tell more than its text. */
+/** A translated expression. The optional members tell more than its code. */
 export interface Value extends Details {
   readonly type: Type;
   /** Writes it in the representation of a type that contains its own. */
-  as(type: Type): string;
+  as(type: Type): Code;
 }
 
 export interface Details {
   /** True if it cannot be an error. Only then may a result follow from its type alone. */
   readonly isSafe?: boolean | undefined;
-  /** Returns a condition that is true, or has the errors of the value. It needs no text of a lazy set. */
-  readonly evaluate?: (() => string) | undefined;
-  /** For a literal atom, number or element: a text that differs from that of each other one. */
+  /** Returns a condition that is true, or has the errors of the value. It needs no code of a lazy set. */
+  readonly evaluate?: (() => Code) | undefined;
+  /** For a literal atom, number or element: a key that differs from that of each other one. */
   readonly literal?: string | undefined;
   /** Its value, if it is a constant integer. */
   readonly bound?: Bound | undefined;
@@ -24,9 +25,9 @@ export interface Details {
   /** Those of a `+` or a union. */
   readonly operands?: readonly [Value, Value] | undefined;
   /** Those of an `IF`. */
-  readonly cases?: readonly [condition: string, ifTrue: Value, ifFalse: Value] | undefined;
+  readonly cases?: readonly [condition: Code, ifTrue: Value, ifFalse: Value] | undefined;
   /** The variable, or the part of one, that holds it. */
-  readonly place?: string | undefined;
+  readonly place?: Code | undefined;
   /** Present if it is the value at `base` after one assignment. */
   readonly change?: Change | undefined;
 
@@ -43,12 +44,12 @@ export interface Details {
 
   /* Of sets. `has` and `ways` are right only if the set is no error, and may not notice one: see strict.ts. */
   readonly members?: readonly Value[] | undefined;
-  readonly has?: ((value: Value) => string) | undefined;
+  readonly has?: ((value: Value) => Code) | undefined;
   /** Each call binds new names. */
   readonly ways?: ((name: string) => readonly Way[]) | undefined;
   /** True if it is safe, and its elements are exactly the values of their type, at every size. */
   readonly isExact?: boolean | undefined;
-  /** True if its text is costly, or refused because it may be infinite. */
+  /** True if its code is costly, or refused because it may be infinite. */
   readonly isLazy?: boolean | undefined;
   /** True if TLC does not list it when it evaluates it. A filter of it then tests only the elements that are used. */
   readonly isUnbuilt?: boolean | undefined;
@@ -62,17 +63,14 @@ export interface Details {
 }
 
 export interface Change {
-  readonly base: string;
+  readonly base: Code;
   /** Unless this is true, nothing is assigned. */
-  readonly guard: string;
-  readonly place: string;
-  readonly text: () => string;
+  readonly guard: Code;
+  readonly place: Code;
+  readonly code: () => Code;
 }
 
-/** `pattern in set` */
-export interface Head {
-  readonly pattern: string;
-  readonly set: string;
+export interface Head extends Binding {
   /** True if the set cannot be an error. Otherwise it is evaluated even if no element can matter. */
   readonly isSafe?: boolean | undefined;
   /** Present if the pattern is a name. */
@@ -82,7 +80,7 @@ export interface Head {
 /** Some elements of a set: `value`, for all bindings of the heads that satisfy the guard. */
 export interface Way<T = Value> {
   readonly heads: readonly Head[];
-  readonly guard: string;
+  readonly guard: Code;
   readonly value: T;
   /** True if it reaches only some elements, and each one from some cut of `Nat` on. */
   readonly isCut?: boolean | undefined;

@@ -1,13 +1,15 @@
 import type { Span } from "../../../base/source.js";
 import type { Declaration } from "../../../tla/core.js";
-import { blankOf, printType } from "./declarations.js";
+import { make, named, site, TRUE } from "./code.js";
+import { blankOf, writeType } from "./declarations.js";
 import { draft } from "./draft.js";
+import { type Block, codesInBlock, type Line, type Start, type Statement, uses } from "./lines.js";
 import type { State } from "./scope.js";
-import { type Block, branch, isSafeBlock, printBlock, type Statement } from "./statements.js";
-import { mentions } from "./text.js";
+import { branch, counted, isSafeBlock } from "./statements.js";
 import { isSame, join, type Type, widened } from "./types.js";
 import type { Value } from "./value.js";
 import { opaque, SAFE } from "./values.js";
+import { freeNames, isSameCode, substitute } from "./walk.js";
 
 export const variableId = ({ name }: Declaration): string => draft.global("v", name);
 
@@ -29,40 +31,41 @@ export class Variables {
     if (!isSame(old, joined)) this.#types.set(variable, this.isWidening ? widened(old, joined) : joined);
   }
 
-  read(variable: Declaration, prime = ""): Value {
-    const place = variableId(variable) + prime;
+  read(variable: Declaration, isPrimed = false): Value {
+    const id = named(variableId(variable));
+    const place = isPrimed ? make({ kind: "primed", parts: [id] }) : id;
     return opaque(place, this.typeOf(variable), { ...SAFE, place });
   }
 
-  state(prime = ""): State {
-    return new Map(this.all.map((variable) => [variable, this.read(variable, prime)]));
+  state(isPrimed = false): State {
+    return new Map(this.all.map((variable) => [variable, this.read(variable, isPrimed)]));
   }
 
   /** Assigns all at once: no new value reads a variable that has changed. */
   assign(next: State, span: Span): Block {
     let waiting = [...next].flatMap(([variable, value]) => {
-      const id = variableId(variable);
-      if (value.place === id) return [];
+      const id = named(variableId(variable));
+      if (isSameCode(value.place, id)) return [];
       const whole = () => value.as(this.typeOf(variable));
-      const { guard, place, text } =
-        value.change?.base === id ? value.change : { guard: "true", place: id, text: whole };
+      const { guard, place, code } =
+        value.change && isSameCode(value.change.base, id) ? value.change : { guard: TRUE, place: id, code: whole };
       const block = branch(
         guard,
         span,
-        () => [{ kind: "assign", target: place, text: text(), span }],
+        () => [{ kind: "assign", target: place, value: code(), span }],
         () => [],
       );
-      return [{ id, whole, block, text: printBlock(block) }];
+      return [{ name: id, whole, block, reads: codesInBlock(counted(block)).map(freeNames) }];
     });
     const [early, late]: [Statement[], Statement[]] = [[], []];
     while (waiting[0] !== undefined) {
-      const unread = waiting.find((a) => waiting.every((b) => a === b || !mentions(b.text, a.id)));
+      const unread = waiting.find((a) => waiting.every((b) => a === b || !b.reads.some((ids) => ids.has(a.name.id))));
       const taken = unread ?? waiting[0];
       if (unread !== undefined) early.push(...unread.block);
       else {
         const copy = draft.local("new");
-        early.push({ kind: "let", target: copy, text: taken.whole(), span });
-        late.push({ kind: "assign", target: taken.id, text: copy, span });
+        early.push({ kind: "let", target: copy, value: taken.whole(), span });
+        late.push({ kind: "assign", target: taken.name, value: copy, span });
       }
       waiting = waiting.filter((each) => each !== taken);
     }
@@ -70,34 +73,38 @@ export class Variables {
   }
 
   /** Declares them. The leading assignments and choices of `initial` become their initial values. */
-  declare(initial: Block): readonly string[] {
+  declare(initial: Block): readonly Line[] {
     const left = new Map(this.all.map((variable) => [variableId(variable), this.typeOf(variable)]));
-    const lines: string[] = [];
+    const lines: Line[] = [];
     const guards: Statement[] = [];
-    const add = (id: string, value: string): void => {
-      lines.push(`var ${id}: ${printType(left.get(id) ?? [])} ${value}`);
+    const add = (id: string, start: Start): void => {
+      lines.push({ kind: "var", id, type: writeType(left.get(id) ?? []), ...start });
       left.delete(id);
     };
     let rest = initial;
     for (let [first] = rest; first !== undefined; [first] = rest) {
       if (first.kind === "when") guards.push(first);
-      else if (first.kind === "assign") add(first.target, `= ${draft.site(first.text, first.span)}`);
+      else if (first.kind === "assign" && first.target.kind === "name")
+        add(first.target.id, { is: "=", value: site(first.value, first.span) });
       else {
         const chosen = choiceOf(first);
         if (chosen === undefined) break;
+        const declared = chosen.set.kind === "name" ? draft.declarations.get(chosen.set.id) : undefined;
         // A choice from an empty set would hide the error of an earlier guard.
-        if (!isSafeBlock(guards) && !draft.declarations.has(chosen.set)) break;
+        if (!isSafeBlock(guards) && declared === undefined) break;
         // After `in`, the range of each candidate is checked, which the prover cannot do for all functions.
-        const functions = draft.declarations.get(chosen.set)?.type?.filter(({ kind }) => kind === "function") ?? [];
-        if (functions.length === 0) add(chosen.id, `in ${draft.site(chosen.set, first.span)}`);
-        else if (printType(functions) === printType(left.get(chosen.id) ?? [])) add(chosen.id, "= any");
+        const functions = declared?.type?.filter(({ kind }) => kind === "function") ?? [];
+        if (functions.length === 0) add(chosen.id, { is: "in", value: site(chosen.set, first.span) });
+        else if (isSameCode(writeType(functions), writeType(left.get(chosen.id) ?? []))) add(chosen.id, { is: "any" });
         else break;
         rest = [first, ...chosen.rest];
       }
       rest = rest.slice(1);
     }
-    for (const [id, type] of left) add(id, `= ${blankOf(type)}`);
-    return guards.length + rest.length === 0 ? lines : [...lines, `init ${printBlock([...guards, ...rest])}`];
+    for (const [id, type] of left) add(id, { is: "=", value: blankOf(type) });
+    return guards.length + rest.length === 0
+      ? lines
+      : [...lines, { kind: "init", body: counted([...guards, ...rest]) }];
   }
 }
 
@@ -105,15 +112,15 @@ export class Variables {
 function choiceOf(statement: Statement) {
   if (statement.kind !== "pick" || statement.head.binds === undefined) return undefined;
   const { head, body } = statement;
+  const { pattern } = head;
   const at = body.findIndex(({ kind }) => kind !== "when");
   const [store, ...later] = body.slice(at);
-  if (store?.kind !== "assign" || store.text !== head.pattern || mentions(printBlock(later), head.pattern))
-    return undefined;
-  const name = new RegExp(`\\b${head.pattern}\\b`, "g");
+  if (pattern.kind !== "name" || store?.kind !== "assign" || store.target.kind !== "name") return undefined;
+  if (!isSameCode(store.value, pattern) || uses(later, pattern)) return undefined;
   const guards = body
     .slice(0, at)
     .flatMap((each) =>
-      each.kind === "when" ? [{ ...each, condition: each.condition.replace(name, store.target) }] : [],
+      each.kind === "when" ? [{ ...each, condition: substitute(each.condition, pattern.id, store.target) }] : [],
     );
-  return { id: store.target, set: head.set, rest: [...guards, ...later] };
+  return { id: store.target.id, set: head.set, rest: [...guards, ...later] };
 }
