@@ -1,4 +1,5 @@
 import { signal } from "@preact/signals";
+import { describeSearch } from "../../src/prove/report/verdicts.js";
 import type { ProofProgress, ProofVerdict } from "../../src/prove/result.js";
 import type { CellName, Hint, ProofTable } from "../../src/prove/table/result.js";
 import { messageOf } from "../page/session/session.js";
@@ -99,7 +100,9 @@ export class ProofJob {
       const claims = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
       const onProgress = ({ activity }: ProofProgress) => (this.activity.value = activity);
       const spec = { ...this.spec, text: this.invariants.peek()?.plainText ?? this.spec.text };
-      const answer = await prover.prove({ spec, every: this.every, claims }, { signal, onProgress });
+      // The table needs lemmas, however long they take.
+      const goal = { isInductionOnly: spec.lab !== undefined, spareSeconds: Number.POSITIVE_INFINITY };
+      const answer = await prover.prove({ spec, every: this.every, claims, ...goal }, { signal, onProgress });
       if (answer.kind !== "result") return answer;
       const { claims: verdicts, errors, lemmas, status } = answer.result;
       const rows = table.rows.map((row) => {
@@ -114,7 +117,10 @@ export class ProofJob {
       this.without = this.without.filter((name) => !all.some(({ uses }) => uses?.includes(name)));
       if (lemmas !== undefined || status === "proved") await this.makeTable(lemmas?.text, false);
       const reason = all.find((each) => each.reason)?.reason;
+      const states = all.find(({ method }) => method === "search")?.states;
       if (status !== "proved") this.remark.value = `The prover found no proof${reason ? `: ${reason}` : ""}.`;
+      else if (states !== undefined)
+        this.remark.value = `The claims are proved ${describeSearch(states)}, but the prover found no induction.`;
       else if (this.table.peek()?.status !== "proved")
         this.remark.value = "The prover found a proof, which this table does not show in full.";
       return undefined;
@@ -133,6 +139,7 @@ export class ProofJob {
       every: this.every.filter((name) => !Object.hasOwn(size, name)),
       claims: table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name),
       seconds: SETTLING_SECONDS,
+      spareSeconds: 0,
     };
     this.isSettling.value = true;
     const answer = await prover.prove(request, { signal });

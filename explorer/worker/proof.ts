@@ -1,7 +1,7 @@
 /* Runs the prover. Z3 blocks its thread, so proof-supervisor.ts makes these calls in a worker of their own. */
 
 import { Source } from "../../src/base/source.js";
-import type { ProofOptions } from "../../src/prove/options.js";
+import type { ProverOptions } from "../../src/prove/options.js";
 import { type ProofInput, ProofRefused } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
 import type { ProofProgress } from "../../src/prove/result.js";
@@ -19,7 +19,7 @@ import { proofInputOf } from "./proof-input.js";
 import { type Download, loadSolver } from "./solver.js";
 
 /** The time limit counts from when Z3 has loaded. */
-export type ProofRequest<Options = ProofOptions> = { readonly spec: SpecInput } & Omit<Options, "onProgress">;
+export type ProofRequest<Options = ProverOptions> = { readonly spec: SpecInput } & Omit<Options, "onProgress">;
 
 export type ProverAnswer<Result> =
   | { readonly kind: "result"; readonly result: Result }

@@ -90,7 +90,7 @@ async function asWritten(proof: LabProof, input: ProofInput, checked: HintInput,
 async function withSearch(proof: LabProof, input: ProofInput, checked: HintInput, solver: Solver): Promise<Attempt> {
   const { claims, every } = proof;
   const seconds = checked.options.seconds ?? Infinity;
-  const result = await prove(input, solver, { claims, every, seconds }, 0, SEARCH_WORK);
+  const result = await prove(input, solver, { claims, every, seconds, isInductionOnly: true }, 0, SEARCH_WORK);
   if (result.status === "proved") return { ...result, obstacle: undefined };
   const verdicts = [...claims.flatMap((name) => result.claims.filter((each) => each.name === name)), result.errors];
   return { ...result, obstacle: mostTelling(verdicts.filter(({ status }) => status !== "proved")) };

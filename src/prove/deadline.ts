@@ -44,6 +44,12 @@ export class Deadline {
     return new Deadline(seconds, this.stopTime, this.stopWork);
   }
 
+  /** Returns a deadline for the rest of a proof, which ends it like the time limit after this much work. */
+  stoppedAfter(seconds: number): Deadline {
+    const stopWork = Math.min(this.stopWork, workDone() + SECOND * seconds);
+    return new Deadline(Number.POSITIVE_INFINITY, this.stopTime, stopWork);
+  }
+
   throwIfOutOfTime(): void {
     if (performance.now() >= this.stopTime || workDone() >= this.stopWork) throw new OutOfTime();
   }

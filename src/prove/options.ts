@@ -14,3 +14,11 @@ export interface ProofOptions {
   /** Called whenever the activity or a verdict changes. */
   readonly onProgress?: ((progress: ProofProgress) => void) | undefined;
 }
+
+/** The options that only the parts of Everystep pass. */
+export interface ProverOptions extends ProofOptions {
+  /** True if a complete search does not count as a proof. */
+  readonly isInductionOnly?: boolean | undefined;
+  /** The seconds of work that induction gets after a complete search has settled all claims. */
+  readonly spareSeconds?: number | undefined;
+}

@@ -4,7 +4,7 @@ import type { Sizes } from "./check/every.js";
 import { type Effort, goalsOf } from "./check/induction.js";
 import { isInvariant } from "./check/obligations.js";
 import type { Deadline } from "./deadline.js";
-import type { ProofOptions } from "./options.js";
+import type { ProverOptions } from "./options.js";
 import { type Problem, printSize, type Size } from "./problem.js";
 import type { FoundInvariant, ProofResult, SmallSearch } from "./result.js";
 import type { Schedule } from "./schedule.js";
@@ -29,9 +29,9 @@ export interface Basis {
 export interface ProofState {
   readonly problem: Problem;
   readonly solver: Solver;
-  readonly options: ProofOptions;
-  /** It has the time limit, and no limit on work. */
-  readonly deadline: Deadline;
+  readonly options: ProverOptions;
+  /** It has the time limit, and a limit on work only after a complete search. */
+  deadline: Deadline;
   readonly schedule: Schedule;
   readonly verdicts: Verdicts;
   readonly sizes: Sizes | undefined;
@@ -45,6 +45,8 @@ export interface ProofState {
   proposal?: Basis;
   /** The latest attempt with all claims of the spec as written. */
   written?: Attempt;
+  /** True if a complete search has shown that all open subjects are true. */
+  isSearched?: boolean;
   smallSearch?: SmallSearch | undefined;
   /** Why `proved` was withheld although the solver had discharged all obligations. */
   doubt?: string | undefined;
@@ -67,7 +69,11 @@ export function resultOf({ verdicts, sizes, proof, proposal, schedule }: ProofSt
 }
 
 /** Returns the open subjects, without those that are known to be true in all reachable states. */
-export function possiblyFalse({ verdicts, proof }: ProofState): readonly Subject[] {
+export function possiblyFalse(state: ProofState): readonly Subject[] {
+  return state.isSearched ? [] : outsideProof(state);
+}
+
+function outsideProof({ verdicts, proof }: ProofState): readonly Subject[] {
   const known = proof ? goalsOf(proof.claims) : [];
   return verdicts.open.filter((subject) => !known.includes(subject));
 }
@@ -77,7 +83,7 @@ export function provableSubjects(state: ProofState): readonly Subject[] {
   const { verdicts } = state;
   return verdicts.of("errors").status === "fails"
     ? []
-    : possiblyFalse(state).filter((each) => !verdicts.of(each).refusal);
+    : outsideProof(state).filter((each) => !verdicts.of(each).refusal);
 }
 
 export function isOpen(state: ProofState): boolean {

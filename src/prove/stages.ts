@@ -1,6 +1,7 @@
 import type { Effort } from "./check/induction.js";
 import { explainUndecided, isExplanationStale, refusedVerdict } from "./explain-undecided.js";
 import { scansSets } from "./find/find-lemmas.js";
+import { BRIEF, LONG, MEDIUM } from "./finite/budget.js";
 import { LemmaStage } from "./lemma-stage.js";
 import {
   announce,
@@ -12,6 +13,7 @@ import {
   tryProof,
 } from "./proof-state.js";
 import type { Stage } from "./schedule.js";
+import type { SearchStage } from "./search-stage.js";
 import type { ViolationStage } from "./violation-stage.js";
 
 /*
@@ -27,7 +29,7 @@ const QUERY_SHARE = 1 / 3;
 const EXPLANATION_SECONDS = 30;
 const SUSPECT_SECONDS = 1;
 
-export function stagesOf(state: ProofState, violations: ViolationStage): readonly Stage[] {
+export function stagesOf(state: ProofState, violations: ViolationStage, search: SearchStage): readonly Stage[] {
   const lemmas = new LemmaStage(state);
   // An unproved invariant of the spec may say what the finder's vocabulary cannot.
   const isHint = (claim: number) => !state.verdicts.selected.includes(claim) && !state.proof?.claims.includes(claim);
@@ -39,6 +41,7 @@ export function stagesOf(state: ProofState, violations: ViolationStage): readonl
   const isLeanDue = () => (lemmas.isCut || scansSets(state.problem.model)) && lean.isDue?.() === true;
   return [
     { name: "first states", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atFirstSize(seconds) },
+    search.stage(BRIEF),
     { name: "written invariants", seconds: 48, maxTurns: 4, ...asWritten(state) },
     { name: "small sizes", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atEachSize(seconds) },
     { name: "thresholds", seconds: 4, maxTurns: 3, isDue: () => violations.hasThresholds, run: walk },
@@ -57,8 +60,10 @@ export function stagesOf(state: ProofState, violations: ViolationStage): readonl
       isDue: () => violations.largeSizes.length > 0,
       run: (seconds) => violations.atLargeSizes(seconds),
     },
+    search.stage(MEDIUM),
     { name: "lean lemmas", seconds: 60, maxTurns: 3, run: lean.run, isDue: isLeanDue },
     { name: "lemmas", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, () => selectedOf(state)) },
+    search.stage(LONG),
     { name: "named sizes", seconds: 2, maxTurns: 2, isDue: hasNumbers, run: walkAtNamed },
     { name: "random walks", seconds: 3, maxTurns: 1, run: walk },
     { name: "deep search", seconds: 6, maxTurns: 2, run: (seconds) => violations.deeply(seconds) },

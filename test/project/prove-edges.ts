@@ -58,7 +58,19 @@ export const proveRows: Readonly<Record<string, Row>> = {
     folders: [...frontEnd, ...symbolic, "prove/check", "prove/samples", "prove/vocabulary/atom", "prove/vocabulary"],
   },
   "prove/report": { folders: [...outline, "report", "prove/problem"] },
-  prove: { folders: [...symbolic, "steps", "check", "prove/check", "prove/concrete", "prove/find", "prove/refute"] },
+  "prove/finite": { folders: [...symbolic, "check", "engine/abi", "prove/check", "prove/concrete", "prove/refute"] },
+  prove: {
+    folders: [
+      ...symbolic,
+      "prove/finite",
+      "steps",
+      "check",
+      "prove/check",
+      "prove/concrete",
+      "prove/find",
+      "prove/refute",
+    ],
+  },
   "prove/table": {
     folders: [...symbolic, "steps", "prove", "prove/check", "prove/concrete", "prove/find", "prove/refute"],
   },
@@ -69,6 +81,17 @@ export const proveRows: Readonly<Record<string, Row>> = {
   },
   "prove/tla/lemmas": { folders: [...translated, "prove/find"] },
   "prove/tla": {
-    folders: [...translated, "check", "prove/solver", "prove", "prove/table", "prove/tla/guard", "prove/tla/lemmas"],
+    folders: [
+      ...translated,
+      "check",
+      "search",
+      "prove/finite",
+      "prove/refute",
+      "prove/solver",
+      "prove",
+      "prove/table",
+      "prove/tla/guard",
+      "prove/tla/lemmas",
+    ],
   },
 };

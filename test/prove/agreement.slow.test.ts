@@ -8,7 +8,8 @@ import { HEAD, overflows } from "./overflow-traps.js";
 import { AMPLE_SECONDS, ample, testSolver } from "./support.js";
 
 const solver = await testSolver();
-const proofOf = (text: string, every?: string) => prove({ text }, solver, { seconds: AMPLE_SECONDS, every });
+const proofOf = (text: string, every?: string) =>
+  prove({ text }, solver, { seconds: AMPLE_SECONDS, isInductionOnly: true, every });
 
 test.each(overflows)("an overflow of bounded operands fails a proof as it fails a check: %s", async (body) => {
   const text = HEAD + body;

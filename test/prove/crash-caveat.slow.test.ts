@@ -27,13 +27,17 @@ describe("a proof of a spec whose processes end and can crash", () => {
     ["acked := false", "N", undefined],
     ["when not (P(i) at done)  lost := acked", "N", undefined],
   ])("with `%s`", async (crash, every, sentences) => {
-    const result = await prove({ text: specOf(crash) }, solver, { every, seconds: AMPLE_SECONDS });
+    const result = await prove({ text: specOf(crash) }, solver, {
+      every,
+      seconds: AMPLE_SECONDS,
+      isInductionOnly: true,
+    });
     expect([result.status, result.crashCaveats?.map(describeCrashCaveat)]).toEqual(["proved", sentences]);
   });
 
   it("places an assertion in the text as written", async () => {
     const text = specOf("assert not acked", "");
-    const result = await prove({ text }, solver, { seconds: AMPLE_SECONDS });
+    const result = await prove({ text }, solver, { seconds: AMPLE_SECONDS, isInductionOnly: true });
     const span = result.crashCaveats?.[0]?.faults[0]?.fault.span;
     expect(text.slice(span?.start, span?.end)).toMatch(/^(assert )?not acked$/);
   });

@@ -46,7 +46,7 @@ it.each([
 ])("says in the verdict that a step %s", async (_, body) => {
   const text = `spec S\nvar x: int = 0\naction Up { x := x + 1 }\naction Draw { ${body} }\ninvariant I: x >= 0`;
   const { source } = modelOf(text);
-  const result = await prove({ text }, solver, { seconds: AMPLE_SECONDS });
+  const result = await prove({ text }, solver, { seconds: AMPLE_SECONDS, isInductionOnly: true });
   const { claims } = JSON.parse(formatProofJson(result, source));
   expect(claims).toMatchObject([{ status: "proved", unconfirmed: ["Draw"] }]);
   expect(formatProof(result, { source, style: plain })).toContain("The self-check is incomplete for Draw:");

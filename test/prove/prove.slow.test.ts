@@ -14,7 +14,7 @@ import { AMPLE_SECONDS, testSolver } from "./support.js";
 const solver = await testSolver();
 const spec = (...lines: string[]) => ({ text: ["spec S", ...lines].join("\n") });
 const proofOf = (lines: string[], options: ProofOptions = {}) =>
-  prove(spec(...lines), solver, { seconds: AMPLE_SECONDS, ...options });
+  prove(spec(...lines), solver, { seconds: AMPLE_SECONDS, isInductionOnly: true, ...options });
 const effort = { deadline: new Deadline(Number.POSITIVE_INFINITY), querySeconds: 600 };
 
 /** Returns the names of the claims that the checker proves without any search, or why it proves none. */

@@ -12,7 +12,7 @@ import { AMPLE_SECONDS, testSolver } from "./support.js";
 const solver = await testSolver();
 const modelOf = (text: string) => new Problem({ text: `spec S\n${text}` }).model;
 const proofOf = (text: string, options: ProofOptions = {}) =>
-  prove({ text: `spec S\n${text}` }, solver, { seconds: AMPLE_SECONDS, ...options });
+  prove({ text: `spec S\n${text}` }, solver, { seconds: AMPLE_SECONDS, isInductionOnly: true, ...options });
 
 afterEach(() => void vi.restoreAllMocks());
 

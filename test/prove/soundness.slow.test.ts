@@ -77,7 +77,12 @@ it("proves no mutant that `check` refutes", LONG, async () => {
 });
 
 it.skipIf(lacksZ3).each([undefined, "N"])("has its obligations confirmed by another Z3 (every: %s)", async (every) => {
-  const { status, smt = "" } = await prove({ text: TICKET_LOCK }, solver, { every, smt: true, seconds: AMPLE_SECONDS });
+  const { status, smt = "" } = await prove({ text: TICKET_LOCK }, solver, {
+    every,
+    smt: true,
+    seconds: AMPLE_SECONDS,
+    isInductionOnly: true,
+  });
   const queries = smt.match(/\(check-sat/g) ?? [];
   const { stdout, error } = spawnSync("z3", ["-in"], { input: smt, encoding: "utf8", ...LONG });
   expect([status, error]).toEqual(["proved", undefined]);

@@ -37,7 +37,7 @@ it.each<[string, ProofOptions]>([
 ])("%s is proved without a hint", async (file, options) => {
   const { solver, answers } = countingSolver();
   const input = { text: textOf(file), name: file, files: compileSpec(file).model?.tree.files };
-  const result = await prove(input, solver, { ...options, seconds: AMPLE_SECONDS });
+  const result = await prove(input, solver, { ...options, seconds: AMPLE_SECONDS, isInductionOnly: true });
   const verdicts = [...result.claims, { ...result.errors, name: NO_ERRORS }];
   const lines = [
     ...verdicts.map((verdict) => `${verdict.name}: ${describeVerdict(verdict, result)}`),

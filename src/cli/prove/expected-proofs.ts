@@ -3,7 +3,7 @@ import { SpecError } from "../../node/check-file.js";
 import type { FileCompilation } from "../../node/compile-file.js";
 import type { ThreadProofOptions } from "../../node/prove-in-thread.js";
 import { proveVersions } from "../../node/prove-versions.js";
-import { describeVerdict, listRanges, NO_ERRORS } from "../../prove/report/verdicts.js";
+import { describeSearch, describeVerdict, listRanges, NO_ERRORS } from "../../prove/report/verdicts.js";
 import { describeCrashCaveat } from "../../report/advice/crashes.js";
 import { inLanguage } from "../../report/values.js";
 import { withLessOptimising } from "../supervisor/optimiser.js";
@@ -69,6 +69,9 @@ async function listUnmet(
     const { result } = await withLessOptimising(() => proveVersions(versions, { claims, every, ...limits }), "solver");
     const doubt = result.errors.mayBeEmpty ? " (not shown to have initial states)" : "";
     ranges.push(...listRanges(result).map((range) => `${claims.join(", ")} for ${range}${doubt}`));
+    const searched = result.claims.filter(({ method }) => method === "search");
+    const states = searched[0]?.states;
+    if (states !== undefined) ranges.push(`${searched.map(({ name }) => name).join(", ")} ${describeSearch(states)}`);
     caveats.push(...(result.crashCaveats ?? []).map(describeCrashCaveat));
     for (const name of [...result.claims, result.errors].flatMap((each) => each.unconfirmed ?? []))
       unconfirmed.add(name);

@@ -1,3 +1,4 @@
+import type { CheckResult } from "../../engine/result.js";
 import { differenceOfSizes } from "../../steps/compare-sizes.js";
 import type { Model } from "../../steps/model.js";
 import type { Deadline } from "../deadline.js";
@@ -17,7 +18,7 @@ export interface FixedSize {
 }
 
 /**
- * Returns the verdict on some claims and on the absence of errors. No other function makes the verdict `proved`.
+ * Returns the verdict on some claims and on the absence of errors. No other file makes the verdict `proved`.
  *
  * @param sizes empty exactly if no integer is symbolic
  * @param further like `FixedSize.symbolic`, with other values of the constants on which the sizes agree
@@ -51,6 +52,19 @@ export function grantProved(
       : differenceOfSizes([...sizes.map((each) => each.symbolic), ...further])?.message;
   if (difference !== undefined) return withheld(difference);
   return { status: "proved", ...(unconfirmed.size > 0 && { unconfirmed: [...unconfirmed] }) };
+}
+
+/**
+ * Returns the verdict on some claims and on the absence of errors; undefined unless the search shows them.
+ *
+ * @param result of a check of an `Unbounded` model
+ */
+export function grantProvedBySearch(result: CheckResult, claims: readonly string[]): ProofVerdict | undefined {
+  const { status, exact, counts, faults } = result;
+  const isComplete = status === "holds" && exact && counts.initial > 0 && counts.outside === 0 && faults.length === 0;
+  const holds = (claim: string) => result.claims.some((each) => each.name === claim && each.status === "holds");
+  if (!isComplete || !claims.every(holds)) return undefined;
+  return { status: "proved", method: "search", states: counts.states, uses: [], usesLemmas: false };
 }
 
 /** Returns why a proof is incomplete or empty. With a symbolic constant, the fixed sizes show an initial state. */

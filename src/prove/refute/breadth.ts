@@ -65,7 +65,7 @@ async function checkUntil(
 }
 
 /** Returns the model without constraints, deadlocks and inductive steps. */
-function withSafetyOnly(model: Model): Model {
+export function withSafetyOnly(model: Model): Model {
   return {
     ...model,
     constraints: [],

@@ -8,8 +8,8 @@ const FEW_BRANCHES = 200;
 /** The most branches of one actor in one state. The solver is better at larger choices. */
 export const MAX_BRANCHES = 20_000;
 /** States can grow along a path, so an estimate counts only up to this multiple of the depth that was probed. */
-const DEPTH_FACTOR = 8;
-const MIN_DEPTH = 100;
+export const DEPTH_FACTOR = 8;
+export const MIN_DEPTH = 100;
 
 /** The mean cost of checking and expanding a state, up to a depth. */
 export interface StateCost {

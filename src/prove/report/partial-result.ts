@@ -31,14 +31,22 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
   // The proof had ended, and only the one for the caveat was running.
   if (known.crashCaveats !== undefined && known.cut === undefined) return known;
   const isTrusted = cut.kind !== "memory";
-  if (known.status === "proved" && isTrusted) return known;
+  const isSearched = [...known.claims, known.errors].every(({ method }) => method === "search");
+  if (known.status === "proved" && (isTrusted || isSearched)) return known;
   const open = { status: "undecided", reason: describeCut(cut) } as const;
   const settle = <Verdict extends ProofVerdict>(verdict: Verdict): Verdict => {
     const lacksBound = verdict.reason === NO_BOUND || verdict.reason === NO_TLA_BOUND;
     const isFinal = verdict.refusal || verdict.noInitialState || lacksBound || (isTrusted && verdict.waitsFor);
     if (verdict.status === "undecided") return isFinal ? verdict : { ...verdict, ...open };
-    if (verdict.status === "fails" || isTrusted) return verdict;
-    return { ...verdict, ...open, uses: undefined, usesLemmas: undefined, counterexample: undefined };
+    if (verdict.status === "fails" || verdict.method === "search" || isTrusted) return verdict;
+    return {
+      ...verdict,
+      ...open,
+      method: undefined,
+      uses: undefined,
+      usesLemmas: undefined,
+      counterexample: undefined,
+    };
   };
   return {
     ...known,

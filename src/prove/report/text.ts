@@ -56,9 +56,11 @@ function formatSmallSearch({ smallSearch }: ProofResult, { source, style }: Proo
 }
 
 function formatLemmaLines({ lemmas, status, claims, errors, language }: ProofResult): string[] {
+  const isSearched = claims.some(({ method }) => method === "search");
   const areUseful = [...claims, errors].some((each) => each.usesLemmas || each.status === "undecided");
-  if (lemmas === undefined || (status === "fails" && !areUseful)) return [];
-  const use = status === "proved" ? "the next proof needs no search" : "the next proof starts from there";
+  if (lemmas === undefined || ((status === "fails" || isSearched) && !areUseful)) return [];
+  const use =
+    status === "proved" && !isSearched ? "the next proof needs no search" : "the next proof starts from there";
   const where = language === "tla" ? `the module and claim ${sanitize(lemmas.name)} too` : "the spec";
   return [
     `Found and proved ${pluralize(lemmas.count, "lemma")}. If you paste this into ${where}, ${use}:`,

@@ -38,7 +38,7 @@ export async function hint(input: ProofInput, solver: Solver, options: HintOptio
 
   const claims = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
   const text = withPlainInvariants(input.text, model);
-  const result = await prove({ ...input, text }, solver, { every, seconds, claims, onProgress });
+  const result = await prove({ ...input, text }, solver, { every, seconds, claims, onProgress, isInductionOnly: true });
   const verdicts = [...result.claims, { ...result.errors, name: ERRORS_ROW.name }];
   const failed = verdicts.find(({ name, status }) => status === "fails" && table.rows.some((row) => row.name === name));
   if (failed) return falseRow(failed.name, failed);

@@ -54,7 +54,7 @@ async function withCrashCaveat(table: ProofTable, maker: TableMaker, { every }: 
   const seconds = (deadline.stopTime - performance.now()) / 1000;
   const work = isWeak ? WEAK_CRASH_WORK : SPARE_CRASH_WORK;
   const caveat = await findCrashCaveat({ model, problem, claims }, (repaired) =>
-    proveClaims(Problem.forEvery(repaired, every), solver, { claims, every, seconds }, 0, work),
+    proveClaims(Problem.forEvery(repaired, every), solver, { claims, every, seconds, isInductionOnly: true }, 0, work),
   );
   if (caveat === undefined) return table;
   // Rows that have no proof without that crash are not expected to have one with it.

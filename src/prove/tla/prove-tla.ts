@@ -2,16 +2,22 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { SpecInput } from "../../tla/core.js";
 import type { TlaModel } from "../../tla/engine/model.js";
-import { DEFAULT_PROOF_SECONDS, type ProofOptions } from "../options.js";
+import { Deadline, OutOfTime } from "../deadline.js";
+import { BRIEF, LONG } from "../finite/budget.js";
+import { CompleteSearch, ERRORS } from "../finite/complete-search.js";
+import { hasOpenVerdict, settle } from "../finite/settle.js";
+import { DEFAULT_PROOF_SECONDS, type ProverOptions } from "../options.js";
 import { ProofRefused } from "../problem.js";
 import { prove } from "../prove.js";
 import type { ClaimProof, FoundInvariant, ProofProgress, ProofResult, ProofVerdict, SmallSearch } from "../result.js";
+import { maySearch } from "../search-stage.js";
 import type { Solver } from "../solver/session.js";
 import { SECOND, workDone } from "../work.js";
 import { searchModule } from "./empty-claims.js";
 import { cannotTake, noClaim, temporalClaim } from "./errors.js";
 import { tlaLemmas, withLemmas } from "./lemmas/lemmas.js";
 import { compileInput, refusalOf, refusedVerdict, TranslatedProof } from "./translated-proof.js";
+import { unboundedModule } from "./unbounded-module.js";
 
 /** Limits the work on the printed lemmas, which should need no search. */
 const LEMMA_SECONDS = 60;
@@ -24,19 +30,20 @@ const LEMMA_SECONDS = 60;
 export async function proveTla(
   input: SpecInput,
   solver: Solver,
-  options: ProofOptions = {},
+  options: ProverOptions = {},
   spentSeconds = 0,
   workSeconds = Number.POSITIVE_INFINITY,
 ): Promise<ProofResult> {
   const [start, lastWork] = [performance.now(), workDone() + SECOND * workSeconds];
   const elapsed = (): number => (performance.now() - start) / 1000;
-  const run = async (task: Task, given: ProofOptions, maxSeconds: number) => {
-    const { proof, ids } = task;
+  const run = async (task: Task, given: ProverOptions, maxSeconds: number) => {
+    const { proof, ids, search } = task;
     const onProgress = ({ activity, result }: ProofProgress): void =>
       given.onProgress?.({ activity: proof.text(activity), result: resultOf(result, task) });
-    const translated = { ...given, claims: ids, every: proof.every, onProgress };
+    const translated = { ...given, claims: ids, every: proof.every, onProgress, isInductionOnly: !search };
+    const module = search && { search, nameOf: (id: string) => claimOf(id, proof) };
     const work = Math.min(maxSeconds, (lastWork - workDone()) / SECOND);
-    return prove(proof.input, solver, translated, spentSeconds + elapsed(), work).catch((error) => {
+    return prove(proof.input, solver, translated, spentSeconds + elapsed(), work, module).catch((error) => {
       throw proof.error(error);
     });
   };
@@ -51,15 +58,36 @@ export async function proveTla(
     });
     return { ...restated, ...(smallSearch && { smallSearch }) };
   };
-  const found = await run(task, options, workSeconds);
+  const { every, seconds = DEFAULT_PROOF_SECONDS } = options;
+  /** The prover knows neither of the claims without a translation, nor of the verdicts that the guard withholds. */
+  const searchFurther = async (known: ProofResult): Promise<ProofResult> => {
+    const deadline = new Deadline(Number.POSITIVE_INFINITY, start + 1000 * (seconds - spentSeconds), lastWork);
+    try {
+      for (const turn of [BRIEF, LONG]) {
+        const result = resultOf(known, task);
+        if (!task.search?.isDue(turn) || !hasOpenVerdict(result)) continue;
+        options.onProgress?.({ activity: "searching all states", result });
+        await task.search.run(turn, deadline);
+      }
+      if (task.search) deadline.throwIfOutOfTime();
+      // The end of `spareSeconds` is no time limit.
+      return task.search ? { ...known, cut: undefined } : known;
+    } catch (error) {
+      if (!(error instanceof OutOfTime)) throw error;
+      return { ...known, cut: { kind: "time", seconds } };
+    }
+  };
+  const found = await searchFurther(await run(task, options, workSeconds));
   const result = await withSmallSearch(resultOf(found, task), found.smallSearch);
   const lemmas = result.conjectures;
   if (lemmas === undefined || result.errors.status !== "proved" || result.cut !== undefined)
     return { ...result, seconds: elapsed() };
 
   options.onProgress?.({ activity: "checking the lemmas as printed", result });
-  const proved = result.claims.flatMap(({ name, status }) => (status === "proved" ? name : []));
-  const again = { claims: [...proved, lemmas.name], every: options.every, seconds: options.seconds };
+  const proved = result.claims.flatMap(({ name, status, method }) =>
+    status === "proved" && method !== "search" ? name : [],
+  );
+  const again = { claims: [...proved, lemmas.name], every, seconds, isInductionOnly: true };
   let verdict: ProofVerdict | undefined;
   try {
     const extended = taskOf(withLemmas(task.proof.model.spec.input, lemmas), again);
@@ -82,9 +110,11 @@ interface Task {
   readonly selected: readonly string[];
   readonly ids: readonly string[];
   readonly printed: Map<FoundInvariant, FoundInvariant | undefined>;
+  readonly search: CompleteSearch | undefined;
 }
 
-function taskOf(input: SpecInput, { claims: named = [], every = [] }: ProofOptions): Task {
+function taskOf(input: SpecInput, options: ProverOptions): Task {
+  const { claims: named = [], every = [] } = options;
   const model = compileInput({ ...input, claims: [...new Set([...input.claims, ...named])] });
   const all = [...new Set(model.claims.map(({ name }) => name))];
   const isSafety = (name: string) => !model.claims.some((each) => each.name === name && each.kind === "property");
@@ -98,7 +128,12 @@ function taskOf(input: SpecInput, { claims: named = [], every = [] }: ProofOptio
   if (ids.length === 0 && selected.length > 0) throw refusalOf(model, refusalsOf(selected, proof));
   if (ids.length === 0 && ![input, ...input.modules].some(({ text }) => /\bAssert\(|\bassert\b.*;/.test(text)))
     throw refusalOf(model, [noClaim()]);
-  return { proof, selected, ids, printed: new Map() };
+  const search = new CompleteSearch(selected, () => unboundedModule(model.spec, selected));
+  return { proof, selected, ids, printed: new Map(), search: maySearch(options) ? search : undefined };
+}
+
+function claimOf(id: string, { translation }: TranslatedProof): string {
+  return present(translation.claims.find((each) => each.id === id)).name;
 }
 
 /** The other invariants of the model serve as lemmas, unless they prevent a translation. */
@@ -123,15 +158,32 @@ function worstOf(verdicts: readonly ProofVerdict[]): ProofVerdict {
   return first("fails") ?? first("undecided") ?? present(verdicts[0]);
 }
 
+function resultOf(found: ProofResult, task: Task): ProofResult {
+  const { proof, search } = task;
+  if (search === undefined) return restate(found, task);
+  // The evaluator skips some operands in which the translation has an error. TLC may have it too.
+  const failed = found.claims.flatMap(({ name, status }) => (status === "fails" ? claimOf(name, proof) : []));
+  const isDisputed = (name: string): boolean => found.errors.status === "fails" || failed.includes(name);
+  const searched = [...search.verdicts].filter(([name, { status }]) => status === "fails" || !isDisputed(name));
+  return settle(restate(found, task), new Map(searched));
+}
+
 /** Restates a result. Its lemmas become conjectures, because no proof has read their new text. */
-function resultOf(found: ProofResult, { proof, selected, printed }: Task): ProofResult {
+function restate(found: ProofResult, { proof, selected, printed, search }: Task): ProofResult {
   const { model, translation } = proof;
-  const errors = proof.verdict(found.errors, undefined, found.every);
+  const confirm = (verdict: ProofVerdict, id?: string): ProofVerdict => {
+    const searched = search?.verdicts.get(id === undefined ? ERRORS : claimOf(id, proof));
+    if (searched?.status === "fails") return searched;
+    const confirmed = proof.verdict(verdict, id, found.every);
+    const { method, states } = verdict;
+    return confirmed.status === "proved" && method === "search" ? { ...confirmed, method, states } : confirmed;
+  };
+  const errors = confirm(found.errors);
   const verdictOn = (id: string): ProofVerdict => {
     const verdict = present(found.claims.find(({ name }) => name === id));
     // The prover stops at an error, even at one that only the translation has.
     const isStopped = verdict.status === "undecided" && found.errors.status === "fails" && errors.status !== "fails";
-    return isStopped ? errors : proof.verdict(verdict, id, found.every);
+    return isStopped ? errors : confirm(verdict, id);
   };
   const claims = selected.map((name): ClaimProof => {
     const { kind, doc, span } = present(model.claims.findLast((each) => each.name === name));

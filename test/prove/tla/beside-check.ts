@@ -47,7 +47,7 @@ export async function proveBesideCheck(seed: number, solver: Solver): Promise<Ou
   const task = [...input.claims, ...every].join(" for every ");
   let result: ProofResult;
   try {
-    result = await proveTla(input, solver, { every, seconds: 3600 }, 0, WORK_SECONDS);
+    result = await proveTla(input, solver, { every, seconds: 3600, isInductionOnly: true }, 0, WORK_SECONDS);
   } catch (error) {
     if (!(error instanceof ProofRefused)) throw error;
     return { verdict: "refused", isCaught: false, detail: `${task}: ${error.message}` };

@@ -23,7 +23,7 @@ async function proveModule(
     return { module, name: `${module}.tla`, text: `---- MODULE ${module} ----\n${own}\n====` };
   });
   const input = { name: "M.tla", text, config, modules, constants: {}, claims: [] };
-  const result = await proveTla(input, solver, { seconds: AMPLE_SECONDS, ...options });
+  const result = await proveTla(input, solver, { seconds: AMPLE_SECONDS, isInductionOnly: true, ...options });
   return { result, report: formatProof(result, { style: plain, source: compileInput(input).source }) };
 }
 

@@ -8,7 +8,13 @@ import { type Small, smallInput, TRAPS, ZERO } from "./traps.js";
 const solver = await testSolver();
 const WORK_SECONDS = 20;
 const proved = (small: Small) =>
-  proveTla(smallInput(small), solver, { every: small.every, seconds: AMPLE_SECONDS }, 0, WORK_SECONDS);
+  proveTla(
+    smallInput(small),
+    solver,
+    { every: small.every, seconds: AMPLE_SECONDS, isInductionOnly: true },
+    0,
+    WORK_SECONDS,
+  );
 
 test.each(Object.entries(TRAPS))("%s", async (_, [expected, small]) => {
   // A mistake in the module must not pass for a refusal.
@@ -35,6 +41,10 @@ test.each([
   const declarations = `Positive(N) == N > 0 CONSTANT N ${assumption}`;
   const input = smallInput({ declarations, inv: "x + N < 50", config: "CONSTANT N = 2" });
   const text = input.text.replace("Integers", "Naturals");
-  const result = await proveTla({ ...input, text }, solver, { every: ["N"], seconds: AMPLE_SECONDS });
+  const result = await proveTla({ ...input, text }, solver, {
+    every: ["N"],
+    seconds: AMPLE_SECONDS,
+    isInductionOnly: true,
+  });
   expect(result).toMatchObject({ status: "proved", every: { conditions: [condition] } });
 });

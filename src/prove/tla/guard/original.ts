@@ -122,7 +122,7 @@ export class Original {
   }
 }
 
-function restoreInfinite(expr: Expr): void {
+export function restoreInfinite(expr: Expr): void {
   if (expr.kind !== "call" || expr.target.kind !== "definition") return;
   const { module, name, parameters, span, body } = expr.target;
   if (body.kind !== "native" && INFINITE.includes(`${module} ${name}`))

@@ -1,5 +1,5 @@
 import type { SpecInput } from "../../../tla/core.js";
-import type { ProofOptions } from "../../options.js";
+import type { ProverOptions } from "../../options.js";
 import type { ProofResult } from "../../result.js";
 import type { Solver } from "../../solver/session.js";
 import { hint } from "../../table/hint.js";
@@ -54,7 +54,7 @@ export async function tlaHint(input: SpecInput, solver: Solver, options: HintOpt
 }
 
 /** Like `proveTla`, but `uses` names rows. */
-export async function proveRows(input: SpecInput, solver: Solver, options: ProofOptions = {}): Promise<ProofResult> {
+export async function proveRows(input: SpecInput, solver: Solver, options: ProverOptions = {}): Promise<ProofResult> {
   const [result, { spec }] = [await proveTla(input, solver, options), compileInput(input)];
   return { ...result, claims: result.claims.map((each) => ({ ...each, uses: invariantNames(spec, each.uses ?? []) })) };
 }

@@ -1,0 +1,49 @@
+import type { Expr, Spec } from "../../tla/core.js";
+import { Machine } from "../../tla/engine/machine.js";
+import { modelOf, type TlaModel } from "../../tla/engine/model.js";
+import { reachedFrom } from "../../tla/evaluate/index.js";
+import { tla } from "../../tla/language.js";
+import { specOf } from "../../tla/modules/index.js";
+import { Heap } from "../../tla/values/index.js";
+import type { Unbounded } from "../finite/complete-search.js";
+import { isLimit, restoreInfinite } from "./guard/original.js";
+import { forbidChoice, forbidEffect, isChoice } from "./open-values.js";
+import { probeModule } from "./probe-module.js";
+
+const UNUSED: Partial<Spec> = {
+  constraints: [],
+  actionConstraints: [],
+  postconditions: [],
+  possible: [],
+  view: undefined,
+  symmetry: undefined,
+};
+
+/** Prepares a module for a complete search in this thread. Another thread would resolve it as it is written. */
+export function unboundedModule(given: Spec, claims: readonly string[]): Unbounded {
+  const resolve = (): Spec => {
+    const spec = Object.assign(specOf(given.input), UNUSED);
+    expressionsOf(spec).forEach(restoreInfinite);
+    expressionsOf(spec).forEach(forbidEffect);
+    return spec;
+  };
+  const spec = resolve();
+  const strict = expressionsOf(spec).some(isChoice) ? resolve() : undefined;
+  if (strict !== undefined) expressionsOf(strict).filter(isChoice).forEach(forbidChoice);
+  return {
+    model: modelFor(spec),
+    strict: strict && modelFor(strict),
+    wasBounded: given.constraints.length + given.actionConstraints.length > 0 || given.view !== undefined,
+    probe: (maxDepth, deadline) => probeModule(spec, claims, maxDepth, deadline),
+    isLimit,
+  };
+}
+
+function expressionsOf({ specification, init, next, invariants, properties }: Spec): readonly Expr[] {
+  const roots = [specification, init, next, ...invariants, ...properties].flatMap((each) => each?.expr ?? []);
+  return [...reachedFrom(roots)];
+}
+
+function modelFor(spec: Spec): TlaModel {
+  return { ...modelOf(new Machine(spec, Heap.create(spec.order), { checksDeadlock: false })), language: tla };
+}

@@ -1,0 +1,161 @@
+import { describe, expect, it } from "vitest";
+import { Deadline } from "../../../src/prove/deadline.js";
+import { BRIEF, MEDIUM } from "../../../src/prove/finite/budget.js";
+import { CompleteSearch, ERRORS, type Unbounded } from "../../../src/prove/finite/complete-search.js";
+import { unboundedSpec } from "../../../src/prove/finite/unbounded-spec.js";
+import { Problem, type ProofInput } from "../../../src/prove/problem.js";
+import { compileInput } from "../../../src/prove/tla/translated-proof.js";
+import { unboundedModule } from "../../../src/prove/tla/unbounded-module.js";
+import { moduleOf } from "./support.js";
+
+/* The search runs alone here. In a whole proof, another stage would find these violations first. */
+
+async function searchOf(unbounded: Unbounded, claims = ["Inv"]): Promise<CompleteSearch> {
+  const search = new CompleteSearch(claims, () => unbounded);
+  await search.run(BRIEF, new Deadline(Number.POSITIVE_INFINITY));
+  return search;
+}
+
+/** The number of states stands for a proof. */
+function outcomeOf({ verdicts }: CompleteSearch, claim = "Inv"): number | string {
+  const verdict = verdicts.get(claim);
+  return verdict?.states ?? verdict?.status ?? (verdicts.get(ERRORS)?.status === "fails" ? "error" : "open");
+}
+
+describe("a complete search of a spec", () => {
+  const search = (body: string, input: Partial<ProofInput> = {}) =>
+    searchOf(unboundedSpec(new Problem({ text: `spec S\n${body}`, ...input }).model, [0]));
+  const UP = "var x: int = 0\naction Up { when x < 9  x := x + 1 }";
+
+  it.each([
+    ["a deadlock", `${UP}\ninvariant Inv: x < 10`, 10],
+    ["a constraint", `${UP}\nconstraint C: x < 3\ninvariant Inv: x < 9`, "fails"],
+    ["a true step invariant", `${UP}\nconstraint C: x < 3\nstep invariant Inv: x' >= x`, 10],
+    ["a step to a known state", `${UP}\naction Back { when x == 9  x := 0 }\nstep invariant Inv: x' >= x`, "fails"],
+    ["an error in a step", `${UP}\naction Test { assert x < 9 }\ninvariant Inv: x < 10`, "error"],
+    ["an error in a claim", `${UP}\ninvariant Inv: 1 div (9 - x) >= 0`, "fails"],
+    ["an overflow", "var x: int = 1\naction Up { x := 1024 * x }\ninvariant Inv: x > 0", "open"],
+    ["infinitely many states", "var x: int = 0\naction Up { x := x + 1 }\ninvariant Inv: x < 999999", "open"],
+    ["no initial state", `${UP}\ninit { when x > 0 }\ninvariant Inv: false`, "open"],
+    [
+      "a bound on crashes",
+      `var n: int = 0\nprocess P { a: goto a  on crash { n := n + 1  goto a } }
+       constraint C: n < 2\ninvariant Inv: n < 9`,
+      "fails",
+    ],
+    [
+      "a bound on a mailbox",
+      "channel c of bool\naction Put { send true on c }\nconstraint C: len(c) < 2\ninvariant Inv: len(c) < 70",
+      "fails",
+    ],
+    [
+      "symmetry",
+      "type T = symmetric 3\nvar s: set of T = {}\naction Add(t in T) { s := {t} }\ninvariant Inv: size(s) < 2",
+      4,
+    ],
+  ])("with %s", async (_, body, expected) => {
+    expect(outcomeOf(await search(body))).toBe(expected);
+  });
+
+  it("leaves out the reduction of a model", async () => {
+    const body = `process P { var dead: 0..4 = any  a: goto a }\ninvariant Inv: true\nmodel m reduced { holds Inv }`;
+    expect(outcomeOf(await search(body, { model: "m" }))).toBe(5);
+  });
+
+  it.each([
+    [9, 10],
+    [8, "fails"],
+  ])("decides the refinement of a spec with a constraint that counts to %i", async (most, expected) => {
+    const text = `spec A\nvar y: int = 0\naction Up { when y < ${most}  y := y + 1 }\nconstraint C: y < 2`;
+    const files = [{ path: "a.steps", text }];
+    const body = `${UP}\nstep refines Inv from "a.steps" with { y = x }`;
+    expect(outcomeOf(await search(body, { files }))).toBe(expected);
+  });
+});
+
+describe("a complete search of a module", () => {
+  const search = (body: string, entries?: string, claims = ["Inv"]) =>
+    searchOf(unboundedModule(compileInput(moduleOf(body, entries)).spec, claims), claims);
+  const RING = "Init == x = 0\nNext == x' = (x + 1) % 10";
+
+  it.each([
+    ["CONSTRAINT B", "x < 3"],
+    ["ACTION_CONSTRAINT B", "x' < 3"],
+    ["VIEW B", "x % 2"],
+    ["CONSTRAINT B", 'TLCGet("level") < 3'],
+  ])("ignores %s == %s", async (entry, bound) => {
+    const body = `${RING}\nB == ${bound}\nInv == x < 9\nTrue == x < 10`;
+    const found = await search(body, `INVARIANTS Inv True ${entry}`, ["Inv", "True"]);
+    expect([outcomeOf(found), outcomeOf(found, "True")]).toEqual(["fails", 10]);
+  });
+
+  it("ignores a SYMMETRY", async () => {
+    const body = "CONSTANTS a, b\nInit == x = a\nNext == x' = b\nInv == x = a\nS == Permutations({a, b})";
+    expect(outcomeOf(await search(body, "CONSTANTS a = a b = b INVARIANT Inv SYMMETRY S"))).toBe("fails");
+  });
+
+  it.each([
+    ["Nat <- Few", "x' = x + 1 /\\ x' \\in Nat", "fails"],
+    ["Int <- Few", "x' = x + 1 /\\ x' \\in Int", "fails"],
+    ["Nat <- [Naturals]Few", "x' = x + 1 /\\ x' \\in Nat", "fails"],
+    ["Nat = {0, 1}", "x' = x + 1 /\\ x' \\in Nat", "fails"],
+    ["Seq <- Short", "x' = x + 1 /\\ [i \\in 1..x |-> 0] \\in Seq({0})", "fails"],
+    ["Nat <- Few", "x' \\in Nat", "open"],
+    ["Nat <- Few", "x' = Cardinality(Nat)", "open"],
+    ["Seq <- Short", "\\E s \\in Seq({0}) : x' = Len(s)", "open"],
+  ])("ignores %s in %s", async (entry, next, expected) => {
+    const body = `Few == 0..2\nShort(S) == {<<>>}\nInit == x = 0\nNext == ${next}\nInv == x < 9`;
+    expect(outcomeOf(await search(body, `CONSTANT ${entry} INVARIANT Inv`))).toBe(expected);
+  });
+
+  it.each([
+    ["\\E n \\in Nat : x' = n \\div 1000", "open"],
+    ["x' = 1024 * x - 1", "open"],
+    ["x' = CHOOSE n \\in {1, 9} : TRUE", "open"],
+    ["x' = CHOOSE n \\in {1, 2, 9} : n = x + 1 \\/ x = 2", "open"],
+    ["x' = CHOOSE n \\in 0..9 : n = (x + 1) % 3", 3],
+    ["x' = (CHOOSE <<m, n>> \\in (0..9) \\X {x} : m = 1 - n)[1]", 2],
+    ["x' = CHOOSE n \\in {9, 10} : TRUE", "fails"],
+    ["x' = CHOOSE n \\in {1, 9} : 8 \\div (9 - n) = 1", "open"],
+    ["x' = CHOOSE n \\in {1, 9} : n = x", "error"],
+    ["x' = CASE x >= 0 -> 1 [] x = 1 -> 9", "open"],
+    ["CASE x >= 0 -> x' = 1 [] x = 5 -> FALSE [] x = 1 -> x' = 9", "open"],
+    ["CASE x = 0 -> x' = 1 [] x = 1 -> x' = 2 [] OTHER -> x' = 0", 3],
+    ["x' = FoldSet(LAMBDA n, rest : -n, 0, {-9, 1})", "open"],
+    ["x' = SortSeq(<<1, 9>>, LAMBDA m, n : FALSE)[1]", "open"],
+    ["x' = IF RandomElement(1..1000) = 7 THEN 9 ELSE 0", "open"],
+    ['x\' = IF TLCGet("level") > 5 THEN 9 ELSE 0', "open"],
+    ['x\' = x + 1 /\\ TLCSet("exit", TRUE)', "open"],
+    ["x' = 1 /\\ PrintT(x)", 2],
+    ["x' = 1 /\\ Assert(x = 0, x)", "error"],
+  ])("with the step %s", async (next, expected) => {
+    expect(outcomeOf(await search(`Init == x = 0\nNext == ${next}\nInv == x < 9`))).toBe(expected);
+  });
+
+  it.each([
+    ["[](x < 10)", 10],
+    ["[](x > 0)", "fails"],
+    ["[][x' # x]_x", 10],
+    ["[][x' > x]_x", "fails"],
+    ["[](x < 10) /\\ [][x' > x]_x", "fails"],
+    ["[][x' < CHOOSE n \\in {10, 11} : TRUE]_x", "open"],
+  ])("with the property %s", async (property, expected) => {
+    expect(outcomeOf(await search(`${RING}\nInv == ${property}`, "PROPERTY Inv"))).toBe(expected);
+  });
+
+  it("leaves open only the claims that read a choice", async () => {
+    const body = `${RING}\nC == CHOOSE n \\in {-1, 5} : TRUE\nInv == x # C\nSame == C # x\nTrue == x < 10`;
+    const names = ["Inv", "Same", "True"];
+    const found = await search(body, `INVARIANTS ${names.join(" ")}`, names);
+    expect(names.map((name) => outcomeOf(found, name))).toEqual(["open", "open", 10]);
+  });
+
+  it.each(["x \\in {}", "x = CHOOSE n \\in {1, 9} : TRUE"])("proves nothing from %s", async (init) => {
+    expect((await search(`Init == ${init}\nNext == x' = x\nInv == x < 9`)).verdicts.size).toBe(0);
+  });
+
+  it.each(["Append(x, 0)", "x \\o x"])("lets lemmas go first if a value grows by %s", async (next) => {
+    const found = await search(`Init == x = <<0>>\nNext == x' = ${next}\nInv == x # <<>>`);
+    expect([outcomeOf(found), found.isDue(MEDIUM)]).toEqual(["open", false]);
+  });
+});
