@@ -12,7 +12,7 @@ process.on("exit", () => rmSync(folder, { recursive: true }));
 export const every = (...names) => names.flatMap((name) => ["--every", name]);
 export const claims = (first, ...others) => [first, ...others.flatMap((name) => ["--claim", name])];
 
-/** A proof is a file, a claim, and further arguments. `limit` is that of each proof, in seconds. */
+/** A proof is a file, and perhaps a claim and further arguments. `limit` is that of each proof, in seconds. */
 export async function measureProofs(proofs, limit) {
   let proved = 0;
   console.log(
@@ -23,15 +23,15 @@ export async function measureProofs(proofs, limit) {
       "dist/cli/main.js",
       "prove",
       resolve(root, "specs", file),
-      "--claim",
-      ...claim,
+      ...(claim.length > 0 ? ["--claim", ...claim] : []),
       "--time",
       limit,
       "--format",
       "json",
     ];
     const { status, stdout, seconds, processor } = await measured(process.execPath, args, { cwd: root });
-    const answer = ["proved", "fails", "refused", "undecided"][status] ?? "crashed";
+    const isSearched = status === 0 && JSON.parse(stdout).claims.some(({ method }) => method === "search");
+    const answer = [isSearched ? "proved by search" : "proved", "fails", "refused", "undecided"][status] ?? "crashed";
     const lemmas = status === 0 ? (JSON.parse(stdout).lemmas?.count ?? 0) : "";
     if (status === 0) proved++;
     console.log(

@@ -1,12 +1,12 @@
-// Measures `everystep prove` on unchanged TLA+ modules of tlaplus/Examples and will62794/endive: see README.md.
+// Measures `everystep prove` on unchanged TLA+ modules of other projects: see README.md.
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { claims, every, folder, measureProofs } from "./proofs.mjs";
 
 const text = { type: "string" };
 const { values: options, positionals: selected } = parseArgs({
-  options: { examples: text, endive: text, time: text },
+  options: { examples: text, endive: text, projects: text, time: text },
   allowPositionals: true,
 });
 
@@ -84,17 +84,49 @@ const found = [
   example("dijkstra-mutex/DijkstraMutex", "Proc = {a, b, c} defaultInitValue = none", ["MutualExclusion"], ["Proc"]),
   example("Bakery-Boulangerie/Bakery", "N = 2", ["MutualExclusion"], ["N"]),
 ];
+
+/*
+ * Repository, commit and path. The repositories took turns. Each gave its next module, by the SHA-1 of the path, that
+ * has at most 400 lines, a .cfg of its name with an invariant, and a verdict of `check` within 100,000 states and 20 s.
+ */
+const small = [
+  ["Cjen1/consensus-tlaplus", "48d85802", "msfp/SimpleValue.tla"],
+  ["Isaac-DeFrain/TLAplusFun", "f75568a4", "BadInstance/MC.tla"],
+  ["Isaac-DeFrain/TLAplusFun", "f75568a4", "PeerDiscovery/MC.tla"],
+  ["adityavkk/chronicle", "5586a14f", "formal/tla/Liveness.tla"],
+  ["adityavkk/chronicle", "5586a14f", "formal/tla/TokenRefresh.tla"],
+  ["electricapp/pgbattery", "2d5ec8b7", "tla/commit_probing.tla"],
+  ["electricapp/pgbattery", "2d5ec8b7", "tla/timeline_verification.tla"],
+  ["elh/petri-tlaplus", "2ec7e58f", "Example4_Choice.tla"],
+  ["elh/petri-tlaplus", "2ec7e58f", "Example7_ArcWeights.tla"],
+  ["emiliaprotocol/emilia-protocol", "201972db", "formal/ep_capability_revocation.tla"],
+  ["emiliaprotocol/emilia-protocol", "201972db", "formal/ep_complete_mediation.tla"],
+  ["jafingerhut/tlaplus-learning", "632aded9", "andy-exercises/ABplusconstraints.tla"],
+  ["jafingerhut/tlaplus-learning", "632aded9", "andy-exercises/TwoPhase.tla"],
+  ["lemmy/BlockingQueue", "68715979", "BlockingQueue.tla"],
+  ["ligustah/commitlog", "5bb15d92", "tla/MultiWriter.tla"],
+  ["ligustah/commitlog", "5bb15d92", "tla/Offload.tla"],
+  ["pingcap/tla-plus", "8ae629dd", "DistributedTransaction/Test3.tla"],
+  ["pingcap/tla-plus", "8ae629dd", "DistributedTransaction/Test4.tla"],
+  ["wallstop/fortress-rollback", "f1d0c472", "specs/tla/FreezeConvergence.tla"],
+  ["wallstop/fortress-rollback", "f1d0c472", "specs/tla/SyncHandshakeV1Mismatch.tla"],
+].map(([repository, , path]) => ({
+  name: basename(path, ".tla"),
+  prepare: (clones) => [resolve(clones, repository.replace("/", "+"), path)],
+}));
 const parts = [
   ["written", options.examples, "60", written],
   ["quorums", options.examples, "120", quorums],
   ["endive", options.endive, "120", protocols.split(/\s+/).map(protocol)],
   ["found", options.examples, "300", found],
+  ["small", options.projects, "120", small],
 ].filter(([, clone]) => clone !== undefined);
 
 const known = parts.flatMap(([part, , , proofs]) => [part, ...proofs.map(({ name }) => name)]);
 if (parts.length === 0 || selected.some((name) => !known.includes(name))) {
   console.error(
-    "usage: node bench/prove-tla.mjs [--examples CLONE] [--endive CLONE] [--time SECONDS] [PART|MODULE]...",
+    "usage: node bench/prove-tla.mjs [--examples CLONE] [--endive CLONE] [--projects FOLDER] " +
+"[--time SECONDS] [PART|MODULE]...",
   );
   process.exit(2);
 }

@@ -22,7 +22,7 @@ export const MEDIUM: Turn = { name: "more states", budget: { seconds: 15, states
 export const LONG: Turn = {
   name: "most states",
   budget: { seconds: 45, states: 10_000_000, mebibytes: 1024, mayGoDeep: true },
-  ifInfinite: { seconds: 8, states: 2_000_000, mebibytes: 256, mayGoDeep: true },
+  ifInfinite: { seconds: 20, states: 2_000_000, mebibytes: 256, mayGoDeep: true },
 };
 
 /** Estimates the cost of the states up to a depth, by a walk. Returns undefined if one state is too costly. */

@@ -1,4 +1,4 @@
-import type { Model } from "../../steps/model.js";
+import { type Model, withTree } from "../../steps/model.js";
 import { Runner } from "../concrete/runner.js";
 import { withSafetyOnly } from "../refute/breadth.js";
 import { probe } from "../refute/probe.js";
@@ -8,7 +8,7 @@ import type { Unbounded } from "./complete-search.js";
 export function unboundedSpec(model: Model, claims: readonly number[]): Unbounded {
   const runner = new Runner(model);
   return {
-    model: withSafetyOnly(model),
+    model: withSafetyOnly(withTree(runner.model)),
     wasBounded: model.constraints.length > 0,
     probe: (maxDepth, deadline) => probe(runner, claims, maxDepth, deadline),
     isLimit: (fault) => runner.isLimitOfEngine(fault),

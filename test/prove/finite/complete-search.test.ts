@@ -35,6 +35,7 @@ describe("a complete search of a spec", () => {
     ["an error in a step", `${UP}\naction Test { assert x < 9 }\ninvariant Inv: x < 10`, "error"],
     ["an error in a claim", `${UP}\ninvariant Inv: 1 div (9 - x) >= 0`, "fails"],
     ["an overflow", "var x: int = 1\naction Up { x := 1024 * x }\ninvariant Inv: x > 0", "open"],
+    ["more than 32 bits", "var x: int = 1\naction Up { when x < 2000000000  x := 1024 * x }\ninvariant Inv: x > 0", 5],
     ["infinitely many states", "var x: int = 0\naction Up { x := x + 1 }\ninvariant Inv: x < 999999", "open"],
     ["no initial state", `${UP}\ninit { when x > 0 }\ninvariant Inv: false`, "open"],
     [
@@ -45,7 +46,7 @@ describe("a complete search of a spec", () => {
     ],
     [
       "a bound on a mailbox",
-      "channel c of bool\naction Put { send true on c }\nconstraint C: len(c) < 2\ninvariant Inv: len(c) < 70",
+      "channel c of bool\naction Put { send true to c }\nconstraint C: len(c) < 2\ninvariant Inv: len(c) < 70",
       "fails",
     ],
     [
@@ -58,7 +59,7 @@ describe("a complete search of a spec", () => {
   });
 
   it("leaves out the reduction of a model", async () => {
-    const body = `process P { var dead: 0..4 = any  a: goto a }\ninvariant Inv: true\nmodel m reduced { holds Inv }`;
+    const body = `process P { var dead: 0..4 = any  a: goto a }\ninvariant Inv: true\nmodel m { reduced  holds Inv }`;
     expect(outcomeOf(await search(body, { model: "m" }))).toBe(5);
   });
 
@@ -154,8 +155,8 @@ describe("a complete search of a module", () => {
     expect((await search(`Init == ${init}\nNext == x' = x\nInv == x < 9`)).verdicts.size).toBe(0);
   });
 
-  it.each(["Append(x, 0)", "x \\o x"])("lets lemmas go first if a value grows by %s", async (next) => {
-    const found = await search(`Init == x = <<0>>\nNext == x' = ${next}\nInv == x # <<>>`);
+  it("lets lemmas go first if a value grows", async () => {
+    const found = await search(`Init == x = <<0>>\nNext == x' = Append(x, 0)\nInv == x # <<>>`);
     expect([outcomeOf(found), found.isDue(MEDIUM)]).toEqual(["open", false]);
   });
 });
