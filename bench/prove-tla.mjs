@@ -126,7 +126,7 @@ const known = parts.flatMap(([part, , , proofs]) => [part, ...proofs.map(({ name
 if (parts.length === 0 || selected.some((name) => !known.includes(name))) {
   console.error(
     "usage: node bench/prove-tla.mjs [--examples CLONE] [--endive CLONE] [--projects FOLDER] " +
-"[--time SECONDS] [PART|MODULE]...",
+      "[--time SECONDS] [PART|MODULE]...",
   );
   process.exit(2);
 }

@@ -17,12 +17,12 @@ export interface Turn {
   readonly ifInfinite?: Budget;
 }
 
-export const BRIEF: Turn = { name: "all states", budget: { seconds: 0.3, states: 20_000, mebibytes: 64 } };
+export const BRIEF: Turn = { name: "all states", budget: { seconds: 0.3, states: 20_000, mebibytes: 256 } };
 export const MEDIUM: Turn = { name: "more states", budget: { seconds: 15, states: 2_000_000, mebibytes: 512 } };
 export const LONG: Turn = {
   name: "most states",
   budget: { seconds: 45, states: 10_000_000, mebibytes: 1024, mayGoDeep: true },
-  ifInfinite: { seconds: 20, states: 2_000_000, mebibytes: 256, mayGoDeep: true },
+  ifInfinite: { seconds: 20, states: 2_000_000, mebibytes: 512, mayGoDeep: true },
 };
 
 /** Estimates the cost of the states up to a depth, by a walk. Returns undefined if one state is too costly. */
@@ -51,4 +51,11 @@ export function limitsOf(budget: Budget, probe: Probe, deadline: Deadline) {
     memory: mebibytes * 2 ** 20,
   };
   return { options, stepsPerState };
+}
+
+/** Measures how the process grows from now on, because a search does not count all its values. A browser cannot. */
+export function measureGrowth(): (() => number) | undefined {
+  const usage = (globalThis as { process?: { memoryUsage?: { rss(): number } } }).process?.memoryUsage;
+  const start = usage?.rss() ?? 0;
+  return usage && (() => Math.max(0, usage.rss() - start));
 }

@@ -7,7 +7,7 @@ import { grantProvedBySearch } from "../check/grant-proved.js";
 import type { Deadline } from "../deadline.js";
 import type { ProofVerdict } from "../result.js";
 import { spend } from "../work.js";
-import { type Budget, limitsOf, type Probe, type Turn } from "./budget.js";
+import { type Budget, limitsOf, measureGrowth, type Probe, type Turn } from "./budget.js";
 
 /** Stands for the absence of errors among the names of claims. */
 export const ERRORS = "";
@@ -65,7 +65,7 @@ export class CompleteSearch {
 
     const search = async (searched: Outline, claims: readonly string[]): Promise<CheckResult> => {
       deadline.throwIfOutOfTime();
-      const result = await checkUntil(deadline, searched, { ...limits.options, claims });
+      const result = await checkUntil(deadline, searched, { ...limits.options, resident: measureGrowth(), claims });
       spend("compilation");
       // The counts at a limit of memory can differ between runs.
       spend("compiledStep", limits.stepsPerState * (result.cut ? limits.options.maxStates : result.counts.states));

@@ -24,7 +24,11 @@ describe("a finite spec", () => {
   it("gets verdicts that say what they rest on", async () => {
     const spec = `${text}\ninvariant Small: x < 239`;
     const result = await proofOf(spec, { smt: true });
-    expect([result.status, result.cut, rowsOf(result)]).toEqual(["proved", undefined, [BY_SEARCH, "proved by induction"]]);
+    expect([result.status, result.cut, rowsOf(result)]).toEqual([
+      "proved",
+      undefined,
+      [BY_SEARCH, "proved by induction"],
+    ]);
     const { claims } = JSON.parse(formatProofJson(result, new Problem({ text: spec }).model.source));
     expect(claims).toMatchObject([{ method: "search", states: 7 }, { method: "induction" }]);
     expect(result.smt).toContain("; Inv rests on a search of all 7 states");
