@@ -68,6 +68,12 @@ it("tests the expectation `proved` without a search", () => {
   expect(status).toBe(1);
 });
 
+it("says in a test if a proof rests on a search", () => {
+  const spec = "spec S\nvar x: int = 1\naction Turn { x := (x * 10) mod 239 }\ninvariant I: x != 2\n";
+  writeFileSync(join(cwd, "wheel.steps"), `${spec}model m { proved I }`);
+  expect(call("test wheel.steps").stdout).toContain("1 claim proved, I by a complete search of 7 states");
+});
+
 it("says in a test if a type narrows the range of a proof", () => {
   const spec = "spec S\nconst N = 1\nvar x: N..5 = N\naction A { x := 5 }\ninvariant I: x <= 5\n";
   writeFileSync(join(cwd, "narrow.steps"), `${spec}model m { proved I for every N }`);

@@ -85,6 +85,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
       ...translated,
       "check",
       "search",
+      "engine/abi",
       "prove/finite",
       "prove/refute",
       "prove/solver",
