@@ -6,6 +6,7 @@ import { formatProofJson } from "../../src/prove/report/json.js";
 import { cutShort } from "../../src/prove/report/partial-result.js";
 import { formatProof } from "../../src/prove/report/text.js";
 import type { ProofResult } from "../../src/prove/result.js";
+import { proveTla } from "../../src/prove/tla/prove-tla.js";
 import { plain } from "../../src/report/style.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
 
@@ -92,5 +93,30 @@ describe("an undecided report", () => {
     const models = ["model right { holds C }", "model wrong { fails B }"];
     const { of } = await explained([...CLAIMS, ...models]);
     expect(of("C")?.obstacle).toEqual({ step: "CopyB", conjunct: undefined });
+  });
+
+  it("speaks of the module in TLA+", async () => {
+    const text = String.raw`---- MODULE Chain ----
+EXTENDS Integers
+CONSTANT Node
+VARIABLES gain, a, b
+Init == gain = 1 /\ a = [p \in Node |-> 0] /\ b = 0
+Add(p) == a' = [a EXCEPT ![p] = @ + gain] /\ UNCHANGED <<gain, b>>
+Drop == gain > 5 /\ gain' = gain - b /\ UNCHANGED <<a, b>>
+Copy(p) == b' = a[p] /\ UNCHANGED <<gain, a>>
+Next == Drop \/ \E p \in Node : Add(p) \/ Copy(p)
+Fine(p) == /\ a[p] # b + 1 \/ a[p] > b
+           /\ a[p] >= 0
+A == b \in Int /\ \A p \in Node : Fine(p)
+B == b >= 0
+====`;
+    const config = { name: "Chain.cfg", text: "INIT Init NEXT Next CONSTANT Node = {m, n} INVARIANTS A B" };
+    const input = { name: "Chain.tla", text, config, modules: [], constants: {}, claims: [] };
+    expect(
+      await beforeLemmas((stop) => proveTla(input, solver, { every: "Node", claims: ["B"], ...stop })),
+    ).toMatchObject({
+      claims: [{ name: "B", waitsFor: ["A"], reason: "it waits for `A`" }],
+      openLemmas: [{ name: "A", ...ROOT, counterexample: { trace: { arbitrary: true } } }],
+    });
   });
 });

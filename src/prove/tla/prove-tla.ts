@@ -190,6 +190,10 @@ function restate(found: ProofResult, { proof, selected, printed, search }: Task)
     const parts = translation.claims.flatMap((each) => (each.name === name ? verdictOn(each.id) : []));
     return { ...worstOf([...refusalsOf([name], proof).map(refusedVerdict), ...parts]), kind, name, doc, span };
   });
+  const openLemmas = found.openLemmas?.map((verdict): ClaimProof => {
+    const { kind, name, span } = present(translation.claims.find(({ id }) => id === verdict.name));
+    return { ...proof.verdict(verdict, verdict.name, found.every), kind, name, doc: undefined, span };
+  });
   const lemmas = found.lemmas ?? found.conjectures;
   const used = [...selected, ...[...claims, errors].flatMap(({ uses = [] }) => uses)];
   const [invariants = [], properties = []] = [model.spec.invariants, model.spec.properties].map((all) =>
@@ -205,6 +209,7 @@ function restate(found: ProofResult, { proof, selected, printed, search }: Task)
     status: worstOf([...claims, errors]).status,
     claims,
     errors,
+    ...(openLemmas && { openLemmas }),
     lemmas: undefined,
     conjectures: lemmas && cached(printed, lemmas, () => tlaLemmas(lemmas, model.spec, translation)),
     notProved: [

@@ -5,12 +5,12 @@ import { compileTla } from "../../tla/compile.js";
 import type { SpecInput } from "../../tla/core.js";
 import type { TlaModel } from "../../tla/engine/model.js";
 import { Problem, type ProofInput, ProofRefused } from "../problem.js";
-import type { CounterexampleToInduction, EveryRange, ProofResult, ProofVerdict } from "../result.js";
+import type { CounterexampleToInduction, EveryRange, ProofObstacle, ProofResult, ProofVerdict } from "../result.js";
 import { cannotTake, unknownConstant } from "./errors.js";
 import { Guard } from "./guard/guard.js";
 import { vocabularyLimits } from "./lemmas/lemmas.js";
 import { restateValues } from "./no-initial-state.js";
-import { addedConditions, type Scope, scopeOf } from "./scope.js";
+import { addedConditions, quote, type Scope, scopeOf } from "./scope.js";
 import { OPEN_CHOICE } from "./translate/expressions.js";
 import { translate } from "./translate/translate.js";
 import { type TranslateOptions, type Translation, Untranslatable } from "./translate/translation.js";
@@ -117,7 +117,14 @@ export class TranslatedProof {
     if (noInitialState !== undefined)
       return { status, reason, noInitialState: restateValues(noInitialState, this.model.spec, this.translation) };
     const counterexample = verdict.counterexample && this.counterexample(verdict.counterexample, claim);
-    if (status === "undecided") return { status, reason: reason && this.text(reason), counterexample };
+    if (status === "undecided")
+      return {
+        status,
+        reason: reason && this.text(reason),
+        counterexample,
+        ...(verdict.obstacle && { obstacle: this.#obstacle(verdict.obstacle, claim) }),
+        ...(verdict.waitsFor && { waitsFor: verdict.waitsFor.map((id) => nameOf(id, this.translation) ?? id) }),
+      };
     const doubt = this.doubt(range);
     if (doubt !== undefined) return { status: "undecided", reason: doubt };
     const ofProver = (verdict.unconfirmed ?? []).map((id) => nameOf(id, this.translation) ?? id);
@@ -136,6 +143,12 @@ export class TranslatedProof {
   /** Returns undefined if the evaluator does not take the step. */
   counterexample(given: CounterexampleToInduction, claim: string | undefined): CounterexampleToInduction | undefined {
     return cached(this.#counterexamples, given, () => ({ found: this.guard.counterexample(given, claim) })).found;
+  }
+
+  #obstacle({ step, conjunct }: ProofObstacle, claim: string | undefined): ProofObstacle {
+    const whole = this.translation.claims.find(({ id }) => id === claim)?.span;
+    const span = sitesAround(conjunct?.span, this.translation).find((site) => site.span !== whole)?.span;
+    return { step: step && nameOf(step, this.translation), conjunct: span && { text: quote(span, this.model), span } };
   }
 
   #replay(verdict: ProofVerdict, claim: string | undefined): ProofVerdict {

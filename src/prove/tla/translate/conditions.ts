@@ -6,7 +6,7 @@ import { bindings, setsOf, translateValue } from "./expressions.js";
 import type { Code, Quantifier } from "./node.js";
 import { evaluationOfPrinted } from "./printed.js";
 import { quantify } from "./relations.js";
-import { asserts, at, attempt, isComputedOnce, open, reaches, type Scope } from "./scope.js";
+import { asserts, at, attempt, isComputedOnce, isOfUser, open, reaches, type Scope } from "./scope.js";
 import { isInOrder, quantifyStrictly, skippedByLoop } from "./strict.js";
 import { Untranslatable } from "./translation.js";
 import type { Value } from "./value.js";
@@ -68,11 +68,14 @@ function insideOf(position: Position, isConjunction: boolean): Position {
 function junction(expr: ExprNode<"and" | "or">, scope: Scope, position: Position): Value {
   const { kind, items, span } = expr;
   const parts: Value[] = [];
+  const isClaimed = kind === "and" && position.claimed && isOfUser(span, scope);
   function* codes(): Iterable<Code> {
     for (const item of items) {
       const part = translateBoolean(item, scope, insideOf(position, kind === "and"));
       parts.push(part);
-      yield codeOf(part);
+      const code = codeOf(part);
+      // A report names the conjunct of a claim that a step breaks.
+      yield isClaimed && code.kind !== "boolean" ? site(code, item.span) : code;
     }
   }
   const code = draft.spend((kind === "and" ? and : or)(codes()));

@@ -169,11 +169,16 @@ export function attempt<T>(translate: () => T): T | Untranslatable {
   }
 }
 
+/** False for a place in a built-in module. */
+export function isOfUser(span: Span, { globals: { spec } }: Scope): boolean {
+  const file = spec.source.locate(span).source.name;
+  return [spec.input, spec.input.config, ...spec.input.modules].some(({ name }) => name === file);
+}
+
 /** Gives a refusal this place, unless it has one in a file of the user. */
-export function at<T>(span: Span, { globals: { spec } }: Scope, translate: () => T): T {
+export function at<T>(span: Span, scope: Scope, translate: () => T): T {
   const result = attempt(translate);
   if (!(result instanceof Untranslatable)) return result;
-  const file = result.span && spec.source.locate(result.span).source.name;
-  if (![spec.input, spec.input.config, ...spec.input.modules].some(({ name }) => name === file)) result.span = span;
+  if (result.span === undefined || !isOfUser(result.span, scope)) result.span = span;
   throw result;
 }
