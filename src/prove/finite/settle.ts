@@ -17,6 +17,7 @@ export function settle(result: ProofResult, searched: ReadonlyMap<string, ProofV
     return { kind, name, doc, span, ...choose(verdict, name, kind === "inductive invariant") };
   });
   const all = [...claims, errors];
+  const openLemmas = result.openLemmas?.filter(({ name }) => all.some(({ waitsFor }) => waitsFor?.includes(name)));
   const first = (status: string) => all.find((each) => each.status === status);
   const named = [...claims, { ...errors, name: "The absence of errors" }];
   const comments = named.flatMap(({ name, method, states }) =>
@@ -27,6 +28,7 @@ export function settle(result: ProofResult, searched: ReadonlyMap<string, ProofV
     status: (first("fails") ?? first("undecided") ?? errors).status,
     claims,
     errors,
+    openLemmas: openLemmas?.length ? openLemmas : undefined,
     conjectures: errors.method === "search" ? undefined : result.conjectures,
     cut: hasOpenVerdict({ claims, errors }) ? result.cut : undefined,
     ...(result.smt !== undefined && { smt: comments.join("") + result.smt }),
