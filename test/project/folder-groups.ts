@@ -17,6 +17,7 @@ export const symbolic = [
   "steps/model",
   "prove/work",
   "prove/problem",
+  "prove/order",
   "prove/terms",
   "prove/encode",
   "prove/solver",

@@ -1,5 +1,5 @@
 import type { Row } from "./edges.js";
-import { bothLanguages, check, frontEnd, outline, semantics, symbolic, translated } from "./folder-groups.js";
+import { bothLanguages, check, contract, frontEnd, outline, semantics, symbolic, translated } from "./folder-groups.js";
 
 /** What the folders of the prover may import. */
 export const proveRows: Readonly<Record<string, Row>> = {
@@ -16,7 +16,8 @@ export const proveRows: Readonly<Record<string, Row>> = {
     folders: [...frontEnd, ...semantics, "prove/terms", "prove/solver"],
   },
   "prove/terms": { folders: ["base", "prove/work"] },
-  "prove/encode": { folders: [...semantics, "prove/terms"], packages: ["immutable"] },
+  "prove/order": { folders: contract },
+  "prove/encode": { folders: [...semantics, "prove/order", "prove/terms"], packages: ["immutable"] },
   "prove/solver": { folders: ["base", "prove/work", "prove/terms"] },
   "prove/check": { folders: [...symbolic, "steps", "check/outcome", "prove/guard"] },
   "prove/concrete": { folders: [...symbolic, "steps"] },
@@ -46,13 +47,22 @@ export const proveRows: Readonly<Record<string, Row>> = {
       "typed/compiler",
       "typed/compiler/layout",
       "prove/work",
+      "prove/order",
       "prove/problem",
       "prove/vocabulary/atom",
     ],
     packages: ["immutable"],
   },
   "prove/vocabulary": {
-    folders: [...frontEnd, ...semantics, "search", "prove/problem", "prove/vocabulary/atom", "prove/samples"],
+    folders: [
+      ...frontEnd,
+      ...semantics,
+      "search",
+      "prove/problem",
+      "prove/order",
+      "prove/vocabulary/atom",
+      "prove/samples",
+    ],
   },
   "prove/find": {
     folders: [...frontEnd, ...symbolic, "prove/check", "prove/samples", "prove/vocabulary/atom", "prove/vocabulary"],

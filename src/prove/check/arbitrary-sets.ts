@@ -8,6 +8,7 @@ import { hasElement, setOf } from "../encode/sets.js";
 import type { SymbolicValue, System } from "../encode/system.js";
 import { hasPartType } from "../encode/types.js";
 import { asKind } from "../encode/values.js";
+import { orderOf } from "../order/structural-order.js";
 import { add, all, and, boolVariable, le, type Term } from "../terms/term.js";
 import { termOfBound } from "./restrictions.js";
 
@@ -34,10 +35,12 @@ const LISTED_ELEMENTS = 8;
  * an element. If `isNarrow`, a set over `1..N` has none but the first few numbers.
  */
 export function arbitrarySets(system: System, isNarrow: boolean) {
-  const { slots = [], assumptions = [] } = system.model.proof?.sets ?? {};
+  const { proof, variables } = system.model;
+  const slots = orderOf(system.model).sortedBy(proof?.sets?.slots ?? [], (slot) => variables[slot]);
+  const assumptions = orderOf(system.model).sorted(proof?.sets?.assumptions ?? []);
   const values: SymbolicValue[] = [];
   const guards = slots.map((slot): Term => {
-    const { type } = present(system.model.variables[slot]);
+    const { type } = present(variables[slot]);
     const listed = isNarrow ? narrowSet(type, system) : undefined;
     const { value, guard } = listed ? { value: listed, guard: true } : system.freshValue(type);
     values[slot] = value;

@@ -54,7 +54,7 @@ export function findBreakingStep(
   );
   return withSession(solver, (session) => {
     session.assert(given);
-    for (const obligation of obligations.of(goal)) {
+    for (const obligation of obligations.asWritten(goal)) {
       if (obligation.step === undefined || induction.isSettled(obligation, assumed) || deadline.isOver) continue;
       if (search.transition !== undefined && search.transition !== obligation.step.transition) continue;
       const counterexample = session.scoped(() => counterexampleTo(obligation, given, session, search));

@@ -2,6 +2,7 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Model } from "../../typed/ir/ir.js";
 import type { Branches, FreshState, SymbolicStep, System } from "../encode/system.js";
+import { orderOf } from "../order/structural-order.js";
 import { and, eq, nodesOf, not, some, substitute, type Term } from "../terms/term.js";
 
 /**
@@ -32,6 +33,7 @@ export class Obligations {
   readonly initial: Branches;
   /** The arbitrary state in which each step starts. */
   readonly before: FreshState;
+  /** In structural order, like the obligations of a goal. */
   readonly steps: readonly SymbolicStep[];
   readonly #hypotheses = new Map<number, Term>();
   readonly #byGoal = new Map<Goal, readonly Obligation[]>();
@@ -61,6 +63,19 @@ export class Obligations {
         })),
       ),
     );
+  }
+
+  /** Like `of`, in the order of the text. */
+  asWritten(goal: Goal): readonly Obligation[] {
+    return this.of(goal).toSorted((one, other) => (one.step?.transition ?? -1) - (other.step?.transition ?? -1));
+  }
+
+  /** Returns `room` and `errors` first, and then the claims in structural order. */
+  sorted<Some extends Goal>(goals: readonly Some[]): Some[] {
+    const { model } = this.system;
+    const claims = goals.filter((goal) => typeof goal === "number");
+    const others = goals.filter((goal) => typeof goal !== "number");
+    return [...others, ...orderOf(model).sortedBy(claims, (claim) => model.claims[Number(claim)])];
   }
 
   /** The disjunction of the obligations of a goal for one step, or for the initial states. */

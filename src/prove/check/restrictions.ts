@@ -4,8 +4,9 @@ import { withTree } from "../../steps/model.js";
 import { quoteOnOneLine } from "../../steps/quote.js";
 import { printBound } from "../../typed/ir/symbolic-bounds.js";
 import type { System } from "../encode/system.js";
+import { mapInOrder, orderOf } from "../order/structural-order.js";
 import type { EveryRange } from "../result.js";
-import { add, all, div, ge, le, max, min, mod, mul, sub, type Term } from "../terms/term.js";
+import { add, all, div, ge, le, max, min, mod, mul, oldestFirst, sub, type Term } from "../terms/term.js";
 
 /** A condition on the integers of `--every`. */
 export interface Restriction {
@@ -19,12 +20,15 @@ export function assumptionsOf(system: System, range: EveryRange): Term {
   return allOf([...floorsOf(system, range), ...stated]);
 }
 
+/** The terms of restrictions are made in structural order. */
 export function allOf(restrictions: Iterable<Restriction>): Term {
-  return all([...restrictions].map(({ term }) => term));
+  return all(oldestFirst(restrictions, ({ term }) => term).map(({ term }) => term));
 }
 
 export function floorsOf({ constants }: System, range: EveryRange): readonly Restriction[] {
-  return [range, ...(range.others ?? [])].map(({ name, from }) => ({
+  const floors = [range, ...(range.others ?? [])];
+  const positions = oldestFirst(floors.keys(), (at) => present(constants.get(present(floors[at]).name)));
+  return mapInOrder(floors, positions, ({ name, from }) => ({
     text: `${name} >= ${from}`,
     term: ge(present(constants.get(name)), from),
   }));
@@ -37,7 +41,7 @@ export function restrictionsOf(system: System): readonly Restriction[] {
 }
 
 export function declaredRestrictions(system: System): readonly Restriction[] {
-  const assumed = system.model.assumptions.map(({ condition, span }) => ({
+  const assumed = orderOf(system.model).map(system.model.assumptions, ({ condition, span }) => ({
     text: quoteOnOneLine(span, withTree(system.model)),
     term: system.condition(condition, { values: [] }).holds,
   }));

@@ -6,7 +6,7 @@ import type { Deadline } from "../deadline.js";
 import { type Problem, type Size, sizeFrom } from "../problem.js";
 import type { Session } from "../solver/session.js";
 import { all, eq, ge, le, type Term } from "../terms/term.js";
-import { leastSize, leastValue } from "./small-values.js";
+import { leastSize, leastValue, orderedConstants } from "./small-values.js";
 
 /* Chooses the fixed sizes of a proof for every N. They serve guards and searches: any allowed size would be right. */
 
@@ -44,7 +44,8 @@ export function smallSizesOf(search: SizeSearch): (SmallSizes & { readonly main:
   const isSingle = constants.size === 1;
   const base = baseOf(search);
   if (base === undefined) return undefined;
-  const [own, names] = [ownSize(problem, [...constants.keys()]), [...constants.keys()]];
+  const ordered = orderedConstants(constants);
+  const [own, names] = [ownSize(problem, [...constants.keys()]), ordered.map(([name]) => name)];
   const by = (size: Size, one: string, other: string): number => present(size[other]) - present(size[one]);
   const addsKeys = (name: string): boolean => {
     const larger = { ...base, [name]: present(base[name]) + 1 };
@@ -52,7 +53,7 @@ export function smallSizesOf(search: SizeSearch): (SmallSizes & { readonly main:
   };
   const counting = names.some(addsKeys) ? names.filter(addsKeys) : names;
   const main = present(counting.toSorted((one, other) => by(base, one, other) || by(own, one, other))[0]);
-  const likeBase = [...constants].map(([name, term]) => ge(term, present(base[name])));
+  const likeBase = ordered.map(([name, term]) => ge(term, present(base[name])));
   const along = (name: string, count: number, given: Term): Size[] => {
     const term = present(constants.get(name));
     return leastValues(term, count, given, search).flatMap<Size>((value) =>
@@ -65,7 +66,7 @@ export function smallSizesOf(search: SizeSearch): (SmallSizes & { readonly main:
     ? []
     : along(main, 5, all([...likeBase, ...possibleAmong(inhabited, search)])).filter(isValid);
   // A wrong threshold may show only with two traitors, and one process more than they need.
-  const raised = [...constants].flatMap(([name, term]) =>
+  const raised = ordered.flatMap(([name, term]) =>
     name === main ? [] : along(main, 2, all([...likeBase, ge(term, present(base[name]) + 1)])),
   );
   const least = [...new Set([...listed, ...telling, ...raised])].filter(isValid).sort(compareSizes);
@@ -75,7 +76,8 @@ export function smallSizesOf(search: SizeSearch): (SmallSizes & { readonly main:
   const withRoom = (size: Size): Size => {
     const raise = (name: string) =>
       Math.max(present(size[name]), counting.includes(name) ? -Infinity : BOUND_FOR_LEMMAS);
-    const roomy = counting.length === names.length ? size : sizeFrom(names.map((name) => [name, raise(name)]));
+    const roomy =
+      counting.length === names.length ? size : sizeFrom(Object.keys(size).map((name) => [name, raise(name)]));
     return roomy === size || (inhabited.length === 0 && isValid(roomy)) ? roomy : size;
   };
   const growing = chain.slice(chain.findIndex(reaches(FIRST_FOR_LEMMAS))).map(withRoom);
@@ -113,7 +115,7 @@ export function ownSize({ model }: Problem, names: readonly string[]): Size {
 
 /** Returns the least size with a traitor, and with two ballots or values if that needs no more processes. */
 function baseOf(search: SizeSearch): Size | undefined {
-  const terms = [...search.constants.values()];
+  const terms = orderedConstants(search.constants).map(([, term]) => term);
   const wishes = [...search.inhabited, ...terms.map((term) => ge(term, 1))];
   const first = nearest(wishes, search);
   if (first === undefined || terms.length === 1) return first;

@@ -1,7 +1,7 @@
 import type { Deadline } from "../deadline.js";
 import { type Size, sizeFrom } from "../problem.js";
 import type { Session, Solution } from "../solver/session.js";
-import { le, nodesOf, not, sum, type Term, type TermNode, within } from "../terms/term.js";
+import { le, nodesOf, not, oldestFirst, sum, type Term, type TermNode, within } from "../terms/term.js";
 
 /** Returns the least value of a term in the solutions of some formulas, or the least one found in time. */
 export function leastValue(
@@ -14,6 +14,11 @@ export function leastValue(
   return Number(leastSolution(session, formulas, term, known, deadline).value(term));
 }
 
+/** `System.constants` has the order of the text, but its terms were made in structural order. */
+export function orderedConstants(constants: ReadonlyMap<string, Term>): [name: string, term: Term][] {
+  return oldestFirst(constants, ([, term]) => term);
+}
+
 /** Like `leastValue`, for the sum of the symbolic constants. */
 export function leastSize(
   session: Session,
@@ -22,7 +27,13 @@ export function leastSize(
   known: Solution,
   deadline: Deadline,
 ): Size {
-  const solution = leastSolution(session, formulas, sum([...constants.values()]), known, deadline);
+  const solution = leastSolution(
+    session,
+    formulas,
+    sum(orderedConstants(constants).map(([, term]) => term)),
+    known,
+    deadline,
+  );
   return sizeFrom([...constants].map(([name, term]) => [name, Number(solution.value(term))]));
 }
 

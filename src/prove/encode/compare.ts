@@ -3,6 +3,7 @@ import { all, and, eq, implies, lt, not, or, some, sortOf, type Term } from "../
 import { equalsBag } from "./bags.js";
 import { refuseOrder } from "./errors.js";
 import { valueOrNone } from "./functions.js";
+import { declaredIndexOf, orderedItems } from "./products.js";
 import { cellAt, everyCell, positionsOf } from "./sequences.js";
 import { everyElement, isSubset, sizeOfSet, someElement, union } from "./sets.js";
 import type { AnySequence, SymbolicFunction, SymbolicSet, SymbolicValue } from "./values.js";
@@ -28,7 +29,11 @@ export function equal(left: SymbolicValue, right: SymbolicValue): Term {
       const hasSameTag = eq(left.tag, other.tag);
       if (hasSameTag === false) return false;
       const tag = typeof other.tag === "number" ? other.tag : left.tag;
-      const items = [...left.items].map(([at, own]) => implies(eq(tag, at), equalLists(own, other.items.get(at))));
+      const items = [...left.items].map(([at, own]) => {
+        const those = other.items.get(at);
+        const pairs = those === undefined ? [] : orderedItems(pairsOf(own, those), at, left.order);
+        return implies(eq(tag, at), all(pairs.map(([, pair]) => equal(...pair))));
+      });
       return and(hasSameTag, all(items));
     }
     case "list":
@@ -80,11 +85,11 @@ export function less(left: SymbolicValue, right: SymbolicValue): Term {
   if (isTerm(left)) return sortOf(left) === "Bool" ? and(not(left), asTerm(right)) : lt(left, asTerm(right));
   switch (left.kind) {
     case "product": {
-      const { tag, items } = asKind(right, "product");
+      const other = asKind(right, "product");
       const cases = [...left.items].map(([at, own]) =>
-        and(eq(left.tag, at), eq(tag, at), lessLists(own, items.get(at) ?? [])),
+        and(eq(left.tag, at), eq(other.tag, at), lessLists(own, other.items.get(at) ?? [])),
       );
-      return or(lt(left.tag, tag), some(cases));
+      return or(lt(declaredIndexOf(left), declaredIndexOf(other)), some(cases));
     }
     case "list":
     case "sequence": {

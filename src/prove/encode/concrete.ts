@@ -12,12 +12,14 @@ import {
   Product,
   product,
   SparseMap,
+  typeOfProduct,
   type Value,
 } from "../../typed/values/value.js";
 import { isNode, nodesOf, type Scalar, substitute, type Term, type Variable, variablesOf } from "../terms/term.js";
 import { copiesOf, messagesIn } from "./bags.js";
 import { functionOn, heldKeys, tableOn, valueOrNone } from "./functions.js";
 import { asVariable, conjunctsOf, times } from "./logic.js";
+import { compareByTags, indexOfTag, productOf } from "./products.js";
 import { firstCells, sequenceOf } from "./sequences.js";
 import { setOfValues } from "./sets.js";
 import type { Valuation } from "./system.js";
@@ -32,7 +34,6 @@ import {
   type SymbolicBag,
   type SymbolicSet,
   type SymbolicValue,
-  variant,
 } from "./values.js";
 
 /* Converts between the values of the interpreter and symbolic ones. */
@@ -41,11 +42,14 @@ export function lift(value: Value, universe: Universe): SymbolicValue {
   const liftAll = (values: Iterable<Value>) => Array.from(values, (each) => lift(each, universe));
   if (value === null) return NONE;
   if (typeof value !== "object") return value;
-  if (value instanceof Product) return variant(value.shape.index, liftAll(value.items));
+  if (value instanceof Product)
+    return productOf(typeOfProduct(value), value.shape.index, value.items, universe, (item) => lift(item, universe));
   if (List.isList(value)) return sequenceOf(liftAll(value));
-  if (!(value instanceof FunctionValue)) return setOfValues(liftAll(elementsOf(value)));
-  const keys = keysOf(value.entries);
-  const table = tableOn(setOfValues(liftAll(keys)), liftAll(keys.map((key) => present(value.entries.get(key)))));
+  if (!(value instanceof FunctionValue)) return setOfValues(liftAll(elementsOf(value)).sort(compareByTags));
+  const entries = keysOf(value.entries)
+    .map((key) => ({ key: lift(key, universe), item: present(value.entries.get(key)) }))
+    .sort((one, other) => compareByTags(one.key, other.key));
+  const table = tableOn(setOfValues(entries.map(({ key }) => key)), liftAll(entries.map(({ item }) => item)));
   if (!(value instanceof SparseMap)) return table;
   return functionOn(universe.domainOf(value.keys.type), (key) => valueOrNone(table, key), table.keys);
 }
@@ -114,10 +118,11 @@ export class Decoder {
         return functionFrom(type, entries);
       }
       default: {
-        const { tag, items } = asKind(content, "product");
-        const index = Number(this.#scalar(tag, chosen));
+        const { tag, items, order } = asKind(content, "product");
+        const number = Number(this.#scalar(tag, chosen));
+        const index = indexOfTag(number, order);
         const values = itemTypes(type, index).map((of, at) =>
-          this.#decode(present(items.get(index)?.[at]), of, chosen),
+          this.#decode(present(items.get(number)?.[at]), of, chosen),
         );
         return product(type, index, values);
       }

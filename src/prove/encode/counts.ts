@@ -21,7 +21,7 @@ import {
 import { equal } from "./compare.js";
 import { refuse, refuseUnlisted } from "./errors.js";
 import { asVariable, conjunctsOf, forSome, times } from "./logic.js";
-import { isTerm, type Member, type SymbolicSet, type SymbolicValue, variant } from "./values.js";
+import { asKind, isTerm, type Member, type SymbolicSet, type SymbolicValue } from "./values.js";
 
 const MAX_CASES = 32;
 
@@ -43,7 +43,12 @@ export function sumOver(set: SymbolicSet, summand: (element: SymbolicValue) => T
   const [members, x] = [set.members(), intVariable("x")];
   const condition = hasNumber(members, x, refuseSum);
   if (members[0] === undefined) return 0;
-  return countOf(x, condition, refuseSum, summand(isTerm(members[0].value) ? x : { ...variant(0), tag: x }));
+  return countOf(
+    x,
+    condition,
+    refuseSum,
+    summand(isTerm(members[0].value) ? x : { ...asKind(members[0].value, "product"), tag: x }),
+  );
 }
 
 function hasNumber(members: readonly Member[], x: Variable, refuseOther: () => never): Term {

@@ -2,6 +2,7 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Expr, Model, Type } from "../../typed/ir/ir.js";
 import type { Value } from "../../typed/values/value.js";
+import { orderOf } from "../order/structural-order.js";
 import { all, and, implies, intVariable, le, type Term, type Variable } from "../terms/term.js";
 import { equal, equalLists } from "./compare.js";
 import { Decoder, lift } from "./concrete.js";
@@ -53,8 +54,10 @@ class EncodedModel implements System {
     readonly room: number,
   ) {
     const symbolic = model.constants.filter(({ isSymbolic }) => isSymbolic);
-    this.constants = new Map(symbolic.map(({ name }) => [name, intVariable(name)]));
+    const order = orderOf(model);
+    this.constants = new Map(order.map(symbolic, ({ name }) => [name, intVariable(name)]));
     const universe = new Universe(
+      order,
       room >= BAGS ? DEFAULT_ROOM : room,
       this.constants,
       boundedOverflowsOf(model),
@@ -65,15 +68,15 @@ class EncodedModel implements System {
     const spec = this.#begin();
     this.usesRoom = spec.types.some(needsRoom);
     // The compiler has checked the assumptions about concrete constants.
-    const assumed = (spec.isConcrete ? [] : model.assumptions).map(({ condition }) =>
+    const assumed = (spec.isConcrete ? [] : order.sorted(model.assumptions)).map(({ condition }) =>
       isolateCondition(newScope(spec), true, (scope) => evaluateTerm(condition, scope)),
     );
     this.#assumptionFaults = assumed.flatMap(({ faults }) => faults);
     this.declaredAssumptions = all([
-      ...symbolic.map(({ name, type }) => universe.fits(universe.bound(name), type)),
+      ...order.sorted(symbolic).map(({ name, type }) => universe.fits(universe.bound(name), type)),
       ...assumed.map(({ result, faults }) => implies(isFaultless(faults), result)),
     ]);
-    const conditions = model.proof?.conditions ?? [];
+    const conditions = order.sorted(model.proof?.conditions ?? []);
     this.boundConditions = conditions.map(({ low, high }) => le(universe.bound(low), universe.bound(high)));
     this.assumptions = and(this.declaredAssumptions, ...this.boundConditions);
   }

@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Call } from "../../typed/ir/analysis/call-graph.js";
 import type { Expr, ExprNode, Pattern, Type } from "../../typed/ir/ir.js";
+import { unwrapped } from "../../typed/values/bounded-types.js";
 import { and, eq, implies, lt, neg, not, or, some, type Term } from "../terms/term.js";
 import { evaluateBuiltin } from "./builtins.js";
 import { evaluateEntries, evaluateFilter, evaluateFunction, evaluateMap, evaluateThe } from "./comprehensions.js";
@@ -10,6 +11,7 @@ import { evaluateFold } from "./folds.js";
 import { withValue } from "./functions.js";
 import { countMessages } from "./message-counts.js";
 import { contains, evaluateRelation, evaluateSetOperation, evaluateSubset } from "./operators.js";
+import { productOf, withItems } from "./products.js";
 import { evaluateQuantifier } from "./quantifiers.js";
 import { bind, demand, demandSafeInteger, lookUp, match, type Scope, under } from "./scope.js";
 import { cellAt, concat, hasPosition, sequenceOf, withCell } from "./sequences.js";
@@ -74,9 +76,9 @@ function evaluateKind(expr: Expr, scope: Scope): SymbolicValue {
     case "binding":
       return lookUp(expr.binding, scope);
     case "variant":
-      return variant(expr.variant, evaluateAll(expr.arguments));
+      return evaluateProduct(expr, expr.variant, expr.arguments, scope);
     case "record":
-      return variant(0, evaluateAll(expr.fields));
+      return evaluateProduct(expr, 0, expr.fields, scope);
     case "tuple":
       return variant(0, evaluateAll(expr.items));
     case "set":
@@ -94,8 +96,10 @@ function evaluateKind(expr: Expr, scope: Scope): SymbolicValue {
       return partAt(evaluateSome(expr.target, scope), evaluateTerm(expr.index, scope), expr.span, scope);
     case "field":
       return present(itemsOf(evaluateSome(expr.target, scope))[expr.field]);
-    case "withField":
-      return variant(0, itemsOf(evaluateSome(expr.target, scope)).with(expr.field, evaluate(expr.value, scope)));
+    case "withField": {
+      const record = evaluateSome(expr.target, scope);
+      return withItems(record, itemsOf(record).with(expr.field, evaluate(expr.value, scope)));
+    }
     case "withKey":
     case "withElement":
       return withEntry(expr, scope);
@@ -164,6 +168,11 @@ function evaluateKind(expr: Expr, scope: Scope): SymbolicValue {
     case "leadsTo":
       return refuse("a temporal formula");
   }
+}
+
+/** No item depends on another, so the disjunction of their faults is the same in any order. */
+function evaluateProduct({ type }: Expr, index: number, items: readonly Expr[], scope: Scope): SymbolicValue {
+  return productOf(unwrapped(type), index, items, scope.spec.universe, (item) => evaluate(item, scope));
 }
 
 export function valuesOfType(type: Type, scope: Scope): SymbolicSet {

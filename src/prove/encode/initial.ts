@@ -19,11 +19,13 @@ import { asKind, isConstant, NONE, type SymbolicSet, type SymbolicValue, variant
 /** Encodes the initial states. If only `wanted` is of interest, it takes the place of choices where it can. */
 export function initialBranches(spec: Spec, wanted: readonly SymbolicValue[] = []): Branches {
   const { model } = spec;
-  const values = model.variables.map(({ span }, slot) => locate(span, model.source, () => firstValue(slot, spec)));
+  const values = spec.mapSlots(model.variables, ({ span }, slot) =>
+    locate(span, model.source, () => firstValue(slot, spec)),
+  );
   const start = newFlow(newScope(spec, values));
   report(spec.constantFaults(), start);
   const written = slotsWrittenIn(model.init, model);
-  const initialised = model.initialisations.reduce((flow, each) => {
+  const initialised = spec.universe.order.initialisationsOf(model).reduce((flow, each) => {
     const required = written.includes(each.slot) || each.initial.kind === "value" ? undefined : wanted[each.slot];
     if (required !== undefined && model.proof?.sets?.slots.includes(each.slot))
       return store(each.slot, undefined, required, flow);

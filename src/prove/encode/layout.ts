@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import { type Type, typeName } from "../../engine/types.js";
-import { itemTypes } from "../../typed/values/value.js";
+import type { MemberOrder } from "../order/structural-order.js";
 import {
   and,
   apply,
@@ -20,6 +20,7 @@ import { isBagType, messagesIn, occurrencesOf } from "./bags.js";
 import { refuse } from "./errors.js";
 import { functionOn, tableOn, valueOrNone } from "./functions.js";
 import { times } from "./logic.js";
+import { itemTypesAt, mapItems, orderedItems } from "./products.js";
 import { cellAt, list, sequence } from "./sequences.js";
 import { filter, hasConstantElements, image, interval, setOf, unlistedSet } from "./sets.js";
 import type { Unknown } from "./system.js";
@@ -107,21 +108,27 @@ function optionLayout(type: TypeOf<"option">, place: Place): Layout {
   };
 }
 
-function itemTypesByTag(type: Type): readonly (readonly Type[])[] {
-  return times(type.kind === "variants" ? type.variants.length : 1, (tag) => itemTypes(type, tag));
+function itemTypesByTag(type: Type, order: MemberOrder | undefined): readonly (readonly Type[])[] {
+  return times(type.kind === "variants" ? type.variants.length : 1, (tag) => itemTypesAt(type, tag, order));
 }
 
 function productLayout(type: Type, place: Place): Layout {
-  const types = itemTypesByTag(type);
+  const order = place.universe.order.membersOf(type);
+  const types = itemTypesByTag(type, order);
   const tags = type.kind === "symmetric" ? highOf(place.universe.bound(type.sizeBound ?? type.size)) : types.length;
   const tag = scalarLayout(place, "Int", 0, tags - 1);
-  const layouts = types.map((items, index) => items.map((of, at) => layoutOf(of, inside(place, `.${index}.${at}`))));
+  const layouts = types.map((items, index) =>
+    mapItems(items, index, order, (of, at) => layoutOf(of, inside(place, `.${index}.${at}`))),
+  );
   const withItems = [...layouts.entries()].filter(([, items]) => items.length > 0);
   return {
     read: (keys) => ({
       kind: "product",
+      order,
       tag: asTerm(tag.read(keys)),
-      items: new Map(withItems.map(([index, items]) => [index, items.map((item) => item.read(keys))])),
+      items: new Map(
+        withItems.map(([index, items]) => [index, mapItems(items, index, order, (item) => item.read(keys))]),
+      ),
     }),
     write(value, keys, put) {
       const product = asKind(value, "product");
@@ -292,8 +299,9 @@ function argumentsOf(value: SymbolicValue, type: Type, universe: Universe, isPre
     }
     default: {
       const { tag, items } = asKind(content, "product");
-      const parts = itemTypesByTag(type).flatMap((types, index) =>
-        types.flatMap((of, at) => ofPart(items.get(index)?.[at], of, eq(tag, index))),
+      const order = universe.order.membersOf(type);
+      const parts = itemTypesByTag(type, order).flatMap((types, index) =>
+        orderedItems(types, index, order).flatMap(([at, of]) => ofPart(items.get(index)?.[at], of, eq(tag, index))),
       );
       return type.kind === "record" || type.kind === "tuple" ? parts : [ite(isPresent, tag, 0), ...parts];
     }
@@ -312,17 +320,19 @@ const MAX_CASES = 16;
 /** Covers a type with a value for each variant, so that bound variables are direct arguments of functions. */
 export function arbitraryMembers(type: Type, universe: Universe): readonly Arbitrary[] {
   if (type.kind === "option") return [{ unknowns: [], value: NONE }, ...arbitraryMembers(type.of, universe)];
-  const types = itemTypesByTag(type);
+  const order = universe.order.membersOf(type);
+  const types = itemTypesByTag(type, order);
   if (types.every((items) => items.length === 0)) return [arbitraryValue(type, universe)];
   return types.flatMap((items, tag) => {
     let rows: (readonly Arbitrary[])[] = [[]];
-    for (const of of items) {
+    const fields = orderedItems(items, tag, order);
+    for (const [, of] of fields) {
       const cases = () => (rows.length < MAX_CASES ? arbitraryMembers(of, universe) : [arbitraryValue(of, universe)]);
       rows = rows.flatMap((row) => cases().map((item) => [...row, item]));
     }
     return rows.map((row) => {
-      const values = row.map(({ value }) => value);
-      return { unknowns: row.flatMap(({ unknowns }) => unknowns), value: variant(tag, values) };
+      const values = items.map((_, at) => present(row[fields.findIndex(([field]) => field === at)]).value);
+      return { unknowns: row.flatMap(({ unknowns }) => unknowns), value: variant(tag, values, order) };
     });
   });
 }

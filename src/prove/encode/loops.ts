@@ -27,6 +27,7 @@ import { refuse, refuseUnlisted } from "./errors.js";
 import { functionOn } from "./functions.js";
 import { type Accumulation, type Division, sharingOf } from "./independence.js";
 import { conjunctsOf, forSome } from "./logic.js";
+import { mapItems, orderedItems, withItems } from "./products.js";
 import { joinedFaults, report, under, type Witness } from "./scope.js";
 import { filter, image, union, unlistedSet } from "./sets.js";
 import type { Flow } from "./statements.js";
@@ -94,7 +95,7 @@ export function runAtOnce(
   );
   report(joinedFaults(end.faults), flow, (fault) => exists([variable], and(isMember, fault, isReached)));
 
-  const state = flow.state.map((before, slot) => {
+  const state = flow.spec.mapSlots(flow.state, (before, slot) => {
     const [how, passedOn] = [sharing.get(slot), outer?.changes.get(slot)];
     const own = (changes.get(slot) ?? []).map((change) => {
       const guard = and(passedOn === undefined || flow.path, isMember, change.guard);
@@ -177,7 +178,7 @@ function assemble(
   if (division.kind === "fields") {
     const fieldAt = (field: SymbolicValue, at: number) =>
       assemble(division.fields.get(at), field, present(itemsOf(changed)[at]), select);
-    return variant(0, itemsOf(old).map(fieldAt));
+    return withItems(old, mapItems(itemsOf(old), 0, asKind(old, "product").order, fieldAt));
   }
   const [map, next] = [asKind(old, "function"), asKind(changed, "function")];
   return functionOn(map.keys, (key) => {
@@ -251,5 +252,7 @@ function solve(unknown: Unknown, value: SymbolicValue, wanted: SymbolicValue | u
   if (scalarOf(value) === unknown) return scalarOf(other);
   if (isTerm(value) || typeof value.tag !== "number") return undefined;
   const [items = [], others = []] = [value.items.get(value.tag), asKind(other, "product").items.get(value.tag)];
-  return items.map((item, at) => solve(unknown, item, others[at])).find((term) => term !== undefined);
+  return orderedItems(items, value.tag, value.order)
+    .map(([at, item]) => solve(unknown, item, others[at]))
+    .find((term) => term !== undefined);
 }

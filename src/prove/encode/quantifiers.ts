@@ -1,13 +1,17 @@
+import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Binder, Expr, ExprNode, Pattern } from "../../typed/ir/ir.js";
 import { isLazy } from "../../typed/values/evaluation-rules.js";
+import { conjunctsIn } from "../order/model-graph.js";
 import { and, eq, implies, not, some, type Term } from "../terms/term.js";
 import { less } from "./compare.js";
 import { locate } from "./errors.js";
 import { bindLet, enterCall, evaluateSet, evaluateTerm } from "./expressions.js";
+import { compareByTags } from "./products.js";
 import { bindPattern, close, isFaultless, isolateCondition, muted, report, type Scope, under } from "./scope.js";
 import { everyElement, hasConstantElements, orderedElements } from "./sets.js";
-import type { SymbolicSet, SymbolicValue } from "./values.js";
+import { unlessRefused } from "./system.js";
+import type { Guarded, SymbolicSet, SymbolicValue } from "./values.js";
 
 /**
  * Nests one loop for each pattern of the binders. `open` evaluates a set, once for all its patterns. `loop` calls
@@ -87,9 +91,18 @@ function search(set: SymbolicSet, scope: Scope, test: Test): Term {
 }
 
 function searchInOrder(set: SymbolicSet, scope: Scope, test: Test): Term {
+  const elements = orderedElements(set, "a quantifier over");
+  const outcomes = new Map<Guarded, ReturnType<typeof isolateCondition>>();
+  const outcomeOf = (element: Guarded) =>
+    cached(outcomes, element, ({ guard, value }) => isolateCondition(scope, guard, (inner) => test(value, inner)));
+  // The order of the language matters only if the search can end early.
+  const mayEnd = (element: Guarded): boolean =>
+    outcomeOf(element).faults.length > 0 || and(element.guard, outcomeOf(element).result) === true;
+  const byTags = elements.toSorted((one, other) => compareByTags(one.value, other.value));
   let found: Term[] = [];
-  for (const { guard, value } of orderedElements(set, "a quantifier over")) {
-    const { result, faults } = isolateCondition(scope, guard, (inner) => test(value, inner));
+  for (const element of byTags.some(mayEnd) ? elements : byTags) {
+    const { guard } = element;
+    const { result, faults } = outcomeOf(element);
     if (faults.length > 0) found = [some(found)];
     report(faults, scope, (condition) => and(guard, not(some(found)), condition));
     found.push(and(guard, result));
@@ -123,6 +136,7 @@ function hasValue(expr: Expr, wanted: boolean, scope: Scope): Term {
     case "and":
     case "or":
     case "implies": {
+      if (expr.kind === "and" && wanted) return holdsEach(conjunctsIn(expr), scope);
       const [needsBoth, continues] = [wanted === (expr.kind === "and"), expr.kind !== "or"];
       const left = needsBoth ? hasValue(expr.left, continues, scope) : eq(evaluateTerm(expr.left, scope), continues);
       const right = left !== false && withoutFault(scope, left, (inner) => hasValue(expr.right, wanted, inner));
@@ -135,6 +149,18 @@ function hasValue(expr: Expr, wanted: boolean, scope: Scope): Term {
       );
   }
   return eq(evaluateTerm(expr, scope), wanted);
+}
+
+/** Each conjunct has to be true without a fault, in any order. But one may need an earlier one to be encodable. */
+function holdsEach(conjuncts: readonly Expr[], scope: Scope): Term {
+  const addConjunct = (earlier: Term, conjunct: Expr): Term =>
+    earlier !== false &&
+    and(
+      earlier,
+      withoutFault(scope, earlier, (inner) => hasValue(conjunct, true, inner)),
+    );
+  const sorted = scope.spec.universe.order.sorted(conjuncts);
+  return unlessRefused(() => sorted.reduce(addConjunct, true)) ?? conjuncts.reduce(addConjunct, true);
 }
 
 function holdsForAll(set: SymbolicSet, scope: Scope, test: Test): Term {

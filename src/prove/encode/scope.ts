@@ -7,6 +7,7 @@ import { equal } from "./compare.js";
 import { refuseUnlisted } from "./errors.js";
 import { forSome, given } from "./logic.js";
 import { MAX_INT } from "./magnitudes.js";
+import { tagOf } from "./products.js";
 import { anyElement, hasElement } from "./sets.js";
 import type { Spec } from "./spec.js";
 import type { SymbolicFault, Unknown } from "./system.js";
@@ -161,13 +162,15 @@ export function match<S extends Scope>(pattern: Pattern, value: SymbolicValue, s
   if (pattern.kind === "literal") return [equal(pattern.value ?? NONE, value), scope];
   const { isSome, content } = asOption(value);
   const product = content === undefined ? undefined : asKind(content, "product");
-  const tag = pattern.kind === "variant" ? pattern.variant : 0;
+  const tag = pattern.kind === "variant" ? tagOf(pattern.variant, product?.order) : 0;
   const items = product?.items.get(tag);
   const parts =
     pattern.kind === "record"
       ? pattern.fields
       : (pattern.kind === "tuple" ? pattern.items : pattern.arguments).map((part, field) => ({ pattern: part, field }));
-  return parts.reduce<readonly [Term, S]>(
+  const rankOf = (field: number): number => product?.order?.[tag]?.fields.indexOf(field) ?? 0;
+  const ordered = parts.toSorted((one, other) => rankOf(one.field) - rankOf(other.field));
+  return ordered.reduce<readonly [Term, S]>(
     ([isMatch, outer], part) => {
       const [isPartMatch, inner] = match(part.pattern, items?.[part.field] ?? NONE, outer);
       return [items !== undefined && and(isMatch, isPartMatch), inner];

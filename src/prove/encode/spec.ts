@@ -2,6 +2,7 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Channel, Expr, Model, Type, Variable } from "../../typed/ir/ir.js";
+import { mapInOrder } from "../order/structural-order.js";
 import { bagType } from "./bags.js";
 import { lift } from "./concrete.js";
 import { evaluate } from "./expressions.js";
@@ -14,6 +15,8 @@ import { asKind, type SymbolicSet, type SymbolicValue } from "./values.js";
 export class Spec {
   /** By slot. */
   readonly types: readonly Type[];
+  /** In structural order. */
+  readonly slots: readonly number[];
   readonly #values = new Map<Expr, SymbolicValue>();
   readonly #faults: SymbolicFault[] = [];
 
@@ -23,11 +26,17 @@ export class Spec {
     readonly universe: Universe,
     readonly given: readonly SymbolicValue[] | undefined = undefined,
   ) {
+    this.slots = universe.order.positions(model.variables);
     this.types = model.variables.map((variable, slot) => {
       const type = storedTypeOf(variable, model, this.holdsBags(slot));
       const isUnordered = model.channels.some((each) => each.slot === slot && !each.fifo);
       return universe.hasLists && !given && !isUnordered ? withLists(type) : type;
     });
+  }
+
+  /** Like `bySlot.map`, but calls `change` in structural order. */
+  mapSlots<Item, Result>(bySlot: readonly Item[], change: (item: Item, slot: number) => Result): Result[] {
+    return mapInOrder(bySlot, this.slots, change);
   }
 
   /** The mailboxes of an abstract spec are sequences, as its mapping computes them. */
@@ -64,8 +73,8 @@ export class Spec {
   /** Returns the faults of all constants and of the members of all processes. */
   constantFaults(): readonly SymbolicFault[] {
     if (this.isConcrete) return [];
-    for (const index of this.model.constants.keys()) this.constant(index);
-    for (const index of this.model.processes.keys()) this.membersOf(index);
+    for (const index of this.universe.order.positions(this.model.constants)) this.constant(index);
+    for (const index of this.universe.order.positions(this.model.processes)) this.membersOf(index);
     return this.#faults;
   }
 

@@ -34,6 +34,7 @@ import {
 import { setUpdateOf } from "./independence.js";
 import { asVariable } from "./logic.js";
 import { type Iteration, runAtOnce } from "./loops.js";
+import { withItems } from "./products.js";
 import { nestLoops } from "./quantifiers.js";
 import { bindPattern, demand, match, muted, type Scope, under } from "./scope.js";
 import { cellAt, concat, firstCells, insertSorted, sequenceOf, without } from "./sequences.js";
@@ -41,18 +42,7 @@ import { anyElement, filter, listedIfPossible, orderedElements, setOfValues } fr
 import { substituteInMember } from "./substitution.js";
 import type { Unknown } from "./system.js";
 import type { Guarded, SymbolicBag, SymbolicSet, SymbolicValue } from "./values.js";
-import {
-  type AnySequence,
-  asKind,
-  asOption,
-  asSequence,
-  isBag,
-  itemsOf,
-  merge,
-  mergeLists,
-  NONE,
-  variant,
-} from "./values.js";
+import { type AnySequence, asKind, asOption, asSequence, isBag, itemsOf, merge, NONE, variant } from "./values.js";
 
 /*
  * Executes all branches through a block at once. Each choice is a new unknown, and branches are joined after their
@@ -134,7 +124,10 @@ export function firstState(branches: readonly Guarded<Flow>[]): Flow["state"] | 
   return branches
     .filter(({ value }) => value.guard !== false)
     .reduceRight<Flow["state"] | undefined>(
-      (rest, { guard, value }) => (rest === undefined ? value.state : mergeLists(guard, value.state, rest)),
+      (rest, { guard, value }) =>
+        rest === undefined
+          ? value.state
+          : value.spec.mapSlots(value.state, (own, slot) => merge(guard, own, present(rest[slot]))),
       undefined,
     );
 }
@@ -208,7 +201,7 @@ function assign(statement: StatementNode<"assign">, flow: Flow): Flow {
     const partType = present(componentsOf(unwrapped(type)).at(access.kind === "field" ? access.field : -1));
     if (access.kind === "field") {
       const items = itemsOf(whole);
-      return variant(0, items.with(access.field, change(present(items[access.field]), partType, rest)));
+      return withItems(whole, items.with(access.field, change(present(items[access.field]), partType, rest)));
     }
     const key = access.kind === "key" ? evaluate(access.key, flow) : evaluateTerm(access.index, flow);
     return withPart(whole, key, change(partAt(whole, key, access.span, flow), partType, rest));

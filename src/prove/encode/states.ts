@@ -29,7 +29,7 @@ const layoutsByState = new WeakMap<FreshState, readonly Layout[]>();
 
 export function freshState(name: string, spec: Spec): FreshState {
   const { model, universe, types } = spec;
-  const slots = model.variables.map((variable, slot) =>
+  const slots = spec.mapSlots(model.variables, (variable, slot) =>
     locate(variable.span, model.source, () => {
       const [type, owners] = [present(types[slot]), spec.ownersOf(slot)];
       const unknowns: Unknown[] = [];
@@ -44,16 +44,17 @@ export function freshState(name: string, spec: Spec): FreshState {
     }),
   );
   const values = slots.map(({ value }) => value);
-  const assumed = (model.proof?.sets?.assumptions ?? []).map(({ condition, span }) =>
-    locate(span, model.source, () => holds(condition, newScope(spec, values))),
-  );
-  const scoped = scopeFactsOf(model)
+  const assumed = universe.order
+    .sorted(model.proof?.sets?.assumptions ?? [])
+    .map(({ condition, span }) => locate(span, model.source, () => holds(condition, newScope(spec, values))));
+  const scoped = universe.order
+    .sortedBy(scopeFactsOf(model), ({ slot }) => model.variables[slot])
     .map((fact) => predicateOfFact(fact, model))
     .map((predicate) => locate(predicate.span, model.source, () => holds(predicate, newScope(spec, values))));
   const state = {
     values,
     unknowns: slots.map(({ unknowns }) => unknowns),
-    wellFormed: all([...slots.map(({ wellFormed }) => wellFormed), ...assumed, ...scoped]),
+    wellFormed: all([...spec.slots.map((slot) => present(slots[slot]).wellFormed), ...assumed, ...scoped]),
   };
   const layouts = slots.map(({ layout }) => layout);
   layoutsByState.set(state, layouts);
@@ -89,7 +90,7 @@ export function withinRoom<B extends Branches>(branches: B, before: readonly Sym
   const { model, universe, types } = spec;
   const faults: SymbolicFault[] = [...branches.faults];
   let { guard } = branches;
-  const values = branches.next.values.map((value, slot) => {
+  const values = spec.mapSlots(branches.next.values, (value, slot) => {
     const [type, owners] = [present(types[slot]), spec.ownersOf(slot)];
     if (value === before[slot] || !needsRoom(type)) return value;
     const { span } = present(model.variables[slot]);

@@ -35,10 +35,11 @@ export function branchesOf(last: Flow): Branches {
   };
 }
 
-/** Encodes the steps from the state of a scope: all, or those of one action or process without its crash. */
+/** Encodes the steps from a state, in structural order: all, or those of one action or process without its crash. */
 export function stepsFrom(scope: Scope, only?: StepReference, required: RequiredArguments = []): SymbolicStep[] {
-  const { model } = scope.spec;
-  return transitionSources(model).flatMap((source, transition) => {
+  const { model, universe } = scope.spec;
+  const sources = universe.order.sortedBy([...transitionSources(model).entries()], ([, { stepper }]) => stepper);
+  return sources.flatMap(([transition, source]) => {
     if (only !== undefined && !isReferenced(source.stepper, only)) return [];
     const { name, span } = source.transition;
     return locate(span, model.source, () =>

@@ -1,5 +1,6 @@
 import { replace, type Term, type TermNode } from "../terms/term.js";
 import { functionOn } from "./functions.js";
+import { mapItems } from "./products.js";
 import { mapCells } from "./sequences.js";
 import { setOf, unlistedSet } from "./sets.js";
 import { identityOf, isTerm, type Member, option, type SymbolicSet, type SymbolicValue } from "./values.js";
@@ -24,8 +25,8 @@ export function substituteIn(value: SymbolicValue, replacements: Replacements): 
         ? value
         : option(substitute(value.isSome, replacements), inPart(value.content));
     case "product": {
-      const items = new Map([...value.items].map(([tag, own]) => [tag, own.map(inPart)]));
-      return { kind: "product", tag: substitute(value.tag, replacements), items };
+      const items = new Map([...value.items].map(([tag, own]) => [tag, mapItems(own, tag, value.order, inPart)]));
+      return { ...value, tag: substitute(value.tag, replacements), items };
     }
     case "sequence":
     case "list":

@@ -114,7 +114,7 @@ export interface System {
   readonly constants: ReadonlyMap<string, Variable>;
   /** The `assume`s, and the types of those constants. Errors in constants are faults of `initial`. */
   readonly declaredAssumptions: Term;
-  /** One for each of `Model.proof.conditions`. */
+  /** One for each of `Model.proof.conditions`, in any order. */
   readonly boundConditions: readonly Term[];
   /** The declared assumptions and the bound conditions. */
   readonly assumptions: Term;
@@ -126,6 +126,7 @@ export interface System {
    * @param sets values for the sets of `--every`, by slot. The caller states their types and `assume`s.
    */
   initial(sets?: readonly SymbolicValue[]): Branches;
+  /** In structural order. */
   steps(from: SymbolicState): readonly SymbolicStep[];
   /**
    * Encodes `Model.claims[index]`. A step invariant needs `next`. `step refines` with

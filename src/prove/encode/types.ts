@@ -5,6 +5,7 @@ import { ALL_INTS, type Bound, componentsOf, isUnboundedInt, mapComponents, type
 import { hasSymbolicBound } from "../../typed/ir/symbolic-bounds.js";
 import { isEnumerable, sizeOf, valuesOf } from "../../typed/values/domain.js";
 import { itemTypes } from "../../typed/values/value.js";
+import type { StructuralOrder } from "../order/structural-order.js";
 import type { Term, Variable } from "../terms/term.js";
 import { add, all, and, div, eq, implies, le, lt, max, min, mod, mul, nodeCount, sub } from "../terms/term.js";
 import { isBagType } from "./bags.js";
@@ -12,6 +13,7 @@ import { lift } from "./concrete.js";
 import { refuseTooLarge } from "./errors.js";
 import { functionOn, heldKeys, valueOrNone } from "./functions.js";
 import { arbitraryMembers, requireBoundedKeys } from "./layout.js";
+import { compareByTags, indexOfTag, itemTypesAt, mapItems, orderedItems, productOf } from "./products.js";
 import { everyCell, firstCells, mapCells, sequenceOf } from "./sequences.js";
 import {
   everyElement,
@@ -25,7 +27,7 @@ import {
   unlistedSet,
 } from "./sets.js";
 import type { SymbolicFunction, SymbolicSet, SymbolicValue } from "./values.js";
-import { asKind, asOption, asSequence, asTerm, isOption, isTerm, NONE, option, variant } from "./values.js";
+import { asKind, asOption, asSequence, asTerm, isOption, isTerm, NONE, option } from "./values.js";
 
 export type TypeOf<K extends Type["kind"]> = Extract<Type, { kind: K }>;
 
@@ -79,6 +81,7 @@ export class Universe {
   #workLimit = nodeCount() + MAX_WORK;
 
   constructor(
+    readonly order: StructuralOrder,
     readonly room: number,
     readonly constants: ReadonlyMap<string, Variable>,
     /** The operations whose overflow is a fault: see overflows.ts. */
@@ -126,7 +129,11 @@ export class Universe {
     const isWide = hasPartType(type, (part) => part.kind === "range" && sizeOf(part) > MAX_LISTED_INTEGERS);
     if (isWide || hasSymbolicBound(type) || !isEnumerable(type) || sizeOf(type) > MAX_LISTED_VALUES)
       return unlistedSet(() => arbitraryMembers(type, this).map((each) => ({ ...each, guard: has(each.value) })), has);
-    return lazySet(() => valuesOf(type).map((value) => ({ guard: true, value: lift(value, this) })), has);
+    const values = () =>
+      valuesOf(type)
+        .map((value) => lift(value, this))
+        .sort(compareByTags);
+    return lazySet(() => values().map((value) => ({ guard: true, value })), has);
   }
 
   /** True if `valueInType` finds the value in the type, with mathematical integers. */
@@ -211,7 +218,8 @@ export class Universe {
       default: {
         const product = asKind(content, "product");
         const items = [...product.items].map(([tag, own]) => {
-          return [tag, itemTypes(type, tag).map((of, at) => conform(present(own[at]), of))] as const;
+          const types = itemTypesAt(type, tag, product.order);
+          return [tag, mapItems(types, tag, product.order, (of, at) => conform(present(own[at]), of))] as const;
         });
         return { ...product, items: new Map(items) };
       }
@@ -235,8 +243,8 @@ export class Universe {
       case "function":
         return functionOn(setOf([]), () => NONE);
       default: {
-        const items = itemTypes(type).map((of) => this.blank(of));
-        return variant(0, items);
+        const index = indexOfTag(0, this.order.membersOf(type));
+        return productOf(type, index, itemTypes(type, index), this, (of) => this.blank(of));
       }
     }
   }
@@ -256,9 +264,10 @@ function everyPart(value: SymbolicValue, type: Type, test: (part: SymbolicValue,
     }
     default: {
       const product = asKind(value, "product");
-      const cases = [...product.items].map(([tag, items]) =>
-        implies(eq(product.tag, tag), all(itemTypes(type, tag).map((of, at) => test(present(items[at]), of)))),
-      );
+      const cases = [...product.items].map(([tag, items]) => {
+        const types = orderedItems(itemTypesAt(type, tag, product.order), tag, product.order);
+        return implies(eq(product.tag, tag), all(types.map(([at, of]) => test(present(items[at]), of))));
+      });
       return all(cases);
     }
   }

@@ -1,9 +1,11 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import type { MemberOrder } from "../order/structural-order.js";
 import { isNode, ite, keyOf, type Term } from "../terms/term.js";
 import { refuse, refuseOrder } from "./errors.js";
 import { mergeFunctions } from "./functions.js";
 import { times } from "./logic.js";
+import { mapItems } from "./products.js";
 import { mergeSequences } from "./sequences.js";
 import { mergeSets } from "./sets.js";
 import type { Unknown } from "./system.js";
@@ -27,8 +29,10 @@ export interface SymbolicOption {
 /** A variant, a symmetric value, a record or a tuple. */
 export interface SymbolicProduct {
   readonly kind: "product";
-  /** `Shape.index` */
+  /** The position of the variant in `order`, or else `Shape.index`. */
   readonly tag: Term;
+  /** The same for all values of a type. See products.ts. */
+  readonly order: MemberOrder | undefined;
   /** By tag. A tag is missing if it has no items or cannot occur. */
   readonly items: ReadonlyMap<number, readonly SymbolicValue[]>;
 }
@@ -133,8 +137,8 @@ export function asKind<K extends Composite["kind"]>(value: SymbolicValue, kind: 
   return value as Extract<Composite, { kind: K }>;
 }
 
-export function variant(tag: number, items: readonly SymbolicValue[] = []): SymbolicProduct {
-  return { kind: "product", tag, items: new Map(items.length === 0 ? [] : [[tag, items]]) };
+export function variant(tag: number, items: readonly SymbolicValue[] = [], order?: MemberOrder): SymbolicProduct {
+  return { kind: "product", tag, order, items: new Map(items.length === 0 ? [] : [[tag, items]]) };
 }
 
 export function itemsOf(tuple: SymbolicValue): readonly SymbolicValue[] {
@@ -153,8 +157,12 @@ export function merge(condition: Term, left: SymbolicValue, right: SymbolicValue
     case "product": {
       const other = asKind(right, "product");
       const items = new Map(left.items);
-      for (const [tag, those] of other.items) items.set(tag, mergeLists(condition, items.get(tag) ?? [], those));
-      return { kind: "product", tag: ite(condition, left.tag, other.tag), items };
+      for (const [tag, those] of other.items) {
+        const mergeAt = (item: SymbolicValue, at: number) =>
+          present(mergeParts(condition, left.items.get(tag)?.[at], item));
+        items.set(tag, mapItems(those, tag, left.order, mergeAt));
+      }
+      return { ...left, tag: ite(condition, left.tag, other.tag), items };
     }
     case "sequence":
     case "list":

@@ -107,13 +107,13 @@ export class LemmaFinder {
     const { learner, vocabulary } = this.#languageOf(problem);
     const viewer = this.#sampleSizes(problem, deadline.share(0.5));
     const errors = encoder.absenceOfErrors();
-    const goals = [errors, ...claims.flatMap((claim) => encoder.claim(claim) ?? [])];
+    const goals = [errors, ...encoder.obligations.sorted(claims).flatMap((claim) => encoder.claim(claim) ?? [])];
     const start = this.#pool.filter((lemma) => !learner.isRefuted(lemma));
     return withSession(this.solver, (session) => {
       const { obligations } = encoder;
       session.assert(obligations.assumptions);
       session.assert(obligations.before.wellFormed);
-      for (const claim of known) session.assert(obligations.hypothesis(claim));
+      for (const claim of obligations.sorted(known)) session.assert(obligations.hypothesis(claim));
       const graph = new ProofGraph(session);
       const search: Search = {
         encoder,

@@ -1,4 +1,5 @@
 import { nestingOf, scan } from "../../steps/syntax/tokens.js";
+import { sizeOfText } from "../vocabulary/atom.js";
 import { formatImplication, type Lemma } from "./lemma.js";
 
 const WIDTH = 99;
@@ -9,7 +10,9 @@ const LOOSE = new Set(["=>", "<=>", "or", "forall", "exists", "if", "let", ":"])
 
 /** Prints a declaration. Lemmas with the same binders share a quantifier, and those with the same premises an arrow. */
 export function formatInvariant(name: string, lemmas: readonly Lemma[]): string {
-  const sorted = lemmas.toSorted((a, b) => a.binders.length - b.binders.length || a.text.length - b.text.length);
+  const sorted = lemmas.toSorted(
+    (a, b) => a.binders.length - b.binders.length || sizeOfText(a.text) - sizeOfText(b.text),
+  );
   const parts = [...groupBy(sorted, ({ binders }) => binders.join(", "))].flatMap(([binders, group]) => {
     const bodies = mergeImplications(group);
     if (binders === "") return bodies;

@@ -2,7 +2,9 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { Random } from "../../search/walk/random-walk.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Program } from "../../typed/program/program.js";
+import { orderOf } from "../order/structural-order.js";
 import { spend } from "../work.js";
 import { type Branches, type Reached, stateSpaceOf } from "./state-space.js";
 
@@ -48,7 +50,14 @@ export class Sampler {
   #states = 0;
 
   constructor(program: Program) {
-    this.#initial = stateSpaceOf(program);
+    const { model } = program;
+    const order = orderOf(model);
+    const ordered = {
+      ...model,
+      steppers: order.sorted(model.steppers),
+      initialisations: order.initialisationsOf(model),
+    };
+    this.#initial = stateSpaceOf(programOf(ordered));
   }
 
   run(sampling: Sampling): void {

@@ -12,7 +12,7 @@ import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Expr, ExprNode } from "../../typed/ir/ir.js";
 import type { Program } from "../../typed/program/program.js";
 import { asSet, elementsOf, type Value } from "../../typed/values/value.js";
-import { type Binder, bindersText, type Reading } from "../vocabulary/atom.js";
+import { type Binder, bindersText, type Reading, sizeOfText } from "../vocabulary/atom.js";
 
 /*
  * Evaluates the terms of a vocabulary. Parsing is slow, so all terms are compiled as one expression, and each only
@@ -27,6 +27,7 @@ export interface TermScope {
 interface Family {
   readonly binders: string;
   readonly texts: string[];
+  sizes?: readonly number[];
   compiled?: ExprNode<"map"> | undefined;
   /** The results in the current state, by the positions of the bound elements in their sets. */
   readonly numbers: Map<number, readonly number[]>;
@@ -141,8 +142,10 @@ export class TermReader {
   #numbersOf(use: Use, frame: Frame): readonly number[] {
     const tuple = this.#bind(use, frame)?.element;
     if (tuple?.kind !== "tuple") return [];
+    use.family.sizes ??= use.family.texts.map(sizeOfText);
+    const { sizes } = use.family;
     return tuple.items.map((item, at) => {
-      this.work += present(use.family.texts[at]).length / 12;
+      this.work += present(sizes[at]) / 12;
       const value = valueOrNone(item, frame);
       if (value === null) return Number.NaN;
       return typeof value === "object" ? cached(this.#identities, value, () => this.#identities.size) : Number(value);

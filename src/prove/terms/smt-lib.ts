@@ -18,8 +18,14 @@ export class Script {
   private commands: string[] = [];
   private readonly names = new Map<Named, string>();
 
-  /** With "atoms", each quantified formula is printed as a boolean constant of its own, which weakens the query. */
-  constructor(private readonly quantifiers: "atoms" | "kept") {}
+  /**
+   * @param quantifiers with "atoms", each quantified formula is a boolean constant of its own, which weakens the query
+   * @param isForReaders true to add the names of the spec to the symbols. Z3's search depends on their spelling.
+   */
+  constructor(
+    private readonly quantifiers: "atoms" | "kept",
+    private readonly isForReaders = false,
+  ) {}
 
   /** Returns the commands since the last call. */
   take(): string {
@@ -66,7 +72,8 @@ export class Script {
   }
 
   private newName(named: Named): string {
-    const name = `s${this.names.size}_${named.name.replace(/[^A-Za-z0-9]+/g, "_").slice(0, 30)}`;
+    const suffix = this.isForReaders ? named.name.replace(/[^A-Za-z0-9]+/g, "_").slice(0, 30) : "";
+    const name = `s${this.names.size}_${suffix}`;
     this.names.set(named, name);
     return name;
   }
@@ -121,7 +128,7 @@ export class Script {
 
 /** Returns a whole query that is unsatisfiable only if the formulas are. */
 export function standaloneQuery(formulas: readonly Term[], quantifiers: "atoms" | "kept"): string {
-  const script = new Script(quantifiers);
+  const script = new Script(quantifiers, true);
   for (const formula of formulas) script.assert(formula);
   return `(set-logic ALL)\n${script.take()}\n(check-sat)\n`;
 }

@@ -140,3 +140,8 @@ export function sumIn({ factors, columns, constant, modulus }: RowTest, row: Flo
 export function isTrueIn(test: RowTest, row: Float64Array): boolean {
   return test.isEquation ? sumIn(test, row) === 0 : sumIn(test, row) > 0;
 }
+
+/** The length of a text if each of its words had three letters. So no budget depends on the length of names. */
+export function sizeOfText(text: string): number {
+  return text.replace(/[\p{L}\p{N}_]+/gu, "abc").length;
+}

@@ -1,5 +1,5 @@
 import { itemTypes } from "../../typed/values/value.js";
-import { bindersText } from "./atom.js";
+import { bindersText, sizeOfText } from "./atom.js";
 import { Sort } from "./flow.js";
 import { variantText } from "./places.js";
 import type { Survey } from "./survey.js";
@@ -101,7 +101,7 @@ function messagesIn(collection: Term, values: readonly Term[], survey: Survey): 
       const related = values.filter((value) => isScalar(value) && value.sort.is(sort));
       const isEnumeration = item.kind === "variants" && isScalar({ type: item });
       const literals = isEnumeration ? item.variants.map((each) => termOf(each.name, item, sort)) : [];
-      const shortest = related.toSorted((one, other) => one.text.length - other.text.length);
+      const shortest = related.toSorted((one, other) => sizeOfText(one.text) - sizeOfText(other.text));
       return [undefined, ...literals, ...shortest.slice(0, MAX_FIELD_VALUES)];
     });
     const terms = combinations(choices, 256).flatMap((fields) => {

@@ -2,6 +2,8 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Access, Binder, Binding, Block, Expr, ExprNode, Model, Pattern, Statement } from "../../typed/ir/ir.js";
 import { eachChild, eachStatement, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
+import { conjunctsIn } from "../order/model-graph.js";
+import { orderOf } from "../order/structural-order.js";
 
 /*
  * Finds the values that are related by data flow: one is assigned to, added to or compared with the other. Only those
@@ -94,26 +96,27 @@ export class Flow {
 
   constructor(model: Model) {
     this.#model = model;
-    for (const { kind, predicate, refinement } of model.claims) {
+    const order = orderOf(model);
+    for (const { kind, predicate, refinement } of order.sorted(model.claims)) {
       if (predicate !== undefined && kind.endsWith("invariant")) this.of(predicate);
       for (const { value } of refinement?.parts ?? []) this.of(value);
     }
-    for (const { parameter, set, pc, locals, labels } of model.processes) {
+    for (const { parameter, set, pc, locals, labels } of order.sorted(model.processes)) {
       const member = parameter && set && this.binding(parameter).join(this.of(set).element);
       for (const slot of [pc, ...locals]) member?.join(this.variable(slot).key);
       for (const { body } of labels) this.#block(body);
     }
-    for (const { parameters, body } of model.actions) {
+    for (const { parameters, body } of order.sorted(model.actions)) {
       this.#bind(parameters);
       this.#block(body);
     }
-    for (const { slot, initial, parameter } of model.initialisations) {
+    for (const { slot, initial, parameter } of order.initialisationsOf(model)) {
       const sort = parameter === undefined ? this.variable(slot) : this.variable(slot).element;
       if (initial.kind === "value") sort.join(this.of(initial.value));
       if (initial.kind === "in") sort.join(this.of(initial.set).element);
     }
     this.#block(model.init);
-    for (const { body } of model.definitions) if (body.type.kind === "bool") this.of(body);
+    for (const { body } of order.sorted(model.definitions)) if (body.type.kind === "bool") this.of(body);
   }
 
   variable(slot: number): Sort {
@@ -126,6 +129,7 @@ export class Flow {
 
   of(expr: Expr): Sort {
     return cached(this.expressions, expr, () => {
+      if (expr.kind === "and") for (const each of orderOf(this.#model).sorted(conjunctsIn(expr))) this.of(each);
       eachChild(expr, (child) => this.of(child));
       if ("binders" in expr) this.#bind(expr.binders);
       if ("binder" in expr) this.#bind([expr.binder]);

@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import type { Process, Variable } from "../../typed/ir/ir.js";
-import type { Abbreviations } from "./atom.js";
+import { type Abbreviations, sizeOfText } from "./atom.js";
 
 /* How a lemma names the labels and the variables of calls. */
 
@@ -17,7 +17,9 @@ export function abbreviationsOf({ labels }: Process, targets: ReadonlySet<number
     const ofCalls = copyOf.calls.flatMap(({ procedure, path }) => [procedure, path]);
     for (const each of new Set([...ofCalls, copyOf.name])) cached(meanings, each, () => []).push(name);
   }
-  return [...meanings].sort(([one, some], [other, others]) => others.length - some.length || one.length - other.length);
+  return [...meanings].sort(
+    ([one, some], [other, others]) => others.length - some.length || sizeOfText(one) - sizeOfText(other),
+  );
 }
 
 /** Returns fewer or shorter names for the same labels. */

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import { isInternal } from "../../engine/scopes.js";
 import type { Process, Type } from "../../typed/ir/ir.js";
 import { eachStatement } from "../../typed/ir/visit.js";
@@ -66,13 +67,14 @@ class Places {
   }
 
   all(binders: readonly Bound[]): Term[] {
-    const { model, flow } = this.#survey;
-    const variables = model.variables.flatMap(({ name, type, role, scope }, slot): Term[] => {
+    const { model, flow, order } = this.#survey;
+    const variables = order.positions(model.variables).flatMap((slot): Term[] => {
+      const { name, type, role, scope } = present(model.variables[slot]);
       if ("process" in role || scope !== undefined) return [];
       const isUnordered = role.kind === "channel" && model.channels[role.channel]?.fifo === false;
       return [{ ...termOf(name, type, flow.variable(slot)), role: isUnordered ? "unordered" : undefined }];
     });
-    const processes = model.processes.flatMap((process) => this.#ofProcess(process));
+    const processes = order.sorted(model.processes).flatMap((process) => this.#ofProcess(process));
     return [...processes, ...variables, ...binders.flatMap(({ terms }) => terms)].flatMap((term) => this.partsOf(term));
   }
 
@@ -96,7 +98,7 @@ class Places {
   }
 
   #ofProcess(process: Process): Term[] {
-    const { model, flow } = this.#survey;
+    const { model, flow, order } = this.#survey;
     const targets = targetsOf(process);
     const abbreviations = abbreviationsOf(process, targets);
     return this.#membersOf(process).flatMap((member) => {
@@ -105,7 +107,8 @@ class Places {
         ...conditionOf(`${subject} ${name}`, `not ${subject} ${name}`, [member]),
         group: { subject, member: name, abbreviations, isUnreachable: !process.mayCrash && !targets.has(label) },
       }));
-      const locals = model.variables.flatMap((variable, slot) => {
+      const locals = order.positions(model.variables).flatMap((slot) => {
+        const variable = present(model.variables[slot]);
         if (!process.locals.includes(slot) || isInternal(variable)) return [];
         const { type } = variable;
         const [text, sort] = [`${member.text}.${localName(variable, process)}`, flow.variable(slot)];
@@ -141,7 +144,9 @@ class Places {
         }));
       }
       case "record":
-        return type.fields.map((field, at) => termOf(`${text}.${field.name}`, field.type, sort.field(at), [term]));
+        return this.#survey
+          .fieldsOf(type)
+          .map(([at, field]) => termOf(`${text}.${field.name}`, field.type, sort.field(at), [term]));
       case "tuple":
         return type.items.map((item, at) => {
           const { name, patterns } = this.#selector(type.items, at);

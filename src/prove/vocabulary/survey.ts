@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import { isInternal } from "../../engine/scopes.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { componentsOf } from "../../engine/types.js";
@@ -5,13 +6,14 @@ import type { Model } from "../../steps/model.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
-import { type Expr, type Type, typeName } from "../../typed/ir/ir.js";
+import { type Expr, type FieldType, type Type, typeName } from "../../typed/ir/ir.js";
 import { hasSymbolicBound, printBound } from "../../typed/ir/symbolic-bounds.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
 import { sizeOf } from "../../typed/values/domain.js";
 import { freeNamesIn } from "../../typed/values/evaluation-rules.js";
 import { asSet, elementsOf } from "../../typed/values/value.js";
+import { orderOf, type StructuralOrder } from "../order/structural-order.js";
 import type { NominalParts, VocabularyLimits } from "../problem.js";
 import { Flow, type Sort } from "./flow.js";
 import { type Index, isScalar, isWithin, kindsIn } from "./term.js";
@@ -35,6 +37,7 @@ export interface VocabularyOptions {
 export class Survey {
   readonly model: Model;
   readonly program: Program;
+  readonly order: StructuralOrder;
   readonly flow: Flow;
   /** True if the lemmas have to hold for every value of some constants. */
   readonly isGeneral: boolean;
@@ -50,12 +53,14 @@ export class Survey {
     this.hasLists = hasLists;
     this.model = model;
     this.program = programOf(model);
+    this.order = orderOf(model);
     this.flow = new Flow(model);
     this.isGeneral = general !== undefined;
     this.isWide = isWide;
     this.#declared = declaredNames(model);
-    for (const { set } of model.processes) if (set !== undefined) this.#addSet(set);
-    for (const [slot, variable] of (general ?? model).variables.entries()) {
+    for (const { set } of this.order.sorted(model.processes)) if (set !== undefined) this.#addSet(set);
+    for (const slot of this.order.positions(model.variables)) {
+      const variable = present((general ?? model).variables[slot]);
       if (isInternal(variable)) continue;
       const { type, role } = variable;
       const sort = this.flow.variable(slot);
@@ -81,6 +86,12 @@ export class Survey {
     let name = wishes.find(isFree);
     for (let number = 2; name === undefined; number++) name = [`${wishes[0]}${number}`].find(isFree);
     return name;
+  }
+
+  /** Returns the fields of a record with their positions, in structural order. */
+  fieldsOf(type: Extract<Type, { kind: "record" }>): [at: number, field: FieldType][] {
+    const positions = this.order.membersOf(type)?.[0]?.fields ?? [...type.fields.keys()];
+    return positions.map((at) => [at, present(type.fields[at])]);
   }
 
   isIndex(sort: Sort): boolean {
@@ -140,7 +151,7 @@ export class Survey {
     } else if (type.kind === "set" && isScalar({ type: type.of })) this.#addKey(type.of, sort.element);
     else if (type.kind === "option") this.#addKeysIn(type.of, sort);
     else if (type.kind === "record")
-      for (const [at, field] of type.fields.entries()) this.#addKeysIn(field.type, sort.field(at));
+      for (const [at, field] of this.fieldsOf(type)) this.#addKeysIn(field.type, sort.field(at));
   }
 
   #addKey(type: Type, sort: Sort): void {

@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Expr } from "../../typed/ir/ir.js";
 import { childrenOf, freeNamesIn } from "../../typed/values/evaluation-rules.js";
+import { orderOf } from "../order/structural-order.js";
 import { contentsOf } from "./collections.js";
 import { placesOf } from "./places.js";
 import { namesIn } from "./scopes.js";
@@ -64,21 +65,23 @@ function countedSet(expr: Expr | undefined, survey: Survey): Expr | undefined {
 function fixedSets({ model }: Survey): string[] {
   const isConstant = (name: string): boolean =>
     model.tree.spec.declarations.some((each) => each.kind === "const" && each.name.text === name);
-  return [...model.constants, ...model.variables].flatMap(({ name, type }) =>
-    type.kind === "set" && isConstant(name) ? [name] : [],
-  );
+  return orderOf(model)
+    .sorted([...model.constants, ...model.variables])
+    .flatMap(({ name, type }) => (type.kind === "set" && isConstant(name) ? [name] : []));
 }
 
 /** Returns `p in Traitors`. It is cheap, because most lemmas about a quorum protocol are about loyal processes. */
 export function faultTerms(scope: readonly Bound[], survey: Survey): Term[] {
   const { model, flow } = survey;
-  return (model.proof?.sets?.slots ?? []).flatMap((slot) => {
-    const { name } = present(model.variables[slot]);
-    return scope
-      .flatMap(({ terms }) => terms)
-      .filter(({ sort }) => sort.is(flow.variable(slot).element))
-      .map((term) => conditionOf(`${term.text} in ${name}`, `${term.text} not in ${name}`, [term], -0.7));
-  });
+  return orderOf(model)
+    .sortedBy(model.proof?.sets?.slots ?? [], (slot) => model.variables[slot])
+    .flatMap((slot) => {
+      const { name } = present(model.variables[slot]);
+      return scope
+        .flatMap(({ terms }) => terms)
+        .filter(({ sort }) => sort.is(flow.variable(slot).element))
+        .map((term) => conditionOf(`${term.text} in ${name}`, `${term.text} not in ${name}`, [term], -0.7));
+    });
 }
 
 /** Returns each threshold for the sets that depend on all the binders of a scope. */

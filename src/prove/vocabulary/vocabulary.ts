@@ -4,7 +4,7 @@ import type { Model } from "../../steps/model.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
 import { Sampler } from "../samples/sampler.js";
 import { TermReader } from "../samples/term-reader.js";
-import { type Atom, type Binder, bindersText, type Scope, type Vocabulary } from "./atom.js";
+import { type Atom, type Binder, bindersText, type Scope, sizeOfText, type Vocabulary } from "./atom.js";
 import { contentsOf, totalsOf } from "./collections.js";
 import { arithmeticTerms, comparisonsOf, constantTerm, cyclicOrder, fieldEquations } from "./comparisons.js";
 import { isLeanTerm } from "./lean.js";
@@ -133,7 +133,7 @@ function withinBudget(drafts: readonly Draft[]): Draft[] {
     `${term.text} for ${bindersText(binders.filter(({ name }) => term.binders.includes(name)))}`;
   const all = drafts.flatMap((draft) =>
     draft.terms.map((term) => {
-      const { length } = [term.text, ...term.guards].join(" and ");
+      const length = sizeOfText([term.text, ...term.guards].join(" and "));
       return { text: keyOf(draft, term), length, cost: term.cost + length / 200 + term.binders.length / 10 };
     }),
   );

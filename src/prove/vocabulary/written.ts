@@ -3,6 +3,7 @@ import { isInternal } from "../../engine/scopes.js";
 import type { Binding, Expr } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import { childrenOf, freeNamesIn } from "../../typed/values/evaluation-rules.js";
+import { sizeOfText } from "./atom.js";
 import { Sort } from "./flow.js";
 import { localName } from "./names.js";
 import { variantText } from "./places.js";
@@ -55,7 +56,7 @@ export function writtenExpressions(survey: Survey): Expr[] {
     )
       return false;
     if (expr.kind === "element" && !text.endsWith("]")) return false;
-    return text.length <= MAX_LENGTH && isAboutOneState(expr, survey);
+    return sizeOfText(text) <= MAX_LENGTH && isAboutOneState(expr, survey);
   });
 }
 
@@ -77,13 +78,13 @@ export function writtenTerms(
       return new Instance(given, names, survey).termsOf(expr, known);
     });
   });
-  const fresh = distinct(terms).filter(({ text }) => !known.has(text) && text.length <= MAX_LENGTH);
+  const fresh = distinct(terms).filter(({ text }) => !known.has(text) && sizeOfText(text) <= MAX_LENGTH);
   return [...cheapest(fresh, MAX_TERMS), ...hintsOf(bound, survey)];
 }
 
 /** Returns the calls of all Boolean definitions. So an unused definition is a hint. */
 function hintsOf(bound: readonly Term[], survey: Survey): Term[] {
-  return survey.model.definitions.flatMap(({ name, parameters, body }) => {
+  return survey.order.sorted(survey.model.definitions).flatMap(({ name, parameters, body }) => {
     if (body.type.kind !== "bool" || !survey.readsState(body) || !isAboutOneState(body, survey)) return [];
     const choices = parameters.map((parameter) => valuesFor(parameter, bound, survey));
     return combinations(choices, MAX_INSTANCES).map((values) => {

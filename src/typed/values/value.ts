@@ -116,12 +116,24 @@ export function same(left: Value, right: Value): boolean {
 // ---------------------------------------------------------------------------------------------------------- shapes
 
 const shapes = new WeakMap<Type, readonly Shape[]>();
+const typesOfShapes = new WeakMap<Shape, Type>();
 const emptyProducts = new WeakMap<Shape, Product>();
 
 /** Makes a product of the type; `variant` is 0 for records and tuples. */
 export function product(type: Type, variant: number, items: readonly Value[]): Product {
-  const shape = present(cached(shapes, type, shapesOf)[variant]);
+  const shape = present(cached(shapes, type, recordedShapesOf)[variant]);
   return items.length > 0 ? new Product(shape, items) : cached(emptyProducts, shape, (key) => new Product(key, items));
+}
+
+/** Returns the type with which a product was made. Its items may since have left their bounds. */
+export function typeOfProduct({ shape }: Product): Type {
+  return present(typesOfShapes.get(shape));
+}
+
+function recordedShapesOf(type: Type): readonly Shape[] {
+  const made = shapesOf(type);
+  for (const shape of made) typesOfShapes.set(shape, type);
+  return made;
 }
 
 function shapesOf(type: Type): readonly Shape[] {
