@@ -12,9 +12,12 @@ process.on("exit", () => rmSync(folder, { recursive: true }));
 export const every = (...names) => names.flatMap((name) => ["--every", name]);
 export const claims = (first, ...others) => [first, ...others.flatMap((name) => ["--claim", name])];
 
-/** A proof is a file, and perhaps a claim and further arguments. `limit` is that of each proof, in seconds. */
+/**
+ * A proof is a file, and perhaps a claim and further arguments. `limit` is that of each proof, in seconds.
+ * Returns the answer and the processor seconds of each.
+ */
 export async function measureProofs(proofs, limit) {
-  let proved = 0;
+  const rows = [];
   console.log(
     "| spec | claim | answer | lemmas found | seconds | processor s |\n| --- | --- | --- | ---: | ---: | ---: |",
   );
@@ -33,10 +36,11 @@ export async function measureProofs(proofs, limit) {
     const isSearched = status === 0 && JSON.parse(stdout).claims.some(({ method }) => method === "search");
     const answer = [isSearched ? "proved by search" : "proved", "fails", "refused", "undecided"][status] ?? "crashed";
     const lemmas = status === 0 ? (JSON.parse(stdout).lemmas?.count ?? 0) : "";
-    if (status === 0) proved++;
+    rows.push({ answer, seconds: processor ?? seconds });
     console.log(
       `| ${[basename(file), claim.join(" "), answer, lemmas, seconds.toFixed(1), processor?.toFixed(1)].join(" | ")} |`,
     );
   }
-  console.log(`\n${proved} of ${proofs.length} proved.`);
+  console.log(`\n${rows.filter(({ answer }) => answer === "proved").length} of ${proofs.length} proved.`);
+  return rows;
 }

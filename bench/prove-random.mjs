@@ -1,18 +1,8 @@
 // Compares `prove` with `check` on random TLA+ modules: `node bench/prove-random.mjs [COUNT] [FIRST SEED]`.
 // It prints each module that is neither proved nor refuted, and exits with 1 after a wrong verdict or a crash.
-import { fileURLToPath, pathToFileURL } from "node:url";
-import { rolldown } from "rolldown";
+import { load } from "./load-test.mjs";
 
 const [count = 2000, first = 0] = process.argv.slice(2).map(Number);
-const dist = process.env.DIST ? pathToFileURL(`${process.env.DIST}/`) : new URL("../dist/", import.meta.url);
-
-/** Imports a file of the tests, with the built package in place of `src/`. */
-async function load(file) {
-  const resolveId = (id) => (id.includes("/src/") ? { id: dist + id.split("/src/")[1], external: true } : null);
-  const input = fileURLToPath(new URL(`../test/${file}`, import.meta.url));
-  const bundle = await rolldown({ input, external: /^node:/, plugins: [{ name: "built", resolveId }] });
-  return import(`data:text/javascript,${encodeURIComponent((await bundle.generate()).output[0].code)}`);
-}
 
 const { proveBesideCheck } = await load("prove/tla/beside-check.ts");
 const solver = await (await load("prove/support.ts")).testSolver();

@@ -1,12 +1,14 @@
 // Measures `everystep prove`. `node bench/prove.mjs` runs the main proofs. `node bench/prove.mjs specs [SECONDS]` tries
 // the first invariant that each other spec directly in specs/ expects to hold. `quorums` runs the proofs with counts,
 // `found` those without their lemmas, and `wrong` the variants that must not be proved.
+// `shuffled [SECONDS] [FIRST SEED]` proves each spec of specs/proofs/ as it is, and shuffled and renamed in five ways.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { compile } from "../dist/index.js";
+import { load } from "./load-test.mjs";
 import { claims, every, folder, measureProofs, root } from "./proofs.mjs";
 
-const [part, limit = part === "specs" ? "60" : "300"] = process.argv.slice(2);
+const [part, limit = part === "specs" ? "60" : "300", firstSeed = "1"] = process.argv.slice(2);
 
 const mainProofs = [
   ["bakery.steps", "MutualExclusion", "--every", "N"],
@@ -68,5 +70,25 @@ function firstInvariantOf(file) {
   return undefined;
 }
 
+/** Exits with 1 unless each variant is proved in at most twice the time of its original. */
+async function measureShuffled() {
+  const { shuffle } = await load("prove/shuffle.ts");
+  for (const file of readdirSync(join(root, "specs/proofs"))) {
+    const text = textOf(`specs/proofs/${file}`);
+    const { proofs } = compile(text).model.chosen;
+    const [names, constants] = [proofs.map(({ claim }) => claim), proofs[0].every];
+    const variants = Array.from({ length: 5 }, (_, at) => {
+      const seed = Number(firstSeed) + at;
+      const { text: shuffled, renamed } = shuffle(text, seed);
+      return [written(`${seed}_${file}`, shuffled), ...claims(...renamed(names)), ...every(...renamed(constants))];
+    });
+    const rows = await measureProofs([[`proofs/${file}`, ...claims(...names), ...every(...constants)], ...variants], limit);
+    const ratio = Math.max(...rows.slice(1).map(({ seconds }) => seconds)) / rows[0].seconds;
+    console.log(`The slowest variant takes ${ratio.toFixed(2)} times as long as the original.\n`);
+    if (ratio > 2 || rows.some(({ answer }) => answer !== "proved")) process.exitCode = 1;
+  }
+}
+
 const parts = { specs: otherProofs, quorums: () => quorumProofs, found: foundProofs, wrong: wrongProofs };
-await measureProofs(parts[part]?.() ?? mainProofs, limit);
+if (part === "shuffled") await measureShuffled();
+else await measureProofs(parts[part]?.() ?? mainProofs, limit);

@@ -69,6 +69,10 @@ it.each([
     `${VOTES}  invariant F1: 2 * size(yes) <= N  invariant F2: 2 * size(yes) < N + 1  invariant T: size(yes) <= N`,
   ],
   [
+    "three counts in a circle",
+    `${VOTES}  invariant F1: size(yes) <= 3  invariant F2: 2 * size(yes) <= 7  invariant F3: 3 * size(yes) + 1 < 12`,
+  ],
+  [
     "quorums",
     `var a: set of P = any  var b: set of P = any  def meet = exists p in a: p in b
      invariant F: size(a) + size(b) >= N => meet  invariant T: size(a) + size(b) > N => meet`,

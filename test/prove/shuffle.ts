@@ -63,7 +63,7 @@ function conjunctsOf(expr: ast.Expr): readonly ast.Expr[] {
   return expr.kind === "binary" && expr.operator === "and" ? [expr.left, expr.right].flatMap(conjunctsOf) : [expr];
 }
 
-/** Returns the parts that a true claim makes true wherever they are evaluated. So none of their conjuncts guards another. */
+/** Returns the parts that are true wherever a true claim evaluates them. So no conjunct of them guards another. */
 function conclusionsOf(expr: ast.Expr): readonly ast.Expr[] {
   if (expr.kind === "paren") return [expr.inner];
   if (expr.kind === "quantifier" && expr.quantifier === "forall") return [expr.body];
