@@ -82,7 +82,10 @@ async function measureShuffled() {
       const { text: shuffled, renamed } = shuffle(text, seed);
       return [written(`${seed}_${file}`, shuffled), ...claims(...renamed(names)), ...every(...renamed(constants))];
     });
-    const rows = await measureProofs([[`proofs/${file}`, ...claims(...names), ...every(...constants)], ...variants], limit);
+    const rows = await measureProofs(
+      [[`proofs/${file}`, ...claims(...names), ...every(...constants)], ...variants],
+      limit,
+    );
     const ratio = Math.max(...rows.slice(1).map(({ seconds }) => seconds)) / rows[0].seconds;
     console.log(`The slowest variant takes ${ratio.toFixed(2)} times as long as the original.\n`);
     if (ratio > 2 || rows.some(({ answer }) => answer !== "proved")) process.exitCode = 1;

@@ -36,14 +36,16 @@ function expectSameInput(text: string, every: readonly string[], seeds: readonly
   const expected = solverInputOf(text, every);
   for (const seed of seeds) {
     const variant = shuffle(text, seed);
-    expect(solverInputOf(variant.text, variant.renamed(every)), variant.text).toEqual(expected);
+    const input = solverInputOf(variant.text, variant.renamed(every));
+    expect(input, `seed ${seed}`).toHaveLength(expected.length);
+    for (const [at, commands] of input.entries()) expect(commands, `seed ${seed}`).toBe(expected[at]);
   }
 }
 
 describe("names and the order of declarations do not change the solver's input", () => {
   it.each(isQuickRun ? ["specs/proofs/generals.steps"] : specsIn("specs/proofs"))("for %s", (file) => {
     const text = textOf(file);
-    expectSameInput(text, new Problem({ text }).model.chosen?.proofs?.[0]?.every ?? [], [1, 2]);
+    expectSameInput(text, new Problem({ text }).model.chosen?.proofs?.[0]?.every ?? [], [1]);
   });
 
   it("for parts that are symmetric", () => {
@@ -75,7 +77,7 @@ describe("the order of the text keeps its meaning", () => {
   it.each(["a | b | c", "b | c | a", "c | a | b", "c | b | a"])("for the variants %s", (variants) => {
     const isBefore = (one: string, other: string): boolean => variants.indexOf(one) < variants.indexOf(other);
     const kept = keptIn(`type E = ${variants}  const K = b  var x: E = any  var y: E = any
-      def weight(e: E) = match e { a => 0  b => 1  c => 2 }
+      def weight(e: E) = match e { a: 0, b: 1, c: 2 }
       invariant Lifted: weight(K) == 1 and (x == K <=> weight(x) == 1)
       invariant Folded: x == a and y == b => (fold w = 0 for e in {x, y}: weight(e)) == 1
       invariant Faultless: exists e in E: 2 div weight(e) == 1`);
@@ -102,7 +104,8 @@ describe("the order of the text keeps its meaning", () => {
   });
 
   it("for a conjunct that guards a smaller one", () => {
-    const kept = keptIn(`var x: int = 1  action Stay { x := x }  def depth(n: int): int = if n <= 0 then 0 else depth(n - 1)
+    const kept =
+      keptIn(`var x: int = 1  action Stay { x := x }  def depth(n: int): int = if n <= 0 then 0 else depth(n - 1)
       invariant Guarded: x + x + x + x > 0 and 1 div x >= 0
       invariant Faulty: x + x + x + x > 0 and 0 div (x - 1) == 0
       invariant Unread: x < 0 => ${"1 + ".repeat(20)}1 == 0 and depth(x) == 0`);

@@ -3,6 +3,7 @@ import type { Span } from "../../base/source.js";
 import type { Call } from "../../typed/ir/analysis/call-graph.js";
 import type { Expr, ExprNode, Pattern, Type } from "../../typed/ir/ir.js";
 import { unwrapped } from "../../typed/values/bounded-types.js";
+import { areDisjoint } from "../order/model-graph.js";
 import { and, eq, implies, lt, neg, not, or, some, type Term } from "../terms/term.js";
 import { evaluateBuiltin } from "./builtins.js";
 import { evaluateEntries, evaluateFilter, evaluateFunction, evaluateMap, evaluateThe } from "./comprehensions.js";
@@ -266,7 +267,8 @@ export function casesOf<Body, S extends Scope>(node: Conditional<Body>, scope: S
   }
   const subject = evaluate(node.subject, scope);
   let isOpen: Term = true;
-  const cases = node.arms.map(({ pattern, body }) => {
+  const arms = areDisjoint(node.arms) ? scope.spec.universe.order.sorted(node.arms) : node.arms;
+  const cases = arms.map(({ pattern, body }) => {
     const [isMatch, inner] = match(pattern, subject, scope);
     const guard = and(isOpen, isMatch);
     isOpen = and(isOpen, not(isMatch));

@@ -14,7 +14,7 @@ import type {
   Stepper,
   Type,
 } from "../../typed/ir/ir.js";
-import { componentsOf, type FieldType } from "../../typed/ir/ir.js";
+import { componentsOf, type ExprNode, type FieldType } from "../../typed/ir/ir.js";
 import { blocksOf, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
 import { initialExprOf } from "../../typed/program/program.js";
 import { unwrapped } from "../../typed/values/bounded-types.js";
@@ -48,6 +48,13 @@ export function conjunctsIn(expr: Expr): readonly Expr[] {
   return expr.kind === "and" ? [...conjunctsIn(expr.left), ...conjunctsIn(expr.right)] : [expr];
 }
 
+/** True if each arm has a variant of its own, so that their order has no meaning. `m.field` is lowered to such arms. */
+export function areDisjoint(arms: readonly { readonly pattern: Pattern }[]): boolean {
+  return (
+    new Set(arms.flatMap(({ pattern }) => (pattern.kind === "variant" ? pattern.variant : []))).size === arms.length
+  );
+}
+
 function fieldTypesOf(type: Type): readonly (readonly Type[])[] {
   if (type.kind !== "variants") return [componentsOf(type)];
   return type.variants.map(({ fields }) => fields.map((field) => field.type));
@@ -58,7 +65,7 @@ function labelOf(node: { readonly kind: string } & { readonly [Key in (typeof AT
 }
 
 export class ModelGraph {
-  /** By declaration, stepper, expression or type. */
+  /** By declaration, stepper, expression, arm or type. */
   readonly vertices = new Map<object, Vertex>();
   /** By `typeKeyOf`. */
   readonly members = new Map<string, readonly VariantSymbols[]>();
@@ -156,11 +163,21 @@ export class ModelGraph {
     return cached(this.vertices, expr, () => {
       if (expr.kind === "literal") return this.#graph.list(`${expr.value}`);
       if (expr.kind === "and") return this.#graph.bag("and", this.#exprs(conjunctsIn(expr)));
+      if (expr.kind === "match" && areDisjoint(expr.arms)) return this.#disjointMatch(expr);
       const parts = this.#exprs(childrenOf(expr));
       if (expr.kind === "record" || expr.kind === "variant")
         return this.#product(unwrapped(expr.type), expr.kind === "record" ? 0 : expr.variant, [...parts.entries()]);
       return this.#graph.list(labelOf(expr), [...this.#namesIn(expr), ...parts]);
     });
+  }
+
+  #disjointMatch({ subject, arms }: ExprNode<"match">): Vertex {
+    const partsOf = ({ pattern, body }: (typeof arms)[number]) => [
+      this.#pattern(pattern, subject.type),
+      this.#expr(body),
+    ];
+    const cases = arms.map((arm) => cached(this.vertices, arm, () => this.#graph.list("arm", partsOf(arm))));
+    return this.#graph.bag("match", [this.#expr(subject), ...cases]);
   }
 
   /** Returns what a node refers to or binds, apart from its expressions and blocks. */
