@@ -28,6 +28,8 @@ const quorumProofs = [
   ["proofs/paxos.steps", "Agreement", ...every("N", "B", "V")],
   ["proofs/oral_step.steps", ...claims("IC1", "IC2"), ...every("N", "M")],
   ["proofs/generals.steps", ...claims("IC1", "IC2"), ...every("N", "Traitors")],
+  ["../bench/models/replies.steps", "Known", ...every("N")],
+  ["../bench/models/abd.steps", "Fresh", ...every("N")],
 ];
 
 const textOf = (file) => readFileSync(join(root, file), "utf8");

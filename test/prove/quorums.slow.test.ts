@@ -39,6 +39,25 @@ it.each<Variant>(JSON.parse(textOf("test/prove/quorums/wrong.json")))("$title is
   expect(failuresIn(textOf(file).replaceAll(right, wrong), every, 5)).toHaveProperty(claim);
 });
 
+it.each([
+  [
+    "loses no member",
+    "bench/models/replies.steps",
+    "N",
+    "Known",
+    "max(best, t)",
+    "if r == 50 then t else max(best, t)",
+  ],
+  ["changes by one", "test/prove/quorums/window.steps", "N K", "Tally", "a.by == b.by", "a.by == b.by and a.by != 50"],
+])(
+  "a set with a quantified condition %s, unless one process is an exception",
+  (_, file, every, claim, right, wrong) => {
+    const text = textOf(file);
+    expect(failuresIn(text, every.split(" "))).toEqual({});
+    expect(failuresIn(text.replace(right, wrong), every.split(" "), 1)).toHaveProperty(claim);
+  },
+);
+
 const PAIRS = `spec S const N = 2 type P = 1..N
   var s: set of (P, P, bool) = {}  var t: set of int = {}
   action Add(p, q in P, b in bool) { s := s union {(p, q, b)}  t := t union {p + q} }`;

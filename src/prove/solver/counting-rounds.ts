@@ -60,7 +60,7 @@ export class CountingRounds {
     if (sums.length > 0) return sums.map((node) => cached(this.#sums, node, sumAxiom));
     const plain = instances.axiomsAgainst(assignment, own, "query");
     if (plain.length > 0) return plain;
-    const deep = instances.deepNodes(formulas, this.#counting.conclusions(assignment), assignment);
+    const deep = instances.deepNodes(formulas, this.#counting.reasons(assignment), assignment);
     const found = instances.axiomsAgainst(assignment, deep, "query");
     const instantiate = () => found.filter((axiom) => !hasCount(axiom));
     const count = () => this.#counting.axiomsAgainst(assignment, deep, own, false);
