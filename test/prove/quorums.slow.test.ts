@@ -49,6 +49,7 @@ it.each([
     "if r == 50 then t else max(best, t)",
   ],
   ["changes by one", "test/prove/quorums/window.steps", "N K", "Tally", "a.by == b.by", "a.by == b.by and a.by != 50"],
+  ["gains at most one", "test/prove/quorums/shards.steps", "N M", "Paid", "when n != m", "when (n != m or n == 50)"],
 ])(
   "a set with a quantified condition %s, unless one process is an exception",
   (_, file, every, claim, right, wrong) => {
@@ -57,6 +58,12 @@ it.each([
     expect(failuresIn(text.replace(right, wrong), every.split(" "), 1)).toHaveProperty(claim);
   },
 );
+
+it("the generals agree without the help of their other claim", () => {
+  const text = textOf("specs/proofs/generals.steps").replace(/^invariant IC2: .*/m, "invariant IC2: true");
+  expect(text).toContain("IC2: true");
+  expect(failuresIn(text, ["N", "Traitors"], 10)).toEqual({});
+});
 
 const PAIRS = `spec S const N = 2 type P = 1..N
   var s: set of (P, P, bool) = {}  var t: set of int = {}
