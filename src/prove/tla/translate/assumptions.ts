@@ -87,7 +87,15 @@ export function translateAssumption({ expr, scope }: Term, { subsets }: Constant
   if (code instanceof Untranslatable || code.dependsOnCut || code.hasError) return undefined;
   // The prover makes an error in an assumption about a set an obligation.
   if ([...subsets.values()].some(({ id }) => freeNames(code).has(id))) return code;
-  return [...nodesOf(code)].every(isPlain) ? code : undefined;
+  const nodes = [...nodesOf(code)];
+  const mayFailOnNone = nodes.some(({ kind }) => kind === "none") && nodes.some(failsOnNone);
+  return nodes.every(isPlain) && !mayFailOnNone ? code : undefined;
+}
+
+/** True if the node needs a number or a record. It may get an option, without a test. */
+function failsOnNone(node: Code): boolean {
+  if (node.kind !== "infix") return node.kind === "field";
+  return ["+", "-", "*", "div", "mod", "..", "<", ">", "<=", ">="].includes(node.operator);
 }
 
 const PLAIN: readonly Code["kind"][] = [
