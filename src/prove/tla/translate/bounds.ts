@@ -77,6 +77,7 @@ const termsOf = ({ factors }: Bound) => [...factors].sort(([a], [b]) => (a.id < 
 
 /** Equal exactly for equal bounds. */
 export function keyOfBound(bound: Bound): string {
+  if (bound.factors.size === 0) return `${bound.offset}`;
   return termsOf(bound).reduce((key, [{ id }, factor]) => `${key}+${factor}*${id}`, `${bound.offset}`);
 }
 

@@ -16,7 +16,9 @@ function joined(open: string, parts: readonly Code[], close: string, separator =
 }
 
 export function layoutOfHeads(heads: readonly Binding[]): Layout {
-  return heads.flatMap(({ pattern, set }, i) => [i > 0 ? ", " : "", pattern, " in ", set]);
+  const layout: (string | Code)[] = [];
+  for (const { pattern, set } of heads) layout.push(layout.length > 0 ? ", " : "", pattern, " in ", set);
+  return layout;
 }
 
 function layoutOfFields(fields: readonly string[], parts: readonly Code[]): Layout {

@@ -43,7 +43,8 @@ function piecesOfLine(line: Line): readonly Piece[] {
 
 function piecesOfBlock(block: Block, outer: string): readonly Piece[] {
   const indent = `${outer}  `;
-  const lines = block.flatMap((statement): Piece[] => [indent, { kind: "statement", statement, indent }, "\n"]);
+  const lines: Piece[] = [];
+  for (const statement of block) lines.push(indent, { kind: "statement", statement, indent }, "\n");
   return ["{\n", ...(block.length > 0 ? lines : [indent, "skip\n"]), outer, "}"];
 }
 

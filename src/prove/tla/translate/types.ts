@@ -47,11 +47,15 @@ const keys = new WeakMap<Part, string>();
 
 /** Equal exactly for equal types. */
 export function keyOf(type: Type): string {
+  const sole = soleOf(type);
+  // Each condition and each numeral has a new part, whose key costs less than its entry in the cache.
+  if (sole?.kind === "boolean" || sole?.kind === "integer") return keyOfPart(sole);
   return type.map((part) => cached(keys, part, keyOfPart)).join("|");
 }
 
 function keyOfPart(part: Part): string {
-  if (part.kind === "integer") return [part.lo, part.hi].map((bound) => bound && keyOfBound(bound)).join("..");
+  if (part.kind === "boolean") return part.kind;
+  if (part.kind === "integer") return `${part.lo ? keyOfBound(part.lo) : ""}..${part.hi ? keyOfBound(part.hi) : ""}`;
   if (part.kind === "atom") return JSON.stringify(part.atoms);
   const key = `${tagOf(part)}${part.kind === "function" && part.isTotal ? "!" : ""}(${innerTypes(part).map(keyOf)})`;
   return key.length < 50_000 ? key : refuse("values that nest without a bound");
