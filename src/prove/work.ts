@@ -36,9 +36,9 @@ export function spend(kind: keyof typeof PRICES, count = 1): void {
 
 /** Runs a task that only some calls request, so that it does not change their results. */
 export function uncounted<Result>(task: () => Result): Result {
-  const before = spent;
+  const before = workDone();
   const result = task();
-  spent = before;
+  spent -= workDone() - before;
   return result;
 }
 

@@ -91,6 +91,7 @@ export async function proveTla(
   let verdict: ProofVerdict | undefined;
   try {
     const extended = taskOf(withLemmas(task.proof.model.spec.input, lemmas), again);
+    extended.proof.comparesParts = false;
     const pasted = resultOf(await run(extended, again, LEMMA_SECONDS), extended);
     verdict = pasted.claims.find(({ name }) => name === lemmas.name);
   } catch (error) {

@@ -7,7 +7,7 @@ import type { TlaModel } from "../../tla/engine/model.js";
 import { Problem, type ProofInput, ProofRefused } from "../problem.js";
 import type { CounterexampleToInduction, EveryRange, ProofObstacle, ProofResult, ProofVerdict } from "../result.js";
 import { cannotTake, unknownConstant } from "./errors.js";
-import { Guard } from "./guard/guard.js";
+import { type Confirmation, Guard } from "./guard/guard.js";
 import { vocabularyLimits } from "./lemmas/lemmas.js";
 import { restateValues } from "./no-initial-state.js";
 import { addedConditions, quote, type Scope, scopeOf } from "./scope.js";
@@ -39,7 +39,9 @@ export class TranslatedProof {
   readonly #symbolic: Model;
   readonly #replays = new Map<string | undefined, Map<object, ProofVerdict>>();
   readonly #counterexamples = new Map<object, { readonly found: CounterexampleToInduction | undefined }>();
-  #confirmation: ReturnType<Guard["confirm"]> | undefined;
+  #confirmation: Confirmation | undefined;
+  /** False if its verdicts only decide whether the lemmas of another proof are printed as proved. */
+  comparesParts = true;
 
   /** @throws ProofRefused if the model has no translation that compiles */
   constructor(
@@ -97,8 +99,15 @@ export class TranslatedProof {
     // A proof for all large cuts of `Nat` is one for `Nat`. Any other condition on a cut leaves numbers out.
     const limits = addedConditions(range, this.#symbolic).map((text) => text.replace(/ <= \w+( [-+] \d+)?$/, ""));
     if (limits.some((text) => this.#hasHidden(text))) return "the proof does not cover all numbers that can be chosen";
-    this.#confirmation ??= this.guard.confirm(this.problem);
+    this.#confirmation ??= this.#confirm();
     return this.#confirmation.difference;
+  }
+
+  #confirm(): Confirmation {
+    const whole = this.guard.confirm(this.problem);
+    if (whole.difference !== undefined || !this.comparesParts) return whole;
+    const { difference, unconfirmed } = this.guard.confirmParts();
+    return { difference, unconfirmed: [...whole.unconfirmed, ...unconfirmed] };
   }
 
   /**

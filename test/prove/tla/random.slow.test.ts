@@ -26,7 +26,8 @@ test("the translation resolves the names of random instances and replacements as
     const { spec } = compileInput({ ...file("M.tla"), config: file("M.cfg"), modules, constants: {}, claims: [] });
     const translation = attempt(() => translate(spec));
     if (translation instanceof Untranslatable) return [];
-    return [new Guard(spec, translation).confirm(new Problem({ text: translation.text })).difference];
+    const guard = new Guard(spec, translation);
+    return [guard.confirm(new Problem({ text: translation.text })).difference ?? guard.confirmParts().difference];
   });
   expect(differences.length).toBeGreaterThan(12);
   expect(differences.filter(Boolean)).toEqual([]);

@@ -6,17 +6,18 @@ import type { Model } from "../../../typed/ir/ir.js";
 import { Runner, statesOf } from "../../concrete/runner.js";
 import { type Problem, type Size, sizeFrom } from "../../problem.js";
 import type { CounterexampleToInduction, ProofVerdict } from "../../result.js";
-import { SECOND } from "../../work.js";
+import { SECOND, uncounted } from "../../work.js";
 import type { Translation } from "../translate/translation.js";
 import { Comparer, type Coverage, Difference, INITIAL } from "./compare.js";
 import { NoImage, type Strays } from "./images.js";
+import { compareParts } from "./parts/compare-parts.js";
 import { NotReplayed, Replay } from "./replay.js";
 import { Samples } from "./samples.js";
 
 export interface Confirmation {
   /** Why no proof of the translation counts, as a clause. */
   readonly difference: string | undefined;
-  /** The actions and claims that no sample has exercised, or that have a case without a result. */
+  /** The actions, claims or subexpressions that no sample has exercised, or that have a case without a result. */
   readonly unconfirmed: readonly string[];
 }
 
@@ -46,13 +47,21 @@ export class Guard {
         if (comparers.length > 0 && ++compared === 2) break;
       }
     } catch (error) {
-      if (!(error instanceof Difference)) throw error;
-      return { difference: `the evaluator of TLA+ does not confirm the proof: ${error.message}`, unconfirmed: [] };
+      return withheld(error);
     }
     const { all, agreed, open } = coverage;
     const unconfirmed = [...all].filter((name) => open.has(name) || !agreed.has(name));
     const isEmpty = [...agreed].every((name) => name === INITIAL);
     return { difference: isEmpty ? "the evaluator of TLA+ confirms no step and no claim" : undefined, unconfirmed };
+  }
+
+  /** Compares each subexpression. That has a budget of its own, and takes nothing from that of a running proof. */
+  confirmParts(): Confirmation {
+    try {
+      return { difference: undefined, unconfirmed: uncounted(() => compareParts(this.spec, this.translation)) };
+    } catch (error) {
+      return withheld(error);
+    }
   }
 
   /** Lists sizes, of which the `ASSUME`s may exclude any but that of the configuration. Their constants differ. */
@@ -135,6 +144,11 @@ export class Guard {
       throw error instanceof NoImage ? new NotReplayed("a constant has a value of an unexpected kind") : error;
     }
   }
+}
+
+function withheld(error: unknown): Confirmation {
+  if (!(error instanceof Difference)) throw error;
+  return { difference: `the evaluator of TLA+ does not confirm the proof: ${error.message}`, unconfirmed: [] };
 }
 
 const NO_TRACE: Trace = { states: [], variables: [] };

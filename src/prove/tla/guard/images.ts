@@ -20,7 +20,8 @@ function asForm<Key extends string>(datum: Datum, key: Key): Extract<Compound, R
 }
 
 const textOf = (atom: Atom): string => ("string" in atom ? atom.string : atom.variant);
-const isSame = (one: Atom, other: Atom) => "string" in one === "string" in other && textOf(one) === textOf(other);
+export const isSame = (one: Atom, other: Atom) =>
+  "string" in one === "string" in other && textOf(one) === textOf(other);
 
 /** Maps the values of a translation to those of TLA+, which are their *images*. */
 export class Images {

@@ -21,7 +21,8 @@ import { Loops } from "./loops.js";
 export type Reader = (id: string) => Datum | undefined;
 
 /** True for an error of the evaluator that the spec does not have. */
-export const isLimit = ({ kind }: Fault): boolean => kind === "limit" || kind === "overflow" || kind === "recursion";
+export const isLimit = ({ kind }: Pick<Fault, "kind">): boolean =>
+  kind === "limit" || kind === "overflow" || kind === "recursion";
 
 /** The definitions whose replacements a proof ignores. */
 const INFINITE = ["Naturals Nat", "Integers Int", "Sequences Seq"];

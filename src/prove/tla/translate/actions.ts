@@ -3,9 +3,11 @@ import type { Declaration, Expr, ExprNode } from "../../../tla/core.js";
 import { isTestBeforeAssertion } from "../../../tla/evaluate/choices.js";
 import { ERROR, FALSE, named, or, site } from "./code.js";
 import { translateBoolean, translateCondition } from "./conditions.js";
+import { draft } from "./draft.js";
 import { bindings, exclude, OVERLAP, setsOf, translateValue } from "./expressions.js";
 import type { Block } from "./lines.js";
 import type { Code } from "./node.js";
+import type { Solving } from "./parts/recording.js";
 import { waysOf } from "./relations.js";
 import {
   asserts,
@@ -13,6 +15,7 @@ import {
   attempt,
   flattened,
   isVariable,
+  moved,
   open,
   reaches,
   type Scope,
@@ -92,12 +95,29 @@ export class Solver {
     private readonly rest?: (found: State) => Block,
   ) {}
 
-  solve([first, ...todo]: readonly Term[], found: State = new Map()): Block {
+  /** Records the result. Each branch starts here, and so does what follows a guard. */
+  solve(conjuncts: readonly Term[], found: State = new Map()): Block {
+    const block = this.#continue(conjuncts, found);
+    if (this.variables !== undefined)
+      draft.recording.entries.push({
+        kind: "step",
+        conjuncts,
+        states: this.#statesWith(found),
+        block,
+        span: this.span,
+      });
+    return block;
+  }
+
+  #statesWith(found: State): Solving {
+    return this.now === undefined ? { now: found } : { now: this.now, next: found };
+  }
+
+  #continue([first, ...todo]: readonly Term[], found: State): Block {
     if (first === undefined) return this.#finish(found);
-    const states = this.now === undefined ? { now: found } : { now: this.now, next: found };
-    return at(first.expr.span, first.scope, () =>
-      this.#solveFirst(open(first.expr, { ...first.scope, ...states }), todo, found),
-    );
+    const states = this.#statesWith(found);
+    const scope = moved({ ...first.scope, ...states }, { kind: "solve", ...states });
+    return at(first.expr.span, first.scope, () => this.#solveFirst(open(first.expr, scope), todo, found));
   }
 
   #finish(found: State): Block {
@@ -111,9 +131,10 @@ export class Solver {
     const { span } = expr;
     const go = (items: readonly Expr[], inner = scope): Block =>
       this.solve([...items.map((item) => ({ expr: item, scope: inner })), ...todo], found);
-    if (expr.kind === "and") return go(expr.items);
+    if (expr.kind === "and")
+      return this.#continue([...expr.items.map((item) => ({ expr: item, scope })), ...todo], found);
     if (expr.kind === "unary" && expr.operator === "unchanged")
-      return this.solve([...flattened("tuple", expr.operand, scope).map(keeping), ...todo], found);
+      return this.#continue([...flattened("tuple", expr.operand, scope).map(keeping), ...todo], found);
     if (expr.kind === "binary" && ["equal", "in", "subsetEq"].includes(expr.operator)) {
       const variable = this.#targetOf(expr.left, scope);
       if (variable !== undefined && !found.has(variable)) {
@@ -175,7 +196,7 @@ export class Solver {
     const { span } = expr;
     const isInEnabled = this.variables === undefined && this.rest === undefined;
     const maySkipError = isInEnabled && !guard.isSafe && reaches(term, isChoice) && !asserts(term);
-    if (!maySkipError) return when(codeOf(guard), span, rest, guard.isSafe);
+    if (!maySkipError) return draft.recording.addGuarded(when(codeOf(guard), span, rest, guard.isSafe), span);
     const first = when(translateCondition(expr, scope), span, rest);
     const later = when(evaluationOf([guard]), span, () => when(FALSE, span));
     return either([first, later], span);
@@ -200,11 +221,11 @@ export class Solver {
     variables.admit(variable, value);
     const code = value.as(variables.typeOf(variable));
     if (this.now !== undefined) {
-      const later = this.solve(todo, new Map(found).set(variable, value));
+      const later = this.#continue(todo, new Map(found).set(variable, value));
       // The assignment comes last, so a guard before it would hide an error of the value.
       return isAlwaysEnabled(later) ? later : when(evaluationOf([value]), span, () => later);
     }
-    const rest = this.solve(todo, new Map(found).set(variable, variables.read(variable)));
+    const rest = this.#continue(todo, new Map(found).set(variable, variables.read(variable)));
     return [{ kind: "assign", target: named(variableId(variable)), value: code, span }, ...rest];
   }
 }
@@ -273,4 +294,12 @@ export function actionsOf(
     body = first.body;
   }
   return isDisabled(body) ? [] : [{ name, span, parameters, body }];
+}
+
+/** Returns one block with the branches of all actions. */
+export function blockOfAll(actions: readonly Action[], span: Span): Block {
+  const blocks = actions.map(({ parameters, body }) =>
+    parameters.reduceRight((inner, head): Block => [{ kind: "pick", head, body: inner, span }], body),
+  );
+  return [...either(blocks, span)];
 }

@@ -31,7 +31,11 @@ export function translateCondition(expr: Expr, scope: Scope, position?: Position
   return codeOf(translateBoolean(expr, scope, position));
 }
 
-export function translateBoolean(given: Expr, outer: Scope, position: Position = {}): Value {
+export function translateBoolean(expr: Expr, scope: Scope, position: Position = {}): Value {
+  return draft.recording.addValue({ expr, scope }, booleanOf(expr, scope, position), position.claimed);
+}
+
+function booleanOf(given: Expr, outer: Scope, position: Position): Value {
   const { expr, scope } = open(given, outer);
   return at(given.span, outer, () => {
     if (expr.kind === "and" || expr.kind === "or") return junction(expr, scope, position);

@@ -190,6 +190,8 @@ export function representationOf(type: Type): Representation {
 function represent(part: Part): Representation {
   const { kind } = part;
   switch (kind) {
+    case "integer":
+      return { kind, lo: part.lo, hi: part.hi };
     case "atom":
       return { kind, possible: part.atoms.map(atomOf) };
     case "element":

@@ -2,6 +2,7 @@ import { cached } from "../../../base/cached.js";
 import { named } from "./code.js";
 import type { Line } from "./lines.js";
 import type { Code, Id } from "./node.js";
+import { Recording } from "./parts/recording.js";
 import { RECURSION_HELP, refuse } from "./translation.js";
 import type { Type } from "./types.js";
 
@@ -15,6 +16,9 @@ export class Draft {
   readonly declarations = new Map<string, { readonly line: Line; readonly type?: Type }>();
   /** What the spec calls the set of all values of a type, by its key. */
   readonly setNames = new Map<string, string>();
+  recording = new Recording();
+  /** True once the spec is printed. Its enums then stay as they are. */
+  isFinished = false;
   readonly #ids = new Map<string, string>();
   readonly #taken = new Set<string>();
   #locals = 0;
@@ -23,6 +27,7 @@ export class Draft {
   /** Forgets the declarations, but keeps enums and global ids. */
   restart(): void {
     this.declarations.clear();
+    this.recording = new Recording();
     this.#locals = 0;
     this.resetWork();
   }
@@ -66,6 +71,7 @@ export class Draft {
   unite(atoms: readonly string[]): void {
     const enums = new Set(atoms.map((atom) => this.enumOf(atom)));
     if (enums.size < 2) return;
+    if (this.isFinished) refuse("this mixture of values");
     const all = [...enums].flat().sort();
     for (const atom of all) this.enums.set(atom, all);
   }
@@ -74,9 +80,9 @@ export class Draft {
 /** That of the running translation, which is synchronous. */
 export let draft = new Draft();
 
-export function withNewDraft<T>(write: () => T): T {
+export function withDraft<T>(inner: Draft, write: () => T): T {
   const outer = draft;
-  draft = new Draft();
+  draft = inner;
   try {
     return write();
   } finally {

@@ -56,7 +56,11 @@ const argumentValues = new WeakMap<object, Pick<Scope, "now" | "next"> & { reado
 
 /** @param isBranching as in `Position` */
 export function translateValue(expr: Expr, scope: Scope, isBranching = false): Value {
-  if (isBranching) return translateAnew(expr, scope, true);
+  const value = isBranching ? translateAnew(expr, scope, true) : translateOnce(expr, scope);
+  return draft.recording.addValue({ expr, scope }, value);
+}
+
+function translateOnce(expr: Expr, scope: Scope): Value {
   const { names, now, next } = scope;
   const argument = expr.kind === "call" && expr.args.length === 0 ? names.get(expr.target) : undefined;
   if (argument === undefined || now.size === 0) return translateAnew(expr, scope);
@@ -84,6 +88,7 @@ function translateAnew(given: Expr, outer: Scope, isBranching = false): Value {
       if (folded === undefined) throw value;
       return folded;
     }
+    if (expr.kind === "filter" && value.isUnbuilt && !value.isSafe) draft.recording.unbuiltFilters.add(expr);
     if (value.isExact && given.kind === "call" && given.args.length + outer.instances.length === 0) {
       const { name } = given.target;
       if (scope.globals.spec.names.get(name) === given.target) draft.setNames.set(keyOf(elementTypeOf(value)), name);
@@ -119,15 +124,17 @@ function bindAll(binders: readonly Binder[], values: readonly Value[], scope: Sc
 
 /** Returns the ways to bind the names. */
 export function bindings(binders: readonly Binder[], scope: Scope, sets: readonly Value[]): readonly Way<Scope>[] {
-  const ways = crossWays(
+  const rows = crossWays(
     sets,
     binders.map(({ names }) => names[0]?.name ?? "x"),
   );
-  return ways.map(({ guard, value, ...way }) => {
+  const ways = rows.map(({ guard, value, ...way }) => {
     // An undefined value need not be a tuple.
     const tuples = value.filter((_, i) => binders[i]?.isTuple);
     return { ...way, guard: and([guard, after(tuples, TRUE)]), value: bindAll(binders, value, scope) };
   });
+  draft.recording.entries.push({ kind: "bindings", binders, scope, sets, ways });
+  return ways;
 }
 
 function valueOfNode(expr: Expr, scope: Scope, isBranching: boolean): Value {

@@ -1,3 +1,5 @@
+import type { Interval } from "./bounds.js";
+
 /*
  * How the translation holds a TLA+ value, as plain data. Under one representation, each value has at most one form.
  * Here and in translation.ts, a `name` is the user's, and an `id` is a name in the translation.
@@ -27,7 +29,8 @@ export type Representation =
   /** No value occurs here, as in a set that stays empty. It is declared as `bool`. */
   | { readonly kind: "nothing" }
   | { readonly kind: "boolean" }
-  | { readonly kind: "integer" }
+  /** The declared type can be wider. */
+  | ({ readonly kind: "integer" } & Interval)
   /** A variant without arguments: see `Translation.atoms`. Its enum can have more members than the `possible` ones. */
   | { readonly kind: "atom"; readonly possible: readonly Atom[] }
   /** The number i stands for the i-th element of the `Sort` with this name. */

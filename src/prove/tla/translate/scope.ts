@@ -5,6 +5,7 @@ import { reachedFrom } from "../../../tla/evaluate/index.js";
 import type { Bound } from "./bounds.js";
 import { draft } from "./draft.js";
 import type { Code } from "./node.js";
+import type { Move, Trail } from "./parts/recording.js";
 import { RECURSION_HELP, refuse, type Translation, Untranslatable } from "./translation.js";
 import type { Value } from "./value.js";
 
@@ -38,6 +39,8 @@ export interface Scope {
   readonly depth: number;
   /** The last definition on the way here that has no parameters, and is in no `LET`. */
   readonly closed?: Definition;
+  /** Only the guard reads it. */
+  readonly trail?: Trail | undefined;
 }
 
 export interface Term<E extends Expr = Expr> {
@@ -52,13 +55,22 @@ const MAX_DEPTH = 64;
 const INFINITE: Readonly<Record<string, string>> = { Nat: "Naturals", Int: "Integers", Seq: "Sequences" };
 
 export const nameOf = (expr?: Expr) => (expr?.kind === "call" && expr.args.length === 0 ? expr.target : undefined);
-export const primed = (scope: Scope): Scope => ({ ...scope, now: scope.next, next: new Map() });
+export const moved = (scope: Scope, move: Move, from = scope): Scope => ({
+  ...scope,
+  trail: { move, before: from.trail },
+});
+export const primed = (scope: Scope): Scope => moved({ ...scope, now: scope.next, next: new Map() }, { kind: "prime" });
 
 export function bind(scope: Scope, names: readonly Name[], meanings: readonly (Value | Term)[]): Scope {
   if (names.length === 0) return scope;
   const all = new Map(scope.names);
-  for (const [i, name] of names.entries()) all.set(name, meanings[i] as Value | Term);
-  return { ...scope, names: all };
+  let { trail } = scope;
+  for (const [i, name] of names.entries()) {
+    const value = meanings[i] as Value | Term;
+    all.set(name, value);
+    if (!("expr" in value)) trail = { move: { kind: "bind", name, value, scope }, before: trail };
+  }
+  return { ...scope, names: all, trail };
 }
 
 /** Notes that the configuration replaces a definition, if it does. Returns true if a proof ignores that. */
@@ -79,7 +91,8 @@ export function open(
   definition?: Definition,
 ): Term & { readonly definition: Definition | undefined } {
   draft.count();
-  if (expr.kind === "let") return open(expr.body, scope, definition);
+  const entered = (inner: Scope): Scope => moved(inner, { kind: "enter", expr }, scope);
+  if (expr.kind === "let") return open(expr.body, entered(scope), definition);
   if (expr.kind === "instance") {
     const { substitutions } = expr.instance;
     const inner = bind(
@@ -87,12 +100,14 @@ export function open(
       substitutions.map((each) => each.declaration),
       substitutions.map((each) => ({ expr: each.expr, scope })),
     );
-    return open(expr.body, { ...inner, instances: [...scope.instances, expr.instance] }, definition);
+    return open(expr.body, entered({ ...inner, instances: [...scope.instances, expr.instance] }), definition);
   }
   const meaning = expr.kind === "call" ? meaningOf(expr, scope) : undefined;
   if (meaning === undefined) return { expr, scope, definition };
   const { target } = expr as ExprNode<"call">;
-  return open(meaning.expr, meaning.scope, target.kind === "definition" ? target : definition);
+  // A native operator takes its arguments where they stand.
+  const home = meaning.scope === scope ? scope : entered(meaning.scope);
+  return open(meaning.expr, home, target.kind === "definition" ? target : definition);
 }
 
 function meaningOf({ target, args, span }: ExprNode<"call">, scope: Scope): Term | undefined {

@@ -1,14 +1,17 @@
 import type { Spec } from "../../../tla/core.js";
-import { actionsOf, Solver } from "./actions.js";
+import { actionsOf, blockOfAll, Solver } from "./actions.js";
 import { settleLeastValues, translateAssumption } from "./assumptions.js";
+import { writeBound } from "./bounds.js";
 import { and, isTrue, site, TRUE } from "./code.js";
 import { translateCondition } from "./conditions.js";
 import { Constants } from "./constants.js";
 import { atomId, atomOf, representationOf } from "./declarations.js";
-import { draft, withNewDraft } from "./draft.js";
+import { Draft, draft, withDraft } from "./draft.js";
 import { behaviourOf, safetyOf } from "./formulas.js";
 import { codesInLine, type Line } from "./lines.js";
 import type { Code } from "./node.js";
+import { PartWriter } from "./parts/part-writer.js";
+import type { Parts } from "./parts/parts.js";
 import { printLines } from "./print.js";
 import { attempt, type Scope, type Term } from "./scope.js";
 import { counted } from "./statements.js";
@@ -26,7 +29,7 @@ const MAX_ROUNDS = 24;
  * @throws Untranslatable
  */
 export function translate(spec: Spec, options: TranslateOptions = {}): Translation {
-  return withNewDraft(() => {
+  return withDraft(new Draft(), () => {
     const constants = new Constants(spec, options);
     const { assumptions } = constants;
     settleLeastValues(constants, assumptions);
@@ -63,6 +66,8 @@ function write(constants: Constants, variables: Variables, assumptions: readonly
     id: draft.global("A", action.name, `${i} ${action.name}`),
   }));
   const scope = { ...root, now: variables.state(), next: variables.state(true) };
+  const states = { now: scope.now, next: new Map() };
+  draft.recording.entries.push({ kind: "step", conjuncts: [next], states, block: blockOfAll(actions, span), span });
   const assumed = assumptions.map((each) => translateAssumption(each, constants));
   const subsets = constants.declareSubsets();
   const lines: Line[] = [
@@ -91,7 +96,10 @@ function finish(round: ReturnType<typeof write>, constants: Constants, variables
   const types = declarations.flatMap(({ id, type }) =>
     type ? [{ id, of: representationOf(type), name: draft.setNames.get(keyOf(type)) }] : [],
   );
+  const own = draft;
+  let parts: Parts | undefined;
   return {
+    parts: () => (parts ??= withDraft(own, () => writeParts(constants, variables))),
     ...printLines([...head.lines, ...declarations.map(({ line }) => line), ...lines]),
     every: [...head.constants, ...subsets.constants].map(({ id }) => id),
     specification,
@@ -104,7 +112,7 @@ function finish(round: ReturnType<typeof write>, constants: Constants, variables
     })),
     constants: [...head.constants, ...subsets.constants],
     sorts: constants.sorts,
-    atoms: [...draft.enums.keys()].map((atom) => ({ id: atomId(atom), atom: atomOf(atom) })),
+    atoms: listAtoms(),
     types: [
       ...constants.sorts.map(({ id, name }) => ({ id, name, of: { kind: "element", sort: name } as const })),
       ...types,
@@ -125,6 +133,23 @@ function finish(round: ReturnType<typeof write>, constants: Constants, variables
   };
 }
 
+const listAtoms = () => [...draft.enums.keys()].map((atom) => ({ id: atomId(atom), atom: atomOf(atom) }));
+
+function writeParts(constants: Constants, variables: Variables): Parts {
+  draft.isFinished = true;
+  const subsets = constants.declareSubsets();
+  const writer = new PartWriter(constants, variables);
+  const parts = writer.write();
+  const { lines } = writer.probes;
+  const head = constants.declare(freeNames(writeBound(constants.cut)));
+  const { text } = printLines([
+    ...head.lines.filter(({ kind }) => kind !== "assume"),
+    ...declarationsFor(lines).declarations.map(({ line }) => line),
+    ...lines.filter(({ kind }) => kind === "var"),
+  ]);
+  return { ...parts, declarations: text, constants: [...head.constants, ...subsets.constants], atoms: listAtoms() };
+}
+
 /** Adds a line for each claim that has a translation. */
 function writeClaims(scope: Scope, options: TranslateOptions, lines: Line[]) {
   const { invariants, properties } = scope.globals.spec;
@@ -134,6 +159,7 @@ function writeClaims(scope: Scope, options: TranslateOptions, lines: Line[]) {
     const { name, expr, span } = claim;
     if (options.claims?.includes(name) === false || claims.some((each) => each.name === name)) continue;
     draft.resetWork();
+    const recorded = draft.recording.entries.length;
     const refusal = attempt(() => {
       const form = invariants.includes(claim)
         ? ({ kind: "invariant", terms: [{ expr, scope }] } as const)
@@ -144,14 +170,15 @@ function writeClaims(scope: Scope, options: TranslateOptions, lines: Line[]) {
       lines.push({ kind: form.kind, id, value: site(code, span) });
       return claims.push({ name, id, span, kind: form.kind });
     });
-    if (refusal instanceof Untranslatable)
-      refusedClaims.push({
-        name,
-        span: refusal.span ?? span,
-        what: refusal.what,
-        help: refusal.help,
-        isTemporal: false,
-      });
+    if (!(refusal instanceof Untranslatable)) continue;
+    draft.recording.entries.length = recorded;
+    refusedClaims.push({
+      name,
+      span: refusal.span ?? span,
+      what: refusal.what,
+      help: refusal.help,
+      isTemporal: false,
+    });
   }
   draft.resetWork();
   return { claims, refusedClaims };

@@ -1,4 +1,5 @@
 import type { Span } from "../../../base/source.js";
+import type { Parts } from "./parts/parts.js";
 import type { Atom, Representation } from "./representation.js";
 
 export interface TranslateOptions {
@@ -115,6 +116,8 @@ export interface Translation {
   /** Several can have one name. */
   readonly actions: readonly (Translated & { readonly parameters: readonly Parameter[] })[];
   readonly sites: readonly Site[];
+  /** Writes them at the first call. */
+  parts(): Parts;
   /** The conjuncts of `ASSUME`s that depend on a symbolic constant. A replay has to check the unused ones too. */
   readonly assumptions: readonly { readonly span: Span; readonly isUsed: boolean }[];
   /** The definitions in use that the configuration replaces, and the text of each replacement. */

@@ -199,6 +199,7 @@ export function opaque(code: Code, type: Type, details?: Details): Value {
 /** Returns a new name, and its value. */
 export function local(type: Type, name?: string): readonly [id: Id, value: Value] {
   const id = draft.local(name);
+  draft.recording.localTypes.set(id.id, type);
   return [id, opaque(id, type, SAFE)];
 }
 
