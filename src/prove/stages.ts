@@ -34,9 +34,13 @@ export function stagesOf(state: ProofState, violations: ViolationStage, search: 
   // An unproved invariant of the spec may say what the finder's vocabulary cannot.
   const isHint = (claim: number) => !state.verdicts.selected.includes(claim) && !state.proof?.claims.includes(claim);
   const withHints = () => (candidatesOf(state).some(isHint) ? candidatesOf(state) : undefined);
-  const walk = (seconds: number) => violations.byWalks(seconds);
-  const walkAtNamed = (seconds: number) => violations.atNamedSizes(seconds);
-  const hasNumbers = () => violations.namedSizes.length > 0;
+  const refute = (method: "byWalks" | "overSizes" | "deeply") => async (seconds: number) => {
+    await violations[method](seconds);
+    await violations.shrinkFinds();
+  };
+  const walk = refute("byWalks");
+  // A search for lemmas is slow to give up on a claim that only a large size breaks. So this has turns on both sides.
+  const sizes: Stage = { name: "sizes", seconds: 1, maxTurns: 3, run: refute("overSizes") };
   const lean = withLemmas(state, new LemmaStage(state, true), violations, () => selectedOf(state));
   const isLeanDue = () => (lemmas.isCut || scansSets(state.problem.model)) && lean.isDue?.() === true;
   return [
@@ -45,28 +49,14 @@ export function stagesOf(state: ProofState, violations: ViolationStage, search: 
     { name: "written invariants", seconds: 48, maxTurns: 4, ...asWritten(state) },
     { name: "small sizes", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atEachSize(seconds) },
     { name: "thresholds", seconds: 4, maxTurns: 3, isDue: () => violations.hasThresholds, run: walk },
-    { name: "suspect sizes", seconds: SUSPECT_SECONDS, maxTurns: 1, run: (seconds) => violations.atNewSizes(seconds) },
-    {
-      name: "near numbers",
-      seconds: 1,
-      maxTurns: 1,
-      isDue: hasNumbers,
-      run: (seconds) => violations.nearNumbers(seconds),
-    },
-    {
-      name: "large numbers",
-      seconds: 1.5,
-      maxTurns: 3,
-      isDue: () => violations.largeSizes.length > 0,
-      run: (seconds) => violations.atLargeSizes(seconds),
-    },
+    sizes,
     search.stage(MEDIUM),
     { name: "lean lemmas", seconds: 60, maxTurns: 3, run: lean.run, isDue: isLeanDue },
     { name: "lemmas", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, () => selectedOf(state)) },
     search.stage(LONG),
-    { name: "named sizes", seconds: 2, maxTurns: 2, isDue: hasNumbers, run: walkAtNamed },
+    sizes,
     { name: "random walks", seconds: 3, maxTurns: 1, run: walk },
-    { name: "deep search", seconds: 6, maxTurns: 2, run: (seconds) => violations.deeply(seconds) },
+    { name: "deep search", seconds: 6, maxTurns: 2, run: refute("deeply") },
     { name: "lemmas with hints", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, withHints) },
   ];
 }
@@ -96,8 +86,10 @@ function withLemmas(
   let [isCut, open] = [true, 0];
   const run = async (seconds: number): Promise<void> => {
     const { proof, proposal } = state;
-    while (isOpen(state) && lemmas.search(goals() ?? selectedOf(state), effortOf(state, seconds)))
+    while (isOpen(state) && lemmas.search(goals() ?? selectedOf(state), effortOf(state, seconds))) {
       await violations.atNewSizes(SUSPECT_SECONDS);
+      await violations.shrinkFinds();
+    }
     [isCut, open] = [lemmas.isCut, state.verdicts.open.length];
     const hasChanged = state.proof !== proof || state.proposal !== proposal || isExplanationStale(state);
     if (isOpen(state) && hasChanged) explain(state, "checking the lemmas");

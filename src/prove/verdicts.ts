@@ -54,6 +54,12 @@ export class Verdicts {
     this.#verdicts.set(subject, withSpansIn(this.model.source, verdict, source));
   }
 
+  /** Replaces a violation by a smaller one. */
+  replace(subject: Subject, verdict: ProofVerdict, source: Source): void {
+    if (this.of(subject).status === "fails") this.#verdicts.delete(subject);
+    this.set(subject, verdict, source);
+  }
+
   result(parts: Pick<ProofResult, "lemmas" | "conjectures" | "cut" | "smt" | "stages">, sizes?: Sizes): ProofResult {
     const { model } = this;
     const proofOf = (claim: number): ClaimProof => {

@@ -1,15 +1,18 @@
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
-import type { Model } from "../steps/model.js";
-import { keyRangesOf, sizeOf } from "../typed/ir/sizes.js";
 import { hasTooManySets } from "./check/arbitrary-sets.js";
 import { compareSizes } from "./check/small-sizes.js";
 import { thresholdsOf } from "./concrete/large-numbers.js";
+import type { Deadline } from "./deadline.js";
 import { sizeFrom, type Size as Tuple } from "./problem.js";
 import { announce, isSmall, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
-import { DeepSearch, type Refutations, searchBriefly } from "./refute/refute.js";
+import { DeepSearch, type SearchMethod } from "./refute/refute.js";
+import { claimsAmong, type Goals } from "./refute/replay.js";
 import { withSize } from "./scope.js";
+import { doublings, literals } from "./sizes/queue.js";
+import { type Find, shrinkViolation } from "./shrink-violation.js";
+import { changed, SizeSpace } from "./sizes/space.js";
 import { smallSearchOf } from "./small-search.js";
+import { SECOND, workDone } from "./work.js";
 
 /** Undefined if no constant is symbolic. */
 type Size = Tuple | undefined;
@@ -17,14 +20,12 @@ type Size = Tuple | undefined;
 /** An induction can fail at a small cut, in a state that only a large choice reaches soon. */
 const LARGE_CUT = 2 ** 30;
 const MAX_WALKED_SIZE = 9;
-/** Smaller sizes are tried anyway, and at larger ones a walk is too short to move each process. */
-const NAMED_SIZES = { from: 4, to: 300, count: 12, early: 4 };
+/** The small sizes are well beyond any smaller number of a spec. */
+const LEAST_LITERAL = 4;
 /** Claims that are inductive at the first size, but not at a later one, are likely to be false there. */
 const LATER_SIZE_FACTOR = 6;
-/** A state with more entries is too costly even for a few walks. */
-const MAX_KEYS = 1024;
-
-const changed = (size: Tuple, name: string, value: number) => sizeFrom(Object.entries({ ...size, [name]: value }));
+/** The budget of one short search at one size. */
+const SHORT_SECONDS = 0.2;
 
 /** Searches for real violations of the open claims. For `--every`, it chooses the sizes. */
 export class ViolationStage {
@@ -32,6 +33,8 @@ export class ViolationStage {
   readonly #exhausted = new Set<Size>();
   readonly #tried = new Set<Size>();
   readonly #deep = new Map<Size, DeepSearch>();
+  readonly #finds: Find[] = [];
+  #knownSpace: SizeSpace | undefined;
 
   constructor(private readonly state: ProofState) {}
 
@@ -71,61 +74,32 @@ export class ViolationStage {
     return this.#searchDeeply([...new Set([...least, ...this.#likelySizes()])], seconds, "walk");
   }
 
-  /** Walks where one constant has just passed a number of the spec, such as a capacity or a modulus. */
-  atNamedSizes(seconds: number): Promise<void> {
-    return this.#searchDeeply(this.namedSizes, seconds, "walk");
-  }
-
-  /** A search for lemmas is slow to give up on a claim that only a large size breaks. So this comes first. */
-  async nearNumbers(seconds: number): Promise<void> {
-    const sizes = this.namedSizes.slice(0, NAMED_SIZES.early);
-    await this.#searchBriefly(sizes, seconds / NAMED_SIZES.early);
-    await this.#searchDeeply(sizes, seconds, "walk");
-  }
-
-  get namedSizes(): readonly Size[] {
-    const { sizes, problem } = this.state;
+  /** Goes through the suspects, the doublings and the literals. A longer turn gets further among the last two. */
+  async overSizes(seconds: number): Promise<void> {
+    await this.atNewSizes(seconds);
+    const { sizes, problem, deadline } = this.state;
     const base = sizes?.confirming[0];
-    if (base === undefined) return [];
-    const names = Object.keys(base).filter((name) => name !== problem.input.cut);
-    const named = thresholdsOf(problem.at(base).model)
-      .filter((number) => NAMED_SIZES.from <= number && number <= NAMED_SIZES.to)
-      .sort((one, other) => one - other);
-    const near = [1, 0, 2].flatMap((gain) => named.map((number) => number + gain));
-    // Two groups may each have to reach a number.
-    const twice = named.map((number) => 2 * number + 2).filter((number) => number <= NAMED_SIZES.to);
-    const all = near
-      .toSpliced(2, 0, ...twice.slice(-1))
-      .flatMap((number) => names.map((name) => changed(base, name, number)));
-    return [...new Set(all)].filter((size) => !sizes?.least.includes(size)).slice(0, NAMED_SIZES.count);
-  }
-
-  /** Searches where one constant has just passed a large number. `seconds` is the budget of each size. */
-  async atLargeSizes(seconds: number): Promise<void> {
-    for (const { size, addsKeys } of this.largeSizes)
-      await this.#searchDeeply([size], addsKeys ? seconds / 3 : seconds, addsKeys ? "walk" : "resume");
-  }
-
-  /** Those for the least and the greatest number beyond `NAMED_SIZES`. */
-  get largeSizes(): readonly { readonly size: Size; readonly addsKeys: boolean }[] {
-    const { sizes, problem } = this.state;
-    const base = sizes?.confirming[0];
-    if (base === undefined) return [];
+    if (base === undefined || possiblyFalse(this.state).length === 0) return;
     const numbers = thresholdsOf(problem.at(base).model)
-      .filter((number) => NAMED_SIZES.to < number && number < LARGE_CUT)
-      .sort((one, other) => one - other)
-      .filter((_, at, all) => at === 0 || at === all.length - 1);
-    const keysAt = (size: Tuple) => {
-      const { model } = problem.at(size).compilation;
-      return model && keyRangesOf(model.variables, false).map(sizeOf).join();
-    };
-    const names = Object.keys(base).filter((name) => name !== problem.input.cut);
-    return numbers.flatMap((number) =>
-      names.flatMap((name) => {
-        const addsKeys = keysAt(changed(base, name, present(base[name]) + 1)) !== keysAt(base);
-        return addsKeys && number > MAX_KEYS ? [] : { size: changed(base, name, number + 1), addsKeys };
-      }),
-    );
+      .filter((number) => LEAST_LITERAL <= number && number < LARGE_CUT)
+      .sort((one, other) => one - other);
+    // Without such numbers, the claims are more likely to lack a lemma.
+    if (numbers.length === 0 && seconds <= 1) return;
+    const space = this.#space;
+    const isNew = (size: Tuple) => !sizes?.least.includes(size);
+
+    const turn = deadline.renewed(seconds * space.names.length);
+    for (const size of new Set(doublings(base, space).filter(isNew)))
+      if (!turn.isOver) await this.#searchDeeply([size], SHORT_SECONDS * seconds, "sample");
+
+    const { near, far } = literals(numbers, base, space);
+    const first = near.filter(isNew).slice(0, 4 * seconds);
+    await this.#searchBriefly(first.filter((size) => !this.#deep.get(size)?.goals.searched), 0.25);
+    await this.#searchDeeply(first, seconds, "walk");
+    for (const size of far) {
+      if (space.entriesAt(size) > space.entriesAt(base)) await this.#searchDeeply([size], 0.5 * seconds, "walk");
+      else await this.#searchDeeply([size], 1.5 * seconds);
+    }
   }
 
   async deeply(seconds: number): Promise<void> {
@@ -136,8 +110,21 @@ export class ViolationStage {
     await this.#searchDeeply(others, deadline.secondsLeft);
   }
 
+  /** Follows each turn, so that the searches for other claims keep their budgets. */
+  async shrinkFinds(): Promise<void> {
+    for (const find of this.#finds.splice(0))
+      await shrinkViolation(find, this.state, this.#space, (size) => this.#newSearch(size));
+  }
+
   close(): void {
     for (const search of this.#deep.values()) search.close();
+    this.#knownSpace?.session.close();
+  }
+
+  get #space(): SizeSpace {
+    const { problem, sizes, solver, deadline } = this.state;
+    this.#knownSpace ??= new SizeSpace(problem, present(sizes).range, solver.open(), deadline);
+    return this.#knownSpace;
   }
 
   #likelySizes(): readonly Size[] {
@@ -152,46 +139,60 @@ export class ViolationStage {
     };
     const likely = [...[...suspectSizes].sort(compareSizes).flatMap(withOthers), ...sizes.confirming];
     const { cut } = problem.input;
-    const widened = cut === undefined ? [] : likely.map((size) => changed(size, cut, LARGE_CUT));
+    const widened = cut === undefined ? [] : likely.map((size) => changed(size, [cut], () => LARGE_CUT));
     return [...new Set([...widened.slice(0, 1), ...likely, ...widened])];
   }
 
   async #searchBriefly(sizes: readonly Size[], seconds: number): Promise<void> {
-    for (const size of sizes) {
-      const task = this.#begin(size);
-      if (task) this.#record(await searchBriefly(task.model, task.claims, this.state.deadline.renewed(seconds)), size);
-    }
+    for (const size of sizes) await this.#search(size, "glance", this.state.deadline.renewed(seconds));
   }
 
-  async #searchDeeply(sizes: readonly Size[], seconds: number, method: "resume" | "walk" = "resume"): Promise<void> {
+  async #searchDeeply(sizes: readonly Size[], seconds: number, method: SearchMethod = "resume"): Promise<void> {
     const deadline = this.state.deadline.renewed(seconds);
     const left = sizes.filter((size) => !this.#exhausted.has(size));
-    for (const [index, size] of left.entries()) {
-      const task = deadline.isOver ? undefined : this.#begin(size);
-      if (task === undefined) continue;
-      const search = cached(this.#deep, size, () => new DeepSearch(task.model, task.claims, this.state.solver));
-      search.goals.open = task.claims;
-      try {
-        await search[method](deadline.share(1 / (left.length - index)));
-      } finally {
-        this.#record(search.goals, size);
-      }
-    }
+    for (const [index, size] of left.entries())
+      if (!deadline.isOver) await this.#search(size, method, deadline.share(1 / (left.length - index)));
   }
 
-  /** Announces a search. Returns undefined if there is nothing to find at this size. */
-  #begin(size: Size): { readonly model: Model; readonly claims: readonly number[] } | undefined {
+  async #search(size: Size, method: SearchMethod, deadline: Deadline): Promise<void> {
     const { state } = this;
     const open = possiblyFalse(state);
-    if (this.#exhausted.has(size) || open.length === 0 || state.verdicts.of("errors").status === "fails")
-      return undefined;
-    const { model } = problemAt(state, size).compilation;
-    if (model === undefined || hasTooManySets(model)) return undefined;
+    if (open.length === 0 || state.verdicts.of("errors").status === "fails") return;
+    const search = this.#deep.get(size) ?? this.#newSearch(size);
+    if (search === undefined || this.#exhausted.has(size)) return;
+    this.#deep.set(size, search);
     announce(state, "searching for a violation", size);
-    return { model, claims: open.filter((subject) => subject !== "errors") };
+    const { goals } = search;
+    const [start, budget] = [workDone(), deadline.secondsLeft];
+    goals.open = claimsAmong(open);
+    // With a recorded violation, the search would count as settled although errors are still possible.
+    goals.claims.clear();
+    if (this.#isLarge(size)) goals.shortenings ??= new Map();
+    try {
+      await search[method](deadline);
+    } finally {
+      this.#record(goals, size);
+    }
+    if (!this.#isLarge(size)) return;
+    const seconds = Math.max(SHORT_SECONDS, Math.min(budget, (2 * (workDone() - start)) / SECOND));
+    for (const goal of open)
+      if (state.verdicts.of(goal).status === "fails") this.#finds.push({ goal, size, goals, method, seconds });
   }
 
-  #record({ claims, errors, isExhaustive, searched }: Refutations, size: Size): void {
+  /** Returns undefined if nothing can be found at this size. */
+  #newSearch(size: Size): DeepSearch | undefined {
+    if (this.#exhausted.has(size)) return undefined;
+    const { model } = problemAt(this.state, size).compilation;
+    return model && !hasTooManySets(model) ? new DeepSearch(model, [], this.state.solver) : undefined;
+  }
+
+  #isLarge(size: Size): size is Tuple {
+    const { sizes, problem } = this.state;
+    if (size === undefined || sizes?.least.includes(size)) return false;
+    return Object.entries(size).some(([name, value]) => name !== problem.input.cut && value > MAX_WALKED_SIZE);
+  }
+
+  #record({ claims, errors, isExhaustive, searched }: Goals, size: Size): void {
     const { verdicts } = this.state;
     const { source } = problemAt(this.state, size).model;
     if (isExhaustive) this.#exhausted.add(size);

@@ -69,6 +69,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
   },
   "prove/report": { folders: [...outline, "report", "prove/problem"] },
   "prove/finite": { folders: [...symbolic, "check", "engine/abi", "prove/check", "prove/concrete", "prove/refute"] },
+  "prove/sizes": { folders: [...symbolic, "prove/check"] },
   prove: {
     folders: [
       ...symbolic,
@@ -79,6 +80,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
       "prove/concrete",
       "prove/find",
       "prove/refute",
+      "prove/sizes",
     ],
   },
   "prove/table": {
@@ -98,6 +100,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
       "engine/abi",
       "prove/finite",
       "prove/refute",
+      "prove/sizes",
       "prove/solver",
       "prove",
       "prove/table",

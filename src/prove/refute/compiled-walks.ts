@@ -42,8 +42,12 @@ export function membersOf(model: Model): number[] {
   return [...new Set(members)];
 }
 
-/** Walks without end, unless the spec is too wide or unsupported. It yields whenever the explorer has stopped. */
-export function* walkCompiled(explorer: Explorer): Generator<void> {
+/**
+ * Walks, unless the spec is too wide or unsupported. It yields whenever the explorer has stopped.
+ *
+ * @param sample limits the random walks. A sample is for large sizes, so it also pays for the sets that it builds.
+ */
+export function* walkCompiled(explorer: Explorer, sample?: number): Generator<void> {
   const { goals, runner } = explorer;
   const model = withFewChoices(goals.model, explorer.choices);
   const initial = runner.expand(undefined, undefined, MAX_BRANCHES);
@@ -56,9 +60,11 @@ export function* walkCompiled(explorer: Explorer): Generator<void> {
     const walker = walkerOf(model, open);
     if (walker === undefined) return;
     while (goals.open.length === open.length) {
+      if (sample !== undefined && count > sample) return;
       const policy = planned.shift();
       const length = policy ? LONGEST_WALK / 2 : Math.min(SHORTEST_WALK * (count & -count), LONGEST_WALK);
-      const branches = walk(walker, length, policy ?? randomPolicy(random), cost);
+      const { branches, bytes } = walk(walker, length, policy ?? randomPolicy(random), cost);
+      if (sample !== undefined) spend("internedByte", bytes);
       if (policy === undefined) count += 1;
       if (walker.violations.length > 0) replay(branches, statesOf(initial), explorer);
       while (explorer.isStopped) yield;
@@ -88,13 +94,16 @@ function randomPolicy(random: Random): Policy {
 }
 
 /** Returns the branches taken, up to the first violation. The first one chooses the initial state. */
-function walk(walker: CompiledWalker, length: number, choose: Policy, { nodes }: StateCost): number[] {
+function walk(walker: CompiledWalker, length: number, choose: Policy, { nodes }: StateCost) {
   const branches: number[] = [];
+  let bytes = 0;
   walker.restart();
   try {
     while (branches.length < length && walker.violations.length === 0) {
       spend("compiledNode", nodes);
+      const { internedBytes } = walker;
       const count = walker.expand();
+      bytes += Math.max(0, walker.internedBytes - internedBytes);
       spend("compiledStep", 1 + count / 8);
       if (count === 0 || walker.violations.length > 0) break;
       const branch = choose(count, branches.length);
@@ -106,7 +115,7 @@ function walk(walker: CompiledWalker, length: number, choose: Policy, { nodes }:
     spend("compilation");
     walker.recoverFrom(error);
   }
-  return branches;
+  return { branches, bytes };
 }
 
 /** Takes the same branches in the explorer, without those that change nothing. */

@@ -8,7 +8,7 @@ import type { Session, Solver } from "../solver/session.js";
 import { searchBreadthFirst } from "./breadth.js";
 import { membersOf, walkCompiled } from "./compiled-walks.js";
 import { farVisitsOf, repeatBesideStalled, repeatCycles } from "./cycles.js";
-import { Explorer } from "./explorer.js";
+import { Explorer, pathOf, type Violation, type Visit } from "./explorer.js";
 import { Goals } from "./replay.js";
 import { shorten } from "./shorten.js";
 import { type FarStarts, Unrolling } from "./unroll.js";
@@ -33,6 +33,7 @@ const FIRST_TURN_SECONDS = 0.25;
 const LEAD_SECONDS = 60;
 const MAX_TURN_SECONDS = 8;
 const SHORTENING_SECONDS = 10;
+const SAMPLED_WALKS_PER_SECOND = 60;
 
 /** Visits the states near the initial ones. */
 export async function searchBriefly(model: Model, claims: readonly number[], deadline: Deadline): Promise<Refutations> {
@@ -42,6 +43,8 @@ export async function searchBriefly(model: Model, claims: readonly number[], dea
 }
 
 type Method = (turn: Deadline) => void | Promise<void>;
+
+export type SearchMethod = "glance" | "sample" | "walk" | "resume";
 
 /** Gives several methods ever longer turns. Each call of `resume` continues the last one. */
 export class DeepSearch {
@@ -75,6 +78,17 @@ export class DeepSearch {
       fromFarStates(goals, open),
       byInterpreter(goals, repeatBesideStalled),
     ];
+  }
+
+  /** Like `searchBriefly`. */
+  glance(deadline: Deadline): Promise<void> {
+    return searchBreadthFirst(this.goals, FEW_STATES, deadline);
+  }
+
+  /** Takes only a few walks, so it mostly ends well before the deadline. */
+  async sample(deadline: Deadline): Promise<void> {
+    const count = SAMPLED_WALKS_PER_SECOND * deadline.secondsLeft;
+    await byInterpreter(this.goals, (explorer) => walkCompiled(explorer, count), membersOf(this.goals.model))(deadline);
   }
 
   /** Ends with the turn that passes the deadline, or if all claims fail, a step has an error, or no state is left. */
@@ -137,15 +151,26 @@ export function byInterpreter(
       explorer.deadline = turn;
       const { done } = running.next();
       leadSeconds = Math.min(leadSeconds, explorer.patience.secondsLeft);
-      const { violation } = explorer;
-      if (violation !== undefined) {
-        explorer.hasLead = false;
-        explorer.deadline = turn.renewed(SHORTENING_SECONDS);
-        const states = shorten(violation, explorer).map(({ state }) => state);
-        goals.offer(violation.goal, states, explorer.runner);
-        explorer.violation = undefined;
-      }
+      if (explorer.violation !== undefined) offerViolation(explorer.violation, explorer);
       if (done) return;
     }
   };
+}
+
+function offerViolation(violation: Violation, explorer: Explorer): void {
+  const { goals, runner } = explorer;
+  const { goal, visit } = violation;
+  const offer = (path: readonly Visit[]): boolean => {
+    const states = path.map(({ state }) => state);
+    explorer.violation = undefined;
+    return goals.offer(goal, states, runner);
+  };
+  const offerShortened = (): void => {
+    explorer.hasLead = false;
+    explorer.deadline = explorer.deadline.renewed(SHORTENING_SECONDS);
+    offer(shorten(violation, explorer));
+  };
+  explorer.hasLead = false;
+  if (goals.shortenings && offer(pathOf(visit))) goals.shortenings.set(goal, offerShortened);
+  else offerShortened();
 }

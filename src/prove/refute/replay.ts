@@ -17,6 +17,10 @@ import type { ProofVerdict } from "../result.js";
 /** An index into `Model.claims`, or the claim that no step ends in an error. */
 export type Goal = number | "errors";
 
+export function claimsAmong(goals: readonly Goal[]): number[] {
+  return goals.filter((goal) => goal !== "errors");
+}
+
 type Path = readonly PathState<State>[];
 
 /** If the values of a trace would have more characters as JSON, only its last states are described. */
@@ -36,6 +40,8 @@ export class Goals {
   searched: CheckResult | undefined;
   /** The claims without a counterexample. */
   open: readonly number[];
+  /** If it is set, a search offers each path as it is, and leaves here the task that offers a shorter one. */
+  shortenings: Map<Goal, () => void> | undefined;
 
   constructor(
     readonly model: Model,

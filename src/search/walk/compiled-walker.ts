@@ -117,18 +117,18 @@ export class CompiledWalker implements Walker {
     return instance.evaluator?.flatForm() ?? new FlatState(instance, this.code.layout, true);
   }
 
-  get #internedBytes(): number {
+  get internedBytes(): number {
     const { instance } = this.#loaded;
     return this.code.hasHeap ? instance.heapEnd - this.code.end : instance.storeBytes;
   }
 
   #maintainHeap(): void {
-    const bytes = this.#internedBytes;
+    const bytes = this.internedBytes;
     this.#stepBytes = Math.max(this.#stepBytes, bytes - this.#heapBytes);
     if (bytes > GARBAGE_BYTES + GARBAGE_STEPS * this.#stepBytes) this.collectGarbage();
     else {
       this.#loaded.instance.rehash();
-      this.#heapBytes = this.#internedBytes;
+      this.#heapBytes = this.internedBytes;
     }
   }
 

@@ -139,7 +139,7 @@ Next == \E p \in 1..N : IF p \in inside THEN inside' = inside \ {p} /\ count' = 
                                          ELSE inside' = inside \cup {p} /\ count' = (count + 1) % 32
 Inv == count = 0 => inside = {}`;
   const { result } = await proveModule(body, "CONSTANT N = 2 INVARIANT Inv", { every: "N" });
-  expect([result.status, result.stages?.at(-1)?.name]).toEqual(["fails", "near numbers"]);
+  expect([result.status, result.stages?.at(-1)?.name]).toEqual(["fails", "sizes"]);
 });
 
 it("proves claims about the length and the items of a filtered queue of any length", async () => {
