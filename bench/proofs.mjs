@@ -36,9 +36,11 @@ export async function measureProofs(proofs, limit) {
     const isSearched = status === 0 && JSON.parse(stdout).claims.some(({ method }) => method === "search");
     const answer = [isSearched ? "proved by search" : "proved", "fails", "refused", "undecided"][status] ?? "crashed";
     const lemmas = status === 0 ? (JSON.parse(stdout).lemmas?.count ?? 0) : "";
+    const size = status === 1 && stdout ? JSON.parse(stdout).claims.find((each) => each.size)?.size : undefined;
+    const shown = size === undefined ? answer : `${answer} at ${size}`;
     rows.push({ answer, seconds: processor ?? seconds });
     console.log(
-      `| ${[basename(file), claim.join(" "), answer, lemmas, seconds.toFixed(1), processor?.toFixed(1)].join(" | ")} |`,
+      `| ${[basename(file), claim.join(" "), shown, lemmas, seconds.toFixed(1), processor?.toFixed(1)].join(" | ")} |`,
     );
   }
   console.log(`\n${rows.filter(({ answer }) => answer === "proved").length} of ${proofs.length} proved.`);

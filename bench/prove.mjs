@@ -2,6 +2,7 @@
 // the first invariant that each other spec directly in specs/ expects to hold. `quorums` runs the proofs with counts,
 // `found` those without their lemmas, and `wrong` the variants that must not be proved.
 // `shuffled [SECONDS] [FIRST SEED]` proves each spec of specs/proofs/ as it is, and shuffled and renamed in five ways.
+// `sizes` runs claims that fail only from N = 63, 32 and 44 on.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { compile } from "../dist/index.js";
@@ -56,6 +57,9 @@ function wrongProofs() {
   );
 }
 
+const sizeProofs = () =>
+  ["links", "pages", "bytes"].map((name) => [join(root, `bench/models/sizes/${name}.steps`), "Fits", ...every("N")]);
+
 function otherProofs() {
   const isOther = (file) => file.endsWith(".steps") && !mainProofs.some(([main]) => main === file);
   return readdirSync(join(root, "specs")).filter(isOther).map(firstInvariantOf).filter(Boolean);
@@ -94,6 +98,6 @@ async function measureShuffled() {
   }
 }
 
-const parts = { specs: otherProofs, quorums: () => quorumProofs, found: foundProofs, wrong: wrongProofs };
+const parts = { specs: otherProofs, quorums: () => quorumProofs, found: foundProofs, wrong: wrongProofs, sizes: sizeProofs };
 if (part === "shuffled") await measureShuffled();
 else await measureProofs(parts[part]?.() ?? mainProofs, limit);

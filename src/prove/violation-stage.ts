@@ -8,8 +8,8 @@ import { announce, isSmall, type ProofState, possiblyFalse, problemAt } from "./
 import { DeepSearch, type SearchMethod } from "./refute/refute.js";
 import { claimsAmong, type Goals } from "./refute/replay.js";
 import { withSize } from "./scope.js";
-import { doublings, literals } from "./sizes/queue.js";
 import { type Find, shrinkViolation } from "./shrink-violation.js";
+import { doublings, literals } from "./sizes/queue.js";
 import { changed, SizeSpace } from "./sizes/space.js";
 import { smallSearchOf } from "./small-search.js";
 import { SECOND, workDone } from "./work.js";
@@ -22,6 +22,7 @@ const LARGE_CUT = 2 ** 30;
 const MAX_WALKED_SIZE = 9;
 /** The small sizes are well beyond any smaller number of a spec. */
 const LEAST_LITERAL = 4;
+const NEAR_SIZES = { first: 4, later: 12 };
 /** Claims that are inductive at the first size, but not at a later one, are likely to be false there. */
 const LATER_SIZE_FACTOR = 6;
 /** The budget of one short search at one size. */
@@ -34,6 +35,7 @@ export class ViolationStage {
   readonly #tried = new Set<Size>();
   readonly #deep = new Map<Size, DeepSearch>();
   readonly #finds: Find[] = [];
+  #turnsOverSizes = 0;
   #knownSpace: SizeSpace | undefined;
 
   constructor(private readonly state: ProofState) {}
@@ -74,8 +76,9 @@ export class ViolationStage {
     return this.#searchDeeply([...new Set([...least, ...this.#likelySizes()])], seconds, "walk");
   }
 
-  /** Goes through the suspects, the doublings and the literals. A longer turn gets further among the last two. */
+  /** Goes through the suspects, the doublings and the literals. A later turn gets further among the last two. */
   async overSizes(seconds: number): Promise<void> {
+    const isFirstTurn = this.#turnsOverSizes++ === 0;
     await this.atNewSizes(seconds);
     const { sizes, problem, deadline } = this.state;
     const base = sizes?.confirming[0];
@@ -84,7 +87,7 @@ export class ViolationStage {
       .filter((number) => LEAST_LITERAL <= number && number < LARGE_CUT)
       .sort((one, other) => one - other);
     // Without such numbers, the claims are more likely to lack a lemma.
-    if (numbers.length === 0 && seconds <= 1) return;
+    if (numbers.length === 0 && isFirstTurn) return;
     const space = this.#space;
     const isNew = (size: Tuple) => !sizes?.least.includes(size);
 
@@ -93,9 +96,9 @@ export class ViolationStage {
       if (!turn.isOver) await this.#searchDeeply([size], SHORT_SECONDS * seconds, "sample");
 
     const { near, far } = literals(numbers, base, space);
-    const first = near.filter(isNew).slice(0, 4 * seconds);
-    await this.#searchBriefly(first.filter((size) => !this.#deep.get(size)?.goals.searched), 0.25);
-    await this.#searchDeeply(first, seconds, "walk");
+    const chosen = near.filter(isNew).slice(0, isFirstTurn ? NEAR_SIZES.first : NEAR_SIZES.later);
+    if (isFirstTurn) await this.#searchBriefly(chosen, seconds / NEAR_SIZES.first);
+    await this.#searchDeeply(chosen, seconds, "walk");
     for (const size of far) {
       if (space.entriesAt(size) > space.entriesAt(base)) await this.#searchDeeply([size], 0.5 * seconds, "walk");
       else await this.#searchDeeply([size], 1.5 * seconds);

@@ -100,7 +100,6 @@ export const proveRows: Readonly<Record<string, Row>> = {
       "engine/abi",
       "prove/finite",
       "prove/refute",
-      "prove/sizes",
       "prove/solver",
       "prove",
       "prove/table",

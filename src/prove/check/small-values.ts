@@ -40,7 +40,13 @@ export function leastSize(
 /** The solver may name a size of many thousands although a small one exists, so this bound is tried first. */
 const SMALL = 16;
 
-export function leastSolution(session: Session, formulas: readonly Term[], term: Term, known: Solution, deadline: Deadline) {
+export function leastSolution(
+  session: Session,
+  formulas: readonly Term[],
+  term: Term,
+  known: Solution,
+  deadline: Deadline,
+) {
   let solution = known;
   const best = (): number => Number(solution.value(term));
   const lowerTo = (bound: number): boolean => {

@@ -15,7 +15,7 @@ const [MAX_KEYS, MAX_ENTRIES] = [1024, 2 ** 17];
 export function doublings(base: Size, space: SizeSpace): Size[] {
   return FACTORS.flatMap((factor) => space.groups.map((names) => ({ factor, names })))
     .map(({ factor, names }) => changed(base, names, (value) => factor * Math.max(SMALL, value)))
-    .flatMap((size) => space.nearest(size, "up") ?? space.nearest(size, "down") ?? [])
+    .flatMap<Size>((size) => space.nearest(size, "up") ?? space.nearest(size, "down") ?? [])
     .filter((size) => space.entriesAt(size) <= MAX_ENTRIES);
 }
 
@@ -28,7 +28,8 @@ export function doublings(base: Size, space: SizeSpace): Size[] {
 export function literals(numbers: readonly number[], base: Size, space: SizeSpace): Record<"near" | "far", Size[]> {
   const sizesAt = (value: number): Size[] =>
     space.names
-      .flatMap((name) => space.nearest(changed(base, [name], () => value), "up") ?? [])
+      .map((name) => changed(base, [name], () => value))
+      .flatMap<Size>((size) => space.nearest(size, "up") ?? [])
       .filter((size) => space.entriesAt(size) <= (value > MAX_KEYS + 1 ? space.entriesAt(base) : MAX_ENTRIES));
   const near = numbers.filter((number) => number <= MAX_WALKED);
   const far = numbers.slice(near.length).filter((_, at, all) => at === 0 || at === all.length - 1);
