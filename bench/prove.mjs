@@ -98,6 +98,12 @@ async function measureShuffled() {
   }
 }
 
-const parts = { specs: otherProofs, quorums: () => quorumProofs, found: foundProofs, wrong: wrongProofs, sizes: sizeProofs };
+const parts = {
+  specs: otherProofs,
+  quorums: () => quorumProofs,
+  found: foundProofs,
+  wrong: wrongProofs,
+  sizes: sizeProofs,
+};
 if (part === "shuffled") await measureShuffled();
 else await measureProofs(parts[part]?.() ?? mainProofs, limit);

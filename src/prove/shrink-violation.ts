@@ -41,7 +41,9 @@ export async function shrinkViolation(
     search.goals.open = claimsAmong([goal]);
     search.goals.shortenings = new Map();
     try {
-      await search[method](state.deadline.renewed(seconds));
+      const deadline = state.deadline.renewed(seconds);
+      // With large sets, `walk` can take 30 times its budget.
+      await (method === "walk" ? search.sample(deadline, Number.POSITIVE_INFINITY) : search[method](deadline));
     } finally {
       search.close();
     }

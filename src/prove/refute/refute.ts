@@ -85,9 +85,8 @@ export class DeepSearch {
     return searchBreadthFirst(this.goals, FEW_STATES, deadline);
   }
 
-  /** Takes only a few walks, so it mostly ends well before the deadline. */
-  async sample(deadline: Deadline): Promise<void> {
-    const count = SAMPLED_WALKS_PER_SECOND * deadline.secondsLeft;
+  /** Walks at a large size. With the default `count`, it mostly ends well before the deadline. */
+  async sample(deadline: Deadline, count = SAMPLED_WALKS_PER_SECOND * deadline.secondsLeft): Promise<void> {
     await byInterpreter(this.goals, (explorer) => walkCompiled(explorer, count), membersOf(this.goals.model))(deadline);
   }
 
