@@ -1,5 +1,5 @@
 import type { Diagnostic } from "../base/diagnostic.js";
-import type { ProofOptions } from "../prove/options.js";
+import type { ProverOptions } from "../prove/options.js";
 import type { ProofInput } from "../prove/problem.js";
 import type { ProofProgress, ProofResult } from "../prove/result.js";
 import type { SpecInput } from "../tla/core.js";
@@ -7,7 +7,7 @@ import type { SpecInput } from "../tla/core.js";
 /** The data with which the thread of a proof starts. */
 export interface ProofJob {
   readonly input: ProofInput | SpecInput;
-  readonly options: Omit<ProofOptions, "onProgress">;
+  readonly options: Omit<ProverOptions, "onProgress">;
   /** The `Date.now()` from which the time limit counts. */
   readonly startTime: number;
 }

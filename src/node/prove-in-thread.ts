@@ -18,6 +18,8 @@ import type { ProofAnswer, ProofJob, ProofMessage } from "./proof-messages.js";
 export interface ThreadProofOptions extends ProofOptions, Pick<SpecOptions, "constants"> {
   /** Ends the proof. The result has the verdicts so far. */
   readonly signal?: AbortSignal | undefined;
+  /** Searches for lemmas as long as usual, even if a complete search has settled the claims. */
+  readonly why?: boolean | undefined;
 }
 
 /** The encoder and the solver recurse over deep terms. Unused pages take no memory. */
@@ -40,7 +42,7 @@ export async function proveInThread(
   options: ThreadProofOptions,
   script = new URL("../node/proof-thread.js", import.meta.url),
 ): Promise<ProofResult> {
-  const { constants, signal, onProgress, seconds = DEFAULT_PROOF_SECONDS, ...others } = options;
+  const { constants, signal, onProgress, why, seconds = DEFAULT_PROOF_SECONDS, ...others } = options;
   refuseUnknownClaims(model, options.claims ?? []);
   if (model.dataError !== undefined) throw model.dataError;
   const { source, chosen } = model;
@@ -49,7 +51,8 @@ export async function proveInThread(
     : (model as Outline & { readonly spec: Spec }).spec.input;
   const start = performance.now();
   let known = emptyResult(model, options.claims);
-  const job = { input, options: { ...others, seconds }, startTime: Date.now() };
+  const spareSeconds = why ? Number.POSITIVE_INFINITY : undefined;
+  const job = { input, options: { ...others, seconds, spareSeconds }, startTime: Date.now() };
   const end = await runThread(script, job, signal, (progress) => {
     known = progress.result;
     onProgress?.(progress);

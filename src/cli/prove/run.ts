@@ -59,7 +59,7 @@ async function proveOrRefuse(
   compilation: FileCompilation<Outline>,
   command: ProveCommand,
 ): Promise<ProvedVersion | undefined> {
-  const { claim: claims, every, constants, time: seconds } = command;
+  const { claim: claims, every, constants, why, time: seconds } = command;
   const interrupt = new Interrupt();
   const line = command.progress || process.stderr.isTTY ? new ThrottledLine() : undefined;
   if (line !== undefined) showPhase("preparing the proof");
@@ -73,7 +73,16 @@ async function proveOrRefuse(
     const smt = command.smt !== undefined;
     return await withLessOptimising(
       () =>
-        proveVersions(compilation, { claims, every, constants, seconds, smt, signal: interrupt.signal, onProgress }),
+        proveVersions(compilation, {
+          claims,
+          every,
+          constants,
+          seconds,
+          smt,
+          why,
+          signal: interrupt.signal,
+          onProgress,
+        }),
       "solver",
     );
   } catch (error) {

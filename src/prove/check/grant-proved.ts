@@ -57,14 +57,19 @@ export function grantProved(
 /**
  * Returns the verdict on some claims and on the absence of errors; undefined unless the search shows them.
  *
- * @param result of a check of an `Unbounded` model
+ * @param results of the checks of an `Unbounded` model: one for each of its cases
  */
-export function grantProvedBySearch(result: CheckResult, claims: readonly string[]): ProofVerdict | undefined {
-  const { status, exact, counts, faults } = result;
-  const isComplete = status === "holds" && exact && counts.initial > 0 && counts.outside === 0 && faults.length === 0;
-  const holds = (claim: string) => result.claims.some((each) => each.name === claim && each.status === "holds");
-  if (!isComplete || !claims.every(holds)) return undefined;
-  return { status: "proved", method: "search", states: counts.states, uses: [], usesLemmas: false };
+export function grantProvedBySearch(
+  results: readonly CheckResult[],
+  names: readonly string[],
+): ProofVerdict | undefined {
+  const isComplete = ({ status, exact, counts, faults }: CheckResult): boolean =>
+    status === "holds" && exact && counts.initial > 0 && counts.outside === 0 && faults.length === 0;
+  const hasClaims = ({ claims }: CheckResult): boolean =>
+    names.every((name) => claims.some((each) => each.name === name && each.status === "holds"));
+  if (results.length === 0 || !results.every(isComplete) || !results.every(hasClaims)) return undefined;
+  const states = results.reduce((sum, { counts }) => sum + counts.states, 0);
+  return { status: "proved", method: "search", states, uses: [], usesLemmas: false };
 }
 
 /** Returns why a proof is incomplete or empty. With a symbolic constant, the fixed sizes show an initial state. */

@@ -13,12 +13,16 @@ export interface Budget {
 export interface Turn {
   readonly name: string;
   readonly budget: Budget;
-  /** Replaces `budget` if the turn before suggests infinitely many states. Without it, this turn is then left out. */
+  /** Replaces `budget` if the turn before suggests infinitely many states. */
   readonly ifInfinite?: Budget;
 }
 
-export const BRIEF: Turn = { name: "all states", budget: { seconds: 0.3, states: 20_000, mebibytes: 256 } };
-export const MEDIUM: Turn = { name: "more states", budget: { seconds: 15, states: 2_000_000, mebibytes: 512 } };
+export const BRIEF: Turn = { name: "all states", budget: { seconds: 1, states: 50_000, mebibytes: 256 } };
+export const MEDIUM: Turn = {
+  name: "more states",
+  budget: { seconds: 15, states: 2_000_000, mebibytes: 512 },
+  ifInfinite: { seconds: 3, states: 200_000, mebibytes: 256 },
+};
 export const LONG: Turn = {
   name: "most states",
   budget: { seconds: 45, states: 10_000_000, mebibytes: 1024, mayGoDeep: true },

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import { checkClaims, type InternalOptions } from "../../check/check.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Outline } from "../../engine/outline.js";
@@ -7,19 +8,22 @@ import { grantProvedBySearch } from "../check/grant-proved.js";
 import type { Deadline } from "../deadline.js";
 import type { ProofVerdict } from "../result.js";
 import { spend } from "../work.js";
-import { type Budget, limitsOf, measureGrowth, type Probe, type Turn } from "./budget.js";
+import { limitsOf, measureGrowth, type Probe, type Turn } from "./budget.js";
+import { type Case, searchCases } from "./cases.js";
 
 /** Stands for the absence of errors among the names of claims. */
 export const ERRORS = "";
 
 /** The interpreter visits this many times fewer states than compiled code. */
 const INTERPRETER_FACTOR = 40;
+/** No case is split after this multiple of the budget. */
+const CASES_FACTOR = 4;
 
 /** A model that has all the behaviours that a proof by induction covers. */
 export interface Unbounded {
   readonly model: Outline;
-  /** The same model, but with an error wherever `model` takes one of several values that the language allows. */
-  readonly strict?: Outline | undefined;
+  /** Present if `model` may take one of several values that the language allows. It can then only refute. */
+  readonly strict?: Case | undefined;
   /** True if the model as written has a bound. */
   readonly wasBounded: boolean;
   readonly probe: Probe;
@@ -44,21 +48,15 @@ export class CompleteSearch {
   ) {}
 
   isDue(turn: Turn): boolean {
-    return this.#budgetOf(turn) !== undefined;
-  }
-
-  #budgetOf(turn: Turn): Budget | undefined {
-    if (this.isFinished || this.#turns.has(turn)) return undefined;
-    return this.#isLikelyInfinite ? turn.ifInfinite : turn.budget;
+    return !this.isFinished && !this.#turns.has(turn);
   }
 
   /** Each turn starts from the initial states. It keeps its verdicts if the time runs out. */
   async run(turn: Turn, deadline: Deadline): Promise<void> {
-    const budget = this.#budgetOf(turn);
-    if (budget === undefined) return;
+    const budget = (this.#isLikelyInfinite && turn.ifInfinite) || turn.budget;
     this.#turns.add(turn);
     this.#unbounded ??= this.prepare();
-    const { model, strict = model, wasBounded, probe, isLimit } = this.#unbounded;
+    const { model, strict, wasBounded, probe, isLimit } = this.#unbounded;
     const limits = limitsOf(budget, probe, deadline);
     this.#isLikelyInfinite = true;
     if (limits === undefined) return;
@@ -72,13 +70,17 @@ export class CompleteSearch {
       return result;
     };
     const open = () => this.claims.filter((name) => !this.verdicts.has(name));
-    const proving = await dropFailing(open(), (claims) => search(strict, claims));
+    const asWritten = async (claims: readonly string[]) => [await search(model, claims)];
+    const forCases = deadline.renewed(CASES_FACTOR * budget.seconds);
+    const proving = await dropFailing(open(), (claims) =>
+      strict ? searchCases(strict, (each) => search(each, claims), forCases) : asWritten(claims),
+    );
     for (const name of [...proving.claims, ERRORS]) {
-      const verdict = grantProvedBySearch(proving.result, name === ERRORS ? [] : [name]);
+      const verdict = grantProvedBySearch(proving.results, name === ERRORS ? [] : [name]);
       if (verdict !== undefined) this.verdicts.set(name, verdict);
     }
-    const isAsWritten = strict === model || proving.failures.size === 0;
-    const { result, failures } = isAsWritten ? proving : await dropFailing(open(), (claims) => search(model, claims));
+    const isAsWritten = strict === undefined || proving.failures.size === 0;
+    const { result, failures } = isAsWritten ? proving : await dropFailing(open(), asWritten);
     for (const [name, verdict] of failures)
       if (!(verdict.fault && isLimit(verdict.fault.fault))) this.verdicts.set(name, verdict);
     const isGrowing = result.notes?.some(({ kind }) => kind === "variable grows") ?? false;
@@ -88,18 +90,23 @@ export class CompleteSearch {
 }
 
 /** Searches again without each claim that fails, until none does or a step has an error. */
-async function dropFailing(given: readonly string[], search: (claims: readonly string[]) => Promise<CheckResult>) {
+async function dropFailing(
+  given: readonly string[],
+  search: (claims: readonly string[]) => Promise<readonly CheckResult[]>,
+) {
   const failures = new Map<string, ProofVerdict>();
   for (;;) {
     const claims = given.filter((name) => !failures.has(name));
-    const result = await search(claims);
+    const results = await search(claims);
+    const result = present(results[0]);
     for (const { name, status, trace, why, reason } of result.claims)
       if (status === "fails" && trace !== undefined) failures.set(name, { status, trace, why, reason });
     for (const fault of result.faults) {
       const claim = result.claims.find(({ kind, name }) => fault.during === `${kind} ${name}`);
       failures.set(claim?.name ?? ERRORS, { status: "fails", trace: fault.trace, fault });
     }
-    if (failures.has(ERRORS) || !claims.some((name) => failures.has(name))) return { claims, result, failures };
+    if (failures.has(ERRORS) || !claims.some((name) => failures.has(name)))
+      return { claims, result, results, failures };
   }
 }
 

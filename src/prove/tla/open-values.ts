@@ -1,11 +1,15 @@
 import type { Span } from "../../base/source.js";
-import type { Binder, Definition, Expr, ExprNode, Parameter } from "../../tla/core.js";
+import type { Fault } from "../../engine/transition-system.js";
+import type { Definition, Expr, ExprNode, Parameter } from "../../tla/core.js";
 import { nativeOf } from "../../tla/library/index.js";
 
 /*
  * A check takes one value where TLA+ allows several, but a proof has to cover all. These functions change a resolved
- * module in place, so that every engine stops there with an error of the kind `limit`.
+ * module in place, so that every engine stops there with an error.
  */
+
+/** `CHOOSE` is a function of the set of its candidates. For the texts of some sets, this has the chosen position. */
+export type Choices = ReadonlyMap<string, number>;
 
 /** The native operators whose results follow from their arguments, without an order of the elements of a set. */
 const DETERMINED_MODULES = ["Naturals", "Integers", "Sequences", "FiniteSets", "Bags", "Bitwise", "Relation", "Graphs"];
@@ -24,9 +28,9 @@ export function forbidEffect(expr: Expr): void {
   if (hasEffect || access) replace(expr, stop(expr.span));
 }
 
-export function forbidChoice(expr: Expr): void {
+export function forbidChoice(expr: Expr, choices: Choices): void {
   if (expr.kind === "case") replace(expr, withOneArm(expr));
-  else if (expr.kind === "choose" && expr.binder.set !== undefined) replace(expr, withOneCandidate(expr));
+  else if (expr.kind === "choose" && expr.binder.set !== undefined) replace(expr, withFixedCandidate(expr, choices));
   else replace(expr, stop(expr.span));
 }
 
@@ -52,8 +56,8 @@ function withOneArm(expr: ExprNode<"case">): Expr {
   return { ...expr, arms };
 }
 
-/** `LET all == {x \in S : P} IN CHOOSE one \in all : \A other \in all : other = one \/ stop` */
-function withOneCandidate({ binder, body, span }: ExprNode<"choose">): Expr {
+/** Takes the only candidate, or that of `choices`. Otherwise it fails an assertion that names the candidates. */
+function withFixedCandidate({ binder, body, span }: ExprNode<"choose">, choices: Choices): Expr {
   const all: Definition = {
     kind: "definition",
     name: "all",
@@ -65,11 +69,37 @@ function withOneCandidate({ binder, body, span }: ExprNode<"choose">): Expr {
     span,
   };
   const one: Parameter = { kind: "parameter", name: "one", arity: 0, span };
-  const other: Parameter = { ...one, name: "other" };
-  const use = (target: Parameter | Definition): Expr => ({ kind: "call", target, args: [], span });
-  const bind = (name: Parameter): Binder => ({ names: [name], isTuple: false, set: use(all) });
-  const isSame: Expr = { kind: "binary", operator: "equal", left: use(other), right: use(one), span };
-  const test: Expr = { kind: "or", items: [isSame, stop(span)], span };
-  const isOnly: Expr = { kind: "forall", binders: [bind(other)], body: test, span };
-  return { kind: "let", definitions: [all], body: { kind: "choose", binder: bind(one), body: isOnly, span }, span };
+  const native = (module: string, name: string, ...args: Expr[]): Expr => ({
+    kind: "native",
+    module,
+    name,
+    args,
+    span,
+  });
+  const integer = (value: number): Expr => ({ kind: "integer", value, span });
+  const text = (value: string): Expr => ({ kind: "string", value, span });
+  const equal = (left: Expr, right: Expr): Expr => ({ kind: "binary", operator: "equal", left, right, span });
+  const set: Expr = { kind: "call", target: all, args: [], span };
+  const count = native("FiniteSets", "Cardinality", set);
+  const key: Expr = { kind: "tuple", items: [text("candidates"), count, set], span };
+  const only: Expr = {
+    kind: "choose",
+    binder: { names: [one], isTuple: false, set },
+    body: { kind: "boolean", value: true, span },
+    span,
+  };
+  const fixed = [...choices].map(([known, position]): ExprNode<"case">["arms"][number] => ({
+    guard: equal(native("TLC", "ToString", key), text(known)),
+    value: { kind: "apply", function: native("SequencesExt", "SetToSeq", set), key: integer(position), span },
+  }));
+  const arms = [{ guard: equal(count, integer(1)), value: only }, ...fixed];
+  const other = native("TLC", "Assert", { kind: "boolean", value: false, span }, key);
+  return { kind: "let", definitions: [all], body: { kind: "case", arms, other, span }, span };
+}
+
+/** Returns all ways to fix one more choice, if the error is the assertion of `withFixedCandidate`. */
+export function extendChoices(choices: Choices, { message }: Fault): readonly Choices[] {
+  const [, key, count] = /^the assertion is false: (<<"candidates", (\d+), .*>>)$/s.exec(message) ?? [];
+  if (key === undefined || choices.has(key)) return [];
+  return Array.from({ length: Number(count) }, (_, at) => new Map([...choices, [key, at + 1]]));
 }

@@ -5,9 +5,10 @@ import { reachedFrom } from "../../tla/evaluate/index.js";
 import { tla } from "../../tla/language.js";
 import { specOf } from "../../tla/modules/index.js";
 import { Heap } from "../../tla/values/index.js";
+import type { Case } from "../finite/cases.js";
 import type { Unbounded } from "../finite/complete-search.js";
 import { isLimit, restoreInfinite } from "./guard/original.js";
-import { forbidChoice, forbidEffect, isChoice } from "./open-values.js";
+import { type Choices, extendChoices, forbidChoice, forbidEffect, isChoice } from "./open-values.js";
 import { probeModule } from "./probe-module.js";
 
 const UNUSED: Partial<Spec> = {
@@ -28,11 +29,17 @@ export function unboundedModule(given: Spec, claims: readonly string[]): Unbound
     return spec;
   };
   const spec = resolve();
-  const strict = expressionsOf(spec).some(isChoice) ? resolve() : undefined;
-  if (strict !== undefined) expressionsOf(strict).filter(isChoice).forEach(forbidChoice);
+  const caseOf = (choices: Choices): Case => ({
+    model: () => {
+      const strict = resolve();
+      for (const expr of expressionsOf(strict).filter(isChoice)) forbidChoice(expr, choices);
+      return modelFor(strict);
+    },
+    split: (fault) => extendChoices(choices, fault).map(caseOf),
+  });
   return {
     model: modelFor(spec),
-    strict: strict && modelFor(strict),
+    strict: expressionsOf(spec).some(isChoice) ? caseOf(new Map()) : undefined,
     wasBounded: given.constraints.length + given.actionConstraints.length > 0 || given.view !== undefined,
     probe: (maxDepth, deadline) => probeModule(spec, claims, maxDepth, deadline),
     isLimit,

@@ -116,6 +116,11 @@ describe("a complete search of a module", () => {
     ["x' = CHOOSE n \\in {1, 2, 9} : n = x + 1 \\/ x = 2", "open"],
     ["x' = CHOOSE n \\in 0..9 : n = (x + 1) % 3", 3],
     ["x' = (CHOOSE <<m, n>> \\in (0..9) \\X {x} : m = 1 - n)[1]", 2],
+    ["x' = CHOOSE n \\in {0, 2} : TRUE", 1 + 2],
+    ["x' = 9 * (CHOOSE n \\in 1..2 : TRUE) - 9 * (CHOOSE n \\in 0..2 : n > 0)", 1 + 1],
+    ["x' = 9 * (CHOOSE n \\in {0, 1} : TRUE) - 9 * (CHOOSE n \\in {0, 2} : TRUE)", "open"],
+    ["x' = <<1, 9, 1>>[CHOOSE n \\in 1..3 : TRUE]", "open"],
+    ["x' = IF 50 = CHOOSE n \\in 1..99 : TRUE THEN 9 ELSE 0", "open"],
     ["x' = CHOOSE n \\in {9, 10} : TRUE", "fails"],
     ["x' = CHOOSE n \\in {1, 9} : 8 \\div (9 - n) = 1", "open"],
     ["x' = CHOOSE n \\in {1, 9} : n = x", "error"],
@@ -139,7 +144,7 @@ describe("a complete search of a module", () => {
     ["[][x' # x]_x", 10],
     ["[][x' > x]_x", "fails"],
     ["[](x < 10) /\\ [][x' > x]_x", "fails"],
-    ["[][x' < CHOOSE n \\in {10, 11} : TRUE]_x", "open"],
+    ["[][x' # CHOOSE n \\in {-1, 5} : TRUE]_x", "open"],
   ])("with the property %s", async (property, expected) => {
     expect(outcomeOf(await search(`${RING}\nInv == ${property}`, "PROPERTY Inv"))).toBe(expected);
   });
@@ -152,11 +157,11 @@ describe("a complete search of a module", () => {
   });
 
   it.each(["x \\in {}", "x = CHOOSE n \\in {1, 9} : TRUE"])("proves nothing from %s", async (init) => {
-    expect((await search(`Init == ${init}\nNext == x' = x\nInv == x < 9`)).verdicts.size).toBe(0);
+    expect(outcomeOf(await search(`Init == ${init}\nNext == x' = x\nInv == x < 9`))).toBe("open");
   });
 
-  it("lets lemmas go first if a value grows", async () => {
+  it("ends a turn if a value grows", async () => {
     const found = await search(`Init == x = <<0>>\nNext == x' = Append(x, 0)\nInv == x # <<>>`);
-    expect([outcomeOf(found), found.isDue(MEDIUM)]).toEqual(["open", false]);
+    expect([outcomeOf(found), found.isDue(MEDIUM)]).toEqual(["open", true]);
   });
 });
