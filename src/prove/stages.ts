@@ -126,5 +126,6 @@ function proveAsWritten(state: ProofState, effort: Effort): void {
   state.written = attempt(selected, hasOthers ? 0.5 : 0.9);
   if (hasOthers && isOpen(state)) state.written = attempt(candidatesOf(state), 0.9);
   if (lacksAnswer(state.written) && selected.length > 1)
-    for (const claim of selected) if (provableSubjects(state).includes(claim)) attempt([claim], 0.05);
+    for (const claim of state.written.induction.obligations.sorted(selected))
+      if (provableSubjects(state).includes(claim)) attempt([claim], 0.05);
 }
