@@ -85,5 +85,6 @@ describe("before it installs the project, CI", () => {
 it("each planted bug has one place in the source", () => {
   const bugs = readBugs();
   expect(bugs.length).toBeGreaterThanOrEqual(25);
-  for (const bug of bugs) expect.soft(() => textWith(bug)).not.toThrow();
+  const faults = readBugs("test/soundness/translator-faults.tsv");
+  for (const bug of [...bugs, ...faults]) expect.soft(() => textWith(bug)).not.toThrow();
 });

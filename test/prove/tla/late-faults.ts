@@ -34,7 +34,7 @@ export const LATE: Readonly<Record<string, Late>> = {
     inv: "I(<<>>)!Len(x) < 600",
   },
   Folded: {
-    inner: "EXTENDS Integers CONSTANT N Side == N Area == Side^2",
+    inner: "EXTENDS Integers CONSTANT N Side == N Area == Side^2 + 1",
     declarations: "CONSTANT K I == INSTANCE A WITH N <- 3 More == N + 1 Other == K",
     config: "CONSTANTS N = 2 K <- More Side <- [A] Other",
     every: ["N"],

@@ -107,7 +107,9 @@ class PartComparer {
     const sampleAt = (index: number): Sample => {
       if (index % 4 === 3 && isFirst) return probes.reached(index >> 2);
       if (index % 2 === 1 || numbers.length === 0) return probes.drawn(undefined, index);
-      return probes.drawn(numbers[(index >> 1) % numbers.length], Math.floor((index >> 1) / numbers.length));
+      // The sample 0 has long collections. At a large size it would often end the comparison as too costly.
+      const turn = (index >> 1) + Number(!isFirst);
+      return probes.drawn(numbers[turn % numbers.length], Math.floor(turn / numbers.length));
     };
     const counts = { unread: 0, agreed: 0, costly: 0, open: 0, error: 0, empty: 0 };
     let work = 0;

@@ -104,6 +104,8 @@ export class Draws {
     readonly forms: Forms,
     readonly random: Random,
     readonly near: number | undefined,
+    /** True if the outermost collections get more elements than that number. */
+    readonly isLong: boolean,
   ) {}
 
   oneOf<Item>(items: readonly Item[]): Item {
@@ -173,7 +175,7 @@ export class Draws {
   #length(isInner: boolean): number {
     const { near = Infinity } = this;
     if (isInner) return this.random.below(4);
-    return near < MAX_ELEMENTS && this.random.below(6) === 0 ? near + 1 : this.oneOf([0, 1, 1, 2, 2, 3, 3, 5]);
+    return near < MAX_ELEMENTS && this.isLong ? near + 1 : this.oneOf([0, 1, 1, 2, 2, 3, 3, 5]);
   }
 
   #items(form: Representation, type: Type, length: number): readonly Value[] {
@@ -183,7 +185,7 @@ export class Draws {
   #elements(form: Representation, type: Type, isInner: boolean): readonly Value[] {
     const count = this.forms.count(form);
     const mayBeFull = count === sizeOf(type) && count <= (isInner ? 4 : form.kind === "element" ? MAX_ELEMENTS : 32);
-    if (mayBeFull && this.random.below(4) === 0) return valuesOf(type);
+    if (mayBeFull && (this.isLong || this.random.below(4) === 0)) return valuesOf(type);
     const length = this.#length(isInner);
     if (form.kind !== "integer" || length < 4) return this.#items(form, type, length);
     const [low, high] = this.forms.boundsOf(form);

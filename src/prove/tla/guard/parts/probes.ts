@@ -27,6 +27,7 @@ const MAX_BRANCHES = 100;
 const [BRANCH_NODES, ERROR_NODES] = [25, 200];
 /** After so many steps, a walk starts again. */
 const WALK_LENGTH = 40;
+const LONG_EVERY = 4;
 
 /** `empty`: the type of an input has no value. `stray`: the value is outside its type. */
 export type Missing = "costly" | "overflow" | "empty" | "stray";
@@ -68,7 +69,7 @@ export class Probes {
   /** All parts share the samples, so a probe runs once in each. */
   drawn(near: number | undefined, index: number): Sample {
     const samples = cached(this.#drawn, near, () => new Map<number, Sample>());
-    return cached(samples, index, () => this.#newSample(near));
+    return cached(samples, index, () => this.#newSample(near, near !== undefined && index % LONG_EVERY === 0));
   }
 
   /** Returns a sample from a random walk. Some expressions have a value only in such a state. */
@@ -151,9 +152,9 @@ export class Probes {
     return failure ?? { ends, isComplete };
   }
 
-  #newSample(near: number | undefined): Sample {
+  #newSample(near: number | undefined, isLong = false): Sample {
     const values = new Array<Value>(this.model.variables.length);
-    return { draws: new Draws(this.forms, this.random, near), values, missing: new Map(), outcomes: new Map() };
+    return { draws: new Draws(this.forms, this.random, near, isLong), values, missing: new Map(), outcomes: new Map() };
   }
 
   #slotOf({ id }: Input): number {

@@ -20,8 +20,7 @@ import type { Parts, Path, States, TranslatedPart, ValuePart, ValueProbe } from 
 import { type Locals, ProbeWriter } from "./probe-writer.js";
 import type { Entry, Move, Solving, Trail } from "./recording.js";
 
-/** The limits for the characters of all probes, and for the parts. */
-const [MAX_LENGTH, MAX_PARTS] = [150_000, 10_000];
+const [MAX_ENTRIES, MAX_PARTS] = [40_000, 8000];
 
 /** The position of the message among the arguments. */
 const MESSAGES: Readonly<Record<string, number>> = { Print: 0, PrintT: 0, Assert: 1 };
@@ -82,9 +81,9 @@ export class PartWriter {
       return { entry, span, rank, parts: [] as readonly TranslatedPart[] };
     });
     const omitted: Span[] = [];
-    for (const task of tasks.toSorted((a, b) => a.rank - b.rank)) {
+    for (const [at, task] of tasks.toSorted((a, b) => a.rank - b.rank).entries()) {
       draft.resetWork();
-      const hasRoom = this.probes.length < MAX_LENGTH && this.#seen.size < MAX_PARTS;
+      const hasRoom = at < MAX_ENTRIES && this.#seen.size < MAX_PARTS;
       const parts = hasRoom ? attempt(() => this.#partsOf(task.entry, task.span)) : undefined;
       if (parts === undefined || parts instanceof Untranslatable) omitted.push(task.span);
       else task.parts = parts;
@@ -183,7 +182,9 @@ export class PartWriter {
   #spanOfEntry(entry: Entry): Span {
     if (entry.kind === "value") return this.#spanOf(entry.expr);
     if (entry.kind === "step") return entry.conjuncts[0] ? this.#spanOf(entry.conjuncts[0].expr) : entry.span;
-    return entry.binders.flatMap(({ names, set }) => [...names, present(set)].map(({ span }) => span)).reduce(cover);
+    // The brackets around a tuple of names have no span.
+    const quoted = entry.binders.flatMap(({ names, isTuple, set }) => [...(isTuple ? [] : names), present(set)]);
+    return quoted.map(({ span }) => span).reduce(cover);
   }
 
   /** A name in the configuration stands for its definition. */

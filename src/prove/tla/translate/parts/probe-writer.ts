@@ -4,12 +4,15 @@ import { blankOf, representationOf, typed, writeType } from "../declarations.js"
 import { draft } from "../draft.js";
 import type { Block, Line } from "../lines.js";
 import type { Code } from "../node.js";
-import { printLines } from "../print.js";
+import { lengthOf, printLines } from "../print.js";
 import type { Representation } from "../representation.js";
+import { refuse } from "../translation.js";
 import { keyOf, soleOf, type Type } from "../types.js";
 import { freeNames } from "../walk.js";
 import type { Input, Probe, ValueProbe } from "./parts.js";
 
+/** The most characters of one probe, of all different ones, and of all that are printed. */
+const [MAX_LENGTH, MAX_TOTAL, MAX_PRINTED] = [20_000, 150_000, 2_000_000];
 const NOWHERE = { start: 0, end: 0 };
 const WORD = /\w+'?/g;
 const LOCAL = /^[A-Za-z]+_\d+$/;
@@ -22,7 +25,8 @@ export class ProbeWriter {
   /** Those of the inputs, and those of the probes before their names are replaced. */
   readonly lines: Line[] = [];
   readonly probes = new Map<string, Probe>();
-  length = 0;
+  #total = 0;
+  #printed = 0;
   /** By what they replace in the translation. */
   readonly #inputs = new Map<string, Input>();
   readonly #pools = new Map<string, Input[]>();
@@ -71,6 +75,9 @@ export class ProbeWriter {
   }
 
   action(body: Block, locals: Locals): Probe {
+    const length = lengthOf(body);
+    if (length > MAX_LENGTH || this.#printed > MAX_PRINTED) refuse("a probe of this length");
+    this.#printed += length;
     const line: Line = { kind: "action", id: "", parameters: [], body };
     const { text: printed } = printLines([line]);
     const [reads, numbers, inner] = [new Set<Input>(), new Set<number>(), new Map<string, string>()];
@@ -83,8 +90,9 @@ export class ProbeWriter {
     };
     const block = printed.slice(printed.indexOf("{")).replace(/\n */g, " ").replace(WORD, rename);
     return cached(this.probes, block, () => {
+      if (this.#total + block.length > MAX_TOTAL) refuse("so many probes");
       const id = `P_n${this.lines.push(line)}`;
-      this.length += block.length;
+      this.#total += block.length;
       return { id, text: `action ${id} ${block}`, reads: [...reads], numbers: [...numbers] };
     });
   }
