@@ -1,3 +1,4 @@
+import { evaluateFreeChoice, isFreeChoice } from "./choices.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Call } from "../../typed/ir/analysis/call-graph.js";
@@ -143,7 +144,7 @@ function evaluateKind(expr: Expr, scope: Scope): SymbolicValue {
     case "quantifier":
       return evaluateQuantifier(expr, scope);
     case "the":
-      return evaluateThe(expr, scope);
+      return isFreeChoice(expr, scope) ? evaluateFreeChoice(expr, scope) : evaluateThe(expr, scope);
     case "map":
       return evaluateMap(expr, scope);
     case "function":

@@ -133,6 +133,11 @@ class Comparer {
     return [...new Set([...this.#open, ...withoutResult, ...(this.states === 0 ? ["all steps"] : [])])];
   }
 
+  /** The interpreter then has only one of the results of the encoding. */
+  get #hasFreeChoice(): boolean {
+    return this.model.proof?.freeChoice !== undefined;
+  }
+
   #record(name: string, hasResult: boolean): void {
     if (!this.#hasResult.get(name)) this.#hasResult.set(name, hasResult);
   }
@@ -246,9 +251,10 @@ class Comparer {
   #compareTruth(name: string, term: Term, expected: boolean, sample: Sample): void {
     const values = new Set<Scalar>();
     this.#eachBranch(sample, () => values.add(sample.evaluator.evaluate(term)));
-    const isWrong = values.has(!expected);
+    const isWrong = values.has(!expected) && !(this.#hasFreeChoice && values.has(expected));
+    const isCertain = !sample.evaluator.hasGuessed && !this.#hasFreeChoice;
     if (values.size > 0 && !isWrong) this.agreements += 1;
-    else if ((isWrong && !sample.evaluator.hasGuessed) || this.#isImpossible(name, () => eq(term, expected), sample))
+    else if ((isWrong && isCertain) || this.#isImpossible(name, () => eq(term, expected), sample))
       this.#report(`only the ${expected ? "interpreter" : "encoding"} finds ${name} true`, sample);
   }
 
@@ -293,7 +299,7 @@ class Comparer {
     // A further branch only makes a proof harder, so it is not worth a query.
     if (hasGuessed) return;
     if (found.isInconsistent) this.#report(`the encoding has two different guards for ${name}`, sample);
-    if (!expansion.isComplete) return;
+    if (!expansion.isComplete || this.#hasFreeChoice) return;
     const expected = statesOf(expansion);
     const further = found.states.find((state) => !expected.some((other) => other.equals(state)));
     if (further !== undefined || (found.hasError && expected.length === expansion.ends.length))

@@ -94,7 +94,7 @@ function allows({ variables, body, use }: Limit, element: readonly Term[]): Term
   return forall([...open.values()], implies(isSame, substitute(put(body, use, true), values)));
 }
 
-/** Where a set occurs in terms. A count hides it in the condition of its function. */
+/** Where a set occurs in terms. A count or a choice hides it in the condition of its function. */
 class Uses {
   readonly #occurs = new Map<TermNode, boolean>();
   readonly #monotone = new Map<string, boolean>();
@@ -102,6 +102,7 @@ class Uses {
   constructor(private readonly set: FunctionSymbol) {}
 
   #partsOf({ symbol, operands }: TermNode): readonly Term[] {
+    if (symbol?.choice) return [symbol.choice.conditionAt(operands, symbol.choice.unknowns)];
     const hidden = symbol?.member ?? symbol?.summand;
     return hidden ? [hidden(operands, intVariable("x"))] : operands;
   }
@@ -155,7 +156,7 @@ class Uses {
     };
     const body = prenex(conjunct);
     const [use, other] = nodesOf([body]).filter(
-      (node) => node.symbol === this.set || ((node.symbol?.member ?? node.symbol?.summand) && this.occursIn(node)),
+      (node) => node.symbol === this.set || ((node.symbol?.member ?? node.symbol?.summand ?? node.symbol?.choice) && this.occursIn(node)),
     );
     return use?.symbol === this.set && use.loose.length === 0 && !other ? { variables, body, use } : undefined;
   }

@@ -337,6 +337,8 @@ export interface ProofParts {
   /** The spec compiles only if these are true: no range is empty, and each `max` or `symmetric` is at least 1. */
   readonly conditions: readonly BoundCondition[];
   readonly sets?: SymbolicSets;
+  /** In a proof, a `the` that binds this name is any element of its set. Its condition selects one for the engines. */
+  readonly freeChoice?: string;
 }
 
 /** The symbolic constants that are sets. They are the last variables, are initialised first, and never change. */
