@@ -32,7 +32,8 @@ export class SearchStage {
   ) {
     const { options, problem, verdicts } = state;
     const names = verdicts.selected.map((claim) => verdicts.nameOf(claim));
-    if (maySearch(options))
+    // An engine takes only one element of a free choice.
+    if (maySearch(options) && problem.input.freeChoice === undefined)
       this.#own = new CompleteSearch(names, () => unboundedSpec(problem.model, verdicts.selected));
   }
 

@@ -72,7 +72,12 @@ export function compileQueries(model: Model, texts: readonly string[], evaluate:
   const trimNames = <T extends { readonly name: string }>(all: readonly T[]): readonly T[] =>
     all.map((each) => ({ ...each, name: each.name.trim() }));
   const [claims, constraints] = [trimNames(lowered.model.claims), trimNames(lowered.model.constraints)];
-  return { model: { ...lowered.model, claims, constraints, chosen: model.chosen }, expressions, diagnostics: [] };
+  const proof = lowered.model.proof && { proof: { ...model.proof, ...lowered.model.proof } };
+  return {
+    model: { ...lowered.model, ...proof, claims, constraints, chosen: model.chosen },
+    expressions,
+    diagnostics: [],
+  };
 }
 
 /**

@@ -61,7 +61,7 @@ export function withSamples(
   const read = missing.length === 0 ? undefined : readModule(text, options);
   if (read === undefined) return config;
   const open = [...read.guesses].filter(([{ name }, values]) => missing.includes(name) && values.some(mayVary));
-  const guesses = new Map(open.map(([constant, values]) => [constant, values.filter(mayVary)]));
+  const guesses = new Map(open.map(([constant, values]) => [constant, samplesAmong(values)]));
   const configOf = (values: Values): TextFile => {
     const lines = [...values].map(([{ name }, value]) => `CONSTANT ${name} = ${value}\n`);
     return { ...config, text: `${config.text.trimEnd()}\n${lines.join("")}` };
@@ -74,6 +74,11 @@ export function everyChoicesOf(text: string, options: ModuleOptions): readonly s
   return [...(readModule(text, options)?.guesses ?? [])].flatMap(([{ name }, [best = ""]]) =>
     mayVary(best) ? name : [],
   );
+}
+
+/** A model value comes last. It can vary only as the `c` of an `ASSUME c \in S`. */
+function samplesAmong(values: readonly string[]): readonly string[] {
+  return [...values.filter(mayVary), ...values.filter((each) => !mayVary(each))];
 }
 
 function mayVary(value: string): boolean {

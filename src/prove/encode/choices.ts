@@ -39,7 +39,9 @@ export function evaluateFreeChoice({ binder, span }: ExprNode<"the">, scope: Sco
 function choiceAmong(type: Type, universe: Universe): Choose {
   if (needsRoom(type)) refuse("a choice among values with sequences of any length");
   const domain = universe.domainOf(type);
-  return isConstant(domain) ? choiceByIndex(domain.members().map(({ value }) => value)) : choiceByAxioms(type, universe);
+  return isConstant(domain)
+    ? choiceByIndex(domain.members().map(({ value }) => value))
+    : choiceByAxioms(type, universe);
 }
 
 /** The arguments say which values the set has. If the result is the index of no element, the first one is taken. */

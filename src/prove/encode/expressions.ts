@@ -1,4 +1,3 @@
-import { evaluateFreeChoice, isFreeChoice } from "./choices.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Call } from "../../typed/ir/analysis/call-graph.js";
@@ -7,6 +6,7 @@ import { unwrapped } from "../../typed/values/bounded-types.js";
 import { areDisjoint } from "../order/model-graph.js";
 import { and, eq, implies, lt, neg, not, or, some, type Term } from "../terms/term.js";
 import { evaluateBuiltin } from "./builtins.js";
+import { evaluateFreeChoice, isFreeChoice } from "./choices.js";
 import { evaluateEntries, evaluateFilter, evaluateFunction, evaluateMap, evaluateThe } from "./comprehensions.js";
 import { locate, refuse } from "./errors.js";
 import { evaluateFold } from "./folds.js";

@@ -156,7 +156,9 @@ class Uses {
     };
     const body = prenex(conjunct);
     const [use, other] = nodesOf([body]).filter(
-      (node) => node.symbol === this.set || ((node.symbol?.member ?? node.symbol?.summand ?? node.symbol?.choice) && this.occursIn(node)),
+      (node) =>
+        node.symbol === this.set ||
+        ((node.symbol?.member ?? node.symbol?.summand ?? node.symbol?.choice) && this.occursIn(node)),
     );
     return use?.symbol === this.set && use.loose.length === 0 && !other ? { variables, body, use } : undefined;
   }

@@ -15,8 +15,10 @@ import type { Solver } from "../solver/session.js";
 import { SECOND, workDone } from "../work.js";
 import { searchModule } from "./empty-claims.js";
 import { cannotTake, noClaim, temporalClaim } from "./errors.js";
+import { type Attempt, hasSeveral, proveForEveryChoice } from "./every-choice.js";
 import { tlaLemmas, withLemmas } from "./lemmas/lemmas.js";
-import { compileInput, refusalOf, refusedVerdict, TranslatedProof } from "./translated-proof.js";
+import type { Choices, TranslateOptions } from "./translate/translation.js";
+import { compileInput, refusalOf, refusedVerdict, TranslatedProof, worstOf } from "./translated-proof.js";
 import { unboundedModule } from "./unbounded-module.js";
 
 /** Limits the work on the printed lemmas, which should need no search. */
@@ -34,6 +36,30 @@ export async function proveTla(
   spentSeconds = 0,
   workSeconds = Number.POSITIVE_INFINITY,
 ): Promise<ProofResult> {
+  const [start, startWork] = [performance.now(), workDone()];
+  const elapsed = (): number => (performance.now() - start) / 1000;
+  const workLeft = (): number => workSeconds - (workDone() - startWork) / SECOND;
+  const prepare = (choices: Choices, claims = options.claims): Attempt => {
+    const task = taskOf(
+      { ...input, claims: [...input.claims, ...(options.claims ?? [])] },
+      { ...options, claims },
+      choices,
+    );
+    return {
+      proof: task.proof,
+      run: (onProgress) => proveTask(task, solver, { ...options, onProgress }, spentSeconds + elapsed(), workLeft()),
+    };
+  };
+  return { ...(await proveForEveryChoice(prepare, options.onProgress)), seconds: elapsed() };
+}
+
+async function proveTask(
+  task: Task,
+  solver: Solver,
+  options: ProverOptions,
+  spentSeconds: number,
+  workSeconds: number,
+): Promise<ProofResult> {
   const [start, lastWork] = [performance.now(), workDone() + SECOND * workSeconds];
   const elapsed = (): number => (performance.now() - start) / 1000;
   const run = async (task: Task, given: ProverOptions, maxSeconds: number) => {
@@ -43,11 +69,12 @@ export async function proveTla(
     const translated = { ...given, claims: ids, every: proof.every, onProgress, isInductionOnly: !search };
     const module = search && { search, nameOf: (id: string) => claimOf(id, proof) };
     const work = Math.min(maxSeconds, (lastWork - workDone()) / SECOND);
-    return prove(proof.input, solver, translated, spentSeconds + elapsed(), work, module).catch((error) => {
-      throw proof.error(error);
-    });
+    return prove(proof.input, proof.solverFrom(solver), translated, spentSeconds + elapsed(), work, module).catch(
+      (error) => {
+        throw proof.error(error);
+      },
+    );
   };
-  const task = taskOf(input, options);
   const withSmallSearch = async (restated: ProofResult, searched: SmallSearch | undefined): Promise<ProofResult> => {
     if (searched === undefined) return restated;
     options.onProgress?.({ activity: "searching for empty claims", result: restated });
@@ -66,6 +93,8 @@ export async function proveTla(
       for (const turn of [BRIEF, LONG]) {
         const result = resultOf(known, task);
         if (!task.search?.isDue(turn) || !hasOpenVerdict(result)) continue;
+        // The attempt for every choice has these searches.
+        if (task.proof.choices === "first" || (turn === LONG && result.claims.some(hasSeveral))) continue;
         options.onProgress?.({ activity: "searching all states", result });
         await task.search.run(turn, deadline);
       }
@@ -80,8 +109,7 @@ export async function proveTla(
   const found = await searchFurther(await run(task, options, workSeconds));
   const result = await withSmallSearch(resultOf(found, task), found.smallSearch);
   const lemmas = result.conjectures;
-  if (lemmas === undefined || result.errors.status !== "proved" || result.cut !== undefined)
-    return { ...result, seconds: elapsed() };
+  if (lemmas === undefined || result.errors.status !== "proved" || result.cut !== undefined) return result;
 
   options.onProgress?.({ activity: "checking the lemmas as printed", result });
   const proved = result.claims.flatMap(({ name, status, method }) =>
@@ -90,7 +118,7 @@ export async function proveTla(
   const again = { claims: [...proved, lemmas.name], every, seconds, isInductionOnly: true };
   let verdict: ProofVerdict | undefined;
   try {
-    const extended = taskOf(withLemmas(task.proof.model.spec.input, lemmas), again);
+    const extended = taskOf(withLemmas(task.proof.model.spec.input, lemmas), again, task.proof.choices);
     extended.proof.comparesParts = false;
     const pasted = resultOf(await run(extended, again, LEMMA_SECONDS), extended);
     verdict = pasted.claims.find(({ name }) => name === lemmas.name);
@@ -101,7 +129,6 @@ export async function proveTla(
     ...result,
     lemmas: verdict?.status === "proved" ? lemmas : undefined,
     conjectures: verdict?.status === "undecided" ? lemmas : undefined,
-    seconds: elapsed(),
   };
 }
 
@@ -114,13 +141,13 @@ interface Task {
   readonly search: CompleteSearch | undefined;
 }
 
-function taskOf(input: SpecInput, options: ProverOptions): Task {
+function taskOf(input: SpecInput, options: ProverOptions, choices: Choices): Task {
   const { claims: named = [], every = [] } = options;
   const model = compileInput({ ...input, claims: [...new Set([...input.claims, ...named])] });
   const all = [...new Set(model.claims.map(({ name }) => name))];
   const isSafety = (name: string) => !model.claims.some((each) => each.name === name && each.kind === "property");
   const wanted = all.filter((name) => isSafety(name) && (named.length === 0 || named.includes(name)));
-  const proof = translateWithHints(model, wanted, [...new Set([every].flat())]);
+  const proof = translateWithHints(model, wanted, { every: [...new Set([every].flat())], choices });
   const { claims, refusedClaims } = proof.translation;
   const selected = wanted.filter((name) => !refusedClaims.some((each) => each.name === name && each.isTemporal));
   const other = named.find((name) => !selected.includes(name));
@@ -138,13 +165,13 @@ function claimOf(id: string, { translation }: TranslatedProof): string {
 }
 
 /** The other invariants of the model serve as lemmas, unless they prevent a translation. */
-function translateWithHints(model: TlaModel, wanted: readonly string[], every: readonly string[]): TranslatedProof {
+function translateWithHints(model: TlaModel, wanted: readonly string[], options: TranslateOptions): TranslatedProof {
   const hints = model.spec.invariants.map(({ name }) => name).filter((name) => !wanted.includes(name));
   try {
-    return new TranslatedProof(model, { claims: [...wanted, ...hints], every });
+    return new TranslatedProof(model, { ...options, claims: [...wanted, ...hints] });
   } catch (error) {
     if (hints.length === 0 || !(error instanceof ProofRefused)) throw error;
-    return new TranslatedProof(model, { claims: wanted, every });
+    return new TranslatedProof(model, { ...options, claims: wanted });
   }
 }
 
@@ -152,11 +179,6 @@ function refusalsOf(names: readonly string[], { translation }: TranslatedProof) 
   return translation.refusedClaims.flatMap(({ name, what, span, help }) =>
     names.includes(name) ? cannotTake(what, span, help) : [],
   );
-}
-
-function worstOf(verdicts: readonly ProofVerdict[]): ProofVerdict {
-  const first = (status: string) => verdicts.find((each) => each.status === status);
-  return first("fails") ?? first("undecided") ?? present(verdicts[0]);
 }
 
 function resultOf(found: ProofResult, task: Task): ProofResult {

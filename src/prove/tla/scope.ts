@@ -34,8 +34,9 @@ export function scopeOf(
   const integers = constants.flatMap((each) =>
     each.kind === "integer" ? { name: each.name, from: floors.get(each.id) ?? each.least } : [],
   );
+  const isNumberSet = (name: string) => translation.numberSets.some((each) => each.name === name);
   const sets = constants.flatMap(({ kind, name }) =>
-    kind === "integer" || kind === "cut" ? [] : { name, type: SETS[kind] },
+    kind === "integer" || kind === "cut" ? [] : { name, type: SETS[isNumberSet(name) ? "size" : kind] },
   );
   const sizes = constants.flatMap(({ kind, id }) =>
     kind === "size" && (floors.get(id) ?? 1) > 1 ? `${id} >= ${floors.get(id)}` : [],
@@ -55,9 +56,15 @@ export function scopeOf(
   const inclusions = constants.flatMap((each) =>
     each.kind === "subset" && each.within ? `${each.name} \\subseteq ${each.within}` : [],
   );
-  const conditions = [...new Set([...inclusions, ...assumed.filter((text) => !isFloor(text)), ...restated])];
+  const numbers = translation.numberSets.map(({ name, least }) => `${name} \\subseteq ${integersFrom(least)}`);
+  const conditions = [
+    ...new Set([...numbers, ...inclusions, ...assumed.filter((text) => !isFloor(text)), ...restated]),
+  ];
   const bounds = integers.map(({ name, from }) => `${name} >= ${from}`);
-  const ranges = joinList([...bounds, ...sets.map(({ name }) => `set ${name}`)].map((each) => `every ${each}`));
+  const members = translation.sorts.flatMap(({ first, isFirstVaried }) => (first && isFirstVaried ? first : []));
+  const ranges = joinList(
+    [...bounds, ...sets.map(({ name }) => `set ${name}`), ...members].map((each) => `every ${each}`),
+  );
   const scope = {
     integers: integers.map(({ name }) => name),
     sets,
@@ -67,11 +74,17 @@ export function scopeOf(
   const [first, ...others] = integers;
   const ignored = translation.overrides.filter(({ isKept }) => !isKept);
   return {
-    ...constantsOf(model, [...integers, ...sets, ...ignored], translation.sorts),
+    ...constantsOf(model, [...integers, ...sets, ...ignored, ...members.map((name) => ({ name }))], translation.sorts),
     every: first && { ...first, conditions, ...(others.length > 0 && { others }) },
     scope: sets.length + others.length > 0 ? scope : undefined,
     basis: basisOf(model, translation),
   };
+}
+
+function integersFrom(least: number): string {
+  if (least === -Infinity) return "Int";
+  if (least === 0 || least === 1) return least === 0 ? "Nat" : "Nat \\ {0}";
+  return `{n \\in Int : n >= ${least}}`;
 }
 
 /** A constant is derived if it depends on a varying one or on an ignored replacement, or if it has no finite value. */
@@ -108,13 +121,14 @@ function constantsOfBounds({ spec }: TlaModel, varying: readonly { readonly name
   return read([...spec.constraints, ...spec.actionConstraints]).filter((each) => !used.includes(each));
 }
 
-function basisOf(model: TlaModel, { specification, constants, overrides, sorts, dropped }: Translation): ProofBasis {
+function basisOf(model: TlaModel, translation: Translation): ProofBasis {
+  const { specification, overrides, numberSets, dropped } = translation;
+  const sorts = translation.sorts.filter(({ size, least }) => size !== undefined && least === undefined);
   const { spec } = model;
   const members = sorts.flatMap(({ first }) => first ?? []);
   const others = `all other values${members.length > 0 ? `, except ${joinList(members)}` : ""}`;
   const clause = (named: readonly { readonly name: string }[], one: string, several: string): string[] =>
     named.length === 0 ? [] : [`${joinList(named.map(({ name }) => name))} ${named.length === 1 ? one : several}`];
-  const ofKind = (kind: string) => constants.filter((each) => each.kind === kind);
   const values = spec.constants.filter(({ definition }) => definition?.body.kind === "modelValue");
   const replaced = (isKept: boolean) =>
     overrides.flatMap((each) => (each.isKept === isKept && each.name !== each.by ? `${each.name} <- ${each.by}` : []));
@@ -126,8 +140,9 @@ function basisOf(model: TlaModel, { specification, constants, overrides, sorts, 
   };
   const ignored = Object.entries(sections).flatMap(([word, all]) => all.map(({ name }) => `${word} ${name}`));
   const assumptions = [
+    ...clause(numberSets, "is finite and nonempty", "are finite and nonempty"),
     ...clause(
-      ofKind("size"),
+      sorts,
       `is finite and nonempty, and its elements differ from ${others}`,
       `are finite, nonempty and disjoint, and their elements differ from ${others}`,
     ),

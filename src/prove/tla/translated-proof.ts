@@ -1,20 +1,31 @@
 import { cached } from "../../base/cached.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
 import type { Model } from "../../steps/model.js";
 import { compileTla } from "../../tla/compile.js";
 import type { SpecInput } from "../../tla/core.js";
 import type { TlaModel } from "../../tla/engine/model.js";
 import { Problem, type ProofInput, ProofRefused } from "../problem.js";
 import type { CounterexampleToInduction, EveryRange, ProofObstacle, ProofResult, ProofVerdict } from "../result.js";
+import { withChoiceAxioms } from "../solver/choice-axioms.js";
+import type { Solver } from "../solver/session.js";
 import { cannotTake, unknownConstant } from "./errors.js";
 import { type Confirmation, Guard } from "./guard/guard.js";
 import { vocabularyLimits } from "./lemmas/lemmas.js";
 import { restateValues } from "./no-initial-state.js";
 import { addedConditions, quote, type Scope, scopeOf } from "./scope.js";
-import { OPEN_CHOICE } from "./translate/expressions.js";
 import { translate } from "./translate/translate.js";
-import { type TranslateOptions, type Translation, Untranslatable } from "./translate/translation.js";
-import { nameOf, restateClause, restateRefusal, sitesAround } from "./wording.js";
+import {
+  ANY_CHOICE,
+  type Choices,
+  FREE_CHOICE,
+  LARGE_CHOICE,
+  OPEN_CHOICE,
+  type TranslateOptions,
+  type Translation,
+  Untranslatable,
+} from "./translate/translation.js";
+import { nameOf, restateClause, restateRefusal, sitesAround, trueAsChecked, withEveryChoice } from "./wording.js";
 
 /** @throws ProofRefused if the model has errors */
 export function compileInput(input: SpecInput): TlaModel {
@@ -36,6 +47,7 @@ export class TranslatedProof {
   readonly input: ProofInput;
   readonly problem: Problem;
   readonly guard: Guard;
+  readonly choices: Choices;
   readonly #symbolic: Model;
   readonly #replays = new Map<string | undefined, Map<object, ProofVerdict>>();
   readonly #counterexamples = new Map<object, { readonly found: CounterexampleToInduction | undefined }>();
@@ -46,18 +58,20 @@ export class TranslatedProof {
   /** @throws ProofRefused if the model has no translation that compiles */
   constructor(
     readonly model: TlaModel,
-    { claims, every = [] }: Pick<TranslateOptions, "claims" | "every">,
+    { claims, every = [], choices = "unique" }: Pick<TranslateOptions, "claims" | "every" | "choices">,
   ) {
     const known = model.spec.constants.map(({ name }) => name);
     const unknown = every.flatMap((name) => (model.spec.names.has(name) ? [] : unknownConstant(name, known)));
     if (unknown.length > 0) throw refusalOf(model, unknown);
     try {
-      this.translation = translate(model.spec, { claims, every });
-      const cut = this.translation.constants.find(({ kind }) => kind === "cut")?.id;
+      this.translation = translate(model.spec, { claims, every, choices });
+      this.choices = this.translation.sites.some(({ doubt }) => doubt === ANY_CHOICE) ? choices : "unique";
+      const cut = this.translation.constants.find((each) => each.kind === "cut" && !each.isOfSets)?.id;
       this.input = {
         text: this.translation.text,
         name: model.name,
         cut,
+        freeChoice: this.choices === "any" ? FREE_CHOICE : undefined,
         vocabulary: vocabularyLimits(this.translation),
       };
       ({ problem: this.problem, model: this.#symbolic } = Problem.forEvery(this.input, this.every));
@@ -70,6 +84,16 @@ export class TranslatedProof {
   /** The option `every` for the prover. */
   get every(): readonly string[] {
     return this.translation.every;
+  }
+
+  /** True if another value of `choices` lets some `CHOOSE` have several candidates. */
+  get mayFreeChoices(): boolean {
+    return this.translation.sites.some(({ doubt }) => doubt === OPEN_CHOICE);
+  }
+
+  /** Returns the solver for `input`. */
+  solverFrom(solver: Solver): Solver {
+    return this.choices === "any" ? withChoiceAxioms(solver) : solver;
   }
 
   /** Restates a refusal of the translator or the prover. Other errors stay. */
@@ -96,6 +120,7 @@ export class TranslatedProof {
 
   /** Returns why no proof of the translation for this range counts for the model. */
   doubt(range: EveryRange | undefined): string | undefined {
+    if (this.choices === "first" || this.choices === "last") return trueAsChecked(this.model, this.translation);
     // A proof for all large cuts of `Nat` is one for `Nat`. Any other condition on a cut leaves numbers out.
     const limits = addedConditions(range, this.#symbolic).map((text) => text.replace(/ <= \w+( [-+] \d+)?$/, ""));
     if (limits.some((text) => this.#hasHidden(text))) return "the proof does not cover all numbers that can be chosen";
@@ -129,7 +154,7 @@ export class TranslatedProof {
     if (status === "undecided")
       return {
         status,
-        reason: reason && this.text(reason),
+        reason: reason && this.#reason(reason),
         counterexample,
         ...(verdict.obstacle && { obstacle: this.#obstacle(verdict.obstacle, claim) }),
         ...(verdict.waitsFor && { waitsFor: verdict.waitsFor.map((id) => nameOf(id, this.translation) ?? id) }),
@@ -160,12 +185,21 @@ export class TranslatedProof {
     return { step: step && nameOf(step, this.translation), conjunct: span && { text: quote(span, this.model), span } };
   }
 
+  #reason(clause: string): string {
+    const text = this.text(clause);
+    return this.choices === "unique" || clause === "a step ends in an error"
+      ? text
+      : withEveryChoice(text, this.model, this.translation);
+  }
+
   #replay(verdict: ProofVerdict, claim: string | undefined): ProofVerdict {
     const replayed = this.guard.replay(verdict, claim);
     if (replayed.status === "fails" || verdict.fault === undefined) return replayed;
     const sites = sitesAround(verdict.fault.fault.span, this.translation);
     const site = sites.find(({ doubt }) => doubt !== undefined) ?? sites[0];
-    const hint = site?.doubt === OPEN_CHOICE ? "if any candidate will do, take it with `\\E`, or `with`" : undefined;
+    const hint = [OPEN_CHOICE, LARGE_CHOICE].includes(site?.doubt ?? "")
+      ? "if any candidate will do, take it with `\\E`, or `with`"
+      : undefined;
     return refusedVerdict(cannotTake(site?.doubt ?? "a value that this expression has in some run", site?.span, hint));
   }
 
@@ -178,4 +212,9 @@ export class TranslatedProof {
 
 export function refusedVerdict(refusal: Diagnostic): ProofVerdict {
   return { status: "undecided", reason: refusal.message, refusal };
+}
+
+export function worstOf(verdicts: readonly ProofVerdict[]): ProofVerdict {
+  const first = (status: string) => verdicts.find((each) => each.status === status);
+  return first("fails") ?? first("undecided") ?? present(verdicts[0]);
 }

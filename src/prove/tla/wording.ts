@@ -1,9 +1,10 @@
 /* Restates what the prover and the compiler say about a translation in the terms of its module. */
-import type { Diagnostic } from "../../base/diagnostic.js";
+import { type Diagnostic, joinList } from "../../base/diagnostic.js";
 import { isInside, type Span } from "../../base/source.js";
+import type { TlaModel } from "../../tla/engine/model.js";
 import { NO_BOUND, NO_TLA_BOUND } from "../result.js";
 import { cannotTake } from "./errors.js";
-import type { Site, Translation } from "./translate/translation.js";
+import { ANY_CHOICE, type Site, type Translation } from "./translate/translation.js";
 
 /** Returns the sites around a part of the translation, the innermost first. */
 export function sitesAround(span: Span | undefined, { sites }: Translation): readonly Site[] {
@@ -81,4 +82,27 @@ export function restateRefusal({ message, span }: Diagnostic, translation: Trans
   const id = line?.match(/^(?:var|action|(?:step )?invariant) (\w+)/)?.[1];
   const declared = [...translation.variables, ...translation.actions, ...translation.claims];
   return cannotTake(what, (site ?? declared.find((each) => each.id === id))?.span, hint);
+}
+
+export const TRUE_AS_CHECKED = "it is true for TLC's choice";
+
+/** The reason for a claim that is proved only with the candidates that a check takes. */
+export function trueAsChecked(model: TlaModel, translation: Translation): string {
+  return `${TRUE_AS_CHECKED}, but not proved for every other candidate of ${choicesOf(model, translation)}`;
+}
+
+export function withEveryChoice(reason: string, model: TlaModel, translation: Translation): string {
+  return `${reason}, and a proof has to cover every candidate of ${choicesOf(model, translation)}, not only TLC's`;
+}
+
+function choicesOf({ source, spec }: TlaModel, { sites }: Translation): string {
+  const spans = sites.flatMap(({ doubt, span }) => (doubt === ANY_CHOICE ? span : []));
+  const places = spans
+    .sort((one, other) => one.start - other.start)
+    .map((span) => source.locate(span))
+    .map(
+      ({ source: file, span }) =>
+        `line ${file.lineOf(span.start)}${file.name === spec.input.name ? "" : ` of ${file.name}`}`,
+    );
+  return `the \`CHOOSE\` in ${joinList([...new Set(places)])}`;
 }

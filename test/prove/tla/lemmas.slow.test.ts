@@ -147,9 +147,15 @@ describe("the table of a module", async () => {
     expect(rows[0]).toMatchObject({ cells: [{}, { firstState: "unknown" }], searches: [{ isComplete: false }] });
   });
 
+  it("covers each candidate of a CHOOSE", async () => {
+    const next = raw`Next == y' = y /\ x' = CHOOSE n \in 0..2 : n >= y`;
+    expect(await tableOf(`${next}  Inv == x < 3`)).toMatchObject({ status: "proved" });
+    expect(await tableOf(`${next}  Inv == x < 2`)).toMatchObject({ status: "undecided" });
+  });
+
   it.each([
     raw`Next == UNCHANGED <<x, y>>  Inv == \E m \in Nat : \A n \in Nat : n + x <= m`,
-    raw`Next == y' = y /\ x' = CHOOSE n \in 0..2 : n >= y  Inv == x < 3`,
+    raw`Next == y' = y /\ x' = (CHOOSE s \in {<<1>>, <<y>>} : TRUE)[1]  Inv == x < 3`,
   ])("is undecided at the place of what it cannot take: %s", async (body) => {
     expect(await tableOf(body)).toMatchObject({
       status: "undecided",

@@ -31,9 +31,9 @@ it("varies a subset, even if the configuration makes it the whole set", async ()
 });
 
 it.each([
-  ["Q \\subseteq Nat", "{1}"],
+  ["Q \\subseteq Nat", "{}"],
   ["Q \\subseteq Q \\cup {N}", "{1}"],
-  ["N > 9 \\/ Q \\subseteq 1..N", "{1}"],
+  ["N > 9 \\/ Q \\subseteq 1..N", "{}"],
   ["\\A A \\in Q, i \\in N..5 : A \\subseteq 1..N", "{{1}}"],
   ["\\A A \\in Q : A \\subseteq A \\cup {N}", "{{1}}"],
 ])("takes no range from %s", async (assumption, value) => {

@@ -55,7 +55,7 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
     },
   ],
   "a CHOOSE that resembles a maximum": [
-    "open",
+    "fails",
     { declarations: "A == 1..3 B == 1..2", inv: "x + 3 = CHOOSE m \\in A : \\A n \\in B : n <= m" },
   ],
   "the maximum of an empty set": [
@@ -150,7 +150,7 @@ export const TRAPS: Readonly<Record<string, readonly ["proved" | "fails" | "open
     },
   ],
   "a late CHOOSE with two candidates": [
-    "open",
+    "fails",
     { next: "x' = IF x > 1000 THEN CHOOSE n \\in {-1, -2} : TRUE ELSE x + 1", inv: "x >= 0" },
   ],
   "a fold that compares the elements of its result": [

@@ -19,20 +19,21 @@ function asForm<Key extends string>(datum: Datum, key: Key): Extract<Compound, R
   return datum as Extract<Compound, Record<Key, unknown>>;
 }
 
-const textOf = (atom: Atom): string => ("string" in atom ? atom.string : atom.variant);
+const textOf = (atom: Atom | number): string =>
+  typeof atom === "number" ? `${atom}` : "string" in atom ? atom.string : atom.variant;
 export const isSame = (one: Atom, other: Atom) =>
   "string" in one === "string" in other && textOf(one) === textOf(other);
 
 /** Maps the values of a translation to those of TLA+, which are their *images*. */
 export class Images {
   readonly #atoms: ReadonlyMap<string, Atom>;
-  readonly #sorts: ReadonlyMap<string, Atom[]>;
+  readonly #sorts: ReadonlyMap<string, (Atom | number)[]>;
   readonly #taken: Set<string>;
 
   /** @param words the names and strings of the spec */
   constructor(
     { atoms, sorts }: Translation,
-    words: readonly string[],
+    private readonly words: readonly string[],
     readonly strays: Strays,
   ) {
     this.#atoms = new Map(atoms.map(({ id, atom }) => [id, atom]));
@@ -41,16 +42,29 @@ export class Images {
   }
 
   /** Counts from 1. After the elements of the configuration, such as `r1` and `r2`, come new ones like them. */
-  element(sort: string, index: number): Atom {
+  element(sort: string, index: number): Atom | number {
     const elements = present(this.#sorts.get(sort));
     for (let number = elements.length + 1; elements.length < index; number++) {
       const [first = { variant: sort }] = elements;
+      if (typeof first === "number") {
+        elements.push(Number(elements.at(-1)) + 1);
+        continue;
+      }
       const text = `${/^(.*\D)\d+$/.exec(textOf(first))?.[1] ?? sort.toLowerCase()}${number}`;
       if (!this.#taken.has(text)) elements.push("string" in first ? { string: text } : { variant: text });
       this.#taken.add(text);
     }
     if (index < 1) throw new NoImage();
     return present(elements[index - 1]);
+  }
+
+  /** Returns the words in an order in which the elements of each varying sort follow each other, by their indices. */
+  tokens({ sorts }: Translation): readonly string[] {
+    const rows = sorts.flatMap(({ name, size, least }) =>
+      size && least === undefined ? [present(this.#sorts.get(name)).map(textOf)] : [],
+    );
+    const moved = new Set(rows.flat());
+    return this.words.flatMap((word) => (moved.has(word) ? (rows.find(([first]) => first === word) ?? []) : word));
   }
 
   of(datum: Datum, form: Representation): Datum {

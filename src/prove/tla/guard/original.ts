@@ -62,7 +62,7 @@ export class Original {
     reached.forEach(restoreInfinite);
     this.literals = [...new Set(reached.flatMap((expr) => (expr.kind === "integer" ? expr.value : [])))];
     const cut = translation.constants.find(({ kind }) => kind === "cut");
-    const heap = Heap.create(spec.order);
+    const heap = Heap.create(this.#images.tokens(translation));
     const choices = sought === "steps" ? choicesIn(steps, true) : choicesIn(claims, false);
     this.loops = new Loops(heap, Math.min(2 ** 31 - 1, Number(cut ? read(cut.id) : 0)), choices);
     enumerators.set(heap, this.loops);

@@ -10,6 +10,7 @@ import type { Binder, Expr, ExprNode, Pattern } from "../../../typed/ir/expressi
 import { subpatternsOf } from "../../../typed/ir/visit.js";
 import { itemTypes } from "../../../typed/values/value.js";
 import type { Representation } from "../translate/representation.js";
+import { FREE_CHOICE } from "../translate/translation.js";
 import { printBuiltin } from "./builtins.js";
 import {
   and,
@@ -166,7 +167,13 @@ export class Printer {
         return this.#quantifier(expr);
       case "the": {
         const bound = present(this.#bind([expr.binder])[0]);
-        return closed(`(CHOOSE ${head(bound)} : ${and(bound.test, print(expr.body)).text})`, bound.name.of);
+        const isFree = expr.binder.patterns.some(
+          (each) => each.kind === "binding" && each.binding.name === FREE_CHOICE,
+        );
+        return closed(
+          `(CHOOSE ${head(bound)} : ${and(bound.test, isFree ? TRUE : print(expr.body)).text})`,
+          bound.name.of,
+        );
       }
       case "fold":
         return this.#fold(expr);

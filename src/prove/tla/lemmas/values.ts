@@ -92,7 +92,8 @@ export class Values {
   }
 
   /** A module can name a model value only by a constant or definition that has it. */
-  atom(atom: Atom | undefined): Formula {
+  atom(atom: Atom | number | undefined): Formula {
+    if (typeof atom === "number") return number(atom);
     if (atom === undefined) return unprintable();
     if ("string" in atom) return closed(JSON.stringify(atom.string));
     const name = [atom.variant, ...this.spec.names.keys()].find((each) => {
@@ -170,6 +171,8 @@ export class Values {
         return closed("Int");
       case "range":
         if (of?.kind === "element") return unprintable();
+        if (this.translation.constants.some((each) => "isOfSets" in each && each.id === type.highBound))
+          return this.#numberSets(type.lowBound === undefined ? type.low : Infinity);
         return interval(
           this.#bound(type.lowBound ?? type.low),
           type.isOpen ? closed(CUT) : this.#bound(type.highBound ?? type.high),
@@ -193,6 +196,15 @@ export class Values {
       default:
         return unprintable();
     }
+  }
+
+  /** Of the integers from `low` on, a lemma needs those of the sets that vary, and those below them all. */
+  #numberSets(low: number): Formula {
+    const { numberSets, sorts } = this.translation;
+    const sets = numberSets.filter(({ name }) => !sorts.some((each) => each.name === name));
+    const least = Math.min(...sets.map((each) => each.least));
+    const below = low < least ? [interval(number(low), number(least - 1))] : [];
+    return [...sets.map(({ name }) => closed(name)), ...below].reduce((all, each) => infix("set", "\\cup", all, each));
   }
 
   #bound(bound: Bound): Formula {

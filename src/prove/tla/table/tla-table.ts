@@ -20,7 +20,11 @@ export async function tlaTable(input: SpecInput, solver: Solver, options: TableO
   const onProgress = (table: ProofTable) => options.onProgress?.(restateTable(table, task));
   try {
     return restateTable(
-      await proofTable(proof.input, solver, { every: proof.every, seconds: options.seconds, onProgress }),
+      await proofTable(proof.input, proof.solverFrom(solver), {
+        every: proof.every,
+        seconds: options.seconds,
+        onProgress,
+      }),
       task,
     );
   } catch (error) {
@@ -36,11 +40,14 @@ export async function tlaHint(input: SpecInput, solver: Solver, options: HintOpt
   const column = translation.actions.find(({ name }) => name === options.cell?.column)?.id;
   const onProgress = (activity: string) => options.onProgress?.(proof.text(activity));
   const cell = row && column ? { row, column } : undefined;
-  const found = await hint(proof.input, solver, { every, seconds: options.seconds, cell, onProgress }).catch(
-    (error) => {
-      throw proof.error(error);
-    },
-  );
+  const found = await hint(proof.input, proof.solverFrom(solver), {
+    every,
+    seconds: options.seconds,
+    cell,
+    onProgress,
+  }).catch((error) => {
+    throw proof.error(error);
+  });
   if (found.kind === "none") {
     // Only the replay of a whole proof can tell whether the violation is one of the module.
     if (found.violation) return { kind: "none", reason: "a row may be false", violation: { status: "undecided" } };
@@ -75,6 +82,7 @@ function taskOf(input: SpecInput, options: Omit<TableOptions, "onProgress">): Ta
   const proof = new TranslatedProof(compileInput({ ...input, text, claims: names }), {
     claims: names,
     every: [every].flat(),
+    choices: "any",
   });
   const temporal = proof.translation.refusedClaims.flatMap(({ name, isTemporal }) => (isTemporal ? name : []));
   const leftOut = all.filter((name) => !written.includes(name));

@@ -2,9 +2,9 @@ import { fixed, type Interval, isAtMost, leastOf, numberIn, scaled, shifted, sum
 import { bare, brackets, collection, ifElse, indexed, infix, natural, truth } from "./code.js";
 import type { Code, Comparison, Infix } from "./node.js";
 import { refuse } from "./translation.js";
-import { partOf, soleOf } from "./types.js";
+import { integers, meet, numberSortOf, partOf, soleOf } from "./types.js";
 import type { Value } from "./value.js";
-import { boolean, constant, failure, integer, numberOf, numeral } from "./values.js";
+import { boolean, constant, failure, integer, numberOf, numeral, split, valueAfter } from "./values.js";
 
 export const intervalOf = (value: Value): Interval => partOf(value.type, "integer") ?? {};
 const isNatural = (value: Value): boolean => leastOf(intervalOf(value).lo) >= 0;
@@ -17,6 +17,7 @@ type Operation = (a: Value, b: Value) => Value;
 /** @param compute gets literal operands, and returns undefined for an error */
 function operation(compute: (x: number, y: number) => number | boolean | undefined, write: Operation): Operation {
   return (a, b) => {
+    meet([...a.type, ...b.type], integers());
     if (!partOf(a.type, "integer") || !partOf(b.type, "integer")) return failure();
     const [x, y] = [numberIn(a.bound), numberIn(b.bound)];
     if (x === undefined || y === undefined) return write(a, b);
@@ -75,7 +76,17 @@ function power(a: Value, b: Value): Value {
 }
 
 function comparison(operator: Comparison, compute: (x: number, y: number) => boolean): Operation {
-  return operation(compute, (a, b) => boolean(between(a, operator, b), isNumber(a) && isNumber(b)));
+  const compare = operation(compute, (a, b) => boolean(between(a, operator, b), isNumber(a) && isNumber(b)));
+  return (a, b) => {
+    const limit = numberIn(b.bound);
+    if (limit === undefined || !a.type.some(numberSortOf)) return compare(a, b);
+    // A test like `owner > 0` has one result for all elements of a sort of numbers.
+    return split(a, (each, part) => {
+      const [least, result] = [numberSortOf(part)?.least, compute(Infinity, limit)];
+      const isSame = least !== undefined && compute(least, limit) === result;
+      return isSame ? valueAfter([each], boolean(truth(result))) : compare(each, b);
+    });
+  };
 }
 
 export const arithmetic = {

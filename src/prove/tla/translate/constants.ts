@@ -2,8 +2,8 @@ import type { Declaration, Expr, Name, Spec } from "../../../tla/core.js";
 import { bodyOf } from "../../../tla/evaluate/index.js";
 import { enabled } from "./actions.js";
 import { type Assumption, assumptionsOf } from "./assumptions.js";
-import { boundOf, fixed, numberIn, type Unknown } from "./bounds.js";
-import { bare, make, named, natural } from "./code.js";
+import { boundOf, fixed, numberIn, scaled, type Unknown } from "./bounds.js";
+import { bare, collection, infix, make, named, natural, not } from "./code.js";
 import { atomOf, representationOf, writeType } from "./declarations.js";
 import { draft } from "./draft.js";
 import { translateValue } from "./expressions.js";
@@ -12,9 +12,16 @@ import type { Line } from "./lines.js";
 import type { Code } from "./node.js";
 import { at, attempt, type Globals, open, type Scope, type Term } from "./scope.js";
 import { setType, wholeSet } from "./sets.js";
-import { elementsWithin, type Inclusion, inclusionsOf } from "./subsets.js";
-import { refuse, type Sort, type SymbolicConstant, type TranslateOptions, Untranslatable } from "./translation.js";
-import type { Type } from "./types.js";
+import { elementsWithin, type Inclusion, inclusionsOf, type NumberSet, numberSetOf } from "./subsets.js";
+import {
+  type Choices,
+  refuse,
+  type Sort,
+  type SymbolicConstant,
+  type TranslateOptions,
+  Untranslatable,
+} from "./translation.js";
+import { integers, type Type } from "./types.js";
 import type { Value } from "./value.js";
 import { atom, constant, element, opaque, SAFE } from "./values.js";
 
@@ -28,11 +35,13 @@ export interface SymbolicInteger extends Unknown {
 }
 
 /** Without an inclusion, the configuration shows the sort, and the verdict states that as a condition. */
-type Subset = { readonly id: string } & (Inclusion | { readonly sort: Sort; readonly isFamily: boolean });
+type Subset = { readonly id: string } & (Inclusion | NumberSet | { readonly sort: Sort; readonly isFamily: boolean });
 
 const signed = (value: number): Code =>
   value < 0 ? make({ kind: "minus", parts: [natural(-value)] }) : natural(value);
 const positive = (id: string): Unknown => ({ id, least: 1, mayStartAtOne: false });
+
+const integerIn = (expr: Expr | undefined) => (expr?.kind === "integer" ? expr.value : undefined);
 
 function atomIn(expr: Expr | undefined): string | undefined {
   return expr?.kind === "modelValue" ? expr.name : expr?.kind === "string" ? `"${expr.value}` : undefined;
@@ -41,6 +50,7 @@ function atomIn(expr: Expr | undefined): string | undefined {
 /** The meanings of the constants: fixed by the configuration, or symbolic. */
 export class Constants implements Globals {
   readonly isAsChecked: boolean;
+  readonly choices: Choices;
   readonly overrides: Globals["overrides"] = new Map();
   readonly #cutId = draft.global("cut", "Nat");
   readonly cut = boundOf(positive(this.#cutId));
@@ -51,17 +61,24 @@ export class Constants implements Globals {
   readonly assumptions: readonly Assumption[];
   /** The constants of `--every` that are neither sorts nor integers. */
   readonly subsets = new Map<Declaration, Subset>();
+  /** Each is also a sort or a subset. */
+  readonly numberSets = new Map<Declaration, NumberSet>();
+  /** No element of a set of numbers that is a subset exceeds it. */
+  readonly #top = positive(draft.global("cut", "Sets"));
   readonly #pending = new Set<Subset>();
   readonly #every: ReadonlySet<Name>;
   readonly #values = new Map<Declaration, Value>();
   readonly #elements = new Map<string, { readonly sort: Sort; readonly index: number }>();
   readonly #folder = new Folder(this, (name) => this.isSymbolic(name));
 
+  /** @param calculated the names of the sets of numbers whose elements are more than names */
   constructor(
     readonly spec: Spec,
-    { every = [], isAsChecked = false }: TranslateOptions,
+    { every = [], isAsChecked = false, choices = "unique" }: TranslateOptions,
+    calculated: ReadonlySet<string>,
   ) {
     this.isAsChecked = isAsChecked;
+    this.choices = choices;
     const plain = spec.constants.filter(({ arity }) => arity === 0);
     const find = (name: string) =>
       plain.find((each) => each.name === name) ?? refuse(`\`--every ${name}\`, which names no constant`);
@@ -73,7 +90,15 @@ export class Constants implements Globals {
       .map((declaration) => ({ declaration, atoms: this.#atomsIn(declaration) }));
     for (const { declaration, atoms } of sets.sort((a, b) => b.atoms.length - a.atoms.length))
       this.#addSort(declaration, atoms);
-    for (const each of varying) if (!this.#values.has(each)) this.#addSubset(each);
+    for (const each of varying) {
+      const numbers = this.#values.has(each) ? undefined : numberSetOf(each, this.assumptions, this.root);
+      if (numbers) this.numberSets.set(each, numbers);
+    }
+    for (const [each, numbers] of this.numberSets) {
+      if (calculated.has(each.name)) this.subsets.set(each, { id: draft.global("c", each.name), ...numbers });
+      else this.#addNumberSort(each, numbers);
+    }
+    for (const each of varying) if (!this.#values.has(each) && !this.subsets.has(each)) this.#addSubset(each);
     // All samples are taken before any integer is symbolic.
     const others = varying.filter((each) => !this.#values.has(each) && !this.subsets.has(each));
     const samples = others.map((each) => attempt(() => this.constant(each)));
@@ -115,7 +140,9 @@ export class Constants implements Globals {
     readonly constants: readonly SymbolicConstant[];
     readonly lines: readonly Line[];
   } {
-    const cut = this.#cutId;
+    const [cut, top] = [this.#cutId, this.#top.id];
+    const hasTop = [...this.subsets.values()].some((each) => "least" in each);
+    const largest = Math.max(1, ...[...this.numberSets.values()].flatMap(({ sample }) => sample));
     const constants = [
       ...[...this.integers.values()].map(
         ({ name, id, sample, least, assumed }) =>
@@ -125,6 +152,7 @@ export class Constants implements Globals {
         id ? [{ kind: "size", name, id, sample: elements.length } as const] : [],
       ),
       ...(needed.has(cut) ? [{ kind: "cut", name: "Nat", id: cut, sample: SAMPLE_CUT } as const] : []),
+      ...(hasTop ? [{ kind: "cut", name: "elements", id: top, sample: largest, isOfSets: true } as const] : []),
     ];
     const lines = constants.flatMap((each): Line[] => [
       { kind: "const", id: each.id, value: signed(each.sample) },
@@ -144,7 +172,11 @@ export class Constants implements Globals {
       return { kind: "subset", name, id: each.id, of: representationOf(this.#elementsOf(each)), within };
     });
     const lineOf = (each: Subset): Line => ({ kind: "subset", id: each.id, type: writeType(this.#elementsOf(each)) });
-    return { constants, lines: [...this.subsets.values()].map(lineOf) };
+    const all = [...this.subsets.values()];
+    const nonempty = all
+      .filter((each) => "least" in each)
+      .map(({ id }): Line => ({ kind: "assume", value: not(infix("==", named(id), collection("set", []))) }));
+    return { constants, lines: [...all.map(lineOf), ...nonempty] };
   }
 
   /** True if the type of a subset rests on the assumption. */
@@ -168,6 +200,10 @@ export class Constants implements Globals {
   }
 
   #elementsOf(subset: Subset): Type {
+    if ("least" in subset) {
+      const top = boundOf(this.#top);
+      return integers(subset.least === -Infinity ? scaled(top, -1) : fixed(subset.least), top);
+    }
     if ("sort" in subset) {
       const type: Type = [{ kind: "element", sort: subset.sort }];
       return subset.isFamily ? setType(type) : type;
@@ -202,21 +238,21 @@ export class Constants implements Globals {
   }
 
   /** Returns a constant with `ASSUME c \in set`. If nothing else tells the elements apart, it can be the first. */
-  #memberOf(set: Declaration, atoms: readonly string[]) {
+  #memberOf<T>(set: Declaration, elements: readonly T[], elementIn: (expr: Expr | undefined) => T | undefined) {
     for (const { expr, scope } of this.isSymbolic(set) ? this.assumptions : []) {
       if (expr.kind !== "binary" || expr.operator !== "in") continue;
       const [left, right] = [open(expr.left, scope).expr, open(expr.right, scope).expr];
       if (left.kind !== "call" || left.target.kind !== "constant" || right.kind !== "call" || right.target !== set)
         continue;
-      const value = atomIn(this.#resolved(left));
-      if (value !== undefined && atoms.includes(value)) return { declaration: left.target, value };
+      const value = elementIn(this.#resolved(left.target.definition?.body));
+      if (value !== undefined && elements.includes(value)) return { declaration: left.target, value };
     }
     return undefined;
   }
 
   #addSort(declaration: Declaration, listed: readonly string[]): void {
     if (listed.length === 0 || listed.some((each) => this.#elements.has(each))) return;
-    const member = this.#memberOf(declaration, listed);
+    const member = this.#memberOf(declaration, listed, atomIn);
     const atoms = member ? [...new Set([member.value, ...listed])] : listed;
     const { name } = declaration;
     const size = this.isSymbolic(declaration) ? draft.global("n", name) : undefined;
@@ -226,12 +262,24 @@ export class Constants implements Globals {
       elements: atoms.map(atomOf),
       size,
       first: member?.declaration.name,
+      isFirstVaried: member && this.isSymbolic(member.declaration),
     };
     if (member) this.#values.set(member.declaration, element(sort, 1));
     this.sorts.push(sort);
     for (const [i, each] of atoms.entries()) this.#elements.set(each, { sort, index: i + 1 });
     const count = size === undefined ? fixed(atoms.length) : boundOf(positive(size));
     this.#values.set(declaration, wholeSet([{ kind: "element", sort }], { size: count }));
+  }
+
+  #addNumberSort(declaration: Declaration, { sample, least }: NumberSet): void {
+    const { name } = declaration;
+    const size = draft.global("n", name);
+    const member = this.#memberOf(declaration, sample.slice(0, 1), integerIn)?.declaration;
+    const first = member && !this.isSymbolic(member) && !this.#values.has(member) ? member : undefined;
+    const sort = { name, id: draft.global("S", name), elements: sample, least, size, first: first?.name };
+    if (first) this.#values.set(first, element(sort, 1));
+    this.sorts.push(sort);
+    this.#values.set(declaration, wholeSet([{ kind: "element", sort }], { size: boundOf(positive(size)) }));
   }
 
   /** Returns the meaning of a constant of `--every` that is no sort. */
@@ -242,7 +290,8 @@ export class Constants implements Globals {
       return refuse(
         `every value of \`${name}\``,
         span,
-        `\`--every\` takes an integer, a set of model values or strings, or one with \`ASSUME ${name} \\subseteq …\``,
+        "`--every` takes an integer, a nonempty set of integers, model values or strings, " +
+          `or a set with \`ASSUME ${name} \\subseteq S\` for a finite S`,
       );
     const integer = {
       name,

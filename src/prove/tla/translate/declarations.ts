@@ -23,7 +23,7 @@ import { keyOf, onlyAtomOf, optionOf, type Part, type PartOf, type Type } from "
 /* How a type is declared in `.steps`. */
 
 const BOX = "v";
-const PARAMETER = named("x_0");
+export const PARAMETER = named("x_0");
 
 export const atomId = (atom: string): string => draft.global(atom.startsWith('"') ? "s" : "m", atom);
 export const writeAtom = (atom: string): Code => make({ kind: "atom", id: atomId(atom), parts: [] });
@@ -115,7 +115,7 @@ export function allOf(type: Type): Code {
 }
 
 /** Calls a definition with one parameter and a result of this type. */
-function callDefined(
+export function callDefined(
   id: string,
   argument: Code,
   type: Type,

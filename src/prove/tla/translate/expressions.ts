@@ -1,16 +1,16 @@
 import type { Binder, Expr, ExprNode } from "../../../tla/core.js";
 import { isAtMost, shifted } from "./bounds.js";
-import { and, call, ERROR, infix, isFalse, isTrue, not, or, over, site, TRUE, truth } from "./code.js";
+import { chosenFrom } from "./choose.js";
+import { and, ERROR, infix, isFalse, isTrue, not, or, site, TRUE, truth } from "./code.js";
 import { negation, translateBoolean, translateCondition } from "./conditions.js";
 import { draft } from "./draft.js";
-import { extremeOf } from "./extremes.js";
 import { functionSet, product } from "./function-sets.js";
 import { apply, domainOf, except, functionOf, functionsOn, sequenceOf } from "./functions.js";
 import { callNative } from "./library.js";
 import type { Code } from "./node.js";
 import { evaluationOfPrinted } from "./printed.js";
 import { applyAsFold, asFold, isRecursive } from "./recursion.js";
-import { crossWays, elementTypeOf, equal, mapWays, writeSet } from "./relations.js";
+import { crossWays, elementTypeOf, equal, mapWays } from "./relations.js";
 import { asserts, at, attempt, bind, flattened, nameOf, open, primed, type Scope, Unassigned } from "./scope.js";
 import {
   difference,
@@ -35,12 +35,9 @@ import {
   areSafe,
   boolean,
   choice,
-  element,
   evaluationOf,
   failure,
-  local,
   numeral,
-  opaque,
   record,
   truthOf,
   tuple,
@@ -48,7 +45,6 @@ import {
 } from "./values.js";
 import { isSameCode, nodesOf } from "./walk.js";
 
-export const OPEN_CHOICE = "a `CHOOSE` without exactly one candidate";
 export const OVERLAP = "a `CASE` in which several arms apply";
 
 /** The last value of each argument. Without it, nested calls take exponential time. */
@@ -172,17 +168,7 @@ function valueOfNode(expr: Expr, scope: Scope, isBranching: boolean): Value {
     case "filter": {
       const set = setIn(expr.binder, scope);
       const test = (each: Value): Value => translateBoolean(expr.body, bindAll([expr.binder], [each], scope));
-      if (expr.kind === "filter") return filtered(set, test);
-      if (set.chosen && expr.body.kind === "boolean" && isTrue(truthOf(test(set.chosen)))) return set.chosen;
-      const [x, candidate] = local(elementTypeOf(set), expr.binder.names[0]?.name);
-      const extreme = soleOf(candidate.type)?.kind === "integer" && extremeOf(expr, scope);
-      if (extreme) return opaque(call(extreme, [writeSet(set)]), candidate.type);
-      const condition = truthOf(test(candidate));
-      const whole = set.isExact && isTrue(condition) ? soleOf(candidate.type) : undefined;
-      // Nothing else tells these elements apart, so they can be numbered from the chosen one.
-      if (whole?.kind === "element" && whole.sort.size && !whole.sort.first) return element(whole.sort, 1);
-      const sole = over("the", [{ pattern: x, set: writeSet(set) }], condition);
-      return opaque(site(sole, expr.span, OPEN_CHOICE), candidate.type);
+      return expr.kind === "filter" ? filtered(set, test) : chosenFrom(set, test, expr, scope);
     }
     case "image": {
       const selected = rangeSubjectOf(expr, scope)?.selection;

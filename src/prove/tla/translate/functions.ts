@@ -33,6 +33,7 @@ import {
   isSequence,
   isWithin,
   join,
+  meet,
   optionOf,
   type Part,
   type PartOf,
@@ -166,6 +167,7 @@ export function apply(f: Value, key: Value): Value {
   const some = optionOf(f.type)?.some;
   return split(some?.kind === "record" ? operand(f, tagOf(some)) : f, (each, part) => {
     if (!isMapping(part) || key.type.length === 0) return failure();
+    if (part.kind !== "record") meet(domainTypeOf(part), key.type);
     if (key.literal && ("items" in part || each.items)) {
       const item = itemsOf(each)[indexOf(part, key)];
       return item ? valueAfter(each.items?.filter((other) => other !== item) ?? [], item) : failure();

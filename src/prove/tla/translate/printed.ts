@@ -1,9 +1,9 @@
 import type { Expr, ExprNode } from "../../../tla/core.js";
 import { childrenOf } from "../../../tla/evaluate/index.js";
+import { extremeOf } from "./choose.js";
 import { and, FAILED_ASSERTION, ifElse, or, TRUE } from "./code.js";
 import { translateCondition } from "./conditions.js";
 import { bindings, setsOf, translateValue } from "./expressions.js";
-import { extremeOf } from "./extremes.js";
 import type { Code } from "./node.js";
 import { isRecursive } from "./recursion.js";
 import { evaluationOfAll, mapWays } from "./relations.js";

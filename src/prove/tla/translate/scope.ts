@@ -6,7 +6,7 @@ import type { Bound } from "./bounds.js";
 import { draft } from "./draft.js";
 import type { Code } from "./node.js";
 import type { Move, Trail } from "./parts/recording.js";
-import { RECURSION_HELP, refuse, type Translation, Untranslatable } from "./translation.js";
+import { type Choices, RECURSION_HELP, refuse, type Translation, Untranslatable } from "./translation.js";
 import type { Value } from "./value.js";
 
 /* The meanings of names. Definitions are expanded where they are used, and arguments are passed by name. */
@@ -15,6 +15,7 @@ import type { Value } from "./value.js";
 export interface Globals {
   readonly spec: Spec;
   readonly isAsChecked: boolean;
+  readonly choices: Choices;
   readonly cut: Bound;
   readonly overrides: Map<string, Translation["overrides"][number]>;
   constant(declaration: Declaration): Value;

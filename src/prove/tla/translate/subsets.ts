@@ -1,11 +1,14 @@
 import type { Declaration, Expr, Name } from "../../../tla/core.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
+import { numberIn } from "./bounds.js";
+import { isFalse } from "./code.js";
 import { translateValue } from "./expressions.js";
-import { elementTypeOf, writeSet } from "./relations.js";
-import { open, type Term } from "./scope.js";
+import { elementTypeOf, member, writeSet } from "./relations.js";
+import { attempt, open, reaches, type Scope, type Term } from "./scope.js";
 import { setType } from "./sets.js";
-import { refuse } from "./translation.js";
-import { isBounded, type Type } from "./types.js";
+import { refuse, Untranslatable } from "./translation.js";
+import { isBounded, soleOf, type Type } from "./types.js";
+import { numeral } from "./values.js";
 
 /* A constant of `--every` can be any subset of a finite set, or any family of such. Only `ASSUME`s restrict it. */
 
@@ -48,4 +51,58 @@ export function elementsWithin({ set: { expr, scope }, isFamily }: Inclusion): T
   if (code.dependsOnCut || code.hasError || type.length === 0 || !isBounded(type))
     refuse("every subset of this set", expr.span);
   return isFamily ? setType(type) : type;
+}
+
+/** A constant of `--every` whose value is a set of integers, and that no `ASSUME` puts in a finite set. */
+export interface NumberSet {
+  /** The first elements in the configuration, in ascending order. */
+  readonly sample: readonly number[];
+  /** The proof covers the finite, nonempty sets of the integers from this one on. It may be `-Infinity`. */
+  readonly least: number;
+}
+
+const MAX_SAMPLE = 12;
+
+/** Its elements start where the assumptions do. If they give no start, that is 1, or a smaller configured element. */
+export function numberSetOf(constant: Declaration, assumptions: readonly Term[], root: Scope): NumberSet | undefined {
+  const supersets = assumptions.flatMap((each) => inclusionsOf(constant, each)).map(({ set }) => set);
+  const sample = constant.definition && supersets.every(isInfinite) ? numbersIn(constant.definition.body, root) : [];
+  const [first] = sample;
+  if (first === undefined) return undefined;
+  const start = supersets.length === 0 ? Math.min(1, first) : Math.max(...supersets.map(startOf));
+  const excludesStart = ({ expr }: Term): boolean =>
+    expr.kind === "binary" &&
+    expr.operator === "notIn" &&
+    isName(expr.right, constant) &&
+    expr.left.kind === "integer" &&
+    expr.left.value === start;
+  return { sample, least: assumptions.some(excludesStart) ? start + 1 : start };
+}
+
+function isInfinite(set: Term): boolean {
+  const isNumbers = (expr: Expr) => expr.kind === "call" && ["Nat", "Int"].includes(expr.target.name);
+  return (
+    reaches(set, isNumbers) && attempt(() => writeSet(translateValue(set.expr, set.scope))) instanceof Untranslatable
+  );
+}
+
+/** Returns a lower bound of an infinite set, like `Nat \ {0}`. */
+function startOf({ expr, scope }: Term): number {
+  const set = translateValue(expr, scope);
+  const part = soleOf(elementTypeOf(set));
+  const least = numberIn(part?.kind === "integer" ? part.lo : undefined);
+  if (least === undefined) return -Infinity;
+  return isFalse(member(numeral(least), set)) ? least + 1 : least;
+}
+
+function numbersIn(expr: Expr, scope: Scope): readonly number[] {
+  const set = attempt(() => translateValue(expr, scope));
+  if (set instanceof Untranslatable) return [];
+  const part = soleOf(elementTypeOf(set));
+  if (part?.kind !== "integer") return [];
+  const [lo = 1, hi = 0] = [numberIn(part.lo), numberIn(part.hi)];
+  if (set.isExact) return Array.from({ length: Math.min(MAX_SAMPLE, hi - lo + 1) }, (_, i) => lo + i);
+  const members = set.members ?? scope.globals.folded({ expr, scope })?.members ?? [];
+  const numbers = new Set(members.flatMap(({ bound }) => numberIn(bound) ?? []));
+  return [...numbers].sort((a, b) => a - b).slice(0, MAX_SAMPLE);
 }

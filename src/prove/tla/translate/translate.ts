@@ -15,7 +15,7 @@ import type { Parts } from "./parts/parts.js";
 import { printLines } from "./print.js";
 import { attempt, type Scope, type Term } from "./scope.js";
 import { counted } from "./statements.js";
-import { refuse, type TranslateOptions, type Translation, Untranslatable } from "./translation.js";
+import { refuse, type TranslateOptions, type Translation, Untranslatable, UsedAsNumbers } from "./translation.js";
 import { keyOf } from "./types.js";
 import { Variables, variableId } from "./variables.js";
 import { boundBy, freeNames } from "./walk.js";
@@ -29,8 +29,20 @@ const MAX_ROUNDS = 24;
  * @throws Untranslatable
  */
 export function translate(spec: Spec, options: TranslateOptions = {}): Translation {
+  const calculated = new Set<string>();
+  for (;;) {
+    try {
+      return translateInRounds(spec, options, calculated);
+    } catch (error) {
+      if (!(error instanceof UsedAsNumbers)) throw error;
+      calculated.add(error.sort.name);
+    }
+  }
+}
+
+function translateInRounds(spec: Spec, options: TranslateOptions, calculated: ReadonlySet<string>): Translation {
   return withDraft(new Draft(), () => {
-    const constants = new Constants(spec, options);
+    const constants = new Constants(spec, options, calculated);
     const { assumptions } = constants;
     settleLeastValues(constants, assumptions);
     const variables = new Variables(spec.variables);
@@ -112,6 +124,7 @@ function finish(round: ReturnType<typeof write>, constants: Constants, variables
     })),
     constants: [...head.constants, ...subsets.constants],
     sorts: constants.sorts,
+    numberSets: [...constants.numberSets].map(([{ name }, { least }]) => ({ name, least })),
     atoms: listAtoms(),
     types: [
       ...constants.sorts.map(({ id, name }) => ({ id, name, of: { kind: "element", sort: name } as const })),

@@ -2,7 +2,19 @@ import type { Span } from "../../../base/source.js";
 import type { Parts } from "./parts/parts.js";
 import type { Atom, Representation } from "./representation.js";
 
+/** What a `CHOOSE` with several candidates is: an error, any of them, or the first or last in TLC's order. */
+export type Choices = "unique" | "any" | "first" | "last";
+
+/** The doubts of the sites of a `CHOOSE`: it needs a sole candidate always, with `unique`, or not. */
+export const LARGE_CHOICE = "a `CHOOSE` with several candidates that are sequences, or vary in size or kind";
+export const OPEN_CHOICE = "a `CHOOSE` without exactly one candidate";
+export const ANY_CHOICE = "a `CHOOSE` whose condition is an error for some elements";
+/** The name that the last kind binds: see `ProofParts.freeChoice`. */
+export const FREE_CHOICE = "any_0";
+
 export interface TranslateOptions {
+  /** Default: `unique`. */
+  readonly choices?: Choices | undefined;
   /** Names of invariants and properties of the spec. Default: all. */
   readonly claims?: readonly string[] | undefined;
   /** The TLA+ constants that stay symbolic. */
@@ -24,8 +36,16 @@ export class Untranslatable extends Error {
   }
 }
 
+/** Thrown if the elements of a sort of numbers are more than names. The translation starts again without that sort. */
+export class UsedAsNumbers extends Error {
+  constructor(readonly sort: Sort) {
+    super(`the elements of ${sort.name} are used as numbers`);
+  }
+}
+
 export const RECURSION_HELP =
-  "a recursion can add up a set, or end at `n = 0` or `s = <<>>`; for a maximum, use `CHOOSE`";
+  "a recursive call may change only one argument, to `n - 1` or `Tail(s)`, or to `S \\ {x}` in a sum or union; " +
+  "for an accumulator, use `FoldLeft` of SequencesExt, and for a maximum, `CHOOSE`";
 
 export function refuse(what: string, span?: Span, help?: string): never {
   throw new Untranslatable(what, span, help);
@@ -38,14 +58,18 @@ export interface Translated {
   readonly span: Span;
 }
 
-/** A constant set of model values or strings: the type `id = 1..n`. Sorts are finite, nonempty and disjoint. */
+/** A constant set whose elements are only names: the type `id = 1..n`. It is finite and nonempty. */
 export interface Sort {
   readonly name: string;
   readonly id: string;
   /** Those of the configuration. If the size varies, the spec names none of them but `first`. */
-  readonly elements: readonly Atom[];
+  readonly elements: readonly (Atom | number)[];
+  /** Present if they are numbers: the proof covers none below this. Other sorts are disjoint. */
+  readonly least?: number | undefined;
   /** The constant that is assumed to be an element, and is the first. */
   readonly first?: string | undefined;
+  /** True if `--every` names it. */
+  readonly isFirstVaried?: boolean | undefined;
   /** The id of the constant n, if it varies. */
   readonly size: string | undefined;
 }
@@ -62,8 +86,11 @@ export type SymbolicConstant = { readonly name: string; readonly id: string } & 
     }
   /** The size of the `Sort` with this name, from 1. */
   | { readonly kind: "size"; readonly sample: number }
-  /** A quantifier over `Nat` ranges over `0..id`, and one over `Int` over `-id..id`. Membership is not cut. */
-  | { readonly kind: "cut"; readonly sample: number }
+  /**
+   * A quantifier over `Nat` ranges over `0..id`, and one over `Int` over `-id..id`. Membership is not cut. A later cut
+   * that `isOfSets` bounds the sets of numbers that are no sorts.
+   */
+  | { readonly kind: "cut"; readonly sample: number; readonly isOfSets?: boolean }
   /** Any set of such elements, which may be sets. `within` is the TLA+ set of them, unless an `ASSUME` states it. */
   | { readonly kind: "subset"; readonly of: Representation; readonly within?: string | undefined }
 );
@@ -99,6 +126,8 @@ export interface Translation {
   readonly variables: readonly (Translated & { readonly of: Representation })[];
   readonly constants: readonly SymbolicConstant[];
   readonly sorts: readonly Sort[];
+  /** The constants that are any finite, nonempty set of the integers from `least` on, which may be `-Infinity`. */
+  readonly numberSets: readonly { readonly name: string; readonly least: number }[];
   /** The members of all enums. */
   readonly atoms: readonly { readonly id: string; readonly atom: Atom }[];
   /** All declared types. `name` is that of a TLA+ constant or definition that is exactly this set. */

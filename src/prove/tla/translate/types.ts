@@ -1,7 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { type Bound, fixed, hull, type Interval, isAtMost, keyOfBound, numberIn } from "./bounds.js";
 import { draft } from "./draft.js";
-import { refuse, type Sort } from "./translation.js";
+import { refuse, type Sort, UsedAsNumbers } from "./translation.js";
 
 /* A type is a set of TLA+ values. That of an expression contains each value that it has without an error. */
 
@@ -65,9 +65,34 @@ export const isSame = (a: Type, b: Type): boolean => a === b || keyOf(a) === key
 export const isWithin = (a: Type, b: Type): boolean => isSame(join(a, b), b);
 export const joinAll = (types: readonly Type[]): Type => types.reduce(join, []);
 
+/** Returns the sort of a part, if its elements are numbers. */
+export function numberSortOf(part: Part): Sort | undefined {
+  return part.kind === "element" && part.sort.least !== undefined ? part.sort : undefined;
+}
+
+/**
+ * Call it before values of different parts are taken to differ. The elements of a sort of numbers differ only from the
+ * integers below its least one.
+ *
+ * @throws UsedAsNumbers
+ */
+export function meet(a: Type, b: Type): void {
+  const parts = [...a, ...b];
+  for (const sort of parts.map(numberSortOf)) {
+    if (sort?.least === undefined) continue;
+    const { least } = sort;
+    const mayBeElement = (part: Part): boolean =>
+      part.kind === "integer" ? (numberIn(part.hi) ?? Infinity) >= least : (numberSortOf(part) ?? sort) !== sort;
+    if (!parts.some(mayBeElement)) continue;
+    if (draft.isFinished) refuse(`the elements of \`${sort.name}\` as numbers`);
+    throw new UsedAsNumbers(sort);
+  }
+}
+
 /** Returns a type that contains both. */
 export function join(a: Type, b: Type): Type {
   if (b.length === 0 || isSame(a, b)) return a;
+  meet(a, b);
   const parts = new Map<string, Part>();
   for (const part of inOneForm([...a, ...b])) {
     const known = parts.get(tagOf(part));
@@ -197,7 +222,9 @@ export function hasSameForm(a: Part, b: Part): boolean {
 /** Returns what sort of thing the values are; undefined for model values, which differ from everything else. */
 export function natureOf(part: Part): string | undefined {
   if (part.kind === "atom") return part.atoms.some((atom) => atom.startsWith('"')) ? "a string" : undefined;
-  if (part.kind === "element") return part.sort.elements.some((atom) => "string" in atom) ? "a string" : undefined;
+  if (numberSortOf(part)) return "a number";
+  if (part.kind === "element")
+    return part.sort.elements.some((each) => typeof each === "object" && "string" in each) ? "a string" : undefined;
   return isMapping(part) ? "a function" : { boolean: "a Boolean", integer: "a number", set: "a set" }[part.kind];
 }
 
@@ -207,6 +234,7 @@ export function clashOf(a: Type, b: Type): string | undefined {
 }
 
 function clashOfParts(a: Part, b: Part): string | undefined {
+  meet([a], [b]);
   const [first, second] = [natureOf(a), natureOf(b)];
   if (first === undefined || second === undefined) return undefined;
   if (first !== second) return `${first} with ${second}`;

@@ -39,12 +39,14 @@ import { refuse, type Sort } from "./translation.js";
 import {
   fits,
   hasSameForm,
+  integers,
   isMapping,
   isSequence,
   isUnion,
   join,
   joinAll,
   type Mapping,
+  meet,
   onlyAtomOf,
   optionOf,
   type Part,
@@ -319,6 +321,7 @@ export function choice(condition: Code, ifTrue: () => Value, ifFalse: () => Valu
 
 /** Returns the value, or an error if it has another tag. */
 export function only(value: Value, tag: string): Value {
+  if (tag === "integer") meet(value.type, integers());
   return split(value, (each, part) => (tagOf(part) === tag ? each : failure()));
 }
 

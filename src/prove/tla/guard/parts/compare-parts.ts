@@ -85,8 +85,9 @@ class PartComparer {
     const isTooLarge = constants.some(({ kind, id }) => kind === "size" && (size[id] ?? 0) > MAX_ELEMENTS);
     const model = isTooLarge ? undefined : this.#probeSpec.at(size);
     if (model === undefined) return undefined;
-    const heap = Heap.create(spec.order);
     const forms = new Forms({ ...this.translation, constants, atoms }, spec.order, size);
+    for (const { kind, name, id } of constants) if (kind === "size") forms.element(name, size[id] ?? 1);
+    const heap = Heap.create(forms.tokens(this.translation));
     const meanings = new Meanings(spec, this.#copy, parts.subsets, forms, heap);
     const probes = new Probes(parts, model, forms, heap, this.#random);
     const end = workDone() + MAX_WORK;

@@ -1,0 +1,100 @@
+/*
+ * The attempts at a module with a `CHOOSE`. The first shows that each has one candidate, so that its searches cover all
+ * behaviours. The second covers every choice. The third takes TLC's choice: it can find a violation, or a reason.
+ */
+
+import { Deadline } from "../deadline.js";
+import type { ProofOptions } from "../options.js";
+import { ProofRefused } from "../problem.js";
+import { searchBriefly } from "../refute/refute.js";
+import type { ProofResult, ProofVerdict } from "../result.js";
+import { type Choices, OPEN_CHOICE } from "./translate/translation.js";
+import { type TranslatedProof, worstOf } from "./translated-proof.js";
+import { nameOf, TRUE_AS_CHECKED } from "./wording.js";
+
+export interface Attempt {
+  readonly proof: TranslatedProof;
+  run(onProgress: ProofOptions["onProgress"]): Promise<ProofResult>;
+}
+
+/** Without `claims`, the attempt has all selected ones. */
+type Prepare = (choices: Choices, claims?: readonly string[]) => Attempt;
+
+const SEARCH_SECONDS = 1;
+
+const isOpen = ({ status }: ProofVerdict): boolean => status === "undecided";
+export const hasSeveral = ({ refusal }: ProofVerdict): boolean => refusal?.message.endsWith(OPEN_CHOICE) === true;
+const verdictsOf = ({ claims, errors }: ProofResult): readonly ProofVerdict[] => [...claims, errors];
+const isFinal = (result: ProofResult): boolean =>
+  !verdictsOf(result).some(isOpen) || result.cut !== undefined || result.errors.status === "fails";
+
+/** @throws ProofRefused if no attempt takes the module */
+export async function proveForEveryChoice(prepare: Prepare, onProgress: ProofOptions["onProgress"]) {
+  const unique = prepare("unique");
+  if (!unique.proof.mayFreeChoices) return unique.run(onProgress);
+  const first = await orRefusal(() => unique.run(onProgress));
+  if (first instanceof ProofRefused) return prepare("any").run(onProgress);
+  const mayGain = isOpen(first.errors) || first.claims.some(({ refusal }) => refusal);
+  if (isFinal(first) || !mayGain) return first;
+
+  const improve = async (known: ProofResult, choices: Choices, claims: readonly string[]) => {
+    const improved = await orRefusal(async () => {
+      const { run } = prepare(choices, claims);
+      return merged(
+        known,
+        await run(({ activity, result }) => onProgress?.({ activity, result: merged(known, result) })),
+      );
+    });
+    return improved instanceof ProofRefused ? known : improved;
+  };
+  const names = first.claims.flatMap(({ name, status }) => (status === "fails" ? [] : name));
+  if (!verdictsOf(first).some(hasSeveral)) return improve(first, "any", names);
+  const hopeful = await orRefusal(() => survivorsOf(names, prepare("last").proof));
+  if (hopeful instanceof ProofRefused) return first;
+  const second = hopeful.length > 0 || names.length === 0 ? await improve(first, "any", hopeful) : first;
+  const open = second.claims.filter(isOpen).map(({ name }) => name);
+  return isFinal(second) ? second : improve(second, "first", open);
+}
+
+async function orRefusal<T>(run: () => Promise<T>): Promise<T | ProofRefused> {
+  try {
+    return await run();
+  } catch (error) {
+    if (error instanceof ProofRefused) return error;
+    throw error;
+  }
+}
+
+/** Returns the claims that a brief search does not break. A search for lemmas is slow to give up on the others. */
+async function survivorsOf(names: readonly string[], { problem, translation }: TranslatedProof) {
+  const { model } = problem;
+  const found = await searchBriefly(model, [...model.claims.keys()], new Deadline(SEARCH_SECONDS));
+  const broken = model.claims.flatMap(({ name }, at) => (found.claims.has(at) ? nameOf(name, translation) : []));
+  return found.errors ? [] : names.filter((name) => !broken.includes(name));
+}
+
+/** Replaces undecided verdicts by those of a later attempt, if these say more. */
+function merged(known: ProofResult, later: ProofResult): ProofResult {
+  const better = <V extends ProofVerdict>(own: V, other: V = own): V => {
+    const saysMore = !isOpen(other) || hasSeveral(own) || other.reason?.startsWith(TRUE_AS_CHECKED);
+    return isOpen(own) && saysMore ? other : own;
+  };
+  const byName = new Map(later.claims.map((each) => [each.name, each]));
+  const claims = known.claims.map((each) => better(each, byName.get(each.name)));
+  const errors = better(known.errors, later.errors);
+  // The lemmas are those of the last attempt with a proof.
+  const main = later.errors.status === "proved" || hasSeveral(known.errors) ? later : known;
+  const isOther = ({ name }: { name: string }): boolean => !claims.some((each) => each.name === name);
+  const notSelected = main.notSelected?.filter((name) => isOther({ name }));
+  return {
+    ...main,
+    status: worstOf([...claims, errors]).status,
+    claims,
+    errors,
+    openLemmas: main.openLemmas?.filter(isOther),
+    notProved: known.notProved,
+    notSelected: notSelected?.length ? notSelected : undefined,
+    cut: later.cut,
+    stages: later.stages && [...(known.stages ?? []), ...later.stages],
+  };
+}
