@@ -61,7 +61,7 @@ export class CountingRounds {
     const plain = instances.axiomsAgainst(assignment, own, "query");
     if (plain.length > 0) return plain;
     const deep = instances.deepNodes(formulas, this.#counting.reasons(assignment), assignment);
-    const found = instances.axiomsAgainst(assignment, deep, "query");
+    const found = instances.axiomsAgainst(assignment, this.#counting.withMemberships(deep), "query");
     const instantiate = () => found.filter((axiom) => !hasCount(axiom));
     const count = () => this.#counting.axiomsAgainst(assignment, deep, own, false);
     const kinds = [
