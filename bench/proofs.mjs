@@ -43,6 +43,6 @@ export async function measureProofs(proofs, limit) {
       `| ${[basename(file), claim.join(" "), shown, lemmas, seconds.toFixed(1), processor?.toFixed(1)].join(" | ")} |`,
     );
   }
-  console.log(`\n${rows.filter(({ answer }) => answer === "proved").length} of ${proofs.length} proved.`);
+  console.log(`\n${rows.filter(({ answer }) => answer.startsWith("proved")).length} of ${proofs.length} proved.`);
   return rows;
 }

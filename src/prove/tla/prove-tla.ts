@@ -183,12 +183,20 @@ function refusalsOf(names: readonly string[], { translation }: TranslatedProof) 
 
 function resultOf(found: ProofResult, task: Task): ProofResult {
   const { proof, search } = task;
-  if (search === undefined) return restate(found, task);
-  // The evaluator skips some operands in which the translation has an error. TLC may have it too.
+  const restated = restate(found, task);
+  if (search === undefined) return restated;
+  const isAtChoice = ({ refusal }: ProofVerdict): boolean => refusal?.message.includes("`CHOOSE`") === true;
+  // The search covers every choice.
+  const choosing = [...restated.claims, { ...restated.errors, name: ERRORS }]
+    .filter(isAtChoice)
+    .map(({ name }) => name);
+  // Any other error of the translation may be in an operand that the evaluator skips, but TLC does not.
   const failed = found.claims.flatMap(({ name, status }) => (status === "fails" ? claimOf(name, proof) : []));
-  const isDisputed = (name: string): boolean => found.errors.status === "fails" || failed.includes(name);
+  if (found.errors.status === "fails") failed.push(ERRORS);
+  const isDisputed = (name: string): boolean =>
+    [name, ERRORS].some((each) => failed.includes(each) && !choosing.includes(each));
   const searched = [...search.verdicts].filter(([name, { status }]) => status === "fails" || !isDisputed(name));
-  return settle(restate(found, task), new Map(searched));
+  return settle(restated, new Map(searched));
 }
 
 /** Restates a result. Its lemmas become conjectures, because no proof has read their new text. */

@@ -77,10 +77,24 @@ describe("a finite module", () => {
 RECURSIVE Odd(_)
 Odd(n) == IF n % 2 = 1 THEN n ELSE Odd(n \div 2)
 Inv == x # 2
-True == Odd(x) # 7
+Avoided == 1
+Seven == 7
+True == Odd(x) # Avoided
 False == Odd(x) # 25`;
-    const result = await proveTla(moduleOf(body, "INVARIANTS Inv True False"), solver, limits);
+    const result = await proveTla(
+      moduleOf(body, "INVARIANTS Inv True False CONSTANT Avoided <- Seven"),
+      solver,
+      limits,
+    );
     expect([result.cut, ...rowsOf(result)]).toEqual([undefined, BY_SEARCH, BY_SEARCH, "fails after 2 steps"]);
+    expect(result.basis?.replaced).toEqual(["Avoided <- Seven"]);
+  });
+
+  it("is proved if each case of a choice holds", async () => {
+    const body = `${WHEEL.replace("x = 1", "x = CHOOSE n \\in {1, 10} : TRUE")}\nInv == x # 2`;
+    expect(rowsOf(await proveTla(moduleOf(body), solver, limits))).toEqual([
+      "proved by a complete search of 14 states",
+    ]);
   });
 
   it("is settled by its translation if that shows a choice not to matter", async () => {

@@ -1,4 +1,5 @@
 import type { Spec } from "../../../tla/core.js";
+import { reachedFrom } from "../../../tla/evaluate/index.js";
 import { actionsOf, blockOfAll, Solver } from "./actions.js";
 import { settleLeastValues, translateAssumption } from "./assumptions.js";
 import { writeBound } from "./bounds.js";
@@ -13,7 +14,7 @@ import type { Code } from "./node.js";
 import { PartWriter } from "./parts/part-writer.js";
 import type { Parts } from "./parts/parts.js";
 import { printLines } from "./print.js";
-import { attempt, type Scope, type Term } from "./scope.js";
+import { attempt, ignoresOverride, type Scope, type Term } from "./scope.js";
 import { counted } from "./statements.js";
 import { refuse, type TranslateOptions, type Translation, Untranslatable, UsedAsNumbers } from "./translation.js";
 import { keyOf } from "./types.js";
@@ -185,6 +186,9 @@ function writeClaims(scope: Scope, options: TranslateOptions, lines: Line[]) {
     });
     if (!(refusal instanceof Untranslatable)) continue;
     draft.recording.entries.length = recorded;
+    // A search may settle the claim, so the verdict has to list the replacements in the rest of it too.
+    for (const part of reachedFrom([expr]))
+      if (part.kind === "call" && part.target.kind === "definition") ignoresOverride(part.target, scope.globals);
     refusedClaims.push({
       name,
       span: refusal.span ?? span,
