@@ -51,3 +51,8 @@ test.each(
   expect(problem.input.freeChoice).toBeDefined();
   expect(guard.confirm(problem)).toEqual({ difference: undefined, unconfirmed: [] });
 });
+
+test("the sample of a large set satisfies its assumption", () => {
+  const { translation } = forEverySet(raw`x \in S`, "<- All", "All == 1..40 ASSUME Cardinality(S) > 39");
+  expect(translation.constants).toMatchObject([{ kind: "size", sample: 40 }]);
+});

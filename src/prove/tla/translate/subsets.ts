@@ -61,7 +61,7 @@ export interface NumberSet {
   readonly least: number;
 }
 
-const MAX_SAMPLE = 12;
+const MAX_SAMPLE = 10_000;
 
 /** Its elements start where the assumptions do. If they give no start, that is 1, or a smaller configured element. */
 export function numberSetOf(constant: Declaration, assumptions: readonly Term[], root: Scope): NumberSet | undefined {
