@@ -31,7 +31,7 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
   const reached = new Set([...dropped.filter((goal) => subjects.includes(goal)), ...subjects]);
   for (const subject of reached) {
     const seconds = Math.max(MIN_SUBJECT_SECONDS, Math.min(deadline.secondsLeft / 2, MAX_SUBJECT_SECONDS));
-    const gap = obstacles.gapOf(subject, deadline.renewed(seconds));
+    const gap = unlessRefused(() => obstacles.gapOf(subject, deadline.renewed(seconds)));
     // A subject that broke only after a root was dropped is blamed only with a counterexample.
     const isBroken = written?.failures.get(subject)?.kind === "broken";
     const before = isBroken ? dropped.slice(0, dropped.indexOf(subject)).filter((goal) => roots.has(goal)) : [];
@@ -41,7 +41,7 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
       verdicts.set(subject, { status: "undecided", reason, obstacle, counterexample }, source);
       roots.add(subject);
     } else {
-      const support = gap === undefined ? obstacles.supportOf(subject) : before;
+      const support = gap === undefined ? (unlessRefused(() => obstacles.supportOf(subject)) ?? []) : before;
       supports.set(subject, support);
       for (const claim of support) reached.add(claim);
     }

@@ -15,7 +15,7 @@ import type { Size } from "./problem.js";
 import { candidatesOf, isSmall, type ProofState, problemAt } from "./proof-state.js";
 import type { CounterexampleToInduction, ProofObstacle } from "./result.js";
 import { withSize } from "./scope.js";
-import { and, not, type Term } from "./terms/term.js";
+import { and, not } from "./terms/term.js";
 import { mayBeLemma, type Subject } from "./verdicts.js";
 
 /** Why a subject is not kept by some step. */
@@ -125,17 +125,20 @@ export class Obstacles {
   #openConjunct(subject: Subject, obligation: Obligation, deadline: Deadline): Conjunct | undefined {
     if (subject === "errors") return undefined;
     const { system, initial, before, steps } = this.#induction.obligations;
-    // The obligation may be one of a fixed size.
-    const step = steps.find(({ transition }) => transition === obligation.step?.transition);
-    const { next, unblocked } = step ?? initial;
+    // The obligation may be one of a fixed size, and the members of a process share their transitions.
+    const alike = steps.filter(({ transition }) => transition === obligation.step?.transition);
+    const tried = obligation.step === undefined || alike.includes(obligation.step) ? [obligation.step] : alike;
     const isAboutStep = system.model.claims[subject]?.kind === "step invariant";
-    const truthOf = ({ formula }: Conjunct): Term =>
-      (isAboutStep ? system.condition(formula, before, { next }) : system.condition(formula, next)).holds;
+    const obligationsOf = ({ formula }: Conjunct): readonly Obligation[] =>
+      tried.map((step) => {
+        const { next, unblocked } = step ?? initial;
+        const { holds } = isAboutStep ? system.condition(formula, before, { next }) : system.condition(formula, next);
+        return { title: obligation.title, step, violation: and(unblocked, not(holds)) };
+      });
     let open: Conjunct | undefined;
     this.#induction.inquire(this.#given, { deadline, querySeconds: deadline.secondsLeft }, (ask) => {
       const isOpen = (conjunct: Conjunct): boolean =>
-        !deadline.isOver &&
-        ask({ ...obligation, step, violation: and(unblocked, not(truthOf(conjunct))) }) !== undefined;
+        obligationsOf(conjunct).some((each) => !deadline.isOver && ask(each) !== undefined);
       open = unlessRefused(() => conjunctsOfClaim(subject, system.model).find(isOpen));
     });
     return open;
