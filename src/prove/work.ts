@@ -24,8 +24,8 @@ export const PRICES = {
   compilation: 80_000_000,
   compiledStep: 200,
   compiledNode: 3,
-  /** A byte of a new set or sequence in compiled code. Only a sample of walks counts it. */
-  internedByte: 5,
+  /** One of any loop in compiled code. Only walks count them. */
+  compiledIteration: 5,
 } as const;
 
 export const SECOND = 1e9;

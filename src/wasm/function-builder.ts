@@ -57,7 +57,11 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
   /** For each open block, outermost first: the keys marked directly in it, not in a block inside it. */
   readonly #marks: Set<unknown>[] = [new Set()];
 
-  constructor(parameters: Parameters) {
+  /** `inEachIteration` writes the first instructions of each loop. */
+  constructor(
+    parameters: Parameters,
+    private readonly inEachIteration?: (code: Code) => void,
+  ) {
     this.parameters = parameters.map((type, index) => ({ type, index })) as Locals<Parameters>;
   }
 
@@ -200,7 +204,10 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
   }
 
   loop(type: BlockType, body: (label: Label) => void): this {
-    return this.#writeBlock(0x03, type, body);
+    return this.#writeBlock(0x03, type, (label) => {
+      this.inEachIteration?.(this);
+      body(label);
+    });
   }
 
   if(type: BlockType, then: (label: Label) => void, otherwise?: (label: Label) => void): this {

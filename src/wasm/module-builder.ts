@@ -26,6 +26,8 @@ export interface DefinedFunction<Parameters extends readonly ValueType[] = reado
 }
 
 export class Module {
+  /** Writes the first instructions of each loop, in the functions that are defined from now on. */
+  inEachIteration: ((code: Code) => void) | undefined;
   readonly #types: string[] = [];
   readonly #signatures: Signature[] = [];
   readonly #imports: { readonly module: string; readonly name: string; readonly type: number }[] = [];
@@ -61,7 +63,8 @@ export class Module {
     exported?: string,
   ): DefinedFunction<Parameters> {
     const index = this.#imports.length + this.#functions.length;
-    const entry = { index, type: this.#indexOfType(signature), code: new Code(signature.parameters) };
+    const code = new Code(signature.parameters, this.inEachIteration);
+    const entry = { index, type: this.#indexOfType(signature), code };
     this.#functions.push(entry);
     if (exported !== undefined) this.#exports.push({ name: exported, callee: entry });
     return entry;

@@ -38,6 +38,19 @@ it("shrinks an error too, and leaves needless steps out", async () => {
   expect([errors.size, errors.trace?.states.length]).toEqual([12, 24]);
 });
 
+it("gives up large sizes at which a claim gets costly along a walk", async () => {
+  const { status } = await proofOf(`spec S
+    const N = 3
+    var voted: set of 1..N = {}
+    var late: 1..N -> bool = [p in 1..N: false]
+    var x: 0..10 = 0  var y: 0..10 = 0  var z: bool = false
+    action Vote(p in 1..N) { voted := voted union {p} }
+    action Go { when x < 10  x += 1  y := x }
+    action Bad { when x != y  z := true }
+    invariant Fine: not z and forall a, b, c, d in voted: late[a] and late[b] and late[c] => late[d]`);
+  expect(status).toBe("proved");
+});
+
 it("keeps a violation if the time ends while it is shrunk", async () => {
   const result = await proofOf(BYTES, {
     onProgress({ activity, result: { status } }) {

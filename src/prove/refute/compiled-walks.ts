@@ -23,6 +23,8 @@ const SHORTEST_WALK = 100;
 const LONGEST_WALK = 800;
 const MAX_MEMBERS = LONGEST_WALK / 2;
 const PROBE_SECONDS = 0.05;
+/** Of the loops in one walk. Later states can cost far more than those of the probe, if a set grows. */
+const MAX_ITERATIONS = { sample: 1e8, walk: 2e9 };
 /** The part of the branches that a walk prefers for a while, so that some processes get ahead of the others. */
 const WINDOW = 1 / 8;
 
@@ -45,7 +47,7 @@ export function membersOf(model: Model): number[] {
 /**
  * Walks, unless the spec is too wide or unsupported. It yields whenever the explorer has stopped.
  *
- * @param sample limits the random walks. A sample is for large sizes, so it also pays for the sets that it builds.
+ * @param sample limits the random walks. A sample is for large sizes, so it also pays for all its loops.
  */
 export function* walkCompiled(explorer: Explorer, sample?: number): Generator<void> {
   const { goals, runner } = explorer;
@@ -63,8 +65,9 @@ export function* walkCompiled(explorer: Explorer, sample?: number): Generator<vo
       if (sample !== undefined && count > sample) return;
       const policy = planned.shift();
       const length = policy ? LONGEST_WALK / 2 : Math.min(SHORTEST_WALK * (count & -count), LONGEST_WALK);
-      const { branches, bytes } = walk(walker, length, policy ?? randomPolicy(random), cost);
-      if (sample !== undefined) spend("internedByte", bytes);
+      const limit = MAX_ITERATIONS[sample === undefined ? "walk" : "sample"];
+      const { branches, iterations } = walk(walker, length, limit, policy ?? randomPolicy(random), cost);
+      if (sample !== undefined || iterations > limit) spend("compiledIteration", iterations);
       if (policy === undefined) count += 1;
       if (walker.violations.length > 0) replay(branches, statesOf(initial), explorer);
       while (explorer.isStopped) yield;
@@ -76,7 +79,7 @@ function walkerOf(model: Model, claims: readonly number[]): CompiledWalker | und
   spend("compilation");
   try {
     const checked = claims.filter((claim) => model.claims[claim]?.predicate !== undefined);
-    return new CompiledWalker(walkCode(compileModel(programOf({ ...model, constraints: [] }), checked), false));
+    return new CompiledWalker(walkCode(compileModel(programOf({ ...model, constraints: [] }), checked), false, true));
   } catch (error) {
     if (asUnsupported(error) === undefined && !(error instanceof RangeError)) throw error;
     return undefined;
@@ -94,28 +97,27 @@ function randomPolicy(random: Random): Policy {
 }
 
 /** Returns the branches taken, up to the first violation. The first one chooses the initial state. */
-function walk(walker: CompiledWalker, length: number, choose: Policy, { nodes }: StateCost) {
+function walk(walker: CompiledWalker, length: number, maxIterations: number, choose: Policy, { nodes }: StateCost) {
   const branches: number[] = [];
-  let bytes = 0;
+  let iterations = 0;
   walker.restart();
   try {
-    while (branches.length < length && walker.violations.length === 0) {
+    while (branches.length < length && iterations <= maxIterations && walker.violations.length === 0) {
       spend("compiledNode", nodes);
-      const { internedBytes } = walker;
       const count = walker.expand();
-      bytes += Math.max(0, walker.internedBytes - internedBytes);
       spend("compiledStep", 1 + count / 8);
       if (count === 0 || walker.violations.length > 0) break;
       const branch = choose(count, branches.length);
       walker.check(branch);
       walker.move(branch);
       branches.push(branch);
+      iterations += walker.takeIterations();
     }
   } catch (error) {
     spend("compilation");
     walker.recoverFrom(error);
   }
-  return { branches, bytes };
+  return { branches, iterations };
 }
 
 /** Takes the same branches in the explorer, without those that change nothing. */

@@ -73,6 +73,14 @@ export class CompiledWalker implements Walker {
     this.#hasState = true;
   }
 
+  /** Returns the iterations of loops since the last call, if the code counts them. */
+  takeIterations(): number {
+    const { views } = this.#loaded.instance;
+    const count = views.get(this.code.plan.iterations) >>> 0;
+    views.put(this.code.plan.iterations, 0);
+    return count;
+  }
+
   checkDeadlock(): Ending {
     const mayTerminate = () => this.#loaded.instance.call("mayTerminate", this.code.plan.current);
     const truth = this.draws.untilCertain(mayTerminate, TRUE);
@@ -117,18 +125,18 @@ export class CompiledWalker implements Walker {
     return instance.evaluator?.flatForm() ?? new FlatState(instance, this.code.layout, true);
   }
 
-  get internedBytes(): number {
+  get #internedBytes(): number {
     const { instance } = this.#loaded;
     return this.code.hasHeap ? instance.heapEnd - this.code.end : instance.storeBytes;
   }
 
   #maintainHeap(): void {
-    const bytes = this.internedBytes;
+    const bytes = this.#internedBytes;
     this.#stepBytes = Math.max(this.#stepBytes, bytes - this.#heapBytes);
     if (bytes > GARBAGE_BYTES + GARBAGE_STEPS * this.#stepBytes) this.collectGarbage();
     else {
       this.#loaded.instance.rehash();
-      this.#heapBytes = this.internedBytes;
+      this.#heapBytes = this.#internedBytes;
     }
   }
 

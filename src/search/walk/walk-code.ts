@@ -18,6 +18,8 @@ export interface WalkPlan {
   readonly branches: number;
   /** The address of the index of the first successor that is stored. */
   readonly firstStored: number;
+  /** The address of the number of iterations of all loops, if they are counted. */
+  readonly iterations: number;
   /** The addresses of the current state, and of the stored successors. */
   readonly current: number;
   readonly successors: number;
@@ -38,9 +40,10 @@ export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes">
  * `checkState` and `mayTerminate` of engine/abi/abi.ts. If it has a heap, it exports `intern` and `rehash`, too.
  *
  * @param isDrawing true to draw from wide ranges, with imports for the `DrawFunctions`
+ * @param isCounting true to count the iterations of loops, as a measure of work
  * @throws Unsupported
  */
-export function walkCode(model: CompiledModel, isDrawing = true): WalkCode {
+export function walkCode(model: CompiledModel, isDrawing = true, isCounting = false): WalkCode {
   const layout = model.storage?.().layout;
   if (layout === undefined) throw new Error("internal error: the model has no layout");
   const words64 = Math.ceil(model.words / 2);
@@ -51,11 +54,15 @@ export function walkCode(model: CompiledModel, isDrawing = true): WalkCode {
     state,
     branches: CELLS_END,
     firstStored: CELLS_END + 4,
+    iterations: CELLS_END + 8,
     current,
     successors: current + state,
     transitions: current + (1 + STORED_BRANCHES) * state,
   };
   const module = new Module();
+  if (isCounting)
+    module.inEachIteration = (code) =>
+      code.i32(0).i32(0).memory("i32.load", plan.iterations).i32(1).op("i32.add").memory("i32.store", plan.iterations);
   const signature = { parameters: ["i32", "i32"], results: ["i32"] } as const;
   const fault = module.import("env", "fault", signature);
   const verdict = module.import("env", "verdict", { parameters: ["i32", "i32", "i32", "i32"], results: [] });
