@@ -43,9 +43,18 @@ export class CompleteSearch {
   readonly #turns = new Set<Turn>();
 
   constructor(
-    private readonly claims: readonly string[],
-    private readonly prepare: () => Unbounded,
+    private claims: readonly string[],
+    private readonly prepare: (claims: readonly string[]) => Unbounded,
   ) {}
+
+  /** Adds claims. If one is new, all turns are due again. */
+  add(claims: readonly string[]): void {
+    if (claims.every((name) => this.claims.includes(name))) return;
+    this.claims = [...new Set([...this.claims, ...claims])];
+    this.#unbounded = undefined;
+    this.#turns.clear();
+    this.isFinished = false;
+  }
 
   isDue(turn: Turn): boolean {
     return !this.isFinished && !this.#turns.has(turn);
@@ -55,7 +64,7 @@ export class CompleteSearch {
   async run(turn: Turn, deadline: Deadline): Promise<void> {
     const budget = (this.#isLikelyInfinite && turn.ifInfinite) || turn.budget;
     this.#turns.add(turn);
-    this.#unbounded ??= this.prepare();
+    this.#unbounded ??= this.prepare(this.claims);
     const { model, strict, wasBounded, probe, isLimit } = this.#unbounded;
     const limits = limitsOf(budget, probe, deadline);
     this.#isLikelyInfinite = true;

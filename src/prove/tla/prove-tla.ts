@@ -89,6 +89,7 @@ async function proveTask(
   /** The prover knows neither of the claims without a translation, nor of the verdicts that the guard withholds. */
   const searchFurther = async (known: ProofResult): Promise<ProofResult> => {
     const deadline = new Deadline(Number.POSITIVE_INFINITY, start + 1000 * (seconds - spentSeconds), lastWork);
+    task.search?.add(task.selected);
     try {
       for (const turn of [BRIEF, LONG]) {
         const result = resultOf(known, task);
@@ -156,7 +157,9 @@ function taskOf(input: SpecInput, options: ProverOptions, choices: Choices): Tas
   if (ids.length === 0 && selected.length > 0) throw refusalOf(model, refusalsOf(selected, proof));
   if (ids.length === 0 && ![input, ...input.modules].some(({ text }) => /\bAssert\(|\bassert\b.*;/.test(text)))
     throw refusalOf(model, [noClaim()]);
-  const search = new CompleteSearch(selected, () => unboundedModule(model.spec, selected));
+  // A refused claim can be costly in a single state, so it waits until induction has had its time.
+  const translated = ids.map((id) => claimOf(id, proof));
+  const search = new CompleteSearch(translated, (names) => unboundedModule(model.spec, names));
   return { proof, selected, ids, printed: new Map(), search: maySearch(options) ? search : undefined };
 }
 

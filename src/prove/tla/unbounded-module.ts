@@ -51,6 +51,8 @@ function expressionsOf({ specification, init, next, invariants, properties }: Sp
   return [...reachedFrom(roots)];
 }
 
+/** Counting witnesses evaluates each branch of a guard, as TLC does, so an error in a later one is found. */
 function modelFor(spec: Spec): TlaModel {
-  return { ...modelOf(new Machine(spec, Heap.create(spec.order), { checksDeadlock: false })), language: tla };
+  const options = { checksDeadlock: false, countsWitnesses: true };
+  return { ...modelOf(new Machine(spec, Heap.create(spec.order), options)), language: tla };
 }

@@ -132,6 +132,8 @@ describe("a complete search of a module", () => {
     ["x' = IF RandomElement(1..1000) = 7 THEN 9 ELSE 0", "open"],
     ['x\' = IF TLCGet("level") > 5 THEN 9 ELSE 0', "open"],
     ['x\' = x + 1 /\\ TLCSet("exit", TRUE)', "open"],
+    ["(x >= 0 \\/ <<0>>[x + 1] = 0) /\\ x' = 1", "error"],
+    ["(\\E n \\in {1, x + 1} : <<0>>[n] = 0) /\\ x' = 1", "error"],
     ["x' = 1 /\\ PrintT(x)", 2],
     ["x' = 1 /\\ Assert(x = 0, x)", "error"],
   ])("with the step %s", async (next, expected) => {
