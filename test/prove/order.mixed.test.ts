@@ -103,6 +103,12 @@ describe("the order of the text keeps its meaning", () => {
     expect(keptIn(`var n: int = 1  var q: int = n  ${claim}`)).toEqual(["errors", "I"]);
   });
 
+  it.each(["a | b", "b | a"])("for a search over %s whose first element ends a recursion", (variants) => {
+    const kept = keptIn(`type E = ${variants}  var x: E = a  action Stay { when ends(0)  x := a }
+      def ends(n: int): bool = exists e in E: e == ${variants[0]} or ends(n + 1)  invariant I: x == a`);
+    expect(kept).toEqual(["errors", "I"]);
+  });
+
   it("for a conjunct that guards a smaller one", () => {
     const kept =
       keptIn(`var x: int = 1  action Stay { x := x }  def depth(n: int): int = if n <= 0 then 0 else depth(n - 1)

@@ -69,7 +69,9 @@ class EncodedModel implements System {
     this.usesRoom = spec.types.some(needsRoom);
     // The compiler has checked the assumptions about concrete constants.
     const assumed = (spec.isConcrete ? [] : order.sorted(model.assumptions)).map(({ condition }) =>
-      isolateCondition(newScope(spec), true, (scope) => evaluateTerm(condition, scope)),
+      this.#universe.inEitherOrder(() =>
+        isolateCondition(newScope(spec), true, (scope) => evaluateTerm(condition, scope)),
+      ),
     );
     this.#assumptionFaults = assumed.flatMap(({ faults }) => faults);
     this.declaredAssumptions = all([
@@ -97,19 +99,21 @@ class EncodedModel implements System {
   }
 
   freshState(name: string): FreshState {
-    return freshState(name, this.#begin());
+    return this.#universe.inEitherOrder(() => freshState(name, this.#begin()));
   }
 
   initial(sets?: readonly SymbolicValue[]): Branches {
     const spec = this.#begin();
-    const branches = withinRoom(initialBranches(spec, sets), [], spec);
+    const branches = this.#universe.inEitherOrder(() => withinRoom(initialBranches(spec, sets), [], spec));
     const guard = and(branches.guard, isFaultless(this.#assumptionFaults));
     return { ...branches, guard, faults: [...this.#assumptionFaults, ...branches.faults] };
   }
 
   steps(from: SymbolicState) {
     const scope = this.#scopeOf(from);
-    return stepsFrom(scope).map((step) => withinRoom(step, from.values, scope.spec));
+    return this.#universe.inEitherOrder(() =>
+      stepsFrom(scope).map((step) => withinRoom(step, from.values, scope.spec)),
+    );
   }
 
   claim(index: number, state: SymbolicState, next?: SymbolicState): Condition {
@@ -118,7 +122,9 @@ class EncodedModel implements System {
     return locate(span, this.model.source, () => {
       if (refinement === undefined) refuse("a refinement without a mapping");
       const scope = this.#scopeOf(state, { next });
-      const { result, faults } = isolateCondition(scope, true, (inner) => refines(refinement, inner));
+      const { result, faults } = this.#universe.inEitherOrder(() =>
+        isolateCondition(scope, true, (inner) => refines(refinement, inner)),
+      );
       return { holds: and(result, isFaultless(faults)), faults };
     });
   }
@@ -126,7 +132,7 @@ class EncodedModel implements System {
   condition(expr: Expr, state: SymbolicState, surroundings?: Surroundings): Condition {
     const { source } = surroundings?.model ?? this.model;
     const run = <T>(compute: (scope: Scope) => T): T =>
-      locate(expr.span, source, () => compute(this.#scopeOf(state, surroundings)));
+      locate(expr.span, source, () => this.#universe.inEitherOrder(() => compute(this.#scopeOf(state, surroundings))));
     let faults: readonly SymbolicFault[] | undefined;
     return {
       holds: run((scope) => holds(expr, scope)),

@@ -10,7 +10,6 @@ import { bindLet, enterCall, evaluateSet, evaluateTerm } from "./expressions.js"
 import { compareByTags } from "./products.js";
 import { bindPattern, close, isFaultless, isolateCondition, muted, report, type Scope, under } from "./scope.js";
 import { everyElement, hasConstantElements, orderedElements } from "./sets.js";
-import { unlessRefused } from "./system.js";
 import type { Guarded, SymbolicSet, SymbolicValue } from "./values.js";
 
 /**
@@ -98,7 +97,8 @@ function searchInOrder(set: SymbolicSet, scope: Scope, test: Test): Term {
   // The order of the language matters only if the search can end early.
   const mayEnd = (element: Guarded): boolean =>
     outcomeOf(element).faults.length > 0 || and(element.guard, outcomeOf(element).result) === true;
-  const byTags = elements.toSorted((one, other) => compareByTags(one.value, other.value));
+  const sorted = elements.toSorted((one, other) => compareByTags(one.value, other.value));
+  const byTags = scope.spec.universe.reordered(elements, sorted);
   let found: Term[] = [];
   for (const element of byTags.some(mayEnd) ? elements : byTags) {
     const { guard } = element;
@@ -151,7 +151,7 @@ function hasValue(expr: Expr, wanted: boolean, scope: Scope): Term {
   return eq(evaluateTerm(expr, scope), wanted);
 }
 
-/** Each conjunct has to be true without a fault, in any order. But one may need an earlier one to be encodable. */
+/** Each conjunct has to be true without a fault, in any order. */
 function holdsEach(conjuncts: readonly Expr[], scope: Scope): Term {
   const addConjunct = (earlier: Term, conjunct: Expr): Term =>
     earlier !== false &&
@@ -159,8 +159,8 @@ function holdsEach(conjuncts: readonly Expr[], scope: Scope): Term {
       earlier,
       withoutFault(scope, earlier, (inner) => hasValue(conjunct, true, inner)),
     );
-  const sorted = scope.spec.universe.order.sorted(conjuncts);
-  return unlessRefused(() => sorted.reduce(addConjunct, true)) ?? conjuncts.reduce(addConjunct, true);
+  const { universe } = scope.spec;
+  return universe.reordered(conjuncts, universe.order.sorted(conjuncts)).reduce(addConjunct, true);
 }
 
 function holdsForAll(set: SymbolicSet, scope: Scope, test: Test): Term {

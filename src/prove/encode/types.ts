@@ -26,6 +26,7 @@ import {
   setOf,
   unlistedSet,
 } from "./sets.js";
+import { Unencodable } from "./system.js";
 import type { SymbolicFunction, SymbolicSet, SymbolicValue } from "./values.js";
 import { asKind, asOption, asSequence, asTerm, isOption, isTerm, NONE, option } from "./values.js";
 
@@ -78,6 +79,8 @@ export class Universe {
   hasUnlistedLoop = false;
   readonly #domains = new WeakMap<Type, SymbolicSet>();
   readonly #domainsByText = new Map<string, SymbolicSet>();
+  #keepsWrittenOrder = false;
+  #hasReordered = false;
   #workLimit = nodeCount() + MAX_WORK;
 
   constructor(
@@ -89,6 +92,31 @@ export class Universe {
     readonly hasBags = false,
     readonly hasLists = false,
   ) {}
+
+  /** Chooses an order for conditions of which one can end the evaluation. */
+  reordered<Item>(written: readonly Item[], sorted: readonly Item[]): readonly Item[] {
+    if (this.#keepsWrittenOrder) return written;
+    this.#hasReordered ||= sorted.some((each, at) => each !== written[at]);
+    return sorted;
+  }
+
+  /** A reordered condition can come before the one that guards it. If that causes a refusal, no more are reordered. */
+  inEitherOrder<Result>(encode: () => Result): Result {
+    this.#hasReordered = false;
+    try {
+      return encode();
+    } catch (error) {
+      if (!(error instanceof Unencodable && this.#hasReordered)) throw error;
+    }
+    this.restartWork();
+    this.#keepsWrittenOrder = true;
+    try {
+      return encode();
+    } catch (error) {
+      this.#keepsWrittenOrder = false;
+      throw error;
+    }
+  }
 
   restartWork(): void {
     this.#workLimit = nodeCount() + MAX_WORK;

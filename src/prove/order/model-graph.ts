@@ -81,7 +81,9 @@ export class ModelGraph {
       ...this.#variables(),
       this.#block(model.init),
       ...model.steppers.map((each) => cached(this.vertices, each, () => this.#stepper(each))),
-      ...claims.map((each) => declare(each, each.kind, this.#exprs([each.predicate]))),
+      ...claims.map((each) =>
+        declare(each, each.kind, each.kind.endsWith("invariant") ? this.#exprs([each.predicate]) : []),
+      ),
       ...definitions.map((_, index) => this.#definition(index)),
       ...[...assumptions, ...(proof?.sets?.assumptions ?? [])].map((each) =>
         declare(each, "assume", [this.#expr(each.condition)]),
