@@ -16,9 +16,10 @@ const selected = process.argv.slice(2);
 
 async function loadWith(bug, folder) {
   const file = join(folder, `${bug.number}.cjs`);
+  const text = bug.file && textWith(bug);
   await build({
     input: join(root, "test/prove/tla/late-faults.ts"),
-    plugins: [{ name: "plant", load: (path) => (path === join(root, bug.file) ? textWith(bug) : undefined) }],
+    plugins: [{ name: "plant", load: (path) => (path === join(root, bug.file) ? text : undefined) }],
     platform: "node",
     output: { file, format: "cjs", codeSplitting: false },
   });
