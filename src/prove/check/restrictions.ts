@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import type { Bound } from "../../engine/types.js";
 import { withTree } from "../../steps/model.js";
 import { quoteOnOneLine } from "../../steps/quote.js";
-import { printBound } from "../../typed/ir/symbolic-bounds.js";
+import { printAtMost } from "../../typed/ir/symbolic-bounds.js";
 import type { System } from "../encode/system.js";
 import { mapInOrder, orderOf } from "../order/structural-order.js";
 import type { EveryRange } from "../result.js";
@@ -65,5 +65,5 @@ export function termOfBound(bound: Bound, system: System): Term {
 
 function atMost(low: Bound, high: Bound, system: System): Restriction {
   const term = le(termOfBound(low, system), termOfBound(high, system));
-  return { text: `${printBound(low)} <= ${printBound(high)}`, term };
+  return { text: printAtMost(low, high), term };
 }

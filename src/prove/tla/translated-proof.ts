@@ -9,6 +9,7 @@ import { Problem, type ProofInput, ProofRefused } from "../problem.js";
 import type { CounterexampleToInduction, EveryRange, ProofObstacle, ProofResult, ProofVerdict } from "../result.js";
 import { withChoiceAxioms } from "../solver/choice-axioms.js";
 import type { Solver } from "../solver/session.js";
+import { cutConditions } from "./cut-conditions.js";
 import { cannotTake, unknownConstant } from "./errors.js";
 import { type Confirmation, Guard } from "./guard/guard.js";
 import { vocabularyLimits } from "./lemmas/lemmas.js";
@@ -114,18 +115,22 @@ export class TranslatedProof {
   }
 
   scope({ every }: Pick<ProofResult, "every">): Scope {
-    const shown = addedConditions(every, this.#symbolic).filter((text) => !this.#hasHidden(text));
+    const hidden = cutConditions(every, this.#symbolic, this.#cuts).map(({ text }) => text);
+    const shown = addedConditions(every, this.#symbolic).filter((text) => !hidden.includes(text));
     return scopeOf(this.model, this.translation, every, shown);
   }
 
   /** Returns why no proof of the translation for this range counts for the model. */
   doubt(range: EveryRange | undefined): string | undefined {
     if (this.choices === "first" || this.choices === "last") return trueAsChecked(this.model, this.translation);
-    // A proof for all large cuts of `Nat` is one for `Nat`. Any other condition on a cut leaves numbers out.
-    const limits = addedConditions(range, this.#symbolic).map((text) => text.replace(/ <= \w+( [-+] \d+)?$/, ""));
-    if (limits.some((text) => this.#hasHidden(text))) return "the proof does not cover all numbers that can be chosen";
+    if (cutConditions(range, this.#symbolic, this.#cuts).some(({ allowsAllLarge }) => !allowsAllLarge))
+      return "the proof does not cover all numbers that can be chosen";
     this.#confirmation ??= this.#confirm();
     return this.#confirmation.difference;
+  }
+
+  get #cuts(): readonly string[] {
+    return this.translation.constants.flatMap(({ kind, id }) => (kind === "cut" ? id : []));
   }
 
   #confirm(): Confirmation {
@@ -201,12 +206,6 @@ export class TranslatedProof {
       ? "if any candidate will do, take it with `\\E`, or `with`"
       : undefined;
     return refusedVerdict(cannotTake(site?.doubt ?? "a value that this expression has in some run", site?.span, hint));
-  }
-
-  /** True if a text of the translation names a constant that has no counterpart in the module. */
-  #hasHidden(text: string): boolean {
-    const words = text.split(/\W+/);
-    return this.translation.constants.some(({ kind, id }) => kind === "cut" && words.includes(id));
   }
 }
 

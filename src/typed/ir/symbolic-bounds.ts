@@ -32,3 +32,7 @@ export const BOUND_MEMBERS = { lowBound: "low", highBound: "high", maxBound: "ma
 export function hasSymbolicBound(type: Type): boolean {
   return Object.keys(BOUND_MEMBERS).some((member) => member in type) || componentsOf(type).some(hasSymbolicBound);
 }
+
+export function printAtMost(low: Bound, high: Bound): string {
+  return `${printBound(low)} <= ${printBound(high)}`;
+}

@@ -86,11 +86,11 @@ export class Cases {
     if (ours === "stray") return { difference: "stores a value outside the type of its variable for the prover" };
     if (typeof ours === "string") return findingOf(ours);
     if (!ours.isComplete) {
-      // The branches are too many, so the evaluator only tests one of them.
+      // The branches are too many, so the evaluator only tests one of them. That cannot show a lost one.
       const end = present(ours.ends.at(-1));
       this.meanings.evaluator[part.solvesFor].set(end);
       const found = solve(1);
-      return Array.isArray(found) ? (this.#lacking([end], found, "prover") ?? "agreed") : "costly";
+      return Array.isArray(found) ? (this.#lacking([end], found, "prover") ?? "open") : "costly";
     }
     const theirs = solve();
     if (!Array.isArray(theirs)) return this.#onlyTheirs(theirs, "has no error");
