@@ -54,7 +54,12 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
     for (const each of needed) for (const claim of supports.get(each) ?? []) needed.add(claim);
     const waitsFor = [...roots].flatMap((root) => (root !== "errors" && needed.has(root) ? verdicts.nameOf(root) : []));
     const reason = common ?? describeWait(waitsFor, roots.has("errors"));
-    verdicts.set(subject, { status: "undecided", reason, ...(waitsFor.length > 0 && { waitsFor }) });
+    verdicts.set(subject, {
+      status: "undecided",
+      reason,
+      counterexample: undefined,
+      ...(waitsFor.length > 0 && { waitsFor }),
+    });
   }
   for (const [index, subject] of others.entries()) {
     if (verdicts.of(subject).waitsFor === undefined) continue;
