@@ -25,6 +25,9 @@ const SEARCH_SECONDS = 1;
 const isOpen = ({ status }: ProofVerdict): boolean => status === "undecided";
 export const hasSeveral = ({ refusal }: ProofVerdict): boolean => refusal?.message.endsWith(OPEN_CHOICE) === true;
 const verdictsOf = ({ claims, errors }: ProofResult): readonly ProofVerdict[] => [...claims, errors];
+const hasProof = (result: ProofResult): boolean => verdictsOf(result).some(({ status }) => status === "proved");
+const scopeOf = ({ constants, derived, every, scope, basis }: ProofResult): string =>
+  JSON.stringify([constants, derived, every, scope, basis]);
 const isFinal = (result: ProofResult): boolean =>
   !verdictsOf(result).some(isOpen) || result.cut !== undefined || result.errors.status === "fails";
 
@@ -40,10 +43,8 @@ export async function proveForEveryChoice(prepare: Prepare, onProgress: ProofOpt
   const improve = async (known: ProofResult, choices: Choices, claims: readonly string[]) => {
     const improved = await orRefusal(async () => {
       const { run } = prepare(choices, claims);
-      return merged(
-        known,
-        await run(({ activity, result }) => onProgress?.({ activity, result: merged(known, result) })),
-      );
+      const merge = (later: ProofResult) => merged(known, later, choices);
+      return merge(await run(({ activity, result }) => onProgress?.({ activity, result: merge(result) })));
     });
     return improved instanceof ProofRefused ? known : improved;
   };
@@ -74,8 +75,12 @@ async function survivorsOf(names: readonly string[], { problem, translation }: T
 }
 
 /** Replaces undecided verdicts by those of a later attempt, if these say more. */
-function merged(known: ProofResult, later: ProofResult): ProofResult {
+export function merged(known: ProofResult, later: ProofResult, choices: Choices): ProofResult {
+  // A result states one scope, which has to be that of each of its proofs.
+  const takesProofs = !hasProof(known) || (choices === "any" && scopeOf(known) === scopeOf(later));
   const better = <V extends ProofVerdict>(own: V, other: V = own): V => {
+    if (other.status === "proved" && !takesProofs) return own;
+    if (other.status === "fails" && own.status !== "fails") return other;
     const saysMore = !isOpen(other) || hasSeveral(own) || other.reason?.startsWith(TRUE_AS_CHECKED);
     return isOpen(own) && saysMore ? other : own;
   };
@@ -83,7 +88,7 @@ function merged(known: ProofResult, later: ProofResult): ProofResult {
   const claims = known.claims.map((each) => better(each, byName.get(each.name)));
   const errors = better(known.errors, later.errors);
   // The lemmas are those of the last attempt with a proof.
-  const main = later.errors.status === "proved" || hasSeveral(known.errors) ? later : known;
+  const main = takesProofs && (hasProof(later) || hasSeveral(known.errors)) ? later : known;
   const isOther = ({ name }: { name: string }): boolean => !claims.some((each) => each.name === name);
   const notSelected = main.notSelected?.filter((name) => isOther({ name }));
   return {

@@ -39,12 +39,8 @@ export async function proveTla(
   const [start, startWork] = [performance.now(), workDone()];
   const elapsed = (): number => (performance.now() - start) / 1000;
   const workLeft = (): number => workSeconds - (workDone() - startWork) / SECOND;
-  const prepare = (choices: Choices, claims = options.claims): Attempt => {
-    const task = taskOf(
-      { ...input, claims: [...input.claims, ...(options.claims ?? [])] },
-      { ...options, claims },
-      choices,
-    );
+  const prepare = (choices: Choices, claims?: readonly string[]): Attempt => {
+    const task = taskOf(input, options, choices, claims);
     return {
       proof: task.proof,
       run: (onProgress) => proveTask(task, solver, { ...options, onProgress }, spentSeconds + elapsed(), workLeft()),
@@ -142,7 +138,8 @@ interface Task {
   readonly search: CompleteSearch | undefined;
 }
 
-function taskOf(input: SpecInput, options: ProverOptions, choices: Choices): Task {
+/** If `only` has names, the other claims get no verdict. They are still translated, as they can narrow the scope. */
+function taskOf(input: SpecInput, options: ProverOptions, choices: Choices, only: readonly string[] = []): Task {
   const { claims: named = [], every = [] } = options;
   const model = compileInput({ ...input, claims: [...new Set([...input.claims, ...named])] });
   const all = [...new Set(model.claims.map(({ name }) => name))];
@@ -150,9 +147,10 @@ function taskOf(input: SpecInput, options: ProverOptions, choices: Choices): Tas
   const wanted = all.filter((name) => isSafety(name) && (named.length === 0 || named.includes(name)));
   const proof = translateWithHints(model, wanted, { every: [...new Set([every].flat())], choices });
   const { claims, refusedClaims } = proof.translation;
-  const selected = wanted.filter((name) => !refusedClaims.some((each) => each.name === name && each.isTemporal));
-  const other = named.find((name) => !selected.includes(name));
+  const provable = wanted.filter((name) => !refusedClaims.some((each) => each.name === name && each.isTemporal));
+  const other = named.find((name) => !provable.includes(name));
   if (other !== undefined) throw refusalOf(model, [temporalClaim(other, model.spec.names.get(other)?.span)]);
+  const selected = only.length === 0 ? provable : provable.filter((name) => only.includes(name));
   const ids = claims.flatMap(({ name, id }) => (selected.includes(name) ? id : []));
   if (ids.length === 0 && selected.length > 0) throw refusalOf(model, refusalsOf(selected, proof));
   if (ids.length === 0 && ![input, ...input.modules].some(({ text }) => /\bAssert\(|\bassert\b.*;/.test(text)))

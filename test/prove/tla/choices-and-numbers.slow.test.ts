@@ -3,6 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { Obligations } from "../../../src/prove/check/obligations.js";
 import { encode } from "../../../src/prove/encode/encode.js";
 import { withSession } from "../../../src/prove/solver/session.js";
+import { merged } from "../../../src/prove/tla/every-choice.js";
 import { proveTla } from "../../../src/prove/tla/prove-tla.js";
 import { compileInput, TranslatedProof } from "../../../src/prove/tla/translated-proof.js";
 import { withSamples } from "../../../src/tla/propose-config.js";
@@ -46,4 +47,37 @@ test("an assumed element needs no value to vary", async () => {
   const config = withSamples(input.text, { ...input, findModule: () => undefined }, small.every);
   const scope = { text: "every set S and every c, such that `c \\in S`" };
   expect(await proved(small, { ...input, config })).toMatchObject({ status: "proved", constants: [], scope });
+});
+
+function provedWith(definitions: string, config: string, every: readonly string[] = []) {
+  const text = `---- MODULE M ----\nEXTENDS Integers\nVARIABLE x\nSpec == x = 0 /\\ [][x' = 1 - x]_x
+Chosen == (CHOOSE k \\in {x, x + 1} : TRUE) >= x\n${definitions}\n====`;
+  const files = { name: "M.tla", text, config: { name: "M.cfg", text: `SPECIFICATION Spec ${config}` } };
+  return proveTla({ ...files, modules: [], constants: {}, claims: [] }, solver, { every, seconds: AMPLE_SECONDS });
+}
+
+test("a later attempt does not widen the scope of an earlier proof", async () => {
+  const result = await provedWith(
+    String.raw`CONSTANT N ASSUME N \in Nat
+      Positive == x \in 0..N
+      Still == [][[i \in 0..N-1 |-> x'] = [i \in 0..N-1 |-> x]]_x`,
+    "CONSTANT N = 2 INVARIANTS Positive Chosen PROPERTY Still",
+    ["N"],
+  );
+  expect([result.every?.from, ...result.claims.map(({ status }) => status)]).toEqual([1, "proved", "proved", "fails"]);
+
+  const claims = result.claims.with(1, { ...present(result.claims[1]), status: "undecided" });
+  const wider = { ...result, every: { ...present(result.every), from: 0 } };
+  expect(merged({ ...result, claims }, wider, "any")).toMatchObject({ every: { from: 1 }, claims });
+});
+
+test("a later attempt keeps the replacements of an earlier proof", async () => {
+  const { basis, claims } = await provedWith(
+    String.raw`Limit == 0  Seven == 7
+      Small == [][x' <= Limit]_x
+      First == (CHOOSE k \in {x, x + 1} : TRUE) = x`,
+    "INVARIANTS Chosen First PROPERTY Small CONSTANT Limit <- Seven",
+  );
+  expect(claims.map(({ status }) => status)).toEqual(["proved", "undecided", "proved"]);
+  expect(basis?.replaced).toEqual(["Limit <- Seven"]);
 });
