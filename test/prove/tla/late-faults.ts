@@ -82,4 +82,5 @@ export const LATE: Readonly<Record<string, Late>> = {
   Old: { ...upToN("x[2] < 2"), init: zeros, next: "x' = IF N > 60 THEN [x EXCEPT ![2] = @ + 1] ELSE x" },
   Bounds: upToN("N > 20 => \\A k \\in 0..1 : \\A f \\in [1..N -> {0, 1 - k}] : f[1] = 0"),
   Assumed: upToN("x < 100", "ASSUME N \\div 2 < 100"),
+  Quoted: upToN("x <= 64", "Fits(n) == n <= 64 \\/ TRUE ASSUME Fits(N)"),
 };

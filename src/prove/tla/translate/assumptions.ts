@@ -3,16 +3,17 @@ import type { Expr } from "../../../tla/core.js";
 import { childrenOf, reachedFrom } from "../../../tla/evaluate/index.js";
 import { intervalOf } from "./arithmetic.js";
 import { leastOf } from "./bounds.js";
-import { isFalse } from "./code.js";
+import { and, isFalse } from "./code.js";
 import { translateCondition } from "./conditions.js";
 import type { Constants } from "./constants.js";
+import { draft } from "./draft.js";
 import { translateValue } from "./expressions.js";
 import type { Code } from "./node.js";
 import { elementTypeOf, member } from "./relations.js";
 import { attempt, flattened, open, reaches, type Term } from "./scope.js";
 import { Untranslatable } from "./translation.js";
 import { soleOf } from "./types.js";
-import { numeral } from "./values.js";
+import { boolean, numeral } from "./values.js";
 import { freeNames, nodesOf } from "./walk.js";
 
 /** `span` is the text that a verdict quotes. It implies the conjunct. */
@@ -90,6 +91,17 @@ export function translateAssumption({ expr, scope }: Term, { subsets }: Constant
   const nodes = [...nodesOf(code)];
   const mayFailOnNone = nodes.some(({ kind }) => kind === "none") && nodes.some(failsOnNone);
   return nodes.every(isPlain) && !mayFailOnNone ? code : undefined;
+}
+
+/** Lets the guard test that an `ASSUME` which a verdict quotes as a whole implies the conjuncts that were assumed. */
+export function recordQuoted(constants: Constants): void {
+  const { spec, root: scope, assumptions } = constants;
+  for (const { expr } of spec.assumptions) {
+    const conjuncts = assumptions.filter((each) => each.span === expr.span && each.expr !== expr);
+    const codes = conjuncts.flatMap((each) => translateAssumption(each, constants) ?? []);
+    if (codes.length === 0) continue;
+    attempt(() => draft.recording.addValue({ expr, scope }, boolean(and([translateCondition(expr, scope), ...codes]))));
+  }
 }
 
 /** True if the node needs a number or a record. It may get an option, without a test. */

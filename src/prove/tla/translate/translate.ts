@@ -1,7 +1,7 @@
 import type { Spec } from "../../../tla/core.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
 import { actionsOf, blockOfAll, Solver } from "./actions.js";
-import { settleLeastValues, translateAssumption } from "./assumptions.js";
+import { recordQuoted, settleLeastValues, translateAssumption } from "./assumptions.js";
 import { writeBound } from "./bounds.js";
 import { and, isTrue, site, TRUE } from "./code.js";
 import { translateCondition } from "./conditions.js";
@@ -151,6 +151,7 @@ const listAtoms = () => [...draft.enums.keys()].map((atom) => ({ id: atomId(atom
 
 function writeParts(constants: Constants, variables: Variables): Parts {
   draft.isFinished = true;
+  recordQuoted(constants);
   const subsets = constants.declareSubsets();
   const writer = new PartWriter(constants, variables);
   const parts = writer.write();
