@@ -138,8 +138,8 @@ function listUnconfirmed(result: ProofResult): string[] {
   const names = [...new Set(shown.flatMap(({ unconfirmed = [] }) => unconfirmed))].map(sanitize);
   if (names.length === 0) return [];
   return [
-    `The self-check is incomplete for ${joinWords(names)}: it reached a limit while it compared the proof's formulas ` +
-      "with the interpreter. It found no difference.",
+    `The self-check is incomplete for ${joinWords(names)}: it could not compare all of the proof's formulas ` +
+      "with the interpreter there. It found no difference.",
   ];
 }
 
@@ -169,7 +169,7 @@ function listFreeSets({ scope }: ProofResult): string[] {
 
 function listLimitsOfTla(result: ProofResult, basis: ProofBasis): string[] {
   const hasProof = result.status === "proved" || result.claims.some(({ status }) => status === "proved");
-  const scope = `The verdict "proved" counts${formatScope(result)} in every behaviour of ${basis.specification}.`;
+  const scope = `The verdict "proved" counts in every behaviour of ${basis.specification}${formatScope(result)}.`;
   return [
     ...(hasProof && result.status !== "proved" ? [scope] : []),
     ...(result.status === "proved" ? [] : listFreeSets(result)),

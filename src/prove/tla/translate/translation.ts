@@ -45,7 +45,7 @@ export class UsedAsNumbers extends Error {
 
 export const RECURSION_HELP =
   "a recursive call may change only one argument, to `n - 1` or `Tail(s)`, or to `S \\ {x}` in a sum or union; " +
-  "for an accumulator, use `FoldLeft` of SequencesExt, and for a maximum, `CHOOSE`";
+  "for an accumulator, use `FoldLeft` of SequencesExt, and for a maximum, `CHOOSE`; `everystep check` needs neither";
 
 export function refuse(what: string, span?: Span, help?: string): never {
   throw new Untranslatable(what, span, help);
