@@ -92,7 +92,7 @@ export function CellDetail(props: CellDetailProps) {
         </p>
       )}
       {Boolean(table.unconfirmed?.length) && (
-        <p class="muted">The prover's self-check reached a limit for {joinWords(table.unconfirmed ?? [])}.</p>
+        <p class="muted">The prover's self-check is incomplete for {joinWords(table.unconfirmed ?? [])}.</p>
       )}
     </div>
   );
