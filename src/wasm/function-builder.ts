@@ -52,6 +52,7 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
   readonly #free = new Map<ValueType, Local[]>();
   readonly parameters: Locals<Parameters>;
   #depth = 0;
+  #blocks = 0;
   /** The callee of each call that is written. */
   readonly calls: Callee[] = [];
   /** For each open block, outermost first: the keys marked directly in it, not in a block inside it. */
@@ -308,7 +309,8 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     }
     body.all(this.#bytes.view());
     body.byte(END);
-    requireSizes({ functionBytes: body.length, locals: this.localCount });
+    const locals = this.localCount;
+    requireSizes({ functionBytes: body.length, locals, localsTimesBlocks: locals * this.#blocks });
     return body;
   }
 
@@ -322,6 +324,7 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     this.#bytes.byte(opcode);
     this.#bytes.byte(type === "none" ? 0x40 : valueTypes[type]);
     this.#depth++;
+    this.#blocks++;
     this.#marks.push(new Set());
     body({ depth: this.#depth });
     this.#marks.pop();

@@ -16,6 +16,8 @@ export const sizeLimits = {
   locals: 50_000,
   /** A limit of V8 only. */
   branchTable: 65_520,
+  /** Our own limit. To compile a function, V8 needs memory for each local in each block. */
+  localsTimesBlocks: 2 ** 26,
 };
 
 /** @throws Unsupported if a size exceeds its limit */

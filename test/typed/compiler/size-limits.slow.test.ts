@@ -17,6 +17,11 @@ describe("the module builder", () => {
       for (let at = 2; at < size; at++) code.op("unreachable");
     },
     locals: (module, size) => define(module).locals(...times(size, "i32" as const)),
+    localsTimesBlocks: (module, size) => {
+      const code = define(module);
+      code.locals(...times(2 ** 13, "i32" as const));
+      for (let at = 0; at < size; at += code.localCount) code.block("none", () => {});
+    },
     parameters: (module, size) => module.function({ parameters: times(size, "i32" as const), results: [] }),
     branchTable: (module, size) => {
       const code = define(module);
