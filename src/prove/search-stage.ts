@@ -47,13 +47,14 @@ export class SearchStage {
     return this.#own ? settle(result, this.#own.verdicts) : result;
   }
 
-  get #current(): CompleteSearch | undefined {
-    return this.module?.search.isFinished === false ? this.module.search : this.#own;
+  #searchFor(turn: Turn): CompleteSearch | undefined {
+    const search = this.module?.search;
+    return search && (!search.isFinished || search.isDue(turn)) ? search : this.#own;
   }
 
   #isDue(turn: Turn): boolean {
     const isNeeded = this.state.verdicts.open.some((subject) => this.#verdictOn(subject) === undefined);
-    return isNeeded && this.#verdictOn("errors")?.status !== "fails" && this.#current?.isDue(turn) === true;
+    return isNeeded && this.#verdictOn("errors")?.status !== "fails" && this.#searchFor(turn)?.isDue(turn) === true;
   }
 
   #verdictOn(subject: Subject) {
@@ -67,7 +68,7 @@ export class SearchStage {
     const { verdicts, problem, options } = state;
     while (this.#isDue(turn)) {
       announce(state, "searching all states");
-      await this.#current?.run(turn, state.deadline);
+      await this.#searchFor(turn)?.run(turn, state.deadline);
     }
     for (const subject of possiblyFalse(state)) {
       const verdict = this.#verdictOn(subject);

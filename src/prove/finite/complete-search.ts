@@ -16,7 +16,7 @@ export const ERRORS = "";
 
 /** The interpreter visits this many times fewer states than compiled code. */
 const INTERPRETER_FACTOR = 40;
-/** No case is split after this multiple of the budget. */
+/** No case is started after this multiple of the budget. */
 const CASES_FACTOR = 4;
 
 /** A model that has all the behaviours that a proof by induction covers. */
@@ -35,8 +35,10 @@ export interface Unbounded {
 export class CompleteSearch {
   /** By the name of a claim, or `ERRORS`. None is `undecided`. */
   readonly verdicts = new Map<string, ProofVerdict>();
-  /** True if a larger budget would decide no more. */
+  /** True if a larger budget would decide no more, except by searching more cases. */
   isFinished = false;
+  /** True if the last turn gave up on the cases of the choices. */
+  hasTooManyCases = false;
   /** A guess from the last turn, which only chooses the next budget. */
   #isLikelyInfinite = false;
   #unbounded: Unbounded | undefined;
@@ -57,7 +59,7 @@ export class CompleteSearch {
   }
 
   isDue(turn: Turn): boolean {
-    return !this.isFinished && !this.#turns.has(turn);
+    return (!this.isFinished || this.hasTooManyCases) && !this.#turns.has(turn);
   }
 
   /** Each turn starts from the initial states. It keeps its verdicts if the time runs out. */
@@ -81,9 +83,14 @@ export class CompleteSearch {
     const open = () => this.claims.filter((name) => !this.verdicts.has(name));
     const asWritten = async (claims: readonly string[]) => [await search(model, claims)];
     const forCases = deadline.renewed(CASES_FACTOR * budget.seconds);
-    const proving = await dropFailing(open(), (claims) =>
-      strict ? searchCases(strict, (each) => search(each, claims), forCases) : asWritten(claims),
-    );
+    let hasTooManyCases = false;
+    const proving = await dropFailing(open(), async (claims) => {
+      if (strict === undefined) return asWritten(claims);
+      const cases = await searchCases(strict, (each) => search(each, claims), budget.seconds, forCases);
+      hasTooManyCases ||= cases.areTooMany;
+      return cases.results;
+    });
+    this.hasTooManyCases = hasTooManyCases;
     for (const name of [...proving.claims, ERRORS]) {
       const verdict = grantProvedBySearch(proving.results, name === ERRORS ? [] : [name]);
       if (verdict !== undefined) this.verdicts.set(name, verdict);

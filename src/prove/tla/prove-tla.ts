@@ -197,7 +197,14 @@ function resultOf(found: ProofResult, task: Task): ProofResult {
   const isDisputed = (name: string): boolean =>
     [name, ERRORS].some((each) => failed.includes(each) && !choosing.includes(each));
   const searched = [...search.verdicts].filter(([name, { status }]) => status === "fails" || !isDisputed(name));
-  return settle(restated, new Map(searched));
+  const settled = settle(restated, new Map(searched));
+  if (!search.isFinished || !search.hasTooManyCases) return settled;
+  return { ...settled, claims: settled.claims.map(withTooManyCases), errors: withTooManyCases(settled.errors) };
+}
+
+function withTooManyCases<Verdict extends ProofVerdict>(verdict: Verdict): Verdict {
+  if (verdict.status !== "undecided" || verdict.reason === undefined) return verdict;
+  return { ...verdict, reason: `${verdict.reason}; \`CHOOSE\` has too many cases for a complete search` };
 }
 
 /** Restates a result. Its lemmas become conjectures, because no proof has read their new text. */

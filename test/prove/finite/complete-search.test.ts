@@ -162,6 +162,24 @@ describe("a complete search of a module", () => {
     expect(outcomeOf(await search(`Init == ${init}\nNext == x' = x\nInv == x < 9`))).toBe("open");
   });
 
+  it.each([
+    [0, 33],
+    [2, "open"],
+  ])("has more cases in a later turn, where the candidate %i is harmful", async (harmful, expected) => {
+    const init = `x = IF (CHOOSE n \\in 1..33 : TRUE) = ${harmful} THEN 9 ELSE 0`;
+    const found = await search(`Init == ${init}\nNext == x' = x\nInv == x < 9`);
+    expect([outcomeOf(found), found.hasTooManyCases, found.isDue(MEDIUM)]).toEqual(["open", true, true]);
+    await found.run(MEDIUM, new Deadline(Number.POSITIVE_INFINITY));
+    expect([outcomeOf(found), found.hasTooManyCases]).toEqual([expected, false]);
+  });
+
+  it("proves nothing if the work ends between two cases", async () => {
+    const { spec } = compileInput(moduleOf("Init == x = CHOOSE n \\in 1..8 : TRUE\nNext == x' = x\nInv == x < 9"));
+    const found = new CompleteSearch(["Inv"], (claims) => unboundedModule(spec, claims));
+    await found.run({ ...BRIEF, budget: { ...BRIEF.budget, seconds: 0.05 } }, new Deadline(Number.POSITIVE_INFINITY));
+    expect([found.verdicts.size, found.hasTooManyCases]).toEqual([0, true]);
+  });
+
   it("ends a turn if a value grows", async () => {
     const found = await search(`Init == x = <<0>>\nNext == x' = Append(x, 0)\nInv == x # <<>>`);
     expect([outcomeOf(found), found.isDue(MEDIUM)]).toEqual(["open", true]);

@@ -97,6 +97,11 @@ False == Odd(x) # 25`;
     ]);
   });
 
+  it("says that a choice has too many cases", async () => {
+    const input = moduleOf("Init == x = 1\nNext == x' = CHOOSE n \\in 1..600 : n >= x\nInv == x # 600");
+    expect(rowsOf(await proveTla(input, solver, limits, 0, 3))[0]).toMatch(/^undecided: .*too many cases/);
+  });
+
   it("is settled by its translation if that shows a choice not to matter", async () => {
     const body = `${WHEEL}\nInv == FoldSet(+, x, {1, 2}) # 5`;
     expect(rowsOf(await proveTla(moduleOf(body), solver, limits))).toEqual([BY_SEARCH]);
