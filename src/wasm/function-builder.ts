@@ -11,7 +11,7 @@ import {
   valueTypes,
   vector,
 } from "./opcodes.js";
-import { requireSizes } from "./size-limits.js";
+import { requireAffordable, requireSizes } from "./size-limits.js";
 
 /** A parameter or local of the function being written. */
 export interface Local {
@@ -309,8 +309,8 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     }
     body.all(this.#bytes.view());
     body.byte(END);
-    const locals = this.localCount;
-    requireSizes({ functionBytes: body.length, locals, localsTimesBlocks: locals * this.#blocks });
+    requireSizes({ functionBytes: body.length, locals: this.localCount });
+    requireAffordable(this.localCount, this.#blocks);
     return body;
   }
 

@@ -16,8 +16,6 @@ export const sizeLimits = {
   locals: 50_000,
   /** A limit of V8 only. */
   branchTable: 65_520,
-  /** Our own limit. To compile a function, V8 needs memory for each local in each block. */
-  localsTimesBlocks: 2 ** 26,
 };
 
 /** @throws Unsupported if a size exceeds its limit */
@@ -25,4 +23,24 @@ export function requireSizes(sizes: Partial<typeof sizeLimits>): void {
   for (const [name, size] of Object.entries(sizes)) {
     if (size > sizeLimits[name as keyof typeof sizeLimits]) throw tooLarge();
   }
+}
+
+/** To compile a function, V8 needs memory for each local in each block. Ten times this many take gigabytes. */
+const CHEAP_LOCALS_TIMES_BLOCKS = 2 ** 26;
+
+let thriftyTasks = 0;
+
+/** Runs a task whose searches are too short to repay a costly compilation. It affects the whole thread. */
+export async function withCheapCompiling<Result>(task: () => Promise<Result>): Promise<Result> {
+  thriftyTasks += 1;
+  try {
+    return await task();
+  } finally {
+    thriftyTasks -= 1;
+  }
+}
+
+/** @throws Unsupported if the function is too costly for a task of `withCheapCompiling` */
+export function requireAffordable(locals: number, blocks: number): void {
+  if (thriftyTasks > 0 && locals * blocks > CHEAP_LOCALS_TIMES_BLOCKS) throw tooLarge();
 }

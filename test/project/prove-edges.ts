@@ -72,6 +72,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
   "prove/sizes": { folders: [...symbolic, "prove/check"] },
   prove: {
     folders: [
+      "wasm",
       ...symbolic,
       "prove/finite",
       "steps",
@@ -94,6 +95,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
   "prove/tla/lemmas": { folders: [...translated, "prove/find"] },
   "prove/tla": {
     folders: [
+      "wasm",
       ...translated,
       "check",
       "search",

@@ -3,6 +3,7 @@
  * behaviours. The second covers every choice. The third takes TLC's choice: it can find a violation, or a reason.
  */
 
+import { withCheapCompiling } from "../../wasm/size-limits.js";
 import { Deadline } from "../deadline.js";
 import type { ProofOptions } from "../options.js";
 import { ProofRefused } from "../problem.js";
@@ -69,7 +70,9 @@ async function orRefusal<T>(run: () => Promise<T>): Promise<T | ProofRefused> {
 /** Returns the claims that a brief search does not break. A search for lemmas is slow to give up on the others. */
 async function survivorsOf(names: readonly string[], { problem, translation }: TranslatedProof) {
   const { model } = problem;
-  const found = await searchBriefly(model, [...model.claims.keys()], new Deadline(SEARCH_SECONDS));
+  const found = await withCheapCompiling(() =>
+    searchBriefly(model, [...model.claims.keys()], new Deadline(SEARCH_SECONDS)),
+  );
   const broken = model.claims.flatMap(({ name }, at) => (found.claims.has(at) ? nameOf(name, translation) : []));
   return found.errors ? [] : names.filter((name) => !broken.includes(name));
 }

@@ -3,7 +3,7 @@ import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { check, simulate, stateGraph } from "../../../src/index.js";
 import { Code } from "../../../src/wasm/function-builder.js";
 import { Module } from "../../../src/wasm/module-builder.js";
-import { sizeLimits } from "../../../src/wasm/size-limits.js";
+import { sizeLimits, withCheapCompiling } from "../../../src/wasm/size-limits.js";
 import { modelOf } from "../../support/spec.js";
 
 const times = <T>(length: number, item: T): T[] => Array.from({ length }, () => item);
@@ -17,11 +17,6 @@ describe("the module builder", () => {
       for (let at = 2; at < size; at++) code.op("unreachable");
     },
     locals: (module, size) => define(module).locals(...times(size, "i32" as const)),
-    localsTimesBlocks: (module, size) => {
-      const code = define(module);
-      code.locals(...times(2 ** 13, "i32" as const));
-      for (let at = 0; at < size; at += code.localCount) code.block("none", () => {});
-    },
     parameters: (module, size) => module.function({ parameters: times(size, "i32" as const), results: [] }),
     branchTable: (module, size) => {
       const code = define(module);
@@ -77,4 +72,16 @@ describe("the interpreter takes over if any function is too large", () => {
       expect(await run()).toEqual(expected);
     }
   });
+});
+
+it("only a task with cheap compiling refuses a function with many locals and blocks", async () => {
+  const encode = async () => {
+    const module = new Module();
+    const { code } = module.function({ parameters: [], results: [] });
+    code.locals(...Array.from({ length: 9000 }, () => "i32" as const));
+    for (let at = 0; at < 9000; at++) code.block("none", () => {});
+    return module.encode();
+  };
+  await expect(withCheapCompiling(encode)).rejects.toThrow(/too large/);
+  await expect(encode()).resolves.toBeInstanceOf(Uint8Array);
 });
