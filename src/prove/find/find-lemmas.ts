@@ -104,7 +104,7 @@ export class LemmaFinder {
 
   #search(problem: Problem, { claims, known = [], room, deadline }: FindOptions): Found {
     const encoder = new ConjectureEncoder(problem.model, room, this.#generalModel(problem));
-    const { learner, vocabulary } = this.#languageOf(problem);
+    const { learner } = this.#languageOf(problem);
     const viewer = this.#sampleSizes(problem, deadline.share(0.5));
     const errors = encoder.absenceOfErrors();
     const goals = [errors, ...encoder.obligations.sorted(claims).flatMap((claim) => encoder.claim(claim) ?? [])];
@@ -123,7 +123,7 @@ export class LemmaFinder {
         testers: [...new Set([viewer, ...[...this.#viewers.values()].slice(-1)])],
         deadline: deadline.share(SEARCH_SHARE),
         tried: new Set(),
-        doubts: vocabulary.isDeep ? new Map() : undefined,
+        doubts: new Map(),
       };
       for (const goal of goals) graph.add(goal, deadline);
       addLemmas(search, start);

@@ -25,10 +25,10 @@ export interface Search {
   /** A new lemma has to be true in the spare states of these. */
   readonly testers: readonly Viewer[];
   readonly deadline: Deadline;
-  /** The texts of the lemmas made so far. None is tried twice. */
+  /** The texts of the lemmas made so far and not withdrawn. None of them is tried again. */
   readonly tried: Set<string>;
-  /** The number of counterexamples to each lemma, if the samples are too sparse to trust. */
-  readonly doubts: Map<Conjecture, number> | undefined;
+  /** The number of counterexamples to each lemma, by its text. */
+  readonly doubts: Map<string, number>;
 }
 
 /** Adds lemmas until each goal is proved or removed. The goals take turns, so that a hard one blocks no other. */
@@ -69,14 +69,25 @@ function advance(search: Search, target: Conjecture, goals: readonly Conjecture[
   if (step !== undefined) allow(search, viewsOf(search, answer.solution, step));
 }
 
-/** Unsat cores have needless members, and a false one would draw in lemmas without end. */
-function isBypassed({ graph, doubts, deadline }: Search, target: Conjecture, goals: readonly Conjecture[]): boolean {
-  if (doubts === undefined || target.lemma === undefined) return false;
-  const count = (doubts.get(target) ?? 0) + 1;
-  doubts.set(target, count);
+/**
+ * Unsat cores have needless members, and a false one would draw in lemmas without end. So a lemma with a counterexample
+ * is withdrawn if its users can do without it. It may be made again, and keeps its count, so that this gets ever rarer.
+ */
+function isBypassed(search: Search, target: Conjecture, goals: readonly Conjecture[]): boolean {
+  const { graph, doubts, tried, deadline } = search;
+  if (target.lemma === undefined) return false;
+  const { text, origin } = target.lemma;
+  const count = (doubts.get(text) ?? 0) + 1;
+  doubts.set(text, count);
   if (!Number.isInteger(Math.log2(count))) return false;
   const others = graph.conjectures.filter((each) => each !== target);
-  return graph.bypass(target, others, goals, deadline);
+  if (!graph.bypass(target, others, goals, deadline)) return false;
+  // The learner could not bring a ready-made lemma back.
+  if (origin !== undefined) {
+    graph.remove(target);
+    tried.delete(text);
+  }
+  return true;
 }
 
 function exclude(search: Search, views: Views): boolean {
