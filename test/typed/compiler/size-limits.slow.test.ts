@@ -82,6 +82,6 @@ it("only a task with cheap compiling refuses a function with many locals and blo
     for (let at = 0; at < 9000; at++) code.block("none", () => {});
     return module.encode();
   };
-  await expect(withCheapCompiling(encode)).rejects.toThrow(/too large/);
+  await expect(withCheapCompiling(encode)).rejects.toThrow(/a step of this size/);
   await expect(encode()).resolves.toBeInstanceOf(Uint8Array);
 });
