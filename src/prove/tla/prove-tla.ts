@@ -90,8 +90,9 @@ async function proveTask(
       for (const turn of [BRIEF, LONG]) {
         const result = resultOf(known, task);
         if (!task.search?.isDue(turn) || !hasOpenVerdict(result)) continue;
-        // The attempt for every choice has these searches.
-        if (task.proof.choices === "first" || (turn === LONG && result.claims.some(hasSeveral))) continue;
+        // The attempt for every choice has these searches. It may not run for claims without a translation.
+        const isPostponed = result.claims.some(hasSeveral) && refusalsOf(task.selected, task.proof).length === 0;
+        if (task.proof.choices === "first" || (turn === LONG && isPostponed)) continue;
         options.onProgress?.({ activity: "searching all states", result });
         await task.search.run(turn, deadline);
       }
@@ -204,7 +205,7 @@ function resultOf(found: ProofResult, task: Task): ProofResult {
 
 function withTooManyCases<Verdict extends ProofVerdict>(verdict: Verdict): Verdict {
   if (verdict.status !== "undecided" || verdict.reason === undefined) return verdict;
-  return { ...verdict, reason: `${verdict.reason}; \`CHOOSE\` has too many cases for a complete search` };
+  return { ...verdict, reason: `${verdict.reason}; the search stopped at a \`CHOOSE\` with too many cases` };
 }
 
 /** Restates a result. Its lemmas become conjectures, because no proof has read their new text. */

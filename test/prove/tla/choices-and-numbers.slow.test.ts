@@ -81,3 +81,14 @@ test("a later attempt keeps the replacements of an earlier proof", async () => {
   expect(claims.map(({ status }) => status)).toEqual(["proved", "undecided", "proved"]);
   expect(basis?.replaced).toEqual(["Limit <- Seven"]);
 });
+
+test("a claim without a translation gets the long search beside one that needs TLC's choice", async () => {
+  const { claims } = await provedWith(
+    String.raw`RECURSIVE G(_, _)
+      G(a, b) == IF b = 0 THEN a ELSE G(b, a % b)
+      First == (CHOOSE k \in {x, x + 1} : TRUE) = x
+      Big == G(CHOOSE k \in 1..33 : TRUE, 1) = 1 + 0 * x`,
+    "INVARIANTS First Big",
+  );
+  expect(claims).toMatchObject([{ status: "undecided" }, { status: "proved", method: "search" }]);
+});
