@@ -2,9 +2,12 @@ import { cached } from "../../src/base/cached.js";
 import { present } from "../../src/base/present.js";
 import { Source } from "../../src/base/source.js";
 import { Random } from "../../src/search/walk/random-walk.js";
+import { compile } from "../../src/steps/compile.js";
 import { SpecDocument } from "../../src/steps/service/document.js";
 import type * as ast from "../../src/steps/syntax/ast.js";
 import { parse } from "../../src/steps/syntax/parse.js";
+
+const MAX_DRAWS = 100;
 
 export interface Shuffled {
   readonly text: string;
@@ -14,8 +17,8 @@ export interface Shuffled {
 
 /**
  * Renames everything in a spec, and shuffles its declarations, locals, variants, the fields of its records and the
- * conjuncts of its claims. That keeps its verdicts, unless it compares variants or records by `<`, or an initial value
- * reads a variable. Only the first model stays.
+ * conjuncts of its claims. That keeps its verdicts, unless it compares variants or records by `<`.
+ * Only the first model stays.
  */
 export function shuffle(original: string, seed: number): Shuffled {
   const random = new Random(seed);
@@ -47,10 +50,13 @@ export function shuffle(original: string, seed: number): Shuffled {
   const { name, declarations } = present(parse(new Source("spec", text)).spec);
   const model = declarations.find(({ kind }) => kind === "model");
   const kept = declarations.filter((each) => each.kind !== "model" || each === model);
-  return {
-    text: `spec ${name.text}\n${permute(kept).map(writeDeclaration).join("\n")}\n`,
-    renamed: (some) => permute(some).map((each) => present(names.get(each))),
-  };
+  // An initial value can read only the variables above it, so some orders do not compile.
+  for (let draw = 0; draw < MAX_DRAWS; draw++) {
+    const shuffled = `spec ${name.text}\n${permute(kept).map(writeDeclaration).join("\n")}\n`;
+    if (compile(shuffled).model !== undefined)
+      return { text: shuffled, renamed: (some) => permute(some).map((each) => present(names.get(each))) };
+  }
+  throw new Error(`no order of ${name.text} compiles`);
 }
 
 function rename(text: string, nameFor: (name: string) => string): string {
