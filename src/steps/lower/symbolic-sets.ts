@@ -50,10 +50,13 @@ export function withSymbolicSets(model: Model, names: readonly string[]): Model 
     ],
     // An error in a constant counts even if no step reads it.
     init: [...derived.map((each) => discard(read(each))), ...model.init],
-    // Their binders have to be constant, and no verdict of a proof depends on them.
+    // Their binders have to be constant.
     fairness: [],
     shows: model.shows.filter(({ parameters }) => !parameters.some(({ set }) => isVarying(set))),
-    proof: { ...present(model.proof), sets: { slots: sets.map(slotOf), assumptions, derived } },
+    proof: {
+      ...present(model.proof),
+      sets: { slots: sets.map(slotOf), assumptions, derived, fairness: model.fairness },
+    },
   };
   return replaceExprs(changed, "constant", (use) => read(present(model.constants[use.index]), use));
 }

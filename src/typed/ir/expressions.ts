@@ -131,7 +131,14 @@ export interface ExprOf {
    * True if a step of it is enabled. An `undefined` argument is `_`. A branch that ends in an error is no step. If
    * `strict`, it is an error of the expression.
    */
-  enabled: { readonly step: StepReference; readonly strict?: boolean | undefined };
+  enabled: {
+    readonly step: StepReference;
+    readonly strict?: boolean | undefined;
+    /** If present, only a branch of `step.part` that changes the state counts, as in fairness: `ENABLED <<A>>_vars`. */
+    readonly moves?: true;
+    /** Only with `moves`: a condition that the step has to meet. Its primes and `taken` are about that step. */
+    readonly outcome?: Expr;
+  };
   /**
    * True if the state after the step differs from the one before, and a branch of `step` leads to it: `<<A>>_vars` in
    * TLA+. The arguments are those of `enabled`, evaluated before the step.

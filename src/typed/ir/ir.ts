@@ -2,6 +2,7 @@ import type { ChosenModel, ClaimKind, Site } from "../../base/claims.js";
 import type { Source, Span } from "../../base/source.js";
 import type { Bound, Type } from "../../engine/types.js";
 import type { Binder, Binding, Expr, Pattern, StepReference, Template } from "./expressions.js";
+import type { Progress } from "./progress.js";
 
 /*
  * The model: a spec with resolved names, inferred types and the values of its constants. Both engines read it.
@@ -20,6 +21,7 @@ export { type ChosenModel, type ClaimKind, type Expectation, isRefinement, type 
 export type * from "../../engine/types.js";
 export { ALL_INTS, componentsOf, mapComponents, typeName, withAllInts } from "../../engine/types.js";
 export type * from "./expressions.js";
+export type * from "./progress.js";
 
 export interface Constant {
   readonly name: string;
@@ -217,6 +219,8 @@ export interface Claim<M = Model> {
   readonly refinement?: Refinement<M> | undefined;
   /** True if every model of the spec names claims or counts, and none names this claim. */
   readonly unnamed?: boolean | undefined;
+  /** Present if the prover has made this claim: the property, or `deadlock`, whose argument needs it. */
+  readonly premiseOf?: string;
   readonly span: Span;
 }
 
@@ -337,6 +341,8 @@ export interface ProofParts {
   /** The spec compiles only if these are true: no range is empty, and each `max` or `symmetric` is at least 1. */
   readonly conditions: readonly BoundCondition[];
   readonly sets?: SymbolicSets;
+  /** Absent if the spec has no such block. */
+  readonly progress?: readonly Progress[];
   /** In a proof, a `the` that binds this name is any element of its set. Its condition selects one for the engines. */
   readonly freeChoice?: string;
 }
@@ -348,6 +354,8 @@ export interface SymbolicSets {
   readonly assumptions: readonly Assumption[];
   /** The constants that depend on the sets. The model has them as definitions. */
   readonly derived: readonly Constant[];
+  /** The `fairness` declarations. `Model.fairness` is empty, because a search needs constant binders. */
+  readonly fairness: readonly FairnessGroup[];
 }
 
 /** `low <= high` */
