@@ -5,7 +5,7 @@ import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, ExprNode, Stepper, StepReference } from "../../typed/ir/ir.js";
 import { unwrapped } from "../../typed/values/bounded-types.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
-import { and, not, some, type Term } from "../terms/term.js";
+import { and, not, or, some, type Term } from "../terms/term.js";
 import { equalLists } from "./compare.js";
 import { locate, refuse } from "./errors.js";
 import { evaluate, isAt } from "./expressions.js";
@@ -124,6 +124,8 @@ export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, scope: Scop
   const stepsIn = (outer: Scope): readonly SymbolicStep[] => {
     // The step would get an equal function, which may have other keys.
     if (expr.step.arguments.some((each) => each && hasFunction(each.type))) refuse("a function as this argument");
+    if (expr.step.part) refuse("fairness for a part of a step");
+    if (expr.kind === "enabled" && expr.outcome) refuse("fairness with a condition about the step");
     const required = expr.step.arguments.map((argument) => argument && evaluate(argument, outer));
     return stepsFrom({ ...newScope(scope.spec, scope.state), ignoresFaults: true }, expr.step, required);
   };
@@ -136,5 +138,14 @@ export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, scope: Scop
   // This also counts the faults of branches after the first that ends, which the interpreter does not reach.
   if (expr.strict)
     for (const { faults, choices } of steps) report(faults, scope, (each) => forSomeChoice(choices, each));
-  return some(steps.map(({ choices, guard }) => forSomeChoice(choices, guard)));
+  return some(steps.map((step) => forSomeChoice(step.choices, and(step.guard, !expr.moves || isMove(step, scope)))));
+}
+
+/** True if an enabled step changes the state. One that goes to another label does, which saves a quantifier. */
+function isMove({ transition, next, arguments: [member] }: SymbolicStep, { spec: { model }, state }: Scope): Term {
+  const differs = not(equalLists(state, next.values));
+  const { stepper, label } = present(transitionSources(model)[transition]);
+  if (stepper.kind !== "process") return differs;
+  const labels = present(next.values[present(model.processes[stepper.process]).pc]);
+  return or(not(isAt(member ? asKind(labels, "function").at(member.value) : labels, [label])), differs);
 }

@@ -20,8 +20,8 @@ export interface Branch {
   readonly isStrict?: boolean | undefined;
   /** True if the code of a walk draws from wide sets although nothing is emitted. */
   readonly mayDraw?: boolean | undefined;
-  /** Address of a state. If nothing is emitted, only a branch that ends in it stops the function. */
-  readonly target?: number | undefined;
+  /** Pushes whether the successor in the frame is unwanted. Its branch then counts as blocked. */
+  readonly testUnwanted?: ((f: FunctionContext) => void) | undefined;
   /** Defined if a branch counts only within a part of the step. */
   readonly part?: WantedPart | undefined;
   /** The target at the end of a branch, or if it is blocked. */
@@ -107,9 +107,13 @@ export function onCopy(f: FunctionContext, body: () => void): void {
 }
 
 /** Emits the successor in the frame. */
-export function endBranch(f: FunctionContext, { transition, next, checkStep, target, part, arms }: Branch): void {
+export function endBranch(f: FunctionContext, branch: Branch): void {
+  const { transition, next, checkStep, testUnwanted, part, arms } = branch;
   if (part !== undefined) f.code.i32(part.entered).memory("i32.load").op("i32.eqz").brIf(next);
-  if (target !== undefined) f.code.i32(f.frame).call(defineDiffers(f.context, target)).brIf(next);
+  if (testUnwanted !== undefined) {
+    testUnwanted(f);
+    f.code.brIf(next);
+  }
   if (transition === undefined) {
     f.code.i32(1).op("return");
     return;

@@ -18,21 +18,28 @@ import { callCurrentLabel, type StepContext, writeAction, writeLabels, writeLoss
 
 export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, f: FunctionContext): Type {
   if (expr.kind === "enabled") {
-    testBranch(expr.step, { isStrict: expr.strict }, f);
+    testBranch(expr.step, { isStrict: expr.strict, testUnwanted: expr.moves && stutterTest(f) }, f);
     return BOOL;
   }
   const { code, context } = f;
-  const target = present(f.next);
-  code.i32(f.frame).call(defineDiffers(context, target));
+  const differs = defineDiffers(context, present(f.next));
+  code.i32(f.frame).call(differs);
   code.if(
     "i32",
-    () => testBranch(expr.step, { target }, f),
+    () => testBranch(expr.step, { testUnwanted: (end) => end.code.i32(end.frame).call(differs) }, f),
     () => code.i32(0),
   );
   return BOOL;
 }
 
-function testBranch(step: StepReference, search: Pick<StepContext, "isStrict" | "target">, f: FunctionContext): void {
+type Search = Pick<StepContext, "isStrict" | "testUnwanted">;
+
+function stutterTest({ context, frame }: FunctionContext): Search["testUnwanted"] {
+  const differs = defineDiffers(context, frame);
+  return (end) => end.code.i32(end.frame).call(differs).op("i32.eqz");
+}
+
+function testBranch(step: StepReference, search: Search, f: FunctionContext): void {
   const { code, context } = f;
   const wanted = step.arguments.map((argument) => argument && evaluateToLocal(argument, f));
   const types = wanted.map((each) => each?.type);

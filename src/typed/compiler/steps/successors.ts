@@ -38,8 +38,7 @@ export interface StepContext {
   readonly omitsCrashes?: boolean;
   /** See `Branch.mayDraw`. */
   readonly mayDraw?: boolean;
-  /** See `Branch.target`. */
-  readonly target?: number | undefined;
+  readonly testUnwanted?: Branch["testUnwanted"];
   readonly part?: Branch["part"];
   /** Defined if the actor of each branch is needed. */
   readonly actors?: Actors | undefined;
@@ -159,7 +158,7 @@ function countTried(transition: number, { tried }: StepContext, f: FunctionConte
 
 function branchOf(
   transition: number,
-  { tried, isStrict, mayDraw, checkStep, target, part, arms, actors }: StepContext,
+  { tried, isStrict, mayDraw, checkStep, testUnwanted, part, arms, actors }: StepContext,
   running: Process | undefined,
 ): Omit<Branch, "next"> {
   return {
@@ -168,7 +167,7 @@ function branchOf(
     isStrict,
     mayDraw,
     checkStep,
-    target,
+    testUnwanted,
     part,
     arms,
     actors,

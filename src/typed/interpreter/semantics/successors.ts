@@ -1,7 +1,7 @@
 import { present } from "../../../base/present.js";
 import { EvaluationFault, type Fault, type Transition } from "../../../engine/transition-system.js";
 import { withoutCrash } from "../../ir/crashes.js";
-import type { ExprNode, Model, StepPart, Stepper, StepReference } from "../../ir/ir.js";
+import type { ExprNode, ExprOf, Model, StepPart, Stepper, StepReference } from "../../ir/ir.js";
 import { asProduct, entriesOf, same, type Value } from "../../values/value.js";
 import { branchPointsOf, choicesAt } from "./binders.js";
 import {
@@ -70,14 +70,17 @@ export function currentLabel(frame: Frame, pc: number, instance: Value | undefin
   return asProduct(instance === undefined ? labels : present(entriesOf(labels).get(instance))).shape.index;
 }
 
-export function isEnabled({ step, strict }: Pick<ExprNode<"enabled">, "step" | "strict">, frame: Frame): boolean {
-  return hasBranchTo(() => true, step, frame, strict);
+export function isEnabled({ step, strict, moves }: ExprOf["enabled"], frame: Frame): boolean {
+  return hasBranchTo((after) => !moves || !hasValues(after, frame.values), step, frame, strict);
 }
 
 export function isTaken({ step }: ExprNode<"taken">, frame: Frame): boolean {
   const next = present(frame.next);
-  const isNext = ({ values }: Frame): boolean => values.every((value, slot) => same(value, present(next[slot])));
-  return !isNext(frame) && hasBranchTo(isNext, step, frame);
+  return !hasValues(frame, next) && hasBranchTo((after) => hasValues(after, next), step, frame);
+}
+
+function hasValues(frame: Frame, values: readonly Value[]): boolean {
+  return frame.values.every((value, slot) => same(value, present(values[slot])));
 }
 
 /** True if a branch of the step ends in a wanted state. If `isStrict`, an error in a branch is thrown. */
