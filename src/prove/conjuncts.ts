@@ -12,7 +12,7 @@ export interface Conjunct {
 /** Definitions that call each other twice have exponentially many conjuncts. Further ones stay whole. */
 const MAX_SPLITS = 500;
 
-/** Returns the conjuncts of a claim in the order of their evaluation, or none if it has only one. */
+/** Returns the conjuncts of a claim in the order of their evaluation, or none if it has only one or no text. */
 export function conjunctsOfClaim(claim: number, model: Model): readonly Conjunct[] {
   let splits = 0;
   const inside = (part: Expr, wrap: (formula: Expr) => Expr): readonly Conjunct[] =>
@@ -37,8 +37,8 @@ export function conjunctsOfClaim(claim: number, model: Model): readonly Conjunct
     const parts = ++splits > MAX_SPLITS ? [] : partsOf(expr);
     return parts.length > 1 ? parts : [{ span: expr.span, formula: expr }];
   };
-  const { predicate } = present(model.claims[claim]);
-  const conjuncts = predicate === undefined ? [] : split(predicate);
+  const { predicate, premiseOf } = present(model.claims[claim]);
+  const conjuncts = predicate === undefined || premiseOf !== undefined ? [] : split(predicate);
   return conjuncts.length > 1 ? conjuncts : [];
 }
 

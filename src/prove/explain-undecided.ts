@@ -87,7 +87,9 @@ export function refusedVerdict({ source, span, ...rest }: Diagnostic, table: Sou
   return { status: "undecided", reason: message, refusal: { ...rest, message, notes, ...moved } };
 }
 
-function describeGap({ obstacle: { step }, counterexample, isUnanswered }: Gap, subject: Subject): string {
+function describeGap({ obstacle, counterexample, isUnanswered }: Gap, subject: Subject): string {
+  if (obstacle === undefined) return "it does not follow from the invariants";
+  const { step } = obstacle;
   const place = step === undefined ? "the initial states" : `the step \`${step}\``;
   if (counterexample === undefined)
     return isUnanswered ? `the solver gave no answer for ${place}` : `it could not be shown for ${place}`;

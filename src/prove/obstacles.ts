@@ -4,9 +4,9 @@ import { withTree } from "../steps/model.js";
 import { quoteOnOneLine } from "../steps/quote.js";
 import type { Model } from "../typed/ir/ir.js";
 import type { Checker } from "./check/checker.js";
-import { findBreakingStep } from "./check/counterexample.js";
+import { findBreakingStep, findViolatingState } from "./check/counterexample.js";
 import type { Failure, Induction } from "./check/induction.js";
-import type { Obligation } from "./check/obligations.js";
+import { isStatePremise, type Obligation } from "./check/obligations.js";
 import { Runner } from "./concrete/runner.js";
 import { type Conjunct, conjunctsOfClaim } from "./conjuncts.js";
 import type { Deadline } from "./deadline.js";
@@ -20,7 +20,8 @@ import { mayBeLemma, type Subject } from "./verdicts.js";
 
 /** Why a subject is not kept by some step. */
 export interface Gap {
-  readonly obstacle: ProofObstacle;
+  /** Absent if the counterexample is a single state. */
+  readonly obstacle?: ProofObstacle;
   readonly counterexample?: CounterexampleToInduction;
   /** True if the solver gave no answer. */
   readonly isUnanswered?: boolean;
@@ -111,9 +112,15 @@ export class Obstacles {
     for (const size of sizes) {
       if (deadline.isOver || problemAt(this.state, size).compilation.model === undefined) continue;
       const induction = unlessRefused(() => this.#checker.induction(this.room, size));
-      const found = induction && unlessRefused(() => findBreakingStep({ induction, goal, known, deadline }, assumed));
-      if (induction === undefined || found === undefined) continue;
+      if (induction === undefined) continue;
       const { model } = induction.obligations.system;
+      if (goal !== "errors" && isStatePremise(goal, model)) {
+        const state = unlessRefused(() => findViolatingState({ induction, goal, deadline }, assumed));
+        if (state === undefined) continue;
+        return { counterexample: withSize(state, size, this.state), source: model.source };
+      }
+      const found = unlessRefused(() => findBreakingStep({ induction, goal, known, deadline }, assumed));
+      if (found === undefined) continue;
       const counterexample = withSize(found.counterexample, size, this.state);
       const conjunct = goal === "errors" ? undefined : falseConjunct(goal, counterexample, model);
       return { obstacle: obstacleAt(found.obligation, conjunct, model), counterexample, source: model.source };

@@ -1,4 +1,5 @@
 import type { Effort } from "./check/induction.js";
+import { isPremise } from "./check/obligations.js";
 import { explainUndecided, isExplanationStale, refusedVerdict } from "./explain-undecided.js";
 import { scansSets } from "./find/find-lemmas.js";
 import { BRIEF, LONG, MEDIUM } from "./finite/budget.js";
@@ -122,10 +123,12 @@ function proveAsWritten(state: ProofState, effort: Effort): void {
     return made;
   };
   const selected = selectedOf(state);
-  const hasOthers = candidatesOf(state).length > selected.length;
-  state.written = attempt(selected, hasOthers ? 0.5 : 0.9);
+  // A premise is rarely true of all type-correct states.
+  const first = selected.some((claim) => isPremise(claim, problem.model)) ? candidatesOf(state) : selected;
+  const hasOthers = candidatesOf(state).length > first.length;
+  state.written = attempt(first, hasOthers ? 0.5 : 0.9);
   if (hasOthers && isOpen(state)) state.written = attempt(candidatesOf(state), 0.9);
   if (lacksAnswer(state.written) && selected.length > 1)
     for (const claim of state.written.induction.obligations.sorted(selected))
-      if (provableSubjects(state).includes(claim)) attempt([claim], 0.05);
+      if (provableSubjects(state).includes(claim) && !isPremise(claim, problem.model)) attempt([claim], 0.05);
 }

@@ -11,7 +11,7 @@ import type { CounterexampleToInduction } from "../result.js";
 import { type Session, type Solution, withSession } from "../solver/session.js";
 import { all, and, constant, eq, nodesOf, not, type Term } from "../terms/term.js";
 import type { Induction } from "./induction.js";
-import { type Goal, isInvariant, type Obligation } from "./obligations.js";
+import { type Goal, isHypothesis, isPremise, type Obligation } from "./obligations.js";
 import { smallSolution } from "./small-values.js";
 
 type Counterexample = Omit<CounterexampleToInduction, "size">;
@@ -44,14 +44,7 @@ export function findBreakingStep(
 ): { readonly counterexample: Counterexample; readonly obligation: Obligation } | undefined {
   const { induction, goal, deadline } = search;
   const { obligations, solver } = induction;
-  const hypotheses = assumed.filter((claim) => isInvariant(claim, obligations.system.model));
-  const given = and(
-    obligations.assumptions,
-    obligations.before.wellFormed,
-    !search.from ||
-      obligations.system.equalStates(obligations.before, obligations.system.liftState(search.from.values)),
-    ...hypotheses.map((claim) => obligations.hypothesis(claim)),
-  );
+  const given = firstStatesOf(search, assumed);
   return withSession(solver, (session) => {
     session.assert(given);
     for (const obligation of obligations.asWritten(goal)) {
@@ -62,6 +55,47 @@ export function findBreakingStep(
     }
     return undefined;
   });
+}
+
+/** Returns a trace of one state, in which the goal is false and the other invariants among `assumed` are true. */
+export function findViolatingState(
+  search: Search & { readonly goal: number },
+  assumed: readonly number[],
+): Counterexample | undefined {
+  const { induction, goal, deadline } = search;
+  const { system, before } = induction.obligations;
+  const violation = not(induction.obligations.hypothesis(goal));
+  const formula = and(firstStatesOf(search, assumed), violation);
+  return withSession(induction.solver, (session) => {
+    session.assert(formula);
+    const answer = session.check([], deadline.share(0.5).limits);
+    if (answer.kind !== "sat") return undefined;
+    const solution = smallSolution(session, formula, deadline.share(0.5)) ?? answer.solution;
+    const hypotheses = induction.obligations.hypothesesAmong(assumed);
+    try {
+      const state = new State(system.decodeState(before, valuationOf(solution, formula)));
+      const engineFor = (claim: number) => interpret(withTree(system.model), [claim]);
+      const isTrue = (claim: number): boolean => engineFor(claim).system.invariant(0, state) === true;
+      if (isTrue(goal) || !hypotheses.every(isTrue)) return undefined;
+      const trace = { ...traceOf(engineFor(goal), [{ state, branch: 0 }]), arbitrary: true };
+      const relevant = relevantSlots(state, solution, { step: undefined, violation }, search);
+      return { trace, why: undefined, error: undefined, relevant };
+    } catch (error) {
+      if (error instanceof RangeError) return undefined;
+      throw error;
+    }
+  });
+}
+
+function firstStatesOf({ induction: { obligations }, from }: Search, assumed: readonly number[]): Term {
+  const { system, assumptions, before } = obligations;
+  const hypotheses = assumed.filter((claim) => isHypothesis(claim, system.model));
+  return and(
+    assumptions,
+    before.wellFormed,
+    !from || system.equalStates(before, system.liftState(from.values)),
+    ...hypotheses.map((claim) => obligations.hypothesis(claim)),
+  );
 }
 
 function counterexampleTo(obligation: Obligation, given: Term, session: Session, search: Search) {
@@ -103,7 +137,7 @@ function replay(
   state: State,
   expected: () => State,
   { step }: Obligation,
-  { goal, deadline }: Search,
+  { induction, goal, deadline }: Search,
 ): Omit<Counterexample, "relevant"> | undefined {
   const { system } = engine;
   if (system.invariants > 0 && system.invariant(0, state) !== true) return undefined;
@@ -134,18 +168,24 @@ function replay(
   const { next, fault } = end;
   const path = [{ state, branch: 0 }, ...(next ? [{ state: next, branch: end.branch }] : [])];
   const isFalse = next !== undefined && system.invariants > 0 && system.invariant(0, next) === false;
+  const isQuotable = !isPremise(goal, induction.obligations.system.model);
   return {
     trace: { ...traceOf(engine, path), arbitrary: true },
-    why: isFalse ? engine.explain(present(engine.invariants[0]), next) : undefined,
+    why: isFalse && isQuotable ? engine.explain(present(engine.invariants[0]), next) : undefined,
     error: fault && { fault, step: engine.describeStep(state, end.branch) },
   };
 }
 
 /** Returns a minimal set of variables whose values, with the choices of the step, force the violation. */
-function relevantSlots(state: State, solution: Solution, { step, violation }: Obligation, search: Search): number[] {
+function relevantSlots(
+  state: State,
+  solution: Solution,
+  { step, violation }: Omit<Obligation, "title">,
+  search: Search,
+): number[] {
   const { system, before } = search.induction.obligations;
   const pins = state.values.map((value, slot) => system.equal(present(before.values[slot]), system.lift(value)));
-  const choices = present(step).choices.map(
+  const choices = (step?.choices ?? []).map(
     (choice) => !("operator" in choice) || eq(choice, constant(solution.value(choice))),
   );
   return withSession(search.induction.solver, (session) => {

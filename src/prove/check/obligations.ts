@@ -19,9 +19,23 @@ export interface Obligation {
   readonly violation: Term;
 }
 
-/** True for the claims about single states. Only these can be hypotheses of an inductive step. */
+/** True for the claims about single states. */
 export function isInvariant(claim: number, { claims }: Model): boolean {
   return ["invariant", "inductive invariant"].includes(present(claims[claim]).kind);
+}
+
+export function isPremise(goal: Goal, { claims }: Model): boolean {
+  return typeof goal === "number" && present(claims[goal]).premiseOf !== undefined;
+}
+
+/** True for the premises about single states. They usually follow from the invariants, without a step. */
+export function isStatePremise(goal: Goal, model: Model): boolean {
+  return typeof goal === "number" && isPremise(goal, model) && isInvariant(goal, model);
+}
+
+/** True for the claims that an inductive step may assume. A premise is large, so only its own steps assume it. */
+export function isHypothesis(claim: number, model: Model): boolean {
+  return isInvariant(claim, model) && !isPremise(claim, model);
 }
 
 export function isProvable(claim: number, model: Model): boolean {
@@ -70,18 +84,26 @@ export class Obligations {
     return this.of(goal).toSorted((one, other) => (one.step?.transition ?? -1) - (other.step?.transition ?? -1));
   }
 
-  /** Returns `room` and `errors` first, and then the claims in structural order. */
+  /** Returns `room` and `errors` first, and the premises last. The claims are in structural order. */
   sorted<Some extends Goal>(goals: readonly Some[]): Some[] {
     const { model } = this.system;
     const claims = goals.filter((goal) => typeof goal === "number");
     const others = goals.filter((goal) => typeof goal !== "number");
-    return [...others, ...orderOf(model).sortedBy(claims, (claim) => model.claims[Number(claim)])];
+    const ordered = [...others, ...orderOf(model).sortedBy(claims, (claim) => model.claims[Number(claim)])];
+    return ordered.sort((one, other) => Number(isPremise(one, model)) - Number(isPremise(other, model)));
+  }
+
+  hypothesesAmong(claims: readonly number[]): readonly number[] {
+    return this.sorted(claims).filter((claim) => isHypothesis(claim, this.system.model));
   }
 
   /** The disjunction of the obligations of a goal for one step, or for the initial states. */
   violation(goal: Goal, step: SymbolicStep | undefined): Term {
     const { faults, unblocked } = step ?? this.initial;
-    if (typeof goal === "number") return and(unblocked, not(this.postcondition(goal, step)));
+    if (typeof goal === "number") {
+      const broken = and(unblocked, not(this.postcondition(goal, step)));
+      return step && isStatePremise(goal, this.system.model) ? and(this.hypothesis(goal), broken) : broken;
+    }
     return some(faults.filter(({ kind }) => (kind === "room") === (goal === "room")).map((each) => each.condition));
   }
 

@@ -2,7 +2,7 @@ import { compileConditions } from "../../steps/compile-queries.js";
 import type { Model } from "../../steps/model.js";
 import { evaluateConstants } from "../../typed/interpreter/semantics/abstract-program.js";
 import type { Value } from "../../typed/values/value.js";
-import { isInvariant, Obligations } from "../check/obligations.js";
+import { isInvariant, isStatePremise, Obligations } from "../check/obligations.js";
 import { encode } from "../encode/encode.js";
 import {
   BAGS,
@@ -25,8 +25,10 @@ export interface Conjecture {
   /** What it says about the state before a step. */
   readonly hypothesis: Term;
   readonly failsInitially: Term;
-  /** For each step: true if the step breaks it, given the hypothesis. */
+  /** For each step: true if the step breaks it, given the hypothesis. A goal that has to be implied has one term. */
   readonly breaks: readonly Term[];
+  /** Replaces a goal that no lemmas imply. */
+  readonly byInduction?: Conjecture;
 }
 
 /** Makes conjectures from the checker's obligations for one model. */
@@ -65,9 +67,19 @@ export class ConjectureEncoder {
   claim(claim: number): Conjecture | undefined {
     const { obligations } = this;
     return unlessRefused(() => {
+      if (isStatePremise(claim, this.model)) return this.#statePremise(claim);
       const hypothesis = !isInvariant(claim, this.model) || obligations.hypothesis(claim);
       return { claim, ...this.#conjecture(hypothesis, (step) => obligations.postcondition(claim, step)) };
     });
+  }
+
+  /** Like the checker, it first asks for a consequence, and gives no hypothesis to the others. */
+  #statePremise(claim: number): Conjecture {
+    const { obligations } = this;
+    const holds = obligations.hypothesis(claim);
+    const { failsInitially, breaks } = this.#conjecture(holds, (step) => obligations.postcondition(claim, step));
+    const byInduction = { claim, hypothesis: true, failsInitially, breaks: breaks.map((each) => and(holds, each)) };
+    return { ...byInduction, breaks: [not(holds)], byInduction };
   }
 
   /** Compiles the texts of the lemmas. Leaves out those that have errors or cannot be encoded. */

@@ -27,6 +27,8 @@ export interface FindOptions {
   readonly claims: readonly number[];
   /** Indices of proved invariants, which are assumed. */
   readonly known?: readonly number[] | undefined;
+  /** Indices of unproved invariants. Each is pursued only while a goal needs it. */
+  readonly hints?: readonly number[] | undefined;
   /** See `EncodeOptions.room`. */
   readonly room?: number | undefined;
   readonly deadline: Deadline;
@@ -35,7 +37,7 @@ export interface FindOptions {
 export interface Found {
   /** Expressions that are inductive together with `claims` and the known invariants. */
   readonly lemmas: readonly string[];
-  /** The goals that were reached. */
+  /** The goals and hints that were reached. */
   readonly claims: readonly number[];
   readonly isErrorFree: boolean;
   /** True if more time might reach more goals. */
@@ -76,10 +78,11 @@ export class LemmaFinder {
     }
     if (this.#searched.add(problem).size > MAX_PLAIN_SIZES) this.#widen(problem);
     const plain = this.#search(problem, options);
-    const isComplete = plain.isErrorFree && plain.claims.length === options.claims.length;
+    const reachedBy = ({ claims }: Found): number => claims.filter((claim) => options.claims.includes(claim)).length;
+    const isComplete = plain.isErrorFree && reachedBy(plain) === options.claims.length;
     if (isComplete || plain.isCut || !this.#widen(problem)) return plain;
     const wide = this.#search(problem, options);
-    const isBetter = wide.isErrorFree && (!plain.isErrorFree || wide.claims.length > plain.claims.length);
+    const isBetter = wide.isErrorFree && (!plain.isErrorFree || reachedBy(wide) > reachedBy(plain));
     return isBetter ? wide : { ...plain, isCut: wide.isCut };
   }
 
@@ -102,12 +105,14 @@ export class LemmaFinder {
     return this.#general;
   }
 
-  #search(problem: Problem, { claims, known = [], room, deadline }: FindOptions): Found {
+  #search(problem: Problem, { claims, known = [], hints = [], room, deadline }: FindOptions): Found {
     const encoder = new ConjectureEncoder(problem.model, room, this.#generalModel(problem));
     const { learner } = this.#languageOf(problem);
     const viewer = this.#sampleSizes(problem, deadline.share(0.5));
     const errors = encoder.absenceOfErrors();
-    const goals = [errors, ...encoder.obligations.sorted(claims).flatMap((claim) => encoder.claim(claim) ?? [])];
+    const conjecturesOf = (some: readonly number[]) =>
+      encoder.obligations.sorted(some).flatMap((claim) => encoder.claim(claim) ?? []);
+    const first = [errors, ...conjecturesOf(claims)];
     const start = this.#pool.filter((lemma) => !learner.isRefuted(lemma));
     return withSession(this.solver, (session) => {
       const { obligations } = encoder;
@@ -125,9 +130,13 @@ export class LemmaFinder {
         tried: new Set(),
         doubts: new Map(),
       };
-      for (const goal of goals) graph.add(goal, deadline);
+      for (const each of [...first, ...conjecturesOf(hints)]) graph.add(each, deadline);
       addLemmas(search, start);
-      strengthen(search, goals);
+      strengthen(search, first);
+      const goals = first.map((goal) => (graph.has(goal) ? goal : (goal.byInduction ?? goal)));
+      const replacements = goals.filter((goal) => !first.includes(goal));
+      for (const goal of replacements) graph.add(goal, deadline);
+      if (replacements.length > 0) strengthen(search, goals);
       this.#pool = lemmasOf(graph.conjectures);
       const isCut = search.deadline.isOver;
       const proved = conclude(graph, goals, deadline);

@@ -75,8 +75,8 @@ function advance(search: Search, target: Conjecture, goals: readonly Conjecture[
  */
 function isBypassed(search: Search, target: Conjecture, goals: readonly Conjecture[]): boolean {
   const { graph, doubts, tried, deadline } = search;
-  if (target.lemma === undefined) return false;
-  const { text, origin } = target.lemma;
+  if (goals.includes(target)) return false;
+  const { text, origin } = target.lemma ?? { text: `hint ${target.claim}`, origin: undefined };
   const count = (doubts.get(text) ?? 0) + 1;
   doubts.set(text, count);
   if (!Number.isInteger(Math.log2(count))) return false;

@@ -97,8 +97,9 @@ export class Flow {
   constructor(model: Model) {
     this.#model = model;
     const order = orderOf(model);
-    for (const { kind, predicate, refinement } of order.sorted(model.claims)) {
-      if (predicate !== undefined && kind.endsWith("invariant")) this.of(predicate);
+    for (const { kind, predicate, refinement, premiseOf } of order.sorted(model.claims)) {
+      if (premiseOf !== undefined) this.#argument(premiseOf);
+      else if (predicate !== undefined && kind.endsWith("invariant")) this.of(predicate);
       for (const { value } of refinement?.parts ?? []) this.of(value);
     }
     for (const { parameter, set, pc, locals, labels } of order.sorted(model.processes)) {
@@ -139,6 +140,20 @@ export class Flow {
       this.#relate(expr, sort);
       return sort;
     });
+  }
+
+  /** Terms are quoted from the spec. A premise has no text there, so its property and its block stand for it. */
+  #argument(name: string): void {
+    const { claims, proof } = this.#model;
+    const property = claims.find((claim) => claim.name === name);
+    const block = proof?.progress?.find(({ claim }) => claim === name);
+    for (const expr of [property?.predicate, block?.wait?.condition]) if (expr !== undefined) this.of(expr);
+    for (const line of block?.lines ?? []) {
+      this.#bind(line.binders);
+      if (line.kind === "decreases") this.of(line.measure);
+      else if (line.kind === "least") this.of(line.key);
+      else if (line.condition !== undefined) this.of(line.condition);
+    }
   }
 
   #sortNamed(name: string): Sort {
