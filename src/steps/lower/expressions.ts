@@ -13,6 +13,7 @@ import { asCompared, emptyMap, functionNode, lowerEntries, withOwnKeys } from ".
 import { lowerBinder, lowerBinders, lowerPattern } from "./patterns.js";
 import { passByName, warnOfKeptStep } from "./primed-parameters.js";
 import { isAlwaysInType, mayHoldNone, withAnyBounds, withoutNone } from "./range-checks.js";
+import { lowerRanking } from "./rankings.js";
 import { lowerCallOfRecursive } from "./recursion.js";
 import { elementTypeOf, lowerAt, lowerDefinition, lowerName, lowerStepReference } from "./references.js";
 
@@ -51,6 +52,7 @@ export function lowerExpr(expr: ast.Expr, context: Context): ir.Expr {
     case "binary":
       return lowerBinary(expr, node, context);
     case "at": {
+      if (expr.ranking !== undefined) return lowerRanking(expr, context);
       const test: ir.Expr = { kind: "at", ...node, ...lowerAt(expr, context) };
       return expr.isNegated ? { kind: "not", ...node, operand: test } : test;
     }

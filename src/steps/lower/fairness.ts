@@ -11,10 +11,7 @@ import { lowerStepReference } from "./references.js";
 export function lowerFairness(declaration: ast.FairnessDeclaration, context: Context): ir.FairnessGroup {
   const { strength, span } = declaration;
   const binders = lowerBinders(declaration.binders, context);
-  const group = declaration.group.map((step) => ({
-    ...lowerStepReference(step, context),
-    ...(step.part && { part: lowerPart(step.name, step.part, context) }),
-  }));
+  const group = lowerGroup(declaration.group, context);
   const writtenCondition = declaration.condition && lowerValue(declaration.condition, context);
   const written = { strength, binders, group, writtenCondition, span };
   if (group.every(({ part }) => part === undefined)) return { ...written, condition: writtenCondition };
@@ -24,6 +21,13 @@ export function lowerFairness(declaration: ast.FairnessDeclaration, context: Con
     .reduce((left, right) => ({ kind: "or", ...node, left, right }));
   if (writtenCondition === undefined) return { ...written, condition: taken };
   return { ...written, condition: { kind: "and", ...node, left: taken, right: writtenCondition } };
+}
+
+export function lowerGroup(group: readonly ast.StepReference[], context: Context): readonly ir.StepReference[] {
+  return group.map((step) => ({
+    ...lowerStepReference(step, context),
+    ...(step.part && { part: lowerPart(step.name, step.part, context) }),
+  }));
 }
 
 function lowerPart(owner: ast.Name, { text }: ast.Name, context: Context): ir.StepPart {

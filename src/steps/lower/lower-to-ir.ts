@@ -4,6 +4,7 @@ import type * as ir from "../../typed/ir/ir.js";
 import { withReceivers } from "../../typed/ir/receivers.js";
 import type { Model } from "../model.js";
 import type * as ast from "../syntax/ast.js";
+import { DEADLOCK, NO_DEADLOCK } from "../syntax/progress.js";
 import { declarationsOf } from "../syntax/visit.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
 import { ConstantError, checkBounds, reportConstantErrors } from "./bounds.js";
@@ -20,6 +21,7 @@ import { lowerComparison, lowerNarration } from "./narration.js";
 import { lowerBinders } from "./patterns.js";
 import { startOfStep } from "./places.js";
 import { lowerProcess } from "./processes.js";
+import { lowerProgress } from "./progress.js";
 import { lowerConstant, lowerDefinition } from "./references.js";
 import { giveNumbers, lowerRefinement } from "./refinement.js";
 import { lowerBlock } from "./statements.js";
@@ -64,7 +66,9 @@ export function lowerToIr(
     warnOfKeptValues(lowered, context.warnings);
     if (every === undefined) return lowered;
     lowerUnusedConditions(context);
-    const proof = { every, conditions: context.symbolic?.conditions ?? [] };
+    const blocks = declarationsOf(declared, "progress");
+    const progress = context.inDisplay(() => blocks.map((block) => lowerProgress(block, context)));
+    const proof = { every, conditions: context.symbolic?.conditions ?? [], ...(progress.length > 0 && { progress }) };
     const whole = { ...lowered, definitions: context.definitions, bindings: context.bindingCount, proof };
     return context.symbolic?.sets.length ? withSymbolicSets(whole, context.symbolic.sets) : whole;
   });
@@ -263,7 +267,11 @@ function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {
   const proofs = chosen.expectations
     .filter((each) => each.kind === "proved")
     .flatMap(({ claims, every }) =>
-      claims.map(({ text, span }) => ({ claim: text, every: every.map((name) => name.text), span })),
+      claims.map(({ text, span }) => ({
+        claim: text === NO_DEADLOCK ? DEADLOCK : text,
+        every: every.map((name) => name.text),
+        span,
+      })),
     );
   const comparison = chosen.comparison && { comparison: lowerComparison(chosen.comparison) };
   return {

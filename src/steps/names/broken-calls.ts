@@ -3,7 +3,8 @@ import { isInside, isOverlapping, type Span } from "../../base/source.js";
 import { UNKNOWN_NAME } from "../errors/names.js";
 import { isLackOfLabel, isStepInSingleStep } from "../errors/steps.js";
 import type * as ast from "../syntax/ast.js";
-import { declarationStatements, declarationsOf, expressionsIn } from "../syntax/visit.js";
+import { stepGroupsIn } from "../syntax/progress.js";
+import { declarationStatements, expressionsIn } from "../syntax/visit.js";
 import { fieldPathOf } from "./members.js";
 import { type AnySymbol, processNamedBy, type ResolvedSpec } from "./symbols.js";
 
@@ -72,7 +73,8 @@ function pathsThroughCalls(resolved: ResolvedSpec): readonly Path[] {
     const text = fields.map(({ name }) => name.text).join(".");
     return [{ text, span: e.span, owner: processNamedBy(root, resolved) }];
   });
-  const inFairness = declarationsOf(declarations, "fairness")
+  const inFairness = declarations
+    .flatMap(stepGroupsIn)
     .flatMap(({ group }) => group)
     .flatMap(({ name, part }) => (part === undefined ? [] : { ...part, owner: resolved.symbolOf.get(name) }));
   const callees = declarations.filter((d) => d.kind === "procedure" || d.kind === "macro");

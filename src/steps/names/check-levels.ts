@@ -4,6 +4,7 @@ import { notConstant, usedTooEarly } from "../errors/names.js";
 import { notInRecursion } from "../errors/recursion.js";
 import { takenOutside, takenPrimed } from "../errors/taken.js";
 import type * as ast from "../syntax/ast.js";
+import { stepGroupsIn } from "../syntax/progress.js";
 import { blockExpressions, boundsIn, declarationExpressions, definedOnly } from "../syntax/visit.js";
 import type { Rule, StateUses, Subject, Use } from "./state-uses.js";
 import { describeKind } from "./symbols.js";
@@ -65,6 +66,11 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
         ...check(fairnessRule, declarationExpressions({ ...d, condition: undefined })),
         ...check(oneStep(oneState("the `when` of a fairness group", false)), definedOnly([d.condition])),
       ];
+    case "progress": {
+      const rule = oneState("a line of `progress`", true);
+      const conditions = stepGroupsIn(d).map(({ condition }) => condition);
+      return declarationExpressions(d).flatMap((e) => uses.check(e, conditions.includes(e) ? oneStep(rule) : rule));
+    }
     case "channel":
       return check(constantsOnly("a bound"));
     case "claim":

@@ -2,6 +2,7 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import { listedTwice, unknownConstant, unknownInModel } from "../errors/claims.js";
 import { sentenceOutsideStep } from "../errors/crashes.js";
 import { nameShadows, repeatedName } from "../errors/names.js";
+import { claimNamedDeadlock, provedDeadlock } from "../errors/progress.js";
 import { isAfterJump, isLackOfLabel, isStepInSingleStep, labelTaken } from "../errors/steps.js";
 import { varParameterOfDefinition } from "../errors/var-parameters.js";
 import { controlFlowOf, findUnreachable } from "../processes/control-flow.js";
@@ -9,12 +10,13 @@ import { checkProcedure, checkProcess, checkSingleStep, crashOf } from "../proce
 import type * as ast from "../syntax/ast.js";
 import { localNamedAt } from "../syntax/errors.js";
 import { describedBranchesOf, narratedName } from "../syntax/narration.js";
+import { DEADLOCK, NO_DEADLOCK } from "../syntax/progress.js";
 import { declarationExpressions, labelsIn, localsOf, repeatedNames, statementsIn, typesIn } from "../syntax/visit.js";
 import { withLoopNames } from "./calls.js";
 import { resolveBinders, resolveExpression } from "./expressions.js";
 import { declareBranches, declareStep, resolveComparison } from "./narration.js";
 import { resolvePattern } from "./patterns.js";
-import { resolveStep } from "./processes.js";
+import { resolveStepGroup } from "./processes.js";
 import { bind, globalContext, type NameContext, type NameResolver, nestedContext, type Scope } from "./scope.js";
 import { resolveBlock } from "./statements.js";
 import type { ProcedureSymbol, ProcessSymbol, Routine } from "./symbols.js";
@@ -54,12 +56,9 @@ export function resolveDeclaration(r: NameResolver, globals: Scope, d: ast.Decla
       if (symbol !== undefined) resolveProcedure(r, context, symbol);
       return;
     }
-    case "fairness": {
-      const within = resolveBinders(r, context, d.binders);
-      for (const step of d.group) resolveStep(r, within, step);
-      if (d.condition !== undefined) resolveExpression(r, within, d.condition);
+    case "fairness":
+      resolveStepGroup(r, resolveBinders(r, context, d.binders), d);
       return;
-    }
     case "show": {
       const within = resolveBinders(r, context, d.parameters);
       for (const e of declarationExpressions({ ...d, parameters: [] })) resolveExpression(r, within, e);
@@ -68,6 +67,7 @@ export function resolveDeclaration(r: NameResolver, globals: Scope, d: ast.Decla
     case "refines":
     case "model":
     case "narration":
+    case "progress":
       return;
     default:
       resolveParts(r, context, d);
@@ -192,8 +192,8 @@ export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDe
   }
   for (const expectation of model.expectations) {
     if (!("claims" in expectation)) continue;
-    for (const name of expectation.claims) resolveInModel(r, globals, name, "claim");
     if (expectation.kind === "proved") resolveProved(r, globals, expectation, model);
+    else for (const name of expectation.claims) resolveInModel(r, globals, name, "claim");
     if (expectation.kind === "holds")
       for (const name of expectation.within) resolveInModel(r, globals, name, "constraint");
   }
@@ -213,10 +213,19 @@ function resolveProved(
   { claims, every }: Extract<ast.Expectation, { kind: "proved" }>,
   model: ast.ModelDeclaration,
 ): void {
+  for (const name of claims) resolveProvedClaim(r, globals, name);
   for (const name of every) resolveConstantInModel(r, globals, name);
   const failing = model.expectations.flatMap((each) => (each.kind === "fails" ? each.claims : []));
   const repeated = repeatedNames([...failing, ...claims]).filter(({ name }) => claims.includes(name));
   for (const { name, first } of [...repeated, ...repeatedNames(every)]) r.report(listedTwice(name, first.span));
+}
+
+function resolveProvedClaim(r: NameResolver, globals: Scope, name: ast.Name): void {
+  const namesake = r.globals.get(DEADLOCK);
+  if (name.text === NO_DEADLOCK) {
+    if (namesake?.kind === "claim") r.report(claimNamedDeadlock(name.span, namesake));
+  } else if (name.text === DEADLOCK && namesake?.kind !== "claim") r.report(provedDeadlock(name.span));
+  else resolveInModel(r, globals, name, "claim");
 }
 
 function resolveConstantInModel(r: NameResolver, globals: Scope, name: ast.Name): void {

@@ -11,12 +11,13 @@ import {
   notCallable,
   stepCalled,
 } from "../errors/names.js";
+import { rankedTwice } from "../errors/progress.js";
 import { quote, shortText } from "../errors/quote-expression.js";
 import { nameAcrossLabel } from "../errors/steps.js";
 import { processUse } from "../errors/suggested-uses.js";
 import type * as ast from "../syntax/ast.js";
 import { emptyParentheses } from "../syntax/errors.js";
-import { subexpressions } from "../syntax/visit.js";
+import { repeatedNames, subexpressions } from "../syntax/visit.js";
 import { builtins, calleeOf } from "./builtin-names.js";
 import { callerOf, resolveLabelPath } from "./label-paths.js";
 import { resolveMember } from "./members.js";
@@ -219,6 +220,8 @@ function resolveAt(r: NameResolver, context: NameContext, e: ast.ExprNode<"at">)
   }
   resolveProcess(r, context, e.process, process);
   for (const label of e.labels) resolveLabelPath(r, label, process);
+  if (e.ranking !== undefined)
+    for (const { name, first } of repeatedNames(e.labels)) r.report(rankedTwice(name, first));
 }
 
 function reportNoProcess(r: NameResolver, context: NameContext, at: ast.ExprNode<"at">): void {

@@ -58,6 +58,7 @@ function symbolsOf(r: NameResolver, d: ast.Declaration): readonly (readonly [ast
     case "assume":
     case "init":
     case "fairness":
+    case "progress":
     case "done":
     case "show":
     case "narration":

@@ -27,6 +27,11 @@ export function resolveStep(r: NameResolver, context: NameContext, step: ast.Ste
   if (symbol !== undefined) checkStepArguments(r, step, symbol, step.arguments.length);
 }
 
+export function resolveStepGroup(r: NameResolver, context: NameContext, { group, condition }: ast.StepGroup): void {
+  for (const step of group) resolveStep(r, context, step);
+  if (condition !== undefined) resolveExpression(r, context, condition);
+}
+
 export function resolveStepName(
   r: NameResolver,
   context: NameContext,

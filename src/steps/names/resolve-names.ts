@@ -15,6 +15,7 @@ import { declareGlobals } from "./globals.js";
 import { findLabelsBeforeCalls } from "./label-paths.js";
 import { resolveNarration } from "./narration.js";
 import { orderDeclarations } from "./order-declarations.js";
+import { resolveProgress } from "./progress.js";
 import { findRecursion } from "./recursion.js";
 import { readAbstract, resolveMappings } from "./refinement.js";
 import { joinRestartErrors } from "./restarts.js";
@@ -51,6 +52,7 @@ function resolveWith(loaded: Loaded, files: ReadLog, refining: readonly Part[] |
   const eachPart = parts.map((part, at) => ({ ...part, scope: scopes[at] ?? all }));
   for (const { declarations, scope } of eachPart) for (const d of declarations) findCalls(r, scope, d);
   for (const { declarations, scope } of eachPart) for (const d of declarations) resolveDeclaration(r, scope, d);
+  resolveProgress(r, globalContext(globals));
   resolveStepParts(r);
   resolveNarration(r, globalContext(globals));
   for (const model of spec.declarations) if (model.kind === "model") resolveModel(r, globals, model);

@@ -2,7 +2,8 @@ import { ambiguousPart, fairCrash, unknownPart } from "../errors/step-parts.js";
 import { crashOf } from "../processes/labels.js";
 import type * as ast from "../syntax/ast.js";
 import { branchNamesOf } from "../syntax/narration.js";
-import { declarationsOf, statementsIn } from "../syntax/visit.js";
+import { stepGroupsIn } from "../syntax/progress.js";
+import { statementsIn } from "../syntax/visit.js";
 import { type CallGraph, followPath, followWrittenPath, proceduresBelow, ROUTINES } from "./label-paths.js";
 import type { NameResolver } from "./scope.js";
 import type { ActionSymbol, ProcessSymbol, Routine } from "./symbols.js";
@@ -11,7 +12,7 @@ import type { ActionSymbol, ProcessSymbol, Routine } from "./symbols.js";
 
 /** Requires that all declarations are resolved. */
 export function resolveStepParts(r: NameResolver): void {
-  for (const { name, part } of declarationsOf(r.spec.declarations, "fairness").flatMap(({ group }) => group)) {
+  for (const { name, part } of r.spec.declarations.flatMap(stepGroupsIn).flatMap(({ group }) => group)) {
     if (part === undefined) continue;
     const owner = r.symbolOf.get(name);
     if (owner?.kind === "process") resolvePartOfProcess(r, part, owner);

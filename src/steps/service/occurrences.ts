@@ -10,6 +10,7 @@ import {
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { branchNamesOf, narratedSteps } from "../syntax/narration.js";
+import { stepGroupsIn } from "../syntax/progress.js";
 import { declarationsOf, expressionsIn, mappedLabels, statementsIn, variantsIn } from "../syntax/visit.js";
 import type { Type, TypedSpec } from "../typing/typed-spec.js";
 import { isOwn } from "./imports.js";
@@ -105,7 +106,7 @@ function branchesIn(resolved: ResolvedSpec): readonly Occurrence[] {
 
 /** Returns each `P(i).rpc.reply` of a `fairness`. */
 function fairPartsIn({ spec, symbolOf }: ResolvedSpec) {
-  const steps = declarationsOf(spec.declarations, "fairness").flatMap(({ group }) => group);
+  const steps = spec.declarations.flatMap(stepGroupsIn).flatMap(({ group }) => group);
   return steps.flatMap(({ name, part }) => (part === undefined ? [] : [{ step: symbolOf.get(name), part }]));
 }
 

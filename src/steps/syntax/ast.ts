@@ -1,17 +1,7 @@
 import type { Span } from "../../base/source.js";
-import type {
-  Arm,
-  Binder,
-  Comment,
-  Expr,
-  Name,
-  Node,
-  Pattern,
-  StepReference,
-  Template,
-  TypeExpr,
-} from "./ast/expressions.js";
+import type { Arm, Binder, Comment, Expr, Name, Node, Pattern, Template, TypeExpr } from "./ast/expressions.js";
 import type { Comparison, NarratedStep } from "./ast/narration.js";
+import type { ProgressLine, StepGroup } from "./ast/progress.js";
 
 /*
  * The syntax tree of a spec. Every node has its span. Names are not resolved: `name` may be a variable, a constant, a
@@ -21,6 +11,7 @@ import type { Comparison, NarratedStep } from "./ast/narration.js";
 
 export type * from "./ast/expressions.js";
 export type * from "./ast/narration.js";
+export type * from "./ast/progress.js";
 
 export interface Spec extends Node {
   readonly name: Name;
@@ -47,6 +38,7 @@ export type Declaration =
   | FairnessDeclaration
   | ChannelDeclaration
   | ClaimDeclaration
+  | ProgressDeclaration
   | DoneDeclaration
   | ConstraintDeclaration
   | ShowDeclaration
@@ -158,13 +150,10 @@ export interface ProcessDeclaration extends Declared {
 }
 
 /** `fairness weak(p in S): A(p, _) or B(p) when q` */
-export interface FairnessDeclaration extends Declared {
+export interface FairnessDeclaration extends Declared, StepGroup {
   readonly kind: "fairness";
   readonly strength: "weak" | "strong";
   readonly binders: readonly Binder[];
-  readonly group: readonly StepReference[];
-  /** Steps count from states in which it is true. */
-  readonly condition: Expr | undefined;
 }
 
 export interface ChannelDeclaration extends Declared {
@@ -191,6 +180,14 @@ export interface ClaimDeclaration extends Declared {
   readonly claim: ClaimKind;
   readonly name: Name;
   readonly predicate: Expr;
+}
+
+/** `progress Served { … }`: the argument that `prove` checks for a property. */
+export interface ProgressDeclaration extends Declared {
+  readonly kind: "progress";
+  /** A property, or `deadlock`. */
+  readonly claim: Name;
+  readonly lines: readonly ProgressLine[];
 }
 
 /** `done when p` */
@@ -267,7 +264,7 @@ export type Expectation =
       readonly claims: readonly Name[];
       readonly steps: number | undefined;
     }
-  /** `proved I, J`, `proved I for every N, M`. */
+  /** `proved I, J`, `proved I for every N, M`. `no deadlock` is one name. */
   | { readonly kind: "proved"; readonly span: Span; readonly claims: readonly Name[]; readonly every: readonly Name[] }
   | { readonly kind: "deadlock"; readonly span: Span }
   | { readonly kind: "reduced"; readonly span: Span }

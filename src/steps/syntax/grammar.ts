@@ -81,6 +81,21 @@ for (const name of ["Block", "Process"]) {
 
 intercept("StatementStart", (_, match) => openBlocks > 0 && match());
 
+/* Likewise, `taken helpful:` is the name `taken` before a line only in a `progress` block. */
+
+let isInProgress = false;
+
+intercept("Progress", (_, match) => {
+  isInProgress = true;
+  try {
+    return match();
+  } finally {
+    isInProgress = false;
+  }
+});
+
+intercept("ProgressLineHead", (_, match) => isInProgress && match());
+
 /*
  * A name by itself is a statement only if the text declares it with statements: `def Crash(s) { … }`. Any other name
  * there is a mistake that recovery explains, such as a misspelt `when` or the `await` of PlusCal.
@@ -171,6 +186,13 @@ intercept("undeclaredWord", ({ inputStream }, match) => {
   return !declared?.has(`=${inputStream.source.slice(start, inputStream.pos)}`);
 });
 
+/* After `invariant no: p`, `proved no deadlock` is two expectations. The set of macros then has CLAIM_NO. */
+
+const CLAIM_NO = "no:";
+const BEFORE_CLAIM = ["invariant", "property", "reachable", "possible", "refines"];
+
+intercept("NoDeadlock", (_, match) => !declared?.has(CLAIM_NO) && match());
+
 /** Runs `parse`, in which these macros are known. */
 export function withMacros<T>(macros: ReadonlySet<string>, parse: () => T): T {
   const outer = [declared, hasAliases] as const;
@@ -192,6 +214,8 @@ export function macrosIn(tokens: readonly Token[]): ReadonlySet<string> {
   const macros = new Set(imports.map(({ alias }) => importedMacros(alias)));
   for (const [at, { text }] of tokens.entries())
     if (KEYWORD_NAMES.has(text) && ["const", "def"].includes(tokens[at - 1]?.text ?? "")) macros.add(`=${text}`);
+  if (tokens.some(({ text }, at) => text === "no" && BEFORE_CLAIM.includes(tokens[at - 1]?.text ?? "")))
+    macros.add(CLAIM_NO);
   for (const name of proceduresIn(tokens)) macros.add(`${name}()`);
   let name: string | undefined;
   let depth = 0;

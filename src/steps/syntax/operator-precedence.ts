@@ -128,7 +128,8 @@ export function foldOperators(items: readonly FlatItem[]): Expr {
         break;
       }
       case "at": {
-        applyPending((top) => top < AT_LEVEL);
+        // A ranking is a number, so it can be an operand of arithmetic.
+        if (item.ranking === undefined) applyPending((top) => top < AT_LEVEL);
         const process = takeOperand(operands);
         const { kind, ...rest } = item;
         operands.push({ kind, process, ...rest, span: cover(process.span, item.span) });

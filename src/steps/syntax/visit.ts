@@ -297,10 +297,11 @@ export function declarationExpressions(d: ast.Declaration): readonly ast.Expr[] 
     case "process":
       return definedOnly([d.parameter?.set, ...d.locals.flatMap(declarationExpressions), ...blockExpressions(d.body)]);
     case "fairness":
-      return definedOnly([
-        ...d.binders.flatMap(binderExpressions),
-        ...d.group.flatMap((s) => s.arguments),
-        d.condition,
+      return [...d.binders.flatMap(binderExpressions), ...groupExpressions(d)];
+    case "progress":
+      return d.lines.flatMap((line) => [
+        ...line.binders.flatMap(binderExpressions),
+        ...(line.kind === "helpful" ? line.items.flatMap(groupExpressions) : line.items),
       ]);
     case "channel":
       return definedOnly([d.max]);
@@ -316,6 +317,10 @@ export function declarationExpressions(d: ast.Declaration): readonly ast.Expr[] 
     case "narration":
       return d.steps.flatMap(({ clauses }) => clauses.flatMap(({ template }) => templateExpressions(template)));
   }
+}
+
+function groupExpressions({ group, condition }: ast.StepGroup): readonly ast.Expr[] {
+  return definedOnly([...group.flatMap((step) => step.arguments), condition]);
 }
 
 /** Returns the variants of an enumeration or a tagged union, and none for other types. */

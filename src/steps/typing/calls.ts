@@ -11,12 +11,12 @@ import type * as ast from "../syntax/ast.js";
 import { markIfSequence, mentionFirstUse, recordArguments, withKeysOf } from "./argument-types.js";
 import type { Inference } from "./context.js";
 import { inferActionParameters, inferProcessParameter, inferSignature } from "./declarations.js";
-import { checkDeclared, infer } from "./expressions.js";
+import { check, checkDeclared, infer } from "./expressions.js";
 import { inferMember } from "./members.js";
 import { orderArguments } from "./order.js";
 import { passKeys } from "./shared-keys.js";
 import type { Signature, Type, TypeVariable } from "./typed-spec.js";
-import { BOOL, ERROR_TYPE, stateTypeOf } from "./unify.js";
+import { BOOL, ERROR_TYPE, INT, stateTypeOf } from "./unify.js";
 
 /** `f(a, b)`, or `f` alone. A generic definition or macro gets new types at each use. */
 export function inferUse(
@@ -96,7 +96,7 @@ export function inferLocal(t: Inference, e: ast.ExprNode<"field">): Type | undef
 /** `P(i) at cs` */
 export function inferAt(t: Inference, e: ast.ExprNode<"at">): Type {
   checkInstance(t, e.process, processNamedBy(e.process, t.resolved));
-  return BOOL;
+  return e.ranking === undefined ? BOOL : INT;
 }
 
 /** Without a process, the expression is already reported. Its arguments may have errors of their own. */
@@ -116,4 +116,9 @@ export function checkStep(t: Inference, step: ast.StepReference): void {
   if (symbol?.kind === "process") types = [inferProcessParameter(t, symbol)];
   for (const [i, argument] of step.arguments.entries())
     if (argument !== undefined) checkDeclared(t, argument, types[i], (is) => `\`${step.name.text}\` takes ${is} there`);
+}
+
+export function checkStepGroup(t: Inference, { group, condition }: ast.StepGroup): void {
+  for (const step of group) checkStep(t, step);
+  if (condition !== undefined) check(t, condition, BOOL, "the condition of a `when` must be a bool");
 }

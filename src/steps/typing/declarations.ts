@@ -2,7 +2,7 @@ import type { DefinitionSymbol, MacroSymbol, ProcedureSymbol, ProcessSymbol } fr
 import type * as ast from "../syntax/ast.js";
 import { boundsIn } from "../syntax/visit.js";
 import { markIfOpen, startingType } from "./argument-types.js";
-import { checkStep } from "./calls.js";
+import { checkStepGroup } from "./calls.js";
 import { inferBinders } from "./collections.js";
 import type { Inference } from "./context.js";
 import { check, checkDeclared, infer } from "./expressions.js";
@@ -80,8 +80,7 @@ export function inferDeclaration(t: Inference, d: ast.Declaration): void {
     }
     case "fairness":
       inferBinders(t, d.binders, "a fairness group");
-      for (const step of d.group) checkStep(t, step);
-      if (d.condition !== undefined) check(t, d.condition, BOOL, "the condition of a `when` must be a bool");
+      checkStepGroup(t, d);
       return;
     case "channel":
       if (d.max !== undefined) check(t, d.max, INT, "a bound must be an int");

@@ -10,6 +10,7 @@ import { lostNameErrors } from "./lost-names.js";
 import { type LateMaps, nextLateMaps } from "./maps.js";
 import { settleOrdered } from "./order.js";
 import { misspeltVariants, namesLikeVariants } from "./pattern-variants.js";
+import { inferProgress } from "./progress.js";
 import { keyUses } from "./shared-keys.js";
 import { inferTemplate } from "./statements.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
@@ -76,6 +77,7 @@ function inferPass(t: Inference): Inference {
   for (const declaration of [...order, ...spec.declarations])
     if (!open.has(declaration)) inferDeclaration(t, declaration);
   for (const sentence of t.labelTemplates) inferTemplate(t, sentence);
+  if (t.hasDisplay) for (const d of spec.declarations) if (d.kind === "progress") inferProgress(t, d);
   // Open definitions that nothing has used so far. A caller comes before those that it uses.
   for (const declaration of [...order.toReversed(), ...open]) inferDeclaration(t, declaration);
   t.runDeferred();

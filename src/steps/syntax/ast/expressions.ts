@@ -4,7 +4,7 @@ import type { Span } from "../../../base/source.js";
 export interface StepReference extends Node {
   readonly name: Name;
   readonly arguments: readonly (Expr | undefined)[];
-  /** Only in `fairness`: the branch or the label after the dot. A path such as `rpc.reply` is one name. */
+  /** Only in a group: the branch or the label after the dot. A path such as `rpc.reply` is one name. */
   readonly part?: Name;
 }
 
@@ -80,6 +80,8 @@ export interface ExprOf {
     readonly labels: readonly Name[];
     readonly hasBraces: boolean;
     readonly isNegated?: true;
+    /** Present for the integer `P at a > {b, c}`. Each level has the next `size` of the labels. */
+    readonly ranking?: readonly { readonly size: number; readonly hasBraces: boolean }[];
   };
   with: { readonly target: Expr; readonly updates: readonly Update[] };
   quantifier: { readonly quantifier: "forall" | "exists"; readonly binders: readonly Binder[]; readonly body: Expr };

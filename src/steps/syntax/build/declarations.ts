@@ -14,7 +14,8 @@ import type {
 } from "../ast.js";
 import type { EverystepActionDict } from "../generated/everystep.ohm-bundle.js";
 import { patternText } from "../print/expressions.js";
-import { conditionOf, templateOf } from "./expressions.js";
+import { NO_DEADLOCK } from "../progress.js";
+import { templateOf } from "./expressions.js";
 import { comparisonOf, narratedStepOf } from "./narration.js";
 import {
   bindersOf,
@@ -26,9 +27,9 @@ import {
   patternOf,
   spanOf,
   statementOf,
-  stepReferenceOf,
   typeOf,
 } from "./ohm-nodes.js";
+import { progressLineOf, stepGroupOf } from "./progress.js";
 
 /** `attachComments` adds the documentation later. */
 function baseOf(source: Node) {
@@ -141,7 +142,7 @@ function expectationOf(form: Node): Expectation {
       return { kind: "fails", claims: listOf(form.child(1)).map(nameOf), steps: undefined, span };
     case "Expectation_proved": {
       const every = form.child(2).children.flatMap((each) => listOf(each.child(2)).map(nameOf));
-      return { kind: "proved", claims: listOf(form.child(1)).map(nameOf), every, span };
+      return { kind: "proved", claims: listOf(form.child(1)).map(provedNameOf), every, span };
     }
     case "Expectation_reduced":
       return { kind: "reduced", span };
@@ -153,6 +154,10 @@ function expectationOf(form: Node): Expectation {
       return { kind, count: Number(form.child(1).sourceString), span };
     }
   }
+}
+
+function provedNameOf(claim: Node): Name {
+  return claim.child(0).ctorName === "NoDeadlock" ? { text: NO_DEADLOCK, span: spanOf(claim) } : nameOf(claim);
 }
 
 function modelConstantOf(constant: Node): ModelDeclaration["constants"][number] {
@@ -235,13 +240,12 @@ export const declarations: EverystepActionDict<Declaration> = {
       ...baseOf(this),
     };
   },
-  FairnessGroup(_fairness, strength, binders, _colon, group, condition) {
+  FairnessGroup(_fairness, strength, binders, _colon, group) {
     return {
       kind: "fairness",
       strength: strength.sourceString === "weak" ? "weak" : "strong",
       binders: optional(binders, bindersOf) ?? [],
-      group: listOf(group).map(stepReferenceOf),
-      condition: optional(condition, conditionOf),
+      ...stepGroupOf(group),
       ...baseOf(this),
     };
   },
@@ -269,6 +273,9 @@ export const declarations: EverystepActionDict<Declaration> = {
       predicate: exprOf(predicate),
       ...baseOf(this),
     };
+  },
+  Progress(_progress, claim, _open, lines, _semicolons, _close) {
+    return { kind: "progress", claim: nameOf(claim), lines: lines.children.map(progressLineOf), ...baseOf(this) };
   },
   DoneWhen(_done, _when, condition) {
     return { kind: "done", condition: exprOf(condition), ...baseOf(this) };

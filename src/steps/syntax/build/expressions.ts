@@ -60,9 +60,10 @@ function operandItems(prefixes: Node, operand: Node): FlatItem[] {
 
 function tailItems(tail: Node): readonly FlatItem[] {
   const [first, second, third] = tail.children;
-  if (first === undefined || second === undefined) return tail.children.flatMap(tailItems);
-  if (third === undefined) {
-    const labels = labelsOf(second);
+  if (first === undefined || second === undefined || third === undefined) return tail.children.flatMap(tailItems);
+  if (tail.ctorName === "Tail_at") {
+    const lower = third.children.map((level) => level.child(1));
+    const labels = lower.length === 0 ? labelsOf(second) : rankingOf([second, ...lower]);
     return [{ kind: "at", ...labels, span: spanOf(tail) }];
   }
   if (tail.ctorName === "Tail_notAt") return [{ kind: "at", ...labelsOf(third), isNegated: true, span: spanOf(tail) }];
@@ -82,6 +83,12 @@ function labelsOf(atLabels: Node): { readonly labels: readonly Name[]; readonly 
   const alternative = atLabels.child(0);
   if (alternative.numChildren === 1) return { labels: [nameOf(alternative)], hasBraces: false };
   return { labels: listOf(alternative.child(1)).map(nameOf), hasBraces: true };
+}
+
+function rankingOf(phrases: readonly Node[]): Omit<ExprOf["at"], "process"> {
+  const levels = phrases.map(labelsOf);
+  const ranking = levels.map(({ labels, hasBraces }) => ({ size: labels.length, hasBraces }));
+  return { labels: levels.flatMap(({ labels }) => labels), hasBraces: false, ranking };
 }
 
 function expressionOf(prefixes: Node, operand: Node, tails: Node): Expr {

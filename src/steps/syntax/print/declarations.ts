@@ -1,5 +1,4 @@
 import type {
-  Binder,
   ChannelDeclaration,
   Declaration,
   DefDeclaration,
@@ -17,10 +16,11 @@ import type {
 } from "../ast.js";
 import { labelsIn, leadingVars } from "../visit.js";
 import type { PrintContext } from "./context.js";
-import { bindersDoc, conditionDoc, exprDoc, saysLines, stepReferenceDoc, valueAfterSign } from "./expressions.js";
+import { bindersInParentheses, exprDoc, saysLines, valueAfterSign } from "./expressions.js";
 import { braced, bracketed, commaSeparated, type SequenceItem, sequence } from "./lists.js";
 import { comparisonDoc, narrationDoc } from "./narration.js";
 import { type Doc, group, join, line, nest } from "./pretty-printer.js";
+import { progressDoc, stepGroupDoc } from "./progress.js";
 import { blockGroup, bodyIndent, inside, outdentedCrashDoc, statementItems } from "./statements.js";
 import { lastTypeDoc, mayTakeMax, parenthesise, typeDoc } from "./types.js";
 
@@ -63,11 +63,11 @@ function declarationDoc(declaration: Declaration, ctx: PrintContext): Doc {
     case "process":
       return processDoc(declaration, ctx);
     case "fairness": {
-      const { strength, binders, group: steps, condition } = declaration;
-      const scope = bindersInParentheses(binders, ctx);
-      const docs = steps.map((step) => stepReferenceDoc(step, ctx));
-      return [`fairness ${strength}`, scope, ": ", join(docs, " or "), conditionDoc(condition, ctx)];
+      const scope = bindersInParentheses(declaration.binders, ctx);
+      return [`fairness ${declaration.strength}`, scope, ": ", stepGroupDoc(declaration, ctx)];
     }
+    case "progress":
+      return progressDoc(declaration, ctx);
     case "channel":
       return channelDoc(declaration, ctx);
     case "claim":
@@ -244,10 +244,6 @@ function qualification(expectation: Extract<Expectation, { kind: "holds" | "fail
   }
   const { steps } = expectation;
   return steps === undefined ? "" : ` in ${steps} ${steps === 1 ? "step" : "steps"}`;
-}
-
-function bindersInParentheses(binders: readonly Binder[], ctx: PrintContext): Doc {
-  return binders.length === 0 ? "" : ["(", bindersDoc(binders, ctx), ")"];
 }
 
 function saysDoc(says: Template | undefined, before: Node, ctx: PrintContext): Doc {

@@ -1,6 +1,7 @@
 import type { Span } from "../../../base/source.js";
 import type { Binder, Expr, ExprNode, Pattern, StepReference, Template, Update } from "../ast.js";
 import { levelOf } from "../operator-precedence.js";
+import { levelsOf } from "../progress.js";
 import { PrintContext } from "./context.js";
 import { bracketed, commaSeparated, isOpened } from "./lists.js";
 import { allEntries, entriesDoc, namedFieldsDoc } from "./maps.js";
@@ -44,8 +45,11 @@ function uncommentedDoc(expr: Expr, ctx: PrintContext): Doc {
     case "binary":
       return binaryDoc(expr, ctx);
     case "at": {
-      const names = expr.labels.map(({ text }) => text).join(", ");
-      return [exprDoc(expr.process, ctx), expr.isNegated ? " not at " : " at ", expr.hasBraces ? `{${names}}` : names];
+      const levels = levelsOf(expr).map(({ labels, hasBraces }) => {
+        const names = labels.map(({ text }) => text).join(", ");
+        return hasBraces ? `{${names}}` : names;
+      });
+      return [exprDoc(expr.process, ctx), expr.isNegated ? " not at " : " at ", levels.join(" > ")];
     }
     case "with":
       return withDoc(expr, ctx);
@@ -295,6 +299,10 @@ export function patternText(pattern: Pattern): string {
 /** `x, y in S, z in T` */
 export function bindersDoc(binders: readonly Binder[], ctx: PrintContext): Doc {
   return commaSeparated(binders, ctx, binderDoc);
+}
+
+export function bindersInParentheses(binders: readonly Binder[], ctx: PrintContext): Doc {
+  return binders.length === 0 ? "" : ["(", bindersDoc(binders, ctx), ")"];
 }
 
 function binderDoc({ patterns, set, condition }: Binder, ctx: PrintContext): Doc {
