@@ -5,8 +5,8 @@ function refusal(code: string, message: string, hint: string): ProofRefused {
 }
 
 export function unprovableClaim(name: string): ProofRefused {
-  const message = `\`${name}\` is not an invariant, a step invariant or a \`step refines\``;
-  return refusal("E1320", message, "`everystep check` checks deadlock and the other claims");
+  const message = `\`${name}\` is not an invariant, a step invariant, a property or a \`step refines\``;
+  return refusal("E1320", message, "`everystep check` checks the other claims");
 }
 
 export function unknownRange(name: string): ProofRefused {

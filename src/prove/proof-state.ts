@@ -98,7 +98,8 @@ export function lacksAnswer(attempt: Attempt | undefined): boolean {
 export function candidatesOf({ problem: { model }, verdicts }: ProofState): readonly number[] {
   return [...model.claims.keys()].filter((claim) => {
     const { status, refusal } = verdicts.of(claim);
-    return status !== "fails" && !refusal && (verdicts.selected.includes(claim) || isInvariant(claim, model));
+    if (status === "fails" || refusal || verdicts.isAbandoned(claim)) return false;
+    return verdicts.selected.includes(claim) || isInvariant(claim, model);
   });
 }
 

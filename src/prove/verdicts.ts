@@ -5,6 +5,7 @@ import type { Model } from "../steps/model.js";
 import type { Sizes } from "./check/every.js";
 import { isProvable } from "./check/obligations.js";
 import { unprovableClaim } from "./errors.js";
+import { checkedClaims } from "./progress/select.js";
 import type { ClaimProof, ProofResult, ProofVerdict } from "./result.js";
 import { scopeOf } from "./scope.js";
 
@@ -15,26 +16,41 @@ export type Subject = number | "errors";
 export class Verdicts {
   readonly selected: readonly number[];
   readonly #verdicts = new Map<Subject, ProofVerdict>();
+  readonly #abandoned = new Set<string | undefined>();
   readonly #start = performance.now();
 
   /**
+   * @param argued the claims that their premises stand for
    * @throws RangeError if the spec has no claim with one of the names
    * @throws ProofRefused if induction cannot prove a claim of its kind
    */
   constructor(
     private readonly model: Model,
     names: readonly string[] | undefined,
+    argued: readonly string[] = [],
   ) {
     const provable = (claims: Iterable<number>) => [...claims].filter((claim) => isProvable(claim, model));
-    const wanted = provable(names?.length ? selectClaims(model, names) : checkedClaims(model));
-    const other = names?.find((name) => !wanted.some((claim) => this.nameOf(claim) === name));
+    const premises = [...model.claims.keys()].filter((claim) => model.claims[claim]?.premiseOf !== undefined);
+    const chosen = provable(names?.length ? selectClaims(model, names) : checkedClaims(model));
+    const wanted = [...new Set([...chosen, ...premises])];
+    const other = names?.find((name) => !argued.includes(name) && !wanted.some((claim) => this.nameOf(claim) === name));
     if (other !== undefined) throw unprovableClaim(other);
-    this.selected = wanted.length > 0 ? wanted : provable(model.claims.keys());
+    this.selected = wanted.length + argued.length > 0 ? wanted : provable(model.claims.keys());
   }
 
-  /** The selected subjects that are undecided. */
+  /** The selected subjects that are undecided, and still of use. */
   get open(): readonly Subject[] {
-    return [...this.selected, "errors" as const].filter((subject) => this.of(subject).status === "undecided");
+    const wanted = this.selected.filter((claim) => !this.isAbandoned(claim));
+    return [...wanted, "errors" as const].filter((subject) => this.of(subject).status === "undecided");
+  }
+
+  /** Gives up the premises of a property or of `deadlock`. */
+  abandon(argued: string): void {
+    this.#abandoned.add(argued);
+  }
+
+  isAbandoned(claim: number): boolean {
+    return this.#abandoned.has(this.model.claims[claim]?.premiseOf);
   }
 
   of(subject: Subject): ProofVerdict {
@@ -52,6 +68,8 @@ export class Verdicts {
       throw new Error("internal error: a claim has both a proof and a violation");
     if (status === "fails" || (status === "proved" && verdict.status === "undecided")) return;
     this.#verdicts.set(subject, withSpansIn(this.model.source, verdict, source));
+    const argued = subject === "errors" ? undefined : this.model.claims[subject]?.premiseOf;
+    if (argued !== undefined && verdict.status === "fails") this.abandon(argued);
   }
 
   /** Replaces a violation by a smaller one. */
@@ -95,12 +113,6 @@ export class Verdicts {
       ...parts,
     };
   }
-}
-
-export function checkedClaims(model: Model): readonly number[] {
-  const { expectations = [], proofs = [] } = model.chosen ?? {};
-  const names = [...expectations, ...proofs].flatMap((each) => ("claim" in each ? each.claim : []));
-  return selectClaims(model, names.length > 0 ? names : undefined);
 }
 
 /** Returns a test that excludes what the chosen model does not check, and another expects to fail. */

@@ -13,13 +13,14 @@ export const proveRows: Readonly<Record<string, Row>> = {
       "prove/table/every-choices",
       "prove/table/group-calls",
     ],
-    folders: [...frontEnd, ...semantics, "prove/terms", "prove/solver"],
+    folders: [...frontEnd, ...semantics, "prove/terms", "prove/solver", "prove/progress/rule"],
   },
+  "prove/progress/rule": { folders: [...frontEnd, ...semantics] },
   "prove/terms": { folders: ["base", "prove/work"] },
   "prove/order": { folders: contract },
   "prove/encode": { folders: [...semantics, "prove/order", "prove/terms"], packages: ["immutable"] },
   "prove/solver": { folders: ["base", "prove/work", "prove/terms"] },
-  "prove/check": { folders: [...symbolic, "steps", "check/outcome", "prove/guard"] },
+  "prove/check": { folders: [...symbolic, "steps", "check/outcome", "prove/guard", "prove/progress/rule"] },
   "prove/concrete": { folders: [...symbolic, "steps"] },
   "prove/guard": { folders: [...symbolic, "search", "prove/concrete"], packages: ["immutable"] },
   "prove/refute": {
@@ -71,7 +72,10 @@ export const proveRows: Readonly<Record<string, Row>> = {
   "prove/finite": { folders: [...symbolic, "check", "engine/abi", "prove/check", "prove/concrete", "prove/refute"] },
   "prove/sizes": { folders: [...symbolic, "prove/check"] },
   prove: {
+    also: ["prove/progress"],
     folders: [
+      ...frontEnd,
+      "prove/progress/rule",
       "wasm",
       ...symbolic,
       "prove/finite",

@@ -1,9 +1,11 @@
+import { present } from "../../base/present.js";
 import type { CheckResult } from "../../engine/result.js";
 import { differenceOfSizes } from "../../steps/compare-sizes.js";
 import type { Model } from "../../steps/model.js";
 import type { Deadline } from "../deadline.js";
 import { compareEncoding } from "../guard/compare.js";
 import { printSize, type Size } from "../problem.js";
+import type { Argument } from "../progress/rule/rule.js";
 import type { ProofVerdict } from "../result.js";
 import { withSession } from "../solver/session.js";
 import type { Induction } from "./induction.js";
@@ -70,6 +72,28 @@ export function grantProvedBySearch(
   if (results.length === 0 || !results.every(isComplete) || !results.every(hasClaims)) return undefined;
   const states = results.reduce((sum, { counts }) => sum + counts.states, 0);
   return { status: "proved", method: "search", states, uses: [], usesLemmas: false };
+}
+
+/** Returns the verdict on a property, or on freedom from deadlock; undefined unless all its premises are proved. */
+export function grantProgress(
+  { premises }: Argument,
+  verdictOn: (premise: string) => ProofVerdict | undefined,
+  errors: ProofVerdict,
+): ProofVerdict | undefined {
+  const proved = premises.flatMap(({ name }) => verdictOn(name) ?? []).filter(({ status }) => status === "proved");
+  if (premises.at(-1)?.kind !== "end" || proved.length < premises.length || errors.status !== "proved")
+    return undefined;
+  const { method, states, mayBeEmpty } = proved.find((each) => each.method === "search") ?? present(proved[0]);
+  const unconfirmed = [...new Set(proved.flatMap((each) => each.unconfirmed ?? []))];
+  return {
+    status: "proved",
+    method,
+    states,
+    mayBeEmpty,
+    uses: [...new Set(proved.flatMap((each) => each.uses ?? []))],
+    usesLemmas: proved.some((each) => each.usesLemmas),
+    ...(unconfirmed.length > 0 && { unconfirmed }),
+  };
 }
 
 /** Returns why a proof is incomplete or empty. With a symbolic constant, the fixed sizes show an initial state. */

@@ -1,13 +1,13 @@
 import type { Source, Span } from "../../base/source.js";
 import { toDiagnosticJson, toSpanJson } from "../../report/diagnostics.js";
 import { toCrashCaveatJson, toFaultJson, toTraceJson } from "../../report/formats/json.js";
-import type { ClaimProof, CounterexampleToInduction, ProofResult, ProofVerdict } from "../result.js";
+import type { ClaimProof, CounterexampleToInduction, LineProof, ProofResult, ProofVerdict } from "../result.js";
 import { hasErrorVerdict } from "./verdicts.js";
 
 /** Returns what `everystep prove --format json` writes. Traces, faults and places have the forms of `check`. */
 export function formatProofJson({ smt: _, ...result }: ProofResult, source: Source): string {
   const placed = ({ span, ...remark }: { readonly span: Span }) => ({ ...remark, at: toSpanJson(span, source) });
-  const toClaimJson = ({ span, ...claim }: ClaimProof) => ({
+  const toClaimJson = ({ span, ...claim }: ClaimProof | LineProof) => ({
     ...toVerdictJson(claim, source),
     at: toSpanJson(span, source),
   });
@@ -15,7 +15,7 @@ export function formatProofJson({ smt: _, ...result }: ProofResult, source: Sour
     format: "everystep-prove",
     version: 1,
     ...result,
-    claims: result.claims.map(toClaimJson),
+    claims: result.claims.map((claim) => ({ ...toClaimJson(claim), lines: claim.lines?.map(toClaimJson) })),
     openLemmas: result.openLemmas?.map(toClaimJson),
     crashCaveats: result.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
     smallSearch: result.smallSearch && {

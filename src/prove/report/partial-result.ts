@@ -51,7 +51,9 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
   return {
     ...known,
     status: known.status === "fails" ? "fails" : "undecided",
-    claims: known.claims.map(settle),
+    claims: known.claims
+      .map(settle)
+      .map((claim) => (claim.lines ? { ...claim, lines: claim.lines.map(settle) } : claim)),
     errors: settle(known.errors),
     lemmas: isTrusted ? known.lemmas : undefined,
     cut,

@@ -8,11 +8,12 @@ import { fillAdvice, formatCrashBlocks, formatHeadingLines } from "../../report/
 import { formatValue, inLanguage } from "../../report/values.js";
 import { listUncheckedAlgorithms } from "../../report/verdict.js";
 import type { FoundInvariant, ProofBasis, ProofResult, ProofStatus } from "../result.js";
+import { formatArguments, formatDrafts, listFairness } from "./arguments.js";
 import { formatEvidence, type ProofDisplay } from "./counterexamples.js";
 import { explainNoInitialState, MAY_BE_EMPTY } from "./initial-states.js";
 import { describeCut } from "./partial-result.js";
 import { listBasis } from "./scope.js";
-import { describeVerdict, formatScope, hasErrorVerdict, NO_ERRORS } from "./verdicts.js";
+import { describeVerdict, formatScope, hasErrorVerdict, isAboutDeadlock, NO_ERRORS } from "./verdicts.js";
 
 /** Formats the report of `prove`. As in that of `check`, traces come first and the verdict last. */
 export function formatProof(result: ProofResult, display: ProofDisplay): string {
@@ -23,7 +24,12 @@ function formatBlocks(result: ProofResult, display: ProofDisplay): string {
   const { style } = display;
   const claims = formatClaimLines(result, style);
   const { noInitialState, mayBeEmpty } = result.errors;
-  const remarks = [...(mayBeEmpty ? [MAY_BE_EMPTY] : []), ...listUnconfirmed(result), ...listLimits(result)];
+  const remarks = [
+    ...listFairness(result),
+    ...(mayBeEmpty ? [MAY_BE_EMPTY] : []),
+    ...listUnconfirmed(result),
+    ...listLimits(result),
+  ];
   const { crashCaveats = [] } = result;
   const caveats = crashCaveats.map(describeCrashCaveat).flatMap(wrap).map(style.caution);
   return joinBlocks([
@@ -33,6 +39,8 @@ function formatBlocks(result: ProofResult, display: ProofDisplay): string {
     formatLemmaLines(result),
     formatConjectureLines(result),
     ...formatSmallSearch(result, display),
+    ...formatArguments(result, display),
+    ...formatDrafts(result),
     claims.length === 0 ? [] : [style.strong("Claims"), ...claims],
     [...formatConclusion(result, style), ...caveats, ...remarks.flatMap(wrap)],
     (noInitialState ? explainNoInitialState(noInitialState) : []).flatMap(fillAdvice),
@@ -86,7 +94,8 @@ function formatInvariantLines({ text }: FoundInvariant): string[] {
 function formatClaimLines(result: ProofResult, style: Style): string[] {
   const signs = { proved: style.good("✓"), fails: style.bad("✗"), undecided: style.caution("?") };
   const errors = hasErrorVerdict(result) ? [{ ...result.errors, name: NO_ERRORS }] : [];
-  const rows = [...result.claims, ...(result.openLemmas ?? []), ...errors];
+  const claims = result.claims.map((claim) => (isAboutDeadlock(claim) ? { ...claim, name: "no deadlock" } : claim));
+  const rows = [...claims, ...(result.openLemmas ?? []), ...errors];
   const width = Math.max(...rows.map(({ name }) => widthOf(sanitize(name))));
   return rows.flatMap((row) => {
     const [first, ...rest] = wrapWords(describeVerdict(row, result), Math.max(40, REPORT_WIDTH - width - 7));
@@ -96,7 +105,9 @@ function formatClaimLines(result: ProofResult, style: Style): string[] {
 }
 
 function listNames({ claims, errors }: ProofResult, status: ProofStatus): string[] {
-  const names = claims.flatMap((claim) => (claim.status === status ? [sanitize(claim.name)] : []));
+  const names = claims
+    .filter((claim) => claim.status === status)
+    .map((claim) => (isAboutDeadlock(claim) ? "the absence of deadlock" : sanitize(claim.name)));
   return errors.status === status ? [...names, "the absence of errors"] : names;
 }
 
@@ -111,12 +122,13 @@ function formatConclusion(result: ProofResult, style: Style): string[] {
       const rest = others.length === 0 ? "" : ` Not proved: ${joinWords(others)}.`;
       const of = result.basis ? ` of ${sanitize(result.basis.specification)}` : "";
       const only = result.basis ? `no step${of} fails an assertion` : NO_ERRORS;
+      const fair = result.claims.some(({ fairness }) => fairness?.length) ? "fair " : "";
       return result.claims.length === 0
         ? titled("No claim was proved", style.caution, `, only that ${only}${formatScope(result)}.${rest}`)
         : titled(
             "Proved",
             style.good,
-            `${formatScope(result)}${result.scope && !of ? "" : `: true in every behaviour${of}`}.${rest}`,
+            `${formatScope(result)}${result.scope && !of ? "" : `: true in every ${fair}behaviour${of}`}.${rest}`,
           );
     }
     case "fails":
@@ -152,7 +164,8 @@ function listLimits(result: ProofResult): string[] {
   const sources = ["`int`", "`0..`", ...integers.map(sanitize)];
   const overflow = `Integers that depend on ${joinWords(sources, "or")} are unbounded: their overflow is not covered.`;
   const meaning = `${overflow}${ignored.length === 0 ? "" : ` The ${subject} ignored.`}`;
-  if (result.status === "proved") return [meaning, "Not proved: the absence of deadlock."];
+  const deadlock = result.claims.some(isAboutDeadlock) ? [] : ["Not proved: the absence of deadlock."];
+  if (result.status === "proved") return [meaning, ...deadlock];
   const hasScope = result.scope !== undefined && listNames(result, "proved").length > 0;
   return hasScope ? [`The verdict "proved" counts${formatScope(result)}.`, meaning] : [meaning];
 }

@@ -1,0 +1,44 @@
+import { present } from "../../base/present.js";
+import type { Model } from "../../steps/model.js";
+import { declarationsOf } from "../../steps/syntax/visit.js";
+import { namesOfBinders } from "../../typed/values/evaluation-rules.js";
+import { fairSourcesOf, headOf } from "./rule/fairness.js";
+
+/** Returns a block to start from. It ranks the labels as they are written, and calls each fair step helpful. */
+export function draftOf(model: Model, property: string): string {
+  const rename = renamerFor(property, model);
+  const line = (word: string, binders: readonly string[], text: string): string =>
+    word + rename(`${binders.length === 0 ? "" : `(${binders.join(", ")})`}: ${text}`);
+  const rankings = declarationsOf(model.tree.spec.declarations, "process").flatMap((declaration, index) => {
+    const { binders, text } = headOf(declaration, model);
+    const labels = present(model.processes[index]).labels.map(({ name }) => name);
+    const listed = labels.length > 2 ? labels.slice(0, -1) : labels;
+    return `${line("decreases", binders, text)} at ${listed.join(" > ")}`;
+  });
+  const helpful = new Set(fairSourcesOf(model).map(({ binders, text }) => line("helpful", binders, text)));
+  const lines = [
+    "// decreases: a number, a set or a condition that never rises during the wait",
+    ...rankings,
+    ...(helpful.size > 0 ? helpful : ["// helpful: an action or a process, once you have declared it `fair`"]),
+  ];
+  return [`progress ${property} {`, ...lines.map((each) => `  ${each}`), "}", ""].join("\n");
+}
+
+/** A line cannot bind a name that the property binds. The function replaces these by names that the spec lacks. */
+function renamerFor(property: string, { claims, source }: Model): (text: string) => string {
+  const words = /(?<![\w.])[A-Za-z_]\w*/g;
+  const used = new Set(
+    [source, ...source.others.map((each) => each.source)].flatMap(({ text }) => text.match(words) ?? []),
+  );
+  const renamed = new Map<string, string>();
+  let formula = claims.find(({ name }) => name === property)?.predicate;
+  for (; formula?.kind === "quantifier"; formula = formula.body) {
+    for (const { name } of namesOfBinders(formula.binders)) {
+      let free = [..."kpqmuvw"].find((letter) => !used.has(letter)) ?? name;
+      for (let number = 2; used.has(free); number++) free = `${name}${number}`;
+      used.add(free);
+      renamed.set(name, free);
+    }
+  }
+  return (text) => text.replace(words, (word) => renamed.get(word) ?? word);
+}

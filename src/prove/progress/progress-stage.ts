@@ -1,0 +1,140 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import type { Trace } from "../../engine/result.js";
+import type { Model } from "../../steps/model.js";
+import { grantProgress } from "../check/grant-proved.js";
+import { refusedVerdict } from "../explain-undecided.js";
+import type { Problem, Size } from "../problem.js";
+import type { ClaimProof, LineProof, ProofResult, ProofVerdict } from "../result.js";
+import type { Stage } from "../schedule.js";
+import { withoutFailed } from "../small-search.js";
+import type { Verdicts } from "../verdicts.js";
+import { draftOf } from "./draft.js";
+import { explainFlaw, type Flaw } from "./explain.js";
+import { type Argument, argumentOf, DEADLOCK, type Premise } from "./rule/rule.js";
+
+/** Decides properties and freedom from deadlock. The other stages see only their premises. */
+export class ProgressStage {
+  /** The verdicts of searches, by the name of a claim. */
+  readonly found = new Map<string, ProofVerdict>();
+  readonly #arguments: readonly Argument[];
+  readonly #flaws = new Map<Trace, Map<string, Flaw | undefined>>();
+
+  /** `problem` and `model` have the premises of the claims. `model` has the symbolic constants. */
+  constructor(
+    claims: readonly string[],
+    private readonly problem: Problem,
+    private readonly model: Model,
+    private readonly verdicts: Verdicts,
+  ) {
+    this.#arguments = claims.map((claim) => argumentOf(model, claim));
+  }
+
+  /** The claims that neither induction nor `found` has decided. */
+  get open(): readonly string[] {
+    const { verdicts, model } = this;
+    const verdictOn = (name: string) => verdicts.of(model.claims.findIndex((each) => each.name === name));
+    return this.#arguments
+      .filter((each) => !this.found.has(each.claim) && !grantProgress(each, verdictOn, verdicts.of("errors")))
+      .map(({ claim }) => claim);
+  }
+
+  stages(inner: readonly Stage[]): readonly Stage[] {
+    return inner;
+  }
+
+  /** Replaces the verdicts on the premises by those on their claims. */
+  settle(result: ProofResult): ProofResult {
+    if (this.#arguments.length === 0) return result;
+    const argued = this.#arguments.map((each) => this.#proofOf(each, result));
+    const written = this.model.claims.filter(({ premiseOf }) => premiseOf === undefined).map(({ name }) => name);
+    const withOwnUses = <Verdict extends ProofVerdict>(verdict: Verdict): Verdict =>
+      verdict.uses ? { ...verdict, uses: written.filter((name) => verdict.uses?.includes(name)) } : verdict;
+    const claims = [...new Set([...written, DEADLOCK])]
+      .flatMap((name) => [...argued, ...result.claims].find((each) => each.name === name) ?? [])
+      .map(withOwnUses);
+    const errors = withOwnUses(result.errors);
+    const first = (status: string) => [...claims, errors].find((each) => each.status === status);
+    const isOther = (name: string) => !argued.some((each) => each.name === name);
+    const notSelected = result.notSelected?.filter(isOther);
+    return {
+      ...result,
+      status: (first("fails") ?? first("undecided") ?? errors).status,
+      claims,
+      errors,
+      notProved: result.notProved.filter(
+        ({ kind, name }) => isOther(name) || (kind === "deadlock" && written.includes(name)),
+      ),
+      notSelected: notSelected?.length ? notSelected : undefined,
+      smallSearch: result.smallSearch && withoutFailed(result.smallSearch, claims),
+    };
+  }
+
+  #proofOf(argument: Argument, result: ProofResult): ClaimProof {
+    const { model } = this;
+    const { claim: name, premises, refusal, fairness } = argument;
+    const { kind, doc, span } = model.claims.find((each) => each.name === name) ?? {
+      kind: "invariant",
+      doc: undefined,
+      span: present(premises[0]).span,
+    };
+    const verdictOn = (premise: string) => present(result.claims.find((each) => each.name === premise));
+    const lines = premises.map((premise) => this.#lineOf(premise, verdictOn(premise.name), result));
+    const [granted, found] = [grantProgress(argument, verdictOn, result.errors), this.found.get(name)];
+    if (granted && found?.status === "fails")
+      throw new Error("internal error: a claim has both a proof and a violation");
+    const hasDraft = lines.length === 0 && refusal === undefined && found?.status !== "fails";
+    return {
+      kind,
+      name,
+      doc,
+      span,
+      ...(granted ?? found ?? (refusal ? refusedVerdict(refusal, model.source) : undecidedBy(lines, result.errors))),
+      ...(granted && kind === "property" && { fairness }),
+      ...(lines.length > 0 && { lines }),
+      ...(hasDraft && { draft: draftOf(model, name) }),
+    };
+  }
+
+  /** The explanations of the other stages quote generated formulas, so they are left out. */
+  #lineOf({ name, kind, text, span }: Premise, verdict: ProofVerdict, result: ProofResult): LineProof {
+    const { status, method, reason, trace, size, constants, refusal, waitsFor } = verdict;
+    const head = { kind, text, span, status };
+    if (status === "proved") return { ...head, method };
+    const counterexample = verdict.counterexample && { ...verdict.counterexample, why: undefined };
+    const obstacle = verdict.obstacle && { ...verdict.obstacle, conjunct: undefined };
+    const shown = trace ? { trace, size, constants } : counterexample;
+    const flaw = shown && this.#flawOf(name, shown.trace, sizeIn(shown, result));
+    return { ...head, reason, trace, size, constants, refusal, waitsFor, obstacle, counterexample, ...flaw };
+  }
+
+  #flawOf(premise: string, trace: Trace, size: Size | undefined): Flaw | undefined {
+    const known = cached(this.#flaws, trace, () => new Map());
+    return cached(known, premise, () =>
+      explainFlaw((size ? this.problem.at(size) : this.problem).model, premise, trace),
+    );
+  }
+}
+
+/** Returns the values that the integers of `every` have in a trace. */
+export function sizeIn(
+  { size, constants }: Pick<ProofVerdict, "size" | "constants">,
+  { every }: Pick<ProofResult, "every">,
+): Size | undefined {
+  if (every === undefined || size === undefined) return undefined;
+  const others = constants?.flatMap(({ name, value }) => (typeof value === "number" ? [[name, value]] : [])) ?? [];
+  return Object.fromEntries([[every.name, size], ...others]);
+}
+
+function undecidedBy(lines: readonly LineProof[], errors: ProofVerdict): ProofVerdict {
+  const status = "undecided";
+  if (errors.status === "fails") return { status, reason: "a step ends in an error" };
+  if (lines.length === 0) return { status, reason: "it has no `progress` block" };
+  if (lines.some((each) => each.status === "fails")) return { status, reason: "a run breaks a line of its argument" };
+  if (errors.noInitialState) return errors;
+  const open = lines.filter((each) => each.status === status);
+  if (lines.length > 1 && open.some(({ obstacle }) => obstacle))
+    return { status, reason: "a line of its argument is not proved" };
+  const { reason, refusal, waitsFor } = open.find((each) => each.refusal ?? each.waitsFor) ?? open[0] ?? errors;
+  return { status, reason, refusal, waitsFor };
+}

@@ -1,0 +1,90 @@
+import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
+import { joinWords } from "../../report/phrases.js";
+import { sanitize } from "../../report/printable-text.js";
+import { formatLocatedLines, marginOf } from "../../report/source-excerpt.js";
+import type { Style } from "../../report/style.js";
+import { formatTraceLines, type SourceDisplay } from "../../report/trace.js";
+import type { ClaimProof, LineProof, ProofResult } from "../result.js";
+import { formatSize } from "./verdicts.js";
+
+/* The parts of a report that are about `progress` blocks. */
+
+const MAX_STEPS = 40;
+
+const wrap = (text: string): string[] => wrapWords(sanitize(text), REPORT_WIDTH);
+
+/** Returns the blocks on each unfinished argument: its first flaw, and its lines. */
+export function formatArguments(result: ProofResult, display: SourceDisplay): string[][] {
+  if (result.errors.status === "fails") return [];
+  return result.claims.flatMap((claim) => {
+    const { status, lines = [] } = claim;
+    if (status !== "undecided" || claim.noInitialState) return [];
+    const gap = result.status === "fails" ? undefined : lines.find((each) => each.counterexample && !each.waitsFor);
+    const first = lines.find((each) => each.trace) ?? gap;
+    return [first ? formatFlaw(first, claim, result, display) : [], formatLines(claim, display.style)];
+  });
+}
+
+function formatFlaw(line: LineProof, claim: ClaimProof, result: ProofResult, display: SourceDisplay): string[] {
+  const { source, style, full } = display;
+  const { kind, span, counterexample, trace = counterexample?.trace, flaw, advice = "" } = line;
+  if (trace === undefined) return [];
+  const name = sanitize(claim.kind === "property" ? claim.name : "freedom from deadlock");
+  const title = trace.arbitrary ? `A gap in the argument for ${name}` : `A run breaks the argument for ${name}`;
+  const marked = kind === "start" || kind === "end" ? undefined : "this step breaks the line";
+  const options = { ...display, marked, hasBindings: true, maxSteps: full ? undefined : MAX_STEPS };
+  const place =
+    source === undefined || kind === "end"
+      ? []
+      : formatLocatedLines(source, span, {
+          style,
+          margin: Math.max(4, marginOf(source, span)),
+          mark: "^",
+          paint: style.caution,
+        });
+  const meaning = trace.arbitrary
+    ? `State 0 need not be reachable. If no run reaches it, add an invariant that says why. Otherwise: ${advice}`
+    : `This refutes the argument, and ${name} may still be true. ${advice}`;
+  return [
+    `${style.caution(title)}${formatSize(result, counterexample ?? line)}:`,
+    "",
+    ...formatTraceLines(trace, options),
+    "",
+    ...place,
+    ...(flaw === undefined ? [] : [...wrap(`${flaw.charAt(0).toUpperCase()}${flaw.slice(1)}.`), ""]),
+    ...wrap(meaning),
+  ];
+}
+
+function formatLines({ name, lines = [] }: ClaimProof, style: Style): string[] {
+  if (lines.length < 2) return [];
+  const signs = { proved: style.good("✓"), fails: style.bad("✗"), undecided: style.caution("?") };
+  const isBroken = lines.some(({ status }) => status === "fails");
+  const indented = (text: string, indent: number) =>
+    wrapWords(sanitize(text), REPORT_WIDTH - indent).map((each) => " ".repeat(indent) + each);
+  const rows = lines.flatMap(({ status, text, flaw, reason }) => {
+    const [first = "", ...rest] = indented(text, 4);
+    const remark = isBroken && status !== "fails" ? undefined : (flaw ?? reason);
+    return [`  ${signs[status]} ${first.trimStart()}`, ...rest, ...(remark === undefined ? [] : indented(remark, 8))];
+  });
+  return [style.strong(`The argument for ${sanitize(name)}`), ...rows];
+}
+
+export function formatDrafts({ claims }: ProofResult): string[][] {
+  return claims.flatMap(({ name, status, draft }) => {
+    if (draft === undefined) return [];
+    const lead = status === "proved" ? `With --every, ${name}` : name;
+    const lines = draft.trimEnd().split("\n").map(sanitize);
+    return [
+      [...wrap(`${lead} needs an argument. You can paste this block into the spec, and start from it:`), "", ...lines],
+    ];
+  });
+}
+
+/** Returns a sentence for each proved property. */
+export function listFairness({ claims }: ProofResult): string[] {
+  return claims.flatMap(({ name, status, fairness }) => {
+    if (status !== "proved" || fairness === undefined) return [];
+    return sanitize(`${name} assumes ${fairness.length === 0 ? "no fairness" : joinWords(fairness)}.`);
+  });
+}
