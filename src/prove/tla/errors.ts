@@ -16,8 +16,16 @@ export function noClaim(): Diagnostic {
 
 export function temporalClaim(name: string, span?: Span): Diagnostic {
   const message = `\`${name}\` is neither an invariant nor of the form \`[][A]_v\``;
-  const hint = "for a refinement, claim its `[][Next]_vars`; `everystep check` checks the other properties";
+  const hint = `${onlyInSteps("liveness")}. For a refinement, claim its \`[][Next]_vars\``;
   return refusal("E1320", message, span, hint);
+}
+
+export function deadlockClaim(): Diagnostic {
+  return refusal("E1320", "freedom from deadlock cannot be proved for a TLA+ module", undefined, onlyInSteps("it"));
+}
+
+function onlyInSteps(what: string): string {
+  return `\`prove\` takes ${what} only in a \`.steps\` spec; \`everystep check\` checks it for fixed constants`;
 }
 
 export function unknownConstant(name: string, known: readonly string[]): Diagnostic {

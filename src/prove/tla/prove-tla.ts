@@ -14,7 +14,7 @@ import { maySearch } from "../search-stage.js";
 import type { Solver } from "../solver/session.js";
 import { SECOND, workDone } from "../work.js";
 import { searchModule } from "./empty-claims.js";
-import { cannotTake, noClaim, temporalClaim } from "./errors.js";
+import { cannotTake, deadlockClaim, noClaim, temporalClaim } from "./errors.js";
 import { type Attempt, hasSeveral, proveForEveryChoice } from "./every-choice.js";
 import { tlaLemmas, withLemmas } from "./lemmas/lemmas.js";
 import type { Choices, TranslateOptions } from "./translate/translation.js";
@@ -144,13 +144,18 @@ function taskOf(input: SpecInput, options: ProverOptions, choices: Choices, only
   const { claims: named = [], every = [] } = options;
   const model = compileInput({ ...input, claims: [...new Set([...input.claims, ...named])] });
   const all = [...new Set(model.claims.map(({ name }) => name))];
+  if (named.includes("deadlock") && !all.includes("deadlock")) throw refusalOf(model, [deadlockClaim()]);
   const isSafety = (name: string) => !model.claims.some((each) => each.name === name && each.kind === "property");
+  const refuse = (name: string) => refusalOf(model, [temporalClaim(name, model.spec.names.get(name)?.span)]);
+  // Any refusal of the steps would hide this one.
+  const property = named.find((name) => !isSafety(name));
+  if (property !== undefined) throw refuse(property);
   const wanted = all.filter((name) => isSafety(name) && (named.length === 0 || named.includes(name)));
   const proof = translateWithHints(model, wanted, { every: [...new Set([every].flat())], choices });
   const { claims, refusedClaims } = proof.translation;
   const provable = wanted.filter((name) => !refusedClaims.some((each) => each.name === name && each.isTemporal));
   const other = named.find((name) => !provable.includes(name));
-  if (other !== undefined) throw refusalOf(model, [temporalClaim(other, model.spec.names.get(other)?.span)]);
+  if (other !== undefined) throw refuse(other);
   const selected = only.length === 0 ? provable : provable.filter((name) => only.includes(name));
   const ids = claims.flatMap(({ name, id }) => (selected.includes(name) ? id : []));
   if (ids.length === 0 && selected.length > 0) throw refusalOf(model, refusalsOf(selected, proof));

@@ -69,6 +69,7 @@ Inv == y # 70000001`;
 
 it.each([
   [{ claims: ["Natural", "Grows"] }, "`Grows` is neither an invariant"],
+  [{ claims: ["deadlock"] }, "freedom from deadlock cannot be proved for a TLA+ module"],
   [{ claims: ["Natural"], every: "K" }, "no constant `K`"],
 ])("refuses %j", async (options, message) => {
   await expect(proveModule(COUNTER, "", options)).rejects.toThrow(message);
