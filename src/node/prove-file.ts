@@ -47,6 +47,6 @@ export async function proveFile(path: string, options: ProveFileOptions = {}): P
   const { proveVersions } = await import("./prove-versions.js");
   const { formatProof } = await import("../prove/report/text.js");
   const { result, source } = await proveVersions(compilation, options);
-  const report = formatProof(result, { style: plain, source, why: options.why });
+  const report = formatProof(result, { style: plain, source, outline: model, why: options.why });
   return { result, report, source, warnings: diagnostics };
 }

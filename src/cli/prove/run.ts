@@ -40,7 +40,7 @@ export async function runProve(path: string, command: ProveCommand): Promise<Exi
   // If the obligations go to standard output, nothing else is printed there.
   const isPiped = smt !== undefined && isStandardOutput(smt);
   const print = isPiped ? writeError : writeOut;
-  const display = { ...command, style: styleFor(isPiped ? process.stderr : process.stdout), source };
+  const display = { ...command, style: styleFor(isPiped ? process.stderr : process.stdout), source, outline: model };
   print(format === "json" ? formatProofJson(result, source) : formatProof(result, display));
   if (smt !== undefined) {
     if (result.smt) writeOutput(smt, result.smt);

@@ -126,7 +126,7 @@ async function dropFailing(
   }
 }
 
-async function checkUntil(
+export async function checkUntil(
   { stopTime }: Deadline,
   model: Outline,
   given: InternalOptions & { readonly maxStates: number },

@@ -1,4 +1,5 @@
 import { isInternal } from "../../engine/scopes.js";
+import type { AdviceOptions } from "../../report/advice/after-check.js";
 import { formatDiagnostic } from "../../report/diagnostics.js";
 import { formatWhyLines } from "../../report/explain-violation.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
@@ -11,7 +12,7 @@ import { formatTraceLines, type SourceDisplay } from "../../report/trace.js";
 import type { ClaimProof, CounterexampleToInduction, ProofObstacle, ProofResult, ProofVerdict } from "../result.js";
 import { formatSize } from "./verdicts.js";
 
-export interface ProofDisplay extends SourceDisplay {
+export interface ProofDisplay extends SourceDisplay, Pick<AdviceOptions, "outline"> {
   /** True if a claim that needs found lemmas shows its counterexample to induction without them. */
   readonly why?: boolean | undefined;
 }
@@ -76,9 +77,12 @@ function formatConjunctLines(lead: string, obstacle: ProofObstacle | undefined, 
 
 function formatFailure(verdict: ProofVerdict, claim: ClaimProof | undefined, display: ProofDisplay): string[] {
   const { fault, trace, why, reason } = verdict;
-  const options = { ...display, maxSteps: display.full ? undefined : MAX_STEPS };
+  // A gap could hide where a loop begins.
+  const options = { ...display, maxSteps: display.full || trace?.loop?.back ? undefined : MAX_STEPS };
   if (fault !== undefined) return formatFaultLines(fault, options);
-  return claim ? formatClaimBlock({ ...claim, status: "fails", within: [], reason, trace, why }, options) : [];
+  if (claim === undefined) return [];
+  const kind = verdict.waits ? "deadlock" : claim.kind;
+  return formatClaimBlock({ ...claim, kind, status: "fails", within: [], reason, trace, why }, options);
 }
 
 function formatInductionBlock(

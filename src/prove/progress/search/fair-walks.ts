@@ -1,0 +1,129 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
+import { type Property, type TemporalSemantics, TooManyCases } from "../../../engine/temporal.js";
+import { EvaluationFault } from "../../../engine/transition-system.js";
+import { Random } from "../../../search/walk/random-walk.js";
+import type { State } from "../../../typed/interpreter/semantics/frame.js";
+import { withinWork } from "../../../typed/interpreter/semantics/work.js";
+import type { Runner } from "../../concrete/runner.js";
+import type { Deadline } from "../../deadline.js";
+import type { ProofVerdict } from "../../result.js";
+import { PRICES, SECOND, spend } from "../../work.js";
+import { PartialGraph, type Step } from "./partial-graph.js";
+
+/*
+ * Finds loops and stops that are too deep for a breadth-first search. A random walk among many processes hardly ever
+ * returns to a state. So after a random start, each actor repeats its choices at a fixed rate.
+ */
+
+/** Walks have ever rarer multiples of this length. */
+const SHORTEST_WALK = 40;
+/** The walks of a batch share a graph. Batches double up to this size. */
+const MAX_BATCH = 16;
+/** A first return to a state may close a loop in which some actor has had no turn. */
+const MAX_VISITS = 4;
+/** The work that the last batch may take beyond the deadline. */
+const SPARE_SECONDS = 1;
+
+/** Each call of `search` continues the last one. */
+export class FairWalks {
+  readonly #random = new Random(1);
+  readonly #semantics: TemporalSemantics<State>;
+  #walks = 0;
+
+  constructor(
+    private readonly runner: Runner,
+    private readonly claim: number,
+  ) {
+    this.#semantics = runner.engine.temporal();
+  }
+
+  /** Walks on from the ends of some paths, each of which begins in an initial state. */
+  search(paths: readonly (readonly State[])[], deadline: Deadline): ProofVerdict | undefined {
+    if (paths.length === 0) return undefined;
+    const nodes = (SECOND * (deadline.secondsLeft + SPARE_SECONDS)) / PRICES.interpretedNode;
+    try {
+      return withinWork(nodes, () => this.#searchInBatches(paths, deadline));
+    } catch (error) {
+      if (error instanceof TooManyCases || error instanceof EvaluationFault) return undefined;
+      throw error;
+    }
+  }
+
+  #searchInBatches(paths: readonly (readonly State[])[], deadline: Deadline): ProofVerdict | undefined {
+    const property = this.#semantics.property(this.claim);
+    for (let batch = 1; !deadline.isOver; batch = Math.min(2 * batch, MAX_BATCH)) {
+      const graph = new PartialGraph(this.runner, this.#semantics);
+      for (let count = 0; count < batch && !deadline.isOver; count++) {
+        const path = present(this.#choose(paths));
+        graph.initial.add(present(path[0]));
+        for (const state of path) graph.expand(state);
+        this.#walks += 1;
+        const length = SHORTEST_WALK * (this.#walks & -this.#walks);
+        const start = this.#wander(present(path.at(-1)), this.#random.below(2) * this.#random.below(length), graph);
+        this.#circle(start, length, this.#newScheduler(property), graph);
+      }
+      const found = graph.refute(this.claim, deadline);
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  }
+
+  #wander(start: State, length: number, graph: PartialGraph): State {
+    let state = start;
+    for (let count = 0; count < length; count++) state = this.#choose(graph.expand(state))?.next ?? state;
+    return state;
+  }
+
+  #circle(start: State, length: number, schedule: Scheduler, graph: PartialGraph): void {
+    const visits = new Map<State, number>();
+    let state: State | undefined = start;
+    for (let time = 0; time < length && state !== undefined && visits.get(state) !== MAX_VISITS; time++) {
+      spend("interpretedBranch");
+      visits.set(state, (visits.get(state) ?? 0) + 1);
+      state = schedule(state, graph.expand(state), time)?.next;
+    }
+  }
+
+  /** Like an adversary, it avoids the steps that change one predicate of the property, such as `P(2) at cs`. */
+  #newScheduler(property: Property<State>): Scheduler {
+    const random = this.#random;
+    const kept = this.#choose([...property.atoms.keys()].filter((atom) => !property.isStep(atom)));
+    const truthIn = (state: State) => kept !== undefined && property.truth(kept, state, undefined);
+    const takesUnfairSteps = random.below(2) === 0;
+    const isTaken = ({ actor }: Step) => takesUnfairSteps || this.#semantics.fairness.groupsOf(actor).length > 0;
+    const longestPause = 4 ** random.below(3);
+    const habits = new Map<number, Habit>();
+    const habitOf = ({ actor }: Step): Habit =>
+      cached(habits, actor, () => ({
+        due: -random.below(64),
+        pause: random.below(longestPause),
+        choice: random.below(2 ** 20),
+      }));
+    return (state, steps, time) => {
+      const truth = truthIn(state);
+      const possible = steps.filter(isTaken).sort((one, other) => habitOf(one).due - habitOf(other).due);
+      const keeping = possible.filter(({ next }) => truthIn(next) === truth);
+      const candidates = keeping.length > 0 ? keeping : possible;
+      const [first] = candidates;
+      if (first === undefined) return undefined;
+      const habit = habitOf(first);
+      habit.due = time + habit.pause;
+      const own = candidates.filter(({ actor }) => actor === first.actor);
+      return own[habit.choice % own.length];
+    };
+  }
+
+  #choose<Item>(items: readonly Item[]): Item | undefined {
+    return items.length === 0 ? undefined : items[this.#random.below(items.length)];
+  }
+}
+
+type Scheduler = (state: State, steps: readonly Step[], time: number) => Step | undefined;
+
+/** How an actor behaves in one walk. The one that is due first takes the next step. */
+interface Habit {
+  due: number;
+  readonly pause: number;
+  readonly choice: number;
+}

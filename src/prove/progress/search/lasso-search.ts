@@ -1,0 +1,118 @@
+import { cached } from "../../../base/cached.js";
+import { Random } from "../../../search/walk/random-walk.js";
+import { interpret } from "../../../steps/engine.js";
+import type { Model } from "../../../steps/model.js";
+import { State } from "../../../typed/interpreter/semantics/frame.js";
+import { omittedStates } from "../../concrete/omitted-states.js";
+import { Runner, statesOf } from "../../concrete/runner.js";
+import type { Deadline } from "../../deadline.js";
+import type { Budget } from "../../finite/budget.js";
+import type { Size } from "../../problem.js";
+import type { ProofVerdict } from "../../result.js";
+import { withSpansIn } from "../../verdicts.js";
+import { spend } from "../../work.js";
+import { checkUnbounded } from "./check-property.js";
+import { FairWalks } from "./fair-walks.js";
+import { describeInstance, type Instance, instanceOf, instancesAt, modelOf, type Scope } from "./instances.js";
+
+const STATES_PER_SECOND = 600_000;
+const MEBIBYTES = 512;
+/** With symbolic sets, one instance gets at least this much of a budget, if there is as much. */
+const INSTANCE_SECONDS = 0.3;
+const BREADTH_SHARE = 0.5;
+
+interface Searched {
+  readonly instance: Instance;
+  readonly model: Model;
+  readonly runner: Runner;
+  readonly walks: FairWalks;
+  /** The largest budget of a breadth-first search so far. */
+  seconds: number;
+  isExhausted: boolean;
+}
+
+/** Searches for a fair behaviour of the spec, without its constraints, that violates a property. */
+export class LassoSearch {
+  readonly #searched = new Map<string, Searched | undefined>();
+  readonly #random = new Random(1);
+
+  constructor(
+    private readonly scope: Scope,
+    private readonly name: string,
+  ) {}
+
+  /** Searches breadth first, and then by walks. Returns the verdict `fails`, or undefined. */
+  async at(size: Size | undefined, deadline: Deadline): Promise<ProofVerdict | undefined> {
+    const left = instancesAt(size, this.scope);
+    while (left.length > 0 && !deadline.isOver) {
+      const turn = deadline.share(1, Math.max(INSTANCE_SECONDS, deadline.secondsLeft / left.length));
+      const [instance] = left.splice(this.#random.below(left.length), 1);
+      const found = instance && (await this.within(instance, turn));
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  }
+
+  /** Like `at`, for one value of the sets. */
+  async within(instance: Instance, deadline: Deadline): Promise<ProofVerdict | undefined> {
+    const seconds = BREADTH_SHARE * deadline.secondsLeft;
+    const searched = this.#prepare(instance);
+    if (searched === undefined) return undefined;
+    // Each such search starts again, so it needs a much larger budget to find more.
+    if (seconds > 1.5 * searched.seconds) {
+      searched.seconds = seconds;
+      const budget = { seconds, states: STATES_PER_SECOND * seconds, mebibytes: MEBIBYTES };
+      const verdict = await this.decide(instance, budget, deadline);
+      if (verdict !== undefined) return verdict.status === "fails" ? verdict : undefined;
+    }
+    const starts = statesOf(searched.runner.expand(undefined)).map((state) => [state]);
+    const found = searched.walks.search(starts, deadline);
+    return found && this.#inScope(found, searched);
+  }
+
+  /** Walks on from the end of the trace that refutes another claim, such as a line of the argument. */
+  after(broken: ProofVerdict, deadline: Deadline): ProofVerdict | undefined {
+    const { trace } = broken;
+    if (!trace?.states.length || trace.arbitrary) return undefined;
+    const searched = this.#prepare(instanceOf(broken, this.scope));
+    const omitted = trace.omitted ? omittedStates.get(trace.states) : [];
+    if (searched === undefined || omitted === undefined) return undefined;
+    // Symbolic sets are the last variables.
+    const { length } = searched.model.variables;
+    const path = [
+      ...omitted.map(({ values }) => new State(values.slice(0, length))),
+      ...trace.states.map(({ values }) => searched.runner.engine.stateOf(values.slice(0, length))),
+    ];
+    const found = searched.walks.search([path], deadline);
+    return found && this.#inScope(found, searched);
+  }
+
+  /** Searches only breadth first. The verdict `proved` counts for this instance alone. */
+  async decide(instance: Instance, budget: Budget, deadline: Deadline): Promise<ProofVerdict | undefined> {
+    const searched = this.#prepare(instance);
+    if (searched === undefined) return undefined;
+    const verdict = await checkUnbounded(searched.model, this.name, budget, deadline);
+    searched.isExhausted = verdict?.status === "proved";
+    return verdict?.status === "fails" ? this.#inScope(verdict, searched) : verdict;
+  }
+
+  /** Returns undefined if nothing can be found there. */
+  #prepare(instance: Instance): Searched | undefined {
+    const searched = cached(this.#searched, JSON.stringify(instance), () => {
+      if (instance.sets.length > 0) spend("compilation", 0.5);
+      const model = modelOf(instance, this.scope);
+      if (model === undefined) return undefined;
+      const runner = new Runner(model);
+      const claim = model.claims.findIndex(({ name }) => name === this.name);
+      return { instance, model, runner, walks: new FairWalks(runner, claim), seconds: 0, isExhausted: false };
+    });
+    return searched?.isExhausted ? undefined : searched;
+  }
+
+  /** Gives a violation its constants, the declared types of its variables, and spans in the source of the problem. */
+  #inScope(found: ProofVerdict, { instance, model }: Searched): ProofVerdict {
+    const trace = found.trace && { ...found.trace, variables: interpret(model, []).variables };
+    const verdict = { ...found, trace, ...describeInstance(instance, this.scope) };
+    return withSpansIn(this.scope.problem.model.source, verdict, model.source);
+  }
+}
