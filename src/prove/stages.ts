@@ -4,6 +4,7 @@ import { explainUndecided, isExplanationStale, refusedVerdict } from "./explain-
 import { scansSets } from "./find/find-lemmas.js";
 import { BRIEF, LONG, MEDIUM } from "./finite/budget.js";
 import { LemmaStage } from "./lemma-stage.js";
+import type { LassoStage } from "./progress/search/lasso-stage.js";
 import {
   announce,
   candidatesOf,
@@ -30,7 +31,12 @@ const QUERY_SHARE = 1 / 3;
 const EXPLANATION_SECONDS = 30;
 const SUSPECT_SECONDS = 1;
 
-export function stagesOf(state: ProofState, violations: ViolationStage, search: SearchStage): readonly Stage[] {
+export function stagesOf(
+  state: ProofState,
+  violations: ViolationStage,
+  search: SearchStage,
+  lassos: LassoStage,
+): readonly Stage[] {
   const lemmas = new LemmaStage(state);
   // An unproved invariant of the spec may say what the finder's vocabulary cannot.
   const isHint = (claim: number) => !state.verdicts.selected.includes(claim) && !state.proof?.claims.includes(claim);
@@ -47,6 +53,7 @@ export function stagesOf(state: ProofState, violations: ViolationStage, search: 
   return [
     { name: "first states", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atFirstSize(seconds) },
     search.stage(BRIEF),
+    lassos.brief,
     { name: "written invariants", seconds: 48, maxTurns: 4, ...asWritten(state) },
     { name: "small sizes", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atEachSize(seconds) },
     { name: "thresholds", seconds: 4, maxTurns: 3, isDue: () => violations.hasThresholds, run: walk },
@@ -54,6 +61,7 @@ export function stagesOf(state: ProofState, violations: ViolationStage, search: 
     search.stage(MEDIUM),
     { name: "lean lemmas", seconds: 60, maxTurns: 3, run: lean.run, isDue: isLeanDue },
     { name: "lemmas", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, () => selectedOf(state)) },
+    lassos.long,
     search.stage(LONG),
     sizes,
     { name: "random walks", seconds: 3, maxTurns: 1, run: walk },

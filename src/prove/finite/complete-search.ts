@@ -99,10 +99,13 @@ export class CompleteSearch {
     const { result, failures } = isAsWritten ? proving : await dropFailing(open(), asWritten);
     for (const [name, verdict] of failures)
       if (!(verdict.fault && isLimit(verdict.fault.fault))) this.verdicts.set(name, verdict);
-    const isGrowing = result.notes?.some(({ kind }) => kind === "variable grows") ?? false;
-    this.#isLikelyInfinite = wasBounded || isGrowing || result.cut?.kind === "max-depth";
+    this.#isLikelyInfinite = wasBounded || seemsInfinite(result);
     this.isFinished = result.cut === undefined && proving.result.cut === undefined;
   }
+}
+
+export function seemsInfinite({ notes = [], cut }: CheckResult): boolean {
+  return cut?.kind === "max-depth" || notes.some(({ kind }) => kind === "variable grows");
 }
 
 /** Searches again without each claim that fails, until none does or a step has an error. */

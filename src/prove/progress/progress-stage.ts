@@ -6,18 +6,20 @@ import { grantProgress } from "../check/grant-proved.js";
 import { refusedVerdict } from "../explain-undecided.js";
 import type { Problem, Size } from "../problem.js";
 import type { ClaimProof, LineProof, ProofResult, ProofVerdict } from "../result.js";
-import type { Stage } from "../schedule.js";
 import { withoutFailed } from "../small-search.js";
 import type { Verdicts } from "../verdicts.js";
+import { uncounted } from "../work.js";
 import { draftOf } from "./draft.js";
 import { explainFlaw, type Flaw } from "./explain.js";
 import { type Argument, argumentOf, DEADLOCK, type Premise } from "./rule/rule.js";
+import { confirmDeadlock } from "./search/deadlock.js";
 
 /** Decides properties and freedom from deadlock. The other stages see only their premises. */
 export class ProgressStage {
   /** The verdicts of searches, by the name of a claim. */
   readonly found = new Map<string, ProofVerdict>();
   readonly #arguments: readonly Argument[];
+  readonly #deadlocks = new Map<Trace, ProofVerdict | undefined>();
   readonly #flaws = new Map<Trace, Map<string, Flaw | undefined>>();
 
   /** `problem` and `model` have the premises of the claims. `model` has the symbolic constants. */
@@ -37,10 +39,6 @@ export class ProgressStage {
     return this.#arguments
       .filter((each) => !this.found.has(each.claim) && !grantProgress(each, verdictOn, verdicts.of("errors")))
       .map(({ claim }) => claim);
-  }
-
-  stages(inner: readonly Stage[]): readonly Stage[] {
-    return inner;
   }
 
   /** Replaces the verdicts on the premises by those on their claims. */
@@ -80,7 +78,8 @@ export class ProgressStage {
     };
     const verdictOn = (premise: string) => present(result.claims.find((each) => each.name === premise));
     const lines = premises.map((premise) => this.#lineOf(premise, verdictOn(premise.name), result));
-    const [granted, found] = [grantProgress(argument, verdictOn, result.errors), this.found.get(name)];
+    const granted = grantProgress(argument, verdictOn, result.errors);
+    const found = kind === "property" ? this.found.get(name) : this.#deadlockIn(lines.at(-1), result);
     if (granted && found?.status === "fails")
       throw new Error("internal error: a claim has both a proof and a violation");
     const hasDraft = lines.length === 0 && refusal === undefined && found?.status !== "fails";
@@ -94,6 +93,12 @@ export class ProgressStage {
       ...(lines.length > 0 && { lines }),
       ...(hasDraft && { draft: draftOf(model, name) }),
     };
+  }
+
+  #deadlockIn(end: LineProof | undefined, { every }: ProofResult): ProofVerdict | undefined {
+    const scope = { problem: this.problem, sizes: every && { range: every } };
+    // Only some calls have reports of progress.
+    return end?.trace && cached(this.#deadlocks, end.trace, () => uncounted(() => confirmDeadlock(end, scope)));
   }
 
   /** The explanations of the other stages quote generated formulas, so they are left out. */

@@ -14,7 +14,7 @@ import type { ProofVerdict } from "../../result.js";
 
 export interface Scope {
   readonly problem: Problem;
-  readonly sizes: Sizes | undefined;
+  readonly sizes: Pick<Sizes, "range"> | undefined;
 }
 
 /** A value for each constant of `--every`. */
@@ -27,7 +27,7 @@ const MAX_LISTED_SETS = 1000;
 const MAX_LISTING_WORK = 200_000;
 
 /** Returns the instance of the trace of a verdict. */
-export function instanceOf({ size, constants }: ProofVerdict, { sizes }: Scope): Instance {
+export function instanceOf({ size, constants }: Pick<ProofVerdict, "size" | "constants">, { sizes }: Scope): Instance {
   const all = constants ?? (sizes ? [{ name: sizes.range.name, value: present(size) }] : []);
   const integers = all.flatMap(({ name, value }) => (typeof value === "number" ? [[name, value] as const] : []));
   return { size: sizes && sizeFrom(integers), sets: all.filter(({ value }) => typeof value !== "number") };

@@ -6,7 +6,6 @@ import { State } from "../../../typed/interpreter/semantics/frame.js";
 import { omittedStates } from "../../concrete/omitted-states.js";
 import { Runner, statesOf } from "../../concrete/runner.js";
 import type { Deadline } from "../../deadline.js";
-import type { Budget } from "../../finite/budget.js";
 import type { Size } from "../../problem.js";
 import type { ProofVerdict } from "../../result.js";
 import { withSpansIn } from "../../verdicts.js";
@@ -15,10 +14,10 @@ import { checkUnbounded } from "./check-property.js";
 import { FairWalks } from "./fair-walks.js";
 import { describeInstance, type Instance, instanceOf, instancesAt, modelOf, type Scope } from "./instances.js";
 
-const STATES_PER_SECOND = 600_000;
+const STATES_PER_SECOND = 200_000;
 const MEBIBYTES = 512;
-/** With symbolic sets, one instance gets at least this much of a budget, if there is as much. */
-const INSTANCE_SECONDS = 0.3;
+/** With less, a search would do little but compile. */
+const LEAST_SECONDS = 0.2;
 const BREADTH_SHARE = 0.5;
 
 interface Searched {
@@ -42,32 +41,28 @@ export class LassoSearch {
   ) {}
 
   /** Searches breadth first, and then by walks. Returns the verdict `fails`, or undefined. */
-  async at(size: Size | undefined, deadline: Deadline): Promise<ProofVerdict | undefined> {
-    const left = instancesAt(size, this.scope);
-    while (left.length > 0 && !deadline.isOver) {
-      const turn = deadline.share(1, Math.max(INSTANCE_SECONDS, deadline.secondsLeft / left.length));
-      const [instance] = left.splice(this.#random.below(left.length), 1);
-      const found = instance && (await this.within(instance, turn));
-      if (found !== undefined) return found;
-    }
-    return undefined;
+  at(size: Size | undefined, deadline: Deadline): Promise<ProofVerdict | undefined> {
+    return firstAmong(this.#shuffledAt(size), deadline, (instance, turn) => this.within(instance, turn));
+  }
+
+  /** Like `at`, but compiles no code. */
+  walk(size: Size | undefined, deadline: Deadline): Promise<ProofVerdict | undefined> {
+    return firstAmong(this.#shuffledAt(size), deadline, async (instance, turn) => this.#walkWithin(instance, turn));
   }
 
   /** Like `at`, for one value of the sets. */
   async within(instance: Instance, deadline: Deadline): Promise<ProofVerdict | undefined> {
     const seconds = BREADTH_SHARE * deadline.secondsLeft;
     const searched = this.#prepare(instance);
-    if (searched === undefined) return undefined;
     // Each such search starts again, so it needs a much larger budget to find more.
-    if (seconds > 1.5 * searched.seconds) {
+    if (searched !== undefined && seconds > 1.5 * searched.seconds) {
+      const budget = { seconds, states: Math.ceil(STATES_PER_SECOND * seconds), mebibytes: MEBIBYTES };
+      const { verdict } = await checkUnbounded(searched.model, this.name, budget, deadline);
+      if (verdict?.status === "fails") return this.#inScope(verdict, searched);
       searched.seconds = seconds;
-      const budget = { seconds, states: STATES_PER_SECOND * seconds, mebibytes: MEBIBYTES };
-      const verdict = await this.decide(instance, budget, deadline);
-      if (verdict !== undefined) return verdict.status === "fails" ? verdict : undefined;
+      searched.isExhausted = verdict !== undefined;
     }
-    const starts = statesOf(searched.runner.expand(undefined)).map((state) => [state]);
-    const found = searched.walks.search(starts, deadline);
-    return found && this.#inScope(found, searched);
+    return this.#walkWithin(instance, deadline);
   }
 
   /** Walks on from the end of the trace that refutes another claim, such as a line of the argument. */
@@ -87,13 +82,19 @@ export class LassoSearch {
     return found && this.#inScope(found, searched);
   }
 
-  /** Searches only breadth first. The verdict `proved` counts for this instance alone. */
-  async decide(instance: Instance, budget: Budget, deadline: Deadline): Promise<ProofVerdict | undefined> {
+  #walkWithin(instance: Instance, deadline: Deadline): ProofVerdict | undefined {
     const searched = this.#prepare(instance);
     if (searched === undefined) return undefined;
-    const verdict = await checkUnbounded(searched.model, this.name, budget, deadline);
-    searched.isExhausted = verdict?.status === "proved";
-    return verdict?.status === "fails" ? this.#inScope(verdict, searched) : verdict;
+    const starts = statesOf(searched.runner.expand(undefined)).map((state) => [state]);
+    const found = searched.walks.search(starts, deadline);
+    return found && this.#inScope(found, searched);
+  }
+
+  /** A budget may suffice for only a few values of the sets, and the first ones are much alike. */
+  #shuffledAt(size: Size | undefined): Instance[] {
+    const shuffled: Instance[] = [];
+    for (const each of instancesAt(size, this.scope)) shuffled.splice(this.#random.below(shuffled.length + 1), 0, each);
+    return shuffled;
   }
 
   /** Returns undefined if nothing can be found there. */
@@ -115,4 +116,19 @@ export class LassoSearch {
     const verdict = { ...found, trace, ...describeInstance(instance, this.scope) };
     return withSpansIn(this.scope.problem.model.source, verdict, model.source);
   }
+}
+
+/** Returns the first violation. Each search gets an equal share of the work that is left. */
+export async function firstAmong<Place>(
+  places: readonly Place[],
+  deadline: Deadline,
+  search: (place: Place, turn: Deadline) => Promise<ProofVerdict | undefined>,
+): Promise<ProofVerdict | undefined> {
+  for (const [index, place] of places.entries()) {
+    if (deadline.isOver) break;
+    const seconds = Math.max(LEAST_SECONDS, deadline.secondsLeft / (places.length - index));
+    const found = await search(place, deadline.share(1, seconds));
+    if (found !== undefined) return found;
+  }
+  return undefined;
 }
