@@ -43,8 +43,8 @@ function formatFlaw(line: LineProof, claim: ClaimProof, result: ProofResult, dis
           paint: style.caution,
         });
   const meaning = trace.arbitrary
-    ? `State 0 need not be reachable. If no run reaches it, add an invariant that says why. Otherwise: ${advice}`
-    : `This refutes the argument, and ${name} may still be true. ${advice}`;
+    ? ["If no run reaches state 0, add an invariant that says why.", `If one does, the argument is wrong. ${advice}`]
+    : [`This refutes only the argument, so ${name} may still be true. ${advice}`];
   return [
     `${style.caution(title)}${formatSize(result, counterexample ?? line)}:`,
     "",
@@ -52,14 +52,15 @@ function formatFlaw(line: LineProof, claim: ClaimProof, result: ProofResult, dis
     "",
     ...place,
     ...(flaw === undefined ? [] : [...wrap(`${flaw.charAt(0).toUpperCase()}${flaw.slice(1)}.`), ""]),
-    ...wrap(meaning),
+    ...meaning.flatMap(wrap),
   ];
 }
 
 function formatLines({ name, lines = [] }: ClaimProof, style: Style): string[] {
   if (lines.length < 2) return [];
-  const signs = { proved: style.good("✓"), fails: style.bad("✗"), undecided: style.caution("?") };
+  // After a line has failed, the others are not tried.
   const isBroken = lines.some(({ status }) => status === "fails");
+  const signs = { proved: style.good("✓"), fails: style.bad("✗"), undecided: isBroken ? "·" : style.caution("?") };
   const indented = (text: string, indent: number) =>
     wrapWords(sanitize(text), REPORT_WIDTH - indent).map((each) => " ".repeat(indent) + each);
   const rows = lines.flatMap(({ status, text, flaw, reason }) => {

@@ -42,11 +42,16 @@ export function headOf(declaration: ast.ActionDeclaration | ast.ProcessDeclarati
     declaration.kind === "action"
       ? declaration.parameters.flatMap(({ patterns, set }) => patterns.map((name) => ({ name, set })))
       : [declaration.parameter ?? []].flat();
-  const names = parameters.map(({ name }, at) => ("text" in name ? name.text : `value${at + 1}`));
+  const names = parameters.map(({ name }, at) => (isValue(name) ? quoteOnOneLine(name.span, model) : `value${at + 1}`));
   return {
     text: declaration.name.text + (names.length === 0 ? "" : `(${names.join(", ")})`),
     binders: parameters.map(({ set }, at) => `${names[at]} in ${quoteOnOneLine(set.span, model)}`),
   };
+}
+
+/** True if the text of a pattern is also an expression for all that it matches. */
+function isValue(pattern: ast.Pattern | ast.Name): boolean {
+  return "text" in pattern || ("items" in pattern && pattern.items.every(isValue));
 }
 
 function quoteAll(binders: readonly ast.Binder[], model: Model): readonly string[] {

@@ -1,0 +1,60 @@
+import { describe, expect, it } from "vitest";
+import type { ProofOptions } from "../../../src/prove/options.js";
+import { Problem } from "../../../src/prove/problem.js";
+import { prove } from "../../../src/prove/prove.js";
+import { formatProofJson } from "../../../src/prove/report/json.js";
+import { cutShort } from "../../../src/prove/report/partial-result.js";
+import { formatProof } from "../../../src/prove/report/text.js";
+import { plain } from "../../../src/report/style.js";
+import { AMPLE_SECONDS, testSolver } from "../support.js";
+
+const solver = await testSolver();
+
+/** The goal does not stay true, so the argument needs the initial states. */
+const once = (ranking: string) => `spec Once
+const N = 2
+fair process P(i in 1..N) { a: skip  b: skip  cs: skip }
+property Enters: forall i in 1..N: eventually P(i) at cs
+progress Enters {
+  while P(i) at {a, b}
+  decreases: P(i) at ${ranking}
+  helpful: P(i)
+}`;
+
+async function run(text: string, options: ProofOptions = {}) {
+  const result = await prove({ text }, solver, { every: "N", seconds: AMPLE_SECONDS, ...options });
+  const { source } = new Problem({ text }).model;
+  const json = formatProofJson(result, source);
+  return { result, report: formatProof(result, { style: plain, source }), json };
+}
+
+describe("the report on an argument", () => {
+  it("names the fairness of a proof, and no generated claim", async () => {
+    const { result, report, json } = await run(once("a > b"), { claims: ["Enters", "deadlock"] });
+    expect(result).toMatchObject({
+      status: "proved",
+      notProved: [],
+      claims: [{ name: "Enters" }, { name: "deadlock" }],
+    });
+    expect(report).toMatch(/✓ no deadlock +proved for every N >= 1\n/);
+    expect(report).toContain("every fair behaviour.\nEnters assumes weak fairness of each `P(i)`.\n");
+    expect(report).not.toContain("Not proved");
+    expect(report + json).not.toMatch(/(Enters|deadlock)\.\w/);
+
+    const [cut] = cutShort(result, { kind: "memory" } as Parameters<typeof cutShort>[1]).claims;
+    expect([cut, ...(cut?.lines ?? [])].map((each) => each?.status)).toEqual(Array(6).fill("undecided"));
+  });
+
+  it("leaves a true claim undecided if a run breaks a line", async () => {
+    const { result, report, json } = await run(once("b > a"));
+    expect(result).toMatchObject({ status: "undecided", cut: undefined, notProved: [{ kind: "deadlock" }] });
+    expect(report).toContain("The step `a` of `P(1)` raises this measure from 1 to 2, for i = 1.");
+    expect(JSON.parse(json).claims[0].lines[2]).toMatchObject({
+      kind: "decreases",
+      text: "decreases: P(i) at b > a",
+      status: "fails",
+      at: { start: { line: 7 } },
+    });
+    expect(report + json).not.toMatch(/Enters\.\w/);
+  });
+});
