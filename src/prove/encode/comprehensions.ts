@@ -149,10 +149,11 @@ function mutedFor(whole: Expr, scope: Scope): Scope {
     const isInner = (part: Expr) =>
       part.kind === "binding" && inner.some(({ number }) => number === part.binding.number);
     const hasWitness = expr.kind === "the" || (expr.kind === "builtin" && ["min", "max"].includes(expr.name));
+    const hasOtherStates = expr.kind === "prime" || (expr.kind === "enabled" && expr.outcome !== undefined);
     const hoist = () => evaluate(expr, { ...muted(scope), witnesses: scope.witnesses });
     const value = hasWitness && !hasPart(expr, [], isInner) ? unlessRefused(hoist) : undefined;
     if (value !== undefined) hoisted.set(expr, value);
-    else if (expr.kind !== "prime") eachChild(expr, (child) => visit(child, [...inner, ...namesBoundBy(expr)]));
+    else if (!hasOtherStates) eachChild(expr, (child) => visit(child, [...inner, ...namesBoundBy(expr)]));
   };
   if (scope.witnesses !== undefined) visit(whole, []);
   return { ...muted(scope), hoisted };

@@ -77,7 +77,10 @@ export function runAtOnce(
   const iteration = { variables: [...(outer?.variables ?? []), variable], changes };
   const known = and(flow.known, flow.guard, isMember);
   const witnesses: Witness[] | undefined = flow.witnesses && [];
-  const end = body(element, { ...flow, guard: true, path: true, known, faults: [], witnesses, iteration });
+  const entered: Flow["entered"] = flow.entered && [];
+  const end = body(element, { ...flow, guard: true, path: true, known, faults: [], witnesses, entered, iteration });
+  for (const { guard, value } of entered ?? [])
+    flow.entered?.push({ guard: and(flow.guard, exists([variable], and(isMember, guard))), value });
   for (const witness of witnesses ?? []) {
     if (variablesOf([witness.guard]).includes(variable))
       refuseUnlisted(

@@ -56,6 +56,8 @@ export interface Flow extends Scope {
   readonly choices: Unknown[];
   /** Receives the flows that have reached a `goto`. */
   readonly ended: Flow[];
+  /** Receives the named branches of `either`, by `NamedBranch.path`. Undefined if no formula asks for them. */
+  readonly entered?: Guarded<string>[] | undefined;
   readonly iteration?: Iteration;
   readonly running?: { readonly pc: number; readonly member: SymbolicValue | undefined };
 }
@@ -86,6 +88,8 @@ function runStatement(statement: Statement, flow: Flow): Flow {
     }
     case "either": {
       const choice = chooseUpTo(statement.branches.length, "either", flow);
+      for (const [at, name] of (statement.names ?? []).entries())
+        if (name?.path) flow.entered?.push({ guard: and(flow.guard, eq(choice, at + 1)), value: name.path });
       const branches = statement.branches.map((body, at) => branch(eq(choice, at + 1), body, flow));
       return join(branches, flow);
     }

@@ -10,6 +10,7 @@ import { equalLists } from "./compare.js";
 import { locate, refuse } from "./errors.js";
 import { evaluate, isAt } from "./expressions.js";
 import { forSomeChoice } from "./logic.js";
+import { holds } from "./quantifiers.js";
 import { bind, isFaultless, joinedFaults, joinedWitnesses, newScope, report, type Scope, under } from "./scope.js";
 import { type Flow, firstState, lose, pick, pickAll, type RequiredArguments, runBlock } from "./statements.js";
 import type { Branches, SymbolicStep } from "./system.js";
@@ -35,16 +36,25 @@ export function branchesOf(last: Flow): Branches {
   };
 }
 
-/** Encodes the steps from a state, in structural order: all, or those of one action or process without its crash. */
+/** Blocks the branches that enter none of these named ones. */
+function branchesThrough(paths: readonly string[], last: Flow): Branches {
+  const branches = branchesOf(last);
+  const enters = some(present(last.entered).map(({ guard, value }) => paths.includes(value) && guard));
+  return { ...branches, guard: and(branches.guard, enters), unblocked: and(branches.unblocked, enters) };
+}
+
+/** Encodes the steps from a state, in structural order: all, or those of one reference, without a crash. */
 export function stepsFrom(scope: Scope, only?: StepReference, required: RequiredArguments = []): SymbolicStep[] {
   const { model, universe } = scope.spec;
   const sources = universe.order.sortedBy([...transitionSources(model).entries()], ([, { stepper }]) => stepper);
   return sources.flatMap(([transition, source]) => {
     if (only !== undefined && !isReferenced(source.stepper, only)) return [];
     const { name, span } = source.transition;
+    const wanted = only?.part?.labels.includes(source.label) ? undefined : only?.part?.branches;
+    const start = (): Flow => ({ ...newFlow(scope), entered: wanted && [] });
     return locate(span, model.source, () =>
-      runTransition(source, scope, required, only !== undefined).map(({ flow, values }) => {
-        const branches = branchesOf(flow);
+      runTransition(source, start, required, only !== undefined).map(({ flow, values }) => {
+        const branches = wanted === undefined ? branchesOf(flow) : branchesThrough(wanted, flow);
         return {
           ...branches,
           next: withOldTemporaries(branches.next, scope),
@@ -74,31 +84,32 @@ interface Run {
 
 function runTransition(
   source: TransitionSource,
-  scope: Scope,
+  start: () => Flow,
   required: RequiredArguments,
   omitsCrash: boolean,
 ): readonly Run[] {
   const { stepper, label, transition } = source;
-  const { model } = scope.spec;
+  const { spec } = start();
+  const { model } = spec;
   switch (stepper.kind) {
     case "action": {
       const { parameters, body } = present(model.actions[stepper.action]);
-      const [chosen, flow] = pickAll(parameters, newFlow(scope), required);
+      const [chosen, flow] = pickAll(parameters, start(), required);
       const types = parameters.flatMap(({ patterns, set }) =>
         patterns.map(() => kindOf(unwrapped(set.type), "set").of),
       );
       return [{ flow: runBlock(body, flow), values: chosen.map((value, at) => ({ value, type: present(types[at]) })) }];
     }
     case "process": {
-      const members = scope.spec.membersOf(stepper.process);
+      const members = spec.membersOf(stepper.process);
       const isListed = members !== undefined && required[0] === undefined && isConstant(members);
       const wanted = isListed ? members.members().map(({ value }) => value) : [required[0]];
       const { body } = present(model.processes[stepper.process]?.labels[label]);
       const block = omitsCrash ? withoutCrash(body) : body;
-      return wanted.map((member) => runLabel(stepper.process, label, block, member, newFlow(scope)));
+      return wanted.map((member) => runLabel(stepper.process, label, block, member, start()));
     }
     case "lose":
-      return [{ flow: lose(present(model.channels[stepper.channel]), transition.span, newFlow(scope)), values: [] }];
+      return [{ flow: lose(present(model.channels[stepper.channel]), transition.span, start()), values: [] }];
   }
 }
 
@@ -124,8 +135,6 @@ export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, scope: Scop
   const stepsIn = (outer: Scope): readonly SymbolicStep[] => {
     // The step would get an equal function, which may have other keys.
     if (expr.step.arguments.some((each) => each && hasFunction(each.type))) refuse("a function as this argument");
-    if (expr.step.part) refuse("fairness for a part of a step");
-    if (expr.kind === "enabled" && expr.outcome) refuse("fairness with a condition about the step");
     const required = expr.step.arguments.map((argument) => argument && evaluate(argument, outer));
     return stepsFrom({ ...newScope(scope.spec, scope.state), ignoresFaults: true }, expr.step, required);
   };
@@ -138,7 +147,13 @@ export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, scope: Scop
   // This also counts the faults of branches after the first that ends, which the interpreter does not reach.
   if (expr.strict)
     for (const { faults, choices } of steps) report(faults, scope, (each) => forSomeChoice(choices, each));
-  return some(steps.map((step) => forSomeChoice(step.choices, and(step.guard, !expr.moves || isMove(step, scope)))));
+  const { moves, outcome } = expr;
+  const { spec, state, bindings } = scope;
+  const hasOutcome = ({ next }: Branches): Term =>
+    outcome === undefined || holds(outcome, { ...newScope(spec, state), bindings, next: next.values });
+  const isWanted = (step: SymbolicStep): Term =>
+    step.guard !== false && and(step.guard, !moves || isMove(step, scope), hasOutcome(step));
+  return some(steps.map((step) => forSomeChoice(step.choices, isWanted(step))));
 }
 
 /** True if an enabled step changes the state. One that goes to another label does, which saves a quantifier. */

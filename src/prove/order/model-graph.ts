@@ -28,7 +28,7 @@ export interface VariantSymbols {
 }
 
 /** The members of expressions and statements that tell two of one kind apart. */
-const ATTRIBUTES = ["operator", "negated", "quantifier", "name", "label", "labels"] as const;
+const ATTRIBUTES = ["operator", "negated", "quantifier", "name", "label", "labels", "moves"] as const;
 
 const typeKeys = new WeakMap<Type, string>();
 

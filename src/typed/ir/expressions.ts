@@ -136,7 +136,10 @@ export interface ExprOf {
     readonly strict?: boolean | undefined;
     /** If present, only a branch of `step.part` that changes the state counts, as in fairness: `ENABLED <<A>>_vars`. */
     readonly moves?: true;
-    /** Only with `moves`: a condition that the step has to meet. Its primes and `taken` are about that step. */
+    /**
+     * Only with `moves`: a condition that the step has to meet without an error. Its primes and `taken` are about that
+     * step, so they do not raise the level of this node.
+     */
     readonly outcome?: Expr;
   };
   /**
@@ -180,7 +183,7 @@ export interface StepReference {
   /** Index into `Model.actions` or `Model.processes`. */
   readonly index: number;
   readonly arguments: readonly (Expr | undefined)[];
-  /** Only in a group of fairness, and in the `taken` of its condition. */
+  /** Only in a group of fairness, and in a `taken` or `enabled` that is made from one. */
   readonly part?: StepPart;
 }
 

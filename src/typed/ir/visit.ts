@@ -96,8 +96,11 @@ export function withChildren(expr: Expr, change: Change): Expr {
     case "at":
       return { ...expr, instance: changeOptional(expr.instance) };
     case "enabled":
-    case "taken":
-      return { ...expr, step: { ...expr.step, arguments: expr.step.arguments.map(changeOptional) } };
+    case "taken": {
+      const step = { ...expr.step, arguments: expr.step.arguments.map(changeOptional) };
+      if (expr.kind === "enabled" && expr.outcome) return { ...expr, step, outcome: change(expr.outcome) };
+      return { ...expr, step };
+    }
   }
 }
 

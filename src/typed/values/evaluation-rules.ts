@@ -88,6 +88,8 @@ function summarise(expr: Expr, model: Model): Summary {
   const parts = childrenOf(expr).map((child) => summaryOf(child, model));
   if (called !== undefined) parts.push(summaryOf(called.body, model));
   if (expr.kind === "recursiveCall") parts.push(summaryOfComponent(expr.definition, model));
+  // The outcome is the last part.
+  const ofOwnStep = expr.kind === "enabled" && expr.outcome ? parts.slice(0, -1) : parts;
   const level = ownLevelOf(expr);
   const isFlexible = level === "state" || level === "step" || parts.some((part) => part.isFlexible);
   const isTemporal = level === "temporal" || parts.some((part) => part.isTemporal);
@@ -97,7 +99,7 @@ function summarise(expr: Expr, model: Model): Summary {
   return {
     isFlexible,
     isTemporal,
-    isStep: level === "step" || parts.some((part) => part.isStep),
+    isStep: level === "step" || ofOwnStep.some((part) => part.isStep),
     free: isFlexible || isTemporal ? undefined : free.size === 0 ? NONE : free,
     nodes: parts.reduce((sum, part) => sum + part.nodes, isLoop(expr) ? 1 + LOOP_NODES : 1),
     hasSites: ("site" in expr && expr.site !== undefined) || parts.some((part) => part.hasSites),

@@ -1,9 +1,10 @@
 import { present } from "../../../base/present.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
-import type { ExprNode, StepReference, Type } from "../../ir/ir.js";
+import type { Expr, ExprNode, StepReference, Type } from "../../ir/ir.js";
 import { BOOL } from "../../values/bounded-types.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
-import { evaluateToLocal } from "../expressions/expressions.js";
+import { Frames } from "../context/module-context.js";
+import { evaluate, evaluateToLocal } from "../expressions/expressions.js";
 import { ifWanted } from "../expressions/iterate-sets.js";
 import { pushConstant } from "../values/constants.js";
 import { discardAll } from "../values/heap-nodes.js";
@@ -13,12 +14,12 @@ import { callCurrentLabel, type StepContext, writeAction, writeLabels, writeLoss
 /*
  * Evaluates `enabled A(e, _)` with functions that execute the branches of the step and return 1 at the end of the first
  * one. An error blocks a branch, unless the expression is `strict`. Only predicates use `enabled`, one at a time, so
- * all uses share one set of frames. For `taken A(e, _)`, only a branch that ends in the state after the step counts.
+ * they share one set of frames. For `taken A(e, _)`, only a branch that ends in the state after the step counts.
  */
 
 export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, f: FunctionContext): Type {
   if (expr.kind === "enabled") {
-    testBranch(expr.step, { isStrict: expr.strict, testUnwanted: expr.moves && stutterTest(f) }, f);
+    testBranch(expr.step, { isStrict: expr.strict, ...(expr.moves && searchForMove(expr.outcome, f)) }, f);
     return BOOL;
   }
   const { code, context } = f;
@@ -32,11 +33,41 @@ export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, f: Function
   return BOOL;
 }
 
-type Search = Pick<StepContext, "isStrict" | "testUnwanted">;
+type Search = Partial<Pick<StepContext, "isStrict" | "testUnwanted" | "frames">>;
 
-function stutterTest({ context, frame }: FunctionContext): Search["testUnwanted"] {
-  const differs = defineDiffers(context, frame);
-  return (end) => end.code.i32(end.frame).call(differs).op("i32.eqz");
+function searchForMove(outcome: Expr | undefined, f: FunctionContext): Search {
+  const isWanted = outcome === undefined ? defineDiffers(f.context, f.frame) : writeOutcome(outcome, f);
+  return {
+    testUnwanted: (end) => end.code.i32(end.frame).call(isWanted).op("i32.eqz"),
+    // An outcome may use `enabled` or `taken` while this search is open.
+    ...(outcome && { frames: new Frames(f.context) }),
+  };
+}
+
+/** `hasOutcome(successor)` is false for a stuttering step and after an error. `f` passes its names in globals. */
+function writeOutcome(outcome: Expr, f: FunctionContext): DefinedFunction {
+  const { context } = f;
+  const defined = context.function(["i32"], ["i32"]);
+  const { code } = defined;
+  const next = context.allocate(context.frames.bytes);
+  const inner = new FunctionContext(context, code, undefined, f.frames);
+  inner.continueFrom(f, []);
+  inner.frame = f.frame;
+  inner.next = next;
+  for (const [number, local] of f.names) {
+    const global = context.module.global(local.type === "i32" ? "i32" : "i64");
+    f.code.get(local).setGlobal(global);
+    code.getGlobal(global);
+    inner.names.set(number, inner.pop(local.type));
+  }
+  inner.copyState(code.parameters[0], next);
+  code.block("none", (unwanted) => {
+    code.i32(next).call(defineDiffers(context, f.frame)).op("i32.eqz").brIf(unwanted);
+    inner.catching(unwanted, () => evaluate(outcome, inner));
+    code.op("return");
+  });
+  code.i32(0);
+  return defined;
 }
 
 function testBranch(step: StepReference, search: Search, f: FunctionContext): void {
@@ -55,7 +86,7 @@ function testBranch(step: StepReference, search: Search, f: FunctionContext): vo
   };
   const probe =
     step.kind === "action" ? writeAction(step.index, 0, probing, types) : probeProcess(step.index, probing, types[0]);
-  f.copyState(f.frame, context.enabledFrames.at(0));
+  f.copyState(f.frame, probing.frames.at(0));
   // An error while a value is built leaves unfinished nodes.
   const top = context.heap.functions && f.local("i32");
   if (top) code.i32(context.heap.top).memory("i32.load").set(top);

@@ -107,6 +107,8 @@ function evaluableParts(expr: Expr): readonly Expr[] {
       return [expr.value];
     case "match":
       return [expr.subject];
+    case "enabled":
+      return expr.step.arguments.filter((argument) => argument !== undefined);
     case "prime":
       return [];
     case "apply":

@@ -1,5 +1,5 @@
 import { present } from "../../../base/present.js";
-import { EvaluationFault, type Fault, type Transition } from "../../../engine/transition-system.js";
+import { EvaluationFault, type Fault, resultOrFault, type Transition } from "../../../engine/transition-system.js";
 import { withoutCrash } from "../../ir/crashes.js";
 import type { ExprNode, ExprOf, Model, StepPart, Stepper, StepReference } from "../../ir/ir.js";
 import { asProduct, entriesOf, same, type Value } from "../../values/value.js";
@@ -13,7 +13,7 @@ import {
 } from "./branches.js";
 import { lose } from "./channels.js";
 import { evaluate, holds } from "./expressions.js";
-import type { Frame } from "./frame.js";
+import { Frame } from "./frame.js";
 import { runBlock } from "./statements.js";
 
 /** Required arguments of a step by position; undefined allows any value. */
@@ -70,8 +70,13 @@ export function currentLabel(frame: Frame, pc: number, instance: Value | undefin
   return asProduct(instance === undefined ? labels : present(entriesOf(labels).get(instance))).shape.index;
 }
 
-export function isEnabled({ step, strict, moves }: ExprOf["enabled"], frame: Frame): boolean {
-  return hasBranchTo((after) => !moves || !hasValues(after, frame.values), step, frame, strict);
+export function isEnabled({ step, strict, moves, outcome }: ExprOf["enabled"], frame: Frame): boolean {
+  const { program, values, environment } = frame;
+  const hasOutcome = (after: Frame): boolean =>
+    outcome === undefined ||
+    resultOrFault(() => holds(outcome, new Frame(program, values, environment, after.values))) === true;
+  const isWanted = (after: Frame): boolean => !moves || (!hasValues(after, values) && hasOutcome(after));
+  return hasBranchTo(isWanted, step, frame, strict);
 }
 
 export function isTaken({ step }: ExprNode<"taken">, frame: Frame): boolean {
