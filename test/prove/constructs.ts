@@ -5,6 +5,7 @@ const N = 3
 assume N >= 2
 type P = 1..N
 type Small = -1..3
+type Levels = P -> 0..2
 type M = Ping(at: 0..1) | Pong(who: P, ok: bool) | Stop
 var x: Small = 0
 var y: Small = 0
@@ -212,3 +213,36 @@ export const STATEMENTS = [
     receive e from echo  x := e
   `),
 ];
+
+/** For every N, each has a function among its choices. */
+export const CHOICES = lines(String.raw`
+  for i in s { pick v in 0..2 when v >= f[i] { f[i] := v } }
+  for i in s { pick v in x..y { f[i] := v } }
+  for i in s { pick j in g[i] { f[i] := f[i] div j } }
+  for i in s { either { when f[i] > 0  f[i] := 1 } or { assert i != p } }  f[p] := f[1] + 1
+  if b { for i in s { pick v in 0..1 { f[i] := v } } }  x := f[p] + y
+  for i in s { pick v in 0..1 { f[i] := v } }  for i in u { either { f[i] := f[i] + 1 } or { skip } }
+  for i in s { pick j in u { g[i] := {j} } }
+  for i in s { pick v in bool { for j in u { either { when v  g[i] := g[i] union {j} } or { skip } } } }
+  for i in s { either { u := u union {i} } or { skip } }
+  for i in s { either { u := u \ {i} } or { when f[i] > 0 } }
+  pick a in powerset(s) when 2 * size(a) > N { u := a }
+  pick a in powerset(P) when size(a) >= x and (forall i in a: f[i] > 0) { u := u union a }
+  for i in s { pick ok in {b, true} { ms := ms union {Pong(i, ok)} } }
+  for i in s { pick ok in bool { send Pong(i, ok) to bag } }
+  for i in s { pick e in {Pong(i, b), Pong(i, true)} { when e in ms } }  b := true
+  for i in s { receive Pong(== i, _) from bag }
+  for i in P { either { send p to box[i] } or { skip } }
+  pick a in powerset(P) when 2 * size(a) > N { for i in a { send p to box[i] } }
+  receive e from box[p]  for i in s { pick j in {e, 1} { send j to box[i] } }
+  for i in s { pick j in P { send j to box[i] } }  receive e from box[p]
+  for i in s { receive e from box[i]  g[i] := {e} }
+  pick h in Levels when forall i in P: h[i] <= f[i] { f := h }
+`);
+
+/** For every N, `enabled` or `taken` is refused for these. */
+export const DEPENDENT_CHOICES = lines(`
+  for i in s { pick j in g[i] { u := u union {j} } }
+  for i in s { pick v in 0..2 { f[i] := v } }  when forall i, j in s: i < j => f[i] != f[j]
+  pick a in powerset(s) when size(a) == p { u := a }
+`);

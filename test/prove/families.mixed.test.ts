@@ -17,15 +17,22 @@ const solver = await testSolver();
 const random = seeded(7);
 const R = t.functionSymbol("R", ["Int", "Int"], "Bool");
 const Q = t.functionSymbol("Q", ["Int"], "Bool");
+const F = t.functionSymbol("F", ["Int"], "Int", 0, 2);
 
-function formula(names: readonly t.Term[], depth: number): t.Term {
+/** A condition on the value of a function at a key. */
+type Atom = (key: t.Term, name: () => t.Term) => t.Term;
+
+const inSet: Atom = (key) => t.apply(Q, [key]);
+const hasValue: Atom = (key, name) => oneOf(random, [t.eq, t.ne, t.le])(t.apply(F, [key]), name());
+
+function formula(atom: Atom, names: readonly t.Term[], depth: number): t.Term {
   const name = () => oneOf(random, [...names, ...names.slice(-1), random(3)]);
-  const has = () => t.apply(Q, [random(6) ? name() : t.sub(2, name())]);
+  const has = () => atom(random(6) ? name() : t.sub(2, name()), name);
   if (depth === 0) return oneOf(random, [has, has, () => t.apply(R, [name(), name()]), () => t.eq(name(), name())])();
   const x = t.intVariable("x");
-  const part = () => formula(names, random(depth));
+  const part = () => formula(atom, names, random(depth));
   const inner = () =>
-    t.and(t.le(0, x), t.le(x, 2), random(2) === 0 || t.apply(Q, [x]), formula([...names, x], depth - 1));
+    t.and(t.le(0, x), t.le(x, 2), random(2) === 0 || atom(x, name), formula(atom, [...names, x], depth - 1));
   const count = () => countOf(x, inner(), () => expect.unreachable());
   return oneOf(random, [
     () => t.not(part()),
@@ -37,24 +44,28 @@ function formula(names: readonly t.Term[], depth: number): t.Term {
   ])();
 }
 
-it("a formula without its quantifier over a set agrees with trying all sets", () => {
+it.each([
+  { kind: "set", symbol: Q, atom: inSet, values: [false, true], full: 3000 },
+  { kind: "function", symbol: F, atom: hasValue, values: [0, 1, 2], full: 1000 },
+])("a formula without its quantifier over a $kind agrees with trying each", ({ symbol, atom, values, full }) => {
+  const candidates = values.flatMap((a) => values.flatMap((b) => values.map((c) => [a, b, c])));
   const seen = { true: 0, false: 0 };
-  const rounds = isQuickRun ? 600 : 3000;
+  const rounds = isQuickRun ? full / 5 : full;
   const refusal = new Error("refused");
   for (let round = 0; round < rounds; round++) {
-    const [body, table] = [t.and(formula([], 3), formula([], 2), formula([], 1)), random(512)];
-    const isTrue = (term: t.Term, set?: number): boolean => {
-      const given = new Map<Unknown, (keys: readonly t.Scalar[]) => boolean>([
+    const [body, table] = [t.and(formula(atom, [], 3), formula(atom, [], 2), formula(atom, [], 1)), random(512)];
+    const isTrue = (term: t.Term, candidate?: readonly t.Scalar[]): boolean => {
+      const given = new Map<Unknown, (keys: readonly t.Scalar[]) => t.Scalar>([
         [R, ([a, b]) => ((table >> (3 * Number(a) + Number(b))) & 1) === 1],
-        [Q, ([a]) => (((set ?? expect.unreachable()) >> Number(a)) & 1) === 1],
+        [symbol, ([a]) => candidate?.[Number(a)] ?? expect.unreachable()],
       ]);
       return new Evaluator(given, [0, 1, 2]).evaluate(term) === true;
     };
     try {
-      const removed = forSomeSet(Q, body, () => {
+      const removed = forSomeSet(symbol, body, () => {
         throw refusal;
       });
-      const expected = [0, 1, 2, 3, 4, 5, 6, 7].some((set) => isTrue(body, set));
+      const expected = candidates.some((each) => isTrue(body, each));
       expect(isTrue(removed), `round ${round}`).toBe(expected);
       seen[`${expected}`]++;
     } catch (error) {

@@ -47,13 +47,32 @@ export function forSome(unknowns: readonly Unknown[], body: Term): Term {
   return forSome(others, forSomeSet(set, body, refuseQuantifier));
 }
 
+/** The choices of an inner loop go first, because they may depend on those of an outer one. */
+function forSomeFunctions(symbols: readonly FunctionSymbol[], body: Term): Term {
+  return symbols
+    .toSorted((one, other) => one.parameters.length - other.parameters.length)
+    .reduceRight((rest, symbol) => forSomeSet(symbol, rest, refuseChoices), body);
+}
+
+function refuseChoices(): never {
+  return refuse(
+    "the question whether a step is enabled or taken, if its choices for different elements depend on each other",
+    "store each choice with its element, and demand only a least size of a chosen set",
+  );
+}
+
 const MAX_CASES = 512;
 
-/** Like `forSome`, but tries each value of variables that have few. */
+/** Like `forSome`, but tries each value of variables that have few, and also takes functions to integers. */
 export function forSomeChoice(unknowns: readonly Unknown[], body: Term, cases = 1): Term {
-  const [first, ...others] = unknowns;
-  if (first === undefined || !isNode(body)) return body;
-  const variable = asVariable(first);
+  if (!isNode(body)) return body;
+  const variable = unknowns.find((each) => "operator" in each);
+  if (variable === undefined)
+    return forSomeFunctions(
+      unknowns.filter((each) => "parameters" in each),
+      body,
+    );
+  const others = unknowns.filter((each) => each !== variable);
   const count = variable.sort === "Bool" ? 2 : variable.high - variable.low + 1;
   if (cases * count > MAX_CASES) return exists([variable], forSomeChoice(others, body, cases));
   const values = variable.sort === "Bool" ? [false, true] : times(count, (at) => variable.low + at);

@@ -92,10 +92,10 @@ export function runAtOnce(
 
   const passes = implies(isMember, end.guard);
   const earlier = intVariable("earlier");
-  const isReached = forall(
-    [earlier],
-    implies(lt(earlier, variable), substitute(passes, new Map([[variable, earlier]]))),
-  );
+  // If an earlier iteration blocks, the branch is no step either.
+  const isReached =
+    flow.ignoresFaults ||
+    forall([earlier], implies(lt(earlier, variable), substitute(passes, new Map([[variable, earlier]]))));
   report(joinedFaults(end.faults), flow, (fault) => exists([variable], and(isMember, fault, isReached)));
 
   const state = flow.spec.mapSlots(flow.state, (before, slot) => {

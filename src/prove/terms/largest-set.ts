@@ -2,6 +2,9 @@
  * Removes a quantifier over a set, which is a function to booleans, by Ackermann's lemma (Math. Annalen 110, 1935).
  * Each conjunct has to stay true if the set grows, or else be about one element at a time. If any set satisfies them,
  * then so does the set of all elements that the latter allow. So "some majority has voted" becomes a count of voters.
+ *
+ * For a function to integers, such as the choices of a loop, each conjunct has to be about one key at a time. Then
+ * `exists f: forall k: P(k, f(k))` is `forall k: exists v: P(k, v)`.
  */
 
 import { cached } from "../../base/cached.js";
@@ -10,6 +13,7 @@ import { countOf, put } from "./count.js";
 import type { FunctionSymbol, Term, TermNode, Variable } from "./term.js";
 import {
   all,
+  and,
   boolVariable,
   eq,
   exists,
@@ -25,9 +29,12 @@ import {
   rebuild,
   some,
   substitute,
+  variablesOf,
 } from "./term.js";
 
-const MAX_CASES = 64;
+const MAX_CASES = 256;
+/** More results of a function get a quantifier. */
+const MAX_VALUES = 8;
 
 /** A conjunct `forall variables: body`, in which the set occurs only as `use`. */
 interface Limit {
@@ -36,28 +43,66 @@ interface Limit {
   readonly use: TermNode;
 }
 
-/** Returns a term without `set` that is true exactly if the body is true for some set. */
+/** Returns a term without `set` that is true exactly if the body is true for some set, or for some function. */
 export function forSomeSet(set: FunctionSymbol, body: Term, refuse: () => never): Term {
   const uses = new Uses(set);
+  const isSet = set.sort === "Bool";
   let cases = 0;
   const solve = (formula: Term): Term => {
     if (++cases > MAX_CASES) refuse();
-    const parts = splitConjunction(formula);
-    const growing = parts.filter((part) => uses.isMonotone(part, true));
+    const parts = splitConjunction(all(splitConjunction(formula)));
+    const growing = parts.filter((part) => (isSet ? uses.isMonotone(part, true) : !uses.occursIn(part)));
     const limits: Limit[] = [];
     for (const part of parts.filter((each) => !growing.includes(each))) {
       const limit = uses.asLimit(part);
-      if (limit === undefined)
-        return byCases(part, (each) => solve(all(parts.map((other) => (other === part ? each : other))))) ?? refuse();
+      if (limit === undefined) return solveSimpler(part, parts);
       limits.push(limit);
     }
-    const has = (element: readonly Term[]): Term => all(limits.map((limit) => allows(limit, element)));
+    if (!isSet) return all([...growing, hasValues(set, limits)]);
+    const has = (element: readonly Term[]): Term => all(limits.map((limit) => allows(limit, element, true)));
     return all([
       uses.replaced(all(growing), has, refuse),
       ...limits.map(({ variables, body, use }) => forall(variables, or(put(body, use, false), has(use.operands)))),
     ]);
   };
+  const solveSimpler = (part: Term, parts: readonly Term[]): Term => {
+    const solveWith: Solve = (each) => solve(all(parts.map((other) => (other === part ? each : other))));
+    const simpler = givenOthers(part, parts);
+    if (simpler !== part) return solveWith(simpler);
+    return byCases(part, uses, solveWith) ?? byValue(part, set, solveWith) ?? solveWith(uses.split(part) ?? refuse());
+  };
   return solve(body);
+}
+
+type Solve = (part: Term) => Term;
+
+/** True if each key has a value that all limits allow. A limit on a single key counts only there. */
+function hasValues(symbol: FunctionSymbol, limits: readonly Limit[]): Term {
+  const hasValue = (key: readonly Term[], among: readonly Limit[]): Term =>
+    forSomeResult(symbol, (value) => all(among.map((limit) => allows(limit, key, value))));
+  const general = limits.filter(({ variables, use }) => variablesOf([use]).some((each) => variables.includes(each)));
+  const singles = new Set(limits.filter((limit) => !general.includes(limit)).map(({ use }) => use));
+  const key = symbol.parameters.map((sort) => copyOf({ name: "key", sort }));
+  return all([forall(key, hasValue(key, general)), ...[...singles].map(({ operands }) => hasValue(operands, limits))]);
+}
+
+function forSomeResult({ name, sort, low, high }: FunctionSymbol, test: (value: Term) => Term): Term {
+  if (sort === "Bool") return or(test(false), test(true));
+  if (high - low < MAX_VALUES) return some(Array.from({ length: high - low + 1 }, (_, at) => test(low + at)));
+  const value = intVariable(name, low, high);
+  return exists([value], test(value));
+}
+
+/** Simplifies a conjunct in which others occur. The condition of an error repeats the guards before it. */
+function givenOthers(part: Term, parts: readonly Term[]): Term {
+  const others = parts.filter((other) => other !== part);
+  return others.reduce((rest, other) => put(put(rest, other, true), not(other), false), part);
+}
+
+/** Solves for each value at a key that no quantifier binds. */
+function byValue(term: Term, symbol: FunctionSymbol, solve: Solve): Term | undefined {
+  const use = nodesOf([term]).find((node) => node.symbol === symbol && node.loose.length === 0);
+  return use && forSomeResult(symbol, (value) => solve(and(eq(use, value), put(term, use, value))));
 }
 
 function splitConjunction(term: Term): Term[] {
@@ -67,17 +112,19 @@ function splitConjunction(term: Term): Term[] {
 }
 
 /** Solves each case of a disjunction or of an `exists`. */
-function byCases(term: Term, solve: (each: Term) => Term): Term | undefined {
+function byCases(term: Term, uses: Uses, solve: Solve): Term | undefined {
   const negated = not(term);
   if (isNode(negated) && negated.operator === "forall") {
     const [variables, body] = opened(negated);
     return exists(variables, solve(not(body)));
   }
   const cases = splitConjunction(negated).map(not);
-  return cases.length > 1 ? some(cases.map(solve)) : undefined;
+  const [free, others] = [cases.filter((each) => !uses.occursIn(each)), cases.filter((each) => uses.occursIn(each))];
+  return cases.length > 1 ? some([some(free), ...others].map(solve)) : undefined;
 }
 
-const copyOf = ({ name, sort }: TermNode): Variable => (sort === "Bool" ? boolVariable(name) : intVariable(name));
+const copyOf = ({ name, sort }: Pick<TermNode, "name" | "sort">): Variable =>
+  sort === "Bool" ? boolVariable(name) : intVariable(name);
 
 /** The new variables have no bounds, because the body states them. */
 function opened(quantifier: TermNode): readonly [Variable[], Term] {
@@ -85,13 +132,13 @@ function opened(quantifier: TermNode): readonly [Variable[], Term] {
   return [variables, instantiate(quantifier, variables)];
 }
 
-/** True if the limit lets the set have an element, which may contain the limit's own variables. */
-function allows({ variables, body, use }: Limit, element: readonly Term[]): Term {
+/** True if the limit allows this value at an element, which may contain the limit's own variables. */
+function allows({ variables, body, use }: Limit, element: readonly Term[], value: Term): Term {
   const open = new Map(variables.filter((each) => !use.operands.includes(each)).map((each) => [each, copyOf(each)]));
   const valueFor = (variable: Variable): Term => open.get(variable) ?? present(element[use.operands.indexOf(variable)]);
   const values = new Map(variables.map((each) => [each, valueFor(each)]));
   const isSame = all(use.operands.map((operand, at) => eq(substitute(operand, values), present(element[at]))));
-  return forall([...open.values()], implies(isSame, substitute(put(body, use, true), values)));
+  return forall([...open.values()], implies(isSame, substitute(put(body, use, value), values)));
 }
 
 /** Where a set occurs in terms. A count or a choice hides it in the condition of its function. */
@@ -143,7 +190,8 @@ class Uses {
     });
   }
 
-  asLimit(conjunct: Term): Limit | undefined {
+  /** Moves the `forall`s around the set out of disjunctions. */
+  #prenex(conjunct: Term): Omit<Limit, "use"> {
     const variables: Variable[] = [];
     const prenex = (term: Term): Term => {
       if (!isNode(term) || !this.occursIn(term)) return term;
@@ -154,7 +202,20 @@ class Uses {
       variables.push(...own);
       return prenex(body);
     };
-    const body = prenex(conjunct);
+    return { body: prenex(conjunct), variables };
+  }
+
+  /** Turns `forall x: A or (B and C)` into `(forall x: A or B) and (forall x: A or C)`. */
+  split(conjunct: Term): Term | undefined {
+    const { variables, body } = this.#prenex(conjunct);
+    const cases = splitConjunction(not(body)).map(not);
+    const at = cases.findIndex((each) => this.occursIn(each) && splitConjunction(each).length > 1);
+    if (at < 0) return undefined;
+    return all(splitConjunction(present(cases[at])).map((part) => forall(variables, some(cases.with(at, part)))));
+  }
+
+  asLimit(conjunct: Term): Limit | undefined {
+    const { variables, body } = this.#prenex(conjunct);
     const [use, other] = nodesOf([body]).filter(
       (node) =>
         node.symbol === this.set ||

@@ -39,7 +39,7 @@ function searchForMove(outcome: Expr | undefined, f: FunctionContext): Search {
   const isWanted = outcome === undefined ? defineDiffers(f.context, f.frame) : writeOutcome(outcome, f);
   return {
     testUnwanted: (end) => end.code.i32(end.frame).call(isWanted).op("i32.eqz"),
-    // An outcome may use `enabled` or `taken` while this search is open.
+    // An outcome may use `taken` while this search is open.
     ...(outcome && { frames: new Frames(f.context) }),
   };
 }
