@@ -3,6 +3,7 @@ import { hidesBuiltin } from "../steps/names/builtin-names.js";
 import { processNamedBy } from "../steps/names/symbols.js";
 import type { BinaryOperator, Expr, ExprNode, Node } from "../steps/syntax/ast.js";
 import { AT_LEVEL, isNonAssociative, levelOf, prefixLevelOf } from "../steps/syntax/operator-precedence.js";
+import { levelsOf } from "../steps/syntax/progress.js";
 import { scan } from "../steps/syntax/tokens.js";
 import { patternsOf, subexpressions } from "../steps/syntax/visit.js";
 import { type Mutant, quoted, replaced } from "./mutant.js";
@@ -105,7 +106,7 @@ function ownMutants(e: Expr, context: Context, parent: Expr | undefined): readon
     case "set":
       return droppedItems(e.elements, context);
     case "at": {
-      if (e.labels.length > 1) return droppedItems(e.labels, context);
+      if (e.labels.length > 1) return levelsOf(e).flatMap(({ labels }) => droppedItems(labels, context));
       const process = processNamedBy(e.process, typed.resolved);
       return e.labels.flatMap(({ text, span }) => adjacentPaths(text, process).map((to) => replaced(source, span, to)));
     }

@@ -7,6 +7,8 @@ import type { CheckResult } from "../engine/result.js";
 import { MAX_TRANSITIONS, transitionsOf } from "../lab/transitions.js";
 import { type Compilation, type CompileOptions, compile, createCompiler } from "../steps/compile.js";
 import { parseOnce } from "../steps/modules/load.js";
+import type { Declaration } from "../steps/syntax/ast.js";
+import { declarationsOf } from "../steps/syntax/visit.js";
 import type { Budget } from "./budget.js";
 import { type Baseline, baselineOf, checkMutant, describeCut } from "./check-mutant.js";
 import { applyMutant, type Mutant } from "./mutant.js";
@@ -35,7 +37,13 @@ export interface Subject {
 export function specSubject(text: string, options: CompileOptions & Pick<CheckOptions, "claims">): Subject {
   const { claims } = options;
   const original = parseOnce(text).spec?.declarations;
-  const compileMutant = (mutant: Mutant) => createCompiler(applyMutant(text, mutant), options, original)(options);
+  const bare = withoutProgress(text, original ?? []);
+  const compileMutant = (mutant: Mutant): Compilation => {
+    const compileIn = (whole: string) => createCompiler(applyMutant(whole, mutant), options, original)(options);
+    const compiled = compileIn(text);
+    // A block may name a label or a branch that the mutant lacks. It may also give a definition its types.
+    return compiled.model === undefined && bare !== text ? compileIn(bare) : compiled;
+  };
   const compare = comparerOf(() => present(compile(text, options).model), transitionsOf);
   return {
     modelOf: (mutant) => compileMutant(mutant).model,
@@ -51,6 +59,15 @@ export function specSubject(text: string, options: CompileOptions & Pick<CheckOp
       return { ...outcome, difference: compare(model) };
     },
   };
+}
+
+/** Replaces the `progress` blocks by blanks, so that all offsets stay. */
+function withoutProgress(text: string, declarations: readonly Declaration[]): string {
+  return declarationsOf(declarations, "progress").reduce(
+    (rest, { span: { start, end } }) =>
+      rest.slice(0, start) + rest.slice(start, end).replace(/./g, " ") + rest.slice(end),
+    text,
+  );
 }
 
 /** Returns a function that compares the steps of a mutant with those of the original. Its first call lists these. */

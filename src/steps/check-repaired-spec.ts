@@ -55,7 +55,7 @@ function mayDeclareTypes(piece: string): boolean {
 
 /** The repaired declaration may be the one that declares such a name. */
 function isUnknownName({ code }: Diagnostic): boolean {
-  return ["E0203", "E0204", "E0601", "E0603"].includes(code);
+  return ["E0203", "E0204", "E0601", "E0603", "E0630"].includes(code);
 }
 
 /** False for an expression, and for a declaration whose names no other one uses. */

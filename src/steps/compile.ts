@@ -17,6 +17,7 @@ import { findNonAtomicSteps } from "./processes/atomicity.js";
 import type { Spec } from "./syntax/ast.js";
 import { stackTooSmall } from "./syntax/errors.js";
 import { parse } from "./syntax/parse.js";
+import { isInProgressBlock } from "./syntax/progress.js";
 import { scan } from "./syntax/tokens.js";
 import { inferTypes } from "./typing/infer-types.js";
 import type { TypedSpec } from "./typing/typed-spec.js";
@@ -174,7 +175,10 @@ function lowerChosen(typed: TypedSpec, { model }: Chosen, source: Source, every?
   if (lowered.model !== undefined || every === undefined) return lowered;
   const fixed = lowerToIr(typed, model, source, evaluateConstants);
   if (fixed.model === undefined) return fixed;
-  return { model: undefined, diagnostics: lowered.diagnostics.filter(isError).map(asErrorOfProof) };
+  // Only proofs lower a `progress` block, so its errors can have any cause.
+  const reword = (each: Diagnostic) =>
+    isInProgressBlock(each.span, typed.resolved.spec) ? each : asErrorOfProof(each);
+  return { model: undefined, diagnostics: lowered.diagnostics.filter(isError).map(reword) };
 }
 
 /** Warns about a spec without claims that has definitions that look like claims. */

@@ -52,9 +52,14 @@ export function primeOutside(span: Span, where: string, via: AnySymbol | undefin
       "`step invariant`, `property` and `fairness … when`",
     {
       notes: declarationNote(via),
-      hint: where.includes("step of") ? "inside a step, read an assigned variable by its name: `x`" : undefined,
+      hint: insteadOfPrime(where),
     },
   );
+}
+
+function insteadOfPrime(where: string): string | undefined {
+  if (where.includes("`progress`")) return "leave the `'` out: `prove` compares the values before and after each step";
+  return where.includes("step of") ? "inside a step, read an assigned variable by its name: `x`" : undefined;
 }
 
 export function temporalOutside(span: Span, operator: string, where: string, via: AnySymbol | undefined): Diagnostic {

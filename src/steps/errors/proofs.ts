@@ -45,6 +45,17 @@ export function boundNotArithmetic(span: Span, every: readonly string[]): Diagno
   });
 }
 
+export function boundInProgressBlock(span: Span, every: readonly string[]): Diagnostic {
+  return error(
+    "E1311",
+    span,
+    `this bound of a type in a \`progress\` block may exclude values of ${every.join(", ")}`,
+    {
+      hint: "declare the type outside the block; the proof then covers only the values for which it is not empty",
+    },
+  );
+}
+
 export function typesDependOnValue(span: Span): Diagnostic {
   return error("E1312", span, "the types that meet here may not agree for every value of the constants", {
     hint: `write the same bounds in both types, ${FIXED_SIZE}`,

@@ -5,6 +5,7 @@ import { boundDivision, boundTooLarge, countTooSmall, emptyRange } from "../erro
 import { boundText } from "../errors/quote-expression.js";
 import type { AnySymbol, DefinitionSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { isInProgressBlock } from "../syntax/progress.js";
 import { declarationsOf } from "../syntax/visit.js";
 import type { Context } from "./context.js";
 import { interpretBound } from "./interpreted-bounds.js";
@@ -122,12 +123,13 @@ export function reportConstantErrors<T>(context: Context, work: () => T): T | un
 }
 
 /**
- * Checks the bounds of all written types. A range must not be empty, and a length, capacity or number of symmetric
- * values must be at least one. If it reports nothing, `evaluateBound` throws for none of them.
+ * Checks the bounds of the types written outside `progress` blocks. A range must not be empty, and a length, capacity
+ * or number of symmetric values must be at least one. If it reports nothing, `evaluateBound` throws for none of them.
  */
 export function checkBounds(context: Context): void {
   for (const written of context.typed.writtenType.keys())
-    reportErrorsOfBounds(written, context, () => checkType(written, context));
+    if (!isInProgressBlock(written.span, context.typed.resolved.spec))
+      reportErrorsOfBounds(written, context, () => checkType(written, context));
   for (const { max } of declarationsOf(context.typed.resolved.spec.declarations, "channel"))
     if (max !== undefined)
       reportErrorsOfBounds(max, context, () => requirePositive(max, "the `max` of a channel", context));
@@ -147,7 +149,7 @@ function rangeText(low: ast.Expr, high: ast.Expr): string | undefined {
   return low.kind === "int" && high.kind === "int" ? undefined : `${boundText(low)}..${boundText(high)}`;
 }
 
-function checkType(type: ast.TypeExpr, context: Context): void {
+export function checkType(type: ast.TypeExpr, context: Context): void {
   if (type.kind === "seqType" && type.max !== undefined) requirePositive(type.max, "the `max` of a sequence", context);
   if (type.kind === "symmetricType") requirePositive(type.size, "the number of values of a `symmetric` type", context);
   if (type.kind !== "rangeType") return;

@@ -41,6 +41,8 @@ function resolveProperty(r: NameResolver, globals: NameContext, name: ast.Name):
   for (const pattern of leadingPatterns(property.predicate).flatMap(namesIn)) {
     const bound = r.symbolOf.get(pattern);
     if (bound?.kind === "binding") context.scope.add(bound);
+    // Parentheses do not end its scope here, so no hint may propose them.
+    r.quantified.delete(pattern);
   }
   return context;
 }

@@ -1,6 +1,7 @@
 import type { Span } from "../../base/source.js";
-import type { Control } from "../names/symbols.js";
+import type { Control, ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { leadingPatterns } from "../syntax/progress.js";
 import {
   blocksOf,
   expressionsIn,
@@ -12,9 +13,10 @@ import {
 } from "../syntax/visit.js";
 
 /** Returns the names that are bound at an offset: parameters, locals, and those of `let`, binders and patterns. */
-export function boundAt(d: ast.Declaration, offset: number, control: Control): readonly string[] {
-  const inBody = "body" in d && "statements" in d.body ? inBlock(d.body, offset, control) : [];
+export function boundAt(d: ast.Declaration, offset: number, resolved: ResolvedSpec): readonly string[] {
+  const inBody = "body" in d && "statements" in d.body ? inBlock(d.body, offset, resolved) : [];
   const names = [...parametersOf(d), ...inBody];
+  if (d.kind === "progress") names.push(...inProgress(d, offset, resolved));
   for (const e of expressionsIn(d)) {
     if (!hasOffset(e.span, offset)) continue;
     if (e.kind === "fold") names.push(e.accumulator.text);
@@ -48,6 +50,14 @@ function parametersOf(d: ast.Declaration): readonly string[] {
     default:
       return [];
   }
+}
+
+function inProgress(d: ast.ProgressDeclaration, offset: number, { symbolOf }: ResolvedSpec): readonly string[] {
+  const symbol = symbolOf.get(d.claim);
+  const property = symbol?.kind === "claim" ? symbol.declaration : undefined;
+  const leading = property?.kind === "claim" ? leadingPatterns(property.predicate) : [];
+  const binders = d.lines.find(({ span }) => hasOffset(span, offset))?.binders ?? [];
+  return textsIn([...leading, ...binders.flatMap(({ patterns }) => patterns)]);
 }
 
 /** A label or a call ends the step, and with it what the statements before it bind. */

@@ -5,6 +5,7 @@ import type { AnySymbol, ProcedureSymbol, ResolvedSpec, Routine } from "../names
 import type * as ast from "../syntax/ast.js";
 import { isReserved } from "../syntax/errors.js";
 import { branchNamesOf } from "../syntax/narration.js";
+import { DEADLOCK, NO_DEADLOCK } from "../syntax/progress.js";
 import type { Token } from "../syntax/tokens.js";
 import { expressionsIn, statementsIn, variantsIn } from "../syntax/visit.js";
 import type { Type } from "../typing/typed-spec.js";
@@ -26,7 +27,7 @@ const KIND = { function: 3, field: 5, variable: 6, class: 7, keyword: 14, enumMe
 
 const DECLARATIONS =
   "const assume type var init def action fair process channel fairness invariant inductive step property reachable " +
-  "always done constraint show refines model import narration procedure";
+  "always done constraint show refines model import narration procedure progress";
 const EXPRESSIONS =
   "not forall exists if let match fold the enabled taken true false none always eventually and or in union intersect " +
   "subset div mod with until at";
@@ -187,6 +188,10 @@ class Completion {
       case "constraint":
       case "channel":
         return this.#symbols(expected);
+      case "proved claim":
+        return [...this.#symbols("claim"), { label: NO_DEADLOCK, kind: KIND.keyword }];
+      case "property":
+        return [...visibleNames(this.analysis.resolved).filter(isProperty).map(itemOf), ...keywords(DEADLOCK)];
       case "constant":
         return this.#symbols("const");
       case "step":
@@ -343,6 +348,10 @@ class Completion {
     });
     return [...new Set(names)].filter((name) => !beside.includes(name)).map(fieldItem);
   }
+}
+
+function isProperty(symbol: AnySymbol): boolean {
+  return symbol.kind === "claim" && symbol.declaration.kind === "claim" && symbol.declaration.claim === "property";
 }
 
 function mappedNames(abstract: ResolvedSpec | undefined): readonly CompletionItem[] {

@@ -1,5 +1,6 @@
 import { Source } from "../../base/source.js";
 import { isReserved } from "../syntax/errors.js";
+import { LINE_WORDS } from "../syntax/progress.js";
 import { DECLARING, findOpenBracket, isFirstOnLine, SECOND_WORDS, scan, type Token } from "../syntax/tokens.js";
 import { type Bracket, bracketAt, OPEN } from "./brackets.js";
 import { WORDS } from "./semantic-tokens.js";
@@ -27,6 +28,9 @@ export type Expected =
   | "updated field"
   | "label of this body"
   | "claim"
+  | "proved claim"
+  /** After `progress`. */
+  | "property"
   | "constraint"
   | "constant"
   | "expectation"
@@ -53,7 +57,7 @@ export type Expected =
 
 const MODIFIERS = ["fair", "strongly", "inductive", "step"];
 const NAMING: ReadonlySet<string> = new Set([...DECLARING, "spec", "refines"]);
-const MAY_USE_TAKEN = ["property", "invariant", "def", "fairness"];
+const MAY_USE_TAKEN = ["property", "invariant", "def", "fairness", "progress"];
 /** `P.` or `Q.rpc.` at the end of a text. */
 const NARRATED = /([\p{L}\p{M}\d_.]+)\s*\.\s*$/u;
 const LITERALS = ["true", "false", "none", "bool", "int"];
@@ -70,6 +74,7 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   const isDeclarationStart = !isFirst && source.text[(before.at(-1)?.span.start ?? 0) - 1] === "\n";
   const words = isDeclarationStart ? SECOND_WORDS.get(last)?.join(" ") : undefined;
   if (words !== undefined) return { words };
+  if (isDeclarationStart && last === "progress" && open < 0) return "property";
   if (before.length === 0) return "declaration";
   if (open < 0 && isFirst && !OPEN.has(last))
     return source.text[start - 1] === "\n" ? "declaration" : "operator or declaration";
@@ -79,6 +84,8 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   if (kind === "narration") return isFirst || last === "{" ? "step or clause" : { words: "says marks by if else" };
   const bracket = open < 0 ? "other" : bracketAt(before, open, kind);
   if (kind === "refines" && bracket === "mappings") return expectedInMapping(before.slice(open + 1));
+  const inLine = kind === "progress" && open === 2 ? expectedInProgress(before.slice(open + 1), isFirst) : undefined;
+  if (inLine !== undefined) return inLine;
   const isInGroup = kind === "fairness" && open < 0 && last === ".";
   const place = (isInGroup ? expectedInGroup(before) : undefined) ?? expectedAfterAt(before);
   if (place !== undefined) return place;
@@ -150,6 +157,18 @@ function expectedInMapping(tokens: readonly Token[]): Expected {
   return isValueEnd(tokens.at(-1)) ? "operator" : "expression";
 }
 
+/** @param tokens those after the brace of a `progress` block */
+function expectedInProgress(tokens: readonly Token[], isFirst: boolean): Expected | undefined {
+  const last = tokens.at(-1)?.text ?? ";";
+  if (last === ";" || (isFirst && !OPEN.has(last))) return { words: LINE_WORDS.join(" ") };
+  const outer = tokens.filter((_, index) => findOpenBracket(tokens.slice(0, index)) < 0);
+  if (outer.findLast(({ text }) => LINE_WORDS.includes(text))?.text !== "helpful") return undefined;
+  const head = outer.findLast(({ text }) => ["helpful", ",", "when"].includes(text));
+  if (head === undefined || head.text === "when") return undefined;
+  if (last === ".") return expectedInGroup(tokens.slice(tokens.indexOf(head) + 1));
+  return [":", ",", "or"].includes(last) ? "step" : undefined;
+}
+
 function expectedInModel(before: readonly Token[], isHead: boolean): Expected {
   const leading = ["holds", "fails", "proved", "for", "within", "with", "{"];
   const word = before.findLast(({ text }) => leading.includes(text))?.text;
@@ -162,7 +181,8 @@ function expectedInModel(before: readonly Token[], isHead: boolean): Expected {
   if (last === "for") return { words: "every" };
   if (word === "for" && (last === "every" || last === ",")) return "constant";
   if (last === "," || last === word) {
-    if (word === "holds" || word === "fails" || word === "proved") return "claim";
+    if (word === "proved") return "proved claim";
+    if (word === "holds" || word === "fails") return "claim";
     if (word === "within") return last === "," ? "claim" : "constraint";
   }
   return last === "and" ? "constraint" : "expectation";
@@ -174,9 +194,10 @@ function isBlockEnd(before: readonly Token[], declaration: string): boolean {
 }
 
 /** Matches the words and signs after `at`, each with a space behind it. Its group has the unfinished path. */
-const AFTER_AT = /^(?:\{ (?:[^{}]*, )?)?((?:\S+ (?:\[ \d+ \] )?\. )*)$/;
+const AFTER_AT =
+  /^(?:(?:\{[^{}]*\} |\S+ (?:\[ \d+ \] |\. \S+ )*)> )*(?:\{ (?:[^{}]*, )?)?((?:\S+ (?:\[ \d+ \] )?\. )*)$/;
 
-/** Returns what follows `P at`, `P(i) not at {A,` or `P at rpc[2].` */
+/** Returns what follows `P at`, `P(i) not at {A,`, `P at a >` or `P at rpc[2].` */
 function expectedAfterAt(before: readonly Token[]): Expected | undefined {
   const at = before.findLastIndex(({ text }) => text === "at");
   if (at < 1 || before[at - 1]?.text === ".") return undefined;

@@ -1,5 +1,8 @@
 import { rangeOf } from "../../base/editor/positions.js";
 import type { Hover } from "../../base/editor/protocol.js";
+import { isInside } from "../../base/source.js";
+import { isInProgressBlock } from "../syntax/progress.js";
+import { expressionsIn } from "../syntax/visit.js";
 import type { Analysis } from "./document.js";
 import { isKeyword } from "./semantic-tokens.js";
 
@@ -43,6 +46,12 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["step invariant", "`step invariant Name: p` claims that p is true of every step. `x'` is the value after the step."],
   ["step, step refines", "`step refines` checks initial states and steps against another spec, but not its fairness."],
   ["property", "`property Name: f` claims that the temporal formula f is true of every fair behaviour."],
+  ["progress", "`progress Name { … }` is the argument with which `everystep prove` proves the property Name."],
+  ["progress deadlock", "`progress deadlock { … }` has `least` lines for the proof that there is no deadlock."],
+  ["decreases", "`decreases: e`: once the lines above have settled, e never rises, and falls only finitely often."],
+  ["helpful", "`helpful: A when p`: once the lines above have settled, the fair step A would stay enabled, untaken."],
+  ["least", "`least(k in S): e` lets the proof use that S is empty, or has a member with the least e."],
+  ["no deadlock", "`proved no deadlock`: the model expects that `everystep prove` rules out a deadlock."],
   ["reachable", "`reachable Name: p` claims that p is true in some reachable state."],
   [
     "possible, always possible",
@@ -120,10 +129,21 @@ const ORDER_HELP =
   "`<`, `<=`, `>` and `>=` order all values but symmetric ones. Sets and sequences compare by size, then by their " +
   "elements. For inclusion, write `a subset of b`.";
 
+const RANKING_HELP =
+  "`P at a > {b, c} > d` is a number that falls from level to level. An unlisted `done` is below all levels, and " +
+  "other unlisted labels are above them.";
+
+const WAIT_HELP = "`while p`: p is true from the start of the wait until the goal of the property is reached.";
+
 /** Returns help for a sign of order at an offset. */
-export function orderHelpAt({ parsed: { tokens }, source }: Analysis, offset: number): Hover | undefined {
+export function orderHelpAt({ parsed: { tokens, spec }, source }: Analysis, offset: number): Hover | undefined {
   const token = tokens.find(({ text, span }) => /^[<>]=?$/.test(text) && span.start <= offset && offset < span.end);
-  return token && { contents: { kind: "markdown", value: ORDER_HELP }, range: rangeOf(source, token.span) };
+  if (token === undefined) return undefined;
+  const isRanking = spec.declarations
+    .flatMap(expressionsIn)
+    .some((e) => e.kind === "at" && isInside(token.span, e.span) && !isInside(token.span, e.process.span));
+  const value = isRanking ? RANKING_HELP : ORDER_HELP;
+  return { contents: { kind: "markdown", value }, range: rangeOf(source, token.span) };
 }
 
 /** Returns one line of help for the keyword at an offset. */
@@ -136,9 +156,10 @@ export function keywordHelpAt({ parsed, source }: Analysis, offset: number): Hov
     const other = tokens[index];
     return other && source.lineOf(other.span.start) === source.lineOf(token.span.start) ? other.text : undefined;
   };
-  const value = [`${neighbour(at - 1)} ${token.text}`, `${token.text} ${neighbour(at + 1)}`, token.text]
+  const general = [`${neighbour(at - 1)} ${token.text}`, `${token.text} ${neighbour(at + 1)}`, token.text]
     .map((words) => HELP_BY_WORDS.get(words))
     .find((help) => help !== undefined);
+  const value = token.text === "while" && isInProgressBlock(token.span, parsed.spec) ? WAIT_HELP : general;
   return value === undefined
     ? undefined
     : { contents: { kind: "markdown", value }, range: rangeOf(source, token.span) };

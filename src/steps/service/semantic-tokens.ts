@@ -2,7 +2,9 @@ import { positionAt } from "../../base/editor/positions.js";
 import type { SemanticTokens } from "../../base/editor/protocol.js";
 import type { Source, Span } from "../../base/source.js";
 import { isAssignable } from "../names/symbols.js";
+import type * as ast from "../syntax/ast.js";
 import { isReserved } from "../syntax/errors.js";
+import { NO_DEADLOCK } from "../syntax/progress.js";
 import { DECLARING, type Token } from "../syntax/tokens.js";
 import { declarationStatements } from "../syntax/visit.js";
 import type { Analysis } from "./document.js";
@@ -56,6 +58,9 @@ const BEFORE_STRINGS = ["import", "marks", "by", "compare"];
 /** Each is a keyword only at the start of the declaration or statement whose kind it is. */
 const CONTEXTUAL: ReadonlySet<string> = new Set(["procedure", "return", "break", "continue"]);
 
+/** Each is a keyword only at the start of one of `progressPhrases`. */
+const PROGRESS_WORDS: ReadonlySet<string> = new Set(["progress", "decreases", "helpful", "least", "no"]);
+
 export function semanticTokensOf({ parsed, occurrences, source }: Analysis): SemanticTokens {
   const names = new Map(occurrences.map((each) => [each.span.start, each]));
   const words = parsed.tokens.flatMap((token, index): readonly Piece[] => {
@@ -80,12 +85,23 @@ function typeAt({ tokens, spec }: ParsedText, index: number): TokenType | undefi
   if (token === undefined) return undefined;
   const type = typeOf(token, tokens[index - 1]?.text, tokens[index + 1]?.text);
   const { start } = token.span;
+  if (PROGRESS_WORDS.has(token.text) && progressPhrases(spec).some(({ span }) => span.start === start))
+    return "keyword";
   if (type !== undefined || !CONTEXTUAL.has(token.text) || start === spec.name.span.start) return type;
   const around = spec.declarations.find(({ span }) => span.start <= start && start < span.end);
   // A declaration with an error may have no tree.
   if (around === undefined) return "keyword";
   const nodes = [around, ...declarationStatements(around)];
   return nodes.some(({ kind, span }) => kind === token.text && span.start === start) ? "keyword" : undefined;
+}
+
+/** Returns the `progress` blocks, their lines, and each `no deadlock`. */
+function progressPhrases({ declarations }: ast.Spec): readonly ast.Node[] {
+  return declarations.flatMap((d): readonly ast.Node[] => {
+    if (d.kind === "progress") return [d, ...d.lines];
+    const proved = d.kind === "model" ? d.expectations.filter((each) => each.kind === "proved") : [];
+    return proved.flatMap(({ claims }) => claims).filter(({ text }) => text === NO_DEADLOCK);
+  });
 }
 
 function typeOf({ kind, text }: Token, before: string | undefined, after: string | undefined): TokenType | undefined {

@@ -22,6 +22,7 @@ const KINDS = {
   channel: { detail: "channel", kind: 8 },
   show: { detail: "show", kind: 8 },
   refines: { detail: "refines", kind: 2 },
+  progress: { detail: "progress", kind: 2 },
   model: { detail: "model", kind: 2 },
 };
 
@@ -41,6 +42,7 @@ export function symbolsIn(spec: ast.Spec, source: Source): readonly DocumentSymb
     return [...locals.map((each) => symbol(each, "local")), ...labelsIn(d.body).map((each) => symbol(each, "label"))];
   };
   return spec.declarations
+    .map((d) => (d.kind === "progress" ? { ...d, name: d.claim } : d))
     .filter((d) => "name" in d)
     .map((d) => ({ ...symbol(d, d.kind), ...(d.kind === "claim" && { detail: d.claim }), children: childrenOf(d) }));
 }

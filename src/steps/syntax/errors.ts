@@ -238,9 +238,12 @@ export function symmetricValueByName(span: Span, text: string, type: string, siz
 export function doesNotAssociate(span: Span, first: string, second: string): Diagnostic {
   const comparisons = ["<", "<=", ">", ">=", "==", "!="];
   const isComparison = comparisons.includes(first) && comparisons.includes(second);
+  const isRanking = first === "at" && ["<", "<=", ">", ">="].includes(second);
   const hint = isComparison
     ? `write \`a ${first} b and b ${second} c\``
-    : "add parentheses to show what belongs together";
+    : isRanking
+      ? "a ranking goes down, with `>` between its labels: `P at a > {b, c} > d`. To compare it, add parentheses"
+      : "add parentheses to show what belongs together";
   const pair = first === second ? quote(first) : `${quote(first)} and ${quote(second)}`;
   return error("E0125", span, `${pair} cannot be chained`, { hint });
 }

@@ -1,9 +1,17 @@
+import { isInside, type Span } from "../../base/source.js";
 import type * as ast from "./ast.js";
 
 /** The name after `progress` for freedom from deadlock, unless a claim has this name. */
 export const DEADLOCK = "deadlock";
 /** The same claim after `proved`. */
 export const NO_DEADLOCK = "no deadlock";
+
+/** The words that begin the lines of a block. */
+export const LINE_WORDS: readonly string[] = ["while", "decreases", "helpful", "least"];
+
+export function isInProgressBlock(span: Span | undefined, { declarations }: ast.Spec): boolean {
+  return declarations.some((d) => d.kind === "progress" && isInside(span, d.span));
+}
 
 /** Returns the groups of a `fairness` declaration, or of the `helpful` lines of a block. */
 export function stepGroupsIn(d: ast.Declaration): readonly ast.StepGroup[] {

@@ -10,7 +10,7 @@ import { lostNameErrors } from "./lost-names.js";
 import { type LateMaps, nextLateMaps } from "./maps.js";
 import { settleOrdered } from "./order.js";
 import { misspeltVariants, namesLikeVariants } from "./pattern-variants.js";
-import { inferProgress } from "./progress.js";
+import { excuseAbstractProgress, inferProgress } from "./progress.js";
 import { keyUses } from "./shared-keys.js";
 import { inferTemplate } from "./statements.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
@@ -84,6 +84,7 @@ function inferPass(t: Inference): Inference {
   settleOrdered(t, t.ordered);
   for (const check of t.finalChecks) check();
   excuseUnusedImports(t);
+  excuseAbstractProgress(t);
   return t;
 }
 

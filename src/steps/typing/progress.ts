@@ -1,5 +1,6 @@
 import { mismatch } from "../errors/types.js";
 import type * as ast from "../syntax/ast.js";
+import { isInProgressBlock } from "../syntax/progress.js";
 import { checkStepGroup } from "./calls.js";
 import { inferBinders } from "./collections.js";
 import type { Inference } from "./context.js";
@@ -29,6 +30,13 @@ export function inferProgress(t: Inference, { lines }: ast.ProgressDeclaration):
         break;
     }
   }
+}
+
+/** The blocks of a refined spec are never lowered, and need not fit the types that its constants are given. */
+export function excuseAbstractProgress({ numbers, diagnostics, resolved }: Inference): void {
+  if (numbers === undefined) return;
+  const kept = diagnostics.filter(({ span }) => !isInProgressBlock(span, resolved.spec));
+  diagnostics.splice(0, diagnostics.length, ...kept);
 }
 
 const MEASURES = "a measure must be an int, a bool or a set";

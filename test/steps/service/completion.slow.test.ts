@@ -27,6 +27,8 @@ action Go(p in Proc) { when r.low == 0 r.low := 1 }
 constraint Few: len(log) < 3
 `;
 
+const property = "invariant I: true\nproperty E: forall z in Proc: eventually P(z) at C\n";
+
 /** A text with a cursor, words that have to be offered there, and words that must not be. */
 const cases: readonly (readonly [text: string, offered: string, not: string])[] = [
   ["invariant I: forall p in r.‸", "low high", "when"],
@@ -185,6 +187,18 @@ const cases: readonly (readonly [text: string, offered: string, not: string])[] 
   ["show x = ‸", "r P", ""],
   ["step invariant Up: r.‸", "low high", ""],
   ["constraint Z: ‸", "r", ""],
+  ["prog‸", "progress", "r"],
+  [`${property}progress ‸`, "E deadlock", "I r"],
+  [`${property}progress ‸ { }`, "E deadlock", "I r"],
+  [`${property}progress E { ‸`, "while decreases helpful least", "r"],
+  [`${property}progress E {\n  decreases: N\n  ‸\n}`, "helpful", "r"],
+  [`${property}progress E { least(y in Proc): y  decreases(k in Proc): ‸`, "z k r", "y least"],
+  [`${property}progress E { decreases: P(z).‸`, "mine", "A"],
+  [`${property}progress E { decreases: P(z) at {A, B} > ‸`, "C done", "r"],
+  [`${property}progress E { decreases: P(z) at A > {B, ‸`, "C done", "r"],
+  [`${property}progress E { helpful(k in Proc): ‸`, "P Go", "r"],
+  [`${property}progress E { helpful: Go(z) when true, P(z).‸`, "A B", "mine"],
+  [`${property}progress E { helpful: P(z) when true or ‸`, "z r", "Go"],
   ["invari‸", "invariant", "r"],
   ["‸", "invariant", "r"],
   ['refines Mutex from "mutex.steps" with { ‸', "inside", "r N"],

@@ -15,6 +15,8 @@ const NAMES = [
   "fifo",
   "procedure",
   "return",
+  "progress",
+  "least",
   "n_1",
   "ä",
 ];

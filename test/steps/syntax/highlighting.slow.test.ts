@@ -65,6 +65,13 @@ const constructs: readonly (readonly [text: string, scopes: Readonly<Record<stri
   ["  a: return not p", { return: KEYWORD }],
   ["  match m { A: { return } }", { return: KEYWORD }],
   ['  assert P not at a says "no"', { not: WORD, at: WORD, says: "keyword.other.says" }],
+  [
+    "progress Ends { decreases: { 1 }  helpful(k in S): A  least(k in S): k }",
+    { progress: "storage.type", Ends: CLAIM, decreases: KEYWORD, helpful: KEYWORD, least: KEYWORD },
+  ],
+  ["progress Ends { while forall k in least: helpful }", { least: "variable.other", helpful: "variable.other" }],
+  ["  least: when progress in {no}", { least: "entity.name.label", progress: "variable.other", no: "variable.other" }],
+  ["  proved no deadlock", { no: EXPECTATION, deadlock: EXPECTATION }],
   ["assume N >= 2", { assume: "storage.type", ">=": OPERATOR }],
   [
     "type Light = red | green",

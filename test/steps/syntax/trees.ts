@@ -94,10 +94,10 @@ export class Grower extends ValueGrower {
         kind: "fairness",
         strength: this.of(["weak", "strong"]),
         binders: this.list(() => this.binder(2)),
-        group: this.list(() => ({ ...this.step(2), ...this.perhaps(() => ({ part: this.path() })) }), 1),
-        condition: this.perhaps(expr),
+        ...this.#stepGroup(),
         ...declared,
       }),
+      () => ({ kind: "progress", claim: name, lines: this.list(() => this.#progressLine()), ...declared }),
       () => ({
         kind: "channel",
         name,
@@ -179,6 +179,21 @@ export class Grower extends ValueGrower {
     });
     const variants = this.flip() ? [variant(1)] : this.list(() => variant(0), 2);
     return { kind: "variantsType", variants, span };
+  }
+
+  #stepGroup(): ast.StepGroup {
+    const group = this.list(() => ({ ...this.step(2), ...this.perhaps(() => ({ part: this.path() })) }), 1);
+    return { group, condition: this.perhaps(() => this.expr(3)), span };
+  }
+
+  #progressLine(): ast.ProgressLine {
+    const binders = (fewest = 0) => this.list(() => this.binder(2), fewest);
+    return this.one<ast.ProgressLine>(
+      () => ({ kind: "while", binders: [], items: [this.expr(3)], span }),
+      () => ({ kind: "decreases", binders: binders(), items: this.list(() => this.expr(3), 1), span }),
+      () => ({ kind: "helpful", binders: binders(), items: this.list(() => this.#stepGroup(), 1), span }),
+      () => ({ kind: "least", binders: binders(1), items: [this.expr(3)], span }),
+    );
   }
 
   #mapping(): ast.Mapping {

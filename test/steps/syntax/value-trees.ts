@@ -171,6 +171,10 @@ export class ValueGrower extends Chance {
 
   #at(process: ast.Expr): ast.Expr {
     const labels = this.list(() => this.path(), 1);
+    if (labels.length > 1 && this.flip()) {
+      const ranking = [1, labels.length - 1].map((size) => ({ size, hasBraces: size > 1 || this.flip() }));
+      return { kind: "at", process, labels, hasBraces: false, ranking, span };
+    }
     const negation = this.perhaps(() => ({ isNegated: true as const }));
     return { kind: "at", process, labels, hasBraces: labels.length > 1 || this.flip(), ...negation, span };
   }

@@ -27,7 +27,7 @@ function lineDoc({ kind, binders, span }: ProgressLine, items: readonly Item[], 
   const start = items[0]?.span.start ?? span.end;
   const comments = ctx.takeComments(start);
   const hasBreak = ctx.hasLineBreak(binders.at(-1)?.span.end ?? span.start, start);
-  return [head, group(hasBreak, ...comments, nest(2, line, commaSeparated(items, ctx, itemDoc)))];
+  return [head, group(hasBreak, nest(2, ...comments, line, commaSeparated(items, ctx, itemDoc)))];
 }
 
 function itemDoc(item: Item, ctx: PrintContext): Doc {

@@ -6,6 +6,7 @@ import { type CommonMistake, parseMistake, repairsOf } from "./mistake-patterns.
 import { CRASHES } from "./mistake-tables/crashes.js";
 import { BODIES, DECLARATIONS, NO_VALUES } from "./mistake-tables/declarations.js";
 import { PHRASES } from "./mistake-tables/phrases.js";
+import { PROGRESS } from "./mistake-tables/progress.js";
 import { SIGNS } from "./mistake-tables/signs.js";
 import { STATEMENTS } from "./mistake-tables/statements.js";
 import { OPTIONAL_TYPES, TYPES, VARIANTS } from "./mistake-tables/types.js";
@@ -20,6 +21,7 @@ import {
   undeclaredCalls,
   varsWithoutValue,
 } from "./mistakes/procedures.js";
+import { progressLines } from "./mistakes/progress.js";
 import {
   bodiesWithoutBraces,
   calledSteps,
@@ -251,6 +253,7 @@ const PLACEHOLDER_LINES: Readonly<Record<string, readonly string[]>> = {
     "match x {",
     "either {",
     "model x {",
+    "progress x {",
   ],
   "1 0": ["}", "},"],
   "1 1": ["} else {", "} or {", "}, _: {"],
@@ -320,6 +323,8 @@ function placeholdersFor(line: readonly Token[]): readonly Edit[] {
 const RULES: readonly (readonly string[] | ((failure: ParseFailure) => readonly Repair[]))[] = [
   OPTIONAL_TYPES,
   reservedWordsDeclared,
+  progressLines,
+  PROGRESS,
   malformedProcedures,
   misplacedReturns,
   foreignCalls,

@@ -1,6 +1,7 @@
 import type { Span } from "../../../base/source.js";
 import { isReserved } from "../errors.js";
-import { DECLARING, lineEnd, lineStart, nestingOf, SECOND_WORDS, type Token } from "../tokens.js";
+import { LINE_WORDS } from "../progress.js";
+import { DECLARING, KEYWORD_NAMES, lineEnd, lineStart, nestingOf, SECOND_WORDS, type Token } from "../tokens.js";
 
 /*
  * Splits a text that does not match into declarations, so that an error in one, such as an unclosed brace, does not
@@ -40,6 +41,14 @@ function isProcedureHead(name: Token | undefined, endOfLine: number): boolean {
   return name !== undefined && name.span.end <= endOfLine && !isReserved(name.text);
 }
 
+/** True for `progress Name` before its brace or its first line. A value with that name can precede a keyword. */
+export function isProgressHead(tokens: readonly Token[], index: number): boolean {
+  const [first, name, next] = tokens.slice(index, index + 3);
+  if (first?.text !== "progress" || name?.kind !== "word" || next === undefined) return false;
+  const isKeyword = isReserved(name.text) || KEYWORD_NAMES.has(name.text) || ["at", "to", "from"].includes(name.text);
+  return !isKeyword && (next.text === "{" || LINE_WORDS.includes(next.text));
+}
+
 /** Splits a text into pieces of one or more declarations. The first piece includes the line `spec`. */
 export function splitDeclarations(text: string, tokens: readonly Token[]): readonly Span[] {
   const starts = [0];
@@ -57,7 +66,8 @@ export function splitDeclarations(text: string, tokens: readonly Token[]): reado
       const isTopLevel = (depth === 0 && mayBeGlobal) || (isInFirstColumn && (token.text !== "var" || isClosed));
       // A variable can have this name.
       const isValue = token.text === "procedure" && !isProcedureHead(tokens[index + 1], endOfLine);
-      if (index > 0 && isTopLevel && !isValue && isDeclarationStart(token, tokens[index + 1])) {
+      const isStart = isDeclarationStart(token, tokens[index + 1]) || isProgressHead(tokens, index);
+      if (index > 0 && isTopLevel && !isValue && isStart) {
         starts.push(token.span.start);
         depth = 0;
       }

@@ -14,7 +14,7 @@ import { DECLARATION_WORDS } from "./words.js";
 /** A head without `{` on its line, if the draft has one closing brace too many. */
 export function headWithoutBrace(failure: ParseFailure): Repair | undefined {
   if (failure.balance >= 0) return undefined;
-  const words = ["action", "process", "procedure", "init", "model", "narration"];
+  const words = ["action", "process", "procedure", "init", "model", "narration", "progress"];
   const head = failure.tokens.findIndex(({ text, span: { start } }) => {
     const before = lineBefore(failure.text, start).trim();
     return words.includes(text) && ["", "fair", "strongly fair"].includes(before);

@@ -49,7 +49,11 @@ export function misspeltKeywords(failure: ParseFailure): readonly Repair[] {
     const isTopLevel = failure.depth === 0;
     const statement = text.length >= 3 && isNew ? suggest(text, INNER_WORDS) : undefined;
     const isFormula = ["always", "eventually"].includes(text) && isTopLevel && failure.isFirstOnLine(distance);
-    const declaration = isFormula ? "property" : isTopLevel && isNew ? suggest(text, DECLARATION_WORDS) : undefined;
+    const declaration = isFormula
+      ? "property"
+      : isTopLevel && isNew
+        ? suggest(text, [...DECLARATION_WORDS, "progress"])
+        : undefined;
     const repairs: (readonly [string | undefined, (word: string) => Repair["diagnostic"]])[] = [
       [isNew && errors.isReserved(lower) ? lower : undefined, (word) => errors.foreignSymbol(span, text, word)],
       [statement, (word) => errors.misspeltWord(span, text, word)],
