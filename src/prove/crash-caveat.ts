@@ -91,8 +91,9 @@ function listCrashedAtEnd({ fault, trace }: ProofVerdict, model: Model): string[
   });
 }
 
-function toClaimResult({ kind, name, doc, trace, why }: ClaimProof, span: Span): ClaimResult {
-  return { kind, name, doc, span, status: "fails", within: [], reason: undefined, trace, why };
+function toClaimResult({ kind, name, doc, trace, why, waits }: ClaimProof, span: Span): ClaimResult {
+  const about = waits ? { kind: "deadlock" as const, span: undefined, waits } : { kind, span };
+  return { ...about, name, doc, status: "fails", within: [], reason: undefined, trace, why };
 }
 
 function describeSize({ size, constants }: ProofVerdict, { every }: ProofResult): string | undefined {

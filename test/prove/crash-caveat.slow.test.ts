@@ -1,7 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { applyEdits } from "../../src/engine/crash-caveat.js";
+import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
 import { proofTable } from "../../src/prove/table/proof-table.js";
 import { describeCrashCaveat } from "../../src/report/advice/crashes.js";
+import { findEndingProcesses } from "../../src/steps/crashes/exits.js";
+import { lastLabelRepair } from "../../src/steps/crashes/repairs.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
 
 const solver = await testSolver();
@@ -46,5 +50,44 @@ describe("a proof of a spec whose processes end and can crash", () => {
     const text = specOf("lost := acked", "invariant Kept: not lost and forall i in 1..N: P(i).acked => P(i) at done");
     const table = await proofTable({ text }, solver, { seconds: AMPLE_SECONDS });
     expect([table.status, table.crashCaveats?.map(describeCrashCaveat)]).toEqual(["proved", [`${WOULD} break Kept.`]]);
+  });
+});
+
+describe("a proof of progress in such a spec", () => {
+  const withArgument = (crash: string, ranking: string) => `spec S
+var left: 0..1 = 1
+var stuck: bool = false
+fair process P {
+  var acked: bool = false
+  a: when not stuck
+  b: acked := true
+  on crash { when left > 0  left := 0  ${crash}  goto a }
+}
+invariant Free: not stuck and (P.acked => P at done)
+property Ends: always eventually P at done
+progress Ends {
+  decreases: left, P at ${ranking}
+  helpful: P
+}`;
+
+  it.each([
+    ["acked := false", "a > b", undefined],
+    ["stuck := acked", "a > b > done", [`${WOULD} break Ends, and cause a deadlock.`]],
+  ])("with `%s` and the ranking `%s`", async (crash, ranking, sentences) => {
+    const options = { claims: ["Ends", "deadlock"], seconds: AMPLE_SECONDS, isInductionOnly: true };
+    const result = await prove({ text: withArgument(crash, ranking) }, solver, options);
+    expect([result.status, result.crashCaveats?.map(describeCrashCaveat)]).toEqual(["proved", sentences]);
+  });
+
+  it.each([
+    ["a > b", "a > b > {end, done}"],
+    ["a > done > {b}", "a > {end, done} > {b}"],
+    ["{a, done} > b", "{a, end, done} > b"],
+  ])("keeps the value of `%s` outside a block", (ranking, repaired) => {
+    const text = `${withArgument("skip", "a > b")}\ninvariant Low: (P at ${ranking}) < 9`;
+    const { model } = new Problem({ text });
+    const edited = applyEdits(text, lastLabelRepair(findEndingProcesses(model), model).edits);
+    expect(edited).toContain(`Low: (P at ${repaired}) < 9`);
+    expect(findEndingProcesses(new Problem({ text: edited }).model)).toEqual([]);
   });
 });

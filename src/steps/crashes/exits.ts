@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { isInside, type Span } from "../../base/source.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, ExprNode, Process } from "../../typed/ir/ir.js";
 import { replaceExprs } from "../../typed/ir/replace.js";
@@ -28,11 +29,18 @@ export function findEndingProcesses(model: Model): EndingProcess[] {
     const uses = usesOfAt(index, model);
     const last = process.labels.indexOf(leaving);
     const isIdle = others.length === 0 && present(withoutCrash(leaving.body)[0]).kind === "goto";
-    const isLast = isIdle && uses.every(({ labels }) => !labels.includes(last) || labels.includes(done));
+    // A `progress` block changes no behaviour and no claim.
+    const isTelling = ({ span }: ExprNode<"at">): boolean => !isInProgressBlock(span, model);
+    const isLast =
+      isIdle && uses.filter(isTelling).every(({ labels }) => !labels.includes(last) || labels.includes(done));
     const tests = uses.filter(({ labels }) => labels.includes(done) && !(isLast && labels.includes(last)));
-    if (isLast && tests.length === 0) return [];
+    if (isLast && !tests.some(isTelling)) return [];
     return { process, exits, lastLabel: isLast ? leaving.name : undefined, tests };
   });
+}
+
+export function isInProgressBlock(span: Span, { proof }: Model): boolean {
+  return proof?.progress?.some((block) => isInside(span, block.span)) ?? false;
 }
 
 function usesOfAt(process: number, model: Model): ExprNode<"at">[] {

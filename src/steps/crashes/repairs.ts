@@ -1,11 +1,13 @@
 import { present } from "../../base/present.js";
-import type { Source } from "../../base/source.js";
+import type { Source, Span } from "../../base/source.js";
 import type { CrashEdit, CrashRepair } from "../../engine/crash-caveat.js";
 import type { Model } from "../model.js";
 import { crashOf } from "../processes/labels.js";
+import type * as ast from "../syntax/ast.js";
+import { levelsOf } from "../syntax/progress.js";
 import { scan } from "../syntax/tokens.js";
-import { declarationsOf } from "../syntax/visit.js";
-import type { EndingProcess } from "./exits.js";
+import { declarationsOf, expressionsIn } from "../syntax/visit.js";
+import { type EndingProcess, isInProgressBlock } from "./exits.js";
 
 /** Gives processes a last label at which they can crash, and which counts as `done` wherever the spec tests that. */
 export function lastLabelRepair(ending: readonly EndingProcess[], model: Model): CrashRepair {
@@ -27,17 +29,30 @@ export function lastLabelOf({ lastLabel }: EndingProcess, source: Source): strin
   return lastLabel ?? unusedName("end", source);
 }
 
-function addLastLabel(ending: EndingProcess, { source, tree }: Model): CrashRepair {
+function addLastLabel(ending: EndingProcess, model: Model): CrashRepair {
+  const { source, tree } = model;
   const { process, exits, lastLabel, tests } = ending;
   const label = lastLabelOf(ending, source);
-  const widened = tests.map(({ span }): CrashEdit => {
-    const text = source.slice(span);
-    const start = span.start + present(scan(text).tokens.findLast((token) => token.text === "done")).span.start;
-    const both = `${label}, done`;
-    return { span: { start, end: start + "done".length }, text: text.endsWith("}") ? both : `{${both}}` };
-  });
-  const widen = `\`at {${label}, done}\` for \`at done\` ${linesOf(widened, source)}.`;
-  if (lastLabel !== undefined) return { advice: `write ${widen}`, edits: widened };
+  const rankings = tree.spec.declarations
+    .flatMap(expressionsIn)
+    .flatMap((each) => (each.kind === "at" && each.ranking ? each : []));
+  const rankingAt = ({ start, end }: Span) => rankings.find(({ span }) => span.start === start && span.end === end);
+  const ranked = tests
+    .flatMap(({ span }) => rankingAt(span) ?? [])
+    .flatMap((each) => rankLastLabel(each, ending, model));
+  const widened = tests
+    .filter(({ span }) => !rankingAt(span))
+    .map(({ span }): CrashEdit => {
+      const text = source.slice(span);
+      const start = span.start + present(scan(text).tokens.findLast((token) => token.text === "done")).span.start;
+      const both = `${label}, done`;
+      return { span: { start, end: start + "done".length }, text: text.endsWith("}") ? both : `{${both}}` };
+    });
+  const changes = [
+    ...(widened.length === 0 ? [] : [`\`at {${label}, done}\` for \`at done\` ${linesOf(widened, source)}.`]),
+    ...inTextOrder(ranked).map((edit) => `\`${edit.text.trim()}\` in the ranking ${linesOf([edit], source)}.`),
+  ].join(" Write ");
+  if (lastLabel !== undefined) return { advice: `write ${changes}`, edits: [...widened, ...ranked] };
 
   const declared = declarationsOf(tree.spec.declarations, "process");
   const declaration = present(declared.find(({ name }) => name.text === process.name));
@@ -52,9 +67,21 @@ function addLastLabel(ending: EndingProcess, { source, tree }: Model): CrashRepa
   const sentences = [
     `add \`${statement}\` ${last === crash ? "before `on crash` in" : "at the end of"} ${process.name}.`,
     ...(jumps.length === 0 ? [] : [`Write \`goto ${label}\` for \`goto done\` ${linesOf(jumps, source)}.`]),
-    ...(widened.length === 0 ? [] : [`Write ${widen}`]),
+    ...(changes === "" ? [] : [`Write ${changes}`]),
   ];
-  return { advice: sentences.join(" "), edits: [added, ...jumps, ...widened] };
+  return { advice: sentences.join(" "), edits: [added, ...jumps, ...widened, ...ranked] };
+}
+
+/** In a `progress` block, the step from a new last label has to lower the rank. Any other ranking keeps its value. */
+function rankLastLabel(ranking: ast.ExprNode<"at">, ending: EndingProcess, model: Model): CrashEdit[] {
+  const isMeasure = isInProgressBlock(ranking.span, model);
+  if (isMeasure && ending.lastLabel !== undefined) return [];
+  const label = lastLabelOf(ending, model.source);
+  const levels = isMeasure ? `${label} > done` : `{${label}, done}`;
+  const done = ranking.labels.find(({ text }) => text === "done");
+  if (done === undefined) return [insert(ranking.span.end, ` > ${levels}`)];
+  const isInBraces = levelsOf(ranking).some(({ labels, hasBraces }) => hasBraces && labels.includes(done));
+  return [{ span: done.span, text: isInBraces ? `${label}, done` : levels }];
 }
 
 /** Adds an action after which no process crashes. */
