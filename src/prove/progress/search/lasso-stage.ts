@@ -49,7 +49,7 @@ export class LassoStage {
     const unargued = () => this.#open().filter((name) => this.#lacksArgument(name));
     this.brief = this.#stage("fair walks", 0.4, 1, argued, (...given) => this.#walk(...given));
     this.long = this.#stage("fair loops", 4, 2, argued, (...given) => this.#overSizes(...given));
-    const last = this.#stage("properties", 5, Infinity, unargued, (...given) => this.#finish(...given));
+    const last = this.#stage("properties", 4, Infinity, unargued, (...given) => this.#finish(...given));
     // A further turn is for another property, so the budget does not double.
     this.unargued = { ...last, run: () => last.run(last.seconds) };
   }
