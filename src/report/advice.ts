@@ -16,7 +16,7 @@ const ADVICE: Readonly<Record<LanguageName, Advice>> = {
   steps: {
     deadlock: ", and no `done when` condition allows stopping there",
     deadlockSwitch: "`--no-deadlock`",
-    noFairness: "no action or process is declared `fair`",
+    noFairness: "no enabled action or process is declared `fair`",
     claimsOwner: "spec",
   },
   tla: {
