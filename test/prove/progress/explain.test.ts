@@ -46,6 +46,20 @@ describe("a broken line", () => {
     expect(await flawOf("decreases: x * i", "1", "forall i in 0..1: eventually x == 3")).toMatch(/, for i = 1$/);
   });
 
+  it.each([
+    ["fairness weak: Pass when 1 div (turn' - 1) == 1", "fairness"],
+    ["action Idle { skip }  fairness weak: Idle when 1 div x == 1", "end"],
+    ["fairness weak(k in 0..1): Win(1 div k)", "end"],
+  ])("reports an error in fairness that no line names: %s", async (declaration, premise) => {
+    const flaw = await flawOf("decreases: 3 - x  helpful: Up", premise, `eventually x == 3\n${declaration}`);
+    expect(flaw).toMatch(/^it cannot be evaluated: /);
+  });
+
+  it("is about the group whose condition it repeats", async () => {
+    const property = "eventually x == 3\nfairness weak(t in 1..2): Pass when turn' == t";
+    expect(await flawOf("helpful(k in {1}): Pass when turn' == k", "1", property)).toMatch(/for k = 1, t = 1$/);
+  });
+
   it("reports an error of its measure", async () => {
     expect(await flawOf("decreases: 6 div x", "1")).toMatch(/^it cannot be evaluated: /);
   });

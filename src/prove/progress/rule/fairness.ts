@@ -18,9 +18,12 @@ export interface FairSource {
   readonly binders: readonly string[];
 }
 
+export function declaredFairness({ proof, fairness }: Model): readonly FairnessGroup[] {
+  return proof?.sets?.fairness ?? fairness;
+}
+
 export function fairSourcesOf(model: Model): readonly FairSource[] {
   const { declarations } = model.tree.spec;
-  const groups = model.proof?.sets?.fairness ?? model.fairness;
   const own = (["action", "process"] as const).flatMap((kind) =>
     (kind === "action" ? model.actions : model.processes).flatMap(({ fairness }, index): FairSource[] => {
       if (fairness === "none") return [];
@@ -28,7 +31,7 @@ export function fairSourcesOf(model: Model): readonly FairSource[] {
       return [{ strength: fairness, steps: [{ kind, index }], declared: undefined, ...head }];
     }),
   );
-  const others = groups.map((declared, index): FairSource => {
+  const others = declaredFairness(model).map((declared, index): FairSource => {
     const { group, binders, span } = present(declarationsOf(declarations, "fairness")[index]);
     const text = quoteOnOneLine({ start: present(group[0]).span.start, end: span.end }, model);
     return { strength: declared.strength, steps: declared.group, declared, text, binders: quoteAll(binders, model) };

@@ -3,9 +3,10 @@ import type { Model } from "../../../steps/model.js";
 import { ownLevelOf } from "../../../typed/ir/analysis/levels.js";
 import type { Binder, Expr, FairnessGroup, ProgressLine, StepReference } from "../../../typed/ir/ir.js";
 import { hasPart } from "../../../typed/ir/visit.js";
+import { freeNamesIn } from "../../../typed/values/evaluation-rules.js";
 import { notFair } from "./errors.js";
 import { type FairSource, fairSourcesOf } from "./fairness.js";
-import { all, and, BOOL, equal, not, quantified, some } from "./formulas.js";
+import { all, and, BOOL, equal, not, quantified, read, some } from "./formulas.js";
 
 /** The fair groups of one declaration that a `helpful` line names: one for each choice of `binders` with `isChosen`. */
 export interface Helpers {
@@ -43,14 +44,17 @@ export function helpersOf(line: Line, model: Model): readonly Helpers[] {
     const related = sources.filter(({ steps }) => steps.some((step) => line.group.some((own) => isOf(own, step))));
     throw notFair(line.span, [...new Set(related.map(({ text }) => text))]);
   }
-  const when = repeated.length === 0 && line.condition ? [line.condition] : [];
+  const when = (declared: FairnessGroup | undefined): readonly Expr[] => {
+    if (line.condition === undefined) return [];
+    return repeated.length === 0 ? [line.condition] : equalNames(present(declared?.writtenCondition), line.condition);
+  };
   const isOutside = ({ declared }: FairSource): Expr =>
     not(quantified("exists", declared?.binders ?? [], all(equalArguments(line, declared), line.span)));
   const strong = chosen === matching ? [] : chosen.filter(({ strength }) => strength === "strong");
   return chosen.map((source): Helpers => {
     const { declared, strength } = source;
     const conditions = [
-      ...when,
+      ...when(declared),
       ...equalArguments(line, declared),
       ...(strength === "weak" ? strong.map(isOutside) : []),
     ];
@@ -78,7 +82,7 @@ function stepsOf(steps: Pick<FairnessGroup, "group" | "writtenCondition">, { spa
   };
 }
 
-function readsStep(expr: Expr, { definitions }: Model): boolean {
+export function readsStep(expr: Expr, { definitions }: Model): boolean {
   return hasPart(expr, definitions, (part) => ownLevelOf(part) === "step");
 }
 
@@ -109,7 +113,18 @@ function equalArguments({ group }: Line, declared: FairnessGroup | undefined): r
 
 /** True if two expressions differ at most in their bound names. */
 function isAlike(one: Expr | undefined, other: Expr): boolean {
-  const ignored = ["span", "type", "binding", "accumulator", "site"];
-  const textOf = (expr: Expr) => JSON.stringify(expr, (key, value) => (ignored.includes(key) ? undefined : value));
+  const textOf = (expr: Expr): string => {
+    const free = freeNamesIn(expr).map(({ number }) => number);
+    return JSON.stringify(expr, (key, value) => {
+      if (key === "binding") return free.indexOf(value.number);
+      return ["span", "type", "accumulator", "site"].includes(key) ? undefined : value;
+    });
+  };
   return one !== undefined && textOf(one) === textOf(other);
+}
+
+/** The expressions are alike. */
+function equalNames(one: Expr, other: Expr): readonly Expr[] {
+  const names = freeNamesIn(other).map((name) => read(name, other.span));
+  return freeNamesIn(one).map((name, at) => equal(read(name, one.span), present(names[at])));
 }

@@ -1,5 +1,5 @@
-import type { Binding, Expr, Pattern, Type } from "../../../typed/ir/ir.js";
-import { eachBinding } from "../../../typed/ir/visit.js";
+import type { Binding, Expr, Type } from "../../../typed/ir/ir.js";
+import { namesBoundBy } from "../../../typed/values/evaluation-rules.js";
 
 /** Members without expressions or bindings. */
 const FOREIGN = ["span", "type", "of"];
@@ -24,20 +24,12 @@ export class Names {
     if (Array.isArray(part)) return part.map((each) => this.#copy(each, outer));
     if ("number" in part) return outer.get((part as Binding).number) ?? part;
     const inner = new Map(outer);
-    for (const pattern of "span" in part ? patternsOf(part as Expr) : [])
-      eachBinding(pattern, ({ number, name, type }) => inner.set(number, this.fresh(name, type)));
+    const bound = "span" in part ? namesBoundBy(part as Expr) : [];
+    for (const { number, name, type } of bound) inner.set(number, this.fresh(name, type));
     const members = Object.entries(part).map(([key, value]) => {
       if (key === "site") return [key, undefined];
       return [key, FOREIGN.includes(key) ? value : this.#copy(value, inner)];
     });
     return Object.fromEntries(members);
   }
-}
-
-function patternsOf(expr: Expr): readonly Pattern[] {
-  if (expr.kind === "fold") return [{ kind: "binding", binding: expr.accumulator }, ...expr.binder.patterns];
-  if (expr.kind === "match") return expr.arms.map(({ pattern }) => pattern);
-  if ("binders" in expr) return expr.binders.flatMap(({ patterns }) => patterns);
-  if ("binder" in expr) return expr.binder.patterns;
-  return "pattern" in expr ? [expr.pattern] : [];
 }

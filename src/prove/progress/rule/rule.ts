@@ -5,10 +5,11 @@ import type { Model } from "../../../steps/model.js";
 import { quoteOnOneLine } from "../../../steps/quote.js";
 import type { Binder, Expr, Progress, ProgressLine } from "../../../typed/ir/ir.js";
 import { NoArgument } from "./errors.js";
-import { describeFairness } from "./fairness.js";
+import { declaredFairness, describeFairness } from "./fairness.js";
 import {
   all,
   and,
+  BOOL,
   compare,
   equal,
   implies,
@@ -19,10 +20,11 @@ import {
   quantified,
   read,
   type Scope,
+  some,
   truth,
   within,
 } from "./formulas.js";
-import { helpersOf } from "./helpful.js";
+import { helpersOf, readsStep } from "./helpful.js";
 import { Names } from "./names.js";
 import { type Shape, shapeOf } from "./shape.js";
 import { isNoDeadlock, isRigid, mayBeInitial } from "./states.js";
@@ -51,7 +53,7 @@ export interface Argument {
 export interface Premise {
   /** No claim of a spec can have it. */
   readonly name: string;
-  readonly kind: "start" | "wait" | "decreases" | "helpful" | "end";
+  readonly kind: "start" | "wait" | "decreases" | "helpful" | "fairness" | "end";
   readonly text: string;
   readonly span: Span;
   readonly scopes: readonly Scope[];
@@ -157,10 +159,13 @@ class Rule {
         this.#ofSteps.push(fact);
         continue;
       }
-      const tail = assuming(this.#ofSteps);
+      const tail = [...this.shape.scopes, ...assuming(this.#ofSteps)];
       const demands = line.kind === "decreases" ? this.#decreases(line) : this.#helpful(line);
       this.#require(index + 1, line, [...this.#sameSets(line.binders), ...demands], tail);
     }
+    const outcomes = this.#conditionsOfFairness("taken");
+    const head = { kind: "fairness", text: "no condition of fairness is an error", span: this.block.span } as const;
+    if (outcomes.length > 0) this.#require("fairness", head, outcomes, []);
     this.#end();
     return { claim, premises: this.#premises, fairness: [...this.#fairness] };
   }
@@ -214,16 +219,32 @@ class Rule {
   #end(): void {
     const { from, goal, assumed, isLasting } = this.shape;
     const { span } = this.block;
-    // A check evaluates each part of the property in each state.
-    const defined = [...(from ? [from] : []), goal, ...assumed].map(
-      (part): Demand => ({ kind: "defined", scopes: [], condition: or(part, truth(true, span)) }),
-    );
-    const scopes = assuming(this.#ofStates);
+    // A check evaluates each part of the property in each state, and the groups of all `fairness` declarations.
+    const parts = [...(from ? [from] : []), goal, ...assumed].map((part) => isDefined(part, this.shape.scopes));
+    const groups = declaredFairness(this.model).map(({ binders, group }) => {
+      const values = group.flatMap((step) => step.arguments.flatMap((value) => (value ? equal(value, value) : [])));
+      return isDefined(all(values, span), [{ binders }]);
+    });
+    const scopes = [...this.shape.scopes, ...assuming(this.#ofStates)];
     const last: Demand = isLasting
       ? { kind: "lasts", scopes, condition: goal, subject: goal }
       : { kind: "ends", scopes, condition: truth(false, span), subject: goal };
     const text = isLasting ? "the goal holds, or a helpful step is enabled" : "some helpful step is enabled";
-    this.#require("end", { kind: "end", text, span }, [...defined, last]);
+    this.#require(
+      "end",
+      { kind: "end", text, span },
+      [...parts, ...groups, ...this.#conditionsOfFairness("enabled"), last],
+      [],
+    );
+  }
+
+  /** A check evaluates a condition about a state if its group is enabled, and one about a step if it is taken. */
+  #conditionsOfFairness(kind: "enabled" | "taken"): readonly Demand[] {
+    return declaredFairness(this.model).flatMap(({ binders, group, condition, writtenCondition, span }) => {
+      if (!writtenCondition || readsStep(present(condition), this.model) !== (kind === "taken")) return [];
+      const steps = group.map((step): Expr => ({ kind, type: BOOL, span, step }));
+      return isDefined(writtenCondition, [{ binders }, { given: some(steps, span) }]);
+    });
   }
 
   #sameSets(binders: readonly Binder[]): readonly Demand[] {
@@ -243,15 +264,19 @@ class Rule {
     suffix: string | number,
     { kind, text, span }: Pick<Premise, "kind" | "text" | "span">,
     demands: readonly Demand[],
-    tail: readonly Scope[] = [],
+    scopes = this.shape.scopes,
   ): void {
     const name = `${this.block.claim}.${suffix}`;
-    this.#premises.push({ name, kind, text, span, scopes: [...this.shape.scopes, ...tail], demands });
+    this.#premises.push({ name, kind, text, span, scopes, demands });
   }
 }
 
 function assuming([first, ...others]: readonly Expr[]): readonly Scope[] {
   return first ? [{ given: and(first, ...others) }] : [];
+}
+
+function isDefined(condition: Expr, scopes: readonly Scope[]): Demand {
+  return { kind: "defined", scopes, condition: or(condition, truth(true, condition.span)) };
 }
 
 function isUnchanged(value: Expr): Expr {
