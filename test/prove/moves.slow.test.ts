@@ -17,13 +17,15 @@ import { BOOL } from "../../src/typed/values/bounded-types.js";
 import { summaryOf } from "../../src/typed/values/evaluation-rules.js";
 import type { Value } from "../../src/typed/values/value.js";
 import { agree } from "../support/compiled.js";
-import { CHOICES, CONDITIONS, DECLARATIONS, DEPENDENT_CHOICES, STATEMENTS } from "./constructs.js";
+import { CHOICES, DECLARATIONS, DEPENDENT_CHOICES, STATEMENTS } from "./constructs.js";
+import { dischargedIn } from "./oracles.js";
+import { testSolver } from "./support.js";
 
 /* Compares `enabled.moves` and `taken` with the steps that a check counts for a fair group, in random states. */
 
 const INTEGERS = [-1, 0, 1, 2, 3, 4, 5, 6];
 
-const BODIES = [...STATEMENTS.slice(CONDITIONS.length), ...CHOICES, ...DEPENDENT_CHOICES];
+const BODIES = [...STATEMENTS.filter((each) => !/^[bn] := /.test(each)), ...CHOICES, ...DEPENDENT_CHOICES];
 const ACTIONS = DECLARATIONS + BODIES.map((body, at) => `action A${at} { ${body} }  fairness weak: A${at}\n`).join("");
 
 const GROUPS = `spec Groups
@@ -38,6 +40,14 @@ procedure store(value: 0..2) { write: either keep { skip } or change { x := valu
 def halve(value: 0..2) { var half: 0..2 = value  half := half div 2  x := half }
 action Set(v in 0..2) { either same { x := x } or other { when v > 0  x := v } or fail { x := x + 2 } }
 action Post { either put { send x to line } or get { receive v from line  x := v } }
+channel box: P of P
+action Relay(i in P) {
+  either back { receive v from box[i]  send v to box[i] } or pass { receive v from box[i]  send v to box[v] }
+  or drop { if x > 0 { receive v from box[i] } } or round { send i to box[i]  receive v from box[i] }
+}
+action Return { receive v from box[1]  send v to box[v] }
+action Top { x := max(f[i] for i in s) }
+action Only { when x > 0  s := {the i in s: f[i] > 0} }
 action Flip(i in P) { s := if i in s then s \\ {i} else s union {i} }
 action Sweep { when x > 0  for i in s { either raise { when i > 1  f[i] := 1 } or clear { f[i] := 0 } } }
 process Q(i in P) {
@@ -50,6 +60,7 @@ process Q(i in P) {
 }
 ${[
   ...["Q(1)", "Q(_)", "Q(1).spin", "Q(_).ask", "Q(_).leave", "Q(_).stay", "Q(_).idle", "Q(_).mark", "Q(_).store"],
+  ...["Relay(_).back", "Relay(1).pass", "Relay(1).drop", "Relay(1).round", "Return", "Top", "Only"],
   ...["Set(_).same", "Set(1).other", "Set(_).fail", "Post.put", "Post.get", "Sweep.raise", "Sweep.clear"],
   ...["Set(_) when x' > x", "Set(_) when 2 div (x' - 1) > 0", "Set(_) when not taken Set(1)"],
   ...["Post when len(line') < len(line)", "Q(_) when taken Sweep"],
@@ -142,6 +153,21 @@ describe.each([
       }
     }
   });
+});
+
+it("a loop of `receive`s is disabled in a state whose mailbox is plainly empty", () => {
+  const text = `spec S  const N = 2  type P = 1..N  channel c of P
+    action Gather { for i in P { receive == i from c } }  invariant I: not enabled Gather`;
+  const system = encode(new Problem({ text }).modelForEvery("N"), { room: LISTS });
+  const evaluator = new Evaluator(new Map([[present(system.constants.get("N")), () => 2]]), INTEGERS);
+  expect(evaluator.evaluate(system.claim(0, system.initial().next).holds)).toBe(true);
+});
+
+it("the solver need not show that the `min` or `max` of an enabled step exists", async () => {
+  const text = `spec S  const N = 2  type P = 1..N  var s: set of P = P
+    action Drop { when s != {}  when min(s) <= max(s)  s := s \\ {min(s)} }
+    invariant Runs: s == {} or enabled Drop  invariant Endless: enabled Drop`;
+  expect(dischargedIn(new Problem({ text }).modelForEvery("N"), await testSolver())).toEqual(["errors", "Runs"]);
 });
 
 it("both engines agree on whether a group can move, before and after a step", () => {

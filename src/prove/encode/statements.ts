@@ -18,7 +18,7 @@ import {
   some,
   sortOf,
 } from "../terms/term.js";
-import { emptyMailbox, messagesIn, withCopies } from "./bags.js";
+import { copiesOf, emptyMailbox, messagesIn, occurrencesOf, withCopies } from "./bags.js";
 import { locate, refuse } from "./errors.js";
 import {
   bindLet,
@@ -40,7 +40,7 @@ import { bindPattern, demand, match, muted, type Scope, under } from "./scope.js
 import { cellAt, concat, firstCells, insertSorted, sequenceOf, without } from "./sequences.js";
 import { anyElement, filter, listedIfPossible, orderedElements, setOfValues } from "./sets.js";
 import { substituteInMember } from "./substitution.js";
-import type { Unknown } from "./system.js";
+import type { Receipt, Unknown } from "./system.js";
 import type { Guarded, SymbolicBag, SymbolicSet, SymbolicValue } from "./values.js";
 import { type AnySequence, asKind, asOption, asSequence, isBag, itemsOf, merge, NONE, variant } from "./values.js";
 
@@ -58,6 +58,7 @@ export interface Flow extends Scope {
   readonly ended: Flow[];
   /** Receives the named branches of `either`, by `NamedBranch.path`. Undefined if no formula asks for them. */
   readonly entered?: Guarded<string>[] | undefined;
+  readonly receipts: Receipt[];
   readonly iteration?: Iteration;
   readonly running?: { readonly pc: number; readonly member: SymbolicValue | undefined };
 }
@@ -220,7 +221,7 @@ function assign(statement: StatementNode<"assign">, flow: Flow): Flow {
   return flow;
 }
 
-function messagesOf(channel: Channel, key: SymbolicValue | undefined, span: Span, flow: Flow) {
+function messagesOf(channel: Channel, key: SymbolicValue | undefined, span: Span, flow: Scope) {
   const whole = present(flow.state[channel.slot]);
   const { content } = asOption(key === undefined ? whole : partAt(whole, key, span, flow));
   const mailbox = content ?? emptyMailbox(channel, flow.spec);
@@ -261,6 +262,12 @@ function receive(statement: StatementNode<"receive">, flow: Flow): Flow {
   const chooseToKeep = () => channel.duplicating && choose(boolVariable("duplicated"), flow);
   if (isBag(messages)) {
     const [message, picked] = pickMessage(messages, statement.pattern, flow);
+    if (picked.guard === false) return picked;
+    const copiesIn = (state: Flow["state"]): Term => {
+      const mailbox = messagesOf(channel, key, statement.span, { ...muted(flow), state });
+      return isBag(mailbox) ? copiesOf(message, mailbox) : occurrencesOf(message, mailbox);
+    };
+    if (flow.iteration === undefined) flow.receipts.push({ guard: picked.guard, copiesIn });
     const isKept = chooseToKeep();
     const after =
       deferred(channel, key, message, not(isKept), picked) ??

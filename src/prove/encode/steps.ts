@@ -5,20 +5,30 @@ import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, ExprNode, Stepper, StepReference } from "../../typed/ir/ir.js";
 import { unwrapped } from "../../typed/values/bounded-types.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
-import { and, not, or, some, type Term } from "../terms/term.js";
+import { add, and, not, or, some, type Term, variablesOf } from "../terms/term.js";
 import { equalLists } from "./compare.js";
 import { locate, refuse } from "./errors.js";
 import { evaluate, isAt } from "./expressions.js";
-import { forSomeChoice } from "./logic.js";
+import { conjunctsOf, forSomeChoice, given } from "./logic.js";
 import { holds } from "./quantifiers.js";
-import { bind, isFaultless, joinedFaults, joinedWitnesses, newScope, report, type Scope, under } from "./scope.js";
+import {
+  bind,
+  close,
+  isFaultless,
+  joinedFaults,
+  joinedWitnesses,
+  newScope,
+  report,
+  type Scope,
+  under,
+} from "./scope.js";
 import { type Flow, firstState, lose, pick, pickAll, type RequiredArguments, runBlock } from "./statements.js";
-import type { Branches, SymbolicStep } from "./system.js";
+import type { Branches, SymbolicStep, Unknown } from "./system.js";
 import { hasFunction } from "./types.js";
 import { asKind, isConstant, type SymbolicValue } from "./values.js";
 
 export function newFlow(scope: Scope): Flow {
-  return { ...scope, faults: [], witnesses: [], path: true, choices: [], ended: [] };
+  return { ...scope, faults: [], witnesses: [], path: true, choices: [], ended: [], receipts: [] };
 }
 
 /** Joins a flow with those that have left it by `goto`. The sequences of the next state may exceed the room. */
@@ -29,6 +39,8 @@ export function branchesOf(last: Flow): Branches {
   const unblocked = and(witness.guard, some(ends.map(({ guard }) => guard)));
   return {
     choices: [...last.choices, ...witness.unknowns],
+    witness,
+    receipts: last.receipts,
     guard: and(unblocked, isFaultless(joinedFaults(last.faults))),
     unblocked,
     next: { values: firstState(ends.map((value) => ({ guard: value.path, value }))) ?? last.state },
@@ -153,14 +165,37 @@ export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, scope: Scop
     outcome === undefined || holds(outcome, { ...newScope(spec, state), bindings, next: next.values });
   const isWanted = (step: SymbolicStep): Term =>
     step.guard !== false && and(step.guard, !moves || isMove(step, scope), hasOutcome(step));
-  return some(steps.map((step) => forSomeChoice(step.choices, isWanted(step))));
+  return some(steps.map((step) => hasBranch(step, isWanted(step))));
 }
 
-/** True if an enabled step changes the state. One that goes to another label does, which saves a quantifier. */
-function isMove({ transition, next, arguments: [member] }: SymbolicStep, { spec: { model }, state }: Scope): Term {
-  const differs = not(equalLists(state, next.values));
+/**
+ * True if some branch meets a condition that implies its guard. There each `min`, `max` and `the` has exactly one value,
+ * so `forall` can bind it. With `exists`, the solver would have to show that a finite set has a maximum.
+ */
+function hasBranch({ choices, witness }: Branches, condition: Term): Term {
+  if (!witness?.unknowns.length || choices.some((each) => "parameters" in each))
+    return forSomeChoice(choices, condition);
+  const isWitness = (unknown: Unknown): boolean => witness.unknowns.includes(unknown);
+  const parts = [...conjunctsOf(given(witness.guard, condition))];
+  const dependent = parts.filter((part) => variablesOf([part]).some(isWitness));
+  const others = parts.filter((part) => !dependent.includes(part));
+  const free = choices.filter((each) => !isWitness(each));
+  return forSomeChoice(free, and(...others, not(close(witness, not(and(...dependent))))));
+}
+
+/** True if an enabled step changes the state. The first two cases imply the third, and often save its quantifiers. */
+function isMove(step: SymbolicStep, scope: Scope): Term {
+  return or(leavesLabel(step, scope), usesUpMessage(step, scope), not(equalLists(scope.state, step.next.values)));
+}
+
+function leavesLabel({ transition, next, arguments: [member] }: SymbolicStep, { spec: { model } }: Scope): Term {
   const { stepper, label } = present(transitionSources(model)[transition]);
-  if (stepper.kind !== "process") return differs;
+  if (stepper.kind !== "process") return false;
   const labels = present(next.values[present(model.processes[stepper.process]).pc]);
-  return or(not(isAt(member ? asKind(labels, "function").at(member.value) : labels, [label])), differs);
+  return not(isAt(member ? asKind(labels, "function").at(member.value) : labels, [label]));
+}
+
+function usesUpMessage({ guard, receipts = [], next }: SymbolicStep, { state }: Scope): Term {
+  const usedUp = receipts.filter(({ copiesIn }) => copiesIn(next.values) === add(copiesIn(state), -1));
+  return some(usedUp.map((receipt) => given(guard, receipt.guard)));
 }

@@ -4,7 +4,7 @@ import type { FaultKind } from "../../engine/transition-system.js";
 import type { Expr, Model, Type } from "../../typed/ir/ir.js";
 import type { Value } from "../../typed/values/value.js";
 import type { FunctionSymbol, Scalar, Term, Variable } from "../terms/term.js";
-import type { SymbolicValue } from "./values.js";
+import type { Member, SymbolicValue } from "./values.js";
 
 /* A model as terms. `encode(model, options)` in encode.ts makes it. Any method may throw `Unencodable`. */
 
@@ -56,9 +56,20 @@ export interface SymbolicFault {
   readonly condition: Term;
 }
 
+export interface Receipt {
+  /** True if the branch executes the `receive`. */
+  readonly guard: Term;
+  /** Counts the message in its mailbox. */
+  copiesIn(state: SymbolicState["values"]): Term;
+}
+
 /** Each value of the choices selects one branch. */
 export interface Branches {
   readonly choices: readonly Unknown[];
+  /** Those of the choices that stand for a `min`, `max` or `the`. */
+  readonly witness?: Omit<Member, "value">;
+  /** Some of the messages that the branches take from bags. */
+  readonly receipts?: readonly Receipt[];
   /** True if the branch ends in `next`, without a fault. */
   readonly guard: Term;
   /** Equals `guard` if there is no fault, and has fewer quantifiers. */

@@ -87,8 +87,9 @@ function hasValues(symbol: FunctionSymbol, limits: readonly Limit[]): Term {
 }
 
 function forSomeResult({ name, sort, low, high }: FunctionSymbol, test: (value: Term) => Term): Term {
-  if (sort === "Bool") return or(test(false), test(true));
-  if (high - low < MAX_VALUES) return some(Array.from({ length: high - low + 1 }, (_, at) => test(low + at)));
+  const forOneOf = (values: readonly Term[]): Term => some(values.map(test).flatMap(splitDisjunction));
+  if (sort === "Bool") return forOneOf([false, true]);
+  if (high - low < MAX_VALUES) return forOneOf(Array.from({ length: high - low + 1 }, (_, at) => low + at));
   const value = intVariable(name, low, high);
   return exists([value], test(value));
 }
@@ -111,6 +112,10 @@ function splitConjunction(term: Term): Term[] {
   return isNode(negated) && negated.operator === "or" ? negated.operands.map(not).flatMap(splitConjunction) : [term];
 }
 
+function splitDisjunction(term: Term): Term[] {
+  return splitConjunction(not(term)).map(not);
+}
+
 /** Solves each case of a disjunction or of an `exists`. */
 function byCases(term: Term, uses: Uses, solve: Solve): Term | undefined {
   const negated = not(term);
@@ -118,7 +123,7 @@ function byCases(term: Term, uses: Uses, solve: Solve): Term | undefined {
     const [variables, body] = opened(negated);
     return exists(variables, solve(not(body)));
   }
-  const cases = splitConjunction(negated).map(not);
+  const cases = splitDisjunction(term);
   const [free, others] = [cases.filter((each) => !uses.occursIn(each)), cases.filter((each) => uses.occursIn(each))];
   return cases.length > 1 ? some([some(free), ...others].map(solve)) : undefined;
 }
@@ -195,7 +200,7 @@ class Uses {
     const variables: Variable[] = [];
     const prenex = (term: Term): Term => {
       if (!isNode(term) || !this.occursIn(term)) return term;
-      const cases = splitConjunction(not(term)).map(not);
+      const cases = splitDisjunction(term);
       if (cases.length > 1) return some(cases.map(prenex));
       if (term.operator !== "forall") return term;
       const [own, body] = opened(term);
@@ -208,7 +213,7 @@ class Uses {
   /** Turns `forall x: A or (B and C)` into `(forall x: A or B) and (forall x: A or C)`. */
   split(conjunct: Term): Term | undefined {
     const { variables, body } = this.#prenex(conjunct);
-    const cases = splitConjunction(not(body)).map(not);
+    const cases = splitDisjunction(body);
     const at = cases.findIndex((each) => this.occursIn(each) && splitConjunction(each).length > 1);
     if (at < 0) return undefined;
     return all(splitConjunction(present(cases[at])).map((part) => forall(variables, some(cases.with(at, part)))));
