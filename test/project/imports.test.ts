@@ -27,7 +27,7 @@ describe("imports", () => {
     const reached = new Set(["prove/check"]);
     for (const row of reached) for (const next of rows[row]?.folders ?? []) reached.add(next);
     expect([...reached].filter((row) => row.startsWith("prove")).sort()).toEqual(
-      ["check", "concrete", "encode", "guard", "order", "problem", "solver", "terms", "work"].map(
+      ["check", "concrete", "encode", "guard", "order", "problem", "progress/rule", "solver", "terms", "work"].map(
         (name) => `prove/${name}`,
       ),
     );

@@ -142,7 +142,7 @@ Fair: On and Off take steps in the loop
 Why: Claim is false of this behaviour
        on ~> not on
      in state 1 \`on\` is true, and from then on, \`not on\` is never true
-Fair: no action or process is declared \`fair\`, so a behaviour may stop for ever in any state`);
+Fair: no enabled action or process is declared \`fair\`, so a behaviour may stop for ever in any state`);
   });
 
   it("is reported when fairness cannot push it on", async () => {

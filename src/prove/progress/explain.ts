@@ -126,11 +126,13 @@ function describe({ kind, subject }: Demand, context: Context): Flaw {
         flaw: `${step} is helpful, but it lowers no measure above this line`,
         advice: `${EARLIER_MEASURE} If the step only spins, exclude it with \`when\`.`,
       };
-    case "chosen":
+    case "chosen": {
+      const effect = quoted ? `makes ${quoted} false` : "changes which step is meant";
       return {
-        flaw: `${step} ${quoted ? `makes ${quoted} false` : "changes which step is meant"} before the helpful step is taken`,
+        flaw: `${step} ${effect} before the helpful step is taken`,
         advice: `A helpful step has to stay helpful until it is taken. ${EARLIER_MEASURE}`,
       };
+    }
     case "enabled":
       return {
         flaw: `${step} disables the helpful step before it is taken`,
