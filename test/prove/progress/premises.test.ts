@@ -1,0 +1,70 @@
+import { describe, expect, it } from "vitest";
+import { grantProgress } from "../../../src/prove/check/grant-proved.js";
+import { Problem } from "../../../src/prove/problem.js";
+import { argumentOf } from "../../../src/prove/progress/rule/rule.js";
+import type { ProofVerdict } from "../../../src/prove/result.js";
+import { testSolver } from "../support.js";
+import { failuresOfInduction, refutedBySearch } from "./support.js";
+import { deadlocks, HEAD, traps } from "./traps.js";
+
+const solver = await testSolver();
+const modelOf = (text: string, claim = "Served") => new Problem({ text }).withPremises([claim]).model;
+
+it.each(traps)("$stop stops a false property with $title", async ({ text, stop }) => {
+  const model = modelOf(`${text}\ndone when true`);
+  const { refusal } = argumentOf(model, "Served");
+  expect([...(await refutedBySearch(model)), ...(refusal ? [refusal.code] : [])]).toEqual(["Served", stop]);
+});
+
+it.each(deadlocks)("the premise of deadlock agrees with a check on %s", async (_, steps, hasDeadlock) => {
+  const refuted = await refutedBySearch(modelOf(HEAD + steps, "deadlock"));
+  expect(refuted).toEqual(hasDeadlock ? ["deadlock", "deadlock.end"] : []);
+});
+
+it("a premise has the error of its property", async () => {
+  const model = modelOf(`${HEAD}var x: 0..1 = 0  action Stay { skip }
+    property Served: 1 div x == 1 ~> not won  progress Served {}`);
+  expect(await refutedBySearch(model, { claims: ["Served.end"] })).toContainEqual(expect.stringMatching(/^error/));
+});
+
+it.each([
+  ["falls for ever", "fair action Step { x -= 1 }", "Served.1"],
+  ["no step changes", "fair action Step { x := x }", "Served.end"],
+  ["a busy wait does not change", "fair process Step { a: goto a }", "Served.end"],
+])("induction rejects a measure that %s", (_, step, premise) => {
+  const text = `${HEAD}var x: int = 5  ${step}
+    property Served: eventually won  progress Served { decreases: x  helpful: Step }`;
+  expect(failuresOfInduction(text, [premise], solver)).toEqual({ [premise]: "broken" });
+});
+
+describe("a property", () => {
+  const spec = `${HEAD}fair action Win { won := true }  action Stay { skip }  property Served: eventually won`;
+  const argumentWith = (block: string) => argumentOf(new Problem({ text: `${spec}\n${block}` }).model, "Served");
+  const argument = argumentWith("progress Served { while not won  decreases: 0  helpful: Win }");
+  const proved: ProofVerdict = { status: "proved" };
+  const others: ProofVerdict[] = [{ status: "undecided" }, { status: "fails" }];
+
+  it("is granted if its premises and the absence of errors are proved", () => {
+    expect(grantProgress(argument, () => proved, proved)?.status).toBe("proved");
+  });
+
+  it.each(["start", "wait", "1", "2", "end"])("is not granted without a proof of the premise %s", (suffix) => {
+    for (const other of [...others, undefined])
+      expect(grantProgress(argument, (name) => (name === `Served.${suffix}` ? other : proved), proved)).toBeUndefined();
+  });
+
+  it("is not granted if a step may end in an error", () => {
+    for (const errors of others) expect(grantProgress(argument, () => proved, errors)).toBeUndefined();
+  });
+
+  it("is not granted without a block, after a refusal, or without an end", () => {
+    const cut = { ...argument, premises: argument.premises.slice(0, -1) };
+    for (const each of [cut, argumentWith(""), argumentWith("progress Served { helpful: Stay }")])
+      expect(grantProgress(each, () => proved, proved)).toBeUndefined();
+  });
+
+  it("keeps the remarks on its premises", () => {
+    const verdict: ProofVerdict = { status: "proved", unconfirmed: ["Win"], mayBeEmpty: true };
+    expect(grantProgress(argument, () => verdict, proved)).toMatchObject(verdict);
+  });
+});
