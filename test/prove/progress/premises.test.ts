@@ -4,7 +4,7 @@ import { Problem } from "../../../src/prove/problem.js";
 import { argumentOf } from "../../../src/prove/progress/rule/rule.js";
 import type { ProofVerdict } from "../../../src/prove/result.js";
 import { testSolver } from "../support.js";
-import { failuresOfInduction, refutedBySearch } from "./support.js";
+import { failuresOfInduction, premisesOf, refutedBySearch } from "./support.js";
 import { deadlocks, HEAD, traps } from "./traps.js";
 
 const solver = await testSolver();
@@ -35,6 +35,24 @@ it.each([
   const text = `${HEAD}var x: int = 5  ${step}
     property Served: eventually won  progress Served { decreases: x  helpful: Step }`;
   expect(failuresOfInduction(text, [premise], solver)).toEqual({ [premise]: "broken" });
+});
+
+it("induction rejects a set that grows for ever", () => {
+  const text = `${HEAD}var x: 0.. = 0  fair action Up { x += 1 }
+    property Served: eventually won  progress Served { decreases: 0..x  helpful: Up }`;
+  expect(failuresOfInduction(text, ["Served.1", "Served.2", "Served.end"], solver)).toEqual({ "Served.1": "broken" });
+});
+
+it("the premises hold of a right argument with each kind of measure, and one group of a declaration", async () => {
+  const model = modelOf(`${HEAD}var g: bool = true  var s: set of Proc = Proc  var x: 0..1 = 1  var spins: bool = any
+    action Work(p in Proc) {
+      if p > 1 { spins := not spins } else if g { g := false } else if s != {} { s := {} }
+      else if x > 0 { x -= 1 } else { won := true }
+    }
+    fairness weak(f in Proc): Work(f)
+    property Served: eventually won  progress Served { decreases: g, s, x  helpful: Work(1) }`);
+  expect(premisesOf(model, "Served")).toHaveLength(5);
+  expect(await refutedBySearch(model)).toEqual([]);
 });
 
 describe("a property", () => {
