@@ -97,7 +97,7 @@ class Search {
     return starts.toSorted((one, other) => sizeOf(one.left) - sizeOf(other.left))[0];
   }
 
-  /** Returns what still breaks the end or the probe. Undefined if the draft is refused, or a named premise is broken. */
+  /** Returns what breaks the end or the probe. Undefined if the draft is refused, or a named premise is broken. */
   #leftBy(draft: Draft, graph: Graph, premises: readonly string[]): Graph | undefined {
     const lines = [...draft.lines, this.probe];
     const model = withPremises(withDraft(this.model, { ...draft, lines }), ["Served"]);

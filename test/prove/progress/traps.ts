@@ -1,4 +1,4 @@
-/* False claims with arguments that have one flaw each. Without the premise or the refusal that stops it, one is proved. */
+/* False claims whose arguments have one flaw each. So only one premise or refusal stops each proof. */
 
 export interface Trap {
   readonly title: string;
