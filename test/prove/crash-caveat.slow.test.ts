@@ -85,7 +85,7 @@ progress Ends {
     ["{a, done} > b", "{a, end, done} > b"],
   ])("keeps the value of `%s` outside a block", (ranking, repaired) => {
     const text = `${withArgument("skip", "a > b")}\ninvariant Low: (P at ${ranking}) < 9`;
-    const { model } = new Problem({ text });
+    const { model } = new Problem({ text }).withPremises(["Ends", "deadlock"]);
     const edited = applyEdits(text, lastLabelRepair(findEndingProcesses(model), model).edits);
     expect(edited).toContain(`Low: (P at ${repaired}) < 9`);
     expect(findEndingProcesses(new Problem({ text: edited }).model)).toEqual([]);

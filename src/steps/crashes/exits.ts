@@ -45,7 +45,9 @@ export function isInProgressBlock(span: Span, { proof }: Model): boolean {
 
 function usesOfAt(process: number, model: Model): ExprNode<"at">[] {
   const uses: ExprNode<"at">[] = [];
-  replaceExprs(model, "at", (use) => {
+  // A premise has no text that a repair could change.
+  const claims = model.claims.filter(({ premiseOf }) => premiseOf === undefined);
+  replaceExprs({ ...model, claims }, "at", (use) => {
     if (use.process === process) uses.push(use);
     return use;
   });
