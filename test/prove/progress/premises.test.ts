@@ -21,10 +21,16 @@ it.each(deadlocks)("the premise of deadlock agrees with a check on %s", async (_
   expect(refuted).toEqual(hasDeadlock ? ["deadlock", "deadlock.end"] : []);
 });
 
-it("a premise has the error of its property", async () => {
-  const model = modelOf(`${HEAD}var x: 0..1 = 0  action Stay { skip }
-    property Served: 1 div x == 1 ~> not won  progress Served {}`);
-  expect(await refutedBySearch(model, { claims: ["Served.end"] })).toContainEqual(expect.stringMatching(/^error/));
+it.each([
+  ["the property", "1 div x == 1", ""],
+  ["an argument of fairness", "true", "fairness weak: Flip(1 div (N - 2))"],
+  ["a condition of fairness", "true", "fairness weak: Flip(1) when 1 div x == 1"],
+  ["an outcome of fairness", "true", "fairness weak: Flip(1) when 1 div x' == 1"],
+])("an error in %s is an error of a premise", async (_, from, fairness) => {
+  const model = modelOf(`${HEAD}var x: 0..1 = 0  action Flip(p in Proc) { x := 1 - x }  ${fairness}
+    property Served: ${from} ~> not won  progress Served {}`);
+  const refuted = await refutedBySearch(model, { claims: premisesOf(model, "Served") });
+  expect(refuted).toContainEqual(expect.stringMatching(/^error: .*invariant Served/));
 });
 
 it.each([
