@@ -28,6 +28,15 @@ interface BreakingStepProps {
   readonly hasHint?: boolean;
   /** What takes the step. Default: `algorithm`. */
   readonly subject?: string;
+  /** Present if it breaks a line of an argument. The trace can then be a single state. */
+  readonly line?: BrokenLine;
+}
+
+/** Both texts are sentences. */
+interface BrokenLine {
+  readonly flaw: string | undefined;
+  readonly advice: string | undefined;
+  readonly isClaimFalse: boolean;
 }
 
 const REACHABILITY = { reachable: "reachable", unreachable: "not reachable", unknown: "may be reachable" } as const;
@@ -49,27 +58,31 @@ export function BreakingStep(props: BreakingStepProps) {
   const values = { trace: hasAll ? trace : needed, actors: session.shown.value?.view.actors ?? [] };
   return (
     <section class={`breaking-step ${firstState}`} aria-label="Counterexample to induction" aria-busy={!reply}>
-      <Conclusion {...props} />
-      <div class="moments">
+      {props.line ? <LineConclusion {...props} {...props.line} /> : <Conclusion {...props} />}
+      <div class={step ? "moments" : "moments single"}>
         <div class="moment before">
           <h3>
-            Before <span class="badge">{REACHABILITY[firstState]}</span>
+            {step ? "Before" : "State"} <span class="badge">{REACHABILITY[firstState]}</span>
           </h3>
           <Values {...values} at={0} />
           {name && why && <p class="truth">{name} is true</p>}
         </div>
         {step && <Step step={step} code={reply?.value?.code} />}
-        <div class="moment after">
-          <h3>After</h3>
-          {error ? (
-            <p>
-              <Prose text={sanitize(error.fault.message)} />
+        {step && (
+          <div class="moment after">
+            <h3>After</h3>
+            {error ? (
+              <p>
+                <Prose text={sanitize(error.fault.message)} />
+              </p>
+            ) : (
+              <Values {...values} at={1} />
+            )}
+            <p class="truth">
+              {error ? "The step ends in an error" : why ? `${name} is false` : `This breaks ${name}`}
             </p>
-          ) : (
-            <Values {...values} at={1} />
-          )}
-          <p class="truth">{error ? "The step ends in an error" : why ? `${name} is false` : `This breaks ${name}`}</p>
-        </div>
+          </div>
+        )}
       </div>
       {why && <Reason name={name} why={why} />}
       {omitted > 0 && (
@@ -83,9 +96,8 @@ export function BreakingStep(props: BreakingStepProps) {
 
 /** An unreachable first state clears only this step. Another step may still violate the claim. */
 function Conclusion(props: BreakingStepProps) {
-  const { firstState = "unknown", constants = {}, counterexample, name, subject = "algorithm" } = props;
-  const given = Object.entries(constants).map((entry) => entry.join(" = "));
-  const run = given.length === 0 ? "run" : `run with ${joinWords(given)}`;
+  const { firstState = "unknown", constants, counterexample, name, subject = "algorithm" } = props;
+  const run = runWith(constants);
   const [answer, reason] = {
     unreachable: [
       "The invariant is too weak.",
@@ -105,6 +117,30 @@ function Conclusion(props: BreakingStepProps) {
       <strong>{answer}</strong> {reason}
     </p>
   );
+}
+
+function LineConclusion(props: BreakingStepProps & BrokenLine) {
+  const { firstState = "unknown", flaw = "This breaks the line.", advice = "" } = props;
+  const run = runWith(props.constants);
+  const state = props.counterexample.trace.states.length > 1 ? "the left state" : "this state";
+  const reason = {
+    unreachable: `No ${run} reaches ${state}. Add a lemma that excludes it.`,
+    reachable: `A ${run} reaches ${state}, so no lemma can help. ${props.isClaimFalse ? "" : advice}`,
+    unknown: `If no ${run} reaches ${state}, add a lemma that excludes it. ${advice && `Otherwise: ${advice}`}`,
+  }[firstState];
+  return (
+    <p class="conclusion">
+      <strong>
+        <Prose text={sanitize(flaw)} />
+      </strong>{" "}
+      <Prose text={reason} />
+    </p>
+  );
+}
+
+function runWith(constants: SpecInput["constants"] = {}): string {
+  const given = Object.entries(constants).map((entry) => entry.join(" = "));
+  return given.length === 0 ? "run" : `run with ${joinWords(given)}`;
 }
 
 /** Keeps the relevant variables, those that change, and the labels of their processes. */

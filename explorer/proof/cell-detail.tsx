@@ -1,27 +1,14 @@
-import { expressionText } from "../../src/engine/datum-text.js";
-import { isInScope } from "../../src/engine/scopes.js";
-import type { ProofVerdict } from "../../src/prove/result.js";
-import type { ProofTable, TableCell, TableRow } from "../../src/prove/table/result.js";
-import { formatOneLine } from "../../src/report/explain-violation.js";
-import { joinWords, pluralize } from "../../src/report/phrases.js";
-import { describeChanges } from "../../src/report/state-changes.js";
-import { formatBindings, formatBrief, formatDatum } from "../../src/report/values.js";
+import { isArgued, type ProofTable, type TableCell, type TableRow } from "../../src/prove/table/result.js";
+import { joinWords } from "../../src/report/phrases.js";
 import { BreakingStep } from "../induction/breaking-step.jsx";
 import { StateSets } from "../induction/state-sets.jsx";
-import { openTab } from "../page/layout.js";
-import type { Session } from "../page/session/session.js";
-import { StepName } from "../page/trace/step-name.jsx";
 import { Prose } from "../page/widgets/prose.jsx";
-import type { SpecInput } from "../types.js";
 import type { Invariants } from "../worker/lemmas.js";
+import { ArgumentDetail } from "./argument-detail.jsx";
+import { describeUncovered } from "./argument-text.js";
 import { endOfRun, falseAssumptionsOf, kindOfCell, lastColumnOf, type Place } from "./false-rows.js";
 import { listNames, subjectOf } from "./headline.js";
-
-interface DetailProps {
-  readonly session: Session;
-  readonly spec: SpecInput;
-  readonly table: ProofTable;
-}
+import { constantsOf, type DetailProps, Violation } from "./violation.jsx";
 
 interface CellDetailProps extends DetailProps, Pick<Invariants, "written"> {
   readonly place: Place | undefined;
@@ -29,10 +16,8 @@ interface CellDetailProps extends DetailProps, Pick<Invariants, "written"> {
   readonly wrong: TableRow | undefined;
   readonly hasHint: boolean;
   onSelect(place: Place): void;
+  onAddBlock(row: TableRow): void;
 }
-
-const MAX_STATES = 40;
-const MAX_VALUE_TEXT = 80;
 
 /** The evidence for the chosen cell, above the picture of the states. */
 export function CellDetail(props: CellDetailProps) {
@@ -43,7 +28,10 @@ export function CellDetail(props: CellDetailProps) {
   const constants = counterexample && constantsOf(table, counterexample);
   const claims = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
   const explained = props.written.filter(({ name, doc }) => doc && claims.includes(name));
+  const isOfArgument = row !== undefined && (row.kind === "line" || isArgued(row));
+  const uncovered = table.status === "proved" && describeUncovered(table);
   const hasPicture =
+    (row ? !isOfArgument : !table.rows.some(isArgued)) &&
     !table.basis &&
     ["proved", "not-inductive"].includes(table.status) &&
     table.rows.every(({ kind }) => kind !== "found");
@@ -52,6 +40,8 @@ export function CellDetail(props: CellDetailProps) {
       <FalseRowNotes {...props} />
       {row?.violation ? (
         <Violation {...props} row={row} violation={row.violation} />
+      ) : place && isOfArgument ? (
+        <ArgumentDetail {...props} row={row} column={place.column} />
       ) : row && counterexample ? (
         <BreakingStep
           {...{ session, spec, constants, counterexample }}
@@ -73,12 +63,7 @@ export function CellDetail(props: CellDetailProps) {
         </ul>
       )}
       {hasPicture && <StateSets {...{ session, spec, claims, constants }} step={counterexample?.trace} />}
-      {table.status === "proved" && (
-        <p class="muted">
-          A proof covers neither deadlock nor liveness
-          {table.basis && ", nor overflow, incomparable set elements or errors in unread values"}. Check does.
-        </p>
-      )}
+      {uncovered && <p class="muted">{uncovered}</p>}
       {table.room !== undefined && (
         <p class="muted">
           The cells assume at most {table.room} elements in a sequence
@@ -88,7 +73,7 @@ export function CellDetail(props: CellDetailProps) {
               without <code>max</code>
             </>
           )}
-          . The last row has to show that.
+          . The row “no errors” has to show that.
         </p>
       )}
       {Boolean(table.unconfirmed?.length) && (
@@ -111,11 +96,16 @@ function FalseRowNotes({ table, place, wrong, onSelect }: CellDetailProps) {
       {hasGrey && `A grey ✓ proves nothing: it assumes ${listNames(names)}, which ${verb} false. `}
       {row !== wrong && (
         <button type="button" class="link" onClick={() => onSelect(endOfRun(table, wrong))}>
-          Show the run {wrong.kind === "errors" ? "with the error" : `that violates ${wrong.name}`}
+          Show the run {describeRun(wrong)}
         </button>
       )}
     </p>
   );
+}
+
+function describeRun({ kind, name }: TableRow): string {
+  if (kind === "deadlock") return "with the deadlock";
+  return kind === "errors" ? "with the error" : `that violates ${name}`;
 }
 
 function isKept({ status }: TableCell): boolean {
@@ -142,7 +132,8 @@ function Obligation({
   readonly column: number;
 }) {
   const { status, reason = "the solver gave no answer" } = row.cells[column] ?? {};
-  const step = `If all rows are true before the step \`${table.columns[column]?.name}\``;
+  const given = table.rows.some(isArgued) ? "invariants" : "rows";
+  const step = `If all ${given} are true before the step \`${table.columns[column]?.name}\``;
   const where = table.basis ? " in a value that is read" : "";
   const [initially, afterStep] =
     row.kind === "errors"
@@ -157,68 +148,4 @@ function Obligation({
       {row.kind !== "errors" && <code>{row.formula}</code>}
     </>
   );
-}
-
-/** A run from an initial state that makes a row false. */
-function Violation(props: DetailProps & { readonly row: TableRow; readonly violation: ProofVerdict }) {
-  const { session, spec, table, row, violation } = props;
-  const { why, fault, trace = fault?.trace } = violation;
-  if (trace === undefined) return null;
-  const { states, variables } = trace;
-  const first = Math.max(0, states.length - MAX_STATES);
-  const open = (): void => {
-    const constants = { ...spec.constants, ...constantsOf(table, violation) };
-    session.open({ ...spec, constants, allClaims: true }, { walk: trace }).catch(session.reportError);
-    openTab(states.length > 1 ? "Space-time" : "Steps");
-  };
-  const parts = (why?.parts ?? [])
-    .filter(({ text }) => text !== why?.text)
-    .map(({ text, value }) => `\`${formatOneLine(text)}\` is ${formatBrief(value, MAX_VALUE_TEXT)}`);
-  const witnesses = why?.bindings.length ? `For ${formatBindings(why.bindings)}: ` : "";
-  return (
-    <section class="violation" aria-label="Trace">
-      <p>
-        <b>
-          {fault ? "An error occurs" : `${row.name} is false`}{" "}
-          {states.length > 1 ? `after ${pluralize(states.length - 1, "step")}` : "at the start"}.
-        </b>{" "}
-        <Prose text={fault?.fault.message ?? (parts.length > 0 ? `${witnesses}${parts.join(", ")}.` : "")} />{" "}
-        {states.length > 0 && spec.lab === undefined && (
-          <button type="button" class="link" onClick={open}>
-            Walk through this run
-          </button>
-        )}
-      </p>
-      <ol>
-        {states.slice(first).map((state, index) => {
-          const before = states[first + index - 1];
-          const values = before
-            ? describeChanges(trace, before, state)
-            : variables.flatMap((each, slot) =>
-                isInScope(each, trace, state.values)
-                  ? `${each.name} = ${formatBrief(state.values[slot] ?? null, MAX_VALUE_TEXT)}`
-                  : [],
-              );
-          return (
-            <li key={index}>
-              <span class="muted">{first + index}</span>
-              <span>{state.step ? <StepName step={state.step} hasChoices /> : "Initial state"}</span>
-              <code>{values.join(", ")}</code>
-            </li>
-          );
-        })}
-      </ol>
-    </section>
-  );
-}
-
-function constantsOf(
-  { every, basis }: ProofTable,
-  { size, constants }: Pick<ProofVerdict, "size" | "constants">,
-): SpecInput["constants"] {
-  if (constants?.length)
-    return Object.fromEntries(
-      constants.map(({ name, value }) => [name, (basis ? formatDatum : expressionText)(value)]),
-    );
-  return every === undefined || size === undefined ? {} : { [every.name]: String(size) };
 }

@@ -15,6 +15,12 @@ export function openProof(change: ProofChoices = {}): void {
   openTab("Proof");
 }
 
+/** Gives a property or `deadlock` its rows. */
+export function request(name: string, without: readonly string[]): void {
+  const also = new Set(proofChoices.peek()?.also).add(name);
+  chooseProof({ also: [...also], without: without.filter((each) => each !== name) });
+}
+
 /** Adds a name to a list, or takes it out. */
 export function toggled(names: readonly string[], name: string): readonly string[] {
   return names.includes(name) ? names.filter((each) => each !== name) : [...names, name];

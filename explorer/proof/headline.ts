@@ -1,10 +1,11 @@
 import { explainNoInitialState, MAY_BE_EMPTY } from "../../src/prove/report/initial-states.js";
 import { listBasis } from "../../src/prove/report/scope.js";
 import { formatScope, formatSize } from "../../src/prove/report/verdicts.js";
-import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
+import { claimRowsOf, isArgued, type ProofTable, type TableRow } from "../../src/prove/table/result.js";
 import { describeCrashCaveat } from "../../src/report/advice/crashes.js";
 import { joinWords, pluralize } from "../../src/report/phrases.js";
 import { inLanguage } from "../../src/report/values.js";
+import { claimOf, listFairness, sentenceOf, titleOf } from "./argument-text.js";
 import { falseRowOf, type IsLemma } from "./false-rows.js";
 
 export interface Headline {
@@ -38,7 +39,7 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
   if (table.status === "working") return undefined;
   const caveats = (table.crashCaveats ?? []).flatMap((each) => [describeCrashCaveat(each), each.repair?.advice ?? ""]);
   if (table.status === "not-inductive") {
-    const weak = weakHeadline(table);
+    const weak = argumentHeadline(table) ?? weakHeadline(table);
     return caveats.length === 0 ? weak : { ...weak, tone: "warn", text: [weak.text, ...caveats].join(" ") };
   }
   const { noInitialState } = table;
@@ -46,11 +47,18 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
     const sentences = inLanguage(table.basis && "tla", () => explainNoInitialState(noInitialState));
     return { tone: "warn", title: "Undecided", text: sentences.join(" ") };
   }
+  const unargued = table.rows.find((row) => isArgued(row) && (row.draft || row.cells[0]?.refusal));
+  if (unargued !== undefined) {
+    const reason = sentenceOf(unargued.cells[0]?.reason ?? "");
+    const title = `${unargued.name} needs ${unargued.draft ? "an" : "another"} argument`;
+    return { tone: "warn", title, text: `${reason} The property may be true or false.` };
+  }
   if (table.status !== "proved") {
     const text = `There is neither a proof nor a counterexample${table.reason ? `: ${table.reason}` : ""}.`;
     return { tone: "warn", title: "Undecided", text };
   }
-  const names = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
+  const argued = table.rows.filter(isArgued);
+  const names = [...new Set([...argued, ...claimRowsOf(table)])].map(titleOf);
   if (names.length === 0)
     return {
       tone: "expected",
@@ -64,7 +72,10 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
   );
   const proved = isPartial ? `Only the ${subjectOf(table)} is proved` : "Proved";
   const where = basis ? `in every behaviour of ${basis.specification}` : "for ever";
-  const reason = `All rows are true initially, and every step preserves them. So they are true ${where}.`;
+  const reason =
+    argued.length === 0
+      ? `All rows are true initially, and every step preserves them. So they are true ${where}.`
+      : ["All invariants and lines hold.", ...argued.flatMap(listFairness)].join(" ");
   return {
     tone: isPartial || caveats.length > 0 ? "warn" : "good",
     title: `${proved}${formatScope(table)}: ${listNames(names)}`,
@@ -77,7 +88,7 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
 function falseHeadline(table: ProofTable, row: TableRow, isLemma: IsLemma): Headline {
   const [size, subject] = [formatSize(table, row.violation ?? {}), subjectOf(table)];
   if (isLemma(row.name) && !row.isExpectedToFail) {
-    const written = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
+    const written = claimRowsOf(table).map(titleOf);
     const claims = written.filter((name) => !isLemma(name));
     const hasRequirement = claims.length > 0 || table.leftOut?.some((name) => !isLemma(name));
     const sentences = [
@@ -89,16 +100,40 @@ function falseHeadline(table: ProofTable, row: TableRow, isLemma: IsLemma): Head
     const title = `Your ${hasRequirement ? "lemma" : "invariant"} is false: ${row.name}`;
     return { tone: hasRequirement ? "warn" : "bad", title, text: sentences.join(" ") };
   }
+  const fact = row.kind === "deadlock" ? "has a deadlock" : `violates ${row.name}`;
+  const [run, remedy] = row.kind === "property" ? ["fair", "argument"] : ["real", "lemma"];
+  const expected = row.isExpectedToFail ? " The model expects this." : "";
   return {
     tone: "bad",
-    title: row.kind === "errors" ? `The ${subject} runs into an error` : `False: the ${subject} violates ${row.name}`,
-    text: `A real run shows it${size}. No lemma can help.${row.isExpectedToFail ? " The model expects this." : ""}`,
+    title: row.kind === "errors" ? `The ${subject} runs into an error` : `False: the ${subject} ${fact}`,
+    text: `A ${run} run shows it${size}. No ${remedy} can help.${expected}`,
+  };
+}
+
+/** Returns undefined unless a line is broken. A weak invariant comes before a line that no known run breaks. */
+function argumentHeadline(table: ProofTable): Headline | undefined {
+  const refuted = table.rows.find(({ refutation }) => refutation);
+  const gaps = table.rows.flatMap((row) => row.cells.filter(({ status }) => status === "broken").map(() => row));
+  const claim = claimOf(table, (refuted ?? gaps[0])?.line);
+  if (claim === undefined) return undefined;
+  const name = titleOf(claim);
+  const argument = claim.kind === "deadlock" ? "The argument against deadlock" : `The argument for ${name}`;
+  if (refuted?.refutation) {
+    const run = `A real run breaks \`${refuted.formula}\`${formatSize(table, refuted.refutation)}.`;
+    return { tone: "warn", title: `${argument} is wrong`, text: `${run} The claim itself may still be true.` };
+  }
+  const own = gaps.filter(({ line }) => line?.claim === claim.name);
+  return {
+    tone: "weak",
+    title: `${argument} has ${pluralize(own.length, "gap")}`,
+    text: "No run was found that breaks a line. The invariants may be too weak.",
   };
 }
 
 /** "True" needs a complete search for every row, and names the sizes of those searches. */
 function weakHeadline(table: ProofTable): Headline {
-  const { rows } = table;
+  const rows = table.rows.filter((row) => !isArgued(row) && !row.line);
+  const row = rows.length === table.rows.length ? "row" : "invariant";
   const sizesOf = ({ searches = [] }: TableRow): readonly string[] =>
     (table.provedAt ?? searches.filter(({ isComplete }) => isComplete).map(({ at }) => at)).map((at = {}) =>
       Object.entries(at)
@@ -108,18 +143,19 @@ function weakHeadline(table: ProofTable): Headline {
   const [first = [], ...others] = rows.map(sizesOf);
   const sizes = first.filter((size) => others.every((each) => each.includes(size)));
   const broken = rows.flatMap(({ cells }) => cells.filter(({ status }) => status === "broken"));
-  const gaps = pluralize(broken.length, "gap");
+  const cells = table.rows.flatMap((each) => each.cells);
+  const gaps = pluralize(cells.filter(({ status }) => status === "broken").length, "gap");
   if (sizes.length > 0 && broken.every(({ firstState }) => firstState === "unreachable")) {
     const where = sizes[0] === "" ? "" : ` for ${listSizes(sizes)}`;
     const scope = where ? " at these values; others are not known" : formatScope(table);
     return {
       tone: "weak",
-      title: `True${where}, but not inductive`,
-      text: `The ${subjectOf(table)} satisfies every row${scope}. The proof has ${gaps}.`,
+      title: `${row === "row" ? "True" : "The invariants are true"}${where}, but not inductive`,
+      text: `The ${subjectOf(table)} satisfies every ${row}${scope}. The proof has ${gaps}.`,
     };
   }
   const states = Math.min(...rows.map(({ searches = [] }) => searches.reduce((sum, each) => sum + each.states, 0)));
-  const search = states === 0 ? "" : `Every row is true in the ${pluralize(states, "reachable state")} searched. `;
+  const search = states === 0 ? "" : `Every ${row} is true in the ${pluralize(states, "reachable state")} searched. `;
   return {
     tone: "weak",
     title: "Not inductive, but no bug was found",

@@ -61,6 +61,18 @@ export class LemmaDraft {
     return true;
   }
 
+  /** Writes a `progress` block below its property. */
+  async addBlock(property: string, block: string): Promise<void> {
+    const before = this.session.spec.peek();
+    const text = await this.session.workers.service
+      .call("withBlock", { text: before.text, property, block })
+      .catch(this.session.reportError);
+    if (!text || before !== this.session.spec.peek()) return;
+    const after = { ...before, text };
+    this.#edits.value = [...this.#edits.peek(), { before, after }];
+    this.#write(after);
+  }
+
   undo(): void {
     const last = this.undoable.peek();
     if (last === undefined) return;

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from "preact/hooks";
-import type { ProofTable, TableColumn, TableRow } from "../../src/prove/table/result.js";
-import { kindOfCell, type Place } from "./false-rows.js";
+import { isArgued, type ProofTable, type TableColumn, type TableRow } from "../../src/prove/table/result.js";
+import { titleOf } from "./argument-text.js";
+import { type CellKind, kindOfCell, type Place } from "./false-rows.js";
 
 interface GridProps {
   readonly table: Pick<ProofTable, "columns" | "rows">;
@@ -9,7 +10,7 @@ interface GridProps {
   mayEdit(row: TableRow): boolean;
   mayRemove(row: TableRow): boolean;
   onSelect(place: Place): void;
-  onToggle(name: string): void;
+  onLeaveOut(name: string): void;
   onToggleCalls(label: string): void;
   onEdit(name: string): void;
   onRemove(name: string): void;
@@ -22,7 +23,14 @@ const SIGNS = {
   broken: ["↛", "not preserved"],
   violated: ["✗", "violated"],
   undecided: ["?", "undecided"],
+  blank: ["–", "nothing to prove"],
 } as const;
+
+type Texts = Partial<Record<CellKind, string>>;
+
+/* The texts of the cells that span all columns. */
+const OF_CLAIMS: Texts = { kept: "proved", violated: "false", undecided: "not proved" };
+const OF_STATES: Texts = { kept: "follows", broken: "does not follow", violated: "false in a run" };
 
 /** With more characters in all, the names of the columns stand upright. */
 const MAX_LEVEL_NAMES = 56;
@@ -33,12 +41,19 @@ export function ProofGrid(props: GridProps) {
   const frame = useRef<HTMLDivElement>(null);
   const names = shortNames(table);
   const stop = selected ?? { row: 0, column: 0 };
-  const buttonAt = ({ row, column }: Place) =>
-    frame.current?.querySelectorAll("tbody tr")[row]?.querySelectorAll<HTMLElement>(".cell")[column];
+  /** Arrow keys return to this column after a row with one wide cell. */
+  const lastColumn = useRef(0);
+  const buttonAt = ({ row, column }: Place) => {
+    const cells = frame.current?.querySelectorAll("tbody tr")[row]?.querySelectorAll<HTMLElement>(".cell");
+    return cells?.[cells.length === 1 ? 0 : column];
+  };
+  const markedColumn = selected && !isWide(table.rows[selected.row]) ? selected.column : undefined;
   const move = (event: KeyboardEvent, { row, column }: Place): void => {
+    if (!isWide(table.rows[row])) lastColumn.current = column;
+    const kept = Math.min(lastColumn.current, names.length - 1);
     const to = {
-      ArrowUp: { row: row - 1, column },
-      ArrowDown: { row: row + 1, column },
+      ArrowUp: { row: row - 1, column: kept },
+      ArrowDown: { row: row + 1, column: kept },
       ArrowLeft: { row, column: column - 1 },
       ArrowRight: { row, column: column + 1 },
       Home: { row, column: 0 },
@@ -54,12 +69,15 @@ export function ProofGrid(props: GridProps) {
   }, [selected?.row, selected?.column]);
   return (
     <div class={`proof-grid ${names.join("  ").length > MAX_LEVEL_NAMES ? "upright" : ""}`} ref={frame}>
-      <table aria-label="Invariants against steps" aria-busy={props.isWorking}>
+      <table
+        aria-label={`Invariants${table.rows.some(isArgued) ? " and arguments" : ""} against steps`}
+        aria-busy={props.isWorking}
+      >
         <thead>
           <tr>
             <th scope="col">Does each step preserve it?</th>
             {names.map((name, column) => (
-              <th key={column} scope="col" class={column === selected?.column ? "chosen" : undefined}>
+              <th key={column} scope="col" class={column === markedColumn ? "chosen" : undefined}>
                 <ColumnHead {...props} text={name} column={table.columns[column]} />
               </th>
             ))}
@@ -67,14 +85,16 @@ export function ProofGrid(props: GridProps) {
         </thead>
         <tbody>
           {table.rows.map((each, row) => (
-            <tr key={`${each.kind} ${each.name}`}>
+            <tr key={`${each.kind} ${each.name}`} class={isArgued(each) ? "argued" : undefined}>
               <RowHead {...props} row={each} />
               {each.cells.map((_, column) => {
                 const kind = kindOfCell(table, each, column);
                 const [sign, text] = SIGNS[kind];
-                const label = `${each.name}, ${names[column]}: ${column === 0 && kind === "kept" ? "true" : text}`;
+                const words = isWide(each) && ((isArgued(each) ? OF_CLAIMS : OF_STATES)[kind] ?? text);
+                const answer = column === 0 && kind === "kept" ? "true" : text;
+                const label = titleOf(each) + (words ? `: ${words}` : `, ${names[column]}: ${answer}`);
                 return (
-                  <td key={column}>
+                  <td key={column} colSpan={words ? names.length : 1}>
                     <button
                       type="button"
                       class={`cell is-${kind}`}
@@ -86,6 +106,7 @@ export function ProofGrid(props: GridProps) {
                       onKeyDown={(event) => move(event, { row, column })}
                     >
                       {sign}
+                      {words && <small>{words}</small>}
                     </button>
                   </td>
                 );
@@ -96,6 +117,10 @@ export function ProofGrid(props: GridProps) {
       </table>
     </div>
   );
+}
+
+function isWide(row: TableRow | undefined): boolean {
+  return row?.cells.length === 1 && (isArgued(row) || row.kind === "line");
 }
 
 function ColumnHead(props: GridProps & { readonly text: string; readonly column: TableColumn | undefined }) {
@@ -115,23 +140,26 @@ function ColumnHead(props: GridProps & { readonly text: string; readonly column:
   );
 }
 
-function RowHead({ row, mayEdit, mayRemove, onToggle, onEdit, onRemove }: GridProps & { readonly row: TableRow }) {
-  const { kind, name, formula, violation } = row;
+function RowHead({ row, mayEdit, mayRemove, onLeaveOut, onEdit, onRemove }: GridProps & { readonly row: TableRow }) {
+  const { kind, name, formula, violation, line } = row;
+  const isSentence = line?.kind === "start" || line?.kind === "end";
   return (
     <th scope="row">
       <div class={`row-head is-${kind}`}>
-        {kind === "written" && (
+        {(kind === "written" || isArgued(row)) && (
           <input
             type="checkbox"
             checked
-            aria-label={`Use ${name}`}
+            aria-label={`${isArgued(row) ? "Prove" : "Use"} ${titleOf(row)}`}
             title={violation ? undefined : "Untick to leave it out"}
-            onChange={() => onToggle(name)}
+            onChange={() => onLeaveOut(name)}
           />
         )}
         <span class="row-text" title={formula}>
-          <b>{name}</b> {violation && <span class="tag bad">false</span>}
-          {kind === "found" && <span class="tag">found</span>} {kind !== "errors" && <code>{formula}</code>}
+          {!line && <b>{titleOf(row)}</b>} {violation && <span class="tag bad">false</span>}
+          {row.refutation && <span class="tag bad">wrong</span>}
+          {kind === "found" && <span class="tag">found</span>}{" "}
+          {isSentence ? formula : kind !== "errors" && <code>{formula}</code>}
         </span>
         {mayEdit(row) && (
           <>

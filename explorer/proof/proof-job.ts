@@ -1,13 +1,13 @@
 import { signal } from "@preact/signals";
 import { describeSearch } from "../../src/prove/report/verdicts.js";
-import type { ProofProgress, ProofVerdict } from "../../src/prove/result.js";
-import type { CellName, Hint, ProofTable } from "../../src/prove/table/result.js";
+import type { ProofProgress } from "../../src/prove/result.js";
+import { type CellName, claimRowsOf, type Hint, type ProofTable } from "../../src/prove/table/result.js";
 import { messageOf } from "../page/session/session.js";
 import type { SpecInput } from "../types.js";
 import type { Invariants } from "../worker/lemmas.js";
 import type { Workers } from "../worker/workers.js";
 import { type Download, type ProofAnswer, prover } from "./client.js";
-import { settledAt, unsettledSize } from "./settled-table.js";
+import { isEachRowProved, settledAt, unsettledSize, withNewRuns } from "./settled-table.js";
 
 export type NoTable = Exclude<ProofAnswer<never>, { kind: "result" }>;
 
@@ -38,6 +38,7 @@ export class ProofJob {
     public every: readonly string[],
     /** A found proof brings back the rows that it uses. */
     public without: readonly string[],
+    readonly also: readonly string[],
   ) {}
 
   stop(): void {
@@ -49,7 +50,7 @@ export class ProofJob {
 
   makeTable(lemmas?: string, maySettle = true): Promise<void> {
     return this.#run("table", async (signal) => {
-      const { spec, without, workers } = this;
+      const { spec, without, also, workers } = this;
       this.table.value = undefined;
       const invariants = await workers.service.call("readInvariants", spec);
       this.invariants.value = invariants;
@@ -64,7 +65,7 @@ export class ProofJob {
       };
       const onDownload = (download: Download | undefined) => (this.download.value = download);
       const answer = await prover.table(
-        { spec, every: this.every, without, lemmas },
+        { spec, every: this.every, without, also, lemmas },
         { signal, onProgress, onDownload },
       );
       if (answer.kind !== "result") return answer;
@@ -97,7 +98,7 @@ export class ProofJob {
     return this.#run("proof", async (signal) => {
       const table = this.table.peek();
       if (table === undefined) return undefined;
-      const claims = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
+      const claims = claimRowsOf(table).map(({ name }) => name);
       const onProgress = ({ activity }: ProofProgress) => (this.activity.value = activity);
       const spec = { ...this.spec, text: this.invariants.peek()?.plainText ?? this.spec.text };
       // The table needs lemmas, however long they take.
@@ -105,12 +106,9 @@ export class ProofJob {
       const answer = await prover.prove({ spec, every: this.every, claims, ...goal }, { signal, onProgress });
       if (answer.kind !== "result") return answer;
       const { claims: verdicts, errors, lemmas, status } = answer.result;
-      const rows = table.rows.map((row) => {
-        const verdict = row.kind === "errors" ? errors : verdicts.find(({ name }) => name === row.name);
-        return isViolation(verdict) ? { ...row, violation: verdict } : row;
-      });
-      if (rows.some(({ violation }) => violation)) {
-        this.table.value = { ...table, status: "fails", rows };
+      const refuted = withNewRuns(table, answer.result);
+      if (refuted !== undefined) {
+        this.table.value = refuted;
         return undefined;
       }
       const all = [...verdicts, errors];
@@ -137,7 +135,7 @@ export class ProofJob {
     const request = {
       spec: { ...this.spec, text, constants: { ...this.spec.constants, ...values } },
       every: this.every.filter((name) => !Object.hasOwn(size, name)),
-      claims: table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name),
+      claims: claimRowsOf(table).map(({ name }) => name),
       seconds: SETTLING_SECONDS,
       spareSeconds: 0,
     };
@@ -145,8 +143,9 @@ export class ProofJob {
     const answer = await prover.prove(request, { signal });
     this.isSettling.value = false;
     if (answer.kind !== "result") return;
-    if (answer.result.status === "fails" && this.spec.lab === undefined) return this.findProof();
-    if (answer.result.status !== "proved") return;
+    const hasRun = answer.result.status === "fails" || withNewRuns(table, answer.result) !== undefined;
+    if (hasRun && this.spec.lab === undefined) return this.findProof();
+    if (!isEachRowProved(answer.result)) return;
     this.table.value = settledAt(size, table);
     await this.#settle(this.table.value, signal);
   }
@@ -167,10 +166,6 @@ export class ProofJob {
       if (failure.kind !== "stopped") this.table.value = undefined;
     }
   }
-}
-
-function isViolation(verdict: ProofVerdict | undefined): boolean {
-  return verdict?.status === "fails" && !(verdict.trace ?? verdict.fault?.trace)?.arbitrary;
 }
 
 export function describeFailure(failure: NoTable): string {

@@ -6,8 +6,9 @@ import { labOf } from "../page/session/lab.js";
 import type { Session } from "../page/session/session.js";
 import { Prose } from "../page/widgets/prose.jsx";
 import type { SpecInput } from "../types.js";
+import { titleOf } from "./argument-text.js";
 import { CellDetail } from "./cell-detail.jsx";
-import { chooseProof, markedStep, proofChoices, toggled } from "./choices.js";
+import { chooseProof, markedStep, proofChoices, request, toggled } from "./choices.js";
 import { falseRowOf, firstFailure, type IsLemma, type Place } from "./false-rows.js";
 import { LemmaDraft } from "./lemma-draft.js";
 import { LemmaField } from "./lemma-field.jsx";
@@ -43,7 +44,7 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
   const [chosen, setChosen] = useState<Place & { readonly job: ProofJob }>();
   const place = chosen?.job === job ? chosen : table && firstFailure(table, isLemma);
   const [row, column] = [place && table?.rows[place.row], place && table?.columns[place.column]];
-  const span = column?.span;
+  const span = column?.span ?? (row?.line?.kind === "end" ? undefined : row?.line && row.span);
   useEffect(() => {
     markedStep.value = span && { text: spec.text, span };
     return () => (markedStep.value = undefined);
@@ -63,7 +64,7 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
       <h2 class="hidden">Proof</h2>
       <ProofVerdict session={session} job={job} isLemma={isLemma} />
       <div class="proof-bar">
-        <Choices job={job} leftOut={earlier?.leftOut ?? []} />
+        <Choices job={job} table={earlier} />
         {task !== undefined ? (
           <button type="button" onClick={() => job.stop()}>
             Stop
@@ -89,7 +90,7 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
             mayEdit={(each) => writtenAs(each.name) !== undefined && (!isLab || isLemma(each.name))}
             mayRemove={({ name, violation }) => !writtenAs(name)?.isAnswer && (isLemma(name) || !violation)}
             onSelect={(to) => setChosen({ ...to, job })}
-            onToggle={(name) => chooseProof({ without: toggled(job.without, name) })}
+            onLeaveOut={(name) => chooseProof({ without: toggled(job.without, name) })}
             onToggleCalls={toggleCalls}
             onEdit={(name) => draft.start(name, writtenAs(name)?.formula)}
             onRemove={(name) => draft.apply([undefined], name)}
@@ -103,6 +104,7 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
             place={place}
             wrong={falseRowOf(table, isLemma)}
             onSelect={(to) => setChosen({ ...to, job })}
+            onAddBlock={(each) => draft.addBlock(each.name, each.draft ?? "")}
             written={invariants?.written ?? []}
             hasHint={job.hint.value !== undefined}
           />
@@ -130,7 +132,8 @@ function Proof({ session, draft }: { readonly session: Session; readonly draft: 
 }
 
 /** The constants that vary, and the rows that are left out. */
-function Choices({ job, leftOut }: { readonly job: ProofJob; readonly leftOut: readonly string[] }) {
+function Choices({ job, table }: { readonly job: ProofJob; readonly table: ProofTable | undefined }) {
+  const { leftOut = [], untried = [] } = table ?? {};
   const { every, without } = job;
   return (
     <>
@@ -155,6 +158,18 @@ function Choices({ job, leftOut }: { readonly job: ProofJob; readonly leftOut: r
             onChange={() => chooseProof({ without: toggled(without, name) })}
           />{" "}
           {name}
+        </label>
+      ))}
+      {untried.length > 0 && <span class="muted">Also prove:</span>}
+      {untried.map((each) => (
+        <label key={each.name}>
+          <input
+            type="checkbox"
+            checked={false}
+            aria-label={`Prove ${titleOf(each)}`}
+            onChange={() => request(each.name, without)}
+          />{" "}
+          {titleOf(each)}
         </label>
       ))}
     </>
@@ -200,13 +215,13 @@ function Offers({ job, draft }: { readonly job: ProofJob; readonly draft: LemmaD
 }
 
 function useJob({ spec: { value: spec }, workers }: Session): ProofJob {
-  const { every = [], without = [] } = proofChoices.value ?? {};
-  const key = JSON.stringify([spec, every, without]);
+  const { every = [], without = [], also = [] } = proofChoices.value ?? {};
+  const key = JSON.stringify([spec, every, without, also]);
   // The rows of a job can differ from its key, and a choice can then lead back to that key.
   const job = useMemo(() => {
     const isSame = lastJob?.key === key && lastJob.job.without.length === without.length;
     if (lastJob === undefined || !isSame || lastJob.job.failure.peek())
-      lastJob = { key, job: new ProofJob(workers, spec, every, without) };
+      lastJob = { key, job: new ProofJob(workers, spec, every, without, also) };
     return lastJob.job;
   }, [key, proofChoices.value?.without]);
   useEffect(() => {
@@ -227,6 +242,7 @@ function useLatest<Value>(value: Value | undefined): Value | undefined {
 }
 
 function withoutAnswers({ columns, rows }: ProofTable): Pick<ProofTable, "columns" | "rows"> {
-  const cells = columns.map(() => ({ status: "working" }) as const);
-  return { columns, rows: rows.map((row) => ({ ...row, cells, violation: undefined })) };
+  const working = { status: "working" } as const;
+  const unknown = { violation: undefined, refutation: undefined };
+  return { columns, rows: rows.map((row) => ({ ...row, ...unknown, cells: row.cells.map(() => working) })) };
 }

@@ -4,15 +4,15 @@ import type { Session } from "../page/session/session.js";
 import { configOf, isTla, textOf } from "../spec-texts.js";
 import { openProof } from "./choices.js";
 
-/** Leads from a check that holds to the proof of its invariants. */
+/** Leads from a check that holds to the proof of its claims. */
 export function ProveOffer({ session }: { readonly session: Session }) {
   const run = session.run.value;
   if (run.kind !== "done" || run.report.errors !== undefined || run.report.status !== "holds") return null;
   const { spec } = run;
-  const hasInvariant = isTla(spec)
+  const hasClaim = isTla(spec)
     ? /^\s*INVARIANT/m.test(textOf(spec, configOf(spec)))
-    : /^\s*(\w+ )?invariant /m.test(spec.text);
-  if (!hasInvariant || !TABS.includes("Proof") || labOf(spec) !== undefined) return null;
+    : /^\s*((\w+ )?invariant |progress \S+ \{)/m.test(spec.text);
+  if (!hasClaim || !TABS.includes("Proof") || labOf(spec) !== undefined) return null;
   return (
     <p>
       <button type="button" class="link" onClick={() => openProof()}>

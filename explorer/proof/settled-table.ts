@@ -1,15 +1,41 @@
 /* No search ends if numbers grow for ever. A proof at one size then tells a weak invariant from a bug. */
 
 import type { Size } from "../../src/prove/problem.js";
-import type { ProofTable } from "../../src/prove/table/result.js";
+import type { ProofResult, ProofVerdict } from "../../src/prove/result.js";
+import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
 
 const keyOf = (size: Size = {}): string => JSON.stringify(size);
 
 /** Returns the size of a counterexample whose first state may be reachable. It is empty if no integer varies. */
 export function unsettledSize({ status, rows }: ProofTable): Size | undefined {
   const cell = rows.flatMap(({ cells }) => cells).find(({ firstState }) => firstState === "unknown");
-  const isOpen = status === "not-inductive" && rows.every(({ kind }) => kind !== "found");
+  const isOpen = status === "not-inductive" && rows.every(({ kind, refutation }) => kind !== "found" && !refutation);
   return isOpen && cell ? (cell.at ?? {}) : undefined;
+}
+
+/** A complete search can prove a property whose lines are wrong. */
+export function isEachRowProved({ status, claims }: ProofResult): boolean {
+  return status === "proved" && claims.every(({ lines = [] }) => lines.every((line) => line.status === "proved"));
+}
+
+/** Adds the runs by which the prover refutes claims or lines. Returns undefined if the table has them all. */
+export function withNewRuns(table: ProofTable, { claims, errors }: ProofResult): ProofTable | undefined {
+  const rows = table.rows.map((row): TableRow => {
+    const claim = claims.find(({ name }) => name === (row.line?.claim ?? row.name));
+    if (row.line === undefined) {
+      const violation = row.kind === "errors" ? errors : claim;
+      return isViolation(violation) ? { ...row, violation, draft: undefined } : row;
+    }
+    const checked = table.rows.filter(({ line }) => line?.claim === claim?.name && line?.kind !== "least");
+    const refutation = claim?.lines?.[checked.indexOf(row)];
+    return isViolation(refutation) && !row.refutation ? { ...row, refutation } : row;
+  });
+  if (rows.every((row) => table.rows.includes(row))) return undefined;
+  return { ...table, rows, status: rows.some(({ violation }) => violation) ? "fails" : "not-inductive" };
+}
+
+function isViolation(verdict: ProofVerdict | undefined): boolean {
+  return verdict?.status === "fails" && !(verdict.trace ?? verdict.fault?.trace)?.arbitrary;
 }
 
 /** Records that all rows are proved at a size. No reachable state there has a step that breaks one. */

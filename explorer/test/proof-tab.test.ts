@@ -34,11 +34,11 @@ invariant Mutex: forall i, j in Proc: P(i) at cs and P(j) at cs => i == j
 it("reads the link to a proof", async () => {
   expect(await readLink("#specs/a.steps?proof")).toBe("specs/a.steps?proof");
   expect(parsePath("specs/a.steps?model=two")).toEqual({ file: "specs/a.steps", model: "two" });
-  expect(parsePath("specs/a.steps?model=two&proof&every=N,T&without=A")).toEqual({
+  expect(parsePath("specs/a.steps?model=two&proof&every=N,T&without=A&also=deadlock")).toEqual({
     file: "specs/a.steps",
     model: "two",
     tab: "Proof",
-    proof: { every: ["N", "T"], without: ["A"] },
+    proof: { every: ["N", "T"], without: ["A"], also: ["deadlock"] },
   });
 });
 
@@ -73,6 +73,48 @@ invariant Small: x < 2`;
     expect(await button("Small, second.copy.put: not preserved").getAttribute("aria-pressed")).toBe("true");
     await button("second.copy.put").click();
     await button("copy.put").waitFor();
+  });
+
+  it("leads from a property to its argument, and tells a wrong line from a wrong algorithm", async () => {
+    const text = `spec Countdown
+var x: 0..3 = 3
+fair action Down {
+  when x > 0
+  x := x - 1
+}
+done when x == 0
+property Ends: eventually x == 0`;
+    const page = await opened.open(linkTo(text));
+    const button = (name: string) => page.getByRole("button", { name, exact: true });
+    const append = async (line: string, added: string): Promise<void> => {
+      await page.locator(".cm-line", { hasText: line }).click();
+      await page.keyboard.press("End");
+      await page.keyboard.insertText(added);
+    };
+    await button("Prove").click();
+    await page.getByLabel("Prove Ends").click();
+    await expectVerdict(page).toBe("Ends needs an argument");
+    await button("Add this block").click();
+    await expectVerdict(page).toBe("The argument for Ends is wrong");
+    await expectText(page, ".conclusion").toContain("Down is a helpful step, but it lowers no measure");
+    expect(await axeViolations(page)).toEqual([]);
+    await button("Ends, helpful: Down, Down: violated").press("ArrowUp");
+    await button("Ends: not proved").press("ArrowUp");
+    await expectText(page, ".proof-detail").toContain("before the step Down, it ends without an error");
+
+    await append("progress Ends", " decreases: x");
+    await expectVerdict(page).toBe("Proved: Ends");
+    await expectText(page, ".verdict p").toContain("Ends assumes weak fairness of Down.");
+    await expectText(page, ".proof-detail").toContain("Not proved: the absence of deadlock.");
+    await page.getByLabel("Prove no deadlock").click();
+    await expectVerdict(page).toBe("Proved: Ends and no deadlock");
+    expect(await readLink(await copyLink(page))).toMatchObject({ proof: { also: ["Ends", "deadlock"] } });
+
+    await append("when x > 0", " and x != 1");
+    await expectVerdict(page).toBe("False: the algorithm violates Ends");
+    await expectText(page, ".violation").toContain("stays in state 2, for ever");
+    await button("no deadlock: false").click();
+    await expectText(page, ".violation").toContain("No step is enabled after 2 steps.");
   });
 
   it("leads from a weak invariant to a proof for every N", async () => {

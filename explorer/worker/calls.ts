@@ -44,6 +44,7 @@ export const calls = {
   format: lazy(async () => (await import("./language-service.js")).format),
   tokens: lazy(async () => (await import("./language-service.js")).tokens),
   readInvariants: lazy(async () => (await import("./lemmas.js")).readInvariants),
+  withBlock: lazy(async () => (await import("./lemmas.js")).withBlock),
   editLemma: lazy(async () => (await import("./lemmas.js")).editLemma),
   narrationSpans,
   firstState,

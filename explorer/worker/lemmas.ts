@@ -85,8 +85,9 @@ export async function editLemma({ spec, typed, replaces }: LemmaEdit): Promise<E
   } else if (formula !== undefined) {
     const at = placeOfLemma(tree, text);
     text = `${text.slice(0, at)}\ninvariant ${body}${text.slice(at)}`;
-    // The first invariant of a spec is what there is to prove.
-    if (invariantsOf(tree).length > 0) text = withLemmaMark(text, at + 1, name, "//");
+    // Without a `progress` block, the first invariant of a spec is what there is to prove.
+    const hasGoal = invariantsOf(tree).length > 0 || tree.declarations.some(({ kind }) => kind === "progress");
+    if (hasGoal) text = withLemmaMark(text, at + 1, name, "//");
   }
   const { model, diagnostics } = await compileSpec({ ...spec, text });
   const [error] = model === undefined ? diagnostics : [];
@@ -94,6 +95,19 @@ export async function editLemma({ spec, typed, replaces }: LemmaEdit): Promise<E
   return {
     error: formula === undefined ? `The spec uses \`${name}\`. Untick its row instead.` : diagnosticText(error),
   };
+}
+
+interface BlockEdit {
+  readonly text: string;
+  readonly property: string;
+  readonly block: string;
+}
+
+/** Returns the text with a `progress` block below its property, or at the end if that is imported. */
+export function withBlock({ text, property, block }: BlockEdit): string {
+  const claims = declarationsOf(treeOf(text)?.declarations ?? [], "claim");
+  const at = afterComment(text, claims.find(({ name }) => name.text === property)?.span.end);
+  return `${text.slice(0, at)}\n\n${block.trimEnd()}${text.slice(at)}`;
 }
 
 function treeOf(text: string): Spec | undefined {
@@ -119,7 +133,10 @@ function freshName(text: string): string {
 /** Returns the end of the last invariant, after its comment. Without one, a lemma comes before the models. */
 function placeOfLemma(tree: Spec, text: string): number {
   const last = invariantsOf(tree).at(-1) ?? tree.declarations.findLast(({ kind }) => kind !== "model");
-  const end = last?.span.end ?? text.length;
+  return afterComment(text, last?.span.end);
+}
+
+function afterComment(text: string, end = text.length): number {
   return end + (/^[ \t]*\/\/.*/.exec(text.slice(end))?.[0].length ?? 0);
 }
 

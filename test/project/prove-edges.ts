@@ -92,7 +92,17 @@ export const proveRows: Readonly<Record<string, Row>> = {
     ],
   },
   "prove/table": {
-    folders: [...symbolic, "steps", "prove", "prove/check", "prove/concrete", "prove/find", "prove/refute"],
+    folders: [
+      ...symbolic,
+      "steps",
+      "steps/syntax",
+      "prove",
+      "prove/check",
+      "prove/concrete",
+      "prove/find",
+      "prove/progress/rule",
+      "prove/refute",
+    ],
   },
   "prove/tla/translate": { folders: [...bothLanguages, "prove/problem"] },
   "prove/tla/guard": {

@@ -5,7 +5,7 @@ import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
 /*
  * A link keeps its content after `#`, so that no server sees it: either the path of a bundled spec, such as
  * `#specs/bakery.steps` or `#specs/byzantine.steps?model=four`, or a version, a full stop, and a snapshot as compressed
- * JSON. The query `?proof&every=N,T&without=Lemma` opens the proof. Links are untrusted data.
+ * JSON. The query `?proof&every=N,T&without=Lemma&also=deadlock` opens the proof. Links are untrusted data.
  */
 
 const VERSION = "1";
@@ -28,8 +28,10 @@ export interface LinkedWalk {
 export interface ProofChoices {
   /** The constants for all of whose values the proof counts. */
   readonly every?: readonly string[] | undefined;
-  /** The invariants that the table leaves out. */
+  /** The claims that the table leaves out. */
   readonly without?: readonly string[] | undefined;
+  /** The properties, or `deadlock`, that it tries on request. */
+  readonly also?: readonly string[] | undefined;
   /** Links of earlier releases have it. It has no effect: the text says what is a lemma. */
   readonly lemmas?: readonly string[] | undefined;
 }
@@ -97,9 +99,9 @@ export async function readLink(hash: string): Promise<string | Snapshot | undefi
 export function parsePath(path: string): Pick<SpecInput, "file" | "model"> & Pick<Snapshot, "tab" | "proof"> {
   const [file = "", text] = path.split("?");
   const query = new URLSearchParams(text);
-  const [every, without] = ["every", "without"].map((key) => query.get(key)?.split(",").filter(Boolean));
+  const [every, without, also] = ["every", "without", "also"].map((key) => query.get(key)?.split(",").filter(Boolean));
   const model = query.get("model") ?? undefined;
-  return { file, model, ...(query.has("proof") && { tab: "Proof", proof: { every, without } }) };
+  return { file, model, ...(query.has("proof") && { tab: "Proof", proof: { every, without, also } }) };
 }
 
 function hasTranslation({ text, files = {} }: SpecInput): boolean {
@@ -223,8 +225,13 @@ function parseComparison(data: unknown): DeclaredComparison {
 }
 
 function parseProof(data: unknown): ProofChoices {
-  const { every, without, lemmas } = record(data);
-  return { every: optional(every, strings), without: optional(without, strings), lemmas: optional(lemmas, strings) };
+  const { every, without, also, lemmas } = record(data);
+  return {
+    every: optional(every, strings),
+    without: optional(without, strings),
+    also: optional(also, strings),
+    lemmas: optional(lemmas, strings),
+  };
 }
 
 function counts(value: unknown): readonly number[] {

@@ -1,10 +1,11 @@
 import { present } from "../../base/present.js";
 import type { TraceState } from "../../engine/result.js";
+import type { State } from "../../typed/interpreter/semantics/frame.js";
 import { Checker, FIRST_ROOM } from "../check/checker.js";
-import { findCounterexample } from "../check/counterexample.js";
+import { findCounterexample, findViolatingState } from "../check/counterexample.js";
 import type { Sizes } from "../check/every.js";
 import type { Effort, Failure, Induction } from "../check/induction.js";
-import { type Goal, isInvariant, type Obligation } from "../check/obligations.js";
+import { type Goal, isHypothesis, type Obligation } from "../check/obligations.js";
 import { Runner } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
 import { mayBeBag } from "../encode/spec.js";
@@ -21,8 +22,8 @@ import type { TableCell } from "./result.js";
 
 export interface Cell {
   readonly subject: Subject;
-  /** Undefined for the initial states. */
-  readonly transition: number | undefined;
+  /** Undefined for the initial states. A premise about single states has one cell for `all` its obligations. */
+  readonly transition: number | "all" | undefined;
   value: TableCell;
 }
 
@@ -95,15 +96,19 @@ export class CellChecker {
     if (model === undefined) return { ...unconfirmed, at };
     const deadline = this.task.deadline.renewed(COUNTEREXAMPLE_SECONDS);
     try {
-      const search = { induction: this.#at(at), goal, transition: present(transition), deadline };
+      const find = (from?: State) => {
+        const search = { induction: this.#at(at), deadline, ...(from && { from }) };
+        return transition === "all"
+          ? findViolatingState({ ...search, goal: Number(goal) }, this.#given)
+          : findCounterexample({ ...search, goal, transition: present(transition) }, this.#given);
+      };
       const runner = new Runner(model);
-      const from = reached && runner.engine.stateOf(reached.values);
-      const real = from && findCounterexample({ ...search, from }, this.#given);
-      const found = real ?? findCounterexample(search, this.#given);
+      const real = reached && find(runner.engine.stateOf(reached.values));
+      const found = real ?? find();
       if (found === undefined) return unconfirmed;
       const state = runner.engine.stateOf(present(found.trace.states[0]).values);
       const isGiven = claims.every((claim) => {
-        const truth = !isInvariant(claim, model) || runner.truthOf(claim, undefined, state);
+        const truth = !isHypothesis(claim, model) || runner.truthOf(claim, undefined, state);
         return (truth ?? this.#given.includes(claim)) === true;
       });
       if (!isGiven) return unconfirmed;
@@ -139,12 +144,17 @@ export class CellChecker {
       ...each,
       violation: and(each.violation, (each.step ?? induction.obligations.initial).guard),
     });
+    const settled = this.task.cells.filter(
+      ({ transition, value }) => transition === "all" && value.status !== "working",
+    );
+    const open = this.#given.filter((claim) => !settled.some(({ subject }) => subject === claim));
+    induction.derivePremises(open, this.#effort());
     induction.inquire(this.#given, this.#effort(), (ask) => {
       const failureOf = (goal: Goal, transition: Cell["transition"]): Failure | undefined => {
         let failure: Failure | undefined;
         for (const each of induction.obligations.of(goal))
-          if (each.step?.transition === transition && failure?.kind !== "broken")
-            failure = ask(faulty.has(transition) ? withoutFaults(each) : each) ?? failure;
+          if ((transition === "all" || each.step?.transition === transition) && failure?.kind !== "broken")
+            failure = ask(faulty.has(each.step?.transition) ? withoutFaults(each) : each) ?? failure;
         return failure;
       };
       for (const cell of this.task.cells) {
@@ -165,7 +175,7 @@ export class CellChecker {
   #isEmpty(): boolean {
     const { obligations, solver } = this.#induction;
     const { system, assumptions, before } = obligations;
-    const rows = this.#given.filter((claim) => isInvariant(claim, system.model));
+    const rows = this.#given.filter((claim) => isHypothesis(claim, system.model));
     const formulas = [assumptions, before.wellFormed, ...rows.map((claim) => obligations.hypothesis(claim))];
     const { limits } = this.task.deadline.renewed(QUERY_SECONDS_IF_BROKEN);
     return withSession(solver, (session) => session.check(formulas, { ...limits, confirm: false })).kind === "unsat";

@@ -23,6 +23,7 @@ export function groupCalls(table: ProofTable, expanded: readonly string[] = []):
     return expanded.includes(name) ? calls : [{ column: { name, span, copyOf: name }, sources }];
   });
   const rows = table.rows.map((row) => {
+    if (row.cells.length === 1) return row;
     const cells = shown.map(({ sources }) => worstOf(sources.map((at) => present(row.cells[at]))));
     return { ...row, cells };
   });

@@ -9,7 +9,7 @@ import { prove } from "../prove.js";
 import type { ProofResult, ProofVerdict } from "../result.js";
 import type { Solver } from "../solver/session.js";
 import { proofTable } from "./proof-table.js";
-import type { CellName, Hint, HintOptions, ProofTable } from "./result.js";
+import { type CellName, claimRowsOf, type Hint, type HintOptions, type ProofTable, type TableRow } from "./result.js";
 import { declarationsOf, ERRORS_ROW, foundRows, lemmasIn, writtenRow } from "./rows.js";
 
 /*
@@ -29,32 +29,44 @@ export async function hint(input: ProofInput, solver: Solver, options: HintOptio
   const table = options.table ?? (await proofTable(input, solver, { ...options, onProgress }));
   if (table.status === "proved") return { kind: "none", reason: "the proof is complete" };
   const wrong = table.rows.find(({ violation }) => violation);
-  if (wrong) return falseRow(wrong.name, wrong.violation);
+  if (wrong) return falseRow(wrong, wrong.violation);
+  const refuted = table.rows.find(({ name, refutation }) => refutation && name === (cell?.row ?? name));
+  if (refuted) return wrongLine(refuted.formula);
 
   const { problem, model } = Problem.forEvery(input, every);
   const algorithm = JSON.stringify([{ ...input, text: textWithoutClaims(model) }, [every ?? []].flat()]);
   const [earlier] = ranked(known?.algorithm === algorithm ? known.formulas : [], problem, table, cell);
   if (earlier?.excludes.length) return earlier;
 
-  const claims = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
+  const claims = claimRowsOf(table).map(({ name }) => name);
   const text = withPlainInvariants(input.text, model);
   const result = await prove({ ...input, text }, solver, { every, seconds, claims, onProgress, isInductionOnly: true });
   const verdicts = [...result.claims, { ...result.errors, name: ERRORS_ROW.name }];
-  const failed = verdicts.find(({ name, status }) => status === "fails" && table.rows.some((row) => row.name === name));
-  if (failed) return falseRow(failed.name, failed);
+  for (const row of table.rows) {
+    const failed = verdicts.find(({ name, status }) => status === "fails" && name === row.name);
+    if (failed) return falseRow(row, failed);
+  }
   known = { algorithm, formulas: provedIn(result, model) };
   const [best] = ranked(known.formulas, problem, table, cell);
   if (best && (best.excludes.length > 0 || result.status === "proved")) return best;
+  const line = result.claims.flatMap(({ lines = [] }) => lines).find(({ status }) => status === "fails");
+  if (line) return wrongLine(line.text);
   return { kind: "none", reason: `the prover found no lemma that helps${result.cut ? " within its time limit" : ""}` };
 }
 
-function falseRow(name: string, violation: ProofVerdict | undefined): Hint {
-  const fact = name === ERRORS_ROW.name ? "a step ends in an error" : `\`${name}\` is false`;
+function wrongLine(text: string): Hint {
+  return { kind: "none", reason: `a run breaks the line \`${text}\`, so no lemma can help` };
+}
+
+function falseRow({ kind, name, title = name }: TableRow, violation: ProofVerdict | undefined): Hint {
+  const fact = kind === "errors" ? "a step ends in an error" : `\`${title}\` is false`;
   return { kind: "none", reason: `${fact}, so no lemma can help`, violation };
 }
 
 function textWithoutClaims({ tree, source }: Model): readonly string[] {
-  return tree.spec.declarations.filter(({ kind }) => kind !== "claim").map(({ span }) => source.slice(span));
+  return tree.spec.declarations
+    .filter(({ kind }) => kind !== "claim" && kind !== "progress")
+    .map(({ span }) => source.slice(span));
 }
 
 /** In a table, an `inductive invariant` may rest on the other rows. All offsets stay. */

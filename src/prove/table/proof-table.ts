@@ -1,22 +1,35 @@
+import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import type { Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { type TransitionSource, transitionSources } from "../../typed/interpreter/semantics/successors.js";
 import { type Sizes, sizesOf } from "../check/every.js";
-import { isProvable } from "../check/obligations.js";
+import { isProvable, isStatePremise } from "../check/obligations.js";
 import { ownSize } from "../check/small-sizes.js";
 import { findCrashCaveat, mayHaveCrashCaveat, SPARE_CRASH_WORK } from "../crash-caveat.js";
 import { Deadline, OutOfTime } from "../deadline.js";
 import { Unencodable } from "../encode/system.js";
 import { DEFAULT_PROOF_SECONDS } from "../options.js";
 import { Problem, type ProofInput, ProofRefused, type Size } from "../problem.js";
+import { explainFlaw } from "../progress/explain.js";
 import { proveClaims } from "../prove.js";
 import type { ProofVerdict } from "../result.js";
 import { scopeOf, withSize } from "../scope.js";
 import type { Solver } from "../solver/session.js";
 import { type Subject, withSpansIn } from "../verdicts.js";
 import { SECOND, workDone } from "../work.js";
+import { chooseArguments, TableArgument } from "./argument.js";
 import { type Cell, CellChecker, undecided } from "./cells.js";
-import type { ProofTable, TableCell, TableColumn, TableOptions, TableOutcome, TableRow } from "./result.js";
+import {
+  claimRowsOf,
+  type LineFlaw,
+  type ProofTable,
+  type TableCell,
+  type TableColumn,
+  type TableOptions,
+  type TableOutcome,
+  type TableRow,
+} from "./result.js";
 import { declarationsOf, ERRORS_ROW, foundRows, lemmasIn, type RowHead, writtenClaims, writtenRow } from "./rows.js";
 import { Searches } from "./searches.js";
 
@@ -28,7 +41,8 @@ const GROWING_SIZES = 3;
 const WEAK_CRASH_WORK = 2;
 
 /**
- * Checks each invariant against each step, and searches no lemmas. It blocks its thread while the solver works.
+ * Checks each invariant and each line of an argument against each step, and searches no lemmas.
+ * It blocks its thread while the solver works.
  *
  * @throws ProofRefused if the spec has errors, or if its steps cannot be encoded and no row is known to be false
  * @throws RangeError if the spec has no claim with one of the names in `claims`
@@ -50,7 +64,7 @@ async function withCrashCaveat(table: ProofTable, maker: TableMaker, { every }: 
   const { model, problem, solver, deadline } = maker;
   const isWeak = table.status === "not-inductive";
   if (!(isWeak || table.status === "proved") || !mayHaveCrashCaveat(model)) return table;
-  const claims = table.rows.filter(({ kind }) => kind === "written").map(({ name }) => name);
+  const claims = claimRowsOf(table).map(({ name }) => name);
   const seconds = (deadline.stopTime - performance.now()) / 1000;
   const work = isWeak ? WEAK_CRASH_WORK : SPARE_CRASH_WORK;
   const caveat = await findCrashCaveat({ model, problem, claims }, (repaired) =>
@@ -71,7 +85,7 @@ function columnOf({ stepper, label, transition: { name, span } }: TransitionSour
 class TableMaker {
   /** The spec as written, with the symbolic constants. */
   readonly model: Model;
-  /** Has the found lemmas as its last claims. */
+  /** Has the premises and the found lemmas as its last claims. */
   readonly problem: Problem;
   readonly claims: readonly number[];
   readonly cells: readonly Cell[];
@@ -81,6 +95,9 @@ class TableMaker {
   readonly #heads = new Map<Subject, RowHead>();
   readonly #columns: readonly TableColumn[];
   readonly #searches: Searches;
+  readonly #arguments: readonly TableArgument[];
+  readonly #untried: ProofTable["untried"];
+  readonly #flaws = new Map<Trace, LineFlaw | undefined>();
   #room: number | undefined;
   #verdict: ProofVerdict | undefined;
   #reported = { activity: "", work: 0 };
@@ -92,7 +109,11 @@ class TableMaker {
   ) {
     const { every, lemmas, seconds = DEFAULT_PROOF_SECONDS } = options;
     this.deadline = new Deadline(Number.POSITIVE_INFINITY, performance.now() + 1000 * seconds);
-    const { problem, model, integers } = Problem.forEvery(input, every);
+    const { problem: written, model, integers } = Problem.forEvery(input, every);
+    const { argued, untried } = chooseArguments(model, options);
+    const problem = written.withPremises(argued);
+    this.#arguments = argued.map((name) => new TableArgument(model, name));
+    this.#untried = untried;
     const found = foundRows(lemmasIn(lemmas), input);
     this.model = model;
     this.#integers = integers;
@@ -100,15 +121,20 @@ class TableMaker {
     const { claims, tree } = this.problem.model;
     if (tree.spec.declarations.length !== problem.model.tree.spec.declarations.length + found.length)
       throw new RangeError("the lemmas are not one invariant");
-    for (const claim of writtenClaims(model, options)) this.#heads.set(claim, writtenRow(claim, model));
+    const others = [...argued, ...untried.map(({ name }) => name)];
+    const invariants = { ...options, claims: options.claims?.filter((name) => !others.includes(name)) };
+    for (const claim of writtenClaims(model, invariants)) this.#heads.set(claim, writtenRow(claim, model));
     const names = claims.map(({ name }) => name);
-    for (const row of found) this.#heads.set(names.indexOf(row.name), row);
+    const premises = this.#arguments.flatMap((each) => each.premises);
+    for (const row of [...found, ...premises]) this.#heads.set(names.indexOf(row.name), row);
     this.#heads.set("errors", ERRORS_ROW);
     this.claims = [...this.#heads.keys()].filter((subject) => subject !== "errors");
     const steps = transitionSources(model).map((source) => columnOf(source, model));
     this.#columns = [{ name: "initial states", span: undefined }, ...steps];
+    const transitionsOf = (subject: Subject): Cell["transition"][] =>
+      isStatePremise(subject, this.problem.model) ? ["all"] : [undefined, ...steps.keys()];
     this.cells = ["errors" as const, ...this.claims].flatMap((subject) =>
-      [undefined, ...steps.keys()].map((transition): Cell => ({ subject, transition, value: { status: "working" } })),
+      transitionsOf(subject).map((transition): Cell => ({ subject, transition, value: { status: "working" } })),
     );
     this.#searches = new Searches(this.problem, this.claims, this.deadline);
   }
@@ -124,19 +150,37 @@ class TableMaker {
     if (this.cells.every(({ value }) => value.status === "kept")) {
       this.#report("confirming the proof");
       this.#verdict = checker.conclude();
-      return;
-    }
+      const names = this.claims.map((claim) => present(this.problem.model.claims[claim]).name);
+      for (const argument of this.#arguments) argument.conclude(names, this.#verdict);
+    } else await this.#examineGaps(checker);
+    await this.#refuteArgued();
+  }
+
+  async #examineGaps(checker: CellChecker): Promise<void> {
     for (const cell of this.cells.filter(({ value }) => value.status === "broken")) {
       this.#report("finding counterexamples");
       cell.value = await this.#explained(cell, checker);
     }
     const { sizes } = this;
     for (const size of sizes ? [...sizes.confirming, ownSize(this.problem, this.#integers), sizes.least[0]] : []) {
-      if (this.#searches.violations.size > 0) return;
+      if (this.#searches.hasFalseClaim) return;
       this.#report("searching for a violation");
       await this.#searches.search(size);
     }
     await this.#searches.searchLarger(sizes?.growing.slice(0, GROWING_SIZES) ?? []);
+  }
+
+  async #refuteArgued(): Promise<void> {
+    const { sizes } = this;
+    const small = sizes ? [...new Set([...sizes.confirming, ...sizes.growing.slice(0, GROWING_SIZES)])] : [undefined];
+    for (const argument of this.#arguments.filter(({ isProved }) => !isProved)) {
+      const lines = this.#checkedRows().filter(({ line }) => line?.claim === argument.name);
+      // If all its cells are kept, a violation would also break an invariant.
+      if (lines.length > 0 && lines.every(({ cells }) => cells.every(({ status }) => status === "kept"))) continue;
+      this.#report("searching for a violation");
+      const runs = lines.flatMap(({ refutation }) => refutation ?? []);
+      await argument.refute(this, small, runs);
+    }
   }
 
   /** Leaves all unfinished cells undecided. */
@@ -153,33 +197,54 @@ class TableMaker {
   snapshot(activity?: string): ProofTable {
     const { model } = this;
     const leftOut = model.claims.filter((_, claim) => isProvable(claim, model) && !this.#heads.has(claim));
+    const [checked, isWorking] = [this.#checkedRows(), activity !== undefined];
     return {
       ...scopeOf(model, this.sizes),
-      ...this.#outcome(activity !== undefined),
+      ...this.#outcome(isWorking),
       activity,
       leftOut: leftOut.map(({ name }) => name),
+      untried: this.#untried,
       room: this.#room,
       columns: this.#columns,
-      rows: [...this.#heads].map(([subject, head]) => this.#rowOf(subject, head)),
+      rows: [
+        ...checked.filter(({ line }) => !line),
+        ...this.#arguments.flatMap((each) => each.rows(checked, isWorking)),
+      ],
     };
   }
 
   #outcome(isWorking: boolean): TableOutcome {
     const first = (status: TableCell["status"]) => this.cells.find(({ value }) => value.status === status)?.value;
-    if (this.#searches.violations.size > 0) return { status: "fails" };
+    if (this.#searches.hasFalseClaim || this.#arguments.some(({ violation }) => violation)) return { status: "fails" };
     if (isWorking) return { status: "working" };
-    if (first("broken")) return { status: "not-inductive" };
+    if (first("broken") || this.#searches.violations.size > 0) return { status: "not-inductive" };
+    const open = this.#arguments.find(({ isProved }) => !isProved);
+    if (open && this.#verdict?.status === "proved") return { status: "undecided", reason: open.obstacle };
     return this.#verdict ?? { status: "undecided", reason: first("undecided")?.reason };
+  }
+
+  #checkedRows(): readonly TableRow[] {
+    return [...this.#heads].map(([subject, head]) => this.#rowOf(subject, head));
   }
 
   #rowOf(subject: Subject, head: RowHead): TableRow {
     const { verdict, at } = this.#searches.violations.get(subject) ?? {};
-    return {
+    const row = {
       ...head,
       cells: this.cells.filter((cell) => cell.subject === subject).map(({ value }) => value),
       searches: this.#searches.passedBy(subject),
-      ...(verdict && { violation: this.#withOwnSpans(withSize(verdict, at, this), at), violatedAt: at }),
     };
+    if (verdict === undefined) return row;
+    const violation = this.#withOwnSpans(withSize(verdict, at, this), at);
+    if (head.line === undefined) return { ...row, violation, violatedAt: at };
+    return { ...row, refutation: { ...violation, ...this.#flawOf(subject, present(verdict.trace), at) } };
+  }
+
+  /** Returns undefined unless the subject is a premise. */
+  #flawOf(subject: Subject, trace: Trace, at: Size | undefined): LineFlaw | undefined {
+    const { line, name } = present(this.#heads.get(subject));
+    const { model } = at ? this.problem.at(at) : this.problem;
+    return line && cached(this.#flaws, trace, () => explainFlaw(model, name, trace));
   }
 
   async #explained(cell: Cell, checker: CellChecker): Promise<TableCell> {
@@ -194,8 +259,9 @@ class TableMaker {
     const value = checker.explained(cell, this.#searches.stateBeforeViolation(subject, at));
     if (value.counterexample === undefined) return value;
     const { counterexample } = this.#withOwnSpans({ status: "undecided", counterexample: value.counterexample }, at);
-    const firstState = value.firstState ?? this.#searches.firstStateOf(present(counterexample).trace, subject, at);
-    return { ...value, counterexample, firstState };
+    const { trace } = present(counterexample);
+    const firstState = value.firstState ?? this.#searches.firstStateOf(trace, subject, at);
+    return { ...value, counterexample, firstState, ...this.#flawOf(subject, trace, at) };
   }
 
   #isFalseInitially(subject: Subject): boolean {

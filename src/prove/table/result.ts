@@ -3,11 +3,16 @@
 import type { Span } from "../../base/source.js";
 import type { ProofOptions } from "../options.js";
 import type { Size } from "../problem.js";
-import type { CounterexampleToInduction, ProofResult, ProofVerdict } from "../result.js";
+import type { CounterexampleToInduction, LineProof, ProofResult, ProofVerdict } from "../result.js";
 
 export interface TableOptions extends Pick<ProofOptions, "every" | "seconds"> {
-  /** Default: all invariants and step invariants, except those that only another model names, and expects to fail. */
+  /**
+   * Default: all invariants and step invariants, except those that only another model names, and expects to fail.
+   * Properties and `deadlock` are chosen as by `prove`.
+   */
   readonly claims?: readonly string[] | undefined;
+  /** Names of further properties, or `deadlock`. Unknown names are ignored. */
+  readonly also?: readonly string[] | undefined;
   /** Names of claims that get no row. Unknown names are ignored. */
   readonly without?: readonly string[] | undefined;
   /** `FoundInvariant.text`. Each of its conjuncts gets a row. */
@@ -26,6 +31,8 @@ export interface ProofTable
   readonly activity?: string | undefined;
   /** Names of the spec's invariants and step invariants that have no row. */
   readonly leftOut?: readonly string[] | undefined;
+  /** The properties that have no row, and `deadlock` if it has none. */
+  readonly untried?: readonly Pick<TableRow, "kind" | "name" | "title">[] | undefined;
   /** If present, the cells assume that no sequence without `max` is longer. The row `errors` has to show that. */
   readonly room?: number | undefined;
   /** See `ProofVerdict`. */
@@ -48,24 +55,52 @@ export interface TableColumn {
 }
 
 export interface TableRow {
-  /** `errors` is "no step ends in an error". `found` is a lemma of the prover that is not in the spec. */
-  readonly kind: "written" | "found" | "errors";
+  /**
+   * `errors` is "no step ends in an error". `found` is a lemma of the prover that is not in the spec. The `line`s of an
+   * argument follow their `property` or `deadlock`.
+   */
+  readonly kind: "written" | "found" | "errors" | "property" | "deadlock" | "line";
   readonly name: string;
+  /** Present if the name is not for readers. */
+  readonly title?: string | undefined;
+  readonly line?: TableLine | undefined;
   readonly formula: string;
   /** No cell assumes such a row. */
   readonly isStepInvariant?: boolean | undefined;
   /** The whole declaration. */
   readonly span: Span | undefined;
-  /** One for each column. */
+  /** One for each column. A row of an argument that is not about steps has only one. */
   readonly cells: readonly TableCell[];
-  /** Present if the row is false in a reachable state. It has the trace. */
+  /** Present if the row is false, and is no line. It has the trace. */
   readonly violation?: ProofVerdict | undefined;
+  /** Present if a run breaks a line. Its claim may still be true. */
+  readonly refutation?: (ProofVerdict & LineFlaw) | undefined;
+  /** See `ClaimProof`. */
+  readonly fairness?: readonly string[] | undefined;
+  readonly draft?: string | undefined;
   /** The values of the integers of `every` in `violation`. */
   readonly violatedAt?: Size | undefined;
   /** True if the chosen model says that the claim fails. */
   readonly isExpectedToFail?: boolean | undefined;
   /** The searches that found no violation of the row, smallest size first. */
   readonly searches?: readonly TableSearch[] | undefined;
+}
+
+export interface TableLine {
+  /** The name of a property, or `deadlock`. */
+  readonly claim: string;
+  readonly kind: LineProof["kind"] | "least";
+}
+
+export type LineFlaw = Pick<LineProof, "flaw" | "advice">;
+
+export function isArgued({ kind }: TableRow): boolean {
+  return kind === "property" || kind === "deadlock";
+}
+
+/** Returns the rows that `prove` takes as claims. */
+export function claimRowsOf({ rows }: Pick<ProofTable, "rows">): readonly TableRow[] {
+  return rows.filter((row) => row.kind === "written" || isArgued(row));
 }
 
 export interface TableSearch {
@@ -76,12 +111,12 @@ export interface TableSearch {
   readonly isComplete: boolean;
 }
 
-export interface TableCell {
-  /** Whether the step preserves the row, out of each state that satisfies all rows. */
+export interface TableCell extends LineFlaw {
+  /** Whether the step preserves the row, out of each state that satisfies all invariants. */
   readonly status: "working" | "kept" | "broken" | "undecided";
   readonly reason?: string | undefined;
   readonly refusal?: ProofVerdict["refusal"];
-  /** Each broken cell of a final table has one, except for the initial states: there the row has a `violation`. */
+  /** In a final table, a broken cell has one, or its row has a `violation`. A `start` or `end` has a single state. */
   readonly counterexample?: CounterexampleToInduction | undefined;
   /** If broken: the values of the integers of `every` at which it is. */
   readonly at?: Size | undefined;

@@ -10,7 +10,7 @@ import type { TableOptions, TableRow } from "./result.js";
 
 /* The rows of a table, from the text of a `.steps` spec. */
 
-export type RowHead = Pick<TableRow, "kind" | "name" | "formula" | "span" | "isExpectedToFail" | "isStepInvariant">;
+export type RowHead = Omit<TableRow, "cells">;
 
 export const ERRORS_ROW: RowHead = {
   kind: "errors",

@@ -4,6 +4,7 @@ import type { Trace, TraceState } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import type { State } from "../../typed/interpreter/semantics/frame.js";
 import { hasTooManySets } from "../check/arbitrary-sets.js";
+import { isPremise, isStatePremise } from "../check/obligations.js";
 import { compareSizes } from "../check/small-sizes.js";
 import { Runner, statesOf } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
@@ -34,6 +35,11 @@ export class Searches {
     private readonly deadline: Deadline,
   ) {}
 
+  /** A false premise refutes only an argument. */
+  get hasFalseClaim(): boolean {
+    return [...this.violations.keys()].some((subject) => !isPremise(subject, this.problem.model));
+  }
+
   async search(at: Size | undefined): Promise<void> {
     const model = this.#modelAt(at);
     if (model === undefined || this.#results.has(at)) return;
@@ -46,7 +52,7 @@ export class Searches {
   async searchLarger(sizes: readonly Size[]): Promise<void> {
     for (const size of sizes) {
       const isCheap = [...this.#results.values()].every((each) => each.isExhaustive && each.states <= FEW_STATES);
-      if (!isCheap || this.violations.size > 0) return;
+      if (!isCheap || this.hasFalseClaim) return;
       await this.search(size);
     }
   }
@@ -71,10 +77,11 @@ export class Searches {
       .sort((one, other) => compareSizes(one.at ?? {}, other.at ?? {}));
   }
 
-  /** Returns the state from which the last step of a violation starts. */
+  /** Returns the state from which the last step of a violation starts, or the one that a premise excludes. */
   stateBeforeViolation(subject: Subject, at: Size | undefined): TraceState | undefined {
     const result = this.#results.get(at);
-    return result && violationIn(result, subject)?.trace?.states.at(subject === "errors" ? -1 : -2);
+    const isLast = subject === "errors" || isStatePremise(subject, this.problem.model);
+    return result && violationIn(result, subject)?.trace?.states.at(isLast ? -1 : -2);
   }
 
   /** If the first state of a step that breaks a row were reachable, the row would be false. */
