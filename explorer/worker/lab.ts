@@ -1,7 +1,7 @@
 import type { Diagnostic } from "everystep";
 import { Source } from "../../src/base/source.js";
 import { locateDiagnostic } from "../../src/base/sources/locate.js";
-import { asksForInvariant } from "../../src/lab/declarations.js";
+import { asksForProof } from "../../src/lab/declarations.js";
 import { gradeAnswer } from "../../src/lab/grade.js";
 import { handoutOf, isUntouched } from "../../src/lab/handout.js";
 import type { Grade, Lab } from "../../src/lab/lab.js";
@@ -78,7 +78,7 @@ export async function gradeLab({ spec, lab: text, seconds }: GradeRequest, { sig
     hint: grade.hint?.text,
     run: await runOfHint(spec, lab, grade),
     ignored: grade.ignored,
-    exercises: lab.exercises.map(({ declaration }) => declaration.name.text),
+    exercises: lab.exercises.map((each) => each.name.text),
     notes: grade.notes,
     isUntouched: (grade.status === "wrong" || grade.status === "unproved") && isStart,
     every: everyOf(lab),
@@ -95,7 +95,7 @@ export async function everyOfLab(spec: SpecInput): Promise<LabReport["every"]> {
 }
 
 function everyOf(lab: Lab): LabReport["every"] {
-  return asksForInvariant(lab) ? lab.proofs[0]?.every : undefined;
+  return asksForProof(lab) ? lab.proofs[0]?.every : undefined;
 }
 
 async function loadSolver() {

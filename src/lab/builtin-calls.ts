@@ -23,7 +23,7 @@ export function changedCalls(lab: Lab, declarations: readonly Declaration[]): re
       if (!("name" in d)) return [];
       const { text, span } = d.name;
       if ("kind" in d && d.kind === "procedure") {
-        const isAsked = lab.exercises.some(({ declaration }) => declaration.name.text === text);
+        const isAsked = lab.exercises.some((each) => each.name.text === text);
         return called.has(text) && !isAsked ? [errors.builtinReplaced(span, text)] : [];
       }
       if (takesArguments(d)) {
@@ -54,7 +54,5 @@ function fixedDeclarations(lab: Lab): readonly Declaration[] {
 }
 
 function isHidingExercise({ exercises, resolved }: Lab, name: string): boolean {
-  return (
-    exercises.some(({ declaration }) => declaration.name.text === name) && hidesBuiltin(resolved.globals.get(name))
-  );
+  return exercises.some((each) => each.name.text === name) && hidesBuiltin(resolved.globals.get(name));
 }

@@ -11,15 +11,21 @@ export function namesOf(d: Declaration): readonly Name[] {
   return d.kind === "type" ? [d.name, ...variantsIn(d).map(({ name }) => name)] : [d.name];
 }
 
+/** Returns the names by which an answer is found. A block introduces none, so it has its heading: `progress Served`. */
+export function answerNamesOf(d: Declaration): readonly Name[] {
+  return d.kind === "progress" ? [{ ...d.claim, text: headingOf(d) }] : namesOf(d);
+}
+
 /** Returns the first words of a declaration: `invariant Fits`, `done when`. */
 export function headingOf(d: Declaration): string {
   if (d.kind === "import") return `import "${d.file.text}"`;
+  if (d.kind === "progress") return `progress ${d.claim.text}`;
   if (!("name" in d)) return d.kind === "done" ? "done when" : d.kind;
   return `${d.kind === "claim" ? d.claim : d.kind === "macro" ? "def" : d.kind} ${d.name.text}`;
 }
 
 export function isAnswerable(d: Declaration): d is Answerable {
-  return ["def", "macro", "procedure", "action", "process", "claim", "const"].includes(d.kind);
+  return ["def", "macro", "procedure", "action", "process", "claim", "const", "progress"].includes(d.kind);
 }
 
 /** True for the kinds of declaration that have no effect unless another one names them. */
@@ -31,9 +37,12 @@ export function isInvariant(d: Declaration): boolean {
   return d.kind === "claim" && (d.claim === "invariant" || d.claim === "inductive invariant");
 }
 
-/** True if the student writes an invariant for a proof. The invariants that an answer adds then count as its lemmas. */
-export function asksForInvariant({ proofs, exercises }: Lab): boolean {
-  return proofs.length > 0 && exercises.some(({ declaration }) => isInvariant(declaration));
+/** True if the student writes an invariant or a block for a proof. The invariants that an answer adds are lemmas. */
+export function asksForProof({ proofs, exercises }: Lab): boolean {
+  return (
+    proofs.length > 0 &&
+    exercises.some(({ declaration }) => isInvariant(declaration) || declaration.kind === "progress")
+  );
 }
 
 /** Returns the words of a part of a text, with those in its strings and without those in its comments. */
@@ -91,7 +100,7 @@ export function solutionNarration({ spec, exercises, hidden, source: { text } }:
   const visible = declarationsOf(spec.declarations, "narration").filter((d) => !hidden.includes(d));
   return visible.flatMap(({ steps, span: whole }) => {
     const spans = steps.flatMap(({ owner, span }, at) => {
-      if (!exercises.some(({ declaration }) => declaration.name.text === owner.text)) return [];
+      if (!exercises.some((each) => each.name.text === owner.text)) return [];
       const start = steps[at - 1]?.span.end ?? text.indexOf("{", whole.start) + 1;
       return [{ start: withComment(start), end: withComment(span.end) }];
     });

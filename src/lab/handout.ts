@@ -69,7 +69,7 @@ function startOf({ declaration, start }: Exercise, source: Source): Replacement 
   const { kind, span } = declaration;
   const tokens = scan(source.slice(span)).tokens.slice(0, -1);
   const hasLabels = kind === "process" || kind === "procedure";
-  const isBlock = hasLabels || kind === "macro" || kind === "action";
+  const isBlock = hasLabels || kind === "macro" || kind === "action" || kind === "progress";
   let depth = 0;
   const opening = isBlock
     ? tokens[findOpenBracket(tokens.slice(0, -1))]
@@ -77,7 +77,8 @@ function startOf({ declaration, start }: Exercise, source: Source): Replacement 
         depth += nestingOf(token);
         return depth === 0 && token.text === (kind === "claim" ? ":" : "=");
       });
-  const lines = (start ?? (hasLabels ? firstStepOf(declaration) : isBlock ? "skip" : "true")).split("\n");
+  const empty = kind === "progress" ? "// your argument" : "skip";
+  const lines = (start ?? (hasLabels ? firstStepOf(declaration) : isBlock ? empty : "true")).split("\n");
   const isInline = lines.length === 1 && !hasLabels && !lines[0]?.includes("//");
   const body = isInline ? ` ${lines[0]}` : lines.map((line) => `\n  ${line}`.trimEnd() || "\n").join("");
   return {

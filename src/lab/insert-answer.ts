@@ -12,6 +12,7 @@ import { declarationsOf } from "../steps/syntax/visit.js";
 import { inferTypes } from "../steps/typing/infer-types.js";
 import { constantsOf, modelOf } from "./cases.js";
 import {
+  answerNamesOf,
   declarationOf,
   headingOf,
   isHelper,
@@ -176,9 +177,9 @@ function combine(lab: Lab, answer: TakenAnswer): { readonly source: Source; read
 function forbiddenUses(lab: Lab, resolved: ResolvedSpec, isWritten: (d: Declaration) => boolean): Diagnostic[] {
   // The state of a process, and whether an action is enabled, are never free to use.
   const isFollowed = (d: Declaration): boolean => isWritten(d) && isHelper(d);
-  return lab.exercises.flatMap(({ declaration: { name }, uses }) => {
+  return lab.exercises.flatMap(({ name, uses }) => {
     if (uses === undefined) return [];
-    const roots = resolved.spec.declarations.filter((d) => namesOf(d)[0]?.text === name.text);
+    const roots = resolved.spec.declarations.filter((d) => answerNamesOf(d)[0]?.text === name.text);
     const reached = reachedFrom(roots, (d) => usesIn(d, resolved).map(declarationOf).filter(isFollowed));
     const forbidden = [...reached]
       .flatMap((d) => usesIn(d, resolved))

@@ -28,6 +28,7 @@ export interface Lab {
 /** A `proved` expectation of a model that is marked `@prove`. */
 export interface LabProof {
   readonly model: string;
+  /** As written: `no deadlock` is one. */
   readonly claims: readonly string[];
   readonly every: readonly string[];
   /** False if the written invariants have to suffice. */
@@ -42,12 +43,14 @@ export type Case = readonly { readonly name: Name; readonly value: Expr; readonl
 
 export type Answerable = Extract<
   Declaration,
-  { kind: "def" | "macro" | "procedure" | "action" | "process" | "claim" | "const" }
+  { kind: "def" | "macro" | "procedure" | "action" | "process" | "claim" | "const" | "progress" }
 >;
 
 /** A declaration that the student writes. */
 export interface Exercise {
   readonly declaration: Answerable;
+  /** The first of its `answerNamesOf`. */
+  readonly name: Name;
   /** The lab's names that it may use, besides types and their values. Undefined: all that are not hidden. */
   readonly uses: readonly string[] | undefined;
   /** The body that it has in the handout. */

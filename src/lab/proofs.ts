@@ -1,5 +1,6 @@
 import { joinWords } from "../report/phrases.js";
 import type { ModelDeclaration } from "../steps/syntax/ast.js";
+import { DEADLOCK, NO_DEADLOCK } from "../steps/syntax/progress.js";
 import type { Grade, LabProof } from "./lab.js";
 
 /** The text after `@prove` that lets the prover search for lemmas. */
@@ -14,6 +15,11 @@ export function proofsOf({ name, expectations }: ModelDeclaration, maySearch: bo
       every: every.map(({ text }) => text),
       maySearch,
     }));
+}
+
+/** Returns the names that the prover takes. */
+export function claimsOf({ claims }: LabProof): readonly string[] {
+  return claims.map((name) => (name === NO_DEADLOCK ? DEADLOCK : name));
 }
 
 /** "`A` and `B` for every N" */

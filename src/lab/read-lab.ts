@@ -9,13 +9,21 @@ import { isFirstOnLine } from "../steps/syntax/tokens.js";
 import { declarationsOf } from "../steps/syntax/visit.js";
 import type { Claim } from "../typed/ir/ir.js";
 import { constantsOf, EACH, formatWith, readCases } from "./cases.js";
-import { declarationOf, isAnswerable, namesOf, solutionNarration, trialsOf, usesIn } from "./declarations.js";
+import {
+  answerNamesOf,
+  declarationOf,
+  isAnswerable,
+  namesOf,
+  solutionNarration,
+  trialsOf,
+  usesIn,
+} from "./declarations.js";
 import * as errors from "./errors.js";
 import { handoutOf } from "./handout.js";
 import { importedNames } from "./hidden-imports.js";
 import type { Exercise, Lab } from "./lab.js";
 import { type Mark, marksIn } from "./marks.js";
-import { proofsOf, WITH_SEARCH } from "./proofs.js";
+import { claimsOf, proofsOf, WITH_SEARCH } from "./proofs.js";
 
 export interface LabReading {
   /** Present exactly if there are no diagnostics. */
@@ -95,7 +103,8 @@ export function markedLab(spec: Spec, source: Source, read: Lab["read"], report:
     const uses = usesOf(mark);
     for (const name of uses ?? []) if (!visible.includes(name)) report(errors.unknownUse(mark.span, name, visible));
     const lines = marksOf(declaration, "start").map(({ rest }) => rest);
-    return [{ declaration, uses, start: lines.length === 0 ? undefined : lines.join("\n") }];
+    const name = present(answerNamesOf(declaration)[0]);
+    return [{ declaration, name, uses, start: lines.length === 0 ? undefined : lines.join("\n") }];
   });
   const hasSolution = !marks.some(({ word }) => word === "handout");
   for (const { word, span, below } of marks) {
@@ -111,10 +120,17 @@ export function markedLab(spec: Spec, source: Source, read: Lab["read"], report:
   const proofs = marks.flatMap(({ word, rest, below }) =>
     word === "prove" && below?.kind === "model" ? proofsOf(below, rest.trim() === WITH_SEARCH) : [],
   );
+  const proved = proofs.flatMap(claimsOf);
+  for (const { declaration: d, name } of exercises)
+    if (hasSolution && d.kind === "progress" && !proved.includes(d.claim.text))
+      report(errors.misplacedMark(name.span, "no proof grades this block", "prove its claim in a model with `@prove`"));
   return { source, spec, resolved, read, exercises, hidden, exact, proofs, tests, cases: [], hasSolution };
 }
 
-const ANSWERABLE = { above: "a definition, macro, procedure, action, process, claim or constant", fits: isAnswerable };
+const ANSWERABLE = {
+  above: "a definition, macro, procedure, action, process, claim, constant or `progress` block",
+  fits: isAnswerable,
+};
 
 /** What each mark can stand above. */
 const PLACES = new Map<string, { readonly above: string; readonly fits: (d: Declaration) => boolean }>([
@@ -174,5 +190,5 @@ function handoutErrors(lab: Lab): readonly Diagnostic[] {
   if (compared.length > 0) return compared.map(({ span, text }) => errors.hiddenIsUsed(span, text));
   const problem = compile(handoutOf(lab), read && { read }).diagnostics.find(isError);
   const suspect = exercises.find(({ start }) => start === undefined) ?? exercises[0];
-  return problem && suspect ? [errors.brokenHandout(suspect.declaration.name.span, problem.message)] : [];
+  return problem && suspect ? [errors.brokenHandout(suspect.name.span, problem.message)] : [];
 }

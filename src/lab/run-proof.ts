@@ -7,17 +7,18 @@ import { isInvariant } from "../prove/check/obligations.js";
 import { Deadline } from "../prove/deadline.js";
 import { Problem, type ProofInput, ProofRefused } from "../prove/problem.js";
 import { prove } from "../prove/prove.js";
-import type { ProofResult, ProofVerdict } from "../prove/result.js";
+import type { LineProof, ProofResult, ProofVerdict } from "../prove/result.js";
 import { scopeOf } from "../prove/scope.js";
 import type { Solver } from "../prove/solver/session.js";
 import { proofTable } from "../prove/table/proof-table.js";
+import type { TableRow } from "../prove/table/result.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { formatStep } from "../report/step.js";
 import { formatDatum } from "../report/values.js";
-import { asksForInvariant, namesOf } from "./declarations.js";
+import { asksForProof, namesOf } from "./declarations.js";
 import { HintBuilder, type HintInput } from "./hint-builder.js";
 import type { Grade, LabProof } from "./lab.js";
-import { notEstablished } from "./proofs.js";
+import { claimsOf, notEstablished } from "./proofs.js";
 import { Secrets, withoutText } from "./secrets.js";
 
 type Objection = Pick<Grade, "status" | "cause" | "constants" | "hint">;
@@ -37,8 +38,14 @@ const UNREACHABLE: InductionResult = {
   error: undefined,
 };
 
-/** `name` is undefined for "no step ends in an error". */
-type Named = ProofVerdict & { readonly name?: string | undefined; readonly isUnreachable?: boolean };
+interface Named extends ProofVerdict {
+  /** Undefined for "no step ends in an error". */
+  readonly name?: string | undefined;
+  readonly isUnreachable?: boolean;
+  /** Present if the verdict is only about this line of the claim's argument. */
+  readonly line?: Pick<LineProof, "text" | "flaw" | "advice"> | undefined;
+  readonly draft?: string | undefined;
+}
 
 interface Attempt extends Pick<ProofResult, "every" | "scope" | "constants"> {
   /** What stands in the way of the proof. Undefined if all is proved. */
@@ -69,37 +76,47 @@ export async function runProof(proof: LabProof, checked: HintInput, solver: Solv
 async function asWritten(proof: LabProof, input: ProofInput, checked: HintInput, solver: Solver): Promise<Attempt> {
   const { lab, answer, options } = checked;
   const unused = [
-    ...(asksForInvariant(lab) ? lab.hidden.flatMap(namesOf) : []),
+    ...(asksForProof(lab) ? lab.hidden.flatMap(namesOf) : []),
     ...lab.spec.declarations
       .flatMap((d) => (d.kind === "model" && d.name.text === proof.model ? d.expectations : []))
       .flatMap((each) => (each.kind === "fails" ? each.claims : [])),
   ].map(({ text }) => text);
   const model = present(answer.model);
   const lemmas = model.claims.filter(({ name }, claim) => isInvariant(claim, model) && !unused.includes(name));
-  const claims = [...new Set([...proof.claims, ...lemmas.map(({ name }) => name)])];
+  const claims = [...new Set([...claimsOf(proof), ...lemmas.map(({ name }) => name)])];
   const table = await proofTable(input, solver, { claims, every: proof.every, seconds: options.seconds ?? Infinity });
   if (table.status === "proved") return { ...table, obstacle: undefined };
-  const verdicts = table.rows.map(({ kind, name, violation, cells }): Named => {
-    const { counterexample, firstState } = cells.find((cell) => cell.counterexample) ?? {};
-    const verdict = violation ?? { status: "undecided", reason: table.reason, counterexample };
-    return { ...verdict, name: kind === "errors" ? undefined : name, isUnreachable: firstState === "unreachable" };
-  });
-  return { ...table, obstacle: mostTelling(verdicts) };
+  return { ...table, obstacle: mostTelling(table.rows.map(verdictOn)) };
+}
+
+function verdictOn({ kind, name, formula, line, violation, refutation, cells, draft }: TableRow): Named {
+  const cell = cells.find(({ counterexample }) => counterexample);
+  const refusal = kind === "property" ? cells[0]?.refusal : undefined;
+  const { flaw, advice } = refutation ?? cell ?? {};
+  return {
+    ...(violation ?? refutation ?? { status: "undecided", counterexample: cell?.counterexample, refusal, draft }),
+    name: kind === "errors" ? undefined : (line?.claim ?? name),
+    isUnreachable: cell?.firstState === "unreachable",
+    line: line && { text: formula, flaw, advice },
+  };
 }
 
 async function withSearch(proof: LabProof, input: ProofInput, checked: HintInput, solver: Solver): Promise<Attempt> {
-  const { claims, every } = proof;
+  const [claims, { every }] = [claimsOf(proof), proof];
   const seconds = checked.options.seconds ?? Infinity;
   const result = await prove(input, solver, { claims, every, seconds, isInductionOnly: true }, 0, SEARCH_WORK);
   if (result.status === "proved") return { ...result, obstacle: undefined };
-  const verdicts = [...claims.flatMap((name) => result.claims.filter((each) => each.name === name)), result.errors];
+  const ofClaims = claims.flatMap((name) => result.claims.filter((each) => each.name === name));
+  const ofLines = ofClaims.flatMap(({ name, lines = [] }) => lines.map((line) => ({ ...line, name, line })));
+  const verdicts = [...ofClaims, result.errors, ...ofLines];
   return { ...result, obstacle: mostTelling(verdicts.filter(({ status }) => status !== "proved")) };
 }
 
 function mostTelling(verdicts: readonly Named[]): Named {
-  const failing = verdicts.find(({ status }) => status === "fails");
-  const shown = verdicts.filter((each) => each.refusal ?? each.counterexample);
-  return failing ?? shown.find(({ waitsFor }) => !waitsFor) ?? shown[0] ?? present(verdicts[0]);
+  const failing = verdicts.filter(({ status }) => status === "fails");
+  const shown = verdicts.filter((each) => each.refusal ?? each.counterexample ?? each.draft);
+  const run = failing.find(({ line }) => !line) ?? failing[0];
+  return run ?? shown.find(({ waitsFor }) => !waitsFor) ?? shown[0] ?? present(verdicts[0]);
 }
 
 /** A proof leaves out the sizes at which a type is empty, and an answer can declare types. */
@@ -111,8 +128,9 @@ function hasScopeOf(lab: ProofInput, { every }: LabProof, attempt: Attempt, solv
 }
 
 function explain(proof: LabProof, attempt: Attempt, obstacle: Named, checked: HintInput): Objection {
-  const { name, fault, refusal, counterexample } = obstacle;
+  const { name, fault, refusal, counterexample, line, waits } = obstacle;
   if (refusal !== undefined) throw new ProofRefused([refusal]);
+  if (obstacle.draft !== undefined) return notEstablished(proof, `\`${name}\` has no \`progress\` block`);
   const isFalse = obstacle.status === "fails";
   const { trace, why, size, constants } = (isFalse ? undefined : counterexample) ?? obstacle;
   if (trace === undefined) return notEstablished(proof, "the prover found neither a proof nor a counterexample");
@@ -123,20 +141,33 @@ function explain(proof: LabProof, attempt: Attempt, obstacle: Named, checked: Hi
   const result = { ...checked.result, constants: [...attempt.constants, ...varied] };
   const hints = new HintBuilder({ ...checked, result });
   const secrets = new Secrets(checked.lab, hints.model);
-  const { kind = "invariant", doc, span } = hints.model.claims.find((each) => each.name === name) ?? {};
+  const {
+    kind = waits ? "deadlock" : "invariant",
+    doc,
+    span,
+  } = hints.model.claims.find((each) => each.name === name) ?? {};
   const induction = !isFalse && obstacle.isUnreachable ? UNREACHABLE : undefined;
-  const failure = { status: "fails", within: [], reason: undefined, trace, why, induction } as const;
-  const claim: ClaimResult | undefined = name === undefined ? undefined : { ...failure, kind, name, doc, span };
+  const failure = { status: "fails", within: [], reason: undefined, trace, why, induction, waits } as const;
+  const claim: ClaimResult | undefined = name === undefined || line ? undefined : { ...failure, kind, name, doc, span };
   const error = isFalse ? undefined : counterexample?.error;
-  const shown = fault ? { fault } : claim && !error ? { claim } : { trace };
+  const shown = fault && !line ? { fault } : claim && !error ? { claim } : { trace };
   // A rule can be right although a lemma of the teacher does not fit it.
-  const isOwnProof = asksForInvariant(checked.lab) && !proof.maySearch;
-  const isWrong = isOwnProof || (isFalse && (name === undefined || proof.claims.includes(name)));
+  const isOwnProof = asksForProof(checked.lab) && !proof.maySearch;
+  const isWrong = isOwnProof || (isFalse && !line && (name === undefined || claimsOf(proof).includes(name)));
   const object = (cause: string, lead: string, after: readonly string[] = []): Objection => ({
     ...(isWrong ? { status: "wrong", cause: cause + where } : notEstablished(proof, cause + where)),
     ...(values.length > 0 && { constants: Object.fromEntries(values) }),
     hint: hints.build("allows", { lead, claim }, shown, after),
   });
+  if (line !== undefined) {
+    const { text, flaw, advice }: Partial<typeof line> = secrets.showsArgument(present(name)) ? line : {};
+    const subject = text === undefined ? "a hidden line" : `\`${text}\``;
+    const lead = `${isFalse ? "This run breaks" : "The invariants do not imply"} ${subject}`;
+    const repair = isFalse ? advice : "If no run reaches state 0, an invariant has to rule it out.";
+    const cause = `\`progress ${name}\` ${isFalse ? "has a wrong line" : "has a gap"}`;
+    return object(cause, flaw ? `${lead}: ${flaw}.` : `${lead}.`, repair ? [repair] : []);
+  }
+  if (kind === "deadlock") return object("a run ends in a deadlock", "With your answer, this run ends in a deadlock.");
   if (fault !== undefined) {
     const { message } = secrets.error(fault.fault);
     return object(`${fault.during}: ${message}`, `With your answer, there is an error in ${fault.during}.`);

@@ -114,7 +114,7 @@ function describeFailure(lab: Lab, model: Model, { fault, statement, frame }: Fa
   const addCall = (expr: Expr): void => {
     if (expr.kind !== "call") return;
     const { name } = present(model.definitions[expr.definition]);
-    if (!lab.exercises.some(({ declaration }) => declaration.name.text === name)) return;
+    if (!lab.exercises.some((each) => each.name.text === name)) return;
     const values = expr.arguments.map((argument) => valueText(argument, frame));
     if (values.includes(undefined)) return;
     calls.set(values.length === 0 ? name : `${name}(${values.join(", ")})`, valueText(expr, frame));

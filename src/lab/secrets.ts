@@ -80,6 +80,12 @@ export class Secrets {
     return `${"claim" in finding ? finding.claim : "a hidden part of the lab"} has the finding "${finding.kind}"`;
   }
 
+  /** True if the lines of an argument, and their flaws, quote nothing that is hidden. */
+  showsArgument(claim: string): boolean {
+    const isHidden = this.#hidden.some((each) => each.kind === "progress" && each.claim.text === claim);
+    return !isHidden && !this.#hasName(claim, "claim");
+  }
+
   /** Returns why the prover refuses the model. */
   refusal({ span, message }: Diagnostic): string {
     return span && this.#covers({ span }) ? "the prover refuses a hidden part of the lab" : message;

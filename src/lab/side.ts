@@ -141,7 +141,7 @@ export function findReshapedProcess(answer: Model, solution: Model): string | un
 /** True if the student writes the claim, or a definition that is one of its conjuncts. */
 export function isAnsweredClaim(lab: Lab, model: Model, claim: Pick<Claim, "name" | "predicate">): boolean {
   const isAnswered = (kind: string, name: string | undefined): boolean =>
-    lab.exercises.some(({ declaration }) => declaration.kind === kind && declaration.name.text === name);
+    lab.exercises.some((each) => each.declaration.kind === kind && each.name.text === name);
   const hasAnswer = (expr: Expr): boolean => {
     if (expr.kind === "and") return hasAnswer(expr.left) || hasAnswer(expr.right);
     if (expr.kind === "quantifier") return expr.quantifier === "forall" && hasAnswer(expr.body);

@@ -5,10 +5,19 @@ import { importedMacros, macrosIn } from "../steps/syntax/grammar.js";
 import { parse } from "../steps/syntax/parse.js";
 import { scan } from "../steps/syntax/tokens.js";
 import { changedCalls, changedExits } from "./builtin-calls.js";
-import { asksForInvariant, headingOf, isHelper, isInvariant, namesOf, reachedFrom, wordsIn } from "./declarations.js";
+import {
+  answerNamesOf,
+  asksForProof,
+  headingOf,
+  isHelper,
+  isInvariant,
+  namesOf,
+  reachedFrom,
+  wordsIn,
+} from "./declarations.js";
 import * as errors from "./errors.js";
 import { importedNames } from "./hidden-imports.js";
-import type { Answerable, Lab } from "./lab.js";
+import type { Answerable, Exercise, Lab } from "./lab.js";
 
 /** The parts of an answer's file that count. Spans refer to `source`, which has `offset` characters before the file. */
 export interface TakenAnswer {
@@ -49,17 +58,18 @@ export function takeAnswer(lab: Lab, file: Source): TakenAnswer | Refusal {
   });
   if (spec === undefined) return refuse(diagnostics, []);
 
-  const named = (name: string) => spec.declarations.filter((d) => namesOf(d).some(({ text }) => text === name));
+  const named = (name: string) => spec.declarations.filter((d) => answerNamesOf(d).some(({ text }) => text === name));
   const own = new Set(
     spec.declarations.filter((d) => namesOf(d).some((name, at) => at === 0 && !given.has(name.text))),
   );
-  const problems = lab.exercises.flatMap(({ declaration }) => {
+  const problems = lab.exercises.flatMap((exercise) => {
+    const { declaration, name } = exercise;
     const others = [...own].flatMap(namesOf).map(({ text }) => text);
-    const found = named(declaration.name.text);
-    return mismatchOf(declaration, found, others) ?? fairnessError(declaration, lab.source, found[0], source) ?? [];
+    const found = named(name.text);
+    return mismatchOf(exercise, found, others) ?? fairnessError(declaration, lab.source, found[0], source) ?? [];
   });
-  const written = lab.exercises.flatMap(({ declaration }) => named(declaration.name.text));
-  const lemmas = asksForInvariant(lab) ? [...own].filter(isInvariant) : [];
+  const written = lab.exercises.flatMap(({ name }) => named(name.text));
+  const lemmas = asksForProof(lab) ? [...own].filter(isInvariant) : [];
   const reached = reachedFrom([...written, ...lemmas], ({ span }) => {
     const words = new Set(wordsIn(source, span));
     return [...own].filter((d) => isHelper(d) && namesOf(d).some(({ text }) => words.has(text)));
@@ -74,11 +84,12 @@ export function takeAnswer(lab: Lab, file: Source): TakenAnswer | Refusal {
   return { file, source, offset, written, helpers, added, ignored };
 }
 
-function mismatchOf(wanted: Answerable, found: readonly Declaration[], others: readonly string[]) {
+function mismatchOf(exercise: Exercise, found: readonly Declaration[], others: readonly string[]) {
   const [d, second] = found;
+  const wanted = exercise.declaration;
   const heading = headingOf(wanted);
-  const name = wanted.name.text;
-  const at = (each: Declaration): Span => namesOf(each).find(({ text }) => text === name)?.span ?? each.span;
+  const name = exercise.name.text;
+  const at = (each: Declaration): Span => answerNamesOf(each).find(({ text }) => text === name)?.span ?? each.span;
   if (d === undefined) return errors.missingDeclaration(heading, name, others);
   if (second !== undefined) return errors.otherDeclaration(at(second), `the answer declares \`${name}\` twice`);
   if (d.kind !== wanted.kind || headingOf(d) !== heading) {

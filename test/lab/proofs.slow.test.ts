@@ -113,3 +113,49 @@ it.each(["// @prove it", "// @prove\nmodel other {}", "// @hidden\n// @prove\n//
     expect(readLab(box(mark)).diagnostics).toMatchObject([{ code: "E0801" }]);
   },
 );
+
+describe("a lab that asks for an argument", () => {
+  const block = "progress Ends { decreases: x  helpful: Down }";
+  const lab = `spec Countdown
+const N = 2
+var x: 0.. = N
+fair action Down { when x > 0  x := x - 1 }
+action Drop { when x > 0  x := 0 }
+done when x == 0
+assume N >= 1
+property Ends: eventually x == 0
+// @answer
+${block}
+// @prove
+model lab { proved Ends, no deadlock for every N }`;
+
+  it("hands out an empty block, and accepts the right one", async () => {
+    const handout = handoutOf(labOf(lab));
+    expect(handout).toContain("progress Ends {\n  // your argument\n}");
+    expect(await grade(handout, block)).toBe("right: \n");
+  });
+
+  it.each([
+    ["another property", lab.replace("ly x == 0", "ly true").replace(block, "progress Ends {}"), /^wrong: `progress/],
+    ["more fairness", lab.replace("action Drop", "fair $&").replace(": Down", ": Drop"), /^unproved: .*no fairness/],
+    ["a property of its own", "property Easy: eventually true\nprogress Easy {}", /^invalid: .*`progress Ends`/],
+    ["a claim named deadlock", `${block}\ninvariant deadlock: true`, /^invalid: .*deadlock/],
+    ["a rising measure", block.replace(": x", ": N - x"), /^wrong: .*`decreases: N - x`: `Down` raises this/s],
+  ])("rejects %s", async (_, answer, expected) => {
+    expect(await grade(lab, answer)).toMatch(expected);
+  });
+
+  it("needs a proof that grades the block", () => {
+    expect(readLab(lab.replace("// @prove", "")).diagnostics).toMatchObject([
+      { message: "no proof grades this block" },
+    ]);
+  });
+
+  it.each(["", " with found lemmas"])("blames no algorithm for a hidden line, under @prove%s", async (more) => {
+    const hidden = lab.replace("@answer", "@hidden").replace("action Drop", "// @answer\n$&");
+    const text = hidden.replace("@prove", `$&${more}`).replace("decreases: x", "decreases: N - x");
+    const graded = await grade(text, "action Drop { x := 0 }");
+    expect(graded).toMatch(/^unproved: .*This run breaks a hidden line\./s);
+    expect(graded).not.toMatch(/N - x|measure/);
+  });
+});

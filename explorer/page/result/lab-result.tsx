@@ -38,7 +38,10 @@ export function LabResult({ session, spec, report }: LabProps) {
     );
   }
   if (report.isUntouched) {
-    const task = every ? "Add lemmas in the Proof tab" : `Write ${listOf(exercises)} at the mark in the editor`;
+    const needsOnlyLemmas = every && !exercises.some((name) => name.startsWith("progress "));
+    const task = needsOnlyLemmas
+      ? "Add lemmas in the Proof tab"
+      : `Write ${listOf(exercises)} at the mark in the editor`;
     return (
       <div class="lab">
         <div class="verdict" role="status">
