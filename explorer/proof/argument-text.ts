@@ -45,6 +45,7 @@ export function describeKept({ kind }: TableLine, step: string | undefined, isOf
       "Given the invariants, that happens only if the goal holds."
     );
   if (step === undefined) return "This line is about steps, so it demands nothing of the initial states.";
+  if (kind === "fairness") return `The conditions of the fairness have no error in the step \`${step}\`.`;
   if (kind === "wait") return `The step \`${step}\` keeps this condition true, or reaches the goal.`;
   const given = `Once the lines above have settled during the wait, the step \`${step}\``;
   if (kind === "decreases") return `${given} does not raise this measure.`;

@@ -142,7 +142,7 @@ function ColumnHead(props: GridProps & { readonly text: string; readonly column:
 
 function RowHead({ row, mayEdit, mayRemove, onLeaveOut, onEdit, onRemove }: GridProps & { readonly row: TableRow }) {
   const { kind, name, formula, violation, line } = row;
-  const isSentence = line?.kind === "start" || line?.kind === "end";
+  const isSentence = line && ["start", "fairness", "end"].includes(line.kind);
   return (
     <th scope="row">
       <div class={`row-head is-${kind}`}>

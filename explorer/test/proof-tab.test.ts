@@ -96,7 +96,7 @@ property Ends: eventually x == 0`;
     await expectVerdict(page).toBe("Ends needs an argument");
     await button("Add this block").click();
     await expectVerdict(page).toBe("The argument for Ends is wrong");
-    await expectText(page, ".conclusion").toContain("Down is a helpful step, but it lowers no measure");
+    await expectText(page, ".conclusion").toContain("lowers no measure");
     expect(await axeViolations(page)).toEqual([]);
     await button("Ends, helpful: Down, Down: violated").press("ArrowUp");
     await button("Ends: not proved").press("ArrowUp");

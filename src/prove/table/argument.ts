@@ -99,7 +99,7 @@ export class TableArgument {
       ...(this.isProved && { fairness }),
       ...(this.obstacle && !refusal && !violation && { draft: draftOf(model, name) }),
     };
-    return [claim, ...ofKind("start", "wait"), ...written, ...ofKind("end")];
+    return [claim, ...ofKind("start", "wait"), ...written, ...ofKind("fairness", "end")];
   }
 
   #cell(isWorking: boolean): TableCell {

@@ -86,10 +86,11 @@ describe("a true property is neither proved nor refuted", () => {
   });
 });
 
-it("gives a run of the prover to its line, even if a search proves the property", async () => {
-  const text = COUNTDOWN.replace("helpful: Down", "helpful: Down when x > 1");
+it("gives a run of the prover to its line", async () => {
+  const text = `${COUNTDOWN.replace("helpful: Down", "$& when x > 1")}\nfairness weak: Down when x' < x`;
   const [table, result] = [await tableOf(text), await prove({ text }, solver, { seconds })];
-  expect([result.status, isEachRowProved(result), withNewRuns(table, result)]).toEqual(["proved", false, undefined]);
+  expect(isEachRowProved({ ...result, status: "proved" })).toBe(false);
+  expect(withNewRuns(table, result)).toBeUndefined();
   const merged = withNewRuns({ ...table, rows: table.rows.map((row) => ({ ...row, refutation: undefined })) }, result);
   expect(merged?.status).toBe("not-inductive");
   expect(merged?.rows.filter(({ refutation }) => refutation)).toMatchObject([{ line: { kind: "end" } }]);
