@@ -169,7 +169,7 @@ export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, scope: Scop
 }
 
 /**
- * True if some branch meets a condition that implies its guard. There each `min`, `max` and `the` has exactly one value,
+ * True if some branch meets a condition that implies its guard. There each `min`, `max` and `the` has one value,
  * so `forall` can bind it. With `exists`, the solver would have to show that a finite set has a maximum.
  */
 function hasBranch({ choices, witness }: Branches, condition: Term): Term {
