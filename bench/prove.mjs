@@ -3,6 +3,7 @@
 // `found` those without their lemmas, and `wrong` the variants that must not be proved.
 // `shuffled [SECONDS] [FIRST SEED]` proves each spec of specs/proofs/ as it is, and shuffled and renamed in five ways.
 // `sizes` runs claims that fail only from N = 63, 32 and 44 on.
+// `progress` runs the theorems about liveness and deadlock, and then the arguments that must not be proved.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { compile } from "../dist/index.js";
@@ -31,6 +32,15 @@ const quorumProofs = [
   ["proofs/generals.steps", ...claims("IC1", "IC2"), ...every("N", "Traitors")],
   ["../bench/models/replies.steps", "Known", ...every("N")],
   ["../bench/models/abd.steps", "Fresh", ...every("N")],
+];
+
+const progressProofs = [
+  ["proofs/ticket_progress.steps", ...claims("Served", "deadlock"), ...every("N")],
+  ["proofs/bakery_progress.steps", ...claims("Served", "deadlock"), ...every("N")],
+  ["proofs/dijkstra_progress.steps", "DeadlockFree", ...every("N")],
+  ["proofs/generals_progress.steps", "AllDecide", ...every("N", "Traitors")],
+  ["proofs/ring_progress.steps", "Elected", ...every("N")],
+  ["proofs/commit_progress.steps", "AllDecide", ...every("M")],
 ];
 
 const textOf = (file) => readFileSync(join(root, file), "utf8");
@@ -98,6 +108,24 @@ async function measureShuffled() {
   }
 }
 
+function wrongArguments() {
+  const wrong = "test/prove/progress/wrong";
+  return readdirSync(join(root, wrong)).map((file) => {
+    const text = textOf(`${wrong}/${file}`);
+    const [, claim] = text.match(/^progress (\w+)/m);
+    return [join(root, wrong, file), claim, ...(/\bconst N\b/.test(text) ? every("N") : [])];
+  });
+}
+
+/** Exits with 1 unless each theorem is proved, and no wrong argument is. */
+async function measureProgress() {
+  const theorems = await measureProofs(progressProofs, limit);
+  console.log();
+  const wrong = await measureProofs(wrongArguments(), limit);
+  const isRejected = ({ answer }) => ["fails", "refused", "undecided"].includes(answer);
+  if (theorems.some(({ answer }) => answer !== "proved") || !wrong.every(isRejected)) process.exitCode = 1;
+}
+
 const parts = {
   specs: otherProofs,
   quorums: () => quorumProofs,
@@ -106,4 +134,5 @@ const parts = {
   sizes: sizeProofs,
 };
 if (part === "shuffled") await measureShuffled();
+else if (part === "progress") await measureProgress();
 else await measureProofs(parts[part]?.() ?? mainProofs, limit);
