@@ -28,6 +28,9 @@ import type { ViolationStage } from "./violation-stage.js";
 
 /** The part of a turn that one query may take. */
 const QUERY_SHARE = 1 / 3;
+/** The part by which each premise extends a turn of the written invariants. It has a query for each step and size. */
+const PREMISE_SHARE = 1 / 8;
+const BRIEF_SHARE = 1 / 3;
 const EXPLANATION_SECONDS = 30;
 const SUSPECT_SECONDS = 1;
 
@@ -40,14 +43,18 @@ export function stagesOf(
   const lemmas = new LemmaStage(state);
   // An unproved invariant of the spec may say what the finder's vocabulary cannot.
   const isHint = (claim: number) => !state.verdicts.selected.includes(claim) && !state.proof?.claims.includes(claim);
-  const withHints = () => (candidatesOf(state).some(isHint) ? candidatesOf(state) : undefined);
-  const refute = (method: "byWalks" | "overSizes" | "deeply") => async (seconds: number) => {
+  // The finder has had these invariants from the start, if it only works for premises.
+  const withHints = () =>
+    candidatesOf(state).some(isHint) && !lacksOnlyPremises(state) ? candidatesOf(state) : undefined;
+  const refute = (method: "byWalks" | "atNewSizes" | "overSizes" | "deeply") => async (seconds: number) => {
     await violations[method](seconds);
     await violations.shrinkFinds();
   };
   const walk = refute("byWalks");
+  const overSizes = (seconds: number) => refute(lacksOnlyPremises(state) ? "atNewSizes" : "overSizes")(seconds);
+  const brief = (stage: Stage): Stage => briefForPremises(stage, state);
   // A search for lemmas is slow to give up on a claim that only a large size breaks. So this has turns on both sides.
-  const sizes: Stage = { name: "sizes", seconds: 1, maxTurns: 3, run: refute("overSizes") };
+  const sizes: Stage = { name: "sizes", seconds: 1, maxTurns: 3, run: overSizes };
   const lean = withLemmas(state, new LemmaStage(state, true), violations, () => selectedOf(state));
   const isLeanDue = () => (lemmas.isCut || scansSets(state.problem.model)) && lean.isDue?.() === true;
   return [
@@ -56,18 +63,31 @@ export function stagesOf(
     lassos.brief,
     { name: "written invariants", seconds: 48, maxTurns: 4, ...asWritten(state) },
     { name: "small sizes", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atEachSize(seconds) },
-    { name: "thresholds", seconds: 4, maxTurns: 3, isDue: () => violations.hasThresholds, run: walk },
+    brief({ name: "thresholds", seconds: 4, maxTurns: 3, isDue: () => violations.hasThresholds, run: walk }),
     sizes,
     search.stage(MEDIUM),
     { name: "lean lemmas", seconds: 60, maxTurns: 3, run: lean.run, isDue: isLeanDue },
     { name: "lemmas", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, () => selectedOf(state)) },
-    lassos.long,
+    brief(lassos.long),
     search.stage(LONG),
     sizes,
-    { name: "random walks", seconds: 3, maxTurns: 1, run: walk },
-    { name: "deep search", seconds: 6, maxTurns: 2, run: refute("deeply") },
+    brief({ name: "random walks", seconds: 3, maxTurns: 1, run: walk }),
+    brief({ name: "deep search", seconds: 6, maxTurns: 2, run: refute("deeply") }),
     { name: "lemmas with hints", seconds: 60, maxTurns: 6, ...withLemmas(state, lemmas, violations, withHints) },
   ];
+}
+
+/** An open premise mostly lacks a lemma, and its author waits to learn which. So a search gets one short turn. */
+function briefForPremises(stage: Stage, state: ProofState): Stage {
+  let hasRun = false;
+  return {
+    ...stage,
+    isDue: () => !(hasRun && lacksOnlyPremises(state)) && stage.isDue?.() !== false,
+    run: (seconds) => {
+      hasRun = true;
+      return stage.run(lacksOnlyPremises(state) ? BRIEF_SHARE * seconds : seconds);
+    },
+  };
 }
 
 type Turns = Pick<Stage, "isDue" | "run">;
@@ -78,7 +98,9 @@ function asWritten(state: ProofState): Turns {
   const run = (seconds: number): void => {
     const effort = effortOf(state, seconds);
     const oneQuery = effort.deadline.renewed(effort.querySeconds / 2);
-    proveAsWritten(state, effort);
+    const premises = selectedOf(state).filter((claim) => isPremise(claim, state.problem.model));
+    const deadline = state.deadline.renewed(seconds * (1 + PREMISE_SHARE * premises.length));
+    proveAsWritten(state, { ...effort, deadline });
     isCut = lacksAnswer(state.written) && oneQuery.isOver;
     explain(state, "checking the inductive step");
   };
@@ -94,8 +116,13 @@ function withLemmas(
 ): Turns {
   let [isCut, open] = [true, 0];
   const run = async (seconds: number): Promise<void> => {
-    const { proof, proposal } = state;
+    let { proof, proposal } = state;
     while (isOpen(state) && lemmas.search(goals() ?? selectedOf(state), effortOf(state, seconds))) {
+      // The time limit may come before the end of the turn, and the shown states have to satisfy the shown lemmas.
+      if (state.proof !== proof && isOpen(state) && lacksOnlyPremises(state)) {
+        explain(state, "checking the lemmas");
+        ({ proof, proposal } = state);
+      }
       await violations.atNewSizes(SUSPECT_SECONDS);
       await violations.shrinkFinds();
     }
@@ -108,6 +135,10 @@ function withLemmas(
 
 function effortOf({ deadline }: ProofState, seconds: number): Effort {
   return { deadline: deadline.renewed(seconds), querySeconds: QUERY_SHARE * seconds };
+}
+
+function lacksOnlyPremises(state: ProofState): boolean {
+  return provableSubjects(state).every((subject) => isPremise(subject, state.problem.model));
 }
 
 function selectedOf(state: ProofState): readonly number[] {

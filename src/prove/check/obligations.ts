@@ -1,9 +1,10 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Model } from "../../typed/ir/ir.js";
+import { conjunctsOf } from "../encode/logic.js";
 import type { Branches, FreshState, SymbolicStep, System } from "../encode/system.js";
 import { orderOf } from "../order/structural-order.js";
-import { and, eq, nodesOf, not, some, substitute, type Term } from "../terms/term.js";
+import { and, eq, isNode, nodesOf, not, some, substitute, type Term, type Variable } from "../terms/term.js";
 
 /**
  * An index into `Model.claims`, or one of the two goals of every proof: no step ends in an error, and no sequence
@@ -17,6 +18,7 @@ export interface Obligation {
   readonly step: SymbolicStep | undefined;
   /** Must have no solution. */
   readonly violation: Term;
+  readonly isOfPremise?: boolean;
 }
 
 /** True for the claims about single states. */
@@ -68,12 +70,14 @@ export class Obligations {
 
   /** The obligations of a claim cover only the branches without a fault. `errors` and `room` exclude the others. */
   of(goal: Goal): readonly Obligation[] {
+    const isOfPremise = isPremise(goal, this.system.model);
     return cached(this.#byGoal, goal, () =>
       [undefined, ...this.steps].flatMap((step) =>
         casesOf(this.violation(goal, step), step).map((violation) => ({
           title: `${this.#titleOf(goal)}: ${step?.name ?? "initial states"}`,
           step,
-          violation,
+          violation: isOfPremise && step ? underGuard(violation, step) : violation,
+          isOfPremise,
         })),
       ),
     );
@@ -120,6 +124,27 @@ export class Obligations {
     if (typeof goal === "number") return present(this.system.model.claims[goal]).name;
     return goal === "errors" ? "no error" : "enough room";
   }
+}
+
+/**
+ * Simplifies a formula that implies `unblocked`, with the numbers that this demands of variables. At a fixed size, one
+ * is the label of the process that moves, which removes most cases of `enabled` and `taken`.
+ */
+function underGuard(formula: Term, { unblocked }: Branches): Term {
+  const values = new Map<Variable, Term>();
+  for (const conjunct of conjunctsOfAllBranches(unblocked)) {
+    const sides = isNode(conjunct) && conjunct.operator === "=" ? conjunct.operands : [];
+    const variable = sides.find((side) => isNode(side) && side.operator === "variable");
+    const value = sides.find((side) => typeof side === "number");
+    if (variable !== undefined && value !== undefined) values.set(variable as Variable, value);
+  }
+  if (values.size === 0) return formula;
+  return and(...[...values].map(([variable, value]) => eq(variable, value)), substitute(formula, values));
+}
+
+function conjunctsOfAllBranches(guard: Term): readonly Term[] {
+  const branches = (isNode(guard) && guard.operator === "or" ? guard.operands : [guard]).map(conjunctsOf);
+  return [...present(branches[0])].filter((conjunct) => branches.every((each) => each.has(conjunct)));
 }
 
 const MAX_CASES = 16;

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { type TransitionSource, transitionSources } from "../../typed/interpreter/semantics/successors.js";
 import { isTemporary } from "../../typed/ir/analysis/scopes.js";
@@ -22,6 +23,7 @@ import {
   type Scope,
   under,
 } from "./scope.js";
+import type { Spec } from "./spec.js";
 import { type Flow, firstState, lose, pick, pickAll, type RequiredArguments, runBlock } from "./statements.js";
 import type { Branches, SymbolicStep, Unknown } from "./system.js";
 import { hasFunction } from "./types.js";
@@ -148,7 +150,7 @@ export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, scope: Scop
     // The step would get an equal function, which may have other keys.
     if (expr.step.arguments.some((each) => each && hasFunction(each.type))) refuse("a function as this argument");
     const required = expr.step.arguments.map((argument) => argument && evaluate(argument, outer));
-    return stepsFrom({ ...newScope(scope.spec, scope.state), ignoresFaults: true }, expr.step, required);
+    return referencedSteps(expr, required, scope);
   };
   if (expr.kind === "taken") {
     const next = present(scope.next);
@@ -165,7 +167,27 @@ export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, scope: Scop
     outcome === undefined || holds(outcome, { ...newScope(spec, state), bindings, next: next.values });
   const isWanted = (step: SymbolicStep): Term =>
     step.guard !== false && and(step.guard, !moves || isMove(step, scope), hasOutcome(step));
-  return some(steps.map((step) => hasBranch(step, isWanted(step))));
+  const isEnabled = () => some(steps.map((step) => hasBranch(step, isWanted(step))));
+  return moves ? cached(knownMoves, steps, isEnabled) : isEnabled();
+}
+
+const knownMoves = new WeakMap<readonly SymbolicStep[], Term>();
+const knownSteps = new WeakMap<Spec, WeakMap<Scope["state"], Map<string, readonly SymbolicStep[]>>>();
+
+/**
+ * Each premise repeats the `enabled` of the lines before it, for each step. So calls can share their results, and have
+ * to quantify over the choices.
+ */
+function referencedSteps(expr: ExprNode<"enabled" | "taken">, required: RequiredArguments, { spec, state }: Scope) {
+  const { step } = expr;
+  const encode = () => stepsFrom({ ...newScope(spec, state), ignoresFaults: true }, step, required);
+  const hasPremises = spec.model.claims.some(({ premiseOf }) => premiseOf !== undefined);
+  // The quantifier of a `taken` in the outcome would capture shared choices.
+  const hasOutcome = expr.kind === "enabled" && expr.outcome !== undefined;
+  if (!hasPremises || hasOutcome || required.some((each) => typeof each === "object")) return encode();
+  const byState = cached(knownSteps, spec, () => new WeakMap());
+  const known = cached(byState, state, () => new Map<string, readonly SymbolicStep[]>());
+  return cached(known, JSON.stringify([step.kind, step.index, step.part, required]), encode);
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Model } from "../../steps/model.js";
 import { hasTooManySets } from "../check/arbitrary-sets.js";
+import { isPremise } from "../check/obligations.js";
 import type { Deadline } from "../deadline.js";
 import { LISTS } from "../encode/system.js";
 import type { Problem } from "../problem.js";
@@ -76,10 +77,13 @@ export class LemmaFinder {
       this.#hasLists = options.room === LISTS;
       this.#forgetVocabulary();
     }
-    if (this.#searched.add(problem).size > MAX_PLAIN_SIZES) this.#widen(problem);
+    // For a premise, the wide vocabulary offers counts that imply it at each size, but give no proof for every size.
+    const written = options.claims.filter((claim) => !isPremise(claim, problem.model));
+    const isForPremises = written.length === 0 && options.claims.length > 0;
+    if (this.#searched.add(problem).size > MAX_PLAIN_SIZES && !isForPremises) this.#widen(problem);
     const plain = this.#search(problem, options);
     const reachedBy = ({ claims }: Found): number => claims.filter((claim) => options.claims.includes(claim)).length;
-    const isComplete = plain.isErrorFree && reachedBy(plain) === options.claims.length;
+    const isComplete = plain.isErrorFree && written.every((claim) => plain.claims.includes(claim));
     if (isComplete || plain.isCut || !this.#widen(problem)) return plain;
     const wide = this.#search(problem, options);
     const isBetter = wide.isErrorFree && (!plain.isErrorFree || reachedBy(wide) > reachedBy(plain));
