@@ -118,6 +118,15 @@ async function captureProof(page) {
 }
 
 /** @param {Page} page */
+async function captureProgress(page) {
+  await page.setViewportSize({ ...VIEWPORT, height: 820 });
+  await page.getByRole("button", { name: "Prove", exact: true }).click();
+  await page.getByLabel("for every N").click();
+  await page.locator(".proof .verdict", { hasText: "Proved for every N" }).waitFor({ timeout: 120_000 });
+  await capture(page, "explorer-progress", [], ".proof-grid");
+}
+
+/** @param {Page} page */
 async function captureErrors(page) {
   const text = readFileSync(fileOf("examples/01-counter.steps"), "utf8");
   await page.setViewportSize({ ...VIEWPORT, height: 520 });
@@ -134,6 +143,7 @@ const scenes = {
   "specs/byzantine.steps": captureGenerals,
   "examples/04-peterson.steps": capturePeterson,
   "examples/08-neighbours.steps": captureProof,
+  "specs/proofs/ticket_progress.steps": captureProgress,
 };
 
 /** @type {{ module: typeof import("../../explorer/test/browser.js") }} */
@@ -149,7 +159,7 @@ try {
   for (const [spec, scene] of Object.entries(scenes)) {
     const page = await browser.newPage({ viewport: VIEWPORT, colorScheme: "light", reducedMotion: "reduce" });
     await page.goto(`${site.address}index.html#${spec}`);
-    await page.locator(".verdict", { hasText: "As expected" }).waitFor();
+    await page.locator(".verdict:not(.running)").first().waitFor();
     await scene(page);
     await page.close();
   }
