@@ -1,5 +1,6 @@
 import { type Diagnostic, joinCode } from "../base/diagnostic.js";
 import type { Source } from "../base/source.js";
+import { isStatePremise } from "./check/obligations.js";
 import type { Deadline } from "./deadline.js";
 import { unlessRefused } from "./encode/system.js";
 import { type Gap, Obstacles } from "./obstacles.js";
@@ -7,6 +8,7 @@ import { type ProofState, provableSubjects } from "./proof-state.js";
 import { NO_BOUND, type ProofVerdict } from "./result.js";
 import type { Subject } from "./verdicts.js";
 
+const MAY_LACK_LEAST = "the solver found neither a proof nor a counterexample, so a `least` line may be missing";
 const MAX_SUBJECT_SECONDS = 15;
 /** Less would blame a subject for the work that those before it have taken. */
 const MIN_SUBJECT_SECONDS = 4;
@@ -37,7 +39,8 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
     const before = isBroken ? dropped.slice(0, dropped.indexOf(subject)).filter((goal) => roots.has(goal)) : [];
     if (gap !== undefined && (gap.counterexample !== undefined || before.length === 0)) {
       const { obstacle, counterexample, source } = gap;
-      const reason = common ?? describeGap(gap, subject);
+      const mayLackLeast = state.sizes && gap.isUnanswered && isStatePremise(subject, state.problem.model);
+      const reason = common ?? (mayLackLeast ? MAY_LACK_LEAST : describeGap(gap, subject));
       verdicts.set(subject, { status: "undecided", reason, obstacle, counterexample }, source);
       roots.add(subject);
     } else {

@@ -1,5 +1,5 @@
 import type { Effort } from "./check/induction.js";
-import { isPremise } from "./check/obligations.js";
+import { isPremise, isStatePremise } from "./check/obligations.js";
 import { explainUndecided, isExplanationStale, refusedVerdict } from "./explain-undecided.js";
 import { scansSets } from "./find/find-lemmas.js";
 import { BRIEF, LONG, MEDIUM } from "./finite/budget.js";
@@ -101,7 +101,11 @@ function asWritten(state: ProofState): Turns {
     const premises = selectedOf(state).filter((claim) => isPremise(claim, state.problem.model));
     const deadline = state.deadline.renewed(seconds * (1 + PREMISE_SHARE * premises.length));
     proveAsWritten(state, { ...effort, deadline });
-    isCut = lacksAnswer(state.written) && oneQuery.isOver;
+    // A premise about one state that needs a least element takes any amount of work.
+    const mayGetAnswer = [...(state.written?.failures ?? [])].some(
+      ([goal, { kind }]) => kind === "unknown" && !isStatePremise(goal, state.problem.model),
+    );
+    isCut = mayGetAnswer && oneQuery.isOver;
     explain(state, "checking the inductive step");
   };
   return { isDue: () => isCut, run };
@@ -117,7 +121,7 @@ function withLemmas(
   let [isCut, open] = [true, 0];
   const run = async (seconds: number): Promise<void> => {
     let { proof, proposal } = state;
-    while (isOpen(state) && lemmas.search(goals() ?? selectedOf(state), effortOf(state, seconds))) {
+    while (mayLackLemma(state) && lemmas.search(goals() ?? selectedOf(state), effortOf(state, seconds))) {
       // The time limit may come before the end of the turn, and the shown states have to satisfy the shown lemmas.
       if (state.proof !== proof && isOpen(state) && lacksOnlyPremises(state)) {
         explain(state, "checking the lemmas");
@@ -130,11 +134,22 @@ function withLemmas(
     const hasChanged = state.proof !== proof || state.proposal !== proposal || isExplanationStale(state);
     if (isOpen(state) && hasChanged) explain(state, "checking the lemmas");
   };
-  return { isDue: () => goals() !== undefined && (isCut || state.verdicts.open.length < open), run };
+  return {
+    isDue: () => goals() !== undefined && mayLackLemma(state) && (isCut || state.verdicts.open.length < open),
+    run,
+  };
 }
 
 function effortOf({ deadline }: ProofState, seconds: number): Effort {
   return { deadline: deadline.renewed(seconds), querySeconds: QUERY_SHARE * seconds };
+}
+
+/** The finder works at a fixed size, so it cannot help a premise that has no counterexample there. */
+function mayLackLemma(state: ProofState): boolean {
+  return provableSubjects(state).some((subject) => {
+    const { obstacle, counterexample } = state.verdicts.of(subject);
+    return !isStatePremise(subject, state.problem.model) || obstacle === undefined || counterexample !== undefined;
+  });
 }
 
 function lacksOnlyPremises(state: ProofState): boolean {

@@ -29,6 +29,7 @@ export function shuffle(original: string, seed: number): Shuffled {
   const names = new Map<string, string>();
   const letters = () => Array.from({ length: 1 + random.below(12) }, () => (10 + random.below(26)).toString(36));
   const text = rename(original, (name) => cached(names, name, () => `${letters().join("")}${names.size}`));
+  const newName = (name: string): string => (name === "deadlock" ? name : present(names.get(name)));
   const textOf = ({ span }: ast.Node): string => text.slice(span.start, span.end);
 
   const write = (node: ast.Node, parts: readonly ast.Node[], texts: readonly string[]): string => {
@@ -53,8 +54,7 @@ export function shuffle(original: string, seed: number): Shuffled {
   // An initial value can read only the variables above it, so some orders do not compile.
   for (let draw = 0; draw < MAX_DRAWS; draw++) {
     const shuffled = `spec ${name.text}\n${permute(kept).map(writeDeclaration).join("\n")}\n`;
-    if (compile(shuffled).model !== undefined)
-      return { text: shuffled, renamed: (some) => permute(some).map((each) => present(names.get(each))) };
+    if (compile(shuffled).model !== undefined) return { text: shuffled, renamed: (some) => permute(some).map(newName) };
   }
   throw new Error(`no order of ${name.text} compiles`);
 }
