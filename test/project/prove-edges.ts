@@ -15,7 +15,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
     ],
     folders: [...frontEnd, ...semantics, "prove/terms", "prove/solver", "prove/progress/rule"],
   },
-  "prove/progress/rule": { folders: [...frontEnd, ...semantics, "steps"] },
+  "prove/progress/rule": { folders: [...frontEnd, ...semantics, "steps", "prove/order"] },
   "prove/terms": { folders: ["base", "prove/work"] },
   "prove/order": { folders: contract },
   "prove/encode": { folders: [...semantics, "prove/order", "prove/terms"], packages: ["immutable"] },

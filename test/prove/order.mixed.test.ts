@@ -16,14 +16,14 @@ const solver = await testSolver();
 const effort = { deadline: ample(), querySeconds: AMPLE_SECONDS };
 
 /** Returns all that induction sends to a solver that answers `unsat` to each query. */
-function solverInputOf(text: string, every: readonly string[]): string[] {
+function solverInputOf(text: string, every: readonly string[], argued: readonly string[]): string[] {
   const sent: string[] = [];
   const answers: Record<string, string> = { "(get-info :rlimit)": "(:rlimit 0)", "(get-unsat-core)": "()" };
   const run = (commands: string): string => {
     sent.push(commands.replace(/:rlimit \d+/, ""));
     return commands.includes("check-sat") ? "unsat" : (answers[commands] ?? "");
   };
-  const { model } = Problem.forEvery({ text }, every);
+  const model = new Problem({ text }).withPremises(argued).modelForEvery(every);
   const system = encode(model, { room: BAGS });
   const recorder = z3Solver("recorder", () => ({ run, close: () => undefined }));
   const induction = new Induction(new Obligations(system, system.assumptions), recorder);
@@ -32,11 +32,16 @@ function solverInputOf(text: string, every: readonly string[]): string[] {
   return sent;
 }
 
-function expectSameInput(text: string, every: readonly string[], seeds: readonly number[]): void {
-  const expected = solverInputOf(text, every);
+function expectSameInput(
+  text: string,
+  every: readonly string[],
+  seeds: readonly number[],
+  argued: string[] = [],
+): void {
+  const expected = solverInputOf(text, every, argued);
   for (const seed of seeds) {
     const variant = shuffle(text, seed);
-    const input = solverInputOf(variant.text, variant.renamed(every));
+    const input = solverInputOf(variant.text, variant.renamed(every), variant.renamed(argued));
     expect(input, `seed ${seed}`).toHaveLength(expected.length);
     for (const [at, commands] of input.entries()) expect(commands, `seed ${seed}`).toBe(expected[at]);
   }
@@ -46,6 +51,14 @@ describe("names and the order of declarations do not change the solver's input",
   it.each(isQuickRun ? ["specs/proofs/generals.steps"] : specsIn("specs/proofs"))("for %s", (file) => {
     const text = textOf(file);
     expectSameInput(text, new Problem({ text }).model.chosen?.proofs?.[0]?.every ?? [], [1]);
+  });
+
+  it.skipIf(isQuickRun).each([
+    ["ticket", "Served", "N"],
+    ["commit", "AllDecide", "M"],
+    ["ring", "Elected", "N"],
+  ])("for the premises of %s_progress.steps", (name, claim, every) => {
+    expectSameInput(textOf(`specs/proofs/${name}_progress.steps`), [every], [2], [claim, "deadlock"]);
   });
 
   it("for parts that are symmetric", () => {

@@ -7,7 +7,7 @@ import type { Block, ExprNode, Stepper, StepReference } from "../../typed/ir/ir.
 import { unwrapped } from "../../typed/values/bounded-types.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
 import { add, and, not, or, some, type Term, variablesOf } from "../terms/term.js";
-import { equalLists } from "./compare.js";
+import { equal, equalLists } from "./compare.js";
 import { locate, refuse } from "./errors.js";
 import { evaluate, isAt } from "./expressions.js";
 import { conjunctsOf, forSomeChoice, given } from "./logic.js";
@@ -140,9 +140,23 @@ function runLabel(process: number, label: number, body: Block, required: Symboli
   };
 }
 
+type Values = readonly SymbolicValue[];
+type Equality = (left: Values, right: Values) => Term;
+
 /** True if a branch ends in these values. */
-export function leadsTo({ choices, guard, next }: Branches, values: readonly SymbolicValue[]): Term {
-  return guard !== false && forSomeChoice(choices, and(guard, equalLists(next.values, values)));
+export function leadsTo({ choices, guard, next }: Branches, values: Values, areEqual: Equality = equalLists): Term {
+  return guard !== false && forSomeChoice(choices, and(guard, areEqual(next.values, values)));
+}
+
+function hasPremises({ model }: Spec): boolean {
+  return model.claims.some(({ premiseOf }) => premiseOf !== undefined);
+}
+
+/** Premises compare many states, so they do that in structural order. */
+function equalityOfStates(spec: Spec): Equality {
+  if (!hasPremises(spec)) return equalLists;
+  const slots = spec.universe.order.positions(spec.model.variables);
+  return (left, right) => and(...slots.map((slot) => equal(present(left[slot]), present(right[slot]))));
 }
 
 export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, scope: Scope): Term {
@@ -154,8 +168,9 @@ export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, scope: Scop
   };
   if (expr.kind === "taken") {
     const next = present(scope.next);
-    const changes = not(equalLists(scope.state, next));
-    return and(changes, some(stepsIn(under(scope, changes)).map((step) => leadsTo(step, next))));
+    const areEqual = equalityOfStates(scope.spec);
+    const changes = not(areEqual(scope.state, next));
+    return and(changes, some(stepsIn(under(scope, changes)).map((step) => leadsTo(step, next, areEqual))));
   }
   const steps = stepsIn(scope);
   // This also counts the faults of branches after the first that ends, which the interpreter does not reach.
@@ -181,10 +196,9 @@ const knownSteps = new WeakMap<Spec, WeakMap<Scope["state"], Map<string, readonl
 function referencedSteps(expr: ExprNode<"enabled" | "taken">, required: RequiredArguments, { spec, state }: Scope) {
   const { step } = expr;
   const encode = () => stepsFrom({ ...newScope(spec, state), ignoresFaults: true }, step, required);
-  const hasPremises = spec.model.claims.some(({ premiseOf }) => premiseOf !== undefined);
   // The quantifier of a `taken` in the outcome would capture shared choices.
   const hasOutcome = expr.kind === "enabled" && expr.outcome !== undefined;
-  if (!hasPremises || hasOutcome || required.some((each) => typeof each === "object")) return encode();
+  if (!hasPremises(spec) || hasOutcome || required.some((each) => typeof each === "object")) return encode();
   const byState = cached(knownSteps, spec, () => new WeakMap());
   const known = cached(byState, state, () => new Map<string, readonly SymbolicStep[]>());
   return cached(known, JSON.stringify([step.kind, step.index, step.part, required]), encode);
@@ -207,7 +221,8 @@ function hasBranch({ choices, witness }: Branches, condition: Term): Term {
 
 /** True if an enabled step changes the state. The first two cases imply the third, and often save its quantifiers. */
 function isMove(step: SymbolicStep, scope: Scope): Term {
-  return or(leavesLabel(step, scope), usesUpMessage(step, scope), not(equalLists(scope.state, step.next.values)));
+  const areEqual = equalityOfStates(scope.spec);
+  return or(leavesLabel(step, scope), usesUpMessage(step, scope), not(areEqual(scope.state, step.next.values)));
 }
 
 function leavesLabel({ transition, next, arguments: [member] }: SymbolicStep, { spec: { model } }: Scope): Term {

@@ -4,6 +4,7 @@ import { ownLevelOf } from "../../../typed/ir/analysis/levels.js";
 import type { Block, Channel, Expr, Initialisation, Model, StepReference } from "../../../typed/ir/ir.js";
 import { eachStatement, hasPart } from "../../../typed/ir/visit.js";
 import { kindOf } from "../../../typed/values/infer-bounds.js";
+import { orderOf } from "../../order/structural-order.js";
 import { all, BOOL, binderOf, equal, not, quantified, read, valuesOf } from "./formulas.js";
 import type { Names } from "./names.js";
 
@@ -73,15 +74,21 @@ export function isNoDeadlock(model: Model, names: Names, span: Span): Expr {
     const step = { kind, index, arguments: Array.from({ length }, () => undefined) };
     return { kind: "enabled", type: BOOL, span, step };
   };
-  const ended = processes.map(({ labels }, process) => areAllAt(process, labels.length - 1, model, span));
+  const inOrder = <Part extends object>(parts: readonly Part[], change: (part: Part, at: number) => Expr): Expr[] =>
+    orderOf(model)
+      .positions(parts)
+      .map((at) => change(present(parts[at]), at));
+  const ended = inOrder(processes, ({ labels }, process) => areAllAt(process, labels.length - 1, model, span));
+  const mailboxes = orderOf(model).sortedBy(channels, ({ slot }) => model.variables[slot]);
   const cases = [
-    ...actions.map(({ parameters }, at) => isEnabled("action", at, parameters.flatMap((each) => each.patterns).length)),
-    ...processes.map(({ parameter }, at) => isEnabled("process", at, parameter ? 1 : 0)),
-    ...channels.filter(({ lossy }) => lossy).map((each) => not(isEmpty(each, model, names, span))),
+    ...inOrder(actions, ({ parameters }, at) =>
+      isEnabled("action", at, parameters.flatMap((each) => each.patterns).length),
+    ),
+    ...inOrder(processes, ({ parameter }, at) => isEnabled("process", at, parameter ? 1 : 0)),
+    ...mailboxes.filter(({ lossy }) => lossy).map((each) => not(isEmpty(each, model, names, span))),
     ...(ended.length > 0 ? [all(ended, span)] : []),
     ...(done ? [done] : []),
   ];
-  // The solver gets conjuncts in structural order, but disjuncts as they are written.
   return not(all(cases.map(not), span));
 }
 
