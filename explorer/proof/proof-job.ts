@@ -7,7 +7,7 @@ import type { SpecInput } from "../types.js";
 import type { Invariants } from "../worker/lemmas.js";
 import type { Workers } from "../worker/workers.js";
 import { type Download, type ProofAnswer, prover } from "./client.js";
-import { isEachRowProved, settledAt, unsettledSize, withNewRuns } from "./settled-table.js";
+import { settledAt, unsettledSize, withNewRuns } from "./settled-table.js";
 
 export type NoTable = Exclude<ProofAnswer<never>, { kind: "result" }>;
 
@@ -145,7 +145,7 @@ export class ProofJob {
     if (answer.kind !== "result") return;
     const hasRun = answer.result.status === "fails" || withNewRuns(table, answer.result) !== undefined;
     if (hasRun && this.spec.lab === undefined) return this.findProof();
-    if (!isEachRowProved(answer.result)) return;
+    if (answer.result.status !== "proved") return;
     this.table.value = settledAt(size, table);
     await this.#settle(this.table.value, signal);
   }

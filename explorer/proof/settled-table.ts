@@ -13,11 +13,6 @@ export function unsettledSize({ status, rows }: ProofTable): Size | undefined {
   return isOpen && cell ? (cell.at ?? {}) : undefined;
 }
 
-/** A complete search can prove a property whose lines are wrong. */
-export function isEachRowProved({ status, claims }: ProofResult): boolean {
-  return status === "proved" && claims.every(({ lines = [] }) => lines.every((line) => line.status === "proved"));
-}
-
 /** Adds the runs by which the prover refutes claims or lines. Returns undefined if the table has them all. */
 export function withNewRuns(table: ProofTable, { claims, errors }: ProofResult): ProofTable | undefined {
   const rows = table.rows.map((row): TableRow => {

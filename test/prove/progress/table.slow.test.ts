@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { isEachRowProved, withNewRuns } from "../../../explorer/proof/settled-table.js";
+import { withNewRuns } from "../../../explorer/proof/settled-table.js";
 import { prove } from "../../../src/prove/prove.js";
 import { groupCalls } from "../../../src/prove/table/group-calls.js";
 import { hint } from "../../../src/prove/table/hint.js";
@@ -89,7 +89,7 @@ describe("a true property is neither proved nor refuted", () => {
 it("gives a run of the prover to its line", async () => {
   const text = `${COUNTDOWN.replace("helpful: Down", "$& when x > 1")}\nfairness weak: Down when x' < x`;
   const [table, result] = [await tableOf(text), await prove({ text }, solver, { seconds })];
-  expect(isEachRowProved({ ...result, status: "proved" })).toBe(false);
+  expect(result.status).toBe("undecided");
   expect(withNewRuns(table, result)).toBeUndefined();
   const merged = withNewRuns({ ...table, rows: table.rows.map((row) => ({ ...row, refutation: undefined })) }, result);
   expect(merged?.status).toBe("not-inductive");
