@@ -124,7 +124,9 @@ function describe({ kind, subject }: Demand, context: Context): Flaw {
     case "idle":
       return {
         flaw: `${step} is helpful, but it lowers no measure above this line`,
-        advice: `${EARLIER_MEASURE} If the step only spins, exclude it with \`when\`.`,
+        advice:
+          `${EARLIER_MEASURE} If it enables another fair step, put the \`helpful\` line of that one above. ` +
+          "If it only spins, exclude it with `when`.",
       };
     case "chosen": {
       const effect = quoted ? `makes ${quoted} false` : "changes which step is meant";

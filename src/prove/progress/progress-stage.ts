@@ -138,7 +138,7 @@ function undecidedBy(lines: readonly LineProof[], errors: ProofVerdict): ProofVe
   if (lines.some((each) => each.status === "fails")) return { status, reason: "a run breaks a line of its argument" };
   if (errors.noInitialState) return errors;
   const open = lines.filter((each) => each.status === status);
-  if (lines.length > 1 && open.some(({ obstacle }) => obstacle))
+  if (lines.length > 1 && open.some((each) => each.obstacle ?? (each.counterexample && !each.waitsFor)))
     return { status, reason: "a line of its argument is not proved" };
   const { reason, refusal, waitsFor } = open.find((each) => each.refusal ?? each.waitsFor) ?? open[0] ?? errors;
   return { status, reason, refusal, waitsFor };
