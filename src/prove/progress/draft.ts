@@ -1,8 +1,11 @@
 import { present } from "../../base/present.js";
 import type { Model } from "../../steps/model.js";
+import { quoteOnOneLine } from "../../steps/quote.js";
 import { declarationsOf } from "../../steps/syntax/visit.js";
+import type { ExprNode } from "../../typed/ir/ir.js";
 import { namesOfBinders } from "../../typed/values/evaluation-rules.js";
 import { fairSourcesOf, headOf } from "./rule/fairness.js";
+import { labelsAfter } from "./rule/labels.js";
 
 /** Returns a block to start from. It ranks the labels as they are written, and calls each fair step helpful. */
 export function draftOf(model: Model, property: string): string {
@@ -17,11 +20,28 @@ export function draftOf(model: Model, property: string): string {
   });
   const helpful = new Set(fairSourcesOf(model).map(({ binders, text }) => line("helpful", binders, text)));
   const lines = [
+    ...waitFor(property, model),
     "// decreases: a number, a set or a condition that never rises during the wait",
     ...rankings,
     ...(helpful.size > 0 ? helpful : ["// helpful: an action or a process, once you have declared it `fair`"]),
   ];
   return [`progress ${property} {`, ...lines.map((each) => `  ${each}`), "}", ""].join("\n");
+}
+
+/** Returns a `while` line if a process waits to reach a label, and passes others on its way. */
+function waitFor(property: string, model: Model): readonly string[] {
+  let formula = model.claims.find(({ name }) => name === property)?.predicate;
+  while (formula?.kind === "quantifier") formula = formula.body;
+  if (formula?.kind !== "leadsTo" && formula?.kind !== "eventually") return [];
+  const [from, goal] = formula.kind === "leadsTo" ? [formula.left, formula.right] : [undefined, formula.operand];
+  if (goal.kind !== "at") return [];
+  const process = present(model.processes[goal.process]);
+  const memberOf = ({ instance }: ExprNode<"at">) => (instance ? `(${quoteOnOneLine(instance.span, model)})` : "");
+  if (from && (from.kind !== "at" || from.process !== goal.process || memberOf(from) !== memberOf(goal))) return [];
+  const passed = labelsAfter(process, from?.labels ?? [0], goal.labels).map((label) => process.labels[label]?.name);
+  return passed.length === from?.labels.length
+    ? []
+    : [`while ${process.name}${memberOf(goal)} at {${passed.join(", ")}}`];
 }
 
 /** A line cannot bind a name that the property binds. The function replaces these by names that the spec lacks. */

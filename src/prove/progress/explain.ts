@@ -56,7 +56,7 @@ export function explainFlaw(model: Model, name: string, { states }: Trace): Flaw
   };
   return withinWork(MAX_WORK, () =>
     catchFault(explain, ({ message }) => ({
-      flaw: `it cannot be evaluated: ${message}`,
+      flaw: `it or an earlier line cannot be evaluated: ${message}`,
       advice: "Guard the expression with `if` or `and`, so that it has a value in every state.",
     })),
   );

@@ -30,7 +30,7 @@ function formatFlaw(line: LineProof, claim: ClaimProof, result: ProofResult, dis
   const { kind, span, counterexample, trace = counterexample?.trace, flaw, advice = "" } = line;
   if (trace === undefined) return [];
   const name = sanitize(claim.kind === "property" ? claim.name : "freedom from deadlock");
-  const title = trace.arbitrary ? `A gap in the argument for ${name}` : `A run breaks the argument for ${name}`;
+  const title = trace.arbitrary ? `A gap in the proof of ${name}` : `A run breaks the argument for ${name}`;
   const marked = kind === "start" || kind === "end" ? undefined : "this step breaks the line";
   const options = { ...display, marked, hasBindings: true, maxSteps: full ? undefined : MAX_STEPS };
   const place =
@@ -42,8 +42,13 @@ function formatFlaw(line: LineProof, claim: ClaimProof, result: ProofResult, dis
           mark: "^",
           paint: style.caution,
         });
+  const consequence = claim.kind === "property" ? "the argument is wrong" : "that is a deadlock";
   const meaning = trace.arbitrary
-    ? ["If no run reaches state 0, add an invariant that says why.", `If one does, the argument is wrong. ${advice}`]
+    ? [
+        "If no run reaches state 0, add an invariant that says why.",
+        ...(result.cut ? ["The search for lemmas was stopped, and might have found one."] : []),
+        `If a run reaches it, ${consequence}. ${advice}`,
+      ]
     : [`This refutes only the argument, so ${name} may still be true. ${advice}`];
   return [
     `${style.caution(title)}${formatSize(result, counterexample ?? line)}:`,
@@ -68,7 +73,8 @@ function formatLines({ name, lines = [] }: ClaimProof, style: Style): string[] {
     const remark = isBroken && status !== "fails" ? undefined : (flaw ?? reason);
     return [`  ${signs[status]} ${first.trimStart()}`, ...rest, ...(remark === undefined ? [] : indented(remark, 8))];
   });
-  return [style.strong(`The argument for ${sanitize(name)}`), ...rows];
+  const legend = isBroken && lines.some(({ status }) => status === "undecided") ? " (· is not tried yet)" : "";
+  return [style.strong(`The argument for ${sanitize(name)}`) + legend, ...rows];
 }
 
 export function formatDrafts({ claims }: ProofResult): string[][] {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { checkClaims } from "../../../src/check/check.js";
+import { selectClaims } from "../../../src/check/select-claims.js";
 import { Problem } from "../../../src/prove/problem.js";
 import { draftOf } from "../../../src/prove/progress/draft.js";
 import { explainFlaw } from "../../../src/prove/progress/explain.js";
@@ -52,7 +53,7 @@ describe("a broken line", () => {
     ["fairness weak(k in 0..1): Win(1 div k)", "end"],
   ])("reports an error in fairness that no line names: %s", async (declaration, premise) => {
     const flaw = await flawOf("decreases: 3 - x  helpful: Up", premise, `eventually x == 3\n${declaration}`);
-    expect(flaw).toMatch(/^it cannot be evaluated: /);
+    expect(flaw).toMatch(/cannot be evaluated: /);
   });
 
   it("is about the group whose condition it repeats", async () => {
@@ -61,7 +62,7 @@ describe("a broken line", () => {
   });
 
   it("reports an error of its measure", async () => {
-    expect(await flawOf("decreases: 6 div x", "1")).toMatch(/^it cannot be evaluated: /);
+    expect(await flawOf("decreases: 6 div x", "1")).toMatch(/cannot be evaluated: /);
   });
 });
 
@@ -74,6 +75,16 @@ fairness strong(i in 1..2): P(i).leave or Win(_) when turn' == i
 property L: forall i, p in 1..2: P(i) at a ~> P(p) at done
 `;
 
+  it.each([
+    ["P(i) at a ~> P(i) at b", "while P(i) at {a, pause.nap}"],
+    ["eventually P(i) at done", "while P(i) at {a, pause.nap, b}"],
+    ["P(i) at a ~> P(i) at pause.nap", undefined],
+    ["P(1) at a ~> P(i) at b", undefined],
+  ])("lists the labels on the way: %s", (formula, line) => {
+    const { model } = new Problem({ text: `${text}property M: forall i in 1..2: ${formula}` });
+    expect(/while .*/.exec(draftOf(model, "M"))?.[0]).toBe(line);
+  });
+
   it("compiles, and names each fair group", () => {
     const draft = draftOf(new Problem({ text }).model, "L");
     expect(draft).toContain("decreases(k in 1..2): P(k) at a > pause.nap > b\n");
@@ -84,6 +95,19 @@ property L: forall i, p in 1..2: P(i) at a ~> P(p) at done
       "weak fairness of each `P(i)`",
       "strong fairness of each `P(i).leave or Win(_) when turn' == i`",
     ]);
+  });
+});
+
+describe("a check of a model that expects a proof of a property", () => {
+  it.each([
+    ["", ["L"]],
+    ["constraint Few: x < 2", []],
+  ])("covers it, unless a constraint would leave it undecided: %s", (constraint, names) => {
+    const { model } = new Problem({
+      text: `${SPEC}${constraint}\nproperty L: eventually x == 3\nmodel m { proved L }`,
+    });
+    expect(selectClaims(model, undefined).map((claim) => model.claims[claim]?.name)).toEqual(names);
+    expect(arguedClaims(model)).toEqual(["L"]);
   });
 });
 

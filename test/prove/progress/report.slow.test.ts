@@ -45,6 +45,15 @@ describe("the report on an argument", () => {
     expect([cut, ...(cut?.lines ?? [])].map((each) => each?.status)).toEqual(Array(6).fill("undecided"));
   });
 
+  it("needs no lemma about a label to which no goto leads", async () => {
+    const server = (crash: string) => `spec S  const N = 2
+      process Server { serve: goto serve  ${crash} }
+      process Client { wait: when N < 0 }`;
+    const options = { claims: ["deadlock"] };
+    expect((await run(server(""), options)).result).toMatchObject({ status: "proved", lemmas: undefined });
+    expect((await run(server("on crash { goto done }"), options)).result.status).toBe("fails");
+  });
+
   it("leaves a true claim undecided if a run breaks a line", async () => {
     const { result, report, json } = await run(once("b > a"));
     expect(result).toMatchObject({ status: "undecided", cut: undefined, notProved: [{ kind: "deadlock" }] });

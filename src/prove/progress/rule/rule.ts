@@ -25,6 +25,7 @@ import {
   within,
 } from "./formulas.js";
 import { helpersOf, readsStep } from "./helpful.js";
+import { excludeUnusedLabels } from "./labels.js";
 import { Names } from "./names.js";
 import { type Shape, shapeOf } from "./shape.js";
 import { isNoDeadlock, isRigid, mayBeInitial } from "./states.js";
@@ -108,7 +109,8 @@ export function withPremises(model: Model, claims: readonly string[], position =
   const added = claims.flatMap((claim) =>
     argumentOf(model, claim, names).premises.map(({ name, kind, span, scopes, demands }): Model["claims"][number] => {
       const conjuncts = demands.map((each) => within(each.scopes, each.condition));
-      const predicate = names.unique(within(scopes, all(conjuncts, span)));
+      const known = assuming(excludeUnusedLabels(model, span));
+      const predicate = names.unique(within([...known, ...scopes], all(conjuncts, span)));
       const isOfState = kind === "start" || kind === "end";
       return {
         kind: isOfState ? "invariant" : "step invariant",
