@@ -29,7 +29,8 @@ export interface GreedyBlock {
 
 /** If no block reaches the end, it returns one that has got stuck. */
 export function greedyBlock({ text, candidates, state }: RandomSpec): GreedyBlock {
-  const { model } = new Problem({ text: withBlock(text, [`decreases: {${state}}`, ...candidates]) });
+  // Both the set and the measure of the probe change, so it still works if the rule ignores one of them.
+  const { model } = new Problem({ text: withBlock(text, [`decreases(k in {${state}}): {${state}}`, ...candidates]) });
   const [probe, ...pool] = present(blockOf("Served", model)).lines;
   const draft = new Search(model, present(probe), pool).run();
   const wait = draft.wait ? [`while ${model.source.slice(draft.wait.span)}`] : [];

@@ -171,7 +171,7 @@ class Generator {
 
   #winningBody(): string {
     return this.#oneOf(
-      `when ${this.#observation()}  won := true`,
+      `when # == ${this.#feature().member}  won := true`,
       `when ${this.#observation()}  won := true`,
       `${this.#statement()}  won := true`,
       `if ${this.#oneOf("# == N", this.#condition())} { won := true } else { ${this.#statement()} }`,
