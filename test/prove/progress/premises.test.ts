@@ -22,13 +22,14 @@ it.each(deadlocks)("the premise of deadlock agrees with a check on %s", async (_
 });
 
 it.each([
-  ["the property", "1 div x == 1", ""],
-  ["an argument of fairness", "true", "fairness weak: Flip(1 div (N - 2))"],
-  ["a condition of fairness", "true", "fairness weak: Flip(1) when 1 div x == 1"],
-  ["an outcome of fairness", "true", "fairness weak: Flip(1) when 1 div x' == 1"],
-])("an error in %s is an error of a premise", async (_, from, fairness) => {
+  ["the left side", "1 div x == 1 ~> not won", ""],
+  ["a goal during the wait", "true ~> 1 div x == 1", ""],
+  ["an argument of fairness", "true ~> not won", "fairness weak: Flip(1 div (N - 2))"],
+  ["a condition of fairness", "true ~> not won", "fairness weak: Flip(1) when 1 div x == 1"],
+  ["an outcome of fairness", "true ~> not won", "fairness weak: Flip(1) when 1 div x' == 1"],
+])("an error in %s is an error of a premise", async (_, property, fairness) => {
   const model = modelOf(`${HEAD}var x: 0..1 = 0  action Flip(p in Proc) { x := 1 - x }  ${fairness}
-    property Served: ${from} ~> not won  progress Served {}`);
+    property Served: ${property}  progress Served {}`);
   const refuted = await refutedBySearch(model, { claims: premisesOf(model, "Served") });
   expect(refuted).toContainEqual(expect.stringMatching(/^error: .*invariant Served/));
 });
@@ -41,6 +42,23 @@ it.each([
   const text = `${HEAD}var x: int = 5  ${step}
     property Served: eventually won  progress Served { decreases: x  helpful: Step }`;
   expect(failuresOfInduction(text, [premise], solver)).toEqual({ [premise]: "broken" });
+});
+
+it.each([
+  ["an assumption", "(eventually always 1 div x == 1) => eventually not won"],
+  ["a lasting goal", "eventually always 1 div x == 1"],
+])("an error in %s counts before the tail too", async (_, property) => {
+  const model = modelOf(`${HEAD}var x: 0..1 = 0  fair action Up { x := 1 }
+    property Served: ${property}  progress Served { decreases: 1 - x  helpful: Up }`);
+  expect(await refutedBySearch(model, { claims: ["Served.end"] })).toEqual(["error: invariant Served.end"]);
+});
+
+it("a goal may be an error outside the wait", async () => {
+  const text = `${HEAD}var x: 0..2 = 0  fair action Up { x := min(2, x + 1) }
+    property Served: x > 0 ~> 2 div x == 1  progress Served { decreases: 2 - x  helpful: Up }`;
+  const model = modelOf(text);
+  expect(await refutedBySearch(model)).toEqual([]);
+  expect(failuresOfInduction(text, premisesOf(model, "Served"), solver)).toEqual({});
 });
 
 it("induction rejects a set that grows for ever", () => {

@@ -154,6 +154,10 @@ class Generator {
     return `P(#) at ${this.#oneOf("a", "b", "done", "{b, done}")}`;
   }
 
+  #rarelyPartial(condition: string): string {
+    return this.#isOneIn(12) ? definedIf(this.#observation(), condition) : condition;
+  }
+
   #statement(): string {
     if (this.#isOneIn(7)) return this.#oneOf("skip", "won := false");
     return this.#oneOf(...this.#feature().statements);
@@ -215,7 +219,8 @@ class Generator {
   #fairness(): string {
     const step = () => put(this.#oneOf(...this.#steps), this.#oneOf("#", "#", "#", "_", "1"));
     const group = this.#oneOf(step(), step(), `${step()} or ${step()}`);
-    const condition = this.#oneOf("", "", ` when ${this.#observation()}`, ` when ${this.#outcome()}`);
+    const limit = this.#rarelyPartial(this.#oneOf(this.#observation(), this.#outcome()));
+    const condition = this.#oneOf("", ` when ${limit}`);
     const whole = group + condition;
     this.#groups.push(whole, group, `${group} when ${this.#outcome()}`, whole.replace("#", "N + 1 - #"));
     if (condition !== "") this.#groups.push(`${whole} and ${this.#observation()}`, step() + condition);
@@ -225,9 +230,11 @@ class Generator {
   }
 
   #formula(): string {
-    const goal = `(${this.#oneOf("won", "won", `won or ${this.#observation()}`, this.#observation())})`;
+    const start = this.#observation();
+    const end = `(${this.#oneOf("won", "won", `won or ${this.#observation()}`, this.#observation())})`;
+    const goal = this.#isOneIn(6) ? definedIf(this.#oneOf(start, `${start} or ${end}`), end) : end;
     const reached = this.#oneOf(goal, goal, goal, goal, `always ${goal}`, `eventually always ${goal}`);
-    const from = this.#observation();
+    const from = this.#rarelyPartial(start);
     const formula = this.#oneOf(
       `${from} ~> ${reached}`,
       `eventually ${reached}`,
@@ -235,7 +242,7 @@ class Generator {
       this.#oneOf(`${from} => eventually ${reached}`, `always (${from} => eventually ${reached})`),
     );
     if (!this.#isOneIn(4)) return formula;
-    const lasting = `eventually always ${this.#observation()}`;
+    const lasting = `eventually always ${this.#rarelyPartial(this.#observation())}`;
     return `(${this.#oneOf(lasting, lasting, "# == 1", this.#observation())}) => (${formula})`;
   }
 
@@ -289,6 +296,11 @@ class Generator {
     ];
     return [...new Set(items)].flatMap((each) => this.#lines("helpful", each, member));
   }
+}
+
+/** Returns a condition that is an error unless the guard is true. */
+function definedIf(guard: string, condition: string): string {
+  return `(1 div (if ${guard} then 1 else 0) == 1 and ${condition})`;
 }
 
 function put(template: string, member: string): string {

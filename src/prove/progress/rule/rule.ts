@@ -177,6 +177,8 @@ class Rule {
     const written = this.block.wait;
     const goal = isLasting ? undefined : this.shape.goal;
     const wait = written?.condition ?? from;
+    // The goal may be an error outside the wait.
+    if (wait !== undefined) this.#gain(wait);
     if (goal !== undefined) this.#gain(not(goal));
     if (wait === undefined) return;
     const { span } = written ?? wait;
@@ -190,7 +192,6 @@ class Rule {
       const head = { kind: "start", text: "the wait begins", span } as const;
       this.#require("start", head, [{ kind: "begins", scopes, condition: goesOn, subject: wait }]);
     }
-    this.#gain(wait);
     const demand: Demand = { kind: "waits", scopes: assuming(this.#ofStates), condition: next(goesOn), subject: wait };
     this.#require("wait", { kind: "wait", text, span }, [demand]);
   }
@@ -221,8 +222,9 @@ class Rule {
   #end(): void {
     const { from, goal, assumed, isLasting } = this.shape;
     const { span } = this.block;
-    // A check evaluates each part of the property in each state, and the groups of all `fairness` declarations.
-    const parts = [...(from ? [from] : []), goal, ...assumed].map((part) => isDefined(part, this.shape.scopes));
+    // A check may evaluate these in any state, and the groups of all `fairness` declarations.
+    const evaluated = [...(from ? [from] : []), ...(isLasting ? [goal] : []), ...assumed];
+    const parts = evaluated.map((part) => isDefined(part, this.shape.scopes));
     const groups = declaredFairness(this.model).map(({ binders, group }) => {
       const values = group.flatMap((step) => step.arguments.flatMap((value) => (value ? equal(value, value) : [])));
       return isDefined(all(values, span), [{ binders }]);
