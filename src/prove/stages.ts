@@ -1,5 +1,5 @@
 import type { Effort } from "./check/induction.js";
-import { isPremise, isStatePremise } from "./check/obligations.js";
+import { type Goal, isPremise, isStatePremise } from "./check/obligations.js";
 import { explainUndecided, isExplanationStale, refusedVerdict } from "./explain-undecided.js";
 import { scansSets } from "./find/find-lemmas.js";
 import { BRIEF, LONG, MEDIUM } from "./finite/budget.js";
@@ -30,6 +30,7 @@ import type { ViolationStage } from "./violation-stage.js";
 const QUERY_SHARE = 1 / 3;
 /** The part by which each premise extends a turn of the written invariants. It has a query for each step and size. */
 const PREMISE_SHARE = 1 / 8;
+const FIRST_PREMISE_SECONDS = 4;
 const BRIEF_SHARE = 1 / 3;
 const EXPLANATION_SECONDS = 30;
 const SUSPECT_SECONDS = 1;
@@ -95,17 +96,22 @@ type Turns = Pick<Stage, "isDue" | "run">;
 /** It is due again if a query may have reached its limit. */
 function asWritten(state: ProofState): Turns {
   let isCut = true;
+  // A premise about one state that needs a least element takes any amount of work.
+  const mayGetAnswer = (goal: Goal): boolean =>
+    state.written?.failures.get(goal)?.kind === "unknown" && !isStatePremise(goal, state.problem.model);
   const run = (seconds: number): void => {
     const effort = effortOf(state, seconds);
     const oneQuery = effort.deadline.renewed(effort.querySeconds / 2);
     const premises = selectedOf(state).filter((claim) => isPremise(claim, state.problem.model));
     const deadline = state.deadline.renewed(seconds * (1 + PREMISE_SHARE * premises.length));
-    proveAsWritten(state, { ...effort, deadline });
-    // A premise about one state that needs a least element takes any amount of work.
-    const mayGetAnswer = [...(state.written?.failures ?? [])].some(
-      ([goal, { kind }]) => kind === "unknown" && !isStatePremise(goal, state.problem.model),
-    );
-    isCut = mayGetAnswer && oneQuery.isOver;
+    const isFirst = state.written === undefined;
+    proveAsWritten(state, { ...effort, deadline, ...(isFirst && { premiseSeconds: FIRST_PREMISE_SECONDS }) });
+    if (isFirst && premises.some(mayGetAnswer)) {
+      // If a hard line now takes all the time, the report has the other verdicts, and names that line.
+      explain(state, "checking the inductive step");
+      proveAsWritten(state, { ...effort, deadline });
+    }
+    isCut = [...(state.written?.failures.keys() ?? [])].some(mayGetAnswer) && oneQuery.isOver;
     explain(state, "checking the inductive step");
   };
   return { isDue: () => isCut, run };

@@ -13,6 +13,10 @@ export function screenOf({ confirming, least }: SmallSizes, at: (size: Size) => 
   const brokenAt = (size: Size, goals: readonly Goal[], claims: readonly number[], limit: Effort) => {
     try {
       const [goal, failure] = (limit.deadline.isOver ? undefined : at(size).firstFailure(goals, claims, limit)) ?? [];
+      // Its confirmation has no limit, and would hold up the verdicts on all claims.
+      const isHard = failure?.kind === "unknown" && failure.obligation.isOfPremise && confirming.includes(size);
+      if (goal !== undefined && isHard && effort.premiseSeconds && !limit.deadline.isOver)
+        return [goal, failure] as const;
       return goal !== undefined && failure?.kind === "broken" && failure.isReal
         ? ([goal, { ...failure, size }] as const)
         : undefined;
