@@ -28,15 +28,12 @@ export function searchedClaims(model: Outline, selected: readonly number[]): num
   return selected.filter((claim) => SEARCHED.has(claimOf(claim, model).kind));
 }
 
-function namesOf({ chosen, claims, constraints }: Outline): string[] | undefined {
+function namesOf({ chosen }: Outline): string[] | undefined {
   if (chosen === undefined) return undefined;
   const { expectations, proofs = [] } = chosen;
   if (expectations.length + proofs.length === 0) return undefined;
   const checked = expectations.flatMap((expected) =>
     expected.kind === "holds" || expected.kind === "fails" ? [expected.claim] : [],
   );
-  // Within a constraint, a search would leave a true property undecided.
-  const needsProof = (claim: string): boolean =>
-    constraints.length > 0 && claims.some(({ kind, name }) => name === claim && kind === "property");
-  return [...checked, ...proofs.map(({ claim }) => claim).filter((claim) => !needsProof(claim))];
+  return [...checked, ...proofs.map(({ claim }) => claim)];
 }

@@ -146,7 +146,7 @@ export class TemporalClaims<S> implements Work {
       case "step refines":
         return yield* this.#checkRefinement(claim, within);
       case "property":
-        return (yield* this.#checkProperty(claim)) ?? this.#passOnBehaviours(within);
+        return (yield* this.#checkProperty(claim)) ?? this.#passOnBehaviours(claim, within);
       default:
         return { status: "not checked yet", reason: "it is not a temporal claim" };
     }
@@ -165,7 +165,7 @@ export class TemporalClaims<S> implements Work {
     const mapped = this.#search.abstractSteps?.(check.mapping.spec);
     const found = yield* this.#orbits?.checkAbstractFairness(check, mapped) ??
       checkAbstractFairness(check, this.#engine, graph, this.#semantics.fairness, mapped);
-    return found === MAY_FAIL ? this.#addInconclusive(claim) : (found ?? this.#passOnBehaviours(within));
+    return found === MAY_FAIL ? this.#addInconclusive(claim) : (found ?? this.#passOnBehaviours(claim, within));
   }
 
   /** Reports an error in a fairness declaration. One in its `when` is found while the graph is built. */
@@ -195,10 +195,14 @@ export class TemporalClaims<S> implements Work {
   }
 
   /** If constraints exclude states, the claim is undecided: a behaviour outside them could violate it. */
-  #passOnBehaviours(within: readonly string[]): Outcome {
+  #passOnBehaviours(claim: number, within: readonly string[]): Outcome {
     const outcome = this.#pass(this.#semantics.staysInConstraints ? "states" : "behaviours");
     if (isGranted(outcome) || !isGranted(this.#pass("states"))) return outcome;
-    return { ...outcome, reason: `${outcome.reason}. ${howToDecide(within, this.#engine, this.#search)}` };
+    const { chosen, claims } = this.#engine.model;
+    const advice = chosen?.proofs?.some((each) => each.claim === claims[claim]?.name)
+      ? "The model expects a proof of it: use `prove`"
+      : howToDecide(within, this.#engine, this.#search);
+    return { ...outcome, reason: `${outcome.reason}. ${advice}` };
   }
 
   #pass(of: Coverage["of"]): Outcome {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { checkClaims } from "../../../src/check/check.js";
-import { selectClaims } from "../../../src/check/select-claims.js";
 import { Problem } from "../../../src/prove/problem.js";
 import { draftOf } from "../../../src/prove/progress/draft.js";
 import { explainFlaw } from "../../../src/prove/progress/explain.js";
@@ -100,14 +99,13 @@ property L: forall i, p in 1..2: P(i) at a ~> P(p) at done
 
 describe("a check of a model that expects a proof of a property", () => {
   it.each([
-    ["", ["L"]],
-    ["constraint Few: x < 2", []],
-  ])("covers it, unless a constraint would leave it undecided: %s", (constraint, names) => {
-    const { model } = new Problem({
-      text: `${SPEC}${constraint}\nproperty L: eventually x == 3\nmodel m { proved L }`,
-    });
-    expect(selectClaims(model, undefined).map((claim) => model.claims[claim]?.name)).toEqual(names);
-    expect(arguedClaims(model)).toEqual(["L"]);
+    ["x < 4", "x == 3", { status: "holds" }],
+    ["x < 4", "x == 2", { status: "fails" }],
+    ["x < 2", "x == 3", { status: "undecided", reason: expect.stringMatching(/use `prove`$/) }],
+  ])("still covers it within %s: eventually %s", async (bound, goal, verdict) => {
+    const text = `${SPEC}constraint Few: ${bound}\nproperty L: eventually ${goal}\nmodel m { proved L }`;
+    const { claims } = await checkClaims(new Problem({ text }).model, { engine: "reference" });
+    expect(claims.find(({ name }) => name === "L")).toMatchObject(verdict);
   });
 });
 
