@@ -8,7 +8,8 @@ import { type ProofState, provableSubjects } from "./proof-state.js";
 import { NO_BOUND, type ProofVerdict } from "./result.js";
 import type { Subject } from "./verdicts.js";
 
-const MAY_LACK_LEAST = "the solver found neither a proof nor a counterexample, so a `least` line may be missing";
+const MAY_LACK_LEAST =
+  "the solver found neither a proof nor a counterexample, so a `least` line or an invariant may be missing";
 const MAX_SUBJECT_SECONDS = 15;
 /** Less would blame a subject for the work that those before it have taken. */
 const MIN_SUBJECT_SECONDS = 4;

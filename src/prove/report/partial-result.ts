@@ -1,7 +1,7 @@
 import type { Outline } from "../../engine/outline.js";
 import type { Cut } from "../../engine/result.js";
 import { formatTimeLimit } from "../../report/phrases.js";
-import { NO_BOUND, NO_TLA_BOUND, type ProofResult, type ProofVerdict } from "../result.js";
+import { type LineProof, NO_BOUND, NO_TLA_BOUND, type ProofResult, type ProofVerdict } from "../result.js";
 
 /** Returns the result of a proof that has reported nothing yet. */
 export function emptyResult(model: Outline, names: readonly string[] = []): ProofResult {
@@ -48,12 +48,14 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
       counterexample: undefined,
     };
   };
+  // The reason of a line says which step is hard, or what the line lacks.
+  const settleLine = (line: LineProof): LineProof => (isTrusted && line.obstacle ? line : settle(line));
   return {
     ...known,
     status: known.status === "fails" ? "fails" : "undecided",
     claims: known.claims
       .map(settle)
-      .map((claim) => (claim.lines ? { ...claim, lines: claim.lines.map(settle) } : claim)),
+      .map((claim) => (claim.lines ? { ...claim, lines: claim.lines.map(settleLine) } : claim)),
     errors: settle(known.errors),
     lemmas: isTrusted ? known.lemmas : undefined,
     cut,
