@@ -47,14 +47,14 @@ test(`${title} (seed ${SEED}) come out the same from both engines`, {
 const NOT_DRAWN =
   /^(Import|Narrat|Compar|qualified|Refines|Mapp|ProcessName|Primary_done$|string$|reserved$|far(Letter|Part)$|comment$)/;
 
-const OF_PROOFS = /^(Expectation_proved|Every)$/;
+/** test/prove/progress/random.slow.test.ts draws `progress` blocks. */
+const OF_PROOFS = /^(Expectation_proved|Every|Proved|NoDeadlock|Progress.*|LowerLevel)$/;
 
 /** This word only sets the option `reduce`, which has random specs of its own. */
 const OF_REDUCTION = /_reduced$/;
 
 /** Rules that only look ahead, and so are in no tree. */
-const LOOKAHEAD =
-  /^(AfterName|StatementStart|leadingWord|AfterOpenRange|wordAfterType|undeclaredWord|ConditionStart|modelWord)/;
+const LOOKAHEAD = /^(After|NextHead|StatementStart|leadingWord|wordAfterType|undeclaredWord|ConditionStart|modelWord)/;
 
 /** Rules of the random specs in sequence-loops.slow.test.ts and crashes.slow.test.ts. */
 const DRAWN_ELSEWHERE = /^(AtomType_open|Bracket_map|PatternParameter|Statement_crash|onCrash|BranchHead)$/;
