@@ -6,7 +6,7 @@ import type { Sizes } from "./check/every.js";
 import { isProvable } from "./check/obligations.js";
 import { unprovableClaim } from "./errors.js";
 import { checkedClaims } from "./progress/select.js";
-import type { ClaimProof, ProofResult, ProofVerdict } from "./result.js";
+import { type ClaimProof, type ProofResult, type ProofVerdict, statusOf } from "./result.js";
 import { scopeOf } from "./scope.js";
 
 /** What gets a verdict: a claim by its index, or the absence of errors. */
@@ -90,7 +90,6 @@ export class Verdicts {
     const openLemmas = [...model.claims.keys()]
       .filter((claim) => !this.selected.includes(claim) && awaited.includes(this.nameOf(claim)))
       .map(proofOf);
-    const first = (status: string) => [...claims, errors].find((each) => each.status === status);
     const used = [...claims, errors].flatMap(({ uses = [] }) => uses);
     const open = model.claims.filter(({ name }, claim) => !this.selected.includes(claim) && !used.includes(name));
     const others = checkedClaims(model).flatMap((claim) =>
@@ -102,7 +101,7 @@ export class Verdicts {
       file: model.source.name,
       model: model.chosen?.name || undefined,
       ...scopeOf(model, sizes),
-      status: (first("fails") ?? first("undecided") ?? errors).status,
+      status: statusOf([...claims, errors]),
       claims,
       errors,
       ...(openLemmas.length > 0 && { openLemmas }),

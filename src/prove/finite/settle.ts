@@ -1,4 +1,4 @@
-import type { ProofResult, ProofVerdict } from "../result.js";
+import { type ProofResult, type ProofVerdict, statusOf } from "../result.js";
 import { ERRORS } from "./complete-search.js";
 
 /** Fills in the verdicts that induction has left open, from those of a `CompleteSearch`. */
@@ -18,14 +18,13 @@ export function settle(result: ProofResult, searched: ReadonlyMap<string, ProofV
   });
   const all = [...claims, errors];
   const openLemmas = result.openLemmas?.filter(({ name }) => all.some(({ waitsFor }) => waitsFor?.includes(name)));
-  const first = (status: string) => all.find((each) => each.status === status);
   const named = [...claims, { ...errors, name: "The absence of errors" }];
   const comments = named.flatMap(({ name, method, states }) =>
     method === "search" ? `; ${name} rests on a search of all ${states} states, and on no query of this file.\n` : [],
   );
   return {
     ...result,
-    status: (first("fails") ?? first("undecided") ?? errors).status,
+    status: statusOf(all),
     claims,
     errors,
     openLemmas: openLemmas?.length ? openLemmas : undefined,

@@ -5,7 +5,7 @@ import type { Model } from "../../steps/model.js";
 import { grantProgress } from "../check/grant-proved.js";
 import { refusedVerdict } from "../explain-undecided.js";
 import type { Problem, Size } from "../problem.js";
-import type { ClaimProof, LineProof, ProofResult, ProofVerdict } from "../result.js";
+import { type ClaimProof, type LineProof, type ProofResult, type ProofVerdict, statusOf } from "../result.js";
 import { withoutFailed } from "../small-search.js";
 import type { Verdicts } from "../verdicts.js";
 import { uncounted } from "../work.js";
@@ -13,6 +13,7 @@ import { draftOf } from "./draft.js";
 import { explainFlaw, type Flaw } from "./explain.js";
 import { type Argument, argumentOf, DEADLOCK, type Premise } from "./rule/rule.js";
 import { confirmDeadlock } from "./search/deadlock.js";
+import { instanceOf, type Scope } from "./search/instances.js";
 
 /** Decides properties and freedom from deadlock. The other stages see only their premises. */
 export class ProgressStage {
@@ -52,12 +53,11 @@ export class ProgressStage {
       .flatMap((name) => [...argued, ...result.claims].find((each) => each.name === name) ?? [])
       .map(withOwnUses);
     const errors = withOwnUses(result.errors);
-    const first = (status: string) => [...claims, errors].find((each) => each.status === status);
     const isOther = (name: string) => !argued.some((each) => each.name === name);
     const notSelected = result.notSelected?.filter(isOther);
     return {
       ...result,
-      status: (first("fails") ?? first("undecided") ?? errors).status,
+      status: statusOf([...claims, errors]),
       claims,
       errors,
       notProved: result.notProved.filter(
@@ -95,8 +95,12 @@ export class ProgressStage {
     };
   }
 
-  #deadlockIn(end: LineProof | undefined, { every }: ProofResult): ProofVerdict | undefined {
-    const scope = { problem: this.problem, sizes: every && { range: every } };
+  #scopeOf({ every }: ProofResult): Scope {
+    return { problem: this.problem, sizes: every && { range: every } };
+  }
+
+  #deadlockIn(end: LineProof | undefined, result: ProofResult): ProofVerdict | undefined {
+    const scope = this.#scopeOf(result);
     // Only some calls have reports of progress.
     return end?.trace && cached(this.#deadlocks, end.trace, () => uncounted(() => confirmDeadlock(end, scope)));
   }
@@ -109,7 +113,7 @@ export class ProgressStage {
     const counterexample = verdict.counterexample && { ...verdict.counterexample, why: undefined };
     const obstacle = verdict.obstacle && { ...verdict.obstacle, conjunct: undefined };
     const shown = trace ? { trace, size, constants } : counterexample;
-    const flaw = shown && this.#flawOf(name, shown.trace, sizeIn(shown, result));
+    const flaw = shown && this.#flawOf(name, shown.trace, instanceOf(shown, this.#scopeOf(result)).size);
     return { ...head, reason, trace, size, constants, refusal, waitsFor, obstacle, counterexample, ...flaw };
   }
 
@@ -119,16 +123,6 @@ export class ProgressStage {
       explainFlaw((size ? this.problem.at(size) : this.problem).model, premise, trace),
     );
   }
-}
-
-/** Returns the values that the integers of `every` have in a trace. */
-export function sizeIn(
-  { size, constants }: Pick<ProofVerdict, "size" | "constants">,
-  { every }: Pick<ProofResult, "every">,
-): Size | undefined {
-  if (every === undefined || size === undefined) return undefined;
-  const others = constants?.flatMap(({ name, value }) => (typeof value === "number" ? [[name, value]] : [])) ?? [];
-  return Object.fromEntries([[every.name, size], ...others]);
 }
 
 function undecidedBy(lines: readonly LineProof[], errors: ProofVerdict): ProofVerdict {
