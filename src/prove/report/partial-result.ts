@@ -1,7 +1,14 @@
 import type { Outline } from "../../engine/outline.js";
 import type { Cut } from "../../engine/result.js";
 import { formatTimeLimit } from "../../report/phrases.js";
-import { type LineProof, NO_BOUND, NO_TLA_BOUND, type ProofResult, type ProofVerdict } from "../result.js";
+import {
+  type ClaimProof,
+  type LineProof,
+  NO_BOUND,
+  NO_TLA_BOUND,
+  type ProofResult,
+  type ProofVerdict,
+} from "../result.js";
 
 /** Returns the result of a proof that has reported nothing yet. */
 export function emptyResult(model: Outline, names: readonly string[] = []): ProofResult {
@@ -49,13 +56,18 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
     };
   };
   // The reason of a line says which step is hard, or what the line lacks.
-  const settleLine = (line: LineProof): LineProof => (isTrusted && line.obstacle ? line : settle(line));
+  const isExplained = (line: LineProof): boolean => isTrusted && line.obstacle !== undefined;
+  const settleClaim = (claim: ClaimProof): ClaimProof => {
+    const { lines } = claim;
+    if (lines === undefined) return settle(claim);
+    // A report does not list a single line, as that of deadlock. Its claim has its reason.
+    if (lines.length === 1 && lines.every(isExplained)) return claim;
+    return { ...settle(claim), lines: lines.map((line) => (isExplained(line) ? line : settle(line))) };
+  };
   return {
     ...known,
     status: known.status === "fails" ? "fails" : "undecided",
-    claims: known.claims
-      .map(settle)
-      .map((claim) => (claim.lines ? { ...claim, lines: claim.lines.map(settleLine) } : claim)),
+    claims: known.claims.map(settleClaim),
     errors: settle(known.errors),
     lemmas: isTrusted ? known.lemmas : undefined,
     cut,

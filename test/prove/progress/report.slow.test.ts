@@ -1,14 +1,19 @@
 import { describe, expect, it } from "vitest";
+import { OutOfTime } from "../../../src/prove/deadline.js";
 import type { ProofOptions } from "../../../src/prove/options.js";
 import { Problem } from "../../../src/prove/problem.js";
 import { prove } from "../../../src/prove/prove.js";
 import { formatProofJson } from "../../../src/prove/report/json.js";
 import { cutShort } from "../../../src/prove/report/partial-result.js";
 import { formatProof } from "../../../src/prove/report/text.js";
+import type { ProofResult } from "../../../src/prove/result.js";
+import type { Solver } from "../../../src/prove/solver/session.js";
+import { nodesOf } from "../../../src/prove/terms/term.js";
 import { plain } from "../../../src/report/style.js";
 import { AMPLE_SECONDS, testSolver } from "../support.js";
 
 const solver = await testSolver();
+const MEMORY = { kind: "memory" } as Parameters<typeof cutShort>[1];
 
 /** The goal does not stay true, so the argument needs the initial states. */
 const once = (ranking: string) => `spec Once
@@ -41,7 +46,7 @@ describe("the report on an argument", () => {
     expect(report).not.toContain("Not proved");
     expect(report + json).not.toMatch(/(Enters|deadlock)\.\w/);
 
-    const [cut] = cutShort(result, { kind: "memory" } as Parameters<typeof cutShort>[1]).claims;
+    const [cut] = cutShort(result, MEMORY).claims;
     expect([cut, ...(cut?.lines ?? [])].map((each) => each?.status)).toEqual(Array(6).fill("undecided"));
   });
 
@@ -65,5 +70,57 @@ describe("the report on an argument", () => {
       at: { start: { line: 7 } },
     });
     expect(report + json).not.toMatch(/Enters\.\w/);
+  });
+});
+
+describe("the report on a line without an answer", () => {
+  const HARD = 7919;
+  /** It gives up on each query with that number, and on others after little work. The real one takes seconds. */
+  const weakSolver: Solver = {
+    name: solver.name,
+    open(defaults) {
+      const session = solver.open(defaults);
+      const check = session.check.bind(session);
+      session.check = (formulas = [], options) =>
+        nodesOf(formulas).some(({ operands }) => operands.includes(HARD))
+          ? { kind: "unknown", reason: "too hard" }
+          : check(formulas, { ...options, milliseconds: Math.min(options?.milliseconds ?? Infinity, 100) });
+      return session;
+    },
+  };
+
+  /** Stops the proof when it has found the open line. */
+  const proveUntilBlamed = (text: string, claim: string) =>
+    prove({ text }, weakSolver, {
+      every: "N",
+      claims: [claim],
+      seconds: AMPLE_SECONDS,
+      onProgress: ({ result }) => {
+        if (result.claims[0]?.lines?.some(({ obstacle }) => obstacle)) throw new OutOfTime();
+      },
+    });
+  const reportOn = (result: ProofResult) =>
+    formatProof(result, { style: plain, source: undefined }).replace(/\s+/g, " ");
+
+  it("names the hard step after a time limit, but not after memory has run out", async () => {
+    const text = `spec S  const N = 2  var left: 0..N = N
+      fair action Tick { when left > 0  left -= 1 }
+      property Ends: eventually left == 0
+      progress Ends { decreases: left > ${HARD}  decreases: left  helpful: Tick }`;
+    const result = await proveUntilBlamed(text, "Ends");
+    expect(reportOn(cutShort(result, { kind: "time", seconds: 5 }))).toContain(
+      `? decreases: left > ${HARD} the solver gave no answer for the step \`Tick\``,
+    );
+    expect(reportOn(cutShort(result, MEMORY))).toContain(`? decreases: left > ${HARD} memory ran out`);
+  });
+
+  it("suggests the `least` line that completes a proof", async () => {
+    const text = `spec S  const N = 2  var rank: 1..N -> int = [k in 1..N: 0]
+      action Go(i in 1..N) { when forall k in 1..N: rank[i] <= rank[k]  rank[i] += i }`;
+    const result = await proveUntilBlamed(text, "deadlock");
+    for (const each of [result, cutShort(result, { kind: "time", seconds: 5 })])
+      expect(reportOn(each)).toMatch(/\? no deadlock undecided: .* a `least` line or an invariant may be missing/);
+    const repaired = await run(`${text}  progress deadlock { least(k in 1..N): rank[k] }`, { claims: ["deadlock"] });
+    expect(repaired.result.status).toBe("proved");
   });
 });
