@@ -61,6 +61,11 @@ it("a goal may be an error outside the wait", async () => {
   expect(failuresOfInduction(text, premisesOf(model, "Served"), solver)).toEqual({});
 });
 
+it("induction covers a label that only a large size reaches", () => {
+  const text = `${HEAD}const Small = N < 5000  process P { a: if Small { goto a }  b: when won  goto a }`;
+  expect(failuresOfInduction(text, ["deadlock.end"], solver)).toEqual({ "deadlock.end": "broken" });
+});
+
 it("induction rejects a set that grows for ever", () => {
   const text = `${HEAD}var x: 0.. = 0  fair action Up { x += 1 }
     property Served: eventually won  progress Served { decreases: 0..x  helpful: Up }`;
