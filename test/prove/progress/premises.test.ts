@@ -3,6 +3,7 @@ import { grantProgress } from "../../../src/prove/check/grant-proved.js";
 import { Problem } from "../../../src/prove/problem.js";
 import { argumentOf } from "../../../src/prove/progress/rule/rule.js";
 import type { ProofVerdict } from "../../../src/prove/result.js";
+import type { Solver } from "../../../src/prove/solver/session.js";
 import { testSolver } from "../support.js";
 import { failuresOfInduction, premisesOf, refutedBySearch } from "./support.js";
 import { deadlocks, HEAD, traps } from "./traps.js";
@@ -113,5 +114,50 @@ describe("a property", () => {
   it("keeps the remarks on its premises", () => {
     const verdict: ProofVerdict = { status: "proved", unconfirmed: ["Win"], mayBeEmpty: true };
     expect(grantProgress(argument, () => verdict, proved)).toMatchObject(verdict);
+  });
+});
+
+describe("a second try with deeper instances", () => {
+  /** Returns the failures, and the answers to deep queries. It skips the slow search for a real solution. */
+  function attempt(text: string, premises: readonly string[], milliseconds = 4000) {
+    const deep: string[] = [];
+    const open: Solver["open"] = (defaults) => {
+      const session = solver.open({ ...defaults, confirm: false });
+      const check = session.check.bind(session);
+      session.check = (formulas, options) => {
+        if (!options?.isDeep) return check(formulas, options);
+        const answer = check(formulas, { ...options, milliseconds });
+        deep.push(answer.kind);
+        return answer;
+      };
+      return session;
+    };
+    return { failures: failuresOfInduction(text, premises, { name: solver.name, open }), deep };
+  }
+
+  /** It takes a chain of 32 witnesses to see that some rank is at most 0. */
+  const CHAIN = `spec S  const N = 2  var rank: 1..N -> int = [k in 1..N: 0]  var left: 0..1 = 1
+    invariant First: rank[1] <= 32
+    invariant Lower: forall a in 1..N: rank[a] > 0 => exists b in 1..N: rank[b] < rank[a]`;
+
+  it("proves a premise about one state", () => {
+    const text = `${CHAIN}  action Go(i in 1..N) { when rank[i] <= 0 }`;
+    expect(attempt(text, ["deadlock.end"])).toEqual({ failures: {}, deep: ["unsat"] });
+  });
+
+  it("proves a premise about steps", () => {
+    const text = `${CHAIN}  var won: bool = false
+      action Reset { when forall k in 1..N: rank[k] > 0  left := 1 }
+      property Wins: eventually won  progress Wins { decreases: left }`;
+    expect(attempt(text, ["Wins.1"])).toEqual({ failures: {}, deep: ["unsat"] });
+  });
+
+  it("leaves a premise open that only a large size breaks", () => {
+    const text = `spec S  const N = 2  var rank: 1..N -> int = [k in 1..N: 0]
+      action Go(i in 1..N) { when rank[i] < rank[1] + 5000 and not (exists k in 1..N: rank[k] == rank[i] + 1)
+        rank := [k in 1..N: k] }`;
+    const { failures, deep } = attempt(text, ["deadlock.end"], 100);
+    expect(failures).toEqual({ "deadlock.end": "unknown" });
+    expect(deep).toHaveLength(1);
   });
 });
