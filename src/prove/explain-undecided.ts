@@ -39,8 +39,8 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
     const isBroken = written?.failures.get(subject)?.kind === "broken";
     const before = isBroken ? dropped.slice(0, dropped.indexOf(subject)).filter((goal) => roots.has(goal)) : [];
     if (gap !== undefined && (gap.counterexample !== undefined || before.length === 0)) {
-      const { obstacle, counterexample, source } = gap;
-      const mayLackLeast = state.sizes && gap.isUnanswered && isStatePremise(subject, state.problem.model);
+      const { obstacle, counterexample, source, isUnanswered, isDoubtful } = gap;
+      const mayLackLeast = state.sizes && (isUnanswered || isDoubtful) && isStatePremise(subject, state.problem.model);
       const reason = common ?? (mayLackLeast ? MAY_LACK_LEAST : describeGap(gap, subject));
       verdicts.set(subject, { status: "undecided", reason, obstacle, counterexample }, source);
       roots.add(subject);

@@ -25,6 +25,8 @@ export interface Gap {
   readonly counterexample?: CounterexampleToInduction;
   /** True if the solver gave no answer. */
   readonly isUnanswered?: boolean;
+  /** True if its solution satisfies only some instances of the quantifiers. */
+  readonly isDoubtful?: boolean;
   /** The file table of the spans. */
   readonly source: Source;
 }
@@ -79,6 +81,7 @@ export class Obstacles {
       this.#gapAt(sizes, subject, this.#given, deadline.share(0.5), failure) ?? {
         obstacle: obstacleAt(failure.obligation, this.#openConjunct(subject, failure.obligation, deadline), model),
         isUnanswered: failure.kind === "unknown",
+        isDoubtful: failure.kind === "broken" && !failure.isReal,
         source: model.source,
       }
     );

@@ -89,9 +89,24 @@ describe("the report on a line without an answer", () => {
     },
   };
 
+  /** It confirms no solution, and each session gives up after a doubtful one. */
+  const doubtfulSolver: Solver = {
+    name: solver.name,
+    open(defaults) {
+      const session = solver.open({ ...defaults, confirm: false });
+      const check = session.check.bind(session);
+      session.check = (formulas, options) => {
+        const answer = check(formulas, options);
+        if (answer.kind === "sat" && !answer.isReal) session.check = () => ({ kind: "unknown", reason: "too hard" });
+        return answer;
+      };
+      return session;
+    },
+  };
+
   /** Stops the proof when it has found the open line. */
-  const proveUntilBlamed = (text: string, claim: string) =>
-    prove({ text }, weakSolver, {
+  const proveUntilBlamed = (text: string, claim: string, used = weakSolver) =>
+    prove({ text }, used, {
       every: "N",
       claims: [claim],
       seconds: AMPLE_SECONDS,
@@ -122,5 +137,12 @@ describe("the report on a line without an answer", () => {
       expect(reportOn(each)).toMatch(/\? no deadlock undecided: .* a `least` line or an invariant may be missing/);
     const repaired = await run(`${text}  progress deadlock { least(k in 1..N): rank[k] }`, { claims: ["deadlock"] });
     expect(repaired.result.status).toBe("proved");
+  });
+
+  it("suggests a `least` line if the initial states need it", async () => {
+    const text = `spec S  const N = 2  var rank: 1..N -> 0..N = any
+      action Go(i in 1..N) { when forall k in 1..N: rank[i] <= rank[k] }`;
+    const report = reportOn(await proveUntilBlamed(text, "deadlock", doubtfulSolver));
+    expect(report).toMatch(/\? no deadlock undecided: .* a `least` line or an invariant may be missing/);
   });
 });
