@@ -10,6 +10,9 @@ import { requireSizes } from "./size-limits.js";
  * (bytes.ts). Memory is always imported, because several modules share one.
  */
 
+/** The magic number and the version. */
+export const HEADER = [0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00];
+
 export interface Signature<Parameters extends readonly ValueType[] = readonly ValueType[]> {
   readonly parameters: Parameters;
   readonly results: readonly ValueType[];
@@ -96,15 +99,8 @@ export class Module {
       dataSegments: this.#data.length,
     });
     const module = new Bytes();
-    module.all([0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00]);
-    writeSection(module, 1, this.#signatures, (out, { parameters, results }) => {
-      requireSizes({ parameters: parameters.length, results: results.length });
-      out.byte(0x60);
-      for (const types of [parameters, results]) {
-        out.unsigned(types.length);
-        for (const type of types) out.byte(valueTypes[type]);
-      }
-    });
+    module.all(HEADER);
+    writeSection(module, 1, this.#signatures, writeSignature);
     writeSection(module, 2, [...this.#imports, this.memory], (out, each) => {
       out.name(each.module);
       out.name(each.name);
@@ -149,8 +145,17 @@ export class Module {
   }
 }
 
+export function writeSignature(out: Bytes, { parameters, results }: Signature): void {
+  requireSizes({ parameters: parameters.length, results: results.length });
+  out.byte(0x60);
+  for (const types of [parameters, results]) {
+    out.unsigned(types.length);
+    for (const type of types) out.byte(valueTypes[type]);
+  }
+}
+
 /** Writes a section: the number of entries, then each. Writes nothing if there are none. */
-function writeSection<T>(
+export function writeSection<T>(
   module: Bytes,
   id: number,
   entries: readonly T[],

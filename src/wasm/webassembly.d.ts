@@ -15,7 +15,9 @@ declare namespace WebAssembly {
 
   /** Throws a RuntimeError if the function traps. */
   type ExportedFunction = (...numbers: readonly (number | bigint)[]) => number | bigint | undefined;
-  type Imports = Readonly<Record<string, Readonly<Record<string, Memory | ((...numbers: number[]) => unknown)>>>>;
+  type Imports = Readonly<
+    Record<string, Readonly<Record<string, Memory | Table | ((...numbers: number[]) => unknown)>>>
+  >;
 
   class Module {
     constructor(bytes: Uint8Array<ArrayBuffer>);
@@ -27,8 +29,7 @@ declare namespace WebAssembly {
   }
 
   class Table {
-    readonly length: number;
-    get(index: number): unknown;
+    constructor(descriptor: { readonly element: "anyfunc"; readonly initial: number });
     set(index: number, value: unknown): void;
   }
 

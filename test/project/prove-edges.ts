@@ -19,7 +19,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
   "prove/terms": { folders: ["base", "prove/work"] },
   "prove/order": { folders: contract },
   "prove/encode": { folders: [...semantics, "prove/order", "prove/terms"], packages: ["immutable"] },
-  "prove/solver": { folders: ["base", "prove/work", "prove/terms"] },
+  "prove/solver": { folders: ["base", "wasm", "prove/work", "prove/terms"] },
   "prove/check": { folders: [...symbolic, "steps", "check/outcome", "prove/guard", "prove/progress/rule"] },
   "prove/concrete": { folders: [...symbolic, "steps"] },
   "prove/guard": { folders: [...symbolic, "search", "prove/concrete"], packages: ["immutable"] },

@@ -2,6 +2,7 @@
 
 import type { Context } from "./connection.js";
 import { type Solver, SolverError } from "./session.js";
+import { instantiateWithInvokers } from "./z3-invokers.js";
 import { z3Solver } from "./z3-session.js";
 
 /** The parts of Emscripten's module that are used. The package's own types would make it necessary for a build. */
@@ -64,25 +65,11 @@ export function instantiate<Started>(
 ): Promise<Started> {
   return new Promise((resolve, reject) => {
     const instantiateWasm = (imports: WebAssembly.Imports, receive: (instance: object, module: object) => void) => {
-      WebAssembly.instantiate(module, imports)
-        .then((instance) => {
-          for (const each of Object.values(instance.exports)) if (each instanceof WebAssembly.Table) cacheEntries(each);
-          receive(instance, module);
-        })
+      instantiateWithInvokers(module, imports)
+        .then((instance) => receive(instance, module))
         .catch(reject);
       return {};
     };
     start({ print() {}, printErr() {}, instantiateWasm }).then(resolve, reject);
   });
-}
-
-/** The package is built with an assertion that reads the table at each call that may throw. In V8 that is slow. */
-function cacheEntries(table: WebAssembly.Table): void {
-  const [get, set] = [table.get.bind(table), table.set.bind(table)];
-  const entries = new Array<unknown>(table.length);
-  table.get = (index) => (entries[index] ??= get(index));
-  table.set = (index, value) => {
-    entries[index] = undefined;
-    set(index, value);
-  };
 }
