@@ -77,6 +77,8 @@ interface TokenPattern {
   /** The part in question: from the start of one part to the start of another. */
   readonly shown: readonly [from: number, to: number];
   readonly maxTokens: number;
+  /** Every match has a token of each of these lists. */
+  readonly required: readonly (readonly string[])[];
 }
 
 const ANCHORS: Readonly<Record<string, PatternPart["kind"]>> = {
@@ -86,6 +88,8 @@ const ANCHORS: Readonly<Record<string, PatternPart["kind"]>> = {
   "¶": "end",
   "!": "failure",
 };
+
+const WILDCARDS = ["x", "1", '""'];
 
 function parsePattern(pattern: string): TokenPattern {
   const parts: PatternPart[] = [];
@@ -98,7 +102,9 @@ function parsePattern(pattern: string): TokenPattern {
     if (shown !== undefined && piece.endsWith("»")) shown = [shown[0], parts.length];
   }
   const isBounded = parts.every(({ kind }) => kind === "token" || Object.values(ANCHORS).includes(kind));
-  return { parts, shown: shown ?? [0, parts.length], maxTokens: isBounded ? parts.length : Number.POSITIVE_INFINITY };
+  const maxTokens = isBounded ? parts.length : Number.POSITIVE_INFINITY;
+  const required = parts.map(({ texts }) => texts).filter((texts) => !texts.some((text) => WILDCARDS.includes(text)));
+  return { parts, shown: shown ?? [0, parts.length], maxTokens, required };
 }
 
 function partsOf(piece: string): readonly PatternPart[] {
@@ -119,6 +125,7 @@ function partsOf(piece: string): readonly PatternPart[] {
 
 /** Returns a repair for each match of the phrase that contains the failure. */
 export function repairsOf(failure: ParseFailure, mistake: CommonMistake): readonly Repair[] {
+  if (!mistake.pattern.required.every((texts) => texts.some((text) => failure.hasToken(text)))) return [];
   const [first] = mistake.pattern.parts;
   const earliest = Math.max(0, failure.index - mistake.pattern.maxTokens);
   for (let start = failure.index; start >= earliest; start--) {

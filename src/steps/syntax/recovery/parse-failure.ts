@@ -15,6 +15,7 @@ const END: Token = { kind: "end", text: "", span: { start: 0, end: 0 } };
 
 /** The point at which parsing failed, and the tokens around it. A distance counts tokens from the failing one. */
 export class ParseFailure {
+  #tokenTexts: ReadonlySet<string> | undefined;
   #depths: readonly number[] | undefined;
 
   constructor(
@@ -30,6 +31,12 @@ export class ParseFailure {
   /** Returns the token at a distance; outside the draft, one of kind "end". */
   at(distance: number): Token {
     return this.tokens[this.index + distance] ?? END;
+  }
+
+  /** True if some token has this text, as it is or in small letters. */
+  hasToken(wanted: string): boolean {
+    this.#tokenTexts ??= new Set([...this.tokens, END].flatMap(({ text }) => [text, text.toLowerCase()]));
+    return this.#tokenTexts.has(wanted);
   }
 
   get token(): Token {
