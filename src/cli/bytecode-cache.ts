@@ -3,6 +3,7 @@ import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { Script } from "node:vm";
 import { isMainThread } from "node:worker_threads";
+import { hasOwnFlags, optimiseJavaScriptLater } from "./supervisor/optimiser.js";
 
 /*
  * Runs a bundled script with the bytecode that V8 compiled for it in an earlier run. Compiling takes a third of the
@@ -22,7 +23,7 @@ const CHECKSUM_BYTES = 4;
 type Checksum = (bytecode: Buffer) => Buffer;
 
 /** Modules of Node that a plain check does not need. Import their exports by name: a stand-in cannot list them. */
-const RARELY_USED = ["node:child_process", "node:crypto", "node:http", "node:readline", "node:v8"];
+const RARELY_USED = ["node:child_process", "node:crypto", "node:http", "node:readline"];
 
 /**
  * Runs a CommonJS script in ASCII. Keeps its bytecode for the next run if this one is a short check: other commands
@@ -41,8 +42,9 @@ export function launch(url: URL, modules: Readonly<Record<string, object>> = {})
   const source = readFileSync(filename);
   const checksum = checksumFor(source, require("node:zlib"));
   const text = `(function (require, __filename, exports) {${source.toString("latin1")}\n})`;
+  optimiseJavaScriptLater();
   const script = new Script(text, { filename, cachedData: checksum && readBytecode(cachePath, checksum) });
-  const hasFlags = process.execArgv.length > 0 || process.env.NODE_OPTIONS !== undefined;
+  const hasFlags = hasOwnFlags() || process.env.NODE_OPTIONS !== undefined;
   if (checksum && script.cachedDataRejected !== false && !hasFlags && !isMainThread) {
     process.once("exit", () => {
       if (process.uptime() < BYTECODE_LIFETIME) saveBytecode(cachePath, script, checksum);

@@ -38,11 +38,7 @@ export function prepareGrading({ path, text, files, isColoured }: GradeSetup): J
     const source = answer === undefined ? lab.source : new Source(answer.file, answer.text);
     const options = { memory, hint: hasDetails, onStage, costly, loadSolver };
     const run = () => gradeAnswer(lab, source, options);
-    const {
-      diagnostics: all,
-      hint,
-      ...grade
-    } = await (lab.proofs.length > 0 ? withLessOptimising(run, "solver") : run());
+    const { diagnostics: all, hint, ...grade } = await (lab.proofs.length > 0 ? withLessOptimising(run) : run());
     if (!hasDetails) return grade;
     const diagnostics = all.slice(0, MAX_DIAGNOSTICS);
     const texts = diagnostics.map((diagnostic) => formatDiagnostic(diagnostic, source, style));

@@ -66,7 +66,7 @@ async function listUnmet(
   const scope = every.length === 0 ? "" : ` for every ${every.join(", ")}`;
   const unmet = (claim: string, outcome: string): string => `expected \`proved ${claim}${scope}\`, but ${outcome}`;
   try {
-    const { result } = await withLessOptimising(() => proveVersions(versions, { claims, every, ...limits }), "solver");
+    const { result } = await withLessOptimising(() => proveVersions(versions, { claims, every, ...limits }));
     const doubt = result.errors.mayBeEmpty ? " (not shown to have initial states)" : "";
     ranges.push(...listRanges(result).map((range) => `${claims.join(", ")} for ${range}${doubt}`));
     const searched = result.claims.filter(({ method }) => method === "search");

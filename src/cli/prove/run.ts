@@ -71,19 +71,17 @@ async function proveOrRefuse(
   };
   try {
     const smt = command.smt !== undefined;
-    return await withLessOptimising(
-      () =>
-        proveVersions(compilation, {
-          claims,
-          every,
-          constants,
-          seconds,
-          smt,
-          why,
-          signal: interrupt.signal,
-          onProgress,
-        }),
-      "solver",
+    return await withLessOptimising(() =>
+      proveVersions(compilation, {
+        claims,
+        every,
+        constants,
+        seconds,
+        smt,
+        why,
+        signal: interrupt.signal,
+        onProgress,
+      }),
     );
   } catch (error) {
     if (!(error instanceof SpecError)) throw error;

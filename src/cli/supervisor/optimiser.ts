@@ -1,34 +1,39 @@
 import { setFlagsFromString } from "node:v8";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 
-/*
- * A check of TLA+ runs much JavaScript only for a moment: it makes closures, samples states and lowers the spec. By
- * default, optimising takes up to 40 % of the processor time of a check of a few seconds. A flag holds for the whole
- * process, so the library sets none. Less inlining would save more, but slows long searches by a tenth.
- */
+/* A flag of V8 holds for the whole process, so only the command sets any. */
 
 /** The V8 of Node 20. Later ones have other flags. */
 const TUNED_RELEASE = "11.3.";
 
-const BUDGETS = {
-  javascript: { flag: "--interrupt-budget", tuned: 500_000, usual: 67_584 },
-  // Most of Z3's 35 MB never runs or runs briefly. By default, V8 optimises it for longer than a small proof takes.
-  solver: { flag: "--wasm-tiering-budget", tuned: 100_000_000, usual: 1_800_000 },
-};
+const JAVASCRIPT_BUDGET = 500_000;
+const WASM_BUDGETS = { tuned: 100_000_000, usual: 1_800_000 };
 
-/** Lets V8 optimise later during some work. Keeps the flags of a Node that was started with any. */
-export async function withLessOptimising<T>(
-  work: () => Promise<T>,
-  code: keyof typeof BUDGETS = "javascript",
-): Promise<T> {
-  const isKnown = process.versions.v8.startsWith(TUNED_RELEASE) && process.execArgv.length === 0;
-  if (!isKnown || isSwitchedOff("v8-flags")) return work();
-  const { flag, tuned, usual } = BUDGETS[code];
-  setFlagsFromString(`${flag}=${tuned}`);
+/** True if the user decides about the flags. */
+export function hasOwnFlags(): boolean {
+  return process.execArgv.length > 0 || isSwitchedOff("v8-flags");
+}
+
+function setFlag(flag: string, value: number): void {
+  if (process.versions.v8.startsWith(TUNED_RELEASE) && !hasOwnFlags()) setFlagsFromString(`${flag}=${value}`);
+}
+
+/**
+ * The command runs much JavaScript only for a moment: it parses, samples states and writes code. By default, optimising
+ * that takes up to 40 % of the processor time of a run of a few seconds. Less inlining would save more, but slows long
+ * searches by a tenth.
+ */
+export function optimiseJavaScriptLater(): void {
+  setFlag("--interrupt-budget", JAVASCRIPT_BUDGET);
+}
+
+/** Most of Z3's 35 MB never runs or runs briefly. By default, V8 optimises it for longer than a small proof takes. */
+export async function withLessOptimising<T>(prove: () => Promise<T>): Promise<T> {
+  setFlag("--wasm-tiering-budget", WASM_BUDGETS.tuned);
   try {
-    return await work();
+    return await prove();
   } finally {
-    // The next run accepts only bytecode that was saved with the defaults.
-    setFlagsFromString(`${flag}=${usual}`);
+    // The next run accepts only bytecode that was saved with the flags of its start.
+    setFlag("--wasm-tiering-budget", WASM_BUDGETS.usual);
   }
 }

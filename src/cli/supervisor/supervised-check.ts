@@ -3,10 +3,8 @@ import { startClock } from "../../check/progress.js";
 import { undecidedResult } from "../../check/undecided-result.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Checkpoint, CheckResult, Progress } from "../../index.js";
-import { isStepsModel } from "../../languages.js";
 import { checkWithin, type Resources } from "../../node/resource-limits.js";
 import { onSlowdown } from "../progress.js";
-import { withLessOptimising } from "./optimiser.js";
 import { continueAfterReport, send, termination } from "./supervisor-messages.js";
 
 /** Runs a check and informs the main thread. Returns at once if that has terminated the same check before. */
@@ -45,9 +43,7 @@ export async function checkSupervised(
   };
   const onMemoryLimit = (limit: number | undefined): void => send({ kind: "limit", limit });
   const supervised: InternalOptions = { onSlowdown, ...options, onProgress, onDecided, onProvisional, onMemoryLimit };
-  const run = (): Promise<CheckResult> => check(model, supervised, resources);
-  const result = isStepsModel(model) ? run() : withLessOptimising(run);
-  return result.finally(() => onMemoryLimit(undefined));
+  return check(model, supervised, resources).finally(() => onMemoryLimit(undefined));
 }
 
 /** Returns the progress of a saved search, to be shown while its checkpoint is read. */

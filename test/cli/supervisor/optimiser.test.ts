@@ -4,23 +4,25 @@ import { expect, test } from "vitest";
 import { run } from "../../support/command.js";
 import { temporaryFolder } from "../../support/files.js";
 
-/** Prints whether V8 would accept the bytecode from before: during work that fails, and after it. */
+/** Prints whether V8 would accept the bytecode from before: in a proof that fails, after it, and once tuned. */
 const SCRIPT = `
   const tag = require("node:v8").cachedDataVersionTag;
   const before = tag();
   import("./.modules/cli/supervisor/optimiser.js")
-    .then(({ withLessOptimising }) => withLessOptimising(() => Promise.reject(tag()), process.env.CODE))
-    .catch((during) => console.log(during === before, tag() === before));`;
+    .then(async ({ withLessOptimising, optimiseJavaScriptLater }) => {
+      const during = await withLessOptimising(() => Promise.reject(tag())).catch((seen) => seen);
+      const after = tag();
+      optimiseJavaScriptLater();
+      console.log(during === before, after === before, tag() === before);
+    });`;
 
 test.each([
-  ["are tuned in Node 20, and restored", [], "", !process.versions.node.startsWith("20.")],
+  ["are tuned in Node 20, and restored after a proof", [], "", !process.versions.node.startsWith("20.")],
   ["stay if the user has given some", ["--no-turbo-inlining"], "", true],
   ["stay if tuning is switched off", [], "v8-flags", true],
 ])("the flags of V8 %s", (_, flags, EVERYSTEP_OFF, areKept) => {
-  for (const CODE of ["javascript", "solver"]) {
-    const outcome = run(process.execPath, flags, { input: SCRIPT, env: { EVERYSTEP_OFF, CODE } });
-    expect(outcome).toEqual({ status: 0, stdout: `${areKept} true\n`, stderr: "" });
-  }
+  const outcome = run(process.execPath, flags, { input: SCRIPT, env: { EVERYSTEP_OFF } });
+  expect(outcome).toEqual({ status: 0, stdout: `${areKept} true ${areKept}\n`, stderr: "" });
 });
 
 test("the library sets no flag of V8 for a proof", () => {
