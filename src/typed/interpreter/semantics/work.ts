@@ -38,17 +38,23 @@ const ELEMENTS_PER_NODE = 4;
 
 /** Counts the work of a built-in operation that visits each element of a value. Returns the value. */
 export function countElements<V extends Value>(value: V): V {
-  if (typeof value !== "object" || value === null || value instanceof Product) return value;
-  countWork(Math.floor((value instanceof FunctionValue ? value.entries.size : value.size) / ELEMENTS_PER_NODE));
+  const size = elementCountOf(value);
+  if (size !== undefined) countWork(Math.floor(size / ELEMENTS_PER_NODE));
   return value;
 }
 
-/** Building a small set or function takes as long as this many nodes. */
+function elementCountOf(value: Value): number | undefined {
+  if (typeof value !== "object" || value === null || value instanceof Product) return undefined;
+  return value instanceof FunctionValue ? value.entries.size : value.size;
+}
+
+/** Building a small set or function takes as long as this many nodes, and a large one this many for each element. */
 const COLLECTION_WORK = 100;
+const ELEMENT_WORK = 10;
 
 export function* countingCollections(values: Iterable<Value>): Generator<Value> {
   for (const value of values) {
-    countWork(COLLECTION_WORK);
+    countWork(Math.max(COLLECTION_WORK, ELEMENT_WORK * (elementCountOf(value) ?? 0)));
     yield value;
   }
 }
