@@ -6,6 +6,7 @@ import { componentsOf, type Type } from "../ir/ir.js";
 import { withBoundsFor } from "./bounded-types.js";
 import { functionOf, hasType, sizeOf } from "./domain.js";
 import { kindOf } from "./infer-bounds.js";
+import { lookUp } from "./small-tables.js";
 import {
   asProduct,
   asSequence,
@@ -22,7 +23,7 @@ import {
 
 /** Returns the value of a function at a key; undefined if that is not one of its keys. */
 export function valueAt(map: Value, key: Value): Value | undefined {
-  if (!(map instanceof SparseMap)) return entriesOf(map).get(key);
+  if (!(map instanceof SparseMap)) return lookUp(entriesOf(map), key);
   return map.entries.get(key) ?? (valueInType(key, map.keys.type) === undefined ? undefined : null);
 }
 

@@ -3,6 +3,7 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { componentsOf } from "../../engine/types.js";
 import type { Type } from "../ir/ir.js";
+import { haveSameItems } from "./small-tables.js";
 
 /*
  * Values are compared by content, never by identity. `null` is `none`. Sequences and mailboxes are lists. Variants,
@@ -71,6 +72,10 @@ export class FunctionValue implements ValueObject {
     if (!(other instanceof FunctionValue)) return false;
     if (this.entries === other.entries) return true;
     if (this.#hash !== undefined && other.#hash !== undefined && this.#hash !== other.#hash) return false;
+    return haveSameItems(this.entries, other.entries, same) ?? this.#holdsSameAs(other);
+  }
+
+  #holdsSameAs(other: FunctionValue): boolean {
     let held = 0;
     const isIncluded = this.entries.every((item, key) => {
       if (item === null) return true;

@@ -6,6 +6,7 @@ import { isRecursive } from "../../ir/analysis/call-graph.js";
 import type { Expr, ExprNode, Pattern } from "../../ir/ir.js";
 import { isEvaluatedOnce, sharedKey } from "../../values/evaluation-rules.js";
 import { valueInType } from "../../values/maps.js";
+import { lookUp } from "../../values/small-tables.js";
 import { asBoolean, asInteger, asProduct, entriesOf, product, type Value } from "../../values/value.js";
 import { evaluateApply, evaluateElement, evaluateField, withEntry, withField } from "./access.js";
 import { matches } from "./binders.js";
@@ -191,7 +192,7 @@ function isAt(expr: ExprNode<"at">, frame: Frame): boolean {
   const process = present(frame.program.model.processes[expr.process]);
   const labels = frame.value(process.pc);
   const instance = expr.instance && evaluate(expr.instance, frame);
-  const label = instance === undefined ? labels : entriesOf(labels).get(instance);
+  const label = instance === undefined ? labels : lookUp(entriesOf(labels), instance);
   if (label === undefined) throw noSuchProcess(process.name, instance ?? null, expr, [present(expr.instance)], frame);
   frame.accesses?.addRead(process.pc, instance, label);
   return expr.labels.includes(asProduct(label).shape.index);

@@ -177,7 +177,10 @@ export class Frame {
   }
 
   assign(slot: number, value: Value): Frame {
-    return this.withValues(this.values.with(slot, value));
+    // In Node 20, this is faster than `with`.
+    const values = this.values.slice();
+    values[slot] = value;
+    return this.withValues(values);
   }
 
   /** Returns a frame with an environment of its own, so that bindings do not change this one. */

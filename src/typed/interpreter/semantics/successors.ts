@@ -2,6 +2,7 @@ import { present } from "../../../base/present.js";
 import { EvaluationFault, type Fault, resultOrFault, type Transition } from "../../../engine/transition-system.js";
 import { withoutCrash } from "../../ir/crashes.js";
 import type { ExprNode, ExprOf, Model, StepPart, Stepper, StepReference } from "../../ir/ir.js";
+import { lookUp } from "../../values/small-tables.js";
 import { asProduct, entriesOf, same, type Value } from "../../values/value.js";
 import { branchPointsOf, choicesAt } from "./binders.js";
 import {
@@ -67,7 +68,7 @@ function eachProcessBranch(
 
 export function currentLabel(frame: Frame, pc: number, instance: Value | undefined): number {
   const labels = frame.value(pc);
-  return asProduct(instance === undefined ? labels : present(entriesOf(labels).get(instance))).shape.index;
+  return asProduct(instance === undefined ? labels : present(lookUp(entriesOf(labels), instance))).shape.index;
 }
 
 export function isEnabled({ step, strict, moves, outcome }: ExprOf["enabled"], frame: Frame): boolean {
