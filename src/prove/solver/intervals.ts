@@ -1,5 +1,6 @@
 /* Interval arithmetic. A boolean is an interval within 0..1. */
 
+import { cached } from "../../base/cached.js";
 import { operate } from "../terms/evaluate.js";
 import type { Bounds, FunctionSymbol, Scalar, TermNode } from "../terms/term.js";
 import { type Assignment, defaultOf } from "./assignment.js";
@@ -22,11 +23,21 @@ export const point = (value: Scalar): Bounds =>
 
 const hull = (a: Bounds, b: Bounds): Bounds => ({ low: Math.min(a.low, b.low), high: Math.max(a.high, b.high) });
 
+/** Nested quantifiers ask for the same ranges again and again. */
+const hulls = new WeakMap<Assignment, Map<FunctionSymbol, Map<string, Bounds>>>();
+
 function resultsOf(symbol: FunctionSymbol, ranges: readonly Bounds[], assignment: Assignment): Bounds {
   if (ranges.every(isPoint)) {
     const keys = ranges.map(({ low }, index) => (symbol.parameters[index] === "Bool" ? low === 1 : low));
     return point(assignment.call(symbol, keys));
   }
+  const ofAssignment = cached(hulls, assignment, () => new Map<FunctionSymbol, Map<string, Bounds>>());
+  const ofSymbol = cached(ofAssignment, symbol, () => new Map<string, Bounds>());
+  const key = ranges.map(({ low, high }) => `${low}..${high}`).join();
+  return cached(ofSymbol, key, () => hullOfEntries(symbol, ranges, assignment));
+}
+
+function hullOfEntries(symbol: FunctionSymbol, ranges: readonly Bounds[], assignment: Assignment): Bounds {
   let results = point(defaultOf(symbol));
   for (const { keys, value } of assignment.entries(symbol)) {
     const isInside = ranges.every(({ low, high }, index) => low <= Number(keys[index]) && Number(keys[index]) <= high);
