@@ -67,7 +67,7 @@ const shared = {
 
 const ofSource = {
   ...shared,
-  setupFiles: ["test/support/small-batches.ts", "test/support/notation.ts"],
+  setupFiles: ["test/support/small-batches.ts", "test/support/notation.ts", "test/support/release-modules.ts"],
   execArgv: forSmallSpecs,
 };
 

@@ -7,4 +7,4 @@ import { setDefaultSizes } from "../../src/search/packed/worker/memory-map.js";
  * The default is tested by test/steps/random/engines.slow.test.ts and by all that runs the built package.
  */
 
-beforeAll(() => setDefaultSizes({ wave: 1 << 13, records: 1 << 16 }));
+beforeAll(() => setDefaultSizes({ wave: 1 << 11, records: 1 << 14 }));
