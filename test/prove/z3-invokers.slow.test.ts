@@ -27,7 +27,7 @@ async function start(onImport: (name: string) => void) {
         return Reflect.get(options, "instantiateWasm")(imports, receive);
       },
     });
-  const { em: z3 } = await instantiate(init, module);
+  const { em: z3 } = await instantiate<ReturnType<typeof init>>(init, module);
   const context = z3._Z3_mk_context_rc(z3._Z3_mk_config());
   z3._set_noop_error_handler(context);
   return (text: string): string => z3.ccall("Z3_eval_smtlib2_string", "string", ["number", "string"], [context, text]);

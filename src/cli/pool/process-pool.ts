@@ -1,13 +1,11 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { countCores, measureFreeMemory } from "../../node/free-memory.js";
+import { POOL_FLAGS } from "../supervisor/optimiser.js";
 import { type JobLimits, type JobOutcome, POOL_PROCESS, type PoolRequest } from "./pool-protocol.js";
 
 /** The command, beside its bundle. */
 const MAIN = new URL("./main.js", import.meta.url);
-
-/** All cores are busy, so helper threads of V8 only add work. With these flags, small checks take 12 % less time. */
-const V8_FLAGS = ["--single-threaded-gc", "--no-turbo-inlining"];
 
 /** Characters of standard error that are kept to explain a crash. */
 const MAX_ERRORS = 8000;
@@ -97,13 +95,17 @@ class PoolProcess {
   #end: JobOutcome<unknown> | undefined;
 
   constructor(kind: string) {
-    this.#child = spawn(process.execPath, [...V8_FLAGS, ...process.execArgv, fileURLToPath(MAIN), POOL_PROCESS, kind], {
-      // The channel ends the process if this one is killed.
-      stdio: ["ignore", "ignore", "pipe", "ipc"],
-      serialization: "advanced",
-      // The process uses no network, and extra certificates add 70 ms to the start of Node.
-      env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined },
-    });
+    this.#child = spawn(
+      process.execPath,
+      [...POOL_FLAGS, ...process.execArgv, fileURLToPath(MAIN), POOL_PROCESS, kind],
+      {
+        // The channel ends the process if this one is killed.
+        stdio: ["ignore", "ignore", "pipe", "ipc"],
+        serialization: "advanced",
+        // The process uses no network, and extra certificates add 70 ms to the start of Node.
+        env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined },
+      },
+    );
     let errors = "";
     this.#child.stderr?.setEncoding("utf8").on("data", (text: string) => {
       errors = (errors + text).slice(0, MAX_ERRORS);

@@ -1,6 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { POOL_FLAGS } from "../../../src/cli/supervisor/optimiser.js";
 import { run } from "../../support/command.js";
 import { temporaryFolder } from "../../support/files.js";
 
@@ -18,6 +19,7 @@ const SCRIPT = `
 
 test.each([
   ["are tuned in Node 20, and restored after a proof", [], "", !process.versions.node.startsWith("20.")],
+  ["are tuned in a process of a pool", POOL_FLAGS, "", !process.versions.node.startsWith("20.")],
   ["stay if the user has given some", ["--no-turbo-inlining"], "", true],
   ["stay if tuning is switched off", [], "v8-flags", true],
 ])("the flags of V8 %s", (_, flags, EVERYSTEP_OFF, areKept) => {
