@@ -48,13 +48,16 @@ function elementCountOf(value: Value): number | undefined {
   return value instanceof FunctionValue ? value.entries.size : value.size;
 }
 
-/** Building a small set or function takes as long as this many nodes, and a large one this many for each element. */
+/** Building a small set or function takes as long as this many nodes. */
 const COLLECTION_WORK = 100;
+/** Each further element adds `ELEMENT_WORK`. No budget is enough to list all collections of this size. */
+const SMALL_COLLECTION = 100;
 const ELEMENT_WORK = 10;
 
 export function* countingCollections(values: Iterable<Value>): Generator<Value> {
   for (const value of values) {
-    countWork(Math.max(COLLECTION_WORK, ELEMENT_WORK * (elementCountOf(value) ?? 0)));
+    const further = Math.max(0, (elementCountOf(value) ?? 0) - SMALL_COLLECTION);
+    countWork(COLLECTION_WORK + ELEMENT_WORK * further);
     yield value;
   }
 }
