@@ -59,10 +59,8 @@ const ohmKernel = {
   load(path) {
     if (path !== "\0ohm-kernel") return null;
     const ohm = join(dirname(createRequire(import.meta.url).resolve("ohm-js")), "../src");
-    const quoted = (name) => JSON.stringify(join(ohm, name));
-    return `export { makeRecipe } from ${quoted("main-kernel.js")};
-      export * as pexprs from ${quoted("pexprs.js")};
-      import ${quoted("semanticsDeferredInit.js")};`;
+    const [kernel, semantics] = ["main-kernel.js", "semanticsDeferredInit.js"].map((name) => join(ohm, name));
+    return `export { makeRecipe } from ${JSON.stringify(kernel)}; import ${JSON.stringify(semantics)};`;
   },
 };
 

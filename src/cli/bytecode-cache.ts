@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { Script } from "node:vm";
 import { isMainThread } from "node:worker_threads";
-import { hasOwnFlags, optimiseJavaScriptLater } from "./supervisor/optimiser.js";
+import { hasOwnFlags, optimiseJavaScriptAsUsual, optimiseJavaScriptLater } from "./supervisor/optimiser.js";
 
 /*
  * Runs a bundled script with the bytecode that V8 compiled for it in an earlier run. Compiling takes a third of the
@@ -44,6 +44,8 @@ export function launch(url: URL, modules: Readonly<Record<string, object>> = {})
   const text = `(function (require, __filename, exports) {${source.toString("latin1")}\n})`;
   optimiseJavaScriptLater();
   const script = new Script(text, { filename, cachedData: checksum && readBytecode(cachePath, checksum) });
+  // The main thread has a small stack. Deeply nested specs fit it only with the smaller frames of optimised code.
+  if (isMainThread) optimiseJavaScriptAsUsual();
   const hasFlags = hasOwnFlags() || process.env.NODE_OPTIONS !== undefined;
   if (checksum && script.cachedDataRejected !== false && !hasFlags && !isMainThread) {
     process.once("exit", () => {

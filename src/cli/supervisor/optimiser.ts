@@ -6,7 +6,7 @@ import { isSwitchedOff } from "../../base/shortcuts.js";
 /** The V8 of Node 20. Later ones have other flags. */
 const TUNED_RELEASE = "11.3.";
 
-const JAVASCRIPT_BUDGET = 500_000;
+const JAVASCRIPT_BUDGETS = { tuned: 500_000, usual: 67_584 };
 const WASM_BUDGETS = { tuned: 100_000_000, usual: 1_800_000 };
 
 /** In a pool, all cores are busy, so helper threads only add work. With these, small checks take 12 % less time. */
@@ -30,7 +30,11 @@ function setFlag(flag: string, value: number): void {
  * searches by a tenth.
  */
 export function optimiseJavaScriptLater(): void {
-  setFlag("--interrupt-budget", JAVASCRIPT_BUDGET);
+  setFlag("--interrupt-budget", JAVASCRIPT_BUDGETS.tuned);
+}
+
+export function optimiseJavaScriptAsUsual(): void {
+  setFlag("--interrupt-budget", JAVASCRIPT_BUDGETS.usual);
 }
 
 /** Most of Z3's 35 MB never runs or runs briefly. By default, V8 optimises it for longer than a small proof takes. */

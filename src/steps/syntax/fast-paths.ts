@@ -1,13 +1,12 @@
 import type { Grammar } from "ohm-js";
 import { cached } from "../../base/cached.js";
-import { Initials, isSyntactic } from "./initials.js";
 import { keepLessIfLong, LONG_TEXT, type MatchState } from "./long-texts.js";
 
 /*
  * Fast paths for the most frequent steps of Ohm's matcher. They change neither a tree, nor the position of a failure,
  * nor how much text a rule has examined, on which matching after an edit relies. They do not support Ohm's traces or
  * its lists of expected tokens. The types are internals of ohm-js 17.5.0, and only the given grammar is changed.
- * Without them, parsing takes more than half as long again.
+ * Without them, parsing takes 55 % longer.
  */
 
 interface Expression {
@@ -19,8 +18,6 @@ interface Expression {
   readonly args?: readonly Expression[];
   readonly ruleName?: string;
   eval(state: State): boolean;
-  /** Matches a rule that has no memo here. */
-  reallyEval(state: State): boolean;
   substituteParams(actuals: readonly Expression[]): Expression;
 }
 
@@ -34,8 +31,6 @@ interface Input {
 interface State {
   readonly inputStream: Input;
   eval(expression: Expression): boolean;
-  readonly memoTable: MatchState["memoTable"];
-  useMemoizedResult(offset: number, record: object): boolean;
   skipSpaces(): number;
   maybeSkipSpacesBefore(expression: Expression): number;
   readonly _bindings: readonly unknown[];
@@ -47,8 +42,7 @@ interface State {
 }
 
 export function addFastPaths(grammar: Grammar): void {
-  const initials = new Initials(grammar);
-  for (const [rule, { body }] of Object.entries(grammar.rules)) speedUp(body as object as Expression, rule, initials);
+  for (const [rule, { body }] of Object.entries(grammar.rules)) speedUp(body as object as Expression, rule, grammar);
   Object.assign(grammar, {
     _matchStateInitializer(state: State & MatchState) {
       state.skipSpaces = skipperOf(state.inputStream);
@@ -58,13 +52,12 @@ export function addFastPaths(grammar: Grammar): void {
   });
 }
 
-function speedUp(expression: Expression, rule: string, initials: Initials): void {
-  const { expr, terms, factors, ruleName, args = [] } = expression;
-  for (const part of expr ? [expr] : (terms ?? factors ?? args)) speedUp(part, rule, initials);
+function speedUp(expression: Expression, rule: string, grammar: Grammar): void {
+  const { expr, terms, factors, args = [] } = expression;
+  for (const part of expr ? [expr] : (terms ?? factors ?? args)) speedUp(part, rule, grammar);
   if (args.length > 0) keepSubstitutions(expression);
-  const first = ruleName && firstTextOf(expression, initials.grammar);
+  const first = expression.ruleName && firstTextOf(expression, grammar);
   if (first) failEarly(expression, first);
-  else if (ruleName && args.length === 0) failByInitial(expression, ruleName, initials.rejectedBy(ruleName));
   if (terms?.some(({ obj }) => obj) && !isSyntactic(rule)) chooseByInitial(expression, terms);
   else if (terms) expression.eval = matchAny;
   if (factors) expression.eval = matchAll;
@@ -125,21 +118,6 @@ function failEarly(application: Expression, word: string): void {
   };
 }
 
-/** Any other rule fails without a memo at a character with which it cannot begin. No rule is left-recursive. */
-function failByInitial(application: Expression, rule: string, isRejected: (code: number) => boolean): void {
-  application.eval = (state) => {
-    const { inputStream } = state;
-    const start = inputStream.pos;
-    if (isRejected(inputStream.source.charCodeAt(start))) {
-      inputStream.examinedLength = Math.max(inputStream.examinedLength, start + 1);
-      state.processFailure(start, application);
-      return false;
-    }
-    const record = state.memoTable[start]?.memo[rule];
-    return record ? state.useMemoizedResult(start, record) : application.reallyEval(state);
-  };
-}
-
 /** Of adjacent terminals that begin with another character, one is enough to record the failure. */
 function chooseByInitial(choice: Expression, terms: readonly Expression[]): void {
   const byInitial = new Map<string, readonly Expression[]>();
@@ -177,4 +155,11 @@ function inSyntacticContext(this: State): boolean {
   const rule = this.currentApplication()?.ruleName;
   if (rule === undefined) return Object.getPrototypeOf(this).inSyntacticContext.call(this);
   return isSyntactic(rule) && !this.inLexifiedContext();
+}
+
+const SMALL_A = "a".charCodeAt(0);
+
+/** Names of rules are ASCII, so a capital shows without a conversion. */
+function isSyntactic(rule: string): boolean {
+  return rule.charCodeAt(0) < SMALL_A;
 }

@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { grammar, type MatchResult } from "ohm-js";
 import { expect, test } from "vitest";
 import { addFastPaths } from "../../../src/steps/syntax/fast-paths.js";
-import { Initials } from "../../../src/steps/syntax/initials.js";
 import { oneOf, seeded, vocabulary } from "../../support/mutations.js";
 
 const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
@@ -45,18 +44,6 @@ test("the fast paths change no tree and no failure, while a text is edited", () 
   }
   for (const kind of ["number", "string"])
     expect([...outcomes].filter((outcome) => typeof outcome === kind).length).toBeGreaterThan(40);
-});
-
-test("a rule that is rejected by its first character fails there in Ohm too", () => {
-  const initials = new Initials(fast);
-  const literals = [...rules.matchAll(/"([^"\s\\]+)"/g)].map(([, text = ""]) => text);
-  const texts = new Set([...literals, '"a"', "\\", "N", "7", "é", "", " x", "// c\nx"]);
-  const names = Object.keys(plain.rules).filter((name) => plain.rules[name]?.formals.length === 0);
-  const rejected = names.flatMap((name) =>
-    [...texts].filter((text) => initials.rejectedBy(name)(text.charCodeAt(0))).map((text) => ({ name, text })),
-  );
-  expect(rejected.length).toBeGreaterThan(10_000);
-  expect(rejected.filter(({ name, text }) => outcomeOf(plain.match(text, name)) !== 0)).toEqual([]);
 });
 
 test("a second slash makes a comment of what has failed", () => {
