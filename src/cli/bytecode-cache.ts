@@ -42,6 +42,7 @@ export function launch(url: URL, modules: Readonly<Record<string, object>> = {})
   const source = readFileSync(filename);
   const checksum = checksumFor(source, require("node:zlib"));
   const text = `(function (require, __filename, exports) {${source.toString("latin1")}\n})`;
+  // The bytecode was saved with this flag, so the main thread needs it for loading too.
   optimiseJavaScriptLater();
   const script = new Script(text, { filename, cachedData: checksum && readBytecode(cachePath, checksum) });
   // The main thread has a small stack. Deeply nested specs fit it only with the smaller frames of optimised code.

@@ -23,7 +23,7 @@ export const point = (value: Scalar): Bounds =>
 
 const hull = (a: Bounds, b: Bounds): Bounds => ({ low: Math.min(a.low, b.low), high: Math.max(a.high, b.high) });
 
-/** Nested quantifiers ask for the same ranges again and again. */
+/** Caches `hullOfEntries`, because nested quantifiers repeat the same ranges. */
 const hulls = new WeakMap<Assignment, Map<FunctionSymbol, Map<string, Bounds>>>();
 
 function resultsOf(symbol: FunctionSymbol, ranges: readonly Bounds[], assignment: Assignment): Bounds {

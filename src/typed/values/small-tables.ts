@@ -1,6 +1,6 @@
 /*
  * Immutable keeps up to eight entries of a map in a list, and is slow to compare their keys. Most keys are numbers or
- * variants without fields, for which identity is enough. Without this file, the interpreter takes about 7 % longer.
+ * variants without fields, for which identity is enough. Without this file, the interpreter takes up to 7 % longer.
  * The list is an internal of immutable 5.2.1. Where there is none, the map's own methods answer.
  */
 

@@ -103,7 +103,9 @@ function parsePattern(pattern: string): TokenPattern {
   }
   const isBounded = parts.every(({ kind }) => kind === "token" || Object.values(ANCHORS).includes(kind));
   const maxTokens = isBounded ? parts.length : Number.POSITIVE_INFINITY;
-  const required = parts.map(({ texts }) => texts).filter((texts) => !texts.some((text) => WILDCARDS.includes(text)));
+  const required = parts
+    .filter(({ kind, texts }) => kind === "token" && !texts.some((text) => WILDCARDS.includes(text)))
+    .map(({ texts }) => texts);
   return { parts, shown: shown ?? [0, parts.length], maxTokens, required };
 }
 
