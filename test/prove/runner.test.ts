@@ -9,6 +9,17 @@ test("the work of listing initial states grows with their size", () => {
   expect(listed(2000)).toBeLessThan(110);
 });
 
+test.each([
+  ["an overflow that a proof lacks", "x := 1000 * x", undefined],
+  ["an error of the spec", "x := 1 div (x - x)", false],
+  ["such an overflow, beside a branch without one", "either { x := 1000 * x } or { x := 1 }", true],
+])("`enabled` of a step with %s", (_, body, truth) => {
+  const runner = new Runner(
+    modelOf(`spec S  var x: 0.. = 1000000000000000  action A { ${body} }  invariant I: enabled A`),
+  );
+  expect(statesOf(runner.expand(undefined)).map((state) => runner.truthOf(0, undefined, state))).toEqual([truth]);
+});
+
 test("a claim about all functions of 14 keys is evaluated", () => {
   const runner = new Runner(modelOf("spec S  var x: 0..1 = 1  invariant I: exists f in (1..14 -> bool): x < 1"));
   expect(statesOf(runner.expand(undefined)).map((state) => runner.truthOf(0, undefined, state))).toEqual([false]);

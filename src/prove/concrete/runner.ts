@@ -8,7 +8,7 @@ import { type Frame, State } from "../../typed/interpreter/semantics/frame.js";
 import { eachInitialBranch } from "../../typed/interpreter/semantics/initial-states.js";
 import { Interpreter } from "../../typed/interpreter/semantics/interpreter.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
-import { eachBranch, transitionSources } from "../../typed/interpreter/semantics/successors.js";
+import { eachBranch, transitionSources, withBlockingFaults } from "../../typed/interpreter/semantics/successors.js";
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
 import type { Model, Stepper } from "../../typed/ir/ir.js";
 import type { Value } from "../../typed/values/value.js";
@@ -109,15 +109,17 @@ export class Runner {
 
   /**
    * Evaluates a claim on the arrival in a state, which is an initial one if there is none before it. Returns undefined
-   * at a limit of the interpreter.
+   * at a limit of the interpreter, also if that has blocked a branch for `enabled` or `taken`.
    */
   truthOf(claim: number, before: State | undefined, state: State): Truth | undefined {
     const { kind, predicate } = present(this.model.claims[claim]);
-    const truth = withinWork(MAX_WORK, () => {
+    const evaluate = (): Truth | undefined => {
       if (predicate === undefined) return this.#refines(claim, before, state);
       if (kind !== "step invariant") return this.#interpreter.evaluate(predicate, state);
       return before === undefined || this.#interpreter.evaluate(predicate, before, state);
-    });
+    };
+    const { result: truth, faults } = withBlockingFaults(() => withinWork(MAX_WORK, evaluate));
+    if (faults.some((fault) => this.isLimitOfEngine(fault))) return undefined;
     return typeof truth === "object" && this.isLimitOfEngine(truth) ? undefined : truth;
   }
 

@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import { checkClaims, type InternalOptions } from "../../check/check.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Outline } from "../../engine/outline.js";
-import type { CheckResult } from "../../engine/result.js";
+import type { CheckResult, Trace } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { grantProvedBySearch } from "../check/grant-proved.js";
 import type { Deadline } from "../deadline.js";
@@ -29,6 +29,8 @@ export interface Unbounded {
   readonly probe: Probe;
   /** True for an error of the engine that the spec does not have. */
   isLimit(fault: Fault): boolean;
+  /** True if such an error may be the reason why a trace violates a claim. */
+  isDoubtful?(claim: string, trace: Trace): boolean;
 }
 
 /** Decides claims by visiting all states, with the engines of a check. */
@@ -67,7 +69,7 @@ export class CompleteSearch {
     const budget = (this.#isLikelyInfinite && turn.ifInfinite) || turn.budget;
     this.#turns.add(turn);
     this.#unbounded ??= this.prepare(this.claims);
-    const { model, strict, wasBounded, probe, isLimit } = this.#unbounded;
+    const { model, strict, wasBounded, probe, isLimit, isDoubtful } = this.#unbounded;
     const limits = limitsOf(budget, probe, deadline);
     this.#isLikelyInfinite = true;
     if (limits === undefined) return;
@@ -97,8 +99,10 @@ export class CompleteSearch {
     }
     const isAsWritten = strict === undefined || proving.failures.size === 0;
     const { result, failures } = isAsWritten ? proving : await dropFailing(open(), asWritten);
-    for (const [name, verdict] of failures)
-      if (!(verdict.fault && isLimit(verdict.fault.fault))) this.verdicts.set(name, verdict);
+    for (const [name, verdict] of failures) {
+      if (verdict.fault && isLimit(verdict.fault.fault)) continue;
+      if (name === ERRORS || !isDoubtful?.(name, present(verdict.trace))) this.verdicts.set(name, verdict);
+    }
     this.#isLikelyInfinite = wasBounded || seemsInfinite(result);
     this.isFinished = result.cut === undefined && proving.result.cut === undefined;
   }

@@ -58,6 +58,12 @@ describe.each(["at", "walk"] as const)("the search `%s`", (method) => {
     });
   });
 
+  it("does not take a step that overflows for a disabled one", async () => {
+    const body = "var x: int = 1\naction A { x := 1000 * x }\nproperty Live: always ";
+    expect(await search(`${body}enabled A`)).toBeUndefined();
+    expect((await search(`${body}x < 1000000000000000`))?.trace?.states).toHaveLength(6);
+  });
+
   it("keeps the fairness declarations of a spec with a symbolic set", async () => {
     const body = `const Up: set of 1..2 = {1}\n${COUNTER}action A(i in Up) { x := 0 }\nfairness weak(i in Up): A(i)`;
     expect(await search(`${body}\nassume Up != {}`, "Up")).toBeUndefined();
@@ -113,6 +119,17 @@ property Live: always eventually turn == N
   it("proves nothing from a part of the states, and says if a limit ends the search", async () => {
     const { result } = await proveBody(`${COUNTER}fair action A { x := x + 1 }\nconstraint Few: x < 3`, {}, 0.4);
     expect([result.status, result.cut?.kind]).toEqual(["undecided", "time"]);
+  });
+
+  it.each([
+    ["invariant Live: enabled A", "Live", "proved"],
+    ["step invariant Live: (enabled A)'", "Live", "proved"],
+    ["", "deadlock", "proved"],
+    ["property Live: eventually always enabled A  progress Live { }", "Live", "proved"],
+    ["invariant Live: enabled A and x < 1000000", "Live", "fails"],
+  ])("gives `%s` of a step that overflows in the engines its verdict", async (claim, name, status) => {
+    const body = `var x: int = 1\naction A { x := 1000 * x }\n${claim}`;
+    expect((await proveBody(body, { claims: [name] })).claim.status).toBe(status);
   });
 
   it("reports an error of the property", async () => {

@@ -40,7 +40,7 @@ export async function checkCompletely(
  * still refute it.
  */
 export async function checkUnbounded(given: Model, name: string, budget: Budget, deadline: Deadline): Promise<Checked> {
-  const { model, probe, isLimit } = unboundedSpec(given, []);
+  const { model, probe, isLimit, isDoubtful } = unboundedSpec(given, []);
   const limits = limitsOf(budget, probe, deadline);
   if (limits === undefined) return {};
   const stepsPerState = GRAPH_FACTOR * limits.stepsPerState;
@@ -54,7 +54,8 @@ export async function checkUnbounded(given: Model, name: string, budget: Budget,
   spend("compilation");
   spend("compiledStep", stepsPerState * states);
   deadline.throwIfOutOfTime();
-  return { verdict: verdictOf(result, name, isLimit), result };
+  const verdict = verdictOf(result, name, isLimit);
+  return verdict?.trace && isDoubtful?.(name, verdict.trace) ? { result } : { verdict, result };
 }
 
 function verdictOf(result: CheckResult, name: string, isLimit: Unbounded["isLimit"]): ProofVerdict | undefined {

@@ -89,6 +89,20 @@ function hasValues(frame: Frame, values: readonly Value[]): boolean {
   return frame.values.every((value, slot) => same(value, present(values[slot])));
 }
 
+let blockingFaults: Fault[] | undefined;
+
+/** Also returns the errors of the branches for want of which an `enabled` or a `taken` was false during `run`. */
+export function withBlockingFaults<T>(run: () => T): { readonly result: T; readonly faults: readonly Fault[] } {
+  const outer = blockingFaults;
+  const faults: Fault[] = [];
+  blockingFaults = faults;
+  try {
+    return { result: run(), faults };
+  } finally {
+    blockingFaults = outer;
+  }
+}
+
 /** True if a branch of the step ends in a wanted state. If `isStrict`, an error in a branch is thrown. */
 function hasBranchTo(
   isWanted: (after: Frame) => boolean,
@@ -99,6 +113,7 @@ function hasBranchTo(
   const required = step.arguments.map((argument) => (argument === undefined ? undefined : evaluate(argument, frame)));
   for (const slot of frame.values.keys()) frame.accesses?.add("read", slot, undefined);
   let hasBranch = false;
+  const earlierFaults = blockingFaults?.length;
   const { part } = step;
   const visitorAt = (label: number, running?: RunningProcess): BranchVisitor => ({
     running,
@@ -109,12 +124,14 @@ function hasBranchTo(
     },
     fault: (fault) => {
       if (isStrict) throw new EvaluationFault(fault);
+      blockingFaults?.push(fault);
       return true;
     },
   });
   const start = part === undefined ? frame.withoutBindings() : frame.withoutBindings().startTrail();
   if (step.kind === "action") eachActionBranch(step.index, start, visitorAt(0), required);
   else eachProcessBranch(step.index, start, visitorAt, required);
+  if (hasBranch) blockingFaults?.splice(present(earlierFaults));
   return hasBranch;
 }
 
