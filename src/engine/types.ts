@@ -116,6 +116,13 @@ export function withAllInts(type: Type): Type {
   return type.kind !== "variants" && componentsOf(type).some(hasInt) ? mapComponents(type, withAllInts) : type;
 }
 
+/** True if two types differ only in their ranges. */
+export function hasSameKind(one: Type, other: Type): boolean {
+  const withoutRanges = (type: Type): Type =>
+    type.kind === "range" ? { kind: "int" } : mapComponents(type, withoutRanges);
+  return typeName(withoutRanges(one)) === typeName(withoutRanges(other));
+}
+
 /** True for `int` and `low..`. */
 export function isUnboundedInt(type: Type): boolean {
   return type.kind === "int" || (type.kind === "range" && type.isOpen === true);

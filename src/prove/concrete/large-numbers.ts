@@ -1,7 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { catchFault } from "../../engine/transition-system.js";
-import { mapComponents, typeName } from "../../engine/types.js";
+import { hasSameKind } from "../../engine/types.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame, type State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
@@ -149,13 +149,6 @@ function narrowFunctions(set: Expr, states: readonly State[], model: Model): Exp
     .filter((value) => hasType(value, of))
     .map((value) => ({ kind: "literal", value, type: of, span }) as Expr);
   return elements.length === 0 ? undefined : { kind: "set", elements, type: set.type, span };
-}
-
-/** True if two types differ only in their ranges. */
-function hasSameKind(one: Type, other: Type): boolean {
-  const withoutRanges = (type: Type): Type =>
-    type.kind === "range" ? { kind: "int" } : mapComponents(type, withoutRanges);
-  return typeName(withoutRanges(one)) === typeName(withoutRanges(other));
 }
 
 type Typed = Pick<Expr, "type" | "span">;

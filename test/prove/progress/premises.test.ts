@@ -54,6 +54,22 @@ it.each([
   expect(await refutedBySearch(model, { claims: ["Served.end"] })).toEqual(["error: invariant Served.end"]);
 });
 
+it.each([
+  ["names of another type", "(p in bool): Win when p == p", "(k in Proc): Win when k == k"],
+  ["sets of another type", "(p in Proc): Win when {p} != {}", "(k in {Proc}): Win when {k} != {}"],
+])("a `when` does not repeat a declared one with %s", async (_, declared, line) => {
+  const model = modelOf(`${HEAD}action Win { won := true }  fairness weak${declared}
+    property Served: eventually won  progress Served { helpful${line} }`);
+  expect(await refutedBySearch(model)).toEqual([]);
+});
+
+it("a `when` does not repeat a declared one whose inner names are swapped", async () => {
+  const model = modelOf(`${HEAD}action Win { won := true }
+    fairness weak: Win when forall a in {1}, b in {2}: a < b
+    property Served: eventually won  progress Served { helpful: Win when forall a in {1}, b in {2}: b < a }`);
+  expect(await refutedBySearch(model)).toEqual(["Served.end"]);
+});
+
 it("a goal may be an error outside the wait", async () => {
   const text = `${HEAD}var x: 0..2 = 0  fair action Up { x := min(2, x + 1) }
     property Served: x > 0 ~> 2 div x == 1  progress Served { decreases: 2 - x  helpful: Up }`;

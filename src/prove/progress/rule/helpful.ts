@@ -1,4 +1,6 @@
+import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
+import { hasSameKind } from "../../../engine/types.js";
 import type { Model } from "../../../steps/model.js";
 import { ownLevelOf } from "../../../typed/ir/analysis/levels.js";
 import type { Binder, Expr, FairnessGroup, ProgressLine, StepReference } from "../../../typed/ir/ir.js";
@@ -111,16 +113,19 @@ function equalArguments({ group }: Line, declared: FairnessGroup | undefined): r
   return valuesOf(declared?.group ?? []).flatMap((value, at) => (value ? equal(value, present(own[at])) : []));
 }
 
-/** True if two expressions differ at most in their bound names. */
+/** True if two expressions differ at most in their bound names, and the values of their free names can be compared. */
 function isAlike(one: Expr | undefined, other: Expr): boolean {
   const textOf = (expr: Expr): string => {
     const free = freeNamesIn(expr).map(({ number }) => number);
+    const places = new Map(free.map((number, at) => [number, `free ${at}`]));
     return JSON.stringify(expr, (key, value) => {
-      if (key === "binding") return free.indexOf(value.number);
+      if (key === "binding") return cached(places, value.number, () => `inner ${places.size}`);
       return ["span", "type", "accumulator", "site"].includes(key) ? undefined : value;
     });
   };
-  return one !== undefined && textOf(one) === textOf(other);
+  if (one === undefined || textOf(one) !== textOf(other)) return false;
+  const others = freeNamesIn(other);
+  return freeNamesIn(one).every(({ type }, at) => hasSameKind(type, present(others[at]).type));
 }
 
 /** The expressions are alike. */
