@@ -1,6 +1,6 @@
 import { type Diagnostic, joinCode } from "../base/diagnostic.js";
 import type { Source } from "../base/source.js";
-import { isStatePremise } from "./check/obligations.js";
+import { isHypothesis, isStatePremise } from "./check/obligations.js";
 import type { Deadline } from "./deadline.js";
 import { unlessRefused } from "./encode/system.js";
 import { type Gap, Obstacles } from "./obstacles.js";
@@ -29,6 +29,7 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
   const common = doubt ?? (lacksBound && !obstacles.isKept("room") ? NO_BOUND : undefined);
 
   const dropped = [...(written?.failures.keys() ?? [])].filter((goal) => goal !== "room");
+  const isAssumed = (goal: Subject): boolean => goal === "errors" || isHypothesis(goal, state.problem.model);
   const roots = new Set<Subject>();
   const supports = new Map<Subject, readonly Subject[]>();
   const reached = new Set([...dropped.filter((goal) => subjects.includes(goal)), ...subjects]);
@@ -37,7 +38,8 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
     const gap = unlessRefused(() => obstacles.gapOf(subject, deadline.renewed(seconds)));
     // A subject that broke only after a root was dropped is blamed only with a counterexample.
     const isBroken = written?.failures.get(subject)?.kind === "broken";
-    const before = isBroken ? dropped.slice(0, dropped.indexOf(subject)).filter((goal) => roots.has(goal)) : [];
+    const earlier = isBroken ? dropped.slice(0, dropped.indexOf(subject)) : [];
+    const before = earlier.filter((goal) => roots.has(goal) && isAssumed(goal));
     if (gap !== undefined && (gap.counterexample !== undefined || before.length === 0)) {
       const { obstacle, counterexample, source, isUnanswered, isDoubtful } = gap;
       const mayLackLeast = state.sizes && (isUnanswered || isDoubtful) && isStatePremise(subject, state.problem.model);

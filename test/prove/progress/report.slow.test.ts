@@ -129,6 +129,16 @@ describe("the report on a line without an answer", () => {
     expect(reportOn(cutShort(result, MEMORY))).toContain(`? decreases: left > ${HARD} memory ran out`);
   });
 
+  it("lets no line wait for another one", async () => {
+    const text = `spec S  const N = 2  var x: 0..1 = 0  var y: 0..1 = 0
+      action A(i, k in 1..N) { when k > i + 400  x := 1 - x }
+      action B(i, k in 1..N) { when k > i + 400  y := 1 - y }
+      property Ends: eventually always x + y < 3
+      progress Ends { decreases: x  decreases: y }`;
+    const lines = (await proveUntilBlamed(text, "Ends", solver)).claims[0]?.lines ?? [];
+    expect(lines.flatMap(({ obstacle }) => obstacle?.step ?? [])).toEqual(["A", "B"]);
+  });
+
   it("suggests the `least` line that completes a proof", async () => {
     const text = `spec S  const N = 2  var rank: 1..N -> int = [k in 1..N: 0]
       action Go(i in 1..N) { when forall k in 1..N: rank[i] <= rank[k]  rank[i] += i }`;
