@@ -1,4 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { Checker } from "../../src/prove/check/checker.js";
+import { findCounterexample } from "../../src/prove/check/counterexample.js";
 import type { ProofOptions } from "../../src/prove/options.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
@@ -8,7 +10,7 @@ import { formatProof } from "../../src/prove/report/text.js";
 import type { ProofResult } from "../../src/prove/result.js";
 import { proveTla } from "../../src/prove/tla/prove-tla.js";
 import { plain } from "../../src/report/style.js";
-import { AMPLE_SECONDS, testSolver } from "./support.js";
+import { AMPLE_SECONDS, ample, testSolver } from "./support.js";
 
 const solver = await testSolver();
 
@@ -56,6 +58,18 @@ describe("an undecided report", () => {
     expect(titlesIn(text)).toEqual(["A counterexample to induction for A, for N = 2:"]);
     expect(text).toMatch(/breaks this part of A:\n.*11:32\n.*\n.*\n.* \^{9}\n/);
     expect(text).toMatch(/C +undecided: it waits for `A`/);
+  });
+
+  it("shows no state that an invariant excludes, although the solver offers one", async () => {
+    const text = `spec S  var low: int = 0  var high: int = 0  var a: int = 0  var b: int = 0  var isWide: bool = false
+      action Look { isWide := high > low + 50 }
+      invariant Held: forall n in low..high: n == a or n == b
+      invariant Narrow: not isWide`;
+    const induction = new Checker(new Problem({ text }), solver, {}).induction(4);
+    // As if the solver had tried no instance of the quantifier.
+    Object.assign(induction.obligations, { hypothesis: () => true });
+    expect(findCounterexample({ induction, goal: 1, deadline: ample() }, [1])).toBeDefined();
+    expect(findCounterexample({ induction, goal: 1, deadline: ample() }, [0, 1])).toBeUndefined();
   });
 
   it("starts at a lemma that was not selected, also after a cut and with `--why`", async () => {

@@ -5,6 +5,7 @@ import type { Fault } from "../../engine/transition-system.js";
 import { type InterpretedEngine, interpret } from "../../steps/engine.js";
 import { withTree } from "../../steps/model.js";
 import { State } from "../../typed/interpreter/semantics/frame.js";
+import { Runner } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
 import type { SymbolicState, Valuation } from "../encode/system.js";
 import type { CounterexampleToInduction } from "../result.js";
@@ -50,7 +51,7 @@ export function findBreakingStep(
     for (const obligation of obligations.asWritten(goal)) {
       if (obligation.step === undefined || induction.isSettled(obligation, assumed) || deadline.isOver) continue;
       if (search.transition !== undefined && search.transition !== obligation.step.transition) continue;
-      const counterexample = session.scoped(() => counterexampleTo(obligation, given, session, search));
+      const counterexample = session.scoped(() => counterexampleTo(obligation, given, session, search, assumed));
       if (counterexample !== undefined) return { counterexample, obligation };
     }
     return undefined;
@@ -98,7 +99,13 @@ function firstStatesOf({ induction: { obligations }, from }: Search, assumed: re
   );
 }
 
-function counterexampleTo(obligation: Obligation, given: Term, session: Session, search: Search) {
+function counterexampleTo(
+  obligation: Obligation,
+  given: Term,
+  session: Session,
+  search: Search,
+  assumed: readonly number[],
+) {
   const { system, before } = search.induction.obligations;
   const { next, guard } = present(obligation.step);
   const formula = and(given, obligation.violation, search.goal === "errors" || guard);
@@ -108,11 +115,15 @@ function counterexampleTo(obligation: Obligation, given: Term, session: Session,
   const first = answer.kind === "sat" ? answer.solution : known?.solution;
   if (first === undefined) return undefined;
   const engine = interpret(withTree(system.model), typeof search.goal === "number" ? [search.goal] : []);
+  const runner = new Runner(system.model);
+  const hypotheses = search.induction.obligations.hypothesesAmong(assumed);
   for (const solution of [smallSolution(session, formula, search.deadline.share(0.5)), first]) {
     if (solution === undefined) continue;
     const decode = (state: SymbolicState) => new State(system.decodeState(state, valuationOf(solution, formula)));
     try {
       const state = decode(before);
+      // A solution may satisfy only some instances of a quantifier.
+      if (hypotheses.some((claim) => runner.truthOf(claim, undefined, state) === false)) continue;
       const replayed = replay(engine, state, () => decode(next), obligation, search);
       if (replayed) return { ...replayed, relevant: relevantSlots(state, solution, obligation, search) };
     } catch (error) {
