@@ -360,16 +360,27 @@ export function repeatedField(name: ast.Name, first: Span): Diagnostic {
 /**
  * `P(i) at cs` for a process without parameter, `P at cs` for one with a parameter, `A(x)` with too few or too many
  * arguments.
+ *
+ * @param allowsAny true if `_` can stand for an argument there
  */
-export function stepArguments(span: Span, symbol: AnySymbol, parameters: readonly string[], given: number): Diagnostic {
+export function stepArguments(
+  span: Span,
+  symbol: AnySymbol,
+  parameters: readonly string[],
+  given: number,
+  allowsAny = false,
+): Diagnostic {
   const use = callText(symbol.name, parameters);
+  const wildcards = parameters.map(() => "_");
+  const orAny =
+    allowsAny && parameters.length > 0 ? `, or \`${callText(symbol.name, wildcards)}\` for any of these steps` : "";
   const names = joinCode(parameters);
   const has =
     parameters.length === 0 ? "has no parameter" : `has the parameter${parameters.length === 1 ? "" : "s"} ${names}`;
   const but = given === 0 ? "none is given" : `${given} ${given === 1 ? "is" : "are"} given`;
   return error("E0220", span, `\`${symbol.name}\` ${has}, but ${but}`, {
     notes: declarationNote(symbol),
-    hint: `write \`${use}\``,
+    hint: `write \`${use}\`${orAny}`,
   });
 }
 

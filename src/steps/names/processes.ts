@@ -24,7 +24,7 @@ export function resolveProcess(r: NameResolver, context: NameContext, e: ast.Exp
 export function resolveStep(r: NameResolver, context: NameContext, step: ast.StepReference): void {
   for (const argument of step.arguments) if (argument !== undefined) resolveExpression(r, context, argument);
   const symbol = resolveStepName(r, context, step.name);
-  if (symbol !== undefined) checkStepArguments(r, step, symbol, step.arguments.length);
+  if (symbol !== undefined) checkStepArguments(r, step, symbol, step.arguments.length, true);
 }
 
 export function resolveStepGroup(r: NameResolver, context: NameContext, { group, condition }: ast.StepGroup): void {
@@ -47,9 +47,15 @@ export function resolveStepName(
   return symbol;
 }
 
-function checkStepArguments(r: NameResolver, at: ast.Node, symbol: ActionSymbol | ProcessSymbol, given: number): void {
+function checkStepArguments(
+  r: NameResolver,
+  at: ast.Node,
+  symbol: ActionSymbol | ProcessSymbol,
+  given: number,
+  allowsAny = false,
+): void {
   const parameters = parametersOf(symbol);
-  if (given !== parameters.length) r.report(stepArguments(at.span, symbol, parameters, given));
+  if (given !== parameters.length) r.report(stepArguments(at.span, symbol, parameters, given, allowsAny));
 }
 
 /** Returns the names of the parameters of an action or a process; `_` for a pattern that is no name. */

@@ -241,7 +241,7 @@ describe("a wrong use of taken", () => {
     ["step invariant S: By(1)'", "E0609", "taken A and x' > 0"],
     ["def R(n: int): bool = n > 0 and (By(n) or R(n - 1))", "E0226", "as an argument"],
     ["step invariant S: taken Fil", "E0218", "`Fill`"],
-    ["step invariant S: taken Up", "E0220", "`Up(n)`"],
+    ["step invariant S: taken Up", "E0220", "`Up(n)`, or `Up(_)`"],
     ["step invariant S: taken(Fill)", "E0203", "without parentheses"],
     ["step invariant S: taken", "E0203", "needs an action"],
   ])("%s", (text, code, hint) => {
