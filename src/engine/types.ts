@@ -116,11 +116,13 @@ export function withAllInts(type: Type): Type {
   return type.kind !== "variants" && componentsOf(type).some(hasInt) ? mapComponents(type, withAllInts) : type;
 }
 
-/** True if two types differ only in their ranges. */
+/** True if two types differ only in the bounds of their numbers and sequences. */
 export function hasSameKind(one: Type, other: Type): boolean {
-  const withoutRanges = (type: Type): Type =>
-    type.kind === "range" ? { kind: "int" } : mapComponents(type, withoutRanges);
-  return typeName(withoutRanges(one)) === typeName(withoutRanges(other));
+  const withoutBounds = (type: Type): Type => {
+    if (type.kind === "seq") return { kind: "seq", of: withoutBounds(type.of), max: undefined };
+    return type.kind === "range" ? { kind: "int" } : mapComponents(type, withoutBounds);
+  };
+  return typeName(withoutBounds(one)) === typeName(withoutBounds(other));
 }
 
 /** True for `int` and `low..`. */

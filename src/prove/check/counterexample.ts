@@ -123,7 +123,7 @@ function counterexampleTo(
     try {
       const state = decode(before);
       // A solution may satisfy only some instances of a quantifier.
-      if (hypotheses.some((claim) => runner.truthOf(claim, undefined, state) === false)) continue;
+      if (hypotheses.some((claim) => (runner.truthOf(claim, undefined, state) ?? true) !== true)) continue;
       const replayed = replay(engine, state, () => decode(next), obligation, search);
       if (replayed) return { ...replayed, relevant: relevantSlots(state, solution, obligation, search) };
     } catch (error) {

@@ -112,15 +112,23 @@ export class Runner {
    * at a limit of the interpreter, also if that has blocked a branch for `enabled` or `taken`.
    */
   truthOf(claim: number, before: State | undefined, state: State): Truth | undefined {
+    const { truth, isAtLimit } = this.attempt(() => this.evaluate(claim, before, state));
+    return isAtLimit ? undefined : truth;
+  }
+
+  /** Like `truthOf`, without its bound on work, and with limits as errors. */
+  evaluate(claim: number, before: State | undefined, state: State): Truth | undefined {
     const { kind, predicate } = present(this.model.claims[claim]);
-    const evaluate = (): Truth | undefined => {
-      if (predicate === undefined) return this.#refines(claim, before, state);
-      if (kind !== "step invariant") return this.#interpreter.evaluate(predicate, state);
-      return before === undefined || this.#interpreter.evaluate(predicate, before, state);
-    };
+    if (predicate === undefined) return this.#refines(claim, before, state);
+    if (kind !== "step invariant") return this.#interpreter.evaluate(predicate, state);
+    return before === undefined || this.#interpreter.evaluate(predicate, before, state);
+  }
+
+  /** `truth` is undefined after too much work. `isAtLimit`: a limit of the engine has ended it, or blocked a branch. */
+  attempt(evaluate: () => Truth | undefined): { readonly truth: Truth | undefined; readonly isAtLimit: boolean } {
     const { result: truth, faults } = withBlockingFaults(() => withinWork(MAX_WORK, evaluate));
-    if (faults.some((fault) => this.isLimitOfEngine(fault))) return undefined;
-    return typeof truth === "object" && this.isLimitOfEngine(truth) ? undefined : truth;
+    const all = typeof truth === "object" ? [...faults, truth] : faults;
+    return { truth, isAtLimit: all.some((fault) => this.isLimitOfEngine(fault)) };
   }
 
   mappingOf(claim: number): RefinementMapping<State> | undefined {
@@ -134,14 +142,14 @@ export class Runner {
     if (from !== undefined && !(from instanceof State)) return from;
     if (!(to instanceof State)) return to;
     if (from?.equals(to)) return true;
-    let truth: boolean | undefined = false;
+    let truth: Truth | undefined = false;
     let left = 10 * MAX_BRANCHES;
     const step = (next: State): boolean => {
       truth = next.equals(to) || (--left > 0 ? truth : undefined);
       return truth === false;
     };
     const fault = (error: Fault): boolean => {
-      if (this.isLimitOfEngine(error)) truth = undefined;
+      if (this.isLimitOfEngine(error)) truth = error;
       return truth === false;
     };
     if (from === undefined) mapping.engine.system.initial({ state: step, fault });

@@ -1,8 +1,8 @@
 import { type Model, withTree } from "../../steps/model.js";
+import { restsOnLimit } from "../concrete/engine-limits.js";
 import { Runner } from "../concrete/runner.js";
 import { withSafetyOnly } from "../refute/breadth.js";
 import { probe } from "../refute/probe.js";
-import { mayMissBranch } from "../refute/replay.js";
 import type { Unbounded } from "./complete-search.js";
 
 /** Prepares a `.steps` spec for a complete search. A `max` stays, because it is a part of the meaning of a step. */
@@ -13,6 +13,6 @@ export function unboundedSpec(model: Model, claims: readonly number[]): Unbounde
     wasBounded: model.constraints.length > 0,
     probe: (maxDepth, deadline) => probe(runner, claims, maxDepth, deadline),
     isLimit: (fault) => runner.isLimitOfEngine(fault),
-    isDoubtful: (claim, trace) => mayMissBranch(claim, trace, runner),
+    isDoubtful: (claim, trace) => restsOnLimit(claim, trace, runner),
   };
 }

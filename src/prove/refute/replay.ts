@@ -8,7 +8,6 @@ import { interpret } from "../../steps/engine.js";
 import type { Model } from "../../steps/model.js";
 import { State } from "../../typed/interpreter/semantics/frame.js";
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
-import { hasPart } from "../../typed/ir/visit.js";
 import { omittedStates } from "../concrete/omitted-states.js";
 import type { Runner } from "../concrete/runner.js";
 import type { ProofVerdict } from "../result.js";
@@ -73,23 +72,6 @@ export class Goals {
     this.open = this.open.filter((claim) => claim !== goal);
     return true;
   }
-}
-
-/**
- * True if a check may have refuted a claim only because `enabled` or `taken` missed a branch, which ends at a limit of
- * the engine. A check finds such an end itself in each state that it expands, so only the last step is in doubt.
- */
-export function mayMissBranch(name: string, { states }: Trace, runner: Runner): boolean {
-  const { claims, definitions } = runner.model;
-  const { predicate, refinement } = present(claims.find((each) => each.name === name));
-  const formulas = predicate ? [predicate] : (refinement?.parts.map(({ value }) => value) ?? []);
-  const triesSteps = formulas.some((each) =>
-    hasPart(each, definitions, ({ kind }) => kind === "enabled" || kind === "taken"),
-  );
-  const atLimit = (end: State | Fault) => (end instanceof State || !runner.isLimitOfEngine(end) ? undefined : end);
-  return (
-    triesSteps && states.slice(-2).some(({ values }) => findBranch(runner, runner.engine.stateOf(values), atLimit))
-  );
 }
 
 function pathThrough(states: readonly State[], runner: Runner): Path | undefined {

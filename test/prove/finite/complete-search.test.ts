@@ -72,6 +72,13 @@ describe("a complete search of a spec", () => {
     const body = `${UP}\nstep refines Inv from "a.steps" with { y = x }`;
     expect(outcomeOf(await search(body, { files }))).toBe(expected);
   });
+
+  it("refutes no refinement because a step of the abstract spec overflows", async () => {
+    const text = "spec A\nvar y: int = 1000000000\naction Go { when y * y > 0  y := 0 }";
+    const body =
+      'var x: int = 1000000000\naction Go { when x > 0  x := 0 }\nstep refines Inv from "a.steps" with { y = x }';
+    expect(outcomeOf(await search(body, { files: [{ path: "a.steps", text }] }))).toBe("open");
+  });
 });
 
 describe("a complete search of a module", () => {

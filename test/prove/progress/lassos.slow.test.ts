@@ -59,9 +59,10 @@ describe.each(["at", "walk"] as const)("the search `%s`", (method) => {
   });
 
   it("does not take a step that overflows for a disabled one", async () => {
-    const body = "var x: int = 1\naction A { x := 1000 * x }\nproperty Live: always ";
+    const body = "var x: int = 1\naction A { x := 1000 * x }\naction B { when x < 0 }\nproperty Live: always ";
     expect(await search(`${body}enabled A`)).toBeUndefined();
-    expect((await search(`${body}x < 1000000000000000`))?.trace?.states).toHaveLength(6);
+    expect(await search(`${body}(enabled A)'`)).toBeUndefined();
+    expect((await search(`${body}(enabled B or x < 1000000000000000)`))?.trace?.states).toHaveLength(6);
   });
 
   it("keeps the fairness declarations of a spec with a symbolic set", async () => {
@@ -130,6 +131,13 @@ property Live: always eventually turn == N
   ])("gives `%s` of a step that overflows in the engines its verdict", async (claim, name, status) => {
     const body = `var x: int = 1\naction A { x := 1000 * x }\n${claim}`;
     expect((await proveBody(body, { claims: [name] })).claim.status).toBe(status);
+  });
+
+  it("does not take an outcome that overflows in the engines for an impossible one", async () => {
+    const steps = "A when x' == 0 and x * x > 0";
+    const body = `var x: int = 1000000000\naction A { x := 0 }\nfairness weak: ${steps}
+      property Live: eventually x == 0  progress Live { helpful: ${steps} }`;
+    expect((await proveBody(body)).claim.status).toBe("proved");
   });
 
   it("reports an error of the property", async () => {

@@ -63,6 +63,13 @@ it.each([
   expect(await refutedBySearch(model)).toEqual([]);
 });
 
+it("a `when` repeats a declared one with sequences of another bound", async () => {
+  const model = modelOf(`${HEAD}type Word = seq of 1..2 max 1  var last: Word = []
+    action Win { last := [1]  won := true }  fairness weak(w in Word): Win when last' == w
+    property Served: eventually won  progress Served { helpful(k in {[1]}): Win when last' == k }`);
+  expect([argumentOf(model, "Served").refusal, ...(await refutedBySearch(model))]).toEqual([undefined]);
+});
+
 it("a `when` does not repeat a declared one whose inner names are swapped", async () => {
   const model = modelOf(`${HEAD}action Win { won := true }
     fairness weak: Win when forall a in {1}, b in {2}: a < b

@@ -7,9 +7,9 @@ import type { EachStep } from "../../../liveness/state-graph.js";
 import type { StateSpace } from "../../../search/traversal.js";
 import { NOWHERE, VisitedSet } from "../../../search/visited-set.js";
 import { State } from "../../../typed/interpreter/semantics/frame.js";
+import { restsOnLimit } from "../../concrete/engine-limits.js";
 import type { Runner } from "../../concrete/runner.js";
 import type { Deadline } from "../../deadline.js";
-import { mayMissBranch } from "../../refute/replay.js";
 import type { ProofVerdict } from "../../result.js";
 import { spend } from "../../work.js";
 
@@ -55,7 +55,7 @@ export class PartialGraph {
     for (; !slice.done; slice = work.next()) deadline.throwIfOutOfTime();
     const found = slice.value;
     if (!("status" in found) || found.status !== "fails") return undefined;
-    if (found.trace && mayMissBranch(present(runner.model.claims[claim]).name, found.trace, runner)) return undefined;
+    if (found.trace && restsOnLimit(present(runner.model.claims[claim]).name, found.trace, runner)) return undefined;
     return { status: "fails", trace: found.trace, why: found.why };
   }
 

@@ -71,11 +71,28 @@ export function currentLabel(frame: Frame, pc: number, instance: Value | undefin
   return asProduct(instance === undefined ? labels : present(lookUp(entriesOf(labels), instance))).shape.index;
 }
 
+let blockingFaults: Fault[] | undefined;
+
+/** Calls `run`. Also returns the errors that have blocked a branch of an `enabled` or a `taken` that was false. */
+export function withBlockingFaults<T>(run: () => T): { readonly result: T; readonly faults: readonly Fault[] } {
+  const outer = blockingFaults;
+  const faults: Fault[] = [];
+  blockingFaults = faults;
+  try {
+    return { result: run(), faults };
+  } finally {
+    blockingFaults = outer;
+  }
+}
+
 export function isEnabled({ step, strict, moves, outcome }: ExprOf["enabled"], frame: Frame): boolean {
   const { program, values, environment } = frame;
-  const hasOutcome = (after: Frame): boolean =>
-    outcome === undefined ||
-    resultOrFault(() => holds(outcome, new Frame(program, values, environment, after.values))) === true;
+  const hasOutcome = (after: Frame): boolean => {
+    if (outcome === undefined) return true;
+    const truth = resultOrFault(() => holds(outcome, new Frame(program, values, environment, after.values)));
+    if (typeof truth === "object") blockingFaults?.push(truth);
+    return truth === true;
+  };
   const isWanted = (after: Frame): boolean => !moves || (!hasValues(after, values) && hasOutcome(after));
   return hasBranchTo(isWanted, step, frame, strict);
 }
@@ -87,20 +104,6 @@ export function isTaken({ step }: ExprNode<"taken">, frame: Frame): boolean {
 
 function hasValues(frame: Frame, values: readonly Value[]): boolean {
   return frame.values.every((value, slot) => same(value, present(values[slot])));
-}
-
-let blockingFaults: Fault[] | undefined;
-
-/** Also returns the errors of the branches for want of which an `enabled` or a `taken` was false during `run`. */
-export function withBlockingFaults<T>(run: () => T): { readonly result: T; readonly faults: readonly Fault[] } {
-  const outer = blockingFaults;
-  const faults: Fault[] = [];
-  blockingFaults = faults;
-  try {
-    return { result: run(), faults };
-  } finally {
-    blockingFaults = outer;
-  }
 }
 
 /** True if a branch of the step ends in a wanted state. If `isStrict`, an error in a branch is thrown. */

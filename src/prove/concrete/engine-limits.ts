@@ -1,0 +1,25 @@
+import { present } from "../../base/present.js";
+import type { Trace } from "../../engine/result.js";
+import type { Runner } from "./runner.js";
+
+/**
+ * True if a check may have refuted a claim only because of a limit of the engine. A check reports an error in a step
+ * that it takes. But it drops such a branch in `enabled`, in `taken`, and in an abstract spec.
+ */
+export function restsOnLimit(name: string, { states, loop }: Trace, runner: Runner): boolean {
+  const { model, engine } = runner;
+  const claim = model.claims.findIndex((each) => each.name === name);
+  const [last, before] = [-1, -2].flatMap((at) => states.at(at) ?? []).map(({ values }) => engine.stateOf(values));
+  // The check has taken the steps out of all states of a trace, except the last one of a trace without a loop.
+  if (last === undefined || loop !== undefined) return false;
+  const evaluate = () => {
+    if (present(model.claims[claim]).kind !== "property") return runner.evaluate(claim, before, last);
+    const property = engine.temporal().property(claim);
+    for (const atom of property.atoms.keys()) {
+      if (!property.isStep(atom)) property.truth(atom, last, undefined);
+      else if (before !== undefined) property.truth(atom, before, last);
+    }
+    return undefined;
+  };
+  return runner.attempt(evaluate).isAtLimit;
+}
