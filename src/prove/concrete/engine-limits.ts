@@ -1,5 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Trace } from "../../engine/result.js";
+import { resultOrFault, type Truth } from "../../engine/transition-system.js";
+import { hasPart } from "../../typed/ir/visit.js";
 import type { Runner } from "./runner.js";
 
 /**
@@ -9,17 +11,22 @@ import type { Runner } from "./runner.js";
 export function restsOnLimit(name: string, { states, loop }: Trace, runner: Runner): boolean {
   const { model, engine } = runner;
   const claim = model.claims.findIndex((each) => each.name === name);
+  const { kind, predicate } = present(model.claims[claim]);
   const [last, before] = [-1, -2].flatMap((at) => states.at(at) ?? []).map(({ values }) => engine.stateOf(values));
   // The check has taken the steps out of all states of a trace, except the last one of a trace without a loop.
   if (last === undefined || loop !== undefined) return false;
-  const evaluate = () => {
-    if (present(model.claims[claim]).kind !== "property") return runner.evaluate(claim, before, last);
+  if (predicate === undefined) return runner.attempt(() => runner.evaluate(claim, before, last)).isAtLimit;
+  if (!hasPart(predicate, model.definitions, (part) => part.kind === "enabled" || part.kind === "taken")) return false;
+  if (kind !== "property") return runner.truthOf(claim, before, last) === undefined;
+
+  const evaluateAtoms = (): Truth => {
     const property = engine.temporal().property(claim);
     for (const atom of property.atoms.keys()) {
       if (!property.isStep(atom)) property.truth(atom, last, undefined);
       else if (before !== undefined) property.truth(atom, before, last);
     }
-    return undefined;
+    return true;
   };
-  return runner.attempt(evaluate).isAtLimit;
+  const { truth, isAtLimit } = runner.attempt(() => resultOrFault(evaluateAtoms));
+  return isAtLimit || truth === undefined;
 }

@@ -31,6 +31,11 @@ export interface Unbounded {
   isLimit(fault: Fault): boolean;
   /** True if such an error may be the reason why a trace violates a claim. */
   isDoubtful?(claim: string, trace: Trace): boolean;
+  /**
+   * The premises of `progress` blocks. A limit in a condition of fairness is an error of only one of them. In the
+   * others it disables a step, so that they may hold although they are false.
+   */
+  readonly premises?: readonly string[];
 }
 
 /** Decides claims by visiting all states, with the engines of a check. */
@@ -69,7 +74,8 @@ export class CompleteSearch {
     const budget = (this.#isLikelyInfinite && turn.ifInfinite) || turn.budget;
     this.#turns.add(turn);
     this.#unbounded ??= this.prepare(this.claims);
-    const { model, strict, wasBounded, probe, isLimit, isDoubtful } = this.#unbounded;
+    const { model, strict, wasBounded, probe, isLimit, isDoubtful, premises = [] } = this.#unbounded;
+    const isAtLimit = ({ fault }: ProofVerdict): boolean => fault !== undefined && isLimit(fault.fault);
     const limits = limitsOf(budget, probe, deadline);
     this.#isLikelyInfinite = true;
     if (limits === undefined) return;
@@ -93,14 +99,16 @@ export class CompleteSearch {
       return cases.results;
     });
     this.hasTooManyCases = hasTooManyCases;
+    const hasMetLimit = [...proving.failures.values()].some(isAtLimit);
     for (const name of [...proving.claims, ERRORS]) {
+      if (hasMetLimit && premises.includes(name)) continue;
       const verdict = grantProvedBySearch(proving.results, name === ERRORS ? [] : [name]);
       if (verdict !== undefined) this.verdicts.set(name, verdict);
     }
     const isAsWritten = strict === undefined || proving.failures.size === 0;
     const { result, failures } = isAsWritten ? proving : await dropFailing(open(), asWritten);
     for (const [name, verdict] of failures) {
-      if (verdict.fault && isLimit(verdict.fault.fault)) continue;
+      if (isAtLimit(verdict)) continue;
       if (name === ERRORS || !isDoubtful?.(name, present(verdict.trace))) this.verdicts.set(name, verdict);
     }
     this.#isLikelyInfinite = wasBounded || seemsInfinite(result);

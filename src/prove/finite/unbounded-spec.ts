@@ -14,5 +14,6 @@ export function unboundedSpec(model: Model, claims: readonly number[]): Unbounde
     probe: (maxDepth, deadline) => probe(runner, claims, maxDepth, deadline),
     isLimit: (fault) => runner.isLimitOfEngine(fault),
     isDoubtful: (claim, trace) => restsOnLimit(claim, trace, runner),
+    premises: model.claims.filter(({ premiseOf }) => premiseOf !== undefined).map(({ name }) => name),
   };
 }

@@ -73,6 +73,22 @@ describe("a complete search of a spec", () => {
     expect(outcomeOf(await search(body, { files }))).toBe(expected);
   });
 
+  it("proves no premise that holds only because a condition of fairness overflows", async () => {
+    const steps = "A when on' != on and (big * 100000000 > 0 or big <= 0)";
+    const text = `spec S  var big: int = 1000000000  var on: bool = false  action A { on := not on }
+      fairness weak: ${steps}  property Live: eventually big == 0  progress Live { helpful: ${steps} }`;
+    const { model } = new Problem({ text }).withPremises(["Live"]);
+    const found = await searchOf(unboundedSpec(model, []), ["Live.1", "Live.fairness"]);
+    expect([outcomeOf(found, "Live.1"), outcomeOf(found, "Live.fairness")]).toEqual(["open", "open"]);
+  });
+
+  it("refutes no claim with an `enabled` that overflows, also if it is too costly to evaluate again", async () => {
+    const body = "var x: int = 1000000000\naction A { when x * 100000000 > 0 }";
+    const claim = "invariant Inv: (forall i in 1..1000: forall k in 1..1000: i + k + x > 0) and enabled A";
+    const { model } = new Problem({ text: `spec S\n${body}\n${claim}` });
+    expect(outcomeOf(await searchOf(unboundedSpec(model, [])))).toBe("open");
+  });
+
   it("refutes no refinement because a step of the abstract spec overflows", async () => {
     const text = "spec A\nvar y: int = 1000000000\naction Go { when y * y > 0  y := 0 }";
     const body =

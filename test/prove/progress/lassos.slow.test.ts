@@ -140,6 +140,14 @@ property Live: always eventually turn == N
     expect((await proveBody(body)).claim.status).toBe("proved");
   });
 
+  it("reports an error in the set of a property with `enabled`", async () => {
+    const body = "var x: 0..1 = 0\naction A { x := 1 }\ndef inverse(n: int) = 1 div n";
+    const { claim } = await proveBody(
+      `${body}\nproperty Live: forall i in 0..inverse(0): eventually (enabled A and x == i)`,
+    );
+    expect([claim.status, claim.fault?.fault.kind]).toEqual(["fails", "division"]);
+  });
+
   it("reports an error of the property", async () => {
     const { claim } = await proveBody("var x: 0..1 = 0\naction A { x := 1 }\nproperty Live: eventually 1 div x == 1");
     expect([claim.status, claim.fault?.fault.kind]).toEqual(["fails", "division"]);
