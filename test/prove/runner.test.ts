@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { Runner, statesOf } from "../../src/prove/concrete/runner.js";
+import { Problem } from "../../src/prove/problem.js";
 import { modelOf } from "../support/spec.js";
 
 test("the work of listing initial states grows with their size", () => {
@@ -18,6 +19,16 @@ test.each([
     modelOf(`spec S  var x: 0.. = 1000000000000000  action A { ${body} }  invariant I: enabled A`),
   );
   expect(statesOf(runner.expand(undefined)).map((state) => runner.truthOf(0, undefined, state))).toEqual([truth]);
+});
+
+test("a step has no known outcome if an overflow decides its `taken`", () => {
+  const text = `spec S  var big: int = 1000000000  var on: bool = false
+    action A { on := not on }  action B { when big * 100000000 > 0  on := not on }
+    fairness weak: A when not taken B
+    property Live: eventually big == 0  progress Live { helpful: A when not taken B }`;
+  const runner = new Runner(new Problem({ text }).withPremises(["Live"]).model);
+  const end = runner.model.claims.findIndex(({ name }) => name === "Live.end");
+  expect(statesOf(runner.expand(undefined)).map((state) => runner.truthOf(end, undefined, state))).toEqual([undefined]);
 });
 
 test("a claim about all functions of 14 keys is evaluated", () => {

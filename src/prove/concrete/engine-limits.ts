@@ -15,8 +15,10 @@ export function restsOnLimit(name: string, { states, loop }: Trace, runner: Runn
   const [last, before] = [-1, -2].flatMap((at) => states.at(at) ?? []).map(({ values }) => engine.stateOf(values));
   // The check has taken the steps out of all states of a trace, except the last one of a trace without a loop.
   if (last === undefined || loop !== undefined) return false;
-  if (predicate === undefined) return runner.attempt(() => runner.evaluate(claim, before, last)).isAtLimit;
-  if (!hasPart(predicate, model.definitions, (part) => part.kind === "enabled" || part.kind === "taken")) return false;
+  const mayDropBranch = predicate
+    ? hasPart(predicate, model.definitions, (part) => part.kind === "enabled" || part.kind === "taken")
+    : runner.mappingOf(claim)?.falseAssumption === undefined;
+  if (!mayDropBranch) return false;
   if (kind !== "property") return runner.truthOf(claim, before, last) === undefined;
 
   const evaluateAtoms = (): Truth => {

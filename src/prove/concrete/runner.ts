@@ -112,12 +112,11 @@ export class Runner {
    * at a limit of the interpreter, also if that has blocked a branch for `enabled` or `taken`.
    */
   truthOf(claim: number, before: State | undefined, state: State): Truth | undefined {
-    const { truth, isAtLimit } = this.attempt(() => this.evaluate(claim, before, state));
+    const { truth, isAtLimit } = this.attempt(() => this.#evaluate(claim, before, state));
     return isAtLimit ? undefined : truth;
   }
 
-  /** Like `truthOf`, without its bound on work, and with limits as errors. */
-  evaluate(claim: number, before: State | undefined, state: State): Truth | undefined {
+  #evaluate(claim: number, before: State | undefined, state: State): Truth | undefined {
     const { kind, predicate } = present(this.model.claims[claim]);
     if (predicate === undefined) return this.#refines(claim, before, state);
     if (kind !== "step invariant") return this.#interpreter.evaluate(predicate, state);

@@ -89,8 +89,9 @@ describe("a complete search of a spec", () => {
     expect(outcomeOf(await searchOf(unboundedSpec(model, [])))).toBe("open");
   });
 
-  it("refutes no refinement because a step of the abstract spec overflows", async () => {
-    const text = "spec A\nvar y: int = 1000000000\naction Go { when y * y > 0  y := 0 }";
+  it.each([1, 30000])("refutes no refinement because an abstract step overflows, behind %i others", async (count) => {
+    const text = `spec A  var y: int = 1000000000  action Many(i in 1..${count}) { y := i }
+      action Go { when y * y > 0  y := 0 }`;
     const body =
       'var x: int = 1000000000\naction Go { when x > 0  x := 0 }\nstep refines Inv from "a.steps" with { y = x }';
     expect(outcomeOf(await search(body, { files: [{ path: "a.steps", text }] }))).toBe("open");

@@ -73,7 +73,7 @@ export function currentLabel(frame: Frame, pc: number, instance: Value | undefin
 
 let blockingFaults: Fault[] | undefined;
 
-/** Calls `run`. Also returns the errors that have blocked a branch of an `enabled` or a `taken` that was false. */
+/** Calls `run`. Also returns the errors that may have made an `enabled` or a `taken` false by blocking a branch. */
 export function withBlockingFaults<T>(run: () => T): { readonly result: T; readonly faults: readonly Fault[] } {
   const outer = blockingFaults;
   const faults: Fault[] = [];
@@ -116,7 +116,7 @@ function hasBranchTo(
   const required = step.arguments.map((argument) => (argument === undefined ? undefined : evaluate(argument, frame)));
   for (const slot of frame.values.keys()) frame.accesses?.add("read", slot, undefined);
   let hasBranch = false;
-  const earlierFaults = blockingFaults?.length;
+  const faults: Fault[] | undefined = blockingFaults && [];
   const { part } = step;
   const visitorAt = (label: number, running?: RunningProcess): BranchVisitor => ({
     running,
@@ -127,14 +127,14 @@ function hasBranchTo(
     },
     fault: (fault) => {
       if (isStrict) throw new EvaluationFault(fault);
-      blockingFaults?.push(fault);
+      faults?.push(fault);
       return true;
     },
   });
   const start = part === undefined ? frame.withoutBindings() : frame.withoutBindings().startTrail();
   if (step.kind === "action") eachActionBranch(step.index, start, visitorAt(0), required);
   else eachProcessBranch(step.index, start, visitorAt, required);
-  if (hasBranch) blockingFaults?.splice(present(earlierFaults));
+  if (!hasBranch) for (const fault of faults ?? []) blockingFaults?.push(fault);
   return hasBranch;
 }
 
