@@ -157,38 +157,29 @@ export class RefinementCheck<S> {
 
   /** Finds the first abstract step from one state to another; undefined if there is none, or if nothing changes. */
   #stepBetween(before: S, after: S): TraceStep | undefined {
-    const { system } = this.mapping.engine;
-    if (system.equals(before, after)) return undefined;
-    return this.#stepsOut(before, (next) => system.equals(next, after))[0];
-  }
-
-  #stepsOut(before: S, isWanted: (next: S) => boolean): TraceStep[] {
     const { system, describeStep } = this.mapping.engine;
-    const branches: number[] = [];
-    let branch = 0;
+    if (system.equals(before, after)) return undefined;
+    const arrivals: boolean[] = [];
     system.successors(before, {
-      step: (next) => {
-        if (isWanted(next)) branches.push(branch);
-        return branch++ >= 0;
-      },
-      fault: () => branch++ >= 0,
+      step: (next) => arrivals.push(system.equals(next, after)) > 0,
+      fault: () => arrivals.push(false) > 0,
     });
-    return branches.map((each) => describeStep(before, each));
+    const branch = arrivals.indexOf(true);
+    return branch < 0 ? undefined : describeStep(before, branch);
   }
 
   /** Lists the steps that the abstract spec could take in place of `taken`, and compares the nearest one with it. */
   #describeAlternatives(from: number, to: number, taken: TraceStep | undefined): string {
-    const { system, variables, values } = this.mapping.engine;
+    const { system, variables, values, branches } = this.mapping.engine;
     const [before, after] = [this.#store.state(from), this.#store.state(to)];
-    const ends: S[] = [];
-    const steps = this.#stepsOut(before, (next) => ends.push(next) > 0);
+    const moves = branches(before, true).flatMap(({ step, next }) => (next === undefined ? [] : { step, next }));
     const nearest = describeNearestStep(
       { spec: this.name, variables, before: values(before) },
       { step: taken, after: values(after) },
-      steps.map((step, at) => ({ step, after: values(ends[at] ?? before) })),
+      moves.map(({ step, next }) => ({ step, after: values(next) })),
     );
     const comparison = nearest === undefined ? "" : `. ${nearest}`;
-    const names = new Set(steps.filter((_, at) => !system.equals(before, ends[at] ?? before)).map(stepName));
+    const names = new Set(moves.filter(({ next }) => !system.equals(before, next)).map(({ step }) => stepName(step)));
     if (names.size === 0) return `it has no step there that changes anything${comparison}`;
     const listed = [...names].slice(0, names.size > MAX_NAMES + 1 ? MAX_NAMES : names.size);
     const rest = names.size > listed.length ? ` or one of ${names.size - listed.length} more` : "";
