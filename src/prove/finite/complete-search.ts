@@ -30,7 +30,7 @@ export interface Unbounded {
   /** True for an error of the engine that the spec does not have. */
   isLimit(fault: Fault): boolean;
   /** True if such an error may be the reason why a trace violates a claim. */
-  isDoubtful?(claim: string, trace: Trace): boolean;
+  isDoubtful?(claim: string, trace: Trace, hasNoErrors?: boolean): boolean;
   /**
    * The premises of `progress` blocks. A limit in a condition of fairness is an error of only one of them. In the
    * others it disables a step, so that they may hold although they are false.
@@ -99,7 +99,7 @@ export class CompleteSearch {
       return cases.results;
     });
     this.hasTooManyCases = hasTooManyCases;
-    const hasMetLimit = [...proving.failures.values()].some(isAtLimit);
+    const hasMetLimit = [...proving.failures].some(([name, verdict]) => premises.includes(name) && isAtLimit(verdict));
     for (const name of [...proving.claims, ERRORS]) {
       if (hasMetLimit && premises.includes(name)) continue;
       const verdict = grantProvedBySearch(proving.results, name === ERRORS ? [] : [name]);
@@ -107,9 +107,10 @@ export class CompleteSearch {
     }
     const isAsWritten = strict === undefined || proving.failures.size === 0;
     const { result, failures } = isAsWritten ? proving : await dropFailing(open(), asWritten);
+    const hasNoErrors = this.verdicts.get(ERRORS)?.status === "proved";
     for (const [name, verdict] of failures) {
       if (isAtLimit(verdict)) continue;
-      if (name === ERRORS || !isDoubtful?.(name, present(verdict.trace))) this.verdicts.set(name, verdict);
+      if (name === ERRORS || !isDoubtful?.(name, present(verdict.trace), hasNoErrors)) this.verdicts.set(name, verdict);
     }
     this.#isLikelyInfinite = wasBounded || seemsInfinite(result);
     this.isFinished = result.cut === undefined && proving.result.cut === undefined;

@@ -13,7 +13,7 @@ export function unboundedSpec(model: Model, claims: readonly number[]): Unbounde
     wasBounded: model.constraints.length > 0,
     probe: (maxDepth, deadline) => probe(runner, claims, maxDepth, deadline),
     isLimit: (fault) => runner.isLimitOfEngine(fault),
-    isDoubtful: (claim, trace) => restsOnLimit(claim, trace, runner),
+    isDoubtful: (claim, trace, hasNoErrors) => restsOnLimit(claim, trace, runner, hasNoErrors),
     premises: model.claims.filter(({ premiseOf }) => premiseOf !== undefined).map(({ name }) => name),
   };
 }

@@ -89,6 +89,20 @@ describe("a complete search of a spec", () => {
     expect(outcomeOf(await searchOf(unboundedSpec(model, [])))).toBe("open");
   });
 
+  it("refutes a claim with a costly `enabled`, if no step has an error", async () => {
+    const claim = "invariant Inv: (forall i in 1..600: forall k in 1..600: i + k + x > 0) and enabled Up";
+    const { model } = new Problem({ text: `spec S\n${UP}\n${claim}` });
+    expect(outcomeOf(await searchOf(unboundedSpec(model, [])))).toBe("fails");
+  });
+
+  it("proves a premise beside an invariant that overflows", async () => {
+    const text = `spec S  var big: int = 1000000000  var on: bool = false  action A { on := true }  fairness weak: A
+      invariant Inv: big * 100000000 > 0  property Live: eventually on  progress Live { helpful: A }`;
+    const { model } = new Problem({ text }).withPremises(["Live"]);
+    const found = await searchOf(unboundedSpec(model, []), ["Inv", "Live.1", "Live.end"]);
+    expect([outcomeOf(found), outcomeOf(found, "Live.1")]).toEqual(["open", 2]);
+  });
+
   it.each([1, 30000])("refutes no refinement because an abstract step overflows, behind %i others", async (count) => {
     const text = `spec A  var y: int = 1000000000  action Many(i in 1..${count}) { y := i }
       action Go { when y * y > 0  y := 0 }`;
