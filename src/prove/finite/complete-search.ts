@@ -32,10 +32,10 @@ export interface Unbounded {
   /** True if such an error may be the reason why a trace violates a claim. */
   isDoubtful?(claim: string, trace: Trace, hasNoErrors?: boolean): boolean;
   /**
-   * The premises of `progress` blocks. A limit in a condition of fairness is an error of only one of them. In the
-   * others it disables a step, so that they may hold although they are false.
+   * Returns the name of the `progress` block of a premise. A limit in a condition of fairness is an error of only one
+   * premise, where an earlier error can hide it. In the others it disables a step, so they may hold although false.
    */
-  readonly premises?: readonly string[];
+  blockOf?(claim: string): string | undefined;
 }
 
 /** Decides claims by visiting all states, with the engines of a check. */
@@ -74,8 +74,7 @@ export class CompleteSearch {
     const budget = (this.#isLikelyInfinite && turn.ifInfinite) || turn.budget;
     this.#turns.add(turn);
     this.#unbounded ??= this.prepare(this.claims);
-    const { model, strict, wasBounded, probe, isLimit, isDoubtful, premises = [] } = this.#unbounded;
-    const isAtLimit = ({ fault }: ProofVerdict): boolean => fault !== undefined && isLimit(fault.fault);
+    const { model, strict, wasBounded, probe, isLimit, isDoubtful, blockOf } = this.#unbounded;
     const limits = limitsOf(budget, probe, deadline);
     this.#isLikelyInfinite = true;
     if (limits === undefined) return;
@@ -99,9 +98,9 @@ export class CompleteSearch {
       return cases.results;
     });
     this.hasTooManyCases = hasTooManyCases;
-    const hasMetLimit = [...proving.failures].some(([name, verdict]) => premises.includes(name) && isAtLimit(verdict));
+    const faultyBlocks = [...proving.failures].flatMap(([name, { fault }]) => (fault && blockOf?.(name)) ?? []);
     for (const name of [...proving.claims, ERRORS]) {
-      if (hasMetLimit && premises.includes(name)) continue;
+      if (faultyBlocks.some((block) => block === blockOf?.(name))) continue;
       const verdict = grantProvedBySearch(proving.results, name === ERRORS ? [] : [name]);
       if (verdict !== undefined) this.verdicts.set(name, verdict);
     }
@@ -109,7 +108,7 @@ export class CompleteSearch {
     const { result, failures } = isAsWritten ? proving : await dropFailing(open(), asWritten);
     const hasNoErrors = this.verdicts.get(ERRORS)?.status === "proved";
     for (const [name, verdict] of failures) {
-      if (isAtLimit(verdict)) continue;
+      if (verdict.fault && isLimit(verdict.fault.fault)) continue;
       if (name === ERRORS || !isDoubtful?.(name, present(verdict.trace), hasNoErrors)) this.verdicts.set(name, verdict);
     }
     this.#isLikelyInfinite = wasBounded || seemsInfinite(result);

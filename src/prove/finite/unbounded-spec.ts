@@ -14,6 +14,6 @@ export function unboundedSpec(model: Model, claims: readonly number[]): Unbounde
     probe: (maxDepth, deadline) => probe(runner, claims, maxDepth, deadline),
     isLimit: (fault) => runner.isLimitOfEngine(fault),
     isDoubtful: (claim, trace, hasNoErrors) => restsOnLimit(claim, trace, runner, hasNoErrors),
-    premises: model.claims.filter(({ premiseOf }) => premiseOf !== undefined).map(({ name }) => name),
+    blockOf: (claim) => model.claims.find(({ name }) => name === claim)?.premiseOf,
   };
 }

@@ -73,13 +73,19 @@ describe("a complete search of a spec", () => {
     expect(outcomeOf(await search(body, { files }))).toBe(expected);
   });
 
-  it("proves no premise that holds only because a condition of fairness overflows", async () => {
+  it.each([
+    ["overflows", ""],
+    ["overflows behind another error", "fairness weak: A when on' != on and 1 div (big - big) > 0"],
+  ])("proves no premise that holds only because a condition of fairness %s", async (_, earlier) => {
     const steps = "A when on' != on and (big * 100000000 > 0 or big <= 0)";
     const text = `spec S  var big: int = 1000000000  var on: bool = false  action A { on := not on }
-      fairness weak: ${steps}  property Live: eventually big == 0  progress Live { helpful: ${steps} }`;
+      ${earlier}  fairness weak: ${steps}  property Live: eventually big == 0  progress Live { helpful: ${steps} }`;
     const { model } = new Problem({ text }).withPremises(["Live"]);
     const found = await searchOf(unboundedSpec(model, []), ["Live.1", "Live.fairness"]);
-    expect([outcomeOf(found, "Live.1"), outcomeOf(found, "Live.fairness")]).toEqual(["open", "open"]);
+    expect([outcomeOf(found, "Live.1"), outcomeOf(found, "Live.fairness")]).toEqual([
+      "open",
+      earlier ? "fails" : "open",
+    ]);
   });
 
   it("refutes no claim with an `enabled` that overflows, also if it is too costly to evaluate again", async () => {
