@@ -20,7 +20,9 @@ export const proveRows: Readonly<Record<string, Row>> = {
   "prove/order": { folders: contract },
   "prove/encode": { folders: [...semantics, "prove/order", "prove/terms"], packages: ["immutable"] },
   "prove/solver": { folders: ["base", "wasm", "prove/work", "prove/terms"] },
-  "prove/check": { folders: [...symbolic, "steps", "check/outcome", "prove/guard", "prove/progress/rule"] },
+  "prove/check": {
+    folders: [...symbolic, "steps", "check/outcome", "prove/concrete", "prove/guard", "prove/progress/rule"],
+  },
   "prove/concrete": { folders: [...symbolic, "steps"] },
   "prove/guard": { folders: [...symbolic, "search", "prove/concrete"], packages: ["immutable"] },
   "prove/refute": {
