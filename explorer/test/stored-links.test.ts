@@ -79,7 +79,7 @@ describe.each(readdirSync(new URL("../../9f7f34f/links/", folder)))("the link %s
   });
 });
 
-describe.skipIf(chromium === undefined).each(["5454a6d7", "121a01e9"])("a link of %s", (release) => {
+describe.skipIf(chromium === undefined).each(["5454a6d7", "121a01e9", "c896862c"])("a link of %s", (release) => {
   const links = new URL(`../../${release}/links/`, folder);
   const site = openBrowser("/");
 

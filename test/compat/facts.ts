@@ -5,7 +5,10 @@ function isFree(name: string, value: unknown): boolean {
   if (name === "seconds" || name === "notes") return true;
   // The stages of a proof count its work, and its assumptions are sentences.
   if (name === "stages" || name === "assumptions") return true;
-  return ["reason", "message", "hint", "report", "cause"].includes(name) && typeof value === "string";
+  return (
+    ["reason", "message", "hint", "report", "cause", "advice", "flaw", "draft"].includes(name) &&
+    typeof value === "string"
+  );
 }
 
 /** The facts of an older document that a newer one lacks or contradicts, by their places. The newer one may have more members. */

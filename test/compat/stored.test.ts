@@ -25,7 +25,9 @@ const read = (path: string) => JSON.parse(readFileSync(path, "utf8"));
 const env = { COMPAT_BUDGET: "15" };
 
 it("there is a release to compare with", () => {
-  expect(releases).toEqual(expect.arrayContaining(["c39dd7a", "a5797dd", "9f7f34f", "5454a6d7", "121a01e9"]));
+  expect(releases).toEqual(
+    expect.arrayContaining(["c39dd7a", "a5797dd", "9f7f34f", "5454a6d7", "121a01e9", "c896862c"]),
+  );
 });
 
 it("a sentence may change, and the message of a channel may not", () => {
@@ -128,13 +130,6 @@ describe("the release 121a01e9", () => {
     expect(JSON.parse(everystep(args, { cwd }).stdout).notes).toContainEqual(expect.objectContaining(note));
   });
 
-  it("has specs with names such as `return`, which pass after `fmt`", () => {
-    const copy = temporaryFolder();
-    cpSync(join(cwd, "words"), copy, { recursive: true });
-    expect(everystep(["fmt", "."], { cwd: copy }).status).toBe(0);
-    expect(everystep(["test", ".", "--workers", "1"], { cwd: copy }).status).toBe(0);
-  });
-
   it("has `pcal -noold`", () => {
     const copy = temporaryFolder();
     copyFileSync(join(cwd, "Dial.tla"), join(copy, "Dial.tla"));
@@ -142,6 +137,43 @@ describe("the release 121a01e9", () => {
     expect(readFileSync(join(copy, "Dial.tla"), "utf8")).toContain("x' = (x + 1)");
     expect(readdirSync(copy)).toEqual(["Dial.tla"]);
   });
+});
+
+describe("the release c896862c", () => {
+  const cwd = join(here, "c896862c/specs");
+  const trace = (name: string, ...options: string[]) =>
+    everystep(["trace", join(cwd, `../runs/${name}.run`), ...options]);
+
+  it.each([
+    ["calls", "4700 + Clerk(1).take.seen", 4702],
+    ["says", "4700 + room", 4701],
+  ])("has a run %s whose states fit the labels and locals of today", (name, column, value) => {
+    expect(trace(name, "--format", "csv", "--column", column).stdout).toContain(`,${value}`);
+  });
+
+  it.each([
+    ["calls", "svg", "take"],
+    ["calls", "html", "<html"],
+    ["says", "text", "dish 3 needs <more> room"],
+  ])("has a run %s that is shown as %s", (name, format, word) => {
+    const { status, stdout } = trace(name, "--format", format);
+    expect([status, stdout.includes(word)]).toEqual([0, true]);
+  });
+
+  it("has a run with calls that opens in `step`", () => {
+    const options = { cwd, input: "print 4708 + sold + shelf\n" };
+    expect(everystep(["step", "kiosk.steps", "--from", "../runs/calls.run"], options).stdout).toContain("4711");
+  });
+});
+
+it.each([
+  ["121a01e9", "return"],
+  ["c896862c", "atomic"],
+])("the release %s has specs with names such as `%s`, which pass after `fmt`", (release) => {
+  const copy = temporaryFolder();
+  cpSync(join(here, release, "specs/words"), copy, { recursive: true });
+  expect(everystep(["fmt", "."], { cwd: copy }).status).toBe(0);
+  expect(everystep(["test", ".", "--workers", "1"], { cwd: copy }).status).toBe(0);
 });
 
 describe.each(folders)("what is stored in %s", (name) => {
