@@ -7,7 +7,7 @@ import type { CheckNote } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Failure } from "../../src/explore/failure.js";
 import { adviseOnModel, listAdvice } from "../../src/report/advice/after-check.js";
-import { describeCrashCaveat, isSerious } from "../../src/report/advice/crashes.js";
+import { caveatsOf, describeCrashCaveat, isSerious } from "../../src/report/advice/crashes.js";
 import type { Suggestion } from "../../src/report/advice/suggestion.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
 import { formatClaimName, formatOutcome, isNotInductive, wholeClaims } from "../../src/report/claims.js";
@@ -149,11 +149,12 @@ export async function checkSpec(
   const verdict = describeVerdict(result, model, spec);
   // If all is as expected, the headline says so.
   const named = verdict.surprises?.length === 0 && result.status === "fails" ? new Set<string>() : expected;
-  const { notes = [], crashCaveats = [] } = result;
-  const crashTraces = crashCaveats
+  const { notes = [] } = result;
+  const caveats = caveatsOf(result);
+  const crashTraces = caveats
     .filter(isSerious)
     .flatMap((each) => formatCrashTraces(each, { style: plain, source, full: false, lanes: false }));
-  const remarks = crashCaveats.flatMap((each) =>
+  const remarks = caveats.flatMap((each) =>
     isSerious(each) ? [] : { message: describeCrashCaveat(each), line: undefined },
   );
   const doubts = result.language === "tla" ? [] : compiled.diagnostics.filter(isDoubt);
@@ -194,7 +195,7 @@ function placeNote({ message, span }: Pick<CheckNote, "message" | "span">, table
 }
 
 function hasGap(result: CheckResult): boolean {
-  return holdsWithoutClaim(result) || listForgotten(result).length > 0 || (result.crashCaveats ?? []).some(isSerious);
+  return holdsWithoutClaim(result) || listForgotten(result).length > 0 || caveatsOf(result).some(isSerious);
 }
 
 function describeVerdict(result: CheckResult, model: Outline, { constants }: SpecInput) {

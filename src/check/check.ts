@@ -1,4 +1,5 @@
 import type { Span } from "../base/source.js";
+import type { ArmSet } from "../engine/arms.js";
 import type { Engine, EngineFactory } from "../engine/engine.js";
 import type { LoweredModel, Lowering, LoweringLimits } from "../engine/language.js";
 import type { CheckNote } from "../engine/note.js";
@@ -11,9 +12,9 @@ import type { Checkpoint, CheckpointWriter, Snapshot, SymmetryNote } from "../se
 import type { Threads } from "../search/runtime/team.js";
 import type { TeamGrowth } from "../search/runtime/team-growth.js";
 import type { Bounds } from "../search/storage/memory-budget.js";
+import { withCaveats } from "./caveats.js";
 import { chooseEngine, startReference } from "./choose-engine.js";
 import { conclude, decide } from "./conclude.js";
-import { withCrashCaveats } from "./crash-caveats.js";
 import type { InductOptions } from "./induction.js";
 import type { ViolationListener } from "./listing-search.js";
 import type { Profile } from "./outcome/profile.js";
@@ -88,10 +89,16 @@ export interface Progress {
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
 export async function check(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
-  return withCrashCaveats(await checkClaims(model, options), model, options, checkClaims);
+  let arms: ArmSet = [];
+  const onArms = (found: ArmSet): void => {
+    arms = found;
+  };
+  const first: InternalOptions = { ...options, onArms };
+  const result = await checkClaims(model, first);
+  return withCaveats(result, model, options, checkClaims, arms);
 }
 
-/** Like `check`, but without the searches for `CheckResult.crashCaveats`. */
+/** Like `check`, but without the searches of caveats.ts. */
 export async function checkClaims(given: Outline, options: CheckOptions = {}): Promise<CheckResult> {
   const model = options.engine === "reference" ? given : (languageOf(given).withTimeBound?.(given) ?? given);
   const make = engineFactoryOf(model, options.engine);
@@ -149,7 +156,9 @@ export type StartSearch<S> = (
 export interface InternalOptions extends CheckOptions {
   /** Called if the check has ended by itself, before its traces are replayed. `violated`: see `violatedInSearch`. */
   readonly onDecided?: ((violated: readonly string[]) => void) | undefined;
-  /** Called before each search for a crash caveat, with the result to report if that search never returns. */
+  /** Called at the end with `Counters.arms` of the search. */
+  readonly onArms?: ((arms: ArmSet) => void) | undefined;
+  /** Called before each search of a variant, with the result to report if that search never returns. */
   readonly onProvisional?: ((result: CheckResult) => void) | undefined;
   /** Called as soon as the check loses speed, workers or the disk. */
   readonly onSlowdown?: ((note: CheckNote, model: Outline) => void) | undefined;

@@ -13,8 +13,8 @@ import { StoreError } from "../search/cluster/store.js";
 import { Tracer } from "../search/cluster/trace.js";
 import type { SearchEvent } from "../search/packed/checkpoint.js";
 import type { Arrival, PathState } from "../search/path.js";
+import { withCaveats } from "./caveats.js";
 import { type CheckOptions, checkClaims, checkWith, type Search, type SearchOptions } from "./check.js";
-import { withCrashCaveats } from "./crash-caveats.js";
 import { ReplayedEvents } from "./replayed-events.js";
 import { searchedClaims, selectClaims } from "./select-claims.js";
 import { reductionOf } from "./symmetry-reduction.js";
@@ -38,7 +38,7 @@ export interface RemoteSearch {
  */
 export type BeginRemote = (expander: Expander, isReduced: boolean) => Promise<RemoteSearch>;
 
-/** The bytes for the searches of crash-caveats.ts, which run in this process. */
+/** The bytes for the searches of caveats.ts, which run in this process. */
 const LOCAL_MEMORY = 2 ** 29;
 
 /** @throws Unsupported */
@@ -53,7 +53,7 @@ export async function checkOnCluster(model: Outline, options: CheckOptions, begi
       return { search, engine: { name: "generated", refused: undefined } };
     },
   );
-  return withCrashCaveats(result, model, { ...options, memory: options.memory ?? LOCAL_MEMORY }, checkClaims);
+  return withCaveats(result, model, { ...options, memory: options.memory ?? LOCAL_MEMORY }, checkClaims);
 }
 
 /** Returns the code that `checkOnCluster` has for a search. */

@@ -66,6 +66,7 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
     ...profileOf(engine, search, { engine: engineUsed.name, ...phases }),
     ...(notLowered !== undefined && { notLowered }),
   });
+  options.onArms?.((searchResult.evaluations ?? engine.counters).arms ?? []);
   const states = searchResult.insideStates?.bind(searchResult);
   const concluded = grantAcceptance(engine.conclude?.(result, { states, stop }) ?? result);
   const original = model.reduction?.original ?? model;

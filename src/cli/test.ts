@@ -13,7 +13,7 @@ import { isStandardOutput, pathInCheckout, refuseEmptyPath, refuseUnwritable, wr
 import { checkResources, explainDefaultLimit, memoryForRetry, type Resources } from "../node/resource-limits.js";
 import { type CompiledTest, compileTest, findTests, type SkippedFile } from "../node/tested-configs.js";
 import { readWithin } from "../node/text-memory.js";
-import { describeCrashCaveat, isSerious } from "../report/advice/crashes.js";
+import { caveatsOf, describeCrashCaveat, isSerious } from "../report/advice/crashes.js";
 import { formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import {
@@ -292,7 +292,7 @@ async function runSearch(
   const isAtLimit = result.cut?.kind === "memory" && result.cut.limit !== undefined;
   if (failures.length > 0 && isAtLimit) failures.push(`memory was full. ${origin ?? "Use more --memory."}`);
   const isUndecided = end !== undefined && last.cut?.kind !== "time";
-  const caveats = result.crashCaveats?.filter(isSerious).map(describeCrashCaveat);
+  const caveats = caveatsOf(result).filter(isSerious).map(describeCrashCaveat);
   const searched = { ...compared, failures, caveats, counts: result.counts, seconds: result.seconds, isUndecided };
   return { searched: withUndecided(searched, chosen ? listSkippedCounts(result, chosen) : []), result };
 }

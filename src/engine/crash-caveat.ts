@@ -25,3 +25,14 @@ export interface CrashEdit {
 export function applyEdits(old: string, edits: readonly CrashEdit[]): string {
   return edits.reduceRight((text, edit) => text.slice(0, edit.span.start) + edit.text + text.slice(edit.span.end), old);
 }
+
+/** Maps a span of the edited text to the old text. The inside of an edit becomes its start. */
+export function spanBefore(edits: readonly CrashEdit[], edited: Span): Span {
+  const restore = (offset: number): number => {
+    let old = offset;
+    for (const { span, text } of edits)
+      if (old > span.start) old = Math.max(span.start, old - text.length + span.end - span.start);
+    return old;
+  };
+  return { start: restore(edited.start), end: restore(edited.end) };
+}

@@ -13,6 +13,8 @@ export type UnplacedFinding =
       readonly name: string;
       /** The finding in the terms of a PlusCal algorithm. */
       readonly message?: string | undefined;
+      /** Present if an assignment to `name` has no step of its own: the claims that such a step would break. */
+      readonly hiddenFrom?: readonly string[] | undefined;
     }
   /**
    * `leads from nowhere`: the left side of a `~>` is never true. `needs no step`: the property would also be true if no
@@ -43,9 +45,14 @@ export type UnplacedFinding =
   | { readonly kind: "no fair behaviour"; readonly name: string }
   /**
    * A branch of a fair label or action changes nothing, so it cannot put off the other branches. `instead`: for a
-   * process, a `fairness` declaration that leaves the label out.
+   * process, a `fairness` declaration that leaves the label out. `claims`: those that would then fail.
    */
-  | { readonly kind: "fair branch only stutters"; readonly name: string; readonly instead: string | undefined }
+  | {
+      readonly kind: "fair branch only stutters";
+      readonly name: string;
+      readonly instead: string | undefined;
+      readonly claims?: readonly string[] | undefined;
+    }
   /** Numbers are added over a set, which merges equal values. `instead`: an expression that adds each. */
   | { readonly kind: "equal values add once"; readonly name: string; readonly instead: string }
   /** No model of the spec names the claim; or the chosen model expects counts and names no claim. */

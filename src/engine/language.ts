@@ -1,9 +1,11 @@
 import type { Diagnostic } from "../base/diagnostic.js";
+import type { JoinedCode } from "../base/joined-code.js";
 import type { Span } from "../base/source.js";
 import type { CompiledModel } from "./abi/abi.js";
 import type { EffectMode } from "./abi/hosted.js";
 import type { InductionCode } from "./abi/induction.js";
-import type { CrashCaveatKind, CrashRepair } from "./crash-caveat.js";
+import type { ArmSet } from "./arms.js";
+import type { CrashCaveatKind, CrashEdit, CrashRepair } from "./crash-caveat.js";
 import type { Ending } from "./ending.js";
 import type { Engine, Query } from "./engine.js";
 import type { CheckNote } from "./note.js";
@@ -56,6 +58,11 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   partialOrders?(model: M, selected: readonly number[], hasSymmetry: boolean): readonly M[];
   /** For a model with crashes, returns one in which the claims with such a caveat fail; undefined if none can. */
   crashVariant?(model: M, kind: CrashCaveatKind): CrashVariant | undefined;
+  /** Returns undefined if the `arms` of a search show that no step with fairness has a stuttering branch to choose. */
+  stutterVariant?(model: M, arms: ArmSet): StutterVariant | undefined;
+  joinedCode?(model: M): readonly JoinedCode[];
+  /** Returns undefined if the spec has errors with these labels. */
+  labelVariant?(model: M, joined: readonly JoinedCode[]): LabelVariant | undefined;
   /** Missing if the language has no claims of the kinds `refines` and `step refines`. */
   readonly refinement?: Refinements<M>;
   /** Missing if the states of a graph are grouped by plain queries of the engine, and never by compiled code. */
@@ -90,6 +97,22 @@ export interface CrashVariant {
   restate?(claim: ClaimResult): ClaimResult;
   /** @param steps those of all counterexamples */
   repair?(steps: readonly TraceStep[]): CrashRepair;
+}
+
+/** A model whose fairness lets a process or an action choose a stuttering branch for ever. */
+export interface StutterVariant {
+  readonly model: Outline;
+  /** Returns the branches that the counterexamples choose. */
+  findingsOf(failed: readonly ClaimResult[]): readonly Finding[];
+}
+
+/** A model in which some joined code has steps of its own. */
+export interface LabelVariant {
+  readonly model: Outline;
+  /** The same, but a process at a new label is also `at` the labels before it. Without such an `at`, it is `model`. */
+  readonly widened: Outline;
+  /** They make its text of the original one, in the order of that text. */
+  readonly edits: readonly CrashEdit[];
 }
 
 export interface CompileModelOptions {

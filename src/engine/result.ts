@@ -82,6 +82,7 @@ export interface CheckResult {
   readonly notes?: readonly CheckNote[] | undefined;
   /** At most one of each kind. Omitted if there are none. */
   readonly crashCaveats?: readonly CrashCaveat[] | undefined;
+  readonly callCaveat?: CallCaveat | undefined;
   /** The TLA+ files whose translation of PlusCal is not current, and what was checked of them. */
   readonly pluscal?: readonly PlusCalUsed[] | undefined;
   /** Constraints that exclude states, with the number of these states and one example. */
@@ -114,6 +115,12 @@ export interface CrashCaveat {
     | undefined;
   readonly repair?: CrashRepair | undefined;
 }
+
+/**
+ * Claims that hold, but may do so only because a call or a return ends no step. The counterexamples are those of the
+ * spec with the labels of `repair`. Each of these labels also has a finding.
+ */
+export type CallCaveat = Omit<CrashCaveat, "kind">;
 
 export type ClaimStatus =
   | "holds"

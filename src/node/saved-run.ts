@@ -88,11 +88,14 @@ function unpack(path: string, bytes: Uint8Array): unknown {
 }
 
 /** Finds a trace with a state that lacks values, or a loop that begins nowhere. */
-function findInconsistentTrace({ claims, faults, constraints, crashCaveats = [] }: CheckResult): string | undefined {
+function findInconsistentTrace(result: CheckResult): string | undefined {
+  const { claims, faults, constraints, crashCaveats = [], callCaveat } = result;
+  const ofCalls = [...(callCaveat?.claims ?? []), ...(callCaveat?.faults ?? [])];
   const traces: readonly (readonly [string, Trace | undefined])[] = [
     ...claims.map(({ trace }, at) => [`claims[${at}].trace`, trace] as const),
     ...faults.map(({ trace }, at) => [`faults[${at}].trace`, trace] as const),
     ...constraints.map(({ example }, at) => [`constraints[${at}].example`, example] as const),
+    ...ofCalls.map(({ trace }) => ["callCaveat", trace] as const),
     ...crashCaveats.flatMap((caveat, at) =>
       [...caveat.claims, ...caveat.faults].map(({ trace }) => [`crashCaveats[${at}]`, trace] as const),
     ),

@@ -2,7 +2,7 @@ import type { Source, Span } from "../base/source.js";
 import type { CheckNote } from "../engine/note.js";
 import type { CheckResult, Finding } from "../engine/result.js";
 import { quote } from "./explain-violation.js";
-import { formatAfterSteps, pluralize } from "./phrases.js";
+import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 import { formatPosition } from "./source-excerpt.js";
 import { formatStateLines } from "./state.js";
@@ -75,7 +75,7 @@ export function formatFinding(finding: Finding): string {
     case "no fair behaviour":
       return `no behaviour satisfies the fairness of ${sanitize(finding.name)}, so liveness holds vacuously`;
     case "fair branch only stutters":
-      return formatStutteringBranch(finding.name, finding.instead);
+      return formatStutteringBranch(finding.name, finding.instead, finding.claims);
     case "equal values add once":
       return `equal values in ${quote(finding.name)} are added once; to add each: ${quote(finding.instead)}`;
     case "no model checks":
@@ -95,12 +95,13 @@ export function formatFinding(finding: Finding): string {
   }
 }
 
-function formatStutteringBranch(name: string, fairness: string | undefined): string {
+function formatStutteringBranch(name: string, fairness: string | undefined, claims: readonly string[] = []): string {
+  const effect = claims.length === 0 ? "" : `, without which ${joinWords(claims.map(sanitize))} would fail`;
   const advice =
     fairness === undefined
       ? "to let it do nothing for ever, remove its fairness"
-      : `to let the process stay for ever, write \`goto done\` there, or make it fair only by ${quote(fairness)}`;
-  return `a branch of ${sanitize(name)} only stutters, so fairness still forces another branch; ${advice}`;
+      : `to let the process stay for ever, make it fair only by ${quote(fairness)}`;
+  return `a branch of ${sanitize(name)} only stutters, so fairness forces another branch${effect}; ${advice}`;
 }
 
 function formatCutOff(states: number): string {

@@ -1,7 +1,7 @@
 import { type ChosenModel, isRefinement } from "../base/claims.js";
-import type { CheckResult, ClaimResult, CrashCaveat, Explanation, Trace } from "../engine/result.js";
+import type { CheckResult, ClaimResult, Explanation, Trace } from "../engine/result.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
-import { describeUndecided } from "./advice/crashes.js";
+import { type Caveat, caveatsOf, describeUndecided } from "./advice/crashes.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines, formatDeadlockNotes } from "./blocked-steps.js";
 import { type ClaimSelection, formatClaimLines, formatClaimName } from "./claims.js";
@@ -58,7 +58,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       formatHeadingLines(result, style),
       ...faults.map((fault) => formatFaultLines(fault, options)),
       ...shown.map((claim) => formatClaimBlock(claim, options, claim === commented ? chosen?.doc : undefined)),
-      ...(result.crashCaveats ?? []).flatMap((caveat) => formatCrashBlocks(caveat, options)),
+      ...caveatsOf(result).flatMap((caveat) => formatCrashBlocks(caveat, options)),
       formatSection("Notes", formatNoteLines(result, options.source, style, full), style),
       formatSection("Findings", formatFindingLines({ ...result, findings }, options.source, style), style),
       formatSection(
@@ -197,17 +197,18 @@ interface CrashDisplay extends SourceDisplay {
 }
 
 /** Formats the traces of a caveat, and its repair. */
-export function formatCrashBlocks(caveat: CrashCaveat, options: CrashDisplay): string[][] {
+export function formatCrashBlocks(caveat: Caveat, options: CrashDisplay): string[][] {
   const traces = formatCrashTraces(caveat, options);
   if (caveat.repair === undefined) return traces;
   return [...traces, [...describeUndecided(caveat), sanitize(caveat.repair.advice)].flatMap(fillAdvice)];
 }
 
 /** Formats the first counterexample of a caveat, or with `full` all of them. */
-export function formatCrashTraces({ kind, claims, faults }: CrashCaveat, options: CrashDisplay): string[][] {
+export function formatCrashTraces({ kind, claims, faults }: Caveat, options: CrashDisplay): string[][] {
   const { style, full } = options;
   const shown = (blocks: string[][]): string[][] => (full ? blocks : blocks.slice(0, 1));
-  if (kind !== "crash at done") return shown(claims.map((claim) => formatCrashOnlyLines(claim, options)));
+  if (kind !== "crash at done" && kind !== "call")
+    return shown(claims.map((claim) => formatCrashOnlyLines(claim, options)));
   // The usual advice would be about a spec that the user has not written.
   const format = (claim: ClaimResult): string[] => formatClaimBlock(claim, { ...options, outline: undefined });
   const blocks = [
@@ -216,7 +217,9 @@ export function formatCrashTraces({ kind, claims, faults }: CrashCaveat, options
     ...claims.filter((claim) => claim.kind === "deadlock").map(format),
   ];
   const supposed = options.isRepaired ? "With the last label proposed below" : "If it could";
-  const condition = style.caution(`A process at \`done\` cannot crash. ${supposed}, this would happen.`);
+  const ofCall = "Only labels end steps: a call and its return do not. With the label proposed below";
+  const rule = kind === "call" ? ofCall : `A process at \`done\` cannot crash. ${supposed}`;
+  const condition = style.caution(`${rule}, this would happen.`);
   return shown(blocks).map((block) => [condition, ...block]);
 }
 

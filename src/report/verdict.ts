@@ -1,6 +1,6 @@
 import type { PlusCalUsed } from "../base/pluscal.js";
 import type { CheckResult, ClaimResult, Cut, SymmetryUsed } from "../engine/result.js";
-import { describeCrashCaveat, isSerious } from "./advice/crashes.js";
+import { caveatsOf, describeCrashCaveat, isSerious } from "./advice/crashes.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines } from "./blocked-steps.js";
 import { formatClaimName, formatNotInductive, isAllowedDeadlock, isNotInductive } from "./claims.js";
@@ -90,7 +90,8 @@ export function formatHeadline(result: CheckResult, style: Style, isExpected = f
 }
 
 /** Returns sentences about what limits the worth of a verdict. */
-export function listCaveats({ findings, claims, pluscal, crashCaveats = [] }: CheckResult): string[] {
+export function listCaveats(result: CheckResult): string[] {
+  const { findings, claims, pluscal } = result;
   const isUnfair = findings.some(({ kind }) => kind === "no fair behaviour");
   const holding = claims.filter(({ kind, status }) => kind === "property" && status.startsWith("holds"));
   const vacuous = isUnfair ? holding.map(formatClaimName) : [];
@@ -101,7 +102,7 @@ export function listCaveats({ findings, claims, pluscal, crashCaveats = [] }: Ch
     ...sentence(vacuous, "holds", "hold", "vacuously: no behaviour is fair"),
     ...sentence(classes, "was", "were", "not used: Everystep runs no Java"),
     ...listUncheckedAlgorithms(pluscal),
-    ...crashCaveats.filter(isSerious).map(describeCrashCaveat),
+    ...caveatsOf(result).filter(isSerious).map(describeCrashCaveat),
   ];
 }
 

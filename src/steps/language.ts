@@ -1,7 +1,6 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import type { Language } from "../engine/language.js";
-import type { Finding } from "../engine/result.js";
 import { isInternal } from "../engine/scopes.js";
 import { evaluateCompiled } from "../typed/compiled-loops.js";
 import type { CompileProgramOptions } from "../typed/compiler/compile.js";
@@ -18,7 +17,8 @@ import { engineOf, interpret } from "./engine.js";
 import { findUnrelated } from "./findings/cone-of-influence.js";
 import { endingOf } from "./findings/ending.js";
 import { frozenReads } from "./findings/frozen-variables.js";
-import { findStutteringBranches } from "./findings/stuttering-branches.js";
+import { labelVariant } from "./findings/joined-steps.js";
+import { stutterVariant } from "./findings/stuttering-branches.js";
 import { findMergedSums } from "./findings/sums-over-sets.js";
 import { findUncalledProcedures } from "./findings/uncalled-procedures.js";
 import { compileGrouping, labelsIn } from "./grouping.js";
@@ -41,6 +41,9 @@ export const steps: Language<Model> = {
   reduce: resetDeadLocals,
   partialOrders,
   crashVariant,
+  stutterVariant,
+  joinedCode: ({ tree }) => tree.joined ?? [],
+  labelVariant,
   refinement: {
     hasAbstractFairness: (model, claim) => hasAbstractFairness(present(model.claims[claim])),
     declaresFairness: ({ fairness }) => fairness.length > 0,
@@ -48,11 +51,7 @@ export const steps: Language<Model> = {
   },
   grouping: { compile: compileGrouping, labelsIn },
   guard: "a `when`",
-  findings: (model) => [
-    ...findUncalledProcedures(model),
-    ...findMergedSums(model),
-    ...findStutteringBranches(model).map((each): Finding => ({ kind: "fair branch only stutters", ...each })),
-  ],
+  findings: (model) => [...findUncalledProcedures(model), ...findMergedSums(model)],
   unrelated: findUnrelated,
   frozenReads,
   unbounded,

@@ -1,3 +1,4 @@
+import type { JoinedCode } from "../base/joined-code.js";
 import { isInside, type Span } from "../base/source.js";
 import type * as ir from "../typed/ir/ir.js";
 import type { ResolvedSpec } from "./names/symbols.js";
@@ -19,6 +20,7 @@ export interface Model extends ir.Model {
   /** The syntax tree, so that further expressions can be compiled in its terms (compile-queries.ts). */
   readonly tree: Pick<ResolvedSpec, "spec" | "imported" | "files"> & {
     readonly chosen: ast.ModelDeclaration | undefined;
+    readonly joined?: readonly JoinedCode[];
   };
 }
 

@@ -192,6 +192,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "typed",
       "steps/syntax",
       "steps/model",
+      "steps/compile",
     ],
   },
 

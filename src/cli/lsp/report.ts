@@ -3,7 +3,7 @@ import type { Span } from "../../base/source.js";
 import { asLabelStep } from "../../engine/label-step.js";
 import type { Outline } from "../../engine/outline.js";
 import { type CheckResult, compareExpectations, type Trace, type TraceStep } from "../../index.js";
-import { describeCrashCaveat } from "../../report/advice/crashes.js";
+import { caveatsOf, describeCrashCaveat } from "../../report/advice/crashes.js";
 import { formatBlocked } from "../../report/blocked-steps.js";
 import { formatClaimName, formatOutcome } from "../../report/claims.js";
 import { formatPartLines } from "../../report/explain-violation.js";
@@ -155,7 +155,7 @@ class Report {
   }
 
   crashCaveats(): readonly Diagnostic[] {
-    return (this.result.crashCaveats ?? []).map((caveat) => {
+    return caveatsOf(this.result).map((caveat) => {
       const { claims, faults, repair } = caveat;
       const claim = claims.find(({ kind }) => kind !== "deadlock") ?? claims[0];
       const trace = (claim ?? faults[0])?.trace;

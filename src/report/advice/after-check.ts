@@ -4,7 +4,7 @@ import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
-import { adviseOnCrashes } from "./crashes.js";
+import { adviseOnCrashes, caveatsOf } from "./crashes.js";
 import { adviseOnStepsDeadlock, adviseOnTlaDeadlock } from "./deadlock.js";
 import type { Suggestion } from "./suggestion.js";
 
@@ -21,7 +21,7 @@ export function listAdvice(result: CheckResult, outline: Outline): readonly Sugg
   const all = [
     ...result.faults.slice(0, 1).flatMap(({ fault: { hint } }) => (hint ? { text: `Hint: ${sanitize(hint)}.` } : [])),
     ...result.claims.flatMap((claim) => adviseOnClaim(claim, { outline, source: outline.source })),
-    ...(result.crashCaveats ?? []).flatMap((caveat) => adviseOnCrashes(caveat, outline.source)),
+    ...caveatsOf(result).flatMap((caveat) => adviseOnCrashes(caveat, outline.source)),
     ...[...growing, describeGrowth(result, outline)].flatMap((text) => (text === undefined ? [] : { text })),
   ];
   return [...new Map(all.map((each) => [each.text, each])).values()];

@@ -1,26 +1,37 @@
 import { present } from "../../base/present.js";
 import { cover, type Source } from "../../base/source.js";
 import { applyEdits } from "../../engine/crash-caveat.js";
-import type { CrashCaveat } from "../../engine/result.js";
+import type { CallCaveat, CheckResult, CrashCaveat } from "../../engine/result.js";
 import { formatCutReason, joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 import { listFaults } from "../runtime-errors.js";
 import type { Suggestion } from "./suggestion.js";
 
-/* The sentences of the caveats about crashes. */
+/* The sentences of the caveats about crashes and calls. */
+
+export type Caveat = CrashCaveat | (CallCaveat & { readonly kind: "call" });
+
+export function caveatsOf({
+  callCaveat,
+  crashCaveats = [],
+}: Pick<CheckResult, "callCaveat" | "crashCaveats">): Caveat[] {
+  return [...(callCaveat ? [{ ...callCaveat, kind: "call" } as const] : []), ...crashCaveats];
+}
 
 /** True if it belongs into the headline. A `reachable` is often meant to need a crash. */
-export function isSerious({ kind }: CrashCaveat): boolean {
+export function isSerious({ kind }: Caveat): boolean {
   return kind !== "reachable only by crash";
 }
 
 /** Returns the sentence for a verdict. */
-export function describeCrashCaveat(caveat: CrashCaveat): string {
+export function describeCrashCaveat(caveat: Caveat): string {
   const { kind, claims, faults, size } = caveat;
   if (claims.length + faults.length === 0) return describeUndecided(caveat).join("");
   const names = claims.filter((claim) => claim.kind !== "deadlock").map(({ name }) => sanitize(name));
   const where = size === undefined ? "" : `, for ${sanitize(size)}`;
   switch (kind) {
+    case "call":
+      return `One more label at a call would ${describeHarm(caveat, names)}${where}.`;
     case "crash at done":
       return `A crash after the last statement would ${describeHarm(caveat, names)}${where}.`;
     case "possible only by crash":
@@ -30,7 +41,7 @@ export function describeCrashCaveat(caveat: CrashCaveat): string {
   }
 }
 
-function describeHarm({ claims, faults }: CrashCaveat, names: readonly string[]): string {
+function describeHarm({ claims, faults }: Caveat, names: readonly string[]): string {
   const assertions = faults.filter(({ fault }) => fault.kind === "assert");
   const errors = faults.filter((each) => !assertions.includes(each));
   const broken = [...names, ...listFaults(assertions)];
@@ -42,23 +53,27 @@ function describeHarm({ claims, faults }: CrashCaveat, names: readonly string[])
 }
 
 /** Returns one sentence, or none if all claims are decided. */
-export function describeUndecided({ kind, undecided }: CrashCaveat): string[] {
+export function describeUndecided({ kind, undecided }: Caveat): string[] {
   if (undecided === undefined) return [];
   const { claims, cut, reason = "" } = undecided;
   const names = joinWords(claims.filter((name) => name !== "deadlock").map(sanitize), "or");
   const harm = names === "" ? `cause ${claims.length === 0 ? "" : "a deadlock or "}an error` : `break ${names}`;
+  const change = kind === "call" ? "one more label at a call" : "a crash after the last statement";
   const question =
-    kind === "crash at done" ? `a crash after the last statement would ${harm}` : `only a crash leads to ${names}`;
+    kind === "call" || kind === "crash at done" ? `${change} would ${harm}` : `only a crash leads to ${names}`;
   const cause = cut ? `that search was ${formatCutReason(cut)}` : sanitize(reason).replace(/\.$/, "");
   return [`It is not known whether ${question}: ${cause}.`];
 }
 
 /** Returns the repair as one edit. */
-export function adviseOnCrashes({ kind, repair }: CrashCaveat, source: Source): Suggestion[] {
+export function adviseOnCrashes({ kind, repair }: Caveat, source: Source): Suggestion[] {
   if (!repair?.edits.length) return [];
   const { advice, edits } = repair;
   const span = cover(present(edits[0]).span, present(edits.at(-1)).span);
+  // The edits of an imported file get no button.
+  if (span.end > source.text.length) return [{ text: sanitize(advice) }];
   const text = applyEdits(source.text.slice(0, span.end), edits).slice(span.start);
-  const label = kind === "crash at done" ? "Check that crash" : "Let crashes stop";
+  const ofCrash = kind === "crash at done" ? "Check that crash" : "Let crashes stop";
+  const label = kind === "call" ? "Add the label" : ofCrash;
   return [{ text: sanitize(advice), repair: { label, span, text } }];
 }

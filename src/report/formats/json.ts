@@ -3,6 +3,7 @@ import type { Profile } from "../../check/outcome/profile.js";
 import type { Count, Datum } from "../../engine/datum.js";
 import type { UnplacedNote } from "../../engine/note.js";
 import type {
+  CallCaveat,
   CheckResult,
   Choices,
   ClaimResult,
@@ -33,7 +34,7 @@ export const version = 1;
 export interface CheckDocument
   extends Omit<
     CheckResult,
-    "claims" | "faults" | "findings" | "notes" | "crashCaveats" | "constraints" | "engine" | "spilled"
+    "claims" | "faults" | "findings" | "notes" | "crashCaveats" | "callCaveat" | "constraints" | "engine" | "spilled"
   > {
   readonly format: "everystep-check";
   readonly version: 1;
@@ -42,6 +43,7 @@ export interface CheckDocument
   readonly findings: readonly (UnplacedFinding & At)[];
   readonly notes?: readonly (UnplacedNote & At)[] | undefined;
   readonly crashCaveats?: readonly CrashCaveatJson[] | undefined;
+  readonly callCaveat?: Omit<CrashCaveatJson, "kind"> | undefined;
   readonly constraints: readonly {
     readonly name: string;
     readonly outside: Count;
@@ -130,6 +132,7 @@ export function formatJson(result: CheckResult, source: Source | undefined, prof
     findings: result.findings.map(({ span, ...finding }) => ({ ...finding, at: positionOf(span, source) })),
     notes: result.notes?.map(({ span, ...note }) => ({ ...note, at: positionOf(span, source) })),
     crashCaveats: result.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
+    callCaveat: result.callCaveat && toCrashCaveatJson(result.callCaveat, source),
     constraints: result.constraints.map(({ example, ...constraint }) => ({
       ...constraint,
       example: example && toTraceJson(example),
@@ -179,7 +182,10 @@ function toClaimsAndFaults(
   };
 }
 
-export function toCrashCaveatJson(caveat: CrashCaveat, source: Source | undefined): CrashCaveatJson {
+export function toCrashCaveatJson<C extends CallCaveat>(
+  caveat: C,
+  source: Source | undefined,
+): Omit<C, keyof CallCaveat> & Omit<CrashCaveatJson, "kind"> {
   const { repair } = caveat;
   const edits = (repair?.edits ?? []).map(({ span, text }) => ({ at: positionOf(span, source), text }));
   return { ...caveat, ...toClaimsAndFaults(caveat, source), repair: repair && { ...repair, edits } };

@@ -40,7 +40,9 @@ export function insertion(offset: number, text: string): Edit {
 }
 
 /** Returns the text of a line up to an offset. */
-function lineBefore(offset: number, { text }: Source): string {
+function lineBefore(inTable: number, table: Source): string {
+  const { source, start } = table.fileAt(inTable);
+  const [{ text }, offset] = [source, inTable - start];
   return text.slice(text.lastIndexOf("\n", offset - 1) + 1, offset);
 }
 

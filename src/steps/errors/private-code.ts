@@ -1,6 +1,7 @@
 import { type Diagnostic, error, warning } from "../../base/diagnostic.js";
+import type { JoinedCode } from "../../base/joined-code.js";
 import { present } from "../../base/present.js";
-import { characterAt, isInside, type Span } from "../../base/source.js";
+import { characterAt, isInside, type Source, type Span } from "../../base/source.js";
 import type { GuestCode } from "../lower/places.js";
 import { findVariablePart } from "../names/constant-expressions.js";
 import { lineOf } from "../syntax/print/expressions.js";
@@ -40,26 +41,62 @@ function reasonOf({ kind, name }: Offence): string {
 export function notPrivate(offences: ReadonlyMap<GuestCode, Offence>, typed: TypedSpec): readonly Diagnostic[] {
   if (offences.size === 0) return [];
   const writer = new RepairWriter(typed, new TypeDescriber(new Unifier()));
-  const startOf = ({ statement, part }: Pick<LabelPlace, "statement" | "part">): number =>
-    part === "advance" ? statement.span.end : statement.span.start;
-  let needed: { readonly code: GuestCode; readonly offence: Offence; readonly place: LabelPlace }[] = [];
-  for (const [code, offence] of [...offences].sort(([a], [b]) => startOf(a) - startOf(b))) {
-    if (needed.some(({ place }) => isRepairedBy(place, code))) continue;
-    const place = findLabelPlace(code, typed.resolved);
-    const isNeedless = (other: LabelPlace): boolean =>
-      [...offences.keys()].every((each) => !isRepairedBy(other, each) || isRepairedBy(place, each));
-    needed = [...needed.filter((other) => !isNeedless(other.place)), { code, offence, place }];
-  }
-  return needed.map(({ code, offence, place }) => {
+  return findNeededLabels([...offences.keys()], typed).map(({ code, place }) => {
+    const offence = present(offences.get(code));
     const span = spanOf(code, offence);
     const notes = [{ message: "only a label ends a step: a call and its return do not", span: code.call.name.span }];
     if (place.part === "whole" && place.statement !== code.statement)
       notes.push({ message: "the label belongs here", span: characterAt(place.statement.span.start) });
     const message = `this would run in the step \`${nearestStep(code, [...offences.keys()])}\`: ${reasonOf(offence)}`;
-    const { changes, fix } = repairAt(place, code, writer);
+    const { changes, fix } = repairAt(place, newLabelFor(place, code, writer), code, writer);
     const hint = `give it a step of its own: ${joinChanges(changes)}`;
     return withFix(error("E0519", span, message, { notes, hint }), fix);
   });
+}
+
+export type ClaimedAssignment = Pick<JoinedCode, "variable" | "readers">;
+
+/** Returns an entry for each label that these assignments would need. */
+export function describeJoinedCode(
+  claimed: ReadonlyMap<GuestCode, readonly ClaimedAssignment[]>,
+  typed: TypedSpec,
+  source: Source,
+): readonly JoinedCode[] {
+  if (claimed.size === 0) return [];
+  const writer = new RepairWriter(typed, new TypeDescriber(new Unifier()));
+  const all = [...claimed.keys()];
+  return findNeededLabels(all, typed).map(({ code, place }) => {
+    const covered = [code, ...all.filter((each) => isRepairedBy(place, each))];
+    const assignments = covered.flatMap((each) => present(claimed.get(each)));
+    const label = newLabelFor(place, code, writer);
+    const { changes, fix } = repairAt(place, label, code, writer);
+    return {
+      readers: [...new Set(assignments.flatMap(({ readers }) => readers))],
+      span: code.statement.span,
+      variable: present(assignments[0]).variable,
+      step: nearestStep(code, all),
+      label,
+      place: place.statement.span.start,
+      body: place.body.span,
+      advice: joinChanges(changes),
+      edits: fix(source, writer).edits,
+    };
+  });
+}
+
+/** Returns few places for labels, after which none of the code is guest code. */
+function findNeededLabels(all: readonly GuestCode[], { resolved }: TypedSpec) {
+  const startOf = ({ statement, part }: Pick<LabelPlace, "statement" | "part">): number =>
+    part === "advance" ? statement.span.end : statement.span.start;
+  let needed: { readonly code: GuestCode; readonly place: LabelPlace }[] = [];
+  for (const code of all.toSorted((a, b) => startOf(a) - startOf(b))) {
+    if (needed.some(({ place }) => isRepairedBy(place, code))) continue;
+    const place = findLabelPlace(code, resolved);
+    const isNeedless = (other: LabelPlace): boolean =>
+      all.every((each) => !isRepairedBy(other, each) || isRepairedBy(place, each));
+    needed = [...needed.filter((other) => !isNeedless(other.place)), { code, place }];
+  }
+  return needed;
 }
 
 /** Several steps may reach the code. One that first passes a whole call or loop may never do so in a behaviour. */
@@ -86,11 +123,14 @@ export function crashHiddenFromClaim(code: GuestCode, offence: Offence): Diagnos
   });
 }
 
-function repairAt(place: LabelPlace, code: GuestCode, writer: RepairWriter): Repair {
+function newLabelFor({ part, body }: LabelPlace, { call }: GuestCode, writer: RepairWriter): string {
+  const isEntry = part === "locals" || call.procedure.declaration === body;
+  return isEntry ? writer.newLabel(body) : writer.newLabel(body, call.name.text);
+}
+
+function repairAt(place: LabelPlace, label: string, code: GuestCode, writer: RepairWriter): Repair {
   const { statement, part, body } = place;
-  if (part === "locals") return movedInitialValues(place, writer);
-  const isEntry = code.call.procedure.declaration === body;
-  const label = isEntry ? writer.newLabel(body) : writer.newLabel(body, code.call.name.text);
+  if (part === "locals") return movedInitialValues(place, label, writer);
   const labelAt = (offset: number, where: string, space = ""): Repair => ({
     changes: [`put the label \`${label}:\` ${where}`],
     fix: () => labelFix(label, [insertion(offset, `${space}${label}: `)]),
@@ -123,11 +163,10 @@ function repairAt(place: LabelPlace, code: GuestCode, writer: RepairWriter): Rep
 }
 
 /** Gives all locals constant values, and assigns the written ones after a label. */
-function movedInitialValues({ body }: LabelPlace, writer: RepairWriter): Repair {
+function movedInitialValues({ body }: LabelPlace, label: string, writer: RepairWriter): Repair {
   const { resolved, typed } = writer;
   const changes: string[] = [];
   const edits: Edit[] = [];
-  const label = writer.newLabel(body);
   const steps = [`${label}:`];
   const locals = prologueOf(body);
   for (const [at, local] of locals.entries()) {

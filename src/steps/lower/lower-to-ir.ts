@@ -168,8 +168,8 @@ function lowerSpec(
     ...(hasOtherTypesInDisplay && { isCorrected: true }),
   });
   const initialisations = [...model.initialisations, ...initialiseCells(context)].toSorted((a, b) => a.slot - b.slot);
-  checkGuestCode(model, context);
-  return { ...model, initialisations, bindings: context.bindingCount };
+  const joined = checkGuestCode(model, context);
+  return { ...model, tree: { ...model.tree, joined }, initialisations, bindings: context.bindingCount };
 }
 
 /** With several symbolic constants or a set, each conjunct is an assumption, since they may be about different ones. */

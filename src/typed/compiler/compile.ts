@@ -1,9 +1,9 @@
 import { present } from "../../base/present.js";
 import type { CompiledModel, EmittedFunctions } from "../../engine/abi/abi.js";
-import { wordsFor } from "../../engine/arms.js";
 import type { CompileModelOptions } from "../../engine/language.js";
 import { hasCrashes } from "../ir/crashes.js";
 import type { ExprAtom, ExprPart, RefinedModel } from "../program/atoms.js";
+import { armWordsOf } from "../program/fair-choices.js";
 import type { Program } from "../program/program.js";
 import { stateSymmetryOf } from "../symmetry/orbits.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
@@ -80,7 +80,7 @@ function emitFunctions(
   const { constraints } = context.model;
   const evaluation = allocateEvaluation(context, claimIndices);
   const tried = context.allocate(transitions * 4);
-  const words = wordsFor(context.model.arms?.length ?? 0);
+  const words = armWordsOf(context.model);
   const arms = { address: context.allocate(4 * words), words };
   const stepCheck = writeCheckStep(claimIndices, evaluation);
   const claims = [...claimIndices.invariants, ...claimIndices.reachables].map((at) =>

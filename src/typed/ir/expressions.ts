@@ -136,6 +136,8 @@ export interface ExprOf {
     readonly strict?: boolean | undefined;
     /** If present, only a branch of `step.part` that changes the state counts, as in fairness: `ENABLED <<A>>_vars`. */
     readonly moves?: true;
+    /** If present, only a branch of `step.part` that changes nothing counts. */
+    readonly stutters?: true;
     /**
      * Only with `moves`: a condition that the step has to meet without an error. Its primes and `taken` are about that
      * step, so they do not raise the level of this node.

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { check, compile } from "../../../src/index.js";
+import { check, type InternalOptions } from "../../../src/check/check.js";
+import { compile } from "../../../src/index.js";
 import { formatFinding } from "../../../src/report/findings.js";
-import { findStutteringBranches } from "../../../src/steps/findings/stuttering-branches.js";
 
 function modelOf(text: string) {
   const { model, diagnostics } = compile(text);
@@ -10,13 +10,27 @@ function modelOf(text: string) {
   return model;
 }
 
-function branchesIn(declarations: string): string[] {
-  const model = modelOf(`spec T\nvar x: 0..2 = 0\nvar flag: bool = any\nchannel c of bool max 1\n${declarations}`);
-  return findStutteringBranches(model).map(({ name, span }) => `${name} ${model.source.slice(span)}`);
+const HEAD = "spec T\nvar x: 0..2 = 0\nvar flag: bool = true\nproperty Set: eventually x == 1\ndone when true\n";
+
+/** Requires that `Set` holds, and that both engines find the same. */
+async function branchesIn(declarations: string, options: InternalOptions = {}): Promise<string[]> {
+  const model = modelOf(HEAD + declarations);
+  const { status, findings, notes } = await check(model, { ...options, engine: "reference" });
+  expect(status).toBe("holds");
+  const compiled = await check(model, { ...options, engine: "generated" });
+  expect([compiled.findings, compiled.notes]).toEqual([findings, notes]);
+  return findings.flatMap((each) =>
+    each.kind === "fair branch only stutters" ? `${each.name} ${model.source.slice(each.span)}` : [],
+  );
 }
 
 const process = (step: string, fairness = "fair ") => `${fairness}process P(i in 0..1) {\n a: ${step}\n b: x := 1\n}\n`;
 const STAY = "either { skip } or { goto a }";
+
+const retry = (call: string, fairness = "fair ") => `procedure rpc(): bool { call: ${call} }
+procedure retry() { while true { let ok = rpc()  if ok { break } } }
+${fairness}process C { start: retry()  end: x := 1 }\n`;
+const CALL = "either reply { return true } or timeout { return false }";
 
 describe("a branch of a fair step that only stutters", () => {
   it.each([
@@ -26,38 +40,61 @@ describe("a branch of a fair step that only stutters", () => {
     [process("while true { either { goto b } or { skip } }"), "P.a { skip }"],
     [process("either { when flag  goto a } or { skip }"), "P.a { when flag  goto a }"],
     [process("either { when flag } or { goto a }"), "P.a { goto a }"],
+    [process("either { when flag } or { when x == 0  goto a }"), "P.a { when x == 0  goto a }"],
     [process("either { skip } or { x := x  goto a }"), "P.a { x := x  goto a }"],
-    [process(`if flag { x := 2  goto b }\n ${STAY}`), "P.a { goto a }"],
-    [process("pick stay in bool { if stay { goto a } }"), "P.a { goto a }"],
-    [process("pick n in 0..2 { if n == 0 { x := 2 } else if n == 1 { goto a } }"), "P.a { goto a }"],
+    [process("either { skip } or { flag := false  goto a }"), "P.a { flag := false  goto a }"],
+    [process("pick stay in bool { if stay { goto a } }"), "P.a stay"],
     [process("pick n in 0..2 { let go = n > 0\n if go { x := n } else { goto a } }"), "P.a { goto a }"],
     [`${process(STAY, "")}fairness weak(i in 0..1): P(i)`, "P.a { goto a }"],
-    [`${process(STAY, "")}fairness strong(i in 0..1): P(i) when not P(i) at b`, "P.a { goto a }"],
+    [`${process(STAY, "")}fairness weak: P(_)`, "P.a { goto a }"],
+    [`${process(STAY, "")}fairness strong(i in 0..1): P(i) when flag`, "P.a { goto a }"],
+    [`type Id = symmetric 2\nfair process P(i in Id) { a: ${STAY}  b: x := 1 }`, "P.a { goto a }"],
+    [`fair process P { a: ${STAY}  b: x := 1  on crash { when flag  flag := false  goto a } }`, "P.a { goto a }"],
+    [retry(CALL), "C.rpc.call { return false }"],
+    [retry("pick ok in bool { return ok }"), "C.rpc.call call"],
+    [`${retry(CALL, "")}fairness weak: C.start or C.rpc or C.end`, "C.rpc.call { return false }"],
     ["fair action A { either { x := 1 } or { skip } }", "A { skip }"],
+    ["fair action A((m, n) in {(x, 1)}, k in m..n) { either { x := k } or { skip } }", "A { skip }"],
     ["def Try { either { x := 1 } or { skip } }\naction A { Try }\nfairness weak: A", "A { skip }"],
-  ])("is found in %j", (declarations, branch) => {
-    expect(branchesIn(declarations)).toEqual([branch]);
+  ])("is found in %j", async (declarations, branch) => {
+    expect(await branchesIn(declarations)).toEqual([branch]);
   });
+
+  const FLIP = "fair action Flip { flag := not flag }";
 
   it.each([
-    process(STAY, ""),
-    process("while flag { skip }"),
-    process("if flag { goto a }"),
-    process("either { when flag  goto a } or { when not flag }"),
-    process("pick j in 0..1 { if x == j { goto a } }"),
-    process("either { skip } or { goto done }"),
-    process(`flag := not flag\n ${STAY}`),
+    process("while flag { skip }", "strongly fair ") + FLIP,
+    process("either { when flag  goto a } or { when not flag }", "strongly fair ") + FLIP,
+    `${process("either { when i == 0  goto a } or { when i == 1 }", "")}fairness weak: P(_)`,
+    retry("return not flag", "strongly fair ") + FLIP,
     process("either { x := 2 } or { skip }"),
-    process("either { goto a } or { goto a }"),
-    `${process(STAY, "")}fairness weak(i in 0..1): P(i) when not P(i) at a`,
-    "fair action A { receive m from c\n either { flag := m } or { skip } }",
-    "fair action A { either { x := 1 } or { skip }\n flag := true }",
-    "fair action A { for n in 0..1 { either { x := n } or { skip } } }",
-  ])("is not found in %j", (declarations) => {
-    expect(branchesIn(declarations)).toEqual([]);
+    "fair process P { a: either { x := 1 } or { x := 1  goto a }  on crash { when x == 0  goto a } }",
+    `${retry(CALL)}fairness strong: C.rpc.reply`,
+    `${process(STAY)}fair action A { x := 1 }`,
+    "action A { either { x := 1 } or { skip } }\nfairness weak: A when x' != x",
+    "fair action A(n in 0..1) { either { x := 1 } or { when n == 0 } }",
+  ])("is not found in %j", async (declarations) => {
+    expect(await branchesIn(declarations)).toEqual([]);
   });
 
-  it.each(["reference", "generated"] as const)("has advice that lets the process stay, with %s", async (engine) => {
+  it("is found with dead locals reset", async () => {
+    const declarations = `fair process P { var t: 0..1 = 0  s: t := 1  a: ${STAY}  b: x := 1 }`;
+    expect(await branchesIn(declarations, { reduce: true })).toEqual(["P.a { goto a }"]);
+  });
+
+  it("is found in a part of the states", async () => {
+    const model = modelOf(`${HEAD}${retry(CALL)}var n: int = 0\naction Count { n += 1 }`);
+    const { findings } = await check(model, { maxStates: 50 });
+    expect(findings).toMatchObject([{ name: "C.rpc.call", claims: ["Set"] }]);
+  });
+
+  it("costs no search if no choice stutters", async () => {
+    const onProvisional = () => expect.unreachable();
+    const step = "either { skip } or { when flag  flag := false  goto a }";
+    expect(await branchesIn(process(step), { onProvisional })).toEqual([]);
+  });
+
+  it("has advice that shows the bug", async () => {
     const alternation = `spec Alternation
 var turn: 0..1 = 0
 fair process P(i in 0..1) {
@@ -69,14 +106,14 @@ fair process P(i in 0..1) {
 property Served: forall i in 0..1: P(i) at wait ~> P(i) at cs
 `;
     const outcomeOf = async (text: string) => {
-      const { claims, findings } = await check(modelOf(text), { engine, continue: true });
+      const { claims, findings } = await check(modelOf(text), { continue: true });
       return { served: claims.at(-1)?.status, findings };
     };
     const { served, findings } = await outcomeOf(alternation);
     const instead = "fairness weak(i in 0..1): P(i) when not P(i) at away";
     expect(served).toBe("holds");
     expect(findings).toMatchObject([{ kind: "fair branch only stutters", name: "P.away", instead }]);
-    expect(formatFinding(present(findings[0]))).toContain("write `goto done` there");
+    expect(formatFinding(present(findings[0]))).toContain("without which Served would fail");
     for (const repaired of [
       alternation.replace("goto away }", "goto done }"),
       alternation.replace("fair ", "") + instead,

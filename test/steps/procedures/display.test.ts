@@ -216,13 +216,14 @@ it("reports a written label once, and only if no call takes it", async () => {
     procedure unused() { u: skip }
     fair process P { a: f(1)  f(2)  idle()  idle() }
     fair process Q { var k: int = 0  a: for j in {1, 3} { f(1) }  idle()  if k == 1 { k := 2 } }
-    invariant I: x < 5`);
+    invariant I: x < 5
+    property Ends: eventually P at done`);
   const { findings, notes = [] } = await check(model, { engine: "reference" });
   expect([...findings.map(formatFinding), ...notes.map(({ message }) => message)]).toMatchInlineSnapshot(`
     [
       "label f.never is never reached",
       "no process calls the procedure unused",
-      "a branch of P.idle.w only stutters, so fairness still forces another branch; to let the process stay for ever, write \`goto done\` there, or make it fair only by \`fairness weak: P when not P at idle.w\`",
+      "a branch of P.idle.w only stutters, so fairness forces another branch, without which Ends would fail; to let the process stay for ever, make it fair only by \`fairness weak: P when not P at idle.w\`",
       "f.o never takes the branch \`if x == 8\`",
       "Q never takes the branch \`if k == 1\`",
     ]

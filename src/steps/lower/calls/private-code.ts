@@ -1,4 +1,5 @@
 import { cached } from "../../../base/cached.js";
+import type { JoinedCode } from "../../../base/joined-code.js";
 import { present } from "../../../base/present.js";
 import {
   AccessWalk,
@@ -10,7 +11,13 @@ import {
 import { crashBlockOf } from "../../../typed/ir/crashes.js";
 import type * as ir from "../../../typed/ir/ir.js";
 import { blocksOf, withParts } from "../../../typed/ir/visit.js";
-import { crashHiddenFromClaim, notPrivate, type Offence } from "../../errors/private-code.js";
+import {
+  type ClaimedAssignment,
+  crashHiddenFromClaim,
+  describeJoinedCode,
+  notPrivate,
+  type Offence,
+} from "../../errors/private-code.js";
 import { findLive, findObserved, type Slots } from "../../reduce/live-locals.js";
 import { type Context, lookUp } from "../context.js";
 import type { GuestCode } from "../places.js";
@@ -34,8 +41,11 @@ interface Privacy {
   readonly claimed: Slots;
 }
 
-export function checkGuestCode(model: ir.Model, context: Context): void {
-  if (context.guestCode.length === 0) return;
+/** Reports the code that is not private. Returns the code that only claims can tell from a step of its own. */
+export function checkGuestCode(model: ir.Model, context: Context): readonly JoinedCode[] {
+  if (context.guestCode.length === 0) return [];
+  const readers = findReaders(model);
+  const claimed = new Map<GuestCode, readonly ClaimedAssignment[]>();
   const observed = findObserved({ ...model, constraints: [], fairness: [], done: undefined }, []);
   const privacies = new Map<ir.Process, Privacy>();
   const offences = new Map<GuestCode, Offence>();
@@ -44,13 +54,37 @@ export function checkGuestCode(model: ir.Model, context: Context): void {
   for (const code of context.guestCode.toReversed()) {
     const process = present(model.processes[lookUp(code.process.declaration, context.processOf)]);
     const privacy = cached(privacies, process, () => ({ process, observed, ...findSurvivors(process, model) }));
-    const found = unvisited(code.lowered, visited).flatMap((statement) => offencesOf(statement, privacy, model));
+    const statements = unvisited(code.lowered, visited);
+    const assignments = statements.flatMap((each): ClaimedAssignment[] => {
+      if (each.kind !== "assign" || each.implicit !== undefined || !readers.has(each.slot)) return [];
+      return [{ variable: present(model.variables[each.slot]).name, readers: [...present(readers.get(each.slot))] }];
+    });
+    if (assignments.length > 0) claimed.set(code, assignments);
+    const found = statements.flatMap((statement) => offencesOf(statement, privacy, model));
     const offence = found.find(({ kind }) => kind !== "claimed");
     if (offence !== undefined) offences.set(code, offence);
     else if (found[0] !== undefined)
       context.warnings.set(code.statement.span.start, crashHiddenFromClaim(code, found[0]));
   }
   context.diagnostics.push(...notPrivate(new Map([...offences].reverse()), context.typed));
+  return offences.size > 0 ? [] : describeJoinedCode(new Map([...claimed].reverse()), context.typed, model.source);
+}
+
+/** Returns, by slot, the claims that read it. More states cannot break a `reachable`. */
+function findReaders(model: ir.Model): ReadonlyMap<number, ReadonlySet<string>> {
+  const readers = new Map<number, Set<string>>();
+  for (const claim of model.claims.filter(({ kind }) => kind !== "reachable")) {
+    const access = ({ slot, mode }: StateAccess): void => {
+      if (mode === "read") cached(readers, slot, () => new Set()).add(claim.name);
+    };
+    const walk = new AccessWalk(model, { access });
+    for (const expr of expressionsOf(claim)) walk.visitExpr(expr);
+  }
+  return readers;
+}
+
+function expressionsOf({ predicate, refinement }: ir.Claim): readonly ir.Expr[] {
+  return predicate ? [predicate] : (refinement?.parts.map(({ value }) => value) ?? []);
 }
 
 function unvisited(block: ir.Block, visited: Set<ir.Statement>): readonly ir.Statement[] {
@@ -70,9 +104,7 @@ function findSurvivors(process: ir.Process, model: ir.Model): Pick<Privacy, "dur
   };
   // A claim reads its variables at every label.
   const { span } = process;
-  const observers = model.claims.flatMap(
-    ({ predicate, refinement }) => predicate ?? refinement?.parts.map(({ value }) => value) ?? [],
-  );
+  const observers = model.claims.flatMap(expressionsOf);
   const body = observers.map((value): ir.Statement => ({ kind: "let", span, pattern: { kind: "wildcard" }, value }));
   return {
     durable: liveAtCrash(process.labels),

@@ -30,6 +30,8 @@ export interface Branch {
   readonly checkStep?: Callee | undefined;
   /** Address of `Counters.arms`, if they are counted. */
   readonly arms?: number | undefined;
+  /** Address of a word that a stuttering branch sets to 1: see program/fair-choices.ts. */
+  readonly stuttered?: number | undefined;
   /** Defined if the actor of each branch is needed. */
   readonly actors?: { setOther(f: FunctionContext): void } | undefined;
   /** The process that takes the step. Its parameter is a bound name. */
@@ -119,6 +121,7 @@ export function endBranch(f: FunctionContext, branch: Branch): void {
     return;
   }
   commitArms(arms, f);
+  if (branch.stuttered !== undefined) noteStuttering(f, branch.stuttered);
   if (transition >= 0) f.context.profiling?.countTaken(f.code, transition);
   if (f.context.symmetry !== undefined && transition >= 0) noteOrbitChange(f, transition);
   if (checkStep !== undefined) f.code.i32(f.frame).call(checkStep);
@@ -127,6 +130,11 @@ export function endBranch(f: FunctionContext, branch: Branch): void {
   keepNodes(f);
   stopIf(f);
   f.code.br(next);
+}
+
+function noteStuttering({ code, context, frame }: FunctionContext, word: number): void {
+  code.i32(frame).call(defineDiffers(context)).op("i32.eqz");
+  code.if("none", () => code.i32(word).i32(1).memory("i32.store"));
 }
 
 /** Sets the transition's flag if the successor differs from the expanded state, even within its orbit. */

@@ -19,7 +19,8 @@ import { callCurrentLabel, type StepContext, writeAction, writeLabels, writeLoss
 
 export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, f: FunctionContext): Type {
   if (expr.kind === "enabled") {
-    testBranch(expr.step, { isStrict: expr.strict, ...(expr.moves && searchForMove(expr.outcome, f)) }, f);
+    const search = expr.stutters ? searchForState(f.frame, f) : expr.moves && searchForMove(expr.outcome, f);
+    testBranch(expr.step, { isStrict: expr.strict, ...search }, f);
     return BOOL;
   }
   const { code, context } = f;
@@ -27,13 +28,18 @@ export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, f: Function
   code.i32(f.frame).call(differs);
   code.if(
     "i32",
-    () => testBranch(expr.step, { testUnwanted: (end) => end.code.i32(end.frame).call(differs) }, f),
+    () => testBranch(expr.step, searchForState(present(f.next), f), f),
     () => code.i32(0),
   );
   return BOOL;
 }
 
 type Search = Partial<Pick<StepContext, "isStrict" | "testUnwanted" | "frames">>;
+
+function searchForState(address: number, { context }: FunctionContext): Search {
+  const differs = defineDiffers(context, address);
+  return { testUnwanted: (end) => end.code.i32(end.frame).call(differs) };
+}
 
 function searchForMove(outcome: Expr | undefined, f: FunctionContext): Search {
   const isWanted = outcome === undefined ? defineDiffers(f.context, f.frame) : writeOutcome(outcome, f);

@@ -3,7 +3,8 @@ import type { EmittedFunctions } from "../../../engine/abi/abi.js";
 import type { Callee, Label, Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import { withoutCrash } from "../../ir/crashes.js";
-import type { Channel, Process, Type } from "../../ir/ir.js";
+import type { Block, Channel, Process, Type } from "../../ir/ir.js";
+import { fairChoicesOf, stutterWordOf } from "../../program/fair-choices.js";
 import { sizeOf } from "../../values/domain.js";
 import type { Value } from "../../values/value.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
@@ -158,8 +159,9 @@ function countTried(transition: number, { tried }: StepContext, f: FunctionConte
 
 function branchOf(
   transition: number,
-  { tried, isStrict, mayDraw, checkStep, testUnwanted, part, arms, actors }: StepContext,
+  { context: { model }, tried, isStrict, mayDraw, checkStep, testUnwanted, part, arms, actors }: StepContext,
   running: Process | undefined,
+  body: Block = [],
 ): Omit<Branch, "next"> {
   return {
     transition: tried === undefined ? undefined : transition,
@@ -170,6 +172,7 @@ function branchOf(
     testUnwanted,
     part,
     arms,
+    stuttered: arms !== undefined && fairChoicesOf(model).has(body) ? arms + 4 * stutterWordOf(model) : undefined,
     actors,
   };
 }
@@ -196,7 +199,7 @@ export function writeAction(
     deferArms(body, branch.arms, f);
     onCopy(f, () => writeStatements(body, f, branch, endBranch));
   };
-  writeAlternative(f, branchOf(transition, stepContext, undefined), (branch) =>
+  writeAlternative(f, branchOf(transition, stepContext, undefined, body), (branch) =>
     chooseBranches({ binders: parameters, body }, f, branch, visit, given),
   );
   f.code.i32(0);
@@ -328,7 +331,7 @@ function writeLabel(
   deferArms(body, stepContext.arms, f);
   countTried(transition, stepContext, f);
   const part = stepContext.part?.labels.includes(label) ? undefined : stepContext.part;
-  writeAlternative(f, branchOf(transition, { ...stepContext, part }, process), (branch) =>
+  writeAlternative(f, branchOf(transition, { ...stepContext, part }, process, whole), (branch) =>
     onCopy(f, () => writeStatements(body, f, branch, endBranch)),
   );
   f.code.i32(0);

@@ -1,5 +1,5 @@
 import { present } from "../../../base/present.js";
-import { addArms, wordsFor } from "../../../engine/arms.js";
+import { addArms } from "../../../engine/arms.js";
 import type { Draws } from "../../../engine/draws.js";
 import {
   type Fault,
@@ -11,6 +11,7 @@ import {
 } from "../../../engine/transition-system.js";
 import { hasCrashes } from "../../ir/crashes.js";
 import type { Expr, Model } from "../../ir/ir.js";
+import { armWordsOf, fairChoicesOf, stutterWordOf } from "../../program/fair-choices.js";
 import type { Program, SiteCounters } from "../../program/program.js";
 import type { Value } from "../../values/value.js";
 import { holds } from "./expressions.js";
@@ -33,6 +34,8 @@ export class Interpreter implements TransitionSystem<State> {
   readonly arms: Uint32Array;
   draws: Draws | undefined;
   readonly #model: Model;
+  /** By transition. */
+  readonly #isFairChoice: readonly boolean[];
   /** Shared by all predicates, which are evaluated one at a time. */
   readonly #environment: Value[];
 
@@ -44,14 +47,16 @@ export class Interpreter implements TransitionSystem<State> {
     const { model } = program;
     this.#model = model;
     this.#environment = newEnvironment(program);
-    this.transitions = transitionSources(model).map((origin) => origin.transition);
+    const sources = transitionSources(model);
+    this.transitions = sources.map((origin) => origin.transition);
     this.invariants = claims.invariants.length;
     this.reachables = claims.reachables.length;
     this.constraints = model.constraints.length;
     this.stepInvariants = claims.stepInvariants.length;
     this.hasCrashes = hasCrashes(model);
     this.tried = new Uint32Array(this.transitions.length);
-    this.arms = new Uint32Array(wordsFor(model.arms?.length ?? 0));
+    this.arms = new Uint32Array(armWordsOf(model));
+    this.#isFairChoice = sources.map(({ body }) => fairChoicesOf(model).has(body));
     const { length } = model.sites;
     this.siteCounters = { evaluated: new Uint32Array(length), witnessed: new Uint32Array(length) };
   }
@@ -80,7 +85,9 @@ export class Interpreter implements TransitionSystem<State> {
       },
       end: (frame, transition) => {
         addArms(this.arms, arms);
-        return visitor.step(new State(frame.values, state), transition);
+        const next = new State(frame.values, state);
+        if (this.#isFairChoice[transition] && next.equals(state)) this.arms[stutterWordOf(this.#model)] = 1;
+        return visitor.step(next, transition);
       },
       fault: (fault, _, transition) => visitor.fault(fault, transition),
     });

@@ -1,7 +1,7 @@
 import { present } from "../../../base/present.js";
 import { EvaluationFault, type Fault, resultOrFault, type Transition } from "../../../engine/transition-system.js";
 import { withoutCrash } from "../../ir/crashes.js";
-import type { ExprNode, ExprOf, Model, StepPart, Stepper, StepReference } from "../../ir/ir.js";
+import type { Block, ExprNode, ExprOf, Model, StepPart, Stepper, StepReference } from "../../ir/ir.js";
 import { lookUp } from "../../values/small-tables.js";
 import { asProduct, entriesOf, same, type Value } from "../../values/value.js";
 import { branchPointsOf, choicesAt } from "./binders.js";
@@ -85,8 +85,9 @@ export function withBlockingFaults<T>(run: () => T): { readonly result: T; reado
   }
 }
 
-export function isEnabled({ step, strict, moves, outcome }: ExprOf["enabled"], frame: Frame): boolean {
+export function isEnabled({ step, strict, moves, stutters, outcome }: ExprOf["enabled"], frame: Frame): boolean {
   const { program, values, environment } = frame;
+  if (stutters) return hasBranchTo((after) => hasValues(after, values), step, frame, strict);
   const hasOutcome = (after: Frame): boolean => {
     if (outcome === undefined) return true;
     const truth = resultOrFault(() => holds(outcome, new Frame(program, values, environment, after.values)));
@@ -155,6 +156,7 @@ export interface SuccessorVisitor extends Pick<BranchVisitor, "arms" | "draws" |
 export interface TransitionSource {
   readonly stepper: Stepper;
   readonly label: number;
+  readonly body: Block;
   readonly transition: Transition;
 }
 
@@ -166,14 +168,15 @@ export function transitionSources(model: Model): readonly TransitionSource[] {
 function sourcesOfStepper(stepper: Stepper, model: Model): readonly TransitionSource[] {
   switch (stepper.kind) {
     case "action": {
-      const { name, span } = present(model.actions[stepper.action]);
-      return [{ stepper, label: 0, transition: { kind: "action", name, span } }];
+      const { name, body, span } = present(model.actions[stepper.action]);
+      return [{ stepper, label: 0, body, transition: { kind: "action", name, span } }];
     }
     case "process": {
       const { name, labels } = present(model.processes[stepper.process]);
       return labels.slice(0, -1).map((at, label) => ({
         stepper,
         label,
+        body: at.body,
         transition: {
           kind: "label",
           name: `${name}.${at.name}`,
@@ -185,7 +188,7 @@ function sourcesOfStepper(stepper: Stepper, model: Model): readonly TransitionSo
     case "lose": {
       const { name, slot } = present(model.channels[stepper.channel]);
       const { span } = present(model.variables[slot]);
-      return [{ stepper, label: 0, transition: { kind: "lose", name: `lose ${name}`, span } }];
+      return [{ stepper, label: 0, body: [], transition: { kind: "lose", name: `lose ${name}`, span } }];
     }
   }
 }

@@ -62,12 +62,16 @@ export class Actors implements Fairness {
   readonly conditions: ExprCondition[] = [];
   readonly #variants = new Map<number, ActorVariants>();
   readonly #instances: GroupInstance[] = [];
+  /** By actor: the group that the word `fair` gives it. */
+  readonly #ownGroups = new Map<number, number | undefined>();
 
   constructor(program: Program) {
     this.#program = program;
     const declared = resultOrFault(() => program.model.fairness.flatMap((each) => this.#declare(each)));
     this.#declared = Array.isArray(declared) ? declared : [];
     this.fault = Array.isArray(declared) ? undefined : declared;
+    for (const { fairWhen } of [...program.model.actions, ...program.model.processes])
+      if (fairWhen) this.conditions.push({ ...trueAtom(fairWhen), about: "step" });
   }
 
   groupsOf(actor: number): readonly number[] {
@@ -116,19 +120,21 @@ export class Actors implements Fairness {
   }
 
   #addActor(stepper: Exclude<Stepper, { kind: "lose" }>, values: readonly Value[]): number {
-    const [index, { fairness, name }] = this.#stepperOf(stepper);
+    const [index, { fairness, fairWhen, name }] = this.#stepperOf(stepper);
     const named = this.#declared.filter(({ members }) =>
       members.some(
         ({ kind, index: other, wanted }) => kind === stepper.kind && other === index && hasArguments(values, wanted),
       ),
     );
-    // The own group of an actor is its first one.
-    const instance: GroupInstance = { values, groupFor: (others) => this.groupsOf(this.actor(stepper, others))[0] };
+    const instance: GroupInstance = { values, groupFor: (others) => this.#ownGroups.get(this.actor(stepper, others)) };
     const own =
       fairness === "none" ? [] : [this.#addGroup({ strength: fairness, name: groupName(name, values) }, instance)];
-    const always = [...own, ...named.filter(({ condition }) => condition === undefined).map(({ group }) => group)];
-    const conditional = named.filter(({ condition }) => condition !== undefined);
+    const ownCondition = fairWhen && this.conditions.findIndex(({ expr }) => expr === fairWhen);
+    const all = [...own.map((group) => ({ group, members: [], condition: ownCondition })), ...named];
+    const always = all.filter(({ condition }) => condition === undefined).map(({ group }) => group);
+    const conditional = all.filter(({ condition }) => condition !== undefined);
     const actor = this.#groupsOf.push(always) - 1;
+    this.#ownGroups.set(actor, own[0]);
     if (conditional.length > 0)
       this.#variants.set(actor, { always, conditional, byGroups: new Map([[always.join(), actor]]) });
     return actor;

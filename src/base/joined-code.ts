@@ -1,0 +1,18 @@
+import type { Span } from "./source.js";
+
+/** Code that runs in a step of another body, and assigns what a claim reads. One label gives it a step of its own. */
+export interface JoinedCode {
+  /** The names of those claims. */
+  readonly readers: readonly string[];
+  /** The first such assignment, with its variable and the step in which it runs. */
+  readonly span: Span;
+  readonly variable: string;
+  readonly step: string;
+  /** The new label, the offset of its statement, and the process or procedure that gets it. */
+  readonly label: string;
+  readonly place: number;
+  readonly body: Span;
+  /** A clause that describes the edits. */
+  readonly advice: string;
+  readonly edits: readonly { readonly span: Span; readonly text: string }[];
+}

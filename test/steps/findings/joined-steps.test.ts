@@ -1,0 +1,100 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { checkClaims } from "../../../src/check/check.js";
+import { applyEdits } from "../../../src/engine/crash-caveat.js";
+import { type CompileOptions, check, compile } from "../../../src/index.js";
+
+const LOCK = `var owner: 0..2 = 0
+procedure acquire(me: 1..2) { take: when owner == 0  owner := me }
+procedure release() { give: owner := 0 }
+procedure resign(): bool { give: owner := 0  return false }
+`;
+const STEP_DOWN = "procedure stepDown(var flag: bool) { release()  flag := false }\n";
+const ONE_LEADER = "invariant C: not (Node(1).leads and Node(2).leads)";
+const RACE = "release()  leads := false";
+
+const nodes = (work: string, rest = ONE_LEADER) => `process Node(i in 1..2) {
+  var leads: bool = false
+  start: acquire(i)  leads := true
+  work: ${work}
+}
+${rest}\n`;
+
+const FILES: Record<string, string> = {
+  "one.steps": "spec One\nvar n: 0..2 = 0\naction Up { when n == 0  n := 1 }\naction Down { n := 0 }",
+  "down.steps":
+    "spec Down\nprocedure stepDown(var o: 0..2, var flag: bool) { flag := free(o) }\nprocedure free(var o: 0..2): bool { g: o := 0  return false }",
+};
+
+function modelOf(text: string, options?: CompileOptions) {
+  const { model, diagnostics } = compile(text, { read: (path) => present(FILES[path]), ...options });
+  if (model === undefined) throw new Error(diagnostics[0]?.message);
+  return model;
+}
+
+async function examine(text: string, options?: CompileOptions) {
+  const model = modelOf(text, options);
+  const result = await check(model, { engine: "reference" });
+  expect(result.status).toBe("holds");
+  const places = result.findings.flatMap((each) => ("hiddenFrom" in each ? model.source.slice(each.span) : []));
+  return { ...result, places, model };
+}
+
+describe("code that runs in a step of another body", () => {
+  it.each([
+    [nodes(RACE), "leads := false"],
+    [nodes("leads := resign()"), "leads := resign()"],
+    [nodes("let kept = resign()  if not kept { leads := kept }"), "leads := kept"],
+    [nodes("for k in 1..1 { release() }  leads := false"), "leads := false"],
+    [STEP_DOWN + nodes("stepDown(leads)"), "flag := false"],
+    [`def Clear(var flag: bool) { flag := false }\n${nodes("release()  Clear(leads)")}`, "Clear(leads)"],
+    [`procedure rest(var flag: bool) { flag := false  r: skip }\n${nodes("owner := 0  rest(leads)")}`, "flag := false"],
+    [nodes(RACE, "def Leaders = {k in 1..2: Node(k).leads}\ninvariant C: size(Leaders) < 2"), "leads := false"],
+    [nodes(RACE, "invariant C: not (Node(1).leads and Node(2) at {work, release})"), "leads := false"],
+    [nodes(RACE, "step invariant C: owner == 0 and owner' == 2 => not Node(1).leads"), "leads := false"],
+    [nodes(RACE, 'refines C from "one.steps" with { n = size({k in 1..2: Node(k).leads}) }'), "leads := false"],
+    [nodes(RACE, "invariant C: Node(1).leads => 2 div owner == 2"), "leads := false"],
+  ])("hides a race in %j", async (declarations, place) => {
+    const text = `spec T\n${LOCK}${declarations}`;
+    const { places, callCaveat } = await examine(text);
+    expect(places).toEqual([place]);
+    const { claims, faults, repair } = present(callCaveat);
+    const repaired = await checkClaims(modelOf(applyEdits(text, present(repair).edits)), { engine: "reference" });
+    expect(repaired.status).toBe("fails");
+    expect((repaired.faults[0] ?? repaired.claims[1])?.trace).toEqual(present(claims[0] ?? faults[0]).trace);
+  });
+
+  it.each([
+    nodes("leads := false  release()"),
+    nodes(RACE, "invariant C: owner <= 2"),
+    nodes(RACE, "invariant C: Node(1).leads == (Node(1) at {work, release})"),
+    nodes(RACE, "invariant C: Node(1) at release => Node(1).leads and owner == 1"),
+    nodes(RACE, "property C: Node(1).leads ~> not Node(1).leads\nfairness weak: Node(1).work or Node(1).release"),
+  ])("hides nothing in %j", async (declarations) => {
+    const { places, callCaveat } = await examine(`spec T\n${LOCK}${declarations}`);
+    expect([places, callCaveat]).toEqual([[], undefined]);
+  });
+
+  it("changes no count, and has one result in both engines", async () => {
+    const { model, counts, findings, callCaveat } = await examine(`spec T\n${LOCK}${nodes(RACE)}`);
+    expect((await checkClaims(model)).counts).toEqual(counts);
+    expect(await check(model, { engine: "generated" })).toMatchObject({ counts, findings, callCaveat });
+  });
+
+  it("is searched with the chosen model, its constants, and labels in imported files", async () => {
+    const claim = "invariant C: A + B < 2 or not (Node(1).leads and Node(2).leads)";
+    const text = `spec T\nimport "down.steps"\nconst A = 0\nconst B = 0\n${LOCK}${nodes("stepDown(owner, leads)", claim)}
+model first { holds C }\nmodel second with A = 1 { holds C }`;
+    expect((await examine(text, { model: "second" })).callCaveat).toBeUndefined();
+    const { places, callCaveat } = await examine(text, { model: "second", constants: { B: "1" } });
+    expect(places).toEqual(["flag := free(o)"]);
+    expect(callCaveat?.repair?.advice).toContain("in line 2 of down.steps");
+  });
+
+  it("says so if a limit ends the second search", async () => {
+    const { model, counts } = await examine(`spec T\n${LOCK}${nodes("leads := false  release()")}`);
+    const { status, callCaveat } = await check(model, { engine: "reference", maxStates: counts.states });
+    expect(status).toBe("holds");
+    expect(callCaveat).toMatchObject({ claims: [], undecided: { claims: ["C"], cut: { kind: "max-states" } } });
+  });
+});
