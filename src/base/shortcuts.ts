@@ -12,8 +12,9 @@ function isListed(variable: string, shortcut: string): boolean {
   return (globalThis as Host).process?.env?.[variable]?.split(",").includes(shortcut) ?? false;
 }
 
+/** The name `all` stands for every shortcut. */
 export function isSwitchedOff(shortcut: string): boolean {
-  return isListed("EVERYSTEP_OFF", shortcut);
+  return isListed("EVERYSTEP_OFF", shortcut) || isListed("EVERYSTEP_OFF", "all");
 }
 
 /** True if the shortcut is to be taken also where it does not pay. */

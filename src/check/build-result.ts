@@ -6,6 +6,7 @@ import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/resul
 import type { PathState } from "../search/path.js";
 import { findFrozenClaims, findingsOf, findUntakenBranches } from "./findings.js";
 import { claimResults } from "./outcome/claim-outcome.js";
+import { pathToFault } from "./outcome/confirm.js";
 import { coverageOf, statusOf } from "./outcome/grant-holds.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import { faultResult, traceOf } from "./outcome/trace.js";
@@ -50,7 +51,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     claims,
     faults: [
       ...verdicts.faults.map((found, at) => {
-        const fault = faultResult(engine, found, path(found.where));
+        const fault = faultResult(engine, found, pathToFault(engine.system, search, found));
         const choicesHere = choices.faults[at];
         return choicesHere === undefined ? fault : { ...fault, choices: choicesHere };
       }),

@@ -13,7 +13,7 @@ import type { Threads } from "../search/runtime/team.js";
 import type { TeamGrowth } from "../search/runtime/team-growth.js";
 import type { Bounds } from "../search/storage/memory-budget.js";
 import { withCaveats } from "./caveats.js";
-import { chooseEngine, startReference } from "./choose-engine.js";
+import { chooseEngine, startReference, withSwitches } from "./choose-engine.js";
 import { conclude, decide } from "./conclude.js";
 import type { InductOptions } from "./induction.js";
 import type { ViolationListener } from "./listing-search.js";
@@ -99,7 +99,8 @@ export async function check(model: Outline, options: CheckOptions = {}): Promise
 }
 
 /** Like `check`, but without the searches of caveats.ts. */
-export async function checkClaims(given: Outline, options: CheckOptions = {}): Promise<CheckResult> {
+export async function checkClaims(given: Outline, wanted: CheckOptions = {}): Promise<CheckResult> {
+  const options = withSwitches(wanted);
   const model = options.engine === "reference" ? given : (languageOf(given).withTimeBound?.(given) ?? given);
   const make = engineFactoryOf(model, options.engine);
   const checkOnce = (each: InternalOptions) => checkWith(make, model, each, chooseEngine(each));

@@ -1,4 +1,5 @@
 import { present } from "../base/present.js";
+import { isSwitchedOff } from "../base/shortcuts.js";
 import type { CompiledModel } from "../engine/abi/abi.js";
 import { asUnsupported, Unsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
@@ -26,8 +27,8 @@ import { refinementChecks } from "./temporal/refinement.js";
  */
 
 export function chooseEngine<S>(options: InternalOptions): StartSearch<S> {
-  if (options.engine === "reference") return startReference;
   if (options.listing !== undefined) return startListing(options.listing);
+  if (options.engine === "reference") return startReference;
   const { memory, resident, available, disk, threads, collectGarbage } = options;
   const workers = threads ? options.workers : 1;
   const resources = { memory, resident, available, disk, threads, workers, collectGarbage };
@@ -100,7 +101,18 @@ function doubtAbout(saved: SearchHead, compiled: CompiledModel, areRefinementsPl
   return undefined;
 }
 
-export function isCompiledEngineRequired({ engine, keeper, from }: CheckOptions): boolean {
+type EngineOptions = Pick<CheckOptions, "engine" | "keeper" | "from">;
+
+/** Applies the switches `compiler` and `symmetry`, unless an option or a checkpoint needs these shortcuts. */
+export function withSwitches<O extends EngineOptions>(options: O): O {
+  return {
+    ...options,
+    ...(isSwitchedOff("compiler") && !isCompiledEngineRequired(options) && { engine: "reference" }),
+    ...(isSwitchedOff("symmetry") && options.from === undefined && { symmetry: false }),
+  };
+}
+
+export function isCompiledEngineRequired({ engine, keeper, from }: EngineOptions): boolean {
   return engine === "generated" || keeper !== undefined || from !== undefined;
 }
 

@@ -2,6 +2,7 @@ import { present } from "../base/present.js";
 import type { Engine } from "../engine/engine.js";
 import type { BreadthOptions } from "../search/breadth-first.js";
 import { NOWHERE } from "../search/visited-set.js";
+import { confirmTruth } from "./outcome/confirm.js";
 import { ReferenceSearch } from "./reference-search.js";
 
 /*
@@ -59,6 +60,7 @@ export class ListingSearch<S> extends ReferenceSearch<S> {
       const truth = system.stepInvariant(index, before, after);
       if (truth === true) continue;
       if (truth === false) {
+        if (!this.isPlain) confirmTruth(false, this.#engine.system.stepInvariant(index, before, after), "a violation");
         verdicts.violatingSteps[index] ??= { from, branch };
         this.#list(present(this.#engine.stepInvariants[index]), from, after);
       } else verdicts.fault(truth, { kind: "step invariant", index, branch }, from);
@@ -72,6 +74,7 @@ export class ListingSearch<S> extends ReferenceSearch<S> {
       const truth = system.invariant(index, state);
       if (truth === true) continue;
       if (truth === false) {
+        if (!this.isPlain) confirmTruth(false, this.#engine.system.invariant(index, state), "a violation");
         verdicts.violations[index] ??= id;
         this.#list(present(this.#engine.invariants[index]), from, state);
       } else verdicts.fault(truth, { kind: "invariant", index }, id);

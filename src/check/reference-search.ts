@@ -2,8 +2,11 @@ import type { Engine } from "../engine/engine.js";
 import type { TemporalSemantics } from "../engine/temporal.js";
 import { Exploration } from "../liveness/explore.js";
 import { BreadthFirst, type BreadthOptions } from "../search/breadth-first.js";
+import { type PathState, stepTo } from "../search/path.js";
 import { sampledNumbers } from "../search/storage/state-sample.js";
 import type { FoundStep } from "../search/verdicts.js";
+import { NOWHERE } from "../search/visited-set.js";
+import { unconfirmed } from "./outcome/confirm.js";
 import type { GraphWithPredicates, SearchResult } from "./outcome/search-result.js";
 import { graphClaims } from "./temporal/graph-claims.js";
 import { InterpretedPredicates } from "./temporal/interpreted-predicates.js";
@@ -24,6 +27,8 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
   readonly #engine: Engine<S>;
   readonly #options: BreadthOptions;
   readonly #refinements: readonly RefinementCheck<S>[];
+  /** The states whose paths the plain engine has confirmed. */
+  readonly #confirmed = new Set([NOWHERE]);
 
   /** @param selected indices into `Outline.claims` */
   constructor(engine: Engine<S>, selected: readonly number[], options: ReferenceOptions) {
@@ -46,6 +51,28 @@ export class ReferenceSearch<S> extends BreadthFirst<S> implements SearchResult<
     this.counters.hasWrongMemo = true;
     this.counters.end ??= "stopped";
     return false;
+  }
+
+  get isPlain(): boolean {
+    return this.system.isMemoised !== true;
+  }
+
+  override path(number: number): readonly PathState<S>[] {
+    if (!this.isPlain) this.#confirmStepsTo(number);
+    return super.path(number);
+  }
+
+  #confirmStepsTo(number: number): void {
+    const { store } = this;
+    const { system } = this.#engine;
+    for (let at = number; !this.#confirmed.has(at); at = store.predecessor(at)) {
+      this.#confirmed.add(at);
+      const from = store.predecessor(at);
+      if (from === NOWHERE) return;
+      const step = stepTo(system, store.state(from), store.branch(at));
+      if (step === undefined || ("state" in step && !system.equals(step.state, store.state(at))))
+        throw unconfirmed("a step");
+    }
   }
 
   get symmetry() {

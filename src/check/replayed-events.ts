@@ -29,6 +29,8 @@ export interface EventOptions {
 export abstract class ReplayedEvents<S> implements SearchListener {
   readonly verdicts: Verdicts<S, number>;
   readonly refinedSteps: Map<number, FoundStep<number> | undefined>;
+  /** See `SearchResult`. A search does not go on after `withEffects`. */
+  isPlain = false;
   readonly #engine: Engine<S>;
   readonly #continueAfterViolation: boolean;
   readonly #isDecidedByLevel: boolean;
@@ -112,6 +114,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
   withEffects<T>(evaluate: () => T, offset?: number): T {
     const { effects } = this.#engine;
     if (effects === undefined) return evaluate();
+    this.isPlain = true;
     return effects.run(this.counters, evaluate, () => {
       throw this.#refusalAt(offset);
     });

@@ -12,6 +12,7 @@ import { InterpretedWalker } from "../search/walk/interpreted-walker.js";
 import { Simulation, type SimulationProgress } from "../search/walk/simulation.js";
 import { walkCode } from "../search/walk/walk-code.js";
 import { headOf } from "./build-result.js";
+import { withSwitches } from "./choose-engine.js";
 import { type DescribedWalks, describeWalks } from "./describe-walks.js";
 import { interpreterFor } from "./find-slowdowns.js";
 import { claimOf } from "./outcome/claim-outcome.js";
@@ -68,7 +69,8 @@ const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invar
  * @throws RangeError if `options.claims` names a claim that the spec does not have
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
-export function simulate(model: Outline, options: InternalOptions = {}): Promise<SimulationResult> {
+export function simulate(model: Outline, wanted: InternalOptions = {}): Promise<SimulationResult> {
+  const options = withSwitches(wanted);
   return simulateWith(engineFactoryOf(model, options.engine), model, options, (claims, onRefused) =>
     compileWalker(model, claims, options, onRefused),
   );

@@ -256,6 +256,10 @@ class OrbitSearchResult<S> implements SearchResult<S> {
     return this.#search.withoutGraph;
   }
 
+  get isPlain() {
+    return this.#search.isPlain;
+  }
+
   get isInterpreted() {
     return this.#search.isInterpreted;
   }

@@ -137,6 +137,8 @@ export interface TransitionSystem<S> {
   isExitRequested?(): boolean;
   /** True if the reference search must expand the state that it has found last. */
   readonly isNewestFirst?: boolean;
+  /** True if it keeps results between states. Its spec then has no effects. */
+  readonly isMemoised?: boolean;
   /** See `SearchCounters`. */
   readonly hasWrongMemo?: boolean;
   /** Returns an empty list that keeps states in less memory than an array. */

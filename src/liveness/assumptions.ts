@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../base/shortcuts.js";
 import type { Formula, Formulas } from "../engine/ltl.js";
 import type { Assumptions, FairGroup } from "../engine/temporal.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
@@ -137,12 +138,13 @@ export class AssumedBehaviours {
   /** Returns a behaviour that is fair to the groups and satisfies the formula. A lasso is preferred to a prefix. */
   *#satisfy(formula: Formula, allowsPrefix: boolean): TimeSliced<Lasso | undefined> {
     const [formulas, graph] = [this.#formulas, this.#graph];
+    const mayPretest = !graph.hasLoops && !isSwitchedOff("pretests");
     let prefix: Lasso | undefined;
     for (const each of casesOf(formula, formulas)) {
       if (each === formulas.false) continue;
       const { groups, within, avoided, isAboutLoop, rest } = sortConjuncts(each, formulas);
       const fair = this.#withGroups(groups);
-      if (isAboutLoop && !graph.hasLoops && !(yield* this.#hasLoop(within, avoided, fair, `loop ${each}`))) continue;
+      if (isAboutLoop && mayPretest && !(yield* this.#hasLoop(within, avoided, fair, `loop ${each}`))) continue;
       const options = { allowsPrefix: allowsPrefix && groups.length === 0, maxEffort: MAX_EFFORT };
       const lasso = yield* refute(formulas.not(rest), formulas, graph, fair, this.truths, `case ${each}`, options);
       if (lasso !== undefined && !isPrefix(lasso)) return lasso;

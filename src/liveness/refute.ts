@@ -1,3 +1,4 @@
+import { isSwitchedOff } from "../base/shortcuts.js";
 import type { Formula, Formulas } from "../engine/ltl.js";
 import type { TimeSliced } from "../engine/time-slices.js";
 import { Arena, Numbers, Slice } from "../search/storage/paged-list.js";
@@ -42,14 +43,18 @@ export function* refute(
   const negation = formulas.not(formulas.withStutterValue(formula, true));
   const bits = bitsOf(graph, fair);
   const persistence = persistenceOf(negation, formulas) ?? eventualPersistenceOf(negation, formulas, truths);
+  const mayPretest = !isSwitchedOff("pretests");
   const isAboutLoops =
-    persistence !== undefined && !graph.hasLoops && persistence.within.length + persistence.often.length > 0;
+    mayPretest &&
+    persistence !== undefined &&
+    !graph.hasLoops &&
+    persistence.within.length + persistence.often.length > 0;
   if (isAboutLoops && !(yield* isPersistent(persistence, formulas, graph, bits, truths, key))) return undefined;
-  const stepPredicate = singleStepPart(negation, formulas);
+  const stepPredicate = mayPretest ? singleStepPart(negation, formulas) : undefined;
   if (stepPredicate !== undefined && !(yield* mayViolate(stepPredicate, formulas, graph, bits, truths)))
     return undefined;
   const automaton = automatonOf(negation, formulas, maxEffort);
-  const isFirstTest = usesNodeSets && !isAboutLoops && stepPredicate === undefined;
+  const isFirstTest = mayPretest && usesNodeSets && !isAboutLoops && stepPredicate === undefined;
   if (isFirstTest && !(yield* mayAccept(automaton, truths, { graph, bits, allowsPrefix }, key))) return undefined;
   const withStutterValue = formulas.withStutterValue(formula, true);
   const isCounterexample = (each: Lasso): boolean => truthsAlong(each, withStutterValue, formulas, truths)[0] === FALSE;

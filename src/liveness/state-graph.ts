@@ -36,6 +36,8 @@ export interface Growth {
 export interface StateGraph<S> extends Graph {
   /** True if every reachable state inside the constraints is in the graph, with all its steps. */
   readonly isComplete: boolean;
+  /** True if its steps and atoms come from compiled code, so that a counterexample has to be confirmed. */
+  readonly isCompiled?: boolean;
   state(number: number): S;
   /** Returns the number of a state that `state` has returned, if that takes less time than comparing all. */
   findState?(state: S): number | undefined;

@@ -47,10 +47,8 @@ export const tla: Language<TlaModel, State> = {
       system = isNeeded ? new RecordedSystem(machine, engine.invariants, engine.stepInvariants) : engine.system;
       return system;
     };
-    const orderedSystem = (isUnmemoised: boolean) => {
-      if (unrepeatableCall(machine) === undefined) system = new OrderedSystem(machine, engine, isUnmemoised);
-      return system;
-    };
+    const orderedSystem = (isUnmemoised: boolean) =>
+      unrepeatableCall(machine) === undefined ? new OrderedSystem(machine, engine, isUnmemoised) : system;
     return { ...engine, recordingSystem, orderedSystem };
   },
   compile: (model, claims, { isProfiled = false, isReduced, isUnmemoised, effects: mode } = {}) => {

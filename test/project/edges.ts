@@ -115,7 +115,7 @@ export const rows: Readonly<Record<string, Row>> = {
       "search/graph",
     ],
   },
-  liveness: { folders: ["engine", "search", "search/storage"] },
+  liveness: { folders: ["base", "engine", "search", "search/storage"] },
 
   "typed/ir": { folders: ["base", "engine/data"] },
   "typed/values": { folders: [...model, "engine"], packages: ["immutable"] },

@@ -4,6 +4,7 @@ import type { ClaimOutline, Outline } from "../../engine/outline.js";
 import type { ClaimResult, ClaimStatus } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import type { PathState } from "../../search/path.js";
+import { confirmDeadlock, confirmedPath, confirmInside, confirmTruth, unconfirmed } from "./confirm.js";
 import { coverageOf, type Granted, grantHolds } from "./grant-holds.js";
 import type { SearchResult } from "./search-result.js";
 import { pathOfStep, traceOf } from "./trace.js";
@@ -47,8 +48,10 @@ export function violatedInSearch<S>(engine: Engine<S>, { verdicts }: SearchResul
 function deadlockOutcome<S>(engine: Engine<S>, search: SearchResult<S>): Outcome {
   if (engine.model.isDeadlockAllowed) return { status: "not selected" };
   const found = search.verdicts.deadlock;
-  if (found !== undefined) return { status: "fails", ...deadlockTrace(engine, search.path(found)) };
-  return outcomeWithoutViolation(engine.model, search, search.verdicts.isUnevaluable("deadlock"));
+  if (found === undefined)
+    return outcomeWithoutViolation(engine.model, search, search.verdicts.isUnevaluable("deadlock"));
+  const path = confirmedPath(engine.system, search, found, (state) => confirmDeadlock(engine.system, state));
+  return { status: "fails", ...deadlockTrace(engine, path) };
 }
 
 /** Describes a deadlock by a trace and the conditions that block each process and action in its last state. */
@@ -80,8 +83,13 @@ function outcomeOf<S>(claim: ClaimOutline, index: number, engine: Engine<S>, sea
 function invariantOutcome<S>(claim: number, engine: Engine<S>, search: SearchResult<S>): Outcome {
   const index = engine.invariants.indexOf(claim);
   const found = search.verdicts.violations[index];
-  if (found !== undefined) return { status: "fails", ...explainedTrace(claim, engine, search.path(found)) };
-  return outcomeWithoutViolation(engine.model, search, search.verdicts.isUnevaluable({ kind: "invariant", index }));
+  const { model, system } = engine;
+  if (found === undefined)
+    return outcomeWithoutViolation(model, search, search.verdicts.isUnevaluable({ kind: "invariant", index }));
+  const path = confirmedPath(system, search, found, (state) =>
+    confirmTruth(false, system.invariant(index, state), `the violation of ${claimOf(claim, model).name}`),
+  );
+  return { status: "fails", ...explainedTrace(claim, engine, path) };
 }
 
 function stepInvariantOutcome<S>(claim: number, engine: Engine<S>, search: SearchResult<S>): Outcome {
@@ -91,10 +99,11 @@ function stepInvariantOutcome<S>(claim: number, engine: Engine<S>, search: Searc
     const isUnevaluable = search.verdicts.isUnevaluable({ kind: "step invariant", index });
     return outcomeWithoutViolation(engine.model, search, isUnevaluable);
   }
-  const path = pathOfStep(engine, search.path(found.from), found.branch);
+  const toSource = confirmedPath(engine.system, search, found.from, (state) => confirmInside(engine.system, state));
+  const path = pathOfStep(engine, toSource, found.branch);
   const [before, after] = path.slice(-2);
   if (before === undefined || after === undefined || engine.system.stepInvariant(index, before.state, after.state))
-    throw new Error("internal error: a step that only compiled code finds to violate a claim");
+    throw unconfirmed(`the violation of ${claimOf(claim, engine.model).name}`);
   const why = engine.temporal().explain(claim, before.state, after.state);
   return { status: "fails", trace: traceOf(engine, path), why };
 }
@@ -119,7 +128,11 @@ function reachableOutcome<S>(claim: number, engine: Engine<S>, search: SearchRes
   const index = engine.reachables.indexOf(claim);
   const found = search.verdicts.witnesses[index];
   if (found !== undefined) {
-    const { trace, why } = explainedTrace(claim, engine, search.path(found));
+    const { model, system } = engine;
+    const path = confirmedPath(system, search, found, (state) =>
+      confirmTruth(true, system.reachable(index, state), `the witness of ${claimOf(claim, model).name}`),
+    );
+    const { trace, why } = explainedTrace(claim, engine, path);
     return { ...grantHolds({ of: "witness", trace }), trace, why };
   }
   const nowhere = outcomeWithoutViolation(

@@ -65,6 +65,8 @@ export interface SearchResult<S> {
   readonly withoutGraph?: string | undefined;
   /** True for a search of the reference interpreter. */
   readonly isInterpreted?: boolean | undefined;
+  /** True if the plain engine itself has found the violations. With effects, it might not find them again. */
+  readonly isPlain?: boolean | undefined;
   /** True if its graph repeats a record, and evaluates no step. */
   readonly isRecorded?: boolean | undefined;
   /** Defined if states stand for their orbits. */

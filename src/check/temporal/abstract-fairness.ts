@@ -9,7 +9,9 @@ import { starvedGroups } from "../../liveness/starvation.js";
 import type { StateGraph } from "../../liveness/state-graph.js";
 import { VisitedSet } from "../../search/visited-set.js";
 import type { Outcome } from "../outcome/claim-outcome.js";
+import { unconfirmed } from "../outcome/confirm.js";
 import type { AbstractSteps } from "../outcome/search-result.js";
+import { confirmBehaviour, starvedBy } from "./confirm-lasso.js";
 import { MappedFairness } from "./mapped-fairness.js";
 import { lassoTrace } from "./properties.js";
 import { isFault, type RefinementCheck } from "./refinement.js";
@@ -48,6 +50,11 @@ export function* checkAbstractFairness<S>(
     if (lasso === undefined) continue;
     const path = lasso.states.map((number) => ({ state: graph.state(number), branch: 0 }));
     const trace = check.withMappedStates(yield* lassoTrace(lasso, engine, fairness, graph), path);
+    if (graph.isCompiled) {
+      yield* confirmBehaviour(lasso, graph, engine.system, engine.temporal());
+      const loop = path.slice(lasso.start).map(({ state }) => state);
+      yield* confirmStarved(name, loop, mapping);
+    }
     const possible = strength === "weak" ? "stays enabled for ever" : "is enabled infinitely often";
     const how = strength === "weak" ? "weakly" : "strongly";
     const violation = `The mapped behaviour is not: a step of it ${possible}, and none is taken`;
@@ -55,6 +62,14 @@ export function* checkAbstractFairness<S>(
     return { status: "fails", trace, reason };
   }
   return undefined;
+}
+
+/** Throws unless the mapped states of a loop are unfair to the abstract group with this name. */
+function* confirmStarved<S>(name: string, loop: readonly S[], mapping: RefinementMapping<S>): TimeSliced<void> {
+  const mapped = loop.map((state) => mapping.mapped(state)).filter((state): state is S => !isFault(state));
+  if (mapped.length < loop.length) return;
+  const starved = yield* starvedBy(mapped, mapping.engine.system, mapping.engine.temporal());
+  if (!starved.some((group) => group.name === name)) throw unconfirmed(`that a mapped loop is unfair to ${name}`);
 }
 
 /** Returns the formula that a behaviour is fair to a group, over the predicates of `MappedFairness`. */

@@ -8,6 +8,7 @@ import type { Fault } from "../../engine/transition-system.js";
 import { nearestWithout } from "../../liveness/reachability.js";
 import type { PathState } from "../../search/path.js";
 import { claimOf, howToDecide, type Outcome } from "../outcome/claim-outcome.js";
+import { confirmTruth } from "../outcome/confirm.js";
 import { type Coverage, coverageOf, grantHolds, isGranted } from "../outcome/grant-holds.js";
 import type { GraphWithPredicates, SearchResult } from "../outcome/search-result.js";
 import { faultIn, traceOf } from "../outcome/trace.js";
@@ -228,7 +229,9 @@ export class TemporalClaims<S> implements Work {
       return { status: "undecided", reason: `${open} outside ${within.join(" and ")}. ${advice}` };
     }
     const path = (this.#orbits ?? graph).path(found.state);
-    const why = this.#engine.temporal().explain(claim, present(path.at(-1)).state, undefined);
+    const { state } = present(path.at(-1));
+    confirmTruth(false, this.#semantics.holdsIn(claim, state), "the violation of an `always possible`");
+    const why = this.#engine.temporal().explain(claim, state, undefined);
     const isNearest = found.nearestOpen === undefined || graph.path(found.nearestOpen).length >= path.length;
     const reason = isNearest ? undefined : graph.isComplete ? NEARER_OUTSIDE : NEARER_UNVISITED;
     return { status: "fails", trace: traceOf(this.#engine, path), why, reason };

@@ -83,6 +83,7 @@ export function requestedPredicates<S>(
 }
 
 export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
+  readonly isCompiled = true;
   readonly isComplete: boolean;
   cut: "stopped" | "memory" | undefined;
   readonly claims: readonly number[];

@@ -24,6 +24,7 @@ import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
 import type { Predicates } from "../outcome/search-result.js";
 import { traceOf } from "../outcome/trace.js";
 import { assumedOn } from "./assumed-fairness.js";
+import { confirmBehaviour, confirmViolation } from "./confirm-lasso.js";
 import { explainFailure } from "./explain-violation.js";
 
 /*
@@ -63,6 +64,10 @@ export function* checkProperty<S>(
     if (found !== undefined) {
       const { conjunct, lasso } = found;
       const trace = yield* lassoTrace(lasso, engine, fairness, graph);
+      if (graph.isCompiled) {
+        yield* confirmBehaviour(lasso, graph, engine.system, semantics);
+        yield* confirmViolation(lasso, graph, property, conjunct.formula);
+      }
       const why = explainLasso(claim, conjunct, lasso, { model, semantics, graph }, property, table);
       return { status: "fails", trace, why };
     }

@@ -1,5 +1,6 @@
 import { joinCode } from "../../base/diagnostic.js";
 import { isStackOverflow } from "../../base/limits.js";
+import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Span } from "../../base/source.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Declaration, Expr, Spec } from "../core.js";
@@ -128,7 +129,7 @@ export class Evaluator {
     this.#plain = plain;
     this.#scratch = new Scratch(plain, memoises === true);
     this.#run.scratch = this.#scratch;
-    if (!memoises) return;
+    if (!memoises || isSwitchedOff("memo")) return;
     const memo = new Memo(heap, watch);
     const patcher = new Patches(this.#run.natives);
     const branches = new Branches(memo, patcher, this.now, this.next);

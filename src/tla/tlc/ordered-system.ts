@@ -12,6 +12,7 @@ type Claims = Pick<Engine<State>, "invariants" | "stepInvariants">;
 
 /** See `Engine.orderedSystem`. The spec must have no effect other than printing. */
 export class OrderedSystem extends TlaSystem {
+  readonly isMemoised: boolean;
   hasWrongMemo = false;
   readonly #machine: Machine;
   readonly #agrees: ((number: number) => boolean) | undefined;
@@ -21,6 +22,7 @@ export class OrderedSystem extends TlaSystem {
     const mayMemoise = !isUnmemoised && effectsInSearch(plain).length === 0 && lateAccess(plain.spec) === undefined;
     const machine = mayMemoise ? memoising(plain) : plain;
     super(machine, invariants, stepInvariants);
+    this.isMemoised = mayMemoise;
     this.#machine = machine;
     this.#agrees = mayMemoise ? memoCheck(machine, invariants, stepInvariants) : undefined;
   }

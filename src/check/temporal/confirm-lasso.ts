@@ -1,0 +1,109 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import type { Formula } from "../../engine/ltl.js";
+import type { FairGroup, Property, TemporalSemantics } from "../../engine/temporal.js";
+import type { TimeSliced } from "../../engine/time-slices.js";
+import { FaultAt, type TransitionSystem, type Truth } from "../../engine/transition-system.js";
+import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../../liveness/lasso.js";
+import type { PredicateTable } from "../../liveness/product.js";
+import type { StateGraph } from "../../liveness/state-graph.js";
+import { confirmInside, unconfirmed } from "../outcome/confirm.js";
+
+/*
+ * Confirms a lasso of a compiled graph with the plain engine, which reads no table of that graph. `lassoTrace` confirms
+ * the steps, since it has to find their branches.
+ */
+
+/** Throws unless the lasso keeps to the constraints, and is fair to the groups of `semantics`. */
+export function* confirmBehaviour<S>(
+  lasso: Lasso,
+  graph: StateGraph<S>,
+  system: TransitionSystem<S>,
+  semantics: TemporalSemantics<S>,
+): TimeSliced<void> {
+  const states = lasso.states.map((number) => graph.state(number));
+  for (const state of states.slice(0, lasso.steps.length)) confirmInside(system, state);
+  const [starved] = yield* starvedBy(states.slice(lasso.start), system, semantics);
+  if (starved !== undefined) throw unconfirmed(`that a loop is fair to ${starved.name}`);
+}
+
+/** Returns the groups to which a loop of states is unfair. */
+export function* starvedBy<S>(
+  loop: readonly S[],
+  system: TransitionSystem<S>,
+  semantics: TemporalSemantics<S>,
+): TimeSliced<readonly FairGroup[]> {
+  const { fairness } = semantics;
+  const taken = new Set<number>();
+  const enabledAt = new Map<number, Set<number>>();
+  for (const [at, state] of loop.entries()) {
+    const after = present(loop[(at + 1) % loop.length]);
+    semantics.steps(state, (next, _, actor) => {
+      for (const group of system.equals(state, next) ? [] : fairness.groupsOf(actor)) {
+        cached(enabledAt, group, () => new Set()).add(at);
+        if (system.equals(next, after)) taken.add(group);
+      }
+      return true;
+    });
+    yield;
+  }
+  return fairness.groups.filter(({ strength }, group) => {
+    const positions = enabledAt.get(group);
+    return positions !== undefined && !taken.has(group) && (strength === "strong" || positions.size === loop.length);
+  });
+}
+
+/** Throws unless the lasso violates a formula of the property, and satisfies its assumptions. */
+export function* confirmViolation<S>(
+  lasso: Lasso,
+  graph: StateGraph<S>,
+  property: Property<S>,
+  violated: Formula,
+): TimeSliced<void> {
+  const { formulas, assumptions } = property;
+  const confirm = (expected: Kleene, formula: Formula, along: Lasso, what: string): void => {
+    const atoms = new PlainAtoms(property, graph);
+    const [truth] = truthsAlong(along, formula, formulas, atoms);
+    const isUnevaluable = atoms.hasFault && truth !== TRUE && truth !== FALSE;
+    if (truth !== expected && !isUnevaluable) throw unconfirmed(what);
+  };
+  confirm(FALSE, formulas.withStutterValue(violated, true), lasso, "the violation of a property");
+  // Weak and strong fairness depend only on the loop.
+  const loop = { states: lasso.states.slice(lasso.start), steps: lasso.steps.slice(lasso.start), start: 0 };
+  for (const { formula, name } of assumptions?.conjuncts ?? []) {
+    yield;
+    if (name === undefined) confirm(TRUE, formula, lasso, "that a lasso satisfies the specification");
+    else confirm(TRUE, formula, loop, `that a loop is fair to ${name}`);
+  }
+}
+
+/** Needs memory only for the states of a lasso, unlike `InterpretedPredicates`. */
+class PlainAtoms<S> implements PredicateTable {
+  hasFault = false;
+  readonly #truths = new Map<string, Truth>();
+
+  constructor(
+    private readonly property: Property<S>,
+    private readonly graph: StateGraph<S>,
+  ) {}
+
+  ofState(atom: number, state: number): boolean {
+    return this.#evaluate(atom, state, undefined);
+  }
+
+  /** Under a view, the successor may differ from the state `to`. There, `branchOf` confirms the actor. */
+  ofStep(atom: number, step: number, from: number, to: number): boolean {
+    const { property, graph } = this;
+    const ofActor = graph.hasLoops ? property.assumptions?.truthOfActor(atom, graph.actors.at(step)) : undefined;
+    return ofActor ?? this.#evaluate(atom, from, to);
+  }
+
+  #evaluate(atom: number, from: number, to: number | undefined): boolean {
+    const { property, graph } = this;
+    const after = to === undefined ? undefined : graph.state(to);
+    const truth = cached(this.#truths, `${atom} ${from} ${to}`, () => property.truth(atom, graph.state(from), after));
+    if (typeof truth === "boolean") return truth;
+    this.hasFault = true;
+    throw new FaultAt(truth, from, to);
+  }
+}
