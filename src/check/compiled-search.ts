@@ -57,7 +57,7 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
     this.#compiledModel = compiledModel;
     const from = options.from && new VerifiedCheckpoint(options.from, this.#names);
     if (from !== undefined && isOfOtherSpec(from.head, engine, compiledModel))
-      throw from.foreign("its spec has another text or other constants");
+      throw from.foreign("its spec has another text or other constants, or this release has corrected its meaning");
     const isAnyStepUnchecked = hasUncheckedSteps(this.#names, options.from);
     const listener = shapes === undefined ? this : new LoweredGuard(engine, this, options.continueAfterViolation);
     this.#search = new PackedSearch(compiledModel, listener, {

@@ -11,6 +11,11 @@ export interface Outline {
   readonly language?: Language;
   /** True if release 0.4.0 gave the same texts another meaning, so that its searches must not be continued. */
   readonly isCorrected?: boolean;
+  /**
+   * True if an `on crash` reads a stored name of a call or loop that it ends. Release 0.6.0 read a blank there, so its
+   * searches must not be continued.
+   */
+  readonly readsLostFrames?: boolean;
   /** The TLA+ files whose translation of PlusCal is not current. */
   readonly pluscal?: readonly PlusCalUsed[] | undefined;
   /** The entries that were taken for a TLA+ module without a configuration, like `SPECIFICATION Spec`. */

@@ -98,6 +98,7 @@ function identityOf({ model, constants }: Program): readonly unknown[] {
   const imported = sources.flatMap((each) => each?.others ?? []).filter(({ path }) => path !== undefined);
   // The checkpoints that older releases made of such a spec have states of other types.
   const marks = withTree(model).isCorrected ? ["without display"] : [];
+  if (withTree(model).readsLostFrames) marks.push("values at the crash");
   return [text, constants.map(toDatum), refined, ...imported.map(({ source }) => source.text), ...marks];
 }
 

@@ -15,6 +15,8 @@ export interface Model extends ir.Model {
   };
   /** True if displayed expressions would change a type or an order of fields, as they did up to release 0.4.0. */
   readonly isCorrected?: boolean;
+  /** See `Outline.readsLostFrames`. */
+  readonly readsLostFrames?: boolean;
   /** See `Outline.isDeadlockAllowed`. */
   readonly isDeadlockAllowed?: boolean;
   /** The syntax tree, so that further expressions can be compiled in its terms (compile-queries.ts). */

@@ -6,11 +6,13 @@ import type { Outline } from "../../src/engine/outline.js";
 import { compileTla } from "../../src/tla/compile.js";
 import { modelOf } from "../support/spec.js";
 
-/* A search on a cluster that release 0.4.0 began is continued only if its spec still has the same meaning. */
+/* A search on a cluster that an earlier release began is continued only if its spec still has the same meaning. */
 
 function isMarked(model: Outline): boolean {
   const expander = workerExpander(model, undefined, false);
-  return fingerprintOf(expander, model) !== fingerprintOf(expander, { ...model, isCorrected: false });
+  return (
+    fingerprintOf(expander, model) !== fingerprintOf(expander, { ...model, isCorrected: false, readsLostFrames: false })
+  );
 }
 
 test.each([
@@ -18,6 +20,21 @@ test.each([
   ["{b: 0, a: 0}", true],
 ])("the show %s changes the fingerprint: %s", (shown, expected) => {
   const text = `spec S  var x: 0..1 = 0  show s = ${shown}  invariant I: {a: x, b: 1} < {a: 1, b: 0}`;
+  expect(isMarked(modelOf(text))).toBe(expected);
+});
+
+test.each([
+  ["x := P.k", true],
+  ["x := P.write.b", true],
+  ["x := Q.write.b", false],
+  ["when P at write", false],
+  ["for k in 1..2 { x := k  write(k)  again: skip }", false],
+  ["later: x := P.k", false],
+])("`on crash { %s }` changes the fingerprint: %s", (recovery, expected) => {
+  const text = `spec S  var x: 1..2 = 1
+    procedure write(b: 1..2) { put: x := b }
+    process P { start: for k in 1..2 { write(k) }  on crash { ${recovery}  goto done } }
+    process Q { start: write(x) }`;
   expect(isMarked(modelOf(text))).toBe(expected);
 });
 

@@ -58,6 +58,12 @@ test.each([
   await expect(run(failing, { from: restored(await save(holding)) })).rejects.toThrow("foreign: ");
 });
 
+test("a checkpoint in which a crash has read blanks is refused", async () => {
+  const model = modelOf("spec S  process P { a: for k in 1..20 { b: skip }  on crash { when P.k > 1  goto a } }");
+  const from = ofOtherCode(await save({ ...model, readsLostFrames: false }));
+  await expect(run(model, { from })).rejects.toThrow("foreign: ");
+});
+
 test("the order of constants from outside does not make another spec", async () => {
   const text = `${plain}\nconst Other = 1`;
   const from = ofOtherCode(await save(modelOf(text, { constants: { Bad: "50", Other: "2" } })));

@@ -67,7 +67,8 @@ export function markName({ id }: Pick<Run, "id">, mark: "finished" | "stopped"):
 /** @param searched the model with the resets of `--reduce`. Another release may have others, or none */
 export function fingerprintOf({ identity }: Expander, searched: Outline): string {
   const resets = [...(searched.reduction?.locals ?? []), ...(searched.hasNewResets ? ["new resets"] : [])];
-  const mark = (searched.reduction?.original ?? searched).isCorrected ? " corrected" : "";
+  const { isCorrected, readsLostFrames } = searched.reduction?.original ?? searched;
+  const mark = (isCorrected ? " corrected" : "") + (readsLostFrames ? " values at the crash" : "");
   return createHash("sha256").update(identity).update(resets.join()).update(mark).digest("hex");
 }
 

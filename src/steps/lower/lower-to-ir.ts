@@ -121,6 +121,7 @@ function lowerSpec(
   const variables = assignSlots(declared, processes, context);
   const claims = lowerClaims(declared, variables, context);
   const hasOtherTypesInDisplay = context.displayTypes !== undefined || context.typed.hasOtherOrderInDisplay;
+  const abstractReadsLostFrames = claims.some(({ refinement }) => refinement?.abstract.readsLostFrames);
   const model = withReceivers<Model>({
     name: spec.name.text,
     doc: spec.doc,
@@ -166,6 +167,7 @@ function lowerSpec(
     ...findStandIns(context.typed.resolved),
     tree: { spec, chosen, imported, files },
     ...(hasOtherTypesInDisplay && { isCorrected: true }),
+    ...((context.readsLostFrames || abstractReadsLostFrames) && { readsLostFrames: true }),
   });
   const initialisations = [...model.initialisations, ...initialiseCells(context)].toSorted((a, b) => a.slot - b.slot);
   const joined = checkGuestCode(model, context);

@@ -4,13 +4,13 @@ import type * as ir from "../../typed/ir/ir.js";
 import { crashOf } from "../processes/labels.js";
 import type * as ast from "../syntax/ast.js";
 import { describeCall } from "./calls/calls.js";
-import { blankCells } from "./calls/cells.js";
 import { type CopiedLabel, stackOf } from "./calls/copies.js";
 import { cellsOnStack } from "./calls/frames.js";
+import { loseFrames, narrateCrash } from "./calls/lost-frames.js";
 import { type Context, lookUp } from "./context.js";
 import { lowerFrom, withoutDeadCode } from "./continuations.js";
 import { lowerValue } from "./expressions.js";
-import { lowerNamedBranch, lowerNarration } from "./narration.js";
+import { lowerNarration } from "./narration.js";
 import { startOfStep } from "./places.js";
 import { lowerBlock } from "./statements.js";
 
@@ -61,8 +61,9 @@ function lowerLabel(label: CopiedLabel, context: Context): ir.Label {
   };
 }
 
-/** Returns `either { step } or { crash }` if the process can crash. A crash loses the stack before its block runs. */
-function withCrash(step: ir.Block, { statement, copy, position }: CopiedLabel, context: Context): ir.Block {
+/** Returns `either { step } or { crash }` if the process can crash. */
+function withCrash(step: ir.Block, label: CopiedLabel, context: Context): ir.Block {
+  const { statement, copy, position } = label;
   const { process, copies } = copy.layout;
   const crash = crashOf(process.declaration);
   if (crash === undefined) return step;
@@ -70,12 +71,11 @@ function withCrash(step: ir.Block, { statement, copy, position }: CopiedLabel, c
   const block = process.declaration.body;
   const outer = { block, index: block.statements.indexOf(crash), outer: undefined };
   return context.inCopy(present(copies[0]), () => {
-    const blanks = blankCells(cellsOnStack(copy, position), span, context);
     const recovery = lowerBlock(body, 0, { ...startOfStep(`${process.name}.crash`), outer }, context);
-    const branches = [step, [...blanks, ...recovery]];
+    const branches = [step, loseFrames(cellsOnStack(copy, position), recovery, span, context)];
     const marks = [context.arms.ofLabel(statement.name), context.arms.of(body, "crash")];
     return [
-      { kind: "either", span, branches, marks, names: [undefined, lowerNamedBranch(body, context)], hasCrash: true },
+      { kind: "either", span, branches, marks, names: [undefined, narrateCrash(body, label, context)], hasCrash: true },
     ];
   });
 }

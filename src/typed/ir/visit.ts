@@ -144,7 +144,7 @@ export function withParts(statement: Statement, change: Change, block: (block: B
   }
 }
 
-function withHoles(template: Template | undefined, change: Change): Template | undefined {
+export function withHoles(template: Template | undefined, change: Change): Template | undefined {
   if (template === undefined) return undefined;
   return {
     parts: template.parts.map((part) => (typeof part === "string" ? part : change(part))),

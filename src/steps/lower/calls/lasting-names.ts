@@ -1,6 +1,7 @@
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import * as ir from "../../../typed/ir/ir.js";
+import { withChildren } from "../../../typed/ir/visit.js";
 import { type BindingSymbol, isVarParameter, type Member } from "../../names/symbols.js";
 import type * as ast from "../../syntax/ast.js";
 import { allExpressions } from "../../syntax/visit.js";
@@ -61,6 +62,21 @@ export function readLasting(symbol: BindingSymbol, node: NodeBase, context: Cont
   };
 }
 
+/** A symbol stays in the copies of a node, and does not count where expressions are compared as data. */
+const OF_MEMBER = Symbol("of member");
+
+/** True for the reads of cells and labels to which `P(i).rpc.tries` is lowered. */
+export function isMemberRead(read: ir.ExprNode<"variable" | "at">): boolean {
+  return OF_MEMBER in read;
+}
+
+/** Marks the reads of an expression, except those of the `instance` in it. */
+function asMemberRead(expr: ir.Expr, instance?: ir.Expr): ir.Expr {
+  if (expr === instance) return expr;
+  if (expr.kind === "variable" || expr.kind === "at") return Object.assign({ [OF_MEMBER]: true }, expr);
+  return withChildren(expr, (child) => asMemberRead(child, instance));
+}
+
 /** Lowers `P(i).rpc.tries` to a choice by the label, unless all copies have it in one cell. */
 export function lowerMember(member: Member, node: NodeBase, context: Context): ir.Expr {
   const { span } = node;
@@ -71,7 +87,8 @@ export function lowerMember(member: Member, node: NodeBase, context: Context): i
   const substituting = copies.filter((copy) => cellsOf(copy).length === 0);
   const read = (cell: Cell, key: ir.Expr | undefined): ir.Expr =>
     readTarget(targetOfCell(cell, span, context, key), { type: cell.stored, span });
-  if (first !== undefined && others.length + substituting.length === 0) return read(first, instance);
+  if (first !== undefined && others.length + substituting.length === 0)
+    return asMemberRead(read(first, instance), instance);
 
   const binding = instance?.kind === "binding" ? instance.binding : instance && context.newBinding("", instance.type);
   const key = binding && readBinding(binding, span);
@@ -99,7 +116,7 @@ export function lowerMember(member: Member, node: NodeBase, context: Context): i
     return { kind: "if", ...node, condition, then: choose(half), else: choose(among.slice(half.length)) };
   };
   const elsewhere = first === undefined ? blankOf(withBlank(type), span, context) : read(first, key);
-  const choice = choose([...cases, { labels: [], value: elsewhere }]);
+  const choice = asMemberRead(choose([...cases, { labels: [], value: elsewhere }]));
   if (binding === undefined || instance === undefined || instance.kind === "binding") return choice;
   return withNaming({ pattern: { kind: "binding", binding }, value: instance }, choice);
 }

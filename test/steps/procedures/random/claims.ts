@@ -58,7 +58,7 @@ function valuesIn(code: Interpreter, state: State, stack: readonly Frame[]): rea
   });
   return [
     ...["g", "h", "a[0]", "a[1]", "a[2]"].map((name) => same(name, ({ globals }) => globals[name])),
-    ...["x", "y", "b[1]", ...locals].map((path) => same(`P(i).${path}`, (_, other) => code.member(other, path))),
+    ...["x", "y", "b[1]", ...locals].map((path) => same(`P(i).${path}`, (_, other) => code.member(path, other))),
     ...loopNames,
   ];
 }

@@ -18,10 +18,10 @@ export interface Sample {
 }
 
 /** Draws programs until one calls a procedure, and has neither too few states nor too many. */
-export function sampleOf(seed: number): Sample {
+export function sampleOf(seed: number, readsAtCrash = false): Sample {
   const random = seeded(seed);
   for (;;) {
-    const program = randomProgram(random);
+    const program = randomProgram(random, readsAtCrash);
     const interpreter = new Interpreter(program);
     const graph = search(interpreter, MAX_STATES);
     const hasCalled = [...interpreter.executed].some(({ routine }) => routine.kind === "procedure");
@@ -40,7 +40,7 @@ export function sampleOf(seed: number): Sample {
 /** Throws if Everystep differs from the interpreter. Without `isThorough`, only the reference interpreter runs. */
 export async function compare(sample: Sample, isThorough: boolean): Promise<"accepted" | "refused"> {
   const { text, interpreter, graph, distances } = sample;
-  const { mayOffend, isSymmetric } = interpreter.program;
+  const { mayOffend, isSymmetric, readsAtCrash } = interpreter.program;
   const { model, diagnostics } = compile(text);
   const errors = diagnostics.filter(({ severity, code }) => severity === "error" && !(mayOffend && code === "E0519"));
   deepStrictEqual(
@@ -48,7 +48,8 @@ export async function compare(sample: Sample, isThorough: boolean): Promise<"acc
     [],
   );
   if (model === undefined) return "refused";
-  compareWithPauses(sample);
+  // A crash that reads the stack sees the pauses themselves.
+  if (!readsAtCrash) compareWithPauses(sample);
 
   const run = (options: CheckOptions) => check(model, { continue: true, maxStates: 20 * MAX_STATES, ...options });
   const expected: Sample["distances"] = { ...distances, deadlock: graph.deadlock, error: graph.error };

@@ -1,4 +1,5 @@
 import { oneOf, type Random } from "../../../support/mutations.js";
+import { lostNames } from "./lost-names.js";
 import {
   type Block,
   type Parameter,
@@ -11,7 +12,7 @@ import {
   UNTYPED,
   type Values,
 } from "./program.js";
-import { binder, comparison, constant, equal, place, plusG, successor, sum } from "./terms.js";
+import { binder, comparison, constant, equal, overV, place, plusG, successor, sum } from "./terms.js";
 
 /* Draws programs that keep all rules of the language. Some break one: code in a step of another body must be private. */
 
@@ -48,13 +49,15 @@ interface Plan {
   readonly hasErrors: boolean;
   readonly hasChannel: boolean;
   readonly hasCrash: boolean;
+  /** The member whose calls and loops `on crash` reads. */
+  readonly readAtCrash: "P(i)" | "P(1)" | undefined;
   /** True if the action reads locals of `P(1)`. */
   readonly isObserved: boolean;
   readonly mayOffend: boolean;
   hasOffended: boolean;
 }
 
-export function randomProgram(random: Random): Program {
+export function randomProgram(random: Random, readsAtCrash = false): Program {
   const members = random(3) === 0 ? 2 : 1;
   const isSymmetric = members === 2 && random(3) > 0;
   const plan: Plan = {
@@ -62,9 +65,10 @@ export function randomProgram(random: Random): Program {
     routines: [],
     hasErrors: random(4) === 0,
     hasChannel: random(4) === 0,
-    hasCrash: random(3) === 0,
+    hasCrash: random(3) === 0 || readsAtCrash,
+    readAtCrash: readsAtCrash ? oneOf(random, ["P(i)", "P(i)", isSymmetric ? "P(i)" : "P(1)"] as const) : undefined,
     isObserved: !isSymmetric && random(4) === 0,
-    mayOffend: random(3) === 0,
+    mayOffend: random(3) === 0 && !readsAtCrash,
     hasOffended: false,
   };
   const add = (kind: Routine["kind"], name: string) => plan.routines.push(new Writer(plan, kind, name).routine());
@@ -74,7 +78,8 @@ export function randomProgram(random: Random): Program {
   if (members === 1 && random(3) === 0) add("process", "Q");
   if (plan.isObserved || random(4) === 0) add("action", "Act");
   if (random(6) === 0) add("init", "init");
-  return { members, isSymmetric, mayOffend: plan.hasOffended, routines: plan.routines };
+  const mayOffend = plan.hasOffended || plan.readAtCrash === "P(1)";
+  return { members, isSymmetric, mayOffend, readsAtCrash, routines: plan.routines };
 }
 
 function assignment(target: Place, term: Term): Statement {
@@ -106,6 +111,7 @@ class Writer {
   private readonly blanks: Values = {};
   private readonly labels = new Map<string, readonly Loop[]>();
   private readonly gotos = new Map<{ label: string }, readonly Loop[]>();
+  private lost: readonly Term[] = [];
   private mayTakeNoStep = false;
   private names = 0;
   /** The number of further statements that may have blocks or calls. */
@@ -137,7 +143,7 @@ class Writer {
     if (kind === "procedure" && !flow.hasJumped && !flow.isGuest && this.oneIn(2))
       body.push(assignment(place("g"), sum(place("g"), constant(1))));
     if (hasResult && !flow.hasJumped) body.push(...this.return(flow));
-    const crash = hasCrash ? this.crash() : undefined;
+    const crash = hasCrash ? this.crash(body) : undefined;
     for (const [jump, fors] of this.gotos) {
       const targets = [...this.labels].filter(([, around]) => around.every((loop) => fors.includes(loop)));
       jump.label = kind === "process" && !hasCrash && this.oneIn(4) ? "done" : oneOf(this.random, targets)[0];
@@ -182,11 +188,22 @@ class Writer {
     return [...locals, this.oneIn(2) ? this.label(flow) : { kind: "skip" }];
   }
 
-  private crash(): Block {
+  private crash(body: Block): Block {
     const flow = this.start();
     this.budget = 1;
     const opening = [...onlyOnce("crashes"), assignment(place("x"), constant(0)), assignment(place("h"), place("y"))];
+    const { readAtCrash } = this.plan;
+    if (readAtCrash) this.lost = lostNames(readAtCrash, { name: this.name, body, blanks: {} });
+    if (this.lost.length > 0)
+      opening.push(...this.useLost(flow), ...(this.oneIn(2) ? this.for(flow) : this.compound(flow)));
     return [...opening, ...this.block(flow, this.random(3)), ...(flow.hasJumped ? [] : this.goto(flow))];
+  }
+
+  private useLost({ isGuest }: Flow): Block {
+    if (this.lost.length === 0 || isGuest) return [];
+    const term = oneOf(this.random, this.lost);
+    if (this.oneIn(4)) return [{ kind: "when", condition: comparison(this.random, term, constant(1)) }];
+    return [assignment(place("h"), sum(place("h"), term))];
   }
 
   /** True if the next piece of code may use shared names, or block. A program offends at most once. */
@@ -215,6 +232,7 @@ class Writer {
   }
 
   private atom(flow: Flow): Term {
+    if (this.lost.length > 0 && !flow.isGuest && this.oneIn(2)) return oneOf(this.random, this.lost);
     return (this.oneIn(6) ? undefined : this.place(flow, this.usable(flow))) ?? constant(this.random(3));
   }
 
@@ -356,7 +374,9 @@ class Writer {
   private for(flow: Flow): Block {
     const isWithinStep = flow.isWithinStep || this.oneIn(3);
     const name = `j${flow.fors.length}`;
-    const elements = binder(this.random, name, () => this.atom(flow), true);
+    // Only a name with a single declared type can be read from outside.
+    const isReadable = this.plan.readAtCrash !== undefined && !isWithinStep;
+    const elements = isReadable ? overV(name) : binder(this.random, name, () => this.atom(flow), true);
     const loop: Loop = { acceptsGuests: isWithinStep || this.oneIn(2), breaks: [] };
     if (!isWithinStep) {
       endTemporaries(flow);
@@ -391,7 +411,7 @@ class Writer {
   }
 
   private loopBody(flow: Flow, needsExit = false): Statement[] {
-    const body = this.block(flow);
+    const body = [...this.useLost(flow), ...this.block(flow)];
     if (needsExit && !flow.hasJumped) body.push(...this.conditionalJump(flow));
     return flow.hasJumped ? body : [...body, ...this.endRound(flow)];
   }

@@ -9,6 +9,8 @@ import {
   type Routine,
   type Sink,
   type Statement,
+  statementsIn,
+  takesStep,
   UNTYPED,
   type Values,
 } from "./program.js";
@@ -134,13 +136,21 @@ export class Interpreter {
     return this.position(present(bottom).at).statement === undefined;
   }
 
-  /** Returns `x` or `f.x` of a process. */
-  member(stack: readonly Frame[], path: string): number {
-    const [first = "", local] = path.split(".");
-    if (local === undefined) return present(stack[0]?.locals[first]);
-    const routine = present(this.program.routines.find(({ name }) => name === first));
-    const frame = stack.find(({ at }) => this.position(at).routine === routine);
-    return frame?.locals[local] ?? present(routine.blanks[local]);
+  /** Returns `x` or `f.x` of a process from the first stack that has it. A loop that is not running gives 0. */
+  member(path: string, ...stacks: (readonly Frame[])[]): number {
+    const [name = "", owner = "P"] = path.split(".").reverse();
+    const routine = present(this.program.routines.find((each) => each.name === owner));
+    const frames = stacks.flat().filter(({ at }) => this.position(at).routine === routine);
+    const [value] = frames.flatMap(({ locals, loops }) => {
+      const lasting = Object.entries(loops).filter(([loop]) => !this.isWithinStep(Number(loop)));
+      return locals[name] ?? lasting.flatMap(([, [current]]) => current?.[name] ?? []);
+    });
+    return value ?? routine.blanks[name] ?? 0;
+  }
+
+  /** True for a `for` that runs within one step. Its name is no member of its process. */
+  private isWithinStep(loop: number): boolean {
+    return !statementsIn([present(this.position(loop).statement)]).some(takesStep);
   }
 
   initial(): readonly Outcome[] {
@@ -164,7 +174,7 @@ export class Interpreter {
   crashes(state: State): readonly Outcome[] {
     return state.stacks.flatMap((stack) => {
       const { crash } = this.position(present(stack[0]).at).routine;
-      return crash && !this.isDone(stack) ? new Branch(this, state, stack).crash(crash) : [];
+      return crash && !this.isDone(stack) ? new Branch(this, state, stack, stack).crash(crash) : [];
     });
   }
 
@@ -186,6 +196,8 @@ class Branch {
     private readonly code: Interpreter,
     state: State,
     stack: readonly Frame[],
+    /** The stack at the crash, if the step is one. */
+    private readonly lost: readonly Frame[] = [],
   ) {
     this.stack = stack.map(copyOf);
     const stacks = state.stacks.map((each) => (each === stack ? this.stack : each));
@@ -235,7 +247,7 @@ class Branch {
 
   private enter(block: Block | undefined, names: Values = {}): readonly Outcome[] {
     if (block === undefined) return this.next();
-    const branch = new Branch(this.code, this.state, this.stack);
+    const branch = new Branch(this.code, this.state, this.stack, this.lost);
     Object.assign(branch.frame.temporaries, names);
     return branch.runFrom(this.code.startOf(block));
   }
@@ -340,7 +352,10 @@ class Branch {
   }
 
   private readonly read: Read = (name, key) => {
-    if (name.startsWith("P(1).")) return this.code.member(present(this.state.stacks[0]), name.slice("P(1).".length));
+    if (name.startsWith("P(")) {
+      const stack = name.startsWith("P(i).") ? this.stack : present(this.state.stacks[0]);
+      return this.code.member(name.slice("P(i).".length), stack === this.stack ? this.lost : [], stack);
+    }
     const element = loopValue(this.frame, name);
     if (element !== undefined) return element;
     const address = this.address(name, key);

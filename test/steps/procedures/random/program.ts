@@ -59,6 +59,8 @@ export interface Program {
   readonly isSymmetric: boolean;
   /** True if code that runs in a step of another body may not be private. */
   readonly mayOffend: boolean;
+  /** True if `on crash` may read the names of calls and loops. */
+  readonly readsAtCrash: boolean;
   readonly routines: readonly Routine[];
 }
 
@@ -70,6 +72,10 @@ export const UNTYPED = "u";
 
 export function statementsIn(block: Block): Block {
   return block.flatMap((s) => [s, ...("blocks" in s ? s.blocks.flatMap(statementsIn) : [])]);
+}
+
+export function takesStep(s: Statement): boolean {
+  return s.kind === "label" || (s.kind === "call" && s.callee.kind === "procedure");
 }
 
 export function programText({ members, isSymmetric, routines }: Program): string {

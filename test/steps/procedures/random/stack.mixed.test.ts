@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { isQuickRun } from "../../../support/quick-run.js";
 import { compare, type Sample, sampleOf } from "./compare.js";
-import { type Statement, statementsIn } from "./program.js";
+import { type Statement, statementsIn, takesStep } from "./program.js";
 
 /* `SEED` and `SPECS` set the first seed and the number of specs, for a longer run. */
 const FIRST = Number(process.env.SEED ?? 1);
@@ -9,6 +9,8 @@ const COUNT = Number(process.env.SPECS ?? 100);
 
 /** Together these reveal the bugs of planted-bugs.tsv that name this file. A change of the generator needs new ones. */
 const REVEALING = [9, 24, 30, 44, 45, 46, 55, 70, 151, 226];
+/** Each of these differs if a crash blanks the cells before its block. */
+const REVEALING_AT_CRASH = [5, 9, 13];
 
 function compareSeed(seed: number, sample: Sample, isThorough: boolean): ReturnType<typeof compare> {
   return compare(sample, isThorough).catch((cause) => {
@@ -44,10 +46,6 @@ function constructsOf({ interpreter, graph, text, distances }: Sample): readonly
     "claim on a parameter": /P\(i\)\.f\d\.p/.test(text),
   };
   return [...ofStatements, ...Object.entries(facts).flatMap(([name, isTrue]) => (isTrue ? name : []))];
-}
-
-function takesStep(s: Statement): boolean {
-  return s.kind === "label" || (s.kind === "call" && s.callee.kind === "procedure");
 }
 
 const FORMS_OF_FOR = { range: /\.\./, set: / in \{/, sequence: / in \[/, when: / when /, pattern: /^\(/ };
@@ -87,6 +85,16 @@ describe("a random spec means what an interpreter with a stack makes of it", () 
   it.each(REVEALING)("seed %i", async (seed) => {
     await compareSeed(seed, sampleOf(seed), false);
   });
+
+  it.each(REVEALING_AT_CRASH)("seed %i, whose crash reads the stack", async (seed) => {
+    expect(await compareSeed(seed, sampleOf(seed, true), false)).toBe("accepted");
+  });
+
+  if (!isQuickRun)
+    it("with a crash that reads the stack", { timeout: COUNT * 4000 }, async () => {
+      for (let seed = FIRST; seed < FIRST + COUNT / 4; seed++)
+        await compareSeed(seed, sampleOf(seed, true), seed % 4 === 0);
+    });
 
   if (!isQuickRun)
     it("with each construct, in both engines, and under both reductions", { timeout: COUNT * 4000 }, async () => {

@@ -36,6 +36,10 @@ export function comparison(random: Random, a: Term, b: Term): Term<boolean> {
   ]);
 }
 
+export function overV(name: string): Term<Values[]> {
+  return { text: `${name} in V`, value: () => [0, 1, 2].map((n) => ({ [name]: n })) };
+}
+
 /** Returns `name in S when p`, or a pattern in place of the name. Its value lists the bindings in order. */
 export function binder(random: Random, name: string, atom: () => Term, mayBeSequence: boolean): Term<Values[]> {
   const [a, b, c] = [atom(), atom(), atom()];
