@@ -4,10 +4,9 @@ import type { Span } from "./source.js";
 export interface JoinedCode {
   /** The names of those claims. */
   readonly readers: readonly string[];
-  /** The first such assignment, with its variable and the step in which it runs. */
+  /** The first such assignment, and its variable. */
   readonly span: Span;
   readonly variable: string;
-  readonly step: string;
   /** The new label, the offset of its statement, and the process or procedure that gets it. */
   readonly label: string;
   readonly place: number;
@@ -15,4 +14,9 @@ export interface JoinedCode {
   /** A clause that describes the edits. */
   readonly advice: string;
   readonly edits: readonly { readonly span: Span; readonly text: string }[];
+}
+
+/** Returns the edits of all, in the order of the text. */
+export function editsOf(joined: readonly JoinedCode[]): JoinedCode["edits"] {
+  return joined.flatMap(({ edits }) => edits).sort((one, other) => one.span.start - other.span.start);
 }

@@ -1,9 +1,10 @@
-import type { JoinedCode } from "../base/joined-code.js";
+import { editsOf, type JoinedCode } from "../base/joined-code.js";
 import { present } from "../base/present.js";
+import type { Span } from "../base/source.js";
 import { spanBefore } from "../engine/crash-caveat.js";
-import type { LabelVariant } from "../engine/language.js";
+import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
-import type { CallCaveat, CheckResult, Finding } from "../engine/result.js";
+import type { CallCaveat, CheckResult, ClaimResult, Finding } from "../engine/result.js";
 import { languageOf } from "../languages.js";
 import { isGranted } from "./outcome/grant-holds.js";
 import { type CheckVariant, undecidedIn } from "./variant-search.js";
@@ -20,12 +21,18 @@ export interface CallQuestion {
   readonly joined: readonly JoinedCode[];
 }
 
-export interface CallAnswer {
+/** What a result gains. It is empty if the claims also hold with the labels. */
+export type CallAnswer = Pick<CheckResult, "callCaveat" | "findings" | "notes">;
+
+/** The outcome of the claims with some labels. */
+interface Trial extends Pick<CallCaveat, "claims" | "faults" | "undecided"> {
   /** The names of the claims that would fail, or end in an error. */
   readonly broken: readonly string[];
-  readonly caveat: CallCaveat;
-  readonly findings: readonly Finding[];
+  /** Those that would do so only until an `at` names the new label. They are not among the others. */
+  readonly outdated: readonly string[];
 }
+
+const NEEDS_CHANGES = "the spec needs further changes with that label";
 
 /** Returns undefined if none of the claims reads what such code assigns. */
 export function callQuestionOf(model: Outline, holding: readonly string[]): CallQuestion | undefined {
@@ -35,67 +42,84 @@ export function callQuestionOf(model: Outline, holding: readonly string[]): Call
   return claims.length === 0 ? undefined : { model, claims, joined };
 }
 
-export function unanswered({ claims }: CallQuestion, reason: string): CallAnswer {
-  return { broken: [], caveat: { claims: [], faults: [], undecided: { claims, reason } }, findings: [] };
+export function unanswered(question: CallQuestion, reason: string): CallAnswer {
+  return answerOf(question, openTrial(question.claims, reason));
 }
 
-/** Returns undefined if the claims also hold with the labels. The repair has no label that its failures do not need. */
-export async function findCallCaveat(question: CallQuestion, check: CheckVariant): Promise<CallAnswer | undefined> {
-  const first = await searchWithLabels(question, check);
-  if (first === undefined || first.broken.length === 0) return first;
-  let answer = first;
+/** The repair has no label that its failures do not need. */
+export async function findCallCaveat(question: CallQuestion, check: CheckVariant): Promise<CallAnswer> {
+  const first = await tryLabels(question, check);
+  let trial = first;
   let needed = question.joined;
-  for (const code of question.joined) {
+  for (const code of first.broken.length === 0 ? [] : question.joined) {
     const joined = needed.filter((each) => each !== code);
-    const without = joined.length > 0 && (await searchWithLabels({ ...question, claims: first.broken, joined }, check));
+    const without = joined.length > 0 && (await tryLabels({ ...question, claims: first.broken, joined }, check));
     if (!without || without.broken.length < first.broken.length) continue;
-    answer = without;
+    trial = { ...first, claims: without.claims, faults: without.faults };
     needed = joined;
   }
-  return { ...answer, caveat: { ...answer.caveat, undecided: first.caveat.undecided } };
+  const notes = first.outdated.map((name) => noteOnOutdated(name, question));
+  return { ...answerOf({ ...question, joined: needed }, trial), notes };
 }
 
-async function searchWithLabels(question: CallQuestion, check: CheckVariant): Promise<CallAnswer | undefined> {
+function openTrial(claims: readonly string[], reason: string): Trial {
+  const undecided = claims.length === 0 ? undefined : { claims, reason };
+  return { claims: [], faults: [], broken: [], outdated: [], undecided };
+}
+
+async function tryLabels(question: CallQuestion, check: CheckVariant): Promise<Trial> {
   const variant = languageOf(question.model).labelVariant?.(question.model, question.joined);
-  if (variant === undefined) return unanswered(question, "the spec needs further changes with that label");
-  let { claims } = question;
-  let found: CheckResult | undefined;
-  // A claim that fails in only one of the two merely lacks the new label in an `at`.
-  for (const model of new Set([variant.widened, variant.model])) {
-    found = await check(model, claims, { continue: claims.length > 1 });
-    claims = found.claims.filter((claim) => claims.includes(claim.name) && !isGranted(claim)).map(({ name }) => name);
-    if (claims.length === 0) return undefined;
+  if (variant === undefined) return openTrial(question.claims, NEEDS_CHANGES);
+  const missing = question.claims.filter((name) => !variant.model.claims.some((each) => each.name === name));
+  const asked = question.claims.filter((name) => !missing.includes(name) && !variant.excluded.includes(name));
+  if (asked.length === 0) return openTrial(missing, NEEDS_CHANGES);
+  const search = (model: Outline, names: readonly string[]) => check(model, names, { continue: names.length > 1 });
+  const found = await search(variant.model, asked);
+  const faultsOf = ({ kind, name }: ClaimResult) => found.faults.filter(({ during }) => during === `${kind} ${name}`);
+  const lost = found.claims.filter((claim) => asked.includes(claim.name) && !isGranted(claim));
+  const failed = lost.filter((claim) => claim.status === "fails" || faultsOf(claim).length > 0);
+  let broken = failed;
+  for (const model of variant.widened) {
+    if (broken.length === 0) break;
+    const holding = namesOf((await search(model, namesOf(broken))).claims.filter(isGranted));
+    broken = broken.filter(({ name }) => !holding.includes(name));
   }
-  return answerOf({ ...question, claims }, variant, present(found));
+  const restore = (span: Span): Span => spanBefore(editsOf(question.joined), span);
+  const open = [...lost.filter((claim) => !failed.includes(claim)), ...missing.map((name) => ({ name }))];
+  return {
+    claims: broken
+      .filter(({ status }) => status === "fails")
+      .map((each) => ({ ...each, span: each.span && restore(each.span) })),
+    faults: broken
+      .flatMap(faultsOf)
+      .map((each) => ({ ...each, fault: { ...each.fault, span: restore(each.fault.span) } })),
+    broken: namesOf(broken),
+    outdated: namesOf(failed.filter((claim) => !broken.includes(claim))),
+    undecided: undecidedIn(found, open, missing.length > 0 ? NEEDS_CHANGES : "that search ended in an error"),
+  };
 }
 
-function answerOf(question: CallQuestion, { edits }: LabelVariant, found: CheckResult): CallAnswer {
-  const { model, joined } = question;
-  const asked = found.claims.filter(({ name }) => question.claims.includes(name));
-  const claims = asked
-    .filter(({ status }) => status === "fails")
-    .map((claim) => ({ ...claim, span: claim.span && spanBefore(edits, claim.span) }));
-  const faulty = asked.filter(({ kind, name }) => found.faults.some(({ during }) => during === `${kind} ${name}`));
-  const faults = found.faults
-    .filter(({ during }) => faulty.some(({ kind, name }) => during === `${kind} ${name}`))
-    .map(({ fault, ...rest }) => ({ ...rest, fault: { ...fault, span: spanBefore(edits, fault.span) } }));
-  const broken = [...new Set([...claims, ...faulty].map(({ name }) => name))];
-  const open = asked.filter((claim) => !isGranted(claim) && !broken.includes(claim.name));
-  const undecided = undecidedIn(found, open);
-  if (broken.length === 0) return { broken, caveat: { claims, faults, undecided }, findings: [] };
+function namesOf(claims: readonly ClaimResult[]): string[] {
+  return claims.map(({ name }) => name);
+}
+
+function answerOf({ model, joined }: CallQuestion, { claims, faults, broken, undecided }: Trial): CallAnswer {
+  if (broken.length === 0 && undecided === undefined) return { findings: [] };
   const changes = joined.map((each) => `${placeOf(each, model)}: ${each.advice}.`);
-  const advice = `To check that, change the spec ${changes.join(" Also ")}`;
-  const harm = `a step of its own would break ${broken.join(" and ")}`;
-  const findings = joined.map(
-    ({ variable, step, span }): Finding => ({
-      kind: "step never taken",
-      name: variable,
-      message: `\`${variable}\` is assigned within the step ${step}; ${harm}`,
-      hiddenFrom: broken,
-      span,
-    }),
-  );
-  return { broken, caveat: { claims, faults, undecided, repair: { advice, edits } }, findings };
+  const repair = { advice: `To check that, change the spec ${changes.join(" Also ")}`, edits: editsOf(joined) };
+  const harm = `which hides a violation of ${broken.join(" and ")}`;
+  const findings = joined.map(({ variable, span }): Finding => {
+    const message = `this assignment to \`${variable}\` has no step of its own, ${harm}`;
+    return { kind: "step never taken", name: variable, message, hiddenFrom: broken, span };
+  });
+  return { callCaveat: { claims, faults, undecided, repair }, findings: broken.length === 0 ? [] : findings };
+}
+
+function noteOnOutdated(name: string, { model, joined }: CallQuestion): CheckNote {
+  const places = joined.filter(({ readers }) => readers.includes(name)).map((each) => placeOf(each, model));
+  const message = `${name} would fail with a label ${places.join(" and ")}, unless an \`at\` also names that label`;
+  const { span } = present(model.claims.find((each) => each.name === name));
+  return { kind: "branch never taken", name, message, span };
 }
 
 function placeOf({ place }: JoinedCode, { source }: Outline): string {

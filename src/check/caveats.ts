@@ -71,9 +71,9 @@ function listCallQuestions({ claims }: CheckResult, model: Outline): Question[] 
   );
   if (question === undefined) return [];
   const add =
-    (answer: CallAnswer | undefined): Amendment =>
+    ({ findings, notes = [], ...caveat }: CallAnswer): Amendment =>
     (result) =>
-      answer ? { ...result, callCaveat: answer.caveat, findings: [...result.findings, ...answer.findings] } : result;
+      withNotes({ ...result, ...caveat, findings: [...result.findings, ...findings] }, notes);
   return [
     {
       leaveOpen: (reason) => add(unanswered(question, reason)),

@@ -1,6 +1,6 @@
 import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { Outline } from "../engine/outline.js";
-import type { CheckResult, ClaimResult, CrashCaveat } from "../engine/result.js";
+import type { CheckResult, CrashCaveat } from "../engine/result.js";
 import type { InternalOptions } from "./check.js";
 import { startClock } from "./progress.js";
 
@@ -106,7 +106,7 @@ function cutAtSteps(found: CheckResult, limit: number): CheckResult {
 /** Describes the claims that the search of a variant has left open. `reason` applies if they have none. */
 export function undecidedIn(
   found: CheckResult,
-  open: readonly ClaimResult[],
+  open: readonly { readonly name: string; readonly reason?: string | undefined }[],
   reason?: string,
 ): CrashCaveat["undecided"] {
   const cause = found.cut ? { cut: found.cut } : { reason: open[0]?.reason ?? reason };

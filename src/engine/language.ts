@@ -5,7 +5,7 @@ import type { CompiledModel } from "./abi/abi.js";
 import type { EffectMode } from "./abi/hosted.js";
 import type { InductionCode } from "./abi/induction.js";
 import type { ArmSet } from "./arms.js";
-import type { CrashCaveatKind, CrashEdit, CrashRepair } from "./crash-caveat.js";
+import type { CrashCaveatKind, CrashRepair } from "./crash-caveat.js";
 import type { Ending } from "./ending.js";
 import type { Engine, Query } from "./engine.js";
 import type { CheckNote } from "./note.js";
@@ -106,13 +106,13 @@ export interface StutterVariant {
   findingsOf(failed: readonly ClaimResult[]): readonly Finding[];
 }
 
-/** A model in which some joined code has steps of its own. */
+/** A model in which some joined code has steps of its own. It lacks the refinements if these reject its labels. */
 export interface LabelVariant {
   readonly model: Outline;
-  /** The same, but a process at a new label is also `at` the labels before it. Without such an `at`, it is `model`. */
-  readonly widened: Outline;
-  /** They make its text of the original one, in the order of that text. */
-  readonly edits: readonly CrashEdit[];
+  /** The same, but a process at a new label is also `at` its neighbours. Empty if no `at` names them. */
+  readonly widened: readonly Outline[];
+  /** The claims that could fail merely because the labels change the fairness. */
+  readonly excluded: readonly string[];
 }
 
 export interface CompileModelOptions {

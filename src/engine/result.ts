@@ -118,7 +118,7 @@ export interface CrashCaveat {
 
 /**
  * Claims that hold, but may do so only because a call or a return ends no step. The counterexamples are those of the
- * spec with the labels of `repair`. Each of these labels also has a finding.
+ * spec with the labels of `repair`. If there are any, each of these labels also has a finding.
  */
 export type CallCaveat = Omit<CrashCaveat, "kind">;
 

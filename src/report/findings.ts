@@ -101,7 +101,8 @@ function formatStutteringBranch(name: string, fairness: string | undefined, clai
     fairness === undefined
       ? "to let it do nothing for ever, remove its fairness"
       : `to let the process stay for ever, make it fair only by ${quote(fairness)}`;
-  return `a branch of ${sanitize(name)} only stutters, so fairness forces another branch${effect}; ${advice}`;
+  const finding = `a branch of ${sanitize(name)} only stutters, so fairness forces another branch${effect}`;
+  return `${finding}; ${advice}. If the real system guarantees that branch or outcome, declare fairness for it`;
 }
 
 function formatCutOff(states: number): string {

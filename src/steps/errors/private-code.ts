@@ -74,7 +74,6 @@ export function describeJoinedCode(
       readers: [...new Set(assignments.flatMap(({ readers }) => readers))],
       span: code.statement.span,
       variable: present(assignments[0]).variable,
-      step: nearestStep(code, all),
       label,
       place: place.statement.span.start,
       body: place.body.span,

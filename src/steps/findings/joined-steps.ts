@@ -1,14 +1,16 @@
-import type { JoinedCode } from "../../base/joined-code.js";
+import { editsOf, type JoinedCode } from "../../base/joined-code.js";
 import { present } from "../../base/present.js";
-import { isInside } from "../../base/source.js";
+import { isInside, Source } from "../../base/source.js";
 import { storedReader } from "../../base/sources/read-log.js";
 import { applyEdits, type CrashEdit, spanBefore } from "../../engine/crash-caveat.js";
 import type { LabelVariant } from "../../engine/language.js";
-import type { Expr, FairnessGroup, Label, Process } from "../../typed/ir/ir.js";
+import type { Claim, Expr, Label } from "../../typed/ir/ir.js";
 import { replaceExprs } from "../../typed/ir/replace.js";
-import { isInFairGroup } from "../../typed/program/fair-choices.js";
-import { compile } from "../compile.js";
+import { hasPart } from "../../typed/ir/visit.js";
+import { compileTree } from "../compile.js";
 import { type Model, withDeadlockAllowed } from "../model.js";
+import type { Spec } from "../syntax/ast.js";
+import { parse } from "../syntax/parse.js";
 import { statementsOf } from "./ending.js";
 
 /*
@@ -17,24 +19,37 @@ import { statementsOf } from "./ending.js";
  */
 
 export function labelVariant(original: Model, joined: readonly JoinedCode[]): LabelVariant | undefined {
-  const edits = joined.flatMap((each) => each.edits).sort((one, other) => one.span.start - other.span.start);
+  const edits = editsOf(joined);
   const labelled = compileWith(edits, original);
   if (labelled === undefined) return undefined;
   const isAdded = ({ span }: Label): boolean =>
     joined.some(({ label, body }) => labelled.source.slice(span) === label && isInside(spanBefore(edits, span), body));
   const added = labelled.processes.map(({ labels }) => labels.flatMap((each, at) => (isAdded(each) ? at : [])));
-  // Fairness that lists labels would let a process stop at a new one.
-  const fairness = labelled.processes.flatMap((process, index) =>
-    isInFairGroup("process", index, labelled) ? fairnessAt(present(added[index]), process, index) : [],
-  );
-  const model = withDeadlockAllowed({
-    ...labelled,
-    fairness: [...labelled.fairness, ...fairness],
-    claims: labelled.claims.map((each) =>
-      each.kind === "inductive invariant" ? { ...each, kind: "invariant" } : each,
-    ),
+  const keepsFairness = added.every((labels, process) => labels.length === 0 || hasPlainFairness(process, labelled));
+  const claims = labelled.claims.map((claim): Claim<Model> => {
+    if (claim.kind === "inductive invariant") return { ...claim, kind: "invariant" };
+    return claim.kind === "refines" && !keepsFairness ? { ...claim, kind: "step refines" } : claim;
   });
-  return { model, widened: withWiderAt(model, added), edits };
+  const excluded = keepsFairness ? [] : claims.filter((claim) => isLiveness(claim, labelled)).map(({ name }) => name);
+  const model = withDeadlockAllowed({ ...labelled, claims });
+  const widened = [withWiderAt(model, added, "before"), withWiderAt(model, added, "after")];
+  return { model, widened: widened.filter((each) => each !== model), excluded };
+}
+
+/** True if a new label cannot change what the fairness of the process means: it is weak, and for all of its steps. */
+function hasPlainFairness(process: number, { processes, fairness }: Model): boolean {
+  const declared = fairness.filter(({ group }) =>
+    group.some((each) => each.kind === "process" && each.index === process),
+  );
+  return (
+    processes[process]?.fairness !== "strong" &&
+    declared.every(({ strength, condition }) => strength === "weak" && condition === undefined)
+  );
+}
+
+function isLiveness({ predicate }: Claim, { definitions }: Model): boolean {
+  const operators: readonly Expr["kind"][] = ["eventually", "leadsTo", "until"];
+  return predicate !== undefined && hasPart(predicate, definitions, ({ kind }) => operators.includes(kind));
 }
 
 /** The edits may be in any file of the model. Returns undefined if the result has errors. */
@@ -51,32 +66,34 @@ function compileWith(edits: readonly CrashEdit[], { source, tree, chosen }: Mode
   const constants = (tree.chosen?.constants ?? [])
     .filter(({ name }) => name.span.start > source.text.length)
     .map(({ name }) => [name.text, source.fileAt(name.span.start).source.text.slice(name.text.length + 1)]);
-  return compile(editedFileAt(0), {
-    name: source.name,
+  const options = {
     read: storedReader(files),
     model: chosen?.name || undefined,
     constants: Object.fromEntries(constants),
-  }).model;
+  };
+  const file = new Source(source.name, editedFileAt(0));
+  const { spec } = parse(file);
+  // An abstract spec with the same labels lacks the new ones.
+  return spec && (compileTree(spec, file, options).model ?? compileTree(withoutRefinements(spec), file, options).model);
 }
 
-/** Returns `fairness weak(i in S): P(i) when P(i) at labels`. */
-function fairnessAt(labels: readonly number[], { parameter, set, span }: Process, index: number): FairnessGroup[] {
-  if (labels.length === 0) return [];
-  const instance: Expr | undefined = parameter && { kind: "binding", type: parameter.type, span, binding: parameter };
-  const binders = parameter && set ? [{ patterns: [{ kind: "binding", binding: parameter } as const], set }] : [];
-  const group = [{ kind: "process", index, arguments: instance ? [instance] : [] } as const];
-  const condition: Expr = { kind: "at", type: { kind: "bool" }, span, process: index, instance, labels };
-  return [{ strength: "weak", binders, group, condition, writtenCondition: undefined, span }];
+function withoutRefinements(spec: Spec): Spec {
+  const declarations = spec.declarations
+    .filter(({ kind }) => kind !== "refines")
+    .map((each) => (each.kind === "model" ? { ...each, expectations: [] } : each));
+  return { ...spec, declarations };
 }
 
-/** Lets each new label count as the labels whose steps lead to it. */
-function withWiderAt(model: Model, added: readonly (readonly number[])[]): Model {
+/** Lets each new label count as the labels whose steps lead to it, or as those to which its own step leads. */
+function withWiderAt(model: Model, added: readonly (readonly number[])[], side: "before" | "after"): Model {
   return replaceExprs(model, "at", (use) => {
     const { labels } = present(model.processes[use.process]);
+    const leads = (from: number, to: number): boolean =>
+      statementsOf(present(labels[from]).body).some((each) => each.kind === "goto" && each.label === to);
     const wider = new Set(use.labels);
     for (const label of wider)
-      for (const each of statementsOf(present(labels[label]).body))
-        if (each.kind === "goto" && added[use.process]?.includes(each.label)) wider.add(each.label);
+      for (const each of present(added[use.process]))
+        if (side === "before" ? leads(label, each) : leads(each, label)) wider.add(each);
     return wider.size === use.labels.length ? use : { ...use, labels: [...wider] };
   });
 }

@@ -26,7 +26,7 @@ export function fairChoicesOf(model: Model): ReadonlySet<Block> {
 }
 
 /** True if a `fairness` declaration names the action or the process. */
-export function isInFairGroup(kind: StepReference["kind"], index: number, { fairness }: Model): boolean {
+function isInFairGroup(kind: StepReference["kind"], index: number, { fairness }: Model): boolean {
   return fairness.some(({ group }) => group.some((step) => step.kind === kind && step.index === index));
 }
 

@@ -21,6 +21,7 @@ const nodes = (work: string, rest = ONE_LEADER) => `process Node(i in 1..2) {
 ${rest}\n`;
 
 const FILES: Record<string, string> = {
+  "same.steps": `spec Same\n${LOCK}${nodes(RACE, "")}`,
   "one.steps": "spec One\nvar n: 0..2 = 0\naction Up { when n == 0  n := 1 }\naction Down { n := 0 }",
   "down.steps":
     "spec Down\nprocedure stepDown(var o: 0..2, var flag: bool) { flag := free(o) }\nprocedure free(var o: 0..2): bool { g: o := 0  return false }",
@@ -53,6 +54,7 @@ describe("code that runs in a step of another body", () => {
     [nodes(RACE, "invariant C: not (Node(1).leads and Node(2) at {work, release})"), "leads := false"],
     [nodes(RACE, "step invariant C: owner == 0 and owner' == 2 => not Node(1).leads"), "leads := false"],
     [nodes(RACE, 'refines C from "one.steps" with { n = size({k in 1..2: Node(k).leads}) }'), "leads := false"],
+    [nodes(RACE, "property C: eventually always (Node(1).leads => owner == 1)"), "leads := false"],
     [nodes(RACE, "invariant C: Node(1).leads => 2 div owner == 2"), "leads := false"],
   ])("hides a race in %j", async (declarations, place) => {
     const text = `spec T\n${LOCK}${declarations}`;
@@ -70,9 +72,25 @@ describe("code that runs in a step of another body", () => {
     nodes(RACE, "invariant C: Node(1).leads == (Node(1) at {work, release})"),
     nodes(RACE, "invariant C: Node(1) at release => Node(1).leads and owner == 1"),
     nodes(RACE, "property C: Node(1).leads ~> not Node(1).leads\nfairness weak: Node(1).work or Node(1).release"),
+    nodes("leads := false  release()", "invariant C: owner == 1 or Node(1).leads => Node(1) at {work, release}"),
+    `procedure rpc(): bool { call: either reply { return true } or { return false } }
+fair process P { var ok: bool = false  start: skip  while not ok { ok := rpc() } }
+fairness weak: P.rpc.reply\nproperty C: eventually P.ok`,
   ])("hides nothing in %j", async (declarations) => {
     const { places, callCaveat } = await examine(`spec T\n${LOCK}${declarations}`);
     expect([places, callCaveat]).toEqual([[], undefined]);
+  });
+
+  it("is a note if the claim holds once its `at` names the new label", async () => {
+    const claim = "invariant C: Node(1).leads and not Node(1) at release => owner == 1";
+    const { places, notes } = await examine(`spec T\n${LOCK}${nodes(RACE, claim)}`);
+    expect(places).toEqual([]);
+    expect(notes).toMatchObject([{ name: "C", message: expect.stringContaining("would fail with a label") }]);
+  });
+
+  it("is found beside a refinement whose abstract spec has the same labels", async () => {
+    const { places } = await examine(`spec T\n${LOCK}${nodes(RACE)}step refines Same from "same.steps"`);
+    expect(places).toEqual(["leads := false"]);
   });
 
   it("changes no count, and has one result in both engines", async () => {

@@ -223,7 +223,7 @@ it("reports a written label once, and only if no call takes it", async () => {
     [
       "label f.never is never reached",
       "no process calls the procedure unused",
-      "a branch of P.idle.w only stutters, so fairness forces another branch, without which Ends would fail; to let the process stay for ever, make it fair only by \`fairness weak: P when not P at idle.w\`",
+      "a branch of P.idle.w only stutters, so fairness forces another branch, without which Ends would fail; to let the process stay for ever, make it fair only by \`fairness weak: P when not P at idle.w\`. If the real system guarantees that branch or outcome, declare fairness for it",
       "f.o never takes the branch \`if x == 8\`",
       "Q never takes the branch \`if k == 1\`",
     ]
