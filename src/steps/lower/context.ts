@@ -94,8 +94,8 @@ export class Context {
   /** The result of each call at its latest `return`. */
   readonly results = new Map<ast.Node, ir.Expr>();
   readonly guestCode: GuestCode[] = [];
-  /** See `Outline.readsLostFrames`. */
-  readsLostFrames = false;
+  /** The slots of the cells that an `on crash` reads while they are in use. */
+  readonly cellsReadAtCrash = new Set<number>();
   /** The claim being lowered. Its implications and quantifiers get sites. */
   claim: number | undefined;
   /** Undefined unless a proof leaves constants symbolic. */

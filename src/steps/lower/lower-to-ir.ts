@@ -167,7 +167,7 @@ function lowerSpec(
     ...findStandIns(context.typed.resolved),
     tree: { spec, chosen, imported, files },
     ...(hasOtherTypesInDisplay && { isCorrected: true }),
-    ...((context.readsLostFrames || abstractReadsLostFrames) && { readsLostFrames: true }),
+    ...((context.cellsReadAtCrash.size > 0 || abstractReadsLostFrames) && { readsLostFrames: true }),
   });
   const initialisations = [...model.initialisations, ...initialiseCells(context)].toSorted((a, b) => a.slot - b.slot);
   const joined = checkGuestCode(model, context);

@@ -110,3 +110,21 @@ test("a trace shows the new element of a loop that shares its cell with a lost o
   const step = await lastStepOf(specOf("for k in Block { write(k) }", recovery));
   expect(step).toMatchObject({ says: "scans 1", calls: [{ arguments: [{ value: 1 }] }] });
 });
+
+test.each([
+  ["P.work.owns", true],
+  ["P.work.owns or P at work", false],
+])("a crash between a return and an assignment matters to `if %s`: %s", async (condition, expected) => {
+  const model = modelOf(`spec S
+    var locked: bool = false
+    procedure lock() { take: locked := true }
+    procedure work() {
+      var owns: bool = false
+      begin: lock()  owns := true
+      free: locked := false
+    }
+    process P { start: work()  end: skip  on crash { if ${condition} { locked := false }  goto done } }
+    invariant Freed: P at {end, done} => not locked`);
+  const { status, callCaveat } = await check(model);
+  expect([status, callCaveat !== undefined]).toEqual(["holds", expected]);
+});

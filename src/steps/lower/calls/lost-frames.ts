@@ -32,7 +32,7 @@ type Held = ReadonlyMap<Cell, ir.StatementNode<"assign"> | undefined>;
 export function loseFrames(cells: readonly Cell[], recovery: ir.Block, span: Span, context: Context): ir.Block {
   const read = cells.filter((cell) => isReadIn(recovery, cell, context));
   const unread = cells.filter((cell) => !read.includes(cell));
-  context.readsLostFrames ||= read.length > 0;
+  for (const { slot } of read) context.cellsReadAtCrash.add(slot);
   const held: Held = new Map(read.map((cell) => [cell, undefined]));
   return [...blankCells(unread, span, context), ...holdCells(recovery, held, context)];
 }

@@ -45,6 +45,7 @@ interface Privacy {
 export function checkGuestCode(model: ir.Model, context: Context): readonly JoinedCode[] {
   if (context.guestCode.length === 0) return [];
   const readers = findReaders(model);
+  const breakable = model.claims.filter(({ kind }) => kind !== "reachable").map(({ name }) => name);
   const claimed = new Map<GuestCode, readonly ClaimedAssignment[]>();
   const observed = findObserved({ ...model, constraints: [], fairness: [], done: undefined }, []);
   const privacies = new Map<ir.Process, Privacy>();
@@ -56,8 +57,12 @@ export function checkGuestCode(model: ir.Model, context: Context): readonly Join
     const privacy = cached(privacies, process, () => ({ process, observed, ...findSurvivors(process, model) }));
     const statements = unvisited(code.lowered, visited);
     const assignments = statements.flatMap((each): ClaimedAssignment[] => {
-      if (each.kind !== "assign" || each.implicit !== undefined || !readers.has(each.slot)) return [];
-      return [{ variable: present(model.variables[each.slot]).name, readers: [...present(readers.get(each.slot))] }];
+      if (each.kind !== "assign" || each.implicit !== undefined) return [];
+      const { name } = present(model.variables[each.slot]);
+      // Through `on crash`, a local of a procedure can reach any claim.
+      const isReadAtCrash = context.cellsReadAtCrash.has(each.slot);
+      const claims = isReadAtCrash ? breakable : [...(readers.get(each.slot) ?? [])];
+      return claims.length === 0 ? [] : [{ variable: name, readers: claims }];
     });
     if (assignments.length > 0) claimed.set(code, assignments);
     const found = statements.flatMap((statement) => offencesOf(statement, privacy, model));
