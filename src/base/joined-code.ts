@@ -2,7 +2,7 @@ import type { Span } from "./source.js";
 
 /** Code that runs in a step of another body, and assigns what a claim reads. One label gives it a step of its own. */
 export interface JoinedCode {
-  /** The names of those claims. */
+  /** The names of those claims. `deadlock` also stands for the assertions and errors of steps. */
   readonly readers: readonly string[];
   /** The first such assignment, and its variable. */
   readonly span: Span;

@@ -4,7 +4,7 @@ import type { Span } from "../base/source.js";
 import { spanBefore } from "../engine/crash-caveat.js";
 import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
-import type { CallCaveat, CheckResult, ClaimResult, Finding } from "../engine/result.js";
+import type { CallCaveat, CheckResult, ClaimResult, FaultResult, Finding } from "../engine/result.js";
 import { languageOf } from "../languages.js";
 import { isGranted } from "./outcome/grant-holds.js";
 import { type CheckVariant, undecidedIn } from "./variant-search.js";
@@ -32,6 +32,7 @@ interface Trial extends Pick<CallCaveat, "claims" | "faults" | "undecided"> {
   readonly outdated: readonly string[];
 }
 
+const DEADLOCK = "deadlock";
 const NEEDS_CHANGES = "the spec needs further changes with that label";
 
 /** Returns undefined if none of the claims reads what such code assigns. */
@@ -68,20 +69,26 @@ function openTrial(claims: readonly string[], reason: string): Trial {
 }
 
 async function tryLabels(question: CallQuestion, check: CheckVariant): Promise<Trial> {
-  const variant = languageOf(question.model).labelVariant?.(question.model, question.joined);
+  const variant = languageOf(question.model).labelVariant?.(
+    question.model,
+    question.joined,
+    question.claims.includes(DEADLOCK),
+  );
   if (variant === undefined) return openTrial(question.claims, NEEDS_CHANGES);
-  const missing = question.claims.filter((name) => !variant.model.claims.some((each) => each.name === name));
+  const missing = question.claims.filter(
+    (name) => name !== DEADLOCK && !variant.model.claims.some((each) => each.name === name),
+  );
   const asked = question.claims.filter((name) => !missing.includes(name) && !variant.excluded.includes(name));
   if (asked.length === 0) return openTrial(missing, NEEDS_CHANGES);
   const search = (model: Outline, names: readonly string[]) => check(model, names, { continue: names.length > 1 });
   const found = await search(variant.model, asked);
-  const faultsOf = ({ kind, name }: ClaimResult) => found.faults.filter(({ during }) => during === `${kind} ${name}`);
-  const lost = found.claims.filter((claim) => asked.includes(claim.name) && !isGranted(claim));
-  const failed = lost.filter((claim) => claim.status === "fails" || faultsOf(claim).length > 0);
+  const lost = found.claims.filter((claim) => asked.includes(claim.name) && !hasPassed(claim, found));
+  const failed = lost.filter((claim) => claim.status === "fails" || faultsOf(claim, found).length > 0);
   let broken = failed;
   for (const model of variant.widened) {
     if (broken.length === 0) break;
-    const holding = namesOf((await search(model, namesOf(broken))).claims.filter(isGranted));
+    const again = await search(model, namesOf(broken));
+    const holding = namesOf(again.claims.filter((claim) => hasPassed(claim, again)));
     broken = broken.filter(({ name }) => !holding.includes(name));
   }
   const restore = (span: Span): Span => spanBefore(editsOf(question.joined), span);
@@ -91,12 +98,20 @@ async function tryLabels(question: CallQuestion, check: CheckVariant): Promise<T
       .filter(({ status }) => status === "fails")
       .map((each) => ({ ...each, span: each.span && restore(each.span) })),
     faults: broken
-      .flatMap(faultsOf)
+      .flatMap((claim) => faultsOf(claim, found))
       .map((each) => ({ ...each, fault: { ...each.fault, span: restore(each.fault.span) } })),
     broken: namesOf(broken),
     outdated: namesOf(failed.filter((claim) => !broken.includes(claim))),
     undecided: undecidedIn(found, open, missing.length > 0 ? NEEDS_CHANGES : "that search ended in an error"),
   };
+}
+
+function faultsOf({ kind, name }: ClaimResult, { faults }: CheckResult): FaultResult[] {
+  return faults.filter(({ step, during }) => (kind === DEADLOCK ? step !== undefined : during === `${kind} ${name}`));
+}
+
+function hasPassed(claim: ClaimResult, result: CheckResult): boolean {
+  return isGranted(claim) && faultsOf(claim, result).length === 0;
 }
 
 function namesOf(claims: readonly ClaimResult[]): string[] {
@@ -107,7 +122,8 @@ function answerOf({ model, joined }: CallQuestion, { claims, faults, broken, und
   if (broken.length === 0 && undecided === undefined) return { findings: [] };
   const changes = joined.map((each) => `${placeOf(each, model)}: ${each.advice}.`);
   const repair = { advice: `To check that, change the spec ${changes.join(" Also ")}`, edits: editsOf(joined) };
-  const harm = `which hides a violation of ${broken.join(" and ")}`;
+  const named = broken.filter((name) => name !== DEADLOCK).join(" and ");
+  const harm = `which hides ${named === "" ? "a failure" : `a violation of ${named}`}`;
   const findings = joined.map(({ variable, span }): Finding => {
     const message = `this assignment to \`${variable}\` has no step of its own, ${harm}`;
     return { kind: "step never taken", name: variable, message, hiddenFrom: broken, span };
@@ -117,8 +133,9 @@ function answerOf({ model, joined }: CallQuestion, { claims, faults, broken, und
 
 function noteOnOutdated(name: string, { model, joined }: CallQuestion): CheckNote {
   const places = joined.filter(({ readers }) => readers.includes(name)).map((each) => placeOf(each, model));
-  const message = `${name} would fail with a label ${places.join(" and ")}, unless an \`at\` also names that label`;
-  const { span } = present(model.claims.find((each) => each.name === name));
+  const subject = name === DEADLOCK ? "the check" : name;
+  const message = `${subject} would fail with a label ${places.join(" and ")}, unless an \`at\` also names that label`;
+  const { span } = model.claims.find((each) => each.name === name) ?? present(joined[0]);
   return { kind: "branch never taken", name, message, span };
 }
 

@@ -64,11 +64,10 @@ function fairnessQuestion(variant: StutterVariant, claims: readonly ClaimResult[
   };
 }
 
-function listCallQuestions({ claims }: CheckResult, model: Outline): Question[] {
-  const question = callQuestionOf(
-    model,
-    claims.filter(isGranted).map(({ name }) => name),
-  );
+function listCallQuestions({ claims, faults }: CheckResult, model: Outline): Question[] {
+  const holding = claims.filter((claim) => isGranted(claim) && (claim.kind !== "deadlock" || faults.length === 0));
+  const names = holding.map(({ name }) => name);
+  const question = callQuestionOf(model, names);
   if (question === undefined) return [];
   const add =
     ({ findings, notes = [], ...caveat }: CallAnswer): Amendment =>

@@ -62,7 +62,7 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   stutterVariant?(model: M, arms: ArmSet): StutterVariant | undefined;
   joinedCode?(model: M): readonly JoinedCode[];
   /** Returns undefined if the spec has errors with these labels. */
-  labelVariant?(model: M, joined: readonly JoinedCode[]): LabelVariant | undefined;
+  labelVariant?(model: M, joined: readonly JoinedCode[], checksDeadlock: boolean): LabelVariant | undefined;
   /** Missing if the language has no claims of the kinds `refines` and `step refines`. */
   readonly refinement?: Refinements<M>;
   /** Missing if the states of a graph are grouped by plain queries of the engine, and never by compiled code. */

@@ -18,7 +18,11 @@ import { statementsOf } from "./ending.js";
  * that has this state is compiled from the text with the proposed labels. So its traces are those of the repaired spec.
  */
 
-export function labelVariant(original: Model, joined: readonly JoinedCode[]): LabelVariant | undefined {
+export function labelVariant(
+  original: Model,
+  joined: readonly JoinedCode[],
+  checksDeadlock: boolean,
+): LabelVariant | undefined {
   const edits = editsOf(joined);
   const labelled = compileWith(edits, original);
   if (labelled === undefined) return undefined;
@@ -31,7 +35,8 @@ export function labelVariant(original: Model, joined: readonly JoinedCode[]): La
     return claim.kind === "refines" && !keepsFairness ? { ...claim, kind: "step refines" } : claim;
   });
   const excluded = keepsFairness ? [] : claims.filter((claim) => isLiveness(claim, labelled)).map(({ name }) => name);
-  const model = withDeadlockAllowed({ ...labelled, claims });
+  const checked = { ...labelled, claims };
+  const model = checksDeadlock && !original.isDeadlockAllowed ? checked : withDeadlockAllowed(checked);
   const widened = [withWiderAt(model, added, "before"), withWiderAt(model, added, "after")];
   return { model, widened: widened.filter((each) => each !== model), excluded };
 }

@@ -93,6 +93,17 @@ fairness weak: P.rpc.reply\nproperty C: eventually P.ok`,
     expect(places).toEqual(["leads := false"]);
   });
 
+  it.each([
+    ["start: work()", { claims: [{ kind: "deadlock" }], faults: [] }],
+    ["start: assert owner == 0  work()", { claims: [], faults: [{ fault: { kind: "assert" } }] }],
+  ])("hides the effect of a crash that reads it, with %j", async (start, caveat) => {
+    const { places, callCaveat } = await examine(`spec T\n${LOCK}
+procedure work() { var owns: bool = false  begin: acquire(1)  owns := true  free: owner := 0 }
+process P { ${start}  end: skip  on crash { if P.work.owns { owner := 0 }  goto start } }`);
+    expect(places).toEqual(["owns := true"]);
+    expect(callCaveat).toMatchObject(caveat);
+  });
+
   it("changes no count, and has one result in both engines", async () => {
     const { model, counts, findings, callCaveat } = await examine(`spec T\n${LOCK}${nodes(RACE)}`);
     expect((await checkClaims(model)).counts).toEqual(counts);

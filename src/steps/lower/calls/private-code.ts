@@ -61,7 +61,7 @@ export function checkGuestCode(model: ir.Model, context: Context): readonly Join
       const { name } = present(model.variables[each.slot]);
       // Through `on crash`, a local of a procedure can reach any claim.
       const isReadAtCrash = context.cellsReadAtCrash.has(each.slot);
-      const claims = isReadAtCrash ? breakable : [...(readers.get(each.slot) ?? [])];
+      const claims = isReadAtCrash ? ["deadlock", ...breakable] : [...(readers.get(each.slot) ?? [])];
       return claims.length === 0 ? [] : [{ variable: name, readers: claims }];
     });
     if (assignments.length > 0) claimed.set(code, assignments);
