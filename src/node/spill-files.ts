@@ -1,15 +1,5 @@
-import {
-  accessSync,
-  closeSync,
-  constants,
-  mkdtempSync,
-  openSync,
-  readSync,
-  rmdirSync,
-  statfsSync,
-  unlinkSync,
-  writeSync,
-} from "node:fs";
+import { randomUUID } from "node:crypto";
+import { accessSync, closeSync, constants, openSync, readSync, statfsSync, unlinkSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Disk, DiskError, type DiskFile } from "../search/storage/disk.js";
@@ -17,9 +7,9 @@ import { attempt } from "./attempt.js";
 import { errorCode } from "./errors.js";
 
 /*
- * Files for data that exceeds memory. Each file is created in a new folder and opened, and both names are removed at
- * once. The system keeps the file as long as it is open, and frees its space however the process ends, even after a
- * signal or a crash.
+ * Files for data that exceeds memory. Each file is created with a random name, which is removed at once. The system
+ * keeps the file as long as it is open, and frees its space however the process ends, even after a signal or a crash.
+ * Windows and NFS may list an open file until then, so a folder of its own could not be removed.
  */
 
 /** Any thread can use a file by its handle. The counters are in shared memory. */
@@ -32,29 +22,61 @@ interface Handle {
 
 const counter = (): BigInt64Array => new BigInt64Array(new SharedArrayBuffer(8));
 
+const TOTALS = ["written", "resident"] as const;
+
+/** A subclass may override a member of an interface with a field or with an accessor. A class allows only one. */
+export interface SpillFiles {
+  written: number;
+  /** Bytes of these files that use memory: all of them if the file system is in memory. */
+  resident: number;
+}
+
+// biome-ignore lint/suspicious/noUnsafeDeclarationMerging: the static block defines both members
 export class SpillFiles implements Disk {
-  readonly isShared = true;
+  /** False in a subclass with its own `create`, whose files other threads would bypass. */
+  readonly isShared = (this.create === SpillFiles.prototype.create) as true;
   readonly #written = counter();
   readonly #folder: string;
   readonly #open = new Set<OpenFile>();
   readonly #isInMemory: boolean;
+  /** What assignments have added to the measured totals. */
+  readonly #offsets = { written: 0, resident: 0 };
+
+  static {
+    for (const total of TOTALS) {
+      Object.defineProperty(SpillFiles.prototype, total, {
+        configurable: true,
+        get(this: SpillFiles): number {
+          return this.#measure(total) + this.#offsets[total];
+        },
+        set(this: SpillFiles, bytes: number) {
+          this.#offsets[total] = bytes - this.#measure(total);
+        },
+      });
+    }
+  }
 
   constructor(folder: string = spillFolder()) {
     this.#folder = folder;
     this.#isInMemory = isInMemory(folder);
   }
 
-  get written(): number {
-    return Number(this.#written[0]);
+  #measure(total: (typeof TOTALS)[number]): number {
+    if (total === "written") return Number(this.#written[0]);
+    return this.#isInMemory ? [...this.#open].reduce((sum, { handle }) => sum + Number(handle.length[0]), 0) : 0;
   }
 
-  /** Bytes of these files that use memory: all of them if the file system is in memory. */
-  get resident(): number {
-    return this.#isInMemory ? [...this.#open].reduce((sum, { handle }) => sum + Number(handle.length[0]), 0) : 0;
+  /** A field of a subclass would hide its total, so it becomes the value from which that total counts. */
+  #adoptFields(): void {
+    for (const total of TOTALS) {
+      const field = Object.getOwnPropertyDescriptor(this, total);
+      if (field?.writable && Reflect.deleteProperty(this, total)) this[total] = field.value;
+    }
   }
 
   /** @throws DiskError */
   create(name: string): DiskFile {
+    this.#adoptFields();
     const descriptor = orDiskError(() => openUnnamed(this.#folder, name));
     const file = new OpenFile({ descriptor, written: this.#written, length: counter() }, () => this.#open.delete(file));
     this.#open.add(file);
@@ -130,14 +152,14 @@ function isWritable(folder: string): boolean {
 }
 
 function openUnnamed(folder: string, name: string): number {
-  const own = mkdtempSync(join(folder, "everystep-"));
-  const path = join(own, name);
+  const path = join(folder, `everystep-${randomUUID()}-${name}`);
+  const file = openSync(path, "wx+", 0o600);
   try {
-    const file = openSync(path, "wx+", 0o600);
     unlinkSync(path);
     return file;
-  } finally {
-    rmdirSync(own);
+  } catch (error) {
+    closeSync(file);
+    throw error;
   }
 }
 

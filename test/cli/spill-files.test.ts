@@ -1,5 +1,6 @@
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
-import { describe, expect, it } from "vitest";
+import fs, { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { DiskError } from "../../src/index.js";
 import { isInMemory, SpillFiles, spillFolder } from "../../src/node/spill-files.js";
 import { temporaryFolder } from "../support/files.js";
@@ -35,6 +36,24 @@ describe("files for what memory does not hold", () => {
     two.read(0, into);
     expect([...into]).toEqual([2]);
     disk.close();
+  });
+
+  it("work if an open file keeps its name, as on Windows and NFS", () => {
+    const folder = temporaryFolder();
+    const unlink = vi.spyOn(fs, "unlinkSync").mockImplementation(() => {});
+    const restore = (): void => {
+      unlink.mockRestore();
+      syncBuiltinESMExports();
+    };
+    onTestFinished(restore);
+    syncBuiltinESMExports();
+    const disk = new SpillFiles(folder);
+    for (const file of [disk.create("same"), disk.create("same")]) file.write(0, Uint8Array.of(1));
+    disk.close();
+    const pending = unlink.mock.calls.map(([path]) => path);
+    restore();
+    for (const path of pending) rmSync(path);
+    expect([pending.length, readdirSync(folder)]).toEqual([2, []]);
   });
 
   it("that are shorter than what is asked for say so", () => {
