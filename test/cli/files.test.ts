@@ -55,6 +55,7 @@ describe("a file that is no spec", () => {
     skipAsRoot(context);
     const cwd = folder();
     chmodSync(cwd, 0o555);
+    context.onTestFinished(() => chmodSync(cwd, 0o700));
     for (const option of ["--out", "--checkpoint"]) {
       const { stderr } = everystep(["check", "light.steps", option, "x"], { cwd });
       expect(stderr).toBe("error E0710: `x` cannot be written (EACCES)\n");

@@ -53,17 +53,18 @@ describe("a file that is replaced", () => {
     expect([status, stderr]).toEqual([2, "error E0710: `out` cannot be written (ELOOP)\n"]);
   });
 
-  it("is written in its place if its folder takes no other file", (context) => {
-    needsRoot(context);
+  it("is written in its place if its folder takes no other file", () => {
+    const isRoot = process.getuid?.() === 0;
     const cwd = folderWith({ "in/a.txt": "old, and longer" });
     chmodSync(cwd, 0o755);
     chmodSync(join(cwd, "in/a.txt"), 0o666);
     chmodSync(join(cwd, "in"), 0o555);
-    process.seteuid?.(65534);
+    if (isRoot) process.seteuid?.(65534);
     try {
       replaceFile(join(cwd, "in/a.txt"), write("new"));
     } finally {
-      process.seteuid?.(0);
+      if (isRoot) process.seteuid?.(0);
+      chmodSync(join(cwd, "in"), 0o755);
     }
     expect(readFileSync(join(cwd, "in/a.txt"), "utf8")).toBe("new");
     expect(readdirSync(join(cwd, "in"))).toEqual(["a.txt"]);
