@@ -70,6 +70,23 @@ describe("--memory", () => {
     expect(Number(stderr.trim().split("\n").at(-1)) / 1024).toBeLessThan(files === huge ? 400 : 220);
   });
 
+  const rows = (row: string): string =>
+    Array.from({ length: 4000 }, (_, at) => row.replaceAll("#", String(at + 1))).join(",\n");
+
+  it.each([
+    ["computed sequences", "const T = [[i, i + 1] for i in 1..20000]", "T[n] == [n, n + 1]"],
+    ["records by key", "const T = [i in 1..4000: {near: {i}, paths: {[i], [1, 2]}}]", "[n] in T[n].paths"],
+    ["sets that are written out", `def T = [${rows("{#, 9000}")}]`, "n in T[n]"],
+    ["initial entries", `var t: 1..9000 -> (seq of int)? = [${rows("#: [#]")}]`, "t[n] == [n]"],
+  ])("bounds a table of %s", (_, declaration, claim) => {
+    const turn = "var n: 1..10 = 1\naction Turn { n := n mod 10 + 1 }";
+    const cwd = folderWith({ "a.steps": `spec A\n${declaration}\n${turn}\ninvariant I: ${claim}\n` });
+    const args = ["check", "a.steps", "--workers", "1", "--memory", "200m"];
+    const { stdout, stderr, status } = everystep(args, { cwd, env: { NODE_OPTIONS: printPeak } });
+    expect([status, stdout]).toEqual([0, expect.stringContaining("\n10 states")]);
+    expect(Number(stderr) / 1024).toBeLessThan(200);
+  });
+
   it.each([
     ["150m", 150],
     ["250m", 250],

@@ -18,6 +18,8 @@ export interface Program {
    * if the interpreter has to evaluate everything itself.
    */
   readonly evaluateCompiled?: ((expr: Expr, at: Evaluation) => Value | undefined) | undefined;
+  /** Interprets an expression with a single value. Returns undefined if that is costly, or ends in an error. */
+  readonly evaluateLiteral?: (expr: Expr, program: Program) => Value | undefined;
 }
 
 /** Counts for each site (`Model.sites`) how often it was evaluated, and how often it had a witness. */

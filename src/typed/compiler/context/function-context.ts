@@ -19,6 +19,9 @@ export function stackType(type: Type): "i32" | "i64" {
 /** The largest state that is copied word by word. */
 const MAX_COPIED_WORDS = 64;
 
+/** To compile a function, V8 needs memory for each local in each block. */
+const MANY_LOCALS = 100;
+
 export interface Region {
   readonly address: number;
   readonly bytes: number;
@@ -125,15 +128,26 @@ export class FunctionContext {
     return result;
   }
 
-  /** Runs the body, then releases its locals and unbinds its names. */
-  scoped<T>(body: () => T): T {
+  /** Runs the body, then releases its locals. */
+  #withOwnLocals<T>(body: () => T): T {
     const outer = this.#temporary;
-    const live = this.live?.length;
-    const names = new Map(this.names);
     this.#temporary = [];
     const result = body();
     for (const local of this.#temporary) this.code.release(local);
     this.#temporary = outer;
+    return result;
+  }
+
+  /** Writes a part of an expression. If the function has many locals, the next part reuses those of this one. */
+  sparingLocals<T>(body: () => T): T {
+    return this.code.localCount > MANY_LOCALS ? this.#withOwnLocals(body) : body();
+  }
+
+  /** Runs the body, then releases its locals and unbinds its names. */
+  scoped<T>(body: () => T): T {
+    const live = this.live?.length;
+    const names = new Map(this.names);
+    const result = this.#withOwnLocals(body);
     this.names = names;
     if (this.live !== undefined && live !== undefined) this.live.length = live;
     return result;

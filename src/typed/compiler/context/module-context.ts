@@ -13,7 +13,7 @@ import { withBounds } from "../../values/bounded-types.js";
 import type { Cycle } from "../../values/recursive-bounds.js";
 import type { Value } from "../../values/value.js";
 import { frameWordsOf, type Layout, type Slot } from "../layout/state-layout.js";
-import { imageOf, wordsOf, wordsOfImage } from "../layout/value-encoding.js";
+import { imageOf, wordsOfImage } from "../layout/value-encoding.js";
 import { CallStack } from "./call-stack.js";
 import { FunctionContext } from "./function-context.js";
 import { Profiling, profilingBytes } from "./profiling.js";
@@ -62,6 +62,12 @@ export interface OnceFunction {
   readonly mayFail: boolean;
 }
 
+/** The addresses of a constant's image and of its relocations: see compiler/values/constant-data.ts. */
+export interface StoredConstant {
+  readonly address: number;
+  readonly relocations: number | undefined;
+}
+
 export class ModuleContext {
   readonly module: Module;
   readonly host: HostFunctions;
@@ -77,6 +83,8 @@ export class ModuleContext {
   #callStack: CallStack | undefined;
   /** Result types of calls, by definition and argument types. */
   readonly callTypes = new Map<string, Type>();
+  /** By value and type. */
+  readonly storedConstants = new Map<Value, Map<string, StoredConstant>>();
   readonly #onceFunctions = new Map<FunctionContext["counters"], Map<Expr, OnceFunction>>();
   #calleeError: number | undefined;
   /** Undefined if no code uses `orbitChangeFlags`. */
@@ -189,11 +197,6 @@ export class ModuleContext {
   /** Returns the location of an error, a number for each span. */
   errorLocation({ start, end }: Span): number {
     return cached(this.#errorLocations, `${start} ${end}`, () => this.#errorLocations.size);
-  }
-
-  /** Returns the address of a constant wide value. */
-  storeConstant(value: Value, type: Type): number {
-    return this.storeWords(wordsOfImage(imageOf(value, type), wordsOf(type)));
   }
 
   /** Returns the address of the images of small values, 8 bytes each. */

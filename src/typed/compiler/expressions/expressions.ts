@@ -27,6 +27,7 @@ import { evaluateBuiltin } from "./builtins.js";
 import { evaluateCall, evaluateOnce } from "./calls.js";
 import { evaluateFold, evaluateFunction, evaluateMap, evaluateQuantifier, evaluateThe } from "./comprehensions.js";
 import { elementsOfFilter } from "./iterate-sets.js";
+import { tryPushLiteral } from "./literals.js";
 import { evaluateEntries, popKey, writeAtKey } from "./maps.js";
 import { memoizeLoop } from "./memoize-loops.js";
 import { evaluateArithmetic, evaluateComparison, evaluateEquality, evaluateNegation } from "./operators.js";
@@ -49,9 +50,9 @@ export function evaluate(expr: Expr, f: FunctionContext): Type {
 
 /** Writes the code of an expression here, even if its value is cached elsewhere. */
 export function evaluateInline(expr: Expr, f: FunctionContext): Type {
-  const writeCode = (): Type => evaluateKind(expr, f);
+  const writeCode = (): Type => tryPushLiteral(expr, f) ?? evaluateKind(expr, f);
   // Each local of a recursive function takes stack at every depth, so its subexpressions share their locals.
-  const type = f.stackFrame ? f.stackFrame.within(expr, () => f.scoped(writeCode)) : evaluateKind(expr, f);
+  const type = f.stackFrame ? f.stackFrame.within(expr, () => f.scoped(writeCode)) : f.sparingLocals(writeCode);
   if (!isEmptyType(type)) return type;
   // The type has no values, so this code is unreachable.
   f.code.op("unreachable");
@@ -208,7 +209,9 @@ function evaluateBinding({ binding }: ExprNode<"binding">, f: FunctionContext): 
 
 /** Pushes the value of an expression, converted to a type that contains it. */
 export function evaluateAs(expr: Expr, type: Type, f: FunctionContext): void {
-  convert(evaluate(expr, f), type, f);
+  if (tryPushLiteral(expr, f, type) !== undefined) return;
+  const from = evaluate(expr, f);
+  f.sparingLocals(() => convert(from, type, f));
 }
 
 export function evaluateToLocal(expr: Expr, f: FunctionContext): { readonly type: Type; readonly local: Local } {
@@ -286,7 +289,7 @@ function evaluateProduct(expr: ExprNode<"variant" | "record" | "tuple">, f: Func
   const items = childrenOf(expr);
   for (const [at, place] of itemsIn(target, variant).entries()) {
     evaluateAs(present(items[at]), place.type, f);
-    fill(place, f);
+    f.sparingLocals(() => fill(place, f));
   }
   pushBuilt(target, f);
   return type;

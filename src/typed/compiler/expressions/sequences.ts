@@ -67,7 +67,7 @@ export function evaluateSequence(expr: ExprNode<"seq">, f: FunctionContext): Typ
     const node = beginNode(type.of, f);
     for (const each of expr.elements) {
       evaluateAs(each, type.of, f);
-      appendElement(node, f);
+      f.sparingLocals(() => appendElement(node, f));
     }
     finishNode(node, f);
     return type;
@@ -77,7 +77,7 @@ export function evaluateSequence(expr: ExprNode<"seq">, f: FunctionContext): Typ
   fill(headIn(target), f);
   expr.elements.forEach((each, at) => {
     evaluateAs(each, type.of, f);
-    fill(element(target, at, f), f);
+    f.sparingLocals(() => fill(element(target, at, f), f));
   });
   pushBuilt(target, f);
   return type;

@@ -16,6 +16,7 @@ import { add, collectSet, emptySet, finishSet, forEachElementOf } from "../value
 import { defineChange, defineFind, defineIsSubset, defineMerge } from "../values/set-operations.js";
 import { evaluate, evaluateAs, evaluateToLocalAs } from "./expressions.js";
 import { elementsOfInterval, pushAllValues } from "./iterate-sets.js";
+import { storedValueOf } from "./literals.js";
 import { bindPattern } from "./patterns.js";
 
 /* Evaluates set expressions to masks or heap nodes (compiler/values/set-builder.ts). */
@@ -23,7 +24,10 @@ import { bindPattern } from "./patterns.js";
 export function evaluateSet(expr: ExprNode<"set">, f: FunctionContext): Type {
   const type = kindOf(f.typing.of(expr), "set");
   const builder = emptySet(type, f);
-  for (const each of expr.elements) add(builder, evaluate(each, f), f);
+  for (const each of expr.elements) {
+    evaluateAs(each, type.of, f);
+    f.sparingLocals(() => add(builder, type.of, f));
+  }
   finishSet(builder, f);
   return type;
 }
@@ -161,7 +165,8 @@ function testMember(set: Expr, type: Type, value: Local, f: FunctionContext): vo
     });
     return;
   }
-  if (set.kind === "set" && type.kind === "range" && set.elements.every((each) => f.typing.of(each).kind === "range")) {
+  const isListed = set.kind === "set" && storedValueOf(set, f) === undefined;
+  if (isListed && type.kind === "range" && set.elements.every((each) => f.typing.of(each).kind === "range")) {
     code.i32(0);
     for (const each of set.elements) {
       code.get(value);

@@ -319,7 +319,7 @@ export function contentsOf(value: Value, type: Type): readonly Content[] {
   return type.kind === "variants" ? withHead(shape.index, fields) : fields;
 }
 
-export function nodeWords(value: Value, type: Type, nodes: Nodes = noNodes): Uint32Array {
+function nodeWords(value: Value, type: Type, nodes: Nodes): Uint32Array {
   const elements = nodeElements(value, type);
   const of = nodeElementOf(type);
   const wordsPerElement = elementWords(of);

@@ -2,15 +2,17 @@ import { cached } from "../../../base/cached.js";
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import { present } from "../../../base/present.js";
 import { briefText } from "../../../engine/datum-text.js";
-import { EvaluationFault } from "../../../engine/transition-system.js";
+import { EvaluationFault, resultOrFault } from "../../../engine/transition-system.js";
 import { assumptionFails, constantFaults } from "../../ir/constant-errors.js";
 import type { Expr, Model, Process } from "../../ir/ir.js";
 import { eachExpr } from "../../ir/visit.js";
 import type { Program } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
+import { summaryOf } from "../../values/evaluation-rules.js";
 import { asSet, denseFunction, elementsOf, product, type Value } from "../../values/value.js";
 import { evaluate, holds } from "./expressions.js";
 import { Frame } from "./frame.js";
+import { withinWork } from "./work.js";
 
 /** Reports errors in the values of a model's constants, and assumptions that are false. */
 export function examineConstants(model: Model): readonly Diagnostic[] {
@@ -65,7 +67,24 @@ function evaluateProgram(model: Model, knownConstants: ReadonlyMap<string, Value
     set === undefined ? [undefined] : elementsOf(asSet(evaluate(set, frame))),
   );
   const labels = model.processes.map((process) => labelsOf(process, model));
-  return { model, constants, members, labels, blanks: blanksOf(model, members, frame) };
+  return { model, constants, members, labels, blanks: blanksOf(model, members, frame), evaluateLiteral };
+}
+
+/** The search may never reach a literal, so its work is bounded: for each node, and in all. */
+const LITERAL_WORK = { node: 100, all: 10_000_000 };
+
+/** By program and expression. Several modules are compiled for one program. */
+const literals = new WeakMap<Program, Map<Expr, { readonly value: Value | undefined }>>();
+
+function evaluateLiteral(expr: Expr, program: Program): Value | undefined {
+  const outcomes = cached(literals, program, () => new Map());
+  return cached(outcomes, expr, () => {
+    const work = Math.min(LITERAL_WORK.all, LITERAL_WORK.node * summaryOf(expr, program.model).nodes);
+    // A copy of the program has no cached values, so the work does not depend on earlier evaluations.
+    const frame = new Frame({ ...program });
+    const outcome = resultOrFault(() => ({ value: withinWork(work, () => evaluate(expr, frame)) }));
+    return "value" in outcome ? outcome : { value: undefined };
+  }).value;
 }
 
 function blanksOf(model: Model, members: Program["members"], frame: Frame): ReadonlyMap<number, Value> {
