@@ -43,6 +43,10 @@ jobs:
       fail-fast: false
       matrix:
         os: [windows-latest, macos-latest]
+        node: [20, current]
+        include:
+          - os: ubuntu-24.04
+            node: current
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -51,8 +55,14 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
       - run: npm test
       - run: node dist/cli/main.js test specs/conformance/peterson.steps
+      - name: Check a model that needs the disk
+        shell: bash
+        run: |
+          node dist/cli/main.js check bench/models/counters.steps --const N=7 --workers 2 --memory 180m | tee disk.log
+          grep -q '^10,000,000 states' disk.log
+          grep -q 'written to disk' disk.log
