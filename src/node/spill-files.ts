@@ -22,53 +22,65 @@ interface Handle {
 
 const counter = (): BigInt64Array => new BigInt64Array(new SharedArrayBuffer(8));
 
-const TOTALS = ["written", "resident"] as const;
-
-/** A subclass may override a member of an interface with a field or with an accessor. A class allows only one. */
-export interface SpillFiles {
+interface Totals {
   written: number;
   /** Bytes of these files that use memory: all of them if the file system is in memory. */
   resident: number;
 }
 
-// biome-ignore lint/suspicious/noUnsafeDeclarationMerging: the static block defines both members
-export class SpillFiles implements Disk {
+type Measure = (total: keyof Totals) => number;
+
+/**
+ * Totals that count on from an assigned value. Their type is an interface, whose members a subclass may override with
+ * fields or with accessors.
+ */
+const AssignableTotals: new (measure: Measure) => Totals = class {
+  readonly #measure: Measure;
+  readonly #offsets = { written: 0, resident: 0 };
+
+  constructor(measure: Measure) {
+    this.#measure = measure;
+  }
+
+  get written(): number {
+    return this.#measure("written") + this.#offsets.written;
+  }
+
+  set written(bytes: number) {
+    this.#offsets.written = bytes - this.#measure("written");
+  }
+
+  get resident(): number {
+    return this.#measure("resident") + this.#offsets.resident;
+  }
+
+  set resident(bytes: number) {
+    this.#offsets.resident = bytes - this.#measure("resident");
+  }
+};
+
+export class SpillFiles extends AssignableTotals implements Disk {
   /** False in a subclass with its own `create`, whose files other threads would bypass. */
   readonly isShared = (this.create === SpillFiles.prototype.create) as true;
   readonly #written = counter();
   readonly #folder: string;
   readonly #open = new Set<OpenFile>();
   readonly #isInMemory: boolean;
-  /** What assignments have added to the measured totals. */
-  readonly #offsets = { written: 0, resident: 0 };
-
-  static {
-    for (const total of TOTALS) {
-      Object.defineProperty(SpillFiles.prototype, total, {
-        configurable: true,
-        get(this: SpillFiles): number {
-          return this.#measure(total) + this.#offsets[total];
-        },
-        set(this: SpillFiles, bytes: number) {
-          this.#offsets[total] = bytes - this.#measure(total);
-        },
-      });
-    }
-  }
 
   constructor(folder: string = spillFolder()) {
+    super((total) => this.#measure(total));
     this.#folder = folder;
     this.#isInMemory = isInMemory(folder);
   }
 
-  #measure(total: (typeof TOTALS)[number]): number {
+  #measure(total: keyof Totals): number {
     if (total === "written") return Number(this.#written[0]);
     return this.#isInMemory ? [...this.#open].reduce((sum, { handle }) => sum + Number(handle.length[0]), 0) : 0;
   }
 
   /** A field of a subclass would hide its total, so it becomes the value from which that total counts. */
   #adoptFields(): void {
-    for (const total of TOTALS) {
+    for (const total of ["written", "resident"] as const) {
       const field = Object.getOwnPropertyDescriptor(this, total);
       if (field?.writable && Reflect.deleteProperty(this, total)) this[total] = field.value;
     }
