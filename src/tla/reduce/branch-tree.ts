@@ -58,6 +58,7 @@ function conjunctOf(expr: Expr): Conjunct {
   if (expr.kind !== "binary" || expr.operator !== "equal") return { kind: "test", expr };
   const variable = primedVariableOf(expr.left);
   if (variable === undefined) return { kind: "test", expr };
+  // A `keep` is rewritten to `UNCHANGED`. The other forms of kept-values.ts would lose their errors and warnings.
   if (variableOf(expr.right) === variable) return { kind: "keep", variables: [variable] };
   return { kind: "assign", expr, variable, value: expr.right };
 }

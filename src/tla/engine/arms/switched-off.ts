@@ -19,9 +19,9 @@ import { toDatum } from "../../values/index.js";
 import { attempt } from "../explain/parts.js";
 import type { Machine } from "../machine.js";
 import { restrictionOf, writtenConjuncts } from "../notes/conjuncts.js";
+import { type Equation, KeptValues } from "../vacuity/kept-values.js";
 import { openBodyOf } from "./constant-flow.js";
 import { Guards } from "./guards.js";
-import { type Equation, equationsIn, isKept } from "./stuttering.js";
 
 /** The assignments of further instances of an action are taken to be the same. */
 const MAX_INSTANCES = 8;
@@ -39,6 +39,7 @@ interface Path {
 export class SwitchedOff {
   readonly #switches = new Switches();
   readonly #guards: Guards;
+  readonly #kept: KeptValues;
   /** What enables each use of an idle action, or of an arm. */
   readonly #entries = new Map<string | Expr, Condition[]>();
   /** For each action, what enables each assignment that may change a value. */
@@ -51,6 +52,7 @@ export class SwitchedOff {
   ) {
     const { evaluator, instances, transitions } = machine;
     this.#guards = new Guards(evaluator, this.#switches, this.#addStarts());
+    this.#kept = new KeptValues(evaluator);
     this.#addSettings();
     const roots = instances.map(({ term, transition, choices = [] }) => {
       const action = transitions[transition]?.name ?? "";
@@ -126,7 +128,7 @@ export class SwitchedOff {
     const path = { ...outer, depth: outer.depth + 1 };
     if (expr.kind === "unary" && expr.operator === "unchanged") return;
     if (expr.kind === "and") {
-      const equations = [...path.equations, ...equationsIn(term, guards.flow)];
+      const equations = [...path.equations, ...this.#kept.equationsIn(term)];
       for (const item of expr.items) this.#visit(part(term, item), { ...path, equations });
     } else if (!guards.flow.spend(path.depth)) {
       this.#addAssignment(term, term, path);
@@ -153,11 +155,7 @@ export class SwitchedOff {
     if (operator === "box") this.#visit(left, path);
     else if (operator !== "equal" && operator !== "in") this.#addAssignment(term, term, path);
     else if (this.machine.evaluator.level(left) < Level.action) this.#addAssignment(right, left, path);
-    else {
-      const set = this.#guards.flow.resolve(right);
-      const values = operator === "in" && is(set, "set") ? set.expr.items.map((each) => part(set, each)) : [right];
-      for (const value of values) this.#addAssignment(left, value, path);
-    }
+    else for (const value of this.#kept.valuesOf(term) ?? [right]) this.#addAssignment(left, value, path);
   }
 
   #addAssignment(target: Term, written: Term, path: Path): void {
@@ -168,7 +166,7 @@ export class SwitchedOff {
         const condition = allOf([path.condition, lazily(() => guards.entryOf(value, index))]);
         this.#addAssignment(target, part(value, arm), { ...path, condition });
       }
-    } else if (target === written || !isKept(target, value, path.equations, guards.flow)) {
+    } else if (target === written || !this.#kept.isKept(target, value, { guards: path.equations })) {
       cached(this.#changes, path.action, () => []).push(path.condition);
       for (const { name } of this.machine.evaluator.uses(target))
         this.#switches.addAssignment(name, guards.atomsIn(value, name), path.condition);

@@ -1,12 +1,10 @@
 import type { Declaration } from "../../core.js";
-import { armsOf } from "../../evaluate/arms.js";
 import { traverse } from "../../evaluate/children.js";
 import { is, Level, part, type Term } from "../../evaluate/index.js";
-import { isRecursiveCall } from "../../evaluate/unfold.js";
-import { openBodyOf } from "../arms/constant-flow.js";
+import { ConstantFlow } from "../arms/constant-flow.js";
 import type { Machine } from "../machine.js";
 import { restrictionOf, writtenConjuncts } from "../notes/conjuncts.js";
-import { Meanings } from "./meanings.js";
+import { type Equation, KeptValues } from "./kept-values.js";
 
 /** See `Language.frozenReads`. */
 export function frozenReads(machine: Machine): readonly (readonly string[])[] {
@@ -34,61 +32,30 @@ export function frozenReads(machine: Machine): readonly (readonly string[])[] {
 function frozenVariables({ spec, evaluator, behaviour }: Machine): ReadonlySet<Declaration> {
   if (behaviour === undefined) return new Set();
   const frozen = new Set(spec.variables);
-  const meanings = new Meanings(evaluator);
-  const { run } = meanings.context;
-  const initial = new Map(behaviour.initial.flatMap((term) => initialValuesIn(term, meanings)));
+  const flow = new ConstantFlow(evaluator);
+  const kept = new KeptValues(evaluator);
+  const { run } = evaluator.plainContext();
+  const initial = behaviour.initial.flatMap((term) => kept.equationsIn(term));
 
-  const isSameConstant = (value: Term, start: Term | undefined): boolean =>
-    start !== undefined && run.analysis.isFixed(start) && meanings.of(value) === meanings.of(start);
-  const keeps = (variable: Declaration, given: Term): boolean => {
-    const value = meanings.resolve(given);
-    const start = initial.get(variable);
-    if (variableOf(value, meanings) === variable || isSameConstant(value, start)) return true;
-    if (is(value, "if") || is(value, "case"))
-      return armsOf(value.expr).every((arm) => keeps(variable, part(value, arm)));
-    if (!is(value, "except") || !keeps(variable, part(value, value.expr.function))) return false;
-    return value.expr.updates.every(({ path, old, value: stored }) => {
-      if (run.analysis.of(stored).free.has(old)) return false;
-      const entry = path.reduce((whole, key) => whole && entryOf(meanings.resolve(whole), part(value, key)), start);
-      return isSameConstant(part(value, stored), entry);
+  const isIdle = (term: Term, guards: readonly Equation[]): boolean => {
+    if (!is(term, "binary")) return is(term, "unary") && term.expr.operator === "unchanged";
+    const target = part(term, term.expr.left);
+    if (![...evaluator.uses(target)].some((variable) => frozen.has(variable))) return false;
+    return kept.valuesOf(term)?.every((value) => kept.isKept(target, value, { guards, initial })) === true;
+  };
+  const visit = (action: Term, guards: readonly Equation[], depth: number): void =>
+    traverse(action, run, (term, mayEnter) => {
+      if (frozen.size === 0 || evaluator.level(term) < Level.action || isIdle(term, guards)) return false;
+      const isPrime = is(term, "unary") && term.expr.operator === "prime";
+      if (isPrime || !mayEnter || !flow.spend(depth) || flow.isRecursive(term)) {
+        for (const variable of evaluator.uses(term)) frozen.delete(variable);
+        return false;
+      }
+      if (!is(term, "and")) return true;
+      const inner = [...guards, ...kept.equationsIn(term)];
+      for (const item of term.expr.items) visit(part(term, item), inner, depth + 1);
+      return false;
     });
-  };
-  const isIdle = (term: Term): boolean => {
-    if (is(term, "unary")) return term.expr.operator === "unchanged";
-    if (!is(term, "binary") || term.expr.operator !== "equal") return false;
-    const left = meanings.resolve(part(term, term.expr.left));
-    const isPrimed = is(left, "unary") && left.expr.operator === "prime";
-    const variable = isPrimed ? variableOf(part(left, left.expr.operand), meanings) : undefined;
-    return variable !== undefined && frozen.has(variable) && keeps(variable, part(term, term.expr.right));
-  };
-
-  traverse(behaviour.next.term, run, (term, mayEnter) => {
-    if (frozen.size === 0 || evaluator.level(term) < Level.action || isIdle(term)) return false;
-    const isPrime = is(term, "unary") && term.expr.operator === "prime";
-    const isLast = isPrime || !mayEnter || isRecursiveCall(term, run);
-    if (isLast) for (const variable of evaluator.uses(term)) frozen.delete(variable);
-    return !isLast;
-  });
+  visit(behaviour.next.term, [], 0);
   return frozen;
-}
-
-function variableOf(term: Term, meanings: Meanings): Declaration | undefined {
-  const { expr } = meanings.resolve(term);
-  return expr.kind === "call" && expr.target.kind === "variable" ? expr.target : undefined;
-}
-
-/** Lists the conjuncts `x = e`. */
-function initialValuesIn(given: Term, meanings: Meanings): (readonly [Declaration, Term])[] {
-  const term = meanings.resolve(given);
-  if (is(term, "and")) return term.expr.items.flatMap((item) => initialValuesIn(part(term, item), meanings));
-  if (!is(term, "binary") || term.expr.operator !== "equal") return [];
-  const variable = variableOf(part(term, term.expr.left), meanings);
-  return variable === undefined ? [] : [[variable, part(term, term.expr.right)]];
-}
-
-function entryOf(whole: Term, { expr: key }: Term): Term | undefined {
-  if (is(whole, "function")) return openBodyOf({ expr: { ...whole.expr, kind: "forall" }, scope: whole.scope });
-  if (!is(whole, "record") || key.kind !== "string") return undefined;
-  const field = whole.expr.fields.find(({ name }) => name === key.value);
-  return field && part(whole, field.value);
 }
