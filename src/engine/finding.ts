@@ -39,8 +39,14 @@ export type UnplacedFinding =
       readonly what: "variable" | "channel" | "constant";
       readonly name: string;
     }
-  /** No step of the `fairness` is ever enabled and changes the state. */
-  | { readonly kind: "fair to nothing"; readonly name: string }
+  /** No step of the `fairness` is ever enabled and changes the state, unless `unassigned` gives another reason. */
+  | {
+      readonly kind: "fair to nothing";
+      readonly name: string;
+      /** The variables of its subscript to which the TLA+ action `name` gives no value. */
+      readonly unassigned?: readonly string[] | undefined;
+      readonly message?: string | undefined;
+    }
   /** No behaviour satisfies the temporal conjuncts of the specification `name`. */
   | { readonly kind: "no fair behaviour"; readonly name: string }
   /**

@@ -209,6 +209,8 @@ export interface Assumptions {
   /** The name of the specification. */
   readonly name: string;
   readonly conjuncts: readonly Assumption[];
+  /** Atoms that are evaluated in every state for their warnings, and for their errors that are fatal. */
+  readonly eager?: { readonly atoms: readonly number[]; isFatal(fault: Fault): boolean };
   /** Returns the value of an atom on the steps of an actor; undefined for an error. */
   truthOfActor(atom: number, actor: number): boolean | undefined;
 }

@@ -106,6 +106,7 @@ function compileLoaded(
       mode,
       staysInConstraints,
       hasFlatKeys: options.hasFlatKeys,
+      isOmissionAnError: options.isOmissionAnError,
       isNewestFirst: options.isNewestFirst,
       symmetry,
     });

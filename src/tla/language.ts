@@ -65,7 +65,7 @@ export const tla: Language<TlaModel, State> = {
       ...compileSearch(packed, { ...parts, transitions: transitions.length, armWords, isProfiled }),
       mayListViews: (isReduced || options.symmetry === "trusted") && mayListViews(model.machine),
       statePredicates: (atoms) => statePredicates(packed, atoms),
-      warnings: { found: effects.warnings, add: ({ span, message }) => effects.onWarning(span, message) },
+      warnings: { found: effects.warnings, add: effects.onWarning },
     };
   },
   lowering: (model, claims, options) => {

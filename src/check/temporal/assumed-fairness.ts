@@ -1,7 +1,7 @@
 import type { Source } from "../../base/source.js";
 import type { Finding } from "../../engine/result.js";
-import type { Property } from "../../engine/temporal.js";
-import type { TimeSliced } from "../../engine/time-slices.js";
+import type { Assumptions, Property } from "../../engine/temporal.js";
+import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
 import { FaultAt } from "../../engine/transition-system.js";
 import { AssumedBehaviours } from "../../liveness/assumptions.js";
 import { AutomatonTooLarge } from "../../liveness/buchi.js";
@@ -33,8 +33,22 @@ export function* assumedOn<S>(
   };
   const behaviours = new AssumedBehaviours(graph, formulas, assumptions, truths);
   yield* behaviours.prepare();
+  yield* evaluateEagerAtoms(graph, assumptions, truths);
   ofGraphs.set(graph, behaviours);
   return behaviours;
+}
+
+function* evaluateEagerAtoms(graph: Graph, { eager }: Assumptions, truths: PredicateTable): TimeSliced<void> {
+  for (const atom of eager?.atoms ?? []) {
+    try {
+      for (let state = 0; state < graph.states; state++) {
+        if (state % NODES_PER_SLICE === 0) yield;
+        if (!graph.isOpen(state)) truths.ofState(atom, state);
+      }
+    } catch (error) {
+      if (!(error instanceof FaultAt) || eager?.isFatal(error.fault)) throw error;
+    }
+  }
 }
 
 /**

@@ -1,5 +1,5 @@
-import { readFileSync } from "node:fs";
-import { basename, extname } from "node:path";
+import { mkdirSync, readFileSync } from "node:fs";
+import { basename, dirname, extname } from "node:path";
 import { cached } from "../../base/cached.js";
 import { locationOf } from "../../base/module-location.js";
 import { present } from "../../base/present.js";
@@ -7,7 +7,7 @@ import type { Datum } from "../../engine/datum.js";
 import type { CheckResult, NamedValue } from "../../engine/result.js";
 import type { GraphVisitor, TlcAction, TlcTrace } from "../../languages.js";
 import { replaceFile, writeFully } from "../../node/atomic-write.js";
-import { writeOutput } from "../../node/files.js";
+import { orCannotWrite, writeOutput } from "../../node/files.js";
 import { escapeDot } from "../../report/printable-text.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation, formatNow } from "./messages.js";
@@ -131,6 +131,7 @@ export function writeTraceFiles(job: Job, trace: TlcTrace): void {
       tlcplain: () => formatModule(file, `Trace == ${formatStates(trace)}`),
       dot: () => formatDot(job, trace),
     };
+    orCannotWrite(file, () => mkdirSync(dirname(file), { recursive: true }));
     writeOutput(file, formats[format]());
     job.out.line(JSON.stringify(`CounterExample written: ${file}`));
   }

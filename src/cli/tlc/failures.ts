@@ -39,12 +39,20 @@ export function failuresOf(job: Job, { claims, faults }: Pick<CheckResult, "clai
   const lengthOf = ({ trace }: Failure): number => trace?.states.length ?? 0;
   ofSafety.sort((one, other) => lengthOf(one) - lengthOf(other) || one.rank - other.rank);
   return [
+    ...omissionBefore(job, ofSafety[0]),
     ...ofSafety,
     ...livenessFailure(
       job,
       failed.filter(({ kind }) => kind === "property"),
     ),
   ];
+}
+
+/** A search of TLC evaluates fairness in each state that it has expanded. Here, that follows the whole search. */
+function omissionBefore(job: Job, first: Failure | undefined): readonly Failure[] {
+  if (first?.trace === undefined || job.flags.simulation !== undefined) return [];
+  const found = job.view.omissionAlong(first.trace, first.trace.states.length - (first.unqueued ?? 1));
+  return found === undefined ? [] : [errorFailure(job, found)];
 }
 
 export function isOfPostcondition({ during }: FaultResult): boolean {
@@ -107,14 +115,19 @@ function errorFailure(job: Job, found: FaultResult): Failure {
   if (fault.kind === "assert")
     return failure(isInitial ? 75 : 14, codes.assertion, "The first argument of Assert evaluated to FALSE.");
   const isOfLibrary = step !== undefined && ["overflow", "division", "empty"].includes(fault.kind);
-  return failure(isOfLibrary ? 255 : 75, codes.general, `Evaluating ${during} failed.`);
+  const isOfFairness = fault.kind === "unassigned" && during.startsWith("property ");
+  return failure(isOfLibrary || isOfFairness ? 255 : 75, codes.general, `Evaluating ${during} failed.`);
 }
 
-function describeFault({ model: { source }, out }: Job, { fault: { message, span, parts } }: FaultResult): string {
+function describeFault({ model: { source }, out }: Job, { fault }: FaultResult): string {
+  const { kind, message, span, parts } = fault;
   const notes = parts.map(({ text, value }) => ({
     message: `\`${text}\` is ${notationOf("tla").text(value, MAX_VALUE_LENGTH)}`,
   }));
-  const excerpt = describe([error("", span, message, { notes })], source).replace(/^error : /, "");
+  // Scripts look for the sentence of TLC, which is the first line of such a message.
+  const head = kind === "unassigned" ? message.slice(0, message.indexOf("\n") + 1) : "";
+  const excerpt =
+    head + describe([error("", span, message.slice(head.length), { notes })], source).replace(/^error : /, "");
   const { beginLine, beginColumn, endLine, endColumn, module } = locationOf(source, span);
   // An editor makes a link only of the form in TLC's list of nested expressions.
   const link = `\n0. Line ${beginLine}, column ${beginColumn} to line ${endLine}, column ${endColumn} in ${module}`;

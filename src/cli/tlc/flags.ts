@@ -161,7 +161,7 @@ function simulationOf(options: string): NonNullable<TlcFlags["simulation"]> {
 }
 
 function dumpOf(options: string | undefined, file: string): NonNullable<TlcFlags["dump"]> {
-  const dot = options?.split(",");
+  const dot = options?.toLowerCase().split(",");
   const other = dot?.find((option) => !DOT_OPTIONS.includes(option));
   if (other !== undefined) throw unsupported(`-dump ${other}`, `the options are ${DOT_OPTIONS.join(", ")}`);
   const ending = dot === undefined ? ".dump" : ".dot";

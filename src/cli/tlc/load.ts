@@ -44,7 +44,9 @@ export async function loadJob(flags: TlcFlags, out: Messages, prints: UserOutput
     return readFitting(path);
   };
   const { name, folders, files, findModule } = moduleFinder(flags, read);
-  for (const file of outputsOf(flags)) refuseUnwritable(file);
+  // The folder of a trace is created with it.
+  const traceFiles = flags.traceFiles.filter(({ file }) => existsSync(dirname(file)));
+  for (const file of outputsOf({ ...flags, traceFiles })) refuseUnwritable(file);
   const configName = configOf(name, flags.config);
   const config = readConfig(configName, read);
   const text = orCallError(() => read(name));
@@ -74,6 +76,7 @@ export async function loadJob(flags: TlcFlags, out: Messages, prints: UserOutput
       checksDeadlock: flags.switches.has("-deadlock") ? false : undefined,
       isNewestFirst: flags.simulation === undefined ? flags.isNewestFirst : undefined,
       countsWitnesses: true,
+      isOmissionAnError: true,
       staysInConstraints: true,
       symmetry: "trusted",
       hasFlatKeys: true,

@@ -1,7 +1,7 @@
-import type { Span } from "../../base/source.js";
 import type { Callee } from "../../wasm/function-builder.js";
 import type { Module } from "../../wasm/module-builder.js";
 import type { Datum } from "../datum.js";
+import type { Warning } from "../transition-system.js";
 import type { HostedCode, MayBeHosted } from "./hosted.js";
 import type { Atom, RefinedSpec, ViewPart } from "./parts.js";
 import type { Nodes, Recode, StoredLayout } from "./stored-layout.js";
@@ -106,11 +106,6 @@ export interface EmitTarget {
 
 /** The visited set compares narrower states in full. */
 export const MIN_KEYED_WORDS = 5;
-
-export interface Warning {
-  readonly span: Span;
-  readonly message: string;
-}
 
 /** A compiled spec. Each worker writes its own module, with its own memory. */
 export interface CompiledModel extends MayBeHosted {

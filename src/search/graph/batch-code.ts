@@ -163,7 +163,7 @@ export function graphCode(
   writeSteps(steps.code, hasSparseActors ? undefined : known, plan, model.hasLoops);
   truths.forEach((truth, at) => {
     const { code } = module.function({ parameters: ["i32"], results: [] }, `truth${at}`);
-    writeTruth(code, truth, truthAddress(at, plan), plan);
+    writeTruth(code, truth, truthAddress(at, plan), plan, model.unusedIfOpen?.has(at));
     module.export(`truthIn${at}`, truth);
   });
   if (heap !== undefined) module.export("rehash", heap.rehash);
@@ -368,11 +368,17 @@ export function truthAddress(predicate: number, { truths, truthAreas }: BlockPla
   return truths + (predicate % truthAreas) * BLOCK;
 }
 
-function writeTruth(code: Code<["i32"]>, truth: { readonly index: number }, truths: number, plan: BlockPlan): void {
+/** @param isOnlyInside true to give states outside the constraints `FAULT`, without an evaluation that could warn */
+function writeTruth(code: Code<["i32"]>, truth: Callee, truths: number, plan: BlockPlan, isOnlyInside = false): void {
   const at = code.local("i32");
   const found = code.local("i32");
   eachState(code, at, plan, (address) => {
-    code.get(at).get(address).call(truth).tee(found).i32(2).get(found).i32(2).op("i32.lt_u", "select");
+    const evaluate = (): Code => code.get(address).call(truth).set(found);
+    if (isOnlyInside) {
+      code.i32(2).set(found).get(at).memory("i32.load8_u", plan.excluded).op("i32.eqz");
+      code.if("none", evaluate);
+    } else evaluate();
+    code.get(at).get(found).i32(2).get(found).i32(2).op("i32.lt_u", "select");
     code.memory("i32.store8", truths);
   });
 }

@@ -12,7 +12,7 @@ import { type RecordedSteps, recordedSteps, replaySteps } from "./replay-steps.j
 import { StateIndex, type StateNumbering } from "./state-index.js";
 import { StateJoin } from "./state-join.js";
 import { UntilDrop } from "./until-drop.js";
-import type { StepSource } from "./worker.js";
+import type { EdgeBuffer, StepSource } from "./worker.js";
 import { BYTES_PER_WORKER, GraphWorkers } from "./workers.js";
 
 /** The most steps of a graph. */
@@ -321,10 +321,24 @@ export class GraphBuilder {
       while (hasRoom && this.#expanded < end) hasRoom = this.#expand(end, numbers);
     });
     if (!hasRoom) this.#enlargeBlock();
+    if (this.model.isHosted && others.some((edges, at) => this.#hasFault(edges, first + (at + 1) * states))) {
+      // It may stand for a warning, which only this thread can report.
+      this.endWorkers();
+      return;
+    }
     for (const [at, edges] of others.entries()) {
       if (edges.states === 0 || this.#expanded !== first + (at + 1) * states) break;
       this.#appendSteps(edges, edges.states);
     }
+  }
+
+  /** True if a predicate has an error in the states of another worker, which begin at `first`. */
+  #hasFault(edges: EdgeBuffer, first: number): boolean {
+    return this.#eagerTruths.some((_, predicate) => {
+      const truths = edges.latestTruths(predicate, edges.states);
+      const isSkipped = (at: number) => this.model.unusedIfOpen?.has(predicate) && this.isOutside(first + at);
+      return truths.includes(FAULT) && truths.some((truth, at) => truth === FAULT && !isSkipped(at));
+    });
   }
 
   /** Enumerates the branches of a block of states below `end`. Returns for how many states there was room. */

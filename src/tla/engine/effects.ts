@@ -1,10 +1,10 @@
 import { cached } from "../../base/cached.js";
-import type { Span } from "../../base/source.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Slowdown } from "../../engine/note.js";
 import { SearchCounters } from "../../engine/search-counters.js";
-import { EvaluationFault } from "../../engine/transition-system.js";
+import { EvaluationFault, type Warning } from "../../engine/transition-system.js";
 import type { Definition } from "../core.js";
+import { omissionError } from "../evaluate/enabled/subscripts.js";
 import type { Hooks } from "../library/index.js";
 import {
   brief,
@@ -52,17 +52,19 @@ export class Effects {
     get: (key) => this.#get(key),
     set: (key, value) => this.#set(key, value),
   };
-  readonly onWarning = (span: Span, message: string): void => {
+  readonly onWarning = (warning: Warning): void => {
+    const { span, message, omission } = warning;
     if (this.isWarningAnError) throw new EvaluationFault({ kind: "limit", span, message, parts: [] });
+    if (omission !== undefined && this.#machine.options.isOmissionAnError) throw omissionError(warning);
     if (this.warnings.has(span.start)) return;
-    this.warnings.set(span.start, { span, message });
-    this.onFirstWarning?.(span, message);
+    this.warnings.set(span.start, warning);
+    this.onFirstWarning?.(warning);
   };
   /** True while something is evaluated that the check itself may never need. No such result is memoised. */
   isWarningAnError = false;
-  onFirstWarning: ((span: Span, message: string) => void) | undefined;
+  onFirstWarning: ((warning: Warning) => void) | undefined;
   /** The first warning at each offset. */
-  readonly warnings = new Map<number, { readonly span: Span; readonly message: string }>();
+  readonly warnings = new Map<number, Warning>();
   onPrint: ((text: string) => void) | undefined;
   onSlowdown: (slowdown: Slowdown) => void = () => {};
   /** The constant definitions whose effects have taken place. */

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Finding } from "../../engine/result.js";
+import type { Warning } from "../../engine/transition-system.js";
 import type { ExprNode, Named } from "../core.js";
 import type { Term } from "../evaluate/index.js";
 import { bodyOf, reachedFrom, searchedIn } from "../evaluate/index.js";
@@ -22,10 +23,12 @@ export function findingsOf(machine: Machine, found: readonly Finding[]): readonl
     return [isPart ? { ...finding, name: `an unnamed disjunct of ${finding.name}` } : finding];
   });
   const warnings = [...machine.effects.warnings.values()].sort((one, other) => one.span.start - other.span.start);
-  return [
-    ...adapted,
-    ...warnings.map(({ span, message }): Finding => ({ kind: "update outside domain", name: "EXCEPT", message, span })),
-  ];
+  return [...adapted, ...warnings.map(findingOf)];
+}
+
+function findingOf({ span, message, omission }: Warning): Finding {
+  if (omission === undefined) return { kind: "update outside domain", name: "EXCEPT", message, span };
+  return { kind: "fair to nothing", name: omission.action, unassigned: omission.variables, message, span };
 }
 
 /**

@@ -23,6 +23,8 @@ export interface MachineOptions {
   readonly checksDeadlock?: boolean | undefined;
   /** Decides liveness on the behaviours that never leave a constraint, as TLC does. */
   readonly staysInConstraints?: boolean | undefined;
+  /** Stops if the `A` of a fairness condition or of `ENABLED <<A>>_v` omits a variable of `v`, as TLC does. */
+  readonly isOmissionAnError?: boolean | undefined;
   /** Searches depth first, like the `StateDeque` of TLC. */
   readonly isNewestFirst?: boolean | undefined;
   /** The locals whose resets the spec already has. Another thread adds them to its own copy. */

@@ -17,6 +17,8 @@ import {
   type Step,
   type Test,
 } from "./context.js";
+import { describeMixture, type Solved, solvedBy } from "./enabled/solved-variables.js";
+import { withOmissionWarning } from "./enabled/subscripts.js";
 import { bodyAt, formulaOf } from "./functions.js";
 import { componentsOf, not, unchanged } from "./logic.js";
 import { LoopGuard } from "./loop-guards.js";
@@ -24,7 +26,6 @@ import { conditional, expand } from "./names.js";
 import { limited } from "./recursion.js";
 import { part, type Scope, type Term, type TermOf } from "./scope.js";
 import { sharedFilter } from "./shared-filters.js";
-import { describeMixture, type Solved, solvedBy } from "./solved-variables.js";
 import { Level } from "./summary.js";
 import { nestingIn, parameterNames, recorded, type Trail } from "./trail.js";
 import { isRecursiveCall, placeOf, primed } from "./unfold.js";
@@ -136,8 +137,11 @@ function byForm(term: Term, context: Context, outer: Goal, rest: Step, isGuard: 
       const stutters = keep(part(term, expr.subscript), context, goal, rest);
       return branching(each([compile(part(term, expr.action), context), stutters]));
     }
-    case "angle":
-      return action(part(term, expr.action), context, goal, change(part(term, expr.subscript), context, goal, rest));
+    case "angle": {
+      const changes = change(part(term, expr.subscript), context, goal, rest);
+      const checked = goal.isTest ? withOmissionWarning({ expr, scope }, context, changes) : changes;
+      return action(part(term, expr.action), context, goal, checked);
+    }
     case "unary":
       return expr.operator === "unchanged" ? keep(part(term, expr.operand), context, goal, rest) : asGuard();
     case "binary":

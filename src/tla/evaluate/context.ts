@@ -1,7 +1,7 @@
 import { CallError } from "../../base/call-error.js";
 import type { Span } from "../../base/source.js";
 import { locateDiagnostic } from "../../base/sources/locate.js";
-import { EvaluationFault, type FaultKind, type Part } from "../../engine/transition-system.js";
+import { EvaluationFault, type FaultKind, type Part, type Warning } from "../../engine/transition-system.js";
 import type { Declaration, Definition, Expr, ExprNode, Spec } from "../core.js";
 import { missingVariable, type NativeContext } from "../library/index.js";
 import type { Branches, Memo, Patches, Probe } from "../memo/index.js";
@@ -109,7 +109,7 @@ export interface Runtime {
   readonly countsWitnesses: boolean;
   readonly seed: number;
   readonly watch: AsymmetryWatch | undefined;
-  readonly warn: (span: Span, message: string) => void;
+  readonly warn: (warning: Warning) => void;
   readonly onConstant: ((definition: Definition) => void) | undefined;
   gate: Gate | undefined;
   /** Undefined on a scratch heap. */

@@ -1,8 +1,7 @@
 import { joinCode } from "../../base/diagnostic.js";
 import { isStackOverflow } from "../../base/limits.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
-import type { Span } from "../../base/source.js";
-import { EvaluationFault } from "../../engine/transition-system.js";
+import { EvaluationFault, type Warning } from "../../engine/transition-system.js";
 import type { Declaration, Expr, Spec } from "../core.js";
 import type { Hooks } from "../library/index.js";
 import { Branches, Memo, Patches, type SharedGuards, Site } from "../memo/index.js";
@@ -25,13 +24,13 @@ import {
   type Step,
 } from "./context.js";
 import { accessOf, isWriting, storeOf } from "./data.js";
+import { type Mixture, mixtureIn, solvedBy } from "./enabled/solved-variables.js";
 import { Analysis } from "./facts.js";
 import { truthOnLog } from "./long-logs.js";
 import { is, ModuleScope, part, type Term } from "./scope.js";
 import { movable, movableSolver, movableValue, type Solver, truthIn } from "./scratch/movables.js";
 import { Movable, Scratch } from "./scratch/scratch.js";
 import { SharedSites } from "./shared-sites.js";
-import { type Mixture, mixtureIn, solvedBy } from "./solved-variables.js";
 import { StepTests, stepTruth } from "./step-tests.js";
 import { Level, Trait } from "./summary.js";
 import type { Trail } from "./trail.js";
@@ -50,8 +49,8 @@ export interface EvaluatorOptions {
   readonly watch?: AsymmetryWatch | undefined;
   /** Called after a constant definition that may have effects was evaluated. */
   readonly onConstant?: Runtime["onConstant"];
-  /** Called for an `EXCEPT` outside the domain. */
-  readonly onWarning?: ((span: Span, message: string) => void) | undefined;
+  /** Called for an `EXCEPT` outside the domain, and for an action that omits a variable of its subscript. */
+  readonly onWarning?: ((warning: Warning) => void) | undefined;
 }
 
 /** The body of a quantifier with a value for each of its names. */

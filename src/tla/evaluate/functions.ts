@@ -264,7 +264,8 @@ function update({ path, old, value: expr }: Update, term: Term, context: Context
     const keyCode = value(part(term, step), context);
     const outside = (subject: Value, key: Value): Value => {
       const domain = brief(heap, domainOf(heap, subject));
-      run.warn(step.span, `this \`EXCEPT\` changes nothing: ${brief(heap, key)} is outside the domain ${domain}`);
+      const message = `this \`EXCEPT\` changes nothing: ${brief(heap, key)} is outside the domain ${domain}`;
+      run.warn({ span: step.span, message });
       return subject;
     };
     return (subject) => {

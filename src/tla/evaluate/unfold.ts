@@ -61,6 +61,13 @@ export function unfold(term: Term, run: Runtime): Unfolded | undefined {
   return { term: { expr: body, scope: inner }, bound };
 }
 
+/** Replaces a parameter by its argument, whose text says more. */
+export function argumentOf(term: Term): Term {
+  const isParameter = is(term, "call") && term.expr.target.kind === "parameter" && term.expr.args.length === 0;
+  const binding = isParameter ? bindingOf(term) : undefined;
+  return binding?.kind === "term" ? argumentOf(binding.term) : term;
+}
+
 function inside({ instance, body }: ExprNode<"instance">, scope: Scope, { analysis }: Runtime): Scope {
   const { module } = scope;
   // An argument can come from another use of the instance. An `ENABLED` here must not take its variables for its own.

@@ -1,4 +1,4 @@
-import type { CompiledStatePredicates } from "../../engine/abi/abi.js";
+import { type CompiledStatePredicates, FAULT } from "../../engine/abi/abi.js";
 import type { StepRecorder } from "../../engine/abi/hosted.js";
 import type { Atom } from "../../engine/abi/parts.js";
 import type { Predicate } from "../engine/machine.js";
@@ -81,11 +81,15 @@ export function graphProgram(host: Host, parameters: GraphParameters): readonly 
     steps.successors(visitor);
     return 0;
   };
+  const { warnings } = machine.effects;
   const truths = parameters.atoms.map(
     (_, index): Operation =>
       (state) => {
         host.load(state);
-        return labels.truth(index);
+        const known = warnings.size;
+        const truth = labels.truth(index);
+        // The first worker then evaluates the state again, and finds the warning itself.
+        return host.isHelper && warnings.size > known ? FAULT : truth;
       },
   );
   return [expand, ...truths];

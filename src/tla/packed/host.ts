@@ -33,6 +33,8 @@ export class Host {
   readonly fault: (transition: number, location: number) => number;
   /** Defined if the code can reach an effect. */
   readonly gate: EffectGate | undefined;
+  /** True in another thread than that of the check. */
+  readonly isHelper: boolean;
   readonly #emit: (state: number, transition: number) => number;
   readonly #identifier: Identifier;
   readonly #orbits: Orbits | undefined;
@@ -52,6 +54,7 @@ export class Host {
     const heap = Heap.attach(instance.store, { isAlone, noRoom }, spec.order);
     this.machine = machineOf(spec, heap, { ...options, memoises });
     const origin = written.get(data)?.effects;
+    this.isHelper = origin === undefined;
     this.gate = data.effectPlan && new EffectGate(this, data.effectPlan, evaluator, origin);
     this.machine.effects.onSlowdown = (slowdown) => origin?.onSlowdown(slowdown);
     this.layout = layoutOf(spec, options);

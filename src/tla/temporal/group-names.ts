@@ -3,6 +3,7 @@ import { isGenerated, oneLine } from "../engine/explain/text.js";
 import { type Binding, type Conjunct, calledDefinition, isConstant, partOf } from "../engine/terms.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
 import { childrenOf } from "../evaluate/index.js";
+import { argumentOf } from "../evaluate/unfold.js";
 import { brief } from "../values/index.js";
 
 /**
@@ -12,8 +13,8 @@ import { brief } from "../values/index.js";
 export function groupName(evaluator: Evaluator, { term, bindings }: Conjunct): string | undefined {
   const { expr } = term;
   if (expr.kind !== "fairness") return undefined;
-  const action = argumentOf(evaluator, partOf(term, expr.action));
-  const subscript = argumentOf(evaluator, partOf(term, expr.subscript));
+  const action = argumentOf(partOf(term, expr.action));
+  const subscript = argumentOf(partOf(term, expr.subscript));
   const calls = callsText(evaluator, action) ?? exemptedText(evaluator, action);
   const text = calls ?? oneLine(evaluator, action.expr);
   const isWhole = evaluator.uses(subscript).size === evaluator.spec.variables.length;
@@ -62,12 +63,4 @@ export function parametersOf(evaluator: Evaluator, term: Term): readonly Binding
     if (value !== undefined) found.set(expr.target.name, { name: expr.target.name, value });
   }
   return [...found.values()];
-}
-
-/** Replaces a parameter by its argument, whose text says more. */
-export function argumentOf(evaluator: Evaluator, term: Term): Term {
-  const { expr } = term;
-  const isParameter = expr.kind === "call" && expr.target.kind === "parameter" && expr.args.length === 0;
-  const argument = isParameter ? evaluator.unfold(term) : undefined;
-  return argument === undefined ? term : argumentOf(evaluator, argument);
 }

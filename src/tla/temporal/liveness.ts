@@ -21,6 +21,8 @@ export class Liveness {
   readonly properties = new Map<number, TranslatedProperty>();
   /** Empty if there is no property, because no other claim depends on them. */
   readonly assumed: readonly (Assumption & Conjunct)[];
+  /** See `Translator.enablings`. */
+  readonly enablings: readonly number[];
   readonly #machine: Machine;
   #actors: Actors | undefined;
 
@@ -51,6 +53,7 @@ export class Liveness {
       for (const atom of all.slice(before)) atom.isOfAssumedGroup = each.term.expr.kind === "fairness";
       return { ...conjunct, span: each.term.expr.span, name: groupName(evaluator, each) };
     });
+    this.enablings = translator.enablings;
     this.formulas = translator.formulas;
     this.atoms = translator.atoms;
     this.#machine = machine;

@@ -33,6 +33,11 @@ export function temporalSemantics(machine: Machine, system: TransitionSystem<Sta
   const assumptions: Assumptions = {
     name: machine.spec.specification?.name ?? machine.spec.name,
     conjuncts: liveness.assumed,
+    eager: {
+      // The assumed groups are evaluated in every state anyway.
+      atoms: liveness.enablings.filter((atom) => !atoms.all[atom]?.isOfAssumedGroup),
+      isFatal: ({ kind }) => kind === "unassigned" && machine.options.isOmissionAnError === true,
+    },
     truthOfActor: (atom, actor) => liveness.actors.truth(atom, actor),
   };
   return {

@@ -11,8 +11,9 @@ import { Translator } from "./translate.js";
 /** TLC's exit status for a model that is refused with one of these codes. */
 export const TLC_STATUS_OF_REFUSALS: Readonly<Record<string, number>> = { E1101: 255, E1102: 255, E1103: 255 };
 
-/** Returns TLC's exit status if a `liveness` claim fails: 12 for a safety property without fairness, else 13. */
+/** Returns TLC's exit status if a `liveness` claim fails: 12 in a search for a safety property without fairness. */
 export function tlcStatusOfViolation(machine: Machine, claim: number): 12 | 13 {
+  if (machine.options.mode === "simulate") return 13;
   const { formulas, properties, assumed } = livenessOf(machine);
   const isSafety = (formula: Formula): boolean => {
     const node = formulas.node(formula);

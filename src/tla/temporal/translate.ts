@@ -8,9 +8,9 @@ import { oneLine, terminationText } from "../engine/explain/text.js";
 import type { Machine } from "../engine/machine.js";
 import { type Binding, calledDefinition, isConstant, partOf, Refusal } from "../engine/terms.js";
 import { type Evaluator, Level, type Term } from "../evaluate/index.js";
+import { argumentOf } from "../evaluate/unfold.js";
 import { Atoms } from "./atoms.js";
 import * as errors from "./errors.js";
-import { argumentOf } from "./group-names.js";
 
 /*
  * Translates temporal formulas of TLA+. Each part without temporal operators and actions becomes one atom.
@@ -37,6 +37,8 @@ export class Translator {
   readonly atoms: Atoms;
   /** Those of all formulas so far. */
   readonly antecedents: Antecedent[] = [];
+  /** The atoms so far with an `ENABLED` that TLC evaluates in every state: in fairness, and under `[]<>` or `<>[]`. */
+  readonly enablings: number[] = [];
   readonly #evaluator: Evaluator;
   #depth = 0;
   #parts = 0;
@@ -65,7 +67,7 @@ export class Translator {
   }
 
   #predicate(given: Term): Clause {
-    const term = argumentOf(this.#evaluator, given);
+    const term = argumentOf(given);
     const code = isConstant(this.#evaluator, term) ? this.#evaluator.truth(term) : undefined;
     // An error is reported if the check comes to evaluate the atom.
     const truth = code && catchFault(code, () => undefined);
@@ -122,7 +124,13 @@ export class Translator {
   #unary(term: Term, { operator, operand }: ExprNode<"unary">, allowed: Allowed): Clause | undefined {
     if (operator !== "not" && operator !== "always" && operator !== "eventually") return undefined;
     const inner = operator === "not" ? NEGATED[allowed] : operator === "always" ? "box" : "angle";
-    return this.#prefixed(operator, this.translate(partOf(term, operand), inner), this.#text(term.expr));
+    const known = this.atoms.all.length;
+    const clause = this.translate(partOf(term, operand), inner);
+    if (operator !== "not" && clause.kind === (operator === "always" ? "eventually" : "always")) {
+      for (const atom of this.atoms.all.slice(known))
+        if (!atom.isStep && this.#evaluator.hasEnabled(atom.term)) this.enablings.push(atom.index);
+    }
+    return this.#prefixed(operator, clause, this.#text(term.expr));
   }
 
   #prefixed(kind: "not" | "always" | "eventually", operand: Clause, text: string): Clause {
@@ -217,6 +225,7 @@ export class Translator {
     const angle = partOf(term, { kind: "angle", action, subscript, span });
     const enabled = partOf(term, unary("enabled", angle.expr));
     const [isEnabled, isTaken] = [this.#stateLiteral(enabled), this.#stepLiteral(angle)];
+    this.enablings.push(this.atoms.add(enabled, false));
     const written = `<<${this.#text(action)}>>_${this.#text(subscript)}`;
     const twice = (outer: "always" | "eventually", operand: Clause): Clause => {
       const [inner, sign, innerSign] =

@@ -4,7 +4,7 @@ import type { Span } from "../../base/source.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Counts, FaultResult, NamedValue, Trace, TraceStep } from "../../engine/result.js";
-import { catchFault } from "../../engine/transition-system.js";
+import { catchFault, resultOrFault } from "../../engine/transition-system.js";
 import { Traversal } from "../../search/traversal.js";
 import type { Named, Spec } from "../core.js";
 import type { TlaClaim } from "../engine/claims.js";
@@ -19,6 +19,7 @@ import { endingsOf, TlaSystem } from "../engine/system.js";
 import { unfolded } from "../engine/terms.js";
 import { actionOf, initialActionOf, type TlcAction } from "../engine/tlc-actions.js";
 import { isWriting, reachedFrom } from "../evaluate/index.js";
+import { livenessOf } from "../temporal/liveness.js";
 import { isTautologyForTlc, tlcStatusOfViolation } from "../temporal/tlc-status.js";
 import { fromDatum, toDatum } from "../values/index.js";
 
@@ -69,6 +70,25 @@ export class TlcView {
 
   statusOfLiveness(claim: number): number {
     return tlcStatusOfViolation(this.#machine, claim);
+  }
+
+  /** Finds an action of a fairness condition that omits a variable, in the first `count` states of a trace. */
+  omissionAlong(trace: Trace, count: number): FaultResult | undefined {
+    const machine = this.#machine;
+    const property = this.claims.find(({ part }) => part === "liveness");
+    if (property === undefined || this.observesOrder()) return undefined;
+    const { atoms, enablings } = livenessOf(machine);
+    for (let at = 0; at < count; at++) {
+      const values = Int32Array.from(present(trace.states[at]).values, (datum) => fromDatum(machine.heap, datum));
+      load(machine, { values, level: at + 1 });
+      for (const atom of enablings) {
+        const fault = resultOrFault(atoms.code(atom));
+        if (typeof fault === "boolean" || fault.kind !== "unassigned") continue;
+        const states = trace.states.slice(0, at + 1);
+        return { fault, during: `property ${property.name}`, step: undefined, trace: { ...trace, states } };
+      }
+    }
+    return undefined;
   }
 
   /** The initial predicate, then the disjuncts of the next-state action. */

@@ -28,7 +28,7 @@ describe.each([false, true])("with countsWitnesses: %s", (countsWitnesses) => {
     ["CASE", "y' = y /\\ CASE x = 0 -> x' \\in y [] x < 2 -> x' = 0 [] OTHER -> FALSE"],
     ["subscripts", "[x' \\in y]_x /\\ <<y' \\in {{}, {0}}>>_y"],
     ["ENABLED", "ENABLED (x' \\in y /\\ x' > x) /\\ ~ENABLED <<y' = y \\cup {0}>>_y /\\ x' = 0 /\\ y' = {}"],
-    ["ENABLED of a free variable", "ENABLED <<x' = x>>_<<x, y>> /\\ x' = 0 /\\ y' = {}"],
+    ["ENABLED of a free variable", "ENABLED <<x' = 1>>_x /\\ x' = 0 /\\ y' = {}"],
   ])("%s", async (_, action) => {
     const body = `${START} Next == (${GROW}) \\/ (${action})`;
     const { engine, counts } = await checkForced(() => modelOf(body, "", { countsWitnesses }));
@@ -45,6 +45,13 @@ test.each([
   const body = `${START} Next == ${GROW} Up == x' >= x Near == x' - x < 2 Small == Cardinality(y) < 3
     Grows == [][y \\subseteq y']_y Rises == [][Up]_x Starts == x = 0`;
   expect(await checkForced(() => modelOf(body, config))).toMatchObject({ status, engine: { isLowered: true } });
+});
+
+test("the evaluator keeps a model whose ENABLED omits a variable of its subscript", async () => {
+  const body = `${START} Next == ENABLED <<x' = x>>_<<x, y>> /\\ ${GROW}`;
+  const { engine, counts, findings } = await checkForced(() => modelOf(body, ""));
+  expect([engine.isLowered, counts.states]).toEqual([undefined, 13]);
+  expect(findings).toMatchObject([{ unassigned: ["y"] }]);
 });
 
 test("a value has one encoding, however it was made", async () => {

@@ -2,13 +2,12 @@ import { expect, test } from "vitest";
 import { checkForced } from "../../check/lowered/both.js";
 import { compareLowered, modelOf } from "../random/compare-lowered.js";
 
-/* `ENABLED` inside an instance solves for the variables of that instance: see evaluate/solved-variables.ts. */
+/* `ENABLED` inside an instance solves for the variables of that instance: see evaluate/enabled/solved-variables.ts. */
 
 const ACTIONS = [
   "a < 2 /\\ a' = a + 1 /\\ b' = b",
   "a' = 1 /\\ b' = 2 /\\ b < 2",
   "<<a' = 1 /\\ UNCHANGED b>>_vars",
-  "<<a' = 1>>_vars",
   "<<a' = 1>>_a",
   "<<a' = b /\\ b' = 1>>_Sum",
   "a' = 1 /\\ UNCHANGED vars",
@@ -96,6 +95,13 @@ test.each([
 ])("lowered code fails at an error: a <- %s in %s", (replacement, action) => {
   const compared = compare(`I == INSTANCE Abs WITH a <- ${replacement}, b <- y`, "I", [action]);
   expect(compared).toMatchObject({ failures: { error: expect.toSatisfy((count) => count > 0), result: 0 } });
+});
+
+test.each(["y", "2 - x"])("lowered code leaves an omitted variable to the evaluator: a <- %s", (replacement) => {
+  const compared = compare(`I == INSTANCE Abs WITH a <- ${replacement}, b <- x`, "I", ["<<a' = 1>>_vars"]);
+  expect(compared).toMatchObject({
+    failures: { warning: expect.toSatisfy((count) => count > 0), error: 0, result: 0 },
+  });
 });
 
 /* If the instance were substituted first, the actions of the failing rows would never be enabled. */

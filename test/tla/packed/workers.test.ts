@@ -1,6 +1,9 @@
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { check } from "../../../src/check/check.js";
 import { simulate } from "../../../src/check/simulate.js";
+import { BLOCK } from "../../../src/search/graph/batch-code.js";
+import { GraphWorkers } from "../../../src/search/graph/workers.js";
+import { stepLogSizes } from "../../../src/search/packed/step-log.js";
 import { ReadyThreads } from "../../support/threads.js";
 import { maySkip, skipTo } from "../far-heap.js";
 import { checkPacked, type Prepare } from "./check-packed.js";
@@ -84,4 +87,21 @@ test("workers draw the same actions and values", async () => {
   expect(await withThreads((workers) => simulate(model, { ...workers, ...options }))).toEqual(
     await simulate(model, options),
   );
+});
+
+test("a warning is reported if only the second worker on the graph meets it", async () => {
+  const { worker } = stepLogSizes;
+  onTestFinished(() => void Object.assign(stepLogSizes, { worker }));
+  stepLogSizes.worker = 0;
+  const body = String.raw`VARIABLES x, y
+    Spec == x \in 1..${16 * BLOCK} /\ y = 0 /\ [][y = 1 /\ UNCHANGED <<x, y>>]_<<x, y>> /\ WF_<<x, y>>(x = ${1.5 * BLOCK} /\ x' = x)
+    Live == []<>(y = 0)`;
+  const model = modelOf(body, "", {
+    config: { name: "M.cfg", text: "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE" },
+  });
+  const expand = vi.spyOn(GraphWorkers.prototype, "expand");
+  onTestFinished(() => expand.mockRestore());
+  const { findings } = await withThreads((workers) => check(model, workers));
+  expect(expand).toHaveBeenCalled();
+  expect(findings).toContainEqual(expect.objectContaining({ unassigned: ["y"] }));
 });

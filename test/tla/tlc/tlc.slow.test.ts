@@ -62,6 +62,26 @@ describe("the lines and the exit status of TLC", () => {
   });
 });
 
+test.each(["<>FALSE", "[](x = 1 => [](x = 1))"])("a simulation that violates %s ends with 13", async (property) => {
+  const name = write("Walked", `${counter}P == ${property}`, "INIT Init NEXT Next PROPERTY P");
+  expect((await tlc(name, "-simulate", "num=1")).status).toBe(13);
+});
+
+test.each([
+  ["PROPERTY Live", [], 255],
+  ["PROPERTY Live", ["-simulate", "num=1"], 255],
+  ["PROPERTY Live INVARIANT Below2", [], 255],
+  ["PROPERTY Live INVARIANT Below1", [], 12],
+  ["INVARIANT Moves", [], 76],
+  ["", [], 0],
+])("an action that omits a variable of its subscript, with %j %j, gives %i", async (config, flags, expected) => {
+  const body = String.raw`${counter}Spec == Init /\ [][Next]_<<x, y>> /\ WF_<<x, y>>(x' = 1)
+Live == <>(x = 2)  Below1 == x < 1  Below2 == x < 2  Moves == x = 1 => ENABLED <<x' = 0>>_<<x, y>>`;
+  const { status, text } = await tlc(write("Omits", body, `SPECIFICATION Spec ${config}`), ...flags);
+  expect(status).toBe(expected);
+  expect(/^The action formula A .* the variable y occurring in the state formula v\.$/m.test(text)).toBe(status > 12);
+});
+
 describe("warnings", () => {
   test.each([
     ["Continue", ["-continue"], "A claim is violated"],
@@ -326,6 +346,18 @@ describe("files", () => {
   test("-userFile gets the output of Print", async () => {
     const { text } = await tlc("Post", "-userFile", path("user.txt"));
     expect([read("user.txt"), text.includes("\n<<3, 3>>")]).toEqual(["<<3, 3>>\n", false]);
+  });
+
+  test.each(["json", "tla", "dot"])("-dumpTrace %s creates the folders of its file", async (format) => {
+    const name = write("Folders", `${counter}Low == x < 2`, "INIT Init NEXT Next INVARIANT Low");
+    expect((await tlc(name, "-dumpTrace", format, path(`${format}/new/trace`))).status).toBe(12);
+    expect(read(`${format}/new/trace`)).toContain("Next");
+  });
+
+  test("the options of -dump dot may have capitals", async () => {
+    const name = write("Capitals", counter, "INIT Init NEXT Next");
+    expect((await tlc(name, "-dump", "dot,actionLabels,Colorize", path("capitals"))).status).toBe(0);
+    expect(read("capitals.dot")).toContain('[label="Next",color="2"');
   });
 
   test("no file of the model is replaced", async () => {

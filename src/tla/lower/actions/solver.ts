@@ -5,10 +5,11 @@ import type { Arms } from "../../evaluate/arms.js";
 import { targetOf } from "../../evaluate/assignments.js";
 import { hasAssertingChoice } from "../../evaluate/choices.js";
 import type { Context } from "../../evaluate/context.js";
+import { solvedBy } from "../../evaluate/enabled/solved-variables.js";
+import { variablesOfSubscript } from "../../evaluate/enabled/subscripts.js";
 import { formulaOf } from "../../evaluate/functions.js";
 import { Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { componentsOf } from "../../evaluate/logic.js";
-import { solvedBy } from "../../evaluate/solved-variables.js";
 import { isRecursiveCall, primed, unfold } from "../../evaluate/unfold.js";
 import { bind } from "../expressions/binders.js";
 import type { Expressions, Frame } from "../expressions/frame.js";
@@ -25,9 +26,6 @@ import { BLOCKED, countBranches, END, either, hasBranch, type Step } from "./ste
 
 /** Unrolls what follows a conjunct. `frame.next` has the variables that are assigned so far. */
 export type Rest = (frame: Frame) => Step;
-
-/** The end of an `ENABLED`. */
-const STOP: Rest = () => END;
 
 export interface SolverOptions {
   readonly expressions: Expressions;
@@ -48,7 +46,7 @@ export function enabled(term: Term, frame: Frame, options: SolverOptions): Node 
   const { instance, mixture } = solvedBy(term, context.run, context.now);
   if (mixture !== undefined) throw new Unsupported("`ENABLED` of variables of several modules", mixture.span);
   const solver = new Solver({ ...options, countsWitnesses: false, isTest: true }, insideEnabled(context, instance));
-  const { value, failure } = hasBranch(solver.solve(term, now, STOP));
+  const { value, failure } = hasBranch(solver.solve(term, now, () => END));
   frame.run.fail(failure);
   return value;
 }
@@ -243,12 +241,10 @@ export class Solver {
               later,
             )
           : conjunct(guard, inner, at, later);
-    // No conjunct is the last one of an `ENABLED`.
-    const last: Rest = (at) => rest(at);
     return this.after(
       frame,
       () => frame.run.map(frame.cases(binders, term), (scopeOf) => ({ expr: body, scope: scopeOf() })),
-      (cases) => cases.reduceRight((later, { guard, value }) => before(later, guard, value), last)(frame),
+      (cases) => cases.reduceRight((later, { guard, value }) => before(later, guard, value), rest)(frame),
     );
   }
 
@@ -312,10 +308,10 @@ export class Solver {
     return componentsOf(term, this.context).reduceRight(before, rest)(frame);
   }
 
-  /** The subscript of `<<A>>_v`. At the end of an `ENABLED`, a variable without a value can always change. */
+  /** The subscript of `<<A>>_v`. Only the evaluator reports a variable without a value. */
   #change(term: Term, frame: Frame, rest: Rest): Step {
-    const indices = componentsOf(term, this.context).flatMap((component) => this.#targetOf(component) ?? []);
-    if (rest === STOP && indices.some((index) => frame.next?.[index] === undefined)) return END;
+    const variables = this.options.isTest && !isSolved(frame) ? variablesOfSubscript(term, this.context) : [];
+    if (variables.some(({ index }) => frame.next?.[index] === undefined)) return FAILED;
     return this.#test(frame, () => not(frame.unchanged(term)), rest);
   }
 }

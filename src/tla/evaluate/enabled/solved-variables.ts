@@ -1,10 +1,10 @@
-import type { Span } from "../../base/source.js";
-import type { Declaration } from "../core.js";
-import { traverse } from "./children.js";
-import type { Runtime, StateCells } from "./context.js";
-import { is, type ModuleScope, part, type Term, type TermBinding } from "./scope.js";
-import { Trait } from "./summary.js";
-import { isRecursiveCall, unfold } from "./unfold.js";
+import type { Span } from "../../../base/source.js";
+import type { Declaration } from "../../core.js";
+import { traverse } from "../children.js";
+import type { Runtime, StateCells } from "../context.js";
+import { is, type ModuleScope, part, type Term, type TermBinding } from "../scope.js";
+import { Trait } from "../summary.js";
+import { isRecursiveCall, unfold } from "../unfold.js";
 
 /*
  * Decides which variables an `ENABLED` inside instances solves for. TLA+ binds the primed variables of an `ENABLED`
