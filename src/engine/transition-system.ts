@@ -8,14 +8,6 @@ import type { Draws } from "./draws.js";
  * States are opaque: the search uses only `hash` and `equals`.
  */
 
-/** A likely mistake that an evaluation meets. It becomes a finding. */
-export interface Warning {
-  readonly span: Span;
-  readonly message: string;
-  /** Defined for an action that gives variables of its subscript no value. */
-  readonly omission?: { readonly action: string; readonly variables: readonly string[] } | undefined;
-}
-
 /** An error of the spec during evaluation. It is reported with a trace, like a violation. */
 export interface Fault {
   readonly message: string;

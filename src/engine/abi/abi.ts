@@ -1,7 +1,7 @@
+import type { Warning } from "../../base/warning.js";
 import type { Callee } from "../../wasm/function-builder.js";
 import type { Module } from "../../wasm/module-builder.js";
 import type { Datum } from "../datum.js";
-import type { Warning } from "../transition-system.js";
 import type { HostedCode, MayBeHosted } from "./hosted.js";
 import type { Atom, RefinedSpec, ViewPart } from "./parts.js";
 import type { Nodes, Recode, StoredLayout } from "./stored-layout.js";

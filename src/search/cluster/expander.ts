@@ -1,9 +1,9 @@
 import { present } from "../../base/present.js";
+import type { Warning } from "../../base/warning.js";
 import { type CompiledModel, STEP_INVARIANT } from "../../engine/abi/abi.js";
 import { armsIn, joinArms } from "../../engine/abi/arm-sets.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import type { Sampling } from "../../engine/abi/hosted.js";
-import type { Warning } from "../../engine/transition-system.js";
 import { FlatState, needsFlatForm } from "../runtime/flat-state.js";
 import { createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
 import { cell, type ExpanderCode, expanderCode, STUCK } from "./expander-code.js";

@@ -1,8 +1,9 @@
 import { cached } from "../../base/cached.js";
+import type { Warning } from "../../base/warning.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Slowdown } from "../../engine/note.js";
 import { SearchCounters } from "../../engine/search-counters.js";
-import { EvaluationFault, type Warning } from "../../engine/transition-system.js";
+import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Definition } from "../core.js";
 import { omissionError } from "../evaluate/enabled/subscripts.js";
 import type { Hooks } from "../library/index.js";

@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
+import type { Warning } from "../../base/warning.js";
 import type { Finding } from "../../engine/result.js";
-import type { Warning } from "../../engine/transition-system.js";
 import type { ExprNode, Named } from "../core.js";
 import type { Term } from "../evaluate/index.js";
 import { bodyOf, reachedFrom, searchedIn } from "../evaluate/index.js";

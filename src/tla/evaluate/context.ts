@@ -1,7 +1,8 @@
 import { CallError } from "../../base/call-error.js";
 import type { Span } from "../../base/source.js";
 import { locateDiagnostic } from "../../base/sources/locate.js";
-import { EvaluationFault, type FaultKind, type Part, type Warning } from "../../engine/transition-system.js";
+import type { Warning } from "../../base/warning.js";
+import { EvaluationFault, type FaultKind, type Part } from "../../engine/transition-system.js";
 import type { Declaration, Definition, Expr, ExprNode, Spec } from "../core.js";
 import { missingVariable, type NativeContext } from "../library/index.js";
 import type { Branches, Memo, Patches, Probe } from "../memo/index.js";

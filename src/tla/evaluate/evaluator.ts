@@ -1,7 +1,8 @@
 import { joinCode } from "../../base/diagnostic.js";
 import { isStackOverflow } from "../../base/limits.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
-import { EvaluationFault, type Warning } from "../../engine/transition-system.js";
+import type { Warning } from "../../base/warning.js";
+import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Declaration, Expr, Spec } from "../core.js";
 import type { Hooks } from "../library/index.js";
 import { Branches, Memo, Patches, type SharedGuards, Site } from "../memo/index.js";

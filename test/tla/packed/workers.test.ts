@@ -94,14 +94,16 @@ test("a warning is reported if only the second worker on the graph meets it", as
   onTestFinished(() => void Object.assign(stepLogSizes, { worker }));
   stepLogSizes.worker = 0;
   const body = String.raw`VARIABLES x, y
-    Spec == x \in 1..${16 * BLOCK} /\ y = 0 /\ [][y = 1 /\ UNCHANGED <<x, y>>]_<<x, y>> /\ WF_<<x, y>>(x = ${1.5 * BLOCK} /\ x' = x)
+    Spec == x \in 1..${32 * BLOCK} /\ y = 0 /\ [][y = 1 /\ UNCHANGED <<x, y>>]_<<x, y>> /\ WF_<<x, y>>(x = ${1.5 * BLOCK} /\ x' = x)
     Live == []<>(y = 0)`;
   const model = modelOf(body, "", {
     config: { name: "M.cfg", text: "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE" },
   });
   const expand = vi.spyOn(GraphWorkers.prototype, "expand");
   onTestFinished(() => expand.mockRestore());
-  const { findings } = await withThreads((workers) => check(model, workers));
+  // Workers help with the graph only after the search.
+  const atEnd = { isTemporalAtEnd: true };
+  const { findings } = await withThreads((workers) => check(model, { ...workers, ...atEnd }));
   expect(expand).toHaveBeenCalled();
   expect(findings).toContainEqual(expect.objectContaining({ unassigned: ["y"] }));
 });

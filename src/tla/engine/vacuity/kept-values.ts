@@ -46,7 +46,10 @@ export class KeptValues {
 
   /** True for `x' = x`, `f' = [f EXCEPT ![i] = @]`, `f' = [i \in S |-> f[i]]`, and for `x' = 2` after `x = 2`. */
   isKept(target: Term, value: Term, known: Known): boolean {
-    return this.#isValueOf(this.#unprimed(target), value, known);
+    const place = this.#unprimed(target);
+    if (!is(place, "tuple") || !is(value, "tuple")) return this.#isValueOf(place, value, known);
+    const [places, values] = [partsOf(place), partsOf(value)];
+    return places.length === values.length && places.every((each, at) => this.isKept(each, values[at] as Term, known));
   }
 
   #unprimed(written: Term): Term {

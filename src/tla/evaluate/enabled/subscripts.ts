@@ -1,5 +1,5 @@
 import { joinCode } from "../../../base/diagnostic.js";
-import type { Warning } from "../../../engine/transition-system.js";
+import type { Warning } from "../../../base/warning.js";
 import { UNSET } from "../../values/index.js";
 import { traverse } from "../children.js";
 import { type Context, fault, type Runtime, type Step } from "../context.js";
