@@ -19,6 +19,8 @@ type Size = Tuple | undefined;
 
 /** An induction can fail at a small cut, in a state that only a large choice reaches soon. */
 const LARGE_CUT = 2 ** 30;
+/** Products of three and of two choices up to these fit the 32 bits in which the evaluator of TLA+ replays a trace. */
+const FACTOR_CUTS = [2 ** 10, 2 ** 15];
 const MAX_WALKED_SIZE = 9;
 /** The small sizes are well beyond any smaller number of a spec. */
 const LEAST_LITERAL = 4;
@@ -142,8 +144,12 @@ export class ViolationStage {
     };
     const likely = [...[...suspectSizes].sort(compareSizes).flatMap(withOthers), ...sizes.confirming];
     const { cut } = problem.input;
-    const widened = cut === undefined ? [] : likely.map((size) => changed(size, [cut], () => LARGE_CUT));
-    return [...new Set([...widened.slice(0, 1), ...likely, ...widened])];
+    const [first] = likely;
+    if (cut === undefined || first === undefined) return [...new Set(likely)];
+    const widen = (size: Tuple, to = LARGE_CUT): Tuple => changed(size, [cut], () => to);
+    const hasProducts = problem.at(widen(first)).compilation.model?.proof?.unbounded !== undefined;
+    const early = [...(hasProducts ? FACTOR_CUTS : []), LARGE_CUT].map((to) => widen(first, to));
+    return [...new Set([...early, ...likely, ...likely.map((size) => widen(size))])];
   }
 
   async #searchBriefly(sizes: readonly Size[], seconds: number): Promise<void> {

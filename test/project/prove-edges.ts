@@ -13,7 +13,7 @@ export const proveRows: Readonly<Record<string, Row>> = {
       "prove/table/every-choices",
       "prove/table/group-calls",
     ],
-    folders: [...frontEnd, ...semantics, "prove/terms", "prove/solver", "prove/progress/rule"],
+    folders: [...frontEnd, ...semantics, "prove/terms", "prove/encode", "prove/solver", "prove/progress/rule"],
   },
   "prove/progress/rule": { folders: [...frontEnd, ...semantics, "steps", "prove/order"] },
   "prove/terms": { folders: ["base", "prove/work"] },

@@ -30,7 +30,10 @@ const overflowsByModel = new WeakMap<Model, ReadonlySet<Span>>();
 
 /** Returns the `span` objects of these operations, also in abstract specs. */
 export function boundedOverflowsOf(model: Model): ReadonlySet<Span> {
-  return cached(overflowsByModel, model, () => new OverflowFinder(model, new Set(), []).find());
+  return cached(overflowsByModel, model, () => {
+    const found = new OverflowFinder(model, new Set(), []).find();
+    return new Set([...found].filter((span) => !model.proof?.unbounded?.has(span)));
+  });
 }
 
 class OverflowFinder {

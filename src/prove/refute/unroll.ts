@@ -97,7 +97,14 @@ export class Unrolling {
     // A step that chooses a function mostly stores it.
     return [start ? [present(path[0]), ...states] : states, []].some((stored) => {
       const runner = new Runner(this.goals.model, numbers, undefined, stored);
-      return [...this.goals.open, "errors" as const].filter((goal) => this.goals.offer(goal, path, runner)).length > 0;
+      // The solver only approximates a product, so an earlier depth may have had a violation that did not replay.
+      const pathFor = (goal: Goal) => {
+        if (goal === "errors" || start) return path;
+        const end = path.findIndex((state, at) => runner.truthOf(goal, path[at - 1], state) === false);
+        return end < 0 ? path : path.slice(0, end + 1);
+      };
+      const goals = [...this.goals.open, "errors" as const];
+      return goals.filter((goal) => this.goals.offer(goal, pathFor(goal), runner)).length > 0;
     });
   }
 }

@@ -349,6 +349,8 @@ export interface ProofParts {
   readonly progress?: readonly Progress[];
   /** In a proof, a `the` that binds this name is any element of its set. Its condition selects one for the engines. */
   readonly freeChoice?: string;
+  /** The operations that seem bounded only because this model gives values to symbolic constants. */
+  readonly unbounded?: ReadonlySet<Span>;
 }
 
 /** The symbolic constants that are sets. They are the last variables, are initialised first, and never change. */
