@@ -191,6 +191,8 @@ export interface Spec {
   readonly pluscal: readonly PlusCalUsed[];
   /** True if it has a new translation that corrects a fault of `pcal.trans`. */
   readonly isCorrected: boolean;
+  /** True in a proof: a function that is given by a formula is evaluated as far as in TLC, for its errors. */
+  readonly isEager?: boolean;
   /** Those about its PlusCal algorithms. */
   readonly notes: readonly OldValueNote[];
   /** The file table: the root module first, then the configuration and all other modules, also the built-in ones. */

@@ -7,6 +7,7 @@ import { specOf } from "../../tla/modules/index.js";
 import { Heap } from "../../tla/values/index.js";
 import type { Case } from "../finite/cases.js";
 import type { Unbounded } from "../finite/complete-search.js";
+import { makeEager } from "./guard/eager.js";
 import { isLimit, restoreInfinite } from "./guard/original.js";
 import { type Choices, extendChoices, forbidChoice, forbidEffect, isChoice } from "./open-values.js";
 import { probeModule } from "./probe-module.js";
@@ -26,6 +27,7 @@ export function unboundedModule(given: Spec, claims: readonly string[]): Unbound
     const spec = Object.assign(specOf(given.input), UNUSED);
     expressionsOf(spec).forEach(restoreInfinite);
     expressionsOf(spec).forEach(forbidEffect);
+    makeEager(spec, expressionsOf(spec));
     return spec;
   };
   const spec = resolve();

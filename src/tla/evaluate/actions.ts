@@ -22,6 +22,7 @@ import { withOmissionWarning } from "./enabled/subscripts.js";
 import { bodyAt, formulaOf } from "./functions.js";
 import { componentsOf, not, unchanged } from "./logic.js";
 import { LoopGuard } from "./loop-guards.js";
+import { isBranchingFormula } from "./membership/hidden-errors.js";
 import { conditional, expand } from "./names.js";
 import { limited } from "./recursion.js";
 import { part, type Scope, type Term, type TermOf } from "./scope.js";
@@ -147,7 +148,8 @@ function byForm(term: Term, context: Context, outer: Goal, rest: Step, isGuard: 
     case "binary":
       return binary({ expr, scope }, context, goal, rest) ?? asGuard();
     case "apply": {
-      const formula = isGuard ? undefined : formulaOf(part(term, expr.function), context);
+      const f = part(term, expr.function);
+      const formula = isGuard && !isBranchingFormula(f, context) ? undefined : formulaOf(f, context);
       if (formula === undefined) return asGuard();
       const body: Compile<boolean> = (inner, own) => action(inner, own, { ...goal, fresh: undefined }, rest);
       return limited(bodyAt(formula, value(part(term, expr.key), context), term, context, body), term, context);

@@ -31,7 +31,8 @@ import { loop, loops, patternOf, rangeOf, unbounded } from "./binders.js";
 import { closure } from "./closures.js";
 import { keptTruth, keptValue, lazy, value } from "./compile.js";
 import { type Code, type Context, fault, guarded, located, notStorable, type Step } from "./context.js";
-import { fieldsOf, formulaOf, keysOf, valuesOf } from "./functions.js";
+import { fieldsOf, keysOf, valuesOf } from "./functions.js";
+import { unbuiltFormulaOf } from "./membership/hidden-errors.js";
 import { isShared } from "./names.js";
 import { logged } from "./reads.js";
 import { is, part, type Term, type TermOf } from "./scope.js";
@@ -141,7 +142,7 @@ export function setValue(term: Term, context: Context): Code {
       const operand = part(term, expr.operand);
       if (expr.operator === "unionAll") return bigUnion(term, operand, context);
       if (expr.operator === "subsets") return operation(term, [expr.operand], context, subsets);
-      const formula = formulaOf(operand, context);
+      const formula = unbuiltFormulaOf(operand, context);
       if (formula !== undefined) return keysOf(formula, context);
       return logged(operand, { kind: "domain" }, context, operation(term, [expr.operand], context, domainOf), Number);
     }

@@ -98,8 +98,14 @@ export class Guard {
    * @param claim its id; undefined for an error of a step
    */
   replay(verdict: ProofVerdict, claim: string | undefined): ProofVerdict {
+    const replayed = this.#replay(verdict, claim, false);
+    // The error may be in a value that a check skips, and TLC does not.
+    return replayed.status === "fails" || verdict.fault === undefined ? replayed : this.#replay(verdict, claim, true);
+  }
+
+  #replay(verdict: ProofVerdict, claim: string | undefined, isEager: boolean): ProofVerdict {
     try {
-      const replay = this.#follow(verdict, "refused");
+      const replay = this.#follow(verdict, "refused", isEager);
       const found = claim ? replay.violation(claim, verdict.why) : { fault: replay.error(verdict.fault?.step) };
       // The evaluator gives some value to what TLA+ leaves open, such as a `CHOOSE` with several candidates.
       if (verdict.fault && !found.fault) throw new NotReplayed("the claim may have no definite value at its end");
@@ -136,10 +142,11 @@ export class Guard {
   #follow(
     { trace = NO_TRACE, size, constants }: Pick<ProofVerdict, "trace" | "size" | "constants">,
     strays: Strays,
+    isEager = false,
   ): Replay {
     const read = (id: string) => (constants ? constants.find(({ name }) => name === id)?.value : size);
     try {
-      return new Replay(this.spec, this.translation, read, trace, strays);
+      return new Replay(this.spec, this.translation, read, trace, strays, isEager);
     } catch (error) {
       throw error instanceof NoImage ? new NotReplayed("a constant has a value of an unexpected kind") : error;
     }

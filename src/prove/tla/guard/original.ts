@@ -14,6 +14,7 @@ import { specOf } from "../../../tla/modules/index.js";
 import { brief, fromDatum, Heap, type Value, ValueError } from "../../../tla/values/index.js";
 import type { Translation } from "../translate/translation.js";
 import { choicesIn } from "./choices.js";
+import { makeEager } from "./eager.js";
 import { Images, NoImage, type Strays } from "./images.js";
 import { Loops } from "./loops.js";
 
@@ -46,6 +47,7 @@ export class Original {
     read: Reader,
     sought: "steps" | "violations" = "steps",
     strays: Strays = "refused",
+    isEager = false,
   ) {
     this.#images = new Images(translation, given.order, strays);
     this.constants = constantsOf(translation, read, this.#images);
@@ -60,13 +62,14 @@ export class Original {
     const claims = [...spec.invariants, ...spec.properties].map(({ expr }) => expr);
     const reached = [...reachedFrom([...steps, ...claims])];
     reached.forEach(restoreInfinite);
+    if (isEager) makeEager(spec, reached);
     this.literals = [...new Set(reached.flatMap((expr) => (expr.kind === "integer" ? expr.value : [])))];
     const cut = translation.constants.find(({ kind }) => kind === "cut");
     const heap = Heap.create(this.#images.tokens(translation));
     const choices = sought === "steps" ? choicesIn(steps, true) : choicesIn(claims, false);
     this.loops = new Loops(heap, Math.min(2 ** 31 - 1, Number(cut ? read(cut.id) : 0)), choices);
     enumerators.set(heap, this.loops);
-    this.machine = new Machine(spec, heap);
+    this.machine = new Machine(spec, heap, { countsWitnesses: isEager });
   }
 
   /**

@@ -47,8 +47,9 @@ export class Replay {
     readonly constants: Reader,
     readonly given: Trace,
     readonly strays: Strays,
+    readonly isEager = false,
   ) {
-    this.original = new Original(spec, translation, constants, "steps", strays);
+    this.original = new Original(spec, translation, constants, "steps", strays, isEager);
     this.#slots = new Map(given.variables.map(({ name }, slot) => [name, slot]));
     this.#length = (given.omitted ?? 0) + given.states.length;
     this.#checkAssumptions();
@@ -124,7 +125,8 @@ export class Replay {
 
   /** Returns why a claim is false at the end, or its error. `hints` are data with likely witnesses. */
   violation(id: string, hints: unknown): Pick<ProofVerdict, "why" | "fault"> {
-    const original = new Original(this.spec, this.original.translation, this.constants, "violations", this.strays);
+    const { spec, constants, strays, isEager } = this;
+    const original = new Original(spec, this.original.translation, constants, "violations", strays, isEager);
     const index = original.claimOf(id);
     const claim = original.machine.claims[index];
     if (claim === undefined) throw new NotReplayed("it violates no claim of the spec");

@@ -6,6 +6,7 @@ import { isSmall, type Pattern, patternOf, patternsOf } from "../binders.js";
 import { childrenOf } from "../children.js";
 import { lazy } from "../compile.js";
 import { type Cell, type Context, Frame, guarded } from "../context.js";
+import { formulaOf } from "../functions.js";
 import { is, part, type Term, type TermOf } from "../scope.js";
 import { isLazy } from "../sets.js";
 import { COSTLY, Level } from "../summary.js";
@@ -60,6 +61,20 @@ function isCheap(term: Term, context: Context): boolean {
 
 function hasListedKeys(f: TermOf<"function">, context: Context): boolean {
   return f.expr.binders.every(({ set }) => set !== undefined && isListed(part(f, set), context));
+}
+
+/** Returns the formula of the operand of `DOMAIN`, unless `Spec.isEager` demands the entries that TLC computes. */
+export function unbuiltFormulaOf(operand: Term, context: Context): TermOf<"function"> | undefined {
+  const formula = formulaOf(operand, context);
+  if (formula === undefined || !context.run.spec.isEager) return formula;
+  const isBuilt = is(resolve(operand, context), "function") && hasListedKeys(formula, context);
+  return isBuilt ? undefined : formula;
+}
+
+/** True if `Spec.isEager` lets a guard `f[k]` branch like the body of f, as TLC does unless it has built f. */
+export function isBranchingFormula(f: Term, context: Context): boolean {
+  const { spec, analysis } = context.run;
+  return spec.isEager === true && is(resolve(f, context), "function") && !analysis.isFixed(f);
 }
 
 /** Like `isDefined`, by evaluation. False if the term reads more than constants and the element of a constant list. */

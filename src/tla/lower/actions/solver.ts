@@ -10,6 +10,7 @@ import { variablesOfSubscript } from "../../evaluate/enabled/subscripts.js";
 import { formulaOf } from "../../evaluate/functions.js";
 import { Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { componentsOf } from "../../evaluate/logic.js";
+import { isBranchingFormula } from "../../evaluate/membership/hidden-errors.js";
 import { isRecursiveCall, primed, unfold } from "../../evaluate/unfold.js";
 import { bind } from "../expressions/binders.js";
 import type { Expressions, Frame } from "../expressions/frame.js";
@@ -175,10 +176,12 @@ export class Solver {
       case "binary":
         if (expr.operator === "implies") return this.#guard(part(term, expr.left), frame, of(expr.right), rest);
         return this.#binary({ expr, scope }, frame, rest);
-      case "apply":
-        if (this.#isGuard(term) || !formulaOf(part(term, expr.function), context))
+      case "apply": {
+        const f = part(term, expr.function);
+        if ((this.#isGuard(term) && !isBranchingFormula(f, context)) || !formulaOf(f, context))
           return this.#guard(term, frame, rest);
         throw new Unsupported("a function whose values are actions", expr.span);
+      }
       default:
         return this.#named(term, frame, rest);
     }

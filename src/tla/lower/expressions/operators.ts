@@ -121,7 +121,7 @@ function unary(term: TermOf<"unary">, frame: Frame): Symbolic {
     case "unionAll":
       return bigUnion(operand, frame);
     case "domain": {
-      const formula = formulaOf(operand, frame.context);
+      const formula = unbuiltFormulaOf(operand, frame.context);
       return formula === undefined ? domain(run, frame.value(operand)) : keysOf(formula, frame);
     }
     default:
