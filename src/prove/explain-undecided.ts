@@ -5,7 +5,8 @@ import type { Deadline } from "./deadline.js";
 import { unlessRefused } from "./encode/system.js";
 import { type Gap, Obstacles } from "./obstacles.js";
 import { type ProofState, provableSubjects } from "./proof-state.js";
-import { NO_BOUND, type ProofVerdict } from "./result.js";
+import { NO_ANSWER, NO_BOUND, type ProofVerdict } from "./result.js";
+import { describePlace } from "./unanswered.js";
 import type { Subject } from "./verdicts.js";
 
 const MAY_LACK_LEAST =
@@ -95,10 +96,9 @@ export function refusedVerdict({ source, span, ...rest }: Diagnostic, table: Sou
 
 function describeGap({ obstacle, counterexample, isUnanswered }: Gap, subject: Subject): string {
   if (obstacle === undefined) return "it does not follow from the invariants";
-  const { step } = obstacle;
-  const place = step === undefined ? "the initial states" : `the step \`${step}\``;
+  const place = describePlace(obstacle.step);
   if (counterexample === undefined)
-    return isUnanswered ? `the solver gave no answer for ${place}` : `it could not be shown for ${place}`;
+    return isUnanswered ? `${NO_ANSWER} for ${place}` : `it could not be shown for ${place}`;
   return subject === "errors"
     ? `the invariants do not exclude an error in ${place}`
     : `it is not inductive for ${place}`;

@@ -10,6 +10,7 @@ import type { FoundInvariant, ProofResult, SmallSearch } from "./result.js";
 import type { Schedule } from "./schedule.js";
 import { withSize } from "./scope.js";
 import type { Solver } from "./solver/session.js";
+import { type OpenQuery, withOpenQuery } from "./unanswered.js";
 import type { Subject, Verdicts } from "./verdicts.js";
 
 /** A counterexample with more processes takes too long to encode. */
@@ -39,6 +40,8 @@ export interface ProofState {
   readonly checker: Checker;
   /** The values of the symbolic constant in the solver's counterexamples. */
   readonly suspectSizes: Set<Size>;
+  /** Those about the spec as written, in the order in which they were asked. */
+  readonly openQueries: Set<OpenQuery>;
   /** The one inductive set behind all verdicts `proved`. Only a set that has all its claims replaces it. */
   proof?: Basis & Attempt;
   /** The latest lemmas that did not suffice for the absence of errors. The checker has not proved them. */
@@ -61,11 +64,12 @@ export function announce(state: ProofState, activity: string, size?: Size): void
   state.options.onProgress?.({ activity: activity + at, result: resultOf(state) });
 }
 
-export function resultOf({ verdicts, sizes, proof, proposal, schedule }: ProofState): ProofResult {
+export function resultOf({ verdicts, sizes, proof, proposal, schedule, openQueries }: ProofState): ProofResult {
   const { status, noInitialState } = verdicts.of("errors");
   const conjectures = status === "undecided" && !noInitialState ? proposal?.lemmas?.declared : undefined;
   const lemmas = noInitialState ? undefined : proof?.lemmas?.declared;
-  return verdicts.result({ lemmas, conjectures, cut: undefined, stages: schedule.work }, sizes);
+  const result = verdicts.result({ lemmas, conjectures, cut: undefined, stages: schedule.work }, sizes);
+  return withOpenQuery(result, openQueries, verdicts);
 }
 
 /** Returns the open subjects, without those that are known to be true in all reachable states. */

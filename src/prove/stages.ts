@@ -174,9 +174,21 @@ function explain(state: ProofState, activity: string): void {
 /** Tries the selected claims, then with the other invariants, and each alone if the solver gave up on some. */
 function proveAsWritten(state: ProofState, effort: Effort): void {
   const { verdicts, checker, problem } = state;
+  const onQuery: Effort["onQuery"] = (goal, obligation) => {
+    const query = { goal, obligation };
+    state.openQueries.add(query);
+    // The thread can be ended during the query. But a report with a trace can be too large to send each time.
+    const hasTrace = verdicts.selected.some((claim) => verdicts.of(claim).trace);
+    if (!hasTrace && !state.isSearched) announce(state, "checking the inductive step");
+    return { onAnswer: () => state.openQueries.delete(query) };
+  };
   const attempt = (claims: readonly number[], fraction: number) => {
     announce(state, "checking the inductive step");
-    const made = tryProof(state, { checker }, claims, { ...effort, deadline: effort.deadline.share(fraction) });
+    const made = tryProof(state, { checker }, claims, {
+      ...effort,
+      onQuery,
+      deadline: effort.deadline.share(fraction),
+    });
     for (const [goal, failure] of made.failures)
       if (failure.kind === "refused" && goal !== "room")
         verdicts.set(goal, refusedVerdict(failure.diagnostic, problem.model.source));

@@ -12,6 +12,8 @@ import { scopeOf } from "./scope.js";
 /** What gets a verdict: a claim by its index, or the absence of errors. */
 export type Subject = number | "errors";
 
+export const UNFINISHED: ProofVerdict = { status: "undecided", reason: "the proof is not finished" };
+
 /** What is known so far, also about the claims that are not selected. */
 export class Verdicts {
   readonly selected: readonly number[];
@@ -54,7 +56,7 @@ export class Verdicts {
   }
 
   of(subject: Subject): ProofVerdict {
-    return this.#verdicts.get(subject) ?? { status: "undecided", reason: "the proof is not finished" };
+    return this.#verdicts.get(subject) ?? UNFINISHED;
   }
 
   nameOf(claim: number): string {

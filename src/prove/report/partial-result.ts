@@ -4,6 +4,7 @@ import { formatTimeLimit } from "../../report/phrases.js";
 import {
   type ClaimProof,
   type LineProof,
+  NO_ANSWER,
   NO_BOUND,
   NO_TLA_BOUND,
   type ProofResult,
@@ -43,7 +44,8 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
   const open = { status: "undecided", reason: describeCut(cut) } as const;
   const settle = <Verdict extends ProofVerdict>(verdict: Verdict): Verdict => {
     const lacksBound = verdict.reason === NO_BOUND || verdict.reason === NO_TLA_BOUND;
-    const isFinal = verdict.refusal || verdict.noInitialState || lacksBound || (isTrusted && verdict.waitsFor);
+    const namesCause = verdict.waitsFor || isUnanswered(verdict);
+    const isFinal = verdict.refusal || verdict.noInitialState || lacksBound || (isTrusted && namesCause);
     if (verdict.status === "undecided") return isFinal ? verdict : { ...verdict, ...open };
     if (verdict.status === "fails" || verdict.method === "search" || isTrusted) return verdict;
     return {
@@ -72,6 +74,10 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
     lemmas: isTrusted ? known.lemmas : undefined,
     cut,
   };
+}
+
+export function isUnanswered({ status, reason }: ProofVerdict): boolean {
+  return status === "undecided" && reason?.includes(NO_ANSWER) === true;
 }
 
 export function describeCut(cut: Cut): string {

@@ -11,7 +11,7 @@ import type { FoundInvariant, ProofBasis, ProofResult, ProofStatus } from "../re
 import { formatArguments, formatDrafts, listFairness } from "./arguments.js";
 import { formatEvidence, type ProofDisplay } from "./counterexamples.js";
 import { explainNoInitialState, MAY_BE_EMPTY } from "./initial-states.js";
-import { describeCut } from "./partial-result.js";
+import { describeCut, isUnanswered } from "./partial-result.js";
 import { listBasis } from "./scope.js";
 import { describeVerdict, formatScope, hasErrorVerdict, isAboutDeadlock, NO_ERRORS } from "./verdicts.js";
 
@@ -45,7 +45,7 @@ function formatBlocks(result: ProofResult, display: ProofDisplay): string {
     [...formatConclusion(result, style), ...caveats, ...remarks.flatMap(wrap)],
     (noInitialState ? explainNoInitialState(noInitialState) : []).flatMap(fillAdvice),
     listUncheckedAlgorithms(result.pluscal).flatMap(wrap),
-    listAdvice(result).flatMap(wrap),
+    [...adviseOnHardStep(result, display), ...listAdvice(result)].flatMap(wrap),
   ]);
 }
 
@@ -191,6 +191,16 @@ function listLimitsOfTla(result: ProofResult, basis: ProofBasis): string[] {
       ? ["Not proved: the absence of deadlock, overflow, incomparable set elements, and errors in unread values."]
       : []),
   ].map(sanitize);
+}
+
+function adviseOnHardStep(result: ProofResult, { source }: ProofDisplay): string[] {
+  const { status, claims, openLemmas = [], errors, language } = result;
+  const verdicts = [...claims, ...claims.flatMap(({ lines = [] }) => lines), ...openLemmas, errors];
+  if (status !== "undecided" || !verdicts.some(isUnanswered)) return [];
+  const [exists, forall] = language === "tla" ? ["\\E", "\\A"] : ["exists", "forall"];
+  const files = source ? [source, ...source.others.map((file) => file.source)] : [];
+  if (!files.some(({ text }) => text.includes(exists))) return [];
+  return [`Lemmas with \`${exists}\` are hard to use. State what the step needs in one with only \`${forall}\`.`];
 }
 
 function listAdvice({ status, claims, openLemmas = [], errors, cut }: ProofResult): string[] {
