@@ -70,6 +70,7 @@ export class SearchStage {
       announce(state, "searching all states");
       await this.#searchFor(turn)?.run(turn, state.deadline);
     }
+    state.smallSearch ??= this.#own?.smallSearch;
     for (const subject of possiblyFalse(state)) {
       const verdict = this.#verdictOn(subject);
       if (verdict?.status === "fails") verdicts.set(subject, verdict);

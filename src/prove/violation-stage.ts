@@ -3,6 +3,7 @@ import { hasTooManySets } from "./check/arbitrary-sets.js";
 import { compareSizes } from "./check/small-sizes.js";
 import { thresholdsOf } from "./concrete/large-numbers.js";
 import type { Deadline } from "./deadline.js";
+import { smallSearchOf } from "./finite/small-search.js";
 import { sizeFrom, type Size as Tuple } from "./problem.js";
 import { announce, isSmall, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
 import { DeepSearch, type SearchMethod } from "./refute/refute.js";
@@ -11,7 +12,6 @@ import { withSize } from "./scope.js";
 import { type Find, shrinkViolation } from "./shrink-violation.js";
 import { doublings, literals } from "./sizes/queue.js";
 import { changed, SizeSpace } from "./sizes/space.js";
-import { smallSearchOf } from "./small-search.js";
 import { SECOND, workDone } from "./work.js";
 
 /** Undefined if no constant is symbolic. */

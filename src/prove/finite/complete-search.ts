@@ -6,10 +6,11 @@ import type { CheckResult, Trace } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { grantProvedBySearch } from "../check/grant-proved.js";
 import type { Deadline } from "../deadline.js";
-import type { ProofVerdict } from "../result.js";
+import type { ProofVerdict, SmallSearch } from "../result.js";
 import { spend } from "../work.js";
 import { limitsOf, measureGrowth, type Probe, type Turn } from "./budget.js";
 import { type Case, searchCases } from "./cases.js";
+import { smallSearchOf } from "./small-search.js";
 
 /** Stands for the absence of errors among the names of claims. */
 export const ERRORS = "";
@@ -46,6 +47,8 @@ export class CompleteSearch {
   isFinished = false;
   /** True if the last turn gave up on the cases of the choices. */
   hasTooManyCases = false;
+  /** The findings of the first turn that has visited all states of a model without cases. */
+  smallSearch: SmallSearch | undefined;
   /** A guess from the last turn, which only chooses the next budget. */
   #isLikelyInfinite = false;
   #unbounded: Unbounded | undefined;
@@ -98,6 +101,7 @@ export class CompleteSearch {
       return cases.results;
     });
     this.hasTooManyCases = hasTooManyCases;
+    if (strict === undefined) this.smallSearch ??= smallSearchOf(proving.result, []);
     const faultyBlocks = [...proving.failures].flatMap(([name, { fault }]) => (fault && blockOf?.(name)) ?? []);
     for (const name of [...proving.claims, ERRORS]) {
       if (faultyBlocks.some((block) => block === blockOf?.(name))) continue;

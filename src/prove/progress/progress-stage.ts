@@ -6,7 +6,6 @@ import { grantProgress } from "../check/grant-proved.js";
 import { refusedVerdict } from "../explain-undecided.js";
 import type { Problem, Size } from "../problem.js";
 import { type ClaimProof, type LineProof, type ProofResult, type ProofVerdict, statusOf } from "../result.js";
-import { withoutFailed } from "../small-search.js";
 import type { Verdicts } from "../verdicts.js";
 import { uncounted } from "../work.js";
 import { draftOf } from "./draft.js";
@@ -64,7 +63,6 @@ export class ProgressStage {
         ({ kind, name }) => isOther(name) || (kind === "deadlock" && written.includes(name)),
       ),
       notSelected: notSelected?.length ? notSelected : undefined,
-      smallSearch: result.smallSearch && withoutFailed(result.smallSearch, claims),
     };
   }
 

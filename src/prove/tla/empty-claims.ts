@@ -1,9 +1,9 @@
 import { checkClaims } from "../../check/check.js";
 import type { TlaModel } from "../../tla/engine/model.js";
 import { fromDatum, show } from "../../tla/values/index.js";
+import { smallSearchOf } from "../finite/small-search.js";
 import { ProofRefused } from "../problem.js";
 import type { SmallSearch } from "../result.js";
-import { smallSearchOf } from "../small-search.js";
 import { NoImage } from "./guard/images.js";
 import { Original } from "./guard/original.js";
 import { compileInput, type TranslatedProof } from "./translated-proof.js";
@@ -17,7 +17,7 @@ const SPARE_STATES = 2000;
  */
 export async function searchModule(
   proof: TranslatedProof,
-  searched: SmallSearch,
+  searched: Pick<SmallSearch, "constants" | "states">,
   { claims, every, seconds }: { claims: readonly string[]; every: readonly string[]; seconds: number },
 ): Promise<SmallSearch | undefined> {
   const stopTime = performance.now() + 1000 * seconds;
@@ -31,7 +31,10 @@ export async function searchModule(
   return (await search(proof.model)) ?? (every.length === 0 ? undefined : search(modelAt(searched, proof)));
 }
 
-function modelAt({ constants: size }: SmallSearch, { model, translation }: TranslatedProof): TlaModel | undefined {
+function modelAt(
+  { constants: size }: Pick<SmallSearch, "constants">,
+  { model, translation }: TranslatedProof,
+): TlaModel | undefined {
   const { input } = model.spec;
   try {
     const read = (id: string) => size.find(({ name }) => name === id)?.value;

@@ -6,6 +6,7 @@ import { Deadline, OutOfTime } from "../deadline.js";
 import { BRIEF, LONG } from "../finite/budget.js";
 import { CompleteSearch, ERRORS } from "../finite/complete-search.js";
 import { hasOpenVerdict, settle } from "../finite/settle.js";
+import { withFindings } from "../finite/small-search.js";
 import { DEFAULT_PROOF_SECONDS, type ProverOptions } from "../options.js";
 import { ProofRefused } from "../problem.js";
 import { prove } from "../prove.js";
@@ -71,15 +72,18 @@ async function proveTask(
       },
     );
   };
-  const withSmallSearch = async (restated: ProofResult, searched: SmallSearch | undefined): Promise<ProofResult> => {
-    if (searched === undefined) return restated;
+  const withSmallSearch = async (restated: ProofResult, small: SmallSearch | undefined): Promise<ProofResult> => {
+    const states = task.search?.verdicts.get(ERRORS)?.states;
+    const searched = small ?? (states === undefined ? undefined : { constants: [], states });
+    const isKnown = restated.smallSearch !== undefined && refusalsOf(task.selected, task.proof).length === 0;
+    if (searched === undefined || isKnown) return restated;
     options.onProgress?.({ activity: "searching for empty claims", result: restated });
     const smallSearch = await searchModule(task.proof, searched, {
       claims: restated.claims.flatMap(({ name, status, refusal }) => (status === "fails" || refusal ? [] : name)),
       every: [options.every ?? []].flat(),
       seconds: (options.seconds ?? DEFAULT_PROOF_SECONDS) - spentSeconds - elapsed(),
     });
-    return { ...restated, ...(smallSearch && { smallSearch }) };
+    return withFindings(restated, smallSearch);
   };
   const { every, seconds = DEFAULT_PROOF_SECONDS } = options;
   /** The prover knows neither of the claims without a translation, nor of the verdicts that the guard withholds. */
@@ -203,7 +207,7 @@ function resultOf(found: ProofResult, task: Task): ProofResult {
   const isDisputed = (name: string): boolean =>
     [name, ERRORS].some((each) => failed.includes(each) && !choosing.includes(each));
   const searched = [...search.verdicts].filter(([name, { status }]) => status === "fails" || !isDisputed(name));
-  const settled = settle(restated, new Map(searched));
+  const settled = withFindings(settle(restated, new Map(searched)), search.smallSearch);
   if (!search.isFinished || !search.hasTooManyCases) return settled;
   return { ...settled, claims: settled.claims.map(withTooManyCases), errors: withTooManyCases(settled.errors) };
 }
