@@ -2,7 +2,8 @@ import { present } from "../base/present.js";
 import type { Source } from "../base/source.js";
 import type { Outline } from "../engine/outline.js";
 import { DEFAULT_PROOF_SECONDS } from "../prove/options.js";
-import type { ProofResult } from "../prove/result.js";
+import { seeksOnlyLemmas } from "../prove/report/partial-result.js";
+import type { ProofProgress, ProofResult } from "../prove/result.js";
 import type { FileCompilation } from "./compile-file.js";
 import { proveInThread, type ThreadProofOptions } from "./prove-in-thread.js";
 
@@ -18,24 +19,38 @@ export interface ProvedVersion {
 /**
  * Proves a compilation without errors. If a PlusCal algorithm and its translation differ, it proves both and returns
  * the worse result, as check/both-versions.ts does. Throws like `proveInThread`.
+ *
+ * @param onSettled called once, if the proof seeks lemmas for verdicts that an interrupt would no longer change
  */
 export async function proveVersions(
   { model, renewed }: Pick<FileCompilation<Outline>, "model" | "renewed">,
   options: ThreadProofOptions,
+  onSettled?: (result: ProofResult) => void,
 ): Promise<ProvedVersion> {
-  const prove = async (version: Outline, seconds: number | undefined) => ({
-    result: await proveInThread(version, { ...options, seconds }),
-    source: version.source,
-  });
+  const prove = async (version: Outline, seconds: number, report: typeof onSettled) => {
+    let isReported = false;
+    const onProgress = (progress: ProofProgress): void => {
+      options.onProgress?.(progress);
+      if (isReported || !seeksOnlyLemmas(progress)) return;
+      isReported = true;
+      report?.(progress.result);
+    };
+    return { result: await proveInThread(version, { ...options, seconds, onProgress }), source: version.source };
+  };
   const { seconds = DEFAULT_PROOF_SECONDS } = options;
-  const file = await prove(present(model), seconds);
+  const file = await prove(present(model), seconds, renewed ? undefined : onSettled);
   if (renewed === undefined) return file;
-  const algorithm = await prove(present(renewed.compilation.model), Math.max(0, seconds - file.result.seconds));
+  const isWorseThanFile = ({ status }: ProofResult) =>
+    WORST_LAST.indexOf(status) > WORST_LAST.indexOf(file.result.status);
+  const secondsLeft = Math.max(0, seconds - file.result.seconds);
+  const algorithm = await prove(present(renewed.compilation.model), secondsLeft, (settled) =>
+    onSettled?.(isWorseThanFile(settled) ? settled : file.result),
+  );
   const { status, errors, claims } = algorithm.result;
   const fault = errors.fault?.fault;
   const needsEdits =
     fault && renewed.excusedFaults.includes(fault.kind) && claims.every((each) => each.status !== "fails");
-  const isWorse = !needsEdits && WORST_LAST.indexOf(status) > WORST_LAST.indexOf(file.result.status);
+  const isWorse = !needsEdits && isWorseThanFile(algorithm.result);
   const { result, source } = isWorse ? algorithm : file;
   const verdicts = { file: VERDICTS[file.result.status], algorithm: VERDICTS[status] };
   const more = needsEdits ? { error: fault.message } : { verdicts };

@@ -6,8 +6,8 @@ import { isSameFile, isStandardOutput, refuseUnwritable, writeOutput } from "../
 import { type ProvedVersion, proveVersions } from "../../node/prove-versions.js";
 import type { ProofOptions } from "../../prove/options.js";
 import { formatProofJson } from "../../prove/report/json.js";
-import { formatProof } from "../../prove/report/text.js";
-import type { ProofProgress } from "../../prove/result.js";
+import { formatProof, formatSettled } from "../../prove/report/text.js";
+import type { ProofProgress, ProofResult } from "../../prove/result.js";
 import { sanitize } from "../../report/printable-text.js";
 import type { TraceDisplay } from "../../report/trace.js";
 import { loadFile, printDiagnostics } from "../compile-file.js";
@@ -69,20 +69,12 @@ async function proveOrRefuse(
     if (activity !== shown) line?.write(sanitize(activity), performance.now() / 1000, true);
     shown = activity;
   };
+  // Standard output has only the final report, which a program may read.
+  const onSettled = (result: ProofResult): void => writeError(formatSettled(result, styleFor(process.stderr)));
   try {
     const smt = command.smt !== undefined;
-    return await withLessOptimising(() =>
-      proveVersions(compilation, {
-        claims,
-        every,
-        constants,
-        seconds,
-        smt,
-        why,
-        signal: interrupt.signal,
-        onProgress,
-      }),
-    );
+    const options = { claims, every, constants, seconds, smt, why, signal: interrupt.signal, onProgress };
+    return await withLessOptimising(() => proveVersions(compilation, options, onSettled));
   } catch (error) {
     if (!(error instanceof SpecError)) throw error;
     printDiagnostics(error, command.format);

@@ -7,6 +7,7 @@ import {
   NO_ANSWER,
   NO_BOUND,
   NO_TLA_BOUND,
+  type ProofProgress,
   type ProofResult,
   type ProofVerdict,
 } from "../result.js";
@@ -40,7 +41,8 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
   if (known.crashCaveats !== undefined && known.cut === undefined) return known;
   const isTrusted = cut.kind !== "memory";
   const isSearched = [...known.claims, known.errors].every(({ method }) => method === "search");
-  if (known.status === "proved" && (isTrusted || isSearched)) return known;
+  if (known.status === "proved" && isSearched) return known;
+  if (isTrusted && isSettled(known)) return known;
   const open = { status: "undecided", reason: describeCut(cut) } as const;
   const settle = <Verdict extends ProofVerdict>(verdict: Verdict): Verdict => {
     const lacksBound = verdict.reason === NO_BOUND || verdict.reason === NO_TLA_BOUND;
@@ -74,6 +76,16 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
     lemmas: isTrusted ? known.lemmas : undefined,
     cut,
   };
+}
+
+/** True if a complete search has settled the verdicts and their findings, and induction has taken over. */
+export function seeksOnlyLemmas({ activity, result }: ProofProgress): boolean {
+  const isSearched = [...result.claims, result.errors].some(({ method }) => method === "search");
+  return isSearched && isSettled(result) && /inductive step|lemmas/.test(activity);
+}
+
+function isSettled({ claims, errors }: ProofResult): boolean {
+  return [...claims, errors].every(({ status }) => status !== "undecided");
 }
 
 export function isUnanswered({ status, reason }: ProofVerdict): boolean {

@@ -49,6 +49,17 @@ function formatBlocks(result: ProofResult, display: ProofDisplay): string {
   ]);
 }
 
+/** Formats the verdict of a proof that goes on to seek lemmas. */
+export function formatSettled(result: ProofResult, style: Style): string {
+  const count = result.smallSearch?.findings.length ?? 0;
+  const report = count === 0 ? "the report" : `the report with ${pluralize(count, "finding")}`;
+  const lines = [
+    ...inLanguage(result.language, () => formatConclusion(result, style)),
+    ...wrap(`Now searching for lemmas. Ctrl-C keeps this verdict, and prints ${report}.`),
+  ];
+  return `${lines.join("\n")}\n\n`;
+}
+
 const wrap = (text: string): string[] => wrapWords(text, REPORT_WIDTH);
 
 function formatSmallSearch({ smallSearch }: ProofResult, { source, style }: ProofDisplay): string[][] {
