@@ -16,6 +16,7 @@ import {
 } from "./proof-state.js";
 import type { Stage } from "./schedule.js";
 import type { SearchStage } from "./search-stage.js";
+import type { OpenQuery } from "./unanswered.js";
 import type { ViolationStage } from "./violation-stage.js";
 
 /*
@@ -175,12 +176,17 @@ function explain(state: ProofState, activity: string): void {
 function proveAsWritten(state: ProofState, effort: Effort): void {
   const { verdicts, checker, problem } = state;
   const onQuery: Effort["onQuery"] = (goal, obligation) => {
-    const query = { goal, obligation };
+    const query: OpenQuery = { goal, obligation };
     state.openQueries.add(query);
     // The thread can be ended during the query. But a report with a trace can be too large to send each time.
     const hasTrace = verdicts.selected.some((claim) => verdicts.of(claim).trace);
     if (!hasTrace && !state.isSearched) announce(state, "checking the inductive step");
-    return { onAnswer: () => state.openQueries.delete(query) };
+    return {
+      end: (failure) => {
+        if (failure === undefined) state.openQueries.delete(query);
+        query.isRefuted = failure?.kind === "broken" && failure.isReal;
+      },
+    };
   };
   const attempt = (claims: readonly number[], fraction: number) => {
     announce(state, "checking the inductive step");
@@ -199,7 +205,10 @@ function proveAsWritten(state: ProofState, effort: Effort): void {
   const first = selected.some((claim) => isPremise(claim, problem.model)) ? candidatesOf(state) : selected;
   const hasOthers = candidatesOf(state).length > first.length;
   state.written = attempt(first, hasOthers ? 0.5 : 0.9);
-  if (hasOthers && isOpen(state)) state.written = attempt(candidatesOf(state), 0.9);
+  if (hasOthers && isOpen(state)) {
+    state.openQueries.clear();
+    state.written = attempt(candidatesOf(state), 0.9);
+  }
   if (lacksAnswer(state.written) && selected.length > 1)
     for (const claim of state.written.induction.obligations.sorted(selected))
       if (provableSubjects(state).includes(claim) && !isPremise(claim, problem.model)) attempt([claim], 0.05);

@@ -1,5 +1,8 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { text as readAll } from "node:stream/consumers";
 import { pathToFileURL } from "node:url";
 import { afterAll, expect, it } from "vitest";
 import { builtCommand, everystep, root, run } from "../support/command.js";
@@ -72,6 +75,20 @@ it("says in a test if a proof rests on a search", () => {
   const spec = "spec S\nvar x: int = 1\naction Turn { x := (x * 10) mod 239 }\ninvariant I: x != 2\n";
   writeFileSync(join(cwd, "wheel.steps"), `${spec}model m { proved I }`);
   expect(call("test wheel.steps").stdout).toContain("1 claim proved, I by a complete search of 7 states");
+});
+
+it.skipIf(process.platform === "win32").each([
+  ["x != 3", "Proved", "proved", 0],
+  ["x != 10", "Fails", "fails", 1],
+])("shows the settled verdict on %s, and keeps it at Ctrl-C", async (claim, title, verdict, status) => {
+  const spec = "spec S\nvar x: int = 1\naction Turn { x := (x * 10) mod 239 }\ninvariant I: x != 2\n";
+  writeFileSync(join(cwd, "settled.steps"), `${spec}invariant J: ${claim}`);
+  const child = spawn(process.execPath, [builtCommand(), "prove", "settled.steps", "--format", "json"], { cwd });
+  const [stdout, exit] = [readAll(child.stdout), once(child, "exit")];
+  expect(String(await once(child.stderr, "data"))).toMatch(new RegExp(`^${title}: .*\\n.*Ctrl-C keeps this verdict`));
+  child.kill("SIGINT");
+  const document = JSON.parse(await stdout);
+  expect([document.status, document.cut, (await exit)[0]]).toEqual([verdict, undefined, status]);
 });
 
 it("says in a test if a type narrows the range of a proof", () => {

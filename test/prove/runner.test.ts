@@ -35,3 +35,13 @@ test("a claim about all functions of 14 keys is evaluated", () => {
   const runner = new Runner(modelOf("spec S  var x: 0..1 = 1  invariant I: exists f in (1..14 -> bool): x < 1"));
   expect(statesOf(runner.expand(undefined)).map((state) => runner.truthOf(0, undefined, state))).toEqual([false]);
 });
+
+test("takes the bounded overflows of an instance from its symbolic model", () => {
+  const text = `spec S  const N = 2  var area: int = 0  var word: 0..500000000 = 0
+    action A { area := N * N + word * word }`;
+  const operationsOf = ({ model }: Problem) => [...new Runner(model).overflows].map((span) => model.source.slice(span));
+  const instance = new Problem({ text }).at({ N: 2 ** 30 });
+  expect(operationsOf(instance)).toEqual(["word * word"]);
+  expect(operationsOf(instance.withText("invariant I: area >= 0"))).toEqual(["word * word"]);
+  expect(operationsOf(new Problem({ text, constants: { N: `${2 ** 30}` } }))).toContain("N * N");
+});

@@ -88,8 +88,10 @@ function isSettled({ claims, errors }: ProofResult): boolean {
   return [...claims, errors].every(({ status }) => status !== "undecided");
 }
 
-export function isUnanswered({ status, reason }: ProofVerdict): boolean {
-  return status === "undecided" && reason?.includes(NO_ANSWER) === true;
+/** True if the verdict names a step for which the solver has found neither a proof nor a counterexample. */
+export function isUnanswered({ status, reason, obstacle, counterexample }: ProofVerdict): boolean {
+  if (status !== "undecided" || counterexample !== undefined) return false;
+  return obstacle !== undefined || reason?.includes(NO_ANSWER) === true;
 }
 
 export function describeCut(cut: Cut): string {

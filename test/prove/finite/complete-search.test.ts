@@ -6,7 +6,7 @@ import { unboundedSpec } from "../../../src/prove/finite/unbounded-spec.js";
 import { Problem, type ProofInput } from "../../../src/prove/problem.js";
 import { compileInput } from "../../../src/prove/tla/translated-proof.js";
 import { unboundedModule } from "../../../src/prove/tla/unbounded-module.js";
-import { moduleOf } from "./support.js";
+import { guardedBy, moduleOf, SKIPPED_BY_CHECK } from "./support.js";
 
 /* The search runs alone here. In a whole proof, another stage would find these violations first. */
 
@@ -227,5 +227,12 @@ describe("a complete search of a module", () => {
   it("ends a turn if a value grows", async () => {
     const found = await search(`Init == x = <<0>>\nNext == x' = Append(x, 0)\nInv == x # <<>>`);
     expect([outcomeOf(found), found.isDue(MEDIUM)]).toEqual(["open", true]);
+  });
+});
+
+describe("a complete search evaluates what TLC evaluates", () => {
+  it.each(SKIPPED_BY_CHECK)("in %s", async (guard, isError) => {
+    const { spec } = compileInput(moduleOf(guardedBy(guard)));
+    expect(outcomeOf(await searchOf(unboundedModule(spec, ["Inv"])))).toBe(isError ? "error" : 3);
   });
 });

@@ -8,7 +8,7 @@ import { describeVerdict } from "../../../src/prove/report/verdicts.js";
 import type { ProofProgress, ProofResult } from "../../../src/prove/result.js";
 import { proveTla } from "../../../src/prove/tla/prove-tla.js";
 import { AMPLE_SECONDS, testSolver } from "../support.js";
-import { moduleOf } from "./support.js";
+import { guardedBy, moduleOf, SKIPPED_BY_CHECK } from "./support.js";
 
 const solver = await testSolver();
 const limits = { seconds: AMPLE_SECONDS, spareSeconds: 0.3 };
@@ -115,4 +115,9 @@ False == Odd(x) # 25`;
     const input = moduleOf(`Init == x = 1\nNext == ${next}\nInv == x # 2`);
     expect((await proveTla(input, solver, limits, 0, 1)).claims[0]?.status).not.toBe("proved");
   });
+});
+
+it.each(SKIPPED_BY_CHECK.filter(([, isError]) => isError))("replays TLC's error in %s", async (guard) => {
+  const { errors } = await proveTla(moduleOf(guardedBy(guard)), solver, { ...limits, isInductionOnly: true });
+  expect([errors.status, errors.trace?.states.length]).toEqual(["fails", 3]);
 });

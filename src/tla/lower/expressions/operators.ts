@@ -1,8 +1,9 @@
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Expr } from "../../core.js";
 import { withAllBranches } from "../../evaluate/choices.js";
-import { fieldsOf, formulaOf } from "../../evaluate/functions.js";
+import { fieldsOf } from "../../evaluate/functions.js";
 import { part, type Term, type TermOf } from "../../evaluate/index.js";
+import { unbuiltFormulaOf } from "../../evaluate/membership/hidden-errors.js";
 import { tupleDomain } from "../../values/index.js";
 import { iff, type Node, not } from "../terms/index.js";
 import { storable } from "../values/access.js";

@@ -1,0 +1,54 @@
+import { expect, it } from "vitest";
+import type { ProverOptions } from "../../src/prove/options.js";
+import { prove } from "../../src/prove/prove.js";
+import { seeksOnlyLemmas } from "../../src/prove/report/partial-result.js";
+import type { ProofProgress, ProofResult } from "../../src/prove/result.js";
+import { proveTla } from "../../src/prove/tla/prove-tla.js";
+import { moduleOf } from "./finite/support.js";
+import { AMPLE_SECONDS, testSolver } from "./support.js";
+
+const solver = await testSolver();
+const limits = { seconds: AMPLE_SECONDS, spareSeconds: 0.1 };
+const kindsOf = (result: ProofResult | undefined) => result?.smallSearch?.findings.map(({ kind }) => kind) ?? [];
+
+const BLOCK = "progress Served { helpful: P(i) }";
+const specOf = (away: string, rest = BLOCK): string => `spec S  const N = 2
+  fair process P(i in 1..N) { away: ${away}  wait: skip  cs: goto away }
+  property Served: forall i in 1..N: P(i) at wait ~> P(i) at cs
+  ${rest}`;
+const SHUT = "when N < 0";
+const STAYS = "either { skip } or { goto away }";
+const CLOCK = `${BLOCK}  var now: int = 0  action Tick { now += 1 }`;
+const [EMPTY, STUTTERS] = ["leads from nowhere", "fair branch only stutters"];
+
+it.each<[string, string, ProverOptions, string[]]>([
+  ["an empty property", specOf(SHUT), { every: "N" }, [EMPTY]],
+  ["one that a search proves", specOf(SHUT), {}, [EMPTY]],
+  ["one without a block", specOf(SHUT, ""), { claims: ["Served"] }, [EMPTY]],
+  ["a forced branch", specOf(STAYS), { every: "N" }, [STUTTERS]],
+  ["one for every set", specOf(STAYS, `${BLOCK}  const T: set of 1..N = {1}`), { every: ["N", "T"] }, [STUTTERS]],
+  ["one with a constraint", specOf(STAYS, `${CLOCK}  constraint C: now < 2`), { every: "N" }, [STUTTERS]],
+  ["one with infinitely many states", specOf(STAYS, CLOCK), { every: "N" }, [STUTTERS]],
+  ["one that no claim needs", specOf(STAYS, "invariant I: P(1) at {away, wait, cs}"), {}, []],
+  ["a wait beyond a constraint", specOf("when now > 5", `${CLOCK}  constraint C: now < 2`), { every: "N" }, []],
+  ["a sound property", specOf("skip"), { every: "N" }, []],
+])("has the findings of %s", async (_, text, options, kinds) => {
+  const result = await prove({ text }, solver, { ...limits, ...options });
+  expect([result.status, kindsOf(result)]).toEqual(["proved", kinds]);
+});
+
+it("has the findings of a settled verdict before it seeks lemmas", async () => {
+  const reports: ProofProgress[] = [];
+  const options = { ...limits, spareSeconds: 5, onProgress: (each: ProofProgress) => reports.push(each) };
+  await prove({ text: specOf(SHUT) }, solver, options);
+  expect(kindsOf(reports.splice(0).find(seeksOnlyLemmas)?.result)).toEqual([EMPTY]);
+  await proveTla(moduleOf("Init == x = 0\nNext == x' = 1 - x\nInv == x > 5 => x = 7"), solver, options);
+  expect(kindsOf(reports.find(seeksOnlyLemmas)?.result)).toEqual(["left side never true"]);
+});
+
+it("has the findings of a large complete search", async () => {
+  const text = `spec S  var a: 0..299 = 0  var b: 0..299 = 0  var x: int = 1
+    action A { a := (a + 1) mod 300 }  action B { b := (b + 1) mod 300 }  action Turn { x := (x * 10) mod 239 }
+    invariant I: x == 2 => a < b`;
+  expect(kindsOf(await prove({ text }, solver, limits))).toEqual(["left side never true"]);
+});
