@@ -1,4 +1,6 @@
-import type { CheckResult } from "../engine/result.js";
+import { callQuestionOf, findCallCaveat } from "../check/call-caveat.js";
+import { check } from "../check/check.js";
+import type { CheckResult, NamedValue } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
 import type { Deadline } from "./deadline.js";
 import { BRIEF, type Budget, LONG, limitsOf, measureGrowth } from "./finite/budget.js";
@@ -11,9 +13,13 @@ import type { ClaimProof, ProofResult, SmallSearch } from "./result.js";
 import type { Stage } from "./schedule.js";
 
 /*
- * The other stages search for violations of premises, so they have no findings about a property or its fairness. This
- * one checks the claims themselves, at one small size. It changes no verdict.
+ * The other stages check premises in place of a property, and no variant of the model. So they miss an empty property,
+ * a branch that fairness forces, and a race that a call hides. This stage runs a whole check at one small size, as soon
+ * as a claim is proved that can have such a finding. It changes no verdict.
  */
+
+/** A check examines fairness after a limit on states, but not after one on steps. So the first should come earlier. */
+const STEPS_FACTOR = 4;
 
 /** @param problem the spec without premises */
 export function findingsStage(
@@ -22,27 +28,32 @@ export function findingsStage(
   settle: (result: ProofResult) => ProofResult,
 ): Stage {
   // The limit on work after a complete search does not apply.
-  const { deadline } = state;
+  const { deadline, options } = state;
+  const tried = new Set<Budget>();
+  let isWhole = false;
   const known = (): readonly ClaimProof[] => settle(resultOf(state)).claims;
-  const needsCheck = ({ status, kind }: ClaimProof): boolean => status === "proved" && kind === "property";
+  const budgetNow = (): Budget => (known().some(({ method }) => method === "search") ? LONG : BRIEF).budget;
+  const needsCheck = ({ status, kind, name }: ClaimProof): boolean =>
+    status === "proved" && (kind === "property" || callQuestionOf(problem.model, [name]) !== undefined);
+  const isDue = () => !options.isInductionOnly && !isWhole && known().some(needsCheck) && !tried.has(budgetNow());
+
   const run = async (): Promise<void> => {
+    const budget = budgetNow();
+    tried.add(budget);
     const model = smallModelOf(problem, state);
     if (model === undefined) return;
     announce(state, "searching for empty claims");
     const claims = known().filter(({ status, refusal }) => status !== "fails" && !refusal);
     const names = model.claims.map(({ name }) => name).filter((name) => claims.some((each) => each.name === name));
-    const isSearched = claims.some(({ method }) => method === "search");
-    const checkWithin = (constraints: Model["constraints"]) =>
-      checkSmall({ ...model, constraints }, names, isSearched ? LONG.budget : BRIEF.budget, deadline);
-    const varied = ({ constants }: CheckResult) =>
-      constants.filter(({ name }) => [state.options.every].flat().includes(name));
-
-    const unbounded = await checkWithin([]);
-    const whole = unbounded && smallSearchOf(unbounded, varied(unbounded));
-    const part = whole === undefined && model.constraints.length > 0 ? await checkWithin(model.constraints) : unbounded;
-    state.smallSearch = whole ?? (part && withPart(state.smallSearch, part, varied(part))) ?? state.smallSearch;
+    const result = await checkSmall(model, names, budget, deadline);
+    if (result === undefined) return;
+    const constants = result.constants.filter(({ name }) => [options.every].flat().includes(name));
+    const whole = smallSearchOf(result, constants);
+    isWhole = whole !== undefined;
+    const found = whole ?? withPart(state.smallSearch, result, constants);
+    state.smallSearch = found && { ...found, callCaveat: result.callCaveat };
   };
-  return { name: "findings", seconds: BRIEF.budget.seconds, maxTurns: 1, isDue: () => known().some(needsCheck), run };
+  return { name: "findings", seconds: BRIEF.budget.seconds, maxTurns: 2, isDue, run };
 }
 
 /** Fairness needs values for the sets. The author's are the least likely to leave a claim empty. */
@@ -52,18 +63,34 @@ function smallModelOf(problem: Problem, { sizes }: ProofState): Model | undefine
   return (size ? problem.at(size) : problem).compilation.model;
 }
 
+/** Keeps the constraints only if there are too many states without them. */
 async function checkSmall(given: Model, claims: readonly string[], budget: Budget, deadline: Deadline) {
   const { model, probe } = unboundedSpec(given, []);
-  const limits = limitsOf(budget, probe, deadline);
+  const limits = limitsOf(budget, probe, deadline)?.options;
   if (limits === undefined) return undefined;
-  const options = { ...limits.options, claims, continue: true, isTemporalAtEnd: true, resident: measureGrowth() };
-  return checkUntil(deadline, { ...model, constraints: given.constraints }, options);
+  const maxSteps = STEPS_FACTOR * limits.maxSteps;
+  const options = { ...limits, maxSteps, claims, continue: true, resident: measureGrowth() };
+  const { constraints } = given;
+  let result = await checkUntil(deadline, model, options, check);
+  if (!result.exact && constraints.length > 0)
+    result = await checkUntil(deadline, { ...model, constraints }, options, check);
+
+  // A check tries labels only after a complete search.
+  const unrefuted = claims.filter(
+    (name) => !result.claims.some((each) => each.name === name && each.status === "fails"),
+  );
+  const question = result.exact ? undefined : callQuestionOf(model, unrefuted);
+  if (question === undefined) return result;
+  const answer = await findCallCaveat(question, (variant, some) =>
+    checkUntil(deadline, variant, { ...options, claims: some }),
+  );
+  return { ...result, callCaveat: answer?.caveat, findings: [...result.findings, ...(answer?.findings ?? [])] };
 }
 
-/** A part of the states shows a branch that stutters, but not that a claim is empty. */
-function withPart(known: SmallSearch | undefined, part: CheckResult, constants: SmallSearch["constants"]) {
-  const findings = part.findings.filter(({ kind }) => kind === "fair branch only stutters");
-  if (findings.length === 0) return undefined;
+/** A part of the states can show that a variant fails, but not that a claim is empty. */
+function withPart(known: SmallSearch | undefined, part: CheckResult, constants: readonly NamedValue[]) {
+  const findings = part.findings.filter((each) => each.kind === "fair branch only stutters" || "hiddenFrom" in each);
+  if (findings.length === 0 && part.callCaveat === undefined) return known;
   const others = known?.findings.filter((finding) => "claim" in finding) ?? [];
   return { constants, states: part.counts.states, notes: [], ...known, findings: [...others, ...findings] };
 }

@@ -191,7 +191,7 @@ export interface Spec {
   readonly pluscal: readonly PlusCalUsed[];
   /** True if it has a new translation that corrects a fault of `pcal.trans`. */
   readonly isCorrected: boolean;
-  /** True in a proof: a function that is given by a formula is evaluated as far as in TLC, for its errors. */
+  /** True in a proof: functions, filters and recursive guards are evaluated as far as in TLC, for their errors. */
   readonly isEager?: boolean;
   /** Those about its PlusCal algorithms. */
   readonly notes: readonly OldValueNote[];

@@ -1,9 +1,12 @@
 import { expect, it } from "vitest";
 import type { ProverOptions } from "../../src/prove/options.js";
+import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
 import { seeksOnlyLemmas } from "../../src/prove/report/partial-result.js";
+import { formatProof } from "../../src/prove/report/text.js";
 import type { ProofProgress, ProofResult } from "../../src/prove/result.js";
 import { proveTla } from "../../src/prove/tla/prove-tla.js";
+import { plain } from "../../src/report/style.js";
 import { moduleOf } from "./finite/support.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
 
@@ -16,20 +19,29 @@ const specOf = (away: string, rest = BLOCK): string => `spec S  const N = 2
   fair process P(i in 1..N) { away: ${away}  wait: skip  cs: goto away }
   property Served: forall i in 1..N: P(i) at wait ~> P(i) at cs
   ${rest}`;
+const forcedOf = (rest = BLOCK): string => `spec S  const N = 2
+  fair process P(i in 1..N) { call: either { skip } or { goto call } }
+  property Served: forall i in 1..N: eventually P(i) at done
+  ${rest}`;
 const SHUT = "when N < 0";
 const STAYS = "either { skip } or { goto away }";
 const CLOCK = `${BLOCK}  var now: int = 0  action Tick { now += 1 }`;
 const [EMPTY, STUTTERS] = ["leads from nowhere", "fair branch only stutters"];
 
 it.each<[string, string, ProverOptions, string[]]>([
-  ["an empty property", specOf(SHUT), { every: "N" }, [EMPTY]],
+  [
+    "an empty property",
+    specOf(SHUT, `${BLOCK}  invariant Away: forall i in 1..N: P(i) at away`),
+    { every: "N" },
+    [EMPTY],
+  ],
   ["one that a search proves", specOf(SHUT), {}, [EMPTY]],
   ["one without a block", specOf(SHUT, ""), { claims: ["Served"] }, [EMPTY]],
-  ["a forced branch", specOf(STAYS), { every: "N" }, [STUTTERS]],
-  ["one for every set", specOf(STAYS, `${BLOCK}  const T: set of 1..N = {1}`), { every: ["N", "T"] }, [STUTTERS]],
-  ["one with a constraint", specOf(STAYS, `${CLOCK}  constraint C: now < 2`), { every: "N" }, [STUTTERS]],
-  ["one with infinitely many states", specOf(STAYS, CLOCK), { every: "N" }, [STUTTERS]],
-  ["one that no claim needs", specOf(STAYS, "invariant I: P(1) at {away, wait, cs}"), {}, []],
+  ["a forced branch", forcedOf(), { every: "N" }, [STUTTERS]],
+  ["one for every set", forcedOf(`${BLOCK}  const T: set of 1..N = {1}`), { every: ["N", "T"] }, [STUTTERS]],
+  ["one with a constraint", forcedOf(`${CLOCK}  constraint C: now < 2`), { every: "N" }, [STUTTERS]],
+  ["one with infinitely many states", forcedOf(CLOCK), { every: "N" }, [STUTTERS]],
+  ["one that no claim needs", specOf(STAYS), { every: "N" }, []],
   ["a wait beyond a constraint", specOf("when now > 5", `${CLOCK}  constraint C: now < 2`), { every: "N" }, []],
   ["a sound property", specOf("skip"), { every: "N" }, []],
 ])("has the findings of %s", async (_, text, options, kinds) => {
@@ -51,4 +63,26 @@ it("has the findings of a large complete search", async () => {
     action A { a := (a + 1) mod 300 }  action B { b := (b + 1) mod 300 }  action Turn { x := (x * 10) mod 239 }
     invariant I: x == 2 => a < b`;
   expect(kindsOf(await prove({ text }, solver, limits))).toEqual(["left side never true"]);
+});
+
+const LATE = "release()  leads := false";
+
+it.each<[string, string, ProverOptions, boolean]>([
+  [LATE, "", {}, true],
+  [LATE, "", { every: "N" }, true],
+  [LATE, "var now: int = 0  action Tick { now += 1 }", {}, true],
+  ["leads := false  release()", "", {}, false],
+])("shows whether `%s` hides a race, with `%s` and %j", async (work, rest, options, isHidden) => {
+  const text = `spec S  const N = 2  var owner: 0..N = 0  ${rest}
+    procedure release() { give: owner := 0 }
+    process P(i in 1..N) {
+      var leads: bool = false
+      take: when owner == 0  owner := i  leads := true
+      work: ${work}
+    }
+    invariant Owns: forall i in 1..N: (P(i).leads or P(i) at {work, release}) => owner == i`;
+  const result = await prove({ text }, solver, { ...limits, ...options });
+  const report = formatProof(result, { style: plain, source: new Problem({ text }).model.source });
+  expect([result.status, kindsOf(result).length]).toEqual(["proved", Number(isHidden)]);
+  expect(report.includes("One more label at a call would break Owns")).toBe(isHidden);
 });

@@ -149,13 +149,14 @@ export async function checkUntil(
   { stopTime }: Deadline,
   model: Outline,
   given: InternalOptions & { readonly maxStates: number },
+  check = checkClaims,
 ): Promise<CheckResult> {
   const options = { ...given, symmetry: false, reduce: false, seconds: (stopTime - performance.now()) / 1000 };
   try {
-    return await checkClaims(model, { ...options, engine: "generated" });
+    return await check(model, { ...options, engine: "generated" });
   } catch (error) {
     if (asUnsupported(error) === undefined) throw error;
     const maxStates = Math.ceil(options.maxStates / INTERPRETER_FACTOR);
-    return checkClaims(model, { ...options, maxStates, engine: "reference" });
+    return check(model, { ...options, maxStates, engine: "reference" });
   }
 }

@@ -16,14 +16,20 @@ export function withFindings(result: ProofResult, search: SmallSearch | undefine
   const isKept = (finding: Finding): boolean => {
     switch (finding.kind) {
       case "fair branch only stutters":
+        return finding.claims?.some(has) === true;
       case "fair to nothing":
         return claims.some(({ kind }) => kind === "property");
       case "step changes nothing":
         return has("deadlock");
+      case "step never taken":
+        return finding.hiddenFrom?.some(has) === true;
       default:
         return "claim" in finding && has(finding.claim);
     }
   };
   const notes = search.notes.filter(({ name }) => has(name));
-  return { ...result, smallSearch: { ...search, findings: search.findings.filter(isKept), notes } };
+  const findings = search.findings.filter(isKept);
+  const isOfCall = findings.some((each) => "hiddenFrom" in each) || search.callCaveat?.undecided?.claims.some(has);
+  const callCaveat = isOfCall ? search.callCaveat : undefined;
+  return { ...result, smallSearch: { ...search, findings, notes, callCaveat } };
 }

@@ -22,6 +22,7 @@ export function formatProofJson({ smt: _, ...result }: ProofResult, source: Sour
       ...result.smallSearch,
       findings: result.smallSearch.findings.map(placed),
       notes: result.smallSearch.notes.map(placed),
+      callCaveat: result.smallSearch.callCaveat && toCrashCaveatJson(result.smallSearch.callCaveat, source),
     },
     errors: hasErrorVerdict(result) ? toVerdictJson(result.errors, source) : undefined,
   };

@@ -1,4 +1,4 @@
-import { describeCrashCaveat } from "../../report/advice/crashes.js";
+import { caveatsOf, describeCrashCaveat } from "../../report/advice/crashes.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
 import { formatFindingLines, formatNoteLines } from "../../report/findings.js";
 import { joinBlocks, joinWords, pluralize } from "../../report/phrases.js";
@@ -30,12 +30,12 @@ function formatBlocks(result: ProofResult, display: ProofDisplay): string {
     ...listUnconfirmed(result),
     ...listLimits(result),
   ];
-  const { crashCaveats = [] } = result;
-  const caveats = crashCaveats.map(describeCrashCaveat).flatMap(wrap).map(style.caution);
+  const all = caveatsOf({ crashCaveats: result.crashCaveats, callCaveat: result.smallSearch?.callCaveat });
+  const caveats = all.map(describeCrashCaveat).flatMap(wrap).map(style.caution);
   return joinBlocks([
     formatHeadingLines(result, style),
     ...formatEvidence(result, display),
-    ...crashCaveats.flatMap((caveat) => formatCrashBlocks(caveat, { ...display, isRepaired: true })),
+    ...all.flatMap((caveat) => formatCrashBlocks(caveat, { ...display, isRepaired: true })),
     formatLemmaLines(result),
     formatConjectureLines(result),
     ...formatSmallSearch(result, display),

@@ -71,7 +71,7 @@ export function action(term: Term, context: Context, goal: Goal, rest: Step): St
     run.analysis.facts(term).level < goal.level && (goal.countsWitnesses || !goal.arms?.hasIfStatement(term.expr));
   if (!isGuard || (goal.countsWitnesses && !isRecursiveCall(term, run)))
     return byForm(term, context, goal, rest, isGuard);
-  const isChoice = !goal.isTest && hasAssertingChoice(term, run);
+  const isChoice = !goal.isTest && (run.spec.isEager || hasAssertingChoice(term, run));
   const asWitnesses = { state: goal.state, level: goal.level, countsWitnesses: false };
   return guard(
     isChoice ? hasWitness((count) => byForm(term, context, asWitnesses, count, true)) : truth(term, context),

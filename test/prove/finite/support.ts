@@ -13,6 +13,8 @@ Ok(k) == Assert(k < 3, "too large")
 Table == [k \in 1..x |-> Ok(k)]
 Keys(f) == DOMAIN f
 Check(p, message) == Assert(p, message)
+RECURSIVE Deep(_)
+Deep(d) == IF d = 0 THEN x > 0 \/ At(x) > 0 ELSE Deep(d - 1)
 Init == x = 1
 Next == (${guard}) /\ x' = 1 + (x % 3)
 Inv == x < 4`;
@@ -26,6 +28,8 @@ export const SKIPPED_BY_CHECK: readonly (readonly [string, boolean])[] = [
   ['Assert(TRUE, "at " \\o ToString(At(x)))', true],
   ["Check(TRUE, At(x))", true],
   ["[j \\in 1..2 |-> \\E k \\in 1..x : Ok(k)][1]", true],
+  ["Deep(1)", true],
+  ["1 \\in {k \\in 1..70000 : k # 2 \\/ Ok(x)}", true],
   ["Table[1]", false],
   ["{} \\in DOMAIN [s \\in SUBSET {x} |-> At(x)]", false],
   ["1 \\in DOMAIN [k \\in Nat |-> At(x)]", false],

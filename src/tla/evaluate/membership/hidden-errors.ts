@@ -181,6 +181,7 @@ function isListed(given: Term, context: Context): boolean {
       if (entries.length === 0 && mayBeUnlisted(expr, context.run.spec)) return false;
       if (!entries.every((entry) => isListed(entry, context))) return false;
       if (!context.run.analysis.isFixed(term)) return true;
+      if (context.run.spec.isEager && operatorOf(expr) === "..") return true;
       return catchFault(
         () => isSmall(lazy(term, context)(), context),
         () => true,

@@ -117,7 +117,7 @@ export class Solver {
     const { countsWitnesses, isTest } = this.options;
     const { run } = this.context;
     const isCounted = countsWitnesses && !isRecursiveCall(term, run);
-    const hasBranches = isCounted || (!isTest && hasAssertingChoice(term, run));
+    const hasBranches = isCounted || (!isTest && (run.spec.isEager || hasAssertingChoice(term, run)));
     if (!hasBranches || isSolved(frame)) return this.#guard(term, frame, rest);
     if (countsWitnesses && !isCounted) throw new Unsupported("an `Assert` in a recursive guard", term.expr.span);
     const witnesses = this.#byForm(term, frame, () => END);
