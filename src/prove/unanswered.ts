@@ -22,18 +22,14 @@ export function withOpenQuery(result: ProofResult, queries: Iterable<OpenQuery>,
   if (query === undefined || query.goal === "room" || verdicts.of(query.goal) !== UNFINISHED) return result;
   const { goal, obligation, isRefuted } = query;
   const name = typeof goal === "number" ? verdicts.nameOf(goal) : undefined;
-  const step = obligation?.step?.name;
-  const place = obligation ? describePlace(step) : "the states that the invariants allow";
-  const own = isRefuted
-    ? { reason: `induction fails for ${place}` }
-    : { reason: `${NO_ANSWER} for ${place}`, obstacle: obligation && { step, conjunct: undefined } };
-  if (name === undefined) return { ...result, errors: { ...result.errors, ...own } };
+  const place = obligation ? describePlace(obligation.step?.name) : "the states that the invariants allow";
+  const reason = `${isRefuted ? "induction fails" : NO_ANSWER} for ${place}`;
+  if (name === undefined) return { ...result, errors: { ...result.errors, reason } };
   const isSelected = result.claims.some((claim) => claim.name === name);
-  const explanationOf = (claim: ClaimProof) => {
-    if (claim.name === name) return own;
-    return isSelected || claim.reason !== UNFINISHED.reason
-      ? {}
-      : { reason: `${own.reason} and the lemma \`${name}\`` };
+  const explain = (claim: ClaimProof): ClaimProof => {
+    if (claim.name === name) return { ...claim, reason };
+    if (isSelected || claim.reason !== UNFINISHED.reason) return claim;
+    return { ...claim, reason: `${reason} and the lemma \`${name}\`` };
   };
-  return { ...result, claims: result.claims.map((claim) => ({ ...claim, ...explanationOf(claim) })) };
+  return { ...result, claims: result.claims.map(explain) };
 }

@@ -57,5 +57,5 @@ it.each([
 it("names them in the terms of a module", async () => {
   const input = moduleOf("Init == x = 0\nUp == x' = x + 2\nNext == Up\nInv == x % 2 = 0");
   for (const { claims } of await stoppedAtStep((options) => proveTla(input, solver, options)))
-    expect(claims).toMatchObject([{ reason: "the solver gave no answer for the step `Up`", obstacle: { step: "Up" } }]);
+    expect(claims).toMatchObject([{ reason: "the solver gave no answer for the step `Up`" }]);
 });
