@@ -55,8 +55,8 @@ export interface ProofState {
   doubt?: string | undefined;
 }
 
-export function problemAt({ problem }: ProofState, size: Size | undefined): Problem {
-  return size === undefined ? problem : problem.at(size);
+export function problemAt({ problem, sizes }: ProofState, size: Size | undefined): Problem {
+  return size === undefined ? problem : problem.instanceAt(size, sizes?.confirming);
 }
 
 export function announce(state: ProofState, activity: string, size?: Size): void {

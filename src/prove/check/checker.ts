@@ -126,9 +126,9 @@ export class Checker {
   /** `size`: values for the symbolic integers. */
   induction(room: number, size?: Size): Induction {
     return cached(this.#inductions, `${room} ${JSON.stringify(size)}`, () => {
-      const range = this.options.sizes?.range;
+      const { range, confirming } = this.options.sizes ?? {};
       const isFixed = range !== undefined && size !== undefined;
-      const system = encode(isFixed ? this.problem.at(size).model : this.#model, { room });
+      const system = encode(isFixed ? this.problem.instanceAt(size, confirming).model : this.#model, { room });
       const assumptions = range && !isFixed ? assumptionsOf(system, range) : system.assumptions;
       return new Induction(new Obligations(system, assumptions), this.solver, this.options.smt && !isFixed);
     });
