@@ -8,6 +8,7 @@ import { checkUntil } from "./finite/complete-search.js";
 import { smallSearchOf } from "./finite/small-search.js";
 import { unboundedSpec } from "./finite/unbounded-spec.js";
 import { Problem } from "./problem.js";
+import { DEADLOCK } from "./progress/rule/rule.js";
 import { announce, type ProofState, resultOf } from "./proof-state.js";
 import type { ClaimProof, ProofResult, SmallSearch } from "./result.js";
 import type { Stage } from "./schedule.js";
@@ -34,7 +35,7 @@ export function findingsStage(
   const known = (): readonly ClaimProof[] => settle(resultOf(state)).claims;
   const budgetNow = (): Budget => (known().some(({ method }) => method === "search") ? LONG : BRIEF).budget;
   const needsCheck = ({ status, kind, name }: ClaimProof): boolean =>
-    status === "proved" && (kind === "property" || callQuestionOf(problem.model, [name]) !== undefined);
+    status === "proved" && (kind === "property" || callQuestionOf(problem.model, [name, DEADLOCK]) !== undefined);
   const isDue = () => !options.isInductionOnly && !isWhole && known().some(needsCheck) && !tried.has(budgetNow());
 
   const run = async (): Promise<void> => {
@@ -45,7 +46,8 @@ export function findingsStage(
     announce(state, "searching for empty claims");
     const claims = known().filter(({ status, refusal }) => status !== "fails" && !refusal);
     const names = model.claims.map(({ name }) => name).filter((name) => claims.some((each) => each.name === name));
-    const result = await checkSmall(model, names, budget, deadline);
+    const isDeadlockAllowed = !claims.some(({ name, status }) => name === DEADLOCK && status === "proved");
+    const result = await checkSmall({ ...model, isDeadlockAllowed }, names, budget, deadline);
     if (result === undefined) return;
     const constants = result.constants.filter(({ name }) => [options.every].flat().includes(name));
     const whole = smallSearchOf(result, constants);
@@ -84,7 +86,7 @@ async function checkSmall(given: Model, claims: readonly string[], budget: Budge
   const answer = await findCallCaveat(question, (variant, some) =>
     checkUntil(deadline, variant, { ...options, claims: some }),
   );
-  return { ...result, callCaveat: answer?.caveat, findings: [...result.findings, ...(answer?.findings ?? [])] };
+  return { ...result, callCaveat: answer.callCaveat, findings: [...result.findings, ...answer.findings] };
 }
 
 /** A part of the states can show that a variant fails, but not that a claim is empty. */

@@ -22,7 +22,8 @@ export function withFindings(result: ProofResult, search: SmallSearch | undefine
       case "step changes nothing":
         return has("deadlock");
       case "step never taken":
-        return finding.hiddenFrom?.some(has) === true;
+        // There, `deadlock` also stands for the errors of steps.
+        return finding.hiddenFrom?.some((name) => has(name) || name === "deadlock") === true;
       default:
         return "claim" in finding && has(finding.claim);
     }
