@@ -302,7 +302,8 @@ export class Evaluator {
   /** Evaluates a predicate in `now`, or on the step from there to `next`. */
   truth(term: Term): () => boolean {
     const isOnLog = this.spec.input.data?.files.length && this.#kept === undefined && this.#run.watch === undefined;
-    if (isOnLog && !this.hasEffect(term)) return this.#compiled(term, (context) => truthOnLog(term, context));
+    if (isOnLog && !this.hasEffect(term) && !isSwitchedOff("long-logs"))
+      return this.#compiled(term, (context) => truthOnLog(term, context));
     const usual = this.#memoised(term, keptTruth, this.level(term) === Level.action ? stepTruth : stateTruth);
     const evaluation = new Movable(this.#scratch, usual, (twin) => truthIn(twin, term));
     return () => evaluation.run();

@@ -6,6 +6,7 @@ import type { CheckResult } from "../../../src/engine/result.js";
 import { suggestReduction } from "../../../src/report/formats/format-result.js";
 import { compileTla } from "../../../src/tla/compile.js";
 import { checkForced } from "../../check/lowered/both.js";
+import { isQuickRun } from "../../support/quick-run.js";
 import { randomAlgorithm } from "./random-algorithms.js";
 
 function compile(text: string, config: string) {
@@ -35,7 +36,8 @@ function verdictsOf({ status, claims, faults }: CheckResult) {
   };
 }
 
-async function compare(model: Outline, engine: CheckOptions["engine"]) {
+async function compare(model: Outline, wanted: CheckOptions["engine"]) {
+  const engine = isQuickRun ? "reference" : wanted;
   const full = await check(model, { continue: true, engine });
   const reduced = await check(model, { continue: true, engine, reduce: true });
   expect(verdictsOf(reduced), model.source.text).toEqual(verdictsOf(full));
@@ -70,31 +72,33 @@ test.each([
   expect([reduced.status, reduced.reduction?.locals]).toEqual(["fails", ["t"]]);
 });
 
-test.each([
-  "t := Nat",
-  "t := <<x, Nat>>",
-  "t := [n \\in Nat |-> x]",
-  "t := IF x = 2 THEN Seq({1}) ELSE {}",
-  "t := {n \\in Nat : n > x}; await 0 \\in t",
-])("the infinite dead value of `%s` stays an error", async (statement) => {
-  const make = () => modelOf(`a: x := x + 1; b: ${statement}; c: skip`);
-  const errorsOf = ({ faults }: CheckResult) => faults.map(({ fault, trace }) => [fault.kind, fault.span, trace]);
-  const expected = errorsOf(await check(make()));
-  const interpreted = await check(make(), { reduce: true, engine: "reference" });
-  for (const reduced of [interpreted, await checkForced(make, { reduce: true })]) {
-    expect([reduced.status, reduced.reduction?.locals, errorsOf(reduced)]).toEqual(["fails", ["t"], expected]);
-    expect(reduced.faults[0]?.fault.message).toMatch(/^a variable cannot hold/);
-  }
-});
+if (!isQuickRun) {
+  test.each([
+    "t := Nat",
+    "t := <<x, Nat>>",
+    "t := [n \\in Nat |-> x]",
+    "t := IF x = 2 THEN Seq({1}) ELSE {}",
+    "t := {n \\in Nat : n > x}; await 0 \\in t",
+  ])("the infinite dead value of `%s` stays an error", async (statement) => {
+    const make = () => modelOf(`a: x := x + 1; b: ${statement}; c: skip`);
+    const errorsOf = ({ faults }: CheckResult) => faults.map(({ fault, trace }) => [fault.kind, fault.span, trace]);
+    const expected = errorsOf(await check(make()));
+    const interpreted = await check(make(), { reduce: true, engine: "reference" });
+    for (const reduced of [interpreted, await checkForced(make, { reduce: true })]) {
+      expect([reduced.status, reduced.reduction?.locals, errorsOf(reduced)]).toEqual(["fails", ["t"], expected]);
+      expect(reduced.faults[0]?.fault.message).toMatch(/^a variable cannot hold/);
+    }
+  });
 
-test("only fairness compares a dead value with one of another kind", async () => {
-  const body = 'a: t := "text"; b: t := 1..2; c: skip';
-  const { reduced } = await compare(modelOf(body), "generated");
-  expect([reduced.status, reduced.reduction?.locals]).toEqual(["holds", ["t"]]);
-  const model = modelOf(body, "", "PROPERTY Termination");
-  expect((await check(model)).faults[0]?.fault.message).toContain("cannot compare");
-  expect((await check(model, { reduce: true })).status).toBe("holds");
-});
+  test("only fairness compares a dead value with one of another kind", async () => {
+    const body = 'a: t := "text"; b: t := 1..2; c: skip';
+    const { reduced } = await compare(modelOf(body), "generated");
+    expect([reduced.status, reduced.reduction?.locals]).toEqual(["holds", ["t"]]);
+    const model = modelOf(body, "", "PROPERTY Termination");
+    expect((await check(model)).faults[0]?.fault.message).toContain("cannot compare");
+    expect((await check(model, { reduce: true })).status).toBe("holds");
+  });
+}
 
 test("a local is dead in a procedure if it is dead after every call", async () => {
   const loop = (reset: string) =>
@@ -163,25 +167,27 @@ test("fairness applies to the steps with resets", async () => {
   expect(reduced.claims.map(({ status }) => status)).toEqual(["holds", "holds", "fails"]);
 });
 
-test("lowered code reads the assigned value before the reset", async () => {
-  const make = () => modelOf("a: t := x + 1; await t = 1 \\/ t > 0; x := t; b: skip", "I == x < 2", "INVARIANT I");
-  const { status, reduction, engine } = await checkForced(make, { reduce: true, continue: true });
-  expect([status, reduction?.locals, engine.isLowered]).toEqual(["fails", ["t"], true]);
-});
+if (!isQuickRun) {
+  test("lowered code reads the assigned value before the reset", async () => {
+    const make = () => modelOf("a: t := x + 1; await t = 1 \\/ t > 0; x := t; b: skip", "I == x < 2", "INVARIANT I");
+    const { status, reduction, engine } = await checkForced(make, { reduce: true, continue: true });
+    expect([status, reduction?.locals, engine.isLowered]).toEqual(["fails", ["t"], true]);
+  });
 
-const SPECS = Number(process.env.SPECS ?? 50);
+  const SPECS = Number(process.env.SPECS ?? 50);
 
-test("random algorithms keep their verdicts and safety traces", { timeout: 3_600_000 }, async () => {
-  let smaller = 0;
-  for (let seed = 1; seed <= SPECS; seed++) {
-    const { text, config } = randomAlgorithm(seed);
-    // Claims about `x` alone, and constant initial values, leave more to reset.
-    const claims = "Recurs == []<>(x = 1)\nSettles == <>[](x = 0)\nResponds == x = 1 ~> x = 0\nSafe == x = 0\n====";
-    const plain = text.replace(/Recurs ==.*/s, claims).replace(/(variables \w+) (= y|\\in \{0, x\});/g, "$1 = 0;");
-    const { model } = compile(seed % 5 === 0 ? text : plain, config);
-    if (model?.language?.reduce?.(model, [...model.claims.keys()]) === undefined) continue;
-    const { full, reduced } = await compare(model, seed % 3 === 0 ? undefined : "reference");
-    if (reduced.counts.states < full.counts.states) smaller += 1;
-  }
-  expect(smaller).toBeGreaterThan(SPECS / 20);
-});
+  test("random algorithms keep their verdicts and safety traces", { timeout: 3_600_000 }, async () => {
+    let smaller = 0;
+    for (let seed = 1; seed <= SPECS; seed++) {
+      const { text, config } = randomAlgorithm(seed);
+      // Claims about `x` alone, and constant initial values, leave more to reset.
+      const claims = "Recurs == []<>(x = 1)\nSettles == <>[](x = 0)\nResponds == x = 1 ~> x = 0\nSafe == x = 0\n====";
+      const plain = text.replace(/Recurs ==.*/s, claims).replace(/(variables \w+) (= y|\\in \{0, x\});/g, "$1 = 0;");
+      const { model } = compile(seed % 5 === 0 ? text : plain, config);
+      if (model?.language?.reduce?.(model, [...model.claims.keys()]) === undefined) continue;
+      const { full, reduced } = await compare(model, seed % 3 === 0 ? undefined : "reference");
+      if (reduced.counts.states < full.counts.states) smaller += 1;
+    }
+    expect(smaller).toBeGreaterThan(SPECS / 20);
+  });
+}

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../../src/check/check.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
+import { isQuickRun } from "../../support/quick-run.js";
 import { comparable, modelOf } from "../packed/modules.js";
 
 afterEach(() => vi.unstubAllEnvs());
@@ -33,34 +34,36 @@ describe("the verification of a lowered SYMMETRY", () => {
     ${definitions.includes("Inv ==") ? "" : "Inv == TRUE"}
     ${definitions}`;
 
-  test.each([
-    ["a violation", "Inv == {n[p] : p \\in P} # {1, 2, 3}"],
-    ["a model value that is not permuted", "Inv == \\A p \\in P : n[p] # none"],
-    ["a CHOOSE of numbers", "Inv == (CHOOSE k \\in 0..3 : \\E p \\in P : n[p] = k) < 4"],
-    ["a CHOOSE with one candidate", "Inv == \\A p \\in P : p = CHOOSE q \\in P : q = p /\\ n[q] = n[p]"],
-    ["a field that all candidates share", "Inv == (CHOOSE r \\in Pairs : \\A p \\in P : n[p] <= r.n).n < 4"],
-  ])("allows %s", async (_, definitions) => {
-    const { engine, counts } = await checkLowered(counters(definitions));
-    expect([engine.isLowered, counts.states]).toEqual([true, 20]);
-  });
+  if (!isQuickRun) {
+    test.each([
+      ["a violation", "Inv == {n[p] : p \\in P} # {1, 2, 3}"],
+      ["a model value that is not permuted", "Inv == \\A p \\in P : n[p] # none"],
+      ["a CHOOSE of numbers", "Inv == (CHOOSE k \\in 0..3 : \\E p \\in P : n[p] = k) < 4"],
+      ["a CHOOSE with one candidate", "Inv == \\A p \\in P : p = CHOOSE q \\in P : q = p /\\ n[q] = n[p]"],
+      ["a field that all candidates share", "Inv == (CHOOSE r \\in Pairs : \\A p \\in P : n[p] <= r.n).n < 4"],
+    ])("allows %s", async (_, definitions) => {
+      const { engine, counts } = await checkLowered(counters(definitions));
+      expect([engine.isLowered, counts.states]).toEqual([true, 20]);
+    });
 
-  // These keep the symmetry, but only a comparison with the images of each state shows that.
-  test.each([
-    ["all names", "Inv == n[a] + n[b] + n[c] < 10"],
-    ["names in the set of an action", "Next == (\\E p \\in {a} : Inc(p)) \\/ \\E p \\in {b, c} : Inc(p)"],
-    ["a name in an infinite set", "Inv == n \\in [P -> {k \\in Nat : k # a}]"],
-    ["a CHOOSE among several", "Inv == n[CHOOSE p \\in P : n[p] >= 0] < 4"],
-    ["a field that differs", "Inv == (CHOOSE r \\in Pairs : TRUE).n < 4"],
-    ["an error after the first candidate", "Inv == (CHOOSE r \\in Pairs \\cup {none} : r = none \\/ r.other) = none"],
-    ["the text of a value", 'Inv == ToString(n) # ""'],
-  ])("leaves %s to the evaluator", async (_, definitions) => {
-    const { notLowered, counts } = await checkLowered(counters(definitions));
-    expect([notLowered, counts.states]).toEqual([expect.stringContaining("`SYMMETRY`"), 20]);
-  });
+    // These keep the symmetry, but only a comparison with the images of each state shows that.
+    test.each([
+      ["all names", "Inv == n[a] + n[b] + n[c] < 10"],
+      ["names in the set of an action", "Next == (\\E p \\in {a} : Inc(p)) \\/ \\E p \\in {b, c} : Inc(p)"],
+      ["a name in an infinite set", "Inv == n \\in [P -> {k \\in Nat : k # a}]"],
+      ["a CHOOSE among several", "Inv == n[CHOOSE p \\in P : n[p] >= 0] < 4"],
+      ["a field that differs", "Inv == (CHOOSE r \\in Pairs : TRUE).n < 4"],
+      ["an error after the first candidate", "Inv == (CHOOSE r \\in Pairs \\cup {none} : r = none \\/ r.other) = none"],
+      ["the text of a value", 'Inv == ToString(n) # ""'],
+    ])("leaves %s to the evaluator", async (_, definitions) => {
+      const { notLowered, counts } = await checkLowered(counters(definitions));
+      expect([notLowered, counts.states]).toEqual([expect.stringContaining("`SYMMETRY`"), 20]);
+    });
+  }
 
   // `Alone(p)` is false of all representatives for two of the three members.
   const ALONE = "Alone(p) == n[p] = 3 /\\ \\A q \\in P \\ {p} : n[q] = 0";
-  test.each([
+  const BREAKING: [string, string, string?][] = [
     ["a name", "Inv == ~Alone(b)"],
     ["a name in a set", "Inv == \\A p \\in {b} : ~Alone(p)"],
     ["a name in a membership", "Inv == \\A p \\in P : Alone(p) => <<p>> \\notin Seq({b})"],
@@ -75,8 +78,13 @@ describe("the verification of a lowered SYMMETRY", () => {
     ["a number in a field of a CHOOSE", "Inv == (CHOOSE r \\in Pairs : TRUE).n < 3"],
     ["a constraint", "Low == ~Alone(b)", "CONSTRAINT Low"],
     ["a claim about steps", "Still == [][~Alone(b)']_n", "PROPERTY Still"],
-  ])("finds it broken by %s", async (_, definitions, config = "") => {
-    const { findings } = await checkLowered(counters(`${ALONE} ${definitions}`), config);
-    expect(findings.map(({ kind }) => kind)).toContain("symmetry broken");
-  });
+  ];
+  const QUICK = ["a name", "a CHOOSE", "a number in a field of a CHOOSE"];
+  test.each(BREAKING.filter(([name]) => !isQuickRun || QUICK.includes(name)))(
+    "finds it broken by %s",
+    async (_, definitions, config = "") => {
+      const { findings } = await checkLowered(counters(`${ALONE} ${definitions}`), config);
+      expect(findings.map(({ kind }) => kind)).toContain("symmetry broken");
+    },
+  );
 });

@@ -1,12 +1,15 @@
 import { describe, expect, test } from "vitest";
+import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { checkForced } from "../../check/lowered/both.js";
+import { isQuickRun } from "../../support/quick-run.js";
 import { modelOf } from "../packed/modules.js";
+import { compareLowered } from "../random/compare-lowered.js";
 
 const START = "VARIABLES x, y Init == x = 0 /\\ y = {}";
 const GROW = "\\E n \\in 0..2 : x' = n /\\ y' = y \\cup {x}";
 
 /* A lowered search compares the branches of its first states with those of the evaluator, in order. */
-describe.each([false, true])("with countsWitnesses: %s", (countsWitnesses) => {
+describe.each(isQuickRun ? [true] : [false, true])("with countsWitnesses: %s", (countsWitnesses) => {
   test.each([
     ["two binders", "\\E a \\in y, b \\in y \\cup {1} : x' = a /\\ y' = {b}"],
     ["subsets", "y' \\subseteq y /\\ x' \\in y'"],
@@ -31,40 +34,45 @@ describe.each([false, true])("with countsWitnesses: %s", (countsWitnesses) => {
     ["ENABLED of a free variable", "ENABLED <<x' = 1>>_x /\\ x' = 0 /\\ y' = {}"],
   ])("%s", async (_, action) => {
     const body = `${START} Next == (${GROW}) \\/ (${action})`;
+    const compared = compareLowered(modelOf(body, "", { countsWitnesses }) as TlaModel);
+    expect(compared).toMatchObject({ failures: { error: 0, result: 0 } });
+    if (isQuickRun) return;
     const { engine, counts } = await checkForced(() => modelOf(body, "", { countsWitnesses }));
     expect(engine.isLowered).toBe(true);
     expect(counts.states).toBeGreaterThan(12);
   });
 });
 
-test.each([
-  ["ACTION_CONSTRAINT Up Near CONSTRAINT Small", "holds"],
-  ["PROPERTY Grows Starts", "holds"],
-  ["PROPERTY Rises", "fails"],
-])("%s", async (config, status) => {
-  const body = `${START} Next == ${GROW} Up == x' >= x Near == x' - x < 2 Small == Cardinality(y) < 3
+if (!isQuickRun) {
+  test.each([
+    ["ACTION_CONSTRAINT Up Near CONSTRAINT Small", "holds"],
+    ["PROPERTY Grows Starts", "holds"],
+    ["PROPERTY Rises", "fails"],
+  ])("%s", async (config, status) => {
+    const body = `${START} Next == ${GROW} Up == x' >= x Near == x' - x < 2 Small == Cardinality(y) < 3
     Grows == [][y \\subseteq y']_y Rises == [][Up]_x Starts == x = 0`;
-  expect(await checkForced(() => modelOf(body, config))).toMatchObject({ status, engine: { isLowered: true } });
-});
+    expect(await checkForced(() => modelOf(body, config))).toMatchObject({ status, engine: { isLowered: true } });
+  });
 
-test("the evaluator keeps a model whose ENABLED omits a variable of its subscript", async () => {
-  const body = `${START} Next == ENABLED <<x' = x>>_<<x, y>> /\\ ${GROW}`;
-  const { engine, counts, findings } = await checkForced(() => modelOf(body, ""));
-  expect([engine.isLowered, counts.states]).toEqual([undefined, 13]);
-  expect(findings).toMatchObject([{ unassigned: ["y"] }]);
-});
+  test("the evaluator keeps a model whose ENABLED omits a variable of its subscript", async () => {
+    const body = `${START} Next == ENABLED <<x' = x>>_<<x, y>> /\\ ${GROW}`;
+    const { engine, counts, findings } = await checkForced(() => modelOf(body, ""));
+    expect([engine.isLowered, counts.states]).toEqual([undefined, 13]);
+    expect(findings).toMatchObject([{ unassigned: ["y"] }]);
+  });
 
-test("a value has one encoding, however it was made", async () => {
-  const body = `VARIABLES x, kind Init == x = <<>> /\\ kind = "sequence"
+  test("a value has one encoding, however it was made", async () => {
+    const body = `VARIABLES x, kind Init == x = <<>> /\\ kind = "sequence"
     Next == \\/ kind = "sequence" /\\ UNCHANGED kind /\\ Len(x) < 2 /\\ \\E n \\in 1..2 : x' = Append(x, n)
             \\/ kind = "sequence" /\\ UNCHANGED kind /\\ x # <<>> /\\ x' = Tail(x)
             \\/ kind' = "sequence" /\\ \\E n \\in 0..2 : x' = [i \\in 1..n |-> i]
             \\/ kind' = "other" /\\ (x' = {1} \\/ x' = 5 \\/ x' = [a |-> 1])`;
-  const { engine, counts } = await checkForced(() => modelOf(body, ""));
-  expect([engine.isLowered, counts.states]).toEqual([true, 10]);
-});
+    const { engine, counts } = await checkForced(() => modelOf(body, ""));
+    expect([engine.isLowered, counts.states]).toEqual([true, 10]);
+  });
 
-test("the evaluator keeps a model whose claim about initial states is false", async () => {
-  const { status, engine } = await checkForced(() => modelOf(`${START} Next == ${GROW} P == x = 1`, "PROPERTY P"));
-  expect([status, engine.isLowered]).toEqual(["fails", undefined]);
-});
+  test("the evaluator keeps a model whose claim about initial states is false", async () => {
+    const { status, engine } = await checkForced(() => modelOf(`${START} Next == ${GROW} P == x = 1`, "PROPERTY P"));
+    expect([status, engine.isLowered]).toEqual(["fails", undefined]);
+  });
+}

@@ -1,0 +1,125 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { rolldown } from "rolldown";
+import { afterAll } from "vitest";
+
+/**
+ * Constants of src/ on which no result may depend, each with a value that small models exceed. Tables then collide,
+ * grow and are emptied, and lists have many pieces.
+ */
+const SMALL: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+  "check/temporal/early-refutation": { FIRST_PAUSE: 8 },
+  "search/archive/flat-queue": { PIECE: 4, PIECE_BYTES: 128 },
+  "search/archive/index-runs": { BLOCK: 4 },
+  "search/archive/key-adder": { BUFFER_WORDS: 64 },
+  "search/archive/key-set": { PIECE_WORDS: 64, MIN_ADDED: 8 },
+  "search/caches/transition-cache": { CACHE_BYTES: 4096, MAX_DEBT: 512 },
+  "search/cluster/job": { MAX_STAGED_WORDS: 64 },
+  "search/cluster/least-states": { FIRST_SLOTS: 4, CHUNK_WORDS: 32 },
+  "search/cluster/out-files": { SMALL_BYTES: 256 },
+  "search/cluster/visited-states": { MAX_RECORDS: 8, PAGE_BITS: 6, FIRST_SLOTS: 4 },
+  "search/graph/batch-code": { BLOCK: 16, BRANCHES: 32, LATEST_BITS: 2, TARGET_CLASSES: 4 },
+  "search/graph/build-graph": { BLOCKS_PER_INSERT: 2 },
+  "search/graph/index-code": { CHUNK: 8 },
+  "search/graph/mapped-steps": { STEPS: 2, GROUP: 8 },
+  "search/graph/sparse-actors": { MAX_LOGGED: 4 },
+  "search/graph/state-join": { STATES_PER_READ: 16 },
+  "search/packed/archived-states": { STATES_PER_SLICE: 16 },
+  "search/packed/batch": { BLOCK: 4, MIN_NARROW_DEPTH: 2 },
+  "search/packed/copier": { PIECE: 64, MIN_SHARED: 64 },
+  "search/packed/found-states": { ROWS_AT_ONCE: 16 },
+  "search/packed/initial-search": { PIECE: 4 },
+  "search/packed/narrow-levels": { MAX_NARROW: 8, MAX_STEPS: 32 },
+  "search/packed/slow-path": { HOSTED_PIECE: 8, MEASURED_PIECE: 4 },
+  "search/packed/step-log": { WINDOW: 16 },
+  "search/packed/worker/worker-code": { CHECKED_BITS: 2 },
+  "search/packed/workers": { MIN_SHARED_TIME: 0, MIN_LINKING_WORKERS: 2 },
+  "search/path": { FIRST_WINDOW: 4, MAX_WINDOW: 16 },
+  "search/storage/cached-rows": { PAGE: 64 },
+  "search/storage/page-pool": { PAGE_BITS: 8 },
+  "search/storage/row-file": { CHUNK: 1024, FILE: 2 },
+  "search/visited-set": { INITIAL_SIZE: 4 },
+  "search/visited/growth": { INITIAL_SLOTS: 64 },
+  "search/visited/run-file": { BLOCK: 64, READ: 16 },
+  "search/visited/shard": { SLOTS_PER_MOVE: 16 },
+  "search/walk/compiled-walker": { GARBAGE_BYTES: 256, GARBAGE_STEPS: 1 },
+  "search/walk/simulation": { DRAWS_ALONE: 16 },
+  "search/walk/walk-code": { STORED_BRANCHES: 4 },
+  "tla/engine/actions": { MAX_INSTANCES: 40 },
+  "tla/engine/candidates": { MIN_STORED: 2, MAX_WORDS: 16, SLOT_BITS: 1 },
+  "tla/engine/image-hashes": { MAX_ROWS: 32, FIRST_BITS: 4, MIN_LARGE: 2, LOOKAHEAD: 2, FIXED_ENTRIES: 2 },
+  "tla/engine/initial-claims": { MAX_LISTED: 2 },
+  "tla/engine/orbits": { MAX_ORDER_WORDS: 16 },
+  "tla/engine/recent-rows": { MAX_ENTRIES: 8 },
+  "tla/engine/set-images": { MAX_ELEMENTS: 32, MIN_USES: 16, TABLE_BITS: 6 },
+  "tla/engine/vacuity/probes": { FIRST_PATIENCE: 2 },
+  "tla/evaluate/abstract-steps": { BITS: 2, WINDOW: 64 },
+  "tla/evaluate/membership/membership": { KEPT_BITS: 1 },
+  "tla/evaluate/names": { EAGER_DEPTH: 2 },
+  "tla/evaluate/recursion": { MAX_RESULTS: 4, MAX_LASTING_RESULTS: 2 },
+  "tla/evaluate/scratch/border": { MANY_WORDS: 4 },
+  "tla/evaluate/scratch/movables": { MAX_TRUTHS: 4 },
+  "tla/evaluate/sets": { MANY_ITEMS: 4 },
+  "tla/evaluate/step-tests": { MAX_CASES: 3 },
+  "tla/lower/actions/picks": { MIN_COMPOUNDS: 4, MIN_NUMBERS: 4 },
+  "tla/lower/expand": { NODES_PER_FUNCTION: 20 },
+  "tla/lower/initial": { MAX_IMAGES: 2 },
+  "tla/lower/shapes/sample": { QUIET_WORK: 400, MIN_WORK: 100 },
+  "tla/lower/values/items": { MANY_CASES: 4, MAX_PAIRED: 2 },
+  "tla/memo/branches": { MAX_LOOP: 4, MAX_BRANCH_WORDS: 64 },
+  "tla/memo/disabled": { FIRST_BITS: 1, MAX_WORDS: 32 },
+  "tla/memo/edges": { FIRST_BITS: 2, MAX_BITS: 5 },
+  "tla/memo/idle-elements": { BITS: 1 },
+  "tla/memo/memo": { MAX_CHILDREN: 8, MANY_TESTS: 2, MAX_PATH: 6 },
+  "tla/memo/patches": { MAX_CACHE_BITS: 2 },
+  "tla/memo/recent": { BITS: 2, WIDE_BITS: 1, MIN_CREDIT: -32, PAUSE: 16 },
+  "tla/memo/selection": { MAX_WORDS: 1, MAX_CONDITIONS: 2 },
+  "tla/memo/shared-guards": { ROW_BITS: 2, MAX_STATE: 2 },
+  "tla/memo/site": { START_CREDIT: 40, FIRST_REST: 4, MAX_REST: 16 },
+  "tla/memo/trees": { FIRST_WORDS: 64, MAX_WORDS: 1024 },
+  "tla/packed/layout": { MAX_REMEMBERED: 4 },
+  "tla/temporal/listed-steps": { MAX_STEPS: 6 },
+  "tla/tlc/state-rows": { ROWS_PER_CHUNK: 8 },
+  "tla/values/enumerate": { MAX_FORCED: 2, MAX_BUILT: 4 },
+  "tla/values/permute": { MIN_ENTRIES: 4, MAX_ENTRIES: 16, MIN_RANKED: 2 },
+  "tla/values/scalars": { MAX_CACHED_TEXTS: 2, CHUNK_LENGTH: 2 },
+  "tla/values/set-operations": { MAX_EAGER_INTERVAL: 2, MAX_UNION_DEPTH: 1 },
+  "tla/values/sets": { MAX_SCANNED: 2, MAX_INSERTION_SORT: 3 },
+};
+
+/** paged-list.ts repeats `PAGE_BITS` in literals. */
+const PAGE_LITERALS: Readonly<Record<string, string>> = { 12: "6", "0xfff": "0x3f", 14: "8", "0x3fff": "0xff" };
+
+const root = fileURLToPath(new URL("../../../", import.meta.url));
+
+function shrink(text: string, file: string): string {
+  return Object.entries(SMALL[file] ?? {}).reduce((before, [name, value]) => {
+    const declaration = new RegExp(`(?<=^(export )?const ${name} = ).*;`, "m");
+    if (!declaration.test(before)) throw new Error(`src/${file}.ts has no constant ${name}`);
+    return before.replace(declaration, `${value};`);
+  }, text);
+}
+
+/** Returns checker.ts with a copy of src/ that has the small constants. */
+export async function shrunkChecker(): Promise<typeof import("./checker.js")> {
+  const unseen = new Set(Object.keys(SMALL));
+  const transform = (text: string, path: string): string | undefined => {
+    const file = path.slice(join(root, "src/").length, -".ts".length).replaceAll("\\", "/");
+    if (file === "search/storage/paged-list")
+      return text.replace(/(?<=index (>>>|&) )\w+/g, (literal) => PAGE_LITERALS[literal] ?? literal);
+    return unseen.delete(file) ? shrink(text, file) : undefined;
+  };
+  const bundle = await rolldown({
+    input: [fileURLToPath(new URL("checker.ts", import.meta.url)), join(root, "src/node/search-thread.ts")],
+    platform: "node",
+    external: /^[@a-z][\w-]/,
+    plugins: [{ name: "shrink", transform }],
+    logLevel: "silent",
+  });
+  const dir = mkdtempSync(join(root, ".modules/shrunk-"));
+  afterAll(() => rmSync(dir, { recursive: true, force: true }));
+  await bundle.write({ dir }).finally(() => bundle.close());
+  if (unseen.size > 0) throw new Error(`src/ lacks ${[...unseen].join(", ")}`);
+  return import(pathToFileURL(join(dir, "checker.js")).href);
+}

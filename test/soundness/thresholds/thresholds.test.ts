@@ -1,0 +1,176 @@
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
+import { cached } from "../../../src/base/cached.js";
+import { present } from "../../../src/base/present.js";
+import type { CheckOptions } from "../../../src/check/check.js";
+import type { CheckResult } from "../../../src/engine/result.js";
+import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
+import type { PackedOptions } from "../../../src/search/packed/options.js";
+import { restored, type Saved } from "../../support/checkpoints.js";
+import { Shelf } from "../../support/shelf.js";
+import { comparable } from "../../tla/packed/modules.js";
+import * as usual from "./checker.js";
+import { MODELS } from "./models.js";
+import { shrunkChecker } from "./shrink.js";
+
+/* A checker whose thresholds are tiny has the results and state graphs of the usual one without its shortcuts. */
+
+const shrunk = await shrunkChecker();
+shrunk.setDefaultSizes({ wave: 16, records: 128, wide: 1 });
+
+afterEach(() => void vi.unstubAllEnvs().restoreAllMocks());
+
+type Name = keyof typeof MODELS;
+
+const plainChecks = new Map<string, ReturnType<typeof usual.checkWithGraph>>();
+
+function checkPlainly(name: Name, { claims, continue: goesOn = true, maxStates }: CheckOptions = {}) {
+  const options = { claims, continue: goesOn, maxStates };
+  return cached(plainChecks, JSON.stringify([name, options]), () => {
+    // Without symmetry, the counts would differ.
+    vi.stubEnv("EVERYSTEP_OFF", name === "orbits" || name === "view" ? "compiler,scratch,known-images" : "all");
+    return usual.checkWithGraph(usual.modelOf(MODELS[name]), options).finally(() => vi.unstubAllEnvs());
+  });
+}
+
+function checkShrunk(name: Name, forced: string, options: CheckOptions, packed?: PackedOptions) {
+  vi.stubEnv("EVERYSTEP_FORCE", forced).stubEnv("EVERYSTEP_OFF", forced === "lowering" ? "" : "lowering");
+  return shrunk.checkWithGraph(shrunk.modelOf(MODELS[name]), { continue: true, ...options }, packed);
+}
+
+async function expectSame(name: Name, forced: string, options: CheckOptions = {}, packed?: PackedOptions) {
+  const expected = await checkPlainly(name, options);
+  const { result, graph } = await checkShrunk(name, forced, options, packed);
+  // A check that notices a wrong shortcut starts again without it.
+  expect(result.engine).toEqual({ name: "generated", ...(forced === "lowering" && { isLowered: true }) });
+  expect(comparable(result)).toEqual(comparable(expected.result));
+  expect(graph).toEqual(expected.graph);
+}
+
+function everyThirdTime(): () => boolean {
+  let calls = 0;
+  return () => ++calls % 3 === 0;
+}
+
+function twoWorkers() {
+  const threads = new shrunk.PromptThreads();
+  onTestFinished(() => {
+    threads.end();
+    expect(threads.started).toBeGreaterThan(0);
+  });
+  return { workers: 2, threads };
+}
+
+function failing({ claims }: CheckResult): string[] {
+  return claims.filter(({ status }) => status === "fails").map(({ name }) => name);
+}
+
+test.each<[Name, string]>([
+  ["mail", "Calm Varied Patient Asks Rests Exceeds"],
+  ["wide", "Low Hops"],
+  ["values", "deadlock Starts"],
+  ["grid", "Even"],
+  ["orbits", "Spread"],
+  ["view", "Spread"],
+  ["dials", "Apart Other"],
+  ["pool", "Roomy Slow Rests Eager"],
+])("in memory: %s", async (name, violated) => {
+  await expectSame(name, "");
+  expect(failing((await checkPlainly(name)).result).join(" ")).toBe(violated);
+});
+
+test("operators have the same values", () => {
+  expect(shrunk.statesOf(shrunk.modelOf(MODELS.values))).toEqual(usual.statesOf(usual.modelOf(MODELS.values)));
+});
+
+// The guard of lowered code needs room for the branches that it samples.
+test.each<Name>(["mail", "wide", "orbits"])("with forced lowering: %s", (name) =>
+  expectSame(name, "lowering", {}, { sizes: { wave: 16, records: 512 } }),
+);
+
+test.each<[string, Name]>([
+  ["scratch", "mail"],
+  ["scratch-moves", "values"],
+  ["archive", "grid"],
+  ["archive", "values"],
+])("with forced %s: %s", (forced, name) => expectSame(name, forced, { disk: new Shelf() }));
+
+test.each<Name>(["mail", "dials"])("with the visited set and the graph on disk: %s", async (name) => {
+  const memory = shrunk.GraphMemory.prototype;
+  vi.spyOn(memory, "room", "get").mockReturnValue(0);
+  vi.spyOn(memory, "take").mockImplementation((held) => (held === 0 ? new Uint8Array(8192) : undefined));
+  const disk = new Shelf();
+  await expectSame(name, "", { disk }, { shards: 2, spillNow: everyThirdTime() });
+  expect(disk.written).toBeGreaterThan(0);
+});
+
+test.each([{ continue: false }, { maxStates: 220 }])("a search on disk ends early: %o", (limits) =>
+  expectSame("dials", "", { ...limits, claims: ["Apart"], disk: new Shelf() }, { spillNow: everyThirdTime() }),
+);
+
+test.each<[Name, string[]]>([
+  ["wide", ["Returns"]],
+  ["dials", ["Round", "Moves", "Home"]],
+  ["pool", ["Handled", "Pool"]],
+])("the graph grows during the search: %s", (name, claims) => expectSame(name, "", { claims, continue: false }));
+
+test("the log has room for only some of the steps", async () => {
+  vi.spyOn(shrunk.stepLogSizes, "worker", "get").mockReturnValue(256);
+  await expectSame("wide", "");
+});
+
+test.each<[Name, string]>([
+  ["dials", "threads"],
+  ["pool", "threads,archive"],
+  ["grid", "threads"],
+])("with two workers: %s, %s", (name, forced) => {
+  // Threads share only real files.
+  const disk = new shrunk.SpillFiles();
+  onTestFinished(() => disk.close());
+  return expectSame(name, forced, { ...twoWorkers(), disk }, { spillNow: everyThirdTime() });
+});
+
+test.each<[Name, string]>([
+  ["dials", ""],
+  ["view", ""],
+  ["view", "archive"],
+])("a checkpoint of a search on disk is resumed: %s %s", async (name, forced) => {
+  let saved: Saved | undefined;
+  const keep = ({ head, pieces }: Snapshot): void => {
+    saved = { head: structuredClone(head), bytes: Buffer.concat(Array.from(pieces(), (piece) => piece.slice())) };
+  };
+  let batches = name === "view" ? 4 : 9;
+  const packed = { stop: () => --batches <= 0, spillNow: everyThirdTime() };
+  await checkShrunk(name, forced, { disk: new Shelf(), keeper: { due: () => false, keep } }, packed);
+  await expectSame(name, forced, { disk: new Shelf(), from: restored(present(saved)) });
+});
+
+test.each<[Name, string[]]>([
+  ["values", ["Starts"]],
+  ["view", ["Spread"]],
+  ["dials", ["Apart"]],
+  ["pool", ["Roomy", "Slow"]],
+])("on a cluster: %s", async (name, claims) => {
+  const model = shrunk.modelOf(MODELS[name]);
+  const setup = { partitions: 2, limits: { visitedBytes: 2048, workBytes: 1 << 16 } };
+  const result = await shrunk.checkOnLocalCluster(() => model, { continue: true }, setup);
+  const brief = ({ counts, faults, claims: all }: CheckResult) => ({
+    counts,
+    faults: faults.length,
+    traces: all.filter((each) => claims.includes(each.name)).map(({ trace }) => trace?.states.length),
+  });
+  expect(brief(result)).toEqual(brief((await checkPlainly(name)).result));
+});
+
+test.each<Name>(["wide", "orbits", "view"])("depth first, with the keys of `tlc`: %s", async (name) => {
+  const model = shrunk.modelOf(MODELS[name], { isNewestFirst: true, symmetry: "trusted", hasFlatKeys: true });
+  const { result } = await shrunk.checkWithGraph(model, { continue: true });
+  const { result: expected } = await checkPlainly(name);
+  expect([result.counts.states, failing(result)]).toEqual([expected.counts.states, failing(expected)]);
+});
+
+test.each<Name>(["grid", "pool"])("walks: %s", async (name) => {
+  const options = { runs: 16, steps: 12 };
+  const expected = await usual.simulate(usual.modelOf(MODELS[name]), { ...options, engine: "reference" });
+  const compiled = { ...options, engine: "generated", ...(name === "pool" && twoWorkers()) } as const;
+  expect(await shrunk.simulate(shrunk.modelOf(MODELS[name]), compiled)).toEqual(expected);
+});
