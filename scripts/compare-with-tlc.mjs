@@ -8,14 +8,17 @@ import { check } from "everystep";
 import { compileTla } from "everystep/tla";
 import { rolldown } from "rolldown";
 
-const USAGE = `usage: node scripts/compare-with-tlc.mjs CLASSPATH temporal|instances [first seed] [number of modules]
+const USAGE = `usage: node scripts/compare-with-tlc.mjs CLASSPATH KIND [first seed] [number of modules]
 
+KIND is temporal, instances, errors or effects.
 CLASSPATH is tla2tools.jar, or a list of jars and folders. \`instances\` also needs the CommunityModules in it.`;
 
 /** The file of each generator in test/tla/, and how it makes the model of a seed. */
 const GENERATORS = new Map([
   ["temporal", ["temporal/random-temporal.ts", (generator, seed) => ({ model: generator.randomTemporalModel(seed) })]],
   ["instances", ["random/modules.ts", (generator, seed) => generator.randomTwins(seed)]],
+  ["errors", ["random/hazards.ts", (generator, seed) => ({ model: generator.randomHazards(seed, "errors") })]],
+  ["effects", ["random/hazards.ts", (generator, seed) => ({ model: generator.randomHazards(seed, "effects") })]],
 ]);
 
 const [classPath = "", kind, first = "0", count = "100"] = process.argv.slice(2);
@@ -24,6 +27,9 @@ if (!entries.every(existsSync) || !GENERATORS.has(kind) || !/^\d+$/.test(first) 
   console.error(USAGE);
   process.exit(2);
 }
+
+/** With these, an error of TLC is a result, and a search ends at its first failure: only TLC evaluates a claim again. */
+const hasHazards = kind === "errors" || kind === "effects";
 
 const [file, make] = GENERATORS.get(kind);
 const bundle = await rolldown({ input: fileURLToPath(new URL(`../test/tla/${file}`, import.meta.url)) });
@@ -34,8 +40,10 @@ const counts = {};
 for (let seed = Number(first); seed < Number(first) + Number(count); seed++) {
   const { model, twin } = make(generator, seed);
   const expected = runTlc(model);
-  const results = [await runEverystep(model, "reference"), await runEverystep(model, "generated")];
-  const outcome = outcomeOf(results, expected, twin);
+  // Compiled code hands most effects over to the interpreter.
+  const compiled = kind === "effects" ? undefined : "generated";
+  const results = [await runEverystep(model, "reference"), await runEverystep(model, compiled)];
+  const outcome = hasHazards ? outcomeWithHazards(results, expected) : outcomeOf(results, expected, twin);
   counts[outcome] = (counts[outcome] ?? 0) + 1;
   if (!outcome.startsWith("equal")) console.log(`seed ${seed}: ${outcome}`, JSON.stringify({ expected, results }));
   if (outcome === "different") console.log(Object.values(model).join("\n"));
@@ -55,23 +63,31 @@ function outcomeOf(results, expected, twin) {
   return isRefused && (ofTwin ?? expected).status === "error" ? "refused by TLC" : "different";
 }
 
+/** Counts and output are compared only after a complete search. */
+function outcomeWithHazards(results, expected) {
+  const keyOf = ({ status, states, printed }) => (status === "holds" ? [states, printed].join() : status);
+  if (expected.states === undefined) return "refused by TLC";
+  return results.every((found) => keyOf(found) === keyOf(expected)) ? `equal: ${expected.status}` : "different";
+}
+
 function runTlc(files) {
   const cwd = mkdtempSync(join(tmpdir(), "everystep-tlc-"));
   try {
     for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
     const absolute = entries.map((entry) => resolve(entry)).join(delimiter);
     const java = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", `-Djava.io.tmpdir=${cwd}`, "-cp", absolute];
-    const args = [...java, "tlc2.TLC", "-continue", "-lncheck", "final", "M.tla"];
+    const args = [...java, "tlc2.TLC", ...(hasHazards ? [] : ["-continue"]), "-lncheck", "final", "M.tla"];
     const { status, stdout, stderr, error } = spawnSync("java", args, { cwd, encoding: "utf8", maxBuffer: 2 ** 26 });
     if (error !== undefined) throw error;
     if (!stdout.includes("TLC2 Version")) throw new Error(`TLC did not start:\n${stdout}${stderr}`);
+    const states = /^\d+ states generated, (\d+) distinct/m.exec(stdout)?.[1];
     const errors = stdout.match(/^Error: (?!The (following )?behavior).*/gm) ?? [];
     const reason = errors.find((line) => !/ (is|was|were) violated/.test(line));
-    if (reason !== undefined || ![0, 12, 13].includes(status)) return { status: "error", reason };
+    if (reason !== undefined || ![0, 12, 13].includes(status)) return { status: "error", reason, states };
     const names = [...files["M.cfg"].matchAll(/^(?:INVARIANT|PROPERTY) (\w+)/gm)].map(([, name]) => name);
     const violated = names.filter((name) => errors.some((line) => line.split(/\W+/).includes(name)));
-    const states = Number(/^\d+ states generated, (\d+) distinct/m.exec(stdout)?.[1]);
-    return { status: errors.length === 0 ? "holds" : "fails", states, violated };
+    const printed = stdout.match(/^<<"at".*>>/gm) ?? [];
+    return { status: errors.length === 0 ? "holds" : "fails", states, violated, printed };
   } finally {
     rmSync(cwd, { recursive: true, force: true });
   }
@@ -81,10 +97,12 @@ async function runEverystep(files, engine) {
   const file = (name) => files[name] && { name, text: files[name] };
   const findModule = (name) => file(`${name}.tla`);
   const options = { name: "M.tla", config: file("M.cfg"), findModule, staysInConstraints: true };
-  const { model, diagnostics } = compileTla(files["M.tla"], options);
+  const printed = [];
+  const asTlc = hasHazards && { countsWitnesses: true, onPrint: (text) => printed.push(text) };
+  const { model, diagnostics } = compileTla(files["M.tla"], { ...options, ...asTlc });
   if (model === undefined) return { status: "error", reason: diagnostics[0].message };
-  const { status, faults, counts, claims } = await check(model, { engine, continue: true });
+  const { status, faults, counts, claims } = await check(model, { engine, continue: !hasHazards });
   if (faults.length > 0) return { status: "error", reason: faults[0].fault.message };
   const violated = claims.filter((claim) => claim.status === "fails").map(({ name }) => name);
-  return { status, states: counts.states, violated };
+  return { status, states: counts.states, violated, printed };
 }
