@@ -153,6 +153,7 @@ describe("every folder", () => {
       "compat",
       "project",
       "soundness",
+      "soundness/thresholds",
       "specs",
       "steps/diagnostics",
       "steps/language",
