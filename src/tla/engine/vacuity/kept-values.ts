@@ -63,10 +63,15 @@ export class KeptValues {
     const value = this.#meanings.resolve(written);
     const starts = this.#valuesAt(place, known.initial ?? []);
     const constants = starts.filter((start) => this.evaluator.level(start) === Level.constant);
-    const equals = [place, ...constants, ...this.#valuesAt(place, known.guards)];
+    const equals = [place, ...constants, ...this.#valuesAt(place, known.guards), ...this.#aliasesOf(place, known)];
     if (equals.some((each) => this.#isSame(each, value))) return true;
-    if (is(value, "if") || is(value, "case"))
-      return armsOf(value.expr).every((arm) => this.#isValueOf(place, part(value, arm), known));
+    if (is(value, "if")) {
+      const guards = [...known.guards, ...this.equationsIn(part(value, value.expr.condition))];
+      return armsOf(value.expr).every((arm, at) =>
+        this.#isValueOf(place, part(value, arm), at === 0 ? { ...known, guards } : known),
+      );
+    }
+    if (is(value, "case")) return armsOf(value.expr).every((arm) => this.#isValueOf(place, part(value, arm), known));
     if (is(value, "except")) {
       const areUpdatesIdle = value.expr.updates.every(({ path, old, value: stored }) => {
         const entry = path.reduce((whole, key) => entryOf(whole, part(value, key)), place);
@@ -77,6 +82,13 @@ export class KeptValues {
     if (!is(value, "function") && !is(value, "record")) return false;
     if (known.initial !== undefined && !this.#hasDomainOf(place, starts, value)) return false;
     return entriesOf(value).every(([key, entry]) => this.#isValueOf(entryOf(place, key), entry, known));
+  }
+
+  /** Returns `f[j]` for `f[i]` after `i = j`. */
+  #aliasesOf(place: Term, { guards }: Known): readonly Term[] {
+    if (!is(place, "apply")) return [];
+    const keys = this.#valuesAt(part(place, place.expr.key), guards);
+    return keys.map((key) => entryOf(part(place, place.expr.function), key));
   }
 
   /** `[i \in S |-> f[i]]` can also remove keys from `f`. */
