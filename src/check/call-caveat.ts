@@ -28,7 +28,7 @@ export type CallAnswer = Pick<CheckResult, "callCaveat" | "findings" | "notes">;
 interface Trial extends Pick<CallCaveat, "claims" | "faults" | "undecided"> {
   /** The names of the claims that would fail, or end in an error. */
   readonly broken: readonly string[];
-  /** Those that would do so only until an `at` names the new label. They are not among the others. */
+  /** Those that would do so perhaps only because an `at` or the fairness lacks the new label. */
   readonly outdated: readonly string[];
 }
 
@@ -78,13 +78,13 @@ async function tryLabels(question: CallQuestion, check: CheckVariant): Promise<T
   const missing = question.claims.filter(
     (name) => name !== DEADLOCK && !variant.model.claims.some((each) => each.name === name),
   );
-  const asked = question.claims.filter((name) => !missing.includes(name) && !variant.excluded.includes(name));
+  const asked = question.claims.filter((name) => !missing.includes(name));
   if (asked.length === 0) return openTrial(missing, NEEDS_CHANGES);
   const search = (model: Outline, names: readonly string[]) => check(model, names, { continue: names.length > 1 });
   const found = await search(variant.model, asked);
   const lost = found.claims.filter((claim) => asked.includes(claim.name) && !hasPassed(claim, found));
   const failed = lost.filter((claim) => claim.status === "fails" || faultsOf(claim, found).length > 0);
-  let broken = failed;
+  let broken = failed.filter((claim) => !variant.mayBeUnfair(claim));
   for (const model of variant.widened) {
     if (broken.length === 0) break;
     const again = await search(model, namesOf(broken));
@@ -110,8 +110,10 @@ function faultsOf({ kind, name }: ClaimResult, { faults }: CheckResult): FaultRe
   return faults.filter(({ step, during }) => (kind === DEADLOCK ? step !== undefined : during === `${kind} ${name}`));
 }
 
-function hasPassed(claim: ClaimResult, result: CheckResult): boolean {
-  return isGranted(claim) && faultsOf(claim, result).length === 0;
+/** The claim about deadlock also stands for the errors of steps, even if deadlock is allowed. */
+export function hasPassed(claim: ClaimResult, result: CheckResult): boolean {
+  const isAllowed = claim.kind === DEADLOCK && claim.status === "not selected" && result.exact;
+  return (isGranted(claim) || isAllowed) && faultsOf(claim, result).length === 0;
 }
 
 function namesOf(claims: readonly ClaimResult[]): string[] {
@@ -134,7 +136,8 @@ function answerOf({ model, joined }: CallQuestion, { claims, faults, broken, und
 function noteOnOutdated(name: string, { model, joined }: CallQuestion): CheckNote {
   const places = joined.filter(({ readers }) => readers.includes(name)).map((each) => placeOf(each, model));
   const subject = name === DEADLOCK ? "the check" : name;
-  const message = `${subject} would fail with a label ${places.join(" and ")}, unless an \`at\` also names that label`;
+  const excuse = "perhaps only because an `at` or the fairness does not provide for that step";
+  const message = `${subject} would fail with a label ${places.join(" and ")}, ${excuse}`;
   const { span } = model.claims.find((each) => each.name === name) ?? present(joined[0]);
   return { kind: "branch never taken", name, message, span };
 }

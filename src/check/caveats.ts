@@ -5,7 +5,7 @@ import { NO_PLACE, withNotes } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { languageOf } from "../languages.js";
-import { type CallAnswer, callQuestionOf, findCallCaveat, unanswered } from "./call-caveat.js";
+import { type CallAnswer, callQuestionOf, findCallCaveat, hasPassed, unanswered } from "./call-caveat.js";
 import type { InternalOptions } from "./check.js";
 import { listCrashQuestions } from "./crash-caveats.js";
 import { isGranted } from "./outcome/grant-holds.js";
@@ -64,8 +64,8 @@ function fairnessQuestion(variant: StutterVariant, claims: readonly ClaimResult[
   };
 }
 
-function listCallQuestions({ claims, faults }: CheckResult, model: Outline): Question[] {
-  const holding = claims.filter((claim) => isGranted(claim) && (claim.kind !== "deadlock" || faults.length === 0));
+function listCallQuestions(first: CheckResult, model: Outline): Question[] {
+  const holding = first.claims.filter((claim) => hasPassed(claim, first));
   const names = holding.map(({ name }) => name);
   const question = callQuestionOf(model, names);
   if (question === undefined) return [];

@@ -111,8 +111,8 @@ export interface LabelVariant {
   readonly model: Outline;
   /** The same, but a process at a new label is also `at` its neighbours. Empty if no `at` names them. */
   readonly widened: readonly Outline[];
-  /** The claims that could fail merely because the labels change the fairness. */
-  readonly excluded: readonly string[];
+  /** True if the counterexample may be fair only because a new label changes what the fairness means. */
+  mayBeUnfair(failed: ClaimResult): boolean;
 }
 
 export interface CompileModelOptions {

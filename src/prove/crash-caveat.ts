@@ -1,7 +1,7 @@
 import { present } from "../base/present.js";
 import type { Source, Span } from "../base/source.js";
 import { stepsOf } from "../check/crash-caveats.js";
-import { applyEdits, type CrashEdit } from "../engine/crash-caveat.js";
+import { applyEdits, type CrashEdit, spanBefore } from "../engine/crash-caveat.js";
 import { expressionText } from "../engine/datum-text.js";
 import type { ClaimResult, CrashCaveat, FaultResult } from "../engine/result.js";
 import { findSharingRefinements } from "../steps/crashes/crash-at-done.js";
@@ -46,7 +46,7 @@ export async function findCrashCaveat(
   const text = applyEdits(input.text, edits);
   try {
     const result = await prove({ ...input, text });
-    return caveatOf(result, proved, (span) => spanBefore(edits, text, span, proved.model.source));
+    return caveatOf(result, proved, (span) => spanInSpec(edits, text, span, proved.model.source));
   } catch (error) {
     if (!(error instanceof ProofRefused)) throw error;
     return undecidedCaveat(proved, "the prover refuses the spec with a last label");
@@ -102,16 +102,7 @@ function describeSize({ size, constants }: ProofVerdict, { every }: ProofResult)
 }
 
 /** Maps a span of the edited text, or of a file after it, to the file table of the spec. */
-function spanBefore(edits: readonly CrashEdit[], edited: string, span: Span, source: Source): Span {
-  const restore = (offset: number): number => {
-    if (offset > edited.length) return offset - edited.length + source.text.length;
-    let old = offset;
-    for (const {
-      span: { start, end },
-      text,
-    } of edits)
-      if (old > start) old = Math.max(start, old - text.length + end - start);
-    return old;
-  };
-  return { start: restore(span.start), end: restore(span.end) };
+function spanInSpec(edits: readonly CrashEdit[], edited: string, span: Span, source: Source): Span {
+  const shift = source.text.length - edited.length;
+  return span.start > edited.length ? { start: span.start + shift, end: span.end + shift } : spanBefore(edits, span);
 }

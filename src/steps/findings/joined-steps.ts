@@ -4,6 +4,7 @@ import { isInside, Source } from "../../base/source.js";
 import { storedReader } from "../../base/sources/read-log.js";
 import { applyEdits, type CrashEdit, spanBefore } from "../../engine/crash-caveat.js";
 import type { LabelVariant } from "../../engine/language.js";
+import type { ClaimResult, Trace, TraceStep } from "../../engine/result.js";
 import type { Claim, Expr, Label } from "../../typed/ir/ir.js";
 import { replaceExprs } from "../../typed/ir/replace.js";
 import { hasPart } from "../../typed/ir/visit.js";
@@ -29,16 +30,31 @@ export function labelVariant(
   const isAdded = ({ span }: Label): boolean =>
     joined.some(({ label, body }) => labelled.source.slice(span) === label && isInside(spanBefore(edits, span), body));
   const added = labelled.processes.map(({ labels }) => labels.flatMap((each, at) => (isAdded(each) ? at : [])));
-  const keepsFairness = added.every((labels, process) => labels.length === 0 || hasPlainFairness(process, labelled));
-  const claims = labelled.claims.map((claim): Claim<Model> => {
-    if (claim.kind === "inductive invariant") return { ...claim, kind: "invariant" };
-    return claim.kind === "refines" && !keepsFairness ? { ...claim, kind: "step refines" } : claim;
-  });
-  const excluded = keepsFairness ? [] : claims.filter((claim) => isLiveness(claim, labelled)).map(({ name }) => name);
+  const claims = labelled.claims.map(
+    (each): Claim<Model> => (each.kind === "inductive invariant" ? { ...each, kind: "invariant" } : each),
+  );
   const checked = { ...labelled, claims };
   const model = checksDeadlock && !original.isDeadlockAllowed ? checked : withDeadlockAllowed(checked);
   const widened = [withWiderAt(model, added, "before"), withWiderAt(model, added, "after")];
-  return { model, widened: widened.filter((each) => each !== model), excluded };
+  const changesFairness = (step: TraceStep): boolean =>
+    model.processes.some(
+      ({ name, labels }, process) =>
+        name === step.name &&
+        labels.some((label) => label.name === step.to && isAdded(label)) &&
+        !hasPlainFairness(process, model),
+    );
+  const mayBeUnfair = ({ name, trace }: ClaimResult): boolean =>
+    claims.some((each) => each.name === name && isLiveness(each, model)) && stepsInto(trace).some(changesFairness);
+  return { model, widened: widened.filter((each) => each !== model), mayBeUnfair };
+}
+
+/** Returns the steps that lead to the labels at which processes are in the loop of a trace. */
+function stepsInto(trace: Trace | undefined): TraceStep[] {
+  if (trace?.loop === undefined) return [];
+  const steps = trace.states.flatMap(({ step }) => step ?? []);
+  const stem = steps.slice(0, trace.loop.start);
+  const latest = new Map(stem.map((step) => [JSON.stringify([step.name, step.arguments]), step]));
+  return [...latest.values(), ...steps.slice(stem.length)];
 }
 
 /** True if a new label cannot change what the fairness of the process means: it is weak, and for all of its steps. */
@@ -52,9 +68,9 @@ function hasPlainFairness(process: number, { processes, fairness }: Model): bool
   );
 }
 
-function isLiveness({ predicate }: Claim, { definitions }: Model): boolean {
+function isLiveness({ kind, predicate }: Claim, { definitions }: Model): boolean {
   const operators: readonly Expr["kind"][] = ["eventually", "leadsTo", "until"];
-  return predicate !== undefined && hasPart(predicate, definitions, ({ kind }) => operators.includes(kind));
+  return predicate ? hasPart(predicate, definitions, (part) => operators.includes(part.kind)) : kind === "refines";
 }
 
 /** The edits may be in any file of the model. Returns undefined if the result has errors. */

@@ -55,6 +55,7 @@ describe("code that runs in a step of another body", () => {
     [nodes(RACE, "step invariant C: owner == 0 and owner' == 2 => not Node(1).leads"), "leads := false"],
     [nodes(RACE, 'refines C from "one.steps" with { n = size({k in 1..2: Node(k).leads}) }'), "leads := false"],
     [nodes(RACE, "property C: eventually always (Node(1).leads => owner == 1)"), "leads := false"],
+    [`strongly fair ${nodes(RACE, "property C: owner != 1 until Node(1).leads")}`, "leads := true"],
     [nodes(RACE, "invariant C: Node(1).leads => 2 div owner == 2"), "leads := false"],
   ])("hides a race in %j", async (declarations, place) => {
     const text = `spec T\n${LOCK}${declarations}`;
@@ -97,9 +98,12 @@ fairness weak: P.rpc.reply\nproperty C: eventually P.ok`,
     ["start: work()", { claims: [{ kind: "deadlock" }], faults: [] }],
     ["start: assert owner == 0  work()", { claims: [], faults: [{ fault: { kind: "assert" } }] }],
   ])("hides the effect of a crash that reads it, with %j", async (start, caveat) => {
-    const { places, callCaveat } = await examine(`spec T\n${LOCK}
+    const { places, callCaveat } = await examine(
+      `spec T\n${LOCK}
 procedure work() { var owns: bool = false  begin: acquire(1)  owns := true  free: owner := 0 }
-process P { ${start}  end: skip  on crash { if P.work.owns { owner := 0 }  goto start } }`);
+process P { ${start}  end: skip  on crash { if P.work.owns { owner := 0 }  goto start } }`,
+      { checksDeadlock: caveat.faults.length === 0 },
+    );
     expect(places).toEqual(["owns := true"]);
     expect(callCaveat).toMatchObject(caveat);
   });
