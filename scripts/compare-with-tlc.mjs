@@ -66,7 +66,7 @@ function outcomeOf(results, expected, twin) {
 /** Counts and output are compared only after a complete search. */
 function outcomeWithHazards(results, expected) {
   const keyOf = ({ status, states, printed }) => (status === "holds" ? [states, printed].join() : status);
-  if (expected.states === undefined) return "refused by TLC";
+  if (expected.hasNoCounts) return "refused by TLC";
   return results.every((found) => keyOf(found) === keyOf(expected)) ? `equal: ${expected.status}` : "different";
 }
 
@@ -83,7 +83,8 @@ function runTlc(files) {
     const states = /^\d+ states generated, (\d+) distinct/m.exec(stdout)?.[1];
     const errors = stdout.match(/^Error: (?!The (following )?behavior).*/gm) ?? [];
     const reason = errors.find((line) => !/ (is|was|were) violated/.test(line));
-    if (reason !== undefined || ![0, 12, 13].includes(status)) return { status: "error", reason, states };
+    if (reason !== undefined || ![0, 12, 13].includes(status))
+      return { status: "error", reason, hasNoCounts: states === undefined };
     const names = [...files["M.cfg"].matchAll(/^(?:INVARIANT|PROPERTY) (\w+)/gm)].map(([, name]) => name);
     const violated = names.filter((name) => errors.some((line) => line.split(/\W+/).includes(name)));
     const printed = stdout.match(/^<<"at".*>>/gm) ?? [];
