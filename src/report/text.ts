@@ -217,7 +217,7 @@ export function formatCrashTraces({ kind, claims, faults }: Caveat, options: Cra
     ...claims.filter((claim) => claim.kind === "deadlock").map(format),
   ];
   const supposed = options.isRepaired ? "With the last label proposed below" : "If it could";
-  const ofCall = "Only labels end steps: a call and its return do not. With the label proposed below";
+  const ofCall = "Only labels end steps: a call and its return do not. With the proposed label";
   const rule = kind === "call" ? ofCall : `A process at \`done\` cannot crash. ${supposed}`;
   const condition = style.caution(`${rule}, this would happen.`);
   return shown(blocks).map((block) => [condition, ...block]);

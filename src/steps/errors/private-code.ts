@@ -69,7 +69,8 @@ export function describeJoinedCode(
     const covered = [code, ...all.filter((each) => isRepairedBy(place, each))];
     const assignments = covered.flatMap((each) => present(claimed.get(each)));
     const label = newLabelFor(place, code, writer);
-    const { changes, fix } = repairAt(place, label, code, writer);
+    const quoted = `\`${source.slice(code.statement.span).replace(/\s+/g, " ")}\``;
+    const { changes, fix } = repairAt(place, label, code, writer, quoted);
     return {
       readers: [...new Set(assignments.flatMap(({ readers }) => readers))],
       span: code.statement.span,
@@ -127,7 +128,14 @@ function newLabelFor({ part, body }: LabelPlace, { call }: GuestCode, writer: Re
   return isEntry ? writer.newLabel(body) : writer.newLabel(body, call.name.text);
 }
 
-function repairAt(place: LabelPlace, label: string, code: GuestCode, writer: RepairWriter): Repair {
+/** @param subject what the changes call the code */
+function repairAt(
+  place: LabelPlace,
+  label: string,
+  code: GuestCode,
+  writer: RepairWriter,
+  subject = "this statement",
+): Repair {
   const { statement, part, body } = place;
   if (part === "locals") return movedInitialValues(place, label, writer);
   const labelAt = (offset: number, where: string, space = ""): Repair => ({
@@ -137,7 +145,7 @@ function repairAt(place: LabelPlace, label: string, code: GuestCode, writer: Rep
   if (part === "advance") return labelAt(statement.span.end - 1, "at the end of the loop's block", " ");
   if (part === "whole") {
     const isPlain = statement === code.statement && blocksOf(statement).length === 0;
-    return labelAt(statement.span.start, `before ${isPlain ? "this statement" : `the \`${statement.kind}\``}`);
+    return labelAt(statement.span.start, `before ${isPlain ? subject : `the \`${statement.kind}\``}`);
   }
   const { procedure, use } = present(writer.resolved.calls.get(statement));
   const call = use.kind === "call" ? lineOf(use) : "";
