@@ -11,6 +11,21 @@ import { listCrashQuestions } from "./crash-caveats.js";
 import { isGranted } from "./outcome/grant-holds.js";
 import { type Amendment, answerAll, type Check, type Question } from "./variant-search.js";
 
+/** Runs `checkFirst`, and then `check` on the variants of the model. */
+export async function checkWithCaveats(
+  model: Outline,
+  options: InternalOptions,
+  checkFirst: (options: InternalOptions) => Promise<CheckResult>,
+  check: Check,
+): Promise<CheckResult> {
+  let arms: ArmSet = [];
+  const onArms = (found: ArmSet): void => {
+    arms = found;
+  };
+  const result = await checkFirst({ ...options, onArms });
+  return withCaveats(result, model, options, check, arms);
+}
+
 /**
  * Adds what variants of the model show about the claims of a result. That changes no status and no count.
  *

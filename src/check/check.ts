@@ -12,7 +12,7 @@ import type { Checkpoint, CheckpointWriter, Snapshot, SymmetryNote } from "../se
 import type { Threads } from "../search/runtime/team.js";
 import type { TeamGrowth } from "../search/runtime/team-growth.js";
 import type { Bounds } from "../search/storage/memory-budget.js";
-import { withCaveats } from "./caveats.js";
+import { checkWithCaveats } from "./caveats.js";
 import { chooseEngine, startReference, withSwitches } from "./choose-engine.js";
 import { conclude, decide } from "./conclude.js";
 import type { InductOptions } from "./induction.js";
@@ -89,13 +89,7 @@ export interface Progress {
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
 export async function check(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
-  let arms: ArmSet = [];
-  const onArms = (found: ArmSet): void => {
-    arms = found;
-  };
-  const first: InternalOptions = { ...options, onArms };
-  const result = await checkClaims(model, first);
-  return withCaveats(result, model, options, checkClaims, arms);
+  return checkWithCaveats(model, options, (first) => checkClaims(model, first), checkClaims);
 }
 
 /** Like `check`, but without the searches of caveats.ts. */

@@ -1,5 +1,6 @@
 import { Source } from "../../../src/base/source.js";
-import { type CheckOptions, check, checkWith } from "../../../src/check/check.js";
+import { checkWithCaveats } from "../../../src/check/caveats.js";
+import { type CheckOptions, check, checkClaims, checkWith } from "../../../src/check/check.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { simulate } from "../../../src/check/simulate.js";
 import type { CompiledModel } from "../../../src/engine/abi/abi.js";
@@ -93,8 +94,8 @@ export async function byCompiled(
   const threads = workers > 1 ? more.threads?.() : undefined;
   let asked = 0;
   const spill = isSpilling ? { disk: new Shelf(), spillNow: () => asked++ % 3 > 0 } : {};
-  const found = await outcomeOf(() =>
-    checkWith(interpret, model, options(mayContinue, maxStates), (engine, limits, claims, reduces) => {
+  const checkFirst = (first: CheckOptions) =>
+    checkWith(interpret, model, first, (engine, limits, claims, reduces) => {
       const compiled = fromCopy(
         compileModel(programOf(broken ?? (engine.model as Model)), claims, { isReduced: reduces }),
         broken ?? model,
@@ -112,7 +113,9 @@ export async function byCompiled(
         search: new CompiledSearch(engine, compiled, { ...limits, ...own }),
         engine: { name: "generated", refused: undefined },
       };
-    }),
+    });
+  const found = await outcomeOf(() =>
+    checkWithCaveats(model, options(mayContinue, maxStates), checkFirst, checkClaims),
   );
   threads?.end();
   return found;
