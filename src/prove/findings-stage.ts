@@ -15,7 +15,7 @@ import type { Stage } from "./schedule.js";
 
 /*
  * The other stages check premises in place of a property, and no variant of the model. So they miss an empty property,
- * a branch that fairness forces, and a race that a call hides. This stage runs a whole check at one small size, as soon
+ * a branch that fairness forces, and a race that a call hides. This stage runs a whole check at one size, as soon
  * as a claim is proved that can have such a finding. It changes no verdict.
  */
 
@@ -41,13 +41,18 @@ export function findingsStage(
   const run = async (): Promise<void> => {
     const budget = budgetNow();
     tried.add(budget);
-    const model = smallModelOf(problem, state);
-    if (model === undefined) return;
     announce(state, "searching for empty claims");
     const claims = known().filter(({ status, refusal }) => status !== "fails" && !refusal);
-    const names = model.claims.map(({ name }) => name).filter((name) => claims.some((each) => each.name === name));
+    const names = problem.model.claims
+      .map(({ name }) => name)
+      .filter((name) => claims.some((each) => each.name === name));
     const isDeadlockAllowed = !claims.some(({ name, status }) => name === DEADLOCK && status === "proved");
-    const result = await checkSmall({ ...model, isDeadlockAllowed }, names, budget, deadline);
+    const result = await checkOneSize(
+      problem,
+      state,
+      async ({ compilation: { model } }) =>
+        model && checkSmall({ ...model, isDeadlockAllowed }, names, budget, deadline),
+    );
     if (result === undefined) return;
     const constants = result.constants.filter(({ name }) => [options.every].flat().includes(name));
     const whole = smallSearchOf(result, constants);
@@ -58,11 +63,22 @@ export function findingsStage(
   return { name: "findings", seconds: BRIEF.budget.seconds, maxTurns: 2, isDue, run };
 }
 
-/** Fairness needs values for the sets. The author's are the least likely to leave a claim empty. */
-function smallModelOf(problem: Problem, { sizes }: ProofState): Model | undefined {
-  if (problem.input.sets?.length) return new Problem({ ...problem.input, sets: [] }).compilation.model;
+/**
+ * The author's constants are the least likely to leave a claim empty, and fairness needs values for the sets. The first
+ * size stands in if they have too many states, or are below it: one process has no race.
+ */
+async function checkOneSize(
+  problem: Problem,
+  { sizes }: ProofState,
+  checkAt: (instance: Problem) => Promise<CheckResult | undefined>,
+): Promise<CheckResult | undefined> {
+  if (problem.input.sets?.length) return checkAt(new Problem({ ...problem.input, sets: [] }));
+  const written = await checkAt(problem);
   const size = sizes?.confirming[0];
-  return (size ? problem.at(size) : problem).compilation.model;
+  if (size === undefined) return written;
+  const isBelow = ({ name, value }: NamedValue) => typeof value === "number" && value < (size[name] ?? value);
+  const isEnough = written?.exact && written.faults.length === 0 && !written.constants.some(isBelow);
+  return isEnough ? written : checkAt(problem.at(size));
 }
 
 /** Keeps the constraints only if there are too many states without them. */

@@ -19,8 +19,8 @@ type Size = Tuple | undefined;
 
 /** An induction can fail at a small cut, in a state that only a large choice reaches soon. */
 const LARGE_CUT = 2 ** 30;
-/** Products of three and of two choices up to these fit the 32 bits in which the evaluator of TLA+ replays a trace. */
-const FACTOR_CUTS = [2 ** 10, 2 ** 15];
+/** Small factors come first: a product has to fit the 32 bits in which the evaluator of TLA+ replays a trace. */
+const FACTOR_CUTS = [2 ** 4, 2 ** 7, 2 ** 10, 2 ** 15];
 const MAX_WALKED_SIZE = 9;
 /** The small sizes are well beyond any smaller number of a spec. */
 const LEAST_LITERAL = 4;

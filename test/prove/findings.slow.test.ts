@@ -43,6 +43,9 @@ it.each<[string, string, ProverOptions, string[]]>([
   ["one with infinitely many states", forcedOf(CLOCK), { every: "N" }, [STUTTERS]],
   ["one that no claim needs", specOf(STAYS), { every: "N" }, []],
   ["a wait beyond a constraint", specOf("when now > 5", `${CLOCK}  constraint C: now < 2`), { every: "N" }, []],
+  ["a wait that needs the given size", specOf("when i > 2").replace("N = 2", "N = 3"), { every: "N" }, []],
+  ["a wait that needs more", specOf("when i > 1").replace("N = 2", "N = 1"), { every: "N" }, []],
+  ["too large a given size", specOf("when i > 0  back: goto away").replace("N = 2", "N = 30"), { every: "N" }, [EMPTY]],
   ["a sound property", specOf("skip"), { every: "N" }, []],
 ])("has the findings of %s", async (_, text, options, kinds) => {
   const result = await prove({ text }, solver, { ...limits, ...options });
@@ -56,6 +59,12 @@ it("has the findings of a settled verdict before it seeks lemmas", async () => {
   expect(kindsOf(reports.splice(0).find(seeksOnlyLemmas)?.result)).toEqual([EMPTY]);
   await proveTla(moduleOf("Init == x = 0\nNext == x' = 1 - x\nInv == x > 5 => x = 7"), solver, options);
   expect(kindsOf(reports.find(seeksOnlyLemmas)?.result)).toEqual(["left side never true"]);
+});
+
+it("announces no lemmas if the search has proved no claim", async () => {
+  const reports: ProofProgress[] = [];
+  await prove({ text: specOf(SHUT, "") }, solver, { ...limits, onProgress: (each) => reports.push(each) });
+  expect(reports.some(seeksOnlyLemmas)).toBe(false);
 });
 
 it("has the findings of a large complete search", async () => {

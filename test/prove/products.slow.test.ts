@@ -14,6 +14,8 @@ it.each([
   ["w, h \\in Nat", "w * h", "x.area <= 100", "fails"],
   ["w, h \\in Nat", "w * h", "x.area <= 5000000", "fails"],
   ["w, h, d \\in Nat", "w * h * d", "x.area <= 100000", "fails"],
+  ["w, h, d, t \\in Nat", "w * h * d * t", "x.area < 5000", "fails"],
+  ["w, h \\in Nat", "3600 * w * h", "x.area < 500000", "fails"],
   ["w \\in Int", "w * w", "x.area < 1000", "fails"],
 ])("decides a module that chooses %s for %s: %s", async (binders, product, claim, status) => {
   const body = String.raw`Init == x = [pc |-> 0, area |-> 0, held |-> FALSE]

@@ -23,6 +23,8 @@ const CASES_FACTOR = 4;
 /** A model that has all the behaviours that a proof by induction covers. */
 export interface Unbounded {
   readonly model: Outline;
+  /** Each evaluates fewer of the values that nothing reads, and stands in if the one before it stops at a limit. */
+  readonly lazier?: readonly (() => Outline)[];
   /** Present if `model` may take one of several values that the language allows. It can then only refute. */
   readonly strict?: Case | undefined;
   /** True if the model as written has a bound. */
@@ -77,7 +79,7 @@ export class CompleteSearch {
     const budget = (this.#isLikelyInfinite && turn.ifInfinite) || turn.budget;
     this.#turns.add(turn);
     this.#unbounded ??= this.prepare(this.claims);
-    const { model, strict, wasBounded, probe, isLimit, isDoubtful, blockOf } = this.#unbounded;
+    const { model, lazier = [], strict, wasBounded, probe, isLimit, isDoubtful, blockOf } = this.#unbounded;
     const limits = limitsOf(budget, probe, deadline);
     this.#isLikelyInfinite = true;
     if (limits === undefined) return;
@@ -91,14 +93,22 @@ export class CompleteSearch {
       return result;
     };
     const open = () => this.claims.filter((name) => !this.verdicts.has(name));
-    const asWritten = async (claims: readonly string[]) => [await search(model, claims)];
+    const asWritten = async (claims: readonly string[]) => {
+      let result = await search(model, claims);
+      for (const next of lazier)
+        if (result.faults.some(({ fault }) => isLimit(fault))) result = await search(next(), claims);
+      return [result];
+    };
     const forCases = deadline.renewed(CASES_FACTOR * budget.seconds);
     let hasTooManyCases = false;
     const proving = await dropFailing(open(), async (claims) => {
       if (strict === undefined) return asWritten(claims);
       const cases = await searchCases(strict, (each) => search(each, claims), budget.seconds, forCases);
       hasTooManyCases ||= cases.areTooMany;
-      return cases.results;
+      if (!allHold(cases.results)) return cases.results;
+      // The cases skip the values that nothing reads, but an error in one still counts.
+      const written = await asWritten(claims);
+      return allHold(written) ? cases.results : written;
     });
     this.hasTooManyCases = hasTooManyCases;
     if (strict === undefined) this.smallSearch ??= smallSearchOf(proving.result, []);
@@ -118,6 +128,10 @@ export class CompleteSearch {
     this.#isLikelyInfinite = wasBounded || seemsInfinite(result);
     this.isFinished = result.cut === undefined && proving.result.cut === undefined;
   }
+}
+
+function allHold(results: readonly CheckResult[]): boolean {
+  return results.every(({ status }) => status === "holds");
 }
 
 export function seemsInfinite({ notes = [], cut }: CheckResult): boolean {

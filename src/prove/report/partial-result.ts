@@ -80,7 +80,7 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
 
 /** True if a complete search has settled the verdicts and their findings, and induction has taken over. */
 export function seeksOnlyLemmas({ activity, result }: ProofProgress): boolean {
-  const isSearched = [...result.claims, result.errors].some(({ method }) => method === "search");
+  const isSearched = result.claims.some(({ method }) => method === "search");
   return isSearched && isSettled(result) && /inductive step|lemmas/.test(activity);
 }
 

@@ -27,8 +27,12 @@ export function unboundedModule(given: Spec, claims: readonly string[]): Unbound
     const spec = Object.assign(specOf(given.input), UNUSED);
     expressionsOf(spec).forEach(restoreInfinite);
     expressionsOf(spec).forEach(forbidEffect);
-    makeEager(spec, expressionsOf(spec));
     return spec;
+  };
+  const eagerModel = (hasMessages: boolean): TlaModel => {
+    const eager = resolve();
+    makeEager(eager, hasMessages ? expressionsOf(eager) : []);
+    return modelFor(eager);
   };
   const spec = resolve();
   const caseOf = (choices: Choices): Case => ({
@@ -40,7 +44,8 @@ export function unboundedModule(given: Spec, claims: readonly string[]): Unbound
     split: (fault) => extendChoices(choices, fault).map(caseOf),
   });
   return {
-    model: modelFor(spec),
+    model: eagerModel(true),
+    lazier: [() => eagerModel(false), () => modelFor(spec)],
     strict: expressionsOf(spec).some(isChoice) ? caseOf(new Map()) : undefined,
     wasBounded: given.constraints.length + given.actionConstraints.length > 0 || given.view !== undefined,
     probe: (maxDepth, deadline) => probeModule(spec, claims, maxDepth, deadline),

@@ -235,4 +235,32 @@ describe("a complete search evaluates what TLC evaluates", () => {
     const { spec } = compileInput(moduleOf(guardedBy(guard)));
     expect(outcomeOf(await searchOf(unboundedModule(spec, ["Inv"])))).toBe(isError ? "error" : 3);
   });
+
+  const outcomeWith = async (guard: string) =>
+    outcomeOf(await searchOf(unboundedModule(compileInput(moduleOf(guardedBy(guard))).spec, ["Inv"])));
+
+  it.each([
+    'Assert(TRUE, TLCGet("level"))',
+    "Assert(TRUE, <<Nat, SUBSET (1..40)>>)",
+    "Assert(TRUE, CHOOSE k \\in x..99 : TRUE)",
+    "Check(TRUE, ToString({x}))",
+    "1 \\in DOMAIN [j \\in 1..2 |-> CHOOSE k \\in x..99 : k > j]",
+  ])("and loses neither a proof nor an error to %s", async (guard) => {
+    expect(await outcomeWith(guard)).toBe(3);
+    expect(await outcomeWith(`${guard} /\\ 1 \\in DOMAIN Table`)).toBe("error");
+  });
+
+  it("except for unread entries that are beyond a limit", async () => {
+    expect(await outcomeWith('1 \\in DOMAIN [k \\in 1..x |-> TLCGet("level")]')).toBe(3);
+  });
+
+  it.each(["[k \\in 0..1 |-> k = 0 \\/ x > 0][x % 2]", "Down(x % 3)"])("in compiled code for %s", async (guard) => {
+    // The interpreter has no budget for so many states.
+    const body = String.raw`RECURSIVE Down(_)
+Down(d) == IF d = 0 THEN x >= 0 \/ x = 1 ELSE Down(d - 1)
+Init == x \in 0..2999
+Next == ${guard} /\ x' = x
+Inv == x < 3000`;
+    expect(outcomeOf(await searchOf(unboundedModule(compileInput(moduleOf(body)).spec, ["Inv"])))).toBe(3000);
+  });
 });

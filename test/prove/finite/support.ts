@@ -12,6 +12,7 @@ export const guardedBy = (guard: string): string => String.raw`At(k) == <<1, 2>>
 Ok(k) == Assert(k < 3, "too large")
 Table == [k \in 1..x |-> Ok(k)]
 Keys(f) == DOMAIN f
+Some(f) == \E k \in DOMAIN f : LET g == f IN g[k]
 Check(p, message) == Assert(p, message)
 RECURSIVE Deep(_)
 Deep(d) == IF d = 0 THEN x > 0 \/ At(x) > 0 ELSE Deep(d - 1)
@@ -30,6 +31,8 @@ export const SKIPPED_BY_CHECK: readonly (readonly [string, boolean])[] = [
   ["[j \\in 1..2 |-> \\E k \\in 1..x : Ok(k)][1]", true],
   ["Deep(1)", true],
   ["1 \\in {k \\in 1..70000 : k # 2 \\/ Ok(x)}", true],
+  ["[k \\in 1..2 |-> k = 1 \\/ At(x) > 0][1]", true],
+  ["Some([k \\in 1..x |-> k = 3 \\/ At(k) > 0])", false],
   ["Table[1]", false],
   ["{} \\in DOMAIN [s \\in SUBSET {x} |-> At(x)]", false],
   ["1 \\in DOMAIN [k \\in Nat |-> At(x)]", false],

@@ -10,7 +10,7 @@ import { formulaOf } from "../functions.js";
 import { is, part, type Term, type TermOf } from "../scope.js";
 import { isLazy } from "../sets.js";
 import { COSTLY, Level } from "../summary.js";
-import { resolve } from "../unfold.js";
+import { bindingOf, resolve, unfold } from "../unfold.js";
 import { mayBeUnlisted, operatorOf } from "./origins.js";
 
 /*
@@ -74,7 +74,11 @@ export function unbuiltFormulaOf(operand: Term, context: Context): TermOf<"funct
 /** True if `Spec.isEager` lets a guard `f[k]` branch like the body of f, as TLC does unless it has built f. */
 export function isBranchingFormula(f: Term, context: Context): boolean {
   const { spec, analysis } = context.run;
-  return spec.isEager === true && is(resolve(f, context), "function") && !analysis.isFixed(f);
+  if (!spec.isEager || !is(resolve(f, context), "function") || analysis.isFixed(f)) return false;
+  // TLC keeps the value of an argument, so an earlier use may have built it.
+  for (let term: Term | undefined = f; term !== undefined; term = unfold(term, context.run)?.term)
+    if (is(term, "call") && term.expr.target.kind !== "definition" && bindingOf(term) !== undefined) return false;
+  return true;
 }
 
 /** Like `isDefined`, by evaluation. False if the term reads more than constants and the element of a constant list. */

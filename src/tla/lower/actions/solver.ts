@@ -14,6 +14,7 @@ import { isBranchingFormula } from "../../evaluate/membership/hidden-errors.js";
 import { isRecursiveCall, primed, unfold } from "../../evaluate/unfold.js";
 import { bind } from "../expressions/binders.js";
 import type { Expressions, Frame } from "../expressions/frame.js";
+import { checkedBodyAt } from "../expressions/functions.js";
 import { ALWAYS, and, assuming, less, literal, NEVER, type Node, not } from "../terms/index.js";
 import { membersOf, storable } from "../values/access.js";
 import { contains } from "../values/described.js";
@@ -119,16 +120,16 @@ export class Solver {
     const isCounted = countsWitnesses && !isRecursiveCall(term, run);
     const hasBranches = isCounted || (!isTest && (run.spec.isEager || hasAssertingChoice(term, run)));
     if (!hasBranches || isSolved(frame)) return this.#guard(term, frame, rest);
-    if (countsWitnesses && !isCounted) throw new Unsupported("an `Assert` in a recursive guard", term.expr.span);
+    if (countsWitnesses && !isCounted && !run.spec.isEager)
+      throw new Unsupported("an `Assert` in a recursive guard", term.expr.span);
     const witnesses = this.#byForm(term, frame, () => END);
-    return this.#forEachOf(witnesses, frame, rest);
+    return this.#forEachOf(witnesses, frame, rest, isCounted);
   }
 
   /** The branches of a guard assign nothing, so only their number matters. */
-  #forEachOf(witnesses: Step, frame: Frame, rest: Rest): Step {
+  #forEachOf(witnesses: Step, frame: Frame, rest: Rest, isCounted = this.options.countsWitnesses): Step {
     return this.#unlessFailed(countBranches(witnesses), (times) => {
-      if (times.high <= 1 || !this.options.countsWitnesses)
-        return this.#if(hasBranch(witnesses).value, () => rest(frame));
+      if (times.high <= 1 || !isCounted) return this.#if(hasBranch(witnesses).value, () => rest(frame));
       return this.#if(less(literal(0), times), () => ({ kind: "repeat", times, rest: rest(frame) }));
     });
   }
@@ -178,9 +179,11 @@ export class Solver {
         return this.#binary({ expr, scope }, frame, rest);
       case "apply": {
         const f = part(term, expr.function);
-        if ((this.#isGuard(term) && !isBranchingFormula(f, context)) || !formulaOf(f, context))
-          return this.#guard(term, frame, rest);
-        throw new Unsupported("a function whose values are actions", expr.span);
+        const formula = this.#isGuard(term) && !isBranchingFormula(f, context) ? undefined : formulaOf(f, context);
+        if (formula === undefined) return this.#guard(term, frame, rest);
+        if (!this.#isGuard(term)) throw new Unsupported("a function whose values are actions", expr.span);
+        const bodyOf = () => checkedBodyAt(formula, frame.value(part(term, expr.key)), frame);
+        return this.after(frame, bodyOf, (body) => this.#action(body, frame, rest));
       }
       default:
         return this.#named(term, frame, rest);

@@ -41,6 +41,12 @@ function bodyAt({ expr: { binders, body }, scope }: TermOf<"function">, key: Sym
   };
 }
 
+/** Like `bodyAt`, but fails for a key outside the domain. */
+export function checkedBodyAt(formula: TermOf<"function">, key: Symbolic, frame: Frame): Term {
+  frame.run.fail(not(contains(frame.run, keysOf(formula, frame), key)));
+  return bodyAt(formula, key, frame);
+}
+
 export function functionValue(term: TermOf<"function">, frame: Frame): Symbolic {
   const { run } = frame;
   const entries = new Map<Value, Guarded<Symbolic>>();
@@ -73,10 +79,7 @@ function applied(term: Term, keys: readonly Symbolic[], frame: Frame): Symbolic 
   const [first, ...others] = keys as [Symbolic, ...Symbolic[]];
   const isRecursive = isRecursiveCall(resolve(term, context), context.run);
   const at = (key: Symbolic): Symbolic => {
-    const evaluate = (): Symbolic => {
-      run.fail(not(contains(run, keysOf(formula, frame), key)));
-      return appliedInside(bodyAt(formula, key, frame), others, frame);
-    };
+    const evaluate = (): Symbolic => appliedInside(checkedBodyAt(formula, key, frame), others, frame);
     const limited = () => frame.expressions.recursion.enter(formula.expr, [key, ...others], evaluate);
     return frame.kept(formula, [key, ...others], isRecursive ? limited : evaluate);
   };
