@@ -29,7 +29,7 @@ import { part, type Scope, type Term, type TermOf } from "./scope.js";
 import { sharedFilter } from "./shared-filters.js";
 import { Level } from "./summary.js";
 import { nestingIn, parameterNames, recorded, type Trail } from "./trail.js";
-import { isRecursiveCall, placeOf, primed } from "./unfold.js";
+import { isCountedOnce, placeOf, primed } from "./unfold.js";
 
 /*
  * Compiles an initial predicate or an action to a search for the values of its variables, as TLC does it (Lamport,
@@ -69,7 +69,7 @@ export function action(term: Term, context: Context, goal: Goal, rest: Step): St
   const { run } = context;
   const isGuard =
     run.analysis.facts(term).level < goal.level && (goal.countsWitnesses || !goal.arms?.hasIfStatement(term.expr));
-  if (!isGuard || (goal.countsWitnesses && !isRecursiveCall(term, run)))
+  if (!isGuard || (goal.countsWitnesses && !isCountedOnce(term, run)))
     return byForm(term, context, goal, rest, isGuard);
   const isChoice = !goal.isTest && (run.spec.isEager || hasAssertingChoice(term, run));
   const asWitnesses = { state: goal.state, level: goal.level, countsWitnesses: false };

@@ -115,6 +115,11 @@ export function isRecursiveCall(term: Term, { analysis }: Runtime): term is Term
   return definition !== undefined && analysis.isRecursive(definition);
 }
 
+/** True for a guard that counts once, however many of its branches are true. */
+export function isCountedOnce(guard: Term, run: Runtime): boolean {
+  return (run.spec.isEager && guard.expr.kind === "apply") || isRecursiveCall(guard, run);
+}
+
 export interface Place {
   readonly state: StateCells;
   readonly index: number;

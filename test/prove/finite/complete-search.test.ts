@@ -244,6 +244,7 @@ describe("a complete search evaluates what TLC evaluates", () => {
     "Assert(TRUE, <<Nat, SUBSET (1..40)>>)",
     "Assert(TRUE, CHOOSE k \\in x..99 : TRUE)",
     "Check(TRUE, ToString({x}))",
+    "(\\A j \\in 1..32 : [k \\in 1..32 |-> x > 0 \\/ x + k > 0][j])",
     "1 \\in DOMAIN [j \\in 1..2 |-> CHOOSE k \\in x..99 : k > j]",
   ])("and loses neither a proof nor an error to %s", async (guard) => {
     expect(await outcomeWith(guard)).toBe(3);

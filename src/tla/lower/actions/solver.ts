@@ -11,7 +11,7 @@ import { formulaOf } from "../../evaluate/functions.js";
 import { Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { componentsOf } from "../../evaluate/logic.js";
 import { isBranchingFormula } from "../../evaluate/membership/hidden-errors.js";
-import { isRecursiveCall, primed, unfold } from "../../evaluate/unfold.js";
+import { isCountedOnce, isRecursiveCall, primed, unfold } from "../../evaluate/unfold.js";
 import { bind } from "../expressions/binders.js";
 import type { Expressions, Frame } from "../expressions/frame.js";
 import { checkedBodyAt } from "../expressions/functions.js";
@@ -117,7 +117,7 @@ export class Solver {
     if (!this.#isGuard(term)) return this.#byForm(term, frame, rest);
     const { countsWitnesses, isTest } = this.options;
     const { run } = this.context;
-    const isCounted = countsWitnesses && !isRecursiveCall(term, run);
+    const isCounted = countsWitnesses && !isCountedOnce(term, run);
     const hasBranches = isCounted || (!isTest && (run.spec.isEager || hasAssertingChoice(term, run)));
     if (!hasBranches || isSolved(frame)) return this.#guard(term, frame, rest);
     if (countsWitnesses && !isCounted && !run.spec.isEager)
