@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { check } from "../../../src/check/check.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 import { checkWithBoth } from "../../support/statuses.js";
-import { modelOf, simulate } from "./checker.js";
+import { checkOnLocalCluster, modelOf, simulate } from "./checker.js";
 import { moduleOf } from "./models.js";
 
 /* Small specs whose verdict depends on code that few specs reach. */
@@ -29,14 +29,34 @@ Next == token' = IF token = 16 THEN 2 ELSE token + 1
 Spec == token = 2 /\ [][Next]_token /\ WF_token(Next)
 Visits == \A station \in 1..17 : []<>(token >= station)`;
 
+const MANY_BRANCHES = String.raw`VARIABLE x
+Fan == x = 0 /\ \E k \in 1..1024 : x' = 1 + (k % 2)
+Leave == x = 0 /\ x' = 3
+Back == x \in 1..2 /\ x' = 0
+Spec == x = 0 /\ [][Fan \/ Leave \/ Back]_x /\ WF_x(Fan) /\ WF_x(Leave) /\ WF_x(Back)
+Returns == []<>(x = 0)`;
+
+const LARGE_UNION = String.raw`VARIABLE x
+Init == x = 0
+Next == x' = (CHOOSE f \in [1..2 -> 2..258] \cup [1..2 -> 1..2] \cup [1..2 -> 3..4] : TRUE)[1]
+Even == x # 1`;
+
 test.each([
   ["a step property on the scratch heap", "scratch", COSTLY_STEP, "INIT Init NEXT Next PROPERTY Rises"],
   ["fairness after a drop of the values", "archive", STALE_LABELS, "SPECIFICATION Spec PROPERTY Ends"],
   ["the 17th atom", "", MANY_ATOMS, "SPECIFICATION Spec PROPERTY Visits"],
+  ["the 1,025th branch, with fairness", "", MANY_BRANCHES, "SPECIFICATION Spec PROPERTY Returns"],
+  ["the least element of a large union", "", LARGE_UNION, "INIT Init NEXT Next INVARIANT Even"],
 ])("%s", async (_, forced, body, config) => {
   vi.stubEnv("EVERYSTEP_FORCE", forced);
   const { claims, engine } = await check(modelOf(moduleOf(body, `${config} CHECK_DEADLOCK FALSE`)), diskIfForced());
   expect([claims.at(-1)?.status, engine]).toEqual(["fails", { name: "generated" }]);
+});
+
+test("a cluster keeps all bits of a number", async () => {
+  const body = String.raw`VARIABLE x Init == x = 0 Next == \E k \in 0..30 : x' \in {2^k, -(2^k)}`;
+  const model = modelOf(moduleOf(body, "INIT Init NEXT Next"));
+  expect((await checkOnLocalCluster(() => model, {}, { partitions: 2 })).counts.states).toBe(63);
 });
 
 const LOOP_CONDITION = `spec LoopCondition

@@ -53,7 +53,8 @@ const CASES: readonly (readonly [List, List, string])[] = [
     Unless(y = 0, x \div y); x > 0 => 1 % x = y; x = 0 \/ 1 \div x = y; CASE x > 1 -> m [] y > 1 -> "a";
     LET f[n \in 0..2] == IF n = 0 THEN y ELSE f[n - 1] + n IN f[x]; [a \in Nat |-> [b \in 0..a |-> a \div b]][x][y];
     \E a \in {x, y} : a > 1; \E a \in {x, y} : 1 \div a > 0; \A a \in {<<x, 1>>} : a[1] < a[2]; x \in {y + 1, 0};
-    x :> y; (x :> 1) @@ (y :> 2); <<x, y>> \in Nat \X {1}; x \in IF y > 0 THEN Nat ELSE {-2}; x /\ y; x <=> y`,
+    x :> y; (x :> 1) @@ (y :> 2); <<x, y>> \in Nat \X {1}; x \in IF y > 0 THEN Nat ELSE {-2}; x /\ y; x <=> y;
+    Cardinality({10 * x + (k \div 2) * y : k \in 1..17})`,
   ],
   [
     "sets",
