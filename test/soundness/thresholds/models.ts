@@ -162,6 +162,47 @@ refines Eager from "eager.steps" with { held = msgs }`,
   "eager.steps": `${POOL.replace("Pool", "Eager")}\nfairness weak: Put(4)`,
 };
 
+/**
+ * States of six full words. Each has twins that differ in one bit: the lowest or highest of a word, among them the very
+ * first and last. The claims that fail and the fair groups that matter come after the 32nd. There are over 300 actors.
+ */
+const twins = {
+  "m.steps": `spec Twins
+${Array.from({ length: 6 }, (_, at) => `var low${at}: 0..65535 = 0\nvar high${at}: 0..65535 = 0`).join("\n")}
+action First { low0 := 1 - low0 }
+action Second { high0 := 32768 - high0 }
+action Inner { high2 := 32768 - high2 }
+action Outer { low5 := 1 - low5 }
+action Fan(n in 1..300) { when low0 + high0 + high2 + low5 + high5 == 0  low4 := n div 290 }
+fair action Last(n in 0..33) { when n == 32 + low0  high5 := 32768 - high5 }
+${Array.from({ length: 32 }, (_, at) => `invariant Not${at}: low0 != ${at + 2}`).join("\n")}
+invariant Partial: low0 + low4 + low5 < 3 or high0 + high2 + high5 < 3 * 32768
+step invariant Stays: high5' >= high5 or low4 == 0
+property Flips: always eventually (low0 == 0 or high5' > high5)
+property Rises: low4 == 1 ~> high5 > 0`,
+};
+
+const BITS = ["v0", "v1", "v31", "v32", "v33", "v34"];
+const UNUSED = PADDING.slice(2, 31);
+
+function flip(bit: string): string {
+  return `(${bit}' = 536870912 - ${bit} /\\ UNCHANGED <<rest, ${BITS.filter((other) => other !== bit)}>>)`;
+}
+
+/** An odd number of words, more than a mask has bits. Twins differ in one word, at an end of the state or of a mask. */
+const long = moduleOf(
+  String.raw`VARIABLES ${PADDING}, v33, v34
+rest == <<${UNUSED}>>
+Init == ${[...BITS, ...UNUSED].map((name) => `${name} = 0`).join(" /\\ ")}
+Next == ${BITS.map(flip).join(" \\/ ")}
+Spec == Init /\ [][Next]_<<rest, ${BITS}>> /\ WF_v34${flip("v34")}
+Partial == 0 \in {${BITS}}
+Stays == [][v34' >= v34 \/ v0 = 0]_v34
+Flips == []<>(v34 > 0)
+Rises == v0 > 0 ~> v32 > 0`,
+  "SPECIFICATION Spec INVARIANT Partial PROPERTY Stays Flips Rises",
+);
+
 export const MODELS = {
   mail,
   wide,
@@ -171,4 +212,6 @@ export const MODELS = {
   view: moduleOf(LINKS, `${LINKS_CONFIG} VIEW Seen`),
   dials,
   pool,
+  twins,
+  long,
 };

@@ -1,8 +1,9 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { setEnvironmentData } from "node:worker_threads";
 import { rolldown } from "rolldown";
-import { afterAll } from "vitest";
+import { afterAll, onTestFinished } from "vitest";
 
 /**
  * Constants of src/ on which no result may depend, each with a value that small models exceed. Tables then collide,
@@ -91,6 +92,17 @@ const SMALL: Readonly<Record<string, Readonly<Record<string, number>>>> = {
 /** paged-list.ts repeats `PAGE_BITS` in literals. */
 const PAGE_LITERALS: Readonly<Record<string, string>> = { 12: "6", "0xfff": "0x3f", 14: "8", "0x3fff": "0xff" };
 
+/** An expression of each hash of states, with the sign after it, and a replacement that leaves two hash values. */
+const WEAK_HASHES: Readonly<Record<string, readonly [usual: string, weak: string]>> = {
+  "search/archive/flat-index": ["this.#hashMask;", "1 << 31"],
+  "search/archive/key-adder": ["this.#shared.hashMask;", "1 << 31"],
+  "search/cluster/words": ["Math.imul(hash, 0x85eb_ca6b);", "hash >> 31"],
+  "search/graph/state-join": ["Math.imul(product ^ (product >>> 15), 0x85ebca6b);", "(hash ^ (word << 31)) >> 31"],
+  "search/visited/hash": ["code.release(word);", 'code.release(word).i64(63).op("i64.shr_s")'],
+  // A cached kernel would keep the hash of an earlier test.
+  "search/visited/kernel": ["kernels,", "new Map()"],
+};
+
 const root = fileURLToPath(new URL("../../../", import.meta.url));
 
 function shrink(text: string, file: string): string {
@@ -101,14 +113,28 @@ function shrink(text: string, file: string): string {
   }, text);
 }
 
+function withWeakHash(text: string, file: string): string {
+  if (WEAK_HASHES[file] === undefined) return text;
+  const [usual, weak] = WEAK_HASHES[file];
+  if (!text.includes(usual)) throw new Error(`src/${file}.ts lacks ${usual}`);
+  const either = `(getEnvironmentData("hasWeakHashes") ? ${weak} : ${usual.slice(0, -1)})${usual.at(-1)}`;
+  return `import { getEnvironmentData } from "node:worker_threads";\n${text.replaceAll(usual, either)}`;
+}
+
+/** Makes states collide until the test ends, also in the threads that it starts. */
+export function weakenHashes(): void {
+  setEnvironmentData("hasWeakHashes", true);
+  onTestFinished(() => setEnvironmentData("hasWeakHashes", false));
+}
+
 /** Returns checker.ts with a copy of src/ that has the small constants. */
 export async function shrunkChecker(): Promise<typeof import("./checker.js")> {
-  const unseen = new Set(Object.keys(SMALL));
+  const unseen = new Set(Object.keys({ ...SMALL, ...WEAK_HASHES }));
   const transform = (text: string, path: string): string | undefined => {
     const file = path.slice(join(root, "src/").length, -".ts".length).replaceAll("\\", "/");
     if (file === "search/storage/paged-list")
       return text.replace(/(?<=index (>>>|&) )\w+/g, (literal) => PAGE_LITERALS[literal] ?? literal);
-    return unseen.delete(file) ? shrink(text, file) : undefined;
+    return unseen.delete(file) ? withWeakHash(shrink(text, file), file) : undefined;
   };
   const bundle = await rolldown({
     input: [fileURLToPath(new URL("checker.ts", import.meta.url)), join(root, "src/node/search-thread.ts")],

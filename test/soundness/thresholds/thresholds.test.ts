@@ -10,7 +10,7 @@ import { Shelf } from "../../support/shelf.js";
 import { comparable } from "../../tla/packed/modules.js";
 import * as usual from "./checker.js";
 import { MODELS } from "./models.js";
-import { shrunkChecker } from "./shrink.js";
+import { shrunkChecker, weakenHashes } from "./shrink.js";
 
 /* A checker whose thresholds are tiny has the results and state graphs of the usual one without its shortcuts. */
 
@@ -32,9 +32,15 @@ function checkPlainly(name: Name, { claims, continue: goesOn = true, maxStates }
   });
 }
 
+/** The states of some models collide, so that only a comparison of all their bits tells them apart. */
+function shrunkModel(name: Name, options?: Parameters<typeof shrunk.modelOf>[1]) {
+  if (name === "twins" || name === "long") weakenHashes();
+  return shrunk.modelOf(MODELS[name], options);
+}
+
 function checkShrunk(name: Name, forced: string, options: CheckOptions, packed?: PackedOptions) {
   vi.stubEnv("EVERYSTEP_FORCE", forced).stubEnv("EVERYSTEP_OFF", forced === "lowering" ? "" : "lowering");
-  return shrunk.checkWithGraph(shrunk.modelOf(MODELS[name]), { continue: true, ...options }, packed);
+  return shrunk.checkWithGraph(shrunkModel(name), { continue: true, ...options }, packed);
 }
 
 async function expectSame(name: Name, forced: string, options: CheckOptions = {}, packed?: PackedOptions) {
@@ -73,6 +79,8 @@ test.each<[Name, string]>([
   ["view", "Spread"],
   ["dials", "Apart Other"],
   ["pool", "Roomy Slow Rests Eager"],
+  ["twins", "Partial Stays Rises"],
+  ["long", "Partial Stays Rises"],
 ])("in memory: %s", async (name, violated) => {
   await expectSame(name, "");
   expect(failing((await checkPlainly(name)).result).join(" ")).toBe(violated);
@@ -92,9 +100,10 @@ test.each<[string, Name]>([
   ["scratch-moves", "values"],
   ["archive", "grid"],
   ["archive", "values"],
+  ["archive", "long"],
 ])("with forced %s: %s", (forced, name) => expectSame(name, forced, { disk: new Shelf() }));
 
-test.each<Name>(["mail", "dials"])("with the visited set and the graph on disk: %s", async (name) => {
+test.each<Name>(["mail", "dials", "twins", "long"])("with the visited set and the graph on disk: %s", async (name) => {
   const memory = shrunk.GraphMemory.prototype;
   vi.spyOn(memory, "room", "get").mockReturnValue(0);
   vi.spyOn(memory, "take").mockImplementation((held) => (held === 0 ? new Uint8Array(8192) : undefined));
@@ -122,6 +131,7 @@ test.each<[Name, string]>([
   ["dials", "threads"],
   ["pool", "threads,archive"],
   ["grid", "threads"],
+  ["twins", "threads"],
 ])("with two workers: %s, %s", (name, forced) => {
   // Threads share only real files.
   const disk = new shrunk.SpillFiles();
@@ -133,12 +143,14 @@ test.each<[Name, string]>([
   ["dials", ""],
   ["view", ""],
   ["view", "archive"],
+  ["twins", ""],
+  ["long", "archive"],
 ])("a checkpoint of a search on disk is resumed: %s %s", async (name, forced) => {
   let saved: Saved | undefined;
   const keep = ({ head, pieces }: Snapshot): void => {
     saved = { head: structuredClone(head), bytes: Buffer.concat(Array.from(pieces(), (piece) => piece.slice())) };
   };
-  let batches = name === "view" ? 4 : 9;
+  let batches = name === "dials" ? 9 : 4;
   const packed = { stop: () => --batches <= 0, spillNow: everyThirdTime() };
   await checkShrunk(name, forced, { disk: new Shelf(), keeper: { due: () => false, keep } }, packed);
   await expectSame(name, forced, { disk: new Shelf(), from: restored(present(saved)) });
@@ -149,8 +161,10 @@ test.each<[Name, string[]]>([
   ["view", ["Spread"]],
   ["dials", ["Apart"]],
   ["pool", ["Roomy", "Slow"]],
+  ["twins", ["Partial", "Stays"]],
+  ["long", ["Partial", "Stays"]],
 ])("on a cluster: %s", async (name, claims) => {
-  const model = shrunk.modelOf(MODELS[name]);
+  const model = shrunkModel(name);
   const setup = { partitions: 2, limits: { visitedBytes: 2048, workBytes: 1 << 16 } };
   const result = await shrunk.checkOnLocalCluster(() => model, { continue: true }, setup);
   const brief = ({ counts, faults, claims: all }: CheckResult) => ({
@@ -161,8 +175,8 @@ test.each<[Name, string[]]>([
   expect(brief(result)).toEqual(brief((await checkPlainly(name)).result));
 });
 
-test.each<Name>(["wide", "orbits", "view"])("depth first, with the keys of `tlc`: %s", async (name) => {
-  const model = shrunk.modelOf(MODELS[name], { isNewestFirst: true, symmetry: "trusted", hasFlatKeys: true });
+test.each<Name>(["wide", "orbits", "view", "long"])("depth first, with the keys of `tlc`: %s", async (name) => {
+  const model = shrunkModel(name, { isNewestFirst: true, symmetry: "trusted", hasFlatKeys: true });
   const { result } = await shrunk.checkWithGraph(model, { continue: true });
   const { result: expected } = await checkPlainly(name);
   expect([result.counts.states, failing(result)]).toEqual([expected.counts.states, failing(expected)]);
