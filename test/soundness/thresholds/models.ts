@@ -186,20 +186,23 @@ const BITS = ["v0", "v1", "v31", "v32", "v33", "v34"];
 const UNUSED = PADDING.slice(2, 31);
 
 function flip(bit: string): string {
-  return `(${bit}' = 536870912 - ${bit} /\\ UNCHANGED <<rest, ${BITS.filter((other) => other !== bit)}>>)`;
+  return `(${bit}' = 3 - ${bit} /\\ UNCHANGED <<rest, ${BITS.filter((other) => other !== bit)}>>)`;
 }
 
-/** An odd number of words, more than a mask has bits. Twins differ in one word, at an end of the state or of a mask. */
+/**
+ * An odd number of words, more than a mask has bits. Twins differ in one word, at an end of the state or of a mask.
+ * All flat forms have the same length.
+ */
 const long = moduleOf(
   String.raw`VARIABLES ${PADDING}, v33, v34
 rest == <<${UNUSED}>>
-Init == ${[...BITS, ...UNUSED].map((name) => `${name} = 0`).join(" /\\ ")}
+Init == ${[...BITS, ...UNUSED].map((name) => `${name} = 1`).join(" /\\ ")}
 Next == ${BITS.map(flip).join(" \\/ ")}
 Spec == Init /\ [][Next]_<<rest, ${BITS}>> /\ WF_v34${flip("v34")}
-Partial == 0 \in {${BITS}}
-Stays == [][v34' >= v34 \/ v0 = 0]_v34
-Flips == []<>(v34 > 0)
-Rises == v0 > 0 ~> v32 > 0`,
+Partial == 1 \in {${BITS}}
+Stays == [][v34' >= v34 \/ v0 = 1]_v34
+Flips == []<>(v34 = 2)
+Rises == v0 = 2 ~> v32 = 2`,
   "SPECIFICATION Spec INVARIANT Partial PROPERTY Stays Flips Rises",
 );
 
