@@ -171,19 +171,18 @@ const twins = {
 ${Array.from({ length: 6 }, (_, at) => `var low${at}: 0..65535 = 0\nvar high${at}: 0..65535 = 0`).join("\n")}
 action First { low0 := 1 - low0 }
 action Second { high0 := 32768 - high0 }
-action Inner { high2 := 32768 - high2 }
 action Outer { low5 := 1 - low5 }
-action Fan(n in 1..300) { when low0 + high0 + high2 + low5 + high5 == 0  low4 := n div 290 }
+action Fan(n in 1..300) { when low0 + high0 + low5 + high5 == 0  low4 := n div 290 }
 fair action Last(n in 0..33) { when n == 32 + low0  high5 := 32768 - high5 }
 ${Array.from({ length: 32 }, (_, at) => `invariant Not${at}: low0 != ${at + 2}`).join("\n")}
-invariant Partial: low0 + low4 + low5 < 3 or high0 + high2 + high5 < 3 * 32768
+invariant Partial: low0 + low4 + low5 < 3 or high0 + high5 < 2 * 32768
 step invariant Stays: high5' >= high5 or low4 == 0
 property Flips: always eventually (low0 == 0 or high5' > high5)
 property Rises: low4 == 1 ~> high5 > 0`,
 };
 
-const BITS = ["v0", "v1", "v31", "v32", "v33", "v34"];
-const UNUSED = PADDING.slice(2, 31);
+const BITS = ["v0", "v31", "v32", "v33", "v34"];
+const UNUSED = PADDING.slice(1, 31);
 
 function flip(bit: string): string {
   return `(${bit}' = 3 - ${bit} /\\ UNCHANGED <<rest, ${BITS.filter((other) => other !== bit)}>>)`;
