@@ -30,6 +30,12 @@ describe("the checkout of the tutorial", () => {
     expect({ status, findings, crashCaveats }).toEqual({ status: "holds", findings: [], crashCaveats: [] });
   });
 
+  it("notices a `max` that keeps `Cancel` from overtaking", async () => {
+    const forgetful = stageOf("timeouts_fixed").replace("saved := declined", "");
+    const { claims } = await checkText(forgetful.replace("of Request", "of Request max 1"));
+    expect(claims.find(({ name }) => name === "CancelRaces")?.status).toBe("fails");
+  });
+
   it("fails after each edit that the page suggests", async () => {
     const forgetful = stageOf("timeouts_fixed").replace("saved := declined", "");
     const lossy = stageOf("checkout").replace("of Request", "of Request, lossy");
