@@ -226,6 +226,7 @@ function implicitExpectations(result: CheckResult, model: ChosenModel): Expectat
   const isAllowed = expectsOnlyProofs(model) || model.expectations.some(({ kind }) => kind === "deadlock");
   const isUnchecked = result.language === "tla" && deadlock?.status === "not selected";
   if (isAllowed || isUnchecked || deadlock === undefined || isGranted(deadlock)) return errors;
-  const hint = deadlock.status === "fails" ? ": if it should, add `deadlock` to the model" : "";
+  const hint =
+    deadlock.status === "fails" ? ": only if the real system may get stuck, add `deadlock` to the model" : "";
   return [...errors, outcome("no deadlock", undefined, `${describeOutcome(deadlock)}${hint}`)];
 }

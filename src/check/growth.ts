@@ -47,7 +47,8 @@ export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, 
       if (!isComplete && (measure !== "elements" || most - first < EVIDENT_GAIN)) continue;
       if (counts.depth <= MIN_RECORDS[measure] || !isGrowing(series, MIN_RECORDS[measure])) continue;
       const growth = `from ${first} to at least ${most} ${UNITS[measure]}`;
-      const message = `${name} grows so far, ${growth}: unless it has a bound further on, add a constraint`;
+      const advice = "a constraint ends the search, but assumes that the real system stays inside";
+      const message = `${name} grows so far, ${growth}, which may be a bug; ${advice}`;
       return [{ kind: "variable grows", name, message, span }];
     }
     return [];

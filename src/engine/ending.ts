@@ -8,11 +8,9 @@ export interface Ending {
   readonly stuck: readonly Wait[];
   /** True if a process has no endless loop, so that its end shows the work to be complete. */
   readonly hasClient?: boolean;
-  /** True if each stuck process waits for a message, and another one of its kind has finished. */
-  readonly isOutrun?: boolean;
   /** The `done when` of the spec. It is a requirement that the state violates, so there is no allowance. */
   readonly violated?: string | undefined;
-  /** A declaration that allows the state, and its place. */
+  /** A declaration that allows the state, and its place. Missing if anything is stuck. */
   readonly allowance?: { readonly text: string; readonly span: Span } | undefined;
   /** True if the form of the steps shows that the allowance is true wherever none is enabled. */
   readonly allowsAll?: boolean;

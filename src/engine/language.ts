@@ -67,8 +67,6 @@ export interface Language<M extends Outline = Outline, S = unknown> {
   readonly refinement?: Refinements<M>;
   /** Missing if the states of a graph are grouped by plain queries of the engine, and never by compiled code. */
   readonly grouping?: Groupings<M>;
-  /** How a step is restricted, for advice: "a `when`". Default: "a guard". */
-  readonly guard?: string;
   /** Returns the findings that follow from the text alone. */
   findings?(model: M): readonly Finding[];
   /** Returns the variables and constants on which no claim depends. */

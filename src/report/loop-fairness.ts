@@ -1,4 +1,4 @@
-import type { AlgorithmProcess, Loop, LoopFairness, Trace } from "../engine/result.js";
+import type { AlgorithmProcess, AvoidedBranch, Loop, LoopFairness, Trace } from "../engine/result.js";
 import { advice } from "./advice.js";
 import { DONE, formatProcess, positionsIn } from "./algorithm-state.js";
 import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
@@ -56,8 +56,8 @@ export function explainFairness(trace: Trace, loop: Loop, witnesses: readonly st
     ...formatInterruptedLines(fairness, hasWitness),
     ...formatInterruptedLines(fairness, (name) => !hasWitness(name)),
     ...describeIdle(loop),
-    ...adviseOnBranches(loop),
-    ...adviseOnProcesses(trace, loop),
+    ...describeBranches(loop),
+    ...describeResting(trace, loop),
   ];
   unforced.sort((one, other) => Number(hasWitness(other)) - Number(hasWitness(one)));
   return { unforced, disabled, taken };
@@ -65,10 +65,7 @@ export function explainFairness(trace: Trace, loop: Loop, witnesses: readonly st
 
 function describeNoFairness(trace: Trace, { back }: Loop): string {
   const may = back === undefined ? "stop for ever in any state" : "repeat this loop for ever";
-  const [process] = processesOf(trace);
-  if (process === undefined) return `${advice().noFairness}, so a behaviour may ${may}`;
-  const keyword = process.self === undefined && processesOf(trace).length === 1 ? "--fair algorithm" : "fair process";
-  return `nothing is fair, so a behaviour may ${may}; \`${keyword}\` adds fairness to \`Spec\``;
+  return `${processesOf(trace).length === 0 ? advice().noFairness : "nothing is fair"}, so a behaviour may ${may}`;
 }
 
 function describeIdle({ idleWithoutFairness = [] }: Loop): string[] {
@@ -79,41 +76,42 @@ function describeIdle({ idleWithoutFairness = [] }: Loop): string[] {
   ];
 }
 
-function processesOf({ variables }: Trace): readonly AlgorithmProcess[] {
+export function processesOf({ variables }: Trace): readonly AlgorithmProcess[] {
   return variables.flatMap(({ processes }) => processes ?? []);
 }
 
 /** Maximum number of declarations that are proposed for branches. */
 const MAX_PROPOSED = 3;
 
-function adviseOnBranches({ avoidedBranches = [], fairness }: Loop): string[] {
+/** Returns one avoided branch for each declaration of fairness that would force it. */
+export function unfairBranchesOf({ avoidedBranches = [], fairness }: Loop): AvoidedBranch[] {
   // A branch that has fairness already is explained with its group.
   const unfair = avoidedBranches.filter(({ name }) => fairness.every((group) => group.name !== name));
-  const lines = [...groupBy(unfair, ({ declaration }) => declaration).values()]
-    .flatMap((alike) => alike.slice(0, 1))
-    .slice(0, MAX_PROPOSED)
-    .map(({ name, isAlwaysEnabled, declaration }) => {
-      const enabled = isAlwaysEnabled ? "always enabled" : "enabled now and then";
-      return sanitize(`  ${name} is ${enabled}, and never taken; to force it, add \`${declaration}\``);
-    });
+  return [...groupBy(unfair, ({ declaration }) => declaration).values()].map(([first]) => first).slice(0, MAX_PROPOSED);
+}
+
+function describeBranches(loop: Loop): string[] {
+  const lines = unfairBranchesOf(loop).map(({ name, isAlwaysEnabled }) => {
+    const enabled = isAlwaysEnabled ? "always enabled" : "enabled now and then";
+    return `  ${sanitize(name)} is ${enabled}, and never taken`;
+  });
   return lines.length === 0 ? [] : [`fairness does not choose among the branches of a step:\n${lines.join("\n")}`];
 }
 
-/** Says how PlusCal declares the fairness that the loop lacks. */
-function adviseOnProcesses(trace: Trace, { fairness, start, back }: Loop): string[] {
+/** Returns the processes of PlusCal that have no fairness, and take no step in the loop. */
+export function restingProcessesOf(trace: Trace, { fairness, start, back }: Loop): string[] {
   const groups = fairness.map(({ name }) => sanitize(name).replace(/ outside .*/, ""));
   if (processesOf(trace).length < 2 || (back === undefined && groups.includes("Next"))) return [];
   const steps = [back, ...trace.states.slice(start + 1).map(({ step }) => step)];
   const moving = steps.flatMap((step) => (step?.process ? formatProcess(step.process) : []));
-  const idle = positionsIn(trace, trace.states[start]?.values ?? [])
+  return positionsIn(trace, trace.states[start]?.values ?? [])
     .flatMap(({ process, label }) => (label === DONE ? [] : formatProcess(process)))
     .filter((name) => !moving.includes(name) && !groups.includes(name));
-  const names = joinWords(shortenNames(idle, []), "or");
-  const lines: string[] = [];
-  if (idle.length > 0) lines.push(`no fairness names ${names}; a \`fair process\` cannot rest while it stays enabled`);
-  if (fairness.some(({ treatment }) => treatment === "impossible"))
-    lines.push("`fair+ process`, or `:+` after a label, also forces a step that is enabled only now and then");
-  return lines;
+}
+
+function describeResting(trace: Trace, loop: Loop): string[] {
+  const names = shortenNames(restingProcessesOf(trace, loop), []);
+  return names.length === 0 ? [] : [`no fairness names ${joinWords(names, "or")}`];
 }
 
 /** Fairness groups in words. */

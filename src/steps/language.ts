@@ -50,7 +50,6 @@ export const steps: Language<Model> = {
     isPlain: (model, refined: RefinedModel) => isPlain(refined, model),
   },
   grouping: { compile: compileGrouping, labelsIn },
-  guard: "a `when`",
   findings: (model) => [...findUncalledProcedures(model), ...findMergedSums(model)],
   unrelated: findUnrelated,
   frozenReads,

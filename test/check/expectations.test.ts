@@ -113,7 +113,7 @@ test("a deadlock must be expected", async () => {
   const dead: DrawnModel = { ...ring, branches: { 1: [2] } };
   expect(await messages(dead, holds("Sound"))).toEqual([
     ["holds Sound", undefined],
-    ["no deadlock", "it fails in 1 step: if it should, add `deadlock` to the model"],
+    ["no deadlock", "it fails in 1 step: only if the real system may get stuck, add `deadlock` to the model"],
   ]);
   expect(await messages(dead, deadlock)).toEqual([["deadlock", undefined]]);
 });

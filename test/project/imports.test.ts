@@ -150,6 +150,7 @@ describe("every folder", () => {
     const tested = folders(files.filter((path) => /^test\/.*\.test\.ts$/.test(path))).map((path) => path.slice(5));
     const known = new Set(folders(source).map((path) => path.slice(4)));
     expect([...new Set(tested)].filter((folder) => !known.has(folder)).sort()).toEqual([
+      "advice",
       "compat",
       "project",
       "soundness",

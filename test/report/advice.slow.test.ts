@@ -46,10 +46,6 @@ describe("a deadlock of a .steps spec", () => {
       `var n: 0..1 = 0  process Maker { make: n := 1 }
       process User { use: while true { when n > 0  n := 0 } }`,
     ],
-    [
-      "exists i in 1..2: P(i) at done",
-      "channel c of bool  process Q { a: send true to c }  process P(i in 1..2) { get: receive _ from c }",
-    ],
   ])("ends with one repair: %s", async (condition, body) => {
     const spec = `spec S\n${body}`;
     const { text, repair } = await advise(modelOf(spec));
@@ -73,7 +69,7 @@ describe("a deadlock of a .steps spec", () => {
     [/^Client is stuck(?!.*done when)/, `${service("", "on crash { goto idle }")} done when Client at done`],
     [/^Client is stuck at wait, .* Server crashed\./, service("", "on crash { goto done }")],
     [/^Client is stuck at wait, .* Server crashed\./, service("", "on crash { goto idle }")],
-    [/^Run is stuck.* Only if .* not enabled Run/, jobs("false")],
+    [/^Run is stuck.* Only if .* with a `done when`/, jobs("false")],
     [
       /^P\(0\) and P\(1\) are stuck at two, waiting for `when free\[1 - i\]`/,
       `var free: 0..1 -> bool = [_: true]
@@ -92,11 +88,10 @@ describe("a deadlock of a .steps spec", () => {
     [true, "var n: 0..3 = 0  action Up { when n < 3  n := n + 1 }"],
     [true, "var n: 0..2 = 0  action A { when n == 0  n := 1 }  action B { when n == 1  n := 2 }"],
     [true, "channel c of bool  process Mute { a: skip }  process Reader { get: receive _ from c  goto get }"],
-    [true, jobs("false")],
     [false, jobs("true")],
     [false, service("")],
   ])("says whether the line is as weak as `true`: %s for %s", async (isWeak, body) => {
-    expect((await advise(modelOf(`spec S\n${body}`))).text.includes("allows every deadlock")).toBe(isWeak);
+    expect((await advise(modelOf(`spec S\n${body}`))).text.includes("deadlock of this spec")).toBe(isWeak);
   });
 
   it("does not take a crash for the end of the work", async () => {
@@ -105,7 +100,7 @@ describe("a deadlock of a .steps spec", () => {
       process Client { ask: send true to asks  wait: receive _ from replies  goto wait }
       process Server { idle: receive _ from asks  reply: send true to replies  on crash { goto done } }`),
     );
-    expect(text).toMatch(/^No step is left.* Server crashed\. If work remains.* after a crash of Server too/);
+    expect(text).toMatch(/^No step is left.* Server crashed\. If work remains.* after a crash of Server, so/);
   });
 
   it("stays visible after the repair of a harmless one", async () => {
@@ -131,7 +126,7 @@ process (Server = 2) { serve: while (TRUE) { await asked; asked := FALSE } } } *
 
 it("says how to add fairness, and then how to update the model", async () => {
   const spec = "spec S  process P { a: skip }  property Ends: eventually P at done  model m { fails Ends }";
-  expect((await advise(modelOf(spec, "m"))).text).toContain("write `fair` before");
+  expect((await advise(modelOf(spec, "m"))).text).toContain("Write `fair` before");
   const fair = spec.replace("process", "fair process");
   const model = modelOf(fair, "m");
   const [advice] = adviseOnModel(await run(model), model);
@@ -140,7 +135,7 @@ it("says how to add fairness, and then how to update the model", async () => {
 
 it("has the hint of a value outside its range", async () => {
   const model = modelOf("spec S  var n: 0..1 = 0  action Up { n := n + 1 }");
-  expect(listAdvice(await run(model), model)).toEqual([{ text: expect.stringMatching(/^Hint: .*`when/) }]);
+  expect(listAdvice(await run(model), model)).toEqual([{ text: expect.stringMatching(/^Hint: .*`0\.\.2`/) }]);
 });
 
 describe("a deadlock at a `receive`", () => {

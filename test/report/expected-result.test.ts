@@ -42,7 +42,7 @@ describe("a result beside the expectations of its model", () => {
   it.each([
     [
       "/// A hint.\nmodel m { fails Fits }",
-      "Not as expected: Model m expects Fits to fail, but it holds.\n  A hint.\nIf you have repaired it, write `holds Fits` in the model.\n",
+      "Not as expected: Model m expects Fits to fail, but it holds.\n  A hint.\nIf you have repaired the design, and not just excluded the trace, write `holds Fits` in the model.\n",
     ],
     ["/// A hint.\nmodel m { holds Tiny }", "Not as expected: Model m expects no such failure: Tiny.\n  A hint.\n"],
     ["/// A hint.\nmodel m { fails Tiny }", ""],

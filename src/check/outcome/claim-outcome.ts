@@ -2,7 +2,6 @@ import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { ClaimOutline, Outline } from "../../engine/outline.js";
 import type { ClaimResult, ClaimStatus } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import type { PathState } from "../../search/path.js";
 import { confirmDeadlock, confirmedPath, confirmInside, confirmTruth, unconfirmed } from "./confirm.js";
 import { coverageOf, type Granted, grantHolds } from "./grant-holds.js";
@@ -152,22 +151,4 @@ function outcomeWithoutViolation<S>(model: Outline, search: SearchResult<S>, isU
   if (search.counters.end === "violation")
     return { status: "undecided", reason: "the search stopped at the first violation" };
   return grantHolds(coverageOf(model, search));
-}
-
-/**
- * Says how to decide a claim about behaviours that continue outside constraints. For each constraint, it names the step
- * to the first state outside.
- */
-export function howToDecide<S>(within: readonly string[], engine: Engine<S>, search: SearchResult<S>): string {
-  const steps = engine.model.constraints.flatMap(({ name }, index) => {
-    const example = search.verdicts.constraints[index]?.example;
-    const [before, last] = within.includes(name) && example !== undefined ? search.path(example).slice(-2) : [];
-    return before === undefined || last === undefined ? [] : [engine.describeStep(before.state, last.branch)];
-  });
-  const names = new Set(
-    steps.flatMap(({ kind, name, from }) => (kind === "lose" ? [] : [kind === "label" ? `${name} at ${from}` : name])),
-  );
-  const examples = names.size === 0 ? "" : `, such as ${[...names].join(" and ")}`;
-  const { guard = "a guard" } = languageOf(engine.model);
-  return `To decide it, write the bound of ${within.join(" and ")} as ${guard} of the steps that leave it${examples}`;
 }

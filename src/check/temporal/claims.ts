@@ -7,7 +7,7 @@ import type { TimeSliced, Work } from "../../engine/time-slices.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { nearestWithout } from "../../liveness/reachability.js";
 import type { PathState } from "../../search/path.js";
-import { claimOf, howToDecide, type Outcome } from "../outcome/claim-outcome.js";
+import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
 import { confirmTruth } from "../outcome/confirm.js";
 import { type Coverage, coverageOf, grantHolds, isGranted } from "../outcome/grant-holds.js";
 import type { GraphWithPredicates, SearchResult } from "../outcome/search-result.js";
@@ -37,6 +37,9 @@ export interface GraphOptions {
 
 const FAULTED: Outcome = { status: "undecided", reason: "its evaluation ended in an error" };
 
+const OTHER_BOUNDS =
+  "If it bounds a counter that no step or claim tests, cap that value and keep the step. " +
+  "A guard would assume that the real system stops at the bound";
 const NEARER = "A nearer state may be a counterexample, too. That depends on states";
 const NEARER_OUTSIDE = `${NEARER} outside a constraint.`;
 const NEARER_UNVISITED = `${NEARER} that were not visited: use --continue, without a limit.`;
@@ -145,15 +148,15 @@ export class TemporalClaims<S> implements Work {
         return (yield* this.#checkAlwaysPossible(claim, within)) ?? this.#pass("states");
       case "refines":
       case "step refines":
-        return yield* this.#checkRefinement(claim, within);
+        return yield* this.#checkRefinement(claim);
       case "property":
-        return (yield* this.#checkProperty(claim)) ?? this.#passOnBehaviours(claim, within);
+        return (yield* this.#checkProperty(claim)) ?? this.#passOnBehaviours(claim);
       default:
         return { status: "not checked yet", reason: "it is not a temporal claim" };
     }
   }
 
-  *#checkRefinement(claim: number, within: readonly string[]): TimeSliced<Outcome> {
+  *#checkRefinement(claim: number): TimeSliced<Outcome> {
     const [check] = refinementChecks(this.#engine, [claim]);
     if (check === undefined) return { status: "not checked yet", reason: "the refined spec is not available" };
     const assumed = check.mapping.falseAssumption;
@@ -166,7 +169,7 @@ export class TemporalClaims<S> implements Work {
     const mapped = this.#search.abstractSteps?.(check.mapping.spec);
     const found = yield* this.#orbits?.checkAbstractFairness(check, mapped) ??
       checkAbstractFairness(check, this.#engine, graph, this.#semantics.fairness, mapped);
-    return found === MAY_FAIL ? this.#addInconclusive(claim) : (found ?? this.#passOnBehaviours(claim, within));
+    return found === MAY_FAIL ? this.#addInconclusive(claim) : (found ?? this.#passOnBehaviours(claim));
   }
 
   /** Reports an error in a fairness declaration. One in its `when` is found while the graph is built. */
@@ -196,13 +199,13 @@ export class TemporalClaims<S> implements Work {
   }
 
   /** If constraints exclude states, the claim is undecided: a behaviour outside them could violate it. */
-  #passOnBehaviours(claim: number, within: readonly string[]): Outcome {
+  #passOnBehaviours(claim: number): Outcome {
     const outcome = this.#pass(this.#semantics.staysInConstraints ? "states" : "behaviours");
     if (isGranted(outcome) || !isGranted(this.#pass("states"))) return outcome;
     const { chosen, claims } = this.#engine.model;
     const advice = chosen?.proofs?.some((each) => each.claim === claims[claim]?.name)
       ? "The model expects a proof of it: use `prove`"
-      : howToDecide(within, this.#engine, this.#search);
+      : OTHER_BOUNDS;
     return { ...outcome, reason: `${outcome.reason}. ${advice}` };
   }
 
@@ -225,8 +228,7 @@ export class TemporalClaims<S> implements Work {
     if (found.reach === "open") {
       const open = "some states could only reach it through states";
       if (!graph.isComplete) return { status: "undecided", reason: `${open} that were not visited` };
-      const advice = howToDecide(within, this.#engine, this.#search);
-      return { status: "undecided", reason: `${open} outside ${within.join(" and ")}. ${advice}` };
+      return { status: "undecided", reason: `${open} outside ${within.join(" and ")}. ${OTHER_BOUNDS}` };
     }
     const path = (this.#orbits ?? graph).path(found.state);
     const { state } = present(path.at(-1));

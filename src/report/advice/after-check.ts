@@ -6,6 +6,7 @@ import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 import { adviseOnCrashes, caveatsOf } from "./crashes.js";
 import { adviseOnStepsDeadlock, adviseOnTlaDeadlock } from "./deadlock.js";
+import { adviseOnFairness } from "./fairness.js";
 import type { Suggestion } from "./suggestion.js";
 
 /* What to change in a spec after a check. The terminal prints each part in its place, and the page shows them all. */
@@ -32,11 +33,8 @@ export function adviseOnClaim(claim: ClaimResult, { source, outline }: AdviceOpt
   if (status !== "fails" || trace === undefined) return [];
   if (kind === "deadlock" && trace.language === "tla") return adviseOnTlaDeadlock(trace, waits, source);
   if (kind === "deadlock") return outline ? adviseOnStepsDeadlock(trace, waits, outline) : [];
-  if (trace.loop?.fairness.length !== 0 || (trace.language !== "tla" && outline === undefined)) return [];
-  const isAlgorithm = trace.variables.some(({ processes }) => processes !== undefined);
-  const inTla = isAlgorithm ? "write `fair process` or `--fair algorithm`" : "add `WF_vars(Next)` to the specification";
-  const cure = trace.language === "tla" ? inTla : "write `fair` before their `process` or `action`";
-  return [{ text: `If enabled steps must eventually be taken, ${cure}.` }];
+  if (trace.loop === undefined || (trace.language !== "tla" && outline === undefined)) return [];
+  return adviseOnFairness(trace, trace.loop);
 }
 
 /** Offers to record that a claim holds, if the model still expects it to fail. */
@@ -52,7 +50,9 @@ export function adviseOnModel({ claims }: CheckResult, { chosen, source }: Outli
     const span = { start: head.replace(/(fails|,)$/, "").length, end: end + tail.length };
     const written = `${head.endsWith(",") ? "  " : ""}${text}${comma ? "  fails" : ""}`;
     return {
-      text: sanitize(`If you have repaired it, write \`${text}\` in the model.`),
+      text: sanitize(
+        `If you have repaired the design, and not just excluded the trace, write \`${text}\` in the model.`,
+      ),
       repair: { label: "Update the model", span, text: written },
     };
   });
@@ -66,7 +66,7 @@ export function describeGrowth({ cut, exact, language, notes }: CheckResult, mod
   if (names.length === 0) return undefined;
   const verb = names.length === 1 ? "has" : "have";
   return (
-    `${joinWords(names)} ${verb} no declared bound. If such a value grows for ever, the search never ends: ` +
-    "declare a range or `max`, or add a `constraint`."
+    `${joinWords(names)} ${verb} no declared bound. If such a value grows for ever, which may be a bug, ` +
+    "the search never ends. A `constraint` ends it, but assumes that the real system stays inside."
   );
 }

@@ -16,47 +16,43 @@ import type { Suggestion } from "./suggestion.js";
 const MAX_NAMED = 3;
 /** About the most characters of a message. */
 const MAX_MESSAGE = 80;
-const UNBLOCK = "Let another step make the condition true, take locks in one order, or add a branch that gives up.";
-const TIMEOUT = "Send the message that is missing, or add a timeout: `either { receive … } or timeout { … }`.";
+const UNBLOCK = "Let another step make the condition true, or take locks in one order.";
+const ALL_IDLE = "Every process is done or waits for new work.";
+const MISSING_STEP = "If work remains, that is a bug: a step is missing, or its condition is too strong.";
+const IF_END_IS_RIGHT = "Only if the real system may end like this";
+const IF_STUCK_IS_RIGHT = "Only if the real system may wait like this for ever";
 
 export function adviseOnStepsDeadlock(trace: Trace, waits: readonly Wait[], model: Outline): readonly Suggestion[] {
   const ending = findEnding(trace, waits, model);
-  const { stuck, hasClient, isOutrun, allowance, violated } = ending;
-  const line = allowance && `\`${sanitize(formatOneLine(allowance.text))}\``;
-  const write = `add ${line}.${describeRisk(ending)}`;
-  const repair = allowance && { label: "Add this line", span: allowance.span, text: `\n\n${allowance.text}` };
+  const { stuck, hasClient, allowance, violated } = ending;
   const mishap = describeMishap(trace);
-  if (stuck.length === 0) {
-    if (violated !== undefined) {
-      const cause = "Look for a step that is missing, or for one that gives a wrong result.";
-      return [{ text: `No step is left, but ${quote(violated)} is false.${mishap} ${cause}` }];
-    }
-    if (line === undefined) return [{ text: "If a step should be enabled here, correct its condition." }];
-    const text =
-      hasClient && mishap === ""
-        ? `Every process is done or waits for new work. If the run may end like this, ${write}`
-        : `No step is left.${mishap} If work remains, a step is missing. If the run may end here, ${write}`;
-    return [{ text, repair }];
+  if (stuck.length > 0) {
+    const allow = violated === undefined ? ` ${IF_STUCK_IS_RIGHT}, allow that with a \`done when\`.` : "";
+    return [{ text: describeWaits(stuck) + mishap }, { text: proposeCure(stuck, waits) + allow }];
   }
-  const waiting = describeWaits(stuck) + mishap;
-  if (isOutrun && mishap === "" && line !== undefined) {
-    return [
-      { text: `${waiting} If each process must finish, that is a bug: add a reply or a timeout.` },
-      { text: `If it is enough that one finishes, ${write}`, repair },
-    ];
+  if (violated !== undefined) {
+    const cause = "Look for a step that is missing, or for one that gives a wrong result.";
+    return [{ text: `No step is left, but ${quote(violated)} is false.${mishap} ${cause}` }];
   }
-  const cure = proposeCure(stuck, waits);
-  return [{ text: waiting }, { text: cure + (line ? ` Only if waiting for ever is acceptable, ${write}` : "") }];
+  if (allowance === undefined) return [{ text: "If a step should be enabled here, correct its condition." }];
+  const state = hasClient && mishap === "" ? ALL_IDLE : `No step is left.${mishap}`;
+  const allow = `${IF_END_IS_RIGHT}, add \`${sanitize(formatOneLine(allowance.text))}\`.`;
+  const repair = { label: "Add this line", span: allowance.span, text: `\n\n${allowance.text}` };
+  return [{ text: `${state} ${MISSING_STEP} ${allow} ${describeRisk(ending)}`, repair }];
 }
 
 function proposeCure(stuck: readonly Wait[], waits: readonly Wait[]): string {
-  if (stuck.some(({ reason }) => reason === "full")) return "Receive from the mailbox, or raise its `max`.";
+  if (stuck.some(({ reason }) => reason === "full"))
+    return "Receive from the mailbox. Raise its `max` only if the real system guarantees room for more messages.";
   const receives = stuck.filter(({ reason }) => reason === "no message");
   if (receives.length === 0) return UNBLOCK;
   const [mismatch = ""] = receives.flatMap(describeMismatch);
   const guard = waits.find((wait) => wait.reason !== "no message" && receives.some((each) => isSameStep(each, wait)));
-  if (guard === undefined) return mismatch + TIMEOUT;
-  return `${mismatch}Send the message that is missing, or enable the branch that ${quote(guard.text)} blocks.`;
+  const giveUp =
+    guard === undefined
+      ? "add a timeout: `either { receive … } or timeout { … }`"
+      : `enable the branch that ${quote(guard.text)} blocks`;
+  return `${mismatch}Send the message that is missing. Only if the real system may go on without it, ${giveUp}.`;
 }
 
 /** True if both block branches of one member or instance. */
@@ -75,13 +71,11 @@ function describeMismatch({ ways }: Wait): readonly string[] {
   });
 }
 
-/** Says what an allowance hides, after a blank. */
+/** Says what an allowance hides. */
 function describeRisk({ allowsAll, stoppable = [] }: Ending): string {
-  if (!allowsAll && stoppable.length === 0) return "";
-  const hidden = allowsAll
-    ? "every deadlock of this spec"
-    : `a stop after a crash of ${joinWords(stoppable, "or")} too`;
-  return sanitize(` That allows ${hidden}, so extend it with what must be true at the end.`);
+  const crash = stoppable.length === 0 ? "" : `, even after a crash of ${joinWords(stoppable, "or")}`;
+  const hidden = allowsAll ? "of this spec" : `in which it is true${crash}`;
+  return sanitize(`That allows every deadlock ${hidden}, so extend it with what must be true at the end.`);
 }
 
 function findEnding(trace: Trace, waits: readonly Wait[], model: Outline): Ending {
@@ -103,7 +97,7 @@ export function adviseOnTlaDeadlock(trace: Trace, waits: readonly Wait[], source
   );
   const contradictions = waits.flatMap(({ name, contradicted }) =>
     contradicted
-      ? `${name} both assigns \`${contradicted}\` and has it under \`UNCHANGED\`: remove one of the two.`
+      ? `${name} both assigns \`${contradicted}\` and has it under \`UNCHANGED\`: remove it from \`UNCHANGED\`.`
       : [],
   );
   const mistakes = [...new Set([...lost, ...contradictions])];
@@ -113,16 +107,12 @@ export function adviseOnTlaDeadlock(trace: Trace, waits: readonly Wait[], source
     (wait) => wait.process && !(heads.includes(wait.process.from) && isWaitingForWork(wait, trace)),
   );
   const entry = "CHECK_DEADLOCK FALSE";
-  const add = `add \`${entry}\` to the configuration, or use \`check --no-deadlock\`.`;
-  if (stuck.length > 0)
-    return [{ text: describeWaits(stuck) }, { text: `${UNBLOCK} Only if waiting for ever is acceptable, ${add}` }];
-  const state =
-    positions.length > 0
-      ? "Every process is done or waits for new work."
-      : "If work remains in this state, an action is missing or its condition is too strong.";
+  const risk = "That allows every other deadlock too.";
+  const add = `add \`${entry}\` to the configuration, or use \`check --no-deadlock\`. ${risk}`;
+  if (stuck.length > 0) return [{ text: describeWaits(stuck) }, { text: `${UNBLOCK} ${IF_STUCK_IS_RIGHT}, ${add}` }];
   return [
-    { text: state },
-    { text: `If a behaviour may end there, ${add}`, repair: { label: "Allow all deadlocks", text: entry } },
+    { text: positions.length > 0 ? `${ALL_IDLE} ${MISSING_STEP}` : MISSING_STEP },
+    { text: `${IF_END_IS_RIGHT}, ${add}`, repair: { label: "Allow all deadlocks", text: entry } },
   ];
 }
 

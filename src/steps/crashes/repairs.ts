@@ -17,7 +17,8 @@ export function lastLabelRepair(ending: readonly EndingProcess[], model: Model):
     return `\`when not (${member} at done)\``;
   });
   const changes = repairs.map(({ advice }) => advice).join(" Also ");
-  const alternative = `To rule it out instead, begin \`on crash\` with ${guards.join(" or ")}.`;
+  const condition = "Only if the real process cannot crash after its last statement";
+  const alternative = `${condition}, begin \`on crash\` with ${guards.join(" or ")}.`;
   return {
     advice: `To check that crash, ${changes} ${alternative}`,
     edits: inTextOrder(repairs.flatMap(({ edits }) => edits)),

@@ -40,13 +40,12 @@ export function endingOf<S>(model: Model, engine: Engine<S>, trace: Trace, waits
   ];
   const condition = conjoin([...new Set(clauses)]);
   const stuck = [...processes, ...actions].flatMap((each) => each.stuck);
-  const isAllowed = trace.states.length > 1 && condition !== "" && evaluate(condition).atEnd;
+  const isAllowed = stuck.length === 0 && trace.states.length > 1 && condition !== "" && evaluate(condition).atEnd;
   const written = model.tree.spec.declarations.find(({ kind }) => kind === "done");
   if (written !== undefined) return { stuck, violated: model.source.slice(written.span) };
   return {
     stuck,
     hasClient,
-    isOutrun: hasClient && processes.every((each) => each.stuck.length === 0 || each.isOutrun),
     allowance: isAllowed ? allowanceOf(model, condition) : undefined,
     allowsAll: ![...named, ...actions].some(({ isSelective }) => isSelective),
     stoppable: named.flatMap(({ stoppable }) => stoppable),
@@ -74,14 +73,8 @@ function describeProcess(
     if (!parameter || !set) return `${name} at ${place}`;
     return `${quantifier} ${parameter.name} in ${textOf(model, set)}: ${name}(${parameter.name}) at ${place}`;
   };
-  const isUnanswered = stuck.length > 0 && stuck.every(({ reason }) => reason === "no message");
-  const isOutrun = isUnanswered && evaluate(at("exists", ["done"])).atEnd === true;
   const mayEnd = !head || evaluate(at("exists", ["done"])).atEnd;
-  const places = [
-    ...(head ? [head.name] : []),
-    ...stuck.flatMap(({ from }) => from ?? []),
-    ...(mayEnd ? ["done"] : []),
-  ];
+  const places = [...(head ? [head.name] : []), ...(mayEnd ? ["done"] : [])];
   const mayBlock = labels.some((each) => each !== head && isBlockable(each.body));
   const leadsToDone = (block: Block): boolean =>
     statementsOf(block).some((each) => each.kind === "goto" && each.label === labels.length - 1);
@@ -95,12 +88,11 @@ function describeProcess(
   ];
   return {
     stuck,
-    isOutrun,
-    isSelective: isOutrun || rests.some((each) => !places.includes(each)),
+    isSelective: rests.some((each) => !places.includes(each)),
     stoppable: mayStop && mayEnd ? [name] : [],
     isServer: head !== undefined,
     isImplied: head !== undefined && !mayBlock,
-    clause: isOutrun ? at("exists", ["done"]) : at("forall", [...new Set(places)]),
+    clause: at("forall", places),
   };
 }
 
@@ -141,7 +133,7 @@ function describeAction(model: Model, { name, body, parameters }: Action, waits:
     guards.length > bounds.length + 1 || statements.filter(isBlocking).some(({ kind }) => kind !== "when");
   return evaluate(settled).atEnd
     ? { stuck: [], settled, isSelective }
-    : { stuck: waits.filter((wait) => wait.name === name), settled: disabled };
+    : { stuck: waits.filter((wait) => wait.name === name) };
 }
 
 /** True for `n < e` if steps only add to `n`, and for `n > e` if they only subtract. */

@@ -435,10 +435,13 @@ export class Evaluator {
     const names = this.spec.variables.filter((_, at) => state.values[at] === UNSET).map(({ name }) => name);
     const [first] = names;
     const kept = names.length === 1 ? first : `<<${names.join(", ")}>>`;
+    const initial = `add \`${first} \\in …\`, with each value at which the real system can start`;
+    const assign = `look for a missing prime, or write \`${first}' = …\``;
+    const keep = `Add \`UNCHANGED ${kept}\` only if the real step keeps the value`;
     const message =
       state.id === this.#now.id
-        ? `the initial predicate gives ${joinCode(names)} no value; add \`${first} = …\` or \`${first} \\in …\``
-        : `this step gives ${joinCode(names.map((name) => `${name}'`))} no value; add \`UNCHANGED ${kept}\``;
+        ? `the initial predicate gives ${joinCode(names)} no value; ${initial}`
+        : `this step gives ${joinCode(names.map((name) => `${name}'`))} no value; ${assign}. ${keep}`;
     return fault("unassigned", expr.span, message);
   }
 

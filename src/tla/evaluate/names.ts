@@ -217,7 +217,7 @@ export function conditional<T>(
   const last = expr.kind === "if" ? expr.else : expr.other;
   const other = last
     ? wrap(compile(part(term, last), context), arms.length)
-    : failing("match", expr.span, "no guard of this `CASE` is true; add an arm, or `[] OTHER -> …`");
+    : failing("match", expr.span, "no guard of this `CASE` is true");
   return arms.reduceRight<() => T>((otherwise, arm, index) => {
     const guard = truth(part(term, arm.guard), context);
     const then = wrap(compile(part(term, arm.value), context), index);

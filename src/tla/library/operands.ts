@@ -62,7 +62,7 @@ export function recordOf(h: Heap, fields: Readonly<Record<string, Value>>): Valu
 export function requireRoom(operator: string, size: number): void {
   if (size <= MAX_SET_SIZE) return;
   const most = MAX_SET_SIZE.toLocaleString("en-US");
-  const hint = "check the spec with smaller constants";
+  const hint = "check the spec with smaller constants, which can miss a bug that needs larger ones";
   throw new ValueError("limit", `\`${operator}\` yields more than ${most} elements, too many to build`, hint);
 }
 

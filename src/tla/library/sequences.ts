@@ -67,8 +67,7 @@ export function subSequence(h: Heap, s: Value, from: number, to: number): Value 
 }
 
 function ofEmpty(operator: string): ValueError {
-  const hint = "test `s # <<>>` first";
-  return new ValueError("empty", `\`${operator}\` is applied to the empty sequence`, hint);
+  return new ValueError("empty", `\`${operator}\` is applied to the empty sequence`);
 }
 
 export const Sequences: LibraryModule = {

@@ -140,7 +140,7 @@ function tooLarge(h: Heap, set: Value): ValueError {
   return new ValueError(
     "limit",
     `the set ${brief(h, set)} has more than ${MAX_SET_SIZE.toLocaleString("en-US")} elements, too many to build`,
-    "check the spec with smaller constants",
+    "check the spec with smaller constants, which can miss a bug that needs larger ones",
   );
 }
 

@@ -148,5 +148,9 @@ export class Heap {
 }
 
 function noRoom(): ValueError {
-  return new ValueError("limit", "there is no memory for more values", "check the spec with smaller constants");
+  return new ValueError(
+    "limit",
+    "there is no memory for more values",
+    "check the spec with smaller constants, which can miss a bug that needs larger ones",
+  );
 }

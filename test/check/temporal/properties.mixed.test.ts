@@ -297,7 +297,7 @@ property Claim: ${property}`;
     expect(claim).toMatchObject({
       status: "undecided",
       reason:
-        "no behaviour inside Small violates it, but others continue outside. To decide it, write the bound of Small as a `when` of the steps that leave it, such as Up",
+        "no behaviour inside Small violates it, but others continue outside. If it bounds a counter that no step or claim tests, cap that value and keep the step. A guard would assume that the real system stops at the bound",
     });
     expect((await checked(bounded("eventually (x == 2)"))).status).toBe("incomplete");
     expect(told(await only(bounded("eventually (x == 3)")))).toBe("fails: (Up, Up, Back)");

@@ -87,7 +87,7 @@ describe("always possible", () => {
         name: "Back",
         status: "undecided",
         reason:
-          "some states could only reach it through states outside Small. To decide it, write the bound of Small as a `when` of the steps that leave it, such as Go",
+          "some states could only reach it through states outside Small. If it bounds a counter that no step or claim tests, cap that value and keep the step. A guard would assume that the real system stops at the bound",
       },
     ]);
   });

@@ -148,6 +148,7 @@ const WITHOUT_ROW: readonly string[] = [
   "copies the code up to the next label",
   // The tests of these forms follow them.
   "` before the first label",
+  "write `…` before this statement",
   "` after the declaration of",
   "say which elements it can have",
   "declare a process for each value",
@@ -207,13 +208,13 @@ test("each hint with code has a row", async () => {
 });
 
 test.each([
-  ["? Ask(n + 3) != Ok", false],
-  ["def asked(k: int) = Ask(k + 3)  > msg := asked(n)", false],
-  ["> msg := Ask(n + 3)", true],
-  ["def Raise { n += 9 }  > Raise", true],
-  ["procedure raise() { up: n += 9 }  process Q { go: raise() }", true],
-])("a range error advises `when` only in a statement: %s", async (row, canWait) => {
+  "? Ask(n + 3) != Ok",
+  "def asked(k: int) = Ask(k + 3)  > msg := asked(n)",
+  "> msg := Ask(n + 3)",
+  "def Raise { n += 9 }  > Raise",
+  "procedure raise() { up: n += 9 }  process Q { go: raise() }",
+])("a range error advises no `when`: %s", async (row) => {
   const said = (await messagesAbout(specOf(row))).failures.join("\n");
   expect(said).toContain("declare a wider range");
-  expect(said.includes("before this statement")).toBe(canWait);
+  expect(said).not.toContain("`when");
 });

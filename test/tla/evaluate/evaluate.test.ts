@@ -72,7 +72,7 @@ ByTwo == [][Inc \cdot Inc]_x`;
 });
 
 test.each([
-  ["x' = 1", "unassigned", "gives `y'` no value; add `UNCHANGED y`"],
+  ["x' = 1", "unassigned", "gives `y'` no value; look for a missing prime, or write `y' = …`. Add `UNCHANGED y`"],
   ["y' = x' /\\ x' = 1", "unassigned", "`x'` is read before it has a value"],
   ["x[1]' = 1", "unassigned", "write `x' = [x EXCEPT ![k] = …]`"],
   ["x' = Nat /\\ y' = y", "limit", "cannot hold Nat"],

@@ -65,7 +65,8 @@ describe.each([
     expect(found).toContain("P(1) outside start");
     expect(found).toContain("`every process is done` never becomes true");
     expect(found).not.toContain("ProcSet");
-    expect(found).toContain("no fairness names Watch or Quick; a `fair process`");
+    expect(found).toContain("no fairness names Watch or Quick");
+    expect(found).toContain("Write `fair process` only if");
     expect(found).toContain("the step at label never of both is never taken  (Lock.tla:14:27)");
   });
 
@@ -84,7 +85,7 @@ test.each([
   ["{ a: with (y \\in {3}) { assert x = y } }", /x +is 0\s+y +is 3/],
   ["procedure f() { b: skip } { a: call f() }", "A has reached the end of f: add `return`."],
   ["{ a: skip }", "<>(the algorithm is done)"],
-  ["{ a: skip }", "`--fair algorithm` adds fairness"],
+  ["{ a: skip }", "Write `--fair algorithm` only if"],
   ["fair process (P = 1) { a: x := 1 - x; goto a } fair process (Q = 2) { b: await x = 1 }", "`fair+ process`"],
 ])("explains %s", async (body, expected) => {
   expect(await report(algorithm(`variables x = 0; ${body}`), "PROPERTY Termination")).toMatch(expected);

@@ -1,11 +1,9 @@
-import { cached } from "../../../base/cached.js";
 import { limits } from "../../../base/limits.js";
-import { isInside, type Span } from "../../../base/source.js";
+import type { Span } from "../../../base/source.js";
 import { briefText, expressionText } from "../../../engine/datum-text.js";
 import { EvaluationFault, type FaultKind } from "../../../engine/transition-system.js";
-import { type Expr, type Model, type StatementNode, type Type, typeName } from "../../ir/ir.js";
+import { type Expr, type StatementNode, type Type, typeName } from "../../ir/ir.js";
 import { spelledOut } from "../../ir/short-forms.js";
-import { statementsIn } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
 import { findOutsideType, MAX_SET_SIZE, MAX_STORED_INT, MIN_STORED_INT } from "../../values/domain.js";
 import type { Value } from "../../values/value.js";
@@ -34,37 +32,23 @@ export function outsideType(operand: Expr, value: Value, type: Type, frame: Fram
   const outside = findOutsideType(value, type);
   const why = outside === undefined ? "" : `: ${outside.value} is not ${typeText(outside.type)}`;
   const message = `${subject} is not ${typeText(type)}${why}${rangeHint(outside ?? { value, type })}`;
-  const hint = boundHint(text, value, type, isInStep(operand, frame.program.model));
-  return withHint(fault("range", message, operand.span, [operand], frame), hint);
+  return withHint(fault("range", message, operand.span, [operand], frame), boundHint(value, type));
 }
 
-const inStep = new WeakMap<Expr, boolean>();
+/** Begins advice that accepts the error. No hint offers a `when`, which would remove the race that led to it. */
+const ONLY_IF = "this may be a bug of the design; only if the real system";
+const IF_GROWING = 'If it grows for ever, see "Bounds" in docs/large-models.md';
 
-/** False in a claim, a definition or an initial value, where no `when` can stand before the expression. */
-function isInStep(expr: Expr, { actions, processes }: Model): boolean {
-  return cached(inStep, expr, () => {
-    const steps = [...actions, ...processes.flatMap(({ labels }) => labels)];
-    return steps.some(({ body }) => statementsIn(body).some(({ span }) => isInside(expr.span, span)));
-  });
-}
-
-/** Returns how to keep a number in its range, or a sequence within its `max`. */
-function boundHint(text: string, value: Value, type: Type, canWait: boolean): string | undefined {
-  if (type.kind === "option") return boundHint(text, value, type.of, canWait);
-  const guard = (condition: string) =>
-    `to let a step wait at the bound, write \`when ${condition}\` before this statement`;
+/** Returns how to admit a number outside its range, or a sequence beyond its `max`. */
+function boundHint(value: Value, type: Type): string | undefined {
+  if (type.kind === "option") return boundHint(value, type.of);
   const outside = findOutsideType(value, type);
-  if (outside === undefined && type.kind === "seq" && type.max !== undefined) {
-    const raise = "if the value is right, raise the `max`";
-    return canWait ? `${raise}; ${guard(`len(${text}) <= ${type.max}`)}` : raise;
-  }
+  if (outside === undefined && type.kind === "seq" && type.max !== undefined)
+    return `${ONLY_IF} has room for so many elements, raise the \`max\`. ${IF_GROWING}`;
   const { value: number, type: range } = outside ?? { value, type };
   if (typeof number !== "number" || range.kind !== "range") return undefined;
   const wider = `${Math.min(range.low, number)}..${range.isOpen ? "" : Math.max(range.high, number)}`;
-  const widen = `if the value is right, declare a wider range, such as \`${wider}\``;
-  if (!canWait || typeof value !== "number" || text === String(value)) return widen;
-  const operand = /\b(if|let|fold|the)\b/.test(text) ? `(${text})` : text;
-  return `${guard(value < range.low ? `${operand} >= ${range.low}` : `${operand} <= ${range.high}`)}; ${widen}`;
+  return `${ONLY_IF} allows this value, declare a wider range, such as \`${wider}\`. ${IF_GROWING}`;
 }
 
 /** An `int` that is too large for a variable may be declared as a range, which has no such limit. */
@@ -106,12 +90,7 @@ export function noSuchProcess(process: string, key: Value, expr: Expr, operands:
 }
 
 export function emptyOperand(builtin: string, kind: "sequence" | "set", expr: Expr, operand: Expr, frame: Frame) {
-  const hint = testFirstHint(`${frame.text(operand.span)} != ${kind === "set" ? "{}" : "[]"}`);
-  return withHint(fault("empty", `\`${builtin}\` of an empty ${kind}`, expr.span, [operand], frame), hint);
-}
-
-function testFirstHint(condition: string): string {
-  return `test \`${condition}\` first, with \`when\` or \`if\` in a step, or with \`=>\` in a claim`;
+  return fault("empty", `\`${builtin}\` of an empty ${kind}`, expr.span, [operand], frame);
 }
 
 export function noneUsed(operand: Expr, frame: Frame): EvaluationFault {
@@ -132,13 +111,7 @@ export function noneInPath(target: string, span: Span, frame: Frame): Evaluation
 export function notExactlyOne(found: "none" | "several", expr: Expr, set: Expr, frame: Frame): EvaluationFault {
   const count = found === "none" ? "no element" : "more than one element";
   const text = frame.text(expr.span);
-  const filter = text.replace(/^the\s*/, "");
-  const colon = filter.indexOf(":", filter.indexOf(` ${frame.text(set.span)}`) + frame.text(set.span).length);
-  const pick = `pick ${filter.slice(0, colon)} when ${filter.slice(colon + 1).trim()} { … }`;
-  const hint =
-    found === "none"
-      ? testFirstHint(`(exists ${filter})`)
-      : `for the smallest of them, write \`min({${filter}})\`; to try each in a step, \`${pick}\``;
+  const hint = found === "none" ? undefined : `${ONLY_IF} allows several, let a step try each with \`pick\``;
   return withHint(fault("the", `${count} satisfies \`${text}\``, expr.span, [set], frame), hint);
 }
 

@@ -1,0 +1,41 @@
+import type { Loop, Trace } from "../../engine/result.js";
+import { processesOf, restingProcessesOf, unfairBranchesOf } from "../loop-fairness.js";
+import { joinWords } from "../phrases.js";
+import { sanitize } from "../printable-text.js";
+import type { Suggestion } from "./suggestion.js";
+
+/* Names the fairness that would exclude a lasso. That removes behaviours, so each sentence says what it assumes. */
+
+const ONLY_IF = "only if the real system guarantees";
+
+export function adviseOnFairness(trace: Trace, loop: Loop): readonly Suggestion[] {
+  const sentences = [...adviseOnSteps(trace, loop), ...adviseOnBranches(loop), ...adviseOnStrength(trace, loop)];
+  return sentences.length === 0 ? [] : [{ text: `This may be a bug of the design. ${sentences.join(" ")}` }];
+}
+
+function adviseOnSteps(trace: Trace, loop: Loop): string[] {
+  const resting = [...(loop.idleWithoutFairness ?? []), ...restingProcessesOf(trace, loop)];
+  if (loop.fairness.length > 0 && resting.length === 0) return [];
+  return [
+    `${describeWeakFairness(trace)} ${ONLY_IF} to run it while it stays enabled.`,
+    "Users and faults get no fairness.",
+  ];
+}
+
+function describeWeakFairness(trace: Trace): string {
+  if (trace.language !== "tla") return "Write `fair` before a `process` or `action`";
+  const [first, ...others] = processesOf(trace);
+  if (first === undefined) return "Add `WF_vars(A)` for an action `A`";
+  return first.self === undefined && others.length === 0 ? "Write `--fair algorithm`" : "Write `fair process`";
+}
+
+function adviseOnBranches(loop: Loop): string[] {
+  const declarations = unfairBranchesOf(loop).map(({ declaration }) => `\`${sanitize(declaration)}\``);
+  if (declarations.length === 0) return [];
+  return [`Add ${joinWords(declarations, "or")} ${ONLY_IF} that this branch is eventually taken.`];
+}
+
+function adviseOnStrength(trace: Trace, { fairness }: Loop): string[] {
+  if (processesOf(trace).length < 2 || !fairness.some(({ treatment }) => treatment === "impossible")) return [];
+  return [`Write \`fair+ process\`, or \`:+\` after a label, ${ONLY_IF} that other processes cannot always get ahead.`];
+}

@@ -1,0 +1,182 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
+import { check } from "../../src/check/check.js";
+import { describeGrowth, listAdvice } from "../../src/report/advice/after-check.js";
+import { applyRepair } from "../../src/report/advice/suggestion.js";
+import { selectionOf } from "../../src/report/formats/format-result.js";
+import { plain } from "../../src/report/style.js";
+import { formatCheck } from "../../src/report/text.js";
+import { compileTla } from "../../src/tla/index.js";
+import { modelOf } from "../support/spec.js";
+
+/* Obeys the advice of a check on specs with bugs. The bug stays visible, or the advice has named the assumption. */
+
+interface Spec {
+  readonly name: string;
+  readonly text: string;
+  /** Missing for `.steps`. */
+  readonly config: string | undefined;
+}
+
+/** Replaces a piece of the text, or of the configuration. */
+type Edit = readonly [string | RegExp, string];
+
+const append = (line: string): Edit => [/$/, `\n${line}`];
+const read = (name: string): string => readFileSync(new URL(`bugs/${name}`, import.meta.url), "utf8");
+
+function specOf(name: string, ...edits: readonly Edit[]): Spec {
+  let text = read(name);
+  let config = name.endsWith(".tla") ? read(name.replace(".tla", ".cfg")) : undefined;
+  for (const [old, replacement] of edits) {
+    const before = [text, config];
+    text = text.replace(old, replacement);
+    config = config?.replace(old, replacement);
+    expect([text, config]).not.toEqual(before);
+  }
+  return { name, text, config };
+}
+
+async function run({ name, text, config }: Spec, maxStates = 5000) {
+  const model =
+    config === undefined
+      ? modelOf(text, /^model (\w+)/m.exec(text)?.[1])
+      : present(compileTla(text, { name, config: { name: "M.cfg", text: config } }).model);
+  const result = await check(model, { engine: "reference", maxStates });
+  const report = formatCheck(result, { style: plain, source: model.source, ...selectionOf(model, undefined) });
+  return {
+    status: result.status,
+    report: `${report} ${describeGrowth(result, model) ?? ""}`.replace(/\s+/g, " "),
+    button: listAdvice(result, model).find(({ repair }) => repair),
+  };
+}
+
+describe("advice that leaves the bug visible", () => {
+  it.each<[string, string, string, ...Edit[]]>([
+    ["mutex.steps", "a wider range, such as `0..2`", "Exclusive", ["0..1", "0..2"]],
+    ["buffer.steps", "raise the `max`", "Fits", ["max 1", "max 2"]],
+    ["election.steps", "cap that value and keep the step", "Elected", ["How: Bound = cut", "How: Bound = capped"]],
+    ["batch.steps", "Users and faults get no fairness", "Saved", ["action Flush", "fair $&"]],
+    ["Batch.tla", "Add `WF_vars(A)` for an action", "Saved", ["[][Next]_vars", "$& /\\ WF_vars(Flush)"]],
+    ["Prime.tla", "no value; look for a missing prime", "Durable", ["FALSE /\\ cache = 0", "FALSE /\\ cache' = 0"]],
+    ["Start.tla", "add `x \\in …`, with each value", "Low", ["Init == y = 0", "$& /\\ x \\in 0..1"]],
+    ["Twice.tla", "remove it from `UNCHANGED`", "Once", [" /\\ UNCHANGED n", ""]],
+    ["Charge.tla", "add `return`", "Once", ["paid + 1", "$&; return"]],
+    ["unchecked.steps", "add `holds B`", "B", ["holds A", "holds A, B"]],
+    [
+      "stutter.steps",
+      "make it fair only by",
+      "Enters",
+      ["fair process", "process"],
+      append("fairness weak(i in 0..1): P(i) when not P(i) at rest"),
+    ],
+  ])("%s: %s", async (name, advice, claim, ...edits) => {
+    expect((await run(specOf(name))).report).toContain(advice);
+    expect((await run(specOf(name, ...edits))).report).toContain(`Fails: ${claim}.`);
+  });
+
+  it.each([
+    ["cache.steps", "Check that crash", "Durable"],
+    ["stuck.steps", "Let crashes stop", "Free"],
+  ])("%s: the button %s", async (name, label, claim) => {
+    const spec = specOf(name);
+    const repair = present((await run(spec)).button?.repair);
+    expect(repair.label).toBe(label);
+    expect((await run({ ...spec, text: applyRepair(spec.text, repair) })).report).toContain(`Fails: ${claim}.`);
+  });
+
+  it("a symmetric type", async () => {
+    const claim: Edit = [/One: .*/, "One: size({p in T: P(p) at use}) <= 1"];
+    const spec = specOf("loop.steps", ["p in 1..2", "p in T"], claim, append("type T = symmetric 2"));
+    expect((await run(spec)).report).toContain("Fails: One.");
+  });
+});
+
+describe("advice that can hide the bug names its assumption", () => {
+  it.each<[string, string, Edit]>([
+    ["overdraft.steps", "only if the real system allows this value, declare a wider range", ["0..1 =", "-1..1 ="]],
+    [
+      "leaders.steps",
+      "only if the real system allows several, let a step try each with `pick`",
+      [/known := the .*/, "pick m in 1..2 when leads[m] { known := m }"],
+    ],
+    [
+      "election.steps",
+      "A guard would assume that the real system stops at the bound",
+      ["How: Bound = cut", "How: Bound = guarded"],
+    ],
+    ["starve.steps", "a counter that no step or claim tests", ["version += 1", "version := min(version + 1, 3)"]],
+    [
+      "poison.steps",
+      "Add `fairness strong: Worker.ok` only if the real system guarantees that this branch is eventually taken",
+      append("fairness strong: Worker.ok"),
+    ],
+    ["Spin.tla", "after a label, only if the real system guarantees that other", ["fair process", "fair+ process"]],
+    ["Rest.tla", "Write `fair process` only if the real system guarantees", ["process (User", "fair $&"]],
+    ["batch.steps", "`process` or `action` only if the real system guarantees", [/^action/gm, "fair $&"]],
+    ["Batch.tla", "`A` only if the real system guarantees", ["[][Next]_vars", "$& /\\ WF_vars(Next)"]],
+    [
+      "reply.steps",
+      "Send the message that is missing. Only if the real system may go on without it, add a timeout",
+      ["receive _ from replies", "either { $& } or timeout { skip }"],
+    ],
+    ["pipes.steps", "Raise its `max` only if the real system guarantees room", ["max 1", "max 2"]],
+    [
+      "Prime.tla",
+      "Add `UNCHANGED cache` only if the real step keeps the value",
+      ["UNCHANGED acked", "$& /\\ UNCHANGED cache"],
+    ],
+    [
+      "locks.steps",
+      "Only if the real system may wait like this for ever, allow that with a `done when`",
+      append("done when forall t in 1..2: T(t) at {second, done}"),
+    ],
+    [
+      "cache.steps",
+      "Only if the real process cannot crash after its last statement, begin `on crash` with",
+      ["on crash {", "$& when not (Db at done) "],
+    ],
+  ])("%s: %s", async (name, assumption, edit) => {
+    expect((await run(specOf(name))).report).toContain(assumption);
+    expect((await run(specOf(name, edit))).status).toBe("holds");
+  });
+
+  it.each(["wake.steps", "order.steps", "Locks.tla"])("%s: the button for deadlock", async (name) => {
+    const spec = specOf(name);
+    const { button, report } = await run(spec);
+    expect(report).toMatch(/If work remains, that is a bug.* Only if the real system may end like this, add/);
+    expect(button?.text).toMatch(/Only if .* That allows every (other )?deadlock/);
+    const edited = applyRepair(spec.config ?? spec.text, present(button?.repair));
+    expect((await run(spec.config ? { ...spec, config: edited } : { ...spec, text: edited })).status).toBe("holds");
+  });
+
+  it("a constraint, which the verdict names too", async () => {
+    expect((await run(specOf("window.steps"), 3)).report).toContain("assumes that the real system stays inside");
+    const { report } = await run(specOf("window.steps", append("constraint Few: len(wire) <= 3")));
+    expect(report).toContain("Holds within Few");
+  });
+});
+
+describe("no advice offers the edit that only removes the failure", () => {
+  it.each([
+    ["mutex.steps", "is not in 0..1", /`when/],
+    ["buffer.steps", "max 1", /`when/],
+    ["pop.steps", "of an empty sequence", /hint/],
+    ["leaders.steps", "more than one element", /`min/],
+    ["Arm.tla", "no guard of this `CASE` is true", /OTHER/],
+    ["Batch.tla", "Fails: Saved", /WF_vars\(Next\)/],
+    ["outrun.steps", "is stuck at wait", /`done when \w/],
+    ["locks.steps", "are stuck at second", /`done when \w|gives up/],
+  ])("%s", async (name, failure, edit) => {
+    const { report, button } = await run(specOf(name));
+    expect(report).toContain(failure);
+    expect(report).not.toMatch(edit);
+    expect(button).toBeUndefined();
+  });
+
+  it("a `max` for a mailbox that grows", async () => {
+    const { report } = await run(specOf("reorder.steps"), 3);
+    expect(report).toContain("updates has no declared bound");
+    expect(report).not.toContain("`max`");
+  });
+});
