@@ -7,6 +7,7 @@ import type { CheckNote } from "../../src/engine/note.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Failure } from "../../src/explore/failure.js";
 import { adviseOnModel, listAdvice } from "../../src/report/advice/after-check.js";
+import { formatAssumedLines } from "../../src/report/advice/assumed.js";
 import { caveatsOf, describeCrashCaveat, isSerious } from "../../src/report/advice/crashes.js";
 import type { Suggestion } from "../../src/report/advice/suggestion.js";
 import { formatBlocked } from "../../src/report/blocked-steps.js";
@@ -51,6 +52,8 @@ export type CheckReport =
       /** The comment of the model in the spec. */
       readonly comment: string | undefined;
       readonly basis: string;
+      /** The lines about fairness and full mailboxes. */
+      readonly assumed: readonly string[];
       /** Unexpected failures come first, then those that the model expects, then invariants that are not inductive. */
       readonly outcomes: readonly Outcome[];
       /** If there is no initial state, the conditions that rule them all out. */
@@ -169,6 +172,7 @@ export async function checkSpec(
     ...verdict,
     comment: model.chosen?.doc,
     basis: formatBasis(result),
+    assumed: formatAssumedLines(result.assumes),
     outcomes: isOfOther ? outcomes.map((each) => ({ ...each, trace: undefined })) : outcomes,
     ...(isOfOther && { ofOtherVersion: result }),
     fault: fault && placeNote({ message: formatFaultMessage(fault, source), span: fault.span }, source),

@@ -5,6 +5,7 @@ import { dataFilesMember, languageMember } from "../engine/outline.js";
 import type { CheckResult, Cut, EngineUsed, SymmetryUsed } from "../engine/result.js";
 import type { PathState } from "../search/path.js";
 import { findFrozenClaims, findingsOf, findUntakenBranches } from "./findings.js";
+import { withAssumed } from "./outcome/assumed.js";
 import { claimResults } from "./outcome/claim-outcome.js";
 import { pathToFault } from "./outcome/confirm.js";
 import { coverageOf, statusOf } from "./outcome/grant-holds.js";
@@ -67,7 +68,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     symmetry: context.symmetry,
   };
   const { arms = [] } = search.evaluations ?? engine.counters;
-  const judged = engine.withEmptyClaims?.(result, arms) ?? result;
+  const judged = withAssumed(engine.withEmptyClaims?.(result, arms) ?? result, engine, arms);
   return withNotes(judged, [...findFrozenClaims(engine.model, judged), ...findUntakenBranches(engine, search)]);
 }
 

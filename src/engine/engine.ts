@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import type { Unsupported } from "./abi/unsupported.js";
 import type { ArmSet, Taken, UntakenArm } from "./arms.js";
+import type { FullMailbox } from "./assumed.js";
 import type { Calls } from "./calls.js";
 import type { Datum } from "./datum.js";
 import type { Language } from "./language.js";
@@ -65,6 +66,8 @@ export interface Engine<S> {
    * those that can only fail.
    */
   untakenArms?(taken: Taken): readonly UntakenArm[];
+  /** Returns the channels whose `max` made a `send` wait in the search with these `Counters.arms`. */
+  fullMailboxes?(arms: ArmSet): readonly FullMailbox[];
   /** Adds the findings and notes about empty claims, if the language has no `Outline.sites`. */
   withEmptyClaims?(result: CheckResult, arms: ArmSet): CheckResult;
   /** Returns what identifies the spec in a checkpoint. Default: all texts of the source, and the constants. */

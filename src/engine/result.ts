@@ -1,6 +1,7 @@
 import type { ClaimKind } from "../base/claims.js";
 import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Span } from "../base/source.js";
+import type { Assumed } from "./assumed.js";
 import type { CrashCaveatKind, CrashRepair } from "./crash-caveat.js";
 import type { Cut } from "./cut.js";
 import type { Count, Datum } from "./datum.js";
@@ -80,6 +81,8 @@ export interface CheckResult {
   readonly findings: readonly Finding[];
   /** Omitted if there are none. */
   readonly notes?: readonly CheckNote[] | undefined;
+  /** Omitted if the verdicts assume neither fairness nor that a `send` waits. */
+  readonly assumes?: Assumed | undefined;
   /** At most one of each kind. Omitted if there are none. */
   readonly crashCaveats?: readonly CrashCaveat[] | undefined;
   readonly callCaveat?: CallCaveat | undefined;

@@ -1,5 +1,6 @@
 import type { Span } from "../base/source.js";
 import type { Atom, RefinedSpec, ViewPart } from "./abi/parts.js";
+import type { AssumedFairness } from "./assumed.js";
 import type { Engine } from "./engine.js";
 import type { Formula, Formulas } from "./ltl.js";
 import type { Permutation } from "./permutations.js";
@@ -17,6 +18,8 @@ export interface TemporalSemantics<S> {
   /** Why no property can be decided, as a clause. */
   readonly doubt?: string | undefined;
   readonly fairness: Fairness;
+  /** See `Assumed.fairness`. It may have repeats. */
+  declaredFairness(): readonly AssumedFairness[];
   /** Missing if fairness is read from the graph, which then needs all steps. */
   readonly ofWalks?: WalkSemantics<S>;
   /** True if behaviours that leave a constraint do not count, as in TLC. */

@@ -67,7 +67,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
         style,
       ),
       [
-        ...formatVerdictLines(result, style, isExpected),
+        ...formatVerdictLines(result, style, isExpected, full),
         ...formatBoundLines(result.status === "holds" ? bounds : []),
         ...formatStrictLines(result, options),
         ...formatMissingNoReturnLines(result, options),

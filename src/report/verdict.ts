@@ -1,5 +1,6 @@
 import type { PlusCalUsed } from "../base/pluscal.js";
 import type { CheckResult, ClaimResult, Cut, SymmetryUsed } from "../engine/result.js";
+import { formatAssumedLines } from "./advice/assumed.js";
 import { caveatsOf, describeCrashCaveat, isSerious } from "./advice/crashes.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines } from "./blocked-steps.js";
@@ -18,12 +19,13 @@ export const UNMEMOISED =
   "The verdict is not affected. Please report this spec as a bug of Everystep.";
 
 /** Returns the last lines of a report: the verdict and the counts. The verdict says if the search was cut off. */
-export function formatVerdictLines(result: CheckResult, style: Style, isExpected = false): string[] {
+export function formatVerdictLines(result: CheckResult, style: Style, isExpected = false, isFull = false): string[] {
   if (hasOnlyAssumptions(result)) return [formatHeadline(result, style)];
   const lines = [
     formatHeadline(result, style, isExpected),
     ...formatBlockedLines(result.noStart ?? [], style),
     formatBasis(result),
+    ...formatAssumedLines(result.assumes, isFull),
   ];
   const met = result.postconditions?.flatMap(({ name, status }) => (status === "holds" ? sanitize(name) : [])) ?? [];
   if (met.length > 0 && !isAccepted(result)) lines.push(`True after the search: ${joinWords(met)}.`);

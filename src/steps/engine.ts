@@ -16,6 +16,7 @@ import { Interpreter } from "../typed/interpreter/semantics/interpreter.js";
 import { programOf } from "../typed/interpreter/semantics/program.js";
 import { InterpretedSemantics } from "../typed/interpreter/temporal/semantics.js";
 import type { Type, Variable } from "../typed/ir/ir.js";
+import { listFullMailboxes } from "../typed/program/full-mailboxes.js";
 import type { Program } from "../typed/program/program.js";
 import { eagerModel } from "../typed/symmetry/eager-evaluation.js";
 import { countPermutations, hasOldMailboxMarks, stateSymmetryOf } from "../typed/symmetry/orbits.js";
@@ -79,6 +80,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     symmetry: (selected = claims) => symmetryOf(program, selected),
     counters: { tried: system.tried, arms: system.arms, ...system.siteCounters },
     untakenArms: (taken) => findUntakenArms(program, taken),
+    fullMailboxes: (arms) => listFullMailboxes(model, arms),
     conclude: (result) => withoutSwitchedOff(result, program),
     identity: () => identityOf(program),
   };

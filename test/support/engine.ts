@@ -86,6 +86,7 @@ function drawnBehaviours(
         fault: () => branch++ >= 0,
       });
     },
+    declaredFairness: () => [],
     fairnessFault: undefined,
     conditionIn: () => true,
     fairness: {

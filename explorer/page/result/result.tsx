@@ -134,6 +134,11 @@ function Done({ session, spec, report }: DoneProps) {
             <Prose text={line} />
           </p>
         ))}
+        {report.assumed.map((line) => (
+          <p key={line} class="assumed" hidden={isBrief}>
+            <Prose text={line} />
+          </p>
+        ))}
         {comment && !isOutdated && (
           <p class="comment">
             <Prose text={comment} />

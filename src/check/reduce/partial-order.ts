@@ -91,6 +91,7 @@ function withOnlyTraces(result: CheckResult): CheckResult {
     claims,
     findings: [],
     notes: undefined,
+    assumes: undefined,
     exact: false,
     status: hasFailed ? "fails" : "incomplete",
   };

@@ -3,6 +3,7 @@ import type { Span } from "../../base/source.js";
 import { asLabelStep } from "../../engine/label-step.js";
 import type { Outline } from "../../engine/outline.js";
 import { type CheckResult, compareExpectations, type Trace, type TraceStep } from "../../index.js";
+import { describeAssumed } from "../../report/advice/assumed.js";
 import { caveatsOf, describeCrashCaveat } from "../../report/advice/crashes.js";
 import { formatBlocked } from "../../report/blocked-steps.js";
 import { formatClaimName, formatOutcome } from "../../report/claims.js";
@@ -73,7 +74,8 @@ function textOf(result: CheckResult, hasPassed: boolean): string {
   const expected = hasPassed && result.status === "fails" ? ", as expected" : "";
   const unexpected = !hasPassed && result.status === "holds" ? ", but not as the model expects" : "";
   const effort = `${pluralize(result.counts.states, "state")} in ${formatDuration(result.seconds)}`;
-  return `${sign} ${[`${verdict}${expected}${unexpected}`, ...caveats].join(". ")} — ${effort}`;
+  const assumed = describeAssumed(result.assumes).map(([assumption]) => assumption.replace(/\.$/, ""));
+  return `${sign} ${[`${verdict}${expected}${unexpected}`, ...caveats, ...assumed].join(". ")} — ${effort}`;
 }
 
 class Report {

@@ -109,7 +109,7 @@ function joined(all: readonly Flags[]): Flags {
     evaluated: join("evaluated"),
     witnessed: join("witnessed"),
     arms: joinArms(
-      all[0]?.arms?.length ?? 0,
+      all.reduce((longest, { arms = [] }) => Math.max(longest, arms.length), 0),
       all.map(({ arms }) => arms),
     ),
     warnings: warnings.filter(({ span }, at) => warnings.findIndex((first) => first.span.start === span.start) === at),

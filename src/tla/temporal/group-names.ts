@@ -1,3 +1,4 @@
+import type { AssumedFairness } from "../../engine/assumed.js";
 import { valueIn } from "../engine/explain/parts.js";
 import { isGenerated, oneLine } from "../engine/explain/text.js";
 import { type Binding, type Conjunct, calledDefinition, isConstant, partOf } from "../engine/terms.js";
@@ -23,13 +24,28 @@ export function groupName(evaluator: Evaluator, { term, bindings }: Conjunct): s
   return calls !== undefined || values.length === 0 ? name : `${name} with ${values.join(", ")}`;
 }
 
+/** Describes a temporal conjunct of a specification as written, without the values of its names. */
+export function declaredFairnessOf(evaluator: Evaluator, { term }: Conjunct): AssumedFairness {
+  const { expr } = term;
+  if (expr.kind !== "fairness") return { name: oneLine(evaluator, expr) };
+  const action = argumentOf(partOf(term, expr.action));
+  const name = exemptedText(evaluator, action, writtenText) ?? writtenText(evaluator, action);
+  return { strength: expr.strength, name };
+}
+
+/** A process or label of PlusCal has its name alone. */
+function writtenText(evaluator: Evaluator, term: Term): string {
+  const name = isGenerated(evaluator, term.expr) ? calledDefinition(term)?.name : undefined;
+  return name ?? oneLine(evaluator, term.expr);
+}
+
 /** `P(1) outside ncs` for the fairness of a PlusCal process with the label `ncs:-`. */
-function exemptedText(evaluator: Evaluator, term: Term): string | undefined {
+function exemptedText(evaluator: Evaluator, term: Term, nameOf = callsText): string | undefined {
   const [guard, call, other] = term.expr.kind === "and" ? term.expr.items : [];
   if (guard === undefined || call === undefined || other !== undefined) return undefined;
   const [, labels] =
     /^\(?pc\[[^\]]*\] (?:# |\\notin \{)("\w+"(?:, "\w+")*)\}?\)?$/.exec(oneLine(evaluator, guard)) ?? [];
-  const name = isGenerated(evaluator, guard) ? callsText(evaluator, partOf(term, call)) : undefined;
+  const name = isGenerated(evaluator, guard) ? nameOf(evaluator, partOf(term, call)) : undefined;
   return labels && name && `${name} outside ${labels.replaceAll('"', "").replaceAll(", ", "/")}`;
 }
 

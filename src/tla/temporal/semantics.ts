@@ -10,6 +10,7 @@ import type { Machine, Predicate } from "../engine/machine.js";
 import { hashValues, haveSameValues, load, type State } from "../engine/state.js";
 import { unfolded } from "../engine/terms.js";
 import type { Term } from "../evaluate/index.js";
+import { declaredFairnessOf } from "./group-names.js";
 import { livenessOf } from "./liveness.js";
 import { RecordedSystem } from "./recorded-system.js";
 
@@ -71,6 +72,8 @@ export function temporalSemantics(machine: Machine, system: TransitionSystem<Sta
       },
     },
     fairness: NO_GROUPS,
+    declaredFairness: () =>
+      machine.behaviour?.temporal.map((each) => declaredFairnessOf(machine.evaluator, each)) ?? [],
     fairnessFault: undefined,
     staysInConstraints: machine.options.staysInConstraints,
     hasLoops: hasKeys(machine.spec, machine.options),

@@ -3,7 +3,7 @@ import type { CompiledModel, EmittedFunctions } from "../../engine/abi/abi.js";
 import type { CompileModelOptions } from "../../engine/language.js";
 import { hasCrashes } from "../ir/crashes.js";
 import type { ExprAtom, ExprPart, RefinedModel } from "../program/atoms.js";
-import { armWordsOf } from "../program/fair-choices.js";
+import { armWordsOf } from "../program/full-mailboxes.js";
 import type { Program } from "../program/program.js";
 import { stateSymmetryOf } from "../symmetry/orbits.js";
 import { countTransitions, ModuleContext } from "./context/module-context.js";
@@ -87,7 +87,7 @@ function emitFunctions(
     present(context.model.claims[at]),
   );
   const functions = {
-    initial: writeInitial(context),
+    initial: writeInitial(context, arms.address),
     ...expandByMember({
       context,
       frames: context.frames,

@@ -47,11 +47,6 @@ export function stutterWordOf(model: Model): number {
   return wordsFor(model.arms?.length ?? 0);
 }
 
-/** Returns the length of `Counters.arms`. */
-export function armWordsOf(model: Model): number {
-  return stutterWordOf(model) + (fairChoicesOf(model).size > 0 ? 1 : 0);
-}
-
 export function hasStuttered(model: Model, arms: ArmSet): boolean {
   return fairChoicesOf(model).size > 0 && hasArm(arms, 32 * stutterWordOf(model));
 }

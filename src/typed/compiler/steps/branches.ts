@@ -32,6 +32,8 @@ export interface Branch {
   readonly arms?: number | undefined;
   /** Address of a word that a stuttering branch sets to 1: see program/fair-choices.ts. */
   readonly stuttered?: number | undefined;
+  /** Address of `Counters.arms`, if a `send` records there that it waits: see program/full-mailboxes.ts. */
+  readonly fullMailboxes?: number | undefined;
   /** Defined if the actor of each branch is needed. */
   readonly actors?: { setOther(f: FunctionContext): void } | undefined;
   /** The process that takes the step. Its parameter is a bound name. */

@@ -1,6 +1,7 @@
 import { present } from "../../../base/present.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import type { Channel, Expr, StatementNode, Type } from "../../ir/ir.js";
+import { fullWordOf } from "../../program/full-mailboxes.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import type { FunctionContext } from "../context/function-context.js";
 import { findKey, variablePlace } from "../expressions/access.js";
@@ -24,7 +25,10 @@ export function send(statement: StatementNode<"send">, f: FunctionContext, branc
   const index = mailboxIndex(channel, statement.key, f);
   const mailbox = mailboxAt(channel, index, f);
   const { type, node, place, length } = mailbox;
-  if (channel.max !== undefined) code.get(length).i32(lengthBound(channel.max)).op("i32.ge_u").brIf(branch.next);
+  if (channel.max !== undefined) {
+    code.get(length).i32(lengthBound(channel.max)).op("i32.ge_u");
+    blockIfFull(statement.channel, f, branch);
+  }
   if (node !== undefined) {
     code.get(value);
     addToNode(node, type.of, channel.fifo ? "end" : "sorted", f);
@@ -37,6 +41,16 @@ export function send(statement: StatementNode<"send">, f: FunctionContext, branc
   code.get(value);
   write(mailbox.element(at), f);
   addToLength(mailbox, 1, f);
+}
+
+/** Pops whether the mailbox is full. */
+function blockIfFull(channel: number, { code, context }: FunctionContext, { fullMailboxes, next }: Branch): void {
+  if (fullMailboxes === undefined) {
+    code.brIf(next);
+    return;
+  }
+  const address = fullMailboxes + 4 * fullWordOf(channel, context.model);
+  code.if("none", () => code.i32(address).i32(1).memory("i32.store").br(next));
 }
 
 /** Moves each later message up by one, and `at` down to the position of the new message. */

@@ -18,7 +18,7 @@ import { writeStatements } from "./statements.js";
  * `initial()` emits the initial states. It chooses initial values variable by variable, the last one fastest, then runs
  * `init`. In a state of all 0 bits, mailboxes are empty and processes are at their first labels.
  */
-export function writeInitial(context: ModuleContext): DefinedFunction {
+export function writeInitial(context: ModuleContext, armsAddress: number): DefinedFunction {
   const branches = context.function([], ["i32"]);
   const f = new FunctionContext(context, branches.code, undefined);
   f.frame = f.frames.at(0);
@@ -27,7 +27,8 @@ export function writeInitial(context: ModuleContext): DefinedFunction {
     .i32(0)
     .i32(context.layout.words * 4)
     .memoryFill();
-  writeAlternative(f, { transition: -1, running: undefined }, (branch) => writeInitialisations(0, f, branch));
+  const start = { transition: -1, running: undefined, fullMailboxes: armsAddress };
+  writeAlternative(f, start, (branch) => writeInitialisations(0, f, branch));
   f.code.i32(0);
   const all = context.function([], []);
   all.code.call(branches).op("drop");

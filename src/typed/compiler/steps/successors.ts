@@ -172,6 +172,7 @@ function branchOf(
     testUnwanted,
     part,
     arms,
+    fullMailboxes: arms,
     stuttered: arms !== undefined && fairChoicesOf(model).has(body) ? arms + 4 * stutterWordOf(model) : undefined,
     actors,
   };

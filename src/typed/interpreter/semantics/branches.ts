@@ -49,11 +49,14 @@ export interface BranchVisitor {
   end(frame: Frame): boolean;
   /** Called if a branch fails; `frame` is that of its last choice. */
   fault(fault: Fault, frame: Frame): boolean;
+  /** Called if a `send` finds a mailbox of this channel full. */
+  readonly full?: ((channel: number) => void) | undefined;
   /** Called if a branch is blocked; `frame` is the one before the blocking point. Returns false to stop. */
   readonly blocked?: ((point: BlockingPoint, frame: Frame) => boolean) | undefined;
 }
 
 export function reportBlocked(point: BlockingPoint, frame: Frame, visitor: BranchVisitor): boolean {
+  if (point.kind === "send") visitor.full?.(point.channel);
   return visitor.blocked === undefined || visitor.blocked(point, frame);
 }
 

@@ -11,7 +11,8 @@ import {
 } from "../../../engine/transition-system.js";
 import { hasCrashes } from "../../ir/crashes.js";
 import type { Expr, Model } from "../../ir/ir.js";
-import { armWordsOf, fairChoicesOf, stutterWordOf } from "../../program/fair-choices.js";
+import { fairChoicesOf, stutterWordOf } from "../../program/fair-choices.js";
+import { armWordsOf, fullWordOf } from "../../program/full-mailboxes.js";
 import type { Program, SiteCounters } from "../../program/program.js";
 import type { Value } from "../../values/value.js";
 import { holds } from "./expressions.js";
@@ -38,6 +39,9 @@ export class Interpreter implements TransitionSystem<State> {
   readonly #isFairChoice: readonly boolean[];
   /** Shared by all predicates, which are evaluated one at a time. */
   readonly #environment: Value[];
+  readonly #noteFull = (channel: number): void => {
+    this.arms[fullWordOf(channel, this.#model)] = 1;
+  };
 
   /** `claims`: indices into `Model.claims` of those that `invariant`, `reachable` and `stepInvariant` evaluate. */
   constructor(
@@ -65,6 +69,7 @@ export class Interpreter implements TransitionSystem<State> {
     const { draws } = this;
     eachInitialBranch(this.program, {
       draws,
+      full: this.#noteFull,
       end: (frame) => {
         if (draws !== undefined) draws.successors += 1;
         return visitor.state(new State(frame.values));
@@ -78,6 +83,7 @@ export class Interpreter implements TransitionSystem<State> {
     const arms: number[] = [];
     eachBranch(this.#model, this.frame(state), {
       arms,
+      full: this.#noteFull,
       draws: this.draws,
       omitsCrashes: visitor.omitsCrashes,
       tried: (transition) => {

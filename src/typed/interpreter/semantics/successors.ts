@@ -145,7 +145,7 @@ function isInPart({ labels, branches }: StepPart, label: number, { trail = [] }:
 }
 
 /** Receives the branches out of a state, each with the index of its transition. */
-export interface SuccessorVisitor extends Pick<BranchVisitor, "arms" | "draws" | "omitsCrashes"> {
+export interface SuccessorVisitor extends Pick<BranchVisitor, "arms" | "full" | "draws" | "omitsCrashes"> {
   tried?(transition: number): void;
   end(frame: Frame, transition: number, running: RunningProcess | undefined): boolean;
   fault(fault: Fault, frame: Frame, transition: number, running: RunningProcess | undefined): boolean;
@@ -223,6 +223,7 @@ export function eachBranch(model: Model, frame: Frame, visitor: SuccessorVisitor
     const visitorAt = (label: number, running: RunningProcess | undefined): BranchVisitor => ({
       running,
       arms: visitor.arms,
+      full: visitor.full,
       draws,
       omitsCrashes: visitor.omitsCrashes,
       tried: () => visitor.tried?.(base + label),

@@ -1,6 +1,7 @@
 import { Map as ImmutableMap, List } from "immutable";
 import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
+import type { AssumedFairness } from "../../../engine/assumed.js";
 import { datumText } from "../../../engine/datum-text.js";
 import type { Permutation } from "../../../engine/permutations.js";
 import type { FairGroup, Fairness } from "../../../engine/temporal.js";
@@ -168,6 +169,28 @@ export class Actors implements Fairness {
     const { name } = present(kind === "action" ? actions[index] : processes[index]);
     return groupName(name, wanted) + (part === undefined ? "" : `.${part.text}`);
   }
+}
+
+/** Lists the fairness as written, first that of branches, labels and outcomes. */
+export function listDeclaredFairness(program: Program): AssumedFairness[] {
+  const { actions, processes, fairness } = program.model;
+  const frame = new Frame(program);
+  const textOf = ({ kind, index, arguments: values, part }: StepReference): string => {
+    const { name } = present(kind === "action" ? actions[index] : processes[index]);
+    const texts = values.map((value) => (value === undefined ? "_" : frame.text(value.span)));
+    return name + (texts.length === 0 ? "" : `(${texts.join(", ")})`) + (part === undefined ? "" : `.${part.text}`);
+  };
+  const describe = ({ strength, group, writtenCondition }: FairnessGroup): AssumedFairness => {
+    const steps = group.map(textOf).join(" or ");
+    return { strength, name: writtenCondition ? `${steps} when ${frame.text(writtenCondition.span)}` : steps };
+  };
+  return [
+    ...fairness.filter(({ condition }) => condition !== undefined).map(describe),
+    ...[...processes, ...actions].flatMap(({ fairness: strength, name }) =>
+      strength === "none" ? [] : { strength, name },
+    ),
+    ...fairness.filter(({ condition }) => condition === undefined).map(describe),
+  ];
 }
 
 function memberOf({ kind, index, arguments: values, part }: StepReference, frame: Frame): Member {

@@ -1,4 +1,5 @@
 import { present } from "../../../base/present.js";
+import type { AssumedFairness } from "../../../engine/assumed.js";
 import type { AvoidedBranch, Explanation } from "../../../engine/result.js";
 import type { InductionOptions, Property, TemporalSemantics } from "../../../engine/temporal.js";
 import { resultOrFault, type Truth } from "../../../engine/transition-system.js";
@@ -13,7 +14,7 @@ import { Frame, State } from "../semantics/frame.js";
 import type { Interpreter } from "../semantics/interpreter.js";
 import { eachBranch, type TransitionSource, transitionSources } from "../semantics/successors.js";
 import { findAvoidedBranches, findIdleWithoutFairness } from "./avoided-branches.js";
-import { Actors, NO_ACTOR } from "./fairness.js";
+import { Actors, listDeclaredFairness, NO_ACTOR } from "./fairness.js";
 import { finestPropertyOf, propertyOf } from "./property-to-ltl.js";
 import { type EngineOfProgram, type InterpretedMapping, refinementOf } from "./refinement.js";
 
@@ -37,6 +38,10 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     this.#isRecorded = this.#origins.some(
       ({ stepper }, at) => (stepper.kind === "action" || system.hasCrashes) && this.#mayBeFair[at],
     );
+  }
+
+  declaredFairness(): readonly AssumedFairness[] {
+    return listDeclaredFairness(this.#system.program);
   }
 
   /** A condition is evaluated when a step needs it. One about a state is evaluated once. */

@@ -1,0 +1,41 @@
+import type { ArmSet } from "../../engine/arms.js";
+import type { AssumedFairness } from "../../engine/assumed.js";
+import type { Engine } from "../../engine/engine.js";
+import type { CheckResult, ClaimResult } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import { demandsProgress } from "../../liveness/vacuity.js";
+import { isGranted } from "./grant-holds.js";
+
+/** Adds `CheckResult.assumes`. `arms`: those of its search. */
+export function withAssumed<S>(result: CheckResult, engine: Engine<S>, arms: ArmSet): CheckResult {
+  const declared = result.claims.slice(1);
+  const written = declared.filter((_, claim) => !engine.model.claims[claim]?.isProviso);
+  const needsAllStates = result.status === "holds" || written.some(isAboutAllStates);
+  const mailboxes = needsAllStates ? (engine.fullMailboxes?.(result.exact ? arms : []) ?? []) : [];
+  const hasLiveness = declared.some((each, claim) => isGranted(each) && mayNeedFairness(claim, engine));
+  const fairness = hasLiveness ? withoutRepeats(engine.temporal().declaredFairness()) : [];
+  if (fairness.length + mailboxes.length === 0) return result;
+  return {
+    ...result,
+    assumes: { ...(fairness.length > 0 && { fairness }), ...(mailboxes.length > 0 && { mailboxes }) },
+  };
+}
+
+/** True for a verdict that has no trace as its evidence. */
+function isAboutAllStates(claim: ClaimResult): boolean {
+  return claim.kind === "reachable" ? claim.status === "fails" : isGranted(claim);
+}
+
+function mayNeedFairness<S>(claim: number, engine: Engine<S>): boolean {
+  const { model } = engine;
+  const kind = model.claims[claim]?.kind;
+  if (kind === "refines") return languageOf(model).refinement?.hasAbstractFairness(model, claim) ?? false;
+  if (kind !== "property") return false;
+  const { assumptions, conjuncts, formulas } = engine.temporal().property(claim);
+  // Formulas need not be machine closed, so they can also rule out a violation of safety.
+  return assumptions !== undefined || conjuncts.some(({ formula }) => demandsProgress(formula, formulas));
+}
+
+function withoutRepeats(all: readonly AssumedFairness[]): AssumedFairness[] {
+  return [...new Map(all.map((each) => [`${each.strength} ${each.name}`, each])).values()];
+}

@@ -1,0 +1,21 @@
+import type { Count } from "./datum.js";
+
+/** What the real system has to guarantee for the verdicts to apply to it. It changes no status. */
+export interface Assumed {
+  /** All fairness of the spec, if a liveness claim holds. Within one strength, that of parts of steps comes first. */
+  readonly fairness?: readonly AssumedFairness[] | undefined;
+  /** The channels whose `max` made a `send` wait. If that was not recorded in all states, all with a `max`. */
+  readonly mailboxes?: readonly FullMailbox[] | undefined;
+}
+
+export interface AssumedFairness {
+  /** Omitted for a temporal conjunct of a TLA+ specification that is neither `WF` nor `SF`. */
+  readonly strength?: "weak" | "strong" | undefined;
+  /** As declared, once for all instances: `Worker`, `Worker.ok`, `Send(p) or Retry(p) when up`. */
+  readonly name: string;
+}
+
+export interface FullMailbox {
+  readonly channel: string;
+  readonly max: Count;
+}
