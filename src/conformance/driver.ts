@@ -12,7 +12,7 @@ export interface Driver<System = unknown> {
   /**
    * A function for each action, label (`P.wait`, `P.rpc.await`) or process. `args` has the parameters by name, for a
    * label of a procedure also those of the procedure. `choices` has the other names that the step binds: the program
-   * has to follow those that the function reads.
+   * has to follow those that the function reads. Likewise, `choices.either` lists the named branches to take.
    */
   readonly actions: Readonly<Record<string, Action<System> | undefined>>;
   /** Returns the values of some variables, parts of variables, or definitions without parameters. */

@@ -40,7 +40,11 @@ export function unknownInLog(place: string, problem: string, hint: string): Call
 
 export function tooManySteps(name: string): CallError {
   const message = `${name} has more than ${groupDigits(limits.testedSteps.value)} steps, too many to cover`;
-  return callError("E0793", message, "use smaller constants or a constraint, or limit the states with a budget");
+  return callError(
+    "E0793",
+    message,
+    "`--max-states`, or `maxStates` of `testProgram`, covers the nearest states; the others stay untested",
+  );
 }
 
 export function pathsTooLong(name: string): CallError {

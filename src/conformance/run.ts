@@ -181,15 +181,19 @@ export class Run {
     const choices = {};
     const names = this.subject.namesOfChoices(edge);
     const values = names.length === 0 ? {} : toMembers(this.subject.graph.choices(edge));
-    for (const name of names) {
-      const get = (): unknown => read.add(name) && (Object.hasOwn(values, name) ? values[name] : undefined);
-      Object.defineProperty(choices, name, { get, enumerable: true });
-    }
+    const choose = (name: string): unknown => {
+      read.add(name);
+      return Object.hasOwn(values, name) ? values[name] : undefined;
+    };
+    // The branches are no property, so a driver that copies or logs its choices need not follow them.
+    for (const name of names.filter((each) => each !== this.subject.graph.calls.branchChoice))
+      Object.defineProperty(choices, name, { get: () => choose(name), enumerable: true });
     if (edge.from === this.subject.graph.root) return choices;
     return new Proxy(choices, {
       get(target, name) {
         if (typeof name === "symbol" || name in target || name === "then" || name === "toJSON")
           return Reflect.get(target, name);
+        if (names.includes(name)) return choose(name);
         throw new TypeError(`${edge.call.name} binds no ${quote(name)}; ${hintFor(name, names)}`);
       },
     });

@@ -1,6 +1,6 @@
 import { present } from "../base/present.js";
 import type { Edge } from "./graph.js";
-import { Run, type Subject } from "./run.js";
+import { Run } from "./run.js";
 import { now } from "./time-limit.js";
 
 /*
@@ -23,7 +23,7 @@ export async function shrink(failed: Run, deadline: number): Promise<{ run: Run;
       const key = path.map(({ id }) => id).join();
       if (tried.has(key) || path.length >= best.made.length) continue;
       tried.add(key);
-      const run = await repeat(best.subject, path);
+      const run = await repeat(best, path);
       isShorter = run.failure?.kind === kind;
       if (!isShorter) continue;
       best = run;
@@ -31,7 +31,7 @@ export async function shrink(failed: Run, deadline: number): Promise<{ run: Run;
     }
   }
   if (best !== failed || isLate()) return { run: best, isRepeatable: best !== failed || undefined };
-  const again = await repeat(best.subject, pathOf(best));
+  const again = await repeat(best, pathOf(best));
   return { run: best, isRepeatable: again.failure !== undefined };
 }
 
@@ -50,15 +50,18 @@ function* candidatesFor(run: Run): Generator<readonly Edge[]> {
     for (let other = one + 2; other < length; other++) yield path.toSpliced(other, 1).toSpliced(one, 1);
 }
 
-async function repeat(subject: Subject, path: readonly Edge[]): Promise<Run> {
+async function repeat({ subject, made }: Run, path: readonly Edge[]): Promise<Run> {
   const { graph } = subject;
+  const { branchChoice = "" } = graph.calls;
+  const branches = made.some(({ read }) => read.has(branchChoice)) ? [branchChoice] : [];
   const run = new Run(subject);
   try {
     for (const like of path) {
-      const read = subject.namesOfChoices(like);
+      const bound = subject.namesOfChoices(like).filter((name) => name !== branchChoice);
       const [edge] = run.enabled.filter(({ call }) => call === like.call);
       if (edge === undefined) continue;
-      const [same = edge] = graph.outcomesLike(edge.from, like, read);
+      const [similar = edge] = graph.outcomesLike(edge.from, like, branches);
+      const [same = similar] = graph.outcomesLike(edge.from, like, [...bound, ...branches]);
       if ((await run.take(same)) === "lost") break;
     }
   } finally {

@@ -25,6 +25,8 @@ export interface Calls<S> {
   value(state: S, slot: number): Datum;
   /** The indices of the variables whose sequences have no order: channels that are not `fifo`. */
   readonly bags?: readonly number[];
+  /** The name of the choice that lists the named branches of a step, if the language has them. */
+  readonly branchChoice?: string;
   /** An operator by which the spec draws random values, so that its steps are not all that it allows. */
   readonly random?: string | undefined;
   /** Unlike those of `Engine.system`, these never identify states that have different values. */

@@ -18,6 +18,7 @@ import { statementsIn } from "../program/program.js";
 import { fromDatum, toDatum } from "../values/datum.js";
 import { bindingsOf, namesOfBinders } from "../values/evaluation-rules.js";
 import type { Value } from "../values/value.js";
+import { BRANCH_CHOICE, branchChoiceIn, branchesTaken } from "./branch-choice.js";
 import { argumentsOf, innermostCall, type ProcedureParameter, procedureParameters } from "./call-arguments.js";
 import { blockedIn } from "./explain/deadlock.js";
 import { describeBranches, type Instance } from "./explain/step.js";
@@ -84,6 +85,7 @@ export function callsOf(system: Interpreter, definitions: readonly string[]): Ca
     },
     value: (state, slot) => datumOf(present(state.values[slot]), slot),
     bags: model.channels.flatMap(({ fifo, slot }) => (fifo ? [] : [slot])),
+    branchChoice: BRANCH_CHOICE,
     hash: (state) => state.hash,
     equals: (left, right) => left.equals(right),
   };
@@ -120,9 +122,12 @@ function addBranches(
       fault,
       calls,
       describe: () => present(describeBranches(system, state, instance)[length - first]).step,
-      choices() {
+      choices(name) {
         const bound = trail.filter((event) => event.kind === "name").filter(({ binding }) => !temporaries.has(binding));
-        return bound.sort((a, b) => Number(own.has(b.binding)) - Number(own.has(a.binding))).map(namedValue);
+        const values = bound.sort((a, b) => Number(own.has(b.binding)) - Number(own.has(a.binding))).map(namedValue);
+        const signature = names.find((each) => each.name === name);
+        const hasBranches = signature?.choices.some((each) => each.name === BRANCH_CHOICE);
+        return hasBranches ? [...values, branchesTaken(trail)] : values;
       },
     });
     return --left > 0;
@@ -168,7 +173,7 @@ function sourceOf(stepper: Stepper, model: Model, temporaries: ReadonlySet<Bindi
       const positions = parameters.flatMap(({ patterns }) =>
         patterns.map((pattern) => (pattern.kind === "binding" ? pattern.binding : undefined)),
       );
-      const names = [{ name, parameters: bindings, choices: choicesIn(body) }];
+      const names = [{ name, parameters: bindings, choices: [...choicesIn(body), ...branchChoiceIn(body)] }];
       return { ...common, kinds: [{ names, own: boundWithin(span, body) }], bindings, positions };
     }
     case "process": {
@@ -198,8 +203,9 @@ function kindsOf(process: Process, parameters: readonly Binding[]): readonly Ste
   const byLabel = new Map<Label, StepKind>();
   for (const [written, copies] of byName) {
     const added = procedureParameters(copies, process.parameter);
-    const choices = choicesOfCopies(copies);
-    allChoices.push(...choices.map((each) => ({ ...each, isOptional: true })));
+    const bound = choicesOfCopies(copies);
+    const choices = [...bound, ...branchChoiceOf(copies)];
+    allChoices.push(...bound.map((each) => ({ ...each, isOptional: true })));
     const names = [{ name: `${name}.${written}`, parameters: [...parameters, ...added], choices }, ofProcess];
     for (const label of copies) {
       const call = innermostCall(label);
@@ -207,12 +213,17 @@ function kindsOf(process: Process, parameters: readonly Binding[]): readonly Ste
       byLabel.set(label, { names, own, within: call && { call, parameters: added } });
     }
   }
+  allChoices.push(...branchChoiceOf(labels));
   const kinds = labels.map((label) => present(byLabel.get(label)));
   const crash = crashBlockOf(process);
   if (crash === undefined) return kinds;
-  const names = [{ name: `${name}.crash`, parameters, choices: choicesIn(crash) }];
+  const names = [{ name: `${name}.crash`, parameters, choices: [...choicesIn(crash), ...branchChoiceIn(crash)] }];
   const bodies = labels.flatMap(({ body }) => body);
   return [...kinds, { names, own: boundWithin(span, bodies) }];
+}
+
+function branchChoiceOf(labels: readonly Label[]): readonly Parameter[] {
+  return branchChoiceIn(labels.flatMap(({ body }) => withoutCrash(body)));
 }
 
 /** The last step of a procedure runs on in its caller, so the copies of a label can bind different names. */

@@ -14,6 +14,8 @@ import type { Activation } from "./recursion.js";
 export type StepEvent =
   | { readonly kind: "argument"; readonly value: Value }
   | { readonly kind: "branch" | "crash"; readonly branch: NamedBranch }
+  /** The branch that was taken, named or not, of an `either` with `names`. */
+  | { readonly kind: "either"; readonly names: readonly (NamedBranch | undefined)[]; readonly index: number }
   | { readonly kind: "name"; readonly binding: Binding; readonly value: Value; readonly isTemporary?: true }
   /** A call or an iteration begins or ends, and so replaces the value of a named variable. */
   | { readonly kind: "scope"; readonly slot: number; readonly old: Value }

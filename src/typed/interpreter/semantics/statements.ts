@@ -13,7 +13,7 @@ import { type Alternative, alternativesOf, type BranchVisitor, type Progress, re
 import { receive, send } from "./channels.js";
 import { assertionFailed, noneInPath } from "./errors.js";
 import { bindLet, evaluate, holds, selectArm } from "./expressions.js";
-import type { Frame, Place } from "./frame.js";
+import type { Frame, Place, StepEvent } from "./frame.js";
 import { elementsIn, iterate } from "./sets.js";
 import { recordWitnesses } from "./witnesses.js";
 
@@ -175,9 +175,12 @@ function* branchesOf(
   visitor: BranchVisitor,
   continuation: Continuation,
 ): Generator<Alternative> {
+  const { names, hasCrash } = statement;
   for (const index of statement.branches.keys()) {
-    const branch = statement.names?.[index];
-    const chosen = branch ? frame.record({ kind: statement.hasCrash ? "crash" : "branch", branch }) : frame.record();
+    const branch = names?.[index];
+    const events: StepEvent[] = names === undefined || hasCrash ? [] : [{ kind: "either", names, index }];
+    if (branch) events.push({ kind: hasCrash ? "crash" : "branch", branch });
+    const chosen = frame.record(...events);
     yield { frame: chosen, run: () => runArm(statement, index, chosen, visitor, continuation) };
   }
 }
