@@ -74,7 +74,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["states", "`states n`: the model expects n reachable states."],
   ["steps", "The number of steps that the model expects, in the search or in a shortest counterexample."],
   ["depth", "`depth n`: the model expects this depth of the search."],
-  ["done when", "`done when p`: stopping where p is true is no deadlock. The real system must have no work left."],
+  ["done when", "`done when p`: the system may stop where p is true. This assumes that no work remains there."],
   ["done", "A process is at `done` after its last statement."],
   ["when", "`when p`: the step is enabled only if p is true here. After `x in S`, it selects the elements with p."],
   ["assert", '`assert p` claims that p is true here. `assert p says "…"` adds a sentence for its failure.'],
