@@ -37,7 +37,6 @@ Known == \\E i \\in {0, 1} : x = i
 
 it.each([
   ["M.tla", "1; y", "1\ny", "Insert `;`"],
-  ["M.tla", "y := 2", "y = 2", "Assign with `:=`"],
   ["M.tla", "\\in", "in", "Replace with `\\in`"],
   ["M.tla", "} : x", "} x", "Insert `:`"],
   ["M.cfg", "T Known", "T Knwon", "Replace with `Known`"],
@@ -52,6 +51,9 @@ it.each([
   ["M.tla", "[](A => x' > x)", "N = 2"],
   ["M.tla", "<>(A /\\ x' > x)", "N = 2"],
   ["M.tla", "WF_(A)", "N = 2"],
+  ["M.tla", "[](!x = 1)", "N = 2"],
+  ["M.tla", "[](x / 2 = 0)", "N = 2"],
+  ["M.tla", "[]({x} \\subset {1})", "N = 2"],
   ["M.cfg", "TRUE", "N"],
 ])("does not put the example of a hint into %s, for %s with %s", async (file, property, constant) => {
   const text = `---- MODULE M ----

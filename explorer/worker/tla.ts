@@ -2,7 +2,7 @@ import type { CodeAction, EditorDiagnostic } from "everystep";
 import { type Diagnostic, isError } from "../../src/base/diagnostic.js";
 import { applyFix, codeActionOf, removesError } from "../../src/base/editor/fixes.js";
 import { rangeOf } from "../../src/base/editor/positions.js";
-import { type Fix, proposeFixes } from "../../src/base/editor/propose-fixes.js";
+import { proposeFixes } from "../../src/base/editor/propose-fixes.js";
 import { Source } from "../../src/base/source.js";
 import { locateDiagnostic } from "../../src/base/sources/locate.js";
 import { loadTla } from "../../src/languages.js";
@@ -69,18 +69,12 @@ export async function diagnoseTla({
   const fixes: CodeAction[] = [];
   for (const diagnostic of before.slice(0, MAX_FIXES))
     for (const fix of proposeFixes(diagnostic, source)) {
-      if (isExample(fix)) continue;
       const after = diagnosticsIn(await compileModule(withText(spec, file, applyFix(source, fix))), file);
       if (!removesError(fix, diagnostic, { source, before, after })) continue;
       fixes.push(codeActionOf(fix, source, [editorDiagnostic(diagnostic, source)]));
       break;
     }
   return { diagnostics: before.map((each) => editorDiagnostic(each, source)), fixes };
-}
-
-/** In a hint of TLA+, more than a name or a sign is an example. `[Next]_vars` must not replace the user's formula. */
-function isExample({ span, text }: Fix): boolean {
-  return span.start < span.end && /[\s()[\]{}]|<</.test(text.trim());
 }
 
 function diagnosticsIn({ diagnostics, source: table }: Compilation, file: string): readonly Diagnostic[] {

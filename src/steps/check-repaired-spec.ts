@@ -26,7 +26,10 @@ export function errorsInRepairedSpec(
   found: readonly Diagnostic[],
 ): readonly Diagnostic[] {
   const { resolved, diagnostics } = resolveNames(spec, undefined, new Source("", text.text));
-  const declaring = text.broken.map((piece) => source.slice(originalSpan(text, piece))).filter(mayDeclareNames);
+  // The keyword of a declaration may come from its repair.
+  const declaring = text.broken
+    .flatMap((piece) => [source.slice(originalSpan(text, piece)), text.text.slice(piece.start, piece.end)])
+    .filter(mayDeclareNames);
   const claims = text.broken.filter((piece) =>
     /^\s*(\w+ )?(invariant|property|reachable|possible)\b/m.test(source.slice(originalSpan(text, piece))),
   );

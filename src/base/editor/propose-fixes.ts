@@ -1,9 +1,11 @@
 import type { Diagnostic } from "../diagnostic.js";
 import type { Source, Span } from "../source.js";
+import { SAME_MEANING } from "./same-meaning.js";
 
 /*
  * Reads the edit that a diagnostic names in its message, hint or note, in either language. These
- * edits are candidates: `removesError` tests them.
+ * edits are candidates: `removesError` tests them. A fix keeps the meaning in every context, so code in a hint becomes
+ * a fix only if a rule here knows its kind.
  */
 
 export interface Fix {
@@ -22,9 +24,10 @@ interface Place extends Span {
 
 const RULES = [
   replaceCode,
+  addKeyword,
+  increment,
   insertCommas,
   insertSign,
-  makeAssignment,
   closeBracket,
   addBraces,
   removeMarked,
@@ -54,8 +57,6 @@ function placeOf({ start, end }: Span, source: Source): Place {
   };
 }
 
-const WORDS = /[\p{L}\p{N}_]+/gu;
-
 /** Returns the blank that keeps two words apart. */
 function gapBetween(left: string, right: string): string {
   return /[\p{L}\p{N}_]$/u.test(left) && /^[\p{L}\p{N}_]/u.test(right) ? " " : "";
@@ -72,74 +73,60 @@ const PROPOSALS = [
   /; compare with `([^`]+)`$/,
   /^expected `(==|\\in)`, found `(?:=|:=|in)`/,
   /^comments start with `([^`]+)`/,
-  /^for a constant, write `(const [^`]+) …`/,
 ];
 
-function replaceCode({ hint = "", message }: Diagnostic, place: Place, source: Source): readonly Fix[] {
+function replaceCode(diagnostic: Diagnostic, place: Place, source: Source): readonly Fix[] {
+  const { hint = "", message } = diagnostic;
   const [proposed] = [hint, message].flatMap((text) => PROPOSALS.flatMap((each) => each.exec(text)?.[1] ?? []));
   if (proposed === undefined) return [];
-  // In `when p`, the condition stays as it is.
-  const code = proposed.replace(/^(\w+) p$/, "$1");
-  const { start, end, before, marked, after } = placeOf(spanReplacedBy(code, place), source);
-  if (!hint.startsWith("did you mean") && hasPlaceholder(code, marked)) return [];
-  if (dropsArgument(code, marked) || isGuess(code, marked, after)) return [];
+  // In `when p` and `type T = a | b`, the rest stays as it is.
+  const code = proposed.replace(/^(\w+) p$/, "$1").replace(/^type \w+ = /, "");
+  if (!isSameMeaning(code, diagnostic, place) || isAmbiguous(code, place, source)) return [];
+  const { start, end, before, after } = place;
   const text = gapBetween(before, code) + code + gapBetween(code, after);
   return [{ title: `Replace with \`${code}\``, span: { start, end }, text }];
 }
 
-/** True if the old text has a meaning that the new code may lack. */
-function isGuess(code: string, old: string, after: string): boolean {
-  const isHalfOfSign = old.length === 1 && /^(\|=|=\+)/.test(old + after);
-  // Languages differ in the end that `pop` takes, and in whether `range` includes its end.
-  const isAmbiguous = /\.\s*pop\s*\(|^range\s*\(.*,/i.test(old);
-  const dropsHole = code === "{{" && old !== "{";
-  return isHalfOfSign || isAmbiguous || dropsHole;
+const NAME = /^\\?[\p{L}\p{M}\p{N}_]+$/u;
+
+function isSameMeaning(text: string, { message, hint = "" }: Diagnostic, { before, marked, after }: Place): boolean {
+  if (SAME_MEANING.get(text)?.includes(marked) || text.toLowerCase() === marked.toLowerCase()) return true;
+  if (/^(write this type|variants are separated|a record type)/.test(message)) {
+    const mayNeedParentheses = /->.*(->|\?$)|\bof\b.*(->|\?$)/.test(text) || /^\s*[?[|]/.test(after);
+    return !mayNeedParentheses;
+  }
+  const isForEachKey = text.replace(/^\[\w+ in [^:]+: /, "[:") === `[:${marked}]`;
+  const isElement = text === `{${marked}}` && /(\bunion|\\)\s*$/.test(before);
+  const isRespelt = hint.startsWith("did you mean") && NAME.test(text);
+  const isQualified = text.replace(/^\w+[.!]/, "") === marked;
+  return isForEachKey || isElement || (NAME.test(marked) && (isRespelt || isQualified || text === "_"));
 }
 
-/** True for `P` in place of `P(2)`, or `size(s)` in place of `s.size(1)`. */
-function dropsArgument(code: string, old: string): boolean {
-  const [list = ""] = /[([][^()[\]]*[)\]]+$/.exec(old) ?? [];
-  const kept = new Set(code.match(WORDS));
-  return (list.match(WORDS) ?? []).some((word) => !kept.has(word));
+/** True if the neighbours of a sign suggest another meaning. */
+function isAmbiguous(code: string, { start, before, marked, after }: Place, source: Source): boolean {
+  // `--n` and `a # b` are code.
+  if (code === "//") return marked !== "\\*" && (before.trim() !== "" || !/^\s+\S+\s+\p{L}/u.test(after));
+  // An item of a list ends the one above it.
+  if (/^[∧∨]$/.test(marked)) return before.trim() === "";
+  if (marked !== "=") return false;
+  // `a = b = c` may assign twice.
+  if (code === "==") return /(?<![=<>!])=\s*[\w.[\]]+\s*$/.test(before);
+  // A line that is indented below a condition may continue it.
+  const condition = source.line(Math.max(1, source.lineOf(start) - 1)).search(/\b(when|await|assert)\b[^{]*$/);
+  return after.startsWith("+") || (condition >= 0 && before.search(/\S/) > condition);
 }
 
-/** Names and numbers, but not those of methods, functions and generic types. */
-const OPERANDS = /(?<![.\p{L}\p{N}_])[\p{L}\p{N}_]+(?![(<\p{L}\p{N}_])/gu;
-
-/**
- * True if a phrase is only a pattern, such as `x in S`: it has a free one-letter name that the old text lacks. If the
- * old text has those names by chance, the pattern lacks its other operands.
- */
-function hasPlaceholder(code: string, old: string): boolean {
-  const known = new Set([...(old.match(WORDS) ?? []), /^\[(\w) in /.exec(code)?.[1]]);
-  const letters = code.match(/(?<![\\\p{L}\p{N}_])\p{L}(?![\p{L}\p{N}_])/gu) ?? [];
-  if (code.length === 1 || letters.length === 0) return false;
-  const kept = new Set(code.match(WORDS));
-  const dropsOperand = (old.match(OPERANDS) ?? []).some((operand) => !kept.has(operand));
-  return dropsOperand || letters.some((letter) => !known.has(letter));
+/** `N = 3`. A claim without its keyword can be of any kind. */
+function addKeyword({ hint = "" }: Diagnostic, { start, marked }: Place): readonly Fix[] {
+  const [, word, name] = /^(?:did you mean|for a constant, write) `(const|type|var|def|channel) (\w+)/.exec(hint) ?? [];
+  return name === marked ? [insertion(`Insert \`${word}\``, start, `${word} `)] : [];
 }
 
-/** Widens a place by the text around it that the new code repeats. */
-function spanReplacedBy(code: string, { start, end, before, marked, after }: Place): Span {
-  // `s.size` becomes `size(s)`.
-  const receiver = `${code.slice(marked.length + 1, -1)}.`;
-  if (code.startsWith(`${marked}(`) && before.endsWith(receiver)) return { start: start - receiver.length, end };
-  // `s + t` becomes `s union t`, where only `s` is marked.
-  const [operator] = /^\s*[-+*]+\s*/.exec(after) ?? [];
-  const [, operand] = (code.startsWith(marked) && /^ \S+ (.+)/.exec(code.slice(marked.length))) || [];
-  if (operator && operand && after.startsWith(operator + operand))
-    return { start, end: end + operator.length + operand.length };
-  const cuts = Array.from({ length: code.length }, (_, at) => at);
-  const heads = cuts.map((at) => code.slice(0, at)).filter(isPhrase);
-  const tails = cuts.map((at) => code.slice(at + 1)).filter(isPhrase);
-  const head = heads.findLast((each) => before.endsWith(each) && !gapBetween(before.slice(0, -each.length), each));
-  const tail = tails.find((each) => after.startsWith(each) && !gapBetween(each, after.slice(each.length)));
-  return { start: start - (head?.length ?? 0), end: end + (tail?.length ?? 0) };
-}
-
-/** False for mere brackets, which are often the same by chance. */
-function isPhrase(text: string): boolean {
-  return /[^()[\]{}]/.test(text);
+/** `n++` as a whole statement. */
+function increment({ message }: Diagnostic, { start, end, after }: Place): readonly Fix[] {
+  const [, sign] = /^there is no `([+-])\1`$/.exec(message) ?? [];
+  if (sign === undefined || !/^(\s*($|[;}])| {2}\p{L})/u.test(codeOf(after))) return [];
+  return [{ title: `Replace with \`${sign}= 1\``, span: { start, end }, text: ` ${sign}= 1` }];
 }
 
 /** The notes have the further arms of a `match` that lack their comma. */
@@ -154,17 +141,11 @@ function insertCommas({ message, notes }: Diagnostic, { start }: Place, source: 
 function insertSign({ message }: Diagnostic, { start, end, marked, after }: Place): readonly Fix[] {
   const [, expected] = /^expected `(:|THEN)`, found `\w/.exec(message) ?? [];
   if (expected !== undefined) return [insertion(`Insert \`${expected}\``, start, `${expected} `)];
-  const [, sign] = /^`([^`]+)` is missing/.exec(message) ?? [];
+  // A missing operator, `:=` or `when` is only one of several that would fit.
+  const [, sign] = /^`([:,;=]|then|do|of|to|from|in|at|with|says|steps)` is missing/.exec(message) ?? [];
   if (sign === undefined || (marked !== "" && !message.endsWith(`after \`${marked}\``))) return [];
-  const text = /^[:,;)\]]$/.test(sign) ? sign : ` ${sign}`;
+  const text = /^[:,;]$/.test(sign) ? sign : ` ${sign}`;
   return [insertion(`Insert \`${sign}\``, end, text + gapBetween(text, after))];
-}
-
-/** `x = 1` as a statement of PlusCal. */
-function makeAssignment({ hint }: Diagnostic, { start, marked }: Place): readonly Fix[] {
-  const at = marked.indexOf(" = ");
-  if (at < 0 || !hint?.startsWith("to assign, write")) return [];
-  return [insertion("Assign with `:=`", start + at + 1, ":")];
 }
 
 function closeBracket({ notes: [note] }: Diagnostic, opener: Place, source: Source): readonly Fix[] {
@@ -172,6 +153,9 @@ function closeBracket({ notes: [note] }: Diagnostic, opener: Place, source: Sour
   if (closer === undefined || note?.span === undefined) return [];
   const { start, before, after } = placeOf(note.span, source);
   const line = source.lineOf(start);
+  // In `(a + b * c`, the bracket can close after any operand.
+  const isOneOperand = /^[\w.[\]]*$/.test(source.text.slice(opener.end, start).replace(/.*,\s*/, ""));
+  if (closer !== "}" && (!isOneOperand || /^\s*(union|and|or)\b/.test(after))) return [];
   if (closer !== "}" || line === source.lineOf(opener.start) || codeOf(after) !== "") {
     const blank = opener.after.startsWith(" ") ? " " : "";
     const [last] = /\S{0,20}$/.exec(before) ?? [];
@@ -192,16 +176,23 @@ function codeOf(line: string): string {
   return line.replace(/\/\/.*/, "").trimEnd();
 }
 
-function addBraces({ message }: Diagnostic, { start, marked, after }: Place): readonly Fix[] {
+function addBraces({ message }: Diagnostic, { start, before, marked, after }: Place, source: Source): readonly Fix[] {
   if (!message.includes(" need braces: ") || marked !== "") return [];
   const body = codeOf(after);
   const isClosed = body.split("}").length > body.split("{").length;
   if (body === "" || isClosed) return [insertion("Insert `{`", start, " {")];
+  // Languages differ in whether a second statement belongs to the body.
+  const indentBelow = source.text
+    .slice(start + after.length)
+    .replace(/^\s*\n/, "")
+    .search(/\S/);
+  const isContinued = indentBelow > before.search(/[^\s:][^:]*$/);
+  if (isContinued || /(;| {2})\s*\S|[:+-]=.*([:+-]=|\b(goto|send|when|assert)\b)/.test(body.trim())) return [];
   const span = { start, end: start + body.length };
   return [{ title: `Put braces around \`${body.trim()}\``, span, text: ` { ${body.trim()} }` }];
 }
 
-const REMOVAL = /^(leave it out|remove it|(leave out|remove) this `[^`]+`)($|[:;])|has no opening bracket$/;
+const REMOVAL = /^(leave it out|remove it|(leave out|remove) this `[^`]+`)($|[:;])|`}` has no opening bracket$/;
 
 function removeMarked({ hint = "", message }: Diagnostic, place: Place): readonly Fix[] {
   const { start, end, before, marked, after } = place;

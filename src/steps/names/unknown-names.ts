@@ -79,10 +79,11 @@ export function reportUnknownFunction(r: NameResolver, context: NameContext, e: 
 /** Returns what to write for a function of other languages that has no name here. */
 function functionHint(name: string): string | undefined {
   if (/^(subseq|slice|take|drop)$/i.test(name))
-    return "for the elements at positions a to b, write `s[a..b]`; positions start at 1";
+    return "for the elements at positions a to b, write `s[a..b]`; positions start at 1, and b is included";
   if (/^(choose|choice|random|rand|randint|oneof)$/i.test(name))
     return "to try each element of a set, write the statement `pick x in S { … }`";
   if (/^(is_?)?empty$/i.test(name)) return "for a sequence or a channel, write `s == []`; for a set, `s == {}`";
+  if (name === "values") return "write `[f[k] for k in domain(f)]`; in the set `range(f)`, equal values count once";
   if (name === "next") return INSTEAD_OF_NEXT;
   if (name === "taken") return "write `taken A` without parentheses, and `taken A or taken B` for several actions";
   return /^abs$/i.test(name) ? "for the distance of two numbers, write `max(a - b, b - a)`" : undefined;
@@ -148,7 +149,6 @@ function foreignFunction(name: string): string | undefined {
     G: "always",
     DOMAIN: "domain",
     keys: "domain",
-    values: "range",
   };
   return Object.hasOwn(equivalents, name) ? equivalents[name] : undefined;
 }

@@ -193,9 +193,48 @@ export function numberTooLarge(span: Span): Diagnostic {
   return error("E0121", span, "this number is too large: integers are exact up to 2^53 - 1");
 }
 
-/** A symbol of mathematics or of another language; `replacement`: its equivalent here. */
+/** How the form of the language differs from a sign. */
+const DIFFERENCES: ReadonlyMap<string, string> = new Map([
+  ["%", "`mod` is never negative. In C, Java, Go and JavaScript, `a % b` is `-(-a mod b)` if a is negative"],
+  ["/", "`div` rounds down, and leaves no fraction. In C, Java and Go, `a / b` is `-(-a div b)` if a is negative"],
+  ["&", "it binds less tightly than a comparison, so put it in parentheses with its operands"],
+]);
+
+export const READS_NEW_VALUE =
+  "after an assignment, the rest of the step reads the new value; to keep the old one, write `let old = x` first";
+
+/** A symbol of mathematics or of another language; `replacement`: its nearest form here. */
 export function foreignSymbol(span: Span, text: string, replacement: string): Diagnostic {
-  return error("E0107", span, `write ${quote(replacement)}, not ${quote(text)}`);
+  return error("E0107", span, `write ${quote(replacement)}, not ${quote(text)}`, { hint: DIFFERENCES.get(text) });
+}
+
+/** A `!` beside a comparison. */
+export function looseNegation(span: Span): Diagnostic {
+  return error("E0107", span, "there is no `!`, and `not` binds less tightly than a comparison", {
+    hint: "to negate only the operand, as `!a` does, write `(not a)`",
+  });
+}
+
+export function joinedBranches(span: Span): Diagnostic {
+  return error("E0107", span, "branches are joined by `or`, not by `||`, and a step takes only one of them");
+}
+
+/** `{...record, a: 1}` */
+export function leadingSpread(span: Span, record: string): Diagnostic {
+  const line = record.replace(/\s+/g, " ");
+  const hint = `for a changed copy, write \`${line} with {…}\`, with the other fields in the braces`;
+  return error("E0107", span, "there is no `...`", { hint });
+}
+
+export function foreignSpread(span: Span): Diagnostic {
+  return error("E0113", span, "there is no `...`", {
+    hint: "`++` joins sequences, and `union` sets. `r with {a: e}` is a copy of the record r in which e replaces `r.a`",
+  });
+}
+
+/** A later sign of a list of TLA+. It ends the item above it, even a quantifier. */
+export function listItem(span: Span, sign: string, replacement: string): Diagnostic {
+  return error("E0107", span, `put each item in parentheses, and write ${quote(replacement)}, not ${quote(sign)}`);
 }
 
 /** The first sign of a list of TLA+, in which each line begins with `/\\` or `\\/`. */
@@ -213,7 +252,7 @@ export function nestedJunction(span: Span, sign: string): Diagnostic {
 
 /** A sign at the start of a statement. `replacement`: the word to write instead, if any. */
 export function statementJunction(span: Span, sign: string, replacement: string): Diagnostic {
-  if (replacement !== "") return foreignSymbol(span, sign, replacement);
+  if (replacement !== "") return { ...foreignSymbol(span, sign, replacement), hint: READS_NEW_VALUE };
   const hint = sign === "\\/" ? "for a choice between steps, write `either { … } or { … }`" : undefined;
   return error("E0107", span, `leave out this ${quote(sign)}: a step is a list of statements`, { hint });
 }

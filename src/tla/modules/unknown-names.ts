@@ -25,9 +25,9 @@ const HABITS: ReadonlyMap<string, string> = new Map([
   ["||", "write `\\/` for a disjunction"],
   ["|", "write `\\/` for a disjunction"],
   [":=", "an action gives a variable its next value with `x' = e`"],
-  ["/", "write `\\div` to divide integers, or `\\` for the difference of sets"],
+  ["/", "write `\\div` to divide integers and round down, or `\\` for the difference of sets"],
   ["++", "write `\\o` to join sequences, or `\\cup` to unite sets"],
-  ["\\subset", "write `\\subseteq`"],
+  ["\\subset", "write `\\subseteq`, which is also true for equal sets"],
   ["\\supseteq", "swap the sets, and write `\\subseteq`"],
 ]);
 

@@ -85,3 +85,20 @@ test.each([
 ])("%s stays the code of %s, as in 0.5.0", (code, declaration) => {
   expect(codesOf("a: skip", declaration)).toEqual([code]);
 });
+
+test.each([
+  ["x := {r with a: 1}", "E0113"],
+  ["x := [...q, 1]", "E0113"],
+  ["x := sorted(q, key=lambda k: k)", "E0113"],
+  ["x := `a $b`", "E0106"],
+  ["x := q 1]", "E0112"],
+])("after the guess at %s, only other declarations have errors", (line, code) => {
+  const action = `action A {\n  if true {\n    ${line}\n  } else {\n    x = a && b\n  }\n}`;
+  const { diagnostics } = compile(`spec S\nvar x: int = 0\n${action}\ninvariant I: x = 1`);
+  expect(diagnostics.map((each) => each.code)).toEqual([code, "E0122"]);
+});
+
+test("a guessed keyword causes no error where the name is used", () => {
+  const { diagnostics } = compile("spec S\nvar x: int = 0\naction A { skip }\nUp { x := 1 }\nfairness weak: Up");
+  expect(diagnostics.map(({ code }) => code)).toEqual(["E0134"]);
+});

@@ -49,11 +49,9 @@ it.each([
   ["set of Job", "set<Job>"],
   ["// A", "# A"],
   ["j in Job", "j: Job"],
-  ["union {j}", "+ {j}"],
   ["union {j}", "union j"],
   ["var next", "let next"],
   ["when size", "await size"],
-  ["size(seen) <=", "seen.size <="],
   ["Few:", "Few"],
   ["Size, 1", "Size 1"],
   ["state[j] :=", "state(j) :="],
@@ -81,6 +79,8 @@ it("corrects an error that hides another one", () => {
 });
 
 it.each([
+  ["union {j}", "+ {j}"],
+  ["size(seen) <=", "seen.size <="],
   ["Job = {}", "Job"],
   ["== busy", '== "unheard"'],
   ["<= Size", "<= Size << 1"],

@@ -27,6 +27,6 @@ it("a name that causes another error is not offered", () => {
   expect(fixesWith("var ready: bool = false", "raedy + 1")).toEqual([]);
 });
 
-it("replaces a name below an idle prime by its value", () => {
-  expect(fixesWith("step invariant Grows: let c = count: c' >= c", "0")).toEqual(["Replace with `count`"]);
+it("leaves a name below an idle prime, because its value means something else", () => {
+  expect(fixesWith("step invariant Grows: let c = count: c' >= c", "0")).toEqual([]);
 });

@@ -76,15 +76,15 @@ describe("the formatter makes a plain spec of one", () => {
   });
 
   test("but lists only what it cannot mend, at its place, if there are other errors", () => {
-    const text = plain.replace("lit union {r}", "lit ∪ {r} && lit").replace("<=", "≤");
+    const text = plain.replace("lit union {r}", "lit ∪ {r} % lit").replace("<=", "≤");
     const result = formatted(text);
     if (!("diagnostics" in result)) throw new Error("it was formatted");
     const texts = result.diagnostics.map(({ code, span }) => [code, span && text.slice(span.start, span.end)]);
-    expect(texts).toEqual([["E0107", "&&"]]);
+    expect(texts).toEqual([["E0107", "%"]]);
   });
 
   test("and leaves signs of other languages to the author", () => {
-    for (const sign of ["&&", "/\\", "≡"])
+    for (const sign of ["&", "/\\", "≡"])
       expect(formatted(plain.replace("and count", `${sign} count`))).toHaveProperty("diagnostics");
   });
 });

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import * as errors from "../errors.js";
-import { lineEnd, type Token } from "../tokens.js";
+import { lineEnd, lineStart, type Token } from "../tokens.js";
 import { missingSigns, reportExpected } from "./expected-phrases.js";
 import { type CommonMistake, parseMistake, repairsOf } from "./mistake-patterns.js";
 import { CRASHES } from "./mistake-tables/crashes.js";
@@ -43,8 +43,8 @@ import {
   reservedWordsDeclared,
   unknownOptions,
 } from "./mistakes/words.js";
-import { ParseFailure, type Repair, replace } from "./parse-failure.js";
-import { applyEdits, Draft, type Edit, inOriginal, type TracedText } from "./repaired-text.js";
+import { insert, ParseFailure, type Repair } from "./parse-failure.js";
+import { Draft, inOriginal } from "./repaired-text.js";
 import { findUnmatchedBracket, neverClosed, type UnmatchedBracket } from "./unmatched-brackets.js";
 
 /*
@@ -53,27 +53,20 @@ import { findUnmatchedBracket, neverClosed, type UnmatchedBracket } from "./unma
  * the words and signs there proposes a repair: a diagnostic with edits. The repair with which parsing gets furthest
  * wins.
  *
- * A wrong guess causes more errors further down. The repairs for a line are therefore tested against a placeholder line
- * in its place. If parsing gets further with the placeholder line, they were wrong: it stays, and only what the
- * language expects there is reported. The same applies to a line for which no repair helps.
+ * A wrong guess causes false errors further down. So the repair of a draft ends with the first line that needs a guess.
+ * If the rest of that line needs another one, only what the language expects there is reported.
  */
 
 const MAX_LINES = 12;
 const MAX_PER_LINE = 6;
-/** With this many errors in one line, the line was probably misunderstood. */
-const MIN_DOUBTFUL_ERRORS = 3;
 
 /** Repairs a draft as far as possible and returns its errors; none if it matches. */
 export function repairDraft(draft: Draft): readonly Diagnostic[] {
   const first = draft.failureOffset();
   if (first === undefined) return [];
   const found: Diagnostic[] = [];
-  const report = (reported: readonly Diagnostic[]): void => {
-    // Reports only the first statement outside all braces. The others are there for the same reason.
-    for (const each of reported) if (!(isStatementOutside(each) && found.some(isStatementOutside))) found.push(each);
-  };
   const apply = ({ diagnostic, edits }: Repair): void => {
-    report([inOriginal(draft.traced, diagnostic)]);
+    found.push(inOriginal(draft.traced, diagnostic));
     draft.apply(edits);
   };
   const start = failureAt(draft, first);
@@ -85,12 +78,12 @@ export function repairDraft(draft: Draft): readonly Diagnostic[] {
   const opened = failure.balance < 0 ? bestRepair(failure, draft) : undefined;
   if (opened !== undefined && draft.reach(opened.edits) === Number.POSITIVE_INFINITY) apply(opened);
   const bracket = closeAtBestPosition(draft, findUnmatchedBracket(draft.text, draft.tokens));
-  const limit = bracket?.from ?? Number.POSITIVE_INFINITY;
+  const limit = bracket ? lineStart(draft.text, bracket.from) : Number.POSITIVE_INFINITY;
   if (bracket !== undefined) apply({ diagnostic: bracket.diagnostic, edits: [bracket.edit] });
   for (let attempt = 0; attempt < MAX_LINES && (draft.failureOffset() ?? limit) < limit; attempt++) {
     const line = repairLine(draft);
-    report(line.diagnostics);
-    if (line.isStuck) break;
+    found.push(...line.diagnostics);
+    if (line.isStuck || line.diagnostics.some(isGuess)) break;
   }
   return found;
 }
@@ -103,51 +96,37 @@ interface RepairedLine {
 
 function repairLine(draft: Draft): RepairedLine {
   const before = draft.traced;
-  const start = failureAt(draft, draft.failureOffset() ?? 0);
-  const incomplete = findIncompleteLineAbove(start);
-  const completed = incomplete && applyBestEdit(draft, before, incomplete.edits, originalOffset(draft));
-  if (incomplete !== undefined && completed !== undefined) {
-    draft.restart(completed);
-    const diagnostic = errors.missingAfter(incomplete.sign.span, incomplete.sign.text);
-    return { diagnostics: [inOriginal(before, diagnostic)], isStuck: false };
-  }
+  const offset = draft.failureOffset() ?? 0;
+  const start = failureAt(draft, offset);
+  const sign = findSignWithoutValue(start);
+  if (sign !== undefined && draft.reach([insert(sign.span.end, " x ")]) > offset)
+    return { diagnostics: [inOriginal(before, errors.missingAfter(sign.span, sign.text))], isStuck: true };
   const { diagnostics, isStuck } = applyRepairs(draft);
-  const reached = originalOffset(draft);
-  const isDoubtful = diagnostics.length >= MIN_DOUBTFUL_ERRORS && !diagnostics.every(isForeign);
-  if (reached === Number.POSITIVE_INFINITY && !isDoubtful) return { diagnostics, isStuck };
-  const least = isDoubtful ? Math.min(reached, Number.MAX_SAFE_INTEGER) - 1 : reached;
-  const replaced = applyBestEdit(
-    draft,
-    before,
-    draft.rule === "Expr" ? [] : placeholdersFor(lineAt(start, start.index)),
-    least,
+  const [first, ...others] = diagnostics;
+  if (!isStuck && !others.some((each) => isGuess(each) && each.code !== first?.code)) return { diagnostics, isStuck };
+  const next = others[0]?.span?.start ?? draft.traced.origins[draft.failureOffset() ?? 0] ?? 0;
+  const passed = before.text.slice(
+    offset,
+    before.origins.findLastIndex((origin) => origin <= next),
   );
-  const read = isStuck ? [...diagnostics, ...expectationErrors(draft)] : diagnostics;
-  if (replaced === undefined) return { diagnostics: read, isStuck };
-  draft.restart(replaced);
-  const isUnderstood = isStuck && diagnostics.length < 2;
-  if (isUnderstood) return { diagnostics: read, isStuck: false };
-  const [first] = diagnostics;
-  const certain =
-    first !== undefined && isCertain(first)
-      ? [first]
-      : expectationErrors(new Draft(before, draft.rule, draft.declaredNames));
-  return { diagnostics: certain, isStuck: false };
+  if (first !== undefined && isCertain(first, passed)) return { diagnostics: [first], isStuck: true };
+  const expected = reportExpected(start, new Draft(before, draft.rule, draft.declaredNames));
+  return { diagnostics: [inOriginal(before, expected)], isStuck: true };
 }
 
-/** True for a word or a sign of another language or of another construct, whatever follows it. */
-function isCertain({ code }: Diagnostic): boolean {
-  return ["E0107", "E0117", "E0127", "E0128", "E0135", "E0138", "E0140", "E0154", "E0155"].includes(code);
+/** True if an error is right although its line has others. `passed`: the text that parses after its repair. */
+function isCertain(found: Diagnostic, passed: string): boolean {
+  if (["E0107", "E0117", "E0138", "E0140"].includes(found.code)) return true;
+  return !isGuess(found) && (found.hint !== undefined || passed.trim().split(/\s+/).length > 2);
 }
 
-/** True for words and signs of another language. A line of TLA+ has several, and is still understood. */
-function isForeign({ code }: Diagnostic): boolean {
-  return ["E0107", "E0122", "E0123", "E0124", "E0135", "E0140", "E0147"].includes(code);
-}
+/** The codes for a phrase that is recognised as a whole. Its repair leaves the structure around it as it is. */
+const RECOGNISED = "E0103 E0107 E0110 E0122 E0123 E0124 E0127 E0131 E0135 E0140 E0147 E0154 E0155".split(" ");
 
-function expectationErrors(draft: Draft): readonly Diagnostic[] {
-  const failure = failureAt(draft, draft.failureOffset() ?? 0);
-  return [inOriginal(draft.traced, reportExpected(failure, draft))];
+/** True if the repair for this error is only one of several that the author may have meant. */
+export function isGuess({ code, message, hint }: Diagnostic): boolean {
+  const namesPhrase = hint !== undefined && ["E0113", "E0115", "E0134", "E0138", "E0150"].includes(code);
+  return !RECOGNISED.includes(code) && !namesPhrase && message !== "remove this `;`";
 }
 
 /** Applies repairs until parsing gets to another line or none helps. */
@@ -160,7 +139,7 @@ function applyRepairs(draft: Draft): RepairedLine {
     const failure = failureAt(draft, offset);
     const line = lineOf(draft, failure.token.span.start);
     limit ??= line;
-    if (line !== limit) break;
+    if (line !== limit && failure.token.kind !== "end") break;
     const repair = bestRepair(failure, draft);
     if (repair === undefined) return { diagnostics, isStuck: true };
     diagnostics.push(inOriginal(draft.traced, repair.diagnostic));
@@ -169,33 +148,9 @@ function applyRepairs(draft: Draft): RepairedLine {
   return { diagnostics, isStuck: false };
 }
 
-/**
- * Returns the text after the edit with which parsing gets furthest, if that is beyond `least`, an offset of the
- * original.
- */
-function applyBestEdit(
-  draft: Draft,
-  before: TracedText,
-  edits: readonly Edit[],
-  least: number,
-): TracedText | undefined {
-  const trial = new Draft(before, draft.rule, draft.declaredNames);
-  const found = findFurthest(edits, least, (edit) => originalOffset(trial, trial.reach([edit])));
-  return found && applyEdits(before, [found]);
-}
-
-/** Returns the original of an offset, by default of the one that parsing reaches. It is infinite if all matches. */
-function originalOffset(draft: Draft, offset = draft.failureOffset() ?? Number.POSITIVE_INFINITY): number {
-  return Number.isFinite(offset) ? draft.original({ start: offset, end: offset }).start : offset;
-}
-
 /** Repairs insert no line breaks, so an offset keeps its line. */
 function lineOf(draft: Draft, offset: number): number {
   return draft.text.slice(0, offset).split("\n").length;
-}
-
-function isStatementOutside({ code }: Diagnostic): boolean {
-  return code === "E0136";
 }
 
 /** These more often follow a call or an element than stand in its brackets. */
@@ -223,59 +178,29 @@ function failureAt(draft: Draft, offset: number): ParseFailure {
 /** Returns the repair that gets furthest, and at least past the failing token. Of equals, the first wins. */
 function bestRepair(failure: ParseFailure, draft: Draft): Repair | undefined {
   const { span, kind } = failure.token;
-  const least = kind === "end" ? span.end : Math.max(span.end, span.start + 1) - 1;
-  return findFurthest(proposeRepairs(failure), least, ({ edits }) => draft.reach(edits));
-}
-
-function findFurthest<T>(candidates: readonly T[], least: number, reachOf: (candidate: T) => number): T | undefined {
-  let furthest = least;
-  let found: T | undefined;
-  for (const candidate of candidates) {
-    const reach = reachOf(candidate);
+  let furthest = kind === "end" ? span.end : Math.max(span.end, span.start + 1) - 1;
+  let found: Repair | undefined;
+  for (const repair of proposeRepairs(failure)) {
+    const reach = draft.reach(repair.edits);
     if (reach <= furthest) continue;
     furthest = reach;
-    found = candidate;
+    found = repair;
     if (reach === Number.POSITIVE_INFINITY) break;
   }
   return found;
 }
-
-/** Placeholder lines, by the number of outer braces that a line closes and the number that it leaves open. */
-const PLACEHOLDER_LINES: Readonly<Record<string, readonly string[]>> = {
-  "0 0": ["", "skip", "x: skip", "true"],
-  "0 1": [
-    "if true {",
-    "x: while true {",
-    "x: if true {",
-    "action x {",
-    "process x {",
-    "_: {",
-    "match x {",
-    "either {",
-    "model x {",
-    "progress x {",
-  ],
-  "1 0": ["}", "},"],
-  "1 1": ["} else {", "} or {", "}, _: {"],
-};
 
 const SIGNS_BEFORE_VALUES = (
   ":= = == != < <= > >= + - ++ * \\ .. => <=> ~> and or not in union intersect div mod when if while goto to from " +
   "holds fails proved within at"
 ).split(" ");
 
-/** An incomplete line: the sign after which it ends, and placeholder lines to replace it. */
-interface IncompleteLine {
-  readonly sign: Token;
-  readonly edits: readonly Edit[];
-}
-
 /**
  * Finds a missing value at the end of the line above the failing token. The line ends with a sign, and the parser took
  * the first word of the next line for the value. Or it ends with a sign and `{`, and the parser took the block for the
  * value.
  */
-function findIncompleteLineAbove(failure: ParseFailure): IncompleteLine | undefined {
+function findSignWithoutValue(failure: ParseFailure): Token | undefined {
   const line = lineAt(failure, failure.index);
   const [first] = line;
   const above = first === undefined ? [] : lineAt(failure, failure.tokens.indexOf(first) - 1);
@@ -284,8 +209,7 @@ function findIncompleteLineAbove(failure: ParseFailure): IncompleteLine | undefi
   const sign = last?.text === "{" ? beforeLast : isAtStart ? last : undefined;
   if (sign === undefined || !SIGNS_BEFORE_VALUES.includes(sign.text)) return undefined;
   // `m.at`, `m.from`: the name of a field.
-  if (above[above.indexOf(sign) - 1]?.text === ".") return undefined;
-  return { sign, edits: placeholdersFor(above) };
+  return above[above.indexOf(sign) - 1]?.text === "." ? undefined : sign;
 }
 
 function lineAt(failure: ParseFailure, index: number): readonly Token[] {
@@ -294,29 +218,6 @@ function lineAt(failure: ParseFailure, index: number): readonly Token[] {
   const start = failure.text.lastIndexOf("\n", token.span.start - 1) + 1;
   const end = lineEnd(failure.text, token.span.start);
   return failure.tokens.filter(({ kind, span }) => kind !== "end" && span.start >= start && span.end <= end);
-}
-
-function placeholdersFor(line: readonly Token[]): readonly Edit[] {
-  const [first, last] = [line[0], line.at(-1)];
-  if (first === undefined || last === undefined) return [];
-  let closed = 0;
-  let open = 0;
-  let inner = 0;
-  for (const { kind, text } of line) {
-    if (kind !== "symbol") continue;
-    if ("([".includes(text)) inner += 1;
-    else if (")]".includes(text)) inner -= 1;
-    else if (text === "{") open += 1;
-    else if (text === "}" && open > 0) open -= 1;
-    else if (text === "}") closed += 1;
-  }
-  // The head decides which `return` its body can have.
-  if (first.text === "procedure" && last.text === "{") {
-    const head = line.at(-2)?.text === ")" ? "procedure x() {" : "procedure x(): x {";
-    return [replace({ start: first.span.start, end: last.span.end }, head)];
-  }
-  const texts = inner === 0 ? (PLACEHOLDER_LINES[`${closed} ${open}`] ?? []) : [];
-  return texts.map((text) => replace({ start: first.span.start, end: last.span.end }, text));
 }
 
 /** Tables of phrases, and code for what no pattern of tokens describes. Where two get equally far, the first wins. */

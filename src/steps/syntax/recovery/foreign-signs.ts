@@ -1,7 +1,7 @@
 /*
  * Signs that have another form in the language. Some are variants of the language's own signs: papers, word processors,
  * chats and East Asian keyboards produce them, and the formatter replaces them. The others belong to other languages,
- * where they may bind differently, so the author has to decide.
+ * where they may bind or round differently.
  */
 
 const TYPOGRAPHIC: Readonly<Record<string, string>> = {

@@ -262,7 +262,7 @@ class MatchedPhrase {
     const span = isBelow ? { start: next, end: next } : this.#span(from, to);
     // An operand without operators needs no parentheses.
     const wanted = (/«(.*)»/.exec(ours)?.[1] ?? ours).replace(/(?<=\$o )\((\$\w+)\)/, (whole, name: string) =>
-      /^[\w.[\]()]+$/.test(this.#fill(name)) ? name : whole,
+      /^[\w.[\](){}]+$/.test(this.#fill(name)) ? name : whole,
     );
     const fill = (text: string): string =>
       this.#fill(text.replace("$ours", () => wanted)).replace("$0", () =>

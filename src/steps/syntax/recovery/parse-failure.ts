@@ -9,6 +9,12 @@ export interface Repair {
   readonly edits: readonly Edit[];
 }
 
+export interface RepairedToken extends Repair {
+  /** True if the edits keep the meaning, so that the formatter makes them. */
+  readonly isExact?: boolean;
+  readonly isDoubtful?: boolean;
+}
+
 const DECLARATION_WORDS = new Set([...DECLARING, "procedure", "init", "fairness", "narration"]);
 
 const END: Token = { kind: "end", text: "", span: { start: 0, end: 0 } };

@@ -6,6 +6,7 @@ import {
   bracesAroundSpec,
   emptyFile,
   expected,
+  FMT_REPLACES_SIGNS,
   foreignModule,
   missingSpecLine,
   nestedTooDeeply,
@@ -13,7 +14,7 @@ import {
 } from "../errors.js";
 import { TooDeep } from "../grammar.js";
 import { nestingOf, scan, type Token } from "../tokens.js";
-import { repairDraft } from "./choose-repairs.js";
+import { isGuess, repairDraft } from "./choose-repairs.js";
 import { blankEdit, repairCharacters } from "./repair-characters.js";
 import {
   applyEdits,
@@ -48,8 +49,8 @@ export function recover(source: Source, rule: "Spec" | "Expr", declared?: Readon
   }
   if (rule === "Spec" && !/^\s*spec\s/m.test(source.text) && completeModule(source.text) !== undefined)
     return { diagnostics: [foreignModule({ start: 0, end: 0 }, "TLA+")], repaired: undefined };
-  const { text, diagnostics, doubts } = repairCharacters(source.text, rule === "Spec");
-  const doubtful = new Set(doubts.map((offset) => source.position(offset).line));
+  const { text, repairs } = repairCharacters(source.text);
+  const diagnostics = repairs.map(({ diagnostic }) => diagnostic);
   const tokens = scan(text.text).tokens;
   const deepest = findTooDeepBracket(tokens);
   if (deepest !== undefined)
@@ -63,12 +64,29 @@ export function recover(source: Source, rule: "Spec" | "Expr", declared?: Readon
   // If each piece parses on its own but the whole text does not, the whole text is repaired at once.
   const isEachPieceValid = diagnostics.length === 0 && apart.every((piece) => piece.diagnostics.length === 0);
   const pieces = isEachPieceValid ? [repairPiece(text, rule, names)] : apart;
-  const certain = pieces
+  const doubts = repairs.flatMap(({ isDoubtful, diagnostic }) => (isDoubtful ? diagnostic : []));
+  const doubtful = new Set(doubts.map((each) => source.lineOf(startOf(each))));
+  const parsed = pieces
     .flatMap((piece) => piece.diagnostics)
-    .filter(({ span }) => span === undefined || !doubtful.has(source.position(span.start).line));
-  const found = [...diagnostics, ...certain];
+    .filter((each) => !doubtful.has(source.lineOf(startOf(each))));
+  const guesses = [...doubts, ...parsed.filter(isGuess)];
+  const found = withoutFollowUps([...diagnostics, ...parsed], guesses, pieces);
   const ordered = withoutUses(firstAtEachPosition(found), source.text).slice(0, MAX_ERRORS);
+  const mayFormat = rule === "Spec" && parsed.length === 0 && repairs.every(({ isExact }) => isExact);
+  const first = mayFormat ? ordered.find(({ hint }) => hint === undefined) : undefined;
+  if (first !== undefined) ordered[ordered.indexOf(first)] = { ...first, hint: FMT_REPLACES_SIGNS };
   return { diagnostics: ordered, repaired: rule === "Spec" ? joinPieces(pieces, diagnostics) : undefined };
+}
+
+function startOf({ span }: Diagnostic): number {
+  return span?.start ?? 0;
+}
+
+/** Leaves out the errors between each guess and the end of its declaration. */
+function withoutFollowUps(found: readonly Diagnostic[], guesses: readonly Diagnostic[], pieces: readonly Piece[]) {
+  const ends = pieces.map(({ text }) => text.origins.at(-1) ?? 0);
+  const rests = guesses.map(startOf).map((start) => ({ start, end: ends.find((end) => end > start) ?? start }));
+  return found.filter((each) => !rests.some(({ start, end }) => start < startOf(each) && startOf(each) < end));
 }
 
 /**
@@ -88,8 +106,8 @@ function findTooDeepBracket(tokens: readonly Token[]): Token | undefined {
  * the others.
  */
 function firstAtEachPosition(found: readonly Diagnostic[]): readonly Diagnostic[] {
-  const starts = found.map(({ span }) => span?.start ?? 0);
-  return inTextOrder(found.filter(({ span }, index) => starts.indexOf(span?.start ?? 0) === index));
+  const starts = found.map(startOf);
+  return inTextOrder(found.filter((each, index) => starts.indexOf(startOf(each)) === index));
 }
 
 /** Reports a reserved word that is declared as a name only there, and not at each use. */

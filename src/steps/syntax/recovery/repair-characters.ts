@@ -4,7 +4,6 @@ import {
   blockComment,
   codeBlock,
   curlyQuotes,
-  FMT_REPLACES_SIGNS,
   foreignAddress,
   foreignComment,
   foreignDefine,
@@ -16,7 +15,11 @@ import {
   foreignSymbol,
   invisibleCharacter,
   isCodeBlock,
+  isReserved,
   joinedAssignments,
+  joinedBranches,
+  listItem,
+  looseNegation,
   notText,
   symmetricValueByName,
   unknownCharacter,
@@ -24,9 +27,10 @@ import {
 } from "../errors.js";
 import grammar from "../generated/everystep.ohm-bundle.js";
 import { lineBefore, lineEnd, scan, type Token } from "../tokens.js";
+import { isAfterBranch, isPlainNegation, repairSpread } from "./exact-rewrites.js";
 import { nativeSign } from "./foreign-signs.js";
 import { repairJunction } from "./junction-lists.js";
-import type { Repair } from "./parse-failure.js";
+import type { RepairedToken } from "./parse-failure.js";
 import { applyEdits, type Edit, type TracedText, tracedText } from "./repaired-text.js";
 
 /*
@@ -37,9 +41,7 @@ import { applyEdits, type Edit, type TracedText, tracedText } from "./repaired-t
 
 export interface RepairedCharacters {
   readonly text: TracedText;
-  readonly diagnostics: readonly Diagnostic[];
-  /** Offsets at which text of unknown meaning was removed. Errors on their lines may follow from that. */
-  readonly doubts: readonly number[];
+  readonly repairs: readonly RepairedToken[];
 }
 
 /**
@@ -55,54 +57,44 @@ export function refusedCharacter(text: string): Diagnostic | undefined {
 }
 
 /** Reports and replaces the characters that are wrong in any context. */
-export function repairCharacters(text: string, isFile: boolean): RepairedCharacters {
+export function repairCharacters(text: string): RepairedCharacters {
   const tokens = repairTokens(text);
   const fence = tokens.find(({ diagnostic }) => isCodeBlock(diagnostic));
   const reported = tokens.filter((token) => token === fence || !isCodeBlock(token.diagnostic));
-  const first = reported.find(
-    ({ diagnostic, isTypographic }) => isFile && isTypographic === true && diagnostic.hint === undefined,
-  );
   return {
     text: applyEdits(
       tracedText(text),
       tokens.flatMap(({ edits }) => edits),
     ),
-    diagnostics: reported.map((token) =>
-      token === first ? { ...token.diagnostic, hint: FMT_REPLACES_SIGNS } : token.diagnostic,
-    ),
-    doubts: reported.flatMap(({ isDoubtful, edits }) => (isDoubtful === true && edits[0] ? [edits[0].start] : [])),
+    repairs: reported,
   };
 }
 
-/**
- * Replaces foreign signs by those of the language and curly quotes by straight ones. Removes invisible characters and
- * the lines that mark a code block. Strings and comments stay. Undefined if there is nothing to replace.
- */
+/** Makes the repairs that keep the meaning. Strings and comments stay. Undefined if there is nothing to replace. */
 export function replaceForeignSigns(text: string): TracedText | undefined {
-  const edits = repairTokens(text).flatMap((token) => (token.isTypographic === true ? token.edits : []));
+  const edits = repairTokens(text).flatMap((token) => (token.isExact === true ? token.edits : []));
   return edits.length === 0 ? undefined : applyEdits(tracedText(text), edits);
 }
 
-interface RepairedToken extends Repair {
-  /** True if the edits only undo what a program or a keyboard did to the text. */
-  readonly isTypographic?: boolean;
-  readonly isDoubtful?: boolean;
-}
-
-function repairTokens(text: string): readonly RepairedToken[] {
+function repairTokens(text: string, isInString = false): readonly RepairedToken[] {
   const found: RepairedToken[] = [];
+  /** The tokens outside foreign comments and strings. */
+  const code: Token[] = [];
   let from = 0;
   const { tokens } = scan(text);
   for (const [index, token] of tokens.entries()) {
     if (token.span.start < from) continue;
     if (token.kind === "string" && ["says", "marks", "by", "else"].includes(tokens[index - 1]?.text ?? ""))
       found.push(...repairTemplate(token.text, token.span.start));
-    const repaired = repairJunction(text, tokens, index) ?? repairToken(text, token);
+    const repaired = repairJunction(text, tokens, index) ?? repairToken(text, token, isInString);
+    if (token.text !== "/*") code.push(token);
     if (repaired === undefined) continue;
     found.push(repaired);
     from = repaired.edits.at(-1)?.end ?? from;
   }
-  return found;
+  const starts = new Set(found.map(({ edits }) => edits[0]?.start));
+  const signs = code.map(({ span }, at) => (starts.has(span.start) ? undefined : repairSign(text, code, at)));
+  return [...found, ...signs.filter((repaired) => repaired !== undefined)];
 }
 
 /** Repairs the expressions in a sentence, `"{a ≤ b}"`, which begins at an offset. */
@@ -110,7 +102,7 @@ function repairTemplate(sentence: string, offset: number): readonly RepairedToke
   return [...sentence.matchAll(/\{\{|\{([^{}]*)\}/g)].flatMap(({ index, 1: hole = "" }) => {
     const by = offset + index + 1;
     const move = <T extends Span>(span: T): T => ({ ...span, start: span.start + by, end: span.end + by });
-    return repairTokens(hole).map((repaired) => {
+    return repairTokens(hole, true).map((repaired) => {
       const { diagnostic, edits } = repaired;
       const { span } = diagnostic;
       return { ...repaired, diagnostic: { ...diagnostic, ...(span && { span: move(span) }) }, edits: edits.map(move) };
@@ -121,7 +113,7 @@ function repairTemplate(sentence: string, offset: number): readonly RepairedToke
 /** Matches an assignment to a variable or to a part of one. */
 const ASSIGNS = /^\s*\p{L}[\p{L}\d_]*(?:\[[^\]]*\]|\.[\p{L}\d_]+)*\s*:=/u;
 
-function repairToken(text: string, token: Token): RepairedToken | undefined {
+function repairToken(text: string, token: Token, isInString: boolean): RepairedToken | undefined {
   const { start, end } = token.span;
   if (token.kind === "open string") {
     return {
@@ -148,7 +140,7 @@ function repairToken(text: string, token: Token): RepairedToken | undefined {
     return {
       diagnostic: codeBlock(trimmedSpan(text, token)),
       edits: [blankEdit(text, token.span)],
-      isTypographic: true,
+      isExact: true,
     };
   }
   if (QUOTE.test(token.text)) return repairQuotes(text, start);
@@ -156,10 +148,10 @@ function repairToken(text: string, token: Token): RepairedToken | undefined {
     return {
       diagnostic: invisibleCharacter(token.span, token.text),
       edits: [{ start, end, text: "" }],
-      isTypographic: true,
+      isExact: true,
     };
   }
-  if (token.text === "/*" || token.text === "*/") return repairBlockComment(text, token);
+  if (token.text === "/*" || token.text === "*/") return repairBlockComment(text, token, isInString);
   const member = token.text === "#" ? symmetricValueAt(text, start) : undefined;
   if (member !== undefined) {
     const { type, size, span } = member;
@@ -172,27 +164,32 @@ function repairToken(text: string, token: Token): RepairedToken | undefined {
   }
   if (token.text === "&" && /[(,]\s*$/.test(lineBefore(text, start)))
     return { diagnostic: foreignAddress(token.span), edits: [{ start, end, text: " " }] };
-  const isSend =
-    token.text === "!" && !/\b(when|await|assert|if|while|match|return|send)\s*$/.test(lineBefore(text, start));
-  if (isSend && ENDS_WITH_CHANNEL_NAME.test(lineBefore(text, start).replace(/^.*[{;]/, ""))) {
+  const channel =
+    token.text === "!" && ENDS_WITH_CHANNEL_NAME.exec(lineBefore(text, start).replace(/^.*[{;]/, ""))?.[1];
+  if (channel && !isReserved(channel) && !["await", "return", "assume"].includes(channel)) {
     return { diagnostic: foreignSend(token.span), edits: [{ start, end, text: " := " }] };
   }
   if (token.text === "^") return { diagnostic: foreignPower(token.span), edits: [{ start, end, text: " * " }] };
-  if (token.text === "||" && ASSIGNS.test(text.slice(end, lineEnd(text, end)))) {
+  if (token.text === "||" && ASSIGNS.test(text.slice(end))) {
     return { diagnostic: joinedAssignments(token.span), edits: [{ start, end, text: "; " }] };
   }
-  const isInType = token.text === "||" && /^\s*type\s/.test(lineBefore(text, start));
-  const replacement = isInType ? { text: "|", isTypographic: false } : nativeSign(token.text);
-  if (replacement === undefined) {
-    const diagnostic = unknownCharacter(token.span, token.text);
-    return { diagnostic, edits: [{ start, end, text: " " }], isDoubtful: true };
-  }
-  const diagnostic = foreignSymbol(token.span, token.text, replacement.text);
-  return {
-    diagnostic,
-    edits: [{ start, end, text: withBlanks(text, token.span, replacement.text) }],
-    isTypographic: replacement.isTypographic,
-  };
+  return undefined;
+}
+
+function repairSign(text: string, tokens: readonly Token[], index: number): RepairedToken | undefined {
+  const token = tokens[index];
+  if (token?.kind !== "unknown") return repairSpread(text, tokens, index);
+  const { span, text: sign } = token;
+  const before = lineBefore(text, span.start);
+  const native = sign === "||" && /^\s*type\s/.test(before) ? { text: "|", isTypographic: false } : nativeSign(sign);
+  if (native === undefined)
+    return { diagnostic: unknownCharacter(span, sign), edits: [{ ...span, text: " " }], isDoubtful: true };
+  const edits = [{ ...span, text: withBlanks(text, span, native.text) }];
+  if (sign === "!" && !isPlainNegation(tokens, index)) return { diagnostic: looseNegation(span), edits };
+  if (sign === "||" && isAfterBranch(tokens, index)) return { diagnostic: joinedBranches(span), edits };
+  if (sign.includes("\\") && before.trim() === "") return { diagnostic: listItem(span, sign, native.text), edits };
+  const isExact = native.isTypographic || (["&&", "||", "!"].includes(sign) && native.text !== "|");
+  return { diagnostic: foreignSymbol(span, sign, native.text), edits, isExact };
 }
 
 /** Adds blanks around a word where it would touch its neighbours. Signs get none, because two may belong together. */
@@ -203,14 +200,14 @@ function withBlanks(text: string, { start, end }: Span, replacement: string): st
   return `${before}${replacement}${after}`;
 }
 
-/** True for `#`, `%` or `--` at the start of a line, and for `--` before words that are no value. */
+/** True for `#`, `%` or `--` at the start of a line, and for `#` or `--` before words that are no value. */
 function isCommentStart(text: string, { text: sign, span: { start } }: Token): boolean {
   const before = lineBefore(text, start);
-  if (sign === "#" || sign === "%") return before.trim() === "";
-  if (sign !== "-" || text[start + 1] !== "-") return false;
-  const rest = text.slice(start, lineEnd(text, start));
+  if ((sign === "#" || sign === "%") && before.trim() === "") return true;
+  if (sign !== "#" && !text.startsWith("--", start)) return false;
+  const rest = text.slice(start, lineEnd(text, start)).replace(/^#/, "--");
   if (before.trim() === "") return !/^--[\d(]/.test(rest);
-  if (!/\s$/.test(before) || !/^--+\s/.test(rest)) return false;
+  if (!(sign === "#" ? /\s\s$/ : /\s$/).test(before) || !/^--+\s/.test(rest)) return false;
   const match = grammar.match(rest, "Expr");
   // After a value, another statement may begin or a bracket may close.
   return (
@@ -283,20 +280,22 @@ function repairQuotes(text: string, start: number): RepairedToken {
   const end = isClosed ? close + 1 : close;
   const edits = [
     { start, end: start + 1, text: '"' },
-    ...repairTemplate(inside, start + 1).flatMap((hole) => (hole.isTypographic === true ? hole.edits : [])),
+    ...repairTemplate(inside, start + 1).flatMap((hole) => (hole.isExact === true ? hole.edits : [])),
     { start: close, end, text: '"' },
   ];
-  return { diagnostic: curlyQuotes({ start, end }), edits, isTypographic: isClosed, isDoubtful: !isClosed };
+  return { diagnostic: curlyQuotes({ start, end }), edits, isExact: isClosed, isDoubtful: !isClosed };
 }
 
-function repairBlockComment(text: string, token: Token): RepairedToken {
+function repairBlockComment(text: string, token: Token, isInString: boolean): RepairedToken {
   const { start } = token.span;
-  if (token.text === "*/") {
-    return { diagnostic: blockComment(token.span, "/* */"), edits: [blankEdit(text, token.span)] };
-  }
+  const diagnostic = blockComment(token.span, "/* */");
+  if (token.text === "*/") return { diagnostic, edits: [blankEdit(text, token.span)] };
   const close = text.indexOf("*/", start + 2);
   const end = close < 0 ? text.length : close + 2;
-  return { diagnostic: blockComment(token.span, "/* */"), edits: [blankEdit(text, { start, end })] };
+  if (close < 0 || isInString || text.slice(end, lineEnd(text, end)).trim() !== "")
+    return { diagnostic, edits: [blankEdit(text, { start, end })], isDoubtful: close < 0 };
+  const words = text.slice(start + 2, close).replace(/^[ \t]*(\*+(?!\S) ?)?/gm, "");
+  return { diagnostic, edits: [{ start, end, text: `// ${words.trim().replaceAll("\n", "\n// ")}` }], isExact: true };
 }
 
 /** Replaces a piece by blanks and keeps its line breaks. */
@@ -305,4 +304,4 @@ export function blankEdit(text: string, { start, end }: { readonly start: number
 }
 
 /** Matches the text before the `!` of Promela at the start of a statement: a name, with or without a key. */
-const ENDS_WITH_CHANNEL_NAME = /^\s*(?:\w+\s*:\s*)?\w+(?:\[[^\]]*\])?\s*$/;
+const ENDS_WITH_CHANNEL_NAME = /^\s*(?:\w+\s*:\s*)?(\w+)(?:\[[^\]]*\])?\s*$/;

@@ -161,28 +161,17 @@ export class Draft {
       ({ start, end, text }) =>
         /^\s*[xX]:?\s*$/.test(text) || (text.trim() === "" && /\S\s+\S/.test(this.text.slice(start, end))),
     );
-    this.#setText(applyEdits(this.#traced, edits));
+    this.#traced = applyEdits(this.#traced, edits);
+    this.#tokens = scan(this.text).tokens;
+    this.#reached.clear();
+    this.#failure = undefined;
     for (const { start, end, text } of backToFront(edits)) this.#matcher.replaceInputRange(start, end, text);
     if (isGuess) this.#isIncomplete = true;
-  }
-
-  /** Continues with another text, from which something was left out. */
-  restart(text: TracedText): void {
-    this.#matcher.replaceInputRange(0, this.text.length, text.text);
-    this.#setText(text);
-    this.#isIncomplete = true;
   }
 
   /** True if a piece was left out. */
   get isIncomplete(): boolean {
     return this.#isIncomplete;
-  }
-
-  #setText(traced: TracedText): void {
-    this.#traced = traced;
-    this.#tokens = scan(traced.text).tokens;
-    this.#reached.clear();
-    this.#failure = undefined;
   }
 
   original(span: Span): Span {

@@ -124,7 +124,7 @@ export const BODIES: readonly string[] = [
   "$p=x/) «» done # $p at done # invariant I: P(1) done # E0114 `at` is missing before `done`",
   "^ «» $c… { # if $c { # n == 1 { n := 2 } # E0114 `if` is missing before this condition",
   "for «( $i… = … )» # for x in x # for (i = 0; i < 3; i++) { n := 1 } # " +
-    "E0135 `for` has no counter: it iterates over a set, in order # write `for $i in 1..3 { … }`",
+    "E0135 `for` has no counter: it iterates over a set, in order # write `for $i in a..b { … }`, which includes b",
   "$q=forall/exists $b… «.» $p… # $q $b: $p # invariant I: forall x in 1..2. x < 4 # E0122",
 ];
 

@@ -1,5 +1,7 @@
 /* Phrases of PlusCal, TLA+, Promela and programming languages. The first of several wins. */
 
+import { READS_NEW_VALUE } from "../../errors.js";
+
 export const PHRASES: readonly string[] = [
   // Processes and steps
   "$w=action/process $a… «= $o=all/any {» # $w $a «{» # action Up = all { n := 1 }",
@@ -72,13 +74,15 @@ export const PHRASES: readonly string[] = [
   "«choose» $x $o=in/\\ … : $p… # 1 # n := CHOOSE x \\in S: x < 2 # E0135 # " +
     "to try each element with p, write `pick x in S when p { … }`; " +
     "for the only one, `the x in S: p`; for the smallest one, `min({x in S: p})`",
-  "$s . $o=filter ( $x => $p… ) # {$x in $s: $p} # s := s.filter(x => x < 2)",
-  "$s . $o=map ( $x => $e… ) # {$e for $x in $s} # s := s.map(x => x + 1)",
-  "$s . $o=forall/every ( $x => $p… ) # forall $x in $s: $p # invariant I: S.forall(x => x < 2)",
-  "$s . $o=exists/some ( $x => $p… ) # exists $x in $s: $p # invariant I: S.exists(x => x < 2)",
-  "$s . $o=union/intersect ( $a… ) # $s $o $a # s := s.union({1})",
-  "all ( $p… for $b… ) # forall $b: $p # invariant I: all(x < 2 for x in S)",
-  "any ( $p… for $b… ) # exists $b: $p # invariant I: any(x < 2 for x in S)",
+  "$s→ . $o=filter ( $x => $p… ) # [$x for $x in $s when $p] ‖ x # s := s.filter(x => x < 2) # " +
+    "E0107 there is no `.$o(…)` # for a sequence, write `$ours`; for a set, `{$x in $s: $p}`",
+  "$s→ . $o=map ( $x => $e… ) # [$e for $x in $s] ‖ x # s := s.map(x => x + 1) # " +
+    "E0107 there is no `.$o(…)` # write `$ours`; with braces it is a set, in which equal values count once",
+  "$s→ . $o=forall/every ( $x => $p… ) # (forall $x in $s: $p) ‖ x # invariant I: S.forall(x => x < 2)",
+  "$s→ . $o=exists/some ( $x => $p… ) # (exists $x in $s: $p) ‖ x # invariant I: S.exists(x => x < 2)",
+  "$s→ . $o=union/intersect ( $a… ) # ($s $o ($a)) ‖ x # s := s.union(s \\ {1})",
+  "all ( $p… for $b… ) # (forall $b: $p) # invariant I: all(x < 2 for x in S)",
+  "any ( $p… for $b… ) # (exists $b: $p) # invariant I: any(x < 2 for x in S)",
   "for all # forall # invariant I: for all x in S: x < 2",
   "there exists # exists # invariant I: there exists x in S: x < 2",
   "$q=forall/exists $b… «,» $p… # $q $b: $p # invariant I: forall x in S, x < 2 # E0122",
@@ -90,11 +94,10 @@ export const PHRASES: readonly string[] = [
     "E0131 `$q` has no parentheses around its names and sets # write `$q i in S: p`",
   "$s→ [ $a… «:» $b… ] # $s[$a..$b] ‖ $s # n := len(q[1:2]) # " +
     "E0124 there is no `:` between two positions # " +
-    "for the elements at positions a to b, write `s[a..b]`; positions start at 1",
+    "for the elements at positions a to b, write `s[a..b]`; positions start at 1, and b is included",
   "$s→ [ «..» $b… ] # $s[1..$b] # q := q[..2] # E0113 the first position is missing before `..` # write `$ours`",
   "{ $k : $e… for $x in $s… } # [$x in $s: $e] # f := {k: 0 for k in S} # " +
     "E0124 a function has square brackets, and its keys come first # write `$ours`",
-  "{ ... $r , $f… } # $r with {$f} # r := {...r, at: 2}",
   "$q=forall/exists $x in $s→ «=>» $p… # $q $x in $s: $p # invariant I: forall x in S => x < 2 # E0122",
   "^^ type $t = «[ $f : $b… ]» # type $t = {$f: $b} ‖ type $t = {x: int} # type M = [at: int] # " +
     "E0147 a record type has braces # " +
@@ -106,14 +109,15 @@ export const PHRASES: readonly string[] = [
   '{ 1/""/true/false : ⋮ } # x # n := {1: true, 2: false} # ' +
     "E0124 a map has square brackets # write it like `[1: true, 2: false]`",
   "for $b… «if» $p… $z=}/]/) # for $b when $p$z # s := {x for x in S if x < 2} # " +
-    "E0124 there is no `if` after the set # write the condition with `when`: `{e for x in S when p}`",
+    "E0124 there is no `if` after the set # write the condition with `when`: `e for x in S when p`",
   "$w=pick/for/forall/exists $b… «if» $p… $z={/: # $w $b when $p $z # pick x in S if x < 2 { n := x } # " +
     "E0124 there is no `if` after the set # write the condition with `when`: `x in S when p`",
-  "$w=pick/for/forall/exists $b… «where» # $w $b when # invariant I: forall x in S where x < 2: x < 3",
+  "$w=pick/for/forall/exists $b… «where» # $w $b «when» # invariant I: forall x in S where x < 2: x < 3",
   "$f=sum/union/min/max ( «$x in $s… : $e…» ) # $f($e for $x in $s) # n := sum(x in S: x) # " +
     "E0124 write the value before the set # write `$ours`",
   "$f ( $e… «for» $b… ) # $f($e) # n := size(x for x in S) # " +
-    "E0124 only `sum`, `union`, `min` and `max` take a value for each element # write `$f({$e for $b})`",
+    "E0124 only `sum`, `union`, `min` and `max` take a value for each element # " +
+    "for the distinct values, write `$f({$e for $b})`; square brackets keep equal ones",
   "$s=:=/= $a… & «if» $p… else $b… # $s if $p then $a else $b # n := 1 if n == 2 else 3 # " +
     "E0124 for a choice between two values, write `if p then a else b`",
   "$f=max/min/size/sum/powerset { $a… } # $f({$a}) # n := max{1, 2}",
@@ -136,25 +140,30 @@ export const PHRASES: readonly string[] = [
   "$c→ «. $m=send ( $a… )» # send $a to $c ‖ x # d[1].send(2) # E0124 # write `$ours`",
   "$c→ «. $m=receive/recv ( $a… )» # skip ‖ x # n := d[1].receive() # E0124 # write `receive m from $c`",
   "$o=:=/= $q→ «. $m=pop/shift/popleft/dequeue ( $a… )» # $o head($q) # n := q.pop() # E0124 # " +
-    "to take the first element, write `head($q)  $q := tail($q)`; for a channel, `receive m from $q`",
+    "to take the first element, write `head($q)  $q := tail($q)`; the last is `$q[len($q)]`; " +
+    "for a channel, `receive m from $q`",
   "$q→ «. $m=isempty/empty/is_empty ( )» # true # when q.isEmpty() # E0124 # " +
     "for a sequence or a channel, write `$q == []`; for a set, `$q == {}`",
-  "$q→ «. $m=get ( $a‥ )» # $q[$a] # n := f.get(1) # E0124 # write `$ours`",
-  "$q→ «. $m=set/put ( $k‥ , $a‥ )» # $q[$k] := $a # f.set(1, 2) # E0124 # write `$ours`",
-  "$q→ «. $m=append/push ( $a… )» # $q := append($q, $a) ‖ x # q.push(1) # E0124 # write `$ours`",
-  "$q→ «. $m=pop/shift ( $a… )» # $q := tail($q) ‖ x # q.pop() # E0124 # write `$ours`",
+  "$q→ «. $m=get ( $a‥ )» # $q[$a] # n := f.get(1) # E0124 # " +
+    "for a key, write `$ours`. Positions in a sequence start at 1, so add 1 to an index",
+  "$q→ «. $m=set/put ( $k‥ , $a‥ )» # $q[$k] := $a # f.set(1, 2) # E0124 # " +
+    "for a key, write `$ours`. Positions in a sequence start at 1, so add 1 to an index",
+  "$q→ «. $m=append/push ( $a… )» # $q := append($q, $a) ‖ skip ‖ x # q.push(1) # E0124 # write `$ours`",
+  "$q→ «. $m=pop/shift ( $a… )» # $q := tail($q) ‖ x # q.pop() # E0124 # " +
+    "to drop the first element, write `$ours`; to drop the last, `$q := $q[1..len($q) - 1]`",
   "$q→ «. $m=add/insert ( $a… )» # $q := $q union {$a} ‖ x # s.add(1) # E0124 # write `$ours`",
   "$q→ «. $m=remove/delete ( $a… )» # $q := $q \\ {$a} ‖ x # s.remove(1) # E0124 # write `$ours`",
-  "$q→ «. $m=contains/includes/has ( $a… )» # $a in $q ‖ skip # when s.has(1) # E0124 # write `$ours`",
+  "$q→ «. $m=contains/includes/has ( $a… )» # ($a in $q) ‖ skip # when s.has(1) # E0124 # write `$ours`",
   "$q→ «. $m=length/len ( $a… )» # len($q) ‖ skip # n := q.length() # E0124 # write `$ours`",
   "$q→ «. $m=size/head/tail ( $a… )» # $m($q) ‖ skip # n := q.head() # E0124 # write `$ours`",
   "$q→ «. $m=keys ( $a… )» # domain($q) ‖ skip # s := f.keys() # E0124 # write `$ours`",
-  "$q→ «. $m=values ( $a… )» # range($q) ‖ skip # s := f.values() # E0124 # write `$ours`",
+  "$q→ «. $m=values ( $a… )» # range($q) ‖ skip # s := f.values() # E0124 # " +
+    "write `[$q[k] for k in domain($q)]`; in the set `$ours`, equal values count once",
   "$q→ «. $m ( $a… )» # skip ‖ x # q.reverse() # E0124 # " +
-    "write built-in functions before their argument: `len(s)`, `append(s, x)`",
+    "for the elements with a property, write `[x for x in s when p]`; for anything else, declare a `def`",
 
   // Assignments
-  "«$x '» =/:=/== # $x := # n' = n + 1 # " + "E0124 in a step, write an assignment instead of `'` # write `$x := …`",
+  `«$x→ '» =/:=/== # $x := # n' = n + 1 # E0124 in a step, write \`$x := …\` instead of \`'\` # ${READS_NEW_VALUE}`,
   "$x→ «| ~=» { $e… } # $x := $x union {$e} # s |= {1} # E0124 there is no `$0` # write `$ours`",
   "$x→ «++ ~=» [ $e… ] # $x := $x ++ [$e] # q ++= [1] # E0124 there is no `$0` # write `$ours`",
   "$x→ «$o=* ~=» $e‥ # $x := $x $o ($e) # when n < 3  n *= 2 # E0124 there is no `$0` # write `$ours`",
@@ -168,11 +177,11 @@ export const PHRASES: readonly string[] = [
   "let «$x , $y…» = # let «($x, $y)» = # let a, b = (1, 2)",
   "^ «$x , … := …» # skip # n, m := m, n # " +
     "E0129 an assignment can have only one variable on its left # " +
-    "assign one after the other; to swap two values, write `let old = x  x := y  y := old`",
+    "assign one after the other, and each sees the earlier ones; to swap, write `let old = x  x := y  y := old`",
 
   "^ «( $x… , $y… ) := …» # skip # (n, m) := (m, n) # " +
     "E0129 an assignment can have only one variable on its left # " +
-    "assign one after the other; to swap two values, write `let old = x  x := y  y := old`",
+    "assign one after the other, and each sees the earlier ones; to swap, write `let old = x  x := y  y := old`",
   "x := $a… & «if» $p… # x := $a # n := 1 if n == 2 # " +
     "E0124 there is no `if` after a statement # write `if p { x := e }`",
 

@@ -31,7 +31,9 @@ export const SIGNS: readonly string[] = [
   "- ~-> # ~> # property F: n == 1 --> n == 2",
 
   "! =/:= # == # when n = 1 # E0122 compare values with `==`, not with `$0`",
-  "! =/==/: # := # n = 1 # E0122 assign a variable with `:=`, not with `$0`",
+  "! == # := # n == 1 # E0122 a comparison is not a statement # " +
+    "to continue a condition, put `and` before it; to wait for it, `when`; to check it, `assert`. Only `:=` assigns",
+  "! =/: # := # n = 1 # E0122 assign a variable with `:=`, not with `$0`",
   "! :=/==/: # = # def f == 1 # E0122 declare with `=`, not with `$0`",
   "$w=invariant/property/reachable/possible/constraint $x «==» # $w $x: # invariant I == n < 4 # " +
     "E0122 # if `$x` begins the condition, put a name before it: `$w Name: $x == …`",
@@ -49,7 +51,7 @@ export const SIGNS: readonly string[] = [
   "! | [ $a… ] | # len([$a]) # n := |[1, 2]|",
   "! | $a… | # size($a) # n := |s|",
   "! | # : # s := {x in S | x < 2} # E0122",
-  "! | # or # when n == 1 | n == 2",
+  "! | # or # when n == 1 | n == 2 # E0107 # it binds loosely, so put it in parentheses with its operands",
   "«< ! ~<» # * # n := n << 1 # E0124 Everystep has no bit operators # to shift left by one place, write `n * 2`",
   "«> ! ~>» # div # n := n >> 1 # E0124 Everystep has no bit operators # to shift right by one place, write `n div 2`",
 

@@ -40,7 +40,8 @@ export const STATEMENTS: readonly string[] = [
   "$w=for/pick $x «of/from» # $w $x «in» # for x of S { skip }",
   "^ «for/forever» { $b⋮ } # «while true» { $b } # for { n := 1 }",
   "for «_ , $x := range» $s… { # «for $x in $s» { # for _, x := range S { skip } # E0135 # write `$ours`",
-  "for «$x := range» $s… { # «for $x in $s» { # for x := range S { skip } # E0135 # write `$ours`",
+  "for «$x := range» $s… { # «for $x in $s» { # for x := range S { skip } # E0135 # " +
+    "for the elements, write `$ours`; for keys, or positions from 1, `for $x in domain($s)`",
   "for «$i :=/= $a… ; x < $b… ; x ++» { # «for $i in $a..$b - 1» { # for i := 0; i < 3; i++ { skip } # " +
     "E0113 `for` has no counter: it iterates over a set, in order # write `$ours`",
   "for «$i :=/= $a… ; x <= $b… ; x ++» { # «for $i in $a..$b» { # for i := 1; i <= 3; i++ { skip } # " +

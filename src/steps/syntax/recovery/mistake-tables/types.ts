@@ -67,7 +67,8 @@ export const TYPES: readonly string[] = [
   "$c=:/of/->/= «seq/list/array/sequence (/[/< $t… )/]/>» # $c «seq of $t» # var x: Seq(T) = [] # E0147",
   "$c=:/of/->/= «map/dict (/[/< $k… , $v… )/]/>» # $c «$k -> $v» # var x: Map<S, T> = [k in S: 1] # E0147",
   "$c=:/of/->/= «option/optional (/[/< $t… )/]/>» # $c «$t?» # var x: Option<T> = none # E0147",
-  "$c=:/of/->/= «range ( $a… , $b… )» # $c «$a..$b» # var x: range(1, 3) = 1 # E0147",
+  "$c=:/of/->/= «range ( $a… , $b… )» # $c «$a..$b» # var x: range(1, 3) = 1 # " +
+    "E0147 a range is `a..b`, and includes both ends",
   "«symmetric» { … } # symmetric 3 # type N = symmetric {a, b} # " +
     "E0114 `symmetric` needs the number of its values # write `symmetric 3`",
   "«symmetric» $w=var/type/const/action/process/def/init/invariant # symmetric 3 $w # " +

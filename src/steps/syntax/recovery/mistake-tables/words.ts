@@ -13,7 +13,7 @@ export const WORDS: readonly string[] = [
     "E0135 # every declared process runs: write `process P { … }`, or `process P(i in 1..$n) { … }` for several",
   "active #  # active process P { skip } # E0135 # every declared process runs: write `process P(i in S) { … }`",
   "await/wait # when # await n == 1 # E0135 # to wait for a condition, write `when p`",
-  "guard/require # when # guard n == 1 # E0135 # to guard a step, write `when p`",
+  "guard/require # when # guard n == 1 # E0135 # to guard a step, write `when p`; if p must hold, `assert p`",
   "function/fn/fun/func/define # def # function f(x) = 1 # E0135 # for a definition, write `def f(x) = e`",
   "macro/inline # def # macro M(v) { n := v } # " +
     "E0135 # for a macro, write `def Crash(s) { … }`, and use it as the statement `Crash(s)`",
@@ -73,7 +73,7 @@ export const WORDS: readonly string[] = [
   "is empty # == {} # when s is empty # " + "E0107 write `== []` for a sequence or a channel, and `$ours` for a set",
   "is not # != # when n is not 1",
   "is/equals # == # when n is 1",
-  "isnt/xor # != # when n isnt 1",
+  "isnt/xor # != # when n isnt 1 # E0107 # it is a comparison, so put each operand with an operator in parentheses",
   "implies # => # invariant I: n == 1 implies n < 2",
   "iff # <=> # invariant I: n == 1 iff n < 2",
   "notin # not in # when n notin S",

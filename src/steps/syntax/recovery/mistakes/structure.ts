@@ -87,7 +87,7 @@ export function bodiesWithoutBraces(failure: ParseFailure): readonly Repair[] {
   const { token, before } = failure;
   const head = failure.lastIndexOf(WORDS_WITH_BODY);
   const word = failure.tokens[head];
-  if (word !== undefined) {
+  if (word !== undefined && failure.depthAt(head - failure.index) === failure.depth) {
     const ends = [failure.lineEnd(token.span.start)];
     const otherwise = failure.tokens.findIndex(
       ({ text }, index) => index > failure.index && (text === "else" || text === "or"),
@@ -172,7 +172,7 @@ export function malformedSentences(failure: ParseFailure): readonly Repair[] {
   const { start, end, isClosed } = failing;
   const diagnostic = isClosed
     ? error("E0144", { start, end }, "braces in a sentence need an expression, such as `{x}` or `{n + 1}`", {
-        hint,
+        hint: `to choose between texts, write \`says "…" if p else "…"\`; ${hint}`,
       })
     : error("E0144", { start, end: start + 1 }, "this `{` starts an expression in the sentence, but no `}` ends it", {
         hint,
