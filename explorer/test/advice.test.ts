@@ -34,6 +34,13 @@ async function paste(page: Page, text: string): Promise<void> {
 describe.skipIf(chromium === undefined)("the advice of the page", () => {
   const opened = openBrowser("/");
 
+  it("says what the verdict assumes", async () => {
+    const text = `spec S  channel c of bool max 1  done when true
+      fair action A { send true to c }  property Sent: eventually c != []`;
+    const page = await opened.open(linkTo(text));
+    await expectText(page, ".verdict.good").toMatch(/weak fairness of A\..*wait while c \(max 1\) is full/);
+  });
+
   it("repairs a deadlock and a model, runs pasted PlusCal, and scrolls to an error", async () => {
     const page = await opened.open(linkTo(COUNT));
     await waitForOutcome(page);

@@ -98,6 +98,7 @@ export class Verdicts {
       isProvable(claim, model) ? [] : present(model.claims[claim]),
     );
     const notSelected = open.filter((claim) => !others.includes(claim)).map(({ name }) => name);
+    const boundedChannels = model.channels.flatMap(({ name, max }) => (max === undefined ? [] : name));
     return {
       spec: model.name,
       file: model.source.name,
@@ -110,6 +111,7 @@ export class Verdicts {
       notProved: [{ kind: "deadlock", name: "deadlock" }, ...others.map(({ kind, name }) => ({ kind, name }))],
       ...(notSelected.length > 0 && { notSelected }),
       ignoredConstraints: model.constraints.map(({ name }) => name),
+      ...(boundedChannels.length > 0 && { boundedChannels }),
       seconds: (performance.now() - this.#start) / 1000,
       ...parts,
     };

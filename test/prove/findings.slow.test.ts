@@ -95,3 +95,15 @@ it.each<[string, string, ProverOptions, boolean]>([
   expect([result.status, kindsOf(result).length]).toEqual(["proved", Number(isHidden)]);
   expect(report.includes("One more label at a call would break Owns")).toBe(isHidden);
 });
+
+it.each([
+  [1, "proved"],
+  [2, "fails"],
+])("a proof names the `max` that it assumes: %i", async (max, status) => {
+  const text = `spec S  channel c of bool max ${max}  channel d of bool
+    action A { send true to c }  invariant One: len(c) <= 1`;
+  const result = await prove({ text, name: "s.steps" }, solver, limits);
+  expect(result).toMatchObject({ status, boundedChannels: ["c"] });
+  const report = formatProof(result, { style: plain, source: undefined, full: false, lanes: false });
+  expect(report.includes("Assumes that senders wait while c is full.")).toBe(status === "proved");
+});

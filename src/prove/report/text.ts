@@ -1,3 +1,4 @@
+import { describeMailboxes } from "../../report/advice/assumed.js";
 import { caveatsOf, describeCrashCaveat } from "../../report/advice/crashes.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
 import { formatFindingLines, formatNoteLines } from "../../report/findings.js";
@@ -26,6 +27,7 @@ function formatBlocks(result: ProofResult, display: ProofDisplay): string {
   const { noInitialState, mayBeEmpty } = result.errors;
   const remarks = [
     ...listFairness(result),
+    ...listMailboxes(result),
     ...(mayBeEmpty ? [MAY_BE_EMPTY] : []),
     ...listUnconfirmed(result),
     ...listLimits(result),
@@ -47,6 +49,11 @@ function formatBlocks(result: ProofResult, display: ProofDisplay): string {
     listUncheckedAlgorithms(result.pluscal).flatMap(wrap),
     [...adviseOnHardStep(result, display), ...listAdvice(result)].flatMap(wrap),
   ]);
+}
+
+function listMailboxes(result: ProofResult): string[] {
+  const hasProof = result.status === "proved" || result.claims.some(({ status }) => status === "proved");
+  return hasProof && result.boundedChannels ? [describeMailboxes(result.boundedChannels).join(" ")] : [];
 }
 
 /** Formats the verdict of a proof that goes on to seek lemmas. */

@@ -1,4 +1,4 @@
-import type { Assumed, AssumedFairness, FullMailbox } from "../../engine/assumed.js";
+import type { Assumed, AssumedFairness } from "../../engine/assumed.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 
@@ -15,9 +15,10 @@ export function formatAssumedLines(assumed: Assumed | undefined, isFull = false)
 }
 
 export function describeAssumed({ fairness = [], mailboxes = [] }: Assumed = {}, isFull = false): Sentences[] {
+  const channels = mailboxes.map(({ channel, max }) => `${channel} (max ${max})`);
   return [
     ...(fairness.length > 0 ? [describeFairness(fairness, isFull)] : []),
-    ...(mailboxes.length > 0 ? [describeMailboxes(mailboxes)] : []),
+    ...(mailboxes.length > 0 ? [describeMailboxes(channels)] : []),
   ];
 }
 
@@ -52,10 +53,9 @@ function formatName(name: string, isFull: boolean): string {
   return /^[\w.!]+(\([\w, ]*\)[\w.]*)?$/.test(text) ? text : `\`${text}\``;
 }
 
-function describeMailboxes(mailboxes: readonly FullMailbox[]): Sentences {
-  const names = mailboxes.map(({ channel, max }) => `${sanitize(channel)} (max ${max})`);
+export function describeMailboxes(channels: readonly string[]): Sentences {
   return [
-    `Assumes that senders wait while ${joinWords(names, "or")} is full.`,
+    `Assumes that senders wait while ${joinWords(channels.map(sanitize), "or")} is full.`,
     "If real senders do not, `max` can hide a bug.",
   ];
 }

@@ -152,3 +152,12 @@ model big { holds Small }`;
   );
   expect(report).toMatchObject({ passed: false, text: expect.stringContaining("interrupted"), diagnostics: [] });
 });
+
+it("says what the verdict assumes", async () => {
+  const text = `spec S  channel c of bool max 1  done when true
+    fair action A { send true to c }  property Sent: eventually c != []`;
+  await editor.open(uriOf("assumes.steps"), text);
+  expect((await checkDocument("assumes.steps")).text).toContain(
+    "✓ Holds. Liveness assumes weak fairness of A. Assumes that senders wait while c (max 1) is full —",
+  );
+});
