@@ -9,6 +9,8 @@ type S = 1..3
 const Price: S -> 0..9 = [s in S: 10 - 2 * s]
 const Same: S -> 0..9 = [s in S: 2]
 type Y = symmetric 3
+type Coin = cent | dime
+const Value: Coin -> 1..10 = [cent: 1, dime: 10]
 var n: S -> 0..3 = [s in S: 1]
 var m: Y -> 0..3 = [y in Y: 1]
 var known: set of S = {1, 2}
@@ -32,6 +34,15 @@ describe("sums over sets of values", () => {
     ["sum({n[s] for s in S})", 3],
     ["sum({n[s] * 2 for s in S})", 6],
     ["sum(range(q))", 4],
+    ["sum({v for v in q})", 4],
+    ["sum({2 * v + 1 for v in q})", 10],
+    ["sum({Price[v] for v in q})", 12],
+    ["sum({v for v in q when v > 1})", 4],
+    ["sum({r.amount for r in [{amount: v} for v in q]})", 4],
+    ["added({v for v in tail(q ++ q)})", 6],
+    ["sum({v + 1 for v in range(n)})", undefined],
+    ["sum({v + 1 for v in {u for u in q}})", undefined],
+    ["(fold t = 0 for (_, v) in {(s, u) for s in S, u in q}: t + v)", undefined],
     ["sum(range(m))", 3],
     ["sum({m[y] for y in Y})", 3],
     ["sum({n[1], n[2]})", 2],
@@ -69,6 +80,11 @@ describe("sums over sets of values", () => {
     "(fold t = 0 for (_, _, v) in {(s, u, n[s] * n[u]) for s, u in S}: t + v)",
     "sum({Price[s] for s in known})",
     "sum({s * s for s in S})",
+    "sum(2 * v for v in q)",
+    "sum({2 * k for k in domain(q)})",
+    "sum({2 * k for k in {1, 2}})",
+    "sum({Value[c] for c in {dime, cent}})",
+    "sum({2 * k for k in {-1, 1}})",
   ])("%s: none, as nothing is left out", async (sum) => {
     expect(await instead(sum)).toEqual([]);
   });

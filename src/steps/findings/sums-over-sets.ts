@@ -102,8 +102,12 @@ class Sums {
     switch (set.kind) {
       case "builtin":
         return set.name === "range" ? this.#fixText(set, inside) : undefined;
-      case "map":
-        return isInjective(set, this.#model) ? undefined : this.#fixText(set, inside);
+      case "map": {
+        // A name that ranges over a sequence has lost the equal elements already.
+        const sources = set.binders.map((binder) => binder.set);
+        const isDistinct = isInjective(set, this.#model) && among(...sources) === undefined;
+        return isDistinct ? undefined : this.#fixText(set, inside);
+      }
       case "set":
         return hasDistinctLiterals(set.elements) ? undefined : this.#fixText(set, inside);
       case "union":
@@ -173,7 +177,10 @@ function isPath(text: string): boolean {
 
 function hasDistinctLiterals(elements: readonly Expr[]): boolean {
   if (elements.length < 2) return true;
-  const values = elements.map((element) => (element.kind === "literal" ? element.value : undefined));
+  const values = elements.map((element) => {
+    if (element.kind === "variant" && element.arguments.length === 0) return element.variant;
+    return element.kind === "literal" ? element.value : undefined;
+  });
   return !values.includes(undefined) && new Set(values).size === values.length;
 }
 
