@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import { isInside, type Span } from "../../base/source.js";
 import { callInSingleStep, missingReturn, pathWithoutLabel, procedureWithoutLabel } from "../errors/calls.js";
 import { crashWithoutGoto } from "../errors/crashes.js";
 import { labelBefore, withFix } from "../errors/fixes.js";
@@ -27,6 +27,7 @@ import {
   endsStep,
   exists,
   hasSteps,
+  isEndless,
   isLoop,
   jumpsOf,
   mayTakeNoStep,
@@ -42,14 +43,24 @@ export function crashOf({ body: { statements } }: ast.ProcessDeclaration): ast.S
   return last?.kind === "crash" ? last : undefined;
 }
 
-export function firstStatementOf({ body }: ast.ProcessDeclaration): ast.Statement | undefined {
-  return body.statements.find(({ kind }) => kind !== "crash");
+function firstStatementOf({ statements }: ast.Block): ast.Statement | undefined {
+  return statements.find(({ kind }) => kind !== "crash");
+}
+
+/** Returns the statement at which a process starts. Entering `while true` takes no step. */
+function startOf(block: ast.Block): ast.Statement | undefined {
+  const first = firstStatementOf(block);
+  return first?.kind === "while" && isEndless(first) ? (startOf(first.body) ?? first) : first;
+}
+
+export function startsInLoop({ body }: ast.ProcessDeclaration): boolean {
+  return startOf(body) !== firstStatementOf(body);
 }
 
 /** Checks that a process starts at a label, and that labels and loops are where a step can end. */
 export function checkProcess(process: ast.ProcessDeclaration, control: Control): readonly Diagnostic[] {
   const found: Diagnostic[] = [];
-  const first = firstStatementOf(process);
+  const first = startOf(process.body);
   const labels = labelsIn(process.body).map(({ name }) => name);
   const start = first?.kind === "label" ? first.name.text : newStartLabel(labels);
   if (first === undefined) found.push(noSteps(process.name));
@@ -61,7 +72,11 @@ export function checkProcess(process: ast.ProcessDeclaration, control: Control):
     if (crash.body.name) labels.unshift(crash.body.name);
   }
   for (const { name, first } of repeatedNames(labels)) found.push(labelTwice(name, first.span));
-  return [...found, ...checkJumps(process.body), ...checkLoops(process.body, process.body, assumingConstants(control))];
+  const ofLoops = checkLoops(process.body, process.body, assumingConstants(control));
+  // The first label also repairs the loops around it.
+  const around = statementsIn(process.body).filter((s) => first && s !== first && isInside(first.span, s.span));
+  const isRepaired = ({ span }: Diagnostic): boolean => around.some((loop) => loop.span.start === span?.start);
+  return [...found, ...checkJumps(process.body), ...ofLoops.filter((each) => !isRepaired(each))];
 }
 
 function newStartLabel(labels: readonly ast.Name[]): string {

@@ -9,6 +9,7 @@ import {
   withCallees,
 } from "../../names/label-paths.js";
 import type { Call, Control, ProcessSymbol, Routine } from "../../names/symbols.js";
+import { startsInLoop } from "../../processes/labels.js";
 import { hasSteps } from "../../processes/paths.js";
 import type * as ast from "../../syntax/ast.js";
 import { blocksOf, statementsIn } from "../../syntax/visit.js";
@@ -79,7 +80,10 @@ export const COPIES: CallGraph<Copy> = {
 export function layOut(process: ProcessSymbol, context: Context): Layout {
   const isInlining = (s: ast.Statement): boolean =>
     s.kind === "break" || s.kind === "continue" || (s.kind === "for" && hasSteps(s, context.typed.resolved));
-  const dropsDeadCode = process.calls.length > 0 || statementsIn(process.declaration.body).some(isInlining);
+  const dropsDeadCode =
+    process.calls.length > 0 ||
+    startsInLoop(process.declaration) ||
+    statementsIn(process.declaration.body).some(isInlining);
   const layout: Layout = {
     process,
     copies: [],

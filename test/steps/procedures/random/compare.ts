@@ -4,7 +4,7 @@ import { seeded } from "../../../support/mutations.js";
 import { randomClaims } from "./claims.js";
 import { randomProgram } from "./generator.js";
 import { Interpreter } from "./interpreter.js";
-import { programText } from "./program.js";
+import { type Program, programText } from "./program.js";
 import { type Graph, search } from "./search.js";
 
 const MAX_STATES = 500;
@@ -18,10 +18,10 @@ export interface Sample {
 }
 
 /** Draws programs until one calls a procedure, and has neither too few states nor too many. */
-export function sampleOf(seed: number, readsAtCrash = false): Sample {
+export function sampleOf(seed: number, readsAtCrash = false, change = (program: Program) => program): Sample {
   const random = seeded(seed);
   for (;;) {
-    const program = randomProgram(random, readsAtCrash);
+    const program = change(randomProgram(random, readsAtCrash));
     const interpreter = new Interpreter(program);
     const graph = search(interpreter, MAX_STATES);
     const hasCalled = [...interpreter.executed].some(({ routine }) => routine.kind === "procedure");

@@ -153,10 +153,15 @@ export class Interpreter {
     return !statementsIn([present(this.position(loop).statement)]).some(takesStep);
   }
 
+  private firstLabelIn(block: Block): number {
+    const [first] = block;
+    return first?.kind === "while" ? this.firstLabelIn(present(first.blocks[0])) : this.startOf(block);
+  }
+
   initial(): readonly Outcome[] {
     const stacks = this.routines("process").flatMap(({ body, parameters }) => {
       const length = parameters.length > 0 ? this.program.members : 1;
-      return Array.from({ length }, (_, at) => [newFrame(this.startOf(body), { ...PROCESS_LOCALS, i: at + 1 })]);
+      return Array.from({ length }, (_, at) => [newFrame(this.firstLabelIn(body), { ...PROCESS_LOCALS, i: at + 1 })]);
     });
     const state = { globals: GLOBALS, channel: [], stacks };
     const [init] = this.routines("init");

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { isQuickRun } from "../../../support/quick-run.js";
 import { compare, type Sample, sampleOf } from "./compare.js";
-import { type Statement, statementsIn, takesStep } from "./program.js";
+import { type Program, type Statement, statementsIn, takesStep } from "./program.js";
+import { constant } from "./terms.js";
 
 /* `SEED` and `SPECS` set the first seed and the number of specs, for a longer run. */
 const FIRST = Number(process.env.SEED ?? 1);
@@ -81,6 +82,14 @@ const CONSTRUCTS = [
   ...["claim on a local", "claim on a parameter"],
 ];
 
+function withLeadingLoops(program: Program): Program {
+  const routines = program.routines.map((routine) => {
+    const loop: Statement = { kind: "while", condition: constant(true), blocks: [routine.body] };
+    return routine.kind === "process" ? { ...routine, body: [loop] } : routine;
+  });
+  return { ...program, routines };
+}
+
 describe("a random spec means what an interpreter with a stack makes of it", () => {
   it.each(REVEALING)("seed %i", async (seed) => {
     await compareSeed(seed, sampleOf(seed), false);
@@ -89,6 +98,12 @@ describe("a random spec means what an interpreter with a stack makes of it", () 
   it.each(REVEALING_AT_CRASH)("seed %i, whose crash reads the stack", async (seed) => {
     expect(await compareSeed(seed, sampleOf(seed, true), false)).toBe("accepted");
   });
+
+  if (!isQuickRun)
+    it("with `while true` around each process", { timeout: COUNT * 4000 }, async () => {
+      for (let seed = FIRST; seed < FIRST + COUNT / 10; seed++)
+        await compareSeed(seed, sampleOf(seed, false, withLeadingLoops), seed % 4 === 0);
+    });
 
   if (!isQuickRun)
     it("with a crash that reads the stack", { timeout: COUNT * 4000 }, async () => {
