@@ -10,6 +10,7 @@ import { type Chosen, chooseModel, type ModelChoice } from "./choose-model.js";
 import { noClaims } from "./errors/claims.js";
 import { fixOf, withFix } from "./errors/fixes.js";
 import { asErrorOfProof } from "./errors/proofs.js";
+import { findCommentedDivisors } from "./findings/commented-divisors.js";
 import { boundErrors, type Lowered, lowerToIr } from "./lower/lower-to-ir.js";
 import { type Model, withDeadlockAllowed } from "./model.js";
 import { resolveNames } from "./names/resolve-names.js";
@@ -162,6 +163,7 @@ function compileChosen(
   return toCompilation(model, models, source, [
     ...found,
     ...steps,
+    ...findCommentedDivisors(typed.typed, source),
     ...missingClaims(typed.typed),
     ...lowered.diagnostics,
     ...constants,

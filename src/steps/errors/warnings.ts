@@ -1,6 +1,8 @@
 import { type Diagnostic, type Note, warning } from "../../base/diagnostic.js";
 import { isInside, type Span } from "../../base/source.js";
 import type * as ast from "../syntax/ast.js";
+import { lineOf } from "../syntax/print/expressions.js";
+import { shortText } from "./quote-expression.js";
 
 /* W01xx: valid specs that are probably not what the author means. */
 
@@ -76,6 +78,22 @@ export function stepValueKept(span: Span, name: string, use: Span): Diagnostic {
   return warning("W0107", span, `this is evaluated for one step: \`${name}\` keeps its value in all later steps`, {
     notes: [{ message: `a temporal operator reads \`${name}\` here`, span: use }],
     hint: "to evaluate it in each step, bind the name inside the temporal operator, or name the value with `def`",
+  });
+}
+
+export function orderOfSets({ left, operator, right, span }: ast.ExprNode<"binary">): Diagnostic {
+  const [a, b] = [lineOf(left), lineOf(right)];
+  const subset = operator.startsWith("<") ? `${a} subset of ${b}` : `${b} subset of ${a}`;
+  const inclusion = operator.endsWith("=") ? subset : `(${subset} and ${a} != ${b})`;
+  return warning("W0108", span, `\`${operator}\` does not test inclusion: it orders sets by size, then by elements`, {
+    hint: `if you mean inclusion, write \`${inclusion}\``,
+  });
+}
+
+/** `code`: the text of the comment. */
+export function commentedDivisor(span: Span, dividend: ast.Expr, code: string): Diagnostic {
+  return warning("W0109", span, "`//` begins a comment, and does not divide", {
+    hint: `if you mean a division, write \`${shortText(dividend) ?? "…"} div ${code}\``,
   });
 }
 

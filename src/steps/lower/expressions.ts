@@ -4,6 +4,7 @@ import { isRecursive } from "../../typed/ir/analysis/call-graph.js";
 import { ownLevelOf } from "../../typed/ir/analysis/levels.js";
 import * as ir from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
+import { orderOfSets } from "../errors/warnings.js";
 import type * as ast from "../syntax/ast.js";
 import { lowerField, lowerIndex, lowerSuffix, lowerWith } from "./access.js";
 import { lowerBuiltin } from "./builtins.js";
@@ -281,6 +282,7 @@ function lowerBinary(expr: ast.ExprNode<"binary">, node: NodeBase, context: Cont
     case "<=":
     case ">":
     case ">=":
+      if (left.type.kind === "set") context.warnings.set(expr.span.start, orderOfSets(expr));
       return { kind: "compare", ...sides, operator };
     case "subset of":
       return { kind: "subset", ...node, left: asCompared(left), right: asCompared(right) };
