@@ -14,6 +14,7 @@ export function unknownRange(name: string): ProofRefused {
   return refusal(
     "E1321",
     message,
-    `the range starts at 1, unless you state another least value: \`assume ${name} >= …\``,
+    `the range starts at 1, unless you state another least value: \`assume ${name} >= …\`. ` +
+      "The real system must never run with less",
   );
 }

@@ -17,12 +17,16 @@ export function refuseUnlisted(
 export function refuseOrder(): never {
   return refuse(
     "the order of the messages in an unordered mailbox without `max`",
-    "use `forall`, `exists`, `range(c)`, `c == []` or `sum(1 for pattern in c)`, or give the channel a `max`",
+    "use `forall`, `exists`, `range(c)`, `c == []` or `sum(1 for pattern in c)`. " +
+      "If you give the channel a `max`, real senders must wait while the mailbox is full",
   );
 }
 
 export function refuseTooLarge(): never {
-  return refuse("this, because its formula is too large", "use smaller constants");
+  return refuse(
+    "this, because its formula is too large",
+    "use smaller constants; the proof then says nothing about larger ones",
+  );
 }
 
 export function locate<T>(span: Span, source: Source, run: () => T): T {

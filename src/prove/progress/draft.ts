@@ -23,7 +23,9 @@ export function draftOf(model: Model, property: string): string {
     ...waitFor(property, model),
     "// decreases: a number, a set or a condition that never rises during the wait",
     ...rankings,
-    ...(helpful.size > 0 ? helpful : ["// helpful: an action or a process, once you have declared it `fair`"]),
+    ...(helpful.size > 0
+      ? helpful
+      : ["// helpful: a `fair` action or process, which the real system must eventually run"]),
   ];
   return [`progress ${property} {`, ...lines.map((each) => `  ${each}`), "}", ""].join("\n");
 }

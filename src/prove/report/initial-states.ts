@@ -16,7 +16,7 @@ export function explainNoInitialState({ values, assume }: NoInitialState): strin
   const exclusion = assume === undefined ? `an \`${keyword}\`` : `\`${keyword} ${sanitize(assume)}\``;
   return [
     `There is no initial state ${places}.`,
-    `Any claim is true for such values. If the spec is not meant for them, add ${exclusion}.`,
-    `Otherwise, correct ${start}.`,
+    `Any claim is true for such values. Correct ${start}.`,
+    `If the real system never runs with them, add ${exclusion}.`,
   ];
 }

@@ -194,7 +194,7 @@ function listFreeSets({ scope }: ProofResult): string[] {
   if (names.length === 0) return [];
   return [
     `Only ASSUMEs restrict ${joinWords(names)}, not the configuration.`,
-    "If a claim needs more, such as quorums that intersect, add an ASSUME.",
+    "If the real system guarantees more, such as quorums that intersect, add an ASSUME.",
   ];
 }
 

@@ -13,6 +13,7 @@ import {
 import type * as ast from "../syntax/ast.js";
 import { lineOf } from "../syntax/print/expressions.js";
 import { statementsIn } from "../syntax/visit.js";
+import { ATOMIC_STEPS } from "./steps.js";
 import { callText, processUse } from "./suggested-uses.js";
 
 /* Procedures, their calls, and the names of their labels and locals. */
@@ -32,7 +33,7 @@ export function callInSingleStep({ name }: Call, where: string): Diagnostic {
   return error("E0516", name.span, `${where} runs within one step, but \`${name.text}\` has steps of its own`, {
     hint: where.startsWith("a `def`")
       ? "make this `def` a `procedure` too. Its head and its calls always have parentheses"
-      : "call the procedure from a `process`. Statements that run within one step belong in a `def`",
+      : "call the procedure from a `process`. If you make it a `def`, the real system must run all of it atomically",
   });
 }
 
@@ -46,9 +47,9 @@ export function procedureWithoutLabel({ name, parameters, result, body }: ast.Pr
   const fitsDef = result
     ? kinds.every((kind) => ["return", "if", "let", "match"].includes(kind))
     : kinds.every((kind) => !["return", "while", "goto"].includes(kind));
-  const within = fitsDef ? `. To run it within the caller's step, write ${form}${parentheses}` : "";
+  const within = fitsDef ? `. If the real call is atomic with the caller's step, write ${form}${parentheses}` : "";
   return error("E0517", name.span, `the procedure \`${name.text}\` has no label, so it takes no step`, {
-    hint: `for a step of its own, put a label before its first statement, after any locals${within}`,
+    hint: `put a label before its first statement, after any locals. ${ATOMIC_STEPS}${within}`,
   });
 }
 
@@ -57,7 +58,7 @@ export function pathWithoutLabel({ name, body }: ast.ProcedureDeclaration, path:
   const message = isLoop ? "it reaches none if this condition is false at once" : "this path has none";
   return error("E0517", name.span, `a path through the procedure \`${name.text}\` reaches no label`, {
     notes: path === undefined ? [] : [{ message, span: path }],
-    hint: "put a label before its first statement, after any locals",
+    hint: `put a label before its first statement, after any locals. ${ATOMIC_STEPS}`,
   });
 }
 
@@ -193,6 +194,7 @@ export function unknownPath(path: ast.Name, process: ProcessSymbol, called: read
 export function labelBeforeCall({ text, span }: ast.Name, { name, procedure }: Call): Diagnostic {
   return warning("W0112", span, `\`at ${text}\` is false while \`${name.text}\` runs`, {
     notes: [{ message: "the call leaves the label", span: name.span }],
-    hint: `to include it, write \`{${text}, ${text}.${procedure.name}}\`. Otherwise, put \`skip\` before the call`,
+    hint: `to include it, write \`{${text}, ${text}.${procedure.name}}\`. ` +
+"If the claim may ignore the call, put `skip` before it",
   });
 }

@@ -10,14 +10,17 @@ export function emptyRange(span: Span, low: number, high: number, written: strin
       ? `the range ${low}..${high}`
       : `with these constants \`${written}\` is ${low}..${high}, which`;
   return error("E0401", span, `${range} is empty: its first number is greater than its last`, {
-    hint: written === undefined ? `did you mean \`${high}..${low}\`?` : "rule out such constants with `assume`",
+    hint:
+      written === undefined
+        ? `did you mean \`${high}..${low}\`?`
+        : "widen the range. If you change the constants instead, the real system must never run with these values",
   });
 }
 
 /** `part`: the quoted name or expression. */
 export function boundNotConstant(span: Span, part: string): Diagnostic {
   return error("E0402", span, `a bound can only use constants, and ${part} is not constant`, {
-    hint: "write the widest bound that can occur, and narrow the values with a `when` or an invariant",
+    hint: "write the widest bound that can occur, and claim the narrower one in an invariant",
   });
 }
 

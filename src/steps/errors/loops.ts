@@ -7,7 +7,7 @@ import { lineOf, patternText } from "../syntax/print/expressions.js";
 import { namesIn } from "../syntax/visit.js";
 import type { Type } from "../typing/typed-spec.js";
 import { type Body, declareText, joinChanges, type RepairWriter, renameTexts, replaceText } from "./repairs.js";
-import { pathNote } from "./steps.js";
+import { ATOMIC_STEPS, pathNote } from "./steps.js";
 import { assignmentsText, binderText, storedNames, withNewNames } from "./stored-names.js";
 
 /* A `for` with labels, calls or an early exit. */
@@ -21,7 +21,7 @@ function headOf({ span, binders }: For): Span {
 export function iterationWithoutLabel(loop: For, path: Span | undefined, control: Control): Diagnostic {
   return error("E0508", headOf(loop), "this `for` takes steps, so each of its iterations must reach a label", {
     notes: path === undefined ? [] : [pathNote(path, control)],
-    hint: "put a label at the start of its block. To skip elements without a step, write `for x in S when p`",
+    hint: `put a label at the start of its block. ${ATOMIC_STEPS}`,
   });
 }
 

@@ -42,7 +42,7 @@ export function nestedCallErrors(writer: RepairWriter): readonly Diagnostic[] {
     const isInSentence = statement !== undefined && sentencesOf(statement).some(({ span }) => isInside(use.span, span));
     if (body === undefined || isInSentence || (local === undefined && !own.includes(use)))
       return report(
-        "only statements of processes and procedures can call it. For a value without steps, declare a `def`",
+        "only statements of processes and procedures can call it. If the real call is atomic, declare a `def`",
       );
     const name = { text: procedure.name, span: use.span };
     if (use.kind !== "call") return callWithoutParentheses({ name, procedure });

@@ -119,7 +119,7 @@ function spanOf({ statement }: GuestCode, offence: Offence): Span {
 
 export function crashHiddenFromClaim(code: GuestCode, offence: Offence): Diagnostic {
   return warning("W0113", code.statement.span, `this runs in the step \`${code.step}\`: ${reasonOf(offence)}`, {
-    hint: "a claim reads it. Assign it after a label of its own, or reset it in `on crash`",
+    hint: "a claim reads it. Assign it after a label of its own. Otherwise, the real system must do both atomically",
   });
 }
 

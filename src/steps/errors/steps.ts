@@ -15,12 +15,15 @@ import { unknownLabel } from "./names.js";
 
 /* E05xx: labels, goto, while. */
 
+/** One label satisfies the compiler, but joins all that follows it into one step. */
+export const ATOMIC_STEPS = "Label each further operation too: the real system must run each step atomically";
+
 export function noFirstLabel({ kind, span }: ast.Statement, process: ast.Name, label: string): Diagnostic {
   return error("E0501", span, `the first statement of \`${process.text}\` needs a label: a process starts at a label`, {
     hint:
       kind === "let"
-        ? "for a local variable, write `var x: T = e`; otherwise, put a label before it"
-        : `write a label before it, such as \`${label}:\``,
+        ? `put a label before it, or declare a local with \`var x: T = e\`. ${ATOMIC_STEPS}`
+        : `write a label before it, such as \`${label}:\`. ${ATOMIC_STEPS}`,
   });
 }
 
@@ -35,7 +38,7 @@ export function labelNotAllowed(label: ast.Name, where: string): Diagnostic {
   return error("E0502", label.span, `${where} cannot contain labels: it runs within one step`, {
     hint: where.startsWith("a `")
       ? "for several steps, write `procedure` in place of `def`. Its head and its calls always have parentheses"
-      : "labels are allowed in processes and procedures",
+      : "for several steps, declare a `process`. Without the labels, the real system must run all of it atomically",
   });
 }
 
@@ -101,11 +104,11 @@ export function afterJump(span: Span, { kind, span: goto }: ast.Statement): Diag
 export function loopWithoutLabel(span: Span, path: Span | undefined, control: Control): Diagnostic {
   if (path === undefined)
     return error("E0508", span, "this loop has no label, so its step might never end", {
-      hint: "put a label before `while`, which makes each iteration a step. Within one step, write `for x in S { … }`",
+      hint: `put a label before \`while\`, which makes each iteration a step. ${ATOMIC_STEPS}`,
     });
   return error("E0508", span, "this loop has a path without a label, so its step might never end", {
     notes: [pathNote(path, control)],
-    hint: "put a label before `while`, or inside it on every path",
+    hint: `put a label before \`while\`, or inside it on every path. ${ATOMIC_STEPS}`,
   });
 }
 
@@ -124,8 +127,10 @@ export function loopInStep(span: Span, where: string): Diagnostic {
   const message = `${where} is one step, and a \`while\` needs a label at which one step ends and the next begins`;
   return error("E0510", span, message, {
     hint:
-      "to iterate within a step, write `for x in S { … }` or a `fold`; " +
-      "a loop over several steps needs a `process` or a `procedure`",
+      where === "`init`"
+        ? "iterate with `for x in S { … }` or a `fold`"
+        : "move the loop to a `process` or a `procedure`. " +
+          "With `for x in S { … }` or a `fold` instead, the real system must run the whole loop atomically",
   });
 }
 

@@ -83,7 +83,7 @@ export function armNeverTaken(span: Span): Diagnostic {
 
 /** `== e` in the pattern of a `let` or a `match`. */
 export function comparesInPattern(value: ast.Expr, where: "let" | "match" | "def"): Diagnostic {
-  const hint = where === "let" ? "compare it after the `let`, with `when` or `assert`" : "compare it with an `if`";
+  const hint = where === "let" ? "compare it after the `let`, with `assert` or `if`" : "compare it with an `if`";
   return error("E0307", value.span, `a pattern in a \`${where}\` cannot compare with \`==\``, {
     hint: `give the part a name, and ${hint}`,
   });

@@ -36,7 +36,7 @@ export function nameNeverUsed(span: Span, name: string, variant?: string): Diagn
 export function evaluatedOnce(span: Span, parameter: string, definition: string): Diagnostic {
   const message = `this is evaluated once: \`${parameter}\` keeps its value in all states of \`${definition}\``;
   return warning("W0104", span, message, {
-    hint: "write the condition into the definition, or give its value a name with `let`",
+    hint: "write the condition into the definition. If the claim is only about its first value, name that with `let`",
   });
 }
 
@@ -53,7 +53,7 @@ function operatorNote(text: string, operator: Span, warned: Span): readonly Note
 export function idleOnConstant(span: Span, prime: Span): Diagnostic {
   return warning("W0106", span, "`'` has no effect on this: it reads no variable, so no step changes it", {
     notes: operatorNote("'", prime, span),
-    hint: "apply `'` to an expression that reads a variable, as in `x[k]'` or `(x + 1)'`, or leave it out",
+    hint: "apply `'` to an expression that reads a variable, as in `x[k]'` or `(x + 1)'`",
   });
 }
 
@@ -104,6 +104,6 @@ export function stepNotAtomic(label: ast.Name, variables: readonly string[], spa
   const message = `one step from \`${label.text}\` reads or writes ${variables.length} shared places: ${list}`;
   return warning("W0110", label.span, message, {
     notes,
-    hint: "if these are separate memory operations in the algorithm, put a label between them",
+    hint: "put a label between them. Otherwise, the real system must access them all atomically",
   });
 }

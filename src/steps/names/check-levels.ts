@@ -42,7 +42,12 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
     case "narration":
       return check(oneState("a `narration`", false));
     case "assume":
-      return check(constantsOnly("an assumption", "to exclude initial states, write `init { when p }`"));
+      return check(
+        constantsOnly(
+          "an assumption",
+          "claim it as an `invariant`. With `init { when p }`, the real system must ensure p at its start",
+        ),
+      );
     case "var":
       return check(initialValueRule(order, d));
     case "init":

@@ -130,7 +130,13 @@ function inferInitial(t: Inference, d: ast.VarDeclaration): void {
       check(t, initial.set, setOf(type), `\`in\` needs a set of ${t.describe.text(type)} on its right`);
       return;
     case "any":
-      requireFinite(t, initial, type, "`any`", "declare a range, or write `in` and a set of initial values");
+      requireFinite(
+        t,
+        initial,
+        type,
+        "`any`",
+        "declare a range, or write `in` and a set. The real system must start with one of these values",
+      );
       return;
   }
 }

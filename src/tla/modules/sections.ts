@@ -19,7 +19,7 @@ const REFUSED: Readonly<Record<string, readonly (string | undefined)[]>> = {
   INVARIANT: [
     undefined,
     undefined,
-    "remove the primes, or define `[][A]_vars` for the action `A` and list that under `PROPERTY`",
+    "define `[][A]_vars` for the action `A` and list that under `PROPERTY`",
     "list it under `PROPERTY`",
   ],
   PROPERTY: [undefined, undefined, "to check an action `A` on every step, write `[][A]_vars`"],

@@ -26,7 +26,7 @@ export function missingLabel(statement: Statement, reason: string): Diagnostic {
   const message = `this statement needs a label, because ${reason}`;
   const isInsideMacro = macroCall !== undefined && macroCall !== spans[0];
   const repair = isInsideMacro ? "move it out of the macro and label it" : "write a label such as `step:` before it";
-  const hint = `${repair}, or add all labels with \`\\* PlusCal options (label)\``;
+  const hint = `${repair}. Label each further operation too: the real system must run each step atomically`;
   if (isInsideMacro) return error("E1402", placeOf(statement), message, { hint, notes: macroNotes(statement) });
   return error("E1402", macroCall ?? placeOf(statement), message, { hint });
 }

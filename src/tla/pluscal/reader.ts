@@ -252,7 +252,13 @@ export class Reader {
     if (["Done", "Error", ...STATEMENTS, ...AFTER_SEQUENCE].includes(name))
       refuse(misplaced(span, `\`${name}\` cannot be a label`, "PlusCal reserves this name: choose another"));
     if (this.#open.includes("macro"))
-      refuse(misplaced(span, "a macro cannot contain a label", "label the call, or make the macro a procedure"));
+      refuse(
+        misplaced(
+          span,
+          "a macro cannot contain a label",
+          "make the macro a procedure. If the real operation is atomic, label only the call",
+        ),
+      );
     if (this.#open.includes("with"))
       refuse(
         misplaced(
@@ -387,5 +393,5 @@ export class Reader {
 }
 
 function refuseSecondLabel(span: Span): never {
-  return refuse(misplaced(span, "this statement has a label already", "remove one, or put `skip;` between them"));
+  return refuse(misplaced(span, "this statement has a label already", "put `skip;` between them"));
 }

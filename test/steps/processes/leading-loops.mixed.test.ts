@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { Source } from "../../../src/base/source.js";
-import { type CheckOptions, check, compile, createLanguageService, format, formatReport } from "../../../src/index.js";
+import { type CheckOptions, check, compile, createLanguageService, format } from "../../../src/index.js";
+import { listAdvice } from "../../../src/report/advice/after-check.js";
 import { problemsIn } from "../../support/problems.js";
 import { isQuickRun } from "../../support/quick-run.js";
 import { modelOf } from "../../support/spec.js";
@@ -91,7 +92,7 @@ describe("`while true` at the start of a body", () => {
       channel jobs of 1..2
       process Client { ask: send 1 to jobs }
       process Server { while true { wait: receive _ from jobs  work: skip } }`);
-    const report = formatReport(await check(model), { model });
+    const report = JSON.stringify(listAdvice(await check(model), model));
     expect(report).toContain("`done when Client at done");
     expect(report).not.toContain("stuck");
   });

@@ -27,7 +27,8 @@ export function changingScope(span: Span): NoArgument {
 export function notFair(span: Span, related: readonly string[]): NoArgument {
   const hint =
     related.length === 0
-      ? "without fairness, a step need never be taken: write `fair` before its action or process"
+      ? "without fairness, the step need never be taken, so the property may be false. " +
+        "If you declare it `fair`, the real system must eventually take it, which no user or fault has to"
       : `name one fair group, and narrow it with \`when\`: the spec has ${joinCode(related)}`;
   return new NoArgument(error("E1323", span, "the spec declares no fairness for this helpful step", { hint }));
 }
