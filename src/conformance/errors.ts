@@ -38,16 +38,18 @@ export function unknownInLog(place: string, problem: string, hint: string): Call
   return callError("E0792", `${place}: ${problem}`, hint);
 }
 
-const UNTESTED = "A bug beyond that bound stays untested";
-
 export function tooManySteps(name: string): CallError {
   const message = `${name} has more than ${groupDigits(limits.testedSteps.value)} steps, too many to cover`;
-  return callError("E0793", message, `use smaller constants, \`--max-states\` or the option \`maxStates\`. ${UNTESTED}`);
+  return callError(
+    "E0793",
+    message,
+    "`--max-states`, or `maxStates` of `testProgram`, covers the nearest states; the others stay untested",
+  );
 }
 
 export function pathsTooLong(name: string): CallError {
   const message = `the paths of ${name} have more than ${groupDigits(limits.writtenSteps.value)} steps in all`;
-  return callError("E0793", message, `use smaller constants, or \`--max-steps\`. ${UNTESTED}`);
+  return callError("E0793", message, "use smaller constants, or `--max-steps`; the other steps stay untested");
 }
 
 export function brokenModel(name: string, problem: string): CallError {

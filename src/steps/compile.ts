@@ -10,7 +10,6 @@ import { type Chosen, chooseModel, type ModelChoice } from "./choose-model.js";
 import { noClaims } from "./errors/claims.js";
 import { fixOf, withFix } from "./errors/fixes.js";
 import { asErrorOfProof } from "./errors/proofs.js";
-import { findCommentedDivisors } from "./findings/commented-divisors.js";
 import { boundErrors, type Lowered, lowerToIr } from "./lower/lower-to-ir.js";
 import { type Model, withDeadlockAllowed } from "./model.js";
 import { resolveNames } from "./names/resolve-names.js";
@@ -20,6 +19,7 @@ import { stackTooSmall } from "./syntax/errors.js";
 import { parse } from "./syntax/parse.js";
 import { isInProgressBlock } from "./syntax/progress.js";
 import { scan } from "./syntax/tokens.js";
+import { findCommentedDivisors } from "./typing/commented-divisors.js";
 import { inferTypes } from "./typing/infer-types.js";
 import type { TypedSpec } from "./typing/typed-spec.js";
 

@@ -194,7 +194,8 @@ export function unknownPath(path: ast.Name, process: ProcessSymbol, called: read
 export function labelBeforeCall({ text, span }: ast.Name, { name, procedure }: Call): Diagnostic {
   return warning("W0112", span, `\`at ${text}\` is false while \`${name.text}\` runs`, {
     notes: [{ message: "the call leaves the label", span: name.span }],
-    hint: `to include it, write \`{${text}, ${text}.${procedure.name}}\`. ` +
-"If the claim may ignore the call, put `skip` before it",
+    hint:
+      `to include it, write \`{${text}, ${text}.${procedure.name}}\`. ` +
+      "If the claim may ignore the call, put `skip` before it",
   });
 }

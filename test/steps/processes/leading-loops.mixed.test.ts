@@ -58,9 +58,10 @@ describe("`while true` at the start of a body", () => {
   if (isQuickRun) return;
 
   it.each(TWINS)("is formatted, and has no error in an editor: %s", (loop) => {
-    const { text = "" } = format(new Source("", specOf(loop)));
+    const formatted = format(new Source("", specOf(loop)));
+    const text = "text" in formatted ? formatted.text : "";
     expect(text.replace(/\s/g, "")).toBe(specOf(loop).replace(/\s/g, ""));
-    expect(format(new Source("", text)).text).toBe(text);
+    expect(format(new Source("", text))).toEqual(formatted);
     const service = createLanguageService();
     service.open("file:///loop.steps", text);
     expect(service.diagnostics("file:///loop.steps").filter(({ severity }) => severity === 1)).toEqual([]);

@@ -5,7 +5,7 @@ import type * as ast from "../syntax/ast.js";
 import { parseWithoutRecovery } from "../syntax/parse.js";
 import { scan } from "../syntax/tokens.js";
 import { expressionsIn } from "../syntax/visit.js";
-import type { Type, TypedSpec } from "../typing/typed-spec.js";
+import type { Type, TypedSpec } from "./typed-spec.js";
 
 /*
  * Finds `N // 2`, which divides in Python. A comment counts if it directly follows a number, and all of it would be
