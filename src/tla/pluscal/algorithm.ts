@@ -164,13 +164,14 @@ function compare(file: File, body: Span): Compared {
     isCorrected ? [...parts.keys()].some((part) => written.has(part) && !made.has(part)) : matches(parts);
   const guessed = likely[flagged.findIndex((each) => each !== undefined && fits(partsIn(each)))];
   const stored = storedChecksum(text, file, "pcal");
-  const isSame = [translation, ...flagged].some((each) => each !== undefined && each.checksums.pcal === stored);
+  const isStored = (each: Translation): boolean => stored === each.checksums.pcal || stored === each.formerChecksum;
+  const isSame = [translation, ...flagged].some((each) => each !== undefined && isStored(each));
   const isFair = text.startsWith("--fair", keyword.start);
   if (guessed !== undefined && (isSame || isCorrected || stored === undefined)) {
     // `-wf` changes the checksum of processes as `fair` does. It counts as a flag if the text shows two others.
     const hasRareFlag = plain.flags.labelRoot !== undefined || guessed.noDoneDisjunct === true;
     const showsFlags = hasRareFlag && translation.addedLabels.length > 0;
-    const isSameAlgorithm = showsFlags ? isSame : translation.checksums.pcal === stored;
+    const isSameAlgorithm = showsFlags ? isSame : isStored(translation);
     const isUntouched = !isFair && isSameAlgorithm && isEdited(text, file) === false;
     const isOnlyByFlags = isUntouched && !isCorrected && recordedFlags(text, file) === undefined;
     return { ...common, state: "different", guessed, isOnlyByFlags };

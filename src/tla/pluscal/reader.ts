@@ -28,7 +28,7 @@ export class Reader {
   readonly #macros = new Macros(this.#corrections);
   /** The constructs around the next token, the innermost last. */
   readonly #open: Construct[] = [];
-  #mentions: Mentions = { minusLabels: [], plusLabels: [], calls: [] };
+  #mentions: Mentions = { minusLabels: [], plusLabels: [], calls: [], writtenCalls: new Set() };
   #hasBraces = false;
   /** True while reading a statement that is a whole block without braces. */
   #isBare = false;
@@ -128,7 +128,7 @@ export class Reader {
   }
 
   #freshMentions(): Mentions {
-    this.#mentions = { minusLabels: [], plusLabels: [], calls: [] };
+    this.#mentions = { minusLabels: [], plusLabels: [], calls: [], writtenCalls: new Set() };
     return this.#mentions;
   }
 
@@ -371,6 +371,7 @@ export class Reader {
     const { name, span: nameSpan } = this.#name();
     const call = { name, nameSpan, formulas: this.#operands() };
     if (!this.#mentions.calls.includes(name)) this.#mentions.calls.push(name);
+    this.#mentions.writtenCalls.add(name);
     if (!["goto", "return"].includes(words.peek(1)) || !words.at(";")) return statement("call", call);
     // In `if (c) call F(); return; else …`, the jump can only belong to the call.
     const end = words.peek(1) === "goto" ? 3 : 2;

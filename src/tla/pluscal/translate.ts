@@ -1,5 +1,5 @@
 /* Translates the PlusCal algorithm of a module to TLA+. */
-import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Diagnostic, Note } from "../../base/diagnostic.js";
 import type { OldValueNote } from "../../base/pluscal.js";
 import type { Span } from "../../base/source.js";
 import { renameShadowing } from "./binders.js";
@@ -12,7 +12,7 @@ import { OldValues } from "./old-values.js";
 import type { PlusCalOptions } from "./options.js";
 import { printProgram } from "./printer.js";
 import { type ReadProgram, readProgram } from "./read.js";
-import { allStatements, type Program, Unreadable } from "./tree.js";
+import { allStatements, type Program, type Routine, Unreadable } from "./tree.js";
 import { KEYWORD } from "./words.js";
 import { type Origin, Writer } from "./writer.js";
 
@@ -31,6 +31,8 @@ export interface Translation extends Pick<Program, "corrections">, Pick<ReadProg
   readonly addedLabels: readonly { readonly name: string; readonly span: Span }[];
   readonly renamings: readonly Renaming[];
   readonly checksums: { readonly pcal: string; readonly tla: string };
+  /** The `chksum(pcal)` in files of earlier releases, which counted the calls in macros. */
+  readonly formerChecksum: string;
   /** The options that were given, with those in the file. */
   readonly options: TranslateOptions;
 }
@@ -71,10 +73,10 @@ function translateProgram(read: ReadProgram, text: string, start: number, given:
     out.write(`\\* ${subject} at line ${line} col ${column} changed to ${name}`);
     out.breakLine();
   }
+  const isOverlooked = [...program.procedures, ...program.threads].some(hasOverlookedCall);
   closeCalls(program);
-  const statements = [...program.procedures, ...program.threads].flatMap(({ body }) => allStatements(body));
-  const hasCallGoto = statements.some(({ kind }) => kind === "callGoto");
-  const printed = hasCallGoto ? withOldCallGotos(readProgram(text, start, given).program) : program;
+  const printed = isOverlooked ? asInTranslator(readProgram(text, start, given).program) : program;
+  if (options.fairness !== "nof") program.corrections.push(...omittedFairness(program, printed));
   const words = text.slice(read.span.start - start, read.span.end - start).match(/\w+/g) ?? [];
   const fresh = freshNames([...words, ...[...addedLabels, ...renamings].map(({ name }) => name)]);
   renameShadowing(program, fresh);
@@ -83,12 +85,28 @@ function translateProgram(read: ReadProgram, text: string, start: number, given:
   const { lines, origins } = out;
   // The translator writes the same checksum for every fair algorithm.
   const checksums = { pcal: checksum(isFair ? "fair" : printProgram(printed)), tla: checksum(lines.join("")) };
+  const formerChecksum = isOverlooked ? checksum(printProgram(program)) : checksums.pcal;
   const remarks = { corrections: program.corrections, notes: [...oldValues.notes.values()] };
-  return { lines, origins, addedLabels, renamings, checksums, options, span: read.span, ...remarks };
+  return { lines, origins, addedLabels, renamings, checksums, formerChecksum, options, span: read.span, ...remarks };
 }
 
-/** Returns the tree for the checksum: `pcal.trans` fails to rename the label in `call F(); goto a`. */
-function withOldCallGotos(program: Program): Program {
+/** `pcal.trans` does not record a call in a macro, and fails to rename the label in `call F(); goto a`. */
+function hasOverlookedCall({ mentions, body }: Routine): boolean {
+  const hasCallGoto = allStatements(body).some(({ kind }) => kind === "callGoto");
+  return hasCallGoto || mentions.calls.length > mentions.writtenCalls.size;
+}
+
+function omittedFairness({ threads }: Program, ofTranslator: Program): Note[] {
+  return threads.flatMap(({ process, mentions, span }, at) => {
+    const omitted = mentions.calls.find((name) => !ofTranslator.threads[at]?.mentions.calls.includes(name));
+    if (omitted === undefined || process === undefined || process.fairness === "unfair") return [];
+    return { span, message: `omits the fairness of this process in ${omitted}, because a macro has the call` };
+  });
+}
+
+/** Returns the tree for the checksum, which lacks what `pcal.trans` overlooks. */
+function asInTranslator(program: Program): Program {
+  for (const { mentions } of [...program.procedures, ...program.threads]) mentions.calls = [...mentions.writtenCalls];
   renameClashes(program, false);
   closeCalls(program);
   for (const routine of [...program.procedures, ...program.threads]) new Jumps(program, routine, false).replaceAll();

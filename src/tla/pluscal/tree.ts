@@ -88,6 +88,8 @@ export interface Mentions {
   readonly minusLabels: string[];
   readonly plusLabels: string[];
   calls: string[];
+  /** The calls without those that come from macros, which `pcal.trans` overlooks. They are never renamed. */
+  readonly writtenCalls: Set<string>;
 }
 
 /** A procedure, a process, or the body of an algorithm without processes. */

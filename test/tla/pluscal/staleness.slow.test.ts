@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { chooseTranslation } from "../../../src/tla/pluscal/algorithm.js";
 import { rewriteModule } from "../../../src/tla/pluscal/rewrite.js";
+import { translate } from "../../../src/tla/pluscal/translate.js";
 import { inModule } from "../syntax/outline.js";
 
 function read(name: string): string {
@@ -76,4 +77,35 @@ test("macros that grow exponentially leave the algorithm unchecked", () => {
   const text = inModule(`(* --algorithm A { macro M0() { skip } ${macros} { M60() } } *)`);
   const written = text.replace("====", "\\* BEGIN TRANSLATION\nA == 1\n\\* END TRANSLATION\n====");
   expect(messages(written)).toEqual(["this PlusCal algorithm cannot be translated"]);
+});
+
+function withMacroCall(rest: string): string {
+  const text = inModule(`(* --algorithm A { macro M() { call F() } procedure F() { f: return } ${rest} } *)`);
+  return rewriteModule(text, {}).rewritten?.module ?? "";
+}
+
+// `pcal.trans` wrote these checksums.
+test.each([
+  ["fair process (P = 1) { a: M() }", "891360a6", 1],
+  ["process (P = 1) { a: M() }", "86ed8dd4", 0],
+  ["procedure G() { g: M(); h: return } fair+ process (P \\in {1}) { a: call G(); goto a }", "2c0cf1c", 1],
+  ["procedure G() { g: call F(); return } fair process (P = 1) { a: M(); b: call G() }", "5e46229f", 0],
+  ["{ a: M() }", "4b62e0b3", 0],
+])("a call in a macro does not count for the checksum of %s", (rest, pcal, length) => {
+  expect(translate(withMacroCall(rest), 0).translation).toMatchObject({ checksums: { pcal }, corrections: { length } });
+});
+
+test("a translation without the fairness of a macro's call is wrong, but its algorithm has not changed", () => {
+  const text = withMacroCall("fair process (P = 1) { a: M() }");
+  expect(chosen(text.replace(" /\\ WF_vars(F(1))", "").replace("e037fdb3", "68531414"))?.diagnostics).toMatchObject([
+    {
+      message: "this translation of PlusCal differs from its algorithm",
+      notes: [{ message: expect.stringContaining("omits the fairness of this process in F") }],
+    },
+  ]);
+});
+
+test("the checksum of an earlier release still shows that only the translation was edited", () => {
+  const text = withMacroCall("process (P = 1) { a: M() }").replace("86ed8dd4", "5ee4d533");
+  expect(messages(text.replace("Init ==", "Start =="))).toEqual(["this translation of PlusCal has been edited"]);
 });
