@@ -11,11 +11,19 @@ export interface Baseline extends Size {
   readonly depth: number;
   /** The selected claims, and deadlock. */
   readonly claims: readonly Pick<ClaimResult, "kind" | "name" | "status">[];
+  /** The claims that a finding reports as empty. */
+  readonly empty: readonly string[];
 }
 
-export function baselineOf({ model, counts: { states, steps, depth }, claims }: CheckResult): Baseline {
-  const selected = claims.filter(({ status }) => status !== "not selected");
-  return { model, states, steps, depth, claims: selected.map(({ kind, name, status }) => ({ kind, name, status })) };
+export function baselineOf(result: CheckResult): Baseline {
+  const { states, steps, depth } = result.counts;
+  const selected = result.claims.filter(({ status }) => status !== "not selected");
+  const claims = selected.map(({ kind, name, status }) => ({ kind, name, status }));
+  return { model: result.model, states, steps, depth, claims, empty: emptyClaimsOf(result) };
+}
+
+function emptyClaimsOf({ findings }: CheckResult): readonly string[] {
+  return [...new Set(findings.flatMap((finding) => ("claim" in finding ? finding.claim : [])))];
 }
 
 /** Checks a mutant, and compares its verdicts with those of the original. */
@@ -32,7 +40,9 @@ export async function checkMutant(
   if (notice !== undefined) return { result, outcome: { status: "noticed", by: { ...notice, model: result.model } } };
   if (!isComplete) return { result, outcome: { status: "undecided", reason: describeCut(result.cut) } };
   const size = { model: result.model, states: result.counts.states, steps: result.counts.steps };
-  return { result, outcome: { status: "unnoticed", effect: effectOf(size, baseline), ...size } };
+  const outcome: Outcome = { status: "unnoticed", effect: effectOf(size, baseline), ...size };
+  const emptied = emptyClaimsOf(result).filter((name) => !baseline.empty.includes(name));
+  return { result, outcome: emptied.length === 0 ? outcome : { ...outcome, emptied } };
 }
 
 export function describeCut(cut: Cut | undefined): string {

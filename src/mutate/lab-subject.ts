@@ -89,7 +89,8 @@ async function checkAnswer(
   }
   const isSame = outcome.effect === "same runs" || outcome.effect === "same counts";
   const other = mutant.isOfFairness ? "other fairness" : isOfClaim(given, mutant) ? "other claim" : undefined;
-  return { ...outcome, effect: (isSame && other) || outcome.effect, isRejectedByCount };
+  // The grade has accepted the answer with its findings, so an empty claim excuses nothing.
+  return { ...outcome, effect: (isSame && other) || outcome.effect, isRejectedByCount, emptied: undefined };
 }
 
 /** Compares the runs, first in the models in which a difference makes the answer wrong. */

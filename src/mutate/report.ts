@@ -29,8 +29,8 @@ const MAX_CODE = 100;
 /** More diffs without an effect would push the others off the screen. */
 const MAX_EQUIVALENT_DIFFS = 5;
 
-/** What a reader can conclude from each effect. */
-const ADVICE: Readonly<Record<Effect | "other runs", string>> = {
+/** What a reader can conclude from each effect. The advice only adds checks. */
+const ADVICE: Readonly<Record<Effect | "other runs" | "empty claim", string>> = {
   "other runs": "The change replaces some steps with others. Add a `reachable` for what they must achieve.",
   "more states": "The change allows something new. If that is wrong, add an invariant.",
   "more steps": "The change allows new steps. If they are wrong, add a `step invariant`.",
@@ -39,7 +39,8 @@ const ADVICE: Readonly<Record<Effect | "other runs", string>> = {
   "allows other runs": "If these runs are wrong, add a claim, or mark the model `@exact`.",
   "forbids runs": "If these runs must happen, add a `reachable` or a property, or mark the model `@exact`.",
   "other claim": "If this claim is wrong, add a model in which its verdict differs from the solution's.",
-  "other fairness": "No checked claim needs this fairness. Add a property that does, or remove it.",
+  "other fairness": "No checked claim needs this fairness. If something must happen, add a property.",
+  "empty claim": "A claim holds trivially after the change. `everystep check --strict` fails on that.",
   "same counts": "As many states and steps as the original. The runs are too many to compare, and may differ.",
   "same runs": "Exactly the runs of the original, with these constants. Only `--format json` lists these changes.",
 };
@@ -104,7 +105,11 @@ export function formatMutationReport(report: MutationReport, style: Style): stri
     baselines.map((baseline) => sanitize(describeBaseline(baseline, source))),
     ...section(
       isLab ? "No model notices these changes of the solution:" : "No claim notices these changes:",
-      (outcome) => outcome.status === "unnoticed" && !isFolded(outcome) && describeEffect(outcome, report),
+      (outcome) => outcome.status === "unnoticed" && !isListedApart(outcome) && describeEffect(outcome, report),
+    ),
+    ...section(
+      "These changes empty a claim, which `check` reports as a finding:",
+      (outcome) => outcome.status === "unnoticed" && describeEmptied(outcome),
     ),
     ...(tla === undefined ? [] : equivalentBlocks(report, style)),
     ...section("These changes are undecided:", (outcome) => outcome.status === "undecided" && outcome.reason),
@@ -169,7 +174,8 @@ function indented(text: string): string {
 }
 
 /** The comparison of the runs says more than the counts. */
-function shownEffect({ effect, difference }: Unnoticed): keyof typeof ADVICE {
+function shownEffect({ effect, difference, emptied }: Unnoticed): keyof typeof ADVICE {
+  if (emptied !== undefined) return "empty claim";
   if (difference === undefined) return effect;
   if (difference.lost + difference.added === 0) return "same runs";
   return effect === "same counts" ? "other runs" : effect;
@@ -177,6 +183,14 @@ function shownEffect({ effect, difference }: Unnoticed): keyof typeof ADVICE {
 
 function isFolded(outcome: Unnoticed): boolean {
   return shownEffect(outcome) === "same runs" && !outcome.isRejectedByCount;
+}
+
+function isListedApart(outcome: Unnoticed): boolean {
+  return isFolded(outcome) || outcome.emptied !== undefined;
+}
+
+function describeEmptied({ emptied }: Unnoticed): string | false {
+  return emptied !== undefined && `empties ${joinWords(emptied)}`;
 }
 
 function isPermissive({ mutant, outcome }: Tried): boolean {

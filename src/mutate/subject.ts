@@ -22,7 +22,7 @@ export type Limits = Budget & Pick<CheckOptions, "memory" | "signal">;
 /** The results of the unchanged text, one for each model, or why mutants cannot be compared with it. */
 export type Original =
   | { readonly status: "checked"; readonly baselines: readonly Baseline[] }
-  /** `remedy`: what the user can do instead of correcting the spec. */
+  /** `remedy`: what the user can do instead of correcting the spec, with what that assumes. */
   | { readonly status: "wrong" | "limit"; readonly reason: string; readonly remedy?: string };
 
 /** A spec or a lab whose mutants are checked. */

@@ -8,6 +8,8 @@ import { baselineOf, checkMutant } from "./check-mutant.js";
 import type { Mutant } from "./mutant.js";
 import { comparerOf, type Original, obstacleIn, type Subject, skipped } from "./subject.js";
 
+const ALLOW_DEADLOCK = "`--no-deadlock` assumes that the real system may stop for ever wherever no step is enabled";
+
 /** Returns the subject for a TLA+ model without errors. As for TLC, any failure of the original is a mistake. */
 export async function tlaSubject(
   original: TlaOriginal,
@@ -29,8 +31,8 @@ export async function tlaSubject(
         const failed = result.claims.find(({ status }) => status === "fails");
         if (failed === undefined) return obstacleIn(result) ?? { status: "checked", baselines: [baselineOf(result)] };
         return failed.kind === "deadlock"
-          ? { status: "wrong", reason: "it has a deadlock", remedy: "use `--no-deadlock`" }
-          : { status: "wrong", reason: `${failed.name} fails`, remedy: "choose other claims with `--claim`" };
+          ? { status: "wrong", reason: "it has a deadlock", remedy: ALLOW_DEADLOCK }
+          : { status: "wrong", reason: `${failed.name} fails` };
       } catch (error) {
         if (error instanceof CallError) return { status: "wrong", reason: error.diagnostic.message };
         throw error;

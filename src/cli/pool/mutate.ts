@@ -115,6 +115,6 @@ function outcomeOf(ended: JobOutcome<MutateResult>): Outcome {
 function wrongOriginal(path: string, { config }: MutateCommand, wrong: { reason: string; remedy?: string }): CallError {
   const words = [path, ...(config === undefined ? [] : ["--config", config])].map((word) => quoteForShell(word));
   const correct = `correct that first: \`everystep check ${words.join(" ")}\` shows how it happens`;
-  const hint = wrong.remedy === undefined ? correct : `${wrong.remedy}, or ${correct}`;
+  const hint = wrong.remedy === undefined ? correct : `${correct}. ${wrong.remedy}`;
   return callError("E0831", `\`${path}\` is wrong without any change: ${wrong.reason}`, hint);
 }

@@ -83,6 +83,15 @@ describe("everystep mutate", () => {
     expect(unbroken).toEqual([{ name: "Empty", undecided: 0 }]);
   });
 
+  it("names the claims that a change empties, but none that was empty before", () => {
+    const { status, changes } = mutate(
+      lot("", "invariant Top: cars > 1 => cars == 2\ninvariant Idle: cars > 2 => cars == 0"),
+    );
+    expect(changes["`2` to `1`"]).toMatchObject({ status: "unnoticed", effect: "fewer states", emptied: ["Top"] });
+    expect(changes["drop `cars := 0`"]).not.toHaveProperty("emptied");
+    expect(status).toBe(1);
+  });
+
   it("leaves a change undecided at a limit", () => {
     const text = "spec M\nvar n: int = 0\naction Add { n := min(n + 1, 2) }\ninvariant Any: n == n";
     const endless = mutate(text, "--max-states", "50").changes;
@@ -111,6 +120,8 @@ describe("everystep mutate with TLA+", () => {
     "Hidden == n # 7",
     "Far == n # 150",
     "Parts == n = 0 /\\ [](n < 3)",
+    "Top == n > 1 => n = 2",
+    "Low == n < 2",
     "====",
   ];
   const run = (config: string, ...options: readonly string[]) => {
@@ -147,9 +158,22 @@ describe("everystep mutate with TLA+", () => {
     expect(stdout).toMatch(/\(more steps.*\(fewer states.*their diffs:\n {2}6 {2}in Next, at .*Lot.tla:5\n/s);
   });
 
-  it("refuses an original that fails", () => {
+  it("lists apart the changes that empty a claim", () => {
+    const { status, stdout } = run("INVARIANT Top", "--no-deadlock");
+    expect(stdout).toMatch(/These changes empty a claim.*`2` to `1` in Next \(empties Top\).*2 {2}empty claim:/s);
+    expect(stdout).not.toContain("No claim notices");
+    expect(status).toBe(1);
+  });
+
+  it("refuses an original with a deadlock, and says what the option that hides it assumes", () => {
     const { status, stderr } = run("INVARIANT TypeOK");
-    expect(stderr).toMatch(/E0831.*it has a deadlock.*--no-deadlock/s);
+    expect(stderr).toMatch(/E0831.*it has a deadlock\nhint: correct that first/);
     expect(status).toBe(2);
+    const [, option = ""] = /`(--[\w-]+)` assumes that the real system may stop/.exec(stderr) ?? [];
+    expect(run("INVARIANT TypeOK", option).stdout).toContain("4 changes");
+  });
+
+  it("offers no option that hides a failed claim", () => {
+    expect(run("INVARIANTS TypeOK Low").stderr).toMatch(/Low fails\nhint: correct that first: .* how it happens\n/);
   });
 });
