@@ -35,9 +35,7 @@ describe.skipIf(chromium === undefined)("a claim that is not checked", () => {
       .getByRole("button", { name: "Stock.tla, line 4" })
       .click();
     await expectText(page, ".cm-content").toContain("define { Covered");
-    await page.getByRole("button", { name: "Check Falls too" }).click();
-    await expectVerdict(page).toMatch(/visited\. Not checked: Covered\.$/);
-    await page.getByRole("button", { name: "Check Covered too" }).click();
+    await page.getByRole("button", { name: "Check them too" }).click();
     await expectVerdict(page).toBe("Fails: Covered.");
     await expectVerdict(await opened.open(await copyLink(page))).toBe("Fails: Covered.");
   });

@@ -22,7 +22,7 @@ import { formatFaultMessage, formatFaultTitle } from "../../src/report/runtime-e
 import { isDoubt } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
 import { formatCrashTraces } from "../../src/report/text.js";
-import { holdsWithoutClaim, listForgotten, listUnchecked } from "../../src/report/unchecked-claims.js";
+import { holdsWithoutClaim, listForgotten, listShownNotes, listUnchecked } from "../../src/report/unchecked-claims.js";
 import { formatBindings, formatDatum, useLanguage } from "../../src/report/values.js";
 import { formatBasis, formatHeadline } from "../../src/report/verdict.js";
 import { mayPropose } from "../spec-texts.js";
@@ -152,7 +152,7 @@ export async function checkSpec(
   const verdict = describeVerdict(result, model, spec);
   // If all is as expected, the headline says so.
   const named = verdict.surprises?.length === 0 && result.status === "fails" ? new Set<string>() : expected;
-  const { notes = [] } = result;
+  const notes = listShownNotes(result);
   const caveats = caveatsOf(result);
   const crashTraces = caveats
     .filter(isSerious)

@@ -52,9 +52,9 @@ export function failsAsExpected(result: CheckResult, chosen: ChosenModel | undef
 
 /** Returns the constraints that cut states off, and that the model names after `within` or `CONSTRAINT`. */
 export function listExpectedBounds(result: CheckResult, chosen: ChosenModel | undefined): string[] {
-  const { findings, language, status, constraints } = result;
-  // The verdict names them.
-  if (language === "tla" && status === "holds") return constraints.map(({ name }) => name);
+  const { findings, language, constraints } = result;
+  // The configuration asks for them, and each verdict that they limit names them.
+  if (language === "tla") return constraints.map(({ name }) => name);
   const named = chosen?.expectations.flatMap((each) => (each.kind === "holds" ? each.within : [])) ?? [];
   return findings.flatMap((each) =>
     each.kind === "cut off by a constraint" && named.includes(each.name) ? [each.name] : [],

@@ -20,6 +20,19 @@ export function formatFindingLines(
   });
 }
 
+/** Variables grow together, and one dead branch leaves many labels untaken. So the first remark names the others. */
+export function foldRepeats<R extends Finding | CheckNote>(
+  remarks: readonly R[],
+  kind: R["kind"],
+  phrase: string,
+): readonly R[] {
+  const [first, ...others] = remarks.filter((each) => each.kind === kind && "message" in each && each.message);
+  if (first === undefined || !("message" in first) || others.length === 0) return remarks;
+  const names = others.flatMap((each) => ("name" in each ? each.name : []));
+  const folded = { ...first, message: `${first.message}. Also ${phrase}: ${joinWords(names)}` };
+  return remarks.filter((each) => !others.includes(each)).map((each) => (each === first ? folded : each));
+}
+
 const MAX_BRANCHES = 5;
 
 export function formatNoteLines(
@@ -30,7 +43,7 @@ export function formatNoteLines(
 ): string[] {
   const branches = notes.filter(({ kind, weakness }) => kind === "branch never taken" && weakness === undefined);
   const hidden = new Set(isFull || branches.length <= MAX_BRANCHES + 1 ? [] : branches.slice(MAX_BRANCHES));
-  const lines = notes
+  const lines = (isFull ? notes : foldRepeats(notes, "variable grows", "growing"))
     .filter((note) => !hidden.has(note))
     .map(({ message, span }) => `  - ${sanitize(message)}${formatPlace(span, source, style)}`);
   return hidden.size === 0 ? lines : [...lines, `  - ${hidden.size} more branches are never taken; --full lists them`];

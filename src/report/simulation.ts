@@ -6,7 +6,7 @@ import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
 import { formatClaimBlock, formatHeadingLines } from "./text.js";
 import { formatTraceLines, type SourceDisplay } from "./trace.js";
-import { formatUnchecked, listForgotten } from "./unchecked-claims.js";
+import { formatUnchecked, listForgotten, listShownNotes } from "./unchecked-claims.js";
 import { inLanguage } from "./values.js";
 import { listFailures, listUncheckedAlgorithms } from "./verdict.js";
 
@@ -35,7 +35,8 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
       const title = result.sampleSteps === undefined ? "The last trace:" : `The first ${steps} of the last trace:`;
       blocks.push([title, "", ...formatTraceLines(result.sample, options)]);
     }
-    if (result.notes) blocks.push([style.strong("Notes"), ...formatNoteLines(result, options.source, style)]);
+    const notes = listShownNotes(result, options.full);
+    if (notes.length > 0) blocks.push([style.strong("Notes"), ...formatNoteLines({ notes }, options.source, style)]);
     if (result.unchecked.length > 0) {
       const claims = result.unchecked.map(({ kind, name }) => `  ${kind} ${sanitize(name)}`);
       blocks.push(["Not checked, because only `everystep check` can decide them:", ...claims]);

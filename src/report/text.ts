@@ -8,7 +8,7 @@ import { type ClaimSelection, formatClaimLines, formatClaimName } from "./claims
 import { failsAsExpected, listExpectedBounds } from "./expected-result.js";
 import { formatFailing, formatWhyLines, type LoopExplanation, positionOfParts } from "./explain-violation.js";
 import { fillLines, fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
-import { formatFindingLines, formatNoteLines } from "./findings.js";
+import { foldRepeats, formatFindingLines, formatNoteLines } from "./findings.js";
 import { formatFairnessLines, formatWhen } from "./loop-fairness.js";
 import { formatAfterSteps, joinBlocks, joinWords } from "./phrases.js";
 import { describeAvoidance, formatNoReturnLines } from "./point-of-no-return.js";
@@ -18,6 +18,7 @@ import { formatFaultLines } from "./runtime-errors.js";
 import { listStrictFailures } from "./strict.js";
 import type { Style } from "./style.js";
 import { formatTraceLines, isBrief, type SourceDisplay, type TraceOptions } from "./trace.js";
+import { listShownNotes } from "./unchecked-claims.js";
 import { formatBrief, inLanguage } from "./values.js";
 import { formatVerdictLines, hasOnlyAssumptions } from "./verdict.js";
 
@@ -48,7 +49,8 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const commented = hasComment ? shown.find(({ status }) => status === "fails") : undefined;
     const bounds = full || strict ? [] : listExpectedBounds(result, chosen);
     const isViewInVerdict = result.status === "holds" && result.cut === undefined && !full && !strict;
-    const findings = result.findings
+    const isFolded = result.language === "tla" && !full && !strict;
+    const findings = (isFolded ? foldRepeats(result.findings, "step never taken", "never taken") : result.findings)
       .filter(({ kind }) => kind !== "view assumed" || !isViewInVerdict)
       .filter((each) => each.kind !== "cut off by a constraint" || !bounds.includes(each.name));
     const claims =
@@ -59,7 +61,11 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       ...faults.map((fault) => formatFaultLines(fault, options)),
       ...shown.map((claim) => formatClaimBlock(claim, options, claim === commented ? chosen?.doc : undefined)),
       ...caveatsOf(result).flatMap((caveat) => formatCrashBlocks(caveat, options)),
-      formatSection("Notes", formatNoteLines(result, options.source, style, full), style),
+      formatSection(
+        "Notes",
+        formatNoteLines({ notes: listShownNotes(result, full) }, options.source, style, full),
+        style,
+      ),
       formatSection("Findings", formatFindingLines({ ...result, findings }, options.source, style), style),
       formatSection(
         "Claims",

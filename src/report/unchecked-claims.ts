@@ -1,15 +1,27 @@
+import type { CheckNote } from "../engine/note.js";
 import type { CheckResult } from "../engine/result.js";
+import type { SimulationResult } from "../engine/simulation-result.js";
 import { joinWords } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 
 const MAX_NAMES = 8;
 
-/** Returns the claims that no model of a `.steps` spec checks, or that the configuration of a TLA+ module lacks. */
-export function listForgotten({
-  findings = [],
-  notes = [],
-}: Partial<Pick<CheckResult, "findings" | "notes">>): string[] {
-  return [...findings, ...notes].flatMap((each) =>
+function checksClaim(result: CheckResult | SimulationResult): boolean {
+  if ("checked" in result) return result.checked.length > 0;
+  const hasClaim = result.claims.some(({ kind, status }) => kind !== "deadlock" && status !== "not selected");
+  return hasClaim || result.postconditions !== undefined;
+}
+
+/** That a definition of TLA+ is a claim is only a guess, so a brief report shows it only if no claim is checked. */
+export function listShownNotes(result: CheckResult | SimulationResult, isFull = false): readonly CheckNote[] {
+  const { notes = [] } = result;
+  return isFull || !checksClaim(result) ? notes : notes.filter(({ kind }) => kind !== "predicate not checked");
+}
+
+/** Returns the claims that no model of a `.steps` spec checks, or the candidates for a TLA+ model without claims. */
+export function listForgotten(result: CheckResult | SimulationResult): string[] {
+  const findings = "findings" in result ? result.findings : [];
+  return [...findings, ...listShownNotes(result)].flatMap((each) =>
     each.kind === "no model checks" || each.kind === "predicate not checked" ? each.name : [],
   );
 }
@@ -23,9 +35,8 @@ export function listUnchecked(result: CheckResult): string[] {
 }
 
 /** True if *holds* is only about assertions, errors and deadlock. */
-export function holdsWithoutClaim({ status, counts, claims, cut, postconditions }: CheckResult): boolean {
-  const hasClaim = claims.some((claim) => claim.kind !== "deadlock" && claim.status !== "not selected");
-  return status === "holds" && counts.states > 0 && !hasClaim && !postconditions && cut === undefined;
+export function holdsWithoutClaim(result: CheckResult): boolean {
+  return result.status === "holds" && result.counts.states > 0 && !checksClaim(result) && result.cut === undefined;
 }
 
 /** Returns the sentences of a headline about what its verdict does not cover. */

@@ -18,7 +18,7 @@ const CONSTRAINT_NAME = /Constraint$|^(Constr|StateBound|StateLimit)$/i;
 
 /**
  * Returns the lines of a configuration for a module: its behaviour, small constants, and the predicates that look like
- * invariants. A check names the other candidates as not checked. There are no lines if the module has errors.
+ * invariants. The other candidates are commented out. There are no lines if the module has errors.
  *
  * @param mayEvaluate false to go by names alone, because assumptions and initial states can take any time
  */
@@ -137,7 +137,7 @@ function replacementOf({ name, body }: Definition): readonly string[] {
   return body.kind === "call" && body.target.name === "Nat" ? [`CONSTANT ${name} = {0, 1, 2}`] : [];
 }
 
-/** Leaves out a predicate that is false at the start, like a goal, or that is named like a condition. */
+/** Comments out a property, and a predicate that is false at the start, like a goal, or that is named like a condition. */
 function invariantsOf(model: Outline): readonly string[] {
   if (model.language === undefined || model.hasOnlyAssumptions) return [];
   const engine = model.language.engine(model, []);
@@ -150,7 +150,8 @@ function invariantsOf(model: Outline): readonly string[] {
     );
   };
   return (model.language.omissions?.(model) ?? []).flatMap(({ name, entry }) => {
-    if (!entry?.startsWith("INVARIANT")) return [];
-    return CLAIM_NAME.test(name) || (!CONDITION_NAME.test(name) && isTrueAtStart(name)) ? entry : [];
+    if (entry === undefined) return [];
+    const isLikely = (): boolean => CLAIM_NAME.test(name) || (!CONDITION_NAME.test(name) && isTrueAtStart(name));
+    return entry.startsWith("INVARIANT") && isLikely() ? entry : `\\* ${entry}`;
   });
 }

@@ -4,11 +4,14 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../src/base/present.js";
 import { check } from "../../src/check/check.js";
+import { simulate } from "../../src/check/simulate.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { compileAnyFile } from "../../src/node/compile-file.js";
+import { formatSimulation } from "../../src/report/simulation.js";
 import { plain } from "../../src/report/style.js";
 import { formatCheck } from "../../src/report/text.js";
 import { compileTla } from "../../src/tla/compile.js";
+import { rewriteModule } from "../../src/tla/pluscal/rewrite.js";
 import { moduleOf } from "../support/branch-notes.js";
 import { modelOf } from "../support/spec.js";
 
@@ -25,6 +28,8 @@ function tla(text: string): string {
   return text.replaceAll("&", "/\\").replaceAll(" in ", " \\in ");
 }
 
+const SELECTION = { hasWitnesses: false, expectedToFail: new Set<string>(), isSelectedByName: false };
+const REPORT = { ...SELECTION, style: plain, source: undefined };
 const DECLARED = "CONSTANTS Bug, Mode, N, Zero, None";
 const CONSTANTS = 'CONSTANTS Bug = FALSE Mode = "safe" N = 2 Zero = 0 None = {}';
 
@@ -125,6 +130,28 @@ describe("an action of TLA+", () => {
   });
 
   it.each([
+    ["Bug", []],
+    ["x = 5", [{ name: "Repair" }]],
+  ])("with the guard %s, in a model that fails without it", async (guard, findings) => {
+    const steps = `Repair == ${guard} & x' = 1  Next == Repair \\/ UNCHANGED x`;
+    const model = moduleOf(
+      tla(`${DECLARED} VARIABLE x Init == x = 0 ${steps} P == <>(x = 1)`),
+      `${CONSTANTS} PROPERTY P`,
+    );
+    expect(await check(model)).toMatchObject({ status: "fails", findings });
+  });
+
+  it.each([
+    ["a: x := 1; b: while (TRUE) { x := 1 - x }", ""],
+    ["a: while (x < 2) { x := 1 - x }", "an unnamed disjunct of Next"],
+  ])("ends an old translation of %s", async (body, names) => {
+    const algorithm = `(* --algorithm A { variable x = 0; { ${body} } } *)`;
+    const { rewritten } = rewriteModule(`---- MODULE M ----\n${algorithm}\n====`, {});
+    const old = present(rewritten).module.replace(/Terminating == (.*)([\s\S]*)Terminating/, "$2($1)");
+    expect(await reported(moduleOf(old.replace(/^----.*|====/g, "")))).toBe(names);
+  });
+
+  it.each([
     ["a: if (Bug) { b: x := 1; c: goto b }; d: x := 2", ""],
     ["a: x := 1; b: while (TRUE) { skip }", ""],
     ["a: if (x > 5) { b: x := 1 }; d: x := 2", "b"],
@@ -153,29 +180,20 @@ describe("a definition that is not checked", () => {
   const BASE = "VARIABLE x Init == x = 0 Next == x' = 1 - x Low == x < 2";
   const STEPS = "INIT Init NEXT Next";
 
-  it.each([
-    ["StateConstraint == x < 9  WitnessOne == x # 1  IsOn == x = 1  IndInv == x < 5", "", ""],
-    ["UniqueConstraint == x # 9  IsSafe == x < 3", "", "(UniqueConstraint) (IsSafe)"],
-    ["\\* Expected to fail.\nA == x = 0\nB == x < 3", "", "(B)"],
-    ["\\* These invariants must be violated.\nA == x = 0\nB == x = 1", "", ""],
-    ["A == x = 0 \\* does not hold\nB == x < 3", "", "(B)"],
-    ["\\* A reader does not hold the lock. This must never be violated.\nA == x < 3", "", "(A)"],
-    ["A == x < 3  B == [][x' # x]_x", "\\* INVARIANT A\n\\* PROPERTY B", "(A)"],
-    ["A == x < 3  B == x < 4", "\\* A is not checked. B is the goal.", "(B)"],
-    ["VacuumKeepsRows == x < 3  HasSingleOwner == x < 4", "", "(VacuumKeepsRows) (HasSingleOwner)"],
-    ["BalanceConstraint == x >= 0  IsSorted == \\A i \\in 2..3 : x < i", "", "(BalanceConstraint) (IsSorted)"],
-    ["\\* If this does not hold, money is lost.\nA == x < 3", "", "(A)"],
-    ["\\* Calls that are expected to fail leave no trace.\nA == x < 3", "", "(A)"],
-    ["A == x = 0  All == A /\\ Low  B == x = 1 => TRUE", "\\* A is violated by a crash.", ""],
-    ["M_Init == x = 1  M_Next == x' = x  M_Inv == x = 1  N_Inv == x < 3", "", "(N_Inv)"],
-    ["A == <>(x = 1)  B == WF_x(Next) => <>(x = 1)", "", "(B)"],
-  ])("%j with %j", async (text, config, names) => {
-    expect(await reported(moduleOf(`${BASE}\n${text}`, `INVARIANT Low\n${config}`))).toBe(names);
+  it("is in the result whatever its name or comment says", async () => {
+    const text = `${BASE}\n\\* Expected to fail.\nA == x = 0  WitnessOne == x # 1  B == <>(x = 1)`;
+    expect(await reported(moduleOf(text, "INVARIANT Low\n\\* PROPERTY B"))).toBe("(A) (WitnessOne) (B)");
   });
 
-  it("is no witness if the protocol has witnesses", async () => {
-    const text = "VARIABLE witness Init == witness = 0 Next == witness' = 1 WitnessLags == witness < 2";
-    expect(await reported(moduleOf(text))).toBe("(WitnessLags)");
+  it.each([
+    ["", false, true],
+    ["INVARIANT Low", false, false],
+    ["INVARIANT Low", true, true],
+  ])("with %j and full = %s is in the report: %s", async (config, full, isShown) => {
+    const model = moduleOf(`${BASE} Zero == x = 0`, config);
+    const options = { ...REPORT, full };
+    expect(formatCheck(await check(model), options).includes("Zero")).toBe(isShown);
+    expect(formatSimulation(await simulate(model, { runs: 1, seed: 1 }), options).includes("Zero")).toBe(isShown);
   });
 
   it.each<[Record<string, string>, string]>([
@@ -195,12 +213,38 @@ describe("a definition that is not checked", () => {
 
 it("the verdict names a view, which stays a finding", async () => {
   const result = await check(moduleOf("VARIABLE x Init == x = 0 Next == x' = x + 1 V == x % 2", "VIEW V"));
-  const selection = { hasWitnesses: false, expectedToFail: new Set<string>(), isSelectedByName: false };
-  const options = { ...selection, style: plain, source: undefined };
   expect(result.findings).toMatchObject([{ kind: "view assumed" }]);
-  expect(formatCheck(result, options)).toContain("was visited, up to the view V.");
-  expect(formatCheck(result, options)).not.toContain("Findings");
-  expect(formatCheck(result, { ...options, strict: true })).toContain("Findings");
+  expect(formatCheck(result, REPORT)).toContain("was visited, up to the view V.");
+  expect(formatCheck(result, REPORT)).not.toContain("Findings");
+  expect(formatCheck(result, { ...REPORT, strict: true })).toContain("Findings");
+});
+
+describe("a brief report of TLA+", () => {
+  async function reportsOf(text: string, config: string): Promise<readonly string[]> {
+    const result = await check(moduleOf(tla(text), config), { maxStates: 100 });
+    return [false, true].map((full) => formatCheck(result, { ...REPORT, full }));
+  }
+
+  it("leaves a constraint to the claims that it limits", async () => {
+    const text = "VARIABLE x Init == x = 0 Next == x' = x + 1 Few == x < 3 P == WF_x(Next) => <>(x = 5)";
+    const [brief, full] = await reportsOf(text, "CONSTRAINT Few PROPERTY P");
+    expect(brief).toMatch(/undecided.*Few/);
+    expect(brief).not.toContain("Findings");
+    expect(full).toContain("constraint Few cut off 1 state");
+  });
+
+  it("has one line for all variables that grow", async () => {
+    const [brief, full] = await reportsOf("VARIABLES x, y Init == x = 0 & y = 0 Next == x' = x + 1 & y' = y + 2", "");
+    expect(brief).toMatch(/x grows so far.*Also growing: y\n\n/);
+    expect(full).toContain("y grows so far");
+  });
+
+  it("has one line for the labels of PlusCal that are never taken", async () => {
+    const text = "(* --algorithm A { variable x = 0; { a: if (x > 0) { b: x := 1; c: x := 2; d: x := 3 } } } *)";
+    const [brief, full] = await reportsOf(text, "");
+    expect(brief).toMatch(/Findings\n.*label b .*never taken\. Also never taken: c and d\n\n/);
+    expect(full).toContain("label d");
+  });
 });
 
 describe("a warning needs a change of meaning", () => {
@@ -219,8 +263,28 @@ describe("a warning needs a change of meaning", () => {
     ["  & a\n & b => a", "W0202"],
     ["  & a =>\n     & b\n   & a", "W0202"],
     ["  & a\n & \\A i in {} : b\n & a", "W0202"],
+    ["  & \\E i in {} : a\n   & i", ""],
+    ["  & \\A i in {} : \\E j in {} : a\n   & b\n   & i", ""],
+    ["  & LET i == a IN b\n   & i", ""],
+    ["  & \\A i in {} : i\n   & b.i = [i |-> 1]", "W0202"],
+    ["  \\A i in {} :\n  & a => b\n   & i", "W0202"],
+    ["  & \\A i in {} :\n      & a => b\n       & i", "W0202"],
   ])("of the bullets %j", (list, codes) => {
     expect(warningsOf(`F(a, b) ==\n${list}`, "")).toBe(codes);
+  });
+
+  it.each([
+    ['process (on = "on") { a: on := "on" }', 'on # "up" & pc["on"] # "b"', ""],
+    ["process (P = 1) { on: on := 1 }", "on # 2", ""],
+    ["process (P = 1) { on: on := 1 }", 'pc[1] # "on"', "W0221"],
+    ['process (P = "P") { P: on := 1 }', "on # 2", ""],
+    ['process (P = "P") { P: on := 1 }', 'pc["P"] # "P"', "W0221"],
+    ["process (P = 1) { a: skip } process (Q = 2) { a: skip }", "ENABLED a", "W0221"],
+    ['process (P = 1) { a: skip } process (Q = 2) { a: await pc[1] # "a" }', "on = 0", "W0221"],
+    ["procedure F(n = 0) { f: return } procedure G(n = 0) { g: return } { a: call F(1) }", "n = 0", "W0221"],
+  ])("of the names in %s, for %s", (processes, claim, codes) => {
+    const algorithm = `EXTENDS Sequences (* --algorithm A { variable on = 0; ${processes} } *)`;
+    expect(warningsOf(`${algorithm}\nI == ${claim}`, "SPECIFICATION Spec INVARIANT I")).toBe(codes);
   });
 
   it.each([

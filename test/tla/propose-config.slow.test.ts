@@ -34,7 +34,9 @@ it("does not turn a claim into a constraint, which would hide its violations", (
 
 it("takes neither goals nor helpers as invariants", () => {
   const predicates = "Goal == x = 1\nIsZero == x = 0\nLow == x < 1\nSmall == Low \\/ x = 1\nTypeOK == x \\in {5}";
-  expect(propose(COUNTER + predicates)).toBe("INIT Init; NEXT Next; INVARIANT Small; INVARIANT TypeOK");
+  expect(propose(COUNTER + predicates)).toBe(
+    "INIT Init; NEXT Next; \\* INVARIANT Goal; \\* INVARIANT IsZero; INVARIANT Small; INVARIANT TypeOK",
+  );
 });
 
 it.each([

@@ -2,7 +2,10 @@ import { configOf, textOf } from "../../spec-texts.js";
 import type { Unchecked } from "../../worker/check.js";
 import type { Session } from "../session/session.js";
 
-/** Buttons for the claims that the headline names as not checked. That of a TLA+ definition extends the configuration. */
+/**
+ * A button for the claims that the headline names as not checked. For TLA+, it extends the configuration by all of
+ * them, because the next report would not name the others.
+ */
 export function UncheckedOffer({
   session,
   claims,
@@ -13,26 +16,17 @@ export function UncheckedOffer({
   if (claims.length === 0 || session.isStale.value) return null;
   const spec = session.spec.value;
   const config = configOf(spec);
-  const add = (entry: string): Promise<void> => {
-    session.edit(config, `${textOf(spec, config).trimEnd()}\n${entry}\n`);
-    return session.configure({});
+  const entries = claims.flatMap(({ entry }) => entry ?? []);
+  const title = entries.length === 0 ? "Decides every claim" : `Adds ${entries.join(", ")} to ${config}`;
+  const checkAll = (): Promise<void> => {
+    if (entries.length > 0) session.edit(config, `${textOf(spec, config).trimEnd()}\n${entries.join("\n")}\n`);
+    return session.configure(entries.length < claims.length ? { allClaims: true } : {});
   };
-  const declared = claims.filter(({ entry }) => entry === undefined);
   return (
     <div class="unchecked">
-      {declared.length > 0 && (
-        <button type="button" title="Decides every claim" onClick={() => session.configure({ allClaims: true })}>
-          Check {declared.length === 1 ? declared[0]?.name : "them"} too
-        </button>
-      )}
-      {claims.map(
-        ({ name, entry }) =>
-          entry && (
-            <button key={name} type="button" title={`Adds ${entry} to ${config}`} onClick={() => add(entry)}>
-              Check {name} too
-            </button>
-          ),
-      )}
+      <button type="button" title={title} onClick={checkAll}>
+        Check {claims.length === 1 ? claims[0]?.name : "them"} too
+      </button>
     </div>
   );
 }

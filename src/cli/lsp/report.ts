@@ -18,6 +18,7 @@ import { formatStateLines } from "../../report/state.js";
 import { describeChanges } from "../../report/state-changes.js";
 import { formatSentenceFirst, formatStep } from "../../report/step.js";
 import { plain } from "../../report/style.js";
+import { listShownNotes } from "../../report/unchecked-claims.js";
 import { formatBindings } from "../../report/values.js";
 import { formatHeadline } from "../../report/verdict.js";
 import type { ExplorerSpec } from "../explorer-spec.js";
@@ -151,7 +152,7 @@ class Report {
   }
 
   notes(): readonly Diagnostic[] {
-    return (this.result.notes ?? []).map(({ span, message }) =>
+    return listShownNotes(this.result).map(({ span, message }) =>
       this.diagnostic(span, "information", sanitize(message)),
     );
   }

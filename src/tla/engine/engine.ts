@@ -147,7 +147,7 @@ function conclude(model: TlaModel, result: CheckResult, search: EndedSearch<Stat
     status: faults.length > 0 ? "fails" : result.status,
     ...verdicts,
     faults: [...result.faults, ...faults],
-    findings: [...fileFindings, ...findingsOf(machine, result.findings), ...reductionFindings(machine.spec, result)],
+    findings: [...fileFindings, ...findingsOf(machine, result), ...reductionFindings(machine.spec, result)],
     noStart: machine.behaviour && result.noStart,
     ...(pluscal && { pluscal }),
     // A postcondition may have read more.

@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Warning } from "../../base/warning.js";
-import type { Finding } from "../../engine/result.js";
+import type { CheckResult, Finding } from "../../engine/result.js";
 import type { ExprNode, Named } from "../core.js";
 import type { Term } from "../evaluate/index.js";
 import { bodyOf, reachedFrom, searchedIn } from "../evaluate/index.js";
@@ -11,9 +11,9 @@ import { levelBoundOf } from "./level-bounds.js";
 import type { Machine } from "./machine.js";
 
 /** Adapts the findings of a check to TLA+, and adds the warnings of the evaluator. */
-export function findingsOf(machine: Machine, found: readonly Finding[]): readonly Finding[] {
+export function findingsOf(machine: Machine, result: CheckResult): readonly Finding[] {
   const { instances, transitions } = machine;
-  const adapted = withoutDeliberate(machine, found).flatMap((finding): Finding[] => {
+  const adapted = withoutDeliberate(machine, result).flatMap((finding): Finding[] => {
     // A reset may have hidden its only change.
     if (finding.kind === "step changes nothing" && machine.options.resets !== undefined) return [];
     if (finding.kind !== "step never taken" && finding.kind !== "step changes nothing") return [finding];

@@ -3,6 +3,7 @@
  * Two operators whose ranges overlap need parentheses, unless they are the same and associative.
  */
 import type { Diagnostic } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
 import type { Arm, Bound, Expression, Name, Selector } from "./ast.js";
 import { parseBraces, parseBrackets, parseKey, parseTuple } from "./brackets.js";
 import { type Cursor, nameOf } from "./cursor.js";
@@ -68,6 +69,31 @@ function endsChain({ tokens, index }: Cursor, lastOperator: number, bullet: stri
   );
 }
 
+/** Reads the body of a binder. Up to the last use of its names, no operator can be a bullet of a list around it. */
+function parseScope(cursor: Cursor, names: readonly Name[]): Expression {
+  const { index, bullet, warnings } = cursor;
+  const earlier = warnings.length;
+  const body = parseExpression(cursor);
+  if (bullet === undefined || warnings.length === earlier) return body;
+  const lastUse = lastUseIn(cursor.tokens.slice(index, cursor.index), names);
+  const mayBeBullet = ({ span, notes: [list] }: Diagnostic): boolean =>
+    list?.span?.start !== bullet.start || present(span).start > lastUse;
+  for (const warning of warnings.splice(earlier).filter(mayBeBullet)) warnings.push(warning);
+  return body;
+}
+
+/** Returns an offset, or -1. A field is no use, nor is a name that another quantifier binds again. */
+function lastUseIn(tokens: readonly Token[], names: readonly Name[]): number {
+  const bound = new Set(names.map(({ text }) => text));
+  let last = -1;
+  for (const [at, { kind, text, start }] of tokens.entries()) {
+    const before = tokens[at - 1]?.kind;
+    if (before === "\\A" || before === "\\E") bound.delete(text);
+    if (kind === "name" && bound.has(text) && before !== "." && tokens[at + 1]?.kind !== "|->") last = start;
+  }
+  return last;
+}
+
 /** True if the operand between two operators belongs to the left one. */
 function takesOperand({ operator: left, token }: Pending, right: Operator, rightToken: Token): boolean {
   if (left.low > right.high || (left === right && left.isLeftAssociative)) return true;
@@ -106,7 +132,8 @@ function parseOperand(cursor: Cursor, pending: Pending | undefined): Expression 
       return parseCase(cursor);
     case "LET": {
       const definitions = parseLetDefinitions(cursor);
-      return { kind: "let", definitions, body: parseExpression(cursor), span: cursor.from(token) };
+      const names = definitions.flatMap((each) => ("name" in each ? each.name : []));
+      return { kind: "let", definitions, body: parseScope(cursor, names), span: cursor.from(token) };
     }
     case "\\A":
     case "\\E":
@@ -286,7 +313,8 @@ function parseQuantifier(cursor: Cursor, operator: "\\A" | "\\E" | "\\AA" | "\\E
   if (bounds.length === 0) bounds.push(parseBound(cursor, "optional"));
   while (bounds[0]?.set !== undefined && cursor.accept(",")) bounds.push(parseBound(cursor));
   cursor.expect(":", first);
-  return { kind: "quantifier", operator, bounds, body: parseExpression(cursor), span: cursor.from(first) };
+  const names = bounds.flatMap((each) => each.names);
+  return { kind: "quantifier", operator, bounds, body: parseScope(cursor, names), span: cursor.from(first) };
 }
 
 function parseChoose(cursor: Cursor): Expression {
@@ -297,7 +325,7 @@ function parseChoose(cursor: Cursor): Expression {
     throw syntaxError(second.span, "`CHOOSE` binds one name", { hint: "write `CHOOSE <<x, y>> \\in S \\X T : P`" });
   }
   cursor.expect(":", first);
-  return { kind: "choose", bound, body: parseExpression(cursor), span: cursor.from(first) };
+  return { kind: "choose", bound, body: parseScope(cursor, bound.names), span: cursor.from(first) };
 }
 
 /** Reads `x, y \in S` or `<<x, y>> \in S`. */

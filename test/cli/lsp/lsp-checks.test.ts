@@ -93,13 +93,19 @@ it("says in the verdict that the translation differs from the algorithm", async 
   expect((await checkDocument("edited/Race.tla")).text).toMatch(/^✓ Holds\. .* its translation differ, and both hold/);
 });
 
-it("names a predicate that is not checked in the verdict, and marks its place", async () => {
+it("names and marks a predicate that is not checked, but only if no claim is", async () => {
   writeFiles(folder, { "unlisted/Race.cfg": raceConfig(1) });
   const text = RACE.replace("Counted", "Zero == x = 0\nCounted");
   await editor.open(uriOf("unlisted/Race.tla"), text);
   expect(await checkDocument("unlisted/Race.tla")).toMatchObject({
-    text: expect.stringMatching(/^✓ Holds\. Not checked: Zero —/),
-    diagnostics: [{ severity: 3, range: { start: positionOf(text, "Zero") } }],
+    text: expect.stringMatching(/^✓ Holds —/),
+    diagnostics: [],
+  });
+  writeFiles(folder, { "bare/Race.cfg": raceConfig(1).replace(/INVARIANT.*/, "") });
+  await editor.open(uriOf("bare/Race.tla"), text);
+  expect(await checkDocument("bare/Race.tla")).toMatchObject({
+    text: expect.stringMatching(/Not checked: Zero and Counted —/),
+    diagnostics: [{ severity: 3, range: { start: positionOf(text, "Zero") } }, { severity: 3 }],
   });
 });
 

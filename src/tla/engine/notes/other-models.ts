@@ -1,9 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import { namedModuleIn } from "../../../base/config-expectations.js";
 import type { Definition, Spec, SpecInput } from "../../core.js";
-import { Level } from "../../evaluate/index.js";
 import { parseConfig } from "../../syntax/config.js";
-import { withoutComments } from "./comments.js";
 
 /*
  * Finds the definitions that other configurations of a project use. Their modules are only scanned for words, since
@@ -11,6 +9,8 @@ import { withoutComments } from "./comments.js";
  */
 
 export type TextFile = SpecInput["config"];
+
+const COMMENT = /\\\*.*|\(\*[\s\S]*?(?:\*\)|$)/g;
 
 interface ScannedModule {
   readonly imports: readonly string[];
@@ -22,7 +22,7 @@ interface ScannedModule {
 /** Returns those of the definitions that another configuration names, directly or through a module of its own. */
 export function usedByOtherModels(
   spec: Spec,
-  levels: ReadonlyMap<Definition, number>,
+  candidates: readonly Definition[],
   files: readonly TextFile[],
 ): readonly Definition[] {
   const own = [spec.input, ...spec.input.modules];
@@ -43,11 +43,7 @@ export function usedByOtherModels(
     for (const name of used)
       for (const { definitions } of foreign) for (const word of definitions.get(name) ?? []) used.add(word);
     const isDefinedThere = ({ span }: Definition) => closure.includes(stemOf(spec.source.fileAt(span.start).source));
-    const mentioned = new Set(wordsIn(file.text));
-    // A property also counts if it is commented out: see left-out.ts.
-    const isUsed = (each: Definition): boolean =>
-      used.has(each.name) || (mentioned.has(each.name) && levels.get(each) === Level.temporal);
-    return [...levels.keys()].filter((each) => isUsed(each) && isDefinedThere(each));
+    return candidates.filter((each) => used.has(each.name) && isDefinedThere(each));
   });
 }
 
@@ -77,7 +73,7 @@ class Modules {
 
   scan(module: string): ScannedModule {
     return cached(this.#scanned, module, () => {
-      const text = withoutComments(this.#texts.get(module) ?? "");
+      const text = (this.#texts.get(module) ?? "").replace(COMMENT, " ");
       // The definitions of a named instance have other names.
       const imports = text.match(/\bEXTENDS\s+\w+(\s*,\s*\w+)*|\bINSTANCE(?<!==\s*INSTANCE)\s+\w+/g) ?? [];
       const units = text.split(/^(?= *\w+ *(?:\(.*\) *)?==|THEOREM|LEMMA|====)/m).map(wordsIn);

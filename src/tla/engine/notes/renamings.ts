@@ -1,31 +1,35 @@
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import type { Spec } from "../../core.js";
-import { reachedFrom, searchedIn } from "../../evaluate/index.js";
+import { reachedFrom } from "../../evaluate/index.js";
 
 const RENAMING = /^W0221$/;
 /** The comment that a translation has for each renaming. */
-const RENAMED = /\b(\w+)(?: of \w+ \w+)? at line \d+ col \d+ changed to /g;
+const RENAMED = /\b(Label|Procedure|Process|variable|Parameter) (\w+)(?: of \w+ \w+)? at line \d+ col \d+ changed to /g;
 const TRANSLATION = /BEGIN TRANSLATION.*?END TRANSLATION/s;
+const PROCESS_ID = /\bprocess[\s(]+\w+\s*=\s*"\w+"/g;
 
-/** Removes the warning that PlusCal renames `x` to `x_`, if there are claims, and no claim or string names `x`. */
+/** Removes the warning that PlusCal renames `x` to `x_`, unless a claim or a string may still mean it by `x`. */
 export function withoutHarmlessRenamings(warnings: readonly Diagnostic[], spec: Spec): readonly Diagnostic[] {
   const others = warnings.filter(({ code }) => !RENAMING.test(code));
-  const claims = [...spec.invariants, ...spec.properties];
-  if (others.length === warnings.length || (claims.length === 0 && !hasAssertion(spec))) return warnings;
-  const reached = reachedFrom([...claims, ...spec.constraints, ...spec.actionConstraints].map(({ expr }) => expr));
-  const called = [...reached].flatMap((expr) =>
-    expr.kind === "call" && expr.target.kind !== "parameter" ? expr.target.name : [],
+  if (others.length === warnings.length) return warnings;
+  const claims = [...spec.invariants, ...spec.properties, ...spec.constraints, ...spec.actionConstraints];
+  const called = [...reachedFrom(claims.map(({ expr }) => expr))].flatMap((expr) =>
+    expr.kind === "call" && expr.target.kind !== "parameter" ? expr.target : [],
   );
   const strings = [spec.input, ...spec.input.modules].flatMap(
-    ({ text }) => text.replace(TRANSLATION, "").match(/(?<=")\w+(?=")/g) ?? [],
+    ({ text }) =>
+      text
+        .replace(TRANSLATION, "")
+        .replace(PROCESS_ID, "")
+        .match(/(?<=")\w+(?=")/g) ?? [],
   );
-  const used = new Set([...called, ...strings]);
+  const mayBeMeant = ([, subject, name = ""]: RegExpMatchArray): boolean => {
+    const namesakes = called.filter((each) => each.name === name);
+    if (subject === "variable" || subject === "Parameter") return namesakes.length > 0;
+    // The others become actions. A label is also a string in `pc`, and a procedure in `stack`.
+    return namesakes.some(({ kind }) => kind !== "variable") || (subject !== "Process" && strings.includes(name));
+  };
   const translations = [spec.input.text, ...spec.source.others.map(({ source }) => source.text)];
-  const renamed = translations.flatMap((text) => [...text.matchAll(RENAMED)].map(([, name = ""]) => name));
-  return renamed.length === 0 || renamed.some((name) => used.has(name)) ? warnings : others;
-}
-
-function hasAssertion(spec: Spec): boolean {
-  const reached = reachedFrom(searchedIn(spec).map(({ expr }) => expr));
-  return [...reached].some((expr) => expr.kind === "native" && expr.name === "Assert");
+  const renamed = translations.flatMap((text) => [...text.matchAll(RENAMED)]);
+  return renamed.length === 0 || renamed.some(mayBeMeant) ? warnings : others;
 }

@@ -4,16 +4,13 @@ import { bodyOf, childrenOf, Level, reachedFrom, searchedIn } from "../../evalua
 import { formulasOf } from "../../modules/index.js";
 import { isBoolean } from "./booleans.js";
 import { restrictionOf, type WrittenConjunct, writtenBody, writtenConjuncts } from "./conjuncts.js";
-import { namesIn } from "./constant-values.js";
-import { isLeftOutOnPurpose } from "./left-out.js";
 import { type TextFile, usedByOtherModels } from "./other-models.js";
 
 /*
  * TLA+ does not declare claims, so this guesses which definitions are meant as such. A candidate is a state predicate
  * that is no initial predicate, or a temporal formula that is no specification. It is left out if
  *
- * - each of its conjuncts is checked, here or by another configuration,
- * - its name or a comment shows that it is left out on purpose, or
+ * - each of its conjuncts is checked, here or by another configuration, or
  * - it is a helper: the model or an action uses it, or another candidate does, other than as a conjunct.
  *
  * What a theorem asserts, or is named like an invariant, is never a helper. `Init` may use `TypeOK`, for example.
@@ -52,7 +49,7 @@ export function uncheckedPredicates(spec: Spec, listSiblings?: () => readonly Te
   const restrictions = [...used].flatMap((expr) => restrictionOf(expr) ?? []);
   const candidates = formulas.filter((each) => {
     if (each.level === Level.action || behaviour.includes(each) || isAmong(each.conjuncts, checked)) return false;
-    if (!each.isAsserted && stopsSearch(each.definition)) return false;
+    if (!each.isAsserted && isAboutSearch(each.definition)) return false;
     return each.level === Level.state ? isBoolean(each.definition.body, restrictions) : isProperty(each, spec);
   });
   const helpers = reachedInside([...behaviour, ...candidates]);
@@ -60,21 +57,11 @@ export function uncheckedPredicates(spec: Spec, listSiblings?: () => readonly Te
   const guards = behaviour.flatMap(({ level, conjuncts }) => (level === Level.action ? conjuncts : []));
   const isHelper = ({ definition, level, conjuncts }: Formula): boolean =>
     helpers.has(writtenBody(definition)) || isAmong(conjuncts, level === Level.state ? guards : assumed);
-  const vocabulary = vocabularyOf(spec);
-  const copies = prefixesOfCopies([...definitions.keys()], spec);
-  const possible = candidates
-    .filter((each) => each.isAsserted || !isHelper(each))
-    .filter(({ definition }) => !copies.some((prefix) => definition.name.startsWith(prefix)));
-  const unchecked = possible.filter(
-    ({ definition, level }) => !isLeftOutOnPurpose(definition, level === Level.temporal, spec, vocabulary),
-  );
+  const unchecked = candidates.filter((each) => each.isAsserted || !isHelper(each));
   if (unchecked.length === 0) return [];
-  const elsewhere = new Set(usedByOtherModels(spec, definitions, listSiblings?.() ?? []));
+  const elsewhere = new Set(usedByOtherModels(spec, [...definitions.keys()], listSiblings?.() ?? []));
   const covered = [...checked, ...[...elsewhere].flatMap(({ body }) => writtenConjuncts(body))];
-  // A longer one, like an inductive invariant, may have parts that are claims.
-  const excused = possible.filter((each) => each.conjuncts.length === 1 && !unchecked.includes(each));
-  const settled = [...covered, ...excused.flatMap(({ conjuncts }) => conjuncts)];
-  const claims = unchecked.filter(({ conjuncts }) => !isAmong(conjuncts, conjuncts.length > 1 ? settled : covered));
+  const claims = unchecked.filter(({ conjuncts }) => !isAmong(conjuncts, covered));
   return claims.flatMap((claim, at) => {
     const isPartOf = (part: Formula, whole: Formula): boolean => isAmong(part.conjuncts, whole.conjuncts);
     // Of two with the same conjuncts, like `P` and `[]P`, the first one stays.
@@ -84,23 +71,6 @@ export function uncheckedPredicates(spec: Spec, listSiblings?: () => readonly Te
   });
 }
 
-function namesInBehaviour({ specification, init, next }: Spec): readonly string[] {
-  const roots = [specification, init, next].flatMap((each) => each ?? []);
-  return roots.flatMap((root) => [root, ...namesIn(root.expr)]).map(({ name }) => name);
-}
-
-function vocabularyOf(spec: Spec): string {
-  return namesInBehaviour(spec).join(" ").toLowerCase();
-}
-
-/** Returns `M_` if `M_Next` is not the model's. Such definitions are an `INSTANCE` that was written out. */
-function prefixesOfCopies(definitions: readonly Definition[], spec: Spec): readonly string[] {
-  const names = definitions.map(({ name }) => name);
-  const own = namesInBehaviour(spec);
-  const isCopy = (name: string): boolean => !own.includes(name) && names.includes(name.replace(/Next$/, "Init"));
-  return names.filter((name) => /_I?Next$/.test(name) && isCopy(name)).map((name) => name.replace(/I?Next$/, ""));
-}
-
 function noteOf({ definition: { name, span }, level }: Formula, parts: readonly Formula[]): CheckNote {
   const entry = `${level === Level.state ? "INVARIANT" : "PROPERTY"} ${name}`;
   const covered = parts.length === 0 ? "" : `, which covers ${parts.map((each) => each.definition.name).join(", ")}`;
@@ -108,11 +78,8 @@ function noteOf({ definition: { name, span }, level }: Formula, parts: readonly 
   return { kind: "predicate not checked", name, message, entry, span };
 }
 
-function stopsSearch({ body }: Definition): boolean {
-  return [...reachedFrom([body])].some((expr) => {
-    const key = expr.kind === "call" && expr.target.name === "TLCSet" ? expr.args[0] : undefined;
-    return key?.kind === "string" && key.value === "exit";
-  });
+function isAboutSearch({ body }: Definition): boolean {
+  return [...reachedFrom([body])].some((expr) => expr.kind === "call" && /^TLC[GS]et$/.test(expr.target.name));
 }
 
 function isAmong(some: readonly WrittenConjunct[], all: readonly WrittenConjunct[]): boolean {
