@@ -5,6 +5,7 @@ import { joinWords } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 
 const MAX_NAMES = 8;
+const MIN_DEPTH_OF_GROWTH = 30;
 
 function checksClaim(result: CheckResult | SimulationResult): boolean {
   if ("checked" in result) return result.checked.length > 0;
@@ -12,10 +13,17 @@ function checksClaim(result: CheckResult | SimulationResult): boolean {
   return hasClaim || result.postconditions !== undefined;
 }
 
-/** That a definition of TLA+ is a claim is only a guess, so a brief report shows it only if no claim is checked. */
+/** Near its start, a finite model grows too, and TLA+ has no types that tell it from an infinite one. */
+function isShallow(result: CheckResult | SimulationResult): boolean {
+  if ("checked" in result || result.language !== "tla") return false;
+  return result.counts.depth < MIN_DEPTH_OF_GROWTH && result.cut?.kind !== "memory";
+}
+
+/** A brief report omits the guesses that are mostly wrong: further claims beside the chosen ones, and early growth. */
 export function listShownNotes(result: CheckResult | SimulationResult, isFull = false): readonly CheckNote[] {
-  const { notes = [] } = result;
-  return isFull || !checksClaim(result) ? notes : notes.filter(({ kind }) => kind !== "predicate not checked");
+  const isUnlikely = ({ kind }: CheckNote): boolean =>
+    (kind === "predicate not checked" && checksClaim(result)) || (kind === "variable grows" && isShallow(result));
+  return (result.notes ?? []).filter((note) => isFull || !isUnlikely(note));
 }
 
 /** Returns the claims that no model of a `.steps` spec checks, or the candidates for a TLA+ model without claims. */

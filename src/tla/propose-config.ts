@@ -137,7 +137,7 @@ function replacementOf({ name, body }: Definition): readonly string[] {
   return body.kind === "call" && body.target.name === "Nat" ? [`CONSTANT ${name} = {0, 1, 2}`] : [];
 }
 
-/** Comments out a property, and a predicate that is false at the start, like a goal, or that is named like a condition. */
+/** Comments out a property, and a predicate that is false at the start or is named like a condition. */
 function invariantsOf(model: Outline): readonly string[] {
   if (model.language === undefined || model.hasOnlyAssumptions) return [];
   const engine = model.language.engine(model, []);

@@ -239,6 +239,13 @@ describe("a brief report of TLA+", () => {
     expect(full).toContain("y grows so far");
   });
 
+  it("does not take the start of a search for endless growth", async () => {
+    const model = moduleOf(tla("VARIABLE x Init == x = 0 Next == x < 50 & x' = x + 1"));
+    const result = await check(model, { maxStates: 20 });
+    expect(formatCheck(result, REPORT)).not.toContain("grows");
+    expect(formatCheck(result, { ...REPORT, full: true })).toContain("x grows so far");
+  });
+
   it("has one line for the labels of PlusCal that are never taken", async () => {
     const text = "(* --algorithm A { variable x = 0; { a: if (x > 0) { b: x := 1; c: x := 2; d: x := 3 } } } *)";
     const [brief, full] = await reportsOf(text, "");

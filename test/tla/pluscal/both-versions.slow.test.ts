@@ -152,7 +152,7 @@ test.each([
   ["W0201", adding(MARKED, "0")],
   ["W0201", MARKED.replace(/.*TRANSLATION.*/g, "")],
   ["W0201", MARKED.replace("--algorithm", "-- algorithm")],
-  ["W0221", translated(TWINS).replace("====", 'Inside == pc[1] = "a"\n====')],
+  ["W0221", translated(TWINS)],
   ["W0305", "---- MODULE A ----\nVARIABLES x, y\nSpec == x = TRUE /\\ y = 0 /\\ [][x' = ~x /\\ y' = y]_x\n===="],
 ])("--strict fails on %s", (code, text) => {
   const path = saved(text, "SPECIFICATION Spec");

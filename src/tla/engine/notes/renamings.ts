@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import type { Spec } from "../../core.js";
-import { reachedFrom } from "../../evaluate/index.js";
+import { reachedFrom, searchedIn } from "../../evaluate/index.js";
 
 const RENAMING = /^W0221$/;
 /** The comment that a translation has for each renaming. */
@@ -8,12 +8,13 @@ const RENAMED = /\b(Label|Procedure|Process|variable|Parameter) (\w+)(?: of \w+ 
 const TRANSLATION = /BEGIN TRANSLATION.*?END TRANSLATION/s;
 const PROCESS_ID = /\bprocess[\s(]+\w+\s*=\s*"\w+"/g;
 
-/** Removes the warning that PlusCal renames `x` to `x_`, unless a claim or a string may still mean it by `x`. */
+/** Removes the warning that PlusCal renames `x` to `x_`, if there are claims, and no claim or string may mean it. */
 export function withoutHarmlessRenamings(warnings: readonly Diagnostic[], spec: Spec): readonly Diagnostic[] {
   const others = warnings.filter(({ code }) => !RENAMING.test(code));
-  if (others.length === warnings.length) return warnings;
-  const claims = [...spec.invariants, ...spec.properties, ...spec.constraints, ...spec.actionConstraints];
-  const called = [...reachedFrom(claims.map(({ expr }) => expr))].flatMap((expr) =>
+  const claims = [...spec.invariants, ...spec.properties];
+  if (others.length === warnings.length || (claims.length === 0 && !hasAssertion(spec))) return warnings;
+  const reached = reachedFrom([...claims, ...spec.constraints, ...spec.actionConstraints].map(({ expr }) => expr));
+  const called = [...reached].flatMap((expr) =>
     expr.kind === "call" && expr.target.kind !== "parameter" ? expr.target : [],
   );
   const strings = [spec.input, ...spec.input.modules].flatMap(
@@ -32,4 +33,9 @@ export function withoutHarmlessRenamings(warnings: readonly Diagnostic[], spec: 
   const translations = [spec.input.text, ...spec.source.others.map(({ source }) => source.text)];
   const renamed = translations.flatMap((text) => [...text.matchAll(RENAMED)]);
   return renamed.length === 0 || renamed.some(mayBeMeant) ? warnings : others;
+}
+
+function hasAssertion(spec: Spec): boolean {
+  const reached = reachedFrom(searchedIn(spec).map(({ expr }) => expr));
+  return [...reached].some((expr) => expr.kind === "native" && expr.name === "Assert");
 }
