@@ -87,7 +87,9 @@ function inferAddition(t: Inference, e: ast.ExprNode<"binary">, but: string): Ty
       // The hint for one side also applies to the other.
       for (const other of sides.slice(sides.indexOf(side) + 1)) infer(t, other);
       const rewritten = forCollection(t, e);
-      t.report(mismatch(side, t.describe.value(type), but, rewritten ? `write \`${rewritten}\`` : hint));
+      // The operators of sets bind less tightly than `+` and `-`.
+      const enclosed = t.types.nonOptional(type).kind === "set" ? `(${rewritten})` : rewritten;
+      t.report(mismatch(side, t.describe.value(type), but, rewritten ? `write \`${enclosed}\`` : hint));
       return INT;
     }
   }
