@@ -48,10 +48,12 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const hasComment = isExpected || (chosen?.expectations.length === 0 && chosen.proofs === undefined);
     const commented = hasComment ? shown.find(({ status }) => status === "fails") : undefined;
     const bounds = full || strict ? [] : listExpectedBounds(result, chosen);
-    const isViewInVerdict = result.status === "holds" && result.cut === undefined && !full && !strict;
+    const isViewInVerdict = result.status === "holds" && result.cut === undefined;
+    const hasHolds = [result, ...result.claims].some(({ status }) => status.startsWith("holds"));
+    const isViewShown = full || strict || (hasHolds && !isViewInVerdict);
     const isFolded = result.language === "tla" && !full && !strict;
     const findings = (isFolded ? foldRepeats(result.findings, "step never taken", "never taken") : result.findings)
-      .filter(({ kind }) => kind !== "view assumed" || !isViewInVerdict)
+      .filter(({ kind }) => kind !== "view assumed" || isViewShown)
       .filter((each) => each.kind !== "cut off by a constraint" || !bounds.includes(each.name));
     const claims =
       isExpected && !full ? result.claims.filter(({ status }) => status !== "not selected") : result.claims;

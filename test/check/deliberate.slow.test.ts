@@ -233,6 +233,12 @@ describe("a brief report of TLA+", () => {
     expect(full).toContain("constraint Few cut off 1 state");
   });
 
+  it("does not mention a view if no verdict rests on it", async () => {
+    const [brief, full] = await reportsOf("VARIABLE x Init == x = 0 Next == x' = x + 1 V == x", "VIEW V");
+    expect(brief).not.toContain("view V");
+    expect(full).toContain("view V");
+  });
+
   it("has one line for all variables that grow", async () => {
     const [brief, full] = await reportsOf("VARIABLES x, y Init == x = 0 & y = 0 Next == x' = x + 1 & y' = y + 2", "");
     expect(brief).toMatch(/x grows so far.*Also growing: y\n\n/);
@@ -266,7 +272,14 @@ describe("a warning needs a change of meaning", () => {
     ["  & a => b\n & b", ""],
     ["  & a => b\n   & b\n   & a", "W0202"],
     ["  & a\n   & b => a", "W0202"],
-    ["  & \\E i in {} : a\n   & b", "W0202"],
+    ["  & \\E i in {} : a\n   & b", ""],
+    ["  & a\n   & \\E i in {} : i\n   & b", ""],
+    ["  & \\A i in {} : a\n   & b", "W0202"],
+    ["  & ~\\E i in {} : a\n   & b", "W0202"],
+    ["  & a = LET i == a IN i\n   & b", "W0202"],
+    ["  & \\E i in {} : a => i\n   & b", "W0202"],
+    ["  & IF a THEN b ELSE a\n   & b", "W0202"],
+    ["  \\/ \\E i in {} : a\n   \\/ b", "W0202"],
     ["  & a\n & b => a", "W0202"],
     ["  & a =>\n     & b\n   & a", "W0202"],
     ["  & a\n & \\A i in {} : b\n & a", "W0202"],
@@ -278,6 +291,13 @@ describe("a warning needs a change of meaning", () => {
     ["  & \\A i in {} :\n      & a => b\n       & i", "W0202"],
   ])("of the bullets %j", (list, codes) => {
     expect(warningsOf(`F(a, b) ==\n${list}`, "")).toBe(codes);
+  });
+
+  it.each([
+    ["N = {1, a}  N = {1,a}", ""],
+    ["N = {1, a}  N = {1, b}", "W0303"],
+  ])("of the constants %s", (values, codes) => {
+    expect(warningsOf("CONSTANT N", `CONSTANTS ${values}`)).toBe(codes);
   });
 
   it.each([

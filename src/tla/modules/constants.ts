@@ -56,7 +56,8 @@ export class Constants {
     const entry = group.findLast(({ kind }) => kind === "override") ?? (group.at(-1) as ast.ConfigConstant);
     const cases = group.filter((each) => each.kind === "value").filter(({ operands }) => operands.length > 0);
     const isTable = entry.kind === "value" && entry.operands.length > 0;
-    for (const { name } of group.filter((each) => each !== entry && !(isTable && cases.includes(each as never)))) {
+    const others = group.filter((each) => each !== entry && !(isTable && cases.includes(each as never)));
+    for (const { name } of others.filter((each) => contentOf(each) !== contentOf(entry))) {
       problems.report(codes.noEffect, name.span, `this value of ${quote(name.text)} has no effect`, {
         notes: [{ message: "this one replaces it", span: entry.span }],
       });
@@ -255,4 +256,8 @@ function literal(value: ast.ConfigValue): Expr {
   if (value.kind === "set") return { kind: "set", span, items: value.items.map(literal) };
   if (value.kind !== "number") return value;
   return integerOf(value.value, span);
+}
+
+function contentOf(entry: ast.ConfigConstant): string {
+  return JSON.stringify(entry, (key, value) => (key === "span" ? undefined : value));
 }

@@ -13,6 +13,10 @@ import { numberValue, stringValue, type Token } from "./lexer.js";
 import { checkAlignment, conflict, EXPRESSION, isDefinitionAt, unexpected } from "./mistakes.js";
 import { INFIX, isOperator, type Operator, POSTFIX, PREFIX } from "./operators.js";
 
+const CONJUNCTIVE = ["/\\", "\\E", "LET"];
+/** The other tokens whose operand can be a conjunction. */
+const LOOSE = ["\\/", "=>", "<=>", "~>", "-+->", "\\A", "\\AA", "\\EE", "CHOOSE", "IF", "CASE", "LAMBDA"];
+
 /** The operator whose right operand is being read. */
 interface Pending {
   readonly operator: Operator;
@@ -54,7 +58,11 @@ export function parseExpression(cursor: Cursor, pending?: Pending): Expression {
     }
     cursor.grow();
   }
-  if (slip !== undefined && !(slip.isInChain && endsChain(cursor, lastOperator, slip.kind)))
+  if (
+    slip !== undefined &&
+    !(slip.isInChain && endsChain(cursor, lastOperator, slip.kind)) &&
+    !isConjunction(cursor, first)
+  )
     cursor.warnings.push(slip.warning);
   cursor.leave(outer);
   return left;
@@ -67,6 +75,16 @@ function endsChain({ tokens, index }: Cursor, lastOperator: number, bullet: stri
   return !operand.some(
     ({ kind, column, isFirstInLine }) => isFirstInLine && kind === bullet && column <= last.column + 2,
   );
+}
+
+/** True if the open item, or else the text from `first`, nests only `/\`, `\E` and `LET`. All groupings then agree. */
+function isConjunction({ tokens, index, bullet }: Cursor, first: Token): boolean {
+  const item = tokens.slice(tokens.lastIndexOf(bullet ?? first, index), index);
+  return item.every(({ kind }, at) => {
+    if (!CONJUNCTIVE.includes(kind)) return !LOOSE.includes(kind);
+    const before = item[at - 1]?.kind ?? "/\\";
+    return before === "/\\" || !(INFIX.has(before) || PREFIX.has(before));
+  });
 }
 
 /** Reads the body of a binder. Up to the last use of its names, no operator can be a bullet of a list around it. */
