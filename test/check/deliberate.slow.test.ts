@@ -289,6 +289,9 @@ describe("a warning needs a change of meaning", () => {
     ["  & \\A i in {} : i\n   & b.i = [i |-> 1]", "W0202"],
     ["  \\A i in {} :\n  & a => b\n   & i", "W0202"],
     ["  & \\A i in {} :\n      & a => b\n       & i", "W0202"],
+    ["  & \\A i in {} : (a => b)\n   & i", ""],
+    ["  & \\A i in {} : a => b\n   & i", "W0202"],
+    ["  & LET i == a IN IF a THEN b ELSE a\n   & i", "W0202"],
   ])("of the bullets %j", (list, codes) => {
     expect(warningsOf(`F(a, b) ==\n${list}`, "")).toBe(codes);
   });

@@ -94,10 +94,19 @@ function parseScope(cursor: Cursor, names: readonly Name[]): Expression {
   const body = parseExpression(cursor);
   if (bullet === undefined || warnings.length === earlier) return body;
   const lastUse = lastUseIn(cursor.tokens.slice(index, cursor.index), names);
+  const harmless = outerJunctionsOf(body).filter((start) => start < lastUse);
   const mayBeBullet = ({ span, notes: [list] }: Diagnostic): boolean =>
-    list?.span?.start !== bullet.start || present(span).start > lastUse;
+    list?.span?.start !== bullet.start || !harmless.includes(present(span).start);
   for (const warning of warnings.splice(earlier).filter(mayBeBullet)) warnings.push(warning);
   return body;
+}
+
+/** Returns the offsets of each infix `/\` and `\/` that no `=>`, `ELSE` or the like has taken into its operand. */
+function outerJunctionsOf(body: Expression): readonly number[] {
+  if (body.kind === "let" || (body.kind === "quantifier" && body.operator === "\\E"))
+    return outerJunctionsOf(body.body);
+  if (body.kind !== "apply" || !["/\\", "\\/"].includes(body.name.text)) return [];
+  return [body.name.span.start, ...body.operands.flatMap(outerJunctionsOf)];
 }
 
 /** Returns an offset, or -1. A field is no use, nor is a name that another quantifier binds again. */
