@@ -1,4 +1,5 @@
 import type { CheckResult, ClaimResult, InductionResult } from "../engine/result.js";
+import { formatAssumedLines } from "./advice/assumed.js";
 import { formatClaimName, formatNotInductive } from "./claims.js";
 import { formatAfterSteps, groupDigits, joinBlocks, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
@@ -25,7 +26,7 @@ export function formatInduction(result: CheckResult, claim: ClaimResult, options
       ? formatReachableStepLines(claim, style)
       : formatStepLines(claim, claim.induction, style),
     ...(claim.status === "fails" ? [formatClaimBlock(claim, options)] : []),
-    [formatConclusion(result, claim, style)],
+    [formatConclusion(result, claim, style), ...formatAssumedLines(result.assumes)],
   ];
   return joinBlocks(blocks);
 }

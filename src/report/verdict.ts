@@ -188,11 +188,12 @@ function formatCutHint(cut: Cut | undefined): string | undefined {
   }
 }
 
-function formatHolding({ claims, symmetry, reduction, findings }: CheckResult, style: Style): string {
+function formatHolding({ claims, constraints, symmetry, reduction, findings }: CheckResult, style: Style): string {
   const views = findings.flatMap((each) => (each.kind === "view assumed" ? `the view ${sanitize(each.name)}` : []));
   const merged = symmetry === undefined || symmetry.unreduced !== undefined ? views : ["symmetry", ...views];
   const note = merged.length === 0 ? "" : `, up to ${joinWords(merged)}`;
-  const names = [...new Set(claims.flatMap(({ within }) => within))].map(sanitize);
+  const cutting = constraints.filter(({ outside }) => outside > 0).map(({ name }) => name);
+  const names = [...new Set([...claims.flatMap(({ within }) => within), ...cutting])].map(sanitize);
   const visited = reduction?.channels ? "was visited or safely skipped." : `was visited${note}.`;
   return names.length === 0
     ? `${style.good(style.strong("Holds"))}: every reachable state ${visited}`

@@ -3,6 +3,8 @@ import { present } from "../../src/base/present.js";
 import { type CheckOptions, check } from "../../src/check/check.js";
 import { type CheckResult, compile, formatReport } from "../../src/index.js";
 import { formatAssumedLines } from "../../src/report/advice/assumed.js";
+import { formatInduction } from "../../src/report/induction.js";
+import { plain } from "../../src/report/style.js";
 import type { Snapshot } from "../../src/search/packed/checkpoint.js";
 import { moduleOf } from "../support/branch-notes.js";
 import { restored, type Saved } from "../support/checkpoints.js";
@@ -46,6 +48,15 @@ describe("a full mailbox", () => {
     ["fair action A { either { send true to d } or { skip } }  property L: eventually d != []", ["d"]],
   ])("in `%s` is one of %j", async (text, named, options = {}) => {
     expect(namedIn(await sameResults(modelOf(HEAD + text), options))).toEqual(named);
+  });
+
+  test("is named beside an inductive claim, whose steps start in unreachable states too", async () => {
+    const result = await check(
+      modelOf(`spec S  channel c of bool max 1  var x: 0..2 = 0  done when true
+        action A { when x == 1 and c != []  send true to c  x := 2 }
+        inductive invariant I: x != 2`),
+    );
+    expect(formatInduction(result, present(result.claims[1]), { style: plain })).toContain("c (max 1) is full");
   });
 
   test("is named if it forbids overtaking", async () => {
@@ -133,6 +144,14 @@ describe("a full mailbox", () => {
   });
 });
 
+test("the verdict names a constraint, even if no claim is checked", async () => {
+  const model = moduleOf(
+    "VARIABLE x  I == x = 0  N == x' = x + 1  C == x < 2",
+    "INIT I NEXT N CONSTRAINT C CHECK_DEADLOCK FALSE",
+  );
+  expect(formatReport(await check(model))).toContain("Holds within C: every reachable state inside");
+});
+
 describe("the fairness", () => {
   const fairnessIn = ({ assumes }: CheckResult) => assumes?.fairness?.map((each) => Object.values(each).join(" "));
   const SPEC = `spec S  var x: bool = false  done when true
@@ -167,7 +186,8 @@ describe("the fairness", () => {
     ["WF_x(Next)", "L", ["weak Next"]],
     ["WF_x(Next)", "Safe", undefined],
     ["\\A i \\in 1..3 : SF_x(A(i))", "L", ["strong A(i)"]],
-    ["Fair(A(1)) /\\ Fair(A(2))", "L", ["weak A(1)", "weak A(2)"]],
+    ["Fair(A(1)) /\\ Fair(A(2))", "L", ["weak A(1) in Fair(A(1))", "weak A(2) in Fair(A(2))"]],
+    ["LET F(B(_)) == WF_x(B(1)) IN F(A)", "L", ["weak B(1) in F(A)"]],
     ["[]<>(x = 1)", "L", ["[]<>(x = 1)"]],
   ])("of `%s` for %s is %j", async (conjunct, claim, expected) => {
     const body = `VARIABLE x  A(i) == x' = i  Next == \\E i \\in 1..3 : A(i)  Fair(B) == WF_x(B)

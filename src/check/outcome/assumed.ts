@@ -11,7 +11,8 @@ export function withAssumed<S>(result: CheckResult, engine: Engine<S>, arms: Arm
   const declared = result.claims.slice(1);
   const written = declared.filter((_, claim) => !engine.model.claims[claim]?.isProviso);
   const needsAllStates = result.status === "holds" || written.some(isAboutAllStates);
-  const mailboxes = needsAllStates ? (engine.fullMailboxes?.(result.exact ? arms : []) ?? []) : [];
+  const isRecorded = result.exact && !written.some((claim) => isGranted(claim) && claim.induction !== undefined);
+  const mailboxes = needsAllStates ? (engine.fullMailboxes?.(isRecorded ? arms : []) ?? []) : [];
   const hasLiveness = declared.some((each, claim) => isGranted(each) && mayNeedFairness(claim, engine));
   const fairness = hasLiveness ? withoutRepeats(engine.temporal().declaredFairness()) : [];
   if (fairness.length + mailboxes.length === 0) return result;

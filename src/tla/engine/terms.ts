@@ -13,6 +13,8 @@ export interface Binding {
 export interface Conjunct {
   readonly term: Term;
   readonly bindings: readonly Binding[];
+  /** The outermost call around the term that gives its names another meaning, like `I!Fairness` or `Fair(Send)`. */
+  readonly call?: Expr | undefined;
 }
 
 /** Thrown if a model has a form that cannot be checked. */
@@ -68,8 +70,9 @@ export function constantCases(evaluator: Evaluator, term: Term, most?: number): 
 export function conjunctsOf(evaluator: Evaluator, whole: Conjunct, depth = 0): readonly Conjunct[] {
   const { term, bindings } = whole;
   if (depth > MAX_DEPTH || evaluator.level(term) < Level.temporal) return [whole];
+  const call = whole.call ?? (isRenaming(evaluator, term) ? term.expr : undefined);
   const split = (inner: Term, more: readonly Binding[] = []): readonly Conjunct[] =>
-    conjunctsOf(evaluator, { term: inner, bindings: [...bindings, ...more] }, depth + 1);
+    conjunctsOf(evaluator, { term: inner, bindings: [...bindings, ...more], call }, depth + 1);
   const { expr } = term;
   if (expr.kind === "and") return expr.items.flatMap((item) => split(partOf(term, item)));
   if (expr.kind === "forall")
@@ -85,6 +88,15 @@ export function conjunctsOf(evaluator: Evaluator, whole: Conjunct, depth = 0): r
   }
   const inner = evaluator.unfold(term);
   return inner === undefined ? [whole] : split(inner);
+}
+
+/** True for a call into a named instance, or with an argument that is no constant value. */
+function isRenaming(evaluator: Evaluator, term: Term): boolean {
+  const { expr } = term;
+  if (expr.kind !== "call") return false;
+  const isValue = (argument: Expr): boolean =>
+    argument.kind !== "lambda" && isConstant(evaluator, partOf(term, argument));
+  return expr.target.name.includes("!") || !expr.args.every(isValue);
 }
 
 function constantTruth(evaluator: Evaluator, term: Term): boolean | undefined {

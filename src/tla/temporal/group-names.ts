@@ -25,12 +25,13 @@ export function groupName(evaluator: Evaluator, { term, bindings }: Conjunct): s
 }
 
 /** Describes a temporal conjunct of a specification as written, without the values of its names. */
-export function declaredFairnessOf(evaluator: Evaluator, { term }: Conjunct): AssumedFairness {
+export function declaredFairnessOf(evaluator: Evaluator, { term, call }: Conjunct): AssumedFairness {
   const { expr } = term;
-  if (expr.kind !== "fairness") return { name: oneLine(evaluator, expr) };
+  const place = call === undefined ? "" : ` in ${oneLine(evaluator, call)}`;
+  if (expr.kind !== "fairness") return { name: oneLine(evaluator, expr) + place };
   const action = argumentOf(partOf(term, expr.action));
   const name = exemptedText(evaluator, action, writtenText) ?? writtenText(evaluator, action);
-  return { strength: expr.strength, name };
+  return { strength: expr.strength, name: name + place };
 }
 
 /** A process or label of PlusCal has its name alone. */
