@@ -41,6 +41,8 @@ export async function checkMutant(
   if (!isComplete) return { result, outcome: { status: "undecided", reason: describeCut(result.cut) } };
   const size = { model: result.model, states: result.counts.states, steps: result.counts.steps };
   const outcome: Outcome = { status: "unnoticed", effect: effectOf(size, baseline), ...size };
+  // What a change allows may be a bug, even if it also empties a claim.
+  if (outcome.effect.startsWith("more")) return { result, outcome };
   const emptied = emptyClaimsOf(result).filter((name) => !baseline.empty.includes(name));
   return { result, outcome: emptied.length === 0 ? outcome : { ...outcome, emptied } };
 }

@@ -36,7 +36,7 @@ export interface Unnoticed extends Size {
   readonly effect: Effect;
   /** In a small model: the initial states and non-stuttering steps that only the original has, and only the mutant. */
   readonly difference?: { readonly lost: number; readonly added: number } | undefined;
-  /** The claims that `check` reports as empty, and does not for the original. Absent if there are none. */
+  /** The claims that `check` newly reports as empty. Absent if there are none, or if the mutant allows more. */
   readonly emptied?: readonly string[] | undefined;
   /** True if the grade of a lab is `wrong` all the same, because of an expected count or length of a trace. */
   readonly isRejectedByCount?: boolean | undefined;

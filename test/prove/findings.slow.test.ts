@@ -46,6 +46,12 @@ it.each<[string, string, ProverOptions, string[]]>([
   ["a wait that needs the given size", specOf("when i > 2").replace("N = 2", "N = 3"), { every: "N" }, []],
   ["a wait that needs more", specOf("when i > 1").replace("N = 2", "N = 1"), { every: "N" }, []],
   ["too large a given size", specOf("when i > 0  back: goto away").replace("N = 2", "N = 30"), { every: "N" }, [EMPTY]],
+  [
+    "a sum that merges",
+    specOf("skip", `${BLOCK}  invariant One: sum({1 for i in 1..N when P(i) at cs}) <= 1`),
+    {},
+    ["equal values add once"],
+  ],
   ["a sound property", specOf("skip"), { every: "N" }, []],
 ])("has the findings of %s", async (_, text, options, kinds) => {
   const result = await prove({ text }, solver, { ...limits, ...options });

@@ -19,6 +19,8 @@ export function withFindings(result: ProofResult, search: SmallSearch | undefine
         return finding.claims?.some(has) === true;
       case "fair to nothing":
         return claims.some(({ kind }) => kind === "property");
+      case "equal values add once":
+        return claims.length > 0;
       case "step changes nothing":
         return has("deadlock");
       case "step never taken":

@@ -83,6 +83,14 @@ describe("everystep mutate", () => {
     expect(unbroken).toEqual([{ name: "Empty", undecided: 0 }]);
   });
 
+  it("keeps a change that allows more among the gaps, although it empties a claim", () => {
+    const refund = "action Refund { when not closed  refunds := min(refunds + 1, 3)  closed := true }";
+    const variables = "var refunds: 0..3 = 0  var closed: bool = false";
+    const { changes } = mutate(lot("", `${variables}\n${refund}\ninvariant Paid: closed => refunds > 0`));
+    expect(changes["drop `closed := true`"]).toMatchObject({ status: "unnoticed", effect: "more states" });
+    expect(changes["drop `closed := true`"]).not.toHaveProperty("emptied");
+  });
+
   it("names the claims that a change empties, but none that was empty before", () => {
     const { status, changes } = mutate(
       lot("", "invariant Top: cars > 1 => cars == 2\ninvariant Idle: cars > 2 => cars == 0"),
