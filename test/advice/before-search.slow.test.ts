@@ -97,8 +97,9 @@ const ROWS: readonly Row[] = [
     { assumes: "the real system must run the whole loop atomically" },
   ],
   ["E0511", "declare `var old", race("«¦var old: 0..2 = 0» a: «let old =¦old :=» n  b: n := old + 1"), "fails"],
-  ["E0513", "to restart", restart("goto pay"), "fails"],
-  ["E0513", "`goto done`", restart("goto done"), { assumes: "if the real process never restarts" }],
+  ["E0513", "to check both", restart("either { goto pay } or { goto done }"), "fails"],
+  ["E0513", "`goto pay`", restart("goto pay"), "fails"],
+  ["E0513", "`goto done`", restart("goto done"), { assumes: "that it never does" }],
   [
     "E0515",
     "declare a `def`",

@@ -28,8 +28,11 @@ async function statusOf(text: string, model: string, claim: string) {
 
 const BUGS: [recipe: string, model: string, claim: string, right: string, wrong: string][] = [
   ["payment", "together", "RetryAnswered", "if recorded { goto reply }", "if recorded { goto idle }"],
-  ["payment", "together", "RetryAnswered", "charges := charges + 1", "skip"],
+  ["payment", "together", "Charged", "charges := charges + 1", "skip"],
   ["payment", "together", "RetryAnswered", "tries < 2", "tries < 1"],
+  ["payment", "together", "Charged", "{ goto reply }", "{ goto reply }  recorded := true"],
+  ["transaction", "serializable", "OffCall", "let isCurrent =", "let isCurrent = not Serializable and"],
+  ["bucket", "two", "Burst", "now <= Window + 2", "now <= 0"],
   ["retries", "careful", "Durable", "return false", "return true"],
   ["disk", "ordered", "Durable", "fsync()\n  reply", "\n  reply"],
   ["transaction", "serializable", "SomeoneOnCall", "version + 1", "version"],

@@ -67,6 +67,7 @@ export function describeGrowth({ cut, exact, language, notes }: CheckResult, mod
   const verb = names.length === 1 ? "has" : "have";
   return (
     `${joinWords(names)} ${verb} no declared bound. If such a value grows for ever, which may be a bug, ` +
-    "the search never ends. A `constraint` ends it, but assumes that the real system stays inside."
+    "the search never ends. A line like `constraint Small: n <= 3` ends it, " +
+    "but assumes that the real system stays inside."
   );
 }

@@ -26,7 +26,9 @@ export function crashTwice(crash: Crash, first: Crash): Diagnostic {
 
 export function crashWithoutGoto(crash: Crash, start: string): Diagnostic {
   return error("E0513", headOf(crash), "`on crash` must say whether the process restarts or stops", {
-    hint: `end its block with \`goto ${start}\` to restart, or with \`goto done\` if the real process never restarts`,
+    hint:
+      `to check both, end its block with \`either { goto ${start} } or { goto done }\`. ` +
+      `\`goto ${start}\` alone assumes that the real process always restarts there, and \`goto done\` that it never does`,
   });
 }
 
