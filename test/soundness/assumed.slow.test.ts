@@ -56,7 +56,9 @@ describe("a full mailbox", () => {
         action A { when x == 1 and c != []  send true to c  x := 2 }
         inductive invariant I: x != 2`),
     );
-    expect(formatInduction(result, present(result.claims[1]), { style: plain })).toContain("c (max 1) is full");
+    expect(formatInduction(result, present(result.claims[1]), { style: plain, source: undefined })).toContain(
+      "c (max 1) is full",
+    );
   });
 
   test("is named if it forbids overtaking", async () => {
@@ -146,8 +148,8 @@ describe("a full mailbox", () => {
 
 test("the verdict names a constraint, even if no claim is checked", async () => {
   const model = moduleOf(
-    "VARIABLE x  I == x = 0  N == x' = x + 1  C == x < 2",
-    "INIT I NEXT N CONSTRAINT C CHECK_DEADLOCK FALSE",
+    "VARIABLE x  Init == x = 0  Next == x' = x + 1  C == x < 2",
+    "CONSTRAINT C CHECK_DEADLOCK FALSE",
   );
   expect(formatReport(await check(model))).toContain("Holds within C: every reachable state inside");
 });
