@@ -35,6 +35,26 @@ export function onSlowdown(note: CheckNote, { source }: Outline): void {
   writeError(`${formatSlowdown(note, source, styleFor(process.stderr))}\n`);
 }
 
+const SLOW_SECONDS = 2;
+
+/** Holds back the causes of a slow search until it is slow. A user who asks for workers learns at once of fewer. */
+export class SlowdownLines {
+  readonly #waiting: [CheckNote, Outline][] = [];
+  #isSlow = false;
+
+  constructor(readonly write = onSlowdown) {}
+
+  readonly add = (note: CheckNote, model: Outline): void => {
+    if (this.#isSlow || note.name === "workers") this.write(note, model);
+    else this.#waiting.push([note, model]);
+  };
+
+  advanceTo(seconds: number): void {
+    this.#isSlow ||= seconds >= SLOW_SECONDS;
+    if (this.#isSlow) for (const each of this.#waiting.splice(0)) this.write(...each);
+  }
+}
+
 export class ProgressLine extends ThrottledLine {
   #before: Progress | undefined;
   #rate = 0;

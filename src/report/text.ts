@@ -51,6 +51,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const isViewInVerdict = result.status === "holds" && result.cut === undefined;
     const hasHolds = [result, ...result.claims].some(({ status }) => status.startsWith("holds"));
     const isViewShown = full || strict || (hasHolds && !isViewInVerdict);
+    const notes = listShownNotes(result, full).filter(({ kind }) => full || kind !== "search slowed");
     const isFolded = result.language === "tla" && !full && !strict;
     const findings = (isFolded ? foldRepeats(result.findings, "step never taken", "never taken") : result.findings)
       .filter(({ kind }) => kind !== "view assumed" || isViewShown)
@@ -63,11 +64,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       ...faults.map((fault) => formatFaultLines(fault, options)),
       ...shown.map((claim) => formatClaimBlock(claim, options, claim === commented ? chosen?.doc : undefined)),
       ...caveatsOf(result).flatMap((caveat) => formatCrashBlocks(caveat, options)),
-      formatSection(
-        "Notes",
-        formatNoteLines({ notes: listShownNotes(result, full) }, options.source, style, full),
-        style,
-      ),
+      formatSection("Notes", formatNoteLines({ notes }, options.source, style, full), style),
       formatSection("Findings", formatFindingLines({ ...result, findings }, options.source, style), style),
       formatSection(
         "Claims",

@@ -57,7 +57,7 @@ export function formatVerdictLines(result: CheckResult, style: Style, isExpected
   if (help !== undefined) lines.push(style.faint(help));
   if (result.symmetry !== undefined) lines.push(formatSymmetry(result.symmetry));
   if (result.reduction !== undefined) lines.push(formatReduction(result.reduction));
-  if (result.status === "fails" && !isExpected && !result.exact && result.cut === undefined) {
+  if (result.status === "fails" && hasClaim && !isExpected && !result.exact && result.cut === undefined) {
     lines.push(
       style.faint("With --continue, the search goes on after the first violation and decides the other claims."),
     );

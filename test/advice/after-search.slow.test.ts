@@ -55,7 +55,7 @@ describe("advice that leaves the bug visible", () => {
   it.each<[string, string, string, ...Edit[]]>([
     ["mutex.steps", "a wider range, such as `0..2`", "Exclusive", ["0..1", "0..2"]],
     ["buffer.steps", "raise the `max`", "Fits", ["max 1", "max 2"]],
-    ["election.steps", "cap that value and keep the step", "Elected", ["How: Bound = cut", "How: Bound = capped"]],
+    ["election.steps", "can stay at its bound", "Elected", ["How: Bound = cut", "How: Bound = capped"]],
     ["batch.steps", "Users and faults get no fairness", "Saved", ["action Flush", "fair $&"]],
     ["Batch.tla", "Add `WF_vars(A)` for an action", "Saved", ["[][Next]_vars", "$& /\\ WF_vars(Flush)"]],
     ["Prime.tla", "no value; look for a missing prime", "Durable", ["FALSE /\\ cache = 0", "FALSE /\\ cache' = 0"]],
@@ -105,7 +105,7 @@ describe("advice that can hide the bug names its assumption", () => {
       "A guard would assume that the real system stops at the bound",
       ["How: Bound = cut", "How: Bound = guarded"],
     ],
-    ["starve.steps", "a counter that no step or claim tests", ["version += 1", "version := min(version + 1, 3)"]],
+    ["starve.steps", "A counter that no step or claim tests", ["version += 1", "version := min(version + 1, 3)"]],
     [
       "poison.steps",
       "Add `fairness strong: Worker.ok` only if the real system guarantees that this branch is eventually taken",

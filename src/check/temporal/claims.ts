@@ -38,7 +38,7 @@ export interface GraphOptions {
 const FAULTED: Outcome = { status: "undecided", reason: "its evaluation ended in an error" };
 
 const OTHER_BOUNDS =
-  "If it bounds a counter that no step or claim tests, cap that value and keep the step. " +
+  "A counter that no step or claim tests can stay at its bound, while the step goes on. " +
   "A guard would assume that the real system stops at the bound";
 const NEARER = "A nearer state may be a counterexample, too. That depends on states";
 const NEARER_OUTSIDE = `${NEARER} outside a constraint.`;

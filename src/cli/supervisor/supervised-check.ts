@@ -4,7 +4,7 @@ import { undecidedResult } from "../../check/undecided-result.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Checkpoint, CheckResult, Progress } from "../../index.js";
 import { checkWithin, type Resources } from "../../node/resource-limits.js";
-import { onSlowdown } from "../progress.js";
+import { SlowdownLines } from "../progress.js";
 import { continueAfterReport, send, termination } from "./supervisor-messages.js";
 
 /** Runs a check and informs the main thread. Returns at once if that has terminated the same check before. */
@@ -28,7 +28,11 @@ export async function checkSupervised(
   }
   send({ kind: "begun", seconds: options.seconds, isResumed: options.from !== undefined });
   if (options.from !== undefined) send({ kind: "progress", progress: savedProgress(options.from) });
+  const slowdowns = new SlowdownLines();
+  // A profile is a request for the causes.
+  const onSlowdown = options.onProfile ? slowdowns.write : slowdowns.add;
   const onProgress = (progress: Progress): void => {
+    slowdowns.advanceTo(progress.seconds);
     send({ kind: "progress", progress });
     options.onProgress?.(progress);
   };
@@ -43,7 +47,10 @@ export async function checkSupervised(
   };
   const onMemoryLimit = (limit: number | undefined): void => send({ kind: "limit", limit });
   const supervised: InternalOptions = { onSlowdown, ...options, onProgress, onDecided, onProvisional, onMemoryLimit };
-  return check(model, supervised, resources).finally(() => onMemoryLimit(undefined));
+  return check(model, supervised, resources).finally(() => {
+    slowdowns.advanceTo(clock.elapsed());
+    onMemoryLimit(undefined);
+  });
 }
 
 /** Returns the progress of a saved search, to be shown while its checkpoint is read. */

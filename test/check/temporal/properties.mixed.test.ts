@@ -297,7 +297,7 @@ property Claim: ${property}`;
     expect(claim).toMatchObject({
       status: "undecided",
       reason:
-        "no behaviour inside Small violates it, but others continue outside. If it bounds a counter that no step or claim tests, cap that value and keep the step. A guard would assume that the real system stops at the bound",
+        "no behaviour inside Small violates it, but others continue outside. A counter that no step or claim tests can stay at its bound, while the step goes on. A guard would assume that the real system stops at the bound",
     });
     expect((await checked(bounded("eventually (x == 2)"))).status).toBe("incomplete");
     expect(told(await only(bounded("eventually (x == 3)")))).toBe("fails: (Up, Up, Back)");
