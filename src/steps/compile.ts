@@ -18,6 +18,7 @@ import type { Spec } from "./syntax/ast.js";
 import { stackTooSmall } from "./syntax/errors.js";
 import { parse } from "./syntax/parse.js";
 import { isInProgressBlock } from "./syntax/progress.js";
+import { withDivisionHints } from "./syntax/recovery/swallowed-code.js";
 import { scan } from "./syntax/tokens.js";
 import { findCommentedDivisors } from "./typing/commented-divisors.js";
 import { inferTypes } from "./typing/infer-types.js";
@@ -152,7 +153,7 @@ function compileChosen(
   if (errors.length > 0) {
     const isNew = ({ span }: Diagnostic) => !errors.some((each) => span && each.span && isOverlapping(span, each.span));
     const bounds = boundErrors(typed.typed, chosen.model).filter(isNew);
-    return toCompilation(undefined, models, source, [...errors, ...bounds]);
+    return toCompilation(undefined, models, source, [...withDivisionHints(errors, source.text), ...bounds]);
   }
   const lowered = lowerChosen(typed.typed, chosen, source, options.every);
   const constants = lowered.model === undefined ? [] : examineConstants(lowered.model);
@@ -163,12 +164,19 @@ function compileChosen(
   return toCompilation(model, models, source, [
     ...found,
     ...steps,
-    ...findCommentedDivisors(typed.typed, source),
+    ...findCommentedDivisors(typed.typed, source, (end) => constantEndingAt(end, lowered.model)),
     ...missingClaims(typed.typed),
     ...lowered.diagnostics,
     ...constants,
     ...refinements,
   ]);
+}
+
+/** Returns the value of the constant whose expression ends at an offset. */
+function constantEndingAt(end: number, model: Model | undefined): unknown {
+  if (model === undefined) return undefined;
+  const values = evaluateConstants(model);
+  return "code" in values ? undefined : values[model.constants.findIndex(({ value }) => value.span.end === end)];
 }
 
 /** An error that the spec has with fixed constants comes before those that only symbolic constants cause. */

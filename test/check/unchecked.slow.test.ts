@@ -43,6 +43,9 @@ describe("sums over sets of values", () => {
     ["sum({v + 1 for v in range(n)})", undefined],
     ["sum({v + 1 for v in {u for u in q}})", undefined],
     ["(fold t = 0 for (_, v) in {(s, u) for s in S, u in q}: t + v)", undefined],
+    ["sum({v + 1 for v in range(q)})", 6],
+    ["sum({v + 1 for v in [1, 1]})", 4],
+    ["sum([v + 1 for v in range(q)])", 6],
     ["sum(range(m))", 3],
     ["sum({m[y] for y in Y})", 3],
     ["sum({n[1], n[2]})", 2],
@@ -85,8 +88,19 @@ describe("sums over sets of values", () => {
     "sum({2 * k for k in {1, 2}})",
     "sum({Value[c] for c in {dime, cent}})",
     "sum({2 * k for k in {-1, 1}})",
+    "sum({k + 1 for k in {0, Price[1]}})",
+    "sum({k + 1 for k in {grown, grown + 1}})",
+    "sum({k + 1 for k in [1, 2]})",
+    "sum({k + 1 for k in range(Price)})",
+    "sum([n[s] for s in S])",
+    "sum([v for v in q])",
+    "sum([v for v in range([1, 2])])",
   ])("%s: none, as nothing is left out", async (sum) => {
     expect(await instead(sum)).toEqual([]);
+  });
+
+  it.each(["{u * 2 for u in q}", "range(n)", "range(q) when v > 0"])("no sum over %s is proposed", async (set) => {
+    expect(await instead(`sum({v + 1 for v in ${set}})`)).toEqual(["sum(… for x in S)"]);
   });
 
   it("the expression binds names that are free", async () => {

@@ -41,9 +41,17 @@ const RULES = [
 
 /** Returns the edits that may correct a diagnostic, the likeliest first. `source` is the file that has its span. */
 export function proposeFixes(diagnostic: Diagnostic, source: Source): readonly Fix[] {
-  if (diagnostic.span === undefined) return [];
+  if (diagnostic.span === undefined || diagnostic.hint?.startsWith("`//` begins a comment")) return [];
   const place = placeOf(diagnostic.span, source);
-  return RULES.flatMap((rule) => rule(diagnostic, place, source));
+  return RULES.flatMap((rule) => rule(diagnostic, place, source)).filter((fix) => !isInComment(fix, place, source));
+}
+
+/** True if a fix inserts a bracket that a comment holds, as in `(N // 2) + 1`. */
+function isInComment({ span, text }: Fix, place: Place, source: Source): boolean {
+  const bracket = text.trim();
+  if (!/^[)\]{}]$/.test(bracket)) return false;
+  const lines = source.text.slice(Math.min(place.start, span.start), span.end) + placeOf(span, source).after;
+  return (lines.match(/\/\/.*/g) ?? []).some((comment) => comment.includes(bracket));
 }
 
 function placeOf({ start, end }: Span, source: Source): Place {

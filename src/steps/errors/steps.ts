@@ -27,6 +27,12 @@ export function noFirstLabel({ kind, span }: ast.Statement, process: ast.Name, l
   });
 }
 
+/** A label at the call, or at the loop, would add a step to each iteration. */
+export function noLabelBeforeLoop(call: ast.Statement, process: ast.Name, label: string): Diagnostic {
+  const hint = `write \`${label}: skip\` before \`while true\`, so that this step is taken only once`;
+  return { ...noFirstLabel(call, process, label), hint };
+}
+
 export function noSteps(process: ast.Name): Diagnostic {
   return error("E0501", process.span, `\`${process.text}\` has no steps: a process goes from label to label`, {
     hint: "give it at least one: `start: skip`",

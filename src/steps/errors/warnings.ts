@@ -2,6 +2,7 @@ import { type Diagnostic, type Note, warning } from "../../base/diagnostic.js";
 import { isInside, type Span } from "../../base/source.js";
 import type * as ast from "../syntax/ast.js";
 import { lineOf } from "../syntax/print/expressions.js";
+import { allExpressions } from "../syntax/visit.js";
 import { shortText } from "./quote-expression.js";
 
 /* W01xx: valid specs that are probably not what the author means. */
@@ -81,8 +82,14 @@ export function stepValueKept(span: Span, name: string, use: Span): Diagnostic {
   });
 }
 
+const OPEN_ENDED: readonly ast.Expr["kind"][] = ["if", "let", "fold", "the"];
+
 export function orderOfSets({ left, operator, right, span }: ast.ExprNode<"binary">): Diagnostic {
-  const [a, b] = [lineOf(left), lineOf(right)];
+  // The last part of an `if` or a `let` would take in the text after it.
+  const isOpen = allExpressions([right]).some(
+    ({ kind, span }) => span.end === right.span.end && OPEN_ENDED.includes(kind),
+  );
+  const [a, b] = [lineOf(left), isOpen ? `(${lineOf(right)})` : lineOf(right)];
   const subset = operator.startsWith("<") ? `${a} subset of ${b}` : `${b} subset of ${a}`;
   const inclusion = operator.endsWith("=") ? subset : `(${subset} and ${a} != ${b})`;
   return warning("W0108", span, `\`${operator}\` does not test inclusion: it orders sets by size, then by elements`, {

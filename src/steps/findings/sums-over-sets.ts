@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { isInside } from "../../base/source.js";
 import type { Finding } from "../../engine/result.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
@@ -31,6 +32,14 @@ export function findMergedSums(model: Model): Finding[] {
 type Arguments = ReadonlyMap<number, { readonly value: Expr; readonly inside: Arguments }>;
 const NOWHERE: Arguments = new Map();
 
+type Image = Pick<ExprNode<"map">, "binders" | "element">;
+
+interface Walk {
+  readonly visited: Set<Expr>;
+  /** The walk through each S of `{e for x in S}`, where a literal or a parameter is meant as a set. Absent in it. */
+  readonly sources?: Walk;
+}
+
 class Sums {
   readonly #model: Model;
   readonly #added: Expr[] = [];
@@ -59,7 +68,7 @@ class Sums {
     // Grows during the iteration, by the arguments of definitions that add.
     for (const set of this.#added) {
       const { span } = set;
-      const fix = this.#fixFor(set, NOWHERE, new Set());
+      const fix = this.#fixFor(set, NOWHERE, { visited: new Set(), sources: { visited: new Set() } });
       if (fix === undefined || found.has(span.start)) continue;
       const name = this.#model.source.slice(span);
       found.set(span.start, { kind: "equal values add once", name, instead: fix, span });
@@ -89,27 +98,37 @@ class Sums {
   }
 
   /** Returns an expression that adds all values, if the set may merge equal ones. Visits each part once. */
-  #fixFor(set: Expr, inside: Arguments, visited: Set<Expr>): string | undefined {
-    if (visited.has(set)) return undefined;
-    visited.add(set);
+  #fixFor(set: Expr, inside: Arguments, walk: Walk): string | undefined {
+    if (walk.visited.has(set)) return undefined;
+    walk.visited.add(set);
+    const isSource = walk.sources === undefined;
+    const hasMerged = (binders: Image["binders"]): boolean =>
+      binders.some((binder) => this.#fixFor(binder.set, inside, walk.sources ?? walk) !== undefined);
     const among = (...parts: readonly Expr[]): string | undefined => {
       for (const part of parts) {
-        const found = this.#fixFor(part, inside, visited);
+        const found = this.#fixFor(part, inside, walk);
         if (found !== undefined) return found;
       }
       return undefined;
     };
     switch (set.kind) {
       case "builtin":
-        return set.name === "range" ? this.#fixText(set, inside) : undefined;
+        // A sum over a sequence ranges over its positions.
+        if (set.name === "domain") return among(...set.arguments.filter(({ kind }) => kind === "fold"));
+        if (set.name !== "range" || (isSource && isRangeOfDistinct(set, this.#model))) return undefined;
+        return this.#fixText(set, inside);
+      case "fold": {
+        // `[e for x in S]`
+        const element = set.body.kind === "builtin" && set.body.name === "append" ? set.body.arguments[1] : undefined;
+        if (element === undefined || !hasMerged([set.binder])) return undefined;
+        return this.#sumOver({ binders: [set.binder], element }, inside, true);
+      }
       case "map": {
-        // A name that ranges over a sequence has lost the equal elements already.
-        const sources = set.binders.map((binder) => binder.set);
-        const isDistinct = isInjective(set, this.#model) && among(...sources) === undefined;
-        return isDistinct ? undefined : this.#fixText(set, inside);
+        const isMerged = hasMerged(set.binders);
+        return !isMerged && isInjective(set, this.#model) ? undefined : this.#sumOver(set, inside, isMerged);
       }
       case "set":
-        return hasDistinctLiterals(set.elements) ? undefined : this.#fixText(set, inside);
+        return isSource || hasDistinctLiterals(set.elements) ? undefined : this.#fixText(set, inside);
       case "union":
       case "intersect":
         return among(set.left, set.right);
@@ -130,20 +149,21 @@ class Sums {
       case "call":
       case "recursiveCall": {
         const bindings = new Map(this.#argumentsOf(set).map(([number, value]) => [number, { value, inside }]));
-        return this.#fixFor(present(this.#model.definitions[set.definition]).body, bindings, visited);
+        return this.#fixFor(present(this.#model.definitions[set.definition]).body, bindings, walk);
       }
       case "binding":
-        return this.#fixForName(set.binding.number, inside, visited);
+        return this.#fixForName(set.binding.number, inside, walk);
       default:
         return undefined;
     }
   }
 
-  #fixForName(number: number, inside: Arguments, visited: Set<Expr>): string | undefined {
+  #fixForName(number: number, inside: Arguments, walk: Walk): string | undefined {
     const argument = inside.get(number);
-    if (argument !== undefined) return this.#fixFor(argument.value, argument.inside, visited);
+    if (argument !== undefined) return this.#fixFor(argument.value, argument.inside, walk);
     const named = this.#letValues.get(number);
-    if (named !== undefined) return this.#fixFor(named, inside, visited);
+    if (named !== undefined) return this.#fixFor(named, inside, walk);
+    if (walk.sources === undefined) return undefined;
     this.#added.push(...(this.#passed.get(number) ?? []));
     this.#passed.delete(number);
     return undefined;
@@ -157,14 +177,42 @@ class Sums {
     const operand = (part: Expr): string => (isPath(text(part)) ? text(part) : `(${text(part)})`);
     if (target !== undefined) return sumOfValuesText(text(target), operand(target), this.#isTaken);
     if (set.kind === "set") return `(${set.elements.map(operand).join(" + ")})`;
-    if (set.kind !== "map" || !isNumber(set.element.type)) return sumText(ANY);
-    const [pattern, ...others] = set.binders.flatMap(({ patterns }) => patterns);
-    if (pattern?.kind !== "binding" || others.length > 0) return sumText(ANY);
+    return sumText(ANY);
+  }
+
+  /** `isMerged`: true if the set that a name ranges over has lost equal values already. */
+  #sumOver({ binders, element: value }: Image, inside: Arguments, isMerged: boolean): string {
+    const text = ({ span }: Expr): string => this.#model.source.slice(span);
+    const [pattern, ...others] = binders.flatMap(({ patterns }) => patterns);
+    if (inside.size > 0 || !isNumber(value.type) || pattern?.kind !== "binding" || others.length > 0)
+      return sumText(ANY);
+    const { set } = present(binders[0]);
+    const source = isMerged ? withEqualValues(set) : set;
+    if (source === undefined) return sumText(ANY);
     // The text of a set that a `when` selects from begins with the name.
     const element = pattern.binding.name;
-    const elements = text(present(set.binders[0]).set).replace(new RegExp(`^${element}\\s+in\\b\\s*`), "");
-    return sumText({ element, set: elements, value: text(set.element) });
+    const elements = text(source).replace(new RegExp(`^${element}\\s+in\\b\\s*`), "");
+    return sumText({ element, set: elements, value: text(value) });
   }
+}
+
+/** Returns the part whose text is the sequence from which a set was made. */
+function withEqualValues(set: Expr): Expr | undefined {
+  const whole = set.kind === "filter" ? set.binder.set : set;
+  // The set of `x in q` has the text of q.
+  const isImplicit = childrenOf(whole).some(({ span }) => isInside(whole.span, span));
+  if (isImplicit) return set;
+  return set.kind === "builtin" && set.name === "range"
+    ? set.arguments.find(({ type }) => type.kind === "seq")
+    : undefined;
+}
+
+/** True for the `range` of a constant that has as many values as keys. */
+function isRangeOfDistinct(range: ExprNode<"builtin">, model: Model): boolean {
+  if (summaryOf(range, model).free?.size !== 0) return false;
+  const frame = new Frame(programOf(model));
+  const count = (set: Expr) => evaluate({ ...range, type: { kind: "int" }, name: "size", arguments: [set] }, frame);
+  return resultOrFault(() => count(range) === count({ ...range, name: "domain" })) === true;
 }
 
 const ANY: SumParts = { element: "x", set: "S", value: "…" };
@@ -177,10 +225,7 @@ function isPath(text: string): boolean {
 
 function hasDistinctLiterals(elements: readonly Expr[]): boolean {
   if (elements.length < 2) return true;
-  const values = elements.map((element) => {
-    if (element.kind === "variant" && element.arguments.length === 0) return element.variant;
-    return element.kind === "literal" ? element.value : undefined;
-  });
+  const values = elements.map((element) => (element.kind === "literal" ? element.value : undefined));
   return !values.includes(undefined) && new Set(values).size === values.length;
 }
 

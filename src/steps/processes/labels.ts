@@ -15,6 +15,7 @@ import {
   loopInStep,
   loopWithoutLabel,
   noFirstLabel,
+  noLabelBeforeLoop,
   noSteps,
 } from "../errors/steps.js";
 import type { Control } from "../names/symbols.js";
@@ -64,6 +65,7 @@ export function checkProcess(process: ast.ProcessDeclaration, control: Control):
   const labels = labelsIn(process.body).map(({ name }) => name);
   const start = first?.kind === "label" ? first.name.text : newStartLabel(labels);
   if (first === undefined) found.push(noSteps(process.name));
+  else if (control.calls.has(first) && startsInLoop(process)) found.push(noLabelBeforeLoop(first, process.name, start));
   else if (first.kind !== "label") found.push(noFirstLabel(first, process.name, start));
   const crash = crashOf(process);
   if (crash !== undefined) {

@@ -135,8 +135,12 @@ export function blockComment(span: Span, text: string): Diagnostic {
   });
 }
 
-export function foreignComment(span: Span, text: string): Diagnostic {
-  return error("E0110", span, `${quote(text)} does not start a comment`, { hint: "comments start with `//`" });
+/** `operator`: what the sign may also mean, if a value follows it. */
+export function foreignComment(span: Span, text: string, operator?: string): Diagnostic {
+  const hint = operator
+    ? `to continue the line above, write ${quote(operator)}; for a comment, \`//\``
+    : "comments start with `//`";
+  return error("E0110", span, `${quote(text)} does not start a comment`, { hint });
 }
 
 const CLOSERS: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
@@ -279,7 +283,7 @@ export function doesNotAssociate(span: Span, first: string, second: string): Dia
   const isComparison = comparisons.includes(first) && comparisons.includes(second);
   const isRanking = first === "at" && ["<", "<=", ">", ">="].includes(second);
   const hint = isComparison
-    ? `write \`a ${first} b and b ${second} c\``
+    ? `write \`(a ${first} b and b ${second} c)\``
     : isRanking
       ? "a ranking goes down, with `>` between its labels: `P at a > {b, c} > d`. To compare it, add parentheses"
       : "add parentheses to show what belongs together";

@@ -4,7 +4,7 @@ import { commentedDivisor } from "../errors/warnings.js";
 import type * as ast from "../syntax/ast.js";
 import { parseWithoutRecovery } from "../syntax/parse.js";
 import { scan } from "../syntax/tokens.js";
-import { expressionsIn } from "../syntax/visit.js";
+import { expressionsIn, rootOf } from "../syntax/visit.js";
 import type { Type, TypedSpec } from "./typed-spec.js";
 
 /*
@@ -12,7 +12,11 @@ import type { Type, TypedSpec } from "./typed-spec.js";
  * code after `div`. Prose does not parse, or has words that the spec lacks.
  */
 
-export function findCommentedDivisors(typed: TypedSpec, table: Source): readonly Diagnostic[] {
+export function findCommentedDivisors(
+  typed: TypedSpec,
+  table: Source,
+  constantEndingAt: (end: number) => unknown,
+): readonly Diagnostic[] {
   return numbersBeforeComments(typed, table).flatMap(({ dividend, comment, start }) => {
     const code = comment
       .slice("//".length)
@@ -24,6 +28,9 @@ export function findCommentedDivisors(typed: TypedSpec, table: Source): readonly
     const words = new Set(scan(table.fileAt(start).source.text).tokens.map(({ text }) => text));
     const isKnown = (name: string) => words.has(name) || typed.resolved.globals.has(name);
     if (parts.some((e) => e.kind === "name" && !isKnown(e.text))) return [];
+    // `N // 2` is a division even if N is 2.
+    const mayStateValue = dividend.kind === "binary" || code !== "2";
+    if (mayStateValue && Number(code) === constantEndingAt(dividend.span.end)) return [];
     return commentedDivisor({ start, end: start + comment.trimEnd().length }, dividend, code);
   });
 }
@@ -56,7 +63,7 @@ function mayBeNumber(type: Type): boolean {
 }
 
 const HEAD = "spec S action A { when ";
-const COUNTS: readonly string[] = ["len", "size"];
+const NUMERIC: readonly string[] = ["len", "size", "min", "max", "sum", "head"];
 
 /** Returns all expressions of `0 div` and the code, in preorder. Further statements may follow on the line. */
 function parseAfterDiv(code: string): readonly ast.Expr[] {
@@ -73,10 +80,14 @@ function isPlausible(dividend: ast.Expr, divisor: ast.Expr, parts: readonly ast.
   const continuing = parts.filter((e) => e.kind === "binary").filter(({ span }) => span.start === HEAD.length);
   const allowed = dividend.kind === "int" ? ARITHMETIC : [...ARITHMETIC, ...CONNECTIVES];
   if (continuing.some(({ operator }) => !allowed.includes(operator))) return false;
+  // In `N - 1 // 4`, only the 1 would be divided. The author of `N div 2 // 3` knows the operator.
+  if (dividend.kind === "binary" && ["+", "-", "div"].includes(dividend.operator) && dividend.right.kind === "int")
+    return false;
   if (divisor.kind === "int") return divisor.value > 1 && (dividend.kind !== "int" || dividend.value > divisor.value);
   if (dividend.kind === "int") return false;
+  if (divisor.kind === "field" || divisor.kind === "index") return rootOf(divisor) !== undefined;
   if (divisor.kind === "paren") return divisor.inner.kind === "binary";
-  if (divisor.kind === "call") return COUNTS.includes(divisor.callee.text) || namesNumber(divisor.callee.text, typed);
+  if (divisor.kind === "call") return NUMERIC.includes(divisor.callee.text) || namesNumber(divisor.callee.text, typed);
   return divisor.kind === "name" && namesNumber(divisor.text, typed);
 }
 

@@ -76,6 +76,7 @@ function checkBoth(t: Inference, e: ast.ExprNode<"binary">, sides: Type, result:
 /** `+` and `-` take ints. Other languages also use them for collections. */
 function inferAddition(t: Inference, e: ast.ExprNode<"binary">, but: string): Type {
   const sides = [e.left, e.right];
+  const atStart = t.diagnostics.length;
   for (const side of sides) {
     const before = t.diagnostics.length;
     const type = infer(t, side, INT);
@@ -83,7 +84,7 @@ function inferAddition(t: Inference, e: ast.ExprNode<"binary">, but: string): Ty
     const hint = isTypeName(t, side) ? undefined : collectionHint(t, e.operator, type);
     if (hint === undefined) {
       t.reportMismatch(side, type, INT, but);
-    } else {
+    } else if (before === atStart) {
       // The hint for one side also applies to the other.
       for (const other of sides.slice(sides.indexOf(side) + 1)) infer(t, other);
       const rewritten = forCollection(t, e);

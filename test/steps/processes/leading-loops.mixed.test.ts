@@ -83,6 +83,13 @@ describe("`while true` at the start of a body", () => {
     expect(problemsIn(`spec S  var n: 0..2 = 0  process P { ${body} }`)).toEqual([`E0501 ${marked}`]);
   });
 
+  it("needs only one more step if it begins with a call", async () => {
+    const text = (start: string) => `spec S  procedure f() { a: skip }  process P { ${start} while true { f() } }`;
+    const start = compile(text("")).diagnostics[0]?.hint?.split("`")[1];
+    const { claims } = await check(modelOf(`${text(`${start}`)}  step invariant Once: (P at f)'`));
+    expect(claims.find(({ name }) => name === "Once")?.status).toBe("holds");
+  });
+
   it("has the label at which a crash restarts", () => {
     const { diagnostics } = compile(specOf("while true { a: skip }  on crash { n := 0 }"));
     expect(diagnostics).toMatchObject([{ code: "E0513", hint: expect.stringContaining("`goto a`") }]);

@@ -179,6 +179,15 @@ test.each([
   "def f = v + 1) * 2",
   "def f = true or true\n  /\\ false",
   "def f = v  # v",
+  "def f = v\n  # v and true",
+  "def f = (v // two) + 1",
+  "action A {\n  v = v = 1\n}",
+  "def f = true\n  ∧ forall x in 1..0: x > 0\n  ∧ false",
+  "def f = true\n  ∧ forall x in 1..0:\n    x > 0\n  ∧ false",
+  "def f = false\n  ∨ exists x in 1..0: x > 0\n  ∨ true",
+  "def f = true\n  ∧ if true then true else true\n  ∧ false",
+  "def f = true or true\n  ∧ false",
+  "def f = false\n  ∧ true => true",
   "var o: Option<bool -> bool> = any",
   "def f = {x: 1, ...jobs[0]}",
   "def f = {...jobs[0], x: 1, ...jobs[1]}",
@@ -200,6 +209,32 @@ test.each([
   expect([fixed(text), formatted(text)]).toEqual([text, text]);
 });
 
+test.each([
+  "def f = (v // 2) + 1",
+  "def f = q[v // 2]",
+  "def f = max(1, v // 2)",
+  "def f = forall k in 1..v // 2:\n  k > 0",
+  "action A { v := v // 2 }",
+  "action A {\n  if 1 > v // 2 {\n    v := 1\n  }\n}",
+  "action A {\n  when v // 2 == 0\n}",
+])("the error of %j names `div`, and has no fix", (wrong) => {
+  const text = specOf(wrong);
+  expect(compile(text).diagnostics).toMatchObject([{ hint: expect.stringContaining("`div`") }]);
+  expect(fixed(text)).toBe(text);
+});
+
+test.each([
+  ["def f(s) = s.has(true and false)", "write `((true and false) in s)`"],
+  ["def f = not 0 < v < 3", "write `(a < b and b < c)`"],
+  ["def f = {1} - {2} - {1}", "write `({1} \\ {2})`"],
+])("%s has one error, whose hint keeps the grouping", (wrong, hint) => {
+  expect(compile(specOf(wrong)).diagnostics).toMatchObject([{ hint }]);
+});
+
+test("`!in` is `not in`", () => {
+  expect(fixed(specOf("def f = v !in {1}"))).toBe(specOf("def f = v not in {1}"));
+});
+
 test("`++` has a fix as a statement", () => {
   expect(fixed(specOf("action A { v++ }"))).toBe(specOf("action A { v += 1 }"));
 });
@@ -218,6 +253,30 @@ describe("the formatter", () => {
     for (const end of ["\n", "\r\n"])
       expect(formatted(specOf(theirs).replaceAll("\n", end))).toBe(formatted(specOf(ours).replaceAll("\n", end)));
   });
+
+  test.each([
+    "a ∧ b\n  ∨ c ∧ d",
+    "(a ∨ b)\n  ∧ (forall x in s: x)\n  ∧ c",
+    "a\n  ∧ forall x in s: x => b",
+    "forall x in s, y in s: x\n  ∧ y",
+    "forall x in s:\n    x\n  ∧ a",
+    "a\n  ∧ forall x in s: x\n      ∧ b",
+    "a\n  ∧ exists x in s: x\n  ∧ b",
+    "a\n  ∧ b\n  => c\n  ∧ d",
+    "a =>\n  b\n  ∧ c",
+  ])("rewrites the list %j", (list) => {
+    const text = specOf(`def f = ${list}`);
+    expect(formatted(text)).toBe(formatted(text.replaceAll("∧", "and").replaceAll("∨", "or")));
+  });
+
+  test.each(["def f =\n  ∧ a\n  ∧ b", "invariant I:\n  && a\n  && b", "type T = a\n  || b"])(
+    "quotes the signs of %j",
+    (wrong) => {
+      expect(format(new Source("", specOf(wrong)))).toMatchObject({
+        diagnostics: [{ message: expect.stringMatching(/`(∧|&&|\|\|)`/) }],
+      });
+    },
+  );
 
   test.each(["!a ≤ b", "!a /* c */\n  < b", "!f(a)[1].x' not in s", "!P at l", "a == !b", "!!a < b"])(
     "reports the `!` of %j",

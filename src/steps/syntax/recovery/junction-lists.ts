@@ -30,6 +30,13 @@ export function repairJunction(text: string, tokens: readonly Token[], index: nu
   return { diagnostic, edits: [{ ...span, text: "  " }] };
 }
 
+/** True if an expression begins at an index. */
+export function lacksOperand(tokens: readonly Token[], index: number): boolean {
+  return (
+    tokens[index - 2]?.text !== "." && /^(:|:?=|\(|=>|⇒|when|if|assert|assume)$/.test(tokens[index - 1]?.text ?? "")
+  );
+}
+
 /** True directly after the `{` of a block, and for the signs below it in the same column. */
 function isStatement(text: string, tokens: readonly Token[], index: number): boolean {
   const open = findOpenBracket(tokens.slice(0, index));
@@ -48,7 +55,7 @@ function isBeforeAssignment(text: string, tokens: readonly Token[], index: numbe
   return /^[^\S\n]*(?:UNCHANGED\b|\w+(?:\[[^\]\n]*\])*\s*(?:'\s*(?:=(?!=)|\\in\b)|:=))/.test(text.slice(start));
 }
 
-function isEndOfValue({ kind, text }: Token): boolean {
+export function isEndOfValue({ kind, text }: Token): boolean {
   if (kind === "word") return !isReserved(text) || ["true", "false", "none", "done", "any"].includes(text);
   return kind === "int" || kind === "string" || [")", "]", "}", "'", ">>"].includes(text);
 }

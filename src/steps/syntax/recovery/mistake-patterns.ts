@@ -261,7 +261,7 @@ class MatchedPhrase {
     const isBelow = from === to && this.failure.slice({ start: this.#span(from, to).end, end: next }).includes("\n");
     const span = isBelow ? { start: next, end: next } : this.#span(from, to);
     // An operand without operators needs no parentheses.
-    const wanted = (/«(.*)»/.exec(ours)?.[1] ?? ours).replace(/(?<=\$o )\((\$\w+)\)/, (whole, name: string) =>
+    const wanted = (/«(.*)»/.exec(ours)?.[1] ?? ours).replace(/(?<=\$o |^\()\((\$\w+)\)/, (whole, name: string) =>
       /^[\w.[\](){}]+$/.test(this.#fill(name)) ? name : whole,
     );
     const fill = (text: string): string =>

@@ -27,6 +27,7 @@ import {
   type TracedText,
 } from "./repaired-text.js";
 import { declaredNames, isDeclarationStart, splitDeclarations } from "./split-declarations.js";
+import { withDivisionHints } from "./swallowed-code.js";
 
 const MAX_ERRORS = 40;
 
@@ -75,7 +76,10 @@ export function recover(source: Source, rule: "Spec" | "Expr", declared?: Readon
   const mayFormat = rule === "Spec" && parsed.length === 0 && repairs.every(({ isExact }) => isExact);
   const first = mayFormat ? ordered.find(({ hint }) => hint === undefined) : undefined;
   if (first !== undefined) ordered[ordered.indexOf(first)] = { ...first, hint: FMT_REPLACES_SIGNS };
-  return { diagnostics: ordered, repaired: rule === "Spec" ? joinPieces(pieces, diagnostics) : undefined };
+  return {
+    diagnostics: withDivisionHints(ordered, source.text),
+    repaired: rule === "Spec" ? joinPieces(pieces, diagnostics) : undefined,
+  };
 }
 
 function startOf({ span }: Diagnostic): number {

@@ -18,6 +18,7 @@ import {
   isReserved,
   joinedAssignments,
   joinedBranches,
+  leadingJunction,
   listItem,
   looseNegation,
   notText,
@@ -29,7 +30,8 @@ import grammar from "../generated/everystep.ohm-bundle.js";
 import { lineBefore, lineEnd, scan, type Token } from "../tokens.js";
 import { isAfterBranch, isPlainNegation, repairSpread } from "./exact-rewrites.js";
 import { nativeSign } from "./foreign-signs.js";
-import { repairJunction } from "./junction-lists.js";
+import { lacksOperand, repairJunction } from "./junction-lists.js";
+import { regroupsItems } from "./list-items.js";
 import type { RepairedToken } from "./parse-failure.js";
 import { applyEdits, type Edit, type TracedText, tracedText } from "./repaired-text.js";
 
@@ -125,9 +127,11 @@ function repairToken(text: string, token: Token, isInString: boolean): RepairedT
   if (isCommentStart(text, token)) {
     const sign = text.startsWith("--", start) ? "--" : token.text;
     const define = /^#define\b/.exec(text.slice(start, lineEnd(text, start)))?.[0];
+    const rest = text.slice(end, lineEnd(text, end));
+    const mayBeOperator = sign !== "--" && grammar.match(rest, "Expr").succeeded();
     const diagnostic = define
       ? foreignDefine({ start, end: start + define.length })
-      : foreignComment({ start, end: start + sign.length }, sign);
+      : foreignComment({ start, end: start + sign.length }, sign, mayBeOperator ? nativeSign(sign)?.text : undefined);
     return { diagnostic, edits: [blankEdit(text, { start, end: lineEnd(text, start) })] };
   }
   const merge = /^(?::>|@@)/.exec(text.slice(start, start + 2))?.[0];
@@ -181,15 +185,27 @@ function repairSign(text: string, tokens: readonly Token[], index: number): Repa
   if (token?.kind !== "unknown") return repairSpread(text, tokens, index);
   const { span, text: sign } = token;
   const before = lineBefore(text, span.start);
-  const native = sign === "||" && /^\s*type\s/.test(before) ? { text: "|", isTypographic: false } : nativeSign(sign);
+  const native =
+    sign === "||" && isInVariants(text, span.start) ? { text: "|", isTypographic: false } : nativeSign(sign);
   if (native === undefined)
     return { diagnostic: unknownCharacter(span, sign), edits: [{ ...span, text: " " }], isDoubtful: true };
   const edits = [{ ...span, text: withBlanks(text, span, native.text) }];
+  if (/^!(in\b|at\b|∈)/.test(text.slice(span.start))) return { diagnostic: foreignSymbol(span, sign, "not"), edits };
   if (sign === "!" && !isPlainNegation(tokens, index)) return { diagnostic: looseNegation(span), edits };
   if (sign === "||" && isAfterBranch(tokens, index)) return { diagnostic: joinedBranches(span), edits };
-  if (sign.includes("\\") && before.trim() === "") return { diagnostic: listItem(span, sign, native.text), edits };
+  if (["and", "or"].includes(native.text) && lacksOperand(tokens, index))
+    return { diagnostic: leadingJunction(span, sign, native.text), edits: [blankEdit(text, span)] };
+  const isItem =
+    before.trim() === "" && (sign.includes("\\") || (/[∧∨]/.test(sign) && regroupsItems(text, tokens, index)));
+  if (isItem) return { diagnostic: listItem(span, sign, native.text), edits };
   const isExact = native.isTypographic || (["&&", "||", "!"].includes(sign) && native.text !== "|");
   return { diagnostic: foreignSymbol(span, sign, native.text), edits, isExact };
+}
+
+/** True in the line of a `type`, and in the lines below it that begin with a bar. */
+function isInVariants(text: string, offset: number): boolean {
+  const lines = text.slice(0, offset).split("\n");
+  return /^\s*type\s/.test(lines.findLast((line) => /^\s*[^\s|]/.test(line)) ?? "");
 }
 
 /** Adds blanks around a word where it would touch its neighbours. Signs get none, because two may belong together. */

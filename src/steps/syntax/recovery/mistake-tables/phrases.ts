@@ -153,7 +153,7 @@ export const PHRASES: readonly string[] = [
     "to drop the first element, write `$ours`; to drop the last, `$q := $q[1..len($q) - 1]`",
   "$q→ «. $m=add/insert ( $a… )» # $q := $q union {$a} ‖ x # s.add(1) # E0124 # write `$ours`",
   "$q→ «. $m=remove/delete ( $a… )» # $q := $q \\ {$a} ‖ x # s.remove(1) # E0124 # write `$ours`",
-  "$q→ «. $m=contains/includes/has ( $a… )» # ($a in $q) ‖ skip # when s.has(1) # E0124 # write `$ours`",
+  "$q→ «. $m=contains/includes/has ( $a… )» # (($a) in $q) ‖ skip # when s.has(1) # E0124 # write `$ours`",
   "$q→ «. $m=length/len ( $a… )» # len($q) ‖ skip # n := q.length() # E0124 # write `$ours`",
   "$q→ «. $m=size/head/tail ( $a… )» # $m($q) ‖ skip # n := q.head() # E0124 # write `$ours`",
   "$q→ «. $m=keys ( $a… )» # domain($q) ‖ skip # s := f.keys() # E0124 # write `$ours`",
@@ -163,6 +163,8 @@ export const PHRASES: readonly string[] = [
     "for the elements with a property, write `[x for x in s when p]`; for anything else, declare a `def`",
 
   // Assignments
+  "^ $x→ «=» $y→ = # $x := $y == # n = m = 1 # E0122 `=` neither assigns nor compares # " +
+    "`:=` assigns one variable, and `==` compares two values",
   `«$x→ '» =/:=/== # $x := # n' = n + 1 # E0124 in a step, write \`$x := …\` instead of \`'\` # ${READS_NEW_VALUE}`,
   "$x→ «| ~=» { $e… } # $x := $x union {$e} # s |= {1} # E0124 there is no `$0` # write `$ours`",
   "$x→ «++ ~=» [ $e… ] # $x := $x ++ [$e] # q ++= [1] # E0124 there is no `$0` # write `$ours`",
