@@ -55,7 +55,7 @@ function isBeforeAssignment(text: string, tokens: readonly Token[], index: numbe
   return /^[^\S\n]*(?:UNCHANGED\b|\w+(?:\[[^\]\n]*\])*\s*(?:'\s*(?:=(?!=)|\\in\b)|:=))/.test(text.slice(start));
 }
 
-export function isEndOfValue({ kind, text }: Token): boolean {
+function isEndOfValue({ kind, text }: Token): boolean {
   if (kind === "word") return !isReserved(text) || ["true", "false", "none", "done", "any"].includes(text);
   return kind === "int" || kind === "string" || [")", "]", "}", "'", ">>"].includes(text);
 }

@@ -128,7 +128,7 @@ function repairToken(text: string, token: Token, isInString: boolean): RepairedT
     const sign = text.startsWith("--", start) ? "--" : token.text;
     const define = /^#define\b/.exec(text.slice(start, lineEnd(text, start)))?.[0];
     const rest = text.slice(end, lineEnd(text, end));
-    const mayBeOperator = sign !== "--" && grammar.match(rest, "Expr").succeeded();
+    const mayBeOperator = sign !== "--" && lineBefore(text, start) !== "" && grammar.match(rest, "Expr").succeeded();
     const diagnostic = define
       ? foreignDefine({ start, end: start + define.length })
       : foreignComment({ start, end: start + sign.length }, sign, mayBeOperator ? nativeSign(sign)?.text : undefined);
@@ -190,7 +190,7 @@ function repairSign(text: string, tokens: readonly Token[], index: number): Repa
   if (native === undefined)
     return { diagnostic: unknownCharacter(span, sign), edits: [{ ...span, text: " " }], isDoubtful: true };
   const edits = [{ ...span, text: withBlanks(text, span, native.text) }];
-  if (/^!(in\b|at\b|∈)/.test(text.slice(span.start))) return { diagnostic: foreignSymbol(span, sign, "not"), edits };
+  if (/^!(in\b|∈)/.test(text.slice(span.start))) return { diagnostic: foreignSymbol(span, sign, "not"), edits };
   if (sign === "!" && !isPlainNegation(tokens, index)) return { diagnostic: looseNegation(span), edits };
   if (sign === "||" && isAfterBranch(tokens, index)) return { diagnostic: joinedBranches(span), edits };
   if (["and", "or"].includes(native.text) && lacksOperand(tokens, index))

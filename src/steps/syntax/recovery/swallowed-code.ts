@@ -2,7 +2,6 @@ import type { Diagnostic } from "../../../base/diagnostic.js";
 import type { Span } from "../../../base/source.js";
 import { isReserved } from "../errors.js";
 import { lineStart, nestingOf, scan, type Token } from "../tokens.js";
-import { isEndOfValue } from "./junction-lists.js";
 
 /* In `if n > N // 2 {`, a division of Python turns the rest of the line into a comment, and so causes an error. */
 
@@ -19,16 +18,21 @@ export function withDivisionHints(found: readonly Diagnostic[], text: string): r
     if (!isCode(text.slice(span.start + "//".length, span.end), words)) return [];
     const index = tokens.findIndex((token) => token.span.start > span.start);
     const [last, next] = [tokens[index - 1], tokens[index]];
-    const followsValue = last && isEndOfValue(last) && last.span.end > lineStart(text, span.start);
-    return followsValue && next ? [{ start: last.span.end, end: next.span.start }] : [];
+    const followsNumber = last && mayEndNumber(last) && last.span.end > lineStart(text, span.start);
+    return followsNumber && next ? [{ start: last.span.end, end: next.span.start }] : [];
   });
   return found.map((each) => (gaps.some((gap) => isCausedBy(gap, each, text)) ? { ...each, hint: HINT } : each));
+}
+
+function mayEndNumber({ kind, text }: Token): boolean {
+  return kind === "word" ? !isReserved(text) : kind === "int" || [")", "]", "'"].includes(text);
 }
 
 /** `gap`: the text between the tokens around the comment. */
 function isCausedBy(gap: Span, { code, span }: Diagnostic, text: string): boolean {
   if (span === undefined || !CAUSED.test(code)) return false;
-  if (code === "E0301") return span.end === gap.start;
+  const isSyntax = code.startsWith("E01");
+  if (!isSyntax) return span.end === gap.start;
   return span.start <= gap.end && span.end > lineStart(text, gap.start);
 }
 
