@@ -28,7 +28,8 @@ export function crashWithoutGoto(crash: Crash, start: string): Diagnostic {
   return error("E0513", headOf(crash), "`on crash` must say whether the process restarts or stops", {
     hint:
       `to check both, end its block with \`either { goto ${start} } or { goto done }\`. ` +
-      `\`goto ${start}\` alone assumes that the real process always restarts there, and \`goto done\` that it never does`,
+      `\`goto ${start}\` alone assumes that the real process always restarts there, ` +
+      `and \`goto done\` that it never does`,
   });
 }
 
