@@ -32,6 +32,26 @@ procedure charge() { card: charged := true }
 process P { var paid: bool = false  pay: charge()  ${rest} }
 invariant Claim: P at done and charged => P.paid`;
 
+/** A request always goes to the lowest node, even if that is dead. */
+const lowest = (type: string, step: string) => `spec Lowest
+type Node = ${type}
+var dead: Node = any
+var served: bool = false
+action Try { ${step} }
+always possible Claim: served`;
+
+/** A crash loses a write that was only in memory. */
+const LOG = `spec Log
+var disk: bool = false
+process Db {
+  var buffer: bool = false
+  write: buffer := true
+  flush: disk := buffer
+  «¦on crash { buffer := false  goto write }»
+}
+«action Crash { Db.buffer := false }¦»
+invariant Claim: Db at done => disk`;
+
 /** A restart charges again. */
 const restart = (jump: string) => `spec Restart
 var n: 0..2 = 0
@@ -169,8 +189,30 @@ const ROWS: readonly Row[] = [
     { assumes: "only about its first value" },
   ],
   ["W0106", "reads a variable", clock("const K = 0  step invariant Claim: «n + K'¦(n + K)'» >= n"), "fails"],
+  ["E0314", "declare Node as a range", lowest("«symmetric 2¦1..2»", "served := min(Node) != dead"), "fails"],
+  [
+    "E0314",
+    "`pick`",
+    lowest("symmetric 2", "«served := min(Node) != dead¦pick n in Node { served := n != dead }»"),
+    { assumes: "Only if it uses none" },
+  ],
+  ["E0305", "so add it", clock("invariant Claim: match n == 0 { true: true«¦, false: n < 0» }"), "fails"],
+  [
+    "E0305",
+    "`_:`",
+    clock("invariant Claim: match n == 0 { true: true«¦, _: true» }"),
+    { assumes: "only if the real system treats all other values alike" },
+  ],
+  ["E0607", "`always (…)`", clock("«invariant¦property» Claim: «¦always» (n == 1 => eventually n == 2)"), "fails"],
+  ["E0213", "`on crash { buffer := false  goto write }`", LOG, { assumes: "the real process always restarts there" }],
   ["W0108", "`{n} subset of {2}`", clock("invariant Claim: {n} «<=¦subset of» {2}"), "fails"],
   ["W0109", "`N div 2`", clock("const N = 2  invariant Claim: n <= N «//¦div» 2"), "fails"],
+  [
+    "E0911",
+    "`All == \\A x, y \\in S : Claim(x, y)`",
+    algorithm("a: skip").replace(/Claim == .*/, "«Claim(x, y) ==¦Claim == \\A x, y \\in 1..2 :» pc[x] = pc[y]"),
+    "fails",
+  ],
   ["E1402", EACH, algorithm(`«¦step:» ${READ} «¦write:» ${WRITE}`), "fails"],
   ["E1402", "such as `step:`", algorithm(`«¦step:» ${READ} ${WRITE}`), ATOMIC],
   [

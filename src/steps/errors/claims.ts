@@ -64,12 +64,14 @@ function insteadOfPrime(where: string): string | undefined {
 
 export function temporalOutside(span: Span, operator: string, where: string, via: AnySymbol | undefined): Diagnostic {
   const message = `${where} cannot use temporal operators: \`${operator}\` is only allowed in \`property\``;
+  const declare = "declare a `property` with `always (…)` around the condition, or it applies only to the first state";
+  const hint =
+    operator === "always"
+      ? `if it applies to the whole condition, leave \`always\` out; otherwise ${declare}`
+      : declare;
   return error("E0607", span, message, {
     notes: declarationNote(via),
-    hint:
-      operator === "always" && where === "an `invariant`"
-        ? "if it applies to the whole condition, leave `always` out; otherwise declare a `property`"
-        : undefined,
+    hint: where === "an `invariant`" && operator !== "~>" ? hint : undefined,
   });
 }
 

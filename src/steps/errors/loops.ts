@@ -9,6 +9,7 @@ import type { Type } from "../typing/typed-spec.js";
 import { type Body, declareText, joinChanges, type RepairWriter, renameTexts, replaceText } from "./repairs.js";
 import { ATOMIC_STEPS, pathNote } from "./steps.js";
 import { assignmentsText, binderText, storedNames, withNewNames } from "./stored-names.js";
+import { unlessOrdered } from "./types.js";
 
 /* A `for` with labels, calls or an early exit. */
 
@@ -82,6 +83,6 @@ export function pickingChanges(
 export function earlyExitOfSymmetricFor({ kind, span }: ast.Statement, binder: ast.Binder, type: string): Diagnostic {
   const plain = binderText({ ...binder, condition: undefined });
   return error("E0314", span, `\`${kind}\` stops at the first match, but the values of \`${type}\` have no order`, {
-    hint: `choose any match: \`if exists ${plain}: p { pick ${plain} when p { … } }\``,
+    hint: unlessOrdered(type, `choose any match: \`if exists ${plain}: p { pick ${plain} when p { … } }\``),
   });
 }

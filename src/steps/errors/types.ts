@@ -73,7 +73,7 @@ export function missingFields(span: Span, type: string, missing: readonly string
 export function notHandled(span: Span, cases: readonly string[]): Diagnostic {
   const names = joinList(cases.map((text) => (text === "_" ? "all other values" : `\`${text}\``)));
   return error("E0305", span, `this \`match\` has no case for ${names}`, {
-    hint: "add the missing case, or `_:` for all other values",
+    hint: "the design may lack this case, so add it. Write `_:` only if the real system treats all other values alike",
   });
 }
 
@@ -120,10 +120,15 @@ export function onlyAfterType(span: Span, what: "variants" | "symmetric"): Diagn
   return error("E0313", span, `${noun} need a declaration of their own: \`type T = …\``);
 }
 
+/** The order may be the bug, so the hint first offers to keep it. */
+export function unlessOrdered(type: string, instead: string): string {
+  return `if the real system uses an order, declare ${type} as a range. Only if it uses none, ${instead}`;
+}
+
 /** `instead`: an equivalent without an order, as a clause. */
 export function orderOfSymmetric(span: Span, what: string, type: string, instead?: string): Diagnostic {
   return error("E0314", span, `${what} depends on the order of the values of ${type}, which are interchangeable`, {
-    hint: instead ?? "for such values, only `==`, `!=`, `in`, quantifiers, `pick` and use as a key are allowed",
+    hint: instead ?? unlessOrdered(type, "let a step try each with `pick`"),
   });
 }
 
@@ -140,18 +145,15 @@ export function sharedInSymmetricFor(
   outer: ast.Expr,
 ): Diagnostic {
   const key = name === undefined ? "a name for the whole value" : `\`${name}\``;
-  const why = "otherwise the result could depend on their order";
   const was = shortText(outer) === undefined ? "" : `, as in \`let was = ${shortText(outer)}\``;
   const hint =
-    access === "written"
-      ? `${why}: assign ${quote(outer)} once, outside the \`for\``
-      : `${why}: read it before the \`for\`${was}`;
+    access === "written" ? `assign ${quote(outer)} once, outside the \`for\`` : `read it before the \`for\`${was}`;
   return error(
     "E0314",
     target.span,
     `a \`for\` over values of ${type}, which are interchangeable, ` +
       `can only access entries indexed by ${key} in a variable that it changes`,
-    { hint },
+    { hint: unlessOrdered(type, hint) },
   );
 }
 

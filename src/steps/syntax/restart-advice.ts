@@ -44,10 +44,11 @@ export function crashAdvice(body: string, process: string, start = "L"): string 
     ...(key && /^\p{L}/u.test(key) && text.split(/\W+/).includes(key) ? [`${key} is its parameter`] : []),
   ];
   const where = remarks.length === 0 ? "" : `, where ${remarks.join(" and ")}`;
-  return `write \`on crash { ${statements} }\` before the last brace of \`${process}\`${where}`;
+  const assumption = hasGoto || label === "done" ? "" : ". That assumes that the real process always restarts there";
+  return `write \`on crash { ${statements} }\` before the last brace of \`${process}\`${where}${assumption}`;
 }
 
 export function restartHint(body: string, process: string, start?: string): string {
-  const otherwise = "Otherwise, use a `var` of the spec, which every step can assign";
+  const otherwise = "For anything else, use a `var` of the spec, which every step can assign";
   return `for a crash or restart, remove this action, and ${crashAdvice(body, process, start)}. ${otherwise}`;
 }

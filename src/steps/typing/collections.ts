@@ -1,5 +1,5 @@
 import { cover } from "../../base/source.js";
-import { differentParts, orderOfSymmetric } from "../errors/types.js";
+import { differentParts, orderOfSymmetric, unlessOrdered } from "../errors/types.js";
 import type * as ast from "../syntax/ast.js";
 import { levelOf } from "../syntax/operator-precedence.js";
 import { allExpressions, binderExpressions, namesIn } from "../syntax/visit.js";
@@ -87,8 +87,9 @@ export function inferSeqMap(t: Inference, e: ast.ExprNode<"seqMap">, hint: Type 
     for (const [at, { patterns, set }] of e.binders.entries()) {
       const symmetric = symmetricOrderOf(t, set);
       const body = [...e.binders.slice(at + 1).flatMap(binderExpressions), e.element];
+      const instead = "write the set `{e for x in S}`, in which equal values count once";
       if (symmetric !== undefined && usesElement(t, patterns, body))
-        t.report(orderOfSymmetric(set.span, "this sequence", symmetric, "for a set, write `{e for x in S}`"));
+        t.report(orderOfSymmetric(set.span, "this sequence", symmetric, unlessOrdered(symmetric, instead)));
     }
   });
   const of = inferAll(t, [e.element], "the elements of a sequence", elementHint(t, hint, "seq"));

@@ -23,8 +23,8 @@ const REFUSED: Readonly<Record<string, readonly (string | undefined)[]>> = {
     "list it under `PROPERTY`",
   ],
   PROPERTY: [undefined, undefined, "to check an action `A` on every step, write `[][A]_vars`"],
-  CONSTRAINT: [undefined, undefined, "list it under `ACTION_CONSTRAINT`", "a constraint is a condition on one state"],
-  ACTION_CONSTRAINT: [undefined, undefined, undefined, "an action constraint is a condition on one step"],
+  CONSTRAINT: [undefined, undefined, "list it under `ACTION_CONSTRAINT`", "to check it, list it under `PROPERTY`"],
+  ACTION_CONSTRAINT: [undefined, undefined, undefined, "to check it, list it under `PROPERTY`"],
   _POSSIBLE: [undefined, undefined, undefined, "it takes conditions on one state or step"],
   VIEW: [undefined, undefined, "a view is a value of one state", "a view is a value of one state"],
 };
@@ -119,9 +119,10 @@ function findDefinition(context: Context, section: string, name: ast.Name): Defi
     );
   } else if (arityOf(entry) > 0) {
     const message = `\`${section}\` cannot take ${quote(text)}, which needs ${countArguments(arityOf(entry))}`;
+    const names = Array.from({ length: arityOf(entry) }, (_, at) => "xyz"[at] ?? `x${at + 1}`).join(", ");
     const quantifier = section === "NEXT" ? "\\E" : "\\A";
     problems.report(codes.config, span, message, {
-      hint: `name a definition without parameters, like \`All == ${quantifier} x \\in S : ${text}(x)\``,
+      hint: `name a definition without parameters, like \`All == ${quantifier} ${names} \\in S : ${text}(${names})\``,
       notes: [{ message: `${quote(text)} is defined here`, span: entry.span }],
     });
   } else return entry as Definition | Declaration;
