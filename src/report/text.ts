@@ -49,8 +49,10 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const commented = hasComment ? shown.find(({ status }) => status === "fails") : undefined;
     const bounds = full || strict ? [] : listExpectedBounds(result, chosen);
     const isViewInVerdict = result.status === "holds" && result.cut === undefined;
-    const hasHolds = [result, ...result.claims].some(({ status }) => status.startsWith("holds"));
-    const isViewShown = full || strict || (hasHolds && !isViewInVerdict);
+    const mayRestOnView =
+      result.postconditions !== undefined ||
+      [result, ...result.claims].some(({ status }) => status.startsWith("holds"));
+    const isViewShown = full || strict || (mayRestOnView && !isViewInVerdict);
     const notes = listShownNotes(result, full).filter(({ kind }) => full || kind !== "search slowed");
     const isFolded = result.language === "tla" && !full && !strict;
     const findings = (isFolded ? foldRepeats(result.findings, "step never taken", "never taken") : result.findings)

@@ -87,6 +87,7 @@ describe("sums over sets of values", () => {
     "sum({2 * k for k in domain(q)})",
     "sum({2 * k for k in {1, 2}})",
     "sum({Value[c] for c in {dime, cent}})",
+    "sum(Value[c] for c in {dime, cent})",
     "sum({2 * k for k in {-1, 1}})",
     "sum({k + 1 for k in {0, Price[1]}})",
     "sum({k + 1 for k in {grown, grown + 1}})",
@@ -101,6 +102,10 @@ describe("sums over sets of values", () => {
 
   it.each(["{u * 2 for u in q}", "range(n)", "range(q) when v > 0"])("no sum over %s is proposed", async (set) => {
     expect(await instead(`sum({v + 1 for v in ${set}})`)).toEqual(["sum(… for x in S)"]);
+  });
+
+  it("no sum with other terms is proposed", async () => {
+    expect(await instead("sum(v + 1 for v in range(q))")).toEqual(["sum(… for x in S)"]);
   });
 
   it("the expression binds names that are free", async () => {

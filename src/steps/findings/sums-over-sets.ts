@@ -43,6 +43,8 @@ interface Walk {
 class Sums {
   readonly #model: Model;
   readonly #added: Expr[] = [];
+  /** The sets of sums that add something other than the elements. A proposal would omit that. */
+  readonly #weighted = new Set<Expr>();
   /** The arguments in all calls, by the number of a parameter over which no sum has been found yet. */
   readonly #passed = new Map<number, Expr[]>();
   /** Values that `let` names, by the number of the binding. */
@@ -71,7 +73,8 @@ class Sums {
       const fix = this.#fixFor(set, NOWHERE, { visited: new Set(), sources: { visited: new Set() } });
       if (fix === undefined || found.has(span.start)) continue;
       const name = this.#model.source.slice(span);
-      found.set(span.start, { kind: "equal values add once", name, instead: fix, span });
+      const instead = this.#weighted.has(set) ? sumText(ANY) : fix;
+      found.set(span.start, { kind: "equal values add once", name, instead, span });
     }
     return [...found.values()].sort((left, right) => left.span.start - right.span.start);
   }
@@ -90,6 +93,7 @@ class Sums {
     if (node.kind !== "fold") return;
     const isTotal = (part: Expr): boolean => part.kind === "binding" && part.binding.number === node.accumulator.number;
     if (hasAdditionTo(node.body, isTotal)) this.#added.push(node.binder.set);
+    if (childrenOf(node.body).some(({ kind }) => kind !== "binding")) this.#weighted.add(node.binder.set);
   }
 
   #argumentsOf(call: Call): readonly (readonly [parameter: number, value: Expr])[] {
@@ -225,7 +229,10 @@ function isPath(text: string): boolean {
 
 function hasDistinctLiterals(elements: readonly Expr[]): boolean {
   if (elements.length < 2) return true;
-  const values = elements.map((element) => (element.kind === "literal" ? element.value : undefined));
+  const values = elements.map((element) => {
+    if (element.kind === "variant" && element.arguments.length === 0) return element.variant;
+    return element.kind === "literal" ? element.value : undefined;
+  });
   return !values.includes(undefined) && new Set(values).size === values.length;
 }
 

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { Source } from "../../base/source.js";
 import { commentedDivisor } from "../errors/warnings.js";
@@ -17,6 +18,7 @@ export function findCommentedDivisors(
   table: Source,
   constantEndingAt: (end: number) => unknown,
 ): readonly Diagnostic[] {
+  const wordsByFile = new Map<Source, ReadonlySet<string>>();
   return numbersBeforeComments(typed, table).flatMap(({ dividend, comment, start }) => {
     const code = comment
       .slice("//".length)
@@ -25,11 +27,12 @@ export function findCommentedDivisors(
     const parts = parseAfterDiv(code);
     const division = parts.findLast((e) => e.kind === "binary" && e.span.start === HEAD.length);
     if (division?.kind !== "binary" || !isPlausible(dividend, division.right, parts, typed)) return [];
-    const words = new Set(scan(table.fileAt(start).source.text).tokens.map(({ text }) => text));
+    const { source } = table.fileAt(start);
+    const words = cached(wordsByFile, source, () => new Set(scan(source.text).tokens.map(({ text }) => text)));
     const isKnown = (name: string) => words.has(name) || typed.resolved.globals.has(name);
     if (parts.some((e) => e.kind === "name" && !isKnown(e.text))) return [];
-    // `N // 2` is a division even if N is 2.
-    const mayStateValue = dividend.kind === "binary" || code !== "2";
+    // `N // 3` is a division even if N is 3.
+    const mayStateValue = dividend.kind === "binary";
     if (mayStateValue && Number(code) === constantEndingAt(dividend.span.end)) return [];
     return commentedDivisor({ start, end: start + comment.trimEnd().length }, dividend, code);
   });

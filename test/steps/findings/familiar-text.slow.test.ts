@@ -36,6 +36,7 @@ describe("a warning names the right form", () => {
     ["const Q = N // 3\r\n", "N div 3"],
     ["invariant I: all >= if n > 0 then all else {}", "(if n > 0 then all else {}) subset of all"],
     ["const Q = Shards // 2", "Shards div 2"],
+    ["const Q = N // 4", "N div 4"],
     ["const Q = 1 + N // 2", "1 + N div 2"],
     ["const R = {y: 2}  const Q = N // R.y", "N div R.y"],
     ["def part = N // q[1]", "N div q[1]"],

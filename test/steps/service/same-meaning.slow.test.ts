@@ -187,6 +187,7 @@ test.each([
   "def f = false\n  ∨ exists x in 1..0: x > 0\n  ∨ true",
   "def f = true\n  ∧ if true then true else true\n  ∧ false",
   "def f = true or true\n  ∧ false",
+  "def f =\n  false =>\n    true\n  ∧ false",
   "def f = false\n  ∧ true => true",
   "var o: Option<bool -> bool> = any",
   "def f = {x: 1, ...jobs[0]}",
@@ -256,6 +257,8 @@ describe("the formatter", () => {
 
   test.each([
     "a ∧ b\n  ∨ c ∧ d",
+    "if a then b\n  ∧ c else d",
+    "forall x in s: x\n  ∧ a\n  ∧ x",
     "(a ∨ b)\n  ∧ (forall x in s: x)\n  ∧ c",
     "a\n  ∧ forall x in s: x => b",
     "forall x in s, y in s: x\n  ∧ y",

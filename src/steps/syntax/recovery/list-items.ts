@@ -29,15 +29,23 @@ export function regroupsItems(text: string, tokens: readonly Token[], index: num
   return itemAbove(text, tokens.slice(0, index + 1), sign).some((part, at, above) => {
     // A sign that is indented beyond a word continues its operand.
     if (part.depth > 0 || part.column < sign.column) return false;
-    if (part.word === swallowing) return !usesNames(below, above.slice(at + 1));
-    return part.word === "then" || (isLooser(part) && !part.beginsLine);
+    if (part.word === swallowing) return !usesNames(itemsFrom(text, tokens, index), above.slice(at + 1));
+    return part.word === "else" || (isLooser(part) && !part.beginsLine);
   });
 }
 
-/** Returns the parts back to the same sign in the same column. Without one, the item is the line above. */
+/** Returns the parts of the item that begins at an index, and of the later ones in its list. */
+function itemsFrom(text: string, tokens: readonly Token[], index: number): readonly Part[] {
+  const parts: Part[] = [];
+  while (tokens[index + parts.length]?.text === tokens[index]?.text)
+    parts.push(...itemFrom(text, tokens.slice(index + parts.length), 1));
+  return parts;
+}
+
+/** Returns the parts back to a line that begins in the sign's column. Without one, the item is the line above. */
 function itemAbove(text: string, upToSign: readonly Token[], sign: Part): readonly Part[] {
   const parts = itemFrom(text, upToSign.toReversed(), -1).slice(1).reverse();
-  if (parts[0]?.word === sign.word && parts[0].column === sign.column) return parts;
+  if (parts[0]?.column === sign.column) return parts;
   const start = parts.findLastIndex(({ beginsLine, depth }) => beginsLine && depth === 0);
   return parts.slice(Math.max(0, start));
 }
