@@ -49,9 +49,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const commented = hasComment ? shown.find(({ status }) => status === "fails") : undefined;
     const bounds = full || strict ? [] : listExpectedBounds(result, chosen);
     const isViewInVerdict = result.status === "holds" && result.cut === undefined;
-    const mayRestOnView =
-      result.postconditions !== undefined ||
-      [result, ...result.claims].some(({ status }) => status.startsWith("holds"));
+    const mayRestOnView = result.exact || [result, ...result.claims].some(({ status }) => status.startsWith("holds"));
     const isViewShown = full || strict || (mayRestOnView && !isViewInVerdict);
     const notes = listShownNotes(result, full).filter(({ kind }) => full || kind !== "search slowed");
     const isFolded = result.language === "tla" && !full && !strict;

@@ -233,6 +233,11 @@ describe("a brief report of TLA+", () => {
     expect(full).toContain("constraint Few cut off 1 state");
   });
 
+  it("mentions a view that hides the state which must be possible", async () => {
+    const text = "VARIABLE x Init == x = 0 Next == x' = x + 1 V == x % 2 Ends == x = 3";
+    expect((await reportsOf(text, "VIEW V _POSSIBLE Ends"))[0]).toContain("view V");
+  });
+
   it("does not mention a view if no verdict rests on it", async () => {
     const [brief, full] = await reportsOf("VARIABLE x Init == x = 0 Next == x' = x + 1 V == x", "VIEW V");
     expect(brief).not.toContain("view V");

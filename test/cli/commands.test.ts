@@ -278,13 +278,13 @@ describe("fmt", () => {
 
   it("mends a pasted spec, and leaves one with other errors as it is", () => {
     const pasted = "```steps\nspec A\n\nvar x: 0…2 = 0\n\ninvariant I: x ≤ 2 ∧ x ≠ 3\n```\n";
-    const wrong = pasted.replace("∧", "&&");
+    const wrong = pasted.replace("∧", "% 3 ∧");
     const cwd = folderWith({ "a.steps": pasted, "b.steps": wrong });
     expect(everystep(["check", "a.steps"], { cwd }).stderr).toContain("`everystep fmt FILE`");
     expect(everystep(["fmt", "--check", "a.steps"], { cwd }).status).toBe(1);
     const { status, stderr } = everystep(["fmt", "."], { cwd });
     expect(status).toBe(2);
-    expect(stderr).toContain("write `and`, not `&&`\n --> b.steps:6:20\n");
+    expect(stderr).toContain("write `mod`, not `%`\n --> b.steps:6:20\n");
     expect(stderr).toContain("\n1 error\n");
     expect(readFileSync(join(cwd, "a.steps"), "utf8")).toBe(
       "spec A\n\nvar x: 0..2 = 0\n\ninvariant I: x <= 2 and x != 3\n",

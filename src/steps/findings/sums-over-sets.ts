@@ -93,7 +93,9 @@ class Sums {
     if (node.kind !== "fold") return;
     const isTotal = (part: Expr): boolean => part.kind === "binding" && part.binding.number === node.accumulator.number;
     if (hasAdditionTo(node.body, isTotal)) this.#added.push(node.binder.set);
-    if (childrenOf(node.body).some(({ kind }) => kind !== "binding")) this.#weighted.add(node.binder.set);
+    const { set } = node.binder;
+    const isOfPositions = set.kind === "builtin" && set.name === "domain";
+    if (!isOfPositions && childrenOf(node.body).some(({ kind }) => kind !== "binding")) this.#weighted.add(set);
   }
 
   #argumentsOf(call: Call): readonly (readonly [parameter: number, value: Expr])[] {
