@@ -37,7 +37,7 @@ export class OldValues {
       for (const each of reads) for (const inner of this.#reads.get(each) ?? []) reads.add(inner);
       const variable = this.#globals.find((each) => assigned.has(each) && reads.has(each));
       if (variable === undefined || span === undefined) continue;
-      const message = `${name} reads ${variable} from before this step assigned it; an argument has the new value`;
+      const message = `${name} reads ${variable} from before this step assigned it; for the new value, pass it in`;
       this.notes.set(span.start, { kind: "definition reads old value", name, message, span });
     }
   }

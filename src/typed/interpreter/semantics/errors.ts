@@ -37,7 +37,7 @@ export function outsideType(operand: Expr, value: Value, type: Type, frame: Fram
 
 /** Begins advice that accepts the error. No hint offers a `when`, which would remove the race that led to it. */
 const ONLY_IF = "this may be a bug of the design; only if the real system";
-const IF_GROWING = 'If it grows for ever, see "Bounds" in docs/large-models.md';
+const IF_GROWING = 'If it grows for ever, see "Bounds" in the manual';
 
 /** Returns how to admit a number outside its range, or a sequence beyond its `max`. */
 function boundHint(value: Value, type: Type): string | undefined {
