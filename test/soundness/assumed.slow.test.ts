@@ -147,10 +147,7 @@ describe("a full mailbox", () => {
 });
 
 test("the verdict names a constraint, even if no claim is checked", async () => {
-  const model = moduleOf(
-    "VARIABLE x  Init == x = 0  Next == x' = x + 1  C == x < 2",
-    "CONSTRAINT C",
-  );
+  const model = moduleOf("VARIABLE x  Init == x = 0  Next == x' = x + 1  C == x < 2", "CONSTRAINT C");
   expect(formatReport(await check(model))).toContain("Holds within C: every reachable state inside");
 });
 
