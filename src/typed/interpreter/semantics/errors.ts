@@ -44,7 +44,7 @@ function boundHint(value: Value, type: Type): string | undefined {
   if (type.kind === "option") return boundHint(value, type.of);
   const outside = findOutsideType(value, type);
   if (outside === undefined && type.kind === "seq" && type.max !== undefined)
-    return `${ONLY_IF} has room for so many elements, raise the \`max\`. ${IF_GROWING}`;
+    return `${ONLY_IF} allows this length, raise the \`max\`. ${IF_GROWING}`;
   const { value: number, type: range } = outside ?? { value, type };
   if (typeof number !== "number" || range.kind !== "range") return undefined;
   const wider = `${Math.min(range.low, number)}..${range.isOpen ? "" : Math.max(range.high, number)}`;
