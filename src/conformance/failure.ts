@@ -76,6 +76,7 @@ function traceLinesOf({ made, subject: { graph } }: Run, trace: Trace, failing: 
     to: undefined,
     says: undefined,
     effects: undefined,
+    accesses: undefined,
     mark: undefined,
     messages: [],
   };

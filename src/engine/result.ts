@@ -368,6 +368,8 @@ export interface TraceVariable {
   readonly processes?: readonly AlgorithmProcess[] | undefined;
   /** True for `stack` of a PlusCal algorithm. */
   readonly isStack?: boolean | undefined;
+  /** True if a process of PlusCal declares it. */
+  readonly isLocal?: boolean | undefined;
   /** The procedure of PlusCal that declares it. */
   readonly procedure?: string | undefined;
   /** Present if it belongs to a procedure, a loop or a step of a `.steps` spec. */

@@ -29,6 +29,8 @@ export interface TraceStep {
   readonly says: string | undefined;
   /** What a step without a sentence did, in order, apart from its messages: `reads number[1] = 0`, `got := db (0)`. */
   readonly effects?: readonly string[] | undefined;
+  /** What the step read and wrote, also if it has a sentence. It begins with one access for each of `effects`. */
+  readonly accesses?: readonly StepAccess[] | undefined;
   /** The text with which the spec marks this step: `lie`. */
   readonly mark?: string | undefined;
   /** The names of the branches of `either` that the step takes, in order: `timeout`. */
@@ -50,6 +52,19 @@ export interface TraceStep {
   readonly variables?: readonly string[] | undefined;
   /** Positions of the arguments that are data by their names, such as a key. Present if the first is among them. */
   readonly dataArguments?: readonly Count[] | undefined;
+}
+
+/** A read of a value from before the step, or a write. The states have the values. */
+export interface StepAccess {
+  readonly kind: "read" | "write";
+  /** The name of one of `Trace.variables`. */
+  readonly variable: string;
+  /** The keys and positions that lead to a part of the variable. The name of a field is a `string`. */
+  readonly keys: readonly Datum[];
+  /** The expression that a write copies: `got + 1`. */
+  readonly source?: string | undefined;
+  /** Present for a write whose text in `effects` is no assignment: `changes log`. */
+  readonly isSummary?: true | undefined;
 }
 
 export interface MessageEvent {

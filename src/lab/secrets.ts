@@ -143,6 +143,7 @@ export function withoutText(step: TraceStep): TraceStep {
     says: undefined,
     calls: undefined,
     effects: undefined,
+    accesses: undefined,
     variables: undefined,
     mark: undefined,
     actor: undefined,

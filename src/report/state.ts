@@ -19,6 +19,8 @@ export interface StatePart {
   readonly path: string;
   readonly kind: "value" | "mailbox" | "pc";
   readonly value: Datum;
+  /** The key of the mailbox, or the member of the process. */
+  readonly key?: Datum;
 }
 
 /** Splits the value of a variable into the parts that have names in the language. */
@@ -28,13 +30,14 @@ export function partsOf(variable: TraceVariable, value: Datum, trace: Trace): St
   if (variable.role === "channel") {
     const kind = "mailbox";
     if (!hasForm(value, "function")) return [{ path: name, kind, value }];
-    return value.function.map(([key, mailbox]) => ({ path: `${name}[${formatKey(key)}]`, kind, value: mailbox }));
+    return value.function.map(([key, box]) => ({ path: `${name}[${formatKey(key)}]`, kind, value: box, key }));
   }
   const kind = variable.role === "pc" ? "pc" : "value";
   const process = sanitize(variable.process ?? (kind === "pc" ? name : ""));
   const local = kind === "pc" ? "" : name.startsWith(`${process}.`) ? name.slice(process.length) : `.${name}`;
   if (!hasForm(value, "function") || !hasParameter(trace, variable)) return [{ path: process + local, kind, value }];
-  return value.function.map(([key, own]) => ({ path: `${process}(${formatDatum(key)})${local}`, kind, value: own }));
+  const pathOf = (key: Datum): string => `${process}(${formatDatum(key)})${local}`;
+  return value.function.map(([key, own]) => ({ path: pathOf(key), kind, value: own, key }));
 }
 
 /** Like `partsOf`, for the parts that a state shows. */

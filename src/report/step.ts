@@ -103,14 +103,18 @@ export const KEEPS_COPY = ", which keeps a copy";
  * the message.
  */
 export function formatMessageLines(trace: Trace, before: TraceState, after: TraceState, step: TraceStep): string[] {
-  if (step.kind === "lose") return [];
+  const copies = findKeptCopies(trace, before.values, after.values, step);
+  return formatMessages(step).map((line, at) => (copies[at] ? line + KEEPS_COPY : line));
+}
+
+/** Returns for each message of a step whether it is received from a mailbox that keeps a copy. */
+export function findKeptCopies(trace: Trace, before: readonly Datum[], after: readonly Datum[], step: TraceStep) {
   return step.messages.map((event) => {
-    const line = formatMessageLine(event);
-    if (event.kind !== "receive") return line;
+    if (event.kind !== "receive") return false;
     const box = formatMailbox(event.channel, event.key);
     const events = eventsOf(step, box);
     const remaining = countCopiesLeft(findMailbox(trace, before, box), findMailbox(trace, after, box), events);
-    return remaining > 0 && remaining === countRemoved(events) ? line + KEEPS_COPY : line;
+    return remaining > 0 && remaining === countRemoved(events);
   });
 }
 
@@ -144,10 +148,10 @@ function eventsOf(step: TraceStep, box: string): readonly MessageEvent[] {
   return step.messages.filter((event) => formatMailbox(event.channel, event.key) === box);
 }
 
-function findMailbox(trace: Trace, state: TraceState, box: string): Datum {
+function findMailbox(trace: Trace, values: readonly Datum[], box: string): Datum {
   for (const [slot, variable] of trace.variables.entries()) {
     if (variable.role !== "channel") continue;
-    const part = partsOf(variable, state.values[slot] ?? null, trace).find(({ path }) => path === box);
+    const part = partsOf(variable, values[slot] ?? null, trace).find(({ path }) => path === box);
     if (part !== undefined) return part.value;
   }
   return null;

@@ -11,7 +11,7 @@ import { formatAlternativeLines } from "./point-of-no-return.js";
 import { sanitize } from "./printable-text.js";
 import { formatShowLines } from "./show-lines.js";
 import { formatFixedLines, formatStateLines } from "./state.js";
-import { describeChanges } from "./state-changes.js";
+import { formatStateChanges, listChanges } from "./state-changes.js";
 import {
   formatActor,
   formatCalls,
@@ -304,7 +304,12 @@ function formatChanges(
   // The locals of calls have long names. As in its effects, the step's own process is left out.
   const hasScopes = trace.variables.some(({ scope }) => scope?.kind === "named");
   const own = hasScopes && step.kind === "label" ? `${formatActor(step)}.` : "";
-  const lines = describeChanges(trace, before, after, style, isHidden, own);
+  const lines = formatStateChanges(
+    listChanges(trace, before.values, after.values, step)
+      .filter(({ slot }) => !isHidden(slot))
+      .map((each) => (each.path.startsWith(own) ? { ...each, path: each.path.slice(own.length) } : each)),
+    style,
+  );
   if (!hasMessages && isSameDatum(before.values, after.values)) lines.push(style.faint("nothing changes"));
   return [...lines, ...formatShowLines(before, after, style, step.says ? "" : undefined)];
 }

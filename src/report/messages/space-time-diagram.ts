@@ -23,6 +23,8 @@ export interface Arrow {
   readonly kind: MessageEvent["kind"];
   readonly from: string;
   readonly to: string;
+  /** The name of the channel or variable, as in `Trace.variables`. */
+  readonly channel: string;
   readonly mailbox: string;
   readonly message: string;
   /** The message in few words, without the sender and the receiver. */
@@ -234,5 +236,6 @@ function arrowOf(
   const label = labelMessage(event.message, isAtEnd);
   const content = formatContent(event.message, isAtEnd);
   const mailbox = formatMailbox(event.channel, event.key);
-  return { kind, from, to, mailbox, message: formatDatum(event.message), label, content, isAddressed, sent, isKept };
+  const [{ channel }, text] = [event, formatDatum(event.message)];
+  return { kind, from, to, channel, mailbox, message: text, label, content, isAddressed, sent, isKept };
 }

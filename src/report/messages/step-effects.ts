@@ -6,8 +6,9 @@ import { hasForm, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { withSameKeys } from "../sparse-maps.js";
 import { partsOf } from "../state.js";
-import { findChanges, formatChange } from "../state-changes.js";
+import { findChanges } from "../state-changes.js";
 import { formatCalls } from "../step.js";
+import { formatDifference } from "../steps/differences.js";
 import { formatBrief, formatDatum } from "../values.js";
 import { keysOf } from "./diagram-actors.js";
 
@@ -173,7 +174,12 @@ function listChanges(trace: Trace, state: number, hidden: readonly number[], sin
     );
     return found.map((change) => {
       const path = variable.role === "local" ? localPath(change.path, shownName(variable)) : change.path;
-      return { path, place: change.path, before: change.before, text: formatEffect(path, change.before, change.after) };
+      return {
+        path,
+        place: change.path,
+        before: change.before ?? null,
+        text: formatEffect(path, change.before ?? null, change.after ?? null),
+      };
     });
   });
 }
@@ -200,6 +206,6 @@ function localPath(path: string, name: string): string {
 function formatEffect(path: string, before: Datum, after: Datum): string {
   const value = formatDatum(after);
   if (value.length <= MAX_VALUE) return `${path} := ${value}`;
-  const difference = formatChange({ path, before, after });
+  const difference = formatDifference({ before, after });
   return difference.length <= 2 * MAX_VALUE ? `${path}: ${difference}` : `changes ${path}`;
 }

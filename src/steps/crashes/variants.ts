@@ -1,6 +1,7 @@
 import type { CrashCaveatKind } from "../../engine/crash-caveat.js";
 import type { CrashVariant } from "../../engine/language.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
+import { recordAccesses } from "../../engine/step-accesses.js";
 import { withCrashChanged, withoutCrash } from "../../typed/ir/crashes.js";
 import type { Action, Expr, Statement, Variable } from "../../typed/ir/ir.js";
 import type { Model } from "../model.js";
@@ -68,7 +69,7 @@ function withoutAdded(trace: Trace): Trace {
   return { ...trace, variables: trace.variables.slice(0, -1), states };
 }
 
-function withoutAddedRead({ effects = [], ...step }: TraceStep): TraceStep {
-  const own = effects.filter((effect) => !effect.startsWith(`reads ${ADDED}`));
-  return own.length === 0 ? step : { ...step, effects: own };
+function withoutAddedRead({ effects = [], accesses = [], ...step }: TraceStep): TraceStep {
+  const all = accesses.map((access, at) => [access, effects[at]] as const);
+  return { ...step, ...recordAccesses(all.filter(([{ variable }]) => variable !== ADDED)) };
 }

@@ -59,6 +59,7 @@ export class Processes {
       const variable = { name, role: "variable", process: undefined } as const;
       const owner = this.#ownerOf(name);
       if (owner?.kind === "procedure") return { ...variable, procedure: owner.name };
+      if (owner !== undefined) return { ...variable, isLocal: true };
       if (name === "stack" && this.roleOf(name) === "control") return { ...variable, isStack: true };
       return name === "pc" && processes.length > 0 ? { ...variable, processes } : variable;
     });

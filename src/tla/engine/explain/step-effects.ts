@@ -1,6 +1,7 @@
 import type { Datum } from "../../../engine/datum.js";
 import { isFieldName, notationOf } from "../../../engine/notation.js";
 import type { TraceStep } from "../../../engine/result.js";
+import { recordAccesses, type WordedAccess } from "../../../engine/step-accesses.js";
 import type { Access } from "../../../engine/step-code.js";
 import { apply, fromDatum, kindOf, textOf, toDatum, tupleLength, type Value } from "../../values/index.js";
 import type { Machine } from "../machine.js";
@@ -31,7 +32,7 @@ export function effectsOf(
   processes: Processes,
   step: TraceStep,
   accesses: readonly Access[],
-): string[] {
+): Pick<TraceStep, "effects" | "accesses"> {
   const { heap } = machine;
   const self = JSON.stringify(
     step.process === undefined ? (step.arguments[0] ?? step.bindings[0]?.value) : step.process.self,
@@ -51,29 +52,31 @@ export function effectsOf(
   const hasInput = shared.some((read) => !uses.some(({ kind, path }) => kind === "write" && path === read.path));
   const stack = uses.find((use) => use.kind === "write" && use.name === "stack" && roleOf(use) === "control");
   const [depth = 0, nextDepth = 0] = [stack?.before, stack?.after].map((value) => value && tupleLength(heap, value));
-  return uses.flatMap((use, at) => {
+  const worded = uses.flatMap((use, at): WordedAccess[] => {
     const { kind, name, keys, path, before, after } = use;
     const role = roleOf(use);
     const place = role === "local" && JSON.stringify(keys[0]) === self ? formatPath(name, keys.slice(1)) : path;
     if (role === "control") return [];
+    const access = { kind, variable: name, keys };
     if (kind === "read") {
-      const hides = (other: Use, index: number): boolean =>
-        other.kind === "write" && (index < at ? isWithin(use, other) : other.path === path);
-      const isOmitted = (role === "local" && hasInput) || uses.some(hides);
-      const value = isOmitted ? undefined : brief(before);
-      return value === undefined ? [] : `reads ${place} = ${value}`;
+      const isAssigned = uses.some((other, index) => other.kind === "write" && index < at && isWithin(use, other));
+      if (isAssigned || (role === "local" && hasInput)) return [];
+      const value = uses.some((other) => other.kind === "write" && other.path === path) ? undefined : brief(before);
+      return [[access, value && `reads ${place} = ${value}`]];
     }
+    const summary = { ...access, isSummary: true } as const;
     if (name === "pc" && JSON.stringify(keys[0]) === self && keys.length <= 1 && isLabel(before) && isLabel(after))
-      return `${textOf(heap, before)} → ${textOf(heap, after)}`;
+      return [[summary, `${textOf(heap, before)} → ${textOf(heap, after)}`]];
     const value = keys.length === 0 && isSameShape(machine, use) ? undefined : brief(after);
-    if (value === undefined) return before === after ? [] : `changes ${path}`;
+    if (value === undefined) return [before === after ? [access] : [summary, `changes ${path}`]];
     // A procedure resets its variables when it is called, and when it returns.
     if (role === "local" && (value === "defaultInitValue" || nextDepth < depth)) return [];
-    if (before === after && role !== "local") return `${place} := ${value} (unchanged)`;
+    if (before === after && role !== "local") return [[access, `${place} := ${value} (unchanged)`]];
     const isScalar = before !== undefined && !["set", "function"].includes(kindOf(heap, before));
     const old = isScalar && shared.some((read) => read.path === path) ? brief(before) : undefined;
-    return `${place} := ${value}${old === undefined ? "" : ` (was ${old})`}`;
+    return [[access, `${place} := ${value}${old === undefined ? "" : ` (was ${old})`}`]];
   });
+  return recordAccesses(worded);
 }
 
 function useOf({ spec, heap, now, next }: Machine, { kind, slot, key, innerKeys = [] }: Access): Use {

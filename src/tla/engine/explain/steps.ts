@@ -185,7 +185,12 @@ export class StepDescriber {
     const used = this.#machine.spec.variables.filter((_, at) => accesses.some(({ slot }) => slot === at));
     const { arguments: values, dataArguments = [], process } = branch.step;
     const isAnonymous = values.length === dataArguments.length && process === undefined;
-    const step = { ...branch.step, effects, ...(isAnonymous && { variables: used.map(({ name }) => name) }) };
+    const step = {
+      ...branch.step,
+      effects: [],
+      ...effects,
+      ...(isAnonymous && { variables: used.map(({ name }) => name) }),
+    };
     return { ...branch, step };
   }
 

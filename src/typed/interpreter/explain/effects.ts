@@ -3,6 +3,8 @@ import { present } from "../../../base/present.js";
 import { isInside } from "../../../base/source.js";
 import { briefText, datumText, keyText } from "../../../engine/datum-text.js";
 import { isInternal, shownName } from "../../../engine/scopes.js";
+import { recordAccesses } from "../../../engine/step-accesses.js";
+import type { StepAccess } from "../../../engine/trace-step.js";
 import type { Expr, Model } from "../../ir/ir.js";
 import { toDatum } from "../../values/datum.js";
 import { same, type Value } from "../../values/value.js";
@@ -12,7 +14,7 @@ import { evaluate } from "../semantics/expressions.js";
 import type { Assignment, Frame, Place, Read } from "../semantics/frame.js";
 
 /*
- * Describes a branch by what it read and assigned. `report/messages/step-effects.ts` relies on these forms:
+ * Describes a branch by what it read and assigned. The texts have these forms:
  *
  *   reads number[1] = 0        a value from before the step
  *   j := 2                     the last assignment to a place
@@ -38,30 +40,57 @@ interface Effect<Use = Read | Assignment> {
   readonly lost?: Value | undefined;
 }
 
-export function describeEffects(frame: Frame, running: RunningProcess | undefined): readonly string[] {
+/** Returns the `accesses` of a step, and its `effects` if `hasTexts` is true. */
+export function describeEffects(frame: Frame, running: RunningProcess | undefined, hasTexts: boolean) {
   const names = new PlaceNames(frame.program.model, running);
   const { reads, writes } = selectUses(frame.accesses?.uses() ?? [], names, parametersIn(frame));
-  const texts: (readonly [at: number, text: string])[] = [];
+  const all: Effect[] = [...reads.values(), ...writes.values()].sort((one, other) => one.at - other.at);
+  const texts = hasTexts ? formatEffects(frame, reads, writes, names) : undefined;
+  const kept = all.filter((effect) => texts?.has(effect) || !names.isOwn(effect.use));
+  return recordAccesses(
+    kept.map((effect) => {
+      const { text, ...form } = texts?.get(effect) ?? {};
+      return [{ ...accessOf(effect, names), ...form }, text];
+    }),
+  );
+}
+
+function accessOf({ use, name }: Effect, names: PlaceNames): StepAccess {
+  const keys = use.path.map((part) => (typeof part === "string" ? { string: part } : toDatum(part)));
+  const source = use.kind === "write" ? sourceOf(use, name, names)?.join("") : undefined;
+  return { kind: use.kind, variable: present(names.model.variables[use.slot]).name, keys, ...(source && { source }) };
+}
+
+function formatEffects(
+  frame: Frame,
+  reads: Map<string, Effect<Read>>,
+  writes: ReadonlyMap<string, Effect<Assignment>>,
+  names: PlaceNames,
+) {
+  const texts = new Map<Effect, { readonly text: string; readonly isSummary?: true }>();
   for (const own of byVariable(writes.values())) {
-    const { use, at } = present(own[0]);
-    if (own.length > MAX_PARTS) texts.push([at, `changes ${names.variableOf(use)}`]);
-    else for (const write of own) texts.push([write.at, describeAssignment(write, reads, names)]);
+    const isMany = own.length > MAX_PARTS;
+    for (const write of isMany ? own.slice(0, 1) : own) {
+      const text = isMany ? undefined : describeAssignment(write, reads, names);
+      const place = isMany ? names.variableOf(write.use) : write.name;
+      texts.set(write, text === undefined ? { text: `changes ${place}`, isSummary: true } : { text });
+    }
   }
   // A process has assigned its own locals in earlier steps, so they are listed only if nothing else is.
   const shared = [...reads.values()].filter(({ use }) => !names.isOwn(use));
   const isIdle =
-    texts.length + shared.length === 0 && !frame.trail?.some((event) => "message" in event || "call" in event);
+    texts.size + shared.length === 0 && !frame.trail?.some((event) => "message" in event || "call" in event);
   for (const own of byVariable(isIdle ? reads.values() : shared)) {
     // The last read decides a quantifier that ends early.
     const omitted = own.length > MAX_PARTS ? own.splice(1, own.length - 2) : [];
-    for (const { use, name, at } of own) {
-      const value = shortText(use.value);
-      if (value !== undefined) texts.push([at, `reads ${name} ${names.isLabel(use) ? "at" : "="} ${value}`]);
+    for (const read of own) {
+      const value = shortText(read.use.value);
+      if (value) texts.set(read, { text: `reads ${read.name} ${names.isLabel(read.use) ? "at" : "="} ${value}` });
     }
     const [first] = omitted;
-    if (first) texts.push([first.at, `reads ${names.variableOf(first.use)} in ${omitted.length} more places`]);
+    if (first) texts.set(first, { text: `reads ${names.variableOf(first.use)} in ${omitted.length} more places` });
   }
-  return texts.sort(([one], [other]) => one - other).map(([, text]) => text);
+  return texts;
 }
 
 /** Names a part of a variable by the values of its keys: `forks[2]`. */
@@ -118,18 +147,16 @@ function byVariable<Each extends Effect>(effects: Iterable<Each>): Iterable<Each
   return groups.values();
 }
 
-/** Removes the read that the text includes from `reads`. */
+/** Removes the read that the text includes from `reads`. Undefined for a long value. */
 function describeAssignment(
   { use, name, lost }: Effect<Assignment>,
   reads: Map<string, Effect<Read>>,
   names: PlaceNames,
 ) {
   const value = shortText(use.value);
-  if (value === undefined) return `changes ${name}`;
-  const isHidden = use.lastRead && (names.isInternal(use.lastRead) || names.isOfCaller(use.lastRead, use.expr));
-  const offset = isHidden ? undefined : offsetOfCopy(use.expr, names.model);
-  const source = offset === undefined || use.lastRead === undefined ? name : present(names.along(use.lastRead).at(-1));
-  if (source !== name) {
+  if (value === undefined) return undefined;
+  const [source, offset] = sourceOf(use, name, names) ?? [];
+  if (source !== undefined) {
     if (same(reads.get(source)?.use.value ?? null, use.lastRead?.value ?? null)) reads.delete(source);
     return `${name} := ${source}${offset} (${value})`;
   }
@@ -137,6 +164,14 @@ function describeAssignment(
   const old = before === undefined || names.isOwn(use) ? undefined : shortText(before);
   reads.delete(name);
   return `${name} := ${value}${old === undefined ? "" : old === value ? " (unchanged)" : ` (was ${old})`}`;
+}
+
+/** Returns the other place that an assignment copies, and what it adds. */
+function sourceOf({ lastRead, expr }: Assignment, name: string, names: PlaceNames) {
+  if (lastRead === undefined || names.isInternal(lastRead) || names.isOfCaller(lastRead, expr)) return undefined;
+  const offset = offsetOfCopy(expr, names.model);
+  const source = offset === undefined ? name : present(names.along(lastRead).at(-1));
+  return source === name ? undefined : ([source, offset] as const);
 }
 
 /** Returns ` + 1` for `seen + 1`, an empty text for `seen`, and undefined if the expression is no such copy. */

@@ -93,13 +93,13 @@ export function describeStep(
 }
 
 function withEffects(step: TraceStep, frame: Frame, running: RunningProcess | undefined): TraceStep {
-  const effects = step.says === undefined ? describeEffects(frame, running) : [];
+  const effects = describeEffects(frame, running, step.says === undefined);
   const accesses = step.kind === "action" && step.arguments.length === 0 ? frame.accesses?.uses() : undefined;
   const slots = new Set(accesses?.map(({ slot }) => slot));
   const variables = frame.program.model.variables
     .filter((variable, slot) => slots.has(slot) && !isInternal(variable))
     .map(({ name }) => name);
-  return { ...step, ...(effects.length > 0 && { effects }), ...(variables.length > 0 && { variables }) };
+  return { ...step, ...effects, ...(variables.length > 0 && { variables }) };
 }
 
 export function bindingsIn(trail: readonly StepEvent[]): TraceStep["bindings"] {

@@ -1,0 +1,81 @@
+import type { Datum } from "../../engine/datum.js";
+import type { Trace, TraceStep, TraceVariable } from "../../engine/result.js";
+import { shownName } from "../../engine/scopes.js";
+import { hasForm, isEqual } from "../plain-data.js";
+import { sanitize } from "../printable-text.js";
+import { isSparseMap } from "../sparse-maps.js";
+import { partsOf } from "../state.js";
+import { entriesOf } from "../untyped-values.js";
+import { formatSelector } from "./differences.js";
+
+/** A variable, or a part of it. */
+export interface Place {
+  /** Index into `Trace.variables`. */
+  readonly slot: number;
+  /** As in `StepAccess.keys`. */
+  readonly keys: readonly Datum[];
+}
+
+export interface NamedPlace extends Place {
+  /** As the step names it: `jobs[1].status`, `j` for its own local, and `P(2).j` for that of another process. */
+  readonly place: string;
+  /** True if it belongs to the process that takes the step. */
+  readonly isLocal: boolean;
+}
+
+export function isWithin(inner: Place, outer: Place): boolean {
+  return inner.slot === outer.slot && outer.keys.every((key, at) => isEqual(key, inner.keys[at]));
+}
+
+export function isOverlapping(one: Place, other: Place): boolean {
+  return isWithin(one, other) || isWithin(other, one);
+}
+
+/** Undefined if the state has no such place. */
+export function valueAt(values: readonly Datum[], { slot, keys }: Place): Datum | undefined {
+  return keys.reduce(partAt, values[slot]);
+}
+
+function partAt(whole: Datum | undefined, key: Datum): Datum | undefined {
+  if (whole === undefined) return undefined;
+  if (hasForm(whole, "variant") && hasForm(key, "string"))
+    return whole.arguments?.[whole.fields?.indexOf(key.string) ?? -1];
+  const entry = entriesOf(whole).find(([each]) => isEqual(each, key));
+  return entry === undefined && isSparseMap(whole) ? null : entry?.[1];
+}
+
+/** False for channels, and for the labels, stacks and locals of processes. */
+export function isShared({ role, scope, isLocal, procedure, processes, isStack }: TraceVariable): boolean {
+  return role === "variable" && !(scope ?? isLocal ?? procedure ?? processes ?? isStack);
+}
+
+export function namePlace(trace: Trace, step: TraceStep, { slot, keys }: Place): NamedPlace {
+  const named = (start: string, skipped: number, isLocal: boolean): NamedPlace => {
+    return { slot, keys, place: start + keys.slice(skipped).map(formatSelector).join(""), isLocal };
+  };
+  const variable = trace.variables[slot];
+  if (variable === undefined) return named("", 0, false);
+  const name = sanitize(shownName(variable));
+  const [first] = keys;
+  if (step.process !== undefined && (variable.isLocal || variable.procedure !== undefined)) {
+    const self = variable.isLocal ? step.process.arguments[0] : step.process.self;
+    const isIndexed = self !== undefined && first !== undefined;
+    return isIndexed && !isEqual(first, self) ? named(name, 0, false) : named(name, isIndexed ? 1 : 0, true);
+  }
+  if (variable.role === "variable" || variable.role === "channel") return named(name, 0, false);
+  const [part] = partsOf(variable, first === undefined ? null : { function: [[first, null]] }, trace);
+  const isOwn = step.kind === "label" && step.name === variable.process && isEqual(part?.key, step.arguments[0]);
+  const start = isOwn && variable.role === "local" ? name.slice(sanitize(step.name).length + 1) : part?.path;
+  return named(start ?? name, part?.key === undefined ? 0 : 1, isOwn);
+}
+
+/** Returns the accesses of a step with their places. */
+export function accessesOf({ variables }: Trace, { accesses = [] }: TraceStep) {
+  return accesses.map((access) => ({ ...access, slot: variables.findIndex(({ name }) => name === access.variable) }));
+}
+
+/** Returns the values before and after the step with this index in a diagram. A failing step has none after it. */
+export function valuesAround({ states, loop }: Trace, state: number) {
+  const next = states[state] ?? (loop?.back && states[loop.start]);
+  return [states[state - 1]?.values ?? [], next?.values] as const;
+}

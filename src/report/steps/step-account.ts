@@ -1,0 +1,162 @@
+import type { Datum } from "../../engine/datum.js";
+import type { Trace, TraceStep } from "../../engine/result.js";
+import type { CallEvent } from "../../engine/trace-step.js";
+import type { Arrow, DiagramStep, SpaceTimeDiagram } from "../messages/space-time-diagram.js";
+import { isEqual } from "../plain-data.js";
+import { sanitize } from "../printable-text.js";
+import { listChanges, type StateChange } from "../state-changes.js";
+import { findKeptCopies } from "../step.js";
+import { isCompound } from "../untyped-values.js";
+import {
+  accessesOf,
+  isOverlapping,
+  isWithin,
+  type NamedPlace,
+  namePlace,
+  type Place,
+  valueAt,
+  valuesAround,
+} from "./places.js";
+import { findRaces, type Race } from "./races.js";
+
+/** What a step did, as data. Every view of a trace words its steps from this. Names are in the current language. */
+export interface StepAccount {
+  readonly step: TraceStep;
+  /** Undefined for the loss of a message. */
+  readonly participant: string | undefined;
+  readonly sentence: string | undefined;
+  /** Without the places that the step overwrites, and the variables that hold messages. */
+  readonly reads: readonly StepRead[];
+  /** The differences of the two states that neither the name nor the messages show, then writes that change nothing. */
+  readonly changes: readonly StepChange[];
+  readonly messages: readonly StepMessage[];
+  readonly calls: readonly CallEvent[];
+  readonly races: readonly Race[];
+  /** The reads and assignments in the engine's words. No state has the values that a failing step has assigned. */
+  readonly effects: readonly StepEffect[];
+  readonly isFailing: boolean;
+  /** What to add to the index of a step to get its number: `Trace.omitted`. */
+  readonly omitted: number;
+}
+
+export interface StepRead extends NamedPlace {
+  readonly value: Datum;
+  /** True if the place is a process, and the value its label. */
+  readonly isLabel: boolean;
+}
+
+export interface StepChange extends NamedPlace, StateChange {
+  readonly variable: string;
+  /** The expression that the step has copied: `got + 1`. */
+  readonly source: string | undefined;
+  /** True for a write that leaves the value as it is. */
+  readonly isIdle: boolean;
+}
+
+export interface StepMessage extends Arrow {
+  /** True if the spec keeps it in a variable that is no channel. */
+  readonly isInVariable: boolean;
+  /** True if it is received from a duplicating channel, which keeps a copy. */
+  readonly hasCopy: boolean;
+}
+
+export interface StepEffect {
+  /** A `summary` is a write whose text lacks the value. */
+  readonly kind: "read" | "assignment" | "summary";
+  readonly text: string;
+  /** Undefined in a stored trace without `accesses`. */
+  readonly target: Place | undefined;
+}
+
+/** Returns the accounts of all steps, indexed like `diagram.steps`. */
+export function accountsOf(trace: Trace, diagram: SpaceTimeDiagram): readonly (StepAccount | undefined)[] {
+  const accountAt = lazyAccountsOf(trace, diagram);
+  return diagram.steps.map((_, state) => accountAt(state));
+}
+
+export type LazyAccounts = (state: number) => StepAccount | undefined;
+
+/** Like `accountsOf`, for a view that shows few steps of a long trace. */
+export function lazyAccountsOf(trace: Trace, diagram: SpaceTimeDiagram): LazyAccounts {
+  const races = findRaces(trace, diagram);
+  return (state) => {
+    const taken = diagram.steps[state];
+    return taken && { ...accountOf(trace, state, taken, diagram.slots), races: races[state] ?? [] };
+  };
+}
+
+function accountOf(trace: Trace, state: number, { step, actor, arrows }: DiagramStep, slots: readonly number[]) {
+  const [before, after] = valuesAround(trace, state);
+  const copies = after === undefined ? [] : findKeptCopies(trace, before, after, step);
+  const messages = arrows.map((arrow, at): StepMessage => {
+    return { ...arrow, isInVariable: at >= step.messages.length, hasCopy: copies[at] === true };
+  });
+  const messagesIn = ({ slot }: Place): readonly StepMessage[] =>
+    slots.includes(slot) ? messages.filter(({ channel }) => channel === trace.variables[slot]?.name) : [];
+  // A message is an element of a collection, or a key of a bag.
+  const isMessage = (change: StepChange): boolean =>
+    messagesIn(change).some(({ isKept }) => !isKept) &&
+    [change.before, change.after, ...change.keys].some((value) => value === undefined || isCompound(value));
+  return {
+    step,
+    participant: actor,
+    sentence: step.says && sanitize(step.says),
+    reads: readsOf(trace, step, before).filter((read) => messagesIn(read).length === 0),
+    changes: after === undefined ? [] : changesOf(trace, step, before, after).filter((change) => !isMessage(change)),
+    messages,
+    calls: step.calls ?? [],
+    effects: effectsOf(trace, step).filter(({ target }) => target === undefined || messagesIn(target).length === 0),
+    isFailing: after === undefined,
+    omitted: trace.omitted ?? 0,
+  };
+}
+
+function readsOf(trace: Trace, step: TraceStep, before: readonly Datum[]): StepRead[] {
+  const accesses = accessesOf(trace, step);
+  const isOverwritten = (read: Place): boolean =>
+    accesses.some(({ kind, slot, keys }) => kind === "write" && slot === read.slot && isEqual(keys, read.keys));
+  return accesses.flatMap((read) => {
+    const value = isOverwritten(read) ? undefined : valueAt(before, read);
+    const isLabel = trace.variables[read.slot]?.role === "pc";
+    return value === undefined ? [] : { ...namePlace(trace, step, read), value, isLabel };
+  });
+}
+
+function changesOf(trace: Trace, step: TraceStep, before: readonly Datum[], after: readonly Datum[]): StepChange[] {
+  const writes = accessesOf(trace, step).filter(({ kind }) => kind === "write");
+  const changes = listChanges(trace, before, after, step);
+  const idle = writes.flatMap(({ slot, keys }): StateChange[] => {
+    const [place, variable] = [{ slot, keys }, trace.variables[slot]];
+
+    if (variable?.scope?.labels.includes(step.to ?? "") === false) return [];
+    if (changes.some((change) => isOverlapping(change, place))) return [];
+    const value = valueAt(before, place);
+    if (value === undefined || !isEqual(value, valueAt(after, place))) return [];
+    return [{ ...place, path: namePlace(trace, step, place).place, before: value, after: value }];
+  });
+  return [...changes, ...idle].map((change, at) => {
+    const source = writes.find((write) => isWithin(write, change) && isWithin(change, write))?.source;
+    return {
+      ...change,
+      ...namePlace(trace, step, change),
+      variable: namePlace(trace, step, { slot: change.slot, keys: [] }).place,
+      source: source && sanitize(source),
+      isIdle: at >= changes.length,
+    };
+  });
+}
+
+function effectsOf(trace: Trace, step: TraceStep): StepEffect[] {
+  const accesses = accessesOf(trace, step);
+  return (step.effects ?? []).map(sanitize).map((text, at) => {
+    const target = accesses[at];
+    if (target === undefined) return { kind: kindOfStoredEffect(text), text, target };
+    return { kind: target.kind === "read" ? "read" : target.isSummary ? "summary" : "assignment", text, target };
+  });
+}
+
+/** Earlier releases stored only the texts. A variable can be named `reads`. */
+function kindOfStoredEffect(text: string): StepEffect["kind"] {
+  if (/^reads (?!:=)/.test(text)) return "read";
+  return text.includes(" := ") ? "assignment" : "summary";
+}

@@ -1,0 +1,164 @@
+import { type Arrow, SYSTEM } from "../messages/space-time-diagram.js";
+import { joinWords, pluralize } from "../phrases.js";
+import { groupBy, hasForm, isEqual } from "../plain-data.js";
+import { sanitize } from "../printable-text.js";
+import { formatCalls } from "../step.js";
+import { formatBrief, formatDatum } from "../values.js";
+import { formatDifference, formatSelector, isShort } from "./differences.js";
+import { isWithin } from "./places.js";
+import type { StepAccount, StepChange, StepMessage } from "./step-account.js";
+
+/** One thing that a step did. */
+export interface Phrase {
+  readonly kind: "receive" | "lose" | "read" | "change" | "local" | "call" | "send" | "race";
+  readonly text: string;
+  /** Present for a message that the spec keeps in a variable. The text names that variable. */
+  readonly isInVariable?: true;
+}
+
+/** About the most characters of a value. */
+const MAX_VALUE = 60;
+const MAX_READS = 6;
+/** Further changes of one variable are counted. */
+const MAX_PARTS = 12;
+
+/** PlusCal's value of a variable that has none yet. */
+const UNASSIGNED = { variant: "defaultInitValue" };
+
+/** Returns all phrases of a step in reading order, to be joined by `; `. */
+export function phrasesOf(account: StepAccount): readonly Phrase[] {
+  const messages = messagePhrasesOf(account, (sent) => ` (step ${sent + account.omitted})`);
+  const ofKind = (kind: Phrase["kind"], texts: readonly string[]) => texts.map((text) => ({ kind, text }));
+  const unfinished = account.effects.flatMap(({ kind, text }) => (account.isFailing && kind !== "read" ? text : []));
+  return [
+    ...messages.filter(({ kind }) => kind !== "send"),
+    ...ofKind("read", formatReads(account)),
+    ...changePhrasesOf(account),
+    ...ofKind("change", unfinished),
+    ...messages.filter(({ kind }) => kind === "send"),
+    ...ofKind("call", formatCalls(account.step)),
+    ...ofKind("race", formatRaces(account)),
+  ];
+}
+
+/** Returns the phrases of a step's row. A sentence stands for the reads, locals and calls. */
+export function rowPhrasesOf(account: StepAccount): readonly Phrase[] {
+  return phrasesOf(account).filter((phrase) => !account.sentence || isBesideSentence(phrase));
+}
+
+export function isBesideSentence({ kind }: Phrase): boolean {
+  return kind !== "read" && kind !== "local" && kind !== "call";
+}
+
+/** Returns no text, or one: `steps 2 and 5 read registry before this write`. */
+export function formatRaces({ races, omitted }: StepAccount, quote = (place: string) => place): string[] {
+  const places = [...groupBy(races, ({ place }) => place)].map(([place, own]) => {
+    const numbers = own.map(({ state }) => String(state + omitted));
+    return { place: quote(place), readers: `${own.length === 1 ? "step" : "steps"} ${joinWords(abridge(numbers))}` };
+  });
+  const clauses = [...groupBy(places, ({ readers }) => readers)].map(
+    ([readers, own]) => `${readers} read ${joinWords(abridge(own.map(({ place }) => place)))}`,
+  );
+  return clauses.length === 0 ? [] : [`${clauses.join(", and ")} before this write`];
+}
+
+function abridge(texts: readonly string[]): readonly string[] {
+  return texts.length <= MAX_READS ? texts : [...texts.slice(0, MAX_READS - 1), `${texts.length - MAX_READS + 1} more`];
+}
+
+function formatReads({ step, reads, changes, effects }: StepAccount): string[] {
+  if (step.accesses === undefined) return effects.flatMap(({ kind, text }) => (kind === "read" ? text : []));
+  const short = reads.filter((read) => isShort(read.value) && !changes.some((change) => isWithin(read, change)));
+  const all = short.filter((read) => !short.some((outer) => isWithin(read, outer) && !isWithin(outer, read)));
+  // Each variable gets its turn. Its last read decides a quantifier that ends early.
+  const ranked = [...groupBy(all, ({ slot }) => String(slot)).values()]
+    .flatMap((own) => own.map((read, at) => ({ read, rank: own.length - at })))
+    .sort((one, other) => one.rank - other.rank);
+  const kept = new Set(ranked.slice(0, MAX_READS).map(({ read }) => read));
+  const texts = all
+    .filter((read) => kept.has(read))
+    .map(({ place, value, isLabel }) => `${place} ${isLabel ? "at" : "="} ${formatDatum(value)}`);
+  if (all.length > kept.size) texts.push(`${all.length - kept.size} more`);
+  return texts.length === 0 ? [] : [`reads ${joinWords(texts)}`];
+}
+
+function changePhrasesOf(account: StepAccount): Phrase[] {
+  const isNews = ({ isLocal, isIdle, source, after }: StepChange): boolean =>
+    !isLocal || (isIdle ? source !== undefined : !isEqual(after, UNASSIGNED));
+  const byVariable = groupBy(account.changes.filter(isNews), ({ slot }) => String(slot));
+  return [...byVariable.values()].flatMap((all) => {
+    const listed = all.length > MAX_PARTS ? all.slice(0, MAX_PARTS - 2) : all;
+    let previous: StepChange | undefined;
+    const nameOf = (change: StepChange): string => {
+      const name = formatPlaceAfter(previous, change);
+      previous = change;
+      return name;
+    };
+    const equal = groupBy(listed, (change) => formatValues(change, account));
+    const texts = [...equal].map(([values, own]) => own.map(nameOf).join(", ") + values);
+    if (listed !== all)
+      texts.push(`writes ${pluralize(all.length - listed.length, "more part")} of ${all[0].variable}`);
+    return texts.map((text): Phrase => ({ kind: all[0].isLocal ? "local" : "change", text }));
+  });
+}
+
+/** A further field of the same record has only its own name: `.owner`. */
+function formatPlaceAfter(previous: StepChange | undefined, { keys, place }: StepChange): string {
+  const last = keys.at(-1);
+  const isSibling = keys.length > 1 && isEqual(previous?.keys.slice(0, -1), keys.slice(0, -1));
+  return isSibling && hasForm(last, "string") ? formatSelector(last) : place;
+}
+
+/** Formats what follows the place: `: 1 → 1 (from got + 1)`. */
+function formatValues(change: StepChange, { sentence, reads }: StepAccount): string {
+  const { source, before, after = null, isNew, isIdle, isLocal } = change;
+  const isObvious = sentence ? !isIdle : reads.some(({ place }) => place === source);
+  const origin = source === undefined || isObvious ? "" : ` (from ${source})`;
+  if (isNew || (isLocal && isEqual(before, UNASSIGNED))) return ` = ${formatBrief(after, MAX_VALUE)}${origin}`;
+  return `: ${formatDifference(change, MAX_VALUE)}${origin}`;
+}
+
+export interface MessagePhrase extends Phrase {
+  /** Its messages, as indices into `StepAccount.messages`. */
+  readonly arrows: readonly number[];
+}
+
+/** Returns what a step receives and loses, then what it sends. `formatSent` gets the index of the sending step. */
+export function messagePhrasesOf(
+  { step, messages }: StepAccount,
+  formatSent: (state: number) => string,
+): MessagePhrase[] {
+  // The name of a `lose` step includes its message.
+  if (step.kind === "lose") return [];
+  const all = messages.map((message, at) => ({ ...message, at }));
+  const incoming = all.filter(({ kind }) => kind !== "send").map((message) => [message] as const);
+  const outgoing = groupBy(
+    all.filter(({ kind }) => kind === "send"),
+    ({ content, channel, isInVariable }) => (isInVariable ? `${channel} ${content}` : content),
+  );
+  return [...incoming, ...outgoing.values()].map((equal) => {
+    const [{ kind, content, sent, hasCopy, isInVariable }] = equal;
+    const since = kind === "send" || sent === undefined ? "" : formatSent(sent - 1);
+    const text = `${kind}s ${content} ${formatEnds(equal)}${since}${hasCopy ? ", and a copy stays" : ""}`;
+    return { kind, text, arrows: equal.map(({ at }) => at), ...(isInVariable && { isInVariable }) };
+  });
+}
+
+/** `from 1`, `to A and B in msgs`. The mailbox stands for an end that is no known participant. */
+export function formatEnds(equal: readonly [StepMessage, ...StepMessage[]]): string {
+  const [first] = equal;
+  const { kind, from, mailbox, channel, isInVariable } = first;
+  const ends = kind === "send" ? equal.map(receiverOf) : [isNamed(from) ? from : mailbox];
+  const variable = isInVariable && !ends.includes(mailbox) ? ` in ${sanitize(channel)}` : "";
+  const target = kind === "lose" && first.isAddressed && isNamed(first.to) ? ` to ${first.to}` : "";
+  return `${kind === "send" ? "to" : "from"} ${joinWords(ends)}${target}${variable}`;
+}
+
+function receiverOf({ to, mailbox, isAddressed }: Arrow): string {
+  return isAddressed && isNamed(to) ? to : mailbox;
+}
+
+/** False also for a group of actions, which would read like several participants: `Expire, Grant`. */
+function isNamed(participant: string): boolean {
+  return participant !== SYSTEM && !/^[^(]*, /.test(participant);
+}
