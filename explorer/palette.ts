@@ -9,6 +9,7 @@ export const PALETTE: Palette = {
   muted: "var(--muted)",
   bad: "var(--bad)",
   badSoft: "var(--bad-soft)",
+  race: "var(--race)",
   mark: "var(--marked)",
   markSoft: "var(--marked-soft)",
   onMark: "var(--on-marked)",

@@ -1,4 +1,3 @@
-import type { Causality } from "everystep";
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { Layout } from "../../src/pictures/space-time/layout.js";
 import { layoutUntil } from "../../src/pictures/space-time/moment.js";
@@ -11,7 +10,6 @@ const MOTION_MS = 600;
 
 interface LanesProps {
   readonly layout: Layout;
-  readonly causality: Causality;
   /** By event; empty unless the user points at one. */
   readonly relations: readonly (Relation | undefined)[];
   /** The y down to which the run is drawn. Default: all of it. */
@@ -19,7 +17,7 @@ interface LanesProps {
 }
 
 /** The lanes of a diagram with their bands, events and arrows. */
-export function Lanes({ layout, causality, relations, until }: LanesProps) {
+export function Lanes({ layout, relations, until }: LanesProps) {
   const now = useDescent(until ?? Infinity);
   // Preact skips these elements while only the causal marks change.
   const drawn = useMemo(() => {
@@ -33,14 +31,14 @@ export function Lanes({ layout, causality, relations, until }: LanesProps) {
   return (
     <svg class="lanes" width={layout.numbersX} height={layout.height} aria-hidden="true">
       {drawn.lanes}
-      {causality.arrows.map((arrow, at) => (
+      {layout.arrows.map((arrow, at) => (
         <g key={at} class={relations.length === 0 || isOnCausalPath(arrow, relations) ? undefined : "concurrent"}>
           {drawn.arrows[at]}
         </g>
       ))}
-      {layout.rows.slice(1).map(({ last }, at) => (
-        <g key={last} class={relations[last]}>
-          {drawn.events[at]}
+      {drawn.events.map((event, at) => (
+        <g key={at} class={relations[at]}>
+          {event}
         </g>
       ))}
     </svg>

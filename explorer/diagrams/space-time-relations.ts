@@ -15,7 +15,10 @@ export function relationsOf(causality: Causality, selected: number): readonly (R
 }
 
 /** True if the arrow is on a causal path to or from the selected event. */
-export function isOnCausalPath({ from, to }: CausalArrow, relations: readonly (Relation | undefined)[]): boolean {
+export function isOnCausalPath(
+  { from, to }: Pick<CausalArrow, "from" | "to">,
+  relations: readonly (Relation | undefined)[],
+): boolean {
   const ends = [from, to].map((end) => (end === undefined ? undefined : relations[end]));
   return (
     ends.every((end) => end === "before" || end === "selected") ||

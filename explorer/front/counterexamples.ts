@@ -14,18 +14,18 @@ import { drawTrace } from "./drawing.js";
 const SPECS = import.meta.glob<string>("../../specs/**/*.steps", { query: "?raw", import: "default", eager: true });
 /** Each row has room for its sentence. The high one parts the two orders of the commander. */
 const PLAYER_ROWS = [undefined, ...[10, 22, 124, 40].map((above) => ({ above, below: 28 }))];
-const PLAYER_ROOM = { width: 410, rows: PLAYER_ROWS, isBare: true };
-const CARD_ROOM = { width: 380, height: 340, isBare: true };
+const PLAYER_ROOM = { width: 410, rows: PLAYER_ROWS };
+const CARD_ROOM = { width: 380, height: 440 };
 /** With these, a trace of two steps fills its card. */
 const HIGH_ROWS = [undefined, { above: 50, below: 90 }, { above: 70, below: 70 }];
 
 /** Returns the whole trace of the generals, with the layout from which player.ts draws earlier moments. */
 export async function formatPlayer(): Promise<string> {
   const story = await findCounterexample(GENERALS.failing);
-  const layout = layOut(story, PLAYER_ROOM);
-  const sentences = layout.rows.slice(1).map(({ y, last }) => {
+  const layout = layOut(withoutWords(story), PLAYER_ROOM);
+  const sentences = layout.rows.slice(1).map(({ y }, event) => {
     const top = (100 * (layout.headerHeight + y)) / (layout.headerHeight + layout.height);
-    return `<li style="top: ${top.toFixed(1)}%">${escapeXml(story.sentences[last] ?? "")}</li>`;
+    return `<li style="top: ${top.toFixed(1)}%">${escapeXml(story.sentences[event] ?? "")}</li>`;
   });
   const layers = ["future", "past"].map((name) => group(name, [drawTrace(layout)]));
   return `<div class="diagram" data-layout="${escapeXml(JSON.stringify(layout))}">
@@ -37,7 +37,7 @@ export async function formatCard({ title, origin, fault, failing, proof, page }:
   // A card has no room for the labels of reads and writes.
   const arrows = story.causality.arrows.map((arrow) => (arrow.access ? { ...arrow, label: "" } : arrow));
   const room = story.sentences.length > 2 ? CARD_ROOM : { ...CARD_ROOM, rows: HIGH_ROWS };
-  const layout = layOut({ ...story, causality: { ...story.causality, arrows } }, room);
+  const layout = layOut({ ...withoutWords(story), causality: { ...story.causality, arrows } }, room);
   return `<li class="card">
     ${formatSvg(story, layout, [drawTrace(layout)])}
     <h3>${title}</h3><p class="origin">${origin}</p><p>${fault}</p>
@@ -51,8 +51,12 @@ async function findCounterexample(path: string): Promise<Story> {
   const figure = model && figureOf(await check(model));
   if (model === undefined || figure?.violated === undefined)
     throw new Error(`The front page shows a counterexample of ${path}, but its first model has none.`);
-  // These diagrams have no text that could say which part of the claim changes.
-  return { ...storyOf(figure.trace, model, figure), changes: undefined };
+  return storyOf(figure.trace, model, figure);
+}
+
+/** Keeps what stands on the lanes. */
+function withoutWords({ causality, sentences, bands, marks }: Story): Story {
+  return { causality, sentences: sentences.map(() => ""), bands, marks };
 }
 
 function formatSvg({ failure }: Story, layout: Layout, body: readonly Shape[]): string {

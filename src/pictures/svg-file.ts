@@ -1,5 +1,5 @@
 import { escapeXml } from "../report/printable-text.js";
-import { type Layout, layOut, type Story } from "./space-time/layout.js";
+import { type Form, type Layout, layOut, type Story } from "./space-time/layout.js";
 import {
   drawArrow,
   drawEvent,
@@ -24,6 +24,7 @@ export const PALETTE: Palette = {
   muted: "#566071",
   bad: "#b3261e",
   badSoft: "#fdeceb",
+  race: "#ad4a00",
   mark: "#ffd84d",
   markSoft: "#fff8d9",
   onMark: "#1a2029",
@@ -40,7 +41,7 @@ const ROOM = { width: 1000, height: 460 };
 const [LANE, ARROW] = [190, 56];
 /** With its title and legend, a diagram of this height fits a screen of 720 pixels. */
 const MAX_HEIGHT = 580;
-const MIN_WIDTH = 600;
+const [MIN_WIDTH, NARROW_WIDTH] = [600, 760];
 
 /** Returns an SVG document with a title, the paragraphs of a caption, the diagram and its legend. */
 export function formatStorySvg(story: Story, title: string, captions: readonly string[]): string {
@@ -49,7 +50,7 @@ export function formatStorySvg(story: Story, title: string, captions: readonly s
   const [heading, caption] = [wrap([title], TITLE, width), wrap(captions, CAPTION, width)];
   const headerTop = heading.height + caption.height + 16;
   const bodyTop = headerTop + layout.headerHeight;
-  const legend = drawLegendLines(story, width);
+  const legend = drawLegendLines(story, layout.form, width);
   const legendTop = bodyTop + layout.height + 10;
   const shapes = [
     ...drawText(heading, 0, 0, PALETTE.text),
@@ -60,18 +61,15 @@ export function formatStorySvg(story: Story, title: string, captions: readonly s
   return formatDocument(shapes, width, legendTop + legend.height, title);
 }
 
-/** A diagram that is too high is tightened, if it then fits with whole sentences. */
 function layOutForFile(story: Story): Layout {
   const { columns, arrows } = story.causality;
-  const room = {
-    width: Math.max(ROOM.width, LANE * (columns.length + 1)),
-    height: Math.max(ROOM.height, Math.min(MAX_HEIGHT, ARROW * Math.min(arrows.length, story.sentences.length))),
-  };
-  const fits = ({ headerHeight, height }: Layout): boolean => headerHeight + height <= MAX_HEIGHT;
-  const plain = layOut(story, room);
-  if (fits(plain) || plain.rows.length * LEGEND.lineHeight > MAX_HEIGHT) return plain;
-  const tight = layOut(story, { ...room, height: MAX_HEIGHT, isTight: true });
-  return fits(tight) && !tight.rows.some(({ sentence }) => sentence.lines[0]?.endsWith("…")) ? tight : plain;
+  const width = Math.max(ROOM.width, LANE * (columns.length + 1));
+  const least = Math.max(ROOM.height, Math.min(MAX_HEIGHT, ARROW * Math.min(arrows.length, story.sentences.length)));
+  for (const height of [least, MAX_HEIGHT]) {
+    const layout = layOut(story, { width, height });
+    if (layout.form === "wide") return layout;
+  }
+  return layOut(story, { width: Math.max(NARROW_WIDTH, MIN_WIDTH + 22 * columns.length) }, "narrow");
 }
 
 /** Returns an SVG document with a margin around shapes of this size. */
@@ -92,11 +90,10 @@ export function formatDocument(shapes: readonly Shape[], width: number, height: 
 export function drawDiagram(layout: Layout, palette: Palette, width = layout.width): readonly Shape[] {
   const rows = layout.rows.map((row, at, { length }) => {
     const isFailure = layout.isFailure && at === length - 1;
-    const fill = isFailure ? palette.badSoft : row.emphasis === "marked" ? palette.markSoft : undefined;
+    const fill = isFailure ? palette.badSoft : row.isMarked ? palette.markSoft : undefined;
     const look = fill ? { fill } : { fill: palette.hover, "fill-opacity": 0.35 * (at % 2) };
     const ground: Shape = { tag: "rect", attributes: { y: row.top, width, height: row.bottom - row.top, ...look } };
-    const title: readonly Shape[] = row.whole ? [{ tag: "title", attributes: {}, content: row.whole }] : [];
-    return group("row", [...title, ground, ...drawRowText(row, layout, palette)]);
+    return group("row", [ground, ...drawRowText(row, layout, palette)]);
   });
   return [
     group("header", drawHeader(layout, palette)),
@@ -111,11 +108,12 @@ export function drawDiagram(layout: Layout, palette: Palette, width = layout.wid
 
 export function drawLegendLines(
   story: Story,
+  form: Form,
   width: number,
   palette = PALETTE,
 ): { readonly shapes: readonly Shape[]; readonly height: number } {
   let [x, y] = [0, 0];
-  const shapes = drawLegend(story, palette).map(({ text, sample, width: start }) => {
+  const shapes = drawLegend(story, form, palette).map(({ text, sample, width: start }) => {
     const meaning = wrap([text], LEGEND, width);
     const own = start + 6 + meaning.width;
     if (x + own > width) [x, y] = [0, y + LEGEND.lineHeight];
@@ -134,6 +132,8 @@ export function moved(name: string, x: number, y: number, shapes: readonly Shape
 export function formatShape({ tag, attributes, content }: Shape): string {
   const pairs = Object.entries(attributes).map(([name, value]) => ` ${name}="${escapeXml(String(value))}"`);
   if (content === undefined) return `<${tag}${pairs.join("")}/>`;
-  const inner = typeof content === "string" ? escapeXml(content) : `\n${content.map(formatShape).join("\n")}\n`;
+  // Within a text, a line break would be drawn as a space.
+  const gap = tag === "text" ? "" : "\n";
+  const inner = typeof content === "string" ? escapeXml(content) : ["", ...content.map(formatShape), ""].join(gap);
   return `<${tag}${pairs.join("")}>${inner}</${tag}>`;
 }

@@ -32,7 +32,7 @@ const WIDTHS: ReadonlyMap<string, number> = new Map(
     "$0123456789ESbdghnpqu{}": 0.64,
     KABCRVXZ: 0.7,
     "UHN&DGOQ": 0.79,
-    "w#+<=>^~M→←✗↺": 0.87,
+    "w#+<=>^~M→←✗↺−": 0.87,
     "%m@W…◆": 1,
   }).flatMap(([characters, width]) => [...characters].map((character) => [character, width] as const)),
 );
@@ -59,6 +59,44 @@ export function wrap(paragraphs: readonly string[], font: Font, width: number): 
   const lines = paragraphs.flatMap((paragraph) => wrapParagraph(sanitize(paragraph), font, width));
   const widest = lines.reduce((most, line) => Math.max(most, measure(line, font)), 0);
   return { lines, font, width: Math.ceil(widest), height: lines.length * font.lineHeight };
+}
+
+/** A piece of a paragraph in one font. */
+export interface Run {
+  readonly text: string;
+  readonly font: Font;
+}
+
+export interface Flow<Each extends Run> {
+  readonly lines: readonly { readonly runs: readonly Each[]; readonly height: number }[];
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Between two runs on a line, besides a space. */
+export const RUN_GAP = 4;
+
+/** Breaks paragraphs into lines of at most this width. A run is broken only if it is longer than a line. */
+export function flow<Each extends Run>(paragraphs: readonly (readonly Each[])[], width: number): Flow<Each> {
+  const lines: { readonly runs: Each[]; height: number }[] = [];
+  let widest = 0;
+  for (const paragraph of paragraphs) {
+    let used = Number.POSITIVE_INFINITY;
+    for (const run of paragraph.filter(({ text }) => text.trim() !== "")) {
+      const [text, { font }] = [sanitize(run.text), run];
+      const words = measure(text, font) <= width ? [text] : wordsOf(text, font, width, width);
+      for (const [at, word] of words.entries()) {
+        const [line, own] = [lines.at(-1), measure(word, font)];
+        used += measure(" ", font) + (at === 0 ? RUN_GAP : 0) + own;
+        if (line === undefined || used > width) {
+          lines.push({ runs: [{ ...run, text: word }], height: font.lineHeight });
+          used = own;
+        } else line.runs.push({ ...run, text: at === 0 ? word : `${line.runs.pop()?.text} ${word}` });
+        widest = Math.max(widest, used);
+      }
+    }
+  }
+  return { lines, width: Math.ceil(widest), height: lines.reduce((sum, { height }) => sum + height, 0) };
 }
 
 /** Like `wrap`, but as narrow as the same number of lines allows. */
@@ -105,13 +143,14 @@ const BRACKETS = /[[({](?:[^[\](){}]|[[({][^[\](){}]{0,20}[\])}]){0,20}[\])}]/g;
 /** Stands for a space within brackets. A sanitized text has no such character. */
 const GLUE = "\0";
 
-/** A short quotation, `not granted`, `log := [1, 2]`, `flag[0] = false`, `time: 3`, `term 1,`, or a single word. */
+/** A short quotation, `not granted`, `log := [1, 2]`, `flag[0] = false`, `0 → 1`, `time: 3`, `term 1,`, or a word. */
 const PHRASE = new RegExp(
   [
     /“[^”]{1,40}”[^ ]*/,
     /not [^ ]+/,
     /[^ ]+ [:=]?= (?:[[{][^\]}]{0,40}[\]}][^ ]*|[^ ]+)/,
-    /[^ ]+: [^ “]{1,8}(?![^ ])/,
+    /[^ ]+ (?:→|\|->) [^ ]+/,
+    /[^ ]+: [^ “]{1,8}(?![^ ]| →)/,
     /\w+ (?:[a-z]?\d+|\[\])(?:,(?= )|$)/,
     /[^ ]+/,
   ]
@@ -121,8 +160,7 @@ const PHRASE = new RegExp(
 );
 
 /** A phrase counts as one word if it fits a line, and so do brackets. A sign of equality stays with its left side. */
-function wordsOf(text: string, font: Font, width: number): readonly string[] {
-  const longest = Math.max(width, LONGEST_WORD * font.size);
+function wordsOf(text: string, font: Font, width: number, longest = Math.max(width, LONGEST_WORD * font.size)) {
   const glued = text.replace(BRACKETS, (brackets) => brackets.replaceAll(" ", GLUE));
   const unglue = (words: string): string => words.replaceAll(GLUE, " ");
   const split = (words: string): readonly string[] =>

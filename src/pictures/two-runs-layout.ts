@@ -1,6 +1,6 @@
 import { present } from "../base/present.js";
 import type { RunRow } from "../explore/two-runs.js";
-import { type Layout, layOut, type Story } from "./space-time/layout.js";
+import { type Form, type Layout, layOut, type Story } from "./space-time/layout.js";
 import type { Extent, Row } from "./space-time/parts.js";
 
 /*
@@ -32,6 +32,7 @@ export function alignRuns(
 ): AlignedRuns {
   const shared = least.map((extent) => ({ ...extent }));
   const heightOf = (): number => shared.reduce((sum, { above, below }) => sum + above + below, 0);
+  const form = stories.every((story) => layOut(story, { width: room.width }).form === "wide") ? "wide" : "narrow";
   const layOutAll = () =>
     stories.map((story, side) =>
       layOutRun(
@@ -39,6 +40,7 @@ export function alignRuns(
         pairs.map(({ cells }) => cells[side]?.state),
         shared,
         room.width,
+        form,
       ),
     );
   let layouts = layOutAll();
@@ -66,6 +68,7 @@ function layOutRun(
   states: readonly (number | undefined)[],
   shared: readonly GrowingExtent[],
   width: number,
+  form: Form,
 ): Layout {
   const rows: GrowingExtent[] = [];
   let last = 0;
@@ -79,10 +82,7 @@ function layOutRun(
       [last, skipped] = [state, 0];
     }
   }
-  // The foot of a deadlock is added below the extent of the last row, which would then grow in every round.
-  const hasFoot = story.causality.waits?.some(({ length }) => length > 0);
-  const asked = rows.map((row, state) => (hasFoot && state === last ? { ...row, below: 0 } : row));
-  const layout = layOut(story, { width, rows: asked });
+  const layout = layOut(story, { width, rows }, form);
   for (const [at, state = -1] of states.entries()) {
     const [row, given, extent] = [layout.rows[state], rows[state], present(shared[at])];
     if (row === undefined || given === undefined) continue;

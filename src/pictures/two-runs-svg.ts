@@ -1,7 +1,7 @@
 import { present } from "../base/present.js";
 import type { RunRow } from "../explore/two-runs.js";
 import type { Size } from "./geometry.js";
-import { layOut } from "./space-time/layout.js";
+import { type Form, layOut } from "./space-time/layout.js";
 import { drawText, group, type Palette, type Shape } from "./space-time/shapes.js";
 import { drawDiagram, drawLegendLines, formatDocument, moved, PALETTE } from "./svg-file.js";
 import { type Font, type Text, wrap } from "./text.js";
@@ -46,12 +46,12 @@ export function drawSideBySide(two: TwoStories, room: Size, palette: Palette): D
     stack([drawTitle(two, side, width, palette), paragraph([two.comments[side] ?? ""], NOTE, width, palette.muted)], 2),
   );
   const titleHeight = Math.max(...titles.map(({ height }) => height)) + GAP;
-  const legend = drawLegend(two, room.width, palette);
   const least = notes.map(({ height }) => Math.ceil(height / 2) + 5).map((half) => ({ above: half, below: half }));
   const { layouts, rows } = alignRuns(stories, runs.rows, least, {
     width,
-    height: room.height - titleHeight - legend.height - GAP,
+    height: room.height - titleHeight - NOTE.lineHeight - GAP,
   });
+  const legend = drawLegend(two, present(layouts[0]).form, room.width, palette);
   const top = titleHeight + Math.max(...layouts.map(({ headerHeight }) => headerHeight));
   const [left = 0, right = 0] = layouts.map((layout) => Math.max(width, layout.width));
   const stopAt = runs.rows.findIndex(({ cells }) => cells[1]?.mark === "stop");
@@ -73,15 +73,14 @@ export function drawSideBySide(two: TwoStories, room: Size, palette: Palette): D
   return stack([{ shapes, width: left + middle + right, height: Math.max(bottom, stopTop + stop.height) }, legend]);
 }
 
-/** For a narrow room: one diagram above the other, without sentences. */
+/** For a narrow room: one diagram above the other. */
 export function drawStacked(two: TwoStories, width: number, palette: Palette): Drawing {
   const runs = two.stories.flatMap((story, side) => {
-    const layout = layOut(story, { width, isBare: true });
+    const layout = layOut(story, { width }, "narrow");
     const wide = Math.max(width, layout.width);
     return [
       drawTitle(two, side, width, palette),
       { shapes: drawDiagram(layout, palette, wide), width: wide, height: layout.headerHeight + layout.height },
-      paragraph(story.failure === undefined ? [] : [`✗ ${story.failure}`], NAME, width, palette.bad),
     ];
   });
   const stop = drawStop(
@@ -89,7 +88,7 @@ export function drawStacked(two: TwoStories, width: number, palette: Palette): D
     width,
     palette,
   );
-  return stack([...runs, stop, drawLegend(two, width, palette)], GAP / 2);
+  return stack([...runs, stop, drawLegend(two, "narrow", width, palette)], GAP / 2);
 }
 
 function headingOf({ runs, stories, observer = "The observer" }: TwoStories): readonly string[] {
@@ -132,11 +131,11 @@ function drawStop(row: RunRow | undefined, width: number, palette: Palette): Dra
   return { shapes: [{ tag: "rect", attributes: box }, moved("reasons", GAP, GAP, text.shapes)], width, height };
 }
 
-function drawLegend({ stories }: TwoStories, width: number, palette: Palette): Drawing {
+function drawLegend({ stories }: TwoStories, form: Form, width: number, palette: Palette): Drawing {
   const first = present(stories[0]);
   const causality = { ...first.causality, arrows: stories.flatMap((story) => story.causality.arrows) };
   const bands = stories.flatMap((story) => story.bands ?? []);
-  return { ...drawLegendLines({ ...first, causality, bands }, width, palette), width };
+  return { ...drawLegendLines({ ...first, causality, bands }, form, width, palette), width };
 }
 
 function paragraph(lines: readonly string[], font: Font, width: number, fill: string): Drawing {

@@ -8,6 +8,7 @@ import { isCompound } from "../../report/untyped-values.js";
 import { formatArguments, formatBrief, formatDatum } from "../../report/values.js";
 import type { Causality } from "./causality.js";
 import type { Cause } from "./claim-causes.js";
+import type { ClaimChange } from "./claim-changes.js";
 import { findBlockedSince } from "./deadlock-waits.js";
 import { type ColumnFinder, textOf } from "./participant-labels.js";
 import type { Starvation } from "./starvation.js";
@@ -29,7 +30,7 @@ interface Scene {
   readonly causality: Causality;
   readonly findColumn: ColumnFinder;
   /** For each state, the parts of the claim that change there. They replace the label of a compound value. */
-  readonly changes?: readonly (readonly string[])[] | undefined;
+  readonly changes?: readonly (readonly ClaimChange[])[] | undefined;
 }
 
 const [MAX_LABELS, MAX_VALUE] = [3, 30];
@@ -67,12 +68,12 @@ export function findWaitingBands({ trace, causality, findColumn }: Scene, model:
 }
 
 /** True for the label of a process, which nearly every step changes. */
-export function isLabel({ variable }: Cause): boolean {
+function isLabel({ variable }: Cause): boolean {
   return variable.role === "pc" || variable.name === "pc";
 }
 
 /** Returns the indices of the states in which a cause has a new value. */
-export function changesOf({ history }: Cause): readonly number[] {
+function changesOf({ history }: Cause): readonly number[] {
   return [...history.keys()].filter((state) => state > 0 && !isSameDatum(history[state], history[state - 1]));
 }
 
@@ -127,7 +128,8 @@ function faultOf(scene: Scene, column: number, causes: readonly Cause[], lines: 
   const from = causes[0]?.since;
   if (from === undefined) return undefined;
   const plain = causes.filter((cause) => isScalar(cause) || cause.shows.some((line) => lines.includes(line)));
-  const parts = plain.length > 0 ? [] : (scene.changes?.[from] ?? []).filter(({ length }) => length <= MAX_VALUE);
+  const changes = plain.length > 0 ? [] : (scene.changes?.[from] ?? []);
+  const parts = changes.map(({ text }) => text).filter(({ length }) => length <= MAX_VALUE);
   if (parts.length > 0) return { column, from, to: undefined, labels: parts.slice(0, MAX_LABELS), isFault: true };
   const labels = (plain.length > 0 ? plain : causes).flatMap((cause) => {
     const own = cause.shows.filter((line) => lines.includes(line));

@@ -87,16 +87,16 @@ export interface CausalityOptions {
  * @throws RangeError if the trace does not belong to this model
  */
 export function causality(trace: Trace, model: Outline, options: CausalityOptions = {}): Causality {
-  return inLanguage(trace.language, () => orderSteps(trace, model, { ...options, isDrawn: false }).causality);
+  return inLanguage(trace.language, () => orderSteps(trace, model, options).causality);
 }
 
 /** Like `causality`, in the current language, with what a picture needs besides. `idle`: further columns. */
 export function orderSteps(
   trace: Trace,
   model: Outline,
-  options: CausalityOptions & { readonly isDrawn: boolean },
+  options: CausalityOptions,
   idle: readonly string[] = [],
-): { readonly causality: Causality; readonly findColumn: ColumnFinder } & Pick<SpaceTimeDiagram, "steps" | "slots"> {
+): { readonly causality: Causality; readonly findColumn: ColumnFinder; readonly diagram: SpaceTimeDiagram } {
   const diagram = drawSpaceTime(trace, options.failing, idle, model.receivers);
   const { participants: columns, steps, inTransit, slots, aliases } = diagram;
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
@@ -134,7 +134,7 @@ export function orderSteps(
     if (actor !== undefined) lastOf.set(actor, event);
     const inVariables = arrows.slice(step.messages.length).map(({ message }) => message);
     const owner = messages.length > 0 ? actor : undefined;
-    const effects = listEffects(trace, state, { step, owner, isDrawn: options.isDrawn }, slots);
+    const effects = listEffects(trace, state, { step, owner }, slots);
     const brief = effects.length > 0 || arrows.length > 0 ? withChoicesOnly(step, model) : step;
     const label = labelStep(brief, inVariables) ?? formatStep(brief) + formatChoices(brief);
     const texts = { text, ...(label !== text && { label }), ...(effects.length > 0 && { effects }) };
@@ -143,6 +143,6 @@ export function orderSteps(
   const findColumn = columnFinder(columns, trace, aliases);
   const labelled = withLabels({ order, columns, events, arrows: messages }, trace, findColumn);
   const own = withWaits(labelled, trace, model, findColumn);
-  if (order === "messages") return { causality: own, findColumn, steps, slots };
-  return { causality: withVariables(own, findSharedAccesses(trace, model, options.failing)), findColumn, steps, slots };
+  if (order === "messages") return { causality: own, findColumn, diagram };
+  return { causality: withVariables(own, findSharedAccesses(trace, model, options.failing)), findColumn, diagram };
 }

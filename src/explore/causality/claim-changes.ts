@@ -23,13 +23,20 @@ interface Course {
   readonly history: readonly (Datum | undefined)[];
 }
 
-/** Returns for each state the parts that have a new value in it: `chosen(red) is true`, `charges = 2`. */
+export interface ClaimChange {
+  /** `chosen(red)`, `charges` */
+  readonly part: string;
+  /** `chosen(red) is true`, `charges = 2` */
+  readonly text: string;
+}
+
+/** Returns for each state the parts that have a new value in it. */
 export function findClaimChanges(
   trace: Trace,
   model: Outline,
   why: Explanation,
   causes: readonly Cause[],
-): readonly (readonly string[])[] {
+): readonly (readonly ClaimChange[])[] {
   const first = Math.max(0, trace.states.length - MAX_STATES);
   const changesOf = ({ history }: Course): readonly number[] =>
     [...history.keys()]
@@ -44,10 +51,10 @@ export function findClaimChanges(
   // `log` adds nothing to `log[1]`.
   const isOperand = ({ text, history }: Course): boolean =>
     isCompound(history.at(-1) ?? null) && parts.some((other) => other.text !== text && other.text.includes(text));
-  const changes = trace.states.map((): string[] => []);
+  const changes = trace.states.map((): ClaimChange[] => []);
   for (const course of parts.length > 0 ? parts.filter((part) => !isOperand(part)) : cells.slice(0, MAX_PARTS))
     for (const at of changesOf(course))
-      changes[at]?.push(formatPart(course.text, course.history[at] ?? null, MAX_VALUE));
+      changes[at]?.push({ part: course.text, text: formatPart(course.text, course.history[at] ?? null, MAX_VALUE) });
   return changes;
 }
 

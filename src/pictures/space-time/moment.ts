@@ -20,7 +20,6 @@ export function layoutUntil(layout: Layout, y: number): Layout {
         label: isReached ? arrow.label : { box: { ...box, width: 0 }, text: { ...text, lines: [] } },
       };
     }),
-    waits: [],
     loop: undefined,
   };
 }

@@ -1,14 +1,13 @@
 import type { CausalArrow } from "../../explore/causality/causality.js";
 import type { Size } from "../geometry.js";
 import { type Font, type Text, wrap, wrapEvenly } from "../text.js";
-import { type Fold, findBookkeeping } from "./folds.js";
 import type { Story } from "./layout.js";
 
 /* The parts of a space-time diagram with their sizes, before they have a place. Row 0 is that of the first state. */
 
 const NAME: Font = { size: 14, lineHeight: 18, isBold: true };
 const LABEL: Font = { size: 12, lineHeight: 15, isBold: false };
-const [DOT, SMALL_DOT, DIAMOND, FOLD_HEIGHT] = [12, 7, 16, 17];
+const DOT = 12;
 /** How far before the lane of its receiver a message is lost. */
 const LOSS_OFFSET = 22;
 
@@ -31,16 +30,16 @@ export interface Link {
   readonly label: Label;
 }
 
-/** What stands on a lane: a dot, a box around labels, the cross of a loss, or the dots of a fold. */
+/** What stands on a lane: a dot, a box around labels, or the cross of a loss. */
 export interface Node extends Label {
-  readonly kind: "step" | "fold" | "loss" | "marked" | "crash" | "change" | "fault";
+  readonly kind: "step" | "loss" | "marked" | "crash" | "fault";
   readonly column: number;
   /** Of its centre from the lane. */
   readonly offset: number;
 }
 
 export interface Parts {
-  readonly headers: readonly { readonly name: Text; readonly label: Label; readonly wait: Label }[];
+  readonly headers: readonly { readonly name: Text; readonly label: Label }[];
   /** By row; undefined in row 0. */
   readonly events: readonly (Node | undefined)[];
   /** By row: the labels of the bands that begin there without a step of their own participant. */
@@ -62,51 +61,38 @@ export interface Row {
 }
 
 /** `width`: that at which labels wrap. */
-export function measureParts(story: Story, rows: readonly Fold[], width: number, isTight = false): Parts {
+export function measureParts(story: Story, width: number): Parts {
   const { causality, bands = [], marks } = story;
-  const rowOf = new Map(rows.map(({ last }, row) => [last, row]));
   const [, dark] = kindsOf(story);
-  const links = causality.arrows.map((arrow, _, all): Link => {
+  const links = causality.arrows.map((arrow): Link => {
     const { kind, from = -1, to, fromColumn, toColumn, label = arrow.text } = arrow;
-    const isCopy = (other: CausalArrow): boolean => other.from === from && (other.label ?? other.text) === label;
-    const siblings = isTight ? all.filter((other) => other.from === from) : [];
-    const carrier = siblings.findLast((other) => other.kind === "received") ?? siblings[0];
-    const isRepeated = siblings.length > 1 && siblings.every(isCopy) && carrier !== arrow;
     return {
       style: styleOf(arrow),
       tone: kind === "variable" ? undefined : Number(firstWordOf(label) === dark),
-      fromRow: rowOf.get(from) ?? 0,
-      toRow: to === undefined ? undefined : rowOf.get(to),
+      fromRow: from + 1,
+      toRow: to === undefined ? undefined : to + 1,
       fromColumn,
       toColumn,
-      label: labelOf(isRepeated ? [] : [label], width, kind === "variable" ? 2 : 5, 1),
+      label: labelOf([label], width, kind === "variable" ? 2 : 5, 1),
     };
   });
   const boxOf = (labels: readonly string[] = []): Label => labelOf(labels, Math.min(170, 0.85 * width), 6, 2);
-  const bookkeeping = findBookkeeping(story);
-  const events = rows.map(({ first, last }, row): Node | undefined => {
-    const event = causality.events[last];
-    if (event === undefined) return undefined;
-    const { column, isLoss, labels = [] } = event;
-    const dot = { ...boxOf(), width: DOT, height: DOT, column, offset: 0 };
-    if (first < last) return { ...dot, kind: "fold", width: SMALL_DOT, height: FOLD_HEIGHT };
+  const nodes = causality.events.map(({ column, isLoss, labels = [] }, event): Node => {
+    const dot = { ...boxOf(), width: DOT, height: DOT, kind: kindOfEvent(story, event), column, offset: 0 };
     if (isLoss) {
-      const sender = links.find(({ toRow }) => toRow === row)?.fromColumn ?? column;
-      return { ...dot, kind: "loss", offset: sender < column ? -LOSS_OFFSET : LOSS_OFFSET };
+      const sender = links.find(({ toRow }) => toRow === event + 1)?.fromColumn ?? column;
+      return { ...dot, offset: sender < column ? -LOSS_OFFSET : LOSS_OFFSET };
     }
-    if (bookkeeping[last]) return { ...dot, kind: "step", width: SMALL_DOT, height: SMALL_DOT };
-    const band = bands.find((each) => each.from === last + 1 && each.column === column);
-    const mark = marks?.[last];
+    const band = bands.find((each) => each.from === event + 1 && each.column === column);
     const lasting = band?.labels.filter((text) => !labels.includes(text)) ?? [];
-    const box = boxOf([...(mark === undefined ? [] : [mark]), ...labels, ...lasting]);
-    if (story.crashes?.[last]) return { ...dot, ...box, width: box.width + 12, height: box.height + 4, kind: "crash" };
-    if (box.width === 0 && story.changes?.[last]?.length)
-      return { ...dot, width: DIAMOND, height: DIAMOND, kind: "change" };
-    return { ...dot, ...(box.width > 0 && box), kind: band?.isFault ? "fault" : mark ? "marked" : "step" };
+    const box = boxOf([marks?.[event] ?? [], labels, lasting].flat());
+    if (dot.kind === "crash") return { ...dot, ...box, width: box.width + 12, height: box.height + 4 };
+    return box.width === 0 ? dot : { ...dot, ...box, kind: band?.isFault ? "fault" : dot.kind };
   });
-  const tags = rows.map(({ last }, row) =>
+  const events = [undefined, ...nodes];
+  const tags = events.map((event, row) =>
     bands
-      .filter(({ from, column, labels }) => from === last + 1 && column !== events[row]?.column && labels.length > 0)
+      .filter(({ from, column, labels }) => from === row && column !== event?.column && labels.length > 0)
       .map(
         ({ column, labels, isFault }): Node => ({
           ...boxOf(labels),
@@ -117,11 +103,15 @@ export function measureParts(story: Story, rows: readonly Fold[], width: number,
       ),
   );
   const headers = causality.columns.map((name, column) => ({
-    name: wrap([name], isTight ? { ...NAME, size: LABEL.size } : NAME, Math.min(170, width)),
+    name: wrap([name], NAME, Math.min(170, width)),
     label: boxOf(causality.columnLabels?.[column]),
-    wait: boxOf(causality.waits?.[column]),
   }));
   return { headers, events, tags, links };
+}
+
+export function kindOfEvent({ causality, crashes, marks }: Story, event: number): Node["kind"] {
+  if (causality.events[event]?.isLoss) return "loss";
+  return crashes?.[event] ? "crash" : marks?.[event] ? "marked" : "step";
 }
 
 export function styleOf({ kind, access }: CausalArrow): ArrowStyle {
@@ -149,7 +139,7 @@ function labelOf(paragraphs: readonly string[], width: number, padX: number, pad
 
 /** Returns the least distances from the left edge to the first lane, from lane to lane, and on to the right edge. */
 export function gapsOf({ headers, events, tags, links }: Parts): readonly number[] {
-  const heads = headers.map(({ name, label, wait }) => Math.max(name.width, label.width, wait.width) / 2 + 4);
+  const heads = headers.map(({ name, label }) => Math.max(name.width, label.width) / 2 + 4);
   const gaps = [0, ...heads].map((_, gap) => (heads[gap - 1] ?? 0) + (heads[gap] ?? 0));
   const need = (gap: number, width: number): void => {
     gaps[gap] = Math.ceil(Math.max(gaps[gap] ?? 0, width));

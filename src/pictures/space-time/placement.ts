@@ -29,13 +29,10 @@ const [SHORT, DROP] = [16, 18];
 /** The label of a long arrow is first tried at this distance from its head. */
 const NEAR_HEAD = 220;
 const PLACES = 14;
-/** With more arrows, crossings are too many to avoid. */
-const MAX_TIDY = 80;
 /** The clutter of a line that touches an event, and so seems to be relayed there. */
 const RELAY = 10;
 /** The clutter of a label that covers another arrow, and so seems to belong to it. */
 export const COVER = 8;
-const STRIP = 64;
 
 interface Route {
   readonly link: Link;
@@ -52,32 +49,10 @@ export interface Placement {
   finish(): readonly { readonly link: Link; readonly pieces: readonly Line[]; readonly label: Box }[];
 }
 
-/** Boxes, indexed by the horizontal strips that they touch. */
-class Boxes {
-  readonly #strips: Set<Box>[] = [];
-
-  add(box: Box): void {
-    for (const strip of this.#stripsOf(box)) strip.add(box);
-  }
-
-  delete(box: Box): void {
-    for (const strip of this.#stripsOf(box)) strip.delete(box);
-  }
-
+class Boxes extends Set<Box> {
   touches(box: Box): boolean {
-    for (
-      let strip = Math.max(0, Math.floor((box.y - box.height / 2) / STRIP));
-      strip * STRIP <= box.y + box.height / 2;
-      strip++
-    )
-      for (const other of this.#strips[strip] ?? []) if (overlaps(box, other)) return true;
+    for (const other of this) if (overlaps(box, other)) return true;
     return false;
-  }
-
-  #stripsOf({ y, height }: Box): readonly Set<Box>[] {
-    const last = Math.floor((y + height / 2) / STRIP);
-    while (this.#strips.length <= last) this.#strips.push(new Set());
-    return this.#strips.slice(Math.max(0, Math.floor((y - height / 2) / STRIP)), last + 1);
   }
 }
 
@@ -128,7 +103,7 @@ class Placer {
     const nodesAt = (y: number): readonly Box[] =>
       [...(event ? [event] : []), ...(tags[row] ?? [])].map((node) => boxOf(node, this.lanes, y));
     let y = least;
-    const most = links.length > MAX_TIDY ? -1 : least + MAX_DODGE;
+    const most = least + MAX_DODGE;
     while (y <= most && !(this.#isClear(nodesAt(y), arriving) && this.#tryRow(nodesAt(y), arriving))) y += STEP;
     if (y > most) for (y = least; !this.#tryRow(nodesAt(y), arriving); ) y += stepAfter(y - least);
     const nodes = nodesAt(y);
@@ -159,8 +134,7 @@ class Placer {
   /** Returns all routes. The first call moves their labels aside for the lines that came later. */
   #tidyRoutes(): readonly Route[] {
     const routes = this.parts.links.flatMap((link) => this.#routes.get(link) ?? []);
-    if (!this.#isTidy && routes.length <= MAX_TIDY)
-      for (const route of [...routes, ...routes]) this.#moveLabel(route, routes);
+    if (!this.#isTidy) for (const route of [...routes, ...routes]) this.#moveLabel(route, routes);
     this.#isTidy = true;
     return routes;
   }

@@ -1,23 +1,20 @@
 import { wrap } from "../text.js";
-import { type Fold, groupRows } from "./folds.js";
 import type { Room, Story } from "./layout.js";
 import { type Extent, gapsOf, measureParts, type Parts } from "./parts.js";
 import { type Placement, place } from "./placement.js";
-import { EFFECTS, measureRows, NUMBER_GAP, numberOf, type RowText, SENTENCE } from "./row-texts.js";
+import { FACT, measureRows, NUMBER_GAP, numbersOf, type RowText } from "./row-texts.js";
 
-/* One candidate for the layout of a space-time diagram: how it divides its width, and how high its rows are. */
+/* One candidate for the wide form of a diagram: how it divides its width, and how high its rows are. */
 
 const [MIN_SENTENCE, MAX_SENTENCE] = [190, 560];
-/** In a room narrower than `PHONE`, sentences can be as narrow as this. */
-const [PHONE, NARROW_SENTENCE] = [520, 120];
 /** Spare room widens the gaps between lanes up to this size. */
 const ROOMY_GAP = 220;
-const ROW_PADDING = 3;
+const [ROW_PADDING, CRASH_PADDING] = [1.5, 6];
 export const LOOP_WIDTH = 22;
 /** The least length of a band of the fault below its label. */
 const OVERLAP = 26;
 /** Sentences wrap down to this width to leave wider gaps between the lanes. */
-const WIDE_SENTENCE = 250;
+const WIDE_SENTENCE = 280;
 
 /** How the width is divided: that at which labels wrap, and what each gap between lanes gets before the sentences. */
 interface Division {
@@ -27,7 +24,6 @@ interface Division {
 
 /** The places of the columns, and the sizes of all parts. */
 export interface Plan {
-  readonly division: Division;
   readonly parts: Parts;
   readonly lanes: readonly number[];
   readonly numbersX: number;
@@ -36,40 +32,34 @@ export interface Plan {
   readonly width: number;
 }
 
-export function planOf(story: Story, room: Room, folds: readonly Fold[], division: Division): Plan {
-  const rows = groupRows(story.causality.events.length, folds);
-  const parts = measureParts(story, rows, division.labels, room.isTight);
+export function planOf(story: Story, room: Room, division: Division): Plan {
+  const parts = measureParts(story, division.labels);
   const least = gapsOf(parts);
-  const numbers = rows.map((row) => numberOf(story, row));
-  const numbersWidth = wrap(numbers, EFFECTS, MAX_SENTENCE).width + NUMBER_GAP + 4;
+  const numbersWidth = numbersWidthOf(story);
   const left = story.loop === undefined ? 0 : LOOP_WIDTH;
   const free = Math.floor(room.width - (left + sum(least) + numbersWidth + 6));
   const wanted = parts.links.length > 0 ? division.gap * (least.length - 2) : 0;
-  const narrowest = room.width < PHONE ? NARROW_SENTENCE : MIN_SENTENCE;
-  const wrapAt = Math.min(MAX_SENTENCE, Math.max(narrowest, Math.min(free, WIDE_SENTENCE), free - wanted));
-  const texts = measureRows(story, rows, room.isBare ? 0 : wrapAt, room);
-  const textWidth = texts.reduce((most, { width }) => Math.max(most, width), 0);
+  const wrapAt = Math.min(MAX_SENTENCE, Math.max(MIN_SENTENCE, Math.min(free, WIDE_SENTENCE), free - wanted));
+  const texts = measureRows(story, "wide", wrapAt);
+  const textWidth = texts.reduce((most, { text }) => Math.max(most, text.width), 0);
   const gaps = widen(least, free - textWidth, parts);
-  const start = room.hasNumbersFirst ? left + numbersWidth - NUMBER_GAP : left;
-  const numbersX = start + sum(gaps);
-  const lanes = parts.headers.map((_, column) => Math.round(start + sum(gaps.slice(0, column + 1))));
-  const sentencesX = (room.hasNumbersFirst ? left : numbersX) + numbersWidth;
-  const width = Math.ceil(Math.max(numbersX, sentencesX + textWidth + 6));
-  return { division, parts, lanes, numbersX, sentencesX, texts, width };
+  const numbersX = left + sum(gaps);
+  const lanes = parts.headers.map((_, column) => Math.round(left + sum(gaps.slice(0, column + 1))));
+  const sentencesX = numbersX + numbersWidth;
+  return { parts, lanes, numbersX, sentencesX, texts, width: Math.ceil(sentencesX + textWidth + 6) };
+}
+
+export function numbersWidthOf(story: Story): number {
+  return wrap(numbersOf(story), FACT, Infinity).width + NUMBER_GAP + 4;
 }
 
 export function heightOf({ parts }: Plan, { rows }: Placement): number {
-  return headerOf(parts).headerHeight + (rows.at(-1)?.bottom ?? 0) + footHeightOf(parts);
+  return headerOf(parts).headerHeight + (rows.at(-1)?.bottom ?? 0);
 }
 
 export function headerOf({ headers }: Parts): { readonly nameHeight: number; readonly headerHeight: number } {
   const nameHeight = Math.max(0, ...headers.map(({ name }) => name.height)) + 4;
   return { nameHeight, headerHeight: nameHeight + Math.max(0, ...headers.map(({ label }) => label.height)) + 3 };
-}
-
-export function footHeightOf({ headers }: Parts): number {
-  const height = Math.max(0, ...headers.map(({ wait }) => wait.height));
-  return height === 0 ? 0 : height + 2 * ROW_PADDING;
 }
 
 /** Spreads spare width over the gaps between lanes, the narrowest first. */
@@ -87,27 +77,23 @@ function raise(sizes: readonly number[], spare: number, limit: number): readonly
   return sizes.map((size) => Math.max(size, level));
 }
 
-/** `pitch`: the least height of a row. Bookkeeping gets less. `extra`: further height before each row. */
+/** `pitch`: the least height of a row. `extra`: further height before each row. */
 export function stack(
   { texts, parts, lanes, numbersX }: Plan,
   room: Room,
   pitch: number,
   extra: readonly number[] = [],
 ): Placement {
-  const extents = texts.map(({ sentence, tail, emphasis }, row): Extent => {
+  const extents = texts.map(({ text }, row): Extent => {
     const nodes = [parts.events[row] ?? [], parts.tags[row] ?? []].flat();
     const node = Math.max(0, ...nodes.map(({ height }) => height));
-    const padding = parts.events[row]?.kind === "crash" ? 2 * ROW_PADDING : room.isTight ? 0.5 : ROW_PADDING;
-    const half = Math.max(SENTENCE.lineHeight, sentence.height, node) / 2 + padding;
+    const padding = parts.events[row]?.kind === "crash" ? CRASH_PADDING : ROW_PADDING;
+    const half = Math.max(FACT.lineHeight, node) / 2 + padding;
     const isFault = row === texts.length - 1 && nodes.some(({ kind }) => kind === "fault");
-    const under = Math.max(
-      half,
-      sentence.height / 2 + tail + (tail > 0 ? ROW_PADDING : 0),
-      isFault ? node / 2 + OVERLAP : 0,
-    );
-    const own = row === 0 ? 0 : emphasis === "bookkeeping" ? 0.7 * pitch : pitch;
+    const under = Math.max(half, text.height - FACT.lineHeight / 2 + ROW_PADDING, isFault ? node / 2 + OVERLAP : 0);
+    const own = row === 0 ? 0 : pitch;
     const spare = Math.max(0, own - half - (row === texts.length - 1 ? half : under)) / 2;
-    const after = row === texts.length - 1 ? Math.min(spare, 2 * ROW_PADDING) : spare + (extra[row + 1] ?? 0) / 2;
+    const after = row === texts.length - 1 ? Math.min(spare, CRASH_PADDING) : spare + (extra[row + 1] ?? 0) / 2;
     const { above = 0, below = 0 } = room.rows?.[row] ?? {};
     return {
       above: Math.ceil(Math.max(half + spare + (extra[row] ?? 0) / 2, above)),

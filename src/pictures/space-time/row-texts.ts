@@ -1,181 +1,141 @@
-import { isUnchanged } from "../../report/messages/step-effects.js";
-import { abridge, type Font, type Text, wrap, wrapEvenly } from "../text.js";
-import { type Fold, findBookkeeping } from "./folds.js";
-import type { Room, Story } from "./layout.js";
+import { type Flow, type Font, flow, type Run } from "../text.js";
+import type { Fact, Form, Story } from "./layout.js";
 
-/* The texts beside the lanes of a space-time diagram. */
+/* The texts beside the lanes of a space-time diagram. The room decides where their lines break, and omits nothing. */
 
-export const SENTENCE: Font = { size: 13, lineHeight: 17, isBold: false };
+const SENTENCE: Font = { size: 13, lineHeight: 17, isBold: false };
 const NOTE: Font = { size: 14, lineHeight: 21, isBold: true };
-export const EFFECTS: Font = { size: 12, lineHeight: 16, isBold: false };
-const CHANGES: Font = { ...EFFECTS, isBold: true };
-const MAX_FOLDED_EFFECTS = 4;
-const CALL = /^calls \S+\(/;
-/** Between a sentence and effects on the same line. */
-export const INLINE_GAP = 8;
+export const FACT: Font = { ...SENTENCE, size: 12 };
+const STRONG: Font = { ...FACT, isBold: true };
 /** Between a number and its sentence. */
-export const NUMBER_GAP = 10;
+export const NUMBER_GAP = 8;
 
-export interface RowText extends Fold {
-  /** Of the state after its event: `7`, or `4–6` for a fold. */
-  readonly number: string;
-  readonly sentence: Text;
-  /** The parts of the claim that the step changes. */
-  readonly changes: Text;
-  /** What the step did, and how many steps a fold has. */
-  readonly effects: Text;
-  /** True if the changes and effects follow the sentence on its line. Otherwise they are below it. */
-  readonly isInline: boolean;
-  /** The whole text of a row that had to be cut. */
-  readonly whole: string | undefined;
-  /** How much wider the row would have to be for its sentence, changes and first effects in one line. */
-  readonly lack: number;
-  /** In the last row: how the trace ends, and why the claim is false. */
-  readonly note: Text;
-  readonly reason: Text;
-  readonly emphasis: "bookkeeping" | "plain" | "marked";
-  readonly width: number;
-  /** The height of the texts below the sentence. */
-  readonly tail: number;
+/** A colour of the palette, or the index of that of a participant. */
+export type Ink = "text" | "muted" | "bad" | "race" | number;
+
+export interface Words extends Run {
+  readonly ink: Ink;
 }
 
-/** With a width of 0, the rows have only their numbers. */
-export function measureRows(story: Story, rows: readonly Fold[], width: number, room: Room): readonly RowText[] {
-  const bookkeeping = findBookkeeping(story);
-  return rows.map((row, at): RowText => {
-    const { last } = row;
-    const end = width > 0 && at === rows.length - 1 ? story : undefined;
-    const step = measureStep(width > 0 ? story : undefined, row, width, room);
-    const note = wrap(end ? notesOf(end) : [], NOTE, width);
-    const clauses = end?.reason?.split(/(?<=,) (?=so )/) ?? [];
-    const joined = wrap([clauses.join(" ")], SENTENCE, width);
-    const reason = joined.lines.length > 1 && !room.isTight ? wrap(clauses, SENTENCE, width) : joined;
-    return {
-      ...row,
-      ...step,
-      number: numberOf(story, row),
-      note,
-      reason,
-      emphasis: story.marks?.[last] ? "marked" : at === 0 || bookkeeping[last] ? "bookkeeping" : "plain",
-      width: Math.max(step.width, note.width, reason.width),
-      tail: (step.isInline ? 0 : step.changes.height + step.effects.height) + note.height + reason.height,
-    };
+export interface RowText {
+  /** Of the state after its event. */
+  readonly number: string;
+  /** Its first line is level with the event. */
+  readonly text: Flow<Words>;
+  readonly isMarked: boolean;
+}
+
+/** Returns one text for the first state, and one for each event. */
+export function measureRows(story: Story, form: Form, width: number): readonly RowText[] {
+  return numbersOf(story).map((number, row) => ({
+    number,
+    text: flow(paragraphsOf(story, row, form), width),
+    isMarked: story.marks?.[row - 1] !== undefined,
+  }));
+}
+
+export function numbersOf({ causality: { events }, first = 0, loop }: Story): readonly string[] {
+  const numbers = [first, ...events.map(({ state }) => state)].map(String);
+  return loop === undefined ? numbers : numbers.with(-1, `↺ ${loop}`);
+}
+
+export function colourOf({ colours }: Story, column: number): number {
+  return colours?.[column] ?? column;
+}
+
+export function paragraphsOf(story: Story, row: number, form: Form): readonly (readonly Words[])[] {
+  const { causality, sentences, start = "", first = 0, loop } = story;
+  const event = causality.events[row - 1];
+  const isColoured = form === "narrow" && event !== undefined && !event.isLoss;
+  const step = [
+    wordsOf(sentences[row - 1] ?? start, SENTENCE, isColoured ? colourOf(story, event.column) : "text"),
+    ...(form === "narrow" ? labelsOf(story, row) : []),
+    ...wordFacts(factsIn(story, row, form), form),
+    ...claimPartsOf(story, row, form).map((part) => wordsOf(`◆\u00a0${part}`, FACT, "bad")),
+  ];
+  return [
+    step,
+    loop === first + row ? [wordsOf("↺ the loop begins below", STRONG, "text")] : [],
+    ...(row === sentences.length ? endingOf(story) : []),
+  ];
+}
+
+function wordsOf(text: string, font: Font, ink: Ink): Words {
+  return { text, font, ink };
+}
+
+/** Returns what the wide form writes on the lanes: the tags of the step, and what the spec shows of participants. */
+function labelsOf(story: Story, row: number): readonly Words[] {
+  const { columns, columnLabels = [], events } = story.causality;
+  const event = events[row - 1];
+  if (event === undefined)
+    return columnLabels.flatMap((labels, column) =>
+      labels.length === 0 ? [] : wordsOf(`${columns[column]}: ${labels.join(", ")}`, FACT, colourOf(story, column)),
+    );
+  return [
+    wordsOf(story.marks?.[row - 1] ?? "", STRONG, "text"),
+    wordsOf(event.labels?.join(", ") ?? "", STRONG, colourOf(story, event.column)),
+  ];
+}
+
+function factsIn({ facts }: Story, row: number, form: Form): readonly Fact[] {
+  return facts?.[row - 1]?.filter(({ hasLabel }) => form === "narrow" || !hasLabel) ?? [];
+}
+
+function wordFacts(shown: readonly Fact[], form: Form): readonly Words[] {
+  return shown.map(({ kind, text, isOfClaim }, at) => {
+    const clause = at < shown.length - 1 ? `${text};` : text;
+    if (isOfClaim) return wordsOf(`◆\u00a0${clause}`, FACT, "bad");
+    if (kind === "race") return wordsOf(clause, STRONG, "race");
+    return wordsOf(clause, FACT, form === "wide" ? "muted" : "text");
   });
 }
 
-/**
- * Keeps a step on one line by omitting lesser effects, the next label, and then the process, which its lane shows.
- * It never omits the executed label, nor a change of the claim, or else the most important change.
- */
-function measureStep(story: Story | undefined, row: Fold, width: number, room: Room) {
-  const { first, last } = row;
-  const text = story ? sentenceOf(story, last) : "";
-  const parts = story ? changesOf(story, last) : [];
-  const mayCut = room.isTight && !story?.marks?.[last];
-  const font = room.isTight ? EFFECTS : SENTENCE;
-  const changes = wrap([parts.map((part) => `◆\u00a0${part}`).join(" ")], CHANGES, width);
-  const listed = story ? effectsOf(story, row) : [];
-  const others = listed.filter((effect) => !parts.includes(withoutOldValue(effect).replace(":=", "=")));
-  const all = room.isTight ? others.map(withoutOldValue) : others;
-  const count = story && first < last ? ` (${last - first + 1}\u00a0steps)` : "";
-  const format = (kept: readonly string[], most = Infinity): Text =>
-    wrap([kept.join(", ") + (count || (kept.length < all.length ? " …" : ""))], EFFECTS, most);
-  const widthWith = (effects: Text, head: Text): number =>
-    [changes, effects].reduce((sum, each) => sum + (each.width > 0 ? 1.5 * INLINE_GAP + each.width : 0), head.width);
-  const rank = (effect: string): number => rankOf(effect, story?.locals ?? []);
-  const ranked = all.toSorted((one, other) => rank(one) - rank(other));
-  const isCrash = Boolean(story?.crashes?.[last]);
-  const needed = ranked.slice(0, 1).filter((effect) => isCrash || (parts.length === 0 && !isMinor(effect)));
-  const mayShorten = all.length > 0 && !room.rows && !isCrash;
-  const heads = mayShorten ? shorterForms(text) : [];
-  const head = heads.find((each) => widthWith(format(needed), wrap([each], font, Infinity)) <= width) ?? text;
-  const sentence = mayCut ? abridge(head, font, width) : wrapEvenly([head], font, width);
-  const fits = (kept: readonly string[]): boolean => widthWith(format(kept), sentence) <= width;
-  // The rows of two runs are compared by their effects.
-  let kept = room.rows || fits(all) ? all : needed;
-  for (const effect of kept === all ? [] : ranked) {
-    const more = all.filter((each) => each === effect || kept.includes(each));
-    if (fits(more)) kept = more;
-    else if (!isMinor(effect)) break;
-  }
-  const effects =
-    kept.length > 0 || (sentence.lines.length === 1 && fits(kept)) ? format(kept, width) : wrap([], EFFECTS, 0);
-  const isInline =
-    sentence.lines.length === 1 &&
-    changes.lines.length <= 1 &&
-    effects.lines.length <= 1 &&
-    widthWith(effects, sentence) <= width;
-  const unbroken = wrap([text], font, Infinity);
-  const isCut = kept.length < all.length || head !== text || (mayCut && sentence.width < unbroken.width);
-  return {
-    sentence,
-    changes,
-    effects,
-    isInline,
-    whole: isCut ? [text, ...others].join(", ") : undefined,
-    lack: Math.max(
-      0,
-      widthWith(format(all.filter((effect) => !isMinor(effect)).slice(0, room.isTight ? 1 : 3)), unbroken) - width,
-    ),
-    width: isInline ? widthWith(effects, sentence) : Math.max(sentence.width, changes.width, effects.width),
-  };
+/** Returns the further parts of the claim that change in a row. The label of a red band speaks for a single one. */
+function claimPartsOf(story: Story, row: number, form: Form): readonly string[] {
+  const parts = story.changes?.[row - 1] ?? [];
+  const labels = faultLabelsOf(story, row);
+  if (form === "wide") return parts.length === 1 && labels.length > 0 ? [] : without(parts, labels);
+  const isSaid = parts.length > 0 || factsIn(story, row, form).some(({ isOfClaim }) => isOfClaim);
+  return isSaid ? parts : without(labels, story.causality.events[row - 1]?.labels);
 }
 
-function withoutOldValue(effect: string): string {
-  return effect.replace(/ \(was .*\)$/, "");
+function without(texts: readonly string[], others: readonly string[] = []): readonly string[] {
+  return texts.filter((text) => !others.includes(text));
 }
 
-/** Returns `P(1): ask → wait`, `P(1): ask` and `ask`. The name of an action has no shorter form. */
-function shorterForms(sentence: string): readonly string[] {
-  const [, actor, executed] = /^(.+?:) (\S+) → \S/.exec(sentence) ?? [];
-  return executed === undefined ? [] : [sentence, `${actor} ${executed}`, executed];
+export function hasDiamonds(story: Story, form: Form): boolean {
+  return numbersOf(story).some(
+    (_, row) => claimPartsOf(story, row, form).length > 0 || factsIn(story, row, form).some((fact) => fact.isOfClaim),
+  );
 }
 
-/** The lowest rank matters most: changes of shared variables, calls, returns, changes of locals, and then the rest. */
-function rankOf(effect: string, locals: readonly string[]): number {
-  if (isMinor(effect)) return 4;
-  if (CALL.test(effect)) return 1;
-  if (/^\S+ returns\b/.test(effect)) return 2;
-  const [place] = effect.replace(/^changes (?!:=)/, "").split(/[\s:[]/);
-  return locals.some((name) => `${place}.`.startsWith(`${name}.`)) ? 3 : 0;
+/** A label of another participant than that of the row begins with its name. */
+function faultLabelsOf({ causality: { columns, events }, bands = [] }: Story, row: number): readonly string[] {
+  return bands
+    .filter(({ from, isFault }) => isFault && from === row)
+    .flatMap(({ column, labels }) =>
+      column === events[row - 1]?.column ? labels : labels.map((text) => `${columns[column]}: ${text}`),
+    );
 }
 
-function isMinor(effect: string): boolean {
-  return isUnchanged(effect) || /^reads (?!:=)|^and \d+ more$/.test(effect);
-}
-
-/** The red box of a fault speaks for a single change in its row. */
-export function changesOf({ changes, crashes, bands = [] }: Story, event: number): readonly string[] {
-  const own = changes?.[event] ?? [];
-  const boxed = bands.flatMap(({ from, isFault, labels }) => (isFault && from === event + 1 ? labels : []));
-  return own.length === 1 && boxed.length > 0 && !crashes?.[event] ? [] : own.filter((text) => !boxed.includes(text));
-}
-
-/** A fold lists its calls, and the last change of each variable. */
-function effectsOf({ causality: { events }, locals = [] }: Story, { first, last }: Fold): readonly string[] {
-  if (first === last) return events[last]?.effects ?? [];
-  const all = events.slice(first, last + 1).flatMap(({ effects = [] }) => effects);
-  const calls = all.filter((each) => CALL.test(each));
-  const assignments = all.filter((each) => / := |^\S+: |^changes /.test(each) && !isUnchanged(each));
-  const latest = [...new Map(assignments.map((each) => [each.split(" := ")[0], each])).values()];
-  const main = latest.toSorted((one, other) => rankOf(other, locals) - rankOf(one, locals)).slice(-MAX_FOLDED_EFFECTS);
-  return [...calls.slice(0, MAX_FOLDED_EFFECTS), ...latest.filter((each) => main.includes(each))];
-}
-
-/** The event -1 stands for the first state. */
-export function sentenceOf({ sentences, first = 0, isArbitrary }: Story, event: number): string {
-  return sentences[event] ?? (first > 0 ? "" : isArbitrary ? "Arbitrary state" : "Initial state");
-}
-
-export function numberOf({ causality: { events }, first: start = 0, loop }: Story, { first, last }: Fold): string {
-  if (loop !== undefined && last === events.length - 1) return `↺ ${loop}`;
-  return [...new Set([first, last])].map((event) => events[event]?.state ?? start).join("–");
-}
-
-export function notesOf({ loop, stays, failure }: Story): readonly string[] {
+/** Says how the trace ends, why the claim is false, and what each participant waits for. */
+function endingOf(story: Story): readonly (readonly Words[])[] {
+  const { causality, loop, stays, failure, reason = "" } = story;
+  const notes = [
+    loop === undefined ? "" : `back to state ${loop}, forever`,
+    stays ? "stays here forever" : "",
+    failure === undefined ? "" : `✗\u00a0${failure}`,
+  ];
+  const waits = causality.columns.flatMap((name, column) =>
+    (causality.waits?.[column] ?? []).map((text) => [
+      wordsOf(name, STRONG, colourOf(story, column)),
+      wordsOf(text, FACT, "text"),
+    ]),
+  );
   return [
-    ...(loop === undefined ? [] : [`back to state ${loop}, forever`]),
-    ...(stays ? ["stays here forever"] : []),
-    ...(failure === undefined ? [] : [`✗\u00a0${failure}`]),
+    notes.map((text) => wordsOf(text, NOTE, failure === undefined ? "text" : "bad")),
+    [wordsOf(reason, SENTENCE, "bad")],
+    ...waits,
   ];
 }

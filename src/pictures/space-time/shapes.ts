@@ -1,15 +1,16 @@
 import { type Box, between, distance, type Line, type Point, pointAt } from "../geometry.js";
-import type { Text } from "../text.js";
-import type { Layout, PlacedArrow, PlacedLabel, PlacedNode, PlacedRow, Story } from "./layout.js";
+import { RUN_GAP, type Text } from "../text.js";
+import type { Form, Layout, PlacedArrow, PlacedLabel, PlacedNode, PlacedRow, Story } from "./layout.js";
+import { selectArrows } from "./narrow-form.js";
 import { type ArrowStyle, kindsOf, styleOf } from "./parts.js";
-import { changesOf, EFFECTS, INLINE_GAP, NUMBER_GAP } from "./row-texts.js";
+import { FACT, hasDiamonds, type Ink, NUMBER_GAP } from "./row-texts.js";
 
 /*
  * The SVG elements of a layout, as plain data. The explorer renders them, and `formatSpaceTimeSvg` prints them. They
  * carry their look in attributes, because presentation programs ignore style sheets.
  *
- * A colour has one meaning: red is the fault, yellow a step that has a tag, and any other a participant. Arrows
- * are black or grey.
+ * A colour has one meaning: red is the fault, yellow a step that has a tag, orange a race, and any other a
+ * participant. The remaining arrows are black or grey.
  */
 
 export interface Shape {
@@ -19,7 +20,7 @@ export interface Shape {
   readonly content?: string | readonly Shape[];
 }
 
-type Colour = "panel" | "hover" | "line" | "text" | "muted" | "bad" | "badSoft" | "mark" | "markSoft" | "onMark";
+type Colour = "panel" | "hover" | "line" | "badSoft" | "mark" | "markSoft" | "onMark" | Exclude<Ink, number>;
 
 export interface Palette extends Readonly<Record<Colour, string>> {
   readonly actors: readonly string[];
@@ -37,7 +38,7 @@ const LOOKS: Readonly<Record<ArrowStyle, Look>> = {
   "in transit": { legend: "still in transit", colour: "muted", dashes: "4 4", head: "hollow" },
   lost: { legend: "lost", colour: "muted", head: "none" },
   "write-read": { legend: "write, then read", colour: "muted", head: "open" },
-  "read-write": { legend: "read, then write", colour: "muted", dashes: "6 4", head: "open" },
+  "read-write": { legend: "read, then write", colour: "race", dashes: "5 3", head: "open" },
   "write-write": { legend: "write, then write", colour: "muted", dashes: "1 4", head: "open" },
   variable: { legend: "shared variable", colour: "muted", head: "open" },
 };
@@ -47,14 +48,15 @@ const TONES = [
   { fill: "text", edge: "text", ink: "panel", rx: 3, weight: 2.2 },
 ] as const;
 const HEAD_LENGTH = 9;
-const [BAND, FAULT_BAND, HIGHLIGHT] = [16, 24, 64];
+/** The widths of a band, of that of a fault, and of the ground of a highlighted lane. */
+const STRIPS = { wide: [16, 24, 64], narrow: [8, 12, 22] } as const;
 export const SAMPLE = { width: 28, height: 14 } as const;
 
 export function drawHeader({ columns }: Layout, palette: Palette): readonly Shape[] {
-  return columns.map(({ name, label, colour }) => {
+  return columns.map(({ name, slant, label, colour }) => {
     const own = colourOf(colour, palette);
     return group("column", [
-      ...drawLabel(name, own),
+      ...(slant === 0 ? drawLabel(name, own) : [drawSlanted(name, slant, own)]),
       ...drawBox(label.box, { fill: own, "fill-opacity": 0.12, rx: 9 }),
       ...drawLabel(label, palette.text),
     ]);
@@ -63,7 +65,8 @@ export function drawHeader({ columns }: Layout, palette: Palette): readonly Shap
 
 /** Draws all that lies behind the arrows and the events. */
 export function drawLanes(layout: Layout, palette: Palette): readonly Shape[] {
-  const { columns, rows, height, bands, tags, loop, waits, isFailure } = layout;
+  const { columns, rows, height, bands, tags, loop, isFailure } = layout;
+  const [band, faultBand, highlight] = STRIPS[layout.form];
   const colour = isFailure ? palette.bad : palette.text;
   const back = loop && rows.length > 1 ? [stroke([loop], colour, 2), drawHead(loop, "filled", colour, palette)] : [];
   const strip = (x: number, width: number, fill: string, opacity: number, top = 0, bottom = height) =>
@@ -71,18 +74,17 @@ export function drawLanes(layout: Layout, palette: Palette): readonly Shape[] {
   return [
     ...columns.map(({ x, colour, isHighlighted, pieces }) =>
       group("lane", [
-        ...(isHighlighted ? strip(x, HIGHLIGHT, colourOf(colour, palette), 0.1) : []),
+        ...(isHighlighted ? strip(x, highlight, colourOf(colour, palette), 0.1) : []),
         ...pieces.flatMap(({ top, bottom }) => strip(x, 2, colourOf(colour, palette), 0.5, top, bottom)),
       ]),
     ),
     ...bands.map(({ x, top, bottom, colour, isFault }) =>
       isFault
-        ? group("band fault", strip(x, FAULT_BAND, palette.bad, 0.6, top, bottom))
-        : group("band", strip(x, BAND, colourOf(colour, palette), 0.2, top, bottom)),
+        ? group("band fault", strip(x, faultBand, palette.bad, 0.6, top, bottom))
+        : group("band", strip(x, band, colourOf(colour, palette), 0.2, top, bottom)),
     ),
     ...tags.map((tag) => group("tag", drawNode(tag, palette))),
     ...(back.length === 0 ? [] : [group("loop", back)]),
-    ...waits.map((wait) => group("wait", drawNode({ ...wait, kind: "fault", colour: 0 }, palette))),
   ];
 }
 
@@ -104,10 +106,7 @@ function drawNode(node: PlacedNode, palette: Palette): readonly Shape[] {
   const { kind, box, text } = node;
   const own = colourOf(node.colour, palette);
   if (kind === "loss") return [drawCross(box, palette)];
-  if (kind === "change") return [drawDiamond(box, palette)];
   if (kind === "crash") return [drawTornBox(box, palette), ...drawLabel(node, palette.panel)];
-  if (kind === "fold")
-    return [-6, 0, 6].flatMap((dy) => drawBox({ x: box.x, y: box.y + dy, width: 5, height: 5 }, { fill: own, rx: 3 }));
   if (text.lines.length === 0) return drawBox(box, { fill: own, stroke: palette.panel, rx: box.width / 2 });
   const { fill, edge, ink } = {
     step: { fill: palette.panel, edge: own, ink: own },
@@ -118,37 +117,26 @@ function drawNode(node: PlacedNode, palette: Palette): readonly Shape[] {
 }
 
 /** Draws the number and the texts of a row. */
-export function drawRowText(row: PlacedRow, { sentencesX: x, isFailure }: Layout, palette: Palette): readonly Shape[] {
-  const { y, number, sentence, changes, effects, isInline, note, reason, emphasis, tail } = row;
-  const [top, bottom] = [y - Math.max(sentence.height, sentence.font.lineHeight) / 2, y + sentence.height / 2];
-  const digits = { ...sentence, lines: [number], font: { ...sentence.font, size: EFFECTS.size } };
-  const lines = drawText(sentence, x, top, emphasis === "bookkeeping" ? palette.muted : palette.text);
-  const ink = emphasis === "marked" ? palette.text : palette.muted;
-  const spanOf = ({ lines, font }: Text, fill: string) =>
-    lines.map((content): Shape => {
-      const look = { dx: INLINE_GAP, fill, "font-size": font.size, ...(font.isBold && { "font-weight": "bold" }) };
-      return { tag: "tspan", attributes: look, content };
+export function drawRowText({ y, number, text }: PlacedRow, { sentencesX: x }: Layout, palette: Palette) {
+  let bottom = y - FACT.lineHeight / 2;
+  const digits = drawText({ ...text, lines: [number], font: FACT }, x - NUMBER_GAP, bottom, palette.muted, "end");
+  const lines = text.lines.map(({ runs, height }): Shape => {
+    bottom += height;
+    const content = runs.map(({ text, font, ink }, at): Shape => {
+      const fill = typeof ink === "number" ? colourOf(ink, palette) : palette[ink];
+      const look = { fill, "font-size": font.size, ...(font.isBold && { "font-weight": "bold" }) };
+      if (at === 0) return { tag: "tspan", attributes: look, content: text };
+      return { tag: "tspan", attributes: { ...look, dx: RUN_GAP }, content: ` ${text}` };
     });
-  const spans = [...spanOf(changes, palette.bad), ...spanOf(effects, ink)];
-  const head: Shape = { tag: "tspan", attributes: {}, content: `${sentence.lines[0]} ` };
-  return [
-    group("number", drawText(digits, x - NUMBER_GAP, top, palette.muted, "end")),
-    ...(isInline && spans.length > 0
-      ? lines.map((line) => ({ ...line, content: [head, ...spans] }))
-      : [
-          ...lines,
-          ...drawText(changes, x, bottom, palette.bad),
-          ...drawText(effects, x, bottom + changes.height, ink),
-        ]),
-    ...drawText(note, x, bottom + tail - reason.height - note.height, isFailure ? palette.bad : palette.text),
-    ...drawText(reason, x, bottom + tail - reason.height, palette.bad),
-  ];
+    return { tag: "text", attributes: { x: round(x), y: round(bottom - height / 2 + 0.35 * FACT.size) }, content };
+  });
+  return [group("number", digits), ...lines];
 }
 
 /** Returns a sample of the height `SAMPLE.height`, its width and its meaning, for each style that occurs. */
-export function drawLegend(story: Story, palette: Palette) {
+export function drawLegend(story: Story, form: Form, palette: Palette) {
   const { causality, bands = [], marks = [], crashes = [], failure } = story;
-  const { arrows, events } = causality;
+  const arrows = form === "wide" ? causality.arrows : selectArrows(story);
   const y = SAMPLE.height / 2;
   const styles = (Object.keys(LOOKS) as ArrowStyle[]).filter((each) => arrows.some((arrow) => styleOf(arrow) === each));
   const lines = styles.map((style) => {
@@ -163,14 +151,13 @@ export function drawLegend(story: Story, palette: Palette) {
   const swatch = (fill: Colour, edge: Colour, rx = 3) =>
     drawBox(box, { fill: palette[fill], stroke: palette[edge], rx });
   const hasTag = marks.some((mark, event) => mark !== undefined && crashes[event] === undefined);
-  const hasChange = events.some((_, event) => changesOf(story, event).length > 0);
-  const hasVariable = arrows.some(({ kind }) => kind === "variable");
+  const hasChange = hasDiamonds(story, form);
+  const kinds = form === "wide" ? kindsOf(story) : [];
   const hasFault = bands.some(({ isFault }) => isFault);
   const fault = drawBox(box, { fill: palette.bad, "fill-opacity": 0.6 });
   return [
     ...lines,
-    ...kindsOf(story).flatMap((kind, tone) => entry(true, `“${kind}”`, swatch(TONES[tone]?.fill ?? "panel", "text"))),
-    ...entry(hasVariable, "variable", swatch("hover", "line")),
+    ...kinds.flatMap((kind, tone) => entry(true, `“${kind}”`, swatch(TONES[tone]?.fill ?? "panel", "text"))),
     ...entry(crashes.some(Boolean), "crash", [drawTornBox(box, palette)]),
     ...entry(hasTag, "named step", swatch("mark", "muted", 6)),
     ...entry(hasChange, "part of claim changes", [drawDiamond({ ...box, width: box.height }, palette)]),
@@ -186,11 +173,11 @@ function drawDiamond({ x, y, width }: Box, palette: Palette): Shape {
 
 /** Draws a box with teeth along its top and bottom. */
 function drawTornBox({ x, y, width, height }: Box, palette: Palette): Shape {
-  const corners = 2 * Math.round(width / 9);
+  const corners = 2 * Math.max(2, Math.round(width / 9));
   const edges = [-1, 1].flatMap((side) =>
     Array.from({ length: corners + 1 }, (_, at) => ({
       x: x + side * width * (0.5 - at / corners),
-      y: y + side * (height / 2 - Math.min(4, height / 6) * (at % 2)),
+      y: y + side * (height / 2 - Math.min(4, Math.max(3, height / 6)) * (at % 2)),
     })),
   );
   return { tag: "path", attributes: { d: `${pathOf([edges])}z`, fill: palette.text } };
@@ -220,6 +207,10 @@ export function group(name: string, content: readonly Shape[], attributes: Shape
 
 function drawLabel({ box, text }: PlacedLabel, fill: string): readonly Shape[] {
   return drawText(text, box.x, box.y - text.height / 2, fill, "middle");
+}
+
+function drawSlanted({ box: { x, y }, text }: PlacedLabel, degrees: number, fill: string): Shape {
+  return group("slanted", drawText(text, x, y - text.height / 2, fill), { transform: `rotate(${-degrees} ${x} ${y})` });
 }
 
 function drawBox({ x, y, width, height }: Box, look: Shape["attributes"]): readonly Shape[] {

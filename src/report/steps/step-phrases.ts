@@ -14,6 +14,8 @@ export interface Phrase {
   readonly text: string;
   /** Present for a message that the spec keeps in a variable. The text names that variable. */
   readonly isInVariable?: true;
+  /** What a change names, in full: `jobs[1].owner`. */
+  readonly places?: readonly string[];
 }
 
 /** About the most characters of a value. */
@@ -95,10 +97,12 @@ function changePhrasesOf(account: StepAccount): Phrase[] {
       return name;
     };
     const equal = groupBy(listed, (change) => formatValues(change, account));
-    const texts = [...equal].map(([values, own]) => own.map(nameOf).join(", ") + values);
-    if (listed !== all)
-      texts.push(`writes ${pluralize(all.length - listed.length, "more part")} of ${all[0].variable}`);
-    return texts.map((text): Phrase => ({ kind: all[0].isLocal ? "local" : "change", text }));
+    const kind = all[0].isLocal ? "local" : "change";
+    const phrases = [...equal].map(([values, own]): Phrase => {
+      return { kind, text: own.map(nameOf).join(", ") + values, places: own.map(({ place }) => place) };
+    });
+    const rest = `writes ${pluralize(all.length - listed.length, "more part")} of ${all[0].variable}`;
+    return listed === all ? phrases : [...phrases, { kind, text: rest }];
   });
 }
 

@@ -1,0 +1,60 @@
+import type { CausalArrow, CausalEvent, Causality } from "../../explore/causality/causality.js";
+import type { ClaimChange } from "../../explore/causality/claim-changes.js";
+import { groupBy } from "../../report/plain-data.js";
+import { isShort } from "../../report/steps/differences.js";
+import type { Race } from "../../report/steps/races.js";
+import type { StepAccount } from "../../report/steps/step-account.js";
+import { type Phrase, phrasesOf, rowPhrasesOf } from "../../report/steps/step-phrases.js";
+import { formatDatum } from "../../report/values.js";
+import type { Fact } from "./layout.js";
+
+/* Turns the accounts of steps into the rows and the arrows of a diagram. */
+
+/** Returns the facts of a row, and the changed parts of the claim that none of them names. */
+export function factsOf({ labels = [] }: CausalEvent, account: StepAccount, claim: readonly ClaimChange[] = []) {
+  // A crash matters because of the locals that it resets.
+  const phrases = account.step.isCrash ? phrasesOf(account) : rowPhrasesOf(account);
+  const isShown = account.sentence !== undefined && labels.length > 0;
+  const facts = phrases.map(
+    (phrase): Fact => ({
+      kind: phrase.kind,
+      text: phrase.text,
+      hasLabel: phrase.kind === "change" ? isShown : isOnArrow(phrase),
+      isOfClaim: claim.some(({ part }) => phrase.places?.includes(part)),
+    }),
+  );
+  const unnamed = claim.filter(({ part }) => !phrases.some(({ places }) => places?.includes(part)));
+  return { facts, parts: unnamed.map(({ text }) => text) };
+}
+
+/** False for a message in a variable, because the label of its arrow does not name the variable. */
+function isOnArrow({ kind, isInVariable }: Phrase): boolean {
+  return ["send", "receive", "lose", "race"].includes(kind) && !isInVariable;
+}
+
+/** Returns the arrows of messages, of races, and of the other uses of variables that order the steps. */
+export function arrowsOf(
+  { columns, events, arrows }: Causality,
+  accounts: readonly (StepAccount | undefined)[],
+): readonly CausalArrow[] {
+  const races = events.flatMap(({ state, column: toColumn }, to) =>
+    [...groupBy(accounts[state]?.races ?? [], (race) => String(race.state)).values()].map((own): CausalArrow => {
+      const from = own[0].state - 1;
+      const fromColumn = events[from]?.column ?? 0;
+      const text = own.map(({ place }) => place).join(", ");
+      const label = `${columns[fromColumn]} reads ${own.map(formatRead).join(", ")} before ${columns[toColumn]} writes`;
+      return { kind: "variable", access: "read-write", from, to, fromColumn, toColumn, text, label };
+    }),
+  );
+  const pairs = new Set(races.map(({ from, to }) => `${from} ${to}`));
+  const others = arrows.flatMap((arrow) => {
+    const { access, label, from, to, fromColumn, toColumn } = arrow;
+    if (access === undefined || access === "read-write" || pairs.has(`${from} ${to}`)) return [];
+    return { ...arrow, label: `${columns[toColumn]} ${label} from\u00a0${columns[fromColumn]}` };
+  });
+  return [...arrows.filter(({ kind }) => kind !== "variable"), ...races, ...others];
+}
+
+function formatRead({ place, value }: Race): string {
+  return isShort(value) ? `${place} = ${formatDatum(value)}` : place;
+}
