@@ -51,7 +51,7 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", () => {
     await poll(() => page.locator(".causal .example").count()).toBe(0);
   });
 
-  it("show where an infinite behaviour returns, play it, and fold it in a small window", async () => {
+  it("show where an infinite behaviour returns, play it, and keep its words in a small window", async () => {
     const page = await open("#specs/dijkstra.steps", "Space-time");
     const rows = page.locator(".space-time .row");
     await resize(page, 1440, 1200);
@@ -66,12 +66,9 @@ describe.skipIf(chromium === undefined)("the diagrams of the explorer", () => {
     await poll(async () => (await rows.count()) - (await page.locator(".space-time .event").count())).toBe(1);
     await page.keyboard.press("End");
     await expectState(page).toBe("State 14 of 14");
-    await resize(page, 1440, 500);
-    await rows.filter({ hasText: "7–8" }).click();
-    await expectText(page, ".space-time [aria-current] .number").toBe("7");
     await resize(page, 240, 700);
-    await page.keyboard.press("End");
-    await expectText(page, ".space-time .caption").toContain("StarvationFree is violated");
+    await expectText(page, ".narrow-form .row.failure > svg").toMatch(/StarvationFree ?is ?violated/);
+    expect([await rows.count(), await page.locator(".space-time .loop").count()]).toEqual([16, 1]);
   });
 
   it("stop drawing a graph of 10^8 states", async () => {

@@ -3,8 +3,6 @@ export interface Inspection {
   readonly flaws: readonly string[];
   /** Labels without white space, and the indices of the events that the ends touch, or -1. */
   readonly arrows: readonly { readonly label: string; readonly from: number; readonly to: number }[];
-  /** The number of each row: `7`, or `4–6` for a fold. */
-  readonly numbers: readonly string[];
   /** Without white space. */
   readonly rows: readonly string[];
 }
@@ -30,7 +28,8 @@ export function inspectDiagram(root: Element): Inspection {
 
   const events = all(".event").map((element) => ({ element, box: boxOf(element) }));
   const grounds = all(".arrow rect, .column rect, .tag rect").map((element) => ({ element, box: boxOf(element) }));
-  const solids = [...events, ...grounds, ...texts];
+  // The upright boxes around slanted names overlap, although the names do not.
+  const solids = [...events, ...grounds, ...texts.filter(({ element }) => !element.matches(".slanted *"))];
   const isOwnText = (text: Element, other: Element): boolean =>
     text.matches("text") && !other.matches("text") && [other, other.parentElement].includes(text.parentElement);
   for (const [at, { element, box }] of solids.entries()) {
@@ -61,7 +60,6 @@ export function inspectDiagram(root: Element): Inspection {
   return {
     flaws: [...flaws],
     arrows,
-    numbers: all(".row .number").map(squeeze),
     rows: all("g.row, .row > svg").map(squeeze),
   };
 }

@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, it } from "vitest";
 import { check, formatSpaceTimeSvg, type Model, type Trace } from "../../src/index.js";
 import type { Story } from "../../src/pictures/space-time/layout.js";
+import { selectArrows } from "../../src/pictures/space-time/narrow-form.js";
 import { storyOf } from "../../src/pictures/space-time/space-time-svg.js";
 import { formatStorySvg } from "../../src/pictures/svg-file.js";
 import type {} from "../../test/support/build.js";
@@ -38,28 +39,19 @@ function isAtLastRow(diagram: Element): boolean {
 
 /** Runs in the browser. Returns pixels on the screen. */
 function smallestText(diagram: Element): number {
-  const texts = [...diagram.querySelectorAll("text, tspan, .relation")];
+  const texts = [...diagram.querySelectorAll("text[font-size], tspan, .relation")];
   return Math.min(...texts.map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * text.currentCSSZoom));
 }
 
-function expectReadable({ flaws, arrows, numbers, rows }: Inspection, { causality, sentences }: Story): void {
+function expectReadable({ flaws, arrows, rows }: Inspection, story: Story): void {
   expect(flaws).toEqual([]);
-  const events = numbers
-    .slice(1)
-    .map((text) => (text.startsWith("↺") ? sentences.length : Number(text.split("–").at(-1))) - 1);
-  expect(events.at(-1) ?? -1).toBe(sentences.length - 1);
-  // The arrows of a broadcast can share one label.
-  const sharedBy = (from: number) => arrows.flatMap((other) => (other.from === from ? other.label : [])).join("");
-  expect(
-    arrows.map(({ label, from, to }) => ({
-      label: label || sharedBy(from),
-      from: events[from] ?? -1,
-      to: events[to] ?? -1,
-    })),
-  ).toEqual(
-    causality.arrows.map(({ label, text, from = -1, to = -1 }) => ({ label: squeeze(label ?? text), from, to })),
+  const isWide = arrows.some(({ label }) => label !== "");
+  expect(arrows).toEqual(
+    (isWide ? story.causality.arrows : selectArrows(story)).map(({ label, text, from = -1, to = -1 }) => {
+      return { label: isWide ? squeeze(label ?? text) : "", from, to };
+    }),
   );
-  expect(rows.slice(1)).toEqual(events.map((event) => expect.stringContaining(squeeze(sentences[event] ?? "?"))));
+  expect(rows.slice(1)).toEqual(story.sentences.map((sentence) => expect.stringContaining(squeeze(sentence))));
 }
 
 describe.skipIf(chromium === undefined)("space-time diagrams in a browser", () => {
@@ -123,31 +115,24 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", () =
         // After a new layout, the page scrolls to the current row.
         await poll(() => diagram.evaluate(isAtLastRow)).toBe(true);
         await diagram.evaluate((element) => element.scrollTo(0, 0));
-        const story = storyOf(trace, model, {});
-        // On a phone, the sentences are below the lanes.
-        const isBare = width === 390 && (await diagram.locator(".bare").count()) > 0;
-        if (isBare) expect(await diagram.locator(".caption").textContent()).toContain(story.sentences.at(-1));
-        const sentences = story.sentences.map((sentence) => (isBare ? "" : sentence));
-        expectReadable(await diagram.evaluate(inspectDiagram), { ...story, sentences });
+        expectReadable(await diagram.evaluate(inspectDiagram), storyOf(trace, model, {}));
         expect(await diagram.evaluate(smallestText)).toBeGreaterThanOrEqual(12);
       }
     },
   );
 
-  it("fit 19 steps into a small screen, and open the details of a step by keyboard", async () => {
+  it("keep the words of 19 steps in a small screen", async () => {
     const page = await openDiagram(linkTo(textOf("test/pictures/space-time/reboot.steps")), 1280, 800);
     const diagram = page.locator(".space-time");
-    await poll(() => diagram.evaluate((element) => element.scrollHeight - element.clientHeight)).toBe(0);
+    await poll(() => diagram.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
+    await poll(() => diagram.evaluate(isAtLastRow)).toBe(true);
+    await diagram.evaluate((element) => element.scrollTo(0, 0));
     expect(await diagram.evaluate(smallestText)).toBe(12);
     const { flaws, rows } = await diagram.evaluate(inspectDiagram);
     expect(flaws).toEqual([]);
     expect(rows[16]).toContain("◆chosen(blue)istrue");
-    expect(rows[18]).toContain("forgetspromised=2");
-    expect(rows.join()).not.toContain("receives");
-    for (const key of ["ArrowUp", "ArrowUp"]) await diagram.getByRole("listbox").press(key);
-    await poll(() => diagram.locator(".step-details").textContent()).toContain("receives Accept(bal: 1, val: red)");
-    await page.keyboard.press("Escape");
-    await diagram.locator(".step-details").waitFor({ state: "detached" });
+    expect(rows[18]).toMatch(/promised\[\d\]:2→0/);
+    expect(rows.join()).toContain("receivesAccept(bal:1,val:red)");
   });
 
   it("are found unreadable if a label or an event is in the way", async () => {
@@ -197,7 +182,11 @@ action Take {
     await page.getByRole("button", { name: "Save as SVG" }).click();
     const { flaws, rows } = await inspectSvg(readFileSync(await (await saving).path(), "utf8"));
     expect(flaws).toEqual([]);
-    expect(rows).toEqual(["0Initialstate", "1</text><script>alert(1)</script>&", expect.stringContaining("assertion")]);
+    expect(rows).toEqual([
+      "0Initialstate",
+      "1</text><script>alert(1)</script>&count:0→1",
+      expect.stringContaining("assertion"),
+    ]);
     expect(await blank.locator("script").count()).toBe(0);
   });
 });

@@ -3,7 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { compile } from "../../../src/index.js";
-import { layOut } from "../../../src/pictures/space-time/layout.js";
+import { layOut, type Story } from "../../../src/pictures/space-time/layout.js";
 import { drawLegend } from "../../../src/pictures/space-time/shapes.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
 import { PALETTE } from "../../../src/pictures/svg-file.js";
@@ -11,11 +11,12 @@ import { formatMermaid } from "../../../src/report/formats/mermaid.js";
 import { tagsOf } from "../../../src/report/messages/step-tags.js";
 import { figureOf } from "../../../src/report/titled-traces.js";
 import { compileTla } from "../../../src/tla/index.js";
+import { textOfRow } from "./inspect-layout.js";
 
 async function draw({ model }: { readonly model: Outline | undefined }) {
   const figure = present(figureOf(await check(present(model), { engine: "reference" })));
   const story = storyOf(figure.trace, present(model), figure);
-  return { trace: figure.trace, story, layout: layOut(story, { width: 900, height: 100 }) };
+  return { trace: figure.trace, story, layout: layOut(story, { width: 900 }) };
 }
 
 const retry = await draw(
@@ -39,15 +40,16 @@ done when true`),
 
 describe("crashes and named branches in a diagram", () => {
   it("have a box and a row of their own, which says what is forgotten", () => {
-    const { events, rows } = retry.layout;
+    const { events } = retry.layout;
     const boxes = events.flatMap(({ kind, text }) => text.lines.map((line) => `${kind}: ${line}`));
     expect(boxes).toEqual(["marked: timeout", "crash: crash", "fault: charges = 2"]);
-    expect(rows[5]?.effects.lines).toEqual(["forgets seen = {1}"]);
+    expect(textOfRow(retry.layout, 5)).toBe("the power fails seen: {1} → {}");
     expect(formatMermaid({ title: "", trace: retry.trace })).toMatch(/timeout.*← crash/s);
   });
 
-  it("break the line until the next step", () => {
-    const { columns, rows } = retry.layout;
+  it.each(["wide", "narrow"] as const)("break the line until the next step, in the %s form", (form) => {
+    const { columns, rows, events } = layOut(retry.story, { width: 900 }, form);
+    expect(events[4]?.kind).toBe("crash");
     const hasLine = (y: number) => columns[1]?.pieces.some(({ top, bottom }) => top <= y && y <= bottom);
     expect(rows.slice(4).map(({ y }) => hasLine(y))).toEqual([true, false, true]);
   });
@@ -66,7 +68,7 @@ describe("crashes and named branches in a diagram", () => {
   it("are in the legend, beside arrows that name their channel", () => {
     expect(retry.story.causality.arrows.map(({ label }) => label)).toEqual(["requests 1", "requests 1"]);
     expect(
-      drawLegend(retry.story, PALETTE)
+      drawLegend(retry.story, "wide", PALETTE)
         .map(({ text }) => text)
         .join(),
     ).toBe("message,crash,named step,part of claim changes,breaks the claim");
@@ -83,8 +85,11 @@ describe("crashes and named branches in a diagram", () => {
 });
 
 describe("the changes of a claim", () => {
+  const changesOf = ({ facts = [], changes = [] }: Story) =>
+    facts.map((own, at) => [...own.flatMap(({ text, isOfClaim }) => (isOfClaim ? text : [])), ...present(changes[at])]);
+
   it("follow a number", () => {
-    expect(retry.story.changes).toEqual([[], [], [], ["charges = 1"], [], ["charges = 2"]]);
+    expect(changesOf(retry.story)).toEqual([[], [], [], ["charges: 0 → 1"], [], ["charges: 1 → 2"]]);
   });
 
   it("follow the witnesses of a quantifier, also where a part has no value yet", async () => {
@@ -100,7 +105,7 @@ describe("the changes of a claim", () => {
       compile(`spec S type N = symmetric 2  var x: N -> 0..2 = [n in N: 0]  action Up(n in N) { x[n] := x[n] + 1 }
         invariant I: forall n in N: x[n] < 2`),
     );
-    expect(story.changes).toEqual([["x[N#1] = 1"], ["x[N#1] = 2"]]);
+    expect(changesOf(story)).toEqual([["x[N#1]: 0 → 1"], ["x[N#1]: 1 → 2"]]);
   });
 
   it("follow TLA+, where a restart ends a crash", async () => {
@@ -117,7 +122,7 @@ I == \\A i \\in {1, 2} : s[i] # 2
     expect(story).toMatchObject({
       marks: ["crash", "restart"],
       crashes: ["stops", undefined],
-      changes: [["s[1] = 1"], ["s[1] = 2"]],
     });
+    expect(changesOf(story)).toEqual([["s[1]: 0 → 1"], ["s[1]: 1 → 2"]]);
   });
 });

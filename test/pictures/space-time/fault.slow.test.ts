@@ -101,11 +101,10 @@ describe("the lanes of a diagram", () => {
     expect(story.causality.waits?.[1]).toEqual(["waits at c:", "x is 1, written by one"]);
   });
 
-  it("include a participant with the name of a mailbox, and keep its only action unfolded", async () => {
+  it("include a participant with the name of a mailbox", async () => {
     const story = await storyFor(`channel q of bool max 1  action Put { send true to q }
       process R { a: receive _ from q  x := 1 }  invariant I: x == 0  narration { Put by "q" }`);
     expect(story.causality.columns).toEqual(["q", "R"]);
-    expect(story.decisive).toEqual([2, 1]);
   });
 });
 
@@ -134,19 +133,18 @@ describe("the reason in the last row", () => {
 
 describe("the rows and arrows of a diagram", () => {
   const room = { width: 880, height: 520 };
-  const foldsOf = (height: number, opened?: number) =>
-    layOut(bakery, { ...room, height }, opened)
-      .rows.filter(({ first, last }) => first < last)
-      .map(({ number }) => number);
 
-  it("fold bookkeeping until the trace fits", () => {
-    const { width, height, headerHeight } = layOut(bakery, room);
-    expect(width).toBeLessThanOrEqual(room.width);
-    expect(headerHeight + height).toBeLessThanOrEqual(room.height);
-    expect(foldsOf(520)).toEqual(["4–6", "11–13", "16–17"]);
-    expect(foldsOf(520, 11)).toEqual(["4–6", "16–17"]);
-    expect(layOut(bakery, room).rows[4]?.effects.lines).toEqual(["(3\u00a0steps)"]);
-    expect(foldsOf(1000)).toEqual([]);
+  it.each(["byzantine", "broken/dijkstra_no_question", "broken/bakery_no_choosing", "broken/clocks_same_time"])(
+    "of %s have the wide form in the explorer at 1280 × 720",
+    async (name) => {
+      const story = await failureOf(compileSpec(`specs/${name}.steps`));
+      for (const height of [489, 513]) expect(layOut(story, { width: 716, height }).form).toBe("wide");
+    },
+  );
+
+  it("keep only the races in the narrow form", () => {
+    const { form, arrows } = layOut(bakery, { ...room, height: 300 });
+    expect([form, ...arrows.map(({ style }) => style)]).toEqual(["narrow", "read-write", "read-write"]);
   });
 
   it("name the reader and the writer of a variable", () => {

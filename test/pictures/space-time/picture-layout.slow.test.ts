@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { CausalArrow, CausalEvent } from "../../../src/explore/causality/causality.js";
-import type { Box, Line, Point } from "../../../src/pictures/geometry.js";
-import { type Layout, layOut, type PlacedLabel, type Story } from "../../../src/pictures/space-time/layout.js";
+import { layOut, type Story } from "../../../src/pictures/space-time/layout.js";
 import { type Random, seeded } from "../../support/mutations.js";
+import { distanceTo, findFlaws, pointsOf, squeeze, textOfRow } from "./inspect-layout.js";
 
 const WORDS = ["1", "attack", "term: 12,", "flag[0] = false", "before this write", "撤退", "W".repeat(30), "{a, b}"];
 
@@ -48,94 +48,28 @@ function randomStory(random: Random): Story {
   };
 }
 
-function distanceTo({ x, y, width, height }: Box, point: Point): number {
-  return Math.max(Math.abs(point.x - x) - width / 2, Math.abs(point.y - y) - height / 2);
-}
-
-function pointsOf(line: Line): Point[] {
-  return line.flatMap((to, at) => {
-    const from = line[at - 1] ?? to;
-    const count = Math.ceil(Math.hypot(to.x - from.x, to.y - from.y) / 5) || 1;
-    return Array.from({ length: count }, (_, step) => ({
-      x: from.x + ((to.x - from.x) * (step + 1)) / count,
-      y: from.y + ((to.y - from.y) * (step + 1)) / count,
-    }));
-  });
-}
-
-function findOverlaps(labels: readonly PlacedLabel[]): string[] {
-  return labels.flatMap(({ box, text }, at) =>
-    labels.slice(0, at).flatMap((other) => {
-      const both = { ...other.box, width: box.width + other.box.width, height: box.height + other.box.height };
-      return box.width > 0 && distanceTo(both, box) < 0 ? [`${text.lines} overlaps ${other.text.lines}`] : [];
-    }),
-  );
-}
-
-function findFlaws({ causality }: Story, layout: Layout): string[] {
-  const labels = [...layout.events, ...layout.tags, ...layout.arrows.map(({ label }) => label)];
-  const headers = layout.columns.flatMap(({ name, label }) => [name, label]).filter(({ box }) => box.width > 0);
-  const isOutside = ({ x, y, width, height }: Box, bottom: number): boolean =>
-    x < width / 2 || x + width / 2 > layout.numbersX || y < height / 2 || y + height / 2 > bottom;
-  const flaws = [...findOverlaps(labels), ...findOverlaps(headers)];
-  if (labels.some(({ box }) => isOutside(box, layout.height))) flaws.push("a label is cut");
-  if (headers.some(({ box }) => isOutside(box, layout.headerHeight))) flaws.push("a header is cut");
-  for (const { top, y, bottom, sentence, note } of layout.rows) {
-    const isInside = y - sentence.height / 2 >= top && y + sentence.height / 2 + note.height <= bottom;
-    if (!isInside || layout.sentencesX + sentence.width > layout.width) flaws.push(`${sentence.lines} is cut`);
-  }
-  for (const [at, { from = -1, to = -1, fromColumn, toColumn }] of causality.arrows.entries()) {
-    const { pieces = [], label } = layout.arrows[at] ?? {};
-    const points = pieces.flatMap(pointsOf);
-    if (labels.some(({ box }) => points.some((point) => distanceTo(box, point) < -0.01)))
-      flaws.push(`arrow ${at} crosses a label or an event`);
-    if (points.some((point) => isOutside({ ...point, width: 0, height: 0 }, layout.height)))
-      flaws.push(`arrow ${at} is cut`);
-    const eventOf = (event: number) => layout.events[layout.rows.findIndex(({ last }) => last === event) - 1];
-    const [tail, head] = [pieces[0]?.[0], pieces.at(-1)?.at(-1)];
-    const joints = [
-      [tail, eventOf(from)],
-      [head, eventOf(to)],
-    ] as const;
-    const gap = pieces.findIndex((piece, index) => {
-      const [before, after] = [pieces[index - 1]?.at(-1), piece[0]];
-      return label && before && after && Math.max(distanceTo(label.box, before), distanceTo(label.box, after)) < 0.01;
-    });
-    if (gap < 0 || joints.some(([point, end]) => point && end && distanceTo(end.box, point) > 2.01))
-      flaws.push(`arrow ${at} does not join its events and its label`);
-    if (fromColumn !== toColumn && tail && head && !isSlanted(tail, head, points))
-      flaws.push(`arrow ${at} is not straight`);
-  }
-  return flaws;
-}
-
-/** True if all points lie on one line that goes down. */
-function isSlanted(tail: Point, head: Point, points: Line): boolean {
-  const [dx, dy] = [head.x - tail.x, head.y - tail.y];
-  return dy > 0 && points.every(({ x, y }) => Math.abs((x - tail.x) * dy - (y - tail.y) * dx) < 0.01);
-}
-
 describe("the layout of a space-time diagram", () => {
   it("keeps texts whole, and arrows, labels and events apart, in random diagrams", () => {
-    const squeeze = (texts: readonly string[]): string => texts.join("").replaceAll(" ", "");
+    const forms = { wide: 0, narrow: 0 };
     for (let seed = 1; seed <= 250; seed++) {
       const random = seeded(seed);
       const story = randomStory(random);
-      const layout = layOut(story, { width: 300 + random(1200), height: random(2) === 0 ? random(900) : undefined });
+      const layout = layOut(story, { width: 300 + random(2000), height: random(2) === 0 ? random(1500) : undefined });
+      forms[layout.form]++;
       expect(findFlaws(story, layout), `seed ${seed}`).toEqual([]);
-      const { arrows } = story.causality;
-      const events = layout.rows.flatMap(({ last }) => story.causality.events[last] ?? []);
-      expect(layout.rows.reduce((sum, { first, last }) => sum + last - first + 1, -1)).toBe(story.sentences.length);
-      expect(layout.arrows.map(({ label }) => squeeze(label.text.lines))).toEqual(
-        arrows.map(({ text }) => squeeze([text])),
+      const { arrows, events } = story.causality;
+      expect(layout.rows.slice(1).map((_, event) => squeeze(textOfRow(layout, event + 1)))).toEqual(
+        events.map(({ text }) => expect.stringContaining(squeeze(text))),
       );
-      expect(layout.events.map(({ text }) => squeeze(text.lines))).toEqual(
-        events.map(({ isLoss, labels = [] }) => (isLoss ? "" : squeeze(labels))),
+      if (layout.form === "narrow") continue;
+      expect(layout.arrows.map(({ label }) => squeeze(label.text.lines.join("")))).toEqual(
+        arrows.map(({ text }) => squeeze(text)),
       );
-      expect(layout.rows.slice(1).map(({ sentence }) => squeeze(sentence.lines))).toEqual(
-        events.map(({ text }) => squeeze([text])),
+      expect(layout.events.map(({ text }) => squeeze(text.lines.join("")))).toEqual(
+        events.map(({ isLoss, labels = [] }) => (isLoss ? "" : squeeze(labels.join("")))),
       );
     }
+    expect(Math.min(forms.wide, forms.narrow)).toBeGreaterThan(80);
   });
 
   const event = (state: number, column: number): CausalEvent => ({ state, column, text: "", isLoss: false, after: [] });

@@ -6,6 +6,7 @@ import { compile } from "../../../src/index.js";
 import { layOut } from "../../../src/pictures/space-time/layout.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
 import { figureOf } from "../../../src/report/titled-traces.js";
+import { textOfRow } from "./inspect-layout.js";
 
 async function failureOf(text: string) {
   const model = present(compile(`spec Beats\n${text}`).model);
@@ -35,6 +36,6 @@ it("says that the witness of a claim is in the variable that it ranges over", as
 var paid: 1..2 -> bool = [o in 1..2: false]
 action Hold { held := {1} }
 invariant Paid: forall o in held: paid[o]`);
-  const { rows } = layOut(storyOf(figure.trace, model, figure), { width: 1200, height: 100 });
-  expect(JSON.stringify(rows)).toContain("1 in held and paid[1] is false");
+  const layout = layOut(storyOf(figure.trace, model, figure), { width: 1200, height: 100 });
+  expect(textOfRow(layout, -1)).toContain("1 in held and paid[1] is false");
 });

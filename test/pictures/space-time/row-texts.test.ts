@@ -4,12 +4,12 @@ import { check } from "../../../src/check/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { compile } from "../../../src/index.js";
 import { layOut } from "../../../src/pictures/space-time/layout.js";
-import { measureRows } from "../../../src/pictures/space-time/row-texts.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
 import { plain } from "../../../src/report/style.js";
 import { figureOf } from "../../../src/report/titled-traces.js";
 import { formatTraceLines } from "../../../src/report/trace.js";
 import { compileTla } from "../../../src/tla/index.js";
+import { textOfRow } from "./inspect-layout.js";
 
 async function draw({ model }: { readonly model: Outline | undefined }) {
   const { trace } = present(figureOf(await check(present(model), { engine: "reference" })));
@@ -47,43 +47,29 @@ describe("the row of a step", () => {
     ["result := last", "result := last (ok)"],
     ["result := ok", "result := ok (unchanged)"],
   ])("shows the real change of `%s`", async (body, effects) => {
-    const { trace, story } = await draw(serverWith(body));
-    expect(story.causality.events[1]?.effects?.join("; ")).toBe(effects);
+    const { trace } = await draw(serverWith(body));
     expect(formatTraceLines(trace, { style: plain }).join("\n")).toContain(`  ${effects}`);
   });
 
   it("does so in a procedure, and in PlusCal", async () => {
     const { story } = await draw(serverWith("work()"));
-    expect(story.causality.events[2]?.effects).toEqual(["last := refused (was ok)"]);
+    expect(story.facts?.[2]?.map(({ text }) => text)).toEqual(["last: ok → refused"]);
     const text = `---- MODULE A ----
 (* --algorithm A { variable x = 0; process (P \\in {1}) variables r = 0, s = 0; { a: r := 0; s := 1; x := 1 } } *)
 Zero == x = 0
 ====`;
     const config = { name: "A.cfg", text: "SPECIFICATION Spec INVARIANT Zero" };
     const tla = await draw(compileTla(text, { name: "A.tla", config }));
-    expect(tla.story.causality.events[0]?.effects).toEqual(["s := 1", "x := 1"]);
+    expect(tla.story.facts?.[0]?.map((fact) => fact.text)).toEqual(["x: 0 → 1", "s: 0 → 1"]);
   });
 
-  it("keeps the change of a shared variable at every width", async () => {
-    const { story } = await draw(serverWith("result := refused  applied[1] := {1}"));
-    for (let width = 120; width < 500; width += 20) {
-      const [row] = measureRows(story, [{ first: 1, last: 1 }], width, { width, isTight: true });
-      expect(row?.effects.lines.join(" ")).toContain("applied[1] := {1}");
+  it("keeps its words at every width", async () => {
+    const { story } = await draw(serverWith("result := refused  applied[1] := {1}  work()"));
+    for (let width = 240; width < 900; width += 80) {
+      const text = textOfRow(layOut(story, { width }), 2);
+      for (const words of ["serve → work.one", "applied[1]: {} → {1}", "result: ok → refused", "calls work()"])
+        expect(text).toContain(words);
     }
-  });
-
-  it("keeps the executed label at every width", async () => {
-    const { story } = await draw(serverWith("work()"));
-    for (let width = 120; width < 500; width += 20) {
-      const [row] = measureRows(story, [{ first: 2, last: 2 }], width, { width });
-      expect(row?.sentence.lines.join(" ")).toContain("work.one");
-    }
-  });
-
-  it("can have its number in view, however wide the lanes are", async () => {
-    const { story } = await draw(serverWith("work()"));
-    const { sentencesX, columns } = layOut(story, { width: 60, isBare: true, hasNumbersFirst: true });
-    expect(sentencesX).toBeLessThan(Math.min(60, present(columns[0]).x));
   });
 
   it("quotes the code of an error without backticks", async () => {

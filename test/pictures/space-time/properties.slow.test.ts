@@ -1,0 +1,142 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import type { Trace, TraceState } from "../../../src/engine/result.js";
+import { engineOf, plainState } from "../../../src/explore/engine-of.js";
+import { compile, createStepper } from "../../../src/index.js";
+import { type Layout, layOut, type Story } from "../../../src/pictures/space-time/layout.js";
+import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
+import { readerFor, textOf } from "../../support/models.js";
+import { successorsOf } from "../../support/spec.js";
+import { type SpecTrace, TRACED_SPECS, tracesOf } from "../../support/spec-traces.js";
+import { findFlaws, squeeze, textOfRow } from "./inspect-layout.js";
+
+/* What the diagram of any trace shows, on a phone, in the explorer at 1280 × 720, and on a large screen. */
+
+const ROOMS = [
+  { width: 390, height: 600 },
+  { width: 717, height: 517 },
+  { width: 1100, height: 860 },
+];
+
+const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
+
+/** Returns the shared variables, by whether the step of a row changes them. */
+function compareStates({ variables, states, loop }: Trace, row: number) {
+  const [before, after] = [present(states[row - 1]), present(states[row] ?? states[loop?.start ?? -1])];
+  const [changed, unchanged]: [string[], string[]] = [[], []];
+  for (const [slot, { name, role, scope, isLocal, procedure, processes, isStack }] of variables.entries()) {
+    if (role !== "variable" || scope || isLocal || procedure || processes || isStack) continue;
+    (isSame(before.values[slot], after.values[slot]) ? unchanged : changed).push(name);
+  }
+  return { changed, unchanged };
+}
+
+function expectWholeRows(trace: Trace, story: Story, layout: Layout): void {
+  const steps = [...trace.states.slice(1).map(({ step }) => present(step)), ...[trace.loop?.back ?? []].flat()];
+  expect(layout.rows, "a row for each step").toHaveLength(steps.length + 1);
+  for (const [event, { says, process, name }] of steps.entries()) {
+    const text = textOfRow(layout, event + 1);
+    const facts = present(story.facts?.[event]);
+    expect(squeeze(text), "the sentence").toContain(squeeze(says ?? process?.name ?? name));
+    const { changed, unchanged } = compareStates(trace, event + 1);
+    const labels = story.causality.events[event]?.labels ?? [];
+    const isShown = layout.form === "wide" && says !== undefined && labels.length > 0;
+    const visible = facts.filter((fact) => squeeze(text).includes(squeeze(fact.text)));
+    const written = visible.filter(({ kind }) => kind !== "read" && kind !== "race").map((fact) => fact.text);
+    for (const variable of isShown ? [] : changed)
+      expect(written.join(" "), `a change in row ${event + 1}`).toMatch(new RegExp(`(^| )${variable}\\b`));
+    for (const { kind, text: change } of visible)
+      if (kind === "change" && unchanged.includes(present(change.split(/[[.:]/)[0])))
+        expect(change, "no assignment of another step").toMatch(/: (.+) → \1|unchanged/);
+    const arrows = layout.arrows.filter(({ from, to, label }) => [from, to].includes(event) && label.box.width > 0);
+    const isDrawn = ({ kind }: (typeof facts)[number]): boolean => {
+      if (kind === "race") return arrows.some(({ style }) => style === "read-write");
+      if (kind === "change") return isShown;
+      return ["send", "receive", "lose"].includes(kind) && arrows.some(({ tone }) => tone !== undefined);
+    };
+    expect(facts.filter((fact) => !visible.includes(fact) && !isDrawn(fact))).toEqual([]);
+    const beside = squeeze(text + layout.events[event]?.text.lines.join(""));
+    for (const label of [...labels, story.marks?.[event] ?? ""]) expect(beside).toContain(squeeze(label));
+  }
+}
+
+function listRequiredArrows({ arrows }: Layout): readonly string[] {
+  return arrows.flatMap(({ style, from, to }) => (style.startsWith("write") ? [] : `${style} ${from} ${to}`));
+}
+
+function listRaces({ causality }: Story): readonly string[] {
+  return causality.arrows.flatMap(({ access, from, to }) => (access === "read-write" ? `${from} → ${to}` : []));
+}
+
+const STRANGER = "\nchannel gossip_ of bool max 1\nprocess Stranger_ { tell: send true to gossip_ }\n";
+
+/** Takes the steps of a trace in a spec that has one more process, and then lets that send its message. */
+function withStranger(file: string, { model: original, trace }: SpecTrace): Story {
+  const options = { name: file, read: readerFor(file), model: original.chosen?.name };
+  const model = present(compile(textOf(file) + STRANGER, options).model);
+  const [engine, stepper] = [engineOf(model), createStepper(model)];
+  const slots = engine.variables.map(({ name }) => trace.variables.findIndex((each) => each.name === name));
+  const extend = ({ values }: TraceState) =>
+    present(stepper.initialStates(1)[0]).values.map((first, slot) =>
+      slots[slot] === -1 ? first : (values[present(slots[slot])] ?? null),
+    );
+  let state = engine.stateOf(extend(present(trace.states[0])));
+  const states: TraceState[] = [{ ...plainState(engine, state), step: undefined }];
+  const identify = ({ step }: Pick<TraceState, "step">) => [
+    step?.name,
+    step?.arguments,
+    step?.bindings,
+    step?.branches,
+  ];
+  for (const wanted of [...trace.states.slice(1), undefined]) {
+    const values = wanted && extend(wanted);
+    const successors = successorsOf(engine, state);
+    const branch = successors.findLastIndex(({ state: next }, at) => {
+      if (wanted === undefined) return engine.describeStep(state, at).name === "Stranger_";
+      if (next === undefined || !isSame(plainState(engine, next).values, values)) return false;
+      return isSame(identify({ step: engine.describeStep(state, at) }), identify(wanted));
+    });
+    const step = engine.describeStep(state, branch);
+    state = present(successors[branch]?.state);
+    states.push({ ...plainState(engine, state), step });
+  }
+  return storyOf({ variables: engine.variables, states }, model, {});
+}
+
+describe.each(TRACED_SPECS)("the diagrams of %s", (file) => {
+  it("have all facts of each step in its own row, and are legible, in any room", async () => {
+    for (const { trace, model, violated } of await tracesOf(file)) {
+      const story = storyOf(trace, model, { violated });
+      const layouts = ROOMS.map((room) => layOut(story, room));
+      for (const [at, layout] of layouts.entries()) {
+        expectWholeRows(trace, story, layout);
+        expect(listRequiredArrows(layout)).toEqual(listRequiredArrows(present(layouts.at(-1))));
+        expect(findFlaws(story, layout)).toEqual([]);
+        if (layout.columns.length <= 7) expect(layout.width).toBeLessThanOrEqual(present(ROOMS[at]).width);
+      }
+    }
+  });
+
+  if (file.endsWith(".steps"))
+    it("keep their races beside the message of an unrelated process", async () => {
+      for (const traced of await tracesOf(file)) {
+        const races = listRaces(storyOf({ ...traced.trace, loop: undefined }, traced.model, {}));
+        expect(races.length === 0 ? [] : listRaces(withStranger(file, traced))).toEqual(
+          expect.arrayContaining([...races]),
+        );
+      }
+    });
+});
+
+it.each([
+  ["queue-bug", "step 8 read jobs[1] before this write"],
+  ["queue-bug", "jobs[1].status: succeeded → queued"],
+  ["rollout", "steps 2 and 5 read registry before this write"],
+  ["cache", "step 2 read db before this write"],
+  ["payments", "lookup → charge reads keys = {}"],
+  ["pool", "calls audit()"],
+])("the diagram of %s has the cause: %s", async (name, cause) => {
+  const { trace, model, violated } = present((await tracesOf(`test/pictures/unfamiliar/${name}.steps`))[1]);
+  const layout = layOut(storyOf(trace, model, { violated }), { width: 717 }, "narrow");
+  expect(layout.rows.map((_, row) => textOfRow(layout, row)).join("\n")).toContain(cause);
+});
