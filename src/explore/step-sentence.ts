@@ -1,8 +1,10 @@
+import { cached } from "../base/cached.js";
 import type { Trace, TraceStep } from "../engine/result.js";
-import { drawSpaceTime, type SpaceTimeDiagram } from "../report/messages/space-time-diagram.js";
-import { describeStep } from "../report/messages/step-description.js";
+import { drawSpaceTime } from "../report/messages/space-time-diagram.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatCalls, formatMergedChoices, formatMessages, formatStep } from "../report/step.js";
+import { type LazyAccounts, lazyAccountsOf } from "../report/steps/step-account.js";
+import { formatOutcome } from "../report/steps/step-phrases.js";
 
 /** Returns the sentence of a step, or else its name with what it did; undefined if the step records neither. */
 export function sentenceOf(step: TraceStep): string | undefined {
@@ -12,13 +14,12 @@ export function sentenceOf(step: TraceStep): string | undefined {
   return phrases.length === 0 ? undefined : `${formatStep(step)} — ${phrases.join(", ")}`;
 }
 
-const diagrams = new WeakMap<Trace, SpaceTimeDiagram>();
+const accounts = new WeakMap<Trace, LazyAccounts>();
 
-/** Lists the messages of the step that leads to a state, and its effects unless it has a sentence. */
+/** Lists what the step that leads to a state does. */
 export function phrasesOf(trace: Trace, state: number): readonly string[] {
-  const diagram = diagrams.get(trace) ?? drawSpaceTime(trace, undefined);
-  diagrams.set(trace, diagram);
-  return describeStep(trace, diagram, state).map(({ text }) => text);
+  const account = cached(accounts, trace, () => lazyAccountsOf(trace, drawSpaceTime(trace)))(state);
+  return account === undefined ? [] : formatOutcome(account);
 }
 
 /** Names a step among the branches of its action. Unlike its bindings, its phrases name the receivers. */

@@ -6,7 +6,6 @@ import { groupDigits, pluralize } from "../report/phrases.js";
 import { hasForm, isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { isSparseMap } from "../report/sparse-maps.js";
-import { describeChanges } from "../report/state-changes.js";
 import { formatMergedChoices, formatStep } from "../report/step.js";
 import { formatBrief, formatDatum } from "../report/values.js";
 import { formatFailure } from "./failure.js";
@@ -351,13 +350,8 @@ function firstCell(first: FirstRun, at: number): RunCell {
 }
 
 function stepCell(trace: Trace, state: number): RunCell {
-  const [before, after] = [present(trace.states[state - 1]), present(trace.states[state])];
-  const step = present(after.step);
-  const changes = [
-    ...phrasesOf(trace, state),
-    ...(step.says === undefined ? [] : describeChanges(trace, before, after)),
-  ];
-  return { state, text: formatText(step), changes, notes: [] };
+  const step = present(trace.states[state]?.step);
+  return { state, text: formatText(step), changes: phrasesOf(trace, state), notes: [] };
 }
 
 /** A step with a sentence needs no list of its changes. */

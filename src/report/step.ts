@@ -12,16 +12,19 @@ export function formatStep(step: TraceStep): string {
   switch (step.kind) {
     case "action":
       return name + formatArguments(step.arguments) + formatBranches(step);
-    case "label": {
-      const { from = "", to = "" } = step.written ?? step;
-      const target = step.to === undefined ? "" : ` → ${sanitize(to)}`;
-      return `${name}${formatArguments(step.arguments)}: ${sanitize(from)}${target}${formatBranches(step)}`;
-    }
+    case "label":
+      return `${formatActor(step)}: ${formatLabels(step)}`;
     case "lose": {
       const lost = step.messages.map(({ message }) => formatDatum(message)).join(", ");
       return `lose ${formatMailbox(step.name, step.arguments[0])}${lost === "" ? "" : `: ${lost}`}`;
     }
   }
+}
+
+/** Formats the step of a process without the process: `Li3 → Li1`. */
+export function formatLabels(step: TraceStep): string {
+  const { from = "", to = "" } = step.written ?? step;
+  return sanitize(from) + (step.to === undefined ? "" : ` → ${sanitize(to)}`) + formatBranches(step);
 }
 
 /** Formats the crash and the named branches of a step: ` (timeout)`. */

@@ -1,9 +1,10 @@
+import { present } from "../base/present.js";
 import type { Source } from "../base/source.js";
 import { asLabelStep } from "../engine/label-step.js";
 import type { Choices, Trace, TraceState, TraceStep } from "../engine/result.js";
 import { fillLines, fits, REPORT_WIDTH, wrapWords } from "./fill-lines.js";
-import { type Lanes, lanesOf } from "./messages/message-lanes.js";
-import { listAccesses } from "./messages/step-effects.js";
+import { hasMessagesBetweenActors, Lanes } from "./messages/message-lanes.js";
+import { drawSpaceTime, type SpaceTimeDiagram } from "./messages/space-time-diagram.js";
 import { findLoopCounters, isNarrated, listInitialShows, listInitialValues } from "./narrated-trace.js";
 import { pluralize } from "./phrases.js";
 import { isSameDatum } from "./plain-data.js";
@@ -11,16 +12,11 @@ import { formatAlternativeLines } from "./point-of-no-return.js";
 import { sanitize } from "./printable-text.js";
 import { formatShowLines } from "./show-lines.js";
 import { formatFixedLines, formatStateLines } from "./state.js";
-import { formatStateChanges, listChanges } from "./state-changes.js";
-import {
-  formatActor,
-  formatCalls,
-  formatChoices,
-  formatMessageLines,
-  formatMessages,
-  formatStep,
-  KEEPS_COPY,
-} from "./step.js";
+import { formatStateChanges } from "./state-changes.js";
+import { formatCalls, formatChoices, formatStep, KEEPS_COPY } from "./step.js";
+import { type LazyAccounts, lazyAccountsOf, type StepAccount, type StepChange } from "./steps/step-account.js";
+import { splitEffects } from "./steps/step-effects.js";
+import { formatRaces, messagePhrasesOf } from "./steps/step-phrases.js";
 import { type Style, withoutStyle } from "./style.js";
 import { formatLoopNote } from "./trace-table.js";
 
@@ -66,6 +62,7 @@ interface TraceContext {
   readonly trace: Trace;
   readonly options: TraceOptions;
   readonly lanes: Lanes | undefined;
+  readonly accountAt: LazyAccounts;
   /** Columns beside the numbers and the lanes. */
   readonly width: number;
   /** Slots of the variables that a step with a sentence does not report. */
@@ -97,10 +94,15 @@ export function isBrief(trace: Trace, { full }: TraceDisplay): boolean {
 /** Returns the indented lines of a trace. `failing` is a step that began in its last state and ended in an error. */
 export function formatTraceLines(trace: Trace, options: TraceOptions, failing?: TraceStep): string[] {
   const digits = Math.max(3, String(trace.states.length - 1).length + 1);
-  const lanes = lanesOf(trace, failing, options.lanes, options.style, isBrief(trace, options));
+  const diagram = drawSpaceTime(trace, failing);
+  const hasEnd = trace.loop === undefined && failing === undefined;
+  const hasLanes = options.lanes ?? hasMessagesBetweenActors(diagram);
+  const lanes = hasLanes ? new Lanes(diagram, hasEnd, options.style, isBrief(trace, options)) : undefined;
+  // The rows count from the first state that is shown.
+  const accountAt = lazyAccountsOf({ ...trace, omitted: 0 }, hasLanes ? diagram : withChannelsOnly(diagram));
   const width = Math.max(MIN_TEXT_WIDTH, REPORT_WIDTH - digits - 2 - (lanes?.width ?? 0));
   const counters = isBrief(trace, options) && !failing ? findLoopCounters(trace, options.causes) : new Set<number>();
-  const context = { trace, options, lanes, width, counters };
+  const context = { trace, options, lanes, accountAt, width, counters };
   const rows: Row[] = [
     ...(lanes?.head ?? []).map((head) => ({ lanes: head, text: "" })),
     ...formatStateRows(context),
@@ -112,6 +114,14 @@ export function formatTraceLines(trace: Trace, options: TraceOptions, failing?: 
   return rows.map(({ marker, lanes: beside = idle, text }) =>
     `${formatMarker(marker, digits, options.style)}  ${beside}${text}`.trimEnd(),
   );
+}
+
+/** Without lanes, a message in a variable is a change of that variable. */
+function withChannelsOnly(diagram: SpaceTimeDiagram): SpaceTimeDiagram {
+  const steps = diagram.steps.map(
+    (each) => each && { ...each, arrows: each.arrows.slice(0, each.step.messages.length) },
+  );
+  return { ...diagram, steps };
 }
 
 function formatMarker(marker: number | string | undefined, digits: number, style: Style): string {
@@ -212,19 +222,23 @@ function formatInitialRows(context: TraceContext, state: TraceState, note: strin
 function formatStepRows(context: TraceContext, move: Move): Row[] {
   const { lanes, options } = context;
   const { step, index, marker, states } = move;
-  const messages = formatMessageRows(context, move);
+  const account = present(context.accountAt(index));
+  const messages = formatMessageRows(context, index, account);
   const isDescribed = Boolean(step.says || step.effects?.length || messages.length);
   const hasBindings = options.full || options.hasBindings || states === undefined || !isDescribed;
   const { lines, rest } = formatHeading(context, move, hasBindings ? formatChoices(step) : "");
   const [text = "", ...more] = lines;
   const isShort = Boolean(step.says) && !options.full;
-  const summary = isShort ? lanes?.summarize(index) : undefined;
+  const summary = isShort ? lanes?.summarize(index, account) : undefined;
   const heading = [{ marker, lanes: summary?.heading ?? lanes?.drawHeading(index), text }, ...more.map(indent)];
-  const { effects, isComplete } = selectEffects(context, move);
-  const changes = formatChanges(context, move, { hasMessages: messages.length > 0, isComplete });
+  const { texts: effects, changes: others } = splitEffects(account, !options.full);
+  const changes = formatChanges(context, move, others, messages.length > 0);
+  const races = formatRaces(account, (place) => `\`${place}\``)
+    .flatMap((race) => wrapWords(race, context.width - 2))
+    .map(indent);
   if (summary !== undefined) {
     const body = fillRows([...rest, ...summary.texts, ...changes], context);
-    return [...heading, ...body.map((row, at) => (at === 0 ? { ...row, lanes: summary.sends } : row))];
+    return [...heading, ...body.map((row, at) => (at === 0 ? { ...row, lanes: summary.sends } : row)), ...races];
   }
   const isLate = (row: MessageRow): boolean => row.isSend && effects.length > 0;
   return [
@@ -234,18 +248,8 @@ function formatStepRows(context: TraceContext, move: Move): Row[] {
     ...fillRows(effects, context),
     ...messages.filter(isLate),
     ...(isShort ? fillRows(changes, context) : changes.map(indent)),
+    ...races,
   ];
-}
-
-/** Returns the recorded effects if they have every assigned value. Otherwise returns only the reads. */
-function selectEffects({ trace, lanes, options }: TraceContext, { step, index, states }: Move) {
-  if (step.says !== undefined || (step.effects ?? step.calls) === undefined) return { effects: [], isComplete: false };
-  const mover = { step, owner: undefined, isDrawn: lanes !== undefined };
-  const all = listAccesses(trace, index, mover, lanes?.slotsShownAt(index) ?? []);
-  const isRead = (text: string): boolean => /^reads (?!:=)/.test(text);
-  const isComplete =
-    states === undefined || (!options.full && all.every((text) => isRead(text) || text.includes(" := ")));
-  return { effects: isComplete ? all : all.filter(isRead), isComplete };
 }
 
 /** Formats the sentence, name, bindings and calls of a step. `rest` has those for which the line has no room. */
@@ -270,46 +274,36 @@ interface MessageRow extends Row {
 }
 
 /** Beside lanes, a message has the participant at its other end. Otherwise, and with `--full`, it has its mailbox. */
-function formatMessageRows({ trace, lanes, options }: TraceContext, { step, index, states }: Move): MessageRow[] {
-  const lines = states === undefined ? formatMessages(step) : formatMessageLines(trace, ...states, step);
-  const phrases =
-    (options.full ? undefined : lanes?.describeMessages(trace, index)) ??
-    [...lines, ...(lanes?.formatSetMessages(index) ?? [])].map((text, at) => ({ text, arrows: [at] }));
-  const copyOf = (at = 0): string =>
-    lanes && !options.full && lines[at]?.endsWith(KEEPS_COPY) ? ", and a copy stays" : "";
-  return phrases.map(({ text, arrows }) => ({
+function formatMessageRows({ lanes, options }: TraceContext, index: number, account: StepAccount): MessageRow[] {
+  if (account.step.kind === "lose") return [];
+  const inMailboxes = account.messages.map(({ kind, message, mailbox, hasCopy, isKept }, at) => {
+    const end = (hasCopy || isKept ? KEEPS_COPY : "") + (lanes?.formatSent(index, at) ?? "");
+    return { kind, text: `${kind}s ${message} ${kind === "send" ? "to" : "from"} ${mailbox}${end}`, arrows: [at] };
+  });
+  const phrases = lanes && !options.full ? messagePhrasesOf(account, (sent) => `, sent in step ${sent}`) : inMailboxes;
+  return phrases.map(({ kind, text, arrows }) => ({
+    ...indent(text),
     lanes: lanes?.drawMessages(index, arrows),
-    text: `  ${text}${lanes?.formatSent(index, arrows[0] ?? 0) ?? ""}${copyOf(arrows[0])}`,
-    isSend: text.startsWith("sends "),
+    isSend: kind === "send",
   }));
 }
 
-/** Formats what a step changed beyond its messages. `isComplete`: its effects show all assignments. */
+/** Formats what a step changed beyond its messages and effects. */
 function formatChanges(
   context: TraceContext,
-  { step, index, states }: Move,
-  { hasMessages, isComplete }: Readonly<Record<"hasMessages" | "isComplete", boolean>>,
+  { step, states }: Move,
+  changes: readonly StepChange[],
+  hasMessages: boolean,
 ): string[] {
   if (states === undefined) return [];
-  const { trace, lanes, options, counters } = context;
+  const { trace, options, counters } = context;
   const { style, full } = options;
   const [before, after] = states;
   if (full) return [...formatWholeState(trace, before, after, style), ...formatShowLines(undefined, after, style)];
-  const isHidden = (slot: number): boolean => {
-    const variable = trace.variables[slot];
-    if (variable?.processes !== undefined) return false;
-    if (lanes?.slotsShownAt(index).includes(slot)) return true;
-    return step.says ? counters.has(slot) : isComplete && variable?.role !== "channel";
-  };
+  const shown = changes.filter(({ slot }) => !step.says || !counters.has(slot));
   // The locals of calls have long names. As in its effects, the step's own process is left out.
   const hasScopes = trace.variables.some(({ scope }) => scope?.kind === "named");
-  const own = hasScopes && step.kind === "label" ? `${formatActor(step)}.` : "";
-  const lines = formatStateChanges(
-    listChanges(trace, before.values, after.values, step)
-      .filter(({ slot }) => !isHidden(slot))
-      .map((each) => (each.path.startsWith(own) ? { ...each, path: each.path.slice(own.length) } : each)),
-    style,
-  );
+  const lines = formatStateChanges(hasScopes ? shown.map((each) => ({ ...each, path: each.place })) : shown, style);
   if (!hasMessages && isSameDatum(before.values, after.values)) lines.push(style.faint("nothing changes"));
   return [...lines, ...formatShowLines(before, after, style, step.says ? "" : undefined)];
 }

@@ -1,13 +1,14 @@
 import { useSignal } from "@preact/signals";
 import type { Ending, StepperStep } from "everystep";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { sanitize } from "../../../src/report/printable-text.js";
 import { weaknessOf } from "../../induction/weakness.js";
 import { isVisible, sizeOf } from "../panels.js";
 import type { Session, Shown } from "../session/session.js";
 import { colourByParticipant } from "../trace/actors.js";
 import { takeRandomStep } from "../trace/playback.js";
 import { describeNext } from "../trace/step-phrases.js";
-import { textWithoutActor } from "../trace/step-text.js";
+import { nameUnderActor } from "../trace/step-text.js";
 import { Fold } from "../widgets/fold.jsx";
 import { Prose } from "../widgets/prose.jsx";
 import { Avoidability } from "./avoidability.jsx";
@@ -130,7 +131,7 @@ function Step({ session, step: given, changes, number, violated }: StepProps) {
   const step = byProcess(given);
   const weak = weaknessOf(session)?.name;
   const breaks = step.breaks.filter((name) => !violated.includes(name) && (weak ?? name) === name);
-  const [name = "", ...sentence] = textWithoutActor(step).split(" — ");
+  const name = nameUnderActor(step.step);
   return (
     <button
       type="button"
@@ -141,11 +142,11 @@ function Step({ session, step: given, changes, number, violated }: StepProps) {
     >
       <span class="number">{number}</span>{" "}
       <span class="what">
-        {sentence.length === 0 ? (
-          name || step.actor
+        {!step.step.says ? (
+          name
         ) : (
           <>
-            {sentence.join(" — ")} <span class="muted">{name}</span>
+            {sanitize(step.step.says)} <span class="muted">{name}</span>
           </>
         )}
         {changes.map((change) => (

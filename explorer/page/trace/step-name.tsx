@@ -2,7 +2,7 @@ import type { TraceStep } from "everystep";
 import { asLabelStep } from "../../../src/engine/label-step.js";
 import { formatBriefStep } from "../../../src/report/messages/message-label.js";
 import { sanitize } from "../../../src/report/printable-text.js";
-import { formatActor, formatMergedChoices, formatStep } from "../../../src/report/step.js";
+import { formatActor, formatLabels, formatMergedChoices, formatStep } from "../../../src/report/step.js";
 
 /** A step that was taken: the sentence of the spec first, then its name in the colour of its participant. */
 export function StepName({ step: taken, hasChoices }: { readonly step: TraceStep; readonly hasChoices: boolean }) {
@@ -11,7 +11,7 @@ export function StepName({ step: taken, hasChoices }: { readonly step: TraceStep
   const isBrief = text !== formatStep(step);
   const action = isBrief ? sanitize(step.name) : text;
   const actor = step.kind === "label" ? formatActor(step) : step.kind === "action" ? action : "lose";
-  const rest = text.slice(actor.length).replace(/^:/, "");
+  const rest = step.kind === "label" ? ` ${formatLabels(step)}` : text.slice(actor.length);
   // The message shows the names that `receive` binds.
   const isReceiving = step.messages.some(({ kind }) => kind === "receive");
   const name = (

@@ -1,13 +1,14 @@
 import type { StepperStep, TraceStep } from "everystep";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { tagsOf } from "../../../src/report/messages/step-tags.js";
-import { truncate } from "../../../src/report/printable-text.js";
+import type { StepAccount } from "../../../src/report/steps/step-account.js";
+import { phrasesOf, rowPhrasesOf } from "../../../src/report/steps/step-phrases.js";
 import { weaknessOf } from "../../induction/weakness.js";
 import type { Session, Shown } from "../session/session.js";
 import { moveFocus, rovingItem } from "../widgets/roving-focus.js";
 import { colourByParticipant } from "./actors.js";
 import { StepName } from "./step-name.jsx";
-import { describeTaken, NEARBY_STEPS } from "./step-phrases.js";
+import { describeLast, describeTaken, NEARBY_STEPS } from "./step-phrases.js";
 import { endOf } from "./trace-end.js";
 import "./trace-list.css";
 
@@ -15,9 +16,6 @@ import "./trace-list.css";
 const CHUNK_SIZE = 20;
 /** The browser paints the whole list after each step, so it has only this many chunks around the current state. */
 const MAX_CHUNKS = 7;
-/** Changes below a step that is not selected. */
-const MAX_CHANGES = 2;
-const MAX_CHANGE_LENGTH = 80;
 
 /** Scrolls the list. If it has no scroll bar of its own, the page stays where it is. */
 function keepInView(list: HTMLElement | null, isAtEnd: boolean): void {
@@ -87,11 +85,13 @@ export function TraceList({ session }: { readonly session: Session }) {
                   <>
                     <StepName step={failing} hasChoices />
                     <span class="breaks"> {failure}</span>
+                    <Phrases account={describeLast(shown, failing, undefined)} />
                   </>
                 ) : loop?.back ? (
                   <>
                     <StepName step={withoutTags(loop.back)} hasChoices={false} />
                     <Mark step={loop.back} />
+                    <Phrases account={describeLast(shown, loop.back, loop.start)} />
                     <span class="loop"> back to state {loop.start}, for ever</span>
                   </>
                 ) : (
@@ -142,7 +142,7 @@ function Steps({ session, shown, steps, first, current, colourOf, failure }: Ste
   const weak = weaknessOf(session)?.name;
   const end = first + steps.length;
   const lastNearby = shown.walk.steps[end + NEARBY_STEPS] ?? shown.walk.steps.at(-1);
-  const phrases = useMemo(() => describeTaken(shown, first, end), [first, lastNearby]);
+  const accounts = useMemo(() => describeTaken(shown, first, end), [first, lastNearby]);
   // A step by hand replaces the rest of the walk, so the last step identifies a chunk.
   return useMemo(
     () => (
@@ -161,11 +161,7 @@ function Steps({ session, shown, steps, first, current, colourOf, failure }: Ste
                   <Mark step={step.step} />
                   {!weak && breaks.length > 0 && <span class="breaks"> ✗ {breaks.join(", ")}</span>}
                   {weak && breaks.includes(weak) && <span class="breaks"> ↛ {weak} is false</span>}
-                  {phrases[index] ? (
-                    <Phrases texts={phrases[index]} />
-                  ) : (
-                    <Changes step={step} isWhole={at === current} />
-                  )}
+                  <Phrases account={accounts[index]} isWhole={at === current} />
                 </span>
               </button>
             </li>
@@ -173,43 +169,21 @@ function Steps({ session, shown, steps, first, current, colourOf, failure }: Ste
         })}
       </>
     ),
-    [session, steps.at(-1), first, current, colours.join(), failure, phrases, weak],
+    [session, steps.at(-1), first, current, colours.join(), failure, accounts, weak],
   );
 }
 
-/** Returns the changes of a step that is not selected. A sentence describes the messages better than their values. */
-function firstChanges({ step, changes }: StepperStep): readonly string[] {
-  const variables = step.kind === "lose" ? changes : changes.slice(step.messages.length);
-  if (step.says && variables.length > 0) return variables.slice(0, MAX_CHANGES);
-  return changes.length <= MAX_CHANGES + 1 ? changes : changes.slice(0, MAX_CHANGES);
-}
-
-function Phrases({ texts }: { readonly texts: readonly string[] }) {
+/** `isWhole`: also with what the sentence stands for. */
+function Phrases({ account, isWhole }: { readonly account: StepAccount | undefined; readonly isWhole?: boolean }) {
+  const phrases = useMemo(() => (account ? (isWhole ? phrasesOf : rowPhrasesOf)(account) : []), [account, isWhole]);
   return (
     <span class="change">
-      {texts.flatMap((text, at) => [
+      {phrases.flatMap(({ kind, text }, at) => [
         " ",
-        <span key={at} class="phrase">
-          {at < texts.length - 1 ? `${text};` : text}
+        <span key={at} class="phrase" data-kind={kind}>
+          {at < phrases.length - 1 ? `${text};` : text}
         </span>,
       ])}
     </span>
-  );
-}
-
-function Changes({ step, isWhole }: { readonly step: StepperStep; readonly isWhole: boolean }) {
-  const { changes } = step;
-  const listed = isWhole ? changes : firstChanges(step);
-  const more = changes.length - listed.length;
-  return (
-    <>
-      {listed.map((change, at) => (
-        // A step can send the same message twice.
-        <span key={at} class="change">
-          {` ${isWhole ? change : truncate(change, MAX_CHANGE_LENGTH)}`}
-          {at === listed.length - 1 && more > 0 && <span class="more">{` and ${more} more`}</span>}
-        </span>
-      ))}
-    </>
   );
 }

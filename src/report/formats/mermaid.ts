@@ -1,10 +1,11 @@
-import type { Trace } from "../../engine/result.js";
-import { type Arrow, type DiagramStep, drawSpaceTime, type SpaceTimeDiagram } from "../messages/space-time-diagram.js";
-import { listEffects } from "../messages/step-effects.js";
+import { cached } from "../../base/cached.js";
+import { type Arrow, drawSpaceTime, type SpaceTimeDiagram } from "../messages/space-time-diagram.js";
 import { tagsOf } from "../messages/step-tags.js";
 import { groupDigits, pluralize } from "../phrases.js";
 import { sanitize, truncate } from "../printable-text.js";
-import { formatCalls, formatStep } from "../step.js";
+import { formatStep } from "../step.js";
+import { type LazyAccounts, lazyAccountsOf, type StepAccount } from "../steps/step-account.js";
+import { rowPhrasesOf } from "../steps/step-phrases.js";
 import type { TitledTrace } from "../titled-traces.js";
 
 /*
@@ -16,6 +17,8 @@ import type { TitledTrace } from "../titled-traces.js";
 
 /** Mermaid shows an error instead of a longer text (`maxTextSize`). Its `maxEdges` applies only to flowcharts. */
 export const MAX_TEXT = 50_000;
+/** More steps never fit. */
+const MAX_STEPS = MAX_TEXT / 16;
 const MAX_LABEL = 300;
 const MAX_IN_TRANSIT = 50;
 /** Width of a line beside one participant, and the additional width for each further participant. */
@@ -25,15 +28,19 @@ const COLUMNS_BETWEEN = 25;
 /** Returns the diagram. Steps in the middle are omitted if it would be too long for Mermaid. */
 export function formatMermaid(titled: TitledTrace): string {
   const diagram = drawSpaceTime(titled.trace);
-  const whole = drawSteps(titled, diagram, diagram.steps.length);
+  const accountAt = lazyAccountsOf({ ...titled.trace, omitted: 0 }, diagram);
+  const accounts = new Map<number, StepAccount | undefined>();
+  const draw = (count: number): string =>
+    drawSteps(titled, diagram, (state) => cached(accounts, state, accountAt), count);
+  let [fitting, excessive] = [0, Math.min(diagram.steps.length, MAX_STEPS)];
+  const whole = draw(excessive);
   if (whole.length <= MAX_TEXT) return whole;
-  let [fitting, excessive] = [0, diagram.steps.length];
   while (excessive - fitting > 1) {
     const middle = Math.floor((fitting + excessive) / 2);
-    if (drawSteps(titled, diagram, middle).length <= MAX_TEXT) fitting = middle;
+    if (draw(middle).length <= MAX_TEXT) fitting = middle;
     else excessive = middle;
   }
-  return drawSteps(titled, diagram, fitting);
+  return draw(fitting);
 }
 
 /** A line of the diagram, or the text of a note over all participants. */
@@ -42,7 +49,8 @@ type Line = string | { readonly note: string };
 /** Draws `count` steps, half of them from the start and half from the end, and their participants. */
 function drawSteps(
   { title, trace, notes = [] }: TitledTrace,
-  { participants: names, steps, inTransit, slots }: SpaceTimeDiagram,
+  { participants: names, steps, inTransit }: SpaceTimeDiagram,
+  accountAt: LazyAccounts,
   count: number,
 ): string {
   const present = new Set<number>();
@@ -56,11 +64,11 @@ function drawSteps(
   const from = 1 + Math.ceil(count / 2);
   const to = steps.length - Math.floor(count / 2);
   const lines: Line[] = [];
-  for (const [index, step] of steps.entries()) {
+  for (const index of steps.keys()) {
     if (index === from && from < to)
       lines.push({ note: `states ${groupDigits(from)} to ${groupDigits(to - 1)} are left out of this diagram` });
-    if (step !== undefined && (index < from || index >= to))
-      lines.push(...formatStepLines(step, index, trace, slots, idOf));
+    const account = index < from || index >= to ? accountAt(index) : undefined;
+    if (account !== undefined) lines.push(...formatStepLines(account, index, index < trace.states.length, idOf));
     if (isLoop && index === loop.start) lines.push("loop infinitely often");
   }
   if (isLoop) lines.push("end");
@@ -78,26 +86,22 @@ function drawSteps(
   return `sequenceDiagram\n${[...participants, ...body].map((line) => `    ${line}\n`).join("")}`;
 }
 
-function formatStepLines(
-  { step, actor, arrows }: DiagramStep,
-  state: number,
-  trace: Trace,
-  slots: readonly number[],
-  idOf: (name: string) => string,
-): string[] {
+function formatStepLines(account: StepAccount, state: number, hasNumber: boolean, idOf: (name: string) => string) {
+  const { step, participant: actor, messages: arrows } = account;
   const received = arrows.flatMap(({ kind, from, to, message, sent }) => {
     if (kind === "send") return [];
     const late = sent !== undefined && sent < state ? `, sent at ${sent - 1}` : "";
     return [`${idOf(from)}${kind === "receive" ? "->>" : "-x"}${idOf(to)}:${formatLabel(message, late)}`];
   });
   if (actor === undefined) return received;
-  const number = state >= trace.states.length ? "" : `${state}. `;
+  const number = hasNumber ? `${state}. ` : "";
   const labels = step.written ?? step;
   const name = step.kind === "label" ? `${labels.from} → ${labels.to}` : formatStep(step);
-  const effects =
-    step.effects === undefined ? formatCalls(step) : listEffects(trace, state, { step, owner: undefined }, slots);
+  const texts = rowPhrasesOf(account)
+    .filter(({ kind, isInVariable }) => isInVariable || !["send", "receive", "lose"].includes(kind))
+    .map(({ text }) => text);
   const tags = tagsOf(step).join(", ");
-  const caption = step.says ?? (effects.length === 0 ? name : `${name}: ${effects.join(", ")}`);
+  const caption = (step.says ?? name) + (texts.length === 0 ? "" : ` — ${texts.join(", ")}`);
   return [...received, `Note over ${idOf(actor)}:${formatLabel(number + caption, tags && ` ← ${tags}`)}`];
 }
 

@@ -1,10 +1,9 @@
-import type { Trace, TraceStep } from "../../engine/result.js";
-import { joinWords } from "../phrases.js";
 import { groupBy } from "../plain-data.js";
 import { padToWidth, widthOf } from "../printable-text.js";
+import type { StepAccount } from "../steps/step-account.js";
+import { formatEnds } from "../steps/step-phrases.js";
 import type { Style } from "../style.js";
-import { type Arrow, drawSpaceTime, type SpaceTimeDiagram, SYSTEM } from "./space-time-diagram.js";
-import { describeStep, receiverOf, type StepPhrase } from "./step-description.js";
+import { type Arrow, type SpaceTimeDiagram, SYSTEM } from "./space-time-diagram.js";
 import { type Crash, findCrashes } from "./step-tags.js";
 
 /*
@@ -22,24 +21,8 @@ const MAX_WIDENING = 8;
 /** More lanes are drawn only on request. */
 const MAX_LANES = 10;
 
-/**
- * Returns the lanes of a trace, or undefined if none are drawn. By default, they are drawn if there are messages
- * between 2 to `MAX_LANES` participants. `isWanted` overrides this.
- */
-export function lanesOf(
-  trace: Trace,
-  failing: TraceStep | undefined,
-  isWanted: boolean | undefined,
-  style: Style,
-  isBrief: boolean,
-): Lanes | undefined {
-  if (isWanted === false) return undefined;
-  const diagram = drawSpaceTime(trace, failing);
-  if (isWanted === undefined && !hasMessagesBetweenActors(diagram)) return undefined;
-  return new Lanes(diagram, trace.loop === undefined && failing === undefined, style, isBrief);
-}
-
-function hasMessagesBetweenActors({ participants, steps }: SpaceTimeDiagram): boolean {
+/** True if lanes are drawn by default: there are messages between 2 to `MAX_LANES` participants. */
+export function hasMessagesBetweenActors({ participants, steps }: SpaceTimeDiagram): boolean {
   const arrows = steps.flatMap((step) => step?.arrows ?? []);
   const mailboxes = new Set(arrows.map(({ mailbox }) => mailbox));
   const actors = participants.filter((name) => name !== SYSTEM && !mailboxes.has(name));
@@ -93,16 +76,17 @@ export class Lanes {
   }
 
   /** Undefined if two lines cannot show the arrows. A receipt has no text if its sender sent nothing else that way. */
-  summarize(index: number): MessageSummary | undefined {
-    const { actor, arrows = [] } = this.#diagram.steps[index] ?? {};
+  summarize(index: number, { participant: actor, messages: arrows }: StepAccount): MessageSummary | undefined {
     const [received, another] = arrows.filter((arrow) => !isSend(arrow));
     if (actor === undefined || another !== undefined || received?.kind === "lose") return undefined;
     const sent = arrows.filter(isSend);
-    const texts = [...groupBy(sent, ({ label }) => label)].map(
-      ([label, equal]) => `sends ${label} to ${joinWords(equal.map(receiverOf))}`,
-    );
-    if (received !== undefined && (received.sent === undefined || this.#routes.get(routeOf(received))?.length !== 1))
-      texts.unshift(`receives ${received.label}${this.formatSent(index, arrows.indexOf(received))}`);
+    const equal = groupBy(sent, ({ label, channel, isInVariable }) => (isInVariable ? `${channel} ${label}` : label));
+    const texts = [...equal.values()].map((each) => `sends ${each[0].label} ${formatEnds(each)}`);
+    const isObvious = received?.sent !== undefined && this.#routes.get(routeOf(received))?.length === 1;
+    if (received !== undefined && (received.isInVariable || !isObvious)) {
+      const variable = received.isInVariable ? ` from ${received.mailbox}` : "";
+      texts.unshift(`receives ${received.label}${variable}${this.formatSent(index, arrows.indexOf(received))}`);
+    }
     const heading = this.#drawSigns(received === undefined ? [] : [received]).with(
       this.#column(actor),
       this.#signOf(index),
@@ -119,25 +103,6 @@ export class Lanes {
     const signs = [...this.#empty];
     signs[this.#column(step.actor)] = this.#signOf(index);
     return signs.join("");
-  }
-
-  /** Returns a line for each message in a variable that this step sends, receives or loses. */
-  formatSetMessages(index: number): string[] {
-    const { step, arrows = [] } = this.#diagram.steps[index] ?? {};
-    return arrows.slice(step?.messages.length).map(({ kind, message, mailbox, isKept }) => {
-      if (kind === "send") return `sends ${message} to ${mailbox}`;
-      return `${kind}s ${message} from ${mailbox}${isKept ? ", which keeps a copy" : ""}`;
-    });
-  }
-
-  describeMessages(trace: Trace, index: number): readonly StepPhrase[] {
-    return describeStep(trace, this.#diagram, index).filter(({ arrows }) => arrows.length > 0);
-  }
-
-  /** Returns the variables whose changes in this step are drawn as messages. */
-  slotsShownAt(index: number): readonly number[] {
-    const { steps, slots } = this.#diagram;
-    return steps[index]?.arrows.length === steps[index]?.step.messages.length ? [] : slots;
   }
 
   /** Returns the lanes beside some messages of that step, counted from 0. */

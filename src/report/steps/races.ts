@@ -80,20 +80,22 @@ export function findRaces(trace: Trace, { steps, slots }: SpaceTimeDiagram): rea
   });
 }
 
-/** Returns the reads that a write makes stale, each with the part that both use. No later write finds that part. */
+/** Returns the reads that a write makes stale, each with the part that both use. A step races once for an element. */
 function takeStaleReads(reads: LastReads | undefined, write: Place, isChanged: (part: Place) => boolean) {
   const stale: (readonly [read: LastRead, part: Place])[] = [];
   if (reads === undefined) return stale;
   const groups = write.keys.length === 0 ? reads.values() : [reads.get(WHOLE), reads.get(identify(write.keys[0]))];
   for (const group of groups) {
-    for (const [id, read] of group ?? []) {
+    const outdated = new Set<number>();
+    for (const read of group?.values() ?? []) {
       const below = identify(write.keys[read.keys.length]);
       const part = below === WHOLE ? read : write;
       if (!isOverlapping(read, write) || read.replaced.has(below) || !isChanged(part)) continue;
       stale.push([read, part]);
-      if (below === WHOLE) group?.delete(id);
-      else read.replaced.add(below);
+      if (read.keys.length === 0 && below !== WHOLE) read.replaced.add(below);
+      else outdated.add(read.state);
     }
+    for (const [id, { state }] of group ?? []) if (outdated.has(state)) group?.delete(id);
   }
   return stale;
 }

@@ -51,6 +51,7 @@ export interface StepChange extends NamedPlace, StateChange {
   readonly source: string | undefined;
   /** True for a write that leaves the value as it is. */
   readonly isIdle: boolean;
+  readonly isMailbox: boolean;
 }
 
 export interface StepMessage extends Arrow {
@@ -142,6 +143,7 @@ function changesOf(trace: Trace, step: TraceStep, before: readonly Datum[], afte
       variable: namePlace(trace, step, { slot: change.slot, keys: [] }).place,
       source: source && sanitize(source),
       isIdle: at >= changes.length,
+      isMailbox: trace.variables[change.slot]?.role === "channel",
     };
   });
 }

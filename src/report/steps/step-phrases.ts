@@ -20,7 +20,7 @@ export interface Phrase {
 
 /** About the most characters of a value. */
 const MAX_VALUE = 60;
-const MAX_READS = 6;
+export const MAX_READS = 6;
 /** Further changes of one variable are counted. */
 const MAX_PARTS = 12;
 
@@ -50,6 +50,14 @@ export function rowPhrasesOf(account: StepAccount): readonly Phrase[] {
 
 export function isBesideSentence({ kind }: Phrase): boolean {
   return kind !== "read" && kind !== "local" && kind !== "call";
+}
+
+/** Returns the texts that tell a step from its alternatives. They name no other step, and include the locals. */
+export function formatOutcome(account: StepAccount): string[] {
+  const messages = account.messages.map((message) => ({ ...message, sent: undefined }));
+  return phrasesOf({ ...account, messages, races: [] })
+    .filter(({ kind }) => !account.sentence || kind !== "read")
+    .map(({ text }) => text);
 }
 
 /** Returns no text, or one: `steps 2 and 5 read registry before this write`. */
@@ -84,7 +92,7 @@ function formatReads({ step, reads, changes, effects }: StepAccount): string[] {
   return texts.length === 0 ? [] : [`reads ${joinWords(texts)}`];
 }
 
-function changePhrasesOf(account: StepAccount): Phrase[] {
+export function changePhrasesOf(account: StepAccount): Phrase[] {
   const isNews = ({ isLocal, isIdle, source, after }: StepChange): boolean =>
     !isLocal || (isIdle ? source !== undefined : !isEqual(after, UNASSIGNED));
   const byVariable = groupBy(account.changes.filter(isNews), ({ slot }) => String(slot));

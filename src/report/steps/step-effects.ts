@@ -1,0 +1,47 @@
+import { joinWords } from "../phrases.js";
+import { formatCalls } from "../step.js";
+import { isOverlapping } from "./places.js";
+import type { StepAccount, StepChange, StepEffect } from "./step-account.js";
+import { changePhrasesOf, MAX_READS } from "./step-phrases.js";
+
+/* Words a step as statements, in the order of its code: `reads turn = 1`, `fork[1] := 0 (was 1)`. */
+
+/**
+ * Returns the texts of the effects, and the changes that they do not show. If an assignment lacks its value, or if
+ * `hasAssignments` is false, the texts have only the reads.
+ */
+export function splitEffects({ step, effects, changes, isFailing }: StepAccount, hasAssignments = true) {
+  // A call can change a state without any effect.
+  const isRecorded = step.says === undefined && (step.effects ?? step.calls) !== undefined;
+  const isComplete = isFailing || (hasAssignments && isRecorded && effects.every(({ kind }) => kind !== "summary"));
+  const isAssigned = (change: StepChange): boolean =>
+    effects.some(({ kind, target }) => kind !== "read" && (target ? isOverlapping(change, target) : !change.isMailbox));
+  const isOmitted = (change: StepChange): boolean =>
+    isComplete ? change.isLocal || change.isIdle || isAssigned(change) : change.isLocal && change.isIdle;
+  return {
+    texts: joinReads(effects.filter(({ kind }) => isComplete || kind === "read")),
+    changes: changes.filter((change) => !isOmitted(change)),
+  };
+}
+
+/** Returns the calls, reads and assignments of a step without a sentence. */
+export function formatEffects(account: StepAccount): string[] {
+  if (account.sentence !== undefined) return [];
+  const { texts, changes } = splitEffects(account);
+  return [...formatCalls(account.step), ...texts, ...changePhrasesOf({ ...account, changes }).map(({ text }) => text)];
+}
+
+/** Joins consecutive reads, and counts those that exceed the limit. */
+function joinReads(effects: readonly StepEffect[]): string[] {
+  const reads = effects.filter(({ kind }) => kind === "read");
+  const omitted = new Set(reads.slice(MAX_READS));
+  const runs: string[][] = [];
+  for (const [at, effect] of effects.entries()) {
+    if (omitted.has(effect)) continue;
+    const isContinued = effect.kind === "read" && effects[at - 1]?.kind === "read";
+    if (isContinued) runs.at(-1)?.push(effect.text.slice("reads ".length));
+    else runs.push([effect.text]);
+    if (omitted.size > 0 && effect === reads[MAX_READS - 1]) runs.at(-1)?.push(`${omitted.size} more`);
+  }
+  return runs.map((texts) => joinWords(texts));
+}
