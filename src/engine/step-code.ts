@@ -39,6 +39,8 @@ export interface Access {
   readonly key: Datum | undefined;
   /** In TLA+, the keys that follow: `"term"` in `node[1].term`. */
   readonly innerKeys?: readonly Datum[];
+  /** As in `StepAccess`. */
+  readonly isAssumed?: true;
 }
 
 export interface ExecutedBranch<S> extends Branch<S> {

@@ -61,6 +61,8 @@ export interface StepAccess {
   readonly variable: string;
   /** The keys and positions that lead to a part of the variable. The name of a field is a `string`. */
   readonly keys: readonly Datum[];
+  /** Present if a formula names the variable, but is too large to find out what it reads. */
+  readonly isAssumed?: true | undefined;
   /** The expression that a write copies: `got + 1`. */
   readonly source?: string | undefined;
   /** Present for a write whose text in `effects` is no assignment: `changes log`. */

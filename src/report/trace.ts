@@ -15,7 +15,7 @@ import { formatFixedLines, formatStateLines } from "./state.js";
 import { formatStateChanges } from "./state-changes.js";
 import { formatCalls, formatChoices, formatStep, KEEPS_COPY } from "./step.js";
 import { type LazyAccounts, lazyAccountsOf, type StepAccount, type StepChange } from "./steps/step-account.js";
-import { splitEffects } from "./steps/step-effects.js";
+import { joinReads, splitEffects } from "./steps/step-effects.js";
 import { formatRaces, messagePhrasesOf } from "./steps/step-phrases.js";
 import { type Style, withoutStyle } from "./style.js";
 import { formatLoopNote } from "./trace-table.js";
@@ -231,7 +231,7 @@ function formatStepRows(context: TraceContext, move: Move): Row[] {
   const isShort = Boolean(step.says) && !options.full;
   const summary = isShort ? lanes?.summarize(index, account) : undefined;
   const heading = [{ marker, lanes: summary?.heading ?? lanes?.drawHeading(index), text }, ...more.map(indent)];
-  const { texts: effects, changes: others } = splitEffects(account, !options.full);
+  const { effects, changes: others } = splitEffects(account, !options.full);
   const changes = formatChanges(context, move, others, messages.length > 0);
   const races = formatRaces(account, (place) => `\`${place}\``)
     .flatMap((race) => wrapWords(race, context.width - 2))
@@ -245,7 +245,7 @@ function formatStepRows(context: TraceContext, move: Move): Row[] {
     ...heading,
     ...rest.map(indent),
     ...messages.filter((row) => !isLate(row)),
-    ...fillRows(effects, context),
+    ...fillRows(joinReads(effects), context),
     ...messages.filter(isLate),
     ...(isShort ? fillRows(changes, context) : changes.map(indent)),
     ...races,

@@ -40,6 +40,7 @@ function splitByKeys(before: Datum, after: Datum): Difference[] | undefined {
   if (hasForm(before, "seq") && hasForm(after, "seq")) {
     if (before.seq.length !== after.seq.length) return undefined;
     const parts = compareEntries(before, after);
+    if (parts.length > 2 && isShifted(before.seq, after.seq)) return undefined;
     const isNested = currentNotation().sequenceIsFunction && before.seq.some(isCompound);
     if (isNested || (parts.length === 1 && before.seq.length > 1)) return parts;
     return isShort(before, after) ? undefined : parts;
@@ -52,6 +53,11 @@ function splitByKeys(before: Datum, after: Datum): Difference[] | undefined {
     [before, after].some((value) => hasForm(value, "record")) &&
     ((isGaining && isLosing) || [before, after].some((value) => entriesOf(value).length === 0));
   return isOtherRecord || isShort(before, after) ? undefined : parts;
+}
+
+/** True for a queue that has lost its head and gained an element. */
+function isShifted(before: readonly Datum[], after: readonly Datum[]): boolean {
+  return before.length > 2 && isEqual(before.slice(1), after.slice(0, -1));
 }
 
 function compareEntries(before: Datum, after: Datum): Difference[] {
@@ -140,6 +146,8 @@ function formatSeqDifference(before: readonly Datum[], after: readonly Datum[], 
   while (start + end < common && isEqual(before.at(-1 - end), after.at(-1 - end))) end += 1;
   const [old, now] = [before.slice(start, before.length - end), after.slice(start, after.length - end)];
   const { concatenation } = currentNotation();
+  if (isShifted(before, after))
+    return `${format(before.slice(0, 1))} removed from the front, … ${concatenation} ${format(after.slice(-1))}`;
   if (start === before.length) return `… ${concatenation} ${format(now)}`;
   if (start === after.length) return `cut to the first ${after.length} of ${before.length}`;
   if (end === before.length) return `${format(now)} ${concatenation} …`;

@@ -67,7 +67,7 @@ export function findRaces(trace: Trace, { steps, slots }: SpaceTimeDiagram): rea
     for (const read of accesses) {
       const { slot, keys } = read;
       const reads = lastReads[slot];
-      if (read.kind !== "read" || reads === undefined) continue;
+      if (read.kind !== "read" || read.isAssumed || reads === undefined) continue;
       const own = cached(reads, identify(keys[0]), () => new Map<string, LastRead>());
       const id = JSON.stringify([actor, keys]);
       const replaced = writes

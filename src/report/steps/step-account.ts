@@ -7,6 +7,7 @@ import { sanitize } from "../printable-text.js";
 import { listChanges, type StateChange } from "../state-changes.js";
 import { findKeptCopies } from "../step.js";
 import { isCompound } from "../untyped-values.js";
+import { isShort } from "./differences.js";
 import {
   accessesOf,
   isOverlapping,
@@ -68,6 +69,9 @@ export interface StepEffect {
   /** Undefined in a stored trace without `accesses`. */
   readonly target: Place | undefined;
 }
+
+/** If a variable changes, more writes that leave a part of it as it is are omitted. */
+const MAX_IDLE_PARTS = 2;
 
 /** Returns the accounts of all steps, indexed like `diagram.steps`. */
 export function accountsOf(trace: Trace, diagram: SpaceTimeDiagram): readonly (StepAccount | undefined)[] {
@@ -135,7 +139,10 @@ function changesOf(trace: Trace, step: TraceStep, before: readonly Datum[], afte
     if (value === undefined || !isEqual(value, valueAt(after, place))) return [];
     return [{ ...place, path: namePlace(trace, step, place).place, before: value, after: value }];
   });
-  return [...changes, ...idle].map((change, at) => {
+  const isNotable = ({ slot, after: value = null }: StateChange): boolean =>
+    !changes.some((change) => change.slot === slot) ||
+    (isShort(value, value) && idle.filter((other) => other.slot === slot).length <= MAX_IDLE_PARTS);
+  return [...changes, ...idle.filter(isNotable)].map((change, at) => {
     const source = writes.find((write) => isWithin(write, change) && isWithin(change, write))?.source;
     return {
       ...change,

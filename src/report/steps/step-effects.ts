@@ -1,14 +1,14 @@
 import { joinWords } from "../phrases.js";
-import { formatCalls } from "../step.js";
 import { isOverlapping } from "./places.js";
 import type { StepAccount, StepChange, StepEffect } from "./step-account.js";
-import { changePhrasesOf, MAX_READS } from "./step-phrases.js";
 
 /* Words a step as statements, in the order of its code: `reads turn = 1`, `fork[1] := 0 (was 1)`. */
 
+export const MAX_READS = 6;
+
 /**
- * Returns the texts of the effects, and the changes that they do not show. If an assignment lacks its value, or if
- * `hasAssignments` is false, the texts have only the reads.
+ * Returns the effects to print, and the changes that they do not show. If an assignment lacks its value, or if
+ * `hasAssignments` is false, these effects are only the reads.
  */
 export function splitEffects({ step, effects, changes, isFailing }: StepAccount, hasAssignments = true) {
   // A call can change a state without any effect.
@@ -19,20 +19,13 @@ export function splitEffects({ step, effects, changes, isFailing }: StepAccount,
   const isOmitted = (change: StepChange): boolean =>
     isComplete ? change.isLocal || change.isIdle || isAssigned(change) : change.isLocal && change.isIdle;
   return {
-    texts: joinReads(effects.filter(({ kind }) => isComplete || kind === "read")),
+    effects: effects.filter(({ kind }) => isComplete || kind === "read"),
     changes: changes.filter((change) => !isOmitted(change)),
   };
 }
 
-/** Returns the calls, reads and assignments of a step without a sentence. */
-export function formatEffects(account: StepAccount): string[] {
-  if (account.sentence !== undefined) return [];
-  const { texts, changes } = splitEffects(account);
-  return [...formatCalls(account.step), ...texts, ...changePhrasesOf({ ...account, changes }).map(({ text }) => text)];
-}
-
 /** Joins consecutive reads, and counts those that exceed the limit. */
-function joinReads(effects: readonly StepEffect[]): string[] {
+export function joinReads(effects: readonly StepEffect[]): string[] {
   const reads = effects.filter(({ kind }) => kind === "read");
   const omitted = new Set(reads.slice(MAX_READS));
   const runs: string[][] = [];

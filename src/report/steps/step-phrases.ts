@@ -7,6 +7,7 @@ import { formatBrief, formatDatum } from "../values.js";
 import { formatDifference, formatSelector, isShort } from "./differences.js";
 import { isWithin } from "./places.js";
 import type { StepAccount, StepChange, StepMessage } from "./step-account.js";
+import { joinReads, MAX_READS, splitEffects } from "./step-effects.js";
 
 /** One thing that a step did. */
 export interface Phrase {
@@ -20,7 +21,6 @@ export interface Phrase {
 
 /** About the most characters of a value. */
 const MAX_VALUE = 60;
-export const MAX_READS = 6;
 /** Further changes of one variable are counted. */
 const MAX_PARTS = 12;
 
@@ -31,12 +31,14 @@ const UNASSIGNED = { variant: "defaultInitValue" };
 export function phrasesOf(account: StepAccount): readonly Phrase[] {
   const messages = messagePhrasesOf(account, (sent) => ` (step ${sent + account.omitted})`);
   const ofKind = (kind: Phrase["kind"], texts: readonly string[]) => texts.map((text) => ({ kind, text }));
-  const unfinished = account.effects.flatMap(({ kind, text }) => (account.isFailing && kind !== "read" ? text : []));
+  // Only the engine's texts have the values of a failing step, and the accesses of a trace from an earlier release.
+  const isWorded = account.isFailing || account.step.accesses === undefined;
+  const { effects, changes } = isWorded ? splitEffects(account) : { effects: [], changes: account.changes };
   return [
     ...messages.filter(({ kind }) => kind !== "send"),
-    ...ofKind("read", formatReads(account)),
-    ...changePhrasesOf(account),
-    ...ofKind("change", unfinished),
+    ...effects.map(({ kind, text }): Phrase => ({ kind: kind === "read" ? kind : "change", text })),
+    ...ofKind("read", isWorded ? [] : formatReads(account)),
+    ...changePhrasesOf({ ...account, changes }),
     ...messages.filter(({ kind }) => kind === "send"),
     ...ofKind("call", formatCalls(account.step)),
     ...ofKind("race", formatRaces(account)),
@@ -60,6 +62,14 @@ export function formatOutcome(account: StepAccount): string[] {
     .map(({ text }) => text);
 }
 
+/** Returns `CausalEvent.effects`: the calls, reads and assignments of a step without a sentence. */
+export function formatEffects(account: StepAccount): string[] {
+  if (account.sentence !== undefined) return [];
+  const { effects, changes } = splitEffects(account);
+  const others = changePhrasesOf({ ...account, changes }).map(({ text }) => text);
+  return [...formatCalls(account.step), ...joinReads(effects), ...others];
+}
+
 /** Returns no text, or one: `steps 2 and 5 read registry before this write`. */
 export function formatRaces({ races, omitted }: StepAccount, quote = (place: string) => place): string[] {
   const places = [...groupBy(races, ({ place }) => place)].map(([place, own]) => {
@@ -76,8 +86,7 @@ function abridge(texts: readonly string[]): readonly string[] {
   return texts.length <= MAX_READS ? texts : [...texts.slice(0, MAX_READS - 1), `${texts.length - MAX_READS + 1} more`];
 }
 
-function formatReads({ step, reads, changes, effects }: StepAccount): string[] {
-  if (step.accesses === undefined) return effects.flatMap(({ kind, text }) => (kind === "read" ? text : []));
+function formatReads({ reads, changes }: StepAccount): string[] {
   const short = reads.filter((read) => isShort(read.value) && !changes.some((change) => isWithin(read, change)));
   const all = short.filter((read) => !short.some((outer) => isWithin(read, outer) && !isWithin(outer, read)));
   // Each variable gets its turn. Its last read decides a quantifier that ends early.
@@ -92,7 +101,7 @@ function formatReads({ step, reads, changes, effects }: StepAccount): string[] {
   return texts.length === 0 ? [] : [`reads ${joinWords(texts)}`];
 }
 
-export function changePhrasesOf(account: StepAccount): Phrase[] {
+function changePhrasesOf(account: StepAccount): Phrase[] {
   const isNews = ({ isLocal, isIdle, source, after }: StepChange): boolean =>
     !isLocal || (isIdle ? source !== undefined : !isEqual(after, UNASSIGNED));
   const byVariable = groupBy(account.changes.filter(isNews), ({ slot }) => String(slot));
@@ -104,14 +113,20 @@ export function changePhrasesOf(account: StepAccount): Phrase[] {
       previous = change;
       return name;
     };
-    const equal = groupBy(listed, (change) => formatValues(change, account));
+    // Elements with the same change share a phrase.
+    const equal = groupBy(listed, (change) => fieldsOf(change) + formatValues(change, account));
     const kind = all[0].isLocal ? "local" : "change";
-    const phrases = [...equal].map(([values, own]): Phrase => {
+    const phrases = [...equal.values()].map((own): Phrase => {
+const values = formatValues(own[0], account);
       return { kind, text: own.map(nameOf).join(", ") + values, places: own.map(({ place }) => place) };
     });
     const rest = `writes ${pluralize(all.length - listed.length, "more part")} of ${all[0].variable}`;
     return listed === all ? phrases : [...phrases, { kind, text: rest }];
   });
+}
+
+function fieldsOf({ keys }: StepChange): string {
+  return JSON.stringify(keys.slice(1).filter((key) => hasForm(key, "string")));
 }
 
 /** A further field of the same record has only its own name: `.owner`. */

@@ -52,7 +52,7 @@ describe("Mermaid", () => {
     participant p2 as John
     participant p3 as system
     p3->>p2: Plan(1)
-    Note over p2: 1. John reads letter 1
+    Note over p2: 1. John reads letter 1 —<br/>written[John]: 0 → 2,<br/>read[John]: 0 → 1
     p2-xp1: Plan(2)
     Note over p1,p3: Together fails
 `);
@@ -83,7 +83,7 @@ reachable First: 1 in got and P(1) at done`,
     Note over p1: 1. ask → end
     Note over p1: 2. end → done
     p1->>p2: 1, sent at 1
-    Note over p2: 3. Hear(2, 1): got := {1}
+    Note over p2: 3. Hear(2, 1) — got: {} → {1}
     p3--)p1: 7, there from the start
     p1--)p3: 2, sent at 1, still in transit
     Note over p1,p3: First is reached
@@ -98,7 +98,7 @@ reachable First: 1 in got and P(1) at done`,
     const diagram = formatMermaid({ title: "F fails", trace });
     refuseMalformed(diagram);
     expect(diagram.split("\n").map((line) => line.trim())).toContain("loop infinitely often");
-    expect(diagram.split("\n").slice(-4, -2)).toEqual(["    Note over p1: a → b", "    end"]);
+    expect(diagram.split("\n").slice(-4, -2)).toEqual(["    Note over p1: a → b — b[1]: false → true", "    end"]);
   });
 
   it("says of a behaviour that stays where it is that it does", () => {

@@ -54,12 +54,12 @@ describe.each([
   it("have arrows in the terminal and in Mermaid, also from JSON without types", () => {
     const trace = JSON.parse(JSON.stringify(walk("Ask(1, 2)", "Handle", "Vanish").trace, withoutTypes));
     expect(formatTrace(trace).split("\n").slice(-8).join("\n")).toBe(`  1  ●   │   Ask(1, 2)
-     ├─▷ │     sends {kind: ask} to 2
+     ├─▷ │     sends {kind: ask} to 2 in pool
   2  │   ●   Handle({kind: ask, src: 1, dst: 2})
-     ├──►│     receives {kind: ask} from 1, sent in step 1
-     │ ◁─┤     sends {kind: grant} to 1
+     ├──►│     receives {kind: ask} from 1 in pool, sent in step 1
+     │ ◁─┤     sends {kind: grant} to 1 in pool
   3  │   │   Vanish({kind: grant, src: 2, dst: 1})
-     │✗──┤     loses {kind: grant} from 2 to 1, sent in step 2
+     │✗──┤     loses {kind: grant} from 2 to 1 in pool, sent in step 2
 `);
     const mermaid = formatTrace(trace, { format: "mermaid" });
     expect(mermaid.match(/participant .*|p\d-\S*p\d/g)).toEqual([

@@ -7,7 +7,8 @@ import { findStep } from "../../../src/explore/stepper.js";
 import { createStepper } from "../../../src/index.js";
 import { withoutText } from "../../../src/lab/secrets.js";
 import { drawSpaceTime } from "../../../src/report/messages/space-time-diagram.js";
-import { describeStep } from "../../../src/report/messages/step-description.js";
+import { accountsOf } from "../../../src/report/steps/step-account.js";
+import { formatEffects, messagePhrasesOf } from "../../../src/report/steps/step-phrases.js";
 import { compileTla } from "../../../src/tla/index.js";
 import { walker } from "../../explore/diagram-lines.js";
 import { modelOf } from "../../support/spec.js";
@@ -15,9 +16,12 @@ import { modelOf } from "../../support/spec.js";
 const election = readFileSync("test/report/messages/election.steps", "utf8");
 
 function linesOf(trace: Trace): string[] {
-  const diagram = drawSpaceTime(trace);
-  const phrases = trace.states.map((_, state) => describeStep(trace, diagram, state).map(({ text }) => text));
-  return phrases.slice(1).map((each) => each.join("; "));
+  return accountsOf(trace, drawSpaceTime(trace)).flatMap((account) => {
+    if (account === undefined) return [];
+    const messages = (kind: string) =>
+      messagePhrasesOf(account, () => "").flatMap((each) => (each.kind === kind ? each.text : []));
+    return [...messages("receive"), ...formatEffects(account), ...messages("send")].join("; ");
+  });
 }
 
 describe("a step without a sentence", () => {
@@ -53,9 +57,9 @@ process P(i in 1..2) {
     ["when got == 0", "reads got = 0"],
     ["either { when db == 1 } or { when number[2] == 0  reads := 1 }", "reads number[2] = 0; reads := 1"],
     ["when forall k in 1..9: number[k] == 0", "reads number[1] = 0, number in 7 more places and number[9] = 0"],
-    ["for k in 1..9 { number[k] := k div 8 }", "number[8] := 1; number[9] := 1"],
+    ["for k in 1..9 { number[k] := k div 8 }", "number[8], number[9]: 0 → 1"],
     ["when 1 in seen  seen := seen union {40}", "seen: + 40"],
-    ["seen := seen union {1}", "leaves seen unchanged"],
+    ["seen := seen union {1}", "seen: unchanged"],
     ["node[2].term := node[2].term + 1", "node[2].term := 3"],
     ["node[2].term := 5  node[2].term := 6", "node[2].term := 6 (was 2)"],
     ["skip", ""],
@@ -80,7 +84,7 @@ process P(i in 1..2) {
   it("shows only the difference of states if its text is hidden, or the run has no effects", () => {
     const trace = run("when db == 0  got := node[2].term");
     const states = trace.states.map((state) => ({ ...state, step: state.step && withoutText(state.step) }));
-    expect(linesOf({ ...trace, states })).toEqual(["got := 2"]);
+    expect(linesOf({ ...trace, states })).toEqual(["got: 0 → 2"]);
     expect(isSameStep(present(states[1]?.step), present(trace.states[1]?.step))).toBe(true);
   });
 
@@ -150,5 +154,5 @@ Next == f' = [f EXCEPT !["a"] = 1..31]
   const { model } = compileTla(text, { name: "M.tla", config: { name: "M.cfg", text: "INIT Init NEXT Next" } });
   const stepper = createStepper(present(model));
   const start = present(stepper.initialStates()[0]);
-  expect(linesOf(stepper.trace(start, stepper.steps(start)))).toEqual(['f["a"]: + 31']);
+  expect(linesOf(stepper.trace(start, stepper.steps(start)))).toEqual(["f.a: + 31"]);
 });

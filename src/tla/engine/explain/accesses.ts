@@ -43,7 +43,7 @@ class AccessFinder {
 
   constructor(readonly evaluator: Evaluator) {}
 
-  add(kind: Access["kind"], { slot, keys }: Path): void {
+  add(kind: Access["kind"], { slot, keys }: Path, isAssumed = false): void {
     const values: Datum[] = [];
     for (const term of keys) {
       this.read(term);
@@ -53,7 +53,7 @@ class AccessFinder {
     }
     const { heap, now } = this.evaluator;
     if (kind === "read" && kindOf(heap, now[slot] as Value) !== "function") this.#known.add(slot);
-    this.found.push({ kind, slot, key: values[0], innerKeys: values.slice(1) });
+    this.found.push({ kind, slot, key: values[0], innerKeys: values.slice(1), ...(isAssumed && { isAssumed }) });
   }
 
   assign(slot: number, value: Term, depth = 0): void {
@@ -79,7 +79,7 @@ class AccessFinder {
     if (slots.every((slot) => this.#known.has(slot))) return;
     this.#depth += 1;
     const isDivided = ++this.#visits <= MAX_VISITS && this.#depth <= MAX_DEPTH && this.#readParts(term);
-    if (!isDivided || this.#visits > MAX_VISITS) for (const slot of slots) this.add("read", { slot, keys: [] });
+    if (!isDivided || this.#visits > MAX_VISITS) for (const slot of slots) this.add("read", { slot, keys: [] }, true);
     this.#depth -= 1;
   }
 

@@ -18,6 +18,7 @@ interface Use {
   readonly kind: Access["kind"];
   readonly name: string;
   readonly keys: readonly Datum[];
+  readonly isAssumed: true | undefined;
   readonly path: string;
   readonly before: Value | undefined;
   readonly after: Value | undefined;
@@ -42,7 +43,11 @@ export function effectsOf(
     return text !== undefined && text.length <= MAX_VALUE && !text.includes("…") ? text : undefined;
   };
   const isLabel = (value: Value | undefined): value is Value => value !== undefined && kindOf(heap, value) === "string";
-  const distinct = new Map(accesses.map((access) => [JSON.stringify(access), access]));
+  const distinct = new Map<string, Access>();
+  for (const access of accesses) {
+    const id = JSON.stringify([access.kind, access.slot, access.key, access.innerKeys]);
+    if (!access.isAssumed || !distinct.has(id)) distinct.set(id, access);
+  }
   const uses = [...distinct.values()].map((access) => useOf(machine, access));
   const roleOf = ({ name, keys }: Use) => {
     const isOwn = keys.length === 0 || self === undefined || JSON.stringify(keys[0]) === self;
@@ -53,11 +58,11 @@ export function effectsOf(
   const stack = uses.find((use) => use.kind === "write" && use.name === "stack" && roleOf(use) === "control");
   const [depth = 0, nextDepth = 0] = [stack?.before, stack?.after].map((value) => value && tupleLength(heap, value));
   const worded = uses.flatMap((use, at): WordedAccess[] => {
-    const { kind, name, keys, path, before, after } = use;
+    const { kind, name, keys, isAssumed, path, before, after } = use;
     const role = roleOf(use);
     const place = role === "local" && JSON.stringify(keys[0]) === self ? formatPath(name, keys.slice(1)) : path;
     if (role === "control") return [];
-    const access = { kind, variable: name, keys };
+    const access = { kind, variable: name, keys, ...(isAssumed && { isAssumed }) };
     if (kind === "read") {
       const isAssigned = uses.some((other, index) => other.kind === "write" && index < at && isWithin(use, other));
       if (isAssigned || (role === "local" && hasInput)) return [];
@@ -79,7 +84,7 @@ export function effectsOf(
   return recordAccesses(worded);
 }
 
-function useOf({ spec, heap, now, next }: Machine, { kind, slot, key, innerKeys = [] }: Access): Use {
+function useOf({ spec, heap, now, next }: Machine, { kind, slot, key, innerKeys = [], isAssumed }: Access): Use {
   const name = spec.variables[slot]?.name ?? "";
   const keys = key === undefined ? [] : [key, ...innerKeys];
   const partIn = (values: Int32Array) =>
@@ -90,6 +95,7 @@ function useOf({ spec, heap, now, next }: Machine, { kind, slot, key, innerKeys 
     kind,
     name,
     keys,
+    isAssumed,
     path: formatPath(name, keys),
     before: partIn(now),
     after: partIn(kind === "read" ? now : next),

@@ -1,0 +1,134 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import type { Trace, TraceStep } from "../../../src/engine/result.js";
+import { createStepper } from "../../../src/index.js";
+import { drawSpaceTime } from "../../../src/report/messages/space-time-diagram.js";
+import { accountsOf } from "../../../src/report/steps/step-account.js";
+import { rowPhrasesOf } from "../../../src/report/steps/step-phrases.js";
+import { plain } from "../../../src/report/style.js";
+import { formatTraceLines } from "../../../src/report/trace.js";
+import { inLanguage } from "../../../src/report/values.js";
+import { compileTla } from "../../../src/tla/index.js";
+import { walker } from "../../explore/diagram-lines.js";
+import { modelOf } from "../../support/spec.js";
+
+function rowsOf(trace: Trace, failing?: TraceStep): string[] {
+  const phrases = inLanguage(trace.language, () =>
+    accountsOf(trace, drawSpaceTime(trace, failing)).flatMap((account) => (account ? [rowPhrasesOf(account)] : [])),
+  );
+  return phrases.map((row) => row.map(({ text }) => text).join("; "));
+}
+
+function racesOf(trace: Trace): string[] {
+  return accountsOf(trace, drawSpaceTime(trace)).flatMap(
+    (account, at) => account?.races.map(({ state, place }) => `${state} ${place} ${at}`) ?? [],
+  );
+}
+
+function walkTla(body: string, ...names: readonly string[]): Trace {
+  const config = { name: "M.cfg", text: "INIT Init NEXT Next" };
+  const { model } = compileTla(`---- MODULE M ----\nEXTENDS Naturals\n${body}\n====`, { name: "M.tla", config });
+  const stepper = createStepper(present(model));
+  const start = present(stepper.initialStates()[0]);
+  let state = start;
+  const steps = names.map((name) => {
+    const step = present(stepper.steps(state).find(({ description }) => description.startsWith(name)));
+    state = present(step.state);
+    return step;
+  });
+  return stepper.trace(start, steps);
+}
+
+describe("a lost update", () => {
+  const counter = `spec Counter
+var count: 0..2 = 0
+process P(i in 1..2) {
+  var got: 0..2 = 2
+  load: got := count
+  store: count := got + 1
+}`;
+  const order = ["P(1)", "P(2)", "P(1)", "P(2)"];
+  const { trace } = walker(counter)(...order);
+  const race = "step 2 read count before this write";
+
+  it("has its race, and the write that changes nothing", () => {
+    expect(rowsOf(trace).slice(1)).toEqual([
+      "reads count = 0; got: 2 → 0",
+      `count: 0 → 1 (from got + 1); ${race}`,
+      "count: 1 → 1 (from got + 1)",
+    ]);
+    expect(formatTraceLines(trace, { style: plain })).toContain("       step 2 read `count` before this write");
+    expect(rowsOf({ ...trace, omitted: 100 })[2]).toContain("step 102 read");
+  });
+
+  it("has both beside sentences", () => {
+    const narrated = walker(counter.replace(/(load|store):/g, '$1 says "$1s":'))(...order);
+    expect(rowsOf(narrated.trace)).toEqual(["", "", `count: 0 → 1; ${race}`, "count: 1 → 1 (from got + 1)"]);
+  });
+
+  it("keeps its texts in a stored trace without accesses", () => {
+    const states = trace.states.map((each) => ({ ...each, step: each.step && { ...each.step, accesses: undefined } }));
+    const [load, store] = ["got := count (0)", "count := got + 1 (1)"];
+    expect(rowsOf({ ...trace, states })).toEqual([load, load, store, store]);
+  });
+
+  it("names the locals of PlusCal as the algorithm does", () => {
+    const algorithm = `(* --algorithm M { variable count = 0;
+process (P \\in 1..2) variable got = 2; { load: got := count; store: count := got + 1 } } *)`;
+    const rows = rowsOf(walkTla(algorithm, ...order));
+    expect(rows.slice(1, 3)).toEqual(["reads count = 0; got: 2 → 0", `reads got = 0; count: 0 → 1; ${race}`]);
+  });
+});
+
+describe("a race", () => {
+  const walk = (read: string, ...order: string[]) =>
+    walker(`spec Jobs
+var jobs: 1..2 -> {ttl: 0..9, tries: 0..9, owner: 0..9} = [_: {ttl: 0, tries: 0, owner: 0}]
+process Reader { look: ${read}  goto look }
+process Writer {
+  first: jobs[1] := jobs[1] with {ttl: 5}
+  second: jobs[1] := jobs[1] with {ttl: 6, tries: 1}
+}`)(...order).trace;
+
+  it.each([
+    ["when jobs[1].ttl == 0", ["2 jobs[1] 3"]],
+    ["when jobs[1].tries == 0", ["2 jobs[1] 4"]],
+    ["when jobs[1].ttl == jobs[1].tries", ["2 jobs[1] 3"]],
+    ["let all = jobs  when all[1] == all[2]", ["2 jobs[1] 3"]],
+    ["when jobs[1].owner == jobs[2].ttl", []],
+    ["when jobs[1].ttl < 2  jobs[1].ttl := 1", []],
+  ])("begins at the last read of a part that changes: %s", (read, races) => {
+    expect(racesOf(walk(read, "Reader", "Reader", "Writer", "Writer"))).toEqual(races);
+  });
+
+  it("follows the fields of the record, which is named once", () => {
+    expect(rowsOf(walk("when jobs[1].ttl == 5", "Writer", "Reader", "Writer"))[2]).toBe(
+      "jobs[1].ttl: 5 → 6; .tries: 0 → 1; step 2 read jobs[1] before this write",
+    );
+  });
+
+  it("is not claimed for a formula that is too large to follow", () => {
+    const racesAfter = (guard: string) => {
+      const body = `VARIABLE f\nInit == f = <<0, 0>>\nLook(p) == (${guard}) /\\ UNCHANGED f
+Set(p) == f' = [f EXCEPT ![p] = 1]\nNext == \\E p \\in 1..2 : Look(p) \\/ Set(p)`;
+      return racesOf(walkTla(body, "Look(1)", "Set(2)"));
+    };
+    expect(["f[2] = 0", "\\A n \\in 1..99 : f[1] < n"].map(racesAfter)).toEqual([["1 f[2] 2"], []]);
+  });
+});
+
+it("names every variable, and counts the parts of one", () => {
+  const names = [..."abcdefghijklmn"];
+  const { trace } = walker(`spec Wide
+var table: 1..20 -> 0..20 = [_: 0]
+${names.map((name) => `var ${name}: 0..1 = 0`).join("\n")}
+action All { table := [key in 1..20: key]  ${names.map((name) => `${name} := 1`).join("  ")} }`)("All");
+  const others = names.map((name) => `${name}: 0 → 1`);
+  expect(rowsOf(trace)[0]?.split("; ").slice(10)).toEqual(["writes 10 more parts of table", ...others]);
+});
+
+it("shows what a failing step has read and assigned", () => {
+  const stepper = createStepper(modelOf("spec T\nvar m: 0..1 = 0\nvar n: 0..1 = 1\naction Up { m := 1  n := n + m }"));
+  const start = present(stepper.initialStates()[0]);
+  expect(rowsOf(stepper.trace(start, []), stepper.steps(start)[0]?.step)).toEqual(["reads n = 1; m := 1"]);
+});
