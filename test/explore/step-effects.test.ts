@@ -18,7 +18,7 @@ describe("the row of a step", () => {
     expect(formatSpaceTimeSvg(trace, model)).toContain(">fork[1] := 1 (was none), meals := 1<");
   });
 
-  it("omits messages, the own index and derived names, but no choice", () => {
+  it("omits messages and derived names, but no choice", () => {
     const { causal } = walker(`spec Votes
 type Kind = Ask | Vote
 var msgs: set of {kind: Kind, src: 1..2, dst: 1..2} = {}
@@ -28,18 +28,18 @@ action Stand(s in {1}) { pick n in {2} { let m = n - 1  term[s] := m  msgs := {{
 var node: 1..2 -> {up: bool} = [s in 1..2: {up: false}]
 action HandleAsk(m in msgs) { msgs := {}  node[2].up := true  term[1] := 0  next[2][1] := 1 }`)("Stand", "HandleAsk");
     expect(causal.events.map(({ label, effects }) => [label, effects])).toEqual([
-      ["Stand(1) with n = 2", ["term := 1"]],
-      ["HandleAsk", ["up := true", "term[1] := 0 (was 1)", "next[2][1] := 1"]],
+      ["Stand(1) with n = 2", ["term[1] := 1"]],
+      ["HandleAsk", ["node[2].up := true", "term[1] := 0 (was 1)", "next[2][1] := 1"]],
     ]);
   });
 
-  it("counts further changes, and shortens a long value", () => {
+  it("joins equal changes, and shortens a long value", () => {
     const { causal } = walker(`spec Large
 var seen: set of 1..40 = 1..39
 var f: 1..9 -> bool = [k in 1..9: false]
 action All { seen := 1..40  f := [k in 1..9: true] }`)("All");
     const effects = causal.events[0]?.effects ?? [];
-    expect([effects[0], effects.length, effects.at(-1)]).toEqual(["seen: + 40", 10, "and 1 more"]);
+    expect(effects).toEqual(["seen: + 40", "f[1], f[2], f[3], f[4], f[5], f[6], f[7], f[8], f[9]: false → true"]);
   });
 
   it.each([

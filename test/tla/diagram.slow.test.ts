@@ -199,5 +199,5 @@ Next == f' = [f EXCEPT ![RandomElement(1..9)] = 1]
 Inv == \\A i \\in 1..9 : f[i] = 0
 ====`;
   const { rows } = await draw(text, "INIT Init NEXT Next INVARIANT Inv");
-  expect(rows).toEqual([expect.stringMatching(/f\[\d\] := 1$/)]);
+  expect(rows).toEqual([expect.stringMatching(/f\[\d\]: 0 → 1$/)]);
 });

@@ -1,9 +1,11 @@
+import { present } from "../../base/present.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
 import { labelStep } from "../../report/messages/message-label.js";
 import { type Arrow, drawSpaceTime, type SpaceTimeDiagram } from "../../report/messages/space-time-diagram.js";
-import { listEffects } from "../../report/messages/step-effects.js";
 import { formatChoices, formatStep } from "../../report/step.js";
+import { accountsOf } from "../../report/steps/step-account.js";
+import { formatEffects } from "../../report/steps/step-phrases.js";
 import { inLanguage } from "../../report/values.js";
 import { withChoicesOnly } from "../step-effects.js";
 import { withWaits } from "./deadlock-waits.js";
@@ -98,7 +100,8 @@ export function orderSteps(
   idle: readonly string[] = [],
 ): { readonly causality: Causality; readonly findColumn: ColumnFinder; readonly diagram: SpaceTimeDiagram } {
   const diagram = drawSpaceTime(trace, options.failing, idle, model.receivers);
-  const { participants: columns, steps, inTransit, slots, aliases } = diagram;
+  const { participants: columns, steps, inTransit, aliases } = diagram;
+  const accounts = accountsOf(trace, diagram);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));
   const eventOf = (sent: number | undefined) => (sent === undefined ? undefined : eventAt.get(sent - 1));
@@ -133,8 +136,7 @@ export function orderSteps(
     const after = [...new Set([...sends, lastOf.get(actor)])].filter((other) => other !== undefined);
     if (actor !== undefined) lastOf.set(actor, event);
     const inVariables = arrows.slice(step.messages.length).map(({ message }) => message);
-    const owner = messages.length > 0 ? actor : undefined;
-    const effects = listEffects(trace, state, { step, owner }, slots);
+    const effects = formatEffects(present(accounts[state]));
     const brief = effects.length > 0 || arrows.length > 0 ? withChoicesOnly(step, model) : step;
     const label = labelStep(brief, inVariables) ?? formatStep(brief) + formatChoices(brief);
     const texts = { text, ...(label !== text && { label }), ...(effects.length > 0 && { effects }) };

@@ -3,7 +3,7 @@ import type { TraceStep } from "../../engine/result.js";
 import { hasForm, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatChoices, formatStep } from "../step.js";
-import { formatDatum } from "../values.js";
+import { formatBrief, formatDatum } from "../values.js";
 import {
   addressOf,
   type End,
@@ -14,6 +14,9 @@ import {
   isName,
   kindOf,
 } from "./message-fields.js";
+
+/** About the most characters of a message. A longer one keeps all its fields, and each is cut. */
+const MAX_CONTENT = 240;
 
 /** True if the participant at this end of the arrow has this value as its name. */
 export type IsAtEnd = (end: End, value: Datum) => boolean;
@@ -42,11 +45,12 @@ export function formatContent(message: Datum, isAtEnd: IsAtEnd): string {
   const all = fieldsOf(message);
   const isVariant = hasForm(message, "variant");
   const fields = all.filter((field) => !isShownByArrow(field, isVariant && all.length === 1, isAtEnd));
-  if (!isVariant) return formatDatum(fields.length === 0 ? message : { record: fields });
+  if (!isVariant) return formatBrief(fields.length === 0 ? message : { record: fields }, MAX_CONTENT);
   const texts = fields.map((field) => {
     const [name, value] = field;
     const isBare = name === "" || (all.length === 1 && (name.length === 1 || isSelfEvident(field)));
-    return isBare ? formatDatum(value) : `${sanitize(name)}: ${formatDatum(value)}`;
+    const text = formatBrief(value, MAX_CONTENT);
+    return isBare ? text : `${sanitize(name)}: ${text}`;
   });
   return sanitize(message.variant) + (texts.length === 0 ? "" : `(${texts.join(", ")})`);
 }

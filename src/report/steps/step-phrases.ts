@@ -117,7 +117,7 @@ function changePhrasesOf(account: StepAccount): Phrase[] {
     const equal = groupBy(listed, (change) => fieldsOf(change) + formatValues(change, account));
     const kind = all[0].isLocal ? "local" : "change";
     const phrases = [...equal.values()].map((own): Phrase => {
-const values = formatValues(own[0], account);
+      const values = formatValues(own[0], account);
       return { kind, text: own.map(nameOf).join(", ") + values, places: own.map(({ place }) => place) };
     });
     const rest = `writes ${pluralize(all.length - listed.length, "more part")} of ${all[0].variable}`;

@@ -130,5 +130,5 @@ action All { table := [key in 1..20: key]  ${names.map((name) => `${name} := 1`)
 it("shows what a failing step has read and assigned", () => {
   const stepper = createStepper(modelOf("spec T\nvar m: 0..1 = 0\nvar n: 0..1 = 1\naction Up { m := 1  n := n + m }"));
   const start = present(stepper.initialStates()[0]);
-  expect(rowsOf(stepper.trace(start, []), stepper.steps(start)[0]?.step)).toEqual(["reads n = 1; m := 1"]);
+  expect(rowsOf(stepper.trace(start, []), stepper.steps(start)[0]?.step)).toEqual(["m := 1; reads n = 1"]);
 });
