@@ -301,8 +301,8 @@ function reasonsFor({ kind, trace, why, reason, induction }: ClaimResult): reado
     if (loop === undefined) return [...given, ...falsehood];
     const values = (why?.bindings ?? []).map(({ value }) => formatDatum(value));
     const { unforced, disabled, taken } = explainFairness(trace, loop, values);
-    const causes = unforced.map((text) => text.replace(/:\n +/, ": ").replace(/\n +/g, ". "));
-    return [...given, ...causes, ...falsehood, ...disabled, ...taken];
+    const linesOf = (texts: readonly string[]) => texts.flatMap((text) => text.replace(/:\n +/, ": ").split(/\n +/));
+    return [...given, ...linesOf(unforced), ...falsehood, ...linesOf(disabled), ...taken];
   }
   if (arbitrary && induction?.reachable) return [...given, "state 0 is reachable"];
   if (arbitrary) return [...given, "state 0 satisfies the invariant, but need not be reachable"];

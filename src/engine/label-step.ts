@@ -6,3 +6,9 @@ export function asLabelStep(step: TraceStep): TraceStep {
   const { name, arguments: values, from, to } = step.process;
   return { ...step, kind: "label", name, arguments: values, from, to };
 }
+
+/** Identifies the process or the action instance that takes a step. */
+export function actorKeyOf(step: TraceStep): string {
+  const { kind, name, arguments: values } = asLabelStep(step);
+  return JSON.stringify([kind, name, values]);
+}

@@ -185,6 +185,8 @@ export interface WaitingWay {
   readonly arguments: readonly Datum[];
   readonly bindings: readonly NamedValue[];
   readonly parts: readonly Part[];
+  /** Only in `Loop.idle`: the arguments that have names. */
+  readonly parameters?: readonly NamedValue[] | undefined;
 }
 
 /**
@@ -332,6 +334,36 @@ export interface Loop {
   readonly avoidedBranches?: readonly AvoidedBranch[] | undefined;
   /** In a spec with fairness: the actions and processes without any that stay enabled in the loop, and take no step. */
   readonly idleWithoutFairness?: readonly string[] | undefined;
+  /**
+   * Why processes and action instances take no step in the loop. Those for which the property is false come first.
+   * Missing if the states of the loop have too many branches to try them all.
+   */
+  readonly idle?: readonly IdleActor[] | undefined;
+  /** True if `idle` leaves some out. */
+  readonly hasMoreIdle?: boolean | undefined;
+}
+
+/** A process or an action instance. Its crashes do not count as steps. */
+export interface IdleActor {
+  /** One of its steps, which the loop does not take. A blocked one ends at its condition. */
+  readonly step: TraceStep;
+  /**
+   * - `blocked`: it has no step in any state of the loop.
+   * - `stuttering`: it has only steps that change nothing.
+   * - `interrupted`: its `groups` are weakly fair, and no step of them changes `state`.
+   * - `unfair`: no fairness covers its enabled steps.
+   * - `overtaken`: other steps of the loop satisfy its `groups`.
+   * - `unforced`: its fairness covers only some of its enabled steps.
+   * - `branch`: the process does take steps, but one branch is blocked whenever it is at this label.
+   */
+  readonly cause: "blocked" | "stuttering" | "interrupted" | "unfair" | "overtaken" | "unforced" | "branch";
+  /** Index of the state in which `waits` have their values. */
+  readonly state: Count;
+  readonly waits: readonly Wait[];
+  /** Index of a state that it can change, if that is true of only some states of the loop. */
+  readonly enabledIn?: Count | undefined;
+  /** Names as in `Loop.fairness`. */
+  readonly groups?: readonly string[] | undefined;
 }
 
 export interface AvoidedBranch {

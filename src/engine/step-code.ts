@@ -10,7 +10,8 @@ export interface StepCode<S> {
   branches(state: S, like: TraceStep): readonly ExecutedBranch<S>[];
   /** `Engine.blocked` for some branches. `isWanted` gets the step up to the point at which it is blocked. */
   waits(state: S, isWanted: (step: TraceStep) => boolean): readonly Wait[];
-  eachBlocked(state: S, visit: (branch: BlockedBranch) => void): void;
+  /** Returns false if it has stopped early, after some thousand branches. */
+  eachBlocked(state: S, visit: (branch: BlockedBranch) => void): boolean;
   /** Returns the parameters of the action of a step, in order, and the names that its code picks. */
   choices(step: TraceStep): { readonly parameters: readonly ChosenName[]; readonly picks: readonly ChosenName[] };
   /** False for a step of an action with too many possible arguments to name its steps by them. */
@@ -53,11 +54,12 @@ export interface ExecutedBranch<S> extends Branch<S> {
 /** A branch up to the point at which it is blocked. */
 export interface BlockedBranch {
   readonly step: TraceStep;
-  readonly accesses: readonly Access[];
-  /** The mailbox, if it is full or lacks a message. */
-  readonly mailbox:
-    | { readonly kind: "send" | "receive"; readonly channel: string; readonly key: Datum | undefined }
-    | undefined;
+  /** Identifies the condition, and the label of its step. */
+  readonly point: string;
+  /** Grows with what the branch has evaluated. It is 0 only if constants and arguments block it. */
+  readonly depth: number;
+  /** Returns the condition with the values of this branch. Valid only during the visit. */
+  describe(): Wait;
 }
 
 export interface ChosenName {

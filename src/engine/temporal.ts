@@ -18,6 +18,8 @@ export interface TemporalSemantics<S> {
   /** Why no property can be decided, as a clause. */
   readonly doubt?: string | undefined;
   readonly fairness: Fairness;
+  /** Defined if formulas state the fairness. Each `Property` has the same. */
+  readonly assumed?: { readonly formulas: Formulas; readonly assumptions: Assumptions };
   /** See `Assumed.fairness`. It may have repeats. */
   declaredFairness(): readonly AssumedFairness[];
   /** Missing if fairness is read from the graph, which then needs all steps. */

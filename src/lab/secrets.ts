@@ -109,6 +109,9 @@ export class Secrets {
 
   trace(trace: Trace): Trace {
     const { states, loop } = trace;
+    const idle = loop?.idle?.flatMap((each) =>
+      this.#hasStep(each.step) ? [] : { ...each, waits: this.waits(each.waits) },
+    );
     return {
       ...trace,
       states: states.map((state) => ({
@@ -117,7 +120,7 @@ export class Secrets {
         // `clock(1)` is a line of a `show`, and `Mutex.inside` one of a refinement.
         shows: state.shows.filter(({ name }) => !this.#hasName(name.replace(/[(.].*/s, ""), "show", "refines")),
       })),
-      loop: loop && { ...loop, back: loop.back && this.#step(loop.back) },
+      loop: loop && { ...loop, back: loop.back && this.#step(loop.back), ...(idle && { idle }) },
     };
   }
 

@@ -15,7 +15,7 @@ export interface Position {
   readonly calls: readonly { readonly procedure: string; readonly returnsTo: string }[];
 }
 
-export function formatProcess({ name, arguments: values }: AlgorithmProcess): string {
+export function formatProcess({ name, arguments: values }: Omit<AlgorithmProcess, "self">): string {
   return sanitize(name) + formatArguments(values);
 }
 

@@ -1,8 +1,9 @@
+import type { Datum } from "../engine/datum.js";
 import type { Trace, Wait, WaitingWay } from "../engine/result.js";
 import { DONE, formatProcess, positionsIn } from "./algorithm-state.js";
 import { formatOneLine } from "./explain-violation.js";
 import { groupDigits, joinWords } from "./phrases.js";
-import { groupBy } from "./plain-data.js";
+import { groupBy, hasForm } from "./plain-data.js";
 import { sanitize, widthOf } from "./printable-text.js";
 import { formatLine } from "./source-excerpt.js";
 import type { Style } from "./style.js";
@@ -26,10 +27,10 @@ export function formatBlockedLines(waits: readonly Wait[], style: Style): string
   return all.length <= MAX_LINES ? lines : [...lines, `     and ${groupDigits(all.length - MAX_LINES)} more`];
 }
 
-export function formatBlocked(waits: readonly Wait[]): string[] {
+export function formatBlocked(waits: readonly Wait[], most = MAX_LINES): string[] {
   const all = groupBlocked(waits);
-  const texts = all.slice(0, MAX_LINES).map(({ text, values }) => text + (values === "" ? "" : ` — ${values}`));
-  return all.length <= MAX_LINES ? texts : [...texts, `and ${groupDigits(all.length - MAX_LINES)} more`];
+  const texts = all.slice(0, most).map(({ text, values }) => text + (values === "" ? "" : ` — ${values}`));
+  return all.length <= most ? texts : [...texts, `and ${groupDigits(all.length - most)} more`];
 }
 
 export interface BlockedGroup {
@@ -62,15 +63,29 @@ function describeProcess(place: string, waits: readonly Wait[]): BlockedGroup {
 }
 
 /** True for the guard of the action by which an algorithm stutters at its end. */
-function isTermination({ text }: Wait): boolean {
+export function isTermination({ text }: Wait): boolean {
   return /^\(?(\\A self \\in ProcSet ?: pc\[self\]|pc) = "Done"\)?$/.test(text);
 }
 
 /** Returns the lines that follow the blocked steps of a deadlock. */
 export function formatDeadlockNotes(trace: Trace): readonly string[] {
-  const positions = positionsIn(trace, trace.states.at(-1)?.values ?? []);
-  const done = positions.flatMap((position) => (position.label === DONE ? formatProcess(position.process) : []));
+  const done = trace.language === "tla" ? listDone(trace) : [];
   return done.length === 0 ? [] : [`     ${joinWords(done)} ${done.length === 1 ? "is" : "are"} done`];
+}
+
+/** Returns the processes that are done in the last state, and in all states of a loop. */
+export function listDone(trace: Trace): string[] {
+  const doneIn = (values: readonly Datum[]): string[] => [
+    ...positionsIn(trace, values).flatMap(({ label, process }) => (label === DONE ? formatProcess(process) : [])),
+    ...trace.variables.flatMap(({ role, process: name = "" }, slot) => {
+      const value = role === "pc" ? values[slot] : undefined;
+      const isDone = (label: Datum | undefined): boolean => hasForm(label, "variant") && label.variant === "done";
+      if (!hasForm(value, "function")) return isDone(value) ? sanitize(name) : [];
+      return value.function.flatMap(([key, label]) => (isDone(label) ? formatProcess({ name, arguments: [key] }) : []));
+    }),
+  ];
+  const [first = [], ...others] = trace.states.slice(trace.loop?.start ?? -1).map(({ values }) => doneIn(values));
+  return first.filter((name) => others.every((names) => names.includes(name)));
 }
 
 function groupByCondition(waits: readonly Wait[]): readonly BlockedGroup[] {
@@ -94,7 +109,7 @@ function groupByCondition(waits: readonly Wait[]): readonly BlockedGroup[] {
 }
 
 /** True for the guard `pc[self] = "try"` of the action `try`, as PlusCal generates it. */
-function isAtOtherLabel({ name, text }: Wait): boolean {
+export function isAtOtherLabel({ name, text }: Wait): boolean {
   return /^pc(?:\[.*\])? = "(\w+)"$/.exec(text)?.[1] === name.split("!").at(-1);
 }
 
@@ -114,8 +129,10 @@ function formatGroup(wait: Wait, processes: readonly string[]): string {
  * Formats values such as `chosen[3] is true` after the earlier choices of the step. For a full mailbox, says that it is
  * full.
  */
-function formatValues({ reason }: Wait, { parts, bindings }: WaitingWay): string {
-  const named = bindings.map(({ name, value }) => ({ text: name, value }));
+function formatValues({ reason, text, process }: Wait, { parts, bindings, parameters = [] }: WaitingWay): string {
+  const unexplained = text.split(/\W+/).filter((word) => parts.every((part) => part.text !== word));
+  const used = process ? [] : parameters.filter(({ name }) => unexplained.includes(name));
+  const named = [...used, ...bindings].map(({ name, value }) => ({ text: name, value }));
   const values = [...named, ...parts].map(({ text, value }) => `${formatOneLine(text)} is ${formatDatum(value)}`);
   return [...new Set(values)].join(", ") + (reason === "full" ? ", which is full" : "");
 }

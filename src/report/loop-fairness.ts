@@ -1,6 +1,8 @@
-import type { AlgorithmProcess, AvoidedBranch, Loop, LoopFairness, Trace } from "../engine/result.js";
+import { asLabelStep } from "../engine/label-step.js";
+import type { AlgorithmProcess, AvoidedBranch, IdleActor, Loop, LoopFairness, Trace } from "../engine/result.js";
 import { advice } from "./advice.js";
 import { DONE, formatProcess, positionsIn } from "./algorithm-state.js";
+import { formatBlocked, listDone } from "./blocked-steps.js";
 import { formatAfterSteps, joinWords, pluralize } from "./phrases.js";
 import { groupBy } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
@@ -37,9 +39,13 @@ interface FairnessReasons {
   readonly taken: readonly string[];
 }
 
-/** `witnesses`: the values for which the property is false. The steps with such an argument come first. */
+/**
+ * A loop without `idle` is explained by its fair groups.
+ * `witnesses`: the values for which the property is false. The steps with such an argument come first.
+ */
 export function explainFairness(trace: Trace, loop: Loop, witnesses: readonly string[]): FairnessReasons {
   const { fairness, back, start } = loop;
+  if (loop.idle !== undefined) return explainActors(trace, loop, loop.idle);
   if (fairness.length === 0) return { unforced: [describeNoFairness(trace, loop)], disabled: [], taken: [] };
   const where = back === undefined ? `in state ${start}` : "in the loop";
   const taken = describeGroups(fairness, ({ treatment }) => treatment === "taken").map(
@@ -61,6 +67,81 @@ export function explainFairness(trace: Trace, loop: Loop, witnesses: readonly st
   ];
   unforced.sort((one, other) => Number(hasWitness(other)) - Number(hasWitness(one)));
   return { unforced, disabled, taken };
+}
+
+/** Speaks of processes and actions. A fair group gets a sentence only if none of them accounts for it. */
+function explainActors(trace: Trace, loop: Loop, idle: readonly IdleActor[]): FairnessReasons {
+  const { fairness, back, start } = loop;
+  const explained = new Set(idle.flatMap(({ groups = [] }) => groups));
+  const unblocked = idle.filter(({ cause }) => cause !== "blocked");
+  const alike = groupBy(unblocked, (each) => describeCause(each, loop));
+  const reasons = [...alike.values()].map((actors) => {
+    const names = shortenNames(actors.map(formatIdleActor), []);
+    return withWaits(`${joinWords(names)} ${describeCause(actors[0], loop, names.length > 1)}`, actors);
+  });
+  const blocked = idle.filter(({ cause }) => cause === "blocked");
+  const where = back === undefined ? `in state ${start}` : `throughout the loop, with the values of state ${start}`;
+  const steps = [...trace.states.slice(start + 1).map(({ step }) => step), back];
+  const moving = steps.flatMap((step) => (step && step.kind !== "lose" ? formatProcess(asLabelStep(step)) : []));
+  return {
+    unforced: [
+      ...(fairness.length === 0 ? [describeNoFairness(trace, loop)] : []),
+      ...reasons,
+      ...formatInterruptedLines(fairness, (name) => !explained.has(name)),
+      ...describeBranches(loop),
+    ],
+    disabled: [
+      ...(blocked.length === 0 ? [] : [withWaits(`these steps are blocked ${where}`, blocked)]),
+      ...describeAll(listDone(trace), "is done", "are done"),
+      ...(loop.hasMoreIdle ? ["further processes or actions take no step"] : []),
+    ],
+    taken: describeAll([...new Set(moving)], "takes steps in the loop", "take steps in the loop"),
+  };
+}
+
+function describeAll(names: readonly string[], singular: string, plural: string): string[] {
+  return names.length === 0 ? [] : [`${joinWords(shortenNames(names, []))} ${names.length === 1 ? singular : plural}`];
+}
+
+/** Maximum number of conditions below one sentence. */
+const MAX_WAITS = 10;
+
+function withWaits(sentence: string, actors: readonly IdleActor[]): string {
+  const waits = actors.flatMap((each) => each.waits);
+  return waits.length === 0 ? sentence : [`${sentence}:`, ...formatBlocked(waits, MAX_WAITS)].join("\n  ");
+}
+
+/** `P(1) at wait`, `Serve(1)` */
+function formatIdleActor(actor: IdleActor): string {
+  const step = asLabelStep(actor.step);
+  return formatProcess(step) + (step.kind === "label" ? ` at ${sanitize(step.from ?? "")}` : "");
+}
+
+/** Returns the words that follow the name of an actor. */
+export function describeCause(actor: IdleActor, { back }: Pick<Loop, "back">, isPlural = false): string {
+  const { cause, state, enabledIn, groups = [], step } = actor;
+  const [is, has, it] = isPlural ? ["are", "have", "them"] : ["is", "has", "it"];
+  const lasting = back === undefined ? "" : " throughout the loop";
+  const enabled = `${is} enabled${enabledIn === undefined ? lasting : ` in state ${enabledIn}`}`;
+  switch (cause) {
+    case "blocked":
+      return `${is} blocked${lasting}`;
+    case "branch":
+      return `always ${has} a blocked branch, as in state ${state}`;
+    case "stuttering": {
+      const effects = sanitize(step.says ?? step.effects?.join("; ") ?? "");
+      const example = back === undefined ? effects : `in state ${state}, ${effects}`;
+      return `can only take steps that change nothing${effects === "" ? "" : ` (${example})`}`;
+    }
+    case "interrupted":
+      return `${enabled} but not in state ${state}, so weak fairness does not force ${it}`;
+    case "unfair":
+      return `${enabled}, but no fairness covers ${isPlural ? "these steps" : "this step"}`;
+    case "overtaken":
+      return `${enabled}, but other steps satisfy the fairness of ${joinWords(groups.map(sanitize))}`;
+    case "unforced":
+      return `${enabled}, but fairness covers ${it} only in some states`;
+  }
 }
 
 function describeNoFairness(trace: Trace, { back }: Loop): string {
@@ -90,11 +171,12 @@ export function unfairBranchesOf({ avoidedBranches = [], fairness }: Loop): Avoi
   return [...groupBy(unfair, ({ declaration }) => declaration).values()].map(([first]) => first).slice(0, MAX_PROPOSED);
 }
 
+export function describeAvoided({ name, isAlwaysEnabled }: AvoidedBranch): string {
+  return `${sanitize(name)} is ${isAlwaysEnabled ? "always enabled" : "enabled now and then"}, and never taken`;
+}
+
 function describeBranches(loop: Loop): string[] {
-  const lines = unfairBranchesOf(loop).map(({ name, isAlwaysEnabled }) => {
-    const enabled = isAlwaysEnabled ? "always enabled" : "enabled now and then";
-    return `  ${sanitize(name)} is ${enabled}, and never taken`;
-  });
+  const lines = unfairBranchesOf(loop).map((branch) => `  ${describeAvoided(branch)}`);
   return lines.length === 0 ? [] : [`fairness does not choose among the branches of a step:\n${lines.join("\n")}`];
 }
 
@@ -181,7 +263,7 @@ function shortenNames(names: readonly string[], all: readonly LoopFairness[]): s
 }
 
 /** The name, the arguments and the optional part of `P(2).fire`. */
-const INSTANCE = /^([A-Za-z]\w*)(\(.*\))((?<! when .*)\.\S+)?$/;
+const INSTANCE = /^([A-Za-z]\w*)(\(.*\))((?<! when .*)(?:\.| at )\S+)?$/;
 
 /** Returns `P` for `P(2)`. A group declared for several processes or actions, or with `_`, keeps its name. */
 function stemOf(name: string): string {

@@ -180,3 +180,25 @@ describe("no advice offers the edit that only removes the failure", () => {
     expect(report).not.toContain("`max`");
   });
 });
+
+describe("advice on strong fairness, for a client that another one overtakes", () => {
+  const steps = `spec Desk  var served: 0..2 = 0  property Served: eventually served == 1
+    fair action Serve(i in 1..2) { when served == 0  served := i }  fair action Clear { served := 0 }`;
+  const tla = `---- MODULE Desk ----
+VARIABLE served
+Serve(i) == served = 0 /\\ served' = i
+Next == Serve(1) \\/ Serve(2) \\/ served' = 0
+Spec == served = 0 /\\ [][Next]_served /\\ WF_served(Serve(1)) /\\ WF_served(Next)
+Served == <>(served = 1)
+====`;
+
+  it.each([
+    [{ name: "desk.steps", text: steps, config: undefined }, "fair", "strongly fair"],
+    [{ name: "Desk.tla", text: tla, config: "SPECIFICATION Spec PROPERTY Served" }, "WF_", "SF_"],
+  ])("names its assumption in $name", async (spec, weak, strong) => {
+    const { report } = await run(spec);
+    expect(report).toContain(`This may be a bug of the design. Write \`${strong}\``);
+    expect(report).toContain("Serve(1) only if the real system guarantees that other steps cannot always get ahead");
+    expect((await run({ ...spec, text: spec.text.replace(weak, strong) })).status).toBe("holds");
+  });
+});

@@ -52,20 +52,20 @@ action All { seen := 1..40  f := [k in 1..9: true] }`)("All");
 });
 
 describe("a deadlock", () => {
-  it("names the value that blocks each process, and its writer", () => {
+  it("names the condition that blocks each process, and its values", () => {
     const { causal, trace, model } = walker(philosophers)("P(0)", "P(1)");
     expect(causal.waits).toEqual([
-      ["waits at right:", "fork[1] is 1, written by P(1)"],
-      ["waits at right:", "fork[0] is 0, written by P(0)"],
+      ["waits at right: needs fork[1 - 0] == none and meals == 1, but fork[1 - 0] = 1"],
+      ["waits at right: needs fork[1 - 1] == none and meals == 1, but fork[1 - 1] = 0"],
     ]);
     expect(formatSpaceTimeSvg(trace, model).match(/class="wait"/g)).toHaveLength(2);
   });
 
-  it("names no writer of a set", () => {
+  it("names the arguments of an action", () => {
     const { causal } = walker(`spec Pool
 var free: set of 1..2 = 1..2
 action Take(p in 1..2) { when p in free  free := free \\ {p} }`)("Take(1)", "Take(2)");
-    expect(causal.waits).toEqual([1, 2].map(() => ["Take waits:", "free is {}"]));
+    expect(causal.waits).toEqual([1, 2].map((p) => [`Take(${p}) waits: needs ${p} in free, but free = {}`]));
   });
 
   it("is not claimed if a step is enabled or the run may stop", () => {
@@ -73,7 +73,7 @@ action Take(p in 1..2) { when p in free  free := free \\ {p} }`)("Take(1)", "Tak
     expect(walker(`${philosophers}\ndone when true`)("P(0)", "P(1)").causal.waits).toBeUndefined();
   });
 
-  it("lists only the actions that a mailbox or another participant blocks", () => {
+  it("lists first the actions that get furthest", () => {
     const { causal } = walker(`spec Locks
 var held: 1..2 -> bool = [p in 1..2: false]
 channel post: 1..2 of bool
@@ -81,8 +81,14 @@ action First(p in 1..2) { when not held[p]  held[p] := true }
 action Second(p in {1}) { when held[p] and not held[2] }
 action Hear(p in {2}) { receive _ from post[p] }`)("First(1)", "First(2)");
     expect(causal.waits).toEqual([
-      ["Second waits:", "held[2] is true, written by 2"],
-      ["Hear waits:", "needs a message in post[2]"],
+      [
+        "Second(1) waits: needs held[1] and not held[2], but held[2] = true",
+        "First(1) waits: needs not held[1], but held[1] = true",
+      ],
+      [
+        "First(2) waits: needs not held[2], but held[2] = true",
+        "Hear(2) waits: needs to receive _ from post[2], but post[2] = []",
+      ],
     ]);
   });
 });

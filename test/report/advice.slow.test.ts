@@ -182,5 +182,7 @@ it.each(["when x", "while not x { Tick }"])("names an enabled process without fa
     action Stutter { skip }
     property L: eventually W at done`);
   const options = { style: plain, source: model.source, ...selectionOf(model, undefined) };
-  expect(formatCheck(await run(model), options)).toContain("  Reaper stays enabled, but has no fairness\n");
+  expect(formatCheck(await run(model), options)).toMatch(
+    / {2}Reaper at r is enabled( throughout the loop)?, but no fairness covers this step\n/,
+  );
 });

@@ -106,7 +106,9 @@ fair action Put { when objects == 0  objects := 1 }
 fair action Noop { skip }
 property Empty: eventually always objects == 0`);
     expect(text).toContain("\n  ↻  stops: it stays in state 1 for ever\n");
-    expect(text).toMatch(/Fair: Put and Noop can take no step in state 1 that changes anything, so /);
+    expect(text).toMatch(
+      /Put, line 3: when objects == 0 — objects is 1\n +Noop can only take steps that change nothing/,
+    );
   });
 });
 
@@ -126,7 +128,8 @@ Why: Claim is false of this behaviour
        eventually blown
      \`blown\` never becomes true
 Fair: On and Off take steps in the loop
-      Blow is never continuously enabled (in state 0 it can take no step that changes anything), so weak fairness does not force it`);
+      Blow is enabled in state 1 but not in state 0, so weak fairness does not force it:
+        Blow, line 6: when on — on is false`);
   });
 
   it("is reported when it stops for ever", async () => {
@@ -142,16 +145,22 @@ Fair: On and Off take steps in the loop
 Why: Claim is false of this behaviour
        on ~> not on
      in state 1 \`on\` is true, and from then on, \`not on\` is never true
-Fair: no enabled action or process is declared \`fair\`, so a behaviour may stop for ever in any state`);
+Fair: these steps are blocked in state 1:
+        On, line 4: when not on and not blown — on is true
+      no enabled action or process is declared \`fair\`, so a behaviour may stop for ever in any state
+      Off and Blow are enabled, but no fairness covers these steps`);
   });
 
   it("is reported when fairness cannot push it on", async () => {
     const lines = (await printedFor(lamp("eventually always on", "strongly fair"))).split("\n");
-    expect(lines.slice(-4)).toEqual(
+    expect(lines.slice(-7)).toEqual(
       [
         "       eventually always on",
         "     in state 2 `on` is false, and stays so",
-        "Fair: On, Off and Blow can take no step in state 2 that changes anything, so fairness does not force them",
+        "Fair: these steps are blocked in state 2:",
+        "        On, line 4: when not on and not blown — blown is true",
+        "        Off, line 5: when on — on is false",
+        "        Blow, line 6: when on — on is false",
       ].toSpliced(0, 0, "Why: Claim is false of this behaviour"),
     );
   });

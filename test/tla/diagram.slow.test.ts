@@ -70,7 +70,7 @@ describe("the diagram of PlusCal", () => {
 
   it("says what a process waits for in a deadlock", async () => {
     const { waits } = await draw(TILL, "SPECIFICATION Spec CONSTANT Least = 0");
-    expect(waits).toEqual([[], [], ["waits at close:", 'total is 1, written by Clerk("ann")']]);
+    expect(waits).toEqual([[], [], ["waits at close: needs total = 2, but total = 1"]]);
   });
 
   it("has a lane for a process that starves without a step", async () => {

@@ -13,6 +13,8 @@ import type {
   TraceStep,
 } from "../../engine/result.js";
 import { stepTo } from "../../search/path.js";
+import { findIdleActors } from "../temporal/idle-actors.js";
+import { cycleOf } from "../temporal/loop-survey.js";
 
 /** A trace of the original model, with its states. */
 interface Replayed<S> {
@@ -53,7 +55,10 @@ export class RealTraces<S> {
 
   #claimOf(claim: ClaimResult): ClaimResult {
     if (claim.trace === undefined) return claim;
-    const { trace, states } = this.#replay(claim.trace);
+    const { trace: real, states } = this.#replay(claim.trace);
+    const cycle = cycleOf(real, (at) => present(states[at]));
+    const loop = real.loop?.idle && { ...real.loop, ...findIdleActors(this.#engine, cycle, claim.why?.bindings) };
+    const trace = { ...real, ...(loop && { loop }) };
     const why = claim.why && explanationFor(trace, claim.why);
     return { ...claim, trace, why, ...(claim.choices && { choices: this.#choicesOf(claim.choices, states) }) };
   }

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Formula } from "../../engine/ltl.js";
@@ -26,6 +27,8 @@ import { traceOf } from "../outcome/trace.js";
 import { assumedOn } from "./assumed-fairness.js";
 import { confirmBehaviour, confirmViolation } from "./confirm-lasso.js";
 import { explainFailure } from "./explain-violation.js";
+import { findIdleActors } from "./idle-actors.js";
+import { cycleOf } from "./loop-survey.js";
 
 /*
  * Checks properties on the graph of the reachable states. The algorithms in liveness/ work on numbers. Here a lasso
@@ -63,7 +66,7 @@ export function* checkProperty<S>(
     );
     if (found !== undefined) {
       const { conjunct, lasso } = found;
-      const trace = yield* lassoTrace(lasso, engine, fairness, graph);
+      const trace = yield* lassoTrace(lasso, engine, fairness, graph, conjunct.bindings);
       if (graph.isCompiled) {
         yield* confirmBehaviour(lasso, graph, engine.system, semantics);
         yield* confirmViolation(lasso, graph, property, conjunct.formula);
@@ -182,6 +185,7 @@ export function* lassoTrace<S>(
   engine: Engine<S>,
   fairness: NamedGroups,
   graph: StateGraph<S>,
+  witnesses: Conjunct["bindings"] = [],
 ): TimeSliced<Trace> {
   const path: PathState<S>[] = [];
   for (const [at, state] of lasso.states.entries()) {
@@ -205,7 +209,9 @@ export function* lassoTrace<S>(
     ...(avoidedBranches.length > 0 && { avoidedBranches }),
     ...(idleWithoutFairness.length > 0 && { idleWithoutFairness }),
   };
-  return { ...traceOf(engine, path), loop };
+  const trace = { ...traceOf(engine, path), loop };
+  const repeated = cycleOf(trace, (at) => present(path[at]).state);
+  return { ...trace, loop: { ...loop, ...findIdleActors(engine, repeated, witnesses) } };
 }
 
 /**

@@ -1,17 +1,19 @@
 import type { Datum } from "../../engine/datum.js";
 import type { Outline } from "../../engine/outline.js";
-import type { Explanation, Trace } from "../../engine/result.js";
+import type { Explanation, Trace, TraceStep } from "../../engine/result.js";
 import { shownName } from "../../engine/scopes.js";
+import { formatProcess } from "../../report/algorithm-state.js";
 import { hasForm, isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
 import { isCompound } from "../../report/untyped-values.js";
 import { formatArguments, formatBrief, formatDatum } from "../../report/values.js";
+import { engineOf } from "../engine-of.js";
 import type { Causality } from "./causality.js";
 import type { Cause } from "./claim-causes.js";
 import type { ClaimChange } from "./claim-changes.js";
-import { findBlockedSince } from "./deadlock-waits.js";
+import { listFailings } from "./claim-reason.js";
 import { type ColumnFinder, textOf } from "./participant-labels.js";
-import type { Starvation } from "./starvation.js";
+import { participantFinder, type Waiting } from "./waits.js";
 
 /** A state of a participant that lasts. Its ends are indices of states. */
 export interface Band {
@@ -34,6 +36,8 @@ interface Scene {
 }
 
 const [MAX_LABELS, MAX_VALUE] = [3, 30];
+/** Bounds the states that are searched for the start of a wait. */
+const MAX_WAITING_STATES = 100;
 
 /** Returns the bands of all lanes. A band of the fault is the last of its lane. */
 export function findBands(scene: Scene, causes: readonly Cause[], starved: Band | undefined): readonly Band[] {
@@ -58,12 +62,20 @@ export function findBands(scene: Scene, causes: readonly Cause[], starved: Band 
 /** Returns a band for each participant of a deadlock, from the state since which it is blocked. */
 export function findWaitingBands({ trace, causality, findColumn }: Scene, model: Outline): readonly Band[] {
   const { waits = [], events } = causality;
-  const blockedSince = findBlockedSince(trace, model, findColumn);
+  const [engine, participantOf] = [engineOf(model), participantFinder(trace, model)];
+  const enabled: (readonly number[])[] = [];
+  const isEnabled = (column: number, at: number): boolean => {
+    enabled[at] ??= engine
+      .branches(engine.stateOf(trace.states[at]?.values ?? []), true)
+      .flatMap(({ step }) => (step.isCrash || step.kind === "lose" ? [] : findColumn(participantOf(step))));
+    return enabled[at].includes(column);
+  };
   return waits.flatMap((lines, column) => {
+    if (lines.length === 0) return [];
     const last = events.findLast((event) => event.column === column && !event.isLoss)?.state ?? 0;
-    return lines.length === 0
-      ? []
-      : [{ column, from: blockedSince(column, last), to: undefined, labels: [], isFault: true }];
+    const earliest = Math.max(last, trace.states.length - MAX_WAITING_STATES);
+    const from = 1 + trace.states.findLastIndex((_, at) => at < earliest || isEnabled(column, at));
+    return { column, from, to: undefined, labels: [], isFault: true };
   });
 }
 
@@ -140,17 +152,31 @@ function faultOf(scene: Scene, column: number, causes: readonly Cause[], lines: 
 }
 
 /** Returns the band of the participant for which something never happens. */
-export function findStarvedBand(
-  findColumn: ColumnFinder,
-  { participant, from, goal }: Starvation,
-  why: Explanation,
-): Band | undefined {
-  const named = findColumn(participant ?? "");
-  const columns = named >= 0 ? [named] : why.bindings.map(({ value }) => findColumn("", value));
-  const [column, other] = columns.filter((each) => each >= 0);
+export function findStarvedBand(scene: Scene, why: Explanation, waiting: readonly Waiting[] = []): Band | undefined {
+  const { trace, causality, findColumn } = scene;
+  const [due] = listFailings(why).flatMap((failing) => {
+    if (failing.kind === "leads to nothing") return { from: failing.state, goal: failing.right };
+    if (failing.kind === "never true") return { from: failing.state, goal: failing.text };
+    return failing.kind === "no more" ? { from: trace.loop?.start ?? 0, goal: failing.text } : [];
+  });
+  if (due === undefined) return undefined;
+  const { from, goal } = due;
+  const named = [
+    ...causality.events.flatMap(({ state, column }) => (isNamedIn(goal, trace.states[state]?.step) ? column : [])),
+    ...waiting.flatMap(({ step, participant }) => (isNamedIn(goal, step) ? findColumn(participant) : [])),
+  ];
+  const columns = new Set(named).size === 1 ? named : why.bindings.map(({ value }) => findColumn("", value));
+  const [column, other] = new Set(columns.filter((each) => each >= 0));
   if (column === undefined || other !== undefined) return undefined;
   const labels = [goal.length > MAX_VALUE ? "waits forever" : `never: ${goal}`];
   return { column, from, to: undefined, labels, isFault: true };
+}
+
+/** True if the text reads the label of this step's process. */
+function isNamedIn(text: string, step: TraceStep | undefined): boolean {
+  const self = step?.process?.self;
+  if (self !== undefined) return text.includes(`pc[${formatDatum(self)}]`);
+  return step?.kind === "label" && [" ", "("].some((edge) => ` ${text}`.includes(`${edge}${formatProcess(step)} at `));
 }
 
 function isScalar({ history }: Cause): boolean {

@@ -8,10 +8,10 @@ import { accountsOf } from "../../report/steps/step-account.js";
 import { formatEffects } from "../../report/steps/step-phrases.js";
 import { inLanguage } from "../../report/values.js";
 import { withChoicesOnly } from "../step-effects.js";
-import { withWaits } from "./deadlock-waits.js";
 import { type ColumnFinder, columnFinder, withLabels } from "./participant-labels.js";
 import { findSharedAccesses } from "./shared-accesses.js";
 import { withVariables } from "./variable-order.js";
+import { listWaiting, type Waiting } from "./waits.js";
 
 /*
  * The causal order of the steps of a trace: L. Lamport, "Time, clocks, and the ordering of events in a
@@ -92,13 +92,15 @@ export function causality(trace: Trace, model: Outline, options: CausalityOption
   return inLanguage(trace.language, () => orderSteps(trace, model, options).causality);
 }
 
-/** Like `causality`, in the current language, with what a picture needs besides. `idle`: further columns. */
+/** Like `causality`, in the current language, with what a picture needs besides. Each of `drawn` gets a column. */
 export function orderSteps(
   trace: Trace,
   model: Outline,
   options: CausalityOptions,
-  idle: readonly string[] = [],
+  drawn?: readonly Waiting[],
 ): { readonly causality: Causality; readonly findColumn: ColumnFinder; readonly diagram: SpaceTimeDiagram } {
+  const waiting = drawn ?? listWaiting(trace, model, {});
+  const idle = drawn?.map(({ participant }) => participant);
   const diagram = drawSpaceTime(trace, options.failing, idle, model.receivers);
   const { participants: columns, steps, inTransit, aliases } = diagram;
   const accounts = accountsOf(trace, diagram);
@@ -144,7 +146,8 @@ export function orderSteps(
   });
   const findColumn = columnFinder(columns, trace, aliases);
   const labelled = withLabels({ order, columns, events, arrows: messages }, trace, findColumn);
-  const own = withWaits(labelled, trace, model, findColumn);
+  const waitsIn = (column: number) => waiting?.filter(({ participant }) => findColumn(participant) === column) ?? [];
+  const own = { ...labelled, ...(waiting && { waits: columns.map((_, at) => waitsIn(at).map(({ text }) => text)) }) };
   if (order === "messages") return { causality: own, findColumn, diagram };
   return { causality: withVariables(own, findSharedAccesses(trace, model, options.failing)), findColumn, diagram };
 }

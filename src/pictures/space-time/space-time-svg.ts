@@ -6,8 +6,7 @@ import { type CausalityOptions, orderSteps } from "../../explore/causality/causa
 import { findCauses } from "../../explore/causality/claim-causes.js";
 import { findClaimChanges } from "../../explore/causality/claim-changes.js";
 import { formatErrorReason, formatReason } from "../../explore/causality/claim-reason.js";
-import { listIdle } from "../../explore/causality/deadlock-waits.js";
-import { findStarvation } from "../../explore/causality/starvation.js";
+import { listWaiting } from "../../explore/causality/waits.js";
 import { type Failure, formatFailure } from "../../explore/failure.js";
 import { findCrashes, tagsOf } from "../../report/messages/step-tags.js";
 import { accountsOf } from "../../report/steps/step-account.js";
@@ -46,10 +45,9 @@ export function storyOf(trace: Trace, model: Outline, options: CausalityOptions 
 function composeStory(trace: Trace, model: Outline, options: CausalityOptions & Failure): Story {
   const { loop, omitted: first = 0 } = trace;
   const { why = options.why, causes = [] } = (options.violated && findCauses(trace, model, options.violated)) || {};
-  const starvation = why && findStarvation(trace, model, why);
-  const idle = options.violated === "deadlock" ? listIdle(trace, model) : [starvation?.participant ?? []].flat();
-  const { causality: found, findColumn, diagram } = orderSteps(trace, model, options, idle);
-  const starved = why && starvation && findStarvedBand(findColumn, starvation, why);
+  const waiting = loop || options.violated === "deadlock" ? listWaiting(trace, model, options) : undefined;
+  const { causality: found, findColumn, diagram } = orderSteps(trace, model, options, waiting);
+  const starved = why && findStarvedBand({ trace, causality: found, findColumn }, why, waiting);
   const changes = why && findClaimChanges(trace, model, why, causes);
   const { steps } = diagram;
   const [crashes, accounts] = [findCrashes(steps), accountsOf(trace, diagram)];
@@ -57,7 +55,6 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
   return {
     causality: {
       ...found,
-      ...(starved && { waits: found.columns.map((_, column) => (column === starved.column ? starvation.wait : [])) }),
       events: found.events.map((event) => ({ ...event, state: first + event.state })),
       arrows: arrowsOf(found, accounts),
     },

@@ -35,7 +35,14 @@ function adviseOnBranches(loop: Loop): string[] {
   return [`Add ${joinWords(declarations, "or")} ${ONLY_IF} that this branch is eventually taken.`];
 }
 
-function adviseOnStrength(trace: Trace, { fairness }: Loop): string[] {
-  if (processesOf(trace).length < 2 || !fairness.some(({ treatment }) => treatment === "impossible")) return [];
-  return [`Write \`fair+ process\`, or \`:+\` after a label, ${ONLY_IF} that other processes cannot always get ahead.`];
+function adviseOnStrength(trace: Trace, { fairness, idle = [] }: Loop): string[] {
+  if (!fairness.some(({ treatment }) => treatment === "impossible")) return [];
+  if (processesOf(trace).length > 1)
+    return [
+      `Write \`fair+ process\`, or \`:+\` after a label, ${ONLY_IF} that other processes cannot always get ahead.`,
+    ];
+  const [name] = idle.find(({ cause }) => cause === "interrupted")?.groups ?? [];
+  if (name === undefined) return [];
+  const strong = trace.language === "tla" ? "`SF_` in place of `WF_`" : "`strongly fair` or `fairness strong`";
+  return [`Write ${strong} for ${sanitize(name)} ${ONLY_IF} that other steps cannot always get ahead.`];
 }

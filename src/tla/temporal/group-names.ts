@@ -1,9 +1,8 @@
 import type { AssumedFairness } from "../../engine/assumed.js";
 import { valueIn } from "../engine/explain/parts.js";
 import { isGenerated, oneLine } from "../engine/explain/text.js";
-import { type Binding, type Conjunct, calledDefinition, isConstant, partOf } from "../engine/terms.js";
+import { type Conjunct, calledDefinition, isConstant, partOf } from "../engine/terms.js";
 import type { Evaluator, Term } from "../evaluate/index.js";
-import { childrenOf } from "../evaluate/index.js";
 import { argumentOf } from "../evaluate/unfold.js";
 import { brief } from "../values/index.js";
 
@@ -66,18 +65,4 @@ function callsText(evaluator: Evaluator, term: Term): string | undefined {
   });
   if (args.includes(undefined)) return undefined;
   return args.length === 0 ? name : `${name}(${args.join(", ")})`;
-}
-
-/** Returns the constant values of the parameters that a term names. */
-export function parametersOf(evaluator: Evaluator, term: Term): readonly Binding[] {
-  const found = new Map<string, Binding>();
-  const parts = [term.expr];
-  for (const expr of parts) {
-    parts.push(...childrenOf(expr));
-    if (expr.kind !== "call" || expr.target.kind !== "parameter" || expr.target.arity > 0) continue;
-    const isKnown = term.scope.find(expr.target) !== undefined && isConstant(evaluator, partOf(term, expr));
-    const value = isKnown ? valueIn(evaluator, partOf(term, expr)) : undefined;
-    if (value !== undefined) found.set(expr.target.name, { name: expr.target.name, value });
-  }
-  return [...found.values()];
 }

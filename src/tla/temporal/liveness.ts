@@ -1,11 +1,11 @@
 import type { Formulas } from "../../engine/ltl.js";
 import type { Antecedent, Assumption, Conjunct } from "../../engine/temporal.js";
-import { namedValues } from "../engine/explain/parts.js";
+import { namedValues, parametersOf } from "../engine/explain/parts.js";
 import type { Machine } from "../engine/machine.js";
 import type { Conjunct as Part } from "../engine/terms.js";
 import { Actors } from "./actors.js";
 import type { Atoms } from "./atoms.js";
-import { groupName, parametersOf } from "./group-names.js";
+import { groupName } from "./group-names.js";
 import { Translator } from "./translate.js";
 
 export interface TranslatedProperty {

@@ -72,6 +72,7 @@ export function temporalSemantics(machine: Machine, system: TransitionSystem<Sta
       },
     },
     fairness: NO_GROUPS,
+    assumed: { formulas, assumptions },
     declaredFairness: () =>
       machine.behaviour?.temporal.map((each) => declaredFairnessOf(machine.evaluator, each)) ?? [],
     fairnessFault: undefined,

@@ -85,20 +85,25 @@ describe("the lanes of a diagram", () => {
   const storyFor = (text: string) => failureOf(compile(`spec S var x: 0..2 = 0 ${text}`));
 
   it.each([
-    ["0", "W at a ~> W at done", "never: W at done", "in state 1, waits for"],
-    ["2", "eventually W at done", "never: W at done", "waits for"],
-  ])("include a process that starves for x == %s", async (value, claim, label, head) => {
+    [
+      "0",
+      "W at a ~> W at done",
+      "never: W at done",
+      "at a is enabled in state 0 but not in state 1, so weak fairness does not force it: needs x == 0, but x = 1",
+    ],
+    ["2", "eventually W at done", "never: W at done", "waits at a for ever, as in state 0: needs x == 2, but x = 0"],
+  ])("include a process that starves for x == %s", async (value, claim, label, wait) => {
     const story = await storyFor(`fair process W { a: when x == ${value} }
       fair process R { b: x := 1 - x  goto b }  property Served: ${claim}`);
     expect(bandsOf(story)).toEqual([`red W 0.. ${label}`]);
-    expect(story.causality.waits).toEqual([[], [head, `x == ${value}`]]);
+    expect(story.causality.waits).toEqual([[], [wait]]);
   });
 
   it("include deadlocked processes that are renamed or take no step", async () => {
     const story = await storyFor(`process A { a: x := 1  b: when x == 2 }  process B { c: when x == 2 }
       narration { A.a by "one" }`);
     expect(bandsOf(story)).toEqual(["red one 1..", "red B 0.."]);
-    expect(story.causality.waits?.[1]).toEqual(["waits at c:", "x is 1, written by one"]);
+    expect(story.causality.waits?.[1]).toEqual(["waits at c: needs x == 2, but x = 1"]);
   });
 
   it("include a participant with the name of a mailbox", async () => {

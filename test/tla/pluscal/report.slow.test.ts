@@ -62,10 +62,10 @@ describe.each([
 
   test("names processes and labels in fairness and findings", async () => {
     const found = await report(text, 'CONSTANT Bug = "none" PROPERTY Termination');
-    expect(found).toContain("P(1) outside start");
+    expect(found).toContain("Quick at q, P(1) at start and P(2) at start are enabled, but no fairness covers");
     expect(found).toContain("`every process is done` never becomes true");
     expect(found).not.toContain("ProcSet");
-    expect(found).toContain("no fairness names Watch or Quick");
+    expect(found).toContain("Watch at look, line 22: await count = 2");
     expect(found).toContain("Write `fair process` only if");
     expect(found).toContain("the step at label never of both is never taken  (Lock.tla:14:27)");
   });

@@ -7,7 +7,7 @@ import { EvaluationFault, type Part } from "../../../engine/transition-system.js
 import type { Expr, Parameter } from "../../core.js";
 import { childrenOf, type Evaluator, Level, setsOf, type Term } from "../../evaluate/index.js";
 import { toDatum, type Value, ValueError } from "../../values/index.js";
-import { type Binding, partOf } from "../terms.js";
+import { type Binding, isConstant, partOf } from "../terms.js";
 import { withArguments } from "./text.js";
 
 /** The trace shows the whole state. */
@@ -140,4 +140,18 @@ function evaluableParts(expr: Expr): readonly Expr[] {
     default:
       return childrenOf(expr);
   }
+}
+
+/** Returns the constant values of the parameters that a term names. */
+export function parametersOf(evaluator: Evaluator, term: Term): readonly Binding[] {
+  const found = new Map<string, Binding>();
+  const parts = [term.expr];
+  for (const expr of parts) {
+    parts.push(...childrenOf(expr));
+    if (expr.kind !== "call" || expr.target.kind !== "parameter" || expr.target.arity > 0) continue;
+    const isKnown = term.scope.find(expr.target) !== undefined && isConstant(evaluator, partOf(term, expr));
+    const value = isKnown ? valueIn(evaluator, partOf(term, expr)) : undefined;
+    if (value !== undefined) found.set(expr.target.name, { name: expr.target.name, value });
+  }
+  return [...found.values()];
 }

@@ -124,6 +124,12 @@ export class Processes {
     return { process: { ...place.process, from: place.label.name, to: next && this.#labelIn(next, place) } };
   }
 
+  /** True for the action of a label, and for the one by which the algorithm stutters at its end. */
+  isOfAlgorithm(instance: number): boolean {
+    const isEnd = this.#routines.length > 0 && this.#machine.instances[instance]?.name === "Terminating";
+    return isEnd || this.places[instance] !== undefined;
+  }
+
   /** Returns the process of an instance, if it is at the label of that instance. It loads the state. */
   waitingAt(instance: number, state: State): Wait["process"] {
     const place = this.places[instance];

@@ -12,7 +12,7 @@ import { type Ending, endingsOf } from "../system.js";
 import { accessesOf } from "./accesses.js";
 import { dataArgumentsOf } from "./data-arguments.js";
 import { contradictedVariable, explainFault } from "./mistakes.js";
-import { datumOf, namedValues, Parts } from "./parts.js";
+import { datumOf, namedValues, Parts, parametersOf } from "./parts.js";
 import { decidingParts } from "./predicate.js";
 import { Processes } from "./processes.js";
 import { effectsOf } from "./step-effects.js";
@@ -59,20 +59,32 @@ export class StepDescriber {
   }
 
   /** Visits the blocked branches. A process of PlusCal has only those of the label at which it is. */
-  eachBlocked(state: State, visit: (branch: BlockedBranch) => void): void {
+  eachBlocked(state: State, visit: (branch: BlockedBranch) => void): boolean {
     const { evaluator, instances } = this.#machine;
-    let process: Pick<TraceStep, "process"> = {};
-    const blocked = ({ action, evaluations }: Trail): boolean => {
-      const step = { ...this.#describe(action), ...process };
-      visit({ step, accesses: accessesOf(evaluator, evaluations), mailbox: undefined });
+    let waiting: Wait["process"];
+    const blocked = (trail: Trail, guard: Term, emptySet: Term | undefined): boolean => {
+      const step = { ...this.#describe(trail.action), ...(waiting && { process: { ...waiting, to: undefined } }) };
+      const describe = (): Wait => {
+        const single = new Map<string, Wait>();
+        this.#addWait(single, { kind: "action", ...(waiting && { process: waiting }) }, trail, guard, emptySet);
+        const wait = this.#asWritten(present([...single.values()][0]));
+        const parameters = namedValues(evaluator, parametersOf(evaluator, guard));
+        return { ...wait, ways: wait.ways.map((way) => ({ ...way, parameters })) };
+      };
+      const depth = trail.evaluations.filter(({ term }) => evaluator.level(term) >= Level.state).length;
+      visit({ step, point: `${step.name} ${guard.expr.span.start}`, depth, describe });
       return true;
     };
+    evaluator.wideSets.beginEnumeration();
     load(this.#machine, state);
-    const walk = new Walk(evaluator, false, { end: () => true, blocked }, MAX_BLOCKED_VISITS);
+    const walk = new Walk(evaluator, false, { ...this.#intoStatements, blocked }, MAX_BLOCKED_VISITS);
+    let isComplete = true;
     for (const [index, action] of instances.entries()) {
-      process = this.processes.describe(index, state);
-      if (process.process?.from === process.process?.to) walk.run([this.#nodeOf(index)], action);
+      waiting = this.processes.waitingAt(index, state);
+      if (waiting !== undefined || !this.processes.isOfAlgorithm(index)) walk.run([this.#nodeOf(index)], action);
+      isComplete &&= !walk.isExhausted;
     }
+    return isComplete;
   }
 
   /** Lists the first false guard of each branch, once for each action and place in the text. */
@@ -94,11 +106,13 @@ export class StepDescriber {
       process = this.processes.waitingAt(index, state);
       walk.run([this.#nodeOf(index)], action);
     }
-    return [...waits.values()].map((wait) => {
-      if (wait.process === undefined) return wait;
-      const ways = wait.ways.map((way) => ({ ...way, parts: this.processes.partsAsWritten(way.parts) }));
-      return { ...wait, text: this.processes.asWritten(wait.text), ways };
-    });
+    return [...waits.values()].map((wait) => this.#asWritten(wait));
+  }
+
+  #asWritten(wait: Wait): Wait {
+    if (wait.process === undefined) return wait;
+    const ways = wait.ways.map((way) => ({ ...way, parts: this.processes.partsAsWritten(way.parts) }));
+    return { ...wait, text: this.processes.asWritten(wait.text), ways };
   }
 
   explainFault(fault: Fault, state: State, branch: number): Fault {

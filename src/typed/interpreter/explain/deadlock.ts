@@ -3,9 +3,10 @@ import { cover, type Span } from "../../../base/source.js";
 import { lineAt } from "../../../base/sources/locate.js";
 import { datumText, keyText } from "../../../engine/datum-text.js";
 import type { Draws } from "../../../engine/draws.js";
-import type { TraceStep, Wait } from "../../../engine/result.js";
+import type { NamedValue, TraceStep, Wait } from "../../../engine/result.js";
+import type { BlockedBranch } from "../../../engine/step-code.js";
 import type { Part } from "../../../engine/transition-system.js";
-import type { Binder, Expr } from "../../ir/ir.js";
+import type { Binder, Expr, Model } from "../../ir/ir.js";
 import type { Program } from "../../program/program.js";
 import { toDatum } from "../../values/datum.js";
 import { bindingsOf } from "../../values/evaluation-rules.js";
@@ -64,6 +65,47 @@ export function blockedIn(
   [blockedSteps, remaining] = [new BlockedSteps(draws), Infinity];
   eachBranch(model, frame.startTrail(), { ...visitor, draws }, only?.arguments);
   return blockedSteps.list;
+}
+
+/** See `StepCode.eachBlocked`. */
+export function eachBlockedIn(frame: Frame, visit: (branch: BlockedBranch) => void): boolean {
+  const sources = transitionSources(frame.program.model);
+  let remaining = MAX_COUNTED_BRANCHES;
+  const count = (): boolean => --remaining > 0;
+  eachBranch(frame.program.model, frame.startTrail(), {
+    omitsCrashes: true,
+    end: count,
+    fault: count,
+    blocked(point, at, transition, running) {
+      const step = describeStep(present(sources[transition]), at, running, false);
+      const describe = (): Wait => {
+        const single = new BlockedSteps();
+        single.add("", point, at, () => ({ ...step, kind: step.kind === "label" ? "label" : "action" }));
+        const wait = present(single.list[0]);
+        const parameters = parametersOf(step, frame.program.model);
+        return { ...wait, ways: wait.ways.map((way) => ({ ...way, parameters })) };
+      };
+      const depth =
+        (at.accesses?.all().length ?? 0) + (at.trail ?? []).filter(({ kind }) => kind !== "argument").length;
+      const isAtMailbox = point.kind === "send" || point.kind === "receive";
+      visit({ step, point: `${transition} ${point.span.start}`, depth: depth + Number(isAtMailbox), describe });
+      return count();
+    },
+  });
+  return remaining > 0;
+}
+
+function parametersOf(step: TraceStep, { actions, processes }: Model): readonly NamedValue[] {
+  // In a procedure, the name of a parameter can mean something else.
+  if (step.written || step.calls) return [];
+  const isOwn = ({ name }: { readonly name: string }): boolean => name === step.name;
+  const patterns = actions.find(isOwn)?.parameters.flatMap((binder) => binder.patterns);
+  const bindings = patterns?.map((each) => (each.kind === "binding" ? each.binding : undefined));
+  const member = processes.find(isOwn)?.parameter;
+  return step.arguments.flatMap((value, at) => {
+    const name = (bindings ?? [member])[at]?.name;
+    return name ? { name, value } : [];
+  });
 }
 
 /** Lists the conditions that rule out every initial state. Only those of the latest stage count. */

@@ -2,19 +2,16 @@ import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { TraceStep } from "../../../engine/result.js";
 import { isInternal } from "../../../engine/scopes.js";
-import type { Access, BlockedBranch, StepCode } from "../../../engine/step-code.js";
+import type { Access, StepCode } from "../../../engine/step-code.js";
 import type { Executed, Model } from "../../ir/ir.js";
 import { hasFewInstances } from "../../program/atoms.js";
 import { statementsIn } from "../../program/program.js";
 import { fromDatum, toDatum } from "../../values/datum.js";
 import { bindingsOf } from "../../values/evaluation-rules.js";
-import type { BlockingPoint } from "../semantics/branches.js";
-import { mailboxOf } from "../semantics/channels.js";
-import type { Frame, State, Access as ValueAccess } from "../semantics/frame.js";
+import type { State, Access as ValueAccess } from "../semantics/frame.js";
 import type { Interpreter } from "../semantics/interpreter.js";
-import { eachBranch, transitionSources } from "../semantics/successors.js";
-import { blockedIn } from "./deadlock.js";
-import { describeBranches, describeStep, type Instance } from "./step.js";
+import { blockedIn, eachBlockedIn } from "./deadlock.js";
+import { describeBranches, type Instance } from "./step.js";
 
 /** Returns the parts of the text that a branch of a step executed. */
 type SpansOf = (step: TraceStep, executed: readonly Executed[]) => readonly Span[];
@@ -31,20 +28,7 @@ export function stepCodeOf(system: Interpreter, spansOf: SpansOf): StepCode<Stat
         executed: () => spansOf(branch.step, branch.executed),
       })),
     waits: (state, isWanted) => blockedIn(system.frame(state), isWanted),
-    eachBlocked(state, visit) {
-      const sources = transitionSources(model);
-      eachBranch(model, system.frame(state).startTrail(), {
-        omitsCrashes: true,
-        end: () => true,
-        fault: () => true,
-        blocked(point, frame, transition, running) {
-          const step = describeStep(present(sources[transition]), frame, running, false);
-          const mailbox = blockingMailbox(point, frame);
-          visit({ step, mailbox, accesses: plainAccesses(frame.accesses?.all()) });
-          return true;
-        },
-      });
-    },
+    eachBlocked: (state, visit) => eachBlockedIn(system.frame(state), visit),
     choices(step) {
       const action = actionOf(step, model);
       const process = model.processes.find(({ name }) => step.kind === "label" && name === step.name);
@@ -74,12 +58,6 @@ function actionOf(step: TraceStep, { actions }: Model): Model["actions"][number]
 
 function plainAccess({ kind, slot, key }: ValueAccess): Access {
   return { kind, slot, key: key === undefined ? undefined : toDatum(key) };
-}
-
-function blockingMailbox(point: BlockingPoint, frame: Frame): BlockedBranch["mailbox"] {
-  if (point.kind !== "send" && point.kind !== "receive") return undefined;
-  const { channel, key } = mailboxOf(point, frame);
-  return { kind: point.kind, channel: channel.name, key: key === undefined ? undefined : toDatum(key) };
 }
 
 /** Undefined if the model has no such action or process, or its parameters have other types. */

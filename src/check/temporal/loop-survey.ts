@@ -1,0 +1,152 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import type { Engine } from "../../engine/engine.js";
+import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
+import type { Trace, TraceStep } from "../../engine/result.js";
+import type { BlockedBranch } from "../../engine/step-code.js";
+import type { TemporalSemantics } from "../../engine/temporal.js";
+import { groupOf, operandsOf } from "../../liveness/formula-groups.js";
+
+/** Bounds the enabled and blocked branches of all states together. */
+const MAX_BRANCHES = 10_000;
+
+/** The states that a behaviour repeats for ever. */
+export interface Cycle<S> {
+  /** Index of the first one in the trace. */
+  readonly start: number;
+  readonly states: readonly S[];
+  /** The step out of each state. Empty if the behaviour stops. */
+  readonly steps: readonly TraceStep[];
+  readonly isDeadlock: boolean;
+}
+
+/** Returns the loop of a trace, or else its deadlock. `stateAt` gets an index into the trace. */
+export function cycleOf<S>({ states, loop }: Trace, stateAt: (index: number) => S): Cycle<S> {
+  const start = loop?.start ?? states.length - 1;
+  const rows = states.slice(start);
+  const steps = [...rows.slice(1).map(({ step }) => step), loop?.back].filter((step) => step !== undefined);
+  return { start, states: rows.map((_, at) => stateAt(start + at)), steps, isDeadlock: loop === undefined };
+}
+
+/** What a process or action instance can do in the states of a loop. States are indices into the trace. */
+export class SurveyedActor {
+  /** True if a step of the loop is its own, or has the same effect as one of its own. */
+  isMoving = false;
+  hasFault = false;
+  /** By state: a step that changes it, and the names of the fair groups of all such steps. */
+  readonly enabled = new Map<number, { readonly step: TraceStep; readonly groups: Set<string> }>();
+  stuttering: { readonly state: number; readonly step: TraceStep } | undefined;
+  readonly blocked = new Map<number, { readonly step: TraceStep; readonly points: Set<string>; depth: number }>();
+  readonly statesAtLabel = new Map<string | undefined, Set<number>>();
+  readonly statesAtPoint = new Map<string, Set<number>>();
+
+  constructor(readonly name: string) {}
+}
+
+/** Tries all branches out of the states of a loop, apart from crashes and losses. */
+export class LoopSurvey<S> {
+  readonly actors = new Map<string, SurveyedActor>();
+  /** For each state, the names of the fair groups that have a step out of it. */
+  readonly enabledGroups = new Map<number, Set<string>>();
+  readonly takenGroups = new Set<string>();
+  #semantics: TemporalSemantics<S> | undefined;
+  #remaining = MAX_BRANCHES;
+
+  constructor(
+    readonly engine: Engine<S>,
+    readonly cycle: Cycle<S>,
+  ) {}
+
+  /** Returns false if there are too many branches. */
+  run(): boolean {
+    const { engine, cycle } = this;
+    for (const [offset, state] of cycle.states.entries()) {
+      const visit = (branch: BlockedBranch): void => this.#addBlocked(branch, cycle.start + offset);
+      const isComplete = (engine.code ?? engine.actions)?.eachBlocked(state, visit);
+      if (cycle.isDeadlock) return true;
+      if (!isComplete) return false;
+      const count = (): boolean => --this.#remaining > 0;
+      if (this.#remaining > 0) engine.system.successors(state, { step: count, fault: count });
+      if (this.#remaining <= 0) return false;
+    }
+    for (const [offset, state] of cycle.states.entries()) this.#addSteps(state, offset);
+    for (const step of cycle.steps) this.#actorOf(step).isMoving = true;
+    return true;
+  }
+
+  #actorOf(step: TraceStep): SurveyedActor {
+    return cached(this.actors, actorKeyOf(step), () => new SurveyedActor(step.name));
+  }
+
+  #actorIn(at: number, step: TraceStep): SurveyedActor {
+    const actor = this.#actorOf(step);
+    cached(actor.statesAtLabel, asLabelStep(step).from, () => new Set<number>()).add(at);
+    return actor;
+  }
+
+  #addBlocked({ step, point, depth }: BlockedBranch, at: number): void {
+    this.#remaining -= 1;
+    // A model in which processes crash at `done` has a false guard there.
+    if (step.kind === "lose" || step.from === "done") return;
+    const actor = this.#actorIn(at, step);
+    const here = cached(actor.blocked, at, () => ({ step, points: new Set<string>(), depth }));
+    here.points.add(point);
+    here.depth = Math.max(here.depth, depth);
+    cached(actor.statesAtPoint, point, () => new Set<number>()).add(at);
+  }
+
+  #addSteps(state: S, offset: number): void {
+    const { engine, cycle } = this;
+    const at = cycle.start + offset;
+    const enabledGroups = cached(this.enabledGroups, at, () => new Set<string>());
+    // A stuttering step is described by its effects in the first state.
+    const branches = engine.branches(state, offset > 0);
+    if (branches.length === 0) return;
+    this.#semantics ??= engine.temporal();
+    const { ofWalks } = this.#semantics;
+    const groupsOf = groupFinder(this.#semantics, state);
+    const [taken, successor] = [cycle.steps[offset], present(cycle.states[(offset + 1) % cycle.states.length])];
+    for (const [branch, { step, next }] of branches.entries()) {
+      if (step.kind === "lose" || step.isCrash) continue;
+      const actor = this.#actorIn(at, step);
+      if (next === undefined) actor.hasFault = true;
+      else if ((ofWalks ?? engine.system).equals(next, state)) actor.stuttering ??= { state: at, step };
+      else {
+        // In TLA+, a step belongs to each action that is true of it.
+        const mayBeTaken = taken !== undefined && (ofWalks !== undefined || actorKeyOf(taken) === actorKeyOf(step));
+        const isTaken = mayBeTaken && engine.system.equals(next, successor);
+        const { groups } = cached(actor.enabled, at, () => ({ step, groups: new Set<string>() }));
+        actor.isMoving ||= isTaken;
+        for (const group of groupsOf(branch, next)) {
+          groups.add(group);
+          enabledGroups.add(group);
+          if (isTaken) this.takenGroups.add(group);
+        }
+      }
+    }
+  }
+}
+
+/** Returns a function that names the fair groups of a step out of the state. */
+function groupFinder<S>(semantics: TemporalSemantics<S>, state: S): (branch: number, next: S) => readonly string[] {
+  const { assumed, ofWalks, fairness } = semantics;
+  if (assumed === undefined || ofWalks === undefined) {
+    const actors: number[] = [];
+    semantics.steps(state, (_, branch, actor) => {
+      actors[branch] = actor;
+      return true;
+    });
+    return (branch) => fairness.groupsOf(actors[branch] ?? 0).map((group) => present(fairness.groups[group]).name);
+  }
+  const { formulas, assumptions } = assumed;
+  const groups = assumptions.conjuncts.map(({ formula, name = assumptions.name }) => ({
+    name,
+    atoms: operandsOf("and", formula, formulas).flatMap((each) => groupOf(each, formulas)?.taken ?? []),
+  }));
+  return (_, next) => {
+    const actor = ofWalks.actorOf(state, next);
+    return groups.flatMap(({ name, atoms }) =>
+      atoms.some((atom) => assumptions.truthOfActor(atom, actor)) ? name : [],
+    );
+  };
+}

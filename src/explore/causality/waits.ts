@@ -1,0 +1,133 @@
+import { findIdleActors } from "../../check/temporal/idle-actors.js";
+import { cycleOf } from "../../check/temporal/loop-survey.js";
+import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
+import type { Outline } from "../../engine/outline.js";
+import type { IdleActor, NamedValue, Trace, TraceStep, Wait } from "../../engine/result.js";
+import type { Part } from "../../engine/transition-system.js";
+import { formatProcess } from "../../report/algorithm-state.js";
+import { isAtOtherLabel, isTermination, listDone } from "../../report/blocked-steps.js";
+import { describeAvoided, describeCause } from "../../report/loop-fairness.js";
+import { participantsIn } from "../../report/messages/set-messages.js";
+import { drawSpaceTime } from "../../report/messages/space-time-diagram.js";
+import { groupBy, isSameDatum } from "../../report/plain-data.js";
+import { sanitize, truncate } from "../../report/printable-text.js";
+import { formatBrief, formatDatum } from "../../report/values.js";
+import { engineOf } from "../engine-of.js";
+import type { Failure } from "../failure.js";
+import { withValues } from "./claim-reason.js";
+
+/* Says in a clause why a participant takes no step in a deadlock, or in the loop of a liveness failure. */
+
+/** Bounds the clauses of a picture, the conditions of a clause, and the values of a condition. */
+const [MAX_CLAUSES, MAX_CONDITIONS, MAX_PARTS] = [8, 2, 5];
+const [MAX_TEXT, MAX_VALUE] = [100, 60];
+
+export interface Waiting {
+  readonly step?: TraceStep;
+  readonly participant: string;
+  readonly text: string;
+}
+
+/**
+ * Returns undefined unless the trace ends in a deadlock, or has a loop and a `failure`. Each participant gets a clause
+ * before any gets a second one.
+ */
+export function listWaiting(trace: Trace, model: Outline, failure: Failure): readonly Waiting[] | undefined {
+  const { loop, states } = trace;
+  if (loop === undefined ? !endsInDeadlock(trace, model) : failure.violated === undefined) return undefined;
+  const engine = engineOf(model);
+  const cycle = cycleOf(trace, (at) => engine.stateOf(states[at]?.values ?? []));
+  const idle = loop?.idle ?? findIdleActors(engine, cycle, failure.why?.bindings).idle ?? [];
+  const relevant = idle.filter(({ cause, waits }) => cause !== "blocked" || !waits.every(isOfTranslation));
+  const participantOf = participantFinder(trace, model);
+  const turns = [...groupBy(relevant, ({ step }) => participantOf(step))].flatMap(([participant, own]) => {
+    const byAction = groupBy(own, ({ step, cause }) => `${step.name} ${cause}`);
+    return [...byAction.values()].map(([actor], turn) => {
+      return { step: actor.step, participant, text: describeActor(actor, participant, trace), turn };
+    });
+  });
+  const clauses = turns.sort((one, other) => one.turn - other.turn);
+  const avoided = (loop?.back && engine.temporal().avoidedBranches?.(cycle.states)) ?? [];
+  const branches = avoided.flatMap((branch) => {
+    const step = cycle.steps.find((each) => branch.name.startsWith(`${formatProcess(each)}.`));
+    return step ? { step, participant: participantOf(step), text: `the branch ${describeAvoided(branch)}` } : [];
+  });
+  const done = loop ? listDone(trace).map((participant) => ({ participant, text: "is done" })) : [];
+  return [...branches.slice(0, MAX_CONDITIONS), ...clauses, ...done].slice(0, MAX_CLAUSES);
+}
+
+function isOfTranslation(wait: Wait): boolean {
+  return isAtOtherLabel(wait) || isTermination(wait);
+}
+
+function endsInDeadlock({ states }: Trace, model: Outline): boolean {
+  const [{ system, stateOf }, last] = [engineOf(model), states.at(-1)];
+  if (last === undefined) return false;
+  const state = stateOf(last.values);
+  let isEnabled = false;
+  const stop = (): boolean => {
+    isEnabled = true;
+    return false;
+  };
+  system.successors(state, { step: stop, fault: stop });
+  return (!isEnabled || system.hasCrashes === true) && system.mayTerminate(state) === false;
+}
+
+/** Returns a function that names the participant of a step that the trace need not have. */
+export function participantFinder(trace: Trace, model: Outline): (step: TraceStep) => string {
+  const { steps } = drawSpaceTime(trace, undefined, [], model.receivers);
+  const known = new Map(steps.map((each) => [each && actorKeyOf(each.step), each?.actor]));
+  return (taken) => {
+    const step = asLabelStep(taken);
+    const [first] = participantsIn(step);
+    const ofAction = first === undefined ? sanitize(step.name) : formatDatum(first);
+    return step.actor ?? known.get(actorKeyOf(step)) ?? (step.kind === "label" ? formatProcess(step) : ofAction);
+  };
+}
+
+/** Returns the words that follow the name of the participant. */
+function describeActor(actor: IdleActor, participant: string, { loop }: Trace): string {
+  const step = asLabelStep(actor.step);
+  const conditions = actor.waits.map((wait, at) => (at < MAX_CONDITIONS ? describeWait(wait) : "…"));
+  const needs = [...new Set(conditions)].join("; or ");
+  const action = step.kind === "label" || formatProcess(step) === participant ? "" : formatProcess(step);
+  const label = step.kind === "label" ? `at ${sanitize((step.written ?? step).from ?? "")}` : "";
+  const words =
+    actor.cause === "blocked"
+      ? [action, "waits", label, loop?.back && `for ever, as in state ${actor.state}`]
+      : [action, label, describeCause(actor, { back: loop?.back })];
+  return words.filter(Boolean).join(" ") + (needs && `: ${needs}`);
+}
+
+/** `needs turn == 0, but turn = 1`, `requests is full`. It describes the first branch that is blocked there. */
+function describeWait({ reason, text, process, ways: [way] }: Wait): string {
+  const { parts = [], bindings = [], parameters = [] } = way ?? {};
+  const self = process?.self === undefined ? [] : [{ name: "self", value: process.self }];
+  const names = [...bindings.toReversed(), ...parameters, ...self];
+  const written = text.replace(/^when /, "");
+  const condition = truncate(withValues(written, names), MAX_TEXT);
+  // A part of a definition can use the same name for another value.
+  const isShadowed = ({ name, value }: NamedValue): boolean =>
+    parts.some((part) => part.text === name && !isSameDatum(part.value, value));
+  const outer = names.filter((each) => !isShadowed(each));
+  const named = parts.map((part) => ({ ...part, text: withValues(part.text, outer) }));
+  if (reason === "full") return `${named[0]?.text} is full`;
+  const informative = named.filter((part) => part.text !== formatDatum(part.value));
+  // The values of the operands show which test of the condition fails.
+  const isRepeated = (part: Part): boolean =>
+    [written, condition].includes(part.text) || (isTest(part) && condition.includes(part.text));
+  const operands = informative.filter((part) => !isRepeated(part));
+  const shown = operands.length > 0 ? operands : informative;
+  const facts = [...new Set(shown.map(formatPart))].slice(0, MAX_PARTS).join(", ");
+  const isStatement = /^(receive|pick) /.test(condition);
+  return `needs ${isStatement ? "to " : ""}${condition}${facts && `, but ${facts}`}`;
+}
+
+function isTest({ text, value }: Part): boolean {
+  return typeof value === "boolean" && text.replace(/\[.*?\]/g, "").includes(" ");
+}
+
+function formatPart(part: Part): string {
+  const verb = isTest(part) || part.text.endsWith(",") ? "is" : "=";
+  return `${truncate(part.text, MAX_VALUE)} ${verb} ${formatBrief(part.value, MAX_VALUE)}`;
+}
