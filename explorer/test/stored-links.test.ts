@@ -135,3 +135,15 @@ action Echo { either { send true to c } or { send false to c }  receive _ from c
     expect(found?.walk.steps).toEqual([abort]);
   });
 });
+
+it("a link has its walk and its trace although a sentence had the value of a cleared local", async () => {
+  const spec = steps('spec T  process P { var job: int? = 1  finish says "finishes {job}": job := none }');
+  const stepper = await stepperOf(spec);
+  const [start = expect.unreachable()] = stepper.initialStates();
+  const [step = expect.unreachable()] = stepper.steps(start);
+  expect(step.step.says).toBe("finishes 1");
+  const stored = checksumsOf(start, [{ ...step, step: { ...step.step, says: "finishes none" } }]);
+  const link = { spec, fingerprints: stored.names, details: stored.details };
+  expect(await replayLink({ ...link, starts: [] })).toEqual({ start, steps: [step], isAmbiguous: false });
+  expect((await findLinkedTrace({ ...link, traces: [stepper.trace(start, [step])] }))?.index).toBe(0);
+});

@@ -134,8 +134,13 @@ export async function findLinkedTrace(
     if (trace?.states.length !== fingerprints.length) continue;
     const walk = await replayTrace({ spec, trace });
     const visits = [{ state: walk.start }, ...walk.steps];
-    const fits = (visit: Visit, at: number): boolean =>
-      details === undefined ? fitting([visit], at, link, stepper).length > 0 : detailOf(visit) === details[at];
+    const fits = (visit: Visit, at: number): boolean => {
+      if (details === undefined) return fitting([visit], at, link, stepper).length > 0;
+      if (detailOf(visit) === details[at]) return true;
+      // An earlier release may have had another sentence. Then no step has the link's detail.
+      const before = visits[at - 1]?.state;
+      return before !== undefined && fitting([visit, ...stepper.steps(before)], at, link, stepper).includes(visit);
+    };
     if (visits.length === fingerprints.length && visits.every(fits)) return { index, walk };
   }
   return undefined;

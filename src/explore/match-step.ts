@@ -12,7 +12,7 @@ import { LabelMapping } from "./label-mapping.js";
 import { countWaits, OtherBranches, type RecordedStep, waitsBeyond } from "./other-branches.js";
 import { differencesOf, namedParts, type Parts, valueKey } from "./state-differences.js";
 import { ChoiceComparison, isSameActor } from "./step-choices.js";
-import { isSameStep } from "./step-effects.js";
+import { isSameStep, sameStepsAs } from "./step-effects.js";
 import type { Stepper, StepperState, StepperStep } from "./stepper.js";
 
 /*
@@ -116,7 +116,7 @@ export class StepMatcher {
     if (!this.#isDeclared(old, state)) return this.#findRenamed(recorded, state, all);
     const own = all.filter(({ step }) => isSameActor(step, old));
     const agreeing = own.filter(({ step }) => this.#choices.agree(old, step));
-    const candidates = distinct([...agreeing.filter(({ step }) => isSameStep(step, old)), ...agreeing]);
+    const candidates = distinct([...sameStepsAs(old, agreeing), ...agreeing]);
     const same = this.#withSameEffect(recorded, state, candidates);
     if (same[0] !== undefined && same.length === 1) return { kind: "step", step: same[0], notes: [] };
     if (same.length > 1) return mismatch("ambiguous", ["several steps make its choices and have its effect"], same);

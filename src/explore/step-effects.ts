@@ -5,19 +5,24 @@ import { engineOf } from "./engine-of.js";
 
 /** Compares steps without the members that a run of an earlier release lacks. */
 export function isSameStep(one: TraceStep, other: TraceStep): boolean {
-  const identityOf = ({ kind, name, arguments: values, from, to, says, bindings, messages, ...rest }: TraceStep) => [
-    rest.isCrash,
-    rest.branches,
-    kind,
-    name,
-    values,
-    from,
-    to,
-    says,
-    bindings,
-    messages,
-  ];
-  return isSameDatum(identityOf(one), identityOf(other));
+  return one.says === other.says && isSameDatum(identityOf(one), identityOf(other));
+}
+
+/**
+ * Returns the candidates that are a recorded step. Its sentence only decides between equals, because an earlier release
+ * may have filled it with other values.
+ */
+export function sameStepsAs<Candidate extends { readonly step: TraceStep }>(
+  recorded: TraceStep,
+  candidates: readonly Candidate[],
+): readonly Candidate[] {
+  const same = candidates.filter(({ step }) => isSameDatum(identityOf(step), identityOf(recorded)));
+  const exact = same.filter(({ step }) => step.says === recorded.says);
+  return exact.length > 0 ? exact : same;
+}
+
+function identityOf({ isCrash, branches, kind, name, arguments: values, from, to, bindings, messages }: TraceStep) {
+  return [isCrash, branches, kind, name, values, from, to, bindings, messages];
 }
 
 /** Keeps only the names from `pick`. Those from `let` and `receive` show in the effects and on the arrows. */

@@ -37,7 +37,7 @@ import { formatArguments, formatDatum, inLanguage } from "../report/values.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
 import { engineOf, plainState } from "./engine-of.js";
 import { findNearest } from "./find-nearest.js";
-import { isSameStep } from "./step-effects.js";
+import { sameStepsAs } from "./step-effects.js";
 
 /*
  * Walks through a model by hand. States and steps are plain data that survive JSON: a state that was stored can be
@@ -347,7 +347,7 @@ function actorKey({ kind, name, arguments: values }: Pick<TraceStep, "name" | "a
 export function findStep(stepper: Stepper, from: StepperState, next: TraceState): StepperStep | undefined {
   const leading = stepper.steps(from).filter(({ state }) => isSameDatum(state?.values, next.values));
   // Several steps can lead to the same state.
-  return leading.find(({ step }) => next.step !== undefined && isSameStep(step, next.step)) ?? leading[0];
+  return (next.step && sameStepsAs(next.step, leading)[0]) ?? leading[0];
 }
 
 function actorOfWait({ kind, name, ways, process }: Wait): Pick<Wait, "kind" | "name"> & Pick<TraceStep, "arguments"> {

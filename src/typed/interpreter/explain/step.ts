@@ -23,6 +23,7 @@ import {
 import { formatTemplate } from "../semantics/templates.js";
 import { TOO_COSTLY, withinTextWork } from "../semantics/work.js";
 import { bindMember, describeCalls } from "./call-events.js";
+import { type DescribedCode, withClearedLocals } from "./cleared-locals.js";
 import { findDataParameters } from "./data-parameters.js";
 import { describeEffects } from "./effects.js";
 import { valuesForSentence } from "./sentence-values.js";
@@ -36,7 +37,7 @@ export function describeStep(
 ): TraceStep {
   const { model } = frame.program;
   const events = frame.trail ?? [];
-  const named = events.flatMap((event, start) => ("branch" in event ? { ...event.branch, start } : []));
+  const named = events.flatMap((event, at) => ("branch" in event ? { ...event.branch, start: at + 1 } : []));
   const branches = events.flatMap((event) => (event.kind === "branch" ? (event.branch.name ?? []) : []));
   const trail = {
     ...(branches.length > 0 && { branches }),
@@ -51,10 +52,14 @@ export function describeStep(
     const own: Narration = frame.isCrash ? { says: undefined, by: step.by } : step;
     const narrations = [{ ...own, start: 0 }, ...named];
     const frameFrom = (start: number): Frame => frame.withValues(valuesForSentence(frame, source.label, start));
+    const codeFrom = (start: number): DescribedCode => ({
+      body: step.body,
+      branches: events.slice(0, start).flatMap((event) => ("branch" in event ? event.branch : [])),
+    });
     const format = (word: keyof Narration) =>
       narrations.reduceRight<string | undefined>(
         (text, { [word]: template, start }) =>
-          text ?? (template && formatSays(template, binders, values, running, frameFrom(start))),
+          text ?? (template && formatSays(template, binders, values, running, frameFrom(start), codeFrom(start))),
         undefined,
       );
     const [mark, actor] = [isComplete ? format("marks") : undefined, format("by")];
@@ -131,6 +136,7 @@ function formatSays(
   parameters: readonly Value[],
   running: RunningProcess | undefined,
   frame: Frame,
+  code: DescribedCode,
 ): string | undefined {
   const after = frame.withoutBindings();
   const patterns = binders.flatMap((binder) => binder.patterns);
@@ -141,7 +147,9 @@ function formatSays(
   const named = (frame.trail ?? []).filter((event) => event.kind === "name");
   for (const { binding, value } of named) after.bind(binding, value);
   eachTemplateExpr(template, (part) => bindNamesakes(part, named, after));
-  const said = withinTextWork(template, () => ({ text: formatTemplate(template, after) }));
+  const said = withinTextWork(template, () => ({
+    text: formatTemplate(template, withClearedLocals(template, after, frame, code)),
+  }));
   return said === undefined ? `(${TOO_COSTLY})` : said.text;
 }
 

@@ -49,6 +49,8 @@ export interface Read extends Access, Place {
 export interface Assignment extends Access, Place {
   readonly kind: "write";
   readonly old: Value;
+  /** The value of the whole slot before the assignment. */
+  readonly oldVariable: Value;
   readonly implicit: StatementNode<"assign">["implicit"];
   /** The right side. */
   readonly expr: Expr;

@@ -133,7 +133,7 @@ function assign({ slot, path, value: expr, implicit, shownAs }: StatementNode<"a
   const assigned = accesses.withoutWitnesses(slot, compute);
   const key = path[0]?.kind === "key" && typeof parts[0] !== "string" ? parts[0] : undefined;
   const [reads, lastRead] = [accesses.reads - earlier, accesses.lastRead];
-  const place = { slot, key, path: parts, value };
+  const place = { slot, key, path: parts, value, oldVariable: frame.value(slot) };
   accesses.addAssignment({ kind: "write", ...place, old: replaced, implicit, expr, reads, lastRead });
   const after = frame.assign(slot, assigned);
   if (shownAs !== undefined)
