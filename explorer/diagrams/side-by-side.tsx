@@ -24,7 +24,13 @@ export function Conclusion({ compared: { runs } }: { readonly compared: Compared
 }
 
 /** The steps of two runs in aligned rows, with a column for each title. */
-export function StepTable({ runs, titles }: { readonly runs: TwoRuns; readonly titles: readonly ComponentChildren[] }) {
+export function StepTable({
+  runs,
+  titles,
+}: {
+  readonly runs: Pick<TwoRuns, "rows">;
+  readonly titles: readonly ComponentChildren[];
+}) {
   // A step by hand does not render the rows again.
   const rows = useMemo(() => <Rows runs={runs} columns={titles.length} />, [runs, titles.length]);
   return (
@@ -67,7 +73,7 @@ export function Title({
   );
 }
 
-function Rows({ runs, columns }: { readonly runs: TwoRuns; readonly columns: number }) {
+function Rows({ runs, columns }: { readonly runs: Pick<TwoRuns, "rows">; readonly columns: number }) {
   return (
     <tbody>
       {runs.rows.map(({ cells, view, isFirstDifference }, row) => (

@@ -5,6 +5,7 @@ import { downloadFile, stemOf } from "../page/files/local-files.js";
 import { hasDetails, isAtFailure } from "../page/layout.js";
 import type { Session, Shown } from "../page/session/session.js";
 import { played, playing } from "../page/trace/playback.js";
+import { Loading } from "../page/widgets/loading.jsx";
 import type { DiagramRequest } from "../worker/causal-order.js";
 import "./diagram.css";
 import { ExampleRun } from "./example-run.jsx";
@@ -41,7 +42,7 @@ function CausalPanel({ session, shown }: CausalPanelProps) {
     stays: loop !== undefined && loop.back === undefined,
   };
   const story = useStory(session, request, position);
-  if (story === undefined) return null;
+  if (story === undefined) return <Loading />;
   const { events, arrows } = story.causality;
   if (events.length === 0) return <ExampleRun session={session} spec={spec} />;
   const hidesFuture = playing.value !== undefined || played.value === shown;

@@ -1,5 +1,7 @@
 import { effect, signal } from "@preact/signals";
 import type { DeclaredComparison } from "../../src/base/claims.js";
+import type { RunRow } from "../../src/explore/two-runs.js";
+import { sanitize } from "../../src/report/printable-text.js";
 import { type Compared, earlierRun } from "../page/session/earlier-run.js";
 import { messageOf, type Session, type Shown } from "../page/session/session.js";
 import { Prose } from "../page/widgets/prose.jsx";
@@ -53,6 +55,7 @@ export function TwoRunsTab({ session }: { readonly session: Session }) {
     <div class="two-runs">
       <Question session={session} shown={shown} />
       {answer === undefined && <p class="muted">{HINTS[mode.value]}</p>}
+      {answer === undefined && shown.walk.steps.length > 0 && <FirstRun steps={shown.walk.steps} />}
       <div role="status">
         {answer?.kind === "running" && (
           <p>
@@ -72,6 +75,20 @@ export function TwoRunsTab({ session }: { readonly session: Session }) {
       {answer?.kind === "compared" && <SideBySide session={session} compared={answer.compared} asked={answer.asked} />}
     </div>
   );
+}
+
+/** The run that is shown, beside the empty column of the second. */
+function FirstRun({ steps }: Pick<Shown["walk"], "steps">) {
+  const rows = steps.map(({ step, description }, at): RunRow => {
+    const cell = { state: at + 1, text: sanitize(step.says || description), changes: [], notes: [] };
+    return { cells: [cell, undefined] };
+  });
+  const titles = ["This run", "No second run yet"].map((name) => (
+    <div key={name} class="run-title">
+      <strong>{name}</strong>
+    </div>
+  ));
+  return <StepTable runs={{ rows }} titles={titles} />;
 }
 
 function SideBySide({ session, compared, asked }: { session: Session; compared: Compared; asked: Asked | undefined }) {
@@ -97,8 +114,8 @@ function SideBySide({ session, compared, asked }: { session: Session; compared: 
 
 const HINTS: Readonly<Record<Mode, string>> = {
   replay:
-    "A replay takes the steps of this run in another model, up to the first one that is blocked. " +
-    "If you edit the spec and check it again, the replay on the new text appears here.",
+    "Does a repair stop this run? Edit the spec and choose Check, or change a constant or the model. " +
+    "The same steps are then replayed here, up to the first one that is blocked.",
   view:
     "What does a participant know in this state? Enter all that it sees as the view, and a condition. " +
     "If another run has the same views and ends with the condition true, the participant cannot rule it out.",

@@ -65,7 +65,7 @@ export const theme = EditorView.theme({
   ".executed": {
     backgroundColor: "var(--accent-soft)",
     boxShadow: "0 0 0 2px var(--accent-soft)",
-    borderBottom: "1px solid var(--accent)",
+    borderRadius: "2px",
   },
   ".cm-line": { paddingLeft: "calc(6px + var(--hanging, 0px))", textIndent: "calc(-1 * var(--hanging, 0px))" },
   ".cm-gutter-lint": { width: "0.7em" },

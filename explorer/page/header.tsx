@@ -56,17 +56,16 @@ export function Header({ session }: { readonly session: Session }) {
 function ModelChoice({ session }: { readonly session: Session }) {
   const { model } = session.shownHint.value?.spec ?? session.spec.value;
   const { models } = session.settings.value;
+  if (models.length === 0) return null;
   return (
     <label class="model">
       <span class="wide-only">{isTla(session.spec.value) ? "Config" : "Model"}</span>
       <select
         id="model"
         aria-label="Model"
-        disabled={models.length === 0}
-        value={models.length === 0 ? "" : (model ?? models[0])}
+        value={model ?? models[0]}
         onChange={({ currentTarget }) => session.configure({ model: currentTarget.value, constants: {} })}
       >
-        {models.length === 0 && <option value="">none</option>}
         {models.map((name) => (
           <option key={name} value={name}>
             {name}

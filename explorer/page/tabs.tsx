@@ -8,6 +8,7 @@ import { Constants } from "./result/constants.jsx";
 import { LabTask } from "./result/lab-task.jsx";
 import { isEmbedded } from "./session/embedded.js";
 import type { Session } from "./session/session.js";
+import { Loading } from "./widgets/loading.jsx";
 
 interface TabProps {
   readonly session: Session;
@@ -59,7 +60,9 @@ export function TabPanel({ session, tab }: TabProps & { readonly tab: LazyTab })
       {session.verdict.value === "hidden" && SPOILERS.includes(tab) ? (
         <p class="withheld">This view shows failures. It appears when you reveal the verdict.</p>
       ) : (
-        <Lazy key={tab} tab={tab} session={session} />
+        <Lazy key={tab} tab={tab} session={session}>
+          <Loading />
+        </Lazy>
       )}
     </section>
   );

@@ -52,6 +52,30 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", () => {
     expect(await page.locator(".conclusion, .side-by-side").count()).toBe(0);
   });
 
+  it("lists the run of a spec without models, and replays it with another constant", async () => {
+    const page = await opened.open("#examples/04-peterson.steps");
+    await expectState(page).toBe("State 0");
+    await focusEditor(page);
+    await page.keyboard.press("Control+a");
+    await page.keyboard.insertText(`spec Count
+const Top = 2
+var n: int = 0
+action Up says "counts {n}" { when n < Top  n += 1 }
+done when true
+invariant Small: n < 2`);
+    await page.keyboard.press("Control+Enter");
+    await expectState(page).toBe("State 2 of 2");
+    await page.getByRole("button", { name: "Two runs" }).click();
+    await poll(() => page.locator(".side-by-side .what").allTextContents()).toEqual(["counts 1", "counts 2"]);
+    await page.getByRole("button", { name: "Details" }).click();
+    await page.locator(".avoidability").waitFor();
+    await page.locator(".constants summary").click();
+    await page.getByLabel("Top =").fill("1");
+    await page.keyboard.press("Enter");
+    await expectText(page, ".conclusion").toContain("is blocked");
+    await poll(() => page.locator("#model, .avoidability").count()).toBe(0);
+  });
+
   it("finds the run that Zoe cannot tell from the counterexample, and opens it", async () => {
     const page = await opened.open("#specs/byzantine.steps", { viewport: { width: 1280, height: 720 } });
     await expectState(page).toBe("State 4 of 4");

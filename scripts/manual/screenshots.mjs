@@ -87,7 +87,7 @@ async function capturePeterson(page) {
     await page.locator("#state-title", { hasText: `State ${index + 1}` }).waitFor();
   }
   await capture(page, "explorer-spec", [
-    [".constants label", "right"],
+    [".constants summary code", "right"],
     [".cm-gutters .process", "left"],
     ["#trace-title", "inside"],
     [".next .blocked", "inside"],

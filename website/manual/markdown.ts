@@ -97,6 +97,8 @@ function translateLinks(tokens: readonly Token[], from: string): string[] {
     if (isSpec) token.attrSet("class", "spec");
     if (token.type === "image" && path !== undefined) {
       for (const [name, value] of Object.entries(sizeOf(path))) token.attrSet(name, String(value));
+      const lanes = shareOfLanes(path);
+      if (lanes !== undefined) token.attrSet("data-lanes", lanes.toFixed(3));
       const image = markdown.renderer.renderInline([token], markdown.options, {});
       if (!isInLink) replace(token, `<a class="picture" href="${href}">${image}</a>${listRowsOf(path)}`);
     }
@@ -113,6 +115,15 @@ function listRowsOf(path: string): string {
       `<b>${textOf(number)}</b><span>${textOf(texts?.replaceAll("<tspan dx", "· <tspan dx"))}</span>`,
   );
   return rows.length === 0 ? "" : `<span class="picture-rows">${rows.join("")}</span>`;
+}
+
+/** The left margin of a picture, and the gap after its step numbers. */
+const LANE_MARGINS_PX = 26;
+
+/** Returns the share of a space-time diagram's width that its lanes and step numbers take. */
+function shareOfLanes(path: string): number | undefined {
+  const end = path.endsWith(".svg") ? /<g class="number">.*?<text x="([\d.]+)"/s.exec(read(path))?.[1] : undefined;
+  return end === undefined ? undefined : (Number(end) + LANE_MARGINS_PX) / Number(sizeOf(path).width);
 }
 
 /** With the size of a picture, the text does not move when it loads. */

@@ -7,6 +7,8 @@ import { stepNumbers } from "./step-keys.js";
 export function Avoidability({ session }: { readonly session: Session }) {
   const isOpen = useSignal(false);
   const shown = session.shown.value;
+  const run = session.run.value;
+  if (run.kind === "done" && run.report.errors === undefined && run.report.status === "holds") return null;
   return (
     <details class="avoidability" onToggle={({ currentTarget }) => (isOpen.value = currentTarget.open)}>
       <summary>Can a failure still be avoided?</summary>

@@ -1,7 +1,7 @@
 import type { Session } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
 
-/** The constants of the spec. A value that is typed in replaces that of the model. */
+/** The constants of the spec, folded to one line. A value that is typed in replaces that of the model. */
 export function Constants({ session }: { readonly session: Session }) {
   const hint = session.shownHint.value;
   const { constants: typed } = hint?.spec ?? session.spec.value;
@@ -16,23 +16,30 @@ export function Constants({ session }: { readonly session: Session }) {
   };
   return (
     <form class="constants" aria-label="Constants" onSubmit={(event) => event.preventDefault()}>
-      {listed.map(({ name, value }) => (
-        <label key={name}>
-          {name} ={" "}
-          <input
-            value={typed[name] ?? value}
-            size={Math.min(24, Math.max(3, (typed[name] ?? value).length))}
-            spellcheck={false}
-            autocomplete="off"
-            onChange={({ currentTarget }) => set(name, currentTarget.value)}
-          />
-        </label>
-      ))}
-      {Object.keys(typed).length > 0 && (
-        <button type="button" onClick={() => session.configure({ constants: {} })}>
-          Reset
-        </button>
-      )}
+      <details>
+        <summary>
+          Constants <code>{listed.map(({ name, value }) => `${name} = ${typed[name] ?? value}`).join(", ")}</code>
+        </summary>
+        <div class="fields">
+          {listed.map(({ name, value }) => (
+            <label key={name}>
+              {name} ={" "}
+              <input
+                value={typed[name] ?? value}
+                size={Math.min(24, Math.max(3, (typed[name] ?? value).length))}
+                spellcheck={false}
+                autocomplete="off"
+                onChange={({ currentTarget }) => set(name, currentTarget.value)}
+              />
+            </label>
+          ))}
+          {Object.keys(typed).length > 0 && (
+            <button type="button" onClick={() => session.configure({ constants: {} })}>
+              Reset
+            </button>
+          )}
+        </div>
+      </details>
       {errors.map((error) => (
         <p key={error} class="error" role="alert">
           <Prose text={error} />

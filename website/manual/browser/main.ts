@@ -18,6 +18,9 @@ addEventListener("DOMContentLoaded", () => {
   // Only secure contexts have a clipboard.
   if (navigator.clipboard) document.querySelectorAll(".block:not(.diff)").forEach(addCopyButton);
   reveal(document.querySelector(".contents [aria-current]"));
+  // The content security policy forbids a `style` attribute in the markup.
+  for (const image of document.querySelectorAll<HTMLElement>("img[data-lanes]"))
+    image.style.setProperty("--lanes", image.getAttribute("data-lanes"));
   followSections();
   startSearch();
   showDownloadAddress();
