@@ -55,16 +55,13 @@ const COMMANDS: Readonly<Record<string, Readonly<Record<string, readonly [() => 
     check: [check, "check a .steps spec or a TLA+ module, and show what fails"],
     explore: [explore, "open a spec in the browser, with pictures of its runs"],
     test: [test, "check that every model has the result that it expects"],
+    mutate: [mutate, "list small changes of a spec that no claim notices"],
   },
   "Understand a run:": {
     step: [step, "walk through a spec by hand"],
     trace: [trace, "show a saved run in any format"],
     compare: [compare, "show two runs side by side"],
     graph: [graph, "draw the states and the steps between them"],
-  },
-  "Teach:": {
-    grade: [grade, "grade answers to a lab"],
-    mutate: [mutate, "list small changes of a spec that no claim notices"],
   },
   "Test code:": {
     conform: [conform, "check the log of a program against a spec"],
@@ -82,6 +79,7 @@ const COMMANDS: Readonly<Record<string, Readonly<Record<string, readonly [() => 
   "Tools:": {
     fmt: [fmt, "format specs"],
     explain: [explain, "explain an error code"],
+    grade: [grade, "grade answers to a lab"],
     tlc: [tlc, "check TLA+ with the options and the output of TLC"],
     pcal: [pcal, "write the translation of PlusCal into its module"],
     lsp: [lsp, "start the language server for an editor"],

@@ -80,6 +80,12 @@ describe("the commands of", () => {
   });
 });
 
+it("the README has a command for each of the four algorithms, and its claims hold", () => {
+  const cells = readFileSync(join(root, "README.md"), "utf8").matchAll(/\| `npx everystep (.*)` \|/g);
+  const ends = [...cells].map(([, words = ""]) => run("node", [builtCommand(), ...words.split(" ")], { cwd: root }));
+  expect(ends).toMatchObject(Array(4).fill({ status: 0, stdout: expect.stringContaining("\nHolds: ") }));
+});
+
 describe("a diff", () => {
   it("replaces whole lines, and appends a hunk without old lines", () => {
     expect(applyDiff("ab\nb\nc\n", ["-b", "+$&", " c", "…", "+d"])).toBe("ab\n$&\nc\nd\n");

@@ -75,7 +75,9 @@ function describeMismatch({ ways }: Wait): readonly string[] {
 function describeRisk({ allowsAll, stoppable = [] }: Ending): string {
   const crash = stoppable.length === 0 ? "" : `, even after a crash of ${joinWords(stoppable, "or")}`;
   const hidden = allowsAll ? "of this spec" : `in which it is true${crash}`;
-  return sanitize(`That allows every deadlock ${hidden}, so extend it with what must be true at the end.`);
+  return sanitize(
+    `That allows every deadlock ${hidden}. Add to the condition what a correct final state must satisfy.`,
+  );
 }
 
 function findEnding(trace: Trace, waits: readonly Wait[], model: Outline): Ending {
