@@ -46,7 +46,7 @@ describe.skipIf(chromium === undefined)("the layout", () => {
     await expectState(page).toBe("State 4 of 4");
     const controls = page.locator(":is(header, .view-tools) :is(a, button, select)").filter({ visible: true });
     const places = await placesOf(controls);
-    expect(places).toHaveLength(21);
+    expect(places).toHaveLength(20);
 
     await writeAndCheck(page, saga.replace("tries += 1", "tires += 1"));
     await expectText(page, ".result").toContain("tires");

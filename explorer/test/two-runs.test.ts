@@ -57,6 +57,7 @@ describe.skipIf(chromium === undefined)("two runs in the explorer", () => {
     await expectState(page).toBe("State 0");
     await focusEditor(page);
     await page.keyboard.press("Control+a");
+    await page.keyboard.press("Delete");
     await page.keyboard.insertText(`spec Count
 const Top = 2
 var n: int = 0
