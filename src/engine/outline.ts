@@ -2,6 +2,7 @@ import type { CallError } from "../base/call-error.js";
 import type { ChosenModel, ClaimKind, Site } from "../base/claims.js";
 import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
+import type { DeclaredLanes } from "./lanes.js";
 import type { Language } from "./language.js";
 import type { ReductionUsed } from "./reduction.js";
 
@@ -36,6 +37,7 @@ export interface Outline {
   /** Missing if the language has none. */
   readonly processes?: readonly ProcessOutline[];
   readonly receivers?: readonly Receiver[];
+  readonly lanes?: DeclaredLanes;
   readonly shows?: readonly { readonly name: string }[];
   /** True if deadlock is not checked. `TransitionSystem.mayTerminate` must then be true of every state. */
   readonly isDeadlockAllowed?: boolean;

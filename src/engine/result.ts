@@ -6,6 +6,7 @@ import type { CrashCaveatKind, CrashRepair } from "./crash-caveat.js";
 import type { Cut } from "./cut.js";
 import type { Count, Datum } from "./datum.js";
 import type { Finding, UnplacedFinding } from "./finding.js";
+import type { PartSet } from "./lanes.js";
 import type { LanguageName } from "./notation.js";
 import type { CheckNote } from "./note.js";
 import type { ReductionUsed, SymmetryUsed } from "./reduction.js";
@@ -396,6 +397,8 @@ export interface TraceVariable {
   readonly type?: Type | undefined;
   /** The declared name of the type of its keys, or of the set of its process. */
   readonly keyName?: string | undefined;
+  /** In `.steps`: the sets of its keys, and of the fields for the sender and the receiver of its elements. */
+  readonly lanes?: readonly PartSet[] | undefined;
   /** For `pc` of a PlusCal algorithm, whose role is `variable`: the processes whose labels it holds. */
   readonly processes?: readonly AlgorithmProcess[] | undefined;
   /** True for `stack` of a PlusCal algorithm. */

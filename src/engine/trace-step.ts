@@ -1,4 +1,5 @@
 import type { Count, Datum } from "./datum.js";
+import type { Lane } from "./lanes.js";
 
 export interface NamedValue {
   readonly name: string;
@@ -48,9 +49,11 @@ export interface TraceStep {
   readonly messages: readonly MessageEvent[];
   /** Records and variants that the step found in sets by `in`, `exists`, `pick` or a filter, each with its variable. */
   readonly witnesses?: readonly NamedValue[] | undefined;
-  /** For an action without parameters: the variables that it reads or assigns, which decide its participant. */
+  /** For an action whose arguments name no participant: the variables that it reads or assigns. */
   readonly variables?: readonly string[] | undefined;
-  /** Positions of the arguments that are data by their names, such as a key. Present if the first is among them. */
+  /** For an action of `.steps`: the participant that the declarations choose. `actor` takes precedence. */
+  readonly lane?: Lane | undefined;
+  /** Positions of arguments that are data rather than the participant. Present if the first is among them. */
   readonly dataArguments?: readonly Count[] | undefined;
 }
 

@@ -150,6 +150,7 @@ export function withoutText(step: TraceStep): TraceStep {
     variables: undefined,
     mark: undefined,
     actor: undefined,
+    lane: undefined,
     bindings: [],
     witnesses: undefined,
   };

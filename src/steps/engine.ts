@@ -135,6 +135,8 @@ function traceVariable({ name, role, type, scope, span }: Variable, model: Model
   const process = "process" in role ? present(model.processes[role.process]) : undefined;
   const keyName = keyNameOf(process?.name ?? name, model);
   const variable = { name, role: role.kind, process: process?.name, type, ...(keyName && { keyName }) };
+  const lanes = model.lanes?.parts.get(name) ?? [];
+  if (lanes.length > 0) return { ...variable, lanes };
   if (scope === undefined) return variable;
   // During the call in `var c: T = f()`, neither `c` nor a later local has its first value.
   const earlier = localsUpTo(span, model);

@@ -54,7 +54,10 @@ export const rows: Readonly<Record<string, Row>> = {
   base: { folders: [] },
   wasm: { folders: ["base"] },
   /** Types and values as plain data, which saved traces have. */
-  "engine/data": { also: ["engine/types", "engine/datum", "engine/datum-text", "engine/notation"], folders: [] },
+  "engine/data": {
+    also: ["engine/types", "engine/datum", "engine/datum-text", "engine/notation", "engine/lanes"],
+    folders: [],
+  },
   /** The interface between compiled code and the searches that run it. */
   "engine/abi": { folders: ["base", "engine/data", "wasm"] },
   /** The interface between engines, searches and the check. */

@@ -38,7 +38,7 @@ const traces = new Map<string, Promise<readonly SpecTrace[]>>();
 
 /** Returns a seeded random walk, and a counterexample if the spec has a failing model and a short search finds one. */
 export function tracesOf(file: string): Promise<readonly SpecTrace[]> {
-  return cached(traces, file, async () => {
+  return cached(traces, file, async (): Promise<readonly SpecTrace[]> => {
     const { model, claims } = chooseModel(file);
     const walk: SpecTrace = { kind: "walk", model, trace: walkRandomly(model) };
     if (claims?.length === 0) return [walk];

@@ -1,17 +1,14 @@
 import type { Causality, TraceStep } from "everystep";
-import { asLabelStep } from "../../../src/engine/label-step.js";
+import { cached } from "../../../src/base/cached.js";
 import { keysOf } from "../../../src/report/messages/diagram-actors.js";
-import { addressOf, fieldsOf } from "../../../src/report/messages/message-fields.js";
-import { participantsIn } from "../../../src/report/messages/set-messages.js";
-import { isSameDatum } from "../../../src/report/plain-data.js";
-import { formatActor } from "../../../src/report/step.js";
+import { laneFinder } from "../../../src/report/messages/space-time-diagram.js";
 import { formatDatum } from "../../../src/report/values.js";
 import { PALETTE } from "../../palette.js";
 import type { Walk } from "../../types.js";
 import type { View } from "../../worker/describe-state.js";
 
 type Steps = Pick<Walk, "start" | "steps">;
-type Names = Pick<View, "actors" | "processes" | "steps">;
+type Names = Pick<View, "actors" | "processes" | "steps" | "variables">;
 
 /** Number of colours in theme.css. */
 const COLOURS = PALETTE.actors.length;
@@ -24,17 +21,6 @@ export function actorClass(name: string, actors: readonly string[]): string {
 function colourOf(name: string, actors: readonly string[]): number {
   const at = actors.indexOf(name);
   return (at < 0 ? actors.length : at) % COLOURS;
-}
-
-/** Returns the value that names the participant of an action: a parameter, or the receiver of its message. */
-function participantOf(step: TraceStep): string | undefined {
-  if (asLabelStep(step).kind !== "action") return undefined;
-  if (step.actor !== undefined) return step.actor;
-  const messages = [...step.arguments, ...(step.witnesses ?? []).map(({ value }) => value)];
-  const receivers = messages.flatMap((message) => addressOf(message, "receiver") ?? []);
-  const named = participantsIn(step).filter((value) => fieldsOf(value).length === 0);
-  const value = receivers.find((each) => named.some((name) => isSameDatum(name, each))) ?? named[0] ?? receivers[0];
-  return value === undefined ? undefined : formatDatum(value);
 }
 
 /**
@@ -58,21 +44,20 @@ export function coloursOfColumns({ columns, events }: Causality, walk: Steps, vi
   return wanted.map((colour, column) => (wanted.indexOf(colour) === column ? colour : (free.shift() ?? colour)));
 }
 
-function listParticipants({ start, steps }: Steps, view: Names) {
+const finders = new WeakMap<Steps["steps"], (step: TraceStep) => string>();
+/** Later steps of a walk get their lanes without regard to the other steps. */
+const MAX_DRAWN_STEPS = 100;
+
+function listParticipants(walk: Steps, view: Names) {
+  const nameOf = cached(finders, walk.steps, () => {
+    const later = walk.steps.slice(0, MAX_DRAWN_STEPS).flatMap(({ step, state }) => (state ? { ...state, step } : []));
+    return laneFinder({ variables: view.variables, states: [{ ...walk.start, step: undefined }, ...later] });
+  });
   const { actors, processes } = view;
-  const values = [...new Set([...steps, ...view.steps].flatMap(({ step }) => participantOf(step) ?? []))];
-  const processOf = (value: string): string | undefined => {
-    const [only, other] = processes.filter((name) => name.endsWith(`(${value})`));
-    return other === undefined ? only : undefined;
-  };
-  const others = values.filter((value) => processOf(value) === undefined);
-  const functions = others.length === 0 ? [] : start.values.map((value) => keysOf(value).map(formatDatum));
-  const keys = functions.find((own) => others.some((value) => own.includes(value))) ?? [];
-  const order = [...new Set([...processes, ...keys, ...others, ...actors])];
-  const nameOf = (taken: TraceStep): string => {
-    const [step, value] = [asLabelStep(taken), participantOf(taken)];
-    if (value !== undefined) return processOf(value) ?? value;
-    return step.kind === "label" ? formatActor(step) : step.name;
-  };
-  return { order, nameOf };
+  const steps = [...walk.steps, ...view.steps].filter(({ step }) => step.kind !== "lose");
+  const names = new Set(steps.map(({ step }) => nameOf(step)));
+  const functions = walk.start.values.map((value) => keysOf(value).map(formatDatum));
+  const keys = functions.find((own) => own.some((key) => names.has(key))) ?? [];
+  const others = [...names].filter((name) => !actors.includes(name));
+  return { order: [...new Set([...processes, ...keys, ...others, ...actors])], nameOf };
 }

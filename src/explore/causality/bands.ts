@@ -3,6 +3,7 @@ import type { Outline } from "../../engine/outline.js";
 import type { Explanation, Trace, TraceStep } from "../../engine/result.js";
 import { shownName } from "../../engine/scopes.js";
 import { formatProcess } from "../../report/algorithm-state.js";
+import { laneFinder } from "../../report/messages/space-time-diagram.js";
 import { hasForm, isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
 import { isCompound } from "../../report/untyped-values.js";
@@ -13,7 +14,7 @@ import type { Cause } from "./claim-causes.js";
 import type { ClaimChange } from "./claim-changes.js";
 import { listFailings } from "./claim-reason.js";
 import { type ColumnFinder, textOf } from "./participant-labels.js";
-import { participantFinder, type Waiting } from "./waits.js";
+import type { Waiting } from "./waits.js";
 
 /** A state of a participant that lasts. Its ends are indices of states. */
 export interface Band {
@@ -62,7 +63,7 @@ export function findBands(scene: Scene, causes: readonly Cause[], starved: Band 
 /** Returns a band for each participant of a deadlock, from the state since which it is blocked. */
 export function findWaitingBands({ trace, causality, findColumn }: Scene, model: Outline): readonly Band[] {
   const { waits = [], events } = causality;
-  const [engine, participantOf] = [engineOf(model), participantFinder(trace, model)];
+  const [engine, participantOf] = [engineOf(model), laneFinder(trace)];
   const enabled: (readonly number[])[] = [];
   const isEnabled = (column: number, at: number): boolean => {
     enabled[at] ??= engine
@@ -190,7 +191,7 @@ function ownerOf(scene: Scene, cause: Cause): number | undefined {
   const { process } = variable;
   if (process !== undefined)
     return [process + formatArguments(keys.slice(0, 1)), process].map((name) => findColumn(name)).find((at) => at >= 0);
-  const column = findColumn("", keys[0]);
+  const column = findColumn(variable.name, keys[0]);
   const isEverOwn = changesOf(cause).some((at) => scene.causality.events[at - 1]?.column === column);
   return column < 0 || (mayBeData(scene, cause) && !isEverOwn && typeof cause.history.at(-1) !== "boolean")
     ? undefined
@@ -201,7 +202,8 @@ function ownerOf(scene: Scene, cause: Cause): number | undefined {
 function mayBeData({ findColumn, causality }: Scene, cause: Cause): boolean {
   const [key] = cause.keys;
   return (
-    typeof key === "number" && changesOf(cause).some((at) => causality.events[at - 1]?.column !== findColumn("", key))
+    typeof key === "number" &&
+    changesOf(cause).some((at) => causality.events[at - 1]?.column !== findColumn(cause.variable.name, key))
   );
 }
 

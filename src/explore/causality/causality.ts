@@ -102,7 +102,7 @@ export function orderSteps(
   const waiting = drawn ?? listWaiting(trace, model, {});
   const idle = drawn?.map(({ participant }) => participant);
   const diagram = drawSpaceTime(trace, options.failing, idle, model.receivers);
-  const { participants: columns, steps, inTransit, aliases } = diagram;
+  const { participants: columns, steps, inTransit } = diagram;
   const accounts = accountsOf(trace, diagram);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));
@@ -144,7 +144,7 @@ export function orderSteps(
     const texts = { text, ...(label !== text && { label }), ...(effects.length > 0 && { effects }) };
     return { state, column, ...texts, isLoss: actor === undefined, after };
   });
-  const findColumn = columnFinder(columns, trace, aliases);
+  const findColumn = columnFinder(diagram, model);
   const labelled = withLabels({ order, columns, events, arrows: messages }, trace, findColumn);
   const waitsIn = (column: number) => waiting?.filter(({ participant }) => findColumn(participant) === column) ?? [];
   const own = { ...labelled, ...(waiting && { waits: columns.map((_, at) => waitsIn(at).map(({ text }) => text)) }) };

@@ -1,8 +1,10 @@
 import type { Datum } from "../../engine/datum.js";
+import type { Outline } from "../../engine/outline.js";
 import type { ShowLine, Trace } from "../../engine/result.js";
-import { hasForm, isSameDatum } from "../../report/plain-data.js";
+import type { SpaceTimeDiagram } from "../../report/messages/space-time-diagram.js";
+import { hasForm } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
-import { formatArguments, formatDatum, formatKey } from "../../report/values.js";
+import { formatDatum } from "../../report/values.js";
 import type { Causality } from "./causality.js";
 
 /*
@@ -33,32 +35,17 @@ export function withLabels(causality: Causality, { states, loop }: Trace, findCo
 }
 
 /**
- * Returns the column of the participant with this name, or else with this value; -1 if there is none. If several
- * processes have a member with the value, only the name can tell.
+ * Returns the column of the participant with this name, or else with this value; -1 if there is none. If the name is
+ * that of a `show` or a variable, its declaration says to which set the value belongs.
  */
 export type ColumnFinder = (name: string, key?: Datum) => number;
 
-/** `aliases`: the columns of the participants that the spec renames. */
-export function columnFinder(
-  columns: readonly string[],
-  { variables }: Trace,
-  aliases?: ReadonlyMap<string, string>,
-): ColumnFinder {
-  const names = [...new Set([...columns, ...(aliases?.keys() ?? [])])];
-  const processes = variables.flatMap((variable) => variable.processes ?? []);
-  const namesOf = (key: Datum): readonly string[] => {
-    const own = processes.filter(({ self }) => isSameDatum(self, key));
-    const members = names.filter((name) => name.replace(/^[^(]*/, "") === `(${formatKey(key)})`);
-    return [
-      ...own.map((each) => each.name + formatArguments(each.arguments)),
-      formatDatum(key),
-      ...(members.length === 1 ? members : []),
-    ];
+export function columnFinder({ participants, aliases, nameOf }: SpaceTimeDiagram, { lanes }: Outline): ColumnFinder {
+  return (name, key) => {
+    const set = lanes?.parts.get(name.replace(/\(.*/, ""))?.find(({ part }) => part === 0);
+    const names = [sanitize(name), aliases.get(sanitize(name)), key === undefined ? undefined : nameOf(key, set)];
+    return names.map((each) => participants.indexOf(each ?? "")).find((column) => column >= 0) ?? -1;
   };
-  return (name, key) =>
-    [sanitize(name), ...(key === undefined ? [] : namesOf(key))]
-      .map((text) => columns.indexOf(columns.includes(text) ? text : (aliases?.get(text) ?? text)))
-      .find((column) => column >= 0) ?? -1;
 }
 
 /** `clock 3`, `leader`, `not leader`, or a sentence. */

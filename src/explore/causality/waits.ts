@@ -1,14 +1,13 @@
 import { findIdleActors } from "../../check/temporal/idle-actors.js";
 import { cycleOf } from "../../check/temporal/loop-survey.js";
-import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
+import { asLabelStep } from "../../engine/label-step.js";
 import type { Outline } from "../../engine/outline.js";
 import type { IdleActor, NamedValue, Trace, TraceStep, Wait } from "../../engine/result.js";
 import type { Part } from "../../engine/transition-system.js";
 import { formatProcess } from "../../report/algorithm-state.js";
 import { isAtOtherLabel, isTermination, listDone } from "../../report/blocked-steps.js";
 import { describeAvoided, describeCause } from "../../report/loop-fairness.js";
-import { participantsIn } from "../../report/messages/set-messages.js";
-import { drawSpaceTime } from "../../report/messages/space-time-diagram.js";
+import { laneFinder } from "../../report/messages/space-time-diagram.js";
 import { groupBy, isSameDatum } from "../../report/plain-data.js";
 import { sanitize, truncate } from "../../report/printable-text.js";
 import { formatBrief, formatDatum } from "../../report/values.js";
@@ -39,7 +38,7 @@ export function listWaiting(trace: Trace, model: Outline, failure: Failure): rea
   const cycle = cycleOf(trace, (at) => engine.stateOf(states[at]?.values ?? []));
   const idle = loop?.idle ?? findIdleActors(engine, cycle, failure.why?.bindings).idle ?? [];
   const relevant = idle.filter(({ cause, waits }) => cause !== "blocked" || !waits.every(isOfTranslation));
-  const participantOf = participantFinder(trace, model);
+  const participantOf = laneFinder(trace);
   const turns = [...groupBy(relevant, ({ step }) => participantOf(step))].flatMap(([participant, own]) => {
     const byAction = groupBy(own, ({ step, cause }) => `${step.name} ${cause}`);
     return [...byAction.values()].map(([actor], turn) => {
@@ -71,18 +70,6 @@ function endsInDeadlock({ states }: Trace, model: Outline): boolean {
   };
   system.successors(state, { step: stop, fault: stop });
   return (!isEnabled || system.hasCrashes === true) && system.mayTerminate(state) === false;
-}
-
-/** Returns a function that names the participant of a step that the trace need not have. */
-export function participantFinder(trace: Trace, model: Outline): (step: TraceStep) => string {
-  const { steps } = drawSpaceTime(trace, undefined, [], model.receivers);
-  const known = new Map(steps.map((each) => [each && actorKeyOf(each.step), each?.actor]));
-  return (taken) => {
-    const step = asLabelStep(taken);
-    const [first] = participantsIn(step);
-    const ofAction = first === undefined ? sanitize(step.name) : formatDatum(first);
-    return step.actor ?? known.get(actorKeyOf(step)) ?? (step.kind === "label" ? formatProcess(step) : ofAction);
-  };
 }
 
 /** Returns the words that follow the name of the participant. */

@@ -110,7 +110,7 @@ interface AlternativeJson extends Omit<OtherChoice, "values"> {
 }
 
 export interface TraceJson extends Omit<Trace, "language" | "states" | "variables"> {
-  readonly variables: readonly Omit<TraceVariable, "type" | "keyName" | "isStack" | "procedure">[];
+  readonly variables: readonly Omit<TraceVariable, "type" | "keyName" | "lanes" | "isStack" | "procedure">[];
   readonly states: readonly StateJson[];
 }
 

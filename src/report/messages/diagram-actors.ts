@@ -1,12 +1,15 @@
+import { type End, endNamedBy } from "../../base/words.js";
 import type { Datum } from "../../engine/datum.js";
+import { fieldPart, type LaneSet, laneIn } from "../../engine/lanes.js";
 import type { Receiver } from "../../engine/outline.js";
 import type { AlgorithmProcess, MessageEvent, Trace, TraceStep } from "../../engine/result.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatActor, formatMailbox } from "../step.js";
 import { formatArguments, formatDatum } from "../values.js";
-import { kindOf, mayBeParticipant } from "./message-fields.js";
+import { fieldsOf, kindOf, mayBeParticipant } from "./message-fields.js";
 import type { SetEvent, StepMeaning } from "./set-messages.js";
+import { formatLane } from "./step-lane.js";
 
 /*
  * Names the participants of a space-time diagram. A message that is lost or in transit has no step that receives it,
@@ -18,15 +21,26 @@ import type { SetEvent, StepMeaning } from "./set-messages.js";
  * participant that receives others of its kind. If there is no such participant, it stays at its sender.
  */
 
-/** The actor of a step that names no participant. */
+/** The unknown sender of an initial message, and the common lane of actions that get none of their own. */
 export const SYSTEM = "system";
+
+/** If there would be more lanes, those that are named after actions become one. */
+export const MAX_LANES = 10;
+
+/** A lane, with the text of the value that it stands for. */
+interface Member {
+  readonly key: string;
+  readonly name: string;
+}
 
 export class Actors {
   /** One for each step; undefined for the loss of a message. */
   readonly ofStep: readonly (string | undefined)[];
   readonly aliases: ReadonlyMap<string, string> = new Map();
   readonly #trace: Trace;
-  readonly #members: readonly { readonly key: string; readonly name: string }[];
+  readonly #processes: ReadonlySet<string>;
+  /** The processes and the declared lanes of the steps, by their keys. */
+  readonly #members: ReadonlyMap<string, readonly Member[]>;
   readonly #steps: readonly TraceStep[];
   /** The index of the part of a key that names the receiver, by channel and number of parts. */
   readonly #receivers = new Map<string, number | undefined>();
@@ -37,20 +51,25 @@ export class Actors {
     trace: Trace,
     moves: readonly { readonly step: TraceStep }[],
     meanings: readonly StepMeaning[],
-    groups: ReadonlyMap<string, string>,
     readonly known: readonly Receiver[],
   ) {
     this.#trace = trace;
-    this.#members = listProcesses(trace);
     this.#steps = moves.map(({ step }) => step);
-    const guesses = this.#steps.map((step, at) => {
+    const processes = listProcesses(trace);
+    const lanes = this.#steps.flatMap(({ lane }) =>
+      lane?.value === undefined ? [] : { key: formatDatum(lane.value), name: formatLane(lane) },
+    );
+    this.#processes = new Set(processes.map(({ name }) => name));
+    this.#members = groupBy(withoutCopies([...processes, ...lanes]), ({ key }) => key);
+    const own = this.#steps.map((step, at) => {
       const { participant, isLoss } = meanings[at] ?? {};
       if (step.kind === "lose" || isLoss) return undefined;
       if (step.kind === "label") return formatActor(step);
-      return participant === undefined ? (groups.get(step.name) ?? SYSTEM) : this.#nameOf(participant);
+      if (step.lane !== undefined) return formatLane(step.lane);
+      return participant === undefined ? sanitize(step.name) : this.nameOf(participant);
     });
-    this.aliases = findAliases(this.#steps, guesses);
-    this.ofStep = this.#steps.map(({ actor }, at) => (actor === undefined ? guesses[at] : sanitize(actor)));
+    this.aliases = findAliases(this.#steps, own);
+    this.ofStep = own.map((name, at) => name && sanitize(this.#steps[at]?.actor ?? this.columnOf(name)));
     for (const [at, { events }] of meanings.entries()) {
       for (const destination of events.filter(({ kind }) => kind === "receive").map(destinationOf))
         this.#readers.set(destination, (this.#readers.get(destination) ?? new Set()).add(this.ofStep[at] ?? SYSTEM));
@@ -60,8 +79,8 @@ export class Actors {
   /** True if the value is this participant, or the parameter of this process. */
   isNamedBy(participant: string, value: Datum): boolean {
     const text = formatDatum(value);
-    const isIt = (name: string): boolean => (this.aliases.get(name) ?? name) === participant;
-    return isIt(text) || this.#members.some(({ key, name }) => key === text && isIt(name));
+    const names = this.#members.get(text)?.map(({ name }) => name) ?? [];
+    return participant.endsWith(`(${text})`) || [text, ...names].some((name) => this.columnOf(name) === participant);
   }
 
   /** Returns the receiver of a message that is lost or in transit. */
@@ -69,52 +88,68 @@ export class Actors {
     if ("receiver" in event) {
       const [reader, other] = this.#readers.get(destinationOf(event)) ?? [];
       if (reader !== undefined && other === undefined) return reader;
-      return event.receiver === undefined ? sender : this.#nameOf(event.receiver, sender);
+      const set = this.#setOf(event.channel, event.receiverAt ?? partOf(event.message, "receiver"));
+      return event.receiver === undefined ? sender : this.nameOf(event.receiver, set, sender);
     }
     const { channel, key } = event;
     const known = this.known.find((each) => each.channel === channel);
     if (known !== undefined) {
       const name = sanitize(known.process) + formatArguments(key === undefined ? [] : [key]);
-      if (!known.isByKey || this.#members.some((member) => member.name === name)) return this.aliases.get(name) ?? name;
+      if (!known.isByKey || this.#processes.has(name)) return this.columnOf(name);
     }
     const parts = splitKey(key);
     const at = this.#receiverAt(channel, parts.length);
     const part = at === undefined ? undefined : parts[at];
-    return part === undefined ? formatMailbox(channel, key) : this.#nameOf(part);
+    return part === undefined ? formatMailbox(channel, key) : this.nameOf(part, this.#setOf(channel, at));
   }
 
   /** Returns the sender of an initial message: if the key is a pair, the part that does not name the receiver. */
   senderOf(event: MessageEvent | SetEvent): string {
-    if ("sender" in event) return event.sender === undefined ? SYSTEM : this.#nameOf(event.sender);
+    if ("sender" in event) {
+      const set = this.#setOf(event.channel, partOf(event.message, "sender"));
+      return event.sender === undefined ? SYSTEM : this.nameOf(event.sender, set);
+    }
     const parts = splitKey(event.key);
     const at = this.#receiverAt(event.channel, parts.length);
-    const other = parts.length === 2 && at !== undefined ? parts[1 - at] : undefined;
-    return other === undefined ? SYSTEM : this.#nameOf(other);
+    if (parts.length !== 2 || at === undefined) return SYSTEM;
+    return this.nameOf(parts[1 - at] ?? null, this.#setOf(event.channel, 1 - at));
   }
 
-  /** Orders participants as the processes and the keys of the spec's functions, then by number, with `system` last. */
+  /** Orders participants as the processes and the keys of the spec's functions, then by set and number. */
   sort(names: readonly string[]): string[] {
-    const order = [...new Set([...this.#members.map(({ name }) => name), ...listValueKeys(this.#trace)])];
-    const ranks = new Map(order.map((name, at) => [this.aliases.get(name) ?? name, at]));
-    const rank = (name: string): number => ranks.get(name) ?? order.length + (name === SYSTEM ? 1 : 0);
-    const numberOf = (name: string): number => (/^-?\d+$/.test(name) ? Number(name) : Number.MAX_SAFE_INTEGER);
-    return names.toSorted((left, right) => rank(left) - rank(right) || numberOf(left) - numberOf(right));
+    const order = [...new Set([...this.#processes, ...listValueKeys(this.#trace)])];
+    const originals = new Map([...this.aliases].map(([name, alias]) => [alias, name]));
+    const ranks = new Map(order.map((name, at) => [name, at]));
+    const ranked = names.map((name) => {
+      const own = ranks.has(name) ? name : (originals.get(name) ?? name);
+      const isNumbered = /(^|\()-?\d+\)?$/.test(own);
+      const rank = ranks.get(own) ?? order.length + (name === SYSTEM ? 2 : isNumbered ? 0 : 1);
+      return { name, rank, text: isNumbered ? own : "" };
+    });
+    ranked.sort((left, right) => left.rank - right.rank || compareNames(left.text, right.text));
+    return ranked.map(({ name }) => name);
+  }
+
+  columnOf(lane: string): string {
+    return this.aliases.get(lane) ?? lane;
   }
 
   /**
-   * Returns the process with this value as its parameter, if it is the only one, or else the value. If `Client(1)` is
-   * the sender, then 1 is `Server(1)` rather than a client.
+   * Returns the participant that a value names. If its set is unknown, that is the only lane with this value, or else
+   * the value. If `Client(1)` is the sender, then 1 is `Server(1)` rather than a client.
    */
-  columnOf(text: string, sender?: string): string {
-    const all = this.#members.filter(({ key }) => key === text);
+  nameOf(value: Datum, set?: LaneSet, sender?: string): string {
+    const hasMember = (name: string): boolean => this.#processes.has(formatLane({ name, value }));
+    if (set !== undefined) return this.columnOf(formatLane(laneIn(set, value, hasMember)));
+    const text = formatDatum(value);
+    const all = this.#members.get(text) ?? [];
     const processOf = (name: string | undefined) => name?.split("(")[0];
-    const processes = all.length > 1 ? all.filter(({ name }) => processOf(name) !== processOf(sender)) : all;
-    const name = processes.length === 1 ? (processes[0]?.name ?? text) : text;
-    return this.aliases.get(name) ?? name;
+    const [only, other] = all.length > 1 ? all.filter(({ name }) => processOf(name) !== processOf(sender)) : all;
+    return this.columnOf(only === undefined || other !== undefined ? text : only.name);
   }
 
-  #nameOf(value: Datum, sender?: string): string {
-    return this.columnOf(formatDatum(value), sender);
+  #setOf(variable: string, part: number | string | undefined): LaneSet | undefined {
+    return this.#trace.variables.find(({ name }) => name === variable)?.lanes?.find((each) => each.part === part);
   }
 
   /** Returns the index of the part that names the receiver in the channel's keys of this length. */
@@ -143,27 +178,31 @@ export class Actors {
     return positions.filter((at) =>
       found.every(({ actor, key }) => {
         const part = key[at];
-        return part !== undefined && this.#nameOf(part) === actor;
+        return part !== undefined && this.nameOf(part, this.#setOf(channel, at)) === actor;
       }),
     );
   }
 }
 
-/**
- * Returns the participants whose steps all have a `by` with one name for them. For an action, that name contains the
- * participant: `Expire(c) by "lock service"` does not rename the client.
- */
-function findAliases(steps: readonly TraceStep[], guesses: Actors["ofStep"]): ReadonlyMap<string, string> {
+/** Returns the lanes whose steps all have the same `by`, and those that become `system`. */
+function findAliases(steps: readonly TraceStep[], lanes: Actors["ofStep"]): ReadonlyMap<string, string> {
+  const taken = steps.flatMap((step, at) => (lanes[at] === undefined ? [] : { step, lane: lanes[at] }));
+  const isCrowded = new Set(taken.map(({ step, lane }) => step.actor ?? lane)).size > MAX_LANES;
+  const aliasOf = ({ step, lane }: (typeof taken)[number]): string | undefined => {
+    if (step.actor !== undefined) return step.kind === "label" || step.lane ? sanitize(step.actor) : undefined;
+    return isCrowded && step.kind === "action" && lane === step.name ? SYSTEM : undefined;
+  };
   const aliases = new Map<string, string>();
-  for (const [guess, own] of groupBy(steps.entries(), ([at]) => guesses[at] ?? SYSTEM)) {
-    if (own.some(([, { actor }]) => actor === undefined)) continue;
-    const names = own.flatMap(([, { kind, actor = "" }]) =>
-      kind === "label" || actor.includes(guess) ? sanitize(actor) : [],
-    );
-    const [name, other] = new Set(names);
-    if (guess !== SYSTEM && name !== undefined && other === undefined) aliases.set(guess, name);
+  for (const [lane, own] of groupBy(taken, (each) => each.lane)) {
+    const [alias, ...others] = new Set(own.map(aliasOf));
+    if (alias !== undefined && others.length === 0) aliases.set(lane, alias);
   }
   return aliases;
+}
+
+function partOf(message: Datum, end: End): string {
+  const [field = ""] = fieldsOf(message).find(([name]) => endNamedBy(name) === end) ?? [];
+  return fieldPart(hasForm(message, "variant") ? message.variant : undefined, field);
 }
 
 /** Identifies the messages that go to the same participant: those of one kind with the same address. */
@@ -180,18 +219,25 @@ export function keysOf(value: Datum): readonly Datum[] {
   return hasForm(value, "function") ? value.function.map(([key]) => key) : [];
 }
 
-function listProcesses(trace: Trace): { readonly key: string; readonly name: string }[] {
+function listProcesses(trace: Trace): readonly Member[] {
   const declared = trace.variables.flatMap(({ process, processes, role }, slot) => {
     if (processes !== undefined) return processes.flatMap(memberOf);
     if (role !== "pc") return [];
-    const keys = keysOf(trace.states[0]?.values[slot] ?? null).map(formatDatum);
-    return keys.map((key) => ({ key, name: `${sanitize(process ?? "")}(${key})` }));
+    const keys = keysOf(trace.states[0]?.values[slot] ?? null);
+    return keys.map((value) => ({ key: formatDatum(value), name: formatLane({ name: process, value }) }));
   });
   if (declared.length > 0) return declared;
   // A translation of PlusCal has no `pc` if each process is one endless loop.
   const stepping = trace.states.flatMap(({ step }) => (step?.process === undefined ? [] : memberOf(step.process)));
-  const distinct = [...new Map(stepping.map((member) => [member.name, member])).values()];
-  return distinct.sort((one, other) => one.name.localeCompare(other.name, "en", { numeric: true }));
+  return withoutCopies(stepping).sort((one, other) => compareNames(one.name, other.name));
+}
+
+function withoutCopies(members: readonly Member[]): Member[] {
+  return [...new Map(members.map((member) => [member.name, member])).values()];
+}
+
+function compareNames(one: string, other: string): number {
+  return one === other ? 0 : one.localeCompare(other, "en", { numeric: true });
 }
 
 function memberOf({ name, arguments: values, self }: AlgorithmProcess) {

@@ -1,15 +1,12 @@
+import { type End, endNamedBy } from "../../base/words.js";
 import type { Datum } from "../../engine/datum.js";
 import { hasForm } from "../plain-data.js";
 
 /* The fields of a message, and those among them that name its kind, its sender and its receiver. */
 
 export type Field = readonly [name: string, value: Datum];
-export type End = "sender" | "receiver";
 
-/** TLA+ specs often begin each field with `m`: `mtype`, `msource`, `mdest`. */
 const KIND = /^(m|msg|message)?_?(kind|type|tag)$/i;
-const SENDER = /^(m|msg)?_?(from|src|source|sender)_?(id|node|server|proc)?$/i;
-const RECEIVER = /^(m|msg)?_?(to|dst|dest|destination|receiver|recipient|target)_?(id|node|server|proc)?$/i;
 
 /** Returns the fields of a record or a variant. Those of a saved run without their names have empty names. */
 export function fieldsOf(message: Datum): readonly Field[] {
@@ -26,11 +23,6 @@ export function isKindField(name: string): boolean {
 export function kindOf(message: Datum): Datum | undefined {
   if (hasForm(message, "variant")) return { variant: message.variant };
   return fieldsOf(message).find(([name]) => isKindField(name))?.[1];
-}
-
-/** Returns the end of the message that a field of this name holds. */
-export function endNamedBy(name: string): End | undefined {
-  return SENDER.test(name) ? "sender" : RECEIVER.test(name) ? "receiver" : undefined;
 }
 
 /** Returns the value of the field for this end, if the message has one that can be a participant. */

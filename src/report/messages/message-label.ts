@@ -1,19 +1,11 @@
+import { type End, endNamedBy } from "../../base/words.js";
 import type { Datum } from "../../engine/datum.js";
 import type { TraceStep } from "../../engine/result.js";
 import { hasForm, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatChoices, formatStep } from "../step.js";
 import { formatBrief, formatDatum } from "../values.js";
-import {
-  addressOf,
-  type End,
-  endNamedBy,
-  type Field,
-  fieldsOf,
-  isKindField,
-  isName,
-  kindOf,
-} from "./message-fields.js";
+import { addressOf, type Field, fieldsOf, isKindField, isName, kindOf } from "./message-fields.js";
 
 /** About the most characters of a message. A longer one keeps all its fields, and each is cut. */
 const MAX_CONTENT = 240;
@@ -55,11 +47,9 @@ export function formatContent(message: Datum, isAtEnd: IsAtEnd): string {
   return sanitize(message.variant) + (texts.length === 0 ? "" : `(${texts.join(", ")})`);
 }
 
-const AUTHOR = /^(by|who|author|acc|acceptor|voter|rm)$/;
-
 /** The only argument of a variant is the sender whatever its name, unless it is a number, which may be a chance. */
 function isShownByArrow([name, value]: Field, isOnlyArgument: boolean, isAtEnd: IsAtEnd): boolean {
-  const isAuthor = AUTHOR.test(name) || (isOnlyArgument && hasForm(value, "variant"));
+  const isAuthor = isOnlyArgument && hasForm(value, "variant");
   const end = endNamedBy(name) ?? (isAuthor ? "sender" : undefined);
   return end !== undefined && isAtEnd(end, value);
 }
@@ -83,10 +73,8 @@ function findKind(fields: readonly Field[]): Field | undefined {
 /** A value like `attack` needs no name. `leader Zoe` and `RM#2` do. */
 function isSelfEvident([name, value]: Field): boolean {
   if (!hasForm(value, "variant") || endNamedBy(name) !== undefined) return false;
-  return value.arguments !== undefined || /^[a-z]{2,}[a-zA-Z_]*$/.test(value.variant) || CONTENT.test(name);
+  return value.arguments !== undefined || /^[a-z]{2,}[a-zA-Z_]*$/.test(value.variant);
 }
-
-const CONTENT = /^(body|payload|content|msg|message|order|op|operation|command|cmd|verdict|decision)$/i;
 
 function formatField([name, value]: Field, isOnlyArgument: boolean, isAtEnd: IsAtEnd): string {
   if (name === "") return formatValue(value);

@@ -3,6 +3,7 @@ import { padToWidth, widthOf } from "../printable-text.js";
 import type { StepAccount } from "../steps/step-account.js";
 import { formatEnds } from "../steps/step-phrases.js";
 import type { Style } from "../style.js";
+import { MAX_LANES } from "./diagram-actors.js";
 import { type Arrow, type SpaceTimeDiagram, SYSTEM } from "./space-time-diagram.js";
 import { type Crash, findCrashes } from "./step-tags.js";
 
@@ -17,9 +18,6 @@ const LANE_WIDTH = 4;
 
 /** A brief trace spends up to these columns on having all names in one line. */
 const MAX_WIDENING = 8;
-
-/** More lanes are drawn only on request. */
-const MAX_LANES = 10;
 
 /** True if lanes are drawn by default: there are messages between 2 to `MAX_LANES` participants. */
 export function hasMessagesBetweenActors({ participants, steps }: SpaceTimeDiagram): boolean {

@@ -1,21 +1,20 @@
-import { wordsOf } from "../../base/words.js";
+import { hasWord } from "../../base/words.js";
 import type { Datum } from "../../engine/datum.js";
-import { notationOf } from "../../engine/notation.js";
-import type { Trace, TraceStep } from "../../engine/result.js";
-import type { Type } from "../../engine/types.js";
+import type { Trace, TraceStep, TraceVariable } from "../../engine/result.js";
 import { hasForm, isEqual, isSameDatum } from "../plain-data.js";
 import { withSameKeys } from "../sparse-maps.js";
 import { elementsOf } from "../state-tables/shape.js";
 import { entriesOf } from "../untyped-values.js";
 import { currentNotation, formatDatum } from "../values.js";
 import { addressOf, fieldsOf, kindOf } from "./message-fields.js";
+import { participantsIn } from "./step-lane.js";
 
 /*
- * Finds the variables that hold messages, and what each step adds to them and removes. Such a variable is a set, a
+ * Finds the variables that may hold messages, and what each step adds to them and removes. Such a variable is a set, a
  * sequence or a bag, or a function that has one for each receiver or pair. A bag is a function from messages to counts.
  *
- * Votes and log entries are kept in the same ways. So there has to be a sign of messages: the name of the variable or
- * of its type, fields for the sender and the receiver, or boxes that only others fill and their owners empty.
+ * Jobs, votes and log entries are kept in the same ways. So there has to be a sign of messages: a field for the kind or
+ * the receiver, boxes that others fill and their owners empty, or in TLA+ the name of the variable.
  */
 
 /** A step, with the values before and after it. A step that ends in an error changes nothing. */
@@ -37,41 +36,32 @@ export interface Change {
   readonly count: number;
 }
 
-export interface MessageVariable {
+export interface MessageVariable extends Pick<TraceVariable, "name" | "lanes"> {
   readonly slot: number;
-  readonly name: string;
+  /** True in TLA+ if its name is one for messages. */
+  readonly isNamed: boolean;
+  /** True if some step removes a message. */
+  readonly isConsumed: boolean;
   readonly initial: readonly Change[];
   /** One list for each move. */
   readonly changes: readonly (readonly Change[])[];
 }
 
-const BOX = /^(msgs?|messages?|inbox(es)?|mailbox(es)?|mail|channels?|chans?|packets?)$/;
-const NETWORK = /^(net|network|wire|ether|transit|flight|inflight|rpcs?)$/;
-const HISTORY = /^(seen|received|rcvd|delivered|log|logs|history|processed|handled|acked|lost|dropped|ids|count)$/;
-const DATA = /^(votes?|keys?|edges?|entries|ledger|moves)$/;
-const MESSAGE_TYPE = /^(msg|message|packet|rpc|letter|envelope)s?$/;
-
-export function findMessageVariables(trace: Trace, moves: readonly Move[]): readonly MessageVariable[] {
-  const notation = notationOf(trace.language);
-  const candidates = trace.variables.flatMap(({ name, role, type, scope }, slot) => {
-    const words = wordsOf(name);
-    if (role !== "variable" || scope !== undefined || words.some((word) => HISTORY.test(word))) return [];
-    const depth = notation.isTyped ? 0 : depthOfBoxes(trace.states.map(({ values }) => values[slot] ?? null));
+export function findCandidates(trace: Trace, moves: readonly Move[], isTla: boolean): readonly MessageVariable[] {
+  return trace.variables.flatMap(({ name, role, scope, lanes, isStack }, slot) => {
+    if (role !== "variable" || scope !== undefined || isStack) return [];
+    const depth = isTla ? depthOfBoxes(trace.states.map(({ values }) => values[slot] ?? null)) : 0;
     const valueIn = (values: readonly Datum[] | undefined): Datum => asBoxes(values?.[slot] ?? null, depth);
     const first = valueIn(trace.states[0]?.values);
-    const isNamed = words.some((word) => BOX.test(word) || NETWORK.test(word));
-    const isTyped = hasMessageType(type);
-    const form = formOf(first, isTyped);
-    if (form === undefined || !(isNamed || isTyped || mayHaveFields(type))) return [];
+    const form = formOf(first);
+    if (form === undefined) return [];
     const initial = findChanges(null, first, WHOLE);
     const changes = moves.map(({ before, after }) => findChanges(valueIn(before), valueIn(after), WHOLE));
-    const variable = { slot, name, initial, changes };
-    return holdsMessages(variable, form, isTyped, moves) ? [{ variable, isNamed }] : [];
+    const isNamed = isTla && hasWord(name, "mailbox", "network");
+    const isConsumed = changes.flat().some(({ count }) => count < 0);
+    const variable = { slot, name, lanes, isNamed, isConsumed, initial, changes };
+    return hasSignOfMessages(variable, form, moves) ? [variable] : [];
   });
-  const found: MessageVariable[] = [];
-  for (const { variable } of candidates.sort((left, right) => Number(right.isNamed) - Number(left.isNamed)))
-    if (!isRecordOfOthers(variable, found, moves)) found.push(variable);
-  return found;
 }
 
 /** Counts the outer levels at which the values of a TLA+ variable have fixed keys, each with a collection. */
@@ -91,13 +81,13 @@ function asBoxes(value: Datum, depth: number): Datum {
 
 type Form = "set" | "seq" | "bag";
 
-function formOf(value: Datum, isTyped: boolean): Form | undefined {
+function formOf(value: Datum): Form | undefined {
   if (hasForm(value, "set")) return "set";
   if (hasForm(value, "seq")) return "seq";
   if (!hasForm(value, "function")) return undefined;
   const inner = value.function[0]?.[1] ?? null;
-  if (!isCount(inner)) return formOf(inner, isTyped);
-  return isTyped || value.function.some(([key]) => hasFields(key)) ? "bag" : undefined;
+  if (!isCount(inner)) return formOf(inner);
+  return value.sparse || value.function.some(([key]) => hasFields(key)) ? "bag" : undefined;
 }
 
 function isCount(value: Datum): value is number | boolean | null {
@@ -108,66 +98,60 @@ export function hasFields(message: Datum): boolean {
   return fieldsOf(message).length > 0;
 }
 
-/** Returns the type of the elements, or of the keys of a bag. */
-function elementType(type: Type | undefined): Type | undefined {
-  if (type?.kind === "set" || type?.kind === "seq") return type.of;
-  if (type?.kind !== "function") return undefined;
-  const { kind } = type.value.kind === "option" ? type.value.of : type.value;
-  return kind === "range" || kind === "int" || kind === "bool" ? type.key : elementType(type.value);
-}
-
-function hasMessageType(type: Type | undefined): boolean {
-  const element = elementType(type);
-  return element?.kind === "variants" && MESSAGE_TYPE.test(wordsOf(element.name).at(-1) ?? "");
-}
-
-function mayHaveFields(type: Type | undefined): boolean {
-  const kind = elementType(type)?.kind;
-  return type === undefined || kind === "record" || kind === "variants";
-}
-
-function holdsMessages(variable: MessageVariable, form: Form, isTyped: boolean, moves: readonly Move[]): boolean {
-  const changes = variable.changes.flat();
-  const all = [...variable.initial, ...changes];
-  const words = wordsOf(variable.name);
-  const isBox = words.some((word) => BOX.test(word));
-  const isNetwork = words.some((word) => NETWORK.test(word));
-  if (all.length === 0) return false;
-  if (isTyped && (form !== "seq" || isBox || isNetwork)) return true;
-  if (!isTyped && !all.some(({ message }) => hasFields(message))) {
-    const isPlainSet = all.every(({ keys, message }) => keys.length === 0 && typeof message === "number");
-    return form === "seq" ? isBox || isNetwork : isBox && !isPlainSet;
-  }
-  if (isBox || isNetwork || (words.includes("sent") && form !== "seq")) return true;
-  if (words.some((word) => DATA.test(word))) return false;
-  const isConsumed = changes.some(({ count }) => count < 0);
-  if (form === "seq" && !isConsumed && all.every(({ keys }) => keys.length < 2)) return false;
-  const isAddressed = ({ message }: Change): boolean => {
-    if (addressOf(message, "receiver") === undefined) return false;
+function hasSignOfMessages(variable: MessageVariable, form: Form, moves: readonly Move[]): boolean {
+  const { isNamed, isConsumed } = variable;
+  const all = variable.changes.flat();
+  const isPlain = !all.some(({ message }) => hasFields(message));
+  const isSetOfIds = form !== "seq" && all.every(({ keys, message }) => keys.length === 0 && isIdentifier(message));
+  if (isSetOfIds || (isPlain && form === "bag")) return false;
+  if (isNamed || isFilledByOthers(variable, form, moves)) return true;
+  if (isPlain || (form === "seq" && !isConsumed)) return false;
+  return all.every(({ message }) => {
     const hasSender = addressOf(message, "sender") !== undefined;
-    if (kindOf(message) !== undefined) return hasSender || isConsumed;
-    return hasSender && isConsumed && fieldsOf(message).length > 2;
-  };
-  return isTyped || all.every(isAddressed) || isFilledByOthers(variable, moves);
-}
-
-/** True if steps add to boxes of other participants only, and some step removes from a box that is its own. */
-function isFilledByOthers({ changes }: MessageVariable, moves: readonly Move[]): boolean {
-  const uses = changes.flatMap((own, at) => {
-    const actor = moves[at]?.step.process?.self ?? moves[at]?.step.arguments[0];
-    return own.map(({ keys, count }) => ({ count, keys, owns: keys.map((key) => isSameDatum(key, actor)) }));
+    const hasKind = kindOf(message) !== undefined;
+    // An edge of a graph has nothing but its ends.
+    if (addressOf(message, "receiver") !== undefined) return hasKind || fieldsOf(message).length > (hasSender ? 2 : 1);
+    // A job in a queue and the address of a memory can have a kind, too.
+    return hasKind && (hasSender || (form === "set" && (hasForm(message, "variant") || !isConsumed)));
   });
-  const isTaken = uses.some(({ count, owns }) => count < 0 && owns.includes(true));
-  return isTaken && uses.every(({ count, owns }) => count < 0 || owns.includes(false));
 }
 
-/** True if the variable only keeps a note of messages that the same step sends or receives elsewhere. */
-function isRecordOfOthers(variable: MessageVariable, others: readonly MessageVariable[], moves: readonly Move[]) {
-  return variable.changes.some((own, at) => {
-    if (own.length === 0) return false;
-    const inChannels = moves[at]?.step.messages.map(({ message }) => formatDatum(message)) ?? [];
-    const inVariables = others.flatMap(({ changes }) => changes[at] ?? []).map(({ text }) => text);
-    return own.some(({ message, text }) => hasFields(message) && [...inChannels, ...inVariables].includes(text));
+/** A string of TLA+ is more often the kind of a message. */
+function isIdentifier(value: Datum): boolean {
+  return typeof value === "number" || (hasForm(value, "variant") && !hasFields(value));
+}
+
+/** True if no step adds only to its own box, and some step takes a single element from its own. */
+function isFilledByOthers({ changes, lanes }: MessageVariable, form: Form, moves: readonly Move[]): boolean {
+  const uses = moves.map(({ step }, at) => {
+    const { name, value } = step.lane ?? { name: step.name, value: participantsIn(step)[0] };
+    const isOwn = (key: Datum, position: number): boolean => {
+      const set = lanes?.find(({ part }) => part === position);
+      return isSameDatum(key, value) && (set === undefined || [set.name, ...set.processes].includes(name));
+    };
+    const added = changes[at]?.filter(({ count }) => count > 0) ?? [];
+    const [removed, another] = changes[at]?.filter(({ count }) => count < 0) ?? [];
+    // A step that only clears a set does not take its element.
+    const chosen = [...step.arguments, ...[...step.bindings, ...(step.witnesses ?? [])].map((each) => each.value)];
+    const isChosen = form === "seq" || chosen.some((each) => isSameDatum(each, removed?.message));
+    return {
+      isKeeping: added.length > 0 && added.every(({ keys }) => keys.every(isOwn)),
+      isTaking: isChosen && another === undefined && removed?.keys.some(isOwn),
+    };
+  });
+  return uses.some(({ isTaking }) => isTaking) && !uses.some(({ isKeeping }) => isKeeping);
+}
+
+/** Leaves out the variables that only keep a record of messages that travel in another one, or in a channel. */
+export function withoutRecords(variables: readonly MessageVariable[], moves: readonly Move[]): MessageVariable[] {
+  const known = new Set(moves.flatMap(({ step }) => step.messages.map(({ message }) => formatDatum(message))));
+  const rank = ({ isConsumed, changes }: MessageVariable) => (isConsumed ? -1 : changes.findIndex((own) => own[0]));
+  const ranked = variables.toSorted((left, right) => rank(left) - rank(right));
+  return ranked.filter(({ isConsumed, changes }) => {
+    const texts = changes.flat().map(({ text }) => text);
+    const isRecord = !isConsumed && texts.some((text) => known.has(text));
+    for (const text of texts) known.add(text);
+    return !isRecord;
   });
 }
 

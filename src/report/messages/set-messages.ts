@@ -1,31 +1,43 @@
-import { isNameOfData, wordsOf } from "../../base/words.js";
+import { type End, hasWord, isNameOfData, type WordGroup } from "../../base/words.js";
 import type { Datum } from "../../engine/datum.js";
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
 import { hasForm, isEqual } from "../plain-data.js";
 import { withSameKeys } from "../sparse-maps.js";
-import { formatActor, formatMailbox } from "../step.js";
+import { formatMailbox } from "../step.js";
 import { entriesOf } from "../untyped-values.js";
 import { currentLanguage, currentNotation, formatDatum } from "../values.js";
-import { addressOf, type End, fieldsOf, mayBeParticipant } from "./message-fields.js";
-import { type Change, findMessageVariables, hasFields, type MessageVariable, type Move } from "./message-variables.js";
+import { addressOf, fieldsOf, mayBeParticipant } from "./message-fields.js";
+import {
+  type Change,
+  findCandidates,
+  hasFields,
+  type MessageVariable,
+  type Move,
+  withoutRecords,
+} from "./message-variables.js";
+import { laneOf, participantsIn } from "./step-lane.js";
 
 /*
  * Reads the steps of a spec that keeps its messages in variables as sends, receives and losses, and finds the
  * participant of each step. A step sends the messages that it adds. It receives those that it removes, binds to a name,
  * or finds by a condition. A message that stays can be received many times.
  *
- * The participant of an action is the first of these: the receiver of the message that it takes, its first argument
- * that is not data, the sender of the messages that it adds, and the index at which it writes.
+ * A variable counts only if one participant takes or finds what another has added.
+ *
+ * Without `TraceStep.lane`, the participant of an action is the first of these: the receiver of the message that it
+ * takes, its first argument that is not data, the sender of the messages that it adds, and the index that it writes.
  */
 
 /** An event of a message in a variable. Its sender and receiver are those that its fields or its box name. */
 export interface SetEvent extends MessageEvent, Readonly<Record<End, Datum | undefined>> {
+  /** The position of the key that names the receiver. */
+  readonly receiverAt: number | undefined;
   /** True if it is received and stays in the variable. */
   readonly isKept?: boolean;
 }
 
 export interface StepMeaning {
-  /** The value that names the participant of an action; undefined for `system`. */
+  /** The value that names the participant of an action, if there is one. */
   readonly participant: Datum | undefined;
   /** True if the step is nothing but the loss of a message. */
   readonly isLoss: boolean;
@@ -43,36 +55,24 @@ export interface SetMessages {
 }
 
 export function findSetMessages(trace: Trace, moves: readonly Move[]): SetMessages {
-  const variables = findMessageVariables(trace, moves);
-  if (variables.length === 0) {
-    const isTla = (trace.language ?? currentLanguage()) === "tla";
-    const steps = moves.map((move) => ({
-      participant: participantsIn(move.step)[0] ?? (isTla ? findChosenKey(move) : undefined),
-      isLoss: false,
-      events: [],
-      duplicates: [],
-    }));
-    return { slots: [], initial: [], steps };
-  }
-  const reader = new StepReader(variables, moves);
-  const initial = reader.initial.flatMap(({ letter, count }) => repeat(count, eventOf("send", letter)));
-  return { slots: variables.map(({ slot }) => slot), initial, steps: moves.map((move, at) => reader.read(move, at)) };
-}
-
-/** Returns the arguments that can name a participant. */
-export function participantsIn({ kind, arguments: values, dataArguments, process }: TraceStep): readonly Datum[] {
-  if (process?.self !== undefined) return [process.self];
-  return kind === "label"
-    ? values
-    : values.filter((value, at) => mayBeParticipant(value) && !dataArguments?.includes(at));
+  const isTla = (trace.language ?? currentLanguage()) === "tla";
+  const read = (some: readonly MessageVariable[]) => new StepReader(some, moves, isTla);
+  const exchanged = findCandidates(trace, moves, isTla).filter((variable) => read([variable]).hasExchange);
+  const variables = withoutRecords(exchanged, moves);
+  const { initial, steps } = read(variables);
+  const events = initial.flatMap(({ letter, count }) => repeat(count, eventOf("send", letter)));
+  return { slots: variables.map(({ slot }) => slot), initial: events, steps };
 }
 
 /** Returns the `p` of `Enter == \E p \in Proc : …`, if it is a key of a variable and not named like data. */
 function findChosenKey({ step, before }: Move): Datum | undefined {
   const [first] = step.bindings;
-  if (first === undefined || !mayBeParticipant(first.value)) return undefined;
-  if (isNameOfData(first.name) || /^[kv]$/.test(first.name)) return undefined;
+  if (first === undefined || !mayBeParticipant(first.value) || !mayNameParticipant(first.name)) return undefined;
   return before.some((value) => entriesOf(value).some(([key]) => isEqual(key, first.value))) ? first.value : undefined;
+}
+
+function mayNameParticipant(name: string): boolean {
+  return !isNameOfData(name) && !hasWord(name, "boundData");
 }
 
 /** A message in a box, with all its copies. */
@@ -89,17 +89,14 @@ interface LetterChange {
   readonly count: number;
 }
 
-const RECEIVES = /^(receive|recv|rcv|deliver|handle|process|on|get|read|ignore|stale|reject|consume)s?$/;
-const LOSES = /^(drop|lose|loss|lost|discard|omit|crash|restart|reboot|partition|disconnect|network|fault)s?$/;
-const DUPLICATES = /^(dup|duplicate|duplicates|duplication)$/;
-
-function hasWord({ name, from, written }: TraceStep, pattern: RegExp): boolean {
-  return wordsOf(`${name} ${written?.from ?? from ?? ""}`).some((word) => pattern.test(word));
-}
-
 /** Reads the steps in their order, and keeps track of the messages. */
 class StepReader {
   readonly initial: readonly LetterChange[];
+  readonly steps: readonly StepMeaning[];
+  /** True if a message has reached another participant than its sender, or the network has lost one. */
+  hasExchange = false;
+  readonly #isTla: boolean;
+  readonly #isNamed: boolean;
   readonly #moves: readonly Move[];
   readonly #slots: ReadonlySet<number>;
   /** By their text. Several boxes can hold the same message. */
@@ -108,7 +105,9 @@ class StepReader {
   readonly #isIdle = new Map<string, boolean>();
   readonly #indexNames = new Map<string, string | undefined>();
 
-  constructor(variables: readonly MessageVariable[], moves: readonly Move[]) {
+  constructor(variables: readonly MessageVariable[], moves: readonly Move[], isTla: boolean) {
+    this.#isTla = isTla;
+    this.#isNamed = variables.some(({ isNamed }) => isNamed);
     this.#moves = moves;
     this.#slots = new Set(variables.map(({ slot }) => slot));
     const readers = variables.map((variable) => {
@@ -124,9 +123,14 @@ class StepReader {
       readers.flatMap(({ variable, read }) => (variable.changes[at] ?? []).map(read)),
     );
     for (const { letter, count } of this.initial) letter.count = count;
+    this.steps = moves.map((move, at) => this.#read(move, at));
   }
 
-  read(move: Move, at: number): StepMeaning {
+  #hasWord({ name, from = "" }: TraceStep, group: WordGroup): boolean {
+    return this.#isTla && hasWord(`${name} ${from}`, group);
+  }
+
+  #read(move: Move, at: number): StepMeaning {
     const changes = this.#changes[at] ?? [];
     const meaning = this.#readDuplicate(move, changes) ?? this.#readStep(move, changes);
     for (const { letter, count } of changes) letter.count += count;
@@ -140,7 +144,7 @@ class StepReader {
     const [participant] = this.#participantsIn(step);
     const isCopy =
       participant === undefined && changes.length > 0 && changes.every(({ letter }) => bound.includes(letter));
-    if (!isCopy && !(hasWord(step, DUPLICATES) && !hasWord(step, RECEIVES))) return undefined;
+    if (!isCopy && !(this.#hasWord(step, "duplicates") && !this.#hasWord(step, "receives"))) return undefined;
     const duplicates = changes.flatMap(({ letter, count }) => repeat(count, eventOf("send", letter)));
     return { participant, isLoss: false, events: [], duplicates };
   }
@@ -153,13 +157,16 @@ class StepReader {
     if (added.length === 0 && removed.length > 0 && this.#isDrop(step)) {
       const isLoss =
         step.kind === "action" && removed.length === 1 && (own === undefined || this.#changesNothingElse(move));
+      this.hasExchange ||= isLoss && (this.#isNamed || removed[0]?.receiver !== undefined);
       return { participant: own, isLoss, events: removed.map((letter) => eventOf("lose", letter)), duplicates: [] };
     }
     const bound = this.#findBound(step).filter((letter) => !removed.includes(letter));
     const found = this.#findLetters((step.witnesses ?? []).map(({ value }) => value));
-    const participant =
-      step.kind === "label" ? own : this.#findParticipant(move, removed.length > 0 ? removed : bound, found, added);
-    const actor = step.kind === "label" ? formatActor(step) : formatDatum(participant ?? null);
+    const isDeclared = step.kind === "label" || step.lane !== undefined;
+    const participant = isDeclared
+      ? (step.lane?.value ?? own)
+      : this.#findParticipant(move, removed.length > 0 ? removed : bound, found, added);
+    const actor = isDeclared ? laneOf(step) : formatDatum(participant ?? { variant: step.name });
     const isForOther = ({ receiver }: Letter): boolean =>
       receiver !== undefined && participant !== undefined && !isEqual(receiver, participant);
     const isToSelf = (letter: Letter): boolean => letter.receiver !== undefined && !isForOther(letter);
@@ -173,6 +180,11 @@ class StepReader {
       ...kept.map((letter) => ({ ...eventOf("receive", letter), isKept: true })),
       ...added.map((letter) => eventOf("send", letter)),
     ];
+    this.hasExchange ||= [...removed, ...kept].some(
+      (letter) =>
+        (letter.author ?? actor) !== actor &&
+        (this.#isNamed || letter.receiver === undefined || isEqual(letter.receiver, participant)),
+    );
     for (const letter of kept) letter.readers.add(actor);
     for (const letter of added) {
       letter.author = actor;
@@ -187,8 +199,11 @@ class StepReader {
     const [first, ...others] = named;
     const receiver = commonEnd(taken.length > 0 ? taken : found, "receiver");
     const sender = commonEnd(added, "sender");
-    if (first === undefined)
-      return (taken.length > 0 ? (receiver ?? sender) : (sender ?? receiver)) ?? this.#findWrittenIndex(move);
+    if (first === undefined) {
+      const end = taken.length > 0 ? (receiver ?? sender) : (sender ?? receiver);
+      if (end !== undefined || !this.#isTla) return end;
+      return this.#slots.size > 0 ? this.#findWrittenIndex(move) : findChosenKey(move);
+    }
     if (taken.length > 0 && isNamed(receiver)) return receiver;
     if (taken.length === 0 && isNamed(sender) && isEqual(first, commonEnd(added, "receiver"))) return sender;
     // In `ReceivePrepared(r)`, the argument is the sender.
@@ -197,7 +212,7 @@ class StepReader {
     if (!isSender || isEqual(sender, first) || isEqual(receiver, first)) return first;
     if (receiver !== undefined && (taken.length > 0 || isNamed(receiver))) return receiver;
     const written = this.#findWrittenKeys(move);
-    if (written.some((key) => isEqual(key, first)) && !hasWord(move.step, RECEIVES)) return first;
+    if (written.some((key) => isEqual(key, first)) && !this.#hasWord(move.step, "receives")) return first;
     return others.find((other) => written.some((key) => isEqual(key, other)));
   }
 
@@ -211,8 +226,7 @@ class StepReader {
         return keys.length === 0 ? [] : [matching.map(([name]) => name)];
       });
       const common = names.filter((name) => others.every((each) => each.includes(name)));
-      const isKey = common.some((name) => /^(k|key)$/.test(name));
-      this.#indexNames.set(action, isKey ? undefined : common.find((name) => !isNameOfData(name)));
+      this.#indexNames.set(action, common.find(mayNameParticipant));
     }
     return namedValuesOf(move.step).find(([name]) => name === this.#indexNames.get(action))?.[1];
   }
@@ -232,9 +246,11 @@ class StepReader {
 
   /** Without a telling name, an action drops messages if it has no participant and never does anything else. */
   #isDrop(step: TraceStep): boolean {
-    if (hasWord(step, RECEIVES)) return false;
-    if (hasWord(step, LOSES)) return true;
+    if (this.#hasWord(step, "receives")) return false;
+    if (this.#hasWord(step, "loses")) return true;
     if (step.kind !== "action" || this.#participantsIn(step).length > 0) return false;
+    // A receiver that ignores a stale message has read its own state.
+    if (step.actor !== undefined || (step.variables?.length ?? 0) > 1) return false;
     const isIdle =
       this.#isIdle.get(step.name) ??
       this.#moves.every(
@@ -276,20 +292,21 @@ class StepReader {
     if (known !== undefined) return known;
     const receiver = keys[receiverAt ?? -1] ?? addressOf(message, "receiver");
     const sender = keys.find((_, at) => at !== receiverAt) ?? addressOf(message, "sender");
-    const letter = { channel, key, message, sender, receiver, count: 0, author: undefined, readers: new Set<string>() };
+    const ends = { sender, receiver, receiverAt };
+    const letter = { channel, key, message, ...ends, count: 0, author: undefined, readers: new Set<string>() };
     this.#letters.set(text, [...equal, letter]);
     return letter;
   }
 }
 
 /** Returns the position of the key that names the receiver of a box: the last one that is not always the sender. */
-function findReceiverKey({ name, initial, changes }: MessageVariable, moves: readonly Move[]): number | undefined {
+function findReceiverKey({ name, isNamed, initial, changes }: MessageVariable, moves: readonly Move[]) {
   const all = [...initial, ...changes.flat()];
   const positions = [...(all[0]?.keys.keys() ?? [])];
   const addressed = all.map(({ keys, message }) => ({ keys, receiver: addressOf(message, "receiver") }));
   if (addressed.every(({ receiver }) => receiver !== undefined))
     return positions.findLast((at) => addressed.every(({ keys, receiver }) => isEqual(keys[at], receiver)));
-  if (/inbox|mailbox/i.test(name)) return positions[0];
+  if (isNamed && hasWord(name, "mailbox")) return positions[0];
   const sends = changes.flatMap((own, at) => {
     const step = moves[at]?.step;
     const [sender] = step === undefined ? [] : participantsIn(step);
@@ -313,8 +330,8 @@ function commonEnd(letters: readonly Letter[], end: End): Datum | undefined {
   return letters.every((letter) => isEqual(letter[end], first)) ? first : undefined;
 }
 
-function eventOf(kind: SetEvent["kind"], { channel, key, message, sender, receiver }: Letter): SetEvent {
-  return { kind, channel, key, message, sender, receiver };
+function eventOf(kind: SetEvent["kind"], { channel, key, message, sender, receiver, receiverAt }: Letter): SetEvent {
+  return { kind, channel, key, message, sender, receiver, receiverAt };
 }
 
 /** A count can be any number, so a diagram shows a limited number of the copies that one step adds or removes. */

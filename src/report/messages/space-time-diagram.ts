@@ -1,14 +1,14 @@
-import { asLabelStep } from "../../engine/label-step.js";
+import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
 import type { Receiver } from "../../engine/outline.js";
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
 import { groupBy, hasForm } from "../plain-data.js";
 import { partsOf } from "../state.js";
 import { formatMailbox } from "../step.js";
 import { formatDatum } from "../values.js";
-import { groupActions } from "./action-groups.js";
 import { Actors, keysOf, SYSTEM } from "./diagram-actors.js";
 import { formatContent, type IsAtEnd, labelMessage } from "./message-label.js";
 import { findSetMessages, type SetEvent } from "./set-messages.js";
+import { laneOf } from "./step-lane.js";
 
 /*
  * The space-time diagram of a trace (Lamport, "Time, clocks, and the ordering of events in a distributed system", CACM
@@ -62,6 +62,8 @@ export interface SpaceTimeDiagram {
   readonly slots: readonly number[];
   /** The participants that the spec renames with `by`: `server 1` for `1` or `P(1)`. */
   readonly aliases: ReadonlyMap<string, string>;
+  /** Returns the participant that a value of a set names, which may have no column. */
+  readonly nameOf: Actors["nameOf"];
 }
 
 export { SYSTEM };
@@ -74,9 +76,8 @@ export function drawSpaceTime(
   receivers: readonly Receiver[] = [],
 ): SpaceTimeDiagram {
   const moves = listMoves(trace, failing);
-  const inVariables = findSetMessages(trace, moves);
-  const { slots, initial, steps: meanings } = inVariables;
-  const actors = new Actors(trace, moves, meanings, groupActions(trace, moves, inVariables), receivers);
+  const { slots, initial, steps: meanings } = findSetMessages(trace, moves);
+  const actors = new Actors(trace, moves, meanings, receivers);
   const messages = new Messages([...listInitialMessages(trace), ...initial]);
   const transfers = moves.map(({ step, state }, at) => {
     const { events = [], duplicates = [] } = meanings[at] ?? {};
@@ -96,7 +97,19 @@ export function drawSpaceTime(
   const names = new Set([...taken.flatMap(({ actor }) => actor ?? []), ...ends]);
   for (const name of idle) names.add(actors.columnOf(name));
   const participants = actors.sort(names.size === 0 ? [SYSTEM] : [...names]);
-  return mergeMailboxes({ participants, steps, inTransit, slots, aliases: actors.aliases });
+  const nameOf = actors.nameOf.bind(actors);
+  return mergeMailboxes({ participants, steps, inTransit, slots, aliases: actors.aliases, nameOf });
+}
+
+/** Returns a function that gives the lane of a step in this trace's diagram, also of a blocked or enabled step. */
+export function laneFinder(trace: Trace): (step: TraceStep) => string {
+  const { steps, aliases } = drawSpaceTime(trace);
+  const taken = new Map(steps.map((each) => [each?.step, each?.actor]));
+  const alike = new Map(steps.map((each) => [each && actorKeyOf(each.step), each?.actor]));
+  return (step) => {
+    const guessed = step.lane === undefined && step.kind === "action" ? alike.get(actorKeyOf(step)) : undefined;
+    return taken.get(step) ?? guessed ?? aliases.get(laneOf(step)) ?? laneOf(step);
+  };
 }
 
 /** Removes the column of a mailbox if exactly one participant receives from it. Its arrows then end there. */

@@ -16,6 +16,7 @@ import { lowerExpr, lowerTemplate, lowerValue } from "./expressions.js";
 import { lowerFairness } from "./fairness.js";
 import type { EvaluateConstants } from "./interpreted-bounds.js";
 import { warnOfKeptValues } from "./kept-values.js";
+import { declareLanes } from "./lanes/lanes.js";
 import { requireSameKeys } from "./maps.js";
 import { lowerComparison, lowerNarration } from "./narration.js";
 import { lowerBinders } from "./patterns.js";
@@ -171,7 +172,8 @@ function lowerSpec(
   });
   const initialisations = [...model.initialisations, ...initialiseCells(context)].toSorted((a, b) => a.slot - b.slot);
   const joined = checkGuestCode(model, context);
-  return { ...model, tree: { ...model.tree, joined }, initialisations, bindings: context.bindingCount };
+  const lanes = declared.length > 0 && { lanes: declareLanes(model, context.typed.resolved) };
+  return { ...model, ...lanes, tree: { ...model.tree, joined }, initialisations, bindings: context.bindingCount };
 }
 
 /** With several symbolic constants or a set, each conjunct is an assumption, since they may be about different ones. */

@@ -1,5 +1,6 @@
 import type { ChosenModel, ClaimKind, Site } from "../../base/claims.js";
 import type { Source, Span } from "../../base/source.js";
+import type { DeclaredLanes } from "../../engine/lanes.js";
 import type { Bound, Type } from "../../engine/types.js";
 import type { Binder, Binding, Expr, Pattern, StepReference, Template } from "./expressions.js";
 import type { Progress } from "./progress.js";
@@ -315,6 +316,8 @@ export interface Model {
   readonly channels: readonly Channel[];
   /** The channels from which only one process receives. */
   readonly receivers?: readonly { readonly channel: string; readonly process: string; readonly isByKey: boolean }[];
+  /** Only diagrams use them. */
+  readonly lanes?: DeclaredLanes;
   readonly actions: readonly Action[];
   readonly processes: readonly Process[];
   readonly steppers: readonly Stepper[];

@@ -15,14 +15,14 @@ function diagramOf(text: string) {
   return causality(stepper.trace(start, steps), stepper.model);
 }
 
-it("separates actions without parameters that interact only by messages", () => {
+it("joins the actions that have the same `by`", () => {
   const diagram = diagramOf(post);
-  expect(diagram.columns).toEqual(["Again, Order, Read", "Work"]);
+  expect(diagram.columns).toEqual(["Harald", "the smith"]);
   expect(diagram.events[0]?.text).toBe("Order");
   expect([...concurrentWith(diagram, 1)]).toEqual([2]);
   expect(diagram.arrows.at(-1)).toMatchObject({ kind: "in transit", fromColumn: 1, toColumn: 0 });
 });
 
-it("keeps actions that share a variable in one column", () => {
-  expect(diagramOf(post.replace("max(doneUpTo, n)", "ordered")).columns).toEqual(["system"]);
+it("gives any other action without parameters a column of its own", () => {
+  expect(diagramOf(post.replace(/narration \{[^}]*\}/, "")).columns).toEqual(["Order", "Again", "Work", "Read"]);
 });

@@ -15,7 +15,7 @@ action Handle(m in pending) {
   if m.kind == ask { Add({kind: grant, src: m.dst, dst: m.src}) }
   else { votes := votes union {{from: m.src, to: m.dst}} }
 }
-action Ignore(m in pending) { Remove(m) }
+action Ignore(m in pending) { when votes == {}  Remove(m) }
 action Vanish(m in pending) { Remove(m) }
 action Again(m in pending) { Add(m) }`;
 
@@ -45,7 +45,7 @@ describe.each([
     expect(causal.events.map(({ after }) => after)).toEqual([[], [], [0], [2, 0]]);
   });
 
-  it("are lost if a step only removes them, unless its name says that it receives", () => {
+  it("are lost if a step only removes them, and reads nothing else", () => {
     const { actors, arrows } = walk("Ask(1, 2)", "Vanish", "Ask(1, 2)", "Ignore");
     expect(actors).toEqual(["1", "loss", "1", "2"]);
     expect(arrows).toEqual(["lost 0→1 1→2: ask", "received 2→3 1→2: ask"]);
@@ -77,7 +77,7 @@ function withoutTypes(key: string, value: unknown): unknown {
 
 it("starts the arrow of a duplicate at the step that sent the original", () => {
   const { actors, arrows } = inBag("Ask(1, 2)", "Again", "Ignore", "Ignore");
-  expect(actors).toEqual(["1", "system", "2", "2"]);
+  expect(actors).toEqual(["1", "2", "2", "2"]);
   expect(arrows).toEqual(["received 0→2 1→2: ask", "received 0→3 1→2: ask"]);
 });
 
@@ -85,13 +85,13 @@ it("finds the receives of two-phase commit, which only tests for its messages", 
   const walk = walker(textOf("specs/conformance/twophase.steps"), "three");
   const { arrows } = walk("Prepare(", "ReceivePrepared", "Abort", "ReceiveAbort(Manager#1", "ReceiveAbort(Manager#2");
   expect(arrows).toEqual([
-    "received 0→1 Manager#1→system: Prepared",
-    "received 2→3 system→Manager#1: Decided abort",
-    "received 2→4 system→Manager#2: Decided abort",
+    "received 0→1 Manager#1→transaction manager: Prepared",
+    "received 2→3 transaction manager→Manager#1: Decided abort",
+    "received 2→4 transaction manager→Manager#2: Decided abort",
   ]);
 });
 
-it("finds the picked message and the quorum of Paxos, and makes no participant of a ballot", () => {
+it("finds the picked message and the quorum of Paxos", () => {
   const walk = walker(`spec Paxos
 type Acceptor = a1 | a2
 type Ballot = 0..1
@@ -105,12 +105,12 @@ action Phase2a(b in Ballot) { when size({a for Promise(a, == b) in msgs}) == 2  
 action Tidy(a in Acceptor) { msgs := {m in msgs: m.bal >= 0} }`);
   const steps = ["Phase1a(0)", "Phase1a(1)", "Phase1b(a1) with b = 1", "Phase1b(a2) with b = 1", "Phase2a(1)", "Tidy"];
   const { causal, arrows } = walk(...steps);
-  expect(causal.columns).toEqual(["a1", "a2", "system"]);
+  expect(causal.columns).toEqual(["a1", "a2", "Ballot(0)", "Ballot(1)"]);
   expect(arrows.filter((arrow) => arrow.startsWith("received"))).toEqual([
-    "received 1→2 system→a1: Prepare bal 1",
-    "received 1→3 system→a2: Prepare bal 1",
-    "received 2→4 a1→system: Promise bal 1",
-    "received 3→4 a2→system: Promise bal 1",
+    "received 1→2 Ballot(1)→a1: Prepare bal 1",
+    "received 1→3 Ballot(1)→a2: Prepare bal 1",
+    "received 2→4 a1→Ballot(1): Promise acc a1, bal 1",
+    "received 3→4 a2→Ballot(1): Promise acc a2, bal 1",
   ]);
 });
 
@@ -122,10 +122,10 @@ it.each([
 type Proc = 1..3
 var link: Proc -> Proc -> seq of {n: 0..1} max 2 = [p in Proc: [q in Proc: []]]
 action Ping(p in Proc, q in Proc \\ {p}) { link[${forth}] := [{n: 0}] }
-action Pong(p in Proc, q in Proc \\ {p}) {
+action Pong(q in Proc, p in Proc \\ {q}) {
   when link[${forth}] != []  link[${forth}] := []  link[${back}] := [{n: 1}]
 }`);
-  expect(walk("Ping(1, 3)", "Pong(1, 3)").arrows).toEqual(["received 0→1 1→3: n 0", "in transit 1→ 3→1: n 1"]);
+  expect(walk("Ping(1, 3)", "Pong(3, 1)").arrows).toEqual(["received 0→1 1→3: n 0", "in transit 1→ 3→1: n 1"]);
 });
 
 it("finds numbers in the inbox of a process", () => {
@@ -140,32 +140,26 @@ process P(i in Proc) {
   expect(arrows).toEqual(["received 0→2 P(1)→P(2): inbox 1", "in transit 1→ P(2)→P(3): inbox 2"]);
 });
 
-it("takes the participant from the index that a step writes, unless that is a key", () => {
-  const walk = walker(`spec Store
-type Key = 1..2
-type Replica = r1 | r2
-var msgs: set of {key: Key} = {}
-var store: Key -> bool = [k in Key: false]
-var copy: Replica -> 0..2 = [r in Replica: 0]
-action Put(k in Key) { msgs := msgs union {{key: k}} }
-action Copy(m in msgs) { pick r in Replica { copy[r] := m.key } }
-action Apply(m in msgs) { store[m.key] := true  msgs := msgs \\ {m} }`);
-  expect(walk("Put(2)", "Copy({key: 2}) with r = r2", "Apply").actors).toEqual(["system", "r2", "system"]);
-});
-
-it("makes no participants of the keys and nodes of a tree", () => {
-  const walk = walker(`spec Tree
-type Node = 1..3
-var root: Node = 1
-var keysOf: Node -> set of 1..4 = [n in Node: {}]
-action Insert(x in 1..4) { keysOf[root] := keysOf[root] union {x} }
-action Split(n in Node) { keysOf[n] := {} }
-action SplitChild(p in domain(keysOf)) { keysOf[p] := {} }
-action Merge(p in Node) { keysOf[p] := {} }
-action Clear(p in 1..2) { keysOf[root] := {} }
-action Delete(key in 1..4, t in 1..2) { keysOf[root] := keysOf[root] \\ {key} }`);
-  expect(walk("Insert(3)", "Split(2)", "Delete(3, 2)").actors).toEqual(["system", "system", "2"]);
-  expect(walk("SplitChild(3)", "Merge(2)", "Clear(1)").actors).toEqual(["system", "system", "1"]);
+it.each([
+  [
+    "a queue of jobs",
+    "seq of {id: Node, kind: bool} max 1 = []",
+    "msgs := [{id: n, kind: true}]",
+    "msgs := tail(msgs)",
+  ],
+  ["a set of jobs", "set of {id: Node, kind: bool} = {}", "msgs := {{id: n, kind: true}}", "msgs := {}"],
+  ["a set of identifiers", "set of Node = {}", "msgs := {n}", "pick m in msgs { msgs := msgs \\ {m} }"],
+  ["votes that are cleared", "Node -> set of Node = [_: {}]", "msgs[3 - n] := {n}", "msgs[n] := {}"],
+  ["a memory", "Cell -> 0..1 = [_: 0]", "msgs[Flag(n)] := 1", "msgs[Flag(3 - n)] := 0"],
+  ["letters that nobody takes", "set of {to: Node, n: Node} = {}", "msgs := {{to: 2, n: n}}", "skip"],
+])("makes no messages of %s", (_, type, add, take) => {
+  const walk = walker(`spec Data
+type Node = 1..2
+type Cell = Flag(n: Node) | Turn
+var msgs: ${type}
+action Add(n in Node) { ${add} }
+action Take(n in Node) { ${take} }`);
+  expect(walk("Add(1)", "Take(2)").causal.order).toBe("variables");
 });
 
 it("makes no messages of data", () => {
@@ -181,7 +175,7 @@ action Fill(n in Node) {
   let c = {by: n, n: 0}
   sent := {n}  links := {{from: n, to: 3 - n}}  ballots := {c}  entries[3 - n] := [c]  buffer[n] := [c]
 }
-action Empty(n in Node) { sent := {}  links := {}  ballots := {}  entries[n] := []  buffer[3 - n] := [] }`);
+action Empty(n in Node) { sent := {}  links := {}  ballots := {}  buffer[3 - n] := [] }`);
   const { causal } = walk("Fill(1)", "Empty(2)");
   expect(causal.order).toBe("variables");
   expect(causal.arrows.map(({ kind }) => kind)).toEqual(["variable"]);

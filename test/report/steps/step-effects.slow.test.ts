@@ -113,7 +113,7 @@ action Expire { when isHeld }
 action Store { receive _ from toStore }`;
 
   it.each([
-    ["", ["Expire, Grant", "Store"]],
+    ["", ["Grant", "Expire", "Store"]],
     ['narration { Grant by "lock service"\nExpire by "lock service" }', ["lock service", "Store"]],
     ['narration { Expire by "clock" }', ["Grant", "clock", "Store"]],
   ])("are the same in text and pictures: %s", (narration, columns) => {
@@ -123,7 +123,7 @@ action Store { receive _ from toStore }`;
 
   it.each([
     ["p", ["1"]],
-    ["key", ["system"]],
+    ["key", ["Raise"]],
   ])("follow the %s that an action of TLA+ chooses, unless it is data", (name, columns) => {
     const text = String.raw`---- MODULE M ----
 VARIABLE up

@@ -1,14 +1,17 @@
+import { cached } from "../../../base/cached.js";
 import { isNameOfData } from "../../../base/words.js";
 import type { Binder, Expr } from "../../core.js";
 import { childrenOf, type Evaluator } from "../../evaluate/index.js";
 import type { NamedAction } from "../actions.js";
 import { unfolded } from "../terms.js";
 
+const knownBinders = new WeakMap<Expr, readonly Binder[]>();
+
 /** Returns the positions of the arguments that are data by the name of their parameter or set: `\E d \in Data`. */
 export function dataArgumentsOf(evaluator: Evaluator, action: NamedAction): readonly number[] {
   const binders: Binder[] = [];
   for (let { outer } = action; outer?.definition !== undefined; { outer } = outer)
-    binders.push(...bindersIn(outer.definition.body));
+    binders.push(...cached(knownBinders, outer.definition.body, bindersIn));
   const parameters = action.definition?.parameters.filter(({ arity }) => arity === 0) ?? [];
   return action.arguments.flatMap((argument, at) => {
     const { expr } = unfolded(evaluator, argument);

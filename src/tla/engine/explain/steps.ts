@@ -63,7 +63,12 @@ export class StepDescriber {
     const { evaluator, instances } = this.#machine;
     let waiting: Wait["process"];
     const blocked = (trail: Trail, guard: Term, emptySet: Term | undefined): boolean => {
-      const step = { ...this.#describe(trail.action), ...(waiting && { process: { ...waiting, to: undefined } }) };
+      const dataArguments = waiting ? [] : dataArgumentsOf(evaluator, trail.action);
+      const step = {
+        ...this.#describe(trail.action),
+        ...(dataArguments.includes(0) && { dataArguments }),
+        ...(waiting && { process: { ...waiting, to: undefined } }),
+      };
       const describe = (): Wait => {
         const single = new Map<string, Wait>();
         this.#addWait(single, { kind: "action", ...(waiting && { process: waiting }) }, trail, guard, emptySet);

@@ -24,8 +24,8 @@ import { formatTemplate } from "../semantics/templates.js";
 import { TOO_COSTLY, withinTextWork } from "../semantics/work.js";
 import { bindMember, describeCalls } from "./call-events.js";
 import { type DescribedCode, withClearedLocals } from "./cleared-locals.js";
-import { findDataParameters } from "./data-parameters.js";
 import { describeEffects } from "./effects.js";
+import { withLane } from "./lane.js";
 import { valuesForSentence } from "./sentence-values.js";
 
 /** Describes a branch from the frame at its end. If `isComplete` is false, the frame is that of its last choice. */
@@ -71,9 +71,8 @@ export function describeStep(
     case "action": {
       const action = present(model.actions[source.stepper.action]);
       const { name, doc, parameters } = action;
-      const dataArguments = findDataParameters(action, model);
-      const rest = dataArguments.includes(0) ? { ...trail, dataArguments } : trail;
-      return { kind: "action", name, arguments: data, ...noLabels, ...narrate(action, parameters), doc, ...rest };
+      const texts = narrate(action, parameters);
+      return withLane({ kind: "action", name, arguments: data, ...noLabels, ...texts, doc, ...trail }, frame);
     }
     case "process": {
       const process = present(model.processes[source.stepper.process]);
@@ -99,7 +98,8 @@ export function describeStep(
 
 function withEffects(step: TraceStep, frame: Frame, running: RunningProcess | undefined): TraceStep {
   const effects = describeEffects(frame, running, step.says === undefined);
-  const accesses = step.kind === "action" && step.arguments.length === 0 ? frame.accesses?.uses() : undefined;
+  const hasOnlyData = step.arguments.length === (step.dataArguments?.length ?? 0);
+  const accesses = step.kind === "action" && hasOnlyData ? frame.accesses?.uses() : undefined;
   const slots = new Set(accesses?.map(({ slot }) => slot));
   const variables = frame.program.model.variables
     .filter((variable, slot) => slots.has(slot) && !isInternal(variable))

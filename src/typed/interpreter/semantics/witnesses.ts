@@ -33,7 +33,7 @@ export function withoutWitnessesOf<T>(set: Expr, frame: Frame, evaluate: () => T
 
 function mayBeMessage(type: Type): boolean {
   if (type.kind !== "variants") return type.kind === "record";
-  return type.variants.some(({ fields }) => fields.length > 0) || /msg|message/i.test(type.name);
+  return type.variants.some(({ fields }) => fields.length > 0);
 }
 
 /** Returns the variable that has all elements of the set. */

@@ -1,0 +1,187 @@
+import { present } from "../../../base/present.js";
+import { type End, endNamedBy } from "../../../base/words.js";
+import { type DeclaredLanes, fieldPart, type LaneSet, type LaneSource, type PartSet } from "../../../engine/lanes.js";
+import { withoutAlias } from "../../../engine/types.js";
+import type * as ir from "../../../typed/ir/ir.js";
+import { eachExpr, eachTemplateExpr } from "../../../typed/ir/visit.js";
+import type { ResolvedSpec } from "../../names/symbols.js";
+import type * as ast from "../../syntax/ast.js";
+import { declarationsOf, expressionsIn } from "../../syntax/visit.js";
+import { type DeclaredSet, keysOf, setOfExpr, setOfType, splitKey } from "./declared-sets.js";
+
+/* Chooses the lanes of actions from the declarations. docs/internals/reports.md has the rules. */
+
+/** A parameter, a key or a field. */
+interface Holder {
+  readonly name: string;
+  /** The sets that its values belong to. The first one fits best. */
+  readonly sets: readonly DeclaredSet[];
+  readonly values: "numbers" | "names" | "data";
+}
+
+interface Part extends Holder {
+  readonly part: PartSet["part"];
+  readonly end?: End;
+}
+
+type Candidate = Holder & Pick<LaneSource, "origin" | "part">;
+
+export function declareLanes(model: ir.Model, spec: ResolvedSpec): DeclaredLanes {
+  const { declarations } = spec.spec;
+  const processes = declarationsOf(declarations, "process").flatMap((owner, at) => {
+    const [{ parameter }, { name, set }] = [owner, present(model.processes[at])];
+    return parameter && set ? { ...parameterOf(parameter.name.text, parameter.set, set.type, owner, spec), name } : [];
+  });
+  const channels = declarationsOf(declarations, "channel").map(({ name, key }) => ({
+    name: name.text,
+    parts: partsOfKey(key, 0, spec),
+  }));
+  const variables = declarationsOf(declarations, "var").map(({ name, type }) => ({
+    name: name.text,
+    parts: partsOfType(type, 0, spec),
+  }));
+  const shows = declarationsOf(declarations, "show").map((show, at) => ({
+    name: show.name.text,
+    parts: parametersOf(show, present(model.shows[at]), spec).map((each, part) => ({ ...each, part })),
+  }));
+
+  const owners = [...processes, ...channels.flatMap(({ parts }) => parts)];
+  const owned = new Set(owners.flatMap(({ sets }) => sets.map(({ id }) => id)));
+  const setOf = (holder: Holder): DeclaredSet => {
+    // A parameter with one value, as in `p in {1}`, has no other purpose than to name a participant.
+    const mayJoin = isNumber(holder) && holder.sets[0]?.isSingleton && owned.size === 1;
+    const { sets } = (mayJoin && owners.find(isNumber)) || holder;
+    return sets.find(({ id }) => owned.has(id)) ?? present(sets[0]);
+  };
+  const isParticipant = (holder: Holder) => (owned.size > 0 ? owned.has(setOf(holder).id) : holder.values !== "data");
+  const inVariables = variables.flatMap(({ name, parts }) => receiversIn(parts, name));
+  const actions = declarationsOf(declarations, "action").map((declaration, at) => {
+    const action = present(model.actions[at]);
+    const all = candidatesOf(declaration, action, inVariables, spec).filter(isParticipant);
+    return { name: action.name, sources: all[0]?.part === undefined ? all.slice(0, 1) : all };
+  });
+
+  const numbered = [...owners, ...actions.flatMap(({ sources }) => sources)].filter(isNumber);
+  const ids = new Set(numbered.map((holder) => setOf(holder).id));
+  const hasOtherLanes = model.processes.length > 0 || actions.some(({ sources }) => !sources.some(isNumber));
+  const describe = (holder: Holder): LaneSet => {
+    const { id, kind } = setOf(holder);
+    const own = processes.filter(({ sets }) => sets.some((set) => set.id === id)).map(({ name }) => name);
+    const isOnlySet = ids.size === 1 && ids.has(id);
+    if (!isNumber(holder) || (isOnlySet && (kind === "text" || !hasOtherLanes))) return { processes: own };
+    const parameter = actions.flatMap(({ sources }) => sources).find((each) => setOf(each).id === id);
+    return { name: kind === "text" ? parameter?.name : withoutAlias(id), processes: own };
+  };
+  const sourceOf = (each: Candidate): LaneSource => ({ origin: each.origin, part: each.part, ...describe(each) });
+  const isKnown = (each: Part): boolean => setOf(each).kind === "type" || ids.has(setOf(each).id);
+  const partOf = (each: Part): PartSet => ({ part: each.part, ...describe(each) });
+  return {
+    actions: new Map(actions.map(({ name, sources }) => [name, sources.map(sourceOf)])),
+    parts: new Map(
+      [...shows, ...channels, ...variables].map(({ name, parts }) => [name, parts.filter(isKnown).map(partOf)]),
+    ),
+  };
+}
+
+function isNumber({ values }: Holder): boolean {
+  return values === "numbers";
+}
+
+/** Returns the parameters of an action, then the receivers of the messages that it may take. */
+function candidatesOf(
+  declaration: ast.ActionDeclaration,
+  action: ir.Action,
+  inVariables: readonly Candidate[],
+  spec: ResolvedSpec,
+): readonly Candidate[] {
+  const all = parametersOf(declaration, action, spec).map((each, origin) => ({ ...each, origin }));
+  // `Expire(c) by "lock service"` is no step of c.
+  const parameters = all.filter(({ name }) => action.by === undefined || isUsedIn(action.by, name));
+  const receivers = parameters.flatMap(({ sets, origin }) => receiversIn(endsOf(sets[0]?.type, spec), origin));
+  return [...parameters, ...receivers, ...(action.by === undefined ? inVariables : [])];
+}
+
+function isUsedIn(template: ir.Template, name: string): boolean {
+  let isUsed = false;
+  eachTemplateExpr(template, (hole) =>
+    eachExpr(hole, (expr) => {
+      isUsed ||= expr.kind === "binding" && expr.binding.name === name;
+    }),
+  );
+  return isUsed;
+}
+
+function receiversIn(parts: readonly Part[], origin: Candidate["origin"]): readonly Candidate[] {
+  return parts.filter(({ end }) => end === "receiver").map((part) => ({ ...part, origin }));
+}
+
+function parametersOf(
+  owner: ast.ActionDeclaration | ast.ShowDeclaration,
+  lowered: ir.Action | ir.Show,
+  spec: ResolvedSpec,
+): readonly Holder[] {
+  const types = lowered.parameters.flatMap(({ patterns, set }) => patterns.map(() => set.type));
+  const all = owner.parameters.flatMap(({ patterns, set }) => patterns.map((pattern) => ({ pattern, set })));
+  return all.map(({ pattern, set }, at) =>
+    parameterOf(pattern.kind === "name" ? pattern.text : "_", set, types[at], owner, spec),
+  );
+}
+
+/** A number also belongs to the sets for which it is a key: `clock[p]` makes `p in 1..Givers` a part of `Proc`. */
+function parameterOf(
+  name: string,
+  set: ast.Expr,
+  type: ir.Type | undefined,
+  owner: ast.Declaration,
+  spec: ResolvedSpec,
+): Holder {
+  const own = setOfExpr(set, spec);
+  const element = type?.kind === "set" ? type.of : undefined;
+  if (element?.kind === "variants" || element?.kind === "symmetric") {
+    const isData = element.kind === "variants" && element.variants.some(({ fields }) => fields.length > 0);
+    return { name, sets: [{ ...own, id: element.name, kind: "type" }], values: isData ? "data" : "names" };
+  }
+  if (element?.kind !== "range" && element?.kind !== "int") return { name, sets: [own], values: "data" };
+  const isIt = (key: ast.Expr | undefined): boolean => key?.kind === "name" && key.text === name;
+  const used = expressionsIn(owner).flatMap((expr) => {
+    const callee = expr.kind === "call" && isIt(expr.arguments[0]) ? spec.symbolOf.get(expr.callee) : undefined;
+    const members = callee?.kind === "process" ? callee.declaration.parameter?.set : undefined;
+    if (expr.kind !== "index") return members === undefined ? [] : setOfExpr(members, spec);
+    // The keys of a variable can be `1..2` by chance.
+    const mayBeText = own.kind !== "type" || spec.symbolOf.get(expr.target)?.kind === "channel";
+    return keysOf(expr.target, spec).filter(({ kind }, at) => isIt(expr.keys[at]) && (mayBeText || kind !== "text"));
+  });
+  const sets = used.some(({ id }) => id === own.id) ? [own, ...used] : [...used, own];
+  return { name, sets, values: "numbers" };
+}
+
+/** Returns the keys of nested functions, counted from `first`, and the ends of the messages in them. */
+function partsOfType(declared: ast.TypeExpr, first: number, spec: ResolvedSpec): readonly Part[] {
+  const { type } = setOfType(declared, spec);
+  if (type?.kind === "setType" || type?.kind === "seqType") return endsOf(type.of, spec);
+  if (type?.kind !== "functionType") return [];
+  const keys = partsOfKey(type.key, first, spec);
+  return [...keys, ...endsOf(type.key, spec), ...partsOfType(type.value, first + keys.length, spec)];
+}
+
+function partsOfKey(key: ast.TypeExpr | undefined, first: number, spec: ResolvedSpec): readonly Part[] {
+  return splitKey(key, spec).map((set, at) => ({ ...holderOf("", set), part: first + at }));
+}
+
+/** Returns the fields of a message that hold its sender or its receiver. */
+function endsOf(message: ast.TypeExpr | undefined, spec: ResolvedSpec): readonly Part[] {
+  const type = message && setOfType(message, spec).type;
+  const records = type?.kind === "recordType" ? [{ name: undefined, fields: type.fields }] : [];
+  return (type?.kind === "variantsType" ? type.variants : records).flatMap((variant) =>
+    variant.fields.flatMap(({ name: { text }, type: declared }) => {
+      const [end, part] = [endNamedBy(text), fieldPart(variant.name?.text, text)];
+      return end === undefined ? [] : { ...holderOf(text, setOfType(declared, spec)), part, end };
+    }),
+  );
+}
+
+function holderOf(name: string, set: DeclaredSet): Holder {
+  const kind = set.type?.kind;
+  if (kind === "rangeType" || kind === "intType") return { name, sets: [set], values: "numbers" };
+  return { name, sets: [set], values: kind === "variantsType" || kind === "symmetricType" ? "names" : "data" };
+}

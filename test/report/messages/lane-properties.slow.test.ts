@@ -1,0 +1,127 @@
+import { describe, expect, it } from "vitest";
+import { cached } from "../../../src/base/cached.js";
+import { present } from "../../../src/base/present.js";
+import { endNamedBy } from "../../../src/base/words.js";
+import type { Outline } from "../../../src/engine/outline.js";
+import type { Trace, TraceState } from "../../../src/engine/result.js";
+import { engineOf } from "../../../src/explore/engine-of.js";
+import { isSameStep } from "../../../src/explore/step-effects.js";
+import { causality, compile, createStepper, formatTrace } from "../../../src/index.js";
+import { isKindField } from "../../../src/report/messages/message-fields.js";
+import { drawSpaceTime, laneFinder } from "../../../src/report/messages/space-time-diagram.js";
+import { laneOf } from "../../../src/report/messages/step-lane.js";
+import { isEqual } from "../../../src/report/plain-data.js";
+import { inLanguage } from "../../../src/report/values.js";
+import { readerFor, textOf } from "../../support/models.js";
+import { successorsOf } from "../../support/spec.js";
+import { type SpecTrace, TRACED_SPECS, tracesOf } from "../../support/spec-traces.js";
+
+const LANGUAGE = textOf("grammar/everystep.ohm") + textOf("src/steps/names/builtin-names.ts");
+const RESERVED = new Set(LANGUAGE.match(/(?<=")\w+(?=")|(?<=^ +)\w+(?=: )/gm));
+
+/** Replaces each identifier by its letters in reverse, between two others. File names stay. */
+function rename(text: string): string {
+  return text.replace(/"[^"\n]*\.steps"|\b[A-Za-z]\w*/g, (word) => {
+    if (word.startsWith('"') || RESERVED.has(word) || isKindField(word) || endNamedBy(word)) return word;
+    return `${/^[A-Z]/.test(word) ? "Q" : "q"}${[...word].reverse().join("")}z`;
+  });
+}
+
+function compileChanged(file: string, { chosen }: Outline, change: (text: string) => string) {
+  const read = (path: string): string => change(readerFor(file)(path));
+  return compile(change(textOf(file)), { name: file, read, model: chosen && change(chosen.name) });
+}
+
+/** Takes the branches of a trace in another model. Undefined if a state has other branches there. */
+function follow({ model, trace }: SpecTrace, other: Outline): Trace | undefined {
+  const [engine, twin] = [engineOf(model), engineOf(other)];
+  let count = 0;
+  const isOther = (state: unknown) => ++count > 0 && !isEqual(engine.values(state), trace.states[0]?.values);
+  engine.system.initial({ state: isOther, fault: () => true });
+  const start = createStepper(other).initialStates(count)[count - 1];
+  if (start === undefined) return undefined;
+  const states: TraceState[] = [{ ...start, step: undefined }];
+  for (const [at, { values, step }] of trace.states.slice(1).entries()) {
+    const own = engine.stateOf(present(trace.states[at]).values);
+    const state = twin.stateOf(present(states[at]).values);
+    const [expected, found] = [successorsOf(engine, own), successorsOf(twin, state)];
+    const branch = expected.findIndex(
+      (next, index) =>
+        next.state &&
+        isEqual(engine.values(next.state), values) &&
+        isSameStep(engine.describeStep(own, index), present(step)),
+    );
+    const next = found[branch]?.state;
+    if (next === undefined || found.length !== expected.length) return undefined;
+    states.push({ values: twin.values(next), shows: [], step: twin.describeStep(state, branch) });
+  }
+  return { variables: twin.variables, states };
+}
+
+/** Returns the lane and the arrows of each step. Lanes are numbered as they appear. */
+function shapeOf({ variables, states }: Trace) {
+  const { steps } = drawSpaceTime({ variables, states });
+  const seen = new Map<string | undefined, number>();
+  const numberOf = (name: string | undefined) => cached(seen, name, () => seen.size);
+  const lanes = steps.map((step) => numberOf(step?.actor));
+  const arrows = steps.map((step) =>
+    step?.arrows.map(({ kind, from, to, sent }) => [kind, numberOf(from), numberOf(to), sent]),
+  );
+  return { lanes, arrows };
+}
+
+describe.each(TRACED_SPECS)("%s", (file) => {
+  it("has the same participants in the terminal, the diagram and the list of steps", async () => {
+    for (const { model, trace: whole } of await tracesOf(file)) {
+      const trace = { ...whole, loop: undefined };
+      const { columns, events } = causality(trace, model);
+      const taken = events.filter(({ isLoss }) => !isLoss);
+      const expected = taken.map(({ column }) => columns[column]);
+      const lines = formatTrace(trace, { lanes: true, full: true }).split("\n");
+      const lanes = [...present(lines.find((line) => /^ +0 /.test(line))).matchAll(/│/g)].map(({ index }) => index);
+      const dots = lines.map((line) => line.search(/[●╳]/)).filter((at) => at >= 0);
+      const steps = taken.map(({ state }) => present(trace.states[state]?.step));
+      inLanguage(trace.language, () => {
+        const { participants } = drawSpaceTime(trace);
+        expect(dots.map((at) => participants[lanes.indexOf(at)])).toEqual(expected);
+        // The explorer colours its lists of steps by this function.
+        expect(steps.map(laneFinder(trace))).toEqual(expected);
+        expect(steps.map(laneOf)).toEqual(expected);
+      });
+    }
+  });
+
+  // Without actions and collections, a spec has only the lanes of its processes, and no messages.
+  if (file.endsWith(".tla") || !/\b(action|channel|set of|seq of)\b/.test(textOf(file))) return;
+  it("keeps its lanes and arrows if its identifiers mean nothing", async () => {
+    const traces = await tracesOf(file);
+    const { model, diagnostics } = compileChanged(file, present(traces[0]).model, rename);
+    expect(diagnostics.filter(({ severity }) => severity === "error").map(({ message }) => message)).toEqual([]);
+    // A counterexample to induction does not begin in an initial state.
+    const isRun = ({ model: { claims }, violated }: SpecTrace) =>
+      !claims.some(({ name, kind }) => name === violated && kind === "inductive invariant");
+    for (const each of traces.filter(isRun))
+      expect(shapeOf(present(follow(each, present(model))))).toEqual(shapeOf(each.trace));
+  });
+});
+
+it("keeps each step in its lane if a range of identifiers moves from 1..2 to 11..12", async () => {
+  const moved = new Set<string>();
+  for (const file of TRACED_SPECS.filter((each) => /\baction \w+\(/.test(textOf(each)))) {
+    const traces = await tracesOf(file);
+    for (const [line, name, high] of textOf(file).matchAll(/^type (\w+) = 1\.\.(\w+)/gm)) {
+      if (!new RegExp(`(action|process) \\w+\\(\\w+ in ${name}\\b`).test(textOf(file))) continue;
+      const move = (text: string): string => text.replace(line, `type ${name} = 11..10 + ${high}`);
+      const { model } = compileChanged(file, present(traces[0]).model, move);
+      for (const each of traces) {
+        // A spec that computes with these numbers has errors now, or other branches.
+        const twin = model && follow(each, model);
+        if (twin === undefined) continue;
+        expect(shapeOf(twin).lanes, `${name} of ${file}`).toEqual(shapeOf(each.trace).lanes);
+        moved.add(`${each.model.name}.${name}`);
+      }
+    }
+  }
+  expect([...moved]).toEqual(expect.arrayContaining(["Payments.OrderId", "Payments.ServerId"]));
+  expect(moved.size).toBeGreaterThan(20);
+}, 120_000);
