@@ -15,7 +15,8 @@ const SPECS = import.meta.glob<string>("../../specs/**/*.steps", { query: "?raw"
 /** Each row has room for its sentence. The high one parts the two orders of the commander. */
 const PLAYER_ROWS = [undefined, ...[10, 22, 124, 40].map((above) => ({ above, below: 28 }))];
 const PLAYER_ROOM = { width: 410, rows: PLAYER_ROWS };
-const CARD_ROOM = { width: 380, height: 440 };
+/** A longer trace gets `CARD_ROW` for each step, and is scaled down. */
+const [CARD_ROOM, CARD_ROW] = [{ width: 380, height: 340 }, 25];
 /** With these, a trace of two steps fills its card. */
 const HIGH_ROWS = [undefined, { above: 50, below: 90 }, { above: 70, below: 70 }];
 
@@ -36,7 +37,8 @@ export async function formatCard({ title, origin, fault, failing, proof, page }:
   const story = await findCounterexample(failing);
   // A card has no room for the labels of reads and writes.
   const arrows = story.causality.arrows.map((arrow) => (arrow.access ? { ...arrow, label: "" } : arrow));
-  const room = story.sentences.length > 2 ? CARD_ROOM : { ...CARD_ROOM, rows: HIGH_ROWS };
+  const height = Math.max(CARD_ROOM.height, CARD_ROW * story.sentences.length);
+  const room = story.sentences.length > 2 ? { ...CARD_ROOM, height } : { ...CARD_ROOM, rows: HIGH_ROWS };
   const layout = layOut({ ...withoutWords(story), causality: { ...story.causality, arrows } }, room);
   return `<li class="card">
     ${formatSvg(story, layout, [drawTrace(layout)])}
