@@ -7,9 +7,9 @@ import { render } from "./space-time-shapes.jsx";
 
 export { formatTwoRunsSvg } from "../../src/pictures/two-runs-svg.js";
 
-/** Below this width, the diagrams are stacked, and a table has their sentences. */
+/** Below this width, the diagrams are stacked, and a table pairs their steps. */
 const NARROW = 760;
-/** The picture shrinks to fit. If it would have to shrink more than this, it scrolls. */
+/** The picture shrinks to fit with wide lanes. If that is not enough, it keeps its size and scrolls. */
 const SCALES = [1, 0.9, 0.8, 0.7];
 
 /** The space-time diagrams of two runs. Screen readers get the table of their steps. */
@@ -43,17 +43,14 @@ export function TwoDiagrams({ two }: { readonly two: TwoStories }) {
   );
 }
 
-/** Returns the largest drawing that fits, or else the largest that fits the width. */
 function drawToFit(two: TwoStories, width: number, height: number) {
-  const isNarrow = width < NARROW;
-  const tried = [];
+  if (width < NARROW) return { drawing: drawStacked(two, width, PALETTE), scale: 1 };
   for (const scale of SCALES) {
     const room = { width: Math.floor(width / scale), height: height / scale };
-    const drawing = isNarrow ? drawStacked(two, room.width, PALETTE) : drawSideBySide(two, room, PALETTE);
-    const isTooWide = drawing.width > room.width;
-    const mayScroll = isNarrow || drawing.height > 2 * room.height;
-    if (!isTooWide && (mayScroll || drawing.height <= room.height)) return { drawing, scale };
-    tried.push({ drawing, scale, isTooWide });
+    const drawing = drawSideBySide(two, room, PALETTE);
+    if (drawing.form === "wide" && drawing.width <= room.width && drawing.height <= room.height)
+      return { drawing, scale };
+    if (drawing.height > 2 * room.height) break;
   }
-  return tried.reduce((best, each) => (best.isTooWide ? each : best));
+  return { drawing: drawSideBySide(two, { width, height }, PALETTE), scale: 1 };
 }

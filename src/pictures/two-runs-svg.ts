@@ -36,7 +36,7 @@ export function formatTwoRunsSvg(two: TwoStories, title: string): string {
 }
 
 /** The drawing fills the room, and exceeds it if the runs need more. */
-export function drawSideBySide(two: TwoStories, room: Size, palette: Palette): Drawing {
+export function drawSideBySide(two: TwoStories, room: Size, palette: Palette): Drawing & { readonly form: Form } {
   const { runs, stories } = two;
   const notes = runs.rows.map((row) => wrap(notesOf(row), NOTE, NOTE_WIDTH));
   const heading = wrap(headingOf(two), { ...NOTE, isBold: true }, NOTE_WIDTH);
@@ -51,7 +51,8 @@ export function drawSideBySide(two: TwoStories, room: Size, palette: Palette): D
     width,
     height: room.height - titleHeight - NOTE.lineHeight - GAP,
   });
-  const legend = drawLegend(two, present(layouts[0]).form, room.width, palette);
+  const { form } = present(layouts[0]);
+  const legend = drawLegend(two, form, room.width, palette);
   const top = titleHeight + Math.max(...layouts.map(({ headerHeight }) => headerHeight));
   const [left = 0, right = 0] = layouts.map((layout) => Math.max(width, layout.width));
   const stopAt = runs.rows.findIndex(({ cells }) => cells[1]?.mark === "stop");
@@ -70,7 +71,8 @@ export function drawSideBySide(two: TwoStories, room: Size, palette: Palette): D
     moved("replay-stop", left + middle, stopTop, stop.shapes),
   ];
   const bottom = top + Math.max(rows.at(-1)?.bottom ?? 0, ...layouts.map(({ height }) => height));
-  return stack([{ shapes, width: left + middle + right, height: Math.max(bottom, stopTop + stop.height) }, legend]);
+  const both = { shapes, width: left + middle + right, height: Math.max(bottom, stopTop + stop.height) };
+  return { ...stack([both, legend]), form };
 }
 
 /** For a narrow room: one diagram above the other. */
