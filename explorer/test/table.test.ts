@@ -95,14 +95,15 @@ invariant Open: not won[2]`);
     expect(await page.evaluate("navigator.clipboard.readText()")).toContain("| \\<b>Zoe\\</b> is told");
   });
 
-  it("is also a list, with sentences first, a colour for each participant, and the first changes", async () => {
+  it("is also a list, with sentences first, a colour for each participant, and all changes", async () => {
     const page = await opened.open(linkTo(orders));
     await expectState(page).toMatch(/ of /);
     await showTab(page, "Steps");
     const items = page.locator(".trace li");
     await poll(() => items.last().textContent()).toBe("↺ stays here for ever");
     expect(await items.nth(1).textContent()).toBe(
-      "1 <b>Zoe</b> is told Tell(Zoe) told[Zoe]: false → true n: 0 → 1 and 4 more",
+      "1 <b>Zoe</b> is told Tell(Zoe) told[Zoe]: false → true; n: 0 → 1; " +
+        "heard[1]: 0 → 1; heard[2]: 0 → 2; heard[3]: 0 → 3; heard[4]: 0 → 4",
     );
     const [zoe, john, again] = await Promise.all([1, 2, 3].map((at) => items.nth(at).getAttribute("class")));
     expect([zoe === again, zoe === john]).toEqual([true, false]);
@@ -114,7 +115,7 @@ invariant Open: not won[2]`);
     const page = await open("spec Climb var n: 0..1000 = 0 action Up { n := n + 1 }");
     const rows = page.locator(".trace-table tbody tr");
     await poll(() => rows.last().textContent()).toBe("✗ Up ✗ error in Up");
-    expect(await page.locator(".trace li").last().textContent()).toBe("✗ Up error in Up");
+    expect(await page.locator(".trace li").last().textContent()).toBe("✗ Up error in Up reads n = 1000");
     expect(await rows.count()).toBeLessThan(600);
     await page.keyboard.press("Home");
     await expectText(page, ".trace-table .selected").toBe("0 initial state0");

@@ -47,7 +47,9 @@ Both fails after 4 steps:
        seen := count (0)
   3  1 writes 1 — P(1): write → done
        count: 0 → 1
+       step 2 read \`count\` before this write
   4  2 writes 1 — P(2): write → done
+       count: 1 → 1
 
 Why: Both is false in state 4
        (forall i in Proc: P(i) at done) => count == 2
@@ -243,9 +245,9 @@ Fails, as expected: Both.
     expect(mermaid.stdout).toBe(`sequenceDiagram
     participant p1 as Michael
     participant p2 as John
-    Note over p1: 1. Write(Michael): reads<br/>road[John] = [], read[Michael]<br/>:= 1 (was 0)
+    Note over p1: 1. Write(Michael) — reads<br/>road[John] = [], read[Michael]:<br/>0 → 1
     p1->>p2: Plan(1)
-    Note over p2: 2. John reads letter 1
+    Note over p2: 2. John reads letter 1 —<br/>read[John]: 0 → 1
     Note over p1,p2: Never fails
 `);
     const nothing = check(

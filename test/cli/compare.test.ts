@@ -42,7 +42,7 @@ describe("everystep compare", () => {
     const steps = "action Up { when x < 3  x := x + 1 }\naction Stop { when x == 0  x := 4 }";
     const cwd = folderWith({ "a.steps": `spec A\nvar x: 0..4 = 0\n${steps}\nreachable Three: x == 3\n` });
     const found = everystep(["compare", "a.steps", "--claim", "Three", "--view", "x", "--ends", "true"], { cwd });
-    expect(found).toMatchObject({ status: 0, stdout: expect.stringContaining("x := 3") });
+    expect(found).toMatchObject({ status: 0, stdout: expect.stringContaining("x: 2 → 3") });
   });
 
   it.each([
