@@ -18,6 +18,9 @@ export function recordAccesses(all: readonly WordedAccess[]): Pick<TraceStep, "e
       accesses.push(access);
     } else if (others.get(group)?.push(access) === undefined) others.set(group, [access]);
   }
-  for (const own of others.values()) accesses.push(...(own.length > MAX_PARTS ? [{ ...own[0], keys: [] }] : own));
+  for (const own of others.values()) {
+    const [{ kind, variable }] = own;
+    accesses.push(...(own.length > MAX_PARTS ? [{ kind, variable, keys: [] }] : own));
+  }
   return { ...(effects.length > 0 && { effects }), ...(accesses.length > 0 && { accesses }) };
 }

@@ -62,13 +62,16 @@ function isShifted(before: readonly Datum[], after: readonly Datum[]): boolean {
 
 function compareEntries(before: Datum, after: Datum): Difference[] {
   const [old, now] = [entriesOf(before), entriesOf(after)];
-  const isAligned = old.length === now.length && old.every(([key], at) => isEqual(key, now[at]?.[0]));
-  const identify = (key: Datum, at: number) => (isAligned ? at : JSON.stringify(key));
-  const parts = new Map<number | string, Difference>();
-  for (const [at, [key, value]] of old.entries())
-    parts.set(identify(key, at), { keys: [key], before: value, after: undefined });
-  for (const [at, [key, value]] of now.entries())
-    parts.set(identify(key, at), { keys: [key], before: parts.get(identify(key, at))?.before, after: value });
+  if (old.length === now.length && old.every(([key], at) => isEqual(key, now[at]?.[0]))) {
+    const aligned = old.map(([key, value], at) => ({ keys: [key], before: value, after: now[at]?.[1] }));
+    return aligned.filter((part) => !isEqual(part.before, part.after));
+  }
+  const parts = new Map<string, Difference>();
+  for (const [key, value] of old) parts.set(JSON.stringify(key), { keys: [key], before: value, after: undefined });
+  for (const [key, value] of now) {
+    const id = JSON.stringify(key);
+    parts.set(id, { keys: [key], before: parts.get(id)?.before, after: value });
+  }
   return [...parts.values()].filter((part) => !isEqual(part.before, part.after));
 }
 
