@@ -301,7 +301,8 @@ function reasonsFor({ kind, trace, why, reason, induction }: ClaimResult): reado
     if (loop === undefined) return [...given, ...falsehood];
     const values = (why?.bindings ?? []).map(({ value }) => formatDatum(value));
     const { unforced, disabled, taken } = explainFairness(trace, loop, values);
-    const linesOf = (texts: readonly string[]) => texts.flatMap((text) => text.replace(/:\n +/, ": ").split(/\n +/));
+    const linesOf = (texts: readonly string[]) =>
+      texts.flatMap((text) => text.replace(/:\n +(?=.*$)/, ": ").split(/\n +/));
     return [...given, ...linesOf(unforced), ...falsehood, ...linesOf(disabled), ...taken];
   }
   if (arbitrary && induction?.reachable) return [...given, "state 0 is reachable"];

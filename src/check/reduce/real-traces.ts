@@ -13,8 +13,8 @@ import type {
   TraceStep,
 } from "../../engine/result.js";
 import { stepTo } from "../../search/path.js";
-import { findIdleActors } from "../temporal/idle-actors.js";
-import { cycleOf } from "../temporal/loop-survey.js";
+import { findIdleActors } from "../outcome/idle-actors.js";
+import { cycleOf } from "../outcome/loop-survey.js";
 
 /** A trace of the original model, with its states. */
 interface Replayed<S> {

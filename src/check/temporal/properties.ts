@@ -22,13 +22,13 @@ import type { Graph, StateGraph } from "../../liveness/state-graph.js";
 import { demandsProgress, isImmediate, isTautology } from "../../liveness/vacuity.js";
 import type { PathState } from "../../search/path.js";
 import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
+import { findIdleActors } from "../outcome/idle-actors.js";
+import { cycleOf } from "../outcome/loop-survey.js";
 import type { Predicates } from "../outcome/search-result.js";
 import { traceOf } from "../outcome/trace.js";
 import { assumedOn } from "./assumed-fairness.js";
 import { confirmBehaviour, confirmViolation } from "./confirm-lasso.js";
 import { explainFailure } from "./explain-violation.js";
-import { findIdleActors } from "./idle-actors.js";
-import { cycleOf } from "./loop-survey.js";
 
 /*
  * Checks properties on the graph of the reachable states. The algorithms in liveness/ work on numbers. Here a lasso

@@ -1,5 +1,5 @@
-import { findIdleActors } from "../../check/temporal/idle-actors.js";
-import { cycleOf } from "../../check/temporal/loop-survey.js";
+import { findIdleActors } from "../../check/outcome/idle-actors.js";
+import { cycleOf } from "../../check/outcome/loop-survey.js";
 import { asLabelStep } from "../../engine/label-step.js";
 import type { Outline } from "../../engine/outline.js";
 import type { IdleActor, NamedValue, Trace, TraceStep, Wait } from "../../engine/result.js";
