@@ -41,6 +41,11 @@ describe("the lane of an action", () => {
     expect(walker(`${SETS}action ${one} { skip }\naction ${other} { skip }`)("A", "B").actors).toEqual(lanes);
   });
 
+  it("is no key of a sparse map", () => {
+    const walk = walker(`${SETS}var owed: 1..300 -> bool? = []\naction A(k in {7, 9}, n in Node) { owed[k] := true }`);
+    expect(walk("A").trace.states[1]?.step).toMatchObject({ lane: { value: 1 }, dataArguments: [0] });
+  });
+
   it("is `system` beyond ten lanes", () => {
     const names = [..."ABCDEFGHIJ"];
     const walk = walker(SETS + WORKER + names.map((name) => `action ${name} { skip }`).join("\n"));

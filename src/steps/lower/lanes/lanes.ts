@@ -3,6 +3,7 @@ import { type End, endNamedBy } from "../../../base/words.js";
 import { type DeclaredLanes, fieldPart, type LaneSet, type LaneSource, type PartSet } from "../../../engine/lanes.js";
 import { withoutAlias } from "../../../engine/types.js";
 import type * as ir from "../../../typed/ir/ir.js";
+import { isSparse } from "../../../typed/ir/sizes.js";
 import { eachExpr, eachTemplateExpr } from "../../../typed/ir/visit.js";
 import type { ResolvedSpec } from "../../names/symbols.js";
 import type * as ast from "../../syntax/ast.js";
@@ -53,7 +54,11 @@ export function declareLanes(model: ir.Model, spec: ResolvedSpec): DeclaredLanes
     const { sets } = (mayJoin && owners.find(isNumber)) || holder;
     return sets.find(({ id }) => owned.has(id)) ?? present(sets[0]);
   };
-  const isParticipant = (holder: Holder) => (owned.size > 0 ? owned.has(setOf(holder).id) : holder.values !== "data");
+  // The keys of a sparse map are too many to be participants.
+  const maps = new Set(model.variables.filter(({ type }) => isSparse(type)).map(({ name }) => name));
+  const keys = variables.flatMap(({ name, parts }) => (maps.has(name) && parts.length === 1 ? parts : []));
+  const isData = (holder: Holder) => holder.values === "data" || keys.some((key) => setOf(key).id === setOf(holder).id);
+  const isParticipant = (holder: Holder) => (owned.size > 0 ? owned.has(setOf(holder).id) : !isData(holder));
   const inVariables = variables.flatMap(({ name, parts }) => receiversIn(parts, name));
   const actions = declarationsOf(declarations, "action").map((declaration, at) => {
     const action = present(model.actions[at]);
