@@ -27,6 +27,9 @@ export const SYSTEM = "system";
 /** If there would be more lanes, those that are named after actions become one. */
 export const MAX_LANES = 10;
 
+/** `2` or `Node(2)` */
+const NUMBERED = /(^|\()-?\d+\)?$/;
+
 /** A lane, with the text of the value that it stands for. */
 interface Member {
   readonly key: string;
@@ -121,8 +124,8 @@ export class Actors {
     const originals = new Map([...this.aliases].map(([name, alias]) => [alias, name]));
     const ranks = new Map(order.map((name, at) => [name, at]));
     const ranked = names.map((name) => {
-      const own = ranks.has(name) ? name : (originals.get(name) ?? name);
-      const isNumbered = /(^|\()-?\d+\)?$/.test(own);
+      const own = ranks.has(name) || NUMBERED.test(name) ? name : (originals.get(name) ?? name);
+      const isNumbered = NUMBERED.test(own);
       const rank = ranks.get(own) ?? order.length + (name === SYSTEM ? 2 : isNumbered ? 0 : 1);
       return { name, rank, text: isNumbered ? own : "" };
     });

@@ -41,6 +41,11 @@ describe("the lane of an action", () => {
     expect(walker(`${SETS}action ${one} { skip }\naction ${other} { skip }`)("A", "B").actors).toEqual(lanes);
   });
 
+  it("keeps its place if `by` names it", () => {
+    const walk = walker(`${SETS}action A(n in Node) { skip }\naction B { skip }\nnarration { B by "Node(1)" }`);
+    expect(walk("A(2)", "B", "A(1)").causal.columns).toEqual(["Node(1)", "Node(2)"]);
+  });
+
   it("is no key of a sparse map", () => {
     const walk = walker(`${SETS}var owed: 1..300 -> bool? = []\naction A(k in {7, 9}, n in Node) { owed[k] := true }`);
     expect(walk("A").trace.states[1]?.step).toMatchObject({ lane: { value: 1 }, dataArguments: [0] });
