@@ -58,7 +58,7 @@ describe("a deadlock", () => {
       ["waits at right: needs fork[1 - 0] == none and meals == 1, but fork[1 - 0] = 1"],
       ["waits at right: needs fork[1 - 1] == none and meals == 1, but fork[1 - 1] = 0"],
     ]);
-    expect(formatSpaceTimeSvg(trace, model).match(/>waits at right/g)).toHaveLength(2);
+    expect(formatSpaceTimeSvg(trace, model).match(/waits at right/g)).toHaveLength(2);
   });
 
   it("names the arguments of an action", () => {
